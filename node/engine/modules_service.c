@@ -29,6 +29,7 @@
 #include "node/engine/query/listed.h"
 #include "node/engine/query/query.h"
 #include "node/engine/query/search.h"
+#include "node/engine/query/selection_flaws.h"
 #include "node/engine/query/text_index_make.h"
 #include "node/engine/query/watch.h"
 #include "node/engine/recall/recalls.h"
@@ -64,6 +65,7 @@ const struct module modules_service[] = {
     {.name = "erasures", CLIENT(erasure_asked), .left = ledger_erase_left},
     {.name = "consistency", CLIENT(verifying), .left = consistency_end},
     {.name = "queries", CLIENT(query_client), .left = query_left},
+    {.name = "flaws of filters", STATE(selection_flaws), .matters = selection_flaws_matters},
     {.name = "searches", CLIENT(search_reply), .left = search_left},
     {.name = "fetches", CLIENT(fetch_client), .left = fetch_left},
     {.name = "replies with blocklists", CLIENT(blocklist_reply), .left = blocklist_ask_left, .due_ms = blocklist_ask_due_ms},

@@ -1,6 +1,7 @@
 /* web_feed: new objects, as they arrive, and withdrawals: Server-Sent Events (GET /feed, with Last-Event-ID) and JSON lines (GET
    /feed.jsonl?after=). A feed covers all that a token may see, a filter (filter=) or a subscription (subscription=).
    A stream that has sent everything waits in its connection's thread until there is new data. */
+#include "node/control/filter_refusal.h"
 #include "node/base/clock.h"
 #include "node/base/thread_wait.h"
 #include "node/control/protocol.h"
@@ -308,17 +309,11 @@ static enum err subscription_check(const struct web_request *request, const char
 }
 
 static bool filter_good(struct web_request *request, const char *text, enum MHD_Result *result) {
-    struct filter *filter = NULL;
-    struct filter_problem problem;
-    enum err err = text ? filter_parse(&filter, bytes_of_text(text), &problem) : OK;
-    filter_free(filter);
-    if (err != OK) {
-        *result = err == ERR_MEMORY ? web_error(request, MHD_HTTP_SERVICE_UNAVAILABLE, "%s", err_text(err))
-                                    : web_error(request, MHD_HTTP_BAD_REQUEST, "filter, line %u, column %u: %s", problem.line,
-                                                problem.column, problem.text);
-        return false;
-    }
-    return true;
+    char why[REFUSAL_WORDS_BYTES];
+    const enum err err = text ? filter_try(bytes_of_text(text), why) : OK;
+    if (err == ERR_MEMORY) *result = web_error(request, MHD_HTTP_SERVICE_UNAVAILABLE, "%s", err_text(err));
+    if (err != ERR_MEMORY && err != OK) *result = web_error(request, MHD_HTTP_BAD_REQUEST, "%s", why);
+    return err == OK;
 }
 
 bool web_selection_read(struct web_request *request, struct web_taking *taking, enum MHD_Result *result) {

@@ -43,6 +43,7 @@ static struct row {
     ROW(full_lists),
     ROW(certificates),
     ROW(tools),
+    ROW(filters),
     ROW(root_keys),
     ROW(clocks),
     ROW(backups),

@@ -10,7 +10,7 @@
 #include "node/cmd/cli/overview.h"
 #include "node/cmd/cli/repeats.h"
 #include "node/cmd/cli/spellings.h"
-#include "node/cmd/cli/suggestion.h"
+#include "node/formats/text/suggestion.h"
 #include "node/cmd/cli/grammar.h"
 #include "node/formats/text/blanks.h"
 #include "node/base/dir.h"

@@ -1,6 +1,6 @@
 #include "node/cmd/cli/grammar.h"
 
-#include "node/cmd/cli/suggestion.h"
+#include "node/formats/text/suggestion.h"
 
 #include <stdio.h>
 #include <string.h>

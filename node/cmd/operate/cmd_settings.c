@@ -4,7 +4,7 @@
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/settings_source.h"
 #include "node/cmd/cli/setup.h"
-#include "node/cmd/cli/suggestion.h"
+#include "node/formats/text/suggestion.h"
 #include "node/cmd/operate/low_port.h"
 #include "node/config/config_edit.h"
 #include "node/formats/json/document_map.h"

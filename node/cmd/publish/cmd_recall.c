@@ -14,7 +14,7 @@
 #include "node/cmd/cli/terminal.h"
 #include "node/formats/json/document.h"
 #include "node/formats/json/document_map.h"
-#include "node/formats/filter/filter.h"
+#include "node/formats/filter/filter_flaw.h"
 #include "node/base/clock.h"
 #include "node/engine/recall/recalls.h"
 #include "node/cmd/cli/setup.h"
@@ -78,7 +78,7 @@ static enum outcome answers_take(struct recalling *recalling, const struct link_
     return client_exchange(&recalling->client, question, client_answer, &answers, NULL);
 }
 
-/* The values stand in the index: what it finds is asked of here, but for group names and scores, which the node alone knows. */
+/* The values stand in the index: what it finds is asked of here, but for names, types, tags and scores, which the node alone knows. */
 static enum outcome values_take(struct recalling *recalling, const struct observable *values, size_t count) {
     struct buf list = {0};
     enum outcome outcome = answers_take(recalling, QUESTION(SEARCH, ask_values, observables_list(&list, values, count)));
@@ -126,7 +126,7 @@ static enum outcome query(struct recalling *recalling, const char *text) {
     enum outcome outcome = setup_own_id(invocation, recalling->agency_id);
     if (outcome == OUTCOME_SUCCESS) outcome = waiting_take(recalling, text);
     if (outcome != OUTCOME_SUCCESS) return outcome;
-    bool local = !filter_asks_group(recalling->filter) && !filter_asks_score(recalling->filter);
+    bool local = !filter_asks_words(recalling->filter) && !filter_asks_score(recalling->filter);
     size_t count = local ? filter_requires_value(recalling->filter, values) : 0;
     if (local && filter_requires_id(recalling->filter, &id))
         outcome = id_take(recalling, id);

@@ -100,25 +100,14 @@ static enum outcome agency_ask(struct work *work, struct client *client) {
 
 /* --- the command line --- */
 
-static enum outcome kinds_read(const struct invocation *invocation, unsigned *out) {
-    const char *names = command_value(invocation, "kind");
-    while (names && *names) {
-        size_t size = strcspn(names, ",");
-        int kind = 1;
-        while (kind < OBSERVABLE_KIND_COUNT) {
-            const char *name = observable_kind_name((enum observable_kind)kind);
-            if (strlen(name) == size && memcmp(names, name, size) == 0) break;
-            kind++;
-        }
-        if (kind == OBSERVABLE_KIND_COUNT)
-            return command_usage(
-                invocation,
-                "--kind %.*s: unknown; valid values: ipv4, ipv6, domain, url, email, md5, sha1, sha256, sha512 and text", (int)size,
-                names);
-        *out |= EXPORT_KIND(kind);
-        names += size + (names[size] == ',');
-    }
-    return OUTCOME_SUCCESS;
+static enum outcome kinds_read(const struct work *work, unsigned *out) {
+    const char *names = command_value(work->invocation, "kind");
+    if (!names) return OUTCOME_SUCCESS;
+    if (!filter_kinds_read(out, bytes_of_text(names)))
+        return command_usage(work->invocation, "--kind %s: unknown; valid values: " FILTER_KINDS, names);
+    if (!work->format->row || work->format == &export_list || export_kinds(work->format, *out) != 0) return OUTCOME_SUCCESS;
+    return command_usage(work->invocation, "--kind %s: %s has no place for such values; csv has all kinds", names,
+                         work->format->name);
 }
 
 static enum outcome zone_read(const struct work *work, const char **out) {
@@ -181,7 +170,7 @@ static enum outcome options_read(struct work *work, struct export_options *optio
     const char *subscription = command_value(invocation, "subscription");
     enum tlp tlp = TLP_NONE;
     enum outcome outcome = format_read(work);
-    if (outcome == OUTCOME_SUCCESS) outcome = kinds_read(invocation, &options->kinds_wanted);
+    if (outcome == OUTCOME_SUCCESS) outcome = kinds_read(work, &options->kinds_wanted);
     if (outcome == OUTCOME_SUCCESS) outcome = zone_read(work, &options->zone);
     if (outcome == OUTCOME_SUCCESS) outcome = distribution_read(work, &options->distribution);
     if (outcome == OUTCOME_SUCCESS) outcome = since_filter(invocation, &filter);

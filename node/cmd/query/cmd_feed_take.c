@@ -4,6 +4,7 @@
 #include "node/cmd/cli/client.h"
 #include "node/control/answer.h"
 #include "node/control/fetch_wire.h"
+#include "node/formats/filter/filter.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
 #include "node/base/moment.h"
@@ -101,16 +102,6 @@ static enum err part_take(void *context, const struct frame *frame) {
 
 /* --- the request --- */
 
-static void filter_and(struct buf *out, const char *name, const char *sign, const char *value) {
-    if (!value) return;
-    buf_put_format(out, "%s%s %s \"", out->size > 0 ? " and " : "", name, sign);
-    for (; *value; value++) {
-        if (*value == '"' || *value == '\\') buf_put_u8(out, '\\');
-        buf_put_u8(out, (uint8_t)*value);
-    }
-    buf_put_text(out, "\"");
-}
-
 /* The options of a plain feed, as a filter. */
 static enum outcome filter_make(struct feeding *feeding) {
     const struct invocation *invocation = feeding->invocation;
@@ -119,9 +110,9 @@ static enum outcome filter_make(struct feeding *feeding) {
     enum outcome outcome = since_filter(invocation, &asked);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     if (asked.size > 0) buf_put_format(&feeding->filter, "(%.*s\n)", (int)asked.size, (const char *)asked.data);
-    filter_and(&feeding->filter, "type", "=", command_value(invocation, "type"));
-    filter_and(&feeding->filter, "tlp", "<=", tlp_max);
-    filter_and(&feeding->filter, "author", "=", command_value(invocation, "from"));
+    filter_and(&feeding->filter, "type", "=", asked_text(command_value(invocation, "type")));
+    filter_and(&feeding->filter, "tlp", "<=", asked_text(tlp_max));
+    filter_and(&feeding->filter, "author", "=", asked_text(command_value(invocation, "from")));
     buf_put_u8(&feeding->filter, 0);
     if (feeding->filter.failed) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
     feeding->ask.filter = bytes_of_text((const char *)feeding->filter.data);

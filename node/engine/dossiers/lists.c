@@ -418,7 +418,7 @@ enum err dossiers_ask_objects(struct engine *engine, struct client *client, cons
     for (enum shelf_kind kind = 0; kind < SHELF_KIND_COUNT; kind++)
         if (ask->kind.size == 0 || bytes_equal_text(ask->kind, shelf_kind_name(kind))) scan.kinds |= 1u << kind;
     if (scan.kinds == 0) return server_refuse(client, ERR_RANGE, "there is no such kind of object");
-    enum err err = selection_read(&scan.selection, client, NULL, ask->filter);
+    enum err err = selection_read(&scan.selection, engine, client, &(struct selector){.filter = ask->filter});
     if (err != OK) return err;
     if ((err = listing_begin(&listing, engine, client, ask, BY_DATE)) == OK) {
         const enum policy_exit exit = sight_exit(&listing.reading->sight);

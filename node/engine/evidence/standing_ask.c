@@ -13,22 +13,19 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/inquiries/inquiry_row.h"
 #include "node/engine/exchange/reply.h"
-#include "node/formats/filter/filter.h"
+#include "node/engine/query/selection.h"
 
 #include <stdio.h>
 
 static const char *const SCOPES[] = {
     [HOLD_FILTER] = "filter", [HOLD_GROUP] = "group", [HOLD_CASE] = "case", [HOLD_SUBJECT] = "about"};
 
-static enum err filter_check(struct client *client, struct bytes text) {
-    struct filter_problem problem = {0};
-    struct filter *filter = NULL;
-    enum err err = filter_parse(&filter, text, &problem);
-    if (err != OK)
-        return server_refuse_as(client, err, "filter.invalid", WITH(line, problem.line), WITH(column, problem.column),
-                                WITH(why, problem.text));
-    if (filter_asks_score(filter)) err = server_refuse(client, ERR_DENIED, "a standing hold cannot rest on a score, which changes");
-    filter_free(filter);
+static enum err filter_allowed(struct engine *engine, struct client *client, struct bytes text) {
+    struct selection selection;
+    enum err err = selection_read(&selection, engine, client, &(struct selector){.filter = text});
+    if (selection_asks_score(&selection))
+        err = server_refuse(client, ERR_DENIED, "a standing hold cannot rest on a score, which changes");
+    selection_free(&selection);
     return err;
 }
 
@@ -44,7 +41,7 @@ enum err standing_set(struct engine *engine, struct client *client, const struct
     hold.what = ask->what;
     hold.order = ask->order;
     hold.since_ms = engine_wall_ms(engine);
-    if (ask->scope == HOLD_FILTER) err = filter_check(client, ask->what);
+    if (ask->scope == HOLD_FILTER) err = filter_allowed(engine, client, ask->what);
     if (ask->scope == HOLD_CASE) err = case_asked(engine, client, ask->what, &file);
     if (ask->scope == HOLD_GROUP && groups_named(engine, ask->what, &group) != OK)
         return server_refuse(client, ERR_NOT_FOUND, "no single group has that name: `comity group list` shows names and ids");

@@ -38,9 +38,6 @@ struct misp_view {
     uint64_t filters;
     struct scope scope;
     unsigned kinds; /* the kinds of values that the reader asks for, as bits of enum observable_kind; 0: all */
-    bool from_set;
-    uint8_t from[AGENCY_ID_BYTES];
-    char type[ITEM_TYPE_BYTES_MAX + 1]; /* the object type that the reader asks for; "": all types */
 };
 
 /* The catalogue's record of one MISP attribute that was offered to readers. */

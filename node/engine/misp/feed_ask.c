@@ -8,7 +8,6 @@
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/document_map.h"
-#include "node/engine/runtime/carried.h"
 
 #include <string.h>
 
@@ -48,18 +47,17 @@ enum err misp_view_read(struct misp_view *out, struct engine *engine, struct cli
     struct subscription *subscription = NULL;
     const bool login = client->principal.role == BY_LOGIN, token = client->principal.role == BY_TOKEN;
     unsigned labels = selection_labels(token ? TLP_AMBER_STRICT : TLP_RED);
-    *out = (struct misp_view){.of_export = login, .scope.any = true, .kinds = choice->kinds, .from_set = choice->author.size > 0};
+    *out = (struct misp_view){.of_export = login, .scope.any = true, .kinds = choice->kinds};
     if (token && !schema_empty(misp_choice_schema(), choice))
         return server_refuse(client, ERR_DENIED, "a token's feed has all that the token may see");
     if (!principal_narrow(&client->principal, &(struct principal_view){POLICY_LIST, &labels, &out->scope}))
         return server_refuse(client, ERR_DENIED, PRINCIPAL_NOTHING);
     if (choice->subscription.size > 0 && !principal_takes(engine, client, choice->subscription, POLICY_LIST))
         return server_refuse(client, ERR_DENIED, PRINCIPAL_NOTHING);
-    if (out->from_set && !carried_author_of_name(engine, choice->author, out->from))
-        return server_refuse(client, ERR_NOT_FOUND, "no agency is pinned under that name; `comity trust list` shows who is");
-    if (choice->type.size > 0) memcpy(out->type, choice->type.data, choice->type.size);
     enum err err = choice->subscription.size > 0 ? selection_subscription(engine, client, choice->subscription, &subscription) : OK;
-    if (err == OK) err = selection_read(&out->selection, client, subscription, choice->filter);
+    const struct selector selector = {subscription, choice->filter, choice->type,
+                                      choice->author.size > 0 ? choice->author : bytes_of(NULL, 0), .exit = POLICY_LIST};
+    if (err == OK) err = selection_read(&out->selection, engine, client, &selector);
     if (err != OK) return err;
     out->reads = labels;
     out->selection.labels &= labels & selection_labels(choice->tlp_max);

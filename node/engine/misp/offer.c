@@ -95,8 +95,6 @@ bool offer_shown(struct offer *offer) {
     const struct object_view *object = &offer->object.view;
     struct web_facts facts;
     if (object->item.revoked || !export_carries_values(object->item.type)) return false;
-    if (view->from_set && memcmp(view->from, object->author, AGENCY_ID_BYTES) != 0) return false;
-    if (view->type[0] && !bytes_equal_text(object->item.type, view->type)) return false;
     offer->timed = offer->timed || object_timed(view, object);
     if (!sight_allows(&offer->sight, object) || !selection_matches(&view->selection, &offer->sight, object)) return false;
     /* The text must be a JSON object with the item's id and type. The first reading can tell that, and spares a second one. */

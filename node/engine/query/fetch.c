@@ -494,7 +494,8 @@ enum err fetch_ask(struct engine *engine, struct client *client, const struct fr
         question.subscription.size > 0 ? selection_subscription(engine, client, question.subscription, &subscription) : OK;
     if (err != OK) return err;
     if (!narrow(engine, client, &question, subscription)) return server_refuse(client, ERR_DENIED, PRINCIPAL_NOTHING);
-    err = selection_read(&take->selection, client, subscription, question.filter);
+    err = selection_read(&take->selection, engine, client,
+                         &(struct selector){subscription, question.filter, .continues = question.at.cursor > 0});
     if (err != OK) return err;
     if (question.kind == FETCH_KIND_HOOK && take->selection.asked) {
         take->selection.asked_names = group_owner_hook(question.who, question.filter);
@@ -509,7 +510,7 @@ enum err fetch_test(struct engine *engine, struct client *client, uint64_t tag, 
     uint64_t last = last_cursor(engine);
     *take = (struct fetch_state){.test = true, .limit = limit, .exit = POLICY_LOCAL, .scope.any = true};
     server_later(client, tag, NULL);
-    enum err err = selection_read(&take->selection, client, subscription, text);
+    enum err err = selection_read(&take->selection, engine, client, &(struct selector){subscription, .filter = text});
     if (err != OK) return err;
     if (subscription) take->exit = subscription->exit;
     snprintf(take->who, sizeof take->who, "test");

@@ -97,7 +97,7 @@ static void claim_send(struct listed_reply *reply, struct verdict_reader *reader
     struct engine *engine = reader->engine;
     const struct item *item = &claims->view.item;
     uint8_t reasons[ITEM_OBSERVABLES_MAX];
-    bool listed[ITEM_OBSERVABLES_MAX], any = false, printed = false;
+    bool listed[ITEM_OBSERVABLES_MAX] = {0}, any = false, printed = false;
     struct object_view whole;
     struct web_facts facts;
     const bool pair = reply->format->pairs && item->observable_count > 0 && claim_says(&claims->claim, 0) == VERDICT_CONJUNCTION;
@@ -225,7 +225,8 @@ static enum err begin(struct listed_reply *reply, struct engine *engine, struct 
     if (!(principal->exits >> exit & 1) ||
         (subscription && !principal_takes(engine, client, ask->subscription, subscription->exit)))
         return server_refuse(client, ERR_DENIED, PRINCIPAL_NOTHING);
-    if ((err = selection_read(&reply->selection, client, subscription, ask->filter)) != OK) return err;
+    err = selection_read(&reply->selection, engine, client, &(struct selector){subscription, ask->filter, .exit = exit});
+    if (err != OK) return err;
     reply->selection.labels &= principal->scope.only ? principal->group_labels : principal->labels;
     const struct fetch_state terms = {.exit = exit, .selection = reply->selection, .scope = principal->scope};
     reply->terms = fetch_terms(engine, &terms, subscription) + reply->selection.own_names;

@@ -23,10 +23,12 @@ enum err people_ask_newest(struct engine *engine, struct client *client, const s
     struct selection selection;
     struct object_view view;
     struct sight sight;
+    struct verdict_reader reader;
     uint64_t shown = 0;
-    const enum err err = selection_read(&selection, client, NULL, ask->filter);
+    const enum err err = selection_read(&selection, engine, client, &(struct selector){.filter = ask->filter});
     if (err != OK) return err;
     words_read(&words, ask->words);
+    verdict_reader_of(&reader, engine, &client->principal);
     sight_of_person(&sight, engine, &client->principal);
     struct walk walk = {.engine = engine,
                         .depth = WALK_OBJECTS,
@@ -40,6 +42,7 @@ enum err people_ask_newest(struct engine *engine, struct client *client, const s
     while (shown < limit && walk_next(&walk, &view)) {
         if (!words_take(&words, &view.item) || !sight_allows(&sight, &view)) continue;
         if (!selection_matches(&selection, &sight, &view) || versions_superseded(engine, &view)) continue;
+        verdict_attach(&reader, sight_exit(&sight), &view, NULL);
         if (person_record_type(view.item.type))
             query_counted_answer(&sight, client, frame->tag, &view); /* with the alerts about the person */
         else

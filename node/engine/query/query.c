@@ -121,14 +121,6 @@ void query_feed_end(struct engine *engine, struct client *client) {
     feed_look(engine, client, " ended");
 }
 
-/* Is `type` a kind of value, such as "domain", rather than an object type? As a type it would match nothing, and an export would
-   write an empty file for a firewall. */
-static bool is_kind_of_value(struct bytes type) {
-    for (int kind = 1; kind < OBSERVABLE_KIND_COUNT; kind++)
-        if (kind != OBSERVABLE_URL && bytes_equal_text(type, observable_kind_name((enum observable_kind)kind))) return true;
-    return false;
-}
-
 enum err query_feed(struct engine *engine, struct client *client, const struct frame *frame) {
     struct feed_state *feed = &query_client_of(client)->feed;
     const struct ask_feed *ask = frame->record;
@@ -139,25 +131,18 @@ enum err query_feed(struct engine *engine, struct client *client, const struct f
                              "no object here has the number %llu: it comes from another node or an earlier store. Start without "
                              "it; with --withdrawn a position identifies its node",
                              (unsigned long long)ask->after);
-    if (is_kind_of_value(ask->type))
-        return server_refuse(client, ERR_RANGE,
-                             "%.*s is a kind of value, not an object type: ask with --filter 'kind = %.*s' instead of --type",
-                             (int)ask->type.size, (const char *)ask->type.data, (int)ask->type.size, (const char *)ask->type.data);
     *feed = (struct feed_state){.tag = frame->tag,
                                 .after = ask->after,
                                 .follow = ask->follow,
-                                .from_set = ask->author.data != NULL,
                                 .limit = ask->limit,
                                 .exit = ask->exit ? ask->exit : POLICY_LOCAL,
                                 .rules = ask->rules,
                                 .tlp_max = ask->tlp_max};
-    if (feed->from_set && !carried_author_of_name(engine, ask->author, feed->from))
-        return server_refuse_as(client, ERR_NOT_FOUND, "author.unknown");
     struct subscription *subscription = NULL;
     enum err err = ask->subscription.size > 0 ? selection_subscription(engine, client, ask->subscription, &subscription) : OK;
-    if (err == OK) err = selection_read(&feed->selection, client, subscription, ask->filter);
+    const struct selector selector = {subscription, ask->filter, ask->type, ask->author, .exit = feed->exit};
+    if (err == OK) err = selection_read(&feed->selection, engine, client, &selector);
     if (err != OK) return err;
-    if (ask->type.size) memcpy(feed->type, ask->type.data, ask->type.size);
     feed->active = true;
     if (feed->exit == POLICY_BLOCKING) neverblock_fresh(engine);
     /* The ledger records the feed when it begins, since it may run for a long time, and again with its count when it ends. */
@@ -167,8 +152,6 @@ enum err query_feed(struct engine *engine, struct client *client, const struct f
 }
 
 static bool feed_takes(struct feed_state *feed, const struct sight *sight, const struct object_view *view) {
-    if (feed->from_set && memcmp(feed->from, view->author, AGENCY_ID_BYTES) != 0) return false;
-    if (feed->type[0] && !bytes_equal_text(view->item.type, feed->type)) return false;
     if (feed->tlp_max != TLP_NONE && view->item.tlp > feed->tlp_max) return false;
     if (feed->rules != RULE_NONE && !rule_gate_passes(sight->engine, view, (enum rule_language)feed->rules)) return false;
     if (!selection_label(&feed->selection, view->item.tlp) || !selection_matches(&feed->selection, sight, view)) return false;
@@ -198,8 +181,6 @@ static bool feed_turn(struct verdict_reader *reader, struct client *client) {
     sight_open(&sight, engine, feed->exit, feed->selection.labels, NULL);
     struct plan plan = {.filters = {feed->selection.own, feed->selection.asked},
                         .now_ms = sight.facts.context.now_ms,
-                        .types = &feed->type,
-                        .type_count = feed->type[0] != 0,
                         .valueless = feed->rules != RULE_NONE ? "indicator" : NULL};
     plan_walk(&plan, &walk);
     while (room && walk_next(&walk, &view)) {

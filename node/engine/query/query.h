@@ -29,9 +29,6 @@ struct feed_state {
     uint64_t withheld;     /* number of objects that were left out of this feed because the policy withholds them */
     struct stops stopped;  /* the values that were left out of this feed because a never-block list contains them */
     enum tlp tlp_max;
-    char type[ITEM_TYPE_BYTES_MAX + 1];
-    bool from_set;
-    uint8_t from[AGENCY_ID_BYTES];
     struct selection selection;
     /* before this feed continues, the node must have read what the indicators up to this cursor say about their values, so that the
        feed's verdicts are current; set by verdict_reader_turn */

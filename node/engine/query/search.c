@@ -43,7 +43,8 @@ static void ledger_tell(struct engine *engine, struct client *client, const stru
 }
 
 /* Returns how many objects it sent. The reply is no longer active if that was its last turn. */
-static uint64_t turn_take(struct engine *engine, struct client *client, const struct terms *terms) {
+static uint64_t turn_take(struct verdict_reader *reader, struct client *client, const struct terms *terms) {
+    struct engine *engine = reader->engine;
     struct search_reply *reply = search_reply_of(client);
     struct walk walk = {.engine = engine,
                         .depth = WALK_OBJECTS,
@@ -54,15 +55,13 @@ static uint64_t turn_take(struct engine *engine, struct client *client, const st
                         .past_damage = true,
                         .items_max = TURN_ITEMS};
     struct object_view view;
-    struct verdict_reader reader;
     struct sight sight = {0};
     uint64_t shown = 0;
-    verdict_reader_of(&reader, engine, &client->principal);
     if (reply->found.count > 0) sight_of_person(&sight, engine, &client->principal); /* most searches find nothing */
     while (walk_next(&walk, &view)) {
         if (!wanted(reply, terms, &view) || !sight_shows(&sight, &view)) continue;
         if (reply->count++ >= QUERY_CONSOLE_OBJECTS_MAX && reply->kind == SEARCH_CONSOLE) continue;
-        verdict_attach(&reader, sight_exit(&sight), &view, NULL);
+        verdict_attach(reader, sight_exit(&sight), &view, NULL);
         query_counted_answer(&sight, client, client->tag, &view);
         shown++;
     }
@@ -80,9 +79,11 @@ void search_pump(struct engine *engine, struct client *client) {
     const struct search_reply *reply = search_reply_of(client);
     struct pack_reader kept = pack_reader_of(bytes_of_buf(&reply->terms));
     struct terms terms = {0};
+    struct verdict_reader reader;
     if (!client_has_room(client)) return;
     while (terms.count < reply->term_count && ledger_asked_read(&terms.list[terms.count], &kept)) terms.count++;
-    const uint64_t shown = turn_take(engine, client, &terms);
+    verdict_reader_of(&reader, engine, &client->principal);
+    const uint64_t shown = turn_take(&reader, client, &terms);
     if (shown > 0) {
         ledger_tell(engine, client, &terms, shown);
         ledger_access_end(engine, client);
@@ -92,15 +93,13 @@ void search_pump(struct engine *engine, struct client *client) {
 
 /* A text that somebody typed has several readings, and also finds the objects of the cover that decides its verdict. A program that
    asks for one stored value gets only that. */
-static void verdict_make(struct engine *engine, struct client *client, struct terms *terms, struct cover *cover) {
+static void verdict_make(struct verdict_reader *reader, struct client *client, struct terms *terms, struct cover *cover) {
     struct search_reply *reply = search_reply_of(client);
-    struct verdict_reader reader;
-    verdict_reader_of(&reader, engine, &client->principal);
-    if (reply->found.count > 0) verdict_of_readings(&reader, terms->list, terms->count, &reply->verdict);
-    verdict_of_covers(&reader, terms->list[0], &reply->verdict, cover);
+    if (reply->found.count > 0) verdict_of_readings(reader, terms->list, terms->count, &reply->verdict);
+    verdict_of_covers(reader, terms->list[0], &reply->verdict, cover);
     if (cover->value.kind == 0 || terms->count == 1 || terms->count == LEDGER_MEANINGS_MAX) return;
     terms->list[terms->count++] = cover->value;
-    (void)!found_add(&reply->found, engine, cover->value); /* the reply ends in a read that has failed */
+    (void)!found_add(&reply->found, reader->engine, cover->value); /* the reply ends in a read that has failed */
 }
 
 static enum err begin(struct engine *engine, struct client *client, const struct frame *frame, struct terms *terms) {
@@ -108,9 +107,11 @@ static enum err begin(struct engine *engine, struct client *client, const struct
     enum err err = OK;
     for (size_t i = 0; i < terms->count && err != ERR_MEMORY; i++) err = found_add(&reply->found, engine, terms->list[i]);
     struct cover cover;
-    if (reply->kind != SEARCH_ID && terms->count > 0) verdict_make(engine, client, terms, &cover);
+    struct verdict_reader reader;
+    verdict_reader_of(&reader, engine, &client->principal);
+    if (reply->kind != SEARCH_ID && terms->count > 0) verdict_make(&reader, client, terms, &cover);
     server_later(client, frame->tag, NULL);
-    ledger_tell(engine, client, terms, turn_take(engine, client, terms));
+    ledger_tell(engine, client, terms, turn_take(&reader, client, terms));
     if (reply->active) reply->term_count = observables_list(&reply->terms, terms->list, terms->count).count;
     err = buf_result(&reply->terms);
     if (!reply->active || err != OK) search_left(engine, client);

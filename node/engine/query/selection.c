@@ -2,7 +2,9 @@
 
 #include "gossip/records/list_id.h"
 #include "node/engine/blocking/sight.h"
+#include "node/engine/query/selection_flaws.h"
 #include "node/engine/query/value_score.h"
+#include "node/engine/runtime/carried.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/policy/groups.h"
 
@@ -13,20 +15,37 @@ unsigned selection_labels(enum tlp tlp_max) {
     return labels;
 }
 
-static enum err filter_read(struct client *client, struct filter **out, struct bytes text) {
-    struct filter_problem problem;
-    enum err err = filter_parse(out, text, &problem);
-    if (err == OK || err == ERR_MEMORY) return err;
-    return server_refuse_as(client, err, "filter.invalid", WITH(line, problem.line), WITH(column, problem.column),
-                            WITH(why, problem.text));
+/* The filter is parsed alone first, so that an error has its place in the user's own text. */
+static enum err asked_read(struct filter **out, const struct engine *engine, const struct selector *selector, struct refusal *why) {
+    struct buf text = {0};
+    uint8_t id[AGENCY_ID_BYTES];
+    char digits[2 * AGENCY_ID_BYTES + 1];
+    enum err err = selector->filter.size > 0 ? filter_read(out, selector->filter, why) : OK;
+    if (err != OK || (selector->type.size == 0 && !selector->author.data)) return err;
+    if (*out && !filter_empty(*out))
+        buf_put_format(&text, "(%.*s\n)", (int)selector->filter.size, (const char *)selector->filter.data);
+    if (selector->type.size > 0) filter_and(&text, "type", "=", selector->type);
+    /* A filter ignores case, and two authors' names may differ in nothing else. */
+    const bool known = selector->author.data && carried_author_of_name(engine, selector->author, id);
+    if (known) hex_encode(digits, bytes_of(id, sizeof id));
+    filter_and(&text, "author", "=", known ? bytes_of_text(digits) : selector->author);
+    filter_free(*out);
+    *out = NULL;
+    err = text.failed ? ERR_MEMORY : filter_read(out, bytes_of_buf(&text), why);
+    buf_free(&text);
+    return err;
 }
 
-enum err selection_read(struct selection *out, struct client *client, const struct subscription *subscription, struct bytes text) {
-    enum err err = OK;
+enum err selection_read(struct selection *out, struct engine *engine, struct client *client, const struct selector *selector) {
+    const struct subscription *subscription = selector->subscription;
+    struct refusal why;
     *out = (struct selection){.labels = selection_labels(subscription ? subscription->tlp_max : TLP_NONE)};
     if (subscription) out->own_names = group_owner_subscription(subscription->number, subscription->created_ms);
-    if (subscription) err = filter_read(client, &out->own, bytes_of_text(subscription->filter));
-    if (err == OK && text.size > 0) err = filter_read(client, &out->asked, text);
+    enum err err = subscription ? filter_read(&out->own, bytes_of_text(subscription->filter), &why) : OK;
+    if (err == OK) err = asked_read(&out->asked, engine, selector, &why);
+    if (err != OK && err != ERR_MEMORY) err = server_refuse_with(client, err, &why);
+    if (err == OK && out->asked && !(selector->continues && client->principal.role == BY_LOGIN))
+        err = selection_flaws_check(engine, client, out->asked, selector->exit);
     if (err != OK) selection_free(out);
     return err;
 }

@@ -21,10 +21,17 @@ struct selection {
 
 /* Returns the bit set of all labels up to `tlp_max`; for TLP_NONE, of all labels. */
 unsigned selection_labels(enum tlp tlp_max);
-/* Parses the subscription's filter and the filter `text`; with neither, everything is selected. On an error, the client is told
-   what is wrong with the filter. */
-enum err selection_read(struct selection *out, struct client *client, const struct subscription *subscription,
-                        struct bytes text) MUST_USE;
+/* What a request selects by. Every member may be zero. */
+struct selector {
+    const struct subscription *subscription;
+    struct bytes filter;
+    struct bytes type, author; /* of flags; they become tests of the filter */
+    enum policy_exit exit;     /* what the objects are for */
+    bool continues;            /* a consumer goes on with what it asked for before */
+};
+/* The one way from a request's words to a selection. On an error, the client is told what is wrong (selection_flaws.h). */
+enum err selection_read(struct selection *out, struct engine *engine, struct client *client,
+                        const struct selector *selector) MUST_USE;
 void selection_free(struct selection *selection);
 
 /* Do the filters match the object? The label is checked separately. If a filter tests a score, it is made of the objects in

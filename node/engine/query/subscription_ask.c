@@ -112,7 +112,7 @@ enum err subscription_ask_add(struct engine *engine, struct client *client, cons
                              SUBSCRIPTION_NAME_BYTES_MAX);
     if (!principal_takes(engine, client, ask->name, ask->exit))
         return server_refuse(client, ERR_DENIED, "this client may not create a subscription of this name");
-    enum err err = selection_read(&selection, client, NULL, ask->filter);
+    enum err err = selection_read(&selection, engine, client, &(struct selector){.filter = ask->filter});
     if (err != OK) return err;
     selection_free(&selection);
     if (made_before(engine, ask)) return answer(engine, client, frame, made_before(engine, ask));

@@ -1,5 +1,5 @@
-/* The verdict on a value that somebody asks about, for `search`, the console and the API: what the exports do to it. They also hit a
-   value through a *cover*: a domain above a name, a URL's host, or the same URL without its query. */
+/* The verdict on a value that somebody asks about, for `search`, the console and the API: what the exports do to it. They also
+   hit a value through a *cover*: a domain above a name, a URL's host, or the same URL without its query. */
 #include "node/control/bodies.h"
 #include "node/control/requests_objects.h"
 #include "node/control/verdict_told.h"

@@ -42,7 +42,8 @@ static bool item_look(void *context, const struct item *item, const struct outbo
 enum err waiting_ask(struct engine *engine, struct client *client, const struct frame *frame) {
     struct finding finding = {.client = client, .tag = frame->tag};
     uint64_t none;
-    enum err err = selection_read(&finding.selection, client, NULL, ((const struct ask_name *)frame->record)->name);
+    enum err err = selection_read(&finding.selection, engine, client,
+                                  &(struct selector){.filter = ((const struct ask_name *)frame->record)->name});
     if (err != OK) return err;
     if (selection_asks_score(&finding.selection)) {
         selection_free(&finding.selection);

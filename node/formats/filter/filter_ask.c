@@ -6,8 +6,7 @@
 #include <string.h>
 #include <strings.h>
 
-#define ID_DIGITS_MIN 8  /* of an agency's or a group's id */
-#define SCORED_MAX    16 /* values of an object whose score is asked for */
+#define SCORED_MAX 16 /* values of an object whose score is asked for */
 
 struct question {
     struct filter *filter;
@@ -18,19 +17,18 @@ static enum filter_verdict verdict(bool taken) { return taken ? FILTER_YES : FIL
 
 /* --- what is compared --- */
 
-static bool text_same(struct bytes small, struct bytes text) {
+bool filter_text_same(struct bytes small, struct bytes text) {
     return small.size == text.size &&
            (text.size == 0 || strncasecmp((const char *)small.data, (const char *)text.data, text.size) == 0);
 }
 
 static bool text_fits(const struct filter_node *node, const struct filter_value *value, struct bytes text) {
     bool like = node->sign == SIGN_LIKE || node->sign == SIGN_UNLIKE;
-    return like ? filter_glob(value->text, text) : text_same(value->text, text);
+    return like ? filter_glob(value->text, text) : filter_text_same(value->text, text);
 }
 
-/* The first digits of an id in hexadecimal. */
-static bool id_begins(struct bytes digits, const uint8_t *id, size_t id_bytes) {
-    if (!id || digits.size < ID_DIGITS_MIN || digits.size > 2 * id_bytes) return false;
+bool filter_id_begins(struct bytes digits, const uint8_t *id, size_t id_bytes) {
+    if (!id || digits.size < FILTER_ID_DIGITS_MIN || digits.size > 2 * id_bytes) return false;
     for (size_t i = 0; i < digits.size; i++) {
         unsigned nibble = i % 2 == 0 ? id[i / 2] >> 4 : id[i / 2] & 15;
         if (digits.data[i] != (uint8_t) "0123456789abcdef"[nibble]) return false;
@@ -127,7 +125,7 @@ static bool grades_fit(const struct marks *marks, enum filter_sign sign, const s
     static const char *const sources[] = {"ABCDE F", "ABC X", "123 "}, *const informations[] = {"12345 6", "1234 ", "ABCDE "};
     for (size_t i = 0; i < marks->grade_count; i++) {
         const struct marks_grade *grade = &marks->grades[i];
-        if (!text_same(value->text, grade->scheme)) continue;
+        if (!filter_text_same(value->text, grade->scheme)) continue;
         if (grade_part_fits(sign, sources[value->number], value->source, grade->source) &&
             grade_part_fits(sign, informations[value->number], value->information, grade->information))
             return true;
@@ -154,10 +152,10 @@ static bool fits(struct question *question, const struct filter_node *node, cons
     case FILTER_TLP: return number_fits(node->sign, item->tlp, value->number);
     case FILTER_PAP: return number_fits(node->sign, marks_of(question)->pap, value->number);
     case FILTER_AUTHOR:
-        return text_fits(node, value, subject->author) || id_begins(value->text, subject->author_id, AGENCY_ID_BYTES);
+        return text_fits(node, value, subject->author) || filter_id_begins(value->text, subject->author_id, AGENCY_ID_BYTES);
     case FILTER_GROUP:
         return (subject->group.size > 0 && text_fits(node, value, subject->group)) ||
-               id_begins(value->text, marks_of(question)->group.data, marks_of(question)->group.size);
+               filter_id_begins(value->text, marks_of(question)->group.data, marks_of(question)->group.size);
     case FILTER_LABEL: return labels_fit(question, node, value);
     case FILTER_NAME:
         text = text_of(question);
@@ -239,15 +237,15 @@ static const struct filter_node *required(const struct filter *filter, enum filt
     return NULL;
 }
 
-static bool asks(const struct filter *filter, enum filter_field field) {
+bool filter_asks(const struct filter *filter, enum filter_field field) {
     for (size_t i = 1; i <= filter->node_count; i++)
         if (filter->nodes[i].kind == FILTER_TEST && filter->nodes[i].field == field) return true;
     return false;
 }
 
-bool filter_asks_group(const struct filter *filter) { return asks(filter, FILTER_GROUP); }
-bool filter_asks_age(const struct filter *filter) { return asks(filter, FILTER_AGE) || asks(filter, FILTER_SCORE); }
-bool filter_asks_score(const struct filter *filter) { return asks(filter, FILTER_SCORE); }
+bool filter_asks_group(const struct filter *filter) { return filter_asks(filter, FILTER_GROUP); }
+bool filter_asks_age(const struct filter *filter) { return filter_asks(filter, FILTER_AGE) || filter_asks(filter, FILTER_SCORE); }
+bool filter_asks_score(const struct filter *filter) { return filter_asks(filter, FILTER_SCORE); }
 
 bool filter_requires_id(const struct filter *filter, struct bytes *id) {
     const struct filter_node *node = required(filter, FILTER_ID);

@@ -9,8 +9,9 @@
 #include "node/formats/json/jsonwalk.h"
 #include "node/formats/values/observable.h"
 
-#define FILTER_VALUES_MAX 1024 /* in all lists of a filter */
-#define FILTER_LABELS_MAX 128  /* of an object, that are looked at */
+#define FILTER_VALUES_MAX    1024 /* in all lists of a filter */
+#define FILTER_ID_DIGITS_MIN 8    /* of an agency's or a group's id */
+#define FILTER_LABELS_MAX    128  /* of an object, that are looked at */
 
 enum filter_field {
     FILTER_KIND,
@@ -118,6 +119,12 @@ bool filter_value_read(struct filter_value *out, enum filter_field field, enum f
                        struct arena *arena, const char **possible);
 /* Does the pattern (small letters, `*` and `?`) fit all of the text, whatever the case of its letters? Work is bounded by the product. */
 bool filter_glob(struct bytes pattern, struct bytes text);
+
+/* --- filter_ask.c --- */
+bool filter_asks(const struct filter *filter, enum filter_field field);
+bool filter_text_same(struct bytes small, struct bytes text);
+/* Are these the first digits of the id, in hexadecimal? `id` may be null. */
+bool filter_id_begins(struct bytes digits, const uint8_t *id, size_t id_bytes);
 
 /* --- filter_set.c --- */
 /* Makes the sets of a filter that has been parsed. False: out of memory. */

@@ -280,7 +280,7 @@ static enum err term_add(const struct reading *reading, struct misp_term term) {
     return OK;
 }
 
-/* MISP reads "a&&b" as a list, and zeekjs-misp joins types by commas. A URL or a command line may contain either, and stays whole. */
+/* MISP reads "a&&b" as a list, and zeekjs-misp joins types by commas. A URL or command line stays whole. */
 static enum err joined_read(const struct reading *reading, const struct jsontree_node *node, struct misp_term term) {
     struct bytes rest = has_text(node) ? node->text : bytes_of(NULL, 0);
     const char *joint = term.filter == MISP_FILTER_TYPE && rest.size > 0 && memchr(rest.data, ',', rest.size) ? "," : "&&";

@@ -63,16 +63,8 @@ static const char *zone_problem(const char *text) {
 }
 
 static bool kind_read(struct yaml_tree *tree, const struct yaml_node *node, void *member) {
-    unsigned *kinds = member;
-    char known[YAML_LIST_BYTES] = "";
-    for (int kind = 1; kind < OBSERVABLE_KIND_COUNT; kind++) {
-        const char *name = observable_kind_name((enum observable_kind)kind);
-        yaml_list_add(known, ", ", name);
-        if (strcmp(name, node->text) != 0) continue;
-        *kinds |= EXPORT_KIND(kind);
-        return true;
-    }
-    return yaml_tree_refuse(tree, node, "\"%s\" is unknown; valid values: %s", node->text, known);
+    return filter_kinds_read(member, bytes_of_text(node->text)) ||
+           yaml_tree_refuse(tree, node, "\"%s\" is unknown; valid values: " FILTER_KINDS, node->text);
 }
 
 static bool gets_read(struct yaml_tree *tree, const struct yaml_node *node, void *member) {

@@ -128,7 +128,7 @@ static void page_end(struct page *page, uint64_t next, bool incomplete) {
     free(page);
 }
 
-/* Adds objects from before the cursor on, until the page has `limit` or the time is over. Returns where to go on; 0: nothing is left. */
+/* Adds objects from before the cursor on, until the page has `limit` or the time is over. Returns where to go on, or 0. */
 static uint64_t newest_add(struct api_call *call, struct page *page, struct ask_newest ask, uint64_t until_ms) {
     const uint64_t limit = ask.limit;
     uint64_t told[2] = {0}; /* how many were looked at; where to go on */

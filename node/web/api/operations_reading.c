@@ -90,7 +90,8 @@ static void look_up(struct api_call *call) {
 /* --- objects --- */
 
 static const struct api_field search_in_fields[] = {
-    TEXT("value", "An address also finds the networks that contain it.", "evil.example", .least = 1, .most = ITEM_VALUE_BYTES_MAX),
+    TEXT("value", "An address also finds the networks around it; a network or `*.name` also what is inside.", "evil.example",
+         .least = 1, .most = ITEM_VALUE_BYTES_MAX),
     {0},
 };
 SHAPE(search_in, "SearchInput", "A value to search for.");
@@ -241,7 +242,8 @@ static void dossier_get(struct api_call *call) {
 
 static const struct api_operation operations[] = {
     {"look_up", "POST", "/lookups", "Look up as many as 1,000 values",
-     "Gives each value's verdict, score and reasons. An address in a reported network has that network's verdict.",
+     "Gives each value's verdict, score and reasons. An address in a reported network has that network's verdict, and a name or "
+     "URL that of a reported domain above it.",
      .in = &lookup_in, .out = &lookup_out, .example = "{\"values\":[\"evil.example\",\"198.51.100.7\"]}", .make = look_up},
     {"search", "POST", "/searches", "Find the objects that have a value",
      "Lists at most 200. The value stands in the body, and so in no proxy's log.", .in = &search_in, .out = &api_object_page,

@@ -54,8 +54,8 @@ story story_alerts, story_tasks, story_requests, story_preservation, story_permi
     story_findings, story_cases, story_hits, story_police_data, story_quarantine;
 story story_agreements, story_signatures, story_introductions, story_new_nodes, story_preshared_keys, story_required_keys,
     story_followed_group, story_many_members, story_own_policy, story_places, story_full_lists;
-story story_certificates, story_tools, story_root_keys, story_clocks, story_backups, story_allowances, story_lists, story_damage,
-    story_absent_partner, story_absent_sibling, story_older_sibling, story_theft, story_restore, story_one_way;
+story story_certificates, story_tools, story_filters, story_root_keys, story_clocks, story_backups, story_allowances, story_lists,
+    story_damage, story_absent_partner, story_absent_sibling, story_older_sibling, story_theft, story_restore, story_one_way;
 story story_late_correction, story_unpinned_members, story_years, story_damaged_store, story_lost_log,
     story_restored_beside_a_sibling, story_restored_unknown, story_restored_admin, story_restored_outbox, story_forked_group,
     story_retired_sender, story_stolen_rights, story_two_histories, story_two_chains, story_surge;

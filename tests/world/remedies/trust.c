@@ -244,3 +244,12 @@ struct world *story_unpinned_members(void) {
     step(world, B, "group follow net --tlp-max amber");
     return world;
 }
+
+struct world *story_filters(void) {
+    struct world *world = world_open(2, 142);
+    step(world, A, "subscription add theirs --filter author=b");
+    step(world, A, "trust remove b");
+    waits(world, A, "filter.flawed", "theirs", "Correct the filter");
+    step(world, A, "subscription remove theirs");
+    return world;
+}

@@ -814,7 +814,7 @@ class Client(Connection):
 
     def look_up(self, *, values: list[str]) -> LookupPage:
         """Look up as many as 1,000 values. Gives each value's verdict, score and reasons. An address in a reported network has
-        that network's verdict."""
+        that network's verdict, and a name or URL that of a reported domain above it."""
         answer: LookupPage = self._call("POST", "/lookups", "", {}, {"values": values}, {})
         return answer
 

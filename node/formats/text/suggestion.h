@@ -10,7 +10,7 @@ struct suggestion {
     struct bytes typed;
     const char *best; /* the closest known word so far; null: none is close enough */
     size_t distance;  /* edit distance from `typed` to `best`: inserted, deleted, replaced and swapped letters */
-    char text[64];    /* " (did you mean 'best'?)", to be appended to a message; or "" */
+    char text[96];    /* " (did you mean 'best'?)", to be appended to a message; or "" */
 };
 
 /* Compares a known word with the mistyped one, and keeps it if it is the closest so far. `prefix` is printed before the suggested

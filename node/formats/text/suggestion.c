@@ -1,10 +1,10 @@
-#include "node/cmd/cli/suggestion.h"
+#include "node/formats/text/suggestion.h"
 
 #include <ctype.h>
 #include <stdio.h>
 #include <string.h>
 
-#define WORD_BYTES_MAX 32
+#define WORD_BYTES_MAX 64
 
 static size_t smaller(size_t a, size_t b) { return a < b ? a : b; }
 
@@ -17,7 +17,7 @@ static size_t distance_of(struct bytes typed, struct bytes word) {
                 steps[i][k] = i + k;
                 continue;
             }
-            size_t replaced = steps[i - 1][k - 1] + (tolower(typed.data[i - 1]) != word.data[k - 1]);
+            size_t replaced = steps[i - 1][k - 1] + (tolower(typed.data[i - 1]) != tolower(word.data[k - 1]));
             steps[i][k] = smaller(replaced, smaller(steps[i - 1][k], steps[i][k - 1]) + 1);
             if (i > 1 && k > 1 && typed.data[i - 1] == word.data[k - 2] && typed.data[i - 2] == word.data[k - 1])
                 steps[i][k] = smaller(steps[i][k], steps[i - 2][k - 2] + 1);
