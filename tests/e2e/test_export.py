@@ -91,7 +91,7 @@ def lists(place):
     """Plain list, hosts, CSV and Zeek: what stands in them, and what was left out and why."""
     node, wanted = prepared(place)
     path, report = export(node, "list")
-    flat = [value for values in GOOD.values() for value in values]
+    flat = [value.replace("//user@", "//") for values in GOOD.values() for value in values]
     lines = read(path).splitlines()
     check_equal(sorted(lines), sorted(set(flat + INSIDE)), "the list has what may be blocked, once each")
     for reason in set(BAD.values()):

@@ -62,6 +62,7 @@ ACCEPTED: dict[tuple[str, str, str], str] = {
         "--recall-missing on a plain list is a usage error now.",
     ("clusters/test_follow", "lines_stand_alone", "UTF-16 is refused as a whole"):
         "A stream with a byte order mark is read now.",
+    ("test_export", "lists", "the list has what may be blocked, once each"): "A list has a URL without its user now.",
     ("test_match", "logs", "who asks for a name below it hears of the listed one"):
         "`search` shows the domain's report and verdict now, in place of a hint.",
     ("test_match", "logs", "which is another one"): "A name below a reported domain is found now, as by `match`.",
