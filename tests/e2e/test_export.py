@@ -91,9 +91,9 @@ def lists(place):
     """Plain list, hosts, CSV and Zeek: what stands in them, and what was left out and why."""
     node, wanted = prepared(place)
     path, report = export(node, "list")
-    flat = [value.replace("//user@", "//") for values in GOOD.values() for value in values]
+    flat = [value for values in GOOD.values() for value in values]
     lines = read(path).splitlines()
-    check_equal(sorted(lines), sorted(set(flat + INSIDE)), "the list has what may be blocked, once each")
+    check_equal(sorted(lines), sorted({value.replace("//user@", "//") for value in flat + INSIDE}), "the list has what may be blocked, once each")
     for reason in set(BAD.values()):
         check_equal(report["left_out"].get(reason), list(BAD.values()).count(reason), "left out: %s" % reason)
     check_equal((report["left_out"].get("conjunction"), report["left_out"].get("revoked")), (1, 1), "no joined pattern, no revoked one")
