@@ -35,7 +35,9 @@ static const struct {
     {"YXR0YWNoZWR3b3Jk", GETS_DISCUSSIONS}, /* that file's content */
     {"taskword", GETS_TASKS},
     {"alertword", GETS_ALERTS},
-    {"waveword", GETS_ALERTS | GETS_PERSONAL}, /* without a subject, it may be about anybody */
+    {"waveword", GETS_ALERTS},
+    {"Prosename", GETS_ALERTS | GETS_PERSONAL},
+    {"scriptword", GETS_ALERTS | GETS_PERSONAL},
     {"hostword", GETS_ALERTS},
     {"dangerword", GETS_ALERTS | GETS_PERSONAL},
     {"reply.txt", GETS_REQUESTS},
@@ -65,6 +67,9 @@ static struct world *all_sent(uint64_t seed) {
     world_must(world, B, "alert send --to a --kind modus-operandi --text alertword --tlp green");
     world_must(world, B, "alert send --to a --kind warning --text waveword --tlp green");
     world_must(world, B, "alert send --to a --kind warning --text hostword --about wave.example --tlp green");
+    world_must(world, B,
+               "alert send --to a --kind warning --text 'It is run by Eva van Prosename.' --about run.example --tlp green");
+    world_must(world, B, "alert send --to a --kind warning --text 'scriptword: \u0639\u0644\u064a' --tlp green");
     world_must(world, B, "alert send --to a --kind warning --text dangerword --about 'Udo Armed' --tlp green");
     world_must(world, B, "request list --json");
     world_must(world, B, "request answer %s %s --file --text answerword", police_string(world, "id"),

@@ -88,18 +88,26 @@ static bool is_particle(struct bytes word) {
     return fold_find("van von de der den ten ter da di do dos del della la le al el bin ibn", text);
 }
 
-static void names_scan(const struct noting *noting, struct bytes text) {
+/* Finds the next name from *at on. Returns the number of its capitalised words; 0: there is none. */
+static size_t name_next(struct bytes text, size_t *at, struct bytes *out) {
     size_t begin = 0, end = 0, words = 0;
-    for (size_t at = 0; at <= text.size; at++) {
+    for (; *at <= text.size; ++*at) {
         bool capital;
-        const struct bytes word = word_next(text, &at, &capital);
-        if (capital && words++ == 0) begin = at - word.size;
-        if (capital) end = at;
-        if ((capital || is_particle(word)) && at < text.size && text.data[at] == ' ') continue;
-        const struct bytes name = bytes_of(text.data + begin, end - begin);
-        if (words > 1 && name.size <= NAME_BYTES && !is_wanted(noting, name, words)) other_add(noting, name);
+        const struct bytes word = word_next(text, at, &capital);
+        if (capital && words++ == 0) begin = *at - word.size;
+        if (capital) end = *at;
+        if ((capital || is_particle(word)) && *at < text.size && text.data[*at] == ' ') continue;
+        if (words > 1) break;
         words = 0;
     }
+    *out = bytes_of(text.data + begin, end - begin);
+    return words;
+}
+
+static void names_scan(const struct noting *noting, struct bytes text) {
+    struct bytes name;
+    for (size_t at = 0, words; (words = name_next(text, &at, &name)) > 0; at++)
+        if (name.size <= NAME_BYTES && !is_wanted(noting, name, words)) other_add(noting, name);
 }
 
 /* --- the object --- */
@@ -144,6 +152,26 @@ void mentions_of(struct mentions *out, const struct person_wanted *wanted, const
     out->text.size = MENTIONS_TEXT_BYTES;
     while (out->text.size > 0 && (out->text.data[out->text.size] & 0xc0) == 0x80) out->text.size--;
     buf_put_text(&out->text, "…");
+}
+
+static bool has_caseless_letter(struct bytes text) {
+    ucs4_t letter;
+    for (size_t at = 0; at < text.size;) {
+        at += (size_t)u8_mbtouc(&letter, text.data + at, text.size - at);
+        if (uc_is_general_category(letter, UC_OTHER_LETTER)) return true;
+    }
+    return false;
+}
+
+bool mentions_anybody(struct bytes json) {
+    struct buf prose = {0};
+    struct bytes name;
+    size_t at = 0;
+    prose_read(&prose, json);
+    const struct bytes text = bytes_of_buf(&prose);
+    const bool names = prose.failed || (text.size > 0 && (name_next(text, &at, &name) > 0 || has_caseless_letter(text)));
+    buf_free(&prose);
+    return names;
 }
 
 void mentions_free(struct mentions *mentions) {

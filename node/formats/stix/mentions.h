@@ -23,4 +23,7 @@ struct mentions {
 void mentions_of(struct mentions *out, const struct person_wanted *wanted, const struct item *item, struct bytes words);
 void mentions_free(struct mentions *mentions);
 
+/* May the running text of this object's JSON name somebody? Always if it is in a script without capitals, or cannot be read. */
+bool mentions_anybody(struct bytes json);
+
 #endif

@@ -6,6 +6,7 @@
 #include "node/formats/json/jsonpick.h"
 #include "node/formats/stix/about.h"
 #include "node/formats/stix/comment.h"
+#include "node/formats/stix/mentions.h"
 #include "node/formats/stix/message.h"
 #include "node/formats/stix/references.h"
 #include "node/formats/stix/request_object.h"
@@ -49,12 +50,13 @@ static bool technical_value(struct bytes text) {
     return found;
 }
 
-/* The kind "warning" serves for dangerous persons and for waves of attacks alike. No program can tell whether its text names
-   somebody, so only a subject that is no person shows it to be of the latter sort. */
+/* The kind "warning" serves for dangerous persons and for waves of attacks alike. A tool that was given alerts must not miss the
+   latter, so here the marks, the subject and a name in the text tell. */
 static bool warns_of_no_person(const struct item *item) {
     uint8_t room[ITEM_VALUE_BYTES_MAX];
     if (!is_a(item, ALERT_TYPE) || !jsonpick_has(item->text, "alert_kind", "warning") || marked_personal(item)) return false;
-    if (!jsonpick_exists(item->text, "about")) return false;
+    if (mentions_anybody(item->text)) return false;
+    if (!jsonpick_exists(item->text, "about")) return true;
     const struct bytes about = about_text(item, room);
     return references_is_id(about) ? !person_record_type(stixid_type(about)) : technical_value(about);
 }
