@@ -30,8 +30,8 @@ enum outcome own_object_about_check(const struct invocation *invocation) {
     if (about.size > ITEM_VALUE_BYTES_MAX)
         command_fail(invocation, OUTCOME_SUCCESS, "note: --about is too long to be tied to a person: give a record's id");
     else if (about.size > 0 && !name_split_birth(about, &name, &born))
-        command_fail(invocation, OUTCOME_SUCCESS,
-                     "note: the date in --about can be read in two ways, so no check of a person finds it: write YYYY-MM-DD");
+        return command_usage(
+            invocation, "the date in --about can be read in two ways, so no check of a person would find it: write YYYY-MM-DD");
     return OUTCOME_SUCCESS;
 }
 

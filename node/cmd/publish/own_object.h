@@ -11,7 +11,7 @@
 /* Derives the UUID for an object that a command creates, from this agency's id, the object's text (`words`) and the time. */
 enum outcome own_object_id(const struct invocation *invocation, struct bytes words, uint64_t now_ms,
                            char out[static UUID_CHARS + 1]) MUST_USE;
-/* Checks --about, if it is given, and notes a subject that no check of a person could find. */
+/* Checks --about, if it is given, so that a check of a person can find the subject. */
 enum outcome own_object_about_check(const struct invocation *invocation) MUST_USE;
 /* Begins the object with its type, its id and its timestamps. Further properties and json_out_object_end follow. */
 void own_object_begin(struct json_out *json, const char *type, const char *uuid, uint64_t now_ms);

@@ -149,6 +149,8 @@ static void test_correction_names_and_mends_the_rest(void **state) {
     record_publish(world, TO_B);
     const char *alert = alert_send(world, NAME " 1979-06-21", TO_B);
     world_must(world, A, "alert send --kind warning --text 'Arrest " NAME ", born 21.06.1979, at dawn' " TO_B);
+    assert_int_equal(world_ask(world, A, "alert send --kind wanted --text Arrest --about '" NAME " 03/04/1979' " TO_B), 2);
+    assert_non_null(strstr(world_blamed(world), "two ways"));
     world_must(world, A, "alert send --kind missing --text '" NAME ", born 1966-01-30' " TO_B);
     world_must(world, A, "request send --to b --kind context --about '" NAME " 1979-06-21'");
     world_must(world, A, "case open Wren " GROUNDS);
