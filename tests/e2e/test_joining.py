@@ -227,7 +227,7 @@ def counted(place):
 
 @story
 def name_gives_no_rights(place):
-    """A guest of `invite --yes` that calls itself by a name of the policy, or by that of a token's recipient, waits for a person."""
+    """A guest of `invite --yes` that calls itself by a name of the policy or of a token's recipient waits for a person."""
     host, gone = place.mesh("host.example", "gone.example", start=False)
     place_policy(host, "version: 1\nagencies: {police.example: {police: yes}}\n")
     place.start(host, link=False)

@@ -1,6 +1,6 @@
 /* notified_hosts: the hosts, names and accounts that this agency has told its members about. They are victims, and must not be
-   published as attackers (holding.h). The table also has all values in partners' findings. Findings have no values for the store's index, so memory has this one.
-   node/engine/notify/host_index.c keeps it current. */
+   published as attackers (holding.h). The table also has all values in partners' findings. Findings have no values for the store's
+   index, so memory has this one. node/engine/notify/host_index.c keeps it current. */
 #ifndef NODE_NOTIFIED_HOSTS_H
 #define NODE_NOTIFIED_HOSTS_H
 
