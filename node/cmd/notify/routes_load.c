@@ -1,8 +1,8 @@
 /* comity notify load: fills a group's routing table from files. */
 #include "node/cmd/cli/client.h"
 #include "node/cmd/cli/print.h"
-#include "node/cmd/cli/textfile.h"
 #include "node/cmd/notify/routes.h"
+#include "node/cmd/publish/source.h"
 #include "node/control/requests_routing.h"
 #include "node/formats/reports/route_file.h"
 
@@ -16,17 +16,19 @@
 #define PIECE_BYTES    (256 * 1024)
 
 static enum outcome text_read(const struct invocation *invocation, const char *path, struct buf *out) {
-    struct textfile file = {.fd = open(path, O_RDONLY | O_CLOEXEC),
-                            .bytes_max = FILE_BYTES_MAX,
-                            .encoding_name = command_value(invocation, "encoding")};
-    if (file.fd < 0) return command_fail(invocation, OUTCOME_USAGE, "%s: %s", path, strerror(errno));
+    const int fd = open(path, O_RDONLY | O_CLOEXEC);
+    struct source source;
+    uint8_t piece[16384];
+    ssize_t size = 0;
+    if (fd < 0) return command_fail(invocation, OUTCOME_USAGE, "%s: %s", path, strerror(errno));
     buf_init(out, FILE_BYTES_MAX);
-    const enum err err = textfile_read_all(&file, out);
-    const enum outcome outcome =
-        err == OK ? OUTCOME_SUCCESS
-                  : command_fail(invocation, OUTCOME_REFUSED, "%s: %s", path, file.reason[0] ? file.reason : err_text(err));
-    close(file.fd);
-    textfile_close(&file);
+    const enum err err = source_open(&source, fd, bytes_of(NULL, 0), invocation);
+    while (err == OK && !out->failed && (size = source_read(&source, piece, sizeof piece)) > 0)
+        buf_put(out, bytes_of(piece, (size_t)size));
+    const char *why = err != OK ? source.reason : size < 0 ? err_text(ERR_IO) : out->failed ? "it has more than 128 MB" : NULL;
+    const enum outcome outcome = why ? command_fail(invocation, OUTCOME_REFUSED, "%s: %s", path, why) : OUTCOME_SUCCESS;
+    if (err == OK) source_close(&source);
+    close(fd);
     return outcome;
 }
 

@@ -12,6 +12,7 @@
 
 /* The next line that has more than a comment. */
 static bool line_next(struct bytes *line, struct bytes *text, size_t *number) {
+    if (bytes_begins(*text, "\xef\xbb\xbf")) *text = bytes_of(text->data + 3, text->size - 3);
     while (fields_line(line, text, number)) {
         *line = bytes_trimmed_of(fields_split(line, '#'), " \t\r");
         if (line->size > 0) return true;

@@ -6,6 +6,7 @@
 #include "node/formats/table/column.h"
 #include "node/formats/text/advice.h"
 #include "node/formats/text/blanks.h"
+#include "node/formats/text/encoding.h"
 #include "node/formats/text/fold.h"
 
 #include <ctype.h>
@@ -17,15 +18,15 @@
 
 enum role { UNKNOWN, NONE, ENTRY, CHOSEN_ENTRY, LAST, LENGTH, HOLDER, MEMBER, CHOSEN_MEMBER };
 
+static const char ENTRY_WORDS[] =
+    "entry entries scope resource resources network networks net netblock prefix prefixes cidr range ranges subnet ip ips ipv4 "
+    "ipv6 address addresses inetnum as asn asns domain domains country countries cc netz netze netzwerk land";
 /* A column has a role if its name has one of these words, and otherwise only fillers and the words of an entry. */
-static const char *const WORDS[] = {
-    [ENTRY] =
-        "entry entries scope resource resources network networks net netblock prefix prefixes cidr range ranges subnet ip ips ipv4 "
-        "ipv6 address addresses inetnum as asn asns domain domains country countries cc netz netze netzwerk land",
-    [LAST] = "end last bis",
-    [LENGTH] = "mask netmask length bits",
-    [HOLDER] = "name organisation organization org owner holder constituent partner provider",
-    [MEMBER] = "member agency team cert csirt recipient mitglied empfänger"};
+static const char *const WORDS[] = {[ENTRY] = ENTRY_WORDS,
+                                    [LAST] = "end last bis",
+                                    [LENGTH] = "mask netmask length bits",
+                                    [HOLDER] = "name organisation organization org owner holder constituent partner provider",
+                                    [MEMBER] = "member agency team cert csirt recipient mitglied empfänger"};
 static const char FILLERS[] = "number numbers code block start first from von responsible or";
 
 struct rows {
@@ -34,8 +35,9 @@ struct rows {
     struct arena arena;
     enum role roles[CSV_COLUMNS_MAX];
     bool json, headed;
-    bool begun;   /* the table has given an entry */
-    bool swapped; /* without a header: the member stands first */
+    bool passed, taken; /* the file has a row without a header above it; a row with an entry */
+    bool begun;         /* the table has given an entry */
+    bool swapped;       /* without a header: the member stands first */
     /* The row at hand: */
     struct bytes cells[CSV_COLUMNS_MAX];
     size_t count;
@@ -91,7 +93,7 @@ static void roles_set(struct rows *rows, const struct bytes *names, size_t count
         rows->roles[i] = role_of(rows, i < count ? names[i] : bytes_of(NULL, 0), i);
 }
 
-static size_t count_of(struct bytes text, char sign) {
+static size_t count_of(struct bytes text, uint8_t sign) {
     size_t count = 0;
     for (size_t i = 0; i < text.size; i++) count += text.data[i] == sign;
     return count;
@@ -192,6 +194,10 @@ static void roles_guess(struct rows *rows, enum role *roles) {
         other = field_with(rows, UNKNOWN, one + 1);
     }
     if (entry || member || other == NO_FIELD) {
+        for (; other != NO_FIELD &&
+               (entry ? !fields_name_valid(rows->cells[one]) : kind_of(rows, rows->cells[one]) == ROUTE_KIND_COUNT);
+             other = field_with(rows, UNKNOWN, one + 1))
+            one = other;
         roles[one] = entry ? MEMBER : ENTRY;
         return;
     }
@@ -208,7 +214,8 @@ static void roles_guess(struct rows *rows, enum role *roles) {
 static enum err member_find(struct rows *rows, struct bytes name, uint32_t *out) {
     struct route_file *file = rows->file;
     name = blanks_off(fields_split(&name, '#'));
-    if (!fields_name_valid(name)) return refuse(rows, "give the member's name, as `comity group show` prints it");
+    if (!fields_name_valid(name))
+        return refuse(rows, "give the member's name, as `comity group show` prints it, or its column with --column NAME=member");
     for (*out = 0; *out < file->name_count && !bytes_equal_text(name, file->names[*out]);) ++*out;
     if (*out == ROUTE_FILE_MEMBERS_MAX) return refuse(rows, "the files name more members than a group can have");
     if (*out == file->name_count) memcpy(file->names[file->name_count++], name.data, name.size);
@@ -240,6 +247,7 @@ static enum err cells_take(struct rows *rows) {
     bool meant = false;
     memcpy(roles, rows->roles, rows->count * sizeof *roles);
     roles_guess(rows, roles);
+    rows->passed |= !rows->headed;
     for (size_t i = 0; i < rows->count; i++) {
         if (roles[i] > roles[member]) member = i;
         if (roles[i] == CHOSEN_ENTRY) wanted = CHOSEN_ENTRY;
@@ -252,6 +260,8 @@ static enum err cells_take(struct rows *rows) {
     if (kinds == 0 ||
         (kinds == 1u << ROUTE_KIND_COUNT && !meant && (!rows->begun || !named || bytes_begins_any_case(rows->cells[0], "total"))))
         return OK; /* a title, a heading or a sum */
+    if (!named && !meant && !rows->headed && rows->cells[0].size > 0 && memchr(rows->cells[0].data, ' ', rows->cells[0].size))
+        return OK; /* "2031 routes" */
     if (!named) return refuse(rows, "give an entry and a member, such as 192.0.2.0/24,NAME");
     const unsigned others = kinds & ~(1u << ROUTE_COUNTRY);
     if (wanted == ENTRY && (others & (others - 1)) != 0)
@@ -263,12 +273,13 @@ static enum err cells_take(struct rows *rows) {
         if (roles[i] == wanted && bytes_trimmed_of(rows->cells[i], "-").size > 0 &&
             (wanted == CHOSEN_ENTRY || others == 0 || kind_of(rows, rows->cells[i]) != ROUTE_COUNTRY))
             err = entries_add(rows, entry_whole(rows, i), number, ",;\r\n");
-    rows->begun = true;
+    rows->begun = rows->taken = true;
     return err;
 }
 
 /* Without a header a line may end in a comment, and have another separator than the rest. */
 static void line_split(struct rows *rows) {
+    struct route_scope scope;
     size_t filled = 0, only = 0;
     for (size_t i = 0; i < rows->count; i++) {
         struct bytes *cell = &rows->cells[i];
@@ -286,10 +297,25 @@ static void line_split(struct rows *rows) {
     const struct bytes entry = bytes_trimmed_of(bytes_of(line.data, at), ",;\" \t");
     const struct bytes name = bytes_trimmed_of(bytes_of(line.data + at, line.size - at), "\"");
     const bool names = role_named(entry) == ENTRY && role_named(name) >= HOLDER;
-    if (entry.size == 0 || !(names || is_like_entry(entry) || kind_of(rows, entry) != ROUTE_KIND_COUNT)) return;
+    if (entry.size == 0 || !(names || is_like_entry(entry) || route_scope_read(&scope, entry, &rows->arena))) return;
     rows->cells[0] = entry;
     rows->cells[1] = name;
     rows->count = 2;
+}
+
+/* An object whose keys have no role maps entries to members, or members to their entries. */
+static enum err record_take(struct rows *rows, const struct table_row *row) {
+    enum err err = OK;
+    for (size_t i = 0; i < row->count; i++)
+        if (rows->roles[i] != UNKNOWN) return cells_take(rows);
+    rows->roles[1] = UNKNOWN;
+    rows->count = 2;
+    for (size_t i = 0; err == OK && i < row->count; i++) {
+        rows->cells[0] = row->names[i];
+        rows->cells[1] = row->cells[i];
+        err = cells_take(rows);
+    }
+    return err;
 }
 
 static enum err on_row(void *context, const struct table_row *row) {
@@ -309,7 +335,7 @@ static enum err on_row(void *context, const struct table_row *row) {
     if (row->count == 0) return OK;
     if (row->first || rows->json) roles_set(rows, row->names, row->count);
     if (row->first) rows->begun = rows->headed = rows->swapped = false;
-    if (rows->json) return cells_take(rows);
+    if (rows->json) return record_take(rows, row);
     line_split(rows);
     if (!is_header(rows)) return cells_take(rows);
     roles_set(rows, rows->cells, rows->count);
@@ -337,9 +363,11 @@ static bool is_subject(void *context, struct bytes name) {
 
 enum err route_rows_read(struct route_file *file, struct bytes text) {
     const struct column_choices choices = {.rows = file->rows};
-    const struct bytes start = blanks_off(text);
+    struct encoding encoding = {0};
+    const struct bytes start = blanks_off(encoding_read(&encoding, bytes_of(text.data, MIN(text.size, 4096))));
     struct rows rows = {.file = file, .json = bytes_begins(start, "{") || bytes_begins(start, "[")};
     struct bytes name;
+    encoding_free(&encoding);
     for (size_t i = 0; i < file->column_count; i++)
         if (choice_read(file->columns[i], &name) == UNKNOWN)
             return route_file_refuse(file, bytes_of_text(file->columns[i]),
@@ -353,6 +381,8 @@ enum err route_rows_read(struct route_file *file, struct bytes text) {
                                       .skip = on_skip};
     const enum err err = row_reader_read(&rows.reader, intake_input_of(&text));
     if (err == ERR_SYNTAX) on_skip(&rows, &rows.reader.place, rows.reader.reason);
+    if (err == OK && rows.passed && !rows.taken)
+        on_skip(&rows, &(struct intake_place){0}, "no line has an entry and a member, such as 192.0.2.0/24,NAME");
     arena_free(&rows.arena);
     return file->problem[0] ? ERR_SYNTAX : err;
 }

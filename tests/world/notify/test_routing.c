@@ -112,6 +112,7 @@ static void test_files(void **state) {
         {"192.0.2.300,b\n", "routes.csv:1:"},
         {"AT,c\nDE,d\n", "d is no member of net"},
         {"# nothing\n", "no entry"},
+        {"Please log in\n", "no line has an entry"},
         {"ripencc|AT|ipv4|198.51.100.0|76", "cut short"},
         {"2|nro|1|3|19830705|20260101|+0000\niana|ZZ|asn|0|1|20140311|ietf|ietf|iana\n", "after 1 of the 3 records"},
         {"# Entries: 3\nAT,c\nDE,c\n", "announces 3 entries"},
@@ -125,9 +126,11 @@ static void test_files(void **state) {
     static const char *const forms[][2] = {
         {"sep=;\nOur members 2031;;\n\nNote;Member;IP range\nsee #4;b;192.0.2.0/25\n;;\n;c;\nAT;b;AS 64499\nTotal;;\n", ""},
         {"AS,Member\n64499.0,b\n192.0.2.0/25 b # ours, since May\n", ""},
-        {"b\t192.0.2.0/25\nb\tAS64499\n", ""},
+        {"2031 routing table\nb\t192.0.2.0/25\nb\tAS64499\n", ""},
         {"1,192.0.2.0/25,b,head office\n2,AS64499,b,\n", ""},
         {"CERT,First IP,Last IP,Country,ASN\nb,192.0.2.0,192.0.2.127,AT,\nb,,,AT,64499\n", ""},
+        {"{\"b\":[\"192.0.2.0/25\",\"AS64499\"]}", ""},
+        {"Kunde;Netz;Zust\nFirma A;192.0.2.0/25;b\nFirma B;AS64499;b\n", ""},
         {"Network,ASN,Team\n192.0.2.0/25,64499,b\n", "--column network=entry --column asn=entry"},
         {"{\"routes\":[{\"member\":\"b\",\"networks\":[\"192.0.2.0/25\",\"AS64499\"]}]}", ""}};
     for (size_t i = 0; i < sizeof forms / sizeof *forms; i++) {
