@@ -6,7 +6,9 @@
 
 #include <dirent.h>
 #include <errno.h>
+#include <stdio.h>
 #include <stdlib.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 static int is_layout(const struct dirent *entry) { return entry->d_name[0] != '.' && text_ends(entry->d_name, LAYOUT_ENDING); }
@@ -29,4 +31,15 @@ void layout_folder_pack(struct buf *out, const char *dir) {
     }
     free(entries);
     buf_free(&text);
+}
+
+enum err layout_folder_keep(const char *dir, const char *list, struct bytes yaml) {
+    char folder[DIR_PATH_MAX], name[LAYOUT_NAME_BYTES], file[sizeof name + sizeof LAYOUT_ENDING];
+    struct layouts read = {0};
+    layout_name_kept(name, list);
+    snprintf(file, sizeof file, "%s" LAYOUT_ENDING, name);
+    enum err err = layouts_add(&read, name, file, yaml) ? dir_path(folder, dir, LAYOUTS_FOLDER) : ERR_FORMAT;
+    layouts_free(&read);
+    if (err == OK && mkdir(folder, 0755) != 0 && errno != EEXIST) err = dir_err_of(errno);
+    return err == OK ? dir_write(folder, file, yaml, 0644) : err;
 }

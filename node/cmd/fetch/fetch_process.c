@@ -15,6 +15,7 @@
 #include "node/fetcher/origin_url.h"
 #include "node/formats/json/jsonpick.h"
 #include "node/formats/json/jsontree.h"
+#include "node/config/layout_folder.h"
 #include "node/formats/table/layouts.h"
 #include "node/neverblock/collect.h"
 #include "node/neverblock/misplist.h"
@@ -302,9 +303,42 @@ static void notified_read(struct ask_fetch_done *done, struct bytes report, stru
     jsontree_free(&tree);
 }
 
+/* The process that reads the list may write no file, and neither may the engine write layouts. So a child, which reads nothing
+   else, saves the one layout that keeps the list's reading. It gets the text on `ends[1]`, and answers a byte on `ends[0]`. */
+static bool keeper_start(const struct fetcher_job *job, int ends[static 2]) {
+    int down[2], up[2];
+    if (pipe2(down, O_CLOEXEC) != 0 || pipe2(up, O_CLOEXEC) != 0) return false;
+    const pid_t pid = fork();
+    if (pid == 0) {
+        static uint8_t text[LAYOUT_BYTES_MAX];
+        size_t size = 0;
+        close(down[1]);
+        for (ssize_t got; (got = read(down[0], text + size, sizeof text - size)) > 0;) size += (size_t)got;
+        _exit(size > 0 && layout_folder_keep(job->dir, job->name, bytes_of(text, size)) == OK && write(up[1], "", 1) == 1 ? 0 : 1);
+    }
+    close(down[0]);
+    close(up[1]);
+    ends[0] = up[0];
+    ends[1] = down[1];
+    return pid > 0;
+}
+
+static void keeper_end(struct fetching *fetching, const int ends[static 2]) {
+    const struct bytes layout = fetching->done.layout;
+    char answer;
+    if (!fetching->done.published || layout.size == 0) return;
+    const bool given = write(ends[1], layout.data, layout.size) == (ssize_t)layout.size;
+    close(ends[1]);
+    if (given && read(ends[0], &answer, 1) == 1) return;
+    fetching->done.published = false;
+    (void)FAIL(fetching, "the layout that keeps its reading cannot be saved: let the node's user write to DIR/" LAYOUTS_FOLDER);
+}
+
 static void input_publish(struct fetching *fetching) {
+    int keeper[2] = {-1, -1};
+    const bool kept = !fetching->job.keeps || keeper_start(&fetching->job, keeper);
     const int report = memfd_create("report", MFD_CLOEXEC), messages = memfd_create("messages", MFD_CLOEXEC);
-    if (report < 0 || messages < 0 || lseek(fetching->input, 0, SEEK_SET) != 0 || dup2(fetching->input, STDIN_FILENO) < 0 ||
+    if (!kept || report < 0 || messages < 0 || lseek(fetching->input, 0, SEEK_SET) != 0 || dup2(fetching->input, STDIN_FILENO) < 0 ||
         dup2(report, STDOUT_FILENO) < 0 || dup2(messages, STDERR_FILENO) < 0) {
         (void)FAIL(fetching, "it cannot be published: %s", strerror(errno));
     } else if (sandbox_enter_publishing(fetching)) {
@@ -316,6 +350,7 @@ static void input_publish(struct fetching *fetching) {
         else
             report_read(fetching, mapped(report));
         if (!fetching->done.published) error_take(&fetching->done, mapped(messages));
+        keeper_end(fetching, keeper);
     }
 }
 

@@ -2,18 +2,16 @@
 
 #include "crypto/secret.h"
 #include "crypto/units.h"
-#include "node/base/dir.h"
 #include "node/engine/blocking/neverblock_edition.h"
 #include "node/engine/editions/edition.h"
 #include "node/engine/publish/omitted.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/formats/table/layouts.h"
 
-#include <errno.h>
 #include <sodium.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/stat.h>
 
 #define LOOK_MS        MINUTE_MS /* the wall clock may be set meanwhile */
 #define PUBLISHING_MS  (60 * MINUTE_MS)
@@ -49,30 +47,20 @@ static void account_take(struct fetched_list *list, const struct ask_fetch_done 
     log_escape(list->refusal, sizeof list->refusal, bytes_of_text(done->refusal));
 }
 
-void fetcher_layout_name(char out[static LAYOUT_NAME_BYTES], const char *list) {
-    snprintf(out, LAYOUT_NAME_BYTES, "fetch-%.58s", list);
-    for (char *dot = out; (dot = strchr(dot, '.'));) *dot = '_';
-}
-
-/* Saves the layout by which the list is read as before. A table without a header is read by it only if the list names it, which
-   `words` then holds. */
-static void reading_keep(struct engine *engine, struct fetched_list *list, struct bytes layout, struct buf *words) {
-    char folder[DIR_PATH_MAX], name[LAYOUT_NAME_BYTES], text[sizeof name + sizeof "--layout=" + sizeof LAYOUT_ENDING];
+/* The fetch process has saved this layout, by which the list is read as before. A table without a header is read by it only if the
+   list names it, which `words` then holds. */
+static void reading_keep(struct fetched_list *list, struct bytes layout, struct buf *words) {
+    char name[LAYOUT_NAME_BYTES], word[sizeof name + sizeof "--layout="];
     struct layouts read = {0};
-    fetcher_layout_name(name, list->name);
-    snprintf(text, sizeof text, "%s" LAYOUT_ENDING, name);
-    enum err err = layouts_add(&read, name, text, layout) ? dir_path(folder, engine->settings.dir, LAYOUTS_FOLDER) : ERR_FORMAT;
-    const bool numbered = err == OK && strcmp(read.list->columns->key, "1") == 0 && list->wish.words.count < FETCHER_WORDS_MAX;
+    layout_name_kept(name, list->name);
+    const bool numbered = layouts_add(&read, name, name, layout) && strcmp(read.list->columns->key, "1") == 0;
     layouts_free(&read);
-    if (err == OK && mkdir(folder, 0755) != 0 && errno != EEXIST) err = dir_err_of(errno);
-    if (err == OK) err = dir_create(folder, text, layout, 0644);
-    if (err != OK) log_warn("the layout %s cannot be saved: %s", name, err_text(err));
-    if (err != OK) return;
     list->columns = FETCHED_KEPT;
-    snprintf(text, sizeof text, "--layout=%s", name);
+    snprintf(word, sizeof word, "--layout=%s", name);
     buf_put(words, list->wish.words.values);
-    pack_write_str(words, bytes_of_text(text));
-    if (numbered && !words->failed) list->wish.words = (struct schema_list){list->wish.words.count + 1, bytes_of_buf(words)};
+    pack_write_str(words, bytes_of_text(word));
+    if (numbered && !words->failed && list->wish.words.count < FETCHER_WORDS_MAX)
+        list->wish.words = (struct schema_list){list->wish.words.count + 1, bytes_of_buf(words)};
 }
 
 static void result_take(struct engine *engine, struct fetched_list *list, const struct ask_fetch_done *done) {
@@ -120,7 +108,7 @@ static void job_end(struct engine *engine, const struct ask_fetch_done *done) {
     result_take(engine, &list, done);
     struct buf words = {0};
     if (list.columns == FETCHED_GUESSED && done->published && done->layout.size == 0) list.columns = FETCHED_SETTLED;
-    if (list.columns == FETCHED_GUESSED && done->published) reading_keep(engine, &list, done->layout, &words);
+    if (list.columns == FETCHED_GUESSED && done->published) reading_keep(&list, done->layout, &words);
     if (again) list.pause_ms = 0;
     list.certain &= again;
     const enum err err = fetched_list_keep(engine, index, &list);

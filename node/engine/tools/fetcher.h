@@ -8,7 +8,6 @@
 #define NODE_FETCHER_H
 
 #include "node/engine/policy/fetched_lists.h"
-#include "node/formats/table/layouts.h"
 
 struct matter_visitor;
 struct metrics;
@@ -27,9 +26,6 @@ void fetcher_left(struct engine *engine, struct client *client);
 void fetcher_stop(struct engine *engine, const char *name);
 /* How long until the list's next attempt. */
 uint64_t fetcher_wait_ms(const struct engine *engine, const struct fetched_list *list);
-
-/* The name of the layout that keeps this list's earlier reading. */
-void fetcher_layout_name(char out[static LAYOUT_NAME_BYTES], const char *list);
 
 /* fetcher_ask.c */
 void fetcher_matters(struct engine *engine, const struct matter_visitor *visitor);

@@ -14,6 +14,7 @@
 #include "node/engine/exchange/reply.h"
 #include "node/fetcher/event_cache.h"
 #include "node/fetcher/origin_url.h"
+#include "node/formats/table/layouts.h"
 
 #include <sodium.h>
 #include <stdio.h>
@@ -149,7 +150,7 @@ void fetcher_metrics(struct engine *engine, struct metrics *out) {
 static void kept_tell(uint64_t number, const struct matter_visitor *visitor) {
     struct matter matter = {.source = secrecy_of_agency(), .once = true};
     char layout[LAYOUT_NAME_BYTES];
-    fetcher_layout_name(layout, list.name);
+    layout_name_kept(layout, list.name);
     matter_id(&matter, MATTER_PROBLEM, "fetch-layout-%llu", (unsigned long long)number);
     matter_cause(&matter, "fetch.kept",
                  "the list %s does not say who is hostile. The layout %s blocks its columns as before: check it", list.name,

@@ -64,12 +64,11 @@ static bool ask(struct table *table, const struct table_column *column, const ch
     char name[TABLE_NAME_BYTES], option[TABLE_OPTION_BYTES];
     const size_t field = (size_t)(column - table->columns);
     table->unclear = true;
-    snprintf(
-        table->reason, sizeof table->reason,
-        ADVISED("the rows record %s, and do not say if \"%.24s\" is hostile",
-                ". To block it, give %.48s; for victims, use `comity notify`. `comity lint --save-layout NAME` keeps the answer"),
-        what ? what : "nested details", table_column_name(name, table, field),
-        table_option_alone(option, table, field, column->column.kinds));
+    snprintf(table->reason, sizeof table->reason,
+             ADVISED("the rows record %.14s, and do not say if \"%.24s\" is hostile",
+                     ". If so, give %.72s; if it has victims, use `comity notify`. --save-layout keeps either answer"),
+             what ? what : "nested details", table_column_name(name, table, field),
+             table_option_alone(option, table, field, column->column.kinds));
     return false;
 }
 

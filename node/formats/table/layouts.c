@@ -34,6 +34,11 @@ bool layout_name_good(struct bytes name) {
     return name.size > 0 && name.size < LAYOUT_NAME_BYTES && name.data[0] != '-';
 }
 
+void layout_name_kept(char out[static LAYOUT_NAME_BYTES], const char *list) {
+    snprintf(out, LAYOUT_NAME_BYTES, "fetch-%.58s", list);
+    for (char *dot = out; (dot = strchr(dot, '.'));) *dot = '_';
+}
+
 const struct table_layout *layouts_find(const struct layouts *layouts, struct bytes name) {
     for (size_t i = 0; i < layouts->count; i++)
         if (bytes_equal_text(name, layouts->list[i].name)) return &layouts->list[i];

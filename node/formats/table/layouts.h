@@ -56,6 +56,8 @@ void layouts_unpack(struct layouts *layouts, struct bytes packed);
 const struct table_layout *layouts_find(const struct layouts *layouts, struct bytes name); /* null: there is none */
 /* Letters, digits, "-" and "_". */
 bool layout_name_good(struct bytes name);
+/* The name of the layout that keeps a fetched list's earlier reading. */
+void layout_name_kept(char out[static LAYOUT_NAME_BYTES], const char *list);
 /* The layout that the operator has named is used whatever the header, with its key of rows unless `choices` has one. */
 void layout_choose(struct column_choices *choices, const struct table_layout *layout);
 

@@ -1,5 +1,6 @@
 #include "tests/world/helpers/fetching.h"
 
+#include "node/config/layout_folder.h"
 #include "node/engine/policy/fetched_lists.h"
 #include "node/engine/runtime/runtime.h"
 #include "tests/world/parts.h"
@@ -54,6 +55,7 @@ void fetching_keep(struct world *world, size_t node, const char *layout) {
     assert_int_equal(fetched_list_keep(engine, index, &list), OK);
     fetching_connect(&process, world, node, true);
     done.layout = bytes_of_text(layout);
+    assert_int_equal(layout_folder_keep(engine->settings.dir, list.name, done.layout), OK);
     asker_text(&process, FRAME_ASK_FETCH, ask_fetch_done_schema(), &done);
     assert_int_equal(process.err, OK);
     asker_close(&process);
