@@ -338,8 +338,8 @@ static void input_publish(struct fetching *fetching) {
     int keeper[2] = {-1, -1};
     const bool kept = !fetching->job.keeps || keeper_start(&fetching->job, keeper);
     const int report = memfd_create("report", MFD_CLOEXEC), messages = memfd_create("messages", MFD_CLOEXEC);
-    if (!kept || report < 0 || messages < 0 || lseek(fetching->input, 0, SEEK_SET) != 0 || dup2(fetching->input, STDIN_FILENO) < 0 ||
-        dup2(report, STDOUT_FILENO) < 0 || dup2(messages, STDERR_FILENO) < 0) {
+    if (!kept || report < 0 || messages < 0 || lseek(fetching->input, 0, SEEK_SET) != 0 ||
+        dup2(fetching->input, STDIN_FILENO) < 0 || dup2(report, STDOUT_FILENO) < 0 || dup2(messages, STDERR_FILENO) < 0) {
         (void)FAIL(fetching, "it cannot be published: %s", strerror(errno));
     } else if (sandbox_enter_publishing(fetching)) {
         fetching->done.read = true;
