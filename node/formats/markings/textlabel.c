@@ -224,7 +224,7 @@ static uint8_t name_byte(struct bytes name, size_t *at) {
 /* People also translate and shorten the colour in a name: "TLP-Rot", "TLP_A". `words` begin behind "tlp ". */
 static void colour_name_read(struct textlabel *label, const char *words) {
     static const char *const colours[] = {[TLP_GREEN] = "g grün gruen grun vert verde groen zielony",
-                                          [TLP_AMBER] = "a gelb bernstein orange ambre ámbar ambar âmbar ambra oranje geel yellow",
+                                          [TLP_AMBER] = "a gelb bernstein orange ambre ámbar ambar ambra oranje geel yellow",
                                           [TLP_AMBER_STRICT] = "as",
                                           [TLP_RED] = "r rot rouge rojo roja rosso vermelho rood czerwony"};
     char word[16];

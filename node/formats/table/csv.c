@@ -5,7 +5,6 @@
 #include "node/formats/text/blanks.h"
 #include "node/formats/text/excerpt.h"
 #include "node/formats/text/fold.h"
-#include "node/formats/values/address.h"
 #include "node/formats/table/csvleft.h"
 #include "node/formats/table/csvsource.h"
 #include "node/formats/table/layouts.h"
@@ -13,6 +12,7 @@
 #include "node/formats/table/tablerows.h"
 #include "node/formats/table/persontable.h"
 #include "node/formats/table/row_sink.h"
+#include "node/formats/table/rowshape.h"
 #include "node/formats/table/survey.h"
 #include "node/formats/table/victims.h"
 #include "node/formats/text/advice.h"
@@ -20,6 +20,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #define HEADING_BYTES_MAX 40 /* a longer comment may be a sentence */
 
@@ -104,30 +105,12 @@ static void leave_out(const struct csv *csv, const char *reason) {
 
 /* --- a row --- */
 
-static const char *fault_text(enum csvrow_fault fault) {
-    switch (fault) {
-    case CSVROW_TOO_LONG: return "the row is longer than 65536 bytes (is a quote left open?)";
-    case CSVROW_TOO_MANY: return "the row has more than 256 fields";
-    case CSVROW_BEHIND_QUOTE: return "text follows a closing quote; write a quote inside a field twice";
-    case CSVROW_OPEN_QUOTE: return "a quote is opened and not closed; write a quote inside a field twice";
-    case CSVROW_GOOD: break;
-    }
-    return NULL;
-}
-
-/* Empty fields behind the last column say nothing. */
-static size_t fields_said(const struct csvrow *row, size_t columns) {
-    size_t count = row->field_count;
-    while (count > columns && csvrow_field(row, count - 1).size == 0) count--;
-    return count;
-}
-
 static bool row_sound(struct csv *csv) {
     char reason[CSVSOURCE_REASON_BYTES];
     const struct csvrow *row = &csv->row;
-    size_t fields = fields_said(row, csv->table.count);
+    size_t fields = rowshape_count(row, csv->table.count);
     if (row->fault != CSVROW_GOOD) {
-        refuse(csv, fault_text(row->fault));
+        refuse(csv, rowshape_fault(row->fault));
         return false;
     }
     if (fields != csv->table.count && !(csv->sink && csv->sink->plain)) {
@@ -263,16 +246,6 @@ static bool heading_read(struct csv *csv, struct bytes text) {
     return section == PROSE_HARMLESS;
 }
 
-/* The row's only cell; empty if it has several. */
-static struct bytes cell_alone(const struct csvrow *row) {
-    struct bytes alone = {0};
-    for (size_t i = 0; row->fault == CSVROW_GOOD && i < row->field_count; i++) {
-        if (csvrow_field(row, i).size > 0 && alone.size > 0) return bytes_of(NULL, 0);
-        if (csvrow_field(row, i).size > 0) alone = csvrow_field(row, i);
-    }
-    return alone;
-}
-
 /* With --max-age, a row is left out if it has dates, and all of them are too old. */
 static bool row_old(struct csv *csv) {
     uint64_t latest_ms = 0, moment_ms;
@@ -347,7 +320,7 @@ static void heading_take(struct csv *csv, const struct csv_row *beside) {
 static enum err row_sink(struct csv *csv) {
     const struct csvrow *row = &csv->row;
     if (csvrow_blank(row)) return OK;
-    const struct bytes alone = csv->table.count > 1 ? cell_alone(row) : bytes_of(NULL, 0);
+    const struct bytes alone = csv->table.count > 1 ? rowshape_alone(row) : bytes_of(NULL, 0);
     const bool remark =
         alone.size > 0 && alone.data[0] > '9' && memchr(alone.data, ' ', alone.size) && !prose_valued(alone) && !csv->sink->plain;
     if (remark || (row->field_count <= 2 && row->field_count != csv->table.count))
@@ -357,7 +330,7 @@ static enum err row_sink(struct csv *csv) {
     if (remark || !(unsplit || row_sound(csv))) return OK;
     struct table_row sunk = csv->sunk;
     sunk.place = csv->place;
-    sunk.count = fields_said(row, csv->table.count) > csv->table.count ? fields_said(row, csv->table.count) : csv->table.count;
+    sunk.count = MAX(rowshape_count(row, csv->table.count), csv->table.count);
     csv->sunk.first = false;
     if (!unsplit) return row_sink_csv(csv->sink, &sunk, row);
     sunk.cells = &row->text;
@@ -366,26 +339,12 @@ static enum err row_sink(struct csv *csv) {
     return csv->sink->row(csv->sink->context, &sunk);
 }
 
-/* Some of Shadowserver's reports write a quote inside a field as \". Such a line is read again, with these quotes doubled. */
-static enum err backslashes_undo(struct csv *csv) {
-    struct buf *line = &csv->mended;
-    buf_clear(line);
-    buf_put(line, csv->row.text);
-    if (line->failed) return ERR_MEMORY;
-    for (size_t i = 0; i + 1 < line->size; i++) {
-        if (line->data[i] != '\\') continue;
-        if (line->data[i + 1] == '"') line->data[i] = '"';
-        i++;
-    }
-    if (memcmp(line->data, csv->row.text.data, line->size) != 0) (void)csvrow_read(&csv->row, bytes_of_buf(line), true);
-    return OK;
-}
-
 static enum err row_take(struct csv *csv, const struct csv_row *beside) {
     struct generate_source source = {.confidence = GENERATE_NO_CONFIDENCE};
     enum err err = OK;
     csv->holds = false;
-    if (csv->row.fault == CSVROW_BEHIND_QUOTE && (csv->sink || csv->table.fit.known) && backslashes_undo(csv) != OK)
+    if (csv->row.fault == CSVROW_BEHIND_QUOTE && (csv->sink || csv->table.fit.known) &&
+        rowshape_mend(&csv->row, &csv->mended) != OK)
         return ERR_MEMORY;
     if (csv->sink) return row_sink(csv);
     if (beside->heading) heading_take(csv, beside);
@@ -395,7 +354,7 @@ static enum err row_take(struct csv *csv, const struct csv_row *beside) {
     }
     csv->place.index++;
     csv->gave = false;
-    if (csv->table.count > 1 && heading_read(csv, cell_alone(&csv->row))) return OK;
+    if (csv->table.count > 1 && heading_read(csv, rowshape_alone(&csv->row))) return OK;
     if (csv->table.victims) {
         victims_leave_out(&csv->table, csv->options, csv->place, !csv->victims_told);
         csv->victims_told = true;
@@ -434,7 +393,7 @@ static void comment_check(struct csv *csv, struct bytes line) {
     if (line.size < 2 || line.data[0] != '#' || csv->table.count < 2) return;
     const bool spaced = line.data[1] == ' ' || csv->table.columns[0].column.use == COLUMN_VALUE;
     (void)csvrow_read(row, bytes_of(line.data + 1, line.size - 1), true);
-    if (row->fault != CSVROW_GOOD || fields_said(row, csv->table.count) != csv->table.count) return;
+    if (row->fault != CSVROW_GOOD || rowshape_count(row, csv->table.count) != csv->table.count) return;
     arena_reset(&csv->source.arena);
     for (size_t i = 0; i < csv->source.value_count && !valued; i++)
         valued = csvsource_values(&csv->source, row, i, &csv->values) == CSVSOURCE_VALUES;
@@ -447,12 +406,10 @@ static void comment_check(struct csv *csv, struct bytes line) {
 
 /* A title or a comment may classify what follows it. */
 static void line_classify(struct csv *csv, struct bytes line) {
-    if (csv->sink && csv->place.line == csv->table.names_line) csv->sunk.undecoded = !pack_utf8_valid(line);
-    if (csv->place.line == csv->table.names_line) return;
-    if (csv->sink) {
-        (void)textlabel_read(&csv->sink->label, line);
-        return;
-    }
+    const bool names = csv->place.line == csv->table.names_line;
+    if (names) csv->sunk.undecoded = !pack_utf8_valid(line);
+    if (csv->sink && !names) (void)textlabel_read(&csv->sink->label, line);
+    if (csv->sink || names) return;
     survey_line(csv->options->survey, &csv->place);
     generate_comment(&csv->generate, blanks_off(line));
     comment_check(csv, line);
@@ -483,7 +440,7 @@ static size_t rows_read(struct csv *csv, struct bytes text, bool last) {
         size_t size = comment ? line_pass(csv, rest, last) : csvrow_read(&csv->row, rest, last);
         if (size == 0 && !comment && rest.size > CSV_ROW_BYTES_MAX) {
             csv->place.index++;
-            refuse(csv, fault_text(CSVROW_TOO_LONG));
+            refuse(csv, rowshape_fault(CSVROW_TOO_LONG));
             csv->skipping = true;
             continue;
         }
@@ -491,20 +448,12 @@ static size_t rows_read(struct csv *csv, struct bytes text, bool last) {
         at += size;
         if (comment) continue;
         /* Fewer or more fields than columns, over several lines: a quote is open that a later row seems to close. */
-        if (csv->row.lines > 1 && fields_said(&csv->row, csv->table.count) != csv->table.count)
+        if (csv->row.lines > 1 && rowshape_count(&csv->row, csv->table.count) != csv->table.count)
             at = at - size + csvrow_first_line(&csv->row), size = line_size(rest);
         csv->error = row_take(csv, &(struct csv_row){0});
         pass(csv, size, csv->row.lines);
     }
     return at;
-}
-
-static bool has_address(struct csv *csv, struct bytes line) {
-    uint8_t address[ADDRESS_IPV6_BYTES];
-    (void)csvrow_read(&csv->row, line, true);
-    for (size_t i = 0; i < csv->row.field_count; i++)
-        if (address_ipv4(address, csvrow_field(&csv->row, i)) || address_ipv6(address, csvrow_field(&csv->row, i))) return true;
-    return false;
 }
 
 /* Processes the lines above the first row of values. */
@@ -516,7 +465,7 @@ static size_t head_pass(struct csv *csv, struct bytes text) {
         line_classify(csv, line);
         const bool title = csv->place.line < csv->table.names_line && !tablerows_comment(line, csv->table.delimiter);
         csv->sunk.titles += title && blanks_off(line).size > 0;
-        if (title && prose_valued(line) && (!csv->sink || has_address(csv, line)))
+        if (title && prose_valued(line) && (!csv->sink || rowshape_has_address(&csv->row, line)))
             leave_out(csv, "lines with values above the names of the columns");
         pass(csv, size, 1);
         at += size;
@@ -545,22 +494,14 @@ static void title_apply(struct csv *csv, struct bytes text) {
         hashes->column.kinds = KINDS_PRINT(csv->print);
 }
 
-static void sink_begin(struct csv *csv) {
-    csvrow_init(&csv->row, csv->table.delimiter);
-    csv->sunk = (struct table_row){.names = csv->sunk_names, .whole = true, .first = true, .file = csv->options->columns->file};
-    for (size_t i = 0; i < CSV_COLUMNS_MAX; i++) {
-        const struct bytes name = csv->sunk_names[i] = csv->table.columns[i].name;
-        if (name.size > 0 && textlabel_possible(name)) (void)textlabel_read(&csv->sink->label, name);
-    }
-}
-
 /* Finds out how the table is read, and says so. `head`: the place of its header, if the sample does not say that. */
 static enum err table_begin(struct csv *csv, struct table_sample sample, struct intake_place head) {
     const struct intake_options *options = csv->options;
     csv->learned = true;
     sample.own_records = options->own_records;
     const bool learned = table_learn(&csv->table, sample, options->columns, &csv->names);
-    if (csv->sink) sink_begin(csv);
+    if (csv->sink) csvrow_init(&csv->row, csv->table.delimiter);
+    if (csv->sink) csv->sunk = row_sink_header(csv->sink, &csv->table, csv->sunk_names, options->columns->file);
     if (csv->sink) return learned ? OK : ERR_MEMORY;
     if (!sample.json) head.line = csv->table.names_line ? csv->table.names_line : csv->table.first_line;
     if (!learned || !persontable_settle(&csv->table, options, &head)) {

@@ -3,6 +3,7 @@
 #include "node/base/texts.h"
 #include "node/formats/table/affected_layouts.h"
 #include "node/formats/table/jsoncells.h"
+#include "node/formats/table/table.h"
 #include "node/formats/text/advice.h"
 #include "node/formats/text/blanks.h"
 #include "node/formats/text/excerpt.h"
@@ -193,6 +194,15 @@ static enum err extra_take(struct row_reader *reader, struct table_row *row, siz
     buf_free(&cells.packed);
     buf_free(&json.listed);
     return err;
+}
+
+struct table_row row_sink_header(struct row_reader *reader, const struct table *table, struct bytes names[static CSV_COLUMNS_MAX],
+                                 const char *file) {
+    for (size_t i = 0; i < CSV_COLUMNS_MAX; i++) {
+        names[i] = table->columns[i].name;
+        if (textlabel_possible(names[i])) (void)textlabel_read(&reader->label, names[i]);
+    }
+    return (struct table_row){.names = names, .whole = true, .first = true, .file = file};
 }
 
 enum err row_sink_csv(struct row_reader *reader, struct table_row *row, const struct csvrow *fields) {

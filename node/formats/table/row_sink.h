@@ -46,6 +46,9 @@ void row_sink_flush(struct row_reader *reader);
 #define ROW_SINK_FAILED ERR_FORMAT
 enum err row_sink_fail(struct row_reader *reader, const struct intake_place *place, const char *reason) MUST_USE;
 
+/* What all rows of this table have in common. `names` gets its header, whose labels count. */
+struct table_row row_sink_header(struct row_reader *reader, const struct table *table, struct bytes names[static CSV_COLUMNS_MAX],
+                                 const char *file);
 /* `row` has all but its cells. */
 enum err row_sink_csv(struct row_reader *reader, struct table_row *row, const struct csvrow *fields) MUST_USE;
 /* The same for an entry of JSON as packed cells (jsoncells.h). `around`: the cells of the objects around it. */
