@@ -13,7 +13,7 @@
 
 #define INDEX_KIND_ID 0 /* beside enum observable_kind: an object id */
 /* A table is also full when its pages have so many bytes. That bounds what a start reads again, however few the terms are. */
-#define INDEX_PAGE_BYTES (32u << 20)
+#define INDEX_PAGE_BYTES (128u << 20) /* about as many as a full table of plain indicators has */
 
 /* Which prefix lengths of networks are held, so that a look-up asks for no others. */
 struct index_lengths {

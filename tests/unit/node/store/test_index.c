@@ -260,6 +260,31 @@ static void test_clear(void **state) {
     assert_int_equal(found(s, 2, cursors, 4), 0);
 }
 
+/* Few terms of large pages are written too. Only then may a file have them, and those that were forgotten are in none. */
+static void test_large_pages(void **state) {
+    struct setting *s = *state;
+    uint64_t cursors[4];
+    index_filed_until(s->index, 1);
+    index_pages_note(s->index, INDEX_PAGE_BYTES - 1);
+    add(s, 77, 1);
+    add(s, 77, 2);
+    assert_true(index_forget(s->index, 1));
+    assert_int_equal(found(s, 77, cursors, 4), 1);
+    assert_int_equal(index_mark(s->index), 0);
+    assert_false(index_filed(s->index, 2));
+    index_pages_note(s->index, 1);
+    add(s, 77, 3);
+    index_wait(s->index);
+    assert_true(index_filed(s->index, 3));
+    assert_false(index_filed(s->index, 4));
+    assert_int_equal(index_page_bytes(s->index), 0);
+    close_index(s);
+    open_index(s);
+    assert_int_equal(index_mark(s->index), 4);
+    assert_int_equal(found(s, 77, cursors, 4), 2);
+    assert_int_equal(cursors[0], 2);
+}
+
 int main(void) {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, setup, teardown)
     const struct CMUnitTest tests[] = {
@@ -271,6 +296,7 @@ int main(void) {
         TEST(test_lengths),
         TEST(test_hashes),
         TEST(test_clear),
+        TEST(test_large_pages),
     };
     return sodium_init() < 0 ? 1 : cmocka_run_group_tests_name("index", tests, NULL, NULL);
 }
