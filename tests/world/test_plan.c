@@ -255,6 +255,27 @@ static void test_same_answers(void **state) {
     world_close(world);
 }
 
+/* Passing over what a text shares with an earlier one loses no gram. */
+static void test_same_grams(void **state) {
+    static uint64_t plain[GRAMS], spared[GRAMS];
+    uint8_t like[200], text[200];
+    (void)state;
+    dice = SEED;
+    for (unsigned round = 0; round < 300; round++) {
+        const size_t cut = draw(20), at = draw(sizeof text - 20);
+        for (size_t i = 0; i < sizeof like; i++) like[i] = (uint8_t)('a' + draw(26));
+        memcpy(text, like, at);
+        memcpy(text + at, like + at + cut, sizeof text - at - cut);
+        text[draw(sizeof text - 20)] = '!';
+        memset(plain, 0, sizeof plain);
+        grams_note(plain, bytes_of(like, sizeof like), bytes_of(NULL, 0), 1);
+        memcpy(spared, plain, sizeof plain);
+        grams_note(plain, bytes_of(text, sizeof text - cut), bytes_of(NULL, 0), 1);
+        grams_note(spared, bytes_of(text, sizeof text - cut), bytes_of(like, sizeof like), 1);
+        assert_true(memcmp(plain, spared, sizeof plain) == 0);
+    }
+}
+
 /* --- own records --- */
 
 /* Asserts that a search finds the same as a comparison of all records, and something. Returns how many it compared. */
@@ -318,6 +339,7 @@ static void test_same_records(void **state) {
 }
 
 int main(void) {
-    const struct CMUnitTest tests[] = {world_test(test_same_answers), world_test(test_same_records)};
+    const struct CMUnitTest tests[] = {world_test(test_same_answers), cmocka_unit_test(test_same_grams),
+                                       world_test(test_same_records)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

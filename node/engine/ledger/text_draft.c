@@ -3,11 +3,14 @@
 #include "node/base/hashtable.h"
 
 #include <stdlib.h>
+#include <string.h>
 #include <xxhash.h>
 
-#define PIECE_SLOTS 8192
-#define WAITING_MAX 32
-#define SEEDS_MIN   (192 * 1024)
+#define PIECE_SLOTS    8192
+#define WAITING_MAX    32
+#define LIKE_BYTES_MIN 128
+#define LIKE_BYTES_MAX 4096
+#define SEEDS_MIN      (192 * 1024)
 
 struct seed {
     uint64_t hash;
@@ -37,7 +40,9 @@ struct text_draft {
     size_t waiting_count;
     struct buf waiting_text;
     uint64_t pieces[PIECE_SLOTS];
-    uint64_t grams[GRAMS]; /* the slices of each */
+    uint64_t grams[GRAMS];        /* the slices of each */
+    uint8_t like[LIKE_BYTES_MAX]; /* an earlier text of this slice */
+    size_t like_bytes;
 };
 
 struct text_draft *text_draft_new(struct store *store) {
@@ -127,11 +132,17 @@ void text_draft_slice(struct text_draft *draft, unsigned slice) {
     waiting_add(draft);
     draft->slice_first_key = draft->key_count;
     draft->slice = slice;
+    draft->like_bytes = 0;
 }
 
 bool text_draft_crowded(const struct text_draft *draft) { return draft->unkeyed >> draft->slice & 1; }
 
-void text_draft_grams(struct text_draft *draft, struct bytes text) { grams_note(draft->grams, text, 1ull << draft->slice); }
+void text_draft_grams(struct text_draft *draft, struct bytes text) {
+    grams_note(draft->grams, text, bytes_of(draft->like, draft->like_bytes), 1ull << draft->slice);
+    if (text.size < LIKE_BYTES_MIN || text.size > LIKE_BYTES_MAX) return;
+    memcpy(draft->like, text.data, text.size);
+    draft->like_bytes = text.size;
+}
 
 uint64_t text_draft_unkeyed(struct text_draft *draft) {
     waiting_add(draft);

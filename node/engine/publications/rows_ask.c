@@ -212,9 +212,8 @@ static size_t rows_order(struct sorting *sorting, uint64_t before) {
         row->position = 0;
         if (!row->matches || (row->parts == 0 && row->id == 0)) continue;
         last = MAX(last + 1, row->run != 0 ? row->run * RUN_ROWS : row->time_ms);
-        if (before != 0 && last >= before) continue;
-        row->position = last;
-        count++;
+        if (before == 0 || last < before) row->position = last;
+        count += row->position != 0;
     }
     return count;
 }

@@ -12,6 +12,7 @@
 #define ID_CHARS        8   /* the fewest digits by which people name an object */
 #define GRAM_BYTES      4
 #define GRAMS_ASKED_MAX 8
+#define BLOCK_BYTES     8
 
 /* A key's first byte. Those of text_keys.h are small letters. */
 enum kind {
@@ -160,12 +161,28 @@ static inline bool gram_next(struct gram_reader *reader, uint8_t byte, unsigned 
     return (++reader->count >= GRAM_BYTES) & (reader->not_last % (1u << GRAM_BYTES) != 0);
 }
 
-void grams_note(uint64_t grams[static GRAMS], struct bytes text, uint64_t sets) {
+/* Has `like` the bytes of the grams that end in the block at `at`, as far from its start or from its end? */
+static bool block_known(struct bytes text, size_t at, struct bytes like) {
+    enum { SIZE = GRAM_BYTES - 1 + BLOCK_BYTES };
+    if (at == 0 || at + BLOCK_BYTES > text.size) return false;
+    const size_t from = at - (GRAM_BYTES - 1), left = text.size - from;
+    return (from + SIZE <= like.size && memcmp(text.data + from, like.data + from, SIZE) == 0) ||
+           (left <= like.size && memcmp(text.data + from, like.data + like.size - left, SIZE) == 0);
+}
+
+void grams_note(uint64_t grams[static GRAMS], struct bytes text, struct bytes like, uint64_t sets) {
     struct gram_reader reader = {0};
-    for (size_t i = 0; i < text.size; i++) {
-        unsigned gram;
-        const bool ends = gram_next(&reader, text.data[i], &gram);
-        grams[gram] |= sets * ends;
+    for (size_t block = 0, at = 0; block < text.size; block += BLOCK_BYTES) {
+        if (block_known(text, block, like)) continue;
+        if (at < block) {
+            reader = (struct gram_reader){0};
+            at = block - (GRAM_BYTES - 1);
+        }
+        for (; at < block + BLOCK_BYTES && at < text.size; at++) {
+            unsigned gram;
+            const bool ends = gram_next(&reader, text.data[at], &gram);
+            grams[gram] |= sets * ends;
+        }
     }
 }
 

@@ -22,7 +22,7 @@ void item_keys(const struct item *item, text_key_visit *visit, void *context);
 
 uint64_t type_where(struct key_index index, struct bytes type); /* in any case */
 uint64_t valueless_where(struct key_index index, struct bytes type);
-/* The items whose JSON writes a printable ASCII character as a Unicode escape, so that substring_where may miss what a string says. */
+/* The items whose JSON writes printable ASCII as a Unicode escape, so that substring_where may miss what a string says. */
 uint64_t escaped_where(struct key_index index);
 uint64_t kind_where(struct key_index index, enum observable_kind kind);
 /* The addresses and networks inside a network; or the names below a domain, and the URLs at it or below it. */
@@ -38,8 +38,9 @@ uint64_t mark_where(struct key_index index, uint64_t mark);
    other ones, and they would fill the index. */
 #define GRAMS          16384
 #define GRAM_KEY_BYTES 3
-/* Sets `sets` in the element of each gram of the text. */
-void grams_note(uint64_t grams[static GRAMS], struct bytes text, uint64_t sets);
+/* Sets `sets` in the element of each gram of the text. `like` is empty, or a text for which that was done: objects of one source
+   differ in few bytes. */
+void grams_note(uint64_t grams[static GRAMS], struct bytes text, struct bytes like, uint64_t sets);
 struct bytes gram_key(uint8_t room[static GRAM_KEY_BYTES], unsigned gram);
 bool gram_of_key(unsigned *gram, struct bytes key); /* false: it is a key of another kind */
 /* The items whose text has these bytes anywhere, in any case; or one of whose values has them, as observable_text writes it. */

@@ -92,6 +92,8 @@ static void test_each_member_gets_its_own_rows_once(void **state) {
     world_run(world, SETTLE);
     assert_says(world, B, "notify rows --json", "\"seen\":\"2026-03-01T04:05:06.000Z\",\"class\":\"malicious-code\"");
     assert_says(world, B, with_id("notify rows", ""), "Please clean up");
+    assert_says(world, B, "notify list --before 1000", "Please clean up");
+    assert_says(world, B, "notify list --before 1", "no notification");
     assert_says(world, A, with_id("publication show", ""), "comity notify status");
     assert_says(world, B, "notify export", ",'=cmd|");
     assert_says(world, B, "notify export --format intelmq", "\"source.port\":4712");
