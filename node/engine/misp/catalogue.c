@@ -168,15 +168,29 @@ enum err catalogue_rows_read(struct engine *engine, const struct misp_catalogue 
     return err == ERR_NOT_FOUND ? ERR_CORRUPT : err;
 }
 
+/* Marks the touched rows as stale before anything changes the rows. So a row that is set or added later needs no second look. */
+static struct misp_rows *rows_marked(struct misp_head *event) {
+    for (size_t i = 0; event->touched_to != 0 && i < event->rows->count; i++) {
+        struct misp_row *row = &event->rows->list[i];
+        const uint64_t cursors[] = {row->cursor, row->first, row->report};
+        bool touched = false;
+        for (size_t k = 0; k < 3; k++)
+            touched |= cursors[k] != 0 && cursors[k] >= event->touched_from && cursors[k] <= event->touched_to;
+        if (touched && !row->deleted) row->stale = event->stale = event->rows_changed = true;
+    }
+    event->touched_from = event->touched_to = 0;
+    return event->rows;
+}
+
 struct misp_rows *catalogue_rows(struct engine *engine, struct misp_catalogue *catalogue, struct misp_head *event) {
     if (catalogue->err != OK) return NULL;
-    if (event->rows) return event->rows;
+    if (event->rows) return rows_marked(event);
     catalogue_event_changed(catalogue, event);
     event->rows = malloc(sizeof *event->rows);
     const enum err err = event->rows ? catalogue_rows_read(engine, catalogue, event, NULL, event->rows) : ERR_MEMORY;
     if (err != OK) return failed(catalogue, err);
     catalogue->rows_open += event->rows->count;
-    return event->rows;
+    return rows_marked(event);
 }
 
 static struct bytes name_of_row(const struct misp_row *row) { return bytes_of(row, offsetof(struct misp_row, cursor)); }

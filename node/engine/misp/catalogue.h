@@ -168,8 +168,8 @@ struct misp_catalogue {
     size_t listed_count, listed_room;
     size_t rows_open;
     uint64_t cursor_top; /* no row has a higher cursor */
-    /* The objects behind the cursor `after` were first compared when the store had reached `end`. So no object before `end` changes
-       their attributes when its own turn comes. */
+    /* The objects behind the cursor `after` are compared with a store that has reached `end`. So an object before `end` need not
+       have them compared again when its own turn comes. */
     struct {
         uint64_t after, end;
     } informed;

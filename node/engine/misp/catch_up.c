@@ -36,7 +36,7 @@ struct turn {
     uint64_t *touched;
     size_t touched_count, touched_room;
     bool touched_all;
-    uint64_t touch_upto; /* objects behind this cursor need no touch */
+    bool informed; /* the object at hand lies before `informed.end` of the catalogue */
 };
 
 static uint64_t now_s(const struct engine *engine) { return engine_wall_ms(engine) / 1000; }
@@ -60,7 +60,7 @@ static void cursor_compare(struct turn *turn, uint64_t cursor) {
 /* --- rows that have to be compared again --- */
 
 static void touch(struct turn *turn, uint64_t cursor) {
-    if (cursor > turn->touch_upto) return;
+    if (turn->informed && cursor > turn->comparing.catalogue->informed.after) return;
     uint64_t *grown = array_room(turn->touched, turn->touched_count, &turn->touched_room, sizeof *grown);
     if (!grown) {
         turn_fail(turn, ERR_MEMORY);
@@ -108,28 +108,14 @@ static void touched_note(struct turn *turn) {
     turn->touched_all = false;
 }
 
-static bool time_come(const struct misp_head *event, uint64_t now) { return event->due_s != 0 && event->due_s <= now; }
-
-static void rows_mark(struct misp_head *event, uint64_t now) {
-    const bool all = time_come(event, now);
-    for (size_t i = 0; i < event->rows->count; i++) {
-        struct misp_row *row = &event->rows->list[i];
-        const uint64_t cursors[] = {row->cursor, row->first, row->report};
-        bool touched = all;
-        for (size_t k = 0; k < 3; k++)
-            touched |= cursors[k] != 0 && cursors[k] >= event->touched_from && cursors[k] <= event->touched_to;
-        if (!touched || row->deleted) continue;
-        row->stale = event->rows_changed = true;
-    }
-    if (all) event->due_s = 0;
-    event->touched_from = event->touched_to = 0;
-}
-
 static void event_compare(struct turn *turn, struct misp_head *event) {
+    if (event->due_s != 0 && event->due_s <= now_s(turn->comparing.engine)) {
+        event_touch(turn->comparing.catalogue, event, 1, UINT64_MAX);
+        event->due_s = 0;
+    }
     struct misp_rows *rows = catalogue_rows(turn->comparing.engine, turn->comparing.catalogue, event);
     uint64_t compared = 0;
     if (!rows) return;
-    rows_mark(event, now_s(turn->comparing.engine));
     for (size_t i = 0; i < rows->count && turn->comparing.catalogue->err == OK; i++) {
         if (!rows->list[i].stale) continue;
         if (rows->list[i].cursor != compared) {
@@ -204,9 +190,10 @@ static void objects_compare(struct turn *turn, uint64_t *at, uint64_t end, bool 
     offer->reader.in_order = true;
     while (!turn_over(turn) && offer_next(offer, &walk)) {
         turn->comparing.work++;
-        if (offer->object.view.cursor < catalogue->informed.end) turn->touch_upto = catalogue->informed.after;
-        if (arrived && turn->touch_upto > 0 && !versions_superseded(engine, &offer->object.view)) others_touch(turn);
-        turn->touch_upto = UINT64_MAX;
+        turn->informed = offer->object.view.cursor < catalogue->informed.end;
+        const bool touches = arrived && !(turn->informed && catalogue->informed.after == 0);
+        if (touches && !versions_superseded(engine, &offer->object.view)) others_touch(turn);
+        turn->informed = false;
         compare_object(&turn->comparing);
         *at = walk.after;
     }
@@ -298,21 +285,23 @@ bool catch_up_complete(const struct engine *engine, struct misp_catalogue *catal
     return catalogue_overview(catalogue)->due_s != 0;
 }
 
-static void turn_begin(struct turn *turn) {
-    struct engine *engine = turn->comparing.engine;
-    struct misp_catalogue *catalogue = turn->comparing.catalogue;
-    offer_begin(turn->comparing.offer, engine, &catalogue->view);
-    turn->touch_upto = UINT64_MAX;
-    if (catalogue->state.cursor + 1 < catalogue->informed.end) return;
-    catalogue->informed.after = MAX(catalogue->state.cursor, catalogue->cursor_top);
+/* Renews `informed` once the catalogue has passed its end. Objects that look-ups have entered ahead of their turn were compared with
+   less, so they are compared again now. */
+static void informed_renew(struct engine *engine, struct misp_catalogue *catalogue) {
+    const uint64_t cursor = catalogue->state.cursor;
+    if (cursor + 1 < catalogue->informed.end) return;
+    catalogue->informed.after = cursor;
     catalogue->informed.end = store_cursor_end(engine->store);
+    for (size_t i = 0; catalogue->cursor_top > cursor && i < catalogue->count; i++)
+        if (catalogue->heads[i]->cursor_high > cursor) event_touch(catalogue, catalogue->heads[i], cursor + 1, UINT64_MAX);
 }
 
 /* Does one bounded step of updating the MISP catalogue. Withdrawals come first, but new objects get a part of every step. */
 static void turn_take(struct turn *turn) {
     struct engine *engine = turn->comparing.engine;
     struct misp_catalogue *catalogue = turn->comparing.catalogue;
-    turn_begin(turn);
+    offer_begin(turn->comparing.offer, engine, &catalogue->view);
+    informed_renew(engine, catalogue);
     if (tombstones_missed(engine, &catalogue->state)) {
         catalogue->state.terms = 0;
         catalogue->state.tombstone = tombstones_of(engine)->last;
@@ -368,7 +357,7 @@ bool catch_up_far(const struct engine *engine, const struct misp_catalogue *cata
 }
 
 bool catch_up_first(const struct misp_catalogue *catalogue) {
-    return catalogue->informed.after == 0 && catalogue->state.cursor + 1 < catalogue->informed.end;
+    return catalogue->informed.after < catalogue->informed.end / 2 && catalogue->state.cursor + 1 < catalogue->informed.end;
 }
 
 enum err catch_up_objects(struct engine *engine, struct misp_catalogue *catalogue, const uint64_t *cursors, size_t count) {
@@ -377,7 +366,7 @@ enum err catch_up_objects(struct engine *engine, struct misp_catalogue *catalogu
     struct turn turn = {.comparing = {.engine = engine, .catalogue = catalogue, .stamp = stamp, .offer = offer_new()}};
     if (!turn.comparing.offer) return ERR_MEMORY;
     const struct read_mark mark = store_read_mark(engine->store);
-    turn_begin(&turn);
+    offer_begin(turn.comparing.offer, engine, &catalogue->view);
     for (size_t i = 0; i < count; i++) cursor_compare(&turn, cursors[i]);
     turn_fail(&turn, store_read_since(engine->store, mark));
     offer_free(turn.comparing.offer);

@@ -28,7 +28,7 @@ bool catch_up_complete(const struct engine *engine, struct misp_catalogue *catal
 #define CATCH_UP_OBJECTS_MAX 2048
 /* Is the catalogue more than a step behind the store? */
 bool catch_up_far(const struct engine *engine, const struct misp_catalogue *catalogue);
-/* Is it still being made for the first time? */
+/* Is it still being made for the first time, or catching up with more than half of the store? */
 bool catch_up_first(const struct misp_catalogue *catalogue);
 /* Enters only these objects, ahead of their turn, so that a look-up of a value need not wait for the rest. Errors as above. */
 enum err catch_up_objects(struct engine *engine, struct misp_catalogue *catalogue, const uint64_t *cursors, size_t count) MUST_USE;
