@@ -3,8 +3,9 @@
 
   bench.py [--build build] [FIGURE...]     FIGURE: campaigns singles jobs publish latency bytes store search million export hooks recall
                                            expiry taxii subscriptions busy match logs related names console patterns observed hits sinks
-                                           editions notify oneway api costs backups released versus; all without one. Only if named: sizing community
-BENCH_API_OBJECTS=N sizes the store of `api`.
+                                           editions notify oneway api costs backups released versus questions; all without one.
+                                           Only if named: sizing community
+BENCH_API_OBJECTS=N sizes the store of `api`, and BENCH_QUESTION_OBJECTS=SMALL,LARGE those of `questions`.
 BENCH_QUICK=1 takes fewer and smaller runs. Everything stands in a temporary folder and is removed; `comity run` processes are ended
 by their pids. Durable means fsync (fdatasync by RocksDB's log) before the acknowledgement, at both nodes, group commit on."""
 import argparse
@@ -35,6 +36,7 @@ import names
 import nats
 import notify
 import oneway
+import questions
 import recalls
 import relations
 import released
@@ -445,6 +447,11 @@ def figure_costs(bench):
     costs.figure(bench, [int(size) for size in sizes.split(",")], say)
 
 
+def figure_questions(bench):
+    sizes = os.environ.get("BENCH_QUESTION_OBJECTS", "5000,50000" if QUICK else "%d,%d" % questions.SIZES)
+    questions.run(bench.build, [int(size) for size in sizes.split(",")], beside=os.environ.get("BENCH_OLD"))
+
+
 def figure_sizing(bench):
     costs.sizing(bench, int(os.environ.get("BENCH_SIZING_OBJECTS", 10_000_000)), say)
 
@@ -473,7 +480,7 @@ FIGURES = {"campaigns": figure_campaigns, "singles": figure_singles, "jobs": fig
            "editions": figure_editions, "costs": figure_costs, "released": figure_released, "sizing": figure_sizing,
            "api": lambda bench: api.figure(bench, API_ITEMS, RUNS, say),
            "versus": lambda bench: versus.figure(bench, 40 if QUICK else 200),
-           "notify": figure_notify, "oneway": figure_oneway, "community": figure_community}
+           "notify": figure_notify, "oneway": figure_oneway, "questions": figure_questions, "community": figure_community}
 
 
 def main():

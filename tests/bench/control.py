@@ -17,7 +17,9 @@ class Control:
         self.file = self.socket.makefile("rb")
 
     def send(self, kind, value):
-        body = msgpack.packb(value)
+        self.send_packed(kind, msgpack.packb(value))
+
+    def send_packed(self, kind, body):
         self.socket.sendall(struct.pack(">IHHQ", len(body), kind, 0, 1) + body)
 
     def answer(self):

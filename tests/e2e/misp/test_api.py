@@ -251,8 +251,8 @@ def look_up_first(place):
 
 @story
 def planned(place):
-    """Among many objects, a wildcard, a network and a type find the same before the catalogue is made and after, however an author has
-    spelled the values."""
+    """Among many objects, a wildcard, a network and a type find the same before the catalogue is made and after, however an
+    author has spelled the values."""
     node, partner = stocked(place)
     spelled = [dict(indicator("umlaut"), pattern="[domain-name:value = 'b\u00fccher.wren.example']"), address("45.83.65.9")]
     event = {"uuid": str(uuid.uuid4()), "info": "Escapes", "date": "2026-01-01", "timestamp": THEN, "Tag": [{"name": "tlp:green"}],
