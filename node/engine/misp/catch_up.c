@@ -285,8 +285,8 @@ bool catch_up_complete(const struct engine *engine, struct misp_catalogue *catal
     return catalogue_overview(catalogue)->due_s != 0;
 }
 
-/* Renews `informed` once the catalogue has passed its end. Objects that look-ups have entered ahead of their turn were compared with
-   less, so they are compared again now. */
+/* Renews `informed` once the catalogue has passed its end. Objects that look-ups have entered ahead of their turn were compared
+   with less, so they are compared again now. */
 static void informed_renew(struct engine *engine, struct misp_catalogue *catalogue) {
     const uint64_t cursor = catalogue->state.cursor;
     if (cursor + 1 < catalogue->informed.end) return;

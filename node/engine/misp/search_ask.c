@@ -281,7 +281,7 @@ static enum err catalogue_ready(struct engine *engine, struct piece *piece) {
         err = catch_up_objects(engine, piece->catalogue, terms->cursors, terms->cursor_count);
     }
     search->rejudge = state != CATCH_UP_CURRENT;
-    /* A search that has begun goes on although objects arrive. But it may have begun as a look-up, and now have too many objects. */
+    /* A search that has begun goes on although objects arrive. But one that began as a look-up may now have too many. */
     const bool goes_on = err == OK && piece->ask->waited && !catch_up_first(piece->catalogue);
     piece->told.current =
         err == OK && (ahead || state == CATCH_UP_CURRENT || goes_on || catch_up_complete(engine, piece->catalogue));
