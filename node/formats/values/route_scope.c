@@ -60,6 +60,20 @@ uint32_t route_as_read(struct bytes text) {
     return number <= UINT32_MAX ? (uint32_t)number : 0;
 }
 
+/* "64,496". Larger ones could be two numbers, and "3.100" is also how AS 196708 was once written. */
+static bool thousands_read(uint32_t *out, struct bytes text, size_t digits) {
+    uint64_t high, low;
+    if (digits > 3 || text.size < digits + 4 || !fields_number(&high, bytes_of(text.data, digits), 999) ||
+        !fields_number(&low, bytes_of(text.data + text.size - 3, 3), 999))
+        return false;
+    const struct bytes sign = bytes_of(text.data + digits, text.size - digits - 3);
+    const bool lists = bytes_equal_text(sign, ",") || bytes_equal_text(sign, " ");
+    const bool groups = bytes_equal_text(sign, "'") || bytes_equal_text(sign, "\u00a0") || bytes_equal_text(sign, "\u202f");
+    if (!groups && !(lists && digits < 3) && !(bytes_equal_text(sign, ".") && high > 6)) return false;
+    *out = (uint32_t)(1000 * high + low);
+    return true;
+}
+
 bool route_as_written(uint32_t *out, struct bytes text) {
     const size_t prefix = bytes_begins_any_case(text, "asn") ? 3 : bytes_begins_any_case(text, "as") ? 2 : 0;
     uint64_t number;
@@ -67,6 +81,7 @@ bool route_as_written(uint32_t *out, struct bytes text) {
     if (text.size == 0) return false;
     text = bytes_trimmed_of(bytes_of(text.data + prefix, text.size - prefix), prefix > 0 ? " :-" : " ");
     while (digits < text.size && isdigit(text.data[digits])) digits++;
+    if (thousands_read(out, text, digits)) return true;
     const struct bytes rest = bytes_of(text.data + digits, text.size - digits), name = bytes_trimmed_of(rest, " ,;:|/-(");
     const bool second =
         name.size > 0 &&

@@ -40,7 +40,8 @@ bool route_scope_domain(struct route_scope *out, struct bytes text, struct arena
 bool route_scope_of_network(struct route_scope *out, struct bytes value) MUST_USE;
 /* "AS64496" or "64496". 0: it is no AS number. */
 uint32_t route_as_read(struct bytes text);
-/* As tables write it: also "AS 64496", "64496.0" and "AS64496 Example ISP". *out is 0 for AS 0. False: it is not one number. */
+/* As tables write it: also "AS 64496", "64496.0", "64,496" and "AS64496 Example ISP". *out is 0 for AS 0. False: it is not one
+   number. */
 bool route_as_written(uint32_t *out, struct bytes text) MUST_USE;
 /* "at", "AUT", and "UK" for GB, as two capitals. */
 bool route_country_read(char out[static 3], struct bytes text) MUST_USE;

@@ -166,7 +166,7 @@ static void test_each_party_gets_its_part(void **state) {
 /* What cannot be read stops a row only if the table would have asked for it. Whoever holds an address chooses its reverse name. */
 static void test_no_doubtful_cell_chooses_a_member(void **state) {
     static const char rows[] =
-        "timestamp,ip,asn,cc,reverse_dns\n" SEEN ",10.1.0.1,\"64,500\",UK,\n" SEEN ",10.2.0.1,\"64,500\",UK,\n" SEEN
+        "timestamp,ip,asn,cc,reverse_dns\n" SEEN ",10.1.0.1,\"6.45E+04\",UK,\n" SEEN ",10.2.0.1,\"6.45E+04\",UK,\n" SEEN
         ",10.2.0.2,AS 64500 Some ISP,UK,\n" SEEN ",10.2.0.3,,gbr,\n" SEEN ",10.2.0.4,,,pc.b.example\n";
     struct world *world = *state = members_founded(3, C, 11);
     world_must(world, A, "notify load net %s", world_file(world, "routes.csv", "10.1.0.0/16,b\nAS64500,b\nb.example,b\nUK,c\n"));

@@ -124,7 +124,7 @@ static void test_what_the_file_states_holds(void **state) {
     has(summary.reason, "NAME=clock");
     assert_string_equal(rows_of(options, "time,timezone,ip\n2026-11-03 04:05,Mars/Base,192.0.2.1\n"), "");
     has(summary.reason, "is no time zone");
-    has(rows(NULL, "time,ip,asn\n" AT ",192.0.2.1,AS 64501\n"), ",64501,");
+    has(rows(NULL, "time,ip,asn\n" AT ",192.0.2.1,\"64,501\"\n"), ",64501,");
     has(rows(NULL, "time,id,source,category,ip,asn,cc\n" AT ",1,s,bots,192.0.2.1 192.0.2.2,64501 64502,PL SE\n"),
         "192.0.2.2,,,,64502,SE");
 }
