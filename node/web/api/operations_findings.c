@@ -4,7 +4,9 @@
 #include "node/formats/affected/finding_csv.h"
 #include "node/formats/affected/finding_part.h"
 #include "node/formats/text/csvcell.h"
+#include "node/web/api/api_share.h"
 #include "node/web/api/api_table.h"
+#include "node/web/web_share.h"
 
 #include <stdlib.h>
 
@@ -267,6 +269,7 @@ static const struct api_field send_in_fields[] = {
     TEXT("group", "The group whose routing table chooses the recipients.", "teams", .least = 1, .most = NAME_BYTES),
     LABEL("TLP:AMBER by default. A stricter label in the report wins.", OPTIONAL),
     TEXT("type", "What is wrong, for rows that do not say it.", "infected-system", OPTIONAL, .most = NAME_BYTES),
+    TABLE_FIELDS("What columns are, by their names or numbers, as with `notify --column`.", "Target=ip"),
     TEXT("zone", "The zone of times that name none: UTC, an offset or a name.", "Europe/Vienna", OPTIONAL, .most = NAME_BYTES),
     TEXT("text", "Words for all recipients.", "Patch these today.", OPTIONAL, .most = FINDING_TEXT_BYTES_MAX),
     TEXT("source", "A source that repeats: all that it gives on one day is one notification.", "sinkhole", OPTIONAL,
@@ -322,6 +325,10 @@ SHAPE(send_out, "NotificationSent", "What has become of each row.");
 struct posting {
     struct notify_send send;
     char file[NAME_BYTES + 1], zone[NAME_BYTES + 1];
+    char texts[COLUMN_CHOICES_MAX][NAME_BYTES + 1];
+    const char *columns[COLUMN_CHOICES_MAX];
+    struct column_choices choices;
+    struct layouts layouts;
     struct buf unsent;
 };
 
@@ -329,6 +336,23 @@ static enum err unsent_keep(void *context, struct bytes lines) {
     struct posting *posting = context;
     buf_put(&posting->unsent, lines);
     return buf_result(&posting->unsent);
+}
+
+static bool columns_read(struct posting *posting, struct api_call *call) {
+    struct findings_options *options = &posting->send.options;
+    const struct jsontree_node *list = api_given(call, "columns");
+    for (uint32_t each = list ? list->child : 0; each != 0; each = jsontree_at(&call->input, each)->next) {
+        const size_t at = options->column_count++;
+        text_cut_copy(posting->texts[at], sizeof posting->texts[at], jsontree_at(&call->input, each)->text);
+        posting->columns[at] = posting->texts[at];
+    }
+    web_layouts_load(&posting->layouts, call->request->web);
+    posting->choices.layouts = &posting->layouts;
+    if (!api_table_choose(call, &posting->choices)) return false;
+    options->columns = posting->columns;
+    options->choices = &posting->choices;
+    options->dates = posting->choices.dates;
+    return true;
 }
 
 static bool posting_read(struct posting *posting, struct api_call *call) {
@@ -374,7 +398,7 @@ static void send_make(struct api_call *call) {
     struct posting *posting = calloc(1, sizeof *posting);
     struct buf document = {0};
     if (!posting) (void)api_failed(call, &(struct link_end){.err = ERR_MEMORY});
-    if (posting && posting_read(posting, call)) {
+    if (posting && posting_read(posting, call) && columns_read(posting, call)) {
         struct notify_send *send = &posting->send;
         send->input = intake_input_of(&report);
         send->link = link_pool_take(&call->request->web->links, bytes_of(call->proof.bytes, sizeof call->proof.bytes));
@@ -392,6 +416,7 @@ static void send_make(struct api_call *call) {
         buf_free(&posting->unsent);
     }
     buf_free(&document);
+    if (posting) layouts_free(&posting->layouts);
     free(posting);
 }
 

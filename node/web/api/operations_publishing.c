@@ -57,6 +57,7 @@ static const struct api_field publish_in_fields[] = {
     FLAG("drafts", "Also send MISP events whose `published` is false, as in many vendors' files.", OPTIONAL),
     TEXT("name", "The file's name. A label in it covers all of the file, and it may decide among layouts.", "iocs_TLP-AMBER.xlsx",
          OPTIONAL, .most = 255),
+    TABLE_FIELDS("How to read columns of a table, by their names or numbers, as with `publish --column`.", "dst_ip=ip"),
     TEXT("format", "By default it is recognised. `text` takes the indicators out of prose, and publishes only them.", "auto",
          OPTIONAL, .word = format_word),
     LABEL("The label. An object with a stricter one of its own keeps that; one without any needs this.", OPTIONAL),
