@@ -65,8 +65,9 @@ static bool ask(struct table *table, const struct table_column *column, const ch
     const size_t field = (size_t)(column - table->columns);
     table->unclear = true;
     snprintf(table->reason, sizeof table->reason,
-             ADVISED("the rows record %.14s, and do not say if \"%.24s\" is hostile",
-                     ". If so, give %.72s; if it has victims, use `comity notify`. --save-layout keeps either answer"),
+             ADVISED("the rows record %.14s, and do not say if \"%.20s\" is hostile",
+                     ". Block with --column NAME=value, as in %.56s; for victims, use `comity notify`. "
+                     "--save-layout keeps the answer"),
              what ? what : "nested details", table_column_name(name, table, field),
              table_option_alone(option, table, field, column->column.kinds));
     return false;

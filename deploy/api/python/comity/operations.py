@@ -858,7 +858,8 @@ class Client(Connection):
         return answer
 
     def publish(self, *, values: list[str] | None = None, content: str | None = None, content_base64: str | None = None,
-            encoding: str | None = None, drafts: bool | None = None, name: str | None = None, format: str | None = None,
+            encoding: str | None = None, drafts: bool | None = None, name: str | None = None, columns: list[str] | None = None,
+            rows: str | None = None, layout: str | None = None, dates: str | None = None, format: str | None = None,
             tlp: str | None = None, title: str | None = None, summary: str | None = None, source: str | None = None,
             to: list[str] | None = None, to_all: bool | None = None, pap: str | None = None, purposes: list[str] | None = None,
             legal_basis: str | None = None, retain_until: str | datetime | None = None, personal: bool | None = None,
@@ -867,10 +868,11 @@ class Client(Connection):
         one part of a report, the answer is 422. A long list that stops midway gets `publish.midway`; the same request, also with
         the same Idempotency-Key, completes it."""
         answer: Published = self._call("POST", "/publications", "", {}, {"values": values, "content": content,
-            "content_base64": content_base64, "encoding": encoding, "drafts": drafts, "name": name, "format": format, "tlp": tlp,
-            "title": title, "summary": summary, "source": source, "to": to, "to_all": to_all, "pap": pap, "purposes": purposes,
-            "legal_basis": legal_basis, "retain_until": retain_until, "personal": personal, "own_source": own_source,
-            "dry_run": dry_run}, {"Idempotency-Key": idempotency_key})
+            "content_base64": content_base64, "encoding": encoding, "drafts": drafts, "name": name, "columns": columns,
+            "rows": rows, "layout": layout, "dates": dates, "format": format, "tlp": tlp, "title": title, "summary": summary,
+            "source": source, "to": to, "to_all": to_all, "pap": pap, "purposes": purposes, "legal_basis": legal_basis,
+            "retain_until": retain_until, "personal": personal, "own_source": own_source, "dry_run": dry_run},
+            {"Idempotency-Key": idempotency_key})
         return answer
 
     def list_publications(self, *, side: str | None = None, words: str | None = None, cursor: str | None = None,
@@ -1078,16 +1080,17 @@ class Client(Connection):
         return self._items("/notifications", "", {}, {"Comity-Reason": reason})
 
     def send_notification(self, *, report: str, file_name: str | None = None, group: str, tlp: str | None = None,
-            type: str | None = None, zone: str | None = None, text: str | None = None, source: str | None = None,
+            type: str | None = None, columns: list[str] | None = None, rows: str | None = None, layout: str | None = None,
+            dates: str | None = None, zone: str | None = None, text: str | None = None, source: str | None = None,
             until: str | datetime | None = None, personal: bool | None = None, purpose: str | None = None,
             legal_basis: str | None = None, dry_run: bool | None = None, own_source: str | None = None,
             idempotency_key: str | None = None) -> NotificationSent:
         """Send each member of a group the rows of a report that are about its hosts. The node's routing table chooses the
         recipients. No member gets a row twice."""
         answer: NotificationSent = self._call("POST", "/notifications", "", {}, {"report": report, "file_name": file_name,
-            "group": group, "tlp": tlp, "type": type, "zone": zone, "text": text, "source": source, "until": until,
-            "personal": personal, "purpose": purpose, "legal_basis": legal_basis, "dry_run": dry_run, "own_source": own_source},
-            {"Idempotency-Key": idempotency_key})
+            "group": group, "tlp": tlp, "type": type, "columns": columns, "rows": rows, "layout": layout, "dates": dates,
+            "zone": zone, "text": text, "source": source, "until": until, "personal": personal, "purpose": purpose,
+            "legal_basis": legal_basis, "dry_run": dry_run, "own_source": own_source}, {"Idempotency-Key": idempotency_key})
         return answer
 
     def get_notification(self, id: str, *, author: str | None = None, reason: str | None = None) -> NotificationStatus:
