@@ -107,15 +107,14 @@ static void a_numeric_host_is_found_dotted_and_stored_as_written(void **state) {
 
 static void a_link_is_found_as_any_client_sends_it(void **state) {
     static const char *const links[] = {"https://kit.example/%7Bid%7d/a?q=%27x%27|y",
-                                        "https://kit.example/{id%7D/a?q='x%27%7Cy#anna",
+                                        "https://kit.example/{id%7D/a?q='x%27%7Cy#anna", "https://%6bit.example/{id}/a?q=%27x%27|y",
                                         "https://me@kit.example:443/{id}/a?q='x'|y"};
     struct world *world = world_open(2, 8);
     char line[128];
     (void)state;
     list_send(world, "https://kit.example/{id}/a?q=%27x%27|y\nhttps://kit.example/b#one\nhttps://kit.example/b#two\n");
     for (size_t i = 0; i < COUNT(links); i++) {
-        snprintf(line, sizeof line, "\"%s\"", links[i]);
-        assert_true(world_finds(world, B, line));
+        assert_true(world_finds(world, B, links[i]));
         snprintf(line, sizeof line, "GET %s 200\n", links[i]);
         assert_true(log_matches(world, line));
     }

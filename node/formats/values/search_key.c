@@ -70,10 +70,17 @@ struct observable search_key_of(struct observable value, uint8_t room[static ITE
     return value;
 }
 
+/* Has the link blanks, or escapes in its host? It is then no URL to this program, and yet to a browser. */
+static bool is_odd_link(struct bytes link) {
+    size_t at = strlen("http://");
+    while (at < link.size && link.data[at] != '%' && (link.data[at] != '/' || at == strlen("http://"))) at++;
+    return (at < link.size && link.data[at] == '%') || memchr(link.data, ' ', link.size);
+}
+
 bool search_key_implied(struct observable *out, struct observable value, uint8_t room[static ITEM_VALUE_BYTES_MAX]) {
     struct url_comparable form;
     const bool web = bytes_begins_any_case(value.value, "http://") || bytes_begins_any_case(value.value, "https://");
-    if (value.kind == OBSERVABLE_TEXT && web && memchr(value.value.data, ' ', value.value.size)) {
+    if (value.kind == OBSERVABLE_TEXT && web && is_odd_link(value.value)) {
         *out = search_key_of((struct observable){OBSERVABLE_URL, value.value}, room);
         return observable_valid(*out);
     }

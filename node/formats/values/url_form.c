@@ -230,6 +230,10 @@ static struct bytes word_put(struct url_comparable *out, struct bytes text, cons
 
 static bool site_put(struct url_comparable *out, struct bytes host) {
     char address[ADDRESS_TEXT_BYTES], bracketed[ADDRESS_TEXT_BYTES + 2];
+    uint8_t plain_host[3 * 256];
+    /* Escapes hide a name from people, not from browsers. */
+    if (host.size <= sizeof plain_host / 3 && memchr(host.data, '%', host.size) && escapes_sound(host))
+        host = bytes_of(plain_host, escapes_put(plain_host, host));
     const bool six = host.size > 2 && host.data[0] == '[' && host.data[host.size - 1] == ']';
     while (host.size > 0 && host.data[host.size - 1] == '.') host.size--;
     if (six ? !address_ipv6(out->address, bytes_of(host.data + 1, host.size - 2)) : !url_numeric_host(out->address, host)) {

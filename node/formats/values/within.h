@@ -1,4 +1,4 @@
-/* within: tests whether one value lies inside another: an address or network in a network, or a name or URL below a domain. Pure. */
+/* within: tests whether a value lies inside another: an address or network in a network, a name or URL below a domain. Pure. */
 #ifndef NODE_WITHIN_H
 #define NODE_WITHIN_H
 

@@ -26,6 +26,7 @@ static void test_what_a_browser_requests(void **state) {
         {"http://one.example/a\\..\\b", "http://one.example/b"},
         {"http://one.example\\@two.example/", "http://one.example/@two.example/"},
         {"http://Anna:pw@one.example/#Top", "http://one.example/"},
+        {"https://%4fne%2Eexample/%41", "https://one.example/A"},
         {"http://3405803785/x", "http://203.0.113.9/x"},
         {"http://0XCB007109/", "http://203.0.113.9/"},
         {"http://0313.0x.0161.011./", "http://203.0.113.9/"},
