@@ -80,7 +80,7 @@ bool rule_reader_preshared(struct policy_question *question) {
 
 bool rule_kept(struct policy_question *question) {
     return policy_to_agency(question) && question->marks->kept.size > 0 &&
-           policy_deny(question, "it is kept for this agency alone (--to self): publish its file or value to send it to others");
+           policy_deny(question, "it is kept for this agency alone (--to self): `comity share` publishes it as the agency's own");
 }
 
 bool rule_author_own(struct policy_question *question) {

@@ -67,6 +67,8 @@ static bool event_tell(struct publish_send *send, const struct misp_event *event
         if (uuid_take(uuid, send, event->attributes[i].uuid)) buf_put_raw(&uuids, uuid, UUID_BYTES);
     for (size_t i = 0; list_set(send->options.list) && i < event->object_count; i++)
         if (uuid_take(uuid, send, event->objects[i].uuid)) buf_put_raw(&uuids, uuid, UUID_BYTES);
+    for (size_t at = 0; at < event->reports.size; at += UUID_CHARS)
+        if (uuid_take(uuid, send, bytes_of(event->reports.data + at, UUID_CHARS))) buf_put_raw(&uuids, uuid, UUID_BYTES);
     (void)uuids_send(send, &ask, &uuids, told, 2); /* the event's first item finds a failure */
     buf_free(&uuids);
     send->events.repeated = told[1] != 0;

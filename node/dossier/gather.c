@@ -1,6 +1,9 @@
 /* Asks the engine for a dossier's objects: the heads, what refers to them, and what all these refer to. */
 #include "node/control/requests_dossiers.h"
 #include "node/dossier/entries.h"
+#include "node/formats/misp/misp_archive.h"
+#include "node/formats/misp/misp_put.h"
+#include "node/formats/stix/properties.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -29,6 +32,7 @@ struct gathering {
     /* Arrays of struct bytes. `names`: the index terms for the names of the dossier's subject; `wanted`: ids of objects still to
        fetch; `asked`: ids that were requested already. */
     struct buf names, wanted, asked;
+    struct buf tagged; /* the terms of the tags that have one of those names */
     enum err err;
 };
 
@@ -102,6 +106,20 @@ static void part_add(struct gathering *gathering, const struct dossier_object *o
 static void on_name(void *context, struct bytes name) {
     char room[SUBJECT_TERM_BYTES];
     list_add(context, &((struct gathering *)context)->names, subject_name_term(room, name));
+    list_add(context, &((struct gathering *)context)->tagged, subject_tag_term(room, name));
+}
+
+/* An event stands among the mentions of a vulnerability that is its attribute, and of what its tags name. */
+static void event_mention(struct gathering *gathering, const struct dossier_object *object) {
+    struct property_event_names event;
+    char id[MISP_ID_BYTES];
+    property_event_names(&event, object->answer->item.text);
+    struct dossier_entry *entry = event.uuid.size > 0 ? entries_new(gathering->dossier, object->answer, DOSSIER_MENTION) : NULL;
+    if (!entry) return;
+    misp_id(id, MISP_HEAD, event.uuid);
+    entry->key = entry->id = arena_copy(&gathering->dossier->arena, bytes_of_text(id));
+    entry->type = bytes_of_text(SUBJECT_EVENT_TYPE);
+    entry->title = entries_kept(gathering->dossier, event.title, DOSSIER_TITLE_BYTES);
 }
 
 static struct dossier_entry *head_add(struct gathering *gathering, const struct dossier_object *object) {
@@ -113,6 +131,7 @@ static struct dossier_entry *head_add(struct gathering *gathering, const struct 
     list_add(gathering, &gathering->asked, head->id);
     entries_tags_add(gathering->dossier, &gathering->tags, object, bytes_of(NULL, 0));
     if (!object->subject->event) references_want(gathering, object);
+    if (object->subject->class == SUBJECT_OTHER) event_mention(gathering, object);
     return &gathering->dossier->entries[place];
 }
 
@@ -151,11 +170,38 @@ static void namesake_take(struct gathering *gathering, const struct dossier_obje
         (void)head_add(gathering, object);
 }
 
+struct tagging {
+    const struct gathering *gathering;
+    bool named;
+};
+
+static void on_tag(void *context, struct bytes name) {
+    struct tagging *tagging = context;
+    tagging->named |= sorted_has(&tagging->gathering->names, subject_name_term((char[SUBJECT_TERM_BYTES]){0}, name));
+}
+
+/* Only the subject's own names count, and not those of its namesakes: synonyms of synonyms would join different actors. */
+static void tagged_take(struct gathering *gathering, const struct dossier_object *object) {
+    struct tagging tagging = {gathering, false};
+    subject_tagged(object->subject, object->tree, gathering->class, on_tag, &tagging);
+    if (tagging.named) event_mention(gathering, object);
+}
+
+/* A vulnerability is a subject of its own, and also an attribute of its event. */
+static void vulnerability_take(struct gathering *gathering, const struct dossier_object *object) {
+    char id[MISP_ID_BYTES];
+    misp_id(id, MISP_HEAD, property_event(object->answer->item.text, (uint8_t[UUID_CHARS]){0}));
+    if (object->subject->class == SUBJECT_OTHER && bytes_equal_text(gathering->id, id)) part_add(gathering, object, DOSSIER_OTHER);
+}
+
 /* Each agency's newest attribute of a MISP event stands for the event. */
 static void attribute_take(struct gathering *gathering, const struct dossier_object *object) {
     struct dossier *dossier = gathering->dossier;
     struct dossier_entry *head = NULL;
-    if (!object->subject->event || !bytes_equal(object->subject->id, gathering->id)) return;
+    if (!object->subject->event) vulnerability_take(gathering, object);
+    if (!object->subject->event || !bytes_equal(object->subject->id, gathering->id) ||
+        bytes_equal_text(object->answer->item.type, MISP_REST_TYPE))
+        return;
     for (size_t i = 0; i < gathering->heads && !head; i++)
         if (bytes_equal(dossier->entries[gathering->places[i]].author, object->answer->author))
             head = &dossier->entries[gathering->places[i]];
@@ -253,6 +299,7 @@ static void gather(struct gathering *gathering) {
            relationships. */
         gathering->room = DOSSIER_ENTRIES_MAX / 2;
         fetch(gathering, OBSERVABLE_TEXT, heads, gathering->heads, referrer_take);
+        fetch(gathering, OBSERVABLE_TEXT, list_items(&gathering->tagged), list_count(&gathering->tagged), tagged_take);
         gathering->room = DOSSIER_ENTRIES_MAX;
     }
     for (int round = 0; round < ROUNDS; round++) wanted_fetch(gathering);
@@ -276,6 +323,7 @@ enum err dossier_gather(struct dossier *out, struct bytes id, dossier_ask *ask, 
     answer_reader_free(&gathering->reader);
     jsontree_free(&gathering->tree);
     buf_free(&gathering->names);
+    buf_free(&gathering->tagged);
     buf_free(&gathering->wanted);
     buf_free(&gathering->asked);
     free(gathering);

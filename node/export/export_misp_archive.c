@@ -168,14 +168,15 @@ static uint64_t tag_hash(const struct writing *writing, uint32_t tag) {
 
 /* The tags that it had, and one for each of its terms that no tag states. */
 static void tags_put(struct writing *writing, const struct thing *thing, bool head) {
-    const uint32_t open = member(writing, thing->members[0], "Tag"), tags = open ? open : member(writing, thing->members[1], "Tag");
+    const uint32_t tags[] = {member(writing, thing->members[1], "Tag"), member(writing, thing->members[0], "Tag")};
     struct buf text = {0}, list = {0};
     struct json_out terms = json_out_of(&text), json = json_out_of(&list);
     struct hashtable own = {0}, *known = head ? &writing->tagged : &own;
-    JSONTREE_EACH (tag, &writing->tree, tags) {
-        jsontree_out(&json, &writing->tree, tag);
-        list.failed |= hashtable_note(known, tag_hash(writing, tag)) == ERR_MEMORY;
-    }
+    for (size_t i = 0; i < 2; i++)
+        JSONTREE_EACH (tag, &writing->tree, tags[i]) {
+            jsontree_out(&json, &writing->tree, tag);
+            list.failed |= hashtable_note(known, tag_hash(writing, tag)) == ERR_MEMORY;
+        }
     json_out_object(&terms);
     misp_tags(&terms, item_of(writing->archive, thing->part), thing->part->tlp, &(struct misp_own_tags){0});
     json_out_object_end(&terms);
@@ -185,7 +186,7 @@ static void tags_put(struct writing *writing, const struct thing *thing, bool he
         const uint64_t hash = tag_hash(writing, tag);
         if (!hashtable_find(&writing->tagged, hash) && hashtable_note(known, hash) == OK) jsontree_out(&json, &writing->tree, tag);
     }
-    if (tags || list.size > 0) {
+    if (tags[0] || tags[1] || list.size > 0) {
         json_out_key(&writing->json, "Tag");
         json_out_array(&writing->json);
         buf_put(writing->json.out, bytes_of_buf(&list));
@@ -283,6 +284,8 @@ static void head_put(struct writing *writing, const struct thing *head, const st
         if (!part || !bytes_equal_text(part->type, "x-misp-report")) continue;
         const struct thing report = thing_read(writing, part);
         members_put(writing, &report);
+        if (member(writing, report.members[0], "Tag") || member(writing, report.members[1], "Tag"))
+            tags_put(writing, &report, false);
         json_out_object_end(&writing->json);
     }
     json_out_array_end(&writing->json);

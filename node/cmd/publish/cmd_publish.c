@@ -172,9 +172,10 @@ static const struct publish_door door = {.offer = on_offer,
 static enum outcome missing_check(const struct work *work) {
     const struct publish_send *send = &work->send;
     if (!send->certain || work->task->request->edition || work->folder) return OUTCOME_SUCCESS;
-    if (send->derived.options.format == INTAKE_MISP && !list_set(send->options.list)) return OUTCOME_SUCCESS;
+    if (send->derived.options.format == INTAKE_MISP && (!list_set(send->options.list) || work->task->request->own))
+        return OUTCOME_SUCCESS;
     return command_usage(work->invocation,
-                         "--recall-missing needs --edition NAME, or MISP events for partners: what has left this input stays "
+                         "--recall-missing needs --edition NAME, or MISP events: what has left this input stays "
                          "published without that, and `comity recall VALUE` ends a value of today. Nothing was published");
 }
 

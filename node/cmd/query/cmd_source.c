@@ -12,6 +12,15 @@ struct listing {
     size_t found;
 };
 
+/* A sample that has none of a small source's values does not say that there are none. */
+static void estimate_put(struct buf *out, struct bytes source, const char *head, const char *key) {
+    const uint64_t count = document_number(source, key), sample = document_number(source, "sample");
+    if (sample > 1 && count == 0)
+        buf_put_format(out, "  %-11s too few to show in a sample of one value in %" PRIu64 "\n", head, sample);
+    else
+        buf_put_format(out, "  %-11s %s%" PRIu64 " values\n", head, sample > 1 ? "about " : "", count);
+}
+
 static void source_put(void *context, struct bytes source) {
     struct listing *listing = context;
     struct buf *out = listing->out;
@@ -29,6 +38,11 @@ static void source_put(void *context, struct bytes source) {
         document_cell(out, source, "one_voice_with");
         buf_put_text(out, ": they share errors, or vote together on disputed claims, and count as one\n");
     }
+    estimate_put(out, source, "reported", "values");
+    estimate_put(out, source, "only it had", "had_alone");
+    estimate_put(out, source, "had first", "had_first");
+    buf_put_format(out, "  seen here   %" PRIu64 " values\n  false here  %" PRIu64 " values\n",
+                   document_number(source, "seen_here"), document_number(source, "false_here"));
     buf_put_format(out, "  its opinion of others' reports has weight %" PRIu64 " %%%s\n", document_number(source, "weight"),
                    document_number(source, "weight") == 0 ? ": no independent source has confirmed it yet" : "");
 }
@@ -58,7 +72,7 @@ static enum outcome run(const struct invocation *invocation) {
 const struct command cmd_source = {
     .name = "source",
     .forms = ONE_FORM("[NAME]", ""),
-    .summary = "show how reliable the sources that report to this node are, and why",
+    .summary = "show how reliable each partner and feed is, and what it is worth",
     .details = "A source is judged by other agencies' statements about the same values: reports, sightings, false positives and\n"
                "opinions. Sources that share errors, or vote together on disputed claims, count as one. A value that nobody else\n"
                "mentions counts in full, and does not affect the rating of its source.\n"

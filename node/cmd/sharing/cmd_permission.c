@@ -5,7 +5,10 @@
 #include "node/cmd/cli/print.h"
 #include "node/cmd/cli/wholes.h"
 #include "node/control/requests_sharing.h"
+#include "node/cmd/publish/cmd_publish.h"
+#include "node/cmd/sharing/share_kept.h"
 
+#include <inttypes.h>
 #include <string.h>
 
 /* "H2" or "H1,H2", as bits. */
@@ -132,12 +135,33 @@ const struct command cmd_permission = {
     .options = permission_options,
 };
 
+static enum outcome kept_publish(const struct invocation *invocation, const struct share_kept *kept) {
+    struct audience_request request;
+    const struct publish_task task = {
+        .request = &request, .path = invocation->arguments[0], .data = bytes_of_buf(&kept->text), .whole = kept->file};
+    enum outcome outcome = audience_options(invocation, &request);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    if (strcmp(request.to, LIST_SELF) == 0) return command_usage(invocation, "it is kept for this agency already: name partners");
+    if (kept->text.size == 0) return command_fail(invocation, OUTCOME_REFUSED, "nothing of it may go, and nothing was shared");
+    outcome = publish_run(invocation, &task);
+    if (outcome == OUTCOME_SUCCESS) wholes_alone_note(invocation, invocation->arguments[0]);
+    if (outcome != OUTCOME_SUCCESS || kept->restricted == 0) return outcome;
+    return command_fail(invocation, OUTCOME_REFUSED, "restricted parts that were not shared: %" PRIu64, kept->restricted);
+}
+
 static enum outcome share_run(const struct invocation *invocation) {
     struct ask_share ask = {.object = bytes_of_text(invocation->arguments[0]), .author = dealing_value(invocation, "from")};
     const char *to = command_value(invocation, "to");
     struct buf names = {0};
     if (!to) return command_usage(invocation, "name the recipients: --to NAME[,NAME...]");
-    enum outcome outcome = dealing_names(invocation, "to", to, &names);
+    struct share_kept kept;
+    enum outcome outcome = share_kept_read(invocation, &kept);
+    if (outcome == OUTCOME_SUCCESS && kept.found) outcome = kept_publish(invocation, &kept);
+    buf_free(&kept.text);
+    if (outcome != OUTCOME_SUCCESS || kept.found) return outcome;
+    if (command_has(invocation, "texts") || command_has(invocation, "files") || command_has(invocation, "own-source"))
+        return command_usage(invocation, "--texts, --files and --own-source are for what this agency keeps for itself");
+    outcome = dealing_names(invocation, "to", to, &names);
     ask.readers = dealing_list(&names);
     const struct ask_whole whole = {.verb = asked_text("share"), .id = ask.object, .readers = ask.readers, .other = ask.author};
     if (outcome == OUTCOME_SUCCESS)
@@ -152,6 +176,11 @@ static const struct command_option share_options[] = {
     {"to", "NAME[,NAME...]", "the pinned agencies that receive the object"},
     {"from", "NAME", "the object's author, if several agencies have an object with that id"},
     {"whole", NULL, WHOLE_HELP "; exit 3 if a part is left out"},
+    {"texts", NULL, "of a kept MISP event, also the texts and reports"},
+    {"files", NULL, "of a kept MISP event, also the attachments and samples"},
+    OWN_SOURCE_OPTION(NULL),
+    REASON_OPTION,
+    {"verbose", NULL, "of what is kept, list all refusals, not just 20"},
     EXCEPTION_OPTION,
     {0},
 };
@@ -159,9 +188,11 @@ static const struct command_option share_options[] = {
 const struct command cmd_share = {
     .name = "share",
     .forms = ONE_FORM("OBJECT-ID", "--to NAME[,NAME...] [--from NAME] [--whole]"),
-    .summary = "pass another agency's object on, with its author's proof and permission",
+    .summary = "pass another agency's object on, with its author's proof and permission; publish a kept one",
     .details = "The author must have given permission for each recipient (`comity permission`), unless the object is TLP:CLEAR or\n"
-               "TLP:GREEN and not marked H2. Recipients see the verified author, and that this agency passed the object on.",
+               "TLP:GREEN and not marked H2. Recipients see the verified author, and that this agency passed the object on.\n"
+               "An object that was kept with --to self is published as this agency's own, and --to may name a group. The id\n"
+               "x-misp-event--UUID stands for a whole event of the own archive, without the parts that MISP restricts.",
     .prints_json = true,
     .options = share_options,
     .run = share_run,

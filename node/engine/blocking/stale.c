@@ -7,22 +7,20 @@
 #include "node/engine/policy/kept.h"
 #include "node/engine/runtime/carried.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/formats/json/jsonpick.h"
 #include "node/formats/misp/misp_archive.h"
-#include "node/formats/text/input.h"
 #include "node/formats/values/own_list.h"
 
-static unsigned days_of(const struct engine *engine, enum observable_kind kind) {
+unsigned stale_days(const struct policy_settings *policy, enum observable_kind kind) {
     static const unsigned defaults[OBSERVABLE_KIND_COUNT] = {
         [OBSERVABLE_IPV4] = 90, [OBSERVABLE_IPV6] = 90, [OBSERVABLE_URL] = 180, [OBSERVABLE_DOMAIN] = 365};
-    return engine->policy.stale.given ? engine->policy.stale.days[kind] : defaults[kind];
+    return policy->stale.given ? policy->stale.days[kind] : defaults[kind];
 }
 
 /* The fewest days after which some kind of value goes stale; 0: none does. */
 static unsigned days_least(const struct engine *engine) {
     unsigned least = 0;
     for (size_t kind = 0; kind < OBSERVABLE_KIND_COUNT; kind++) {
-        const unsigned days = days_of(engine, (enum observable_kind)kind);
+        const unsigned days = stale_days(&engine->policy, (enum observable_kind)kind);
         if (days != 0 && (least == 0 || days < least)) least = days;
     }
     return least;
@@ -33,12 +31,12 @@ static bool over(const struct engine *engine, uint64_t since_ms, unsigned days) 
 
 /* An archive arrives on one day, and is as old as its own dates say. 0: the object is no attribute of it. */
 static uint64_t archive_date_ms(const struct engine *engine, const struct object_view *view) {
-    if (!list_is_author(view->author) || !jsonpick_exists(view->item.text, "extensions." MISP_EXTENSION ".rest")) return 0;
+    if (!list_is_author(view->author) || !misp_archive_has(&view->item)) return 0;
     return own_list_is(kept_list(&view->item), engine->agency_id) ? misp_archive_date_ms(&view->item) : 0;
 }
 
 bool stale_is(struct engine *engine, const struct object_view *view, enum observable_kind kind) {
-    const unsigned days = days_of(engine, kind);
+    const unsigned days = stale_days(&engine->policy, kind);
     if (days == 0) return false;
     const uint64_t dated_ms = archive_date_ms(engine, view);
     if (dated_ms != 0) return over(engine, dated_ms, days);
@@ -71,7 +69,8 @@ static bool any_possible(const struct engine *engine) {
 void stale_terms_put(struct buf *out, const struct engine *engine) {
     if (!any_possible(engine)) return;
     buf_put_u64(out, today(engine));
-    for (size_t kind = 0; kind < OBSERVABLE_KIND_COUNT; kind++) buf_put_u32(out, days_of(engine, (enum observable_kind)kind));
+    for (size_t kind = 0; kind < OBSERVABLE_KIND_COUNT; kind++)
+        buf_put_u32(out, stale_days(&engine->policy, (enum observable_kind)kind));
 }
 
 void stale_work(struct engine *engine) {

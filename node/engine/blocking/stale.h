@@ -22,6 +22,9 @@ struct stale {
 };
 MODULE_STATE(stale);
 
+struct policy_settings;
+/* After how many days a value of this kind goes stale; 0: never. */
+unsigned stale_days(const struct policy_settings *policy, enum observable_kind kind);
 /* Is this object too old to block a value of this kind, if it has no end date? */
 bool stale_is(struct engine *engine, const struct object_view *view, enum observable_kind kind);
 /* An item of this block is being renewed. `before_ms`: its last renewal so far; 0: none. */

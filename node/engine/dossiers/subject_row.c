@@ -8,6 +8,7 @@
 #include "node/formats/stix/restated.h"
 #include "node/formats/values/observable.h"
 #include "node/formats/values/stixid.h"
+#include "node/formats/misp/misp_archive.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -93,7 +94,8 @@ static void attributes_count(struct subject_rows *rows, struct subject_row *row)
         if (!read) continue;
         part_count(rows, row);
         if (own) concern_count(rows, row, view->item.id);
-        if (own && (view->item.tlp > row->tlp || (view->item.tlp == row->tlp && cursor > row->cursor))) {
+        if (own && !bytes_equal_text(view->item.type, MISP_REST_TYPE) &&
+            (view->item.tlp > row->tlp || (view->item.tlp == row->tlp && cursor > row->cursor))) {
             row->tlp = view->item.tlp;
             row->cursor = cursor;
         }

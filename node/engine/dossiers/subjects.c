@@ -65,13 +65,11 @@ static void row_add(struct listing *listing, uint64_t cursor, bool exact) {
     subject_row_put(&listing->rows, &row, exact);
 }
 
-static void exact_list(struct listing *listing, struct bytes name) {
-    char room[SUBJECT_TERM_BYTES];
+static void term_list(struct listing *listing, struct bytes term, bool exact) {
     uint64_t cursors[1024];
-    const struct bytes term = subject_name_term(room, name);
     size_t count = term.size > 0 ? reading_find(listing->reading, reading_text(term), cursors, 1024) : 0;
     while (count-- > 0 && listing->rows.rows.count < listing->limit)
-        if (cursors[count] > listing->after) row_add(listing, cursors[count], true);
+        if (cursors[count] > listing->after) row_add(listing, cursors[count], exact);
 }
 
 /* Intersects one more search term with the earlier ones: raises the count of each cursor in the current range whose object has this
@@ -130,7 +128,9 @@ static void list(struct listing *listing, const struct ask_subjects *ask) {
     words_read(listing, ask->words);
     if (ask->words.size == 0 && listing->class == SUBJECT_NONE) listing->class = SUBJECT_REPORT;
     if (ask->words.size > 0 && listing->word_count == 0) listing->before = 0;
-    if (ask->before == 0) exact_list(listing, ask->words);
+    char room[SUBJECT_TERM_BYTES];
+    if (ask->before == 0) term_list(listing, subject_name_term(room, ask->words), true);
+    if (ask->before == 0) term_list(listing, subject_tag_term(room, ask->words), false);
     while (listing->before > listing->after + 1)
         if (!span_list(listing)) return;
     listing->before = 0;

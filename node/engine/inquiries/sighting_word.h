@@ -12,6 +12,8 @@ enum err sighting_count(struct engine *engine, const struct object_view *view, e
                         uint64_t *total) MUST_USE;
 /* Is this agency's latest opinion that it agrees with the object (`comity sighting ID --opinion agree`)? */
 bool sighting_confirmed(struct engine *engine, const struct object_view *view);
+/* A bit for each sighting_kind that this agency has reported of the object. */
+unsigned sighting_own_kinds(struct engine *engine, const struct object_view *view);
 /* May a program report a sighting of this object? Only of a partner's indicator that a person here confirmed, or whose author the
    policy names under tell_sightings. */
 bool sighting_may_tell(struct engine *engine, const struct object_view *view);

@@ -18,6 +18,7 @@
 #include "node/store/keys.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/runtime/carried.h"
+#include "node/engine/runtime/commonplace.h"
 
 #include <string.h>
 
@@ -187,6 +188,15 @@ void sighting_each(struct engine *engine, const struct object_view *view, sighti
         if (sighting_concealed(engine, &view->item, row.agency_id)) continue; /* source reliability is listed by name */
         said(context, row.agency_id, opinion ? row.sighting.total >= OPINION_AGREE : !harmless);
     }
+}
+
+unsigned sighting_own_kinds(struct engine *engine, const struct object_view *view) {
+    struct sighting_told row;
+    unsigned kinds = 0;
+    for (size_t i = 0; row_next(engine, view, &i, &row); i++)
+        if (agency_is_own(engine, row.agency_id) && row.sighting.total > 0 && sighting_stricter_label(&row) == TLP_NONE)
+            kinds |= 1u << row.sighting.kind;
+    return kinds;
 }
 
 bool sighting_confirmed(struct engine *engine, const struct object_view *view) {

@@ -75,9 +75,7 @@ static void partner_send(struct engine *engine, struct client *client, uint64_t 
     const struct principal *asker = &client->principal;
     const struct secrecy internal = secrecy_of_agency();
     const bool inside = secrecy_shown(engine, asker, &internal);
-    const unsigned level =
-        sources_level(engine, asker->role == BY_LOGIN ? POLICY_LOCAL : POLICY_CONSOLE, asker->labels, &asker->scope);
-    const struct source_record *record = sources_record(engine, agency->id, level);
+    const struct source_record *record = sources_record(engine, agency->id, sources_level_of_principal(engine, asker));
     const struct health health = health_of(engine, agency->id);
     struct document_rows agreements = {0}, groups = {0}, carriers = {0};
     struct buf document = {0};
@@ -93,7 +91,7 @@ static void partner_send(struct engine *engine, struct client *client, uint64_t 
                  KEY_TIME("heard", health.heard_ms), KEY("health", health_name(health.state)),
                  KEY("standing", partner_standing_name(partner_standing(engine, agency->id))),
                  KEY("suspended", partner_suspended(engine, agency->id)), KEY("taken_back", record ? record->taken_back : 0),
-                 KEY("title", agency->name), KEY("trust", record ? record->trust : 100));
+                 KEY("title", agency->name), KEY("trust", record ? record->trust : 100), SOURCE_WORTH_KEYS(record));
     client->closing |= document.failed;
     server_answer(client, FRAME_ANSWER_DOCUMENT, tag, bytes_of_buf(&document));
     buf_free(&document);

@@ -31,6 +31,10 @@
 #include "node/formats/stix/correction.h"
 #include "node/formats/stix/mending.h"
 #include "node/engine/policy/groups.h"
+#include "node/engine/objects/twins.h"
+#include "node/engine/passing/correct_kept.h"
+#include "node/engine/policy/kept.h"
+#include "node/formats/misp/misp_amend.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -49,6 +53,7 @@ void correcting_left(struct engine *engine, struct client *client) {
     free(correcting->forms);
     buf_free(&correcting->item);
     buf_free(&correcting->before);
+    buf_free(&correcting->kept);
     buf_free(&correcting->leaves);
     buf_free(&correcting->behind);
     buf_free(&correcting->spared);
@@ -61,15 +66,14 @@ void correcting_left(struct engine *engine, struct client *client) {
 static enum err item_make(struct engine *engine, struct client *client, const struct ask_correct *ask, const struct item *before,
                           uint64_t modified_ms) {
     struct correcting *correcting = correcting_of(client);
-    const struct correction correction = {
-        .text = ask->text, .changes = ask->changes, .reason = ask->reason, .modified_ms = modified_ms};
     const enum tlp tlp = correct_text_label(engine, ask->text, tlp_stricter(ask->tlp, before->tlp));
     char unmade[INTAKE_REASON_BYTES];
     const char *why = NULL;
     if (tlp > before->tlp) correcting->raised = tlp;
     if (ask->tlp != TLP_NONE && ask->tlp < before->tlp) why = "a correction lowers no label";
     if (!why && tlp > before->tlp) why = principal_sends(engine, client, false, NULL, 0, tlp);
-    const enum err err = why ? ERR_DENIED : correct_text_make(engine, &correcting->item, before, correction, tlp, unmade);
+    const enum err err =
+        why ? ERR_DENIED : correct_kept_version(engine, correcting, ask, before, modified_ms, &correcting->item, unmade);
     return err == ERR_DENIED ? server_refuse_as(client, err, "correction.invalid", WITH(why, why ? why : unmade)) : err;
 }
 
@@ -437,7 +441,9 @@ static enum err finish(struct engine *engine, struct client *client) {
     const bool recalled = correcting->recalls;
     engine_settle(engine);
     enum err err = item_decode(&item, bytes_of_buf(&correcting->item));
-    if (err == OK) err = permissions_renew(engine, &item, &correcting->leaves, &onward);
+    correct_kept_stored(engine, correcting);
+    if (err == OK && !list_kept(correcting->forms->publication.list))
+        err = permissions_renew(engine, &item, &correcting->leaves, &onward);
     if (err == OK) err = item_decode(&before, bytes_of_buf(&correcting->before));
     if (err == OK) err = own_records_correct(engine, client, before.text, &item, &records);
     if (err == OK && !mendings_of(&before, &item, mending_put, &replaced)) err = ERR_MEMORY;
@@ -463,6 +469,7 @@ static enum err form_publish(struct engine *engine, struct client *client, struc
     if (verdict.err != OK)
         return server_refuse_as(client, ERR_DENIED, "correction.policy", WITH(reason, verdict.reason), WITH(rule, verdict.rule));
     form->accepted = true;
+    if (list_kept(publication->list)) return OK;
     /* This is stored with the block that carries the correction, so a crash cannot keep one and lose the other. The forms of older
        versions have earlier dates, and must not end. */
     const struct correcting *correcting = correcting_of(client);
@@ -509,11 +516,25 @@ static enum err go_on(struct engine *engine, struct client *client) {
     return err;
 }
 
-/* Copies the newest version of the agency's object into `out`. `node` gets the first digits of the node that published it. */
-static enum err before_find(struct engine *engine, struct client *client, struct bytes id, struct buf *out, struct item *item,
-                            char node[static 9]) {
+/* Copies the newest version of the agency's object into `out`, or else the kept one. `node` gets the first digits of the node that
+   published it. */
+static enum err before_find(struct engine *engine, struct client *client, const struct ask_correct *ask, struct buf *out,
+                            struct item *item, char node[static 9]) {
+    struct correcting *correcting = correcting_of(client);
     struct object_view view;
-    bool found = object_view_newest(engine, &view, id, engine->agency_id) == OK && !statement_is(view.item.type);
+    char room[ITEM_ID_BYTES_MAX + 1];
+    const struct bytes other = twins_other_form(engine, ask->id, room);
+    const bool kept = correct_kept_find(engine, client, ask->id, &correcting->kept) ||
+                      (other.size > 0 && correct_kept_find(engine, client, other, &correcting->kept));
+    const bool found = (object_view_newest(engine, &view, ask->id, engine->agency_id) == OK ||
+                        (other.size > 0 && object_view_newest(engine, &view, other, engine->agency_id) == OK)) &&
+                       !statement_is(view.item.type);
+    const bool releases = correct_kept_archived(correcting) && ask->tlp == TLP_NONE && misp_amend_only_releases(ask->changes);
+    if (correcting->kept.failed) return ERR_MEMORY;
+    if (kept && (!found || releases)) {
+        buf_put(out, bytes_of_buf(&correcting->kept));
+        return out->failed ? ERR_MEMORY : item_decode(item, bytes_of_buf(out));
+    }
     const struct secrecy secrecy = found ? object_secrecy(engine, &view) : secrecy_unknown();
     if (!found || !secrecy_shown(engine, &client->principal, &secrecy))
         return server_refuse_as(client, ERR_NOT_FOUND, "correction.foreign");
@@ -527,17 +548,22 @@ static enum err forms_make(struct engine *engine, struct client *client, const s
                            const struct item *before, const char *node) {
     struct correcting *correcting = correcting_of(client);
     struct buf older = {0};
-    older_find(engine, correcting, before, &older);
+    struct item kept;
+    const bool alone = list_set(kept_list(before));
+    if (!alone) older_find(engine, correcting, before, &older);
     const uint64_t first_ms = MAX(engine_wall_ms(engine), before->modified_ms + 1);
-    correcting->forms = calloc(CORRECTION_FORMS_MAX, sizeof *correcting->forms);
+    correcting->forms = calloc(CORRECTION_FORMS_MAX + 1, sizeof *correcting->forms);
     enum err err = correcting->forms ? buf_result(&older) : ERR_MEMORY;
     if (err == OK) err = item_make(engine, client, ask, before, first_ms + (older.size > 0 ? CORRECTION_FORMS_MAX : 0));
     if (err == OK) older_forms_add(engine, client, user, before, bytes_of_buf(&older), ask->reason);
     buf_free(&older);
     if (err != OK || correcting->behind.failed || correcting->spared.failed) return err != OK ? err : ERR_MEMORY;
+    if (alone) return correct_kept_add(engine, correcting, user, bytes_of_buf(&correcting->item));
     further_forms_add(engine, client, user, before);
     err = form_add(engine, correcting, user, before, &correcting->item);
     if (err == OK) readers_tell(engine, correcting, before);
+    if (err == OK && correcting->kept.size > 0 && (err = item_decode(&kept, bytes_of_buf(&correcting->kept))) == OK)
+        err = correct_kept_twin(engine, client, ask, user, &kept);
     if (err != ERR_NOT_FOUND) return err;
     return server_refuse_as(client, ERR_DENIED, "correction.other-node", WITH(node, node));
 }
@@ -547,15 +573,16 @@ enum err correction_ask_make(struct engine *engine, struct client *client, const
     struct correcting *correcting = correcting_of(client);
     struct sender user = {0};
     struct buf encoded = {0};
-    char node[9];
-    struct item before;
+    char node[9] = "";
+    struct item before, kept;
     const char *why = NULL;
     room_look(engine);
     if (!publisher_discloses(engine, &why) || outbox_takes(engine) || (why = room_barred(engine)))
         return server_refuse(client, ERR_BUSY, "%s; " NOTHING, why ? why : "earlier publications still wait in the outbox");
     engine_settle(engine);
-    enum err err = before_find(engine, client, ask->id, &encoded, &before, node);
-    if (err == OK && ask->version_ms != 0 && ask->version_ms != before.modified_ms)
+    enum err err = before_find(engine, client, ask, &encoded, &before, node);
+    if (err == OK && ask->version_ms != 0 && ask->version_ms != before.modified_ms &&
+        (item_decode(&kept, bytes_of_buf(&correcting->kept)) != OK || ask->version_ms != kept.modified_ms))
         err = server_refuse_as(client, ERR_EXISTS, "correction.changed");
     if (err == OK) err = sender_of_client(&user, client, ask->own_source);
     if (err == OK) buf_put(&correcting->before, bytes_of_buf(&encoded));

@@ -55,11 +55,12 @@ struct correction_form {
 
 /* A client's correction, until it is on disk. */
 struct correcting {
-    struct correction_form *forms; /* the current form is the last */
+    struct correction_form *forms; /* the current form is the last, but for that of a kept list */
     size_t form_count;
     size_t older_count; /* the first forms are those of older versions */
     struct buf item;    /* the corrected object in the current form, encoded */
     struct buf before;  /* the version that is corrected, encoded */
+    struct buf kept;    /* its original in a kept list, encoded; the same if it has no twin; empty: there is none */
     struct buf leaves;  /* of that version, in each block that has it */
     struct document_rows readers;
     enum tlp raised; /* the stricter label that all forms get; TLP_NONE: each keeps its own */

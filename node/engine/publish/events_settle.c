@@ -81,7 +81,7 @@ static enum power power_over(const struct settling *work, struct bytes id) {
 static struct list_id list_of(const struct settling *work) { return publishing_of(work->client)->publication.list; }
 
 /* The number of forms that a remembered UUID may have. */
-static int forms_of(const struct settling *work) { return list_set(list_of(work)) ? MISP_OBJECT + 1 : MISP_OTHER; }
+static int forms_of(const struct settling *work) { return list_set(list_of(work)) ? MISP_REPORT + 1 : MISP_OTHER; }
 
 /* The memory has the UUIDs of a list as that list turns them. */
 static struct bytes id_of(char out[static MISP_ID_BYTES], const struct settling *work, int form,

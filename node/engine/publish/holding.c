@@ -24,6 +24,8 @@
 #include "node/formats/values/observable.h"
 #include "node/formats/values/search_key.h"
 #include "node/formats/values/url_form.h"
+#include "node/formats/misp/misp_archive.h"
+#include "node/formats/values/stixid.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -111,6 +113,13 @@ static bool is_itself(const struct holding_ask *ask, const struct object_view *v
            bytes_equal(view->item.id, ask->question->item->id);
 }
 
+/* The archive keeps what MISP restricts under a label that is not the part's own. Once it is released, its twin has that again. */
+static bool is_original(const struct holding_ask *ask, const struct object_view *view) {
+    return list_is_author(view->author) && view->item.tlp == TLP_AMBER_STRICT && !sender_limited(ask->question->user) &&
+           !ask->question->user->fetches && bytes_equal(stixid_uuid(view->item.id), stixid_uuid(ask->question->item->id)) &&
+           misp_archive_has(&view->item);
+}
+
 static bool is_fetched(struct engine *engine, const struct object_view *view) {
     const struct list_row *row = list_row_find(engine, list_of_block(engine, view->head.node_id, view->head.seq));
     return row && row->fetched;
@@ -125,7 +134,7 @@ static void own_note(struct tally *tally, const struct object_view *view, const 
     struct engine *engine = tally->ask->engine;
     /* An own alert about the value does not show that this agency has found it. */
     const bool found = !about_is_notice(view->item.type), itself = is_itself(tally->ask, view);
-    const bool stricter = holder->tlp > tally->ask->question->item->tlp;
+    const bool stricter = holder->tlp > tally->ask->question->item->tlp && !is_original(tally->ask, view);
     tally->out->own = true;
     tally->sourced |= is_fetched(engine, view);
     if (found) tally->own_first = MIN(tally->own_first, view->cursor);

@@ -24,6 +24,8 @@
 #include "node/formats/values/observable.h"
 #include "node/formats/values/stixid.h"
 #include "node/engine/recall/ends/awaited.h"
+#include "node/engine/objects/twins.h"
+#include "node/formats/misp/misp_archive.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -296,6 +298,14 @@ static enum err relatives_add(struct recalling *recalling, struct bytes id, bool
     return err;
 }
 
+/* A person's recall of a MISP event's head means all of the event, and that of an attribute its twin in the other form too. */
+static enum err archived_add(struct recalling *recalling, struct bytes id) {
+    char room[ITEM_ID_BYTES_MAX + 1];
+    if (bytes_equal_text(stixid_type(id), MISP_HEAD_TYPE)) return belongings_event(&recalling->belongings, recalling->engine, id);
+    const struct bytes other = twins_other_form(recalling->engine, id, room);
+    return other.size > 0 ? versions_add(recalling, other, true, true).err : OK;
+}
+
 /* No search finds an object that has left its list, so the command passes on a value as it was typed. */
 static struct versions_found hidden_add(struct recalling *recalling, struct bytes text) {
     struct observable values[OBSERVABLE_CANDIDATES_MAX];
@@ -334,6 +344,7 @@ static enum err object_add(struct recalling *recalling, struct bytes id) {
     struct versions_found found = versions_add(recalling, id, true, false);
     if (value && !found.own && found.err == OK) found = hidden_add(recalling, id);
     if (found.own && found.err == OK) found.err = relatives_add(recalling, id, found.published);
+    if (found.own && found.err == OK && is_general(recalling->ask)) found.err = archived_add(recalling, id);
     const int shown = (int)(id.size < ITEM_ID_BYTES_MAX ? id.size : ITEM_ID_BYTES_MAX);
     if (found.err != OK)
         return server_refuse_as(client, found.err, "recall.unreadable", WITH(id, id), WITH(why, err_text(found.err)));

@@ -20,6 +20,8 @@
 #include "node/engine/objects/sighting_row.h"
 #include "node/formats/json/jsonpick.h"
 #include "node/store/handover.h"
+#include "node/engine/objects/twins.h"
+#include "node/engine/sources/worth.h"
 
 #include <math.h>
 #include <pthread.h>
@@ -41,20 +43,6 @@
 #define GIVES_WAY_MS 60000 /* longest time that the background scan for the sources' reliability pauses while many objects arrive */
 #define VOICE_SURE   0.9f
 #define SIGHTED_BITS (64 * 1024)
-
-/* One agency's vote on one value. */
-struct word {
-    uint64_t value; /* hash of the value */
-    /* the cursor and time of the object that reports the value; cursor 0: the vote does not come from a report */
-    uint64_t cursor, stated_ms;
-    uint32_t source;
-    /* yes: the vote says that the value is malicious. passed_on: the report is part of a list that was copied from another agency,
-       judging only by the objects up to the label for which reliability is being estimated */
-    bool yes, passed_on;
-    /* Reliability is estimated separately for each label. This is the lowest label whose estimate may use the vote: the label of
-       the vote's object, or SOURCES_ALL if only the estimate from all objects may use it. */
-    uint8_t level;
-};
 
 struct sources {
     struct levels last;
@@ -89,6 +77,7 @@ struct sources {
     uint32_t agency_count, own;
     uint8_t sighted[SIGHTED_BITS / 8]; /* bitmap, indexed by a hash of the object id, of the objects that may have sightings */
     struct misreports *misreports;
+    struct worth_tally worth;
     /* The fields below are used by the thread that computes the estimate. */
     pthread_t thread;
     bool estimating;
@@ -116,6 +105,10 @@ unsigned sources_level(const struct engine *engine, enum policy_exit exit, unsig
     while (level > 0 && (labels >> level & 1) == 0) level--;
     if (scope && scope->only) return TLP_NONE;
     return exit == POLICY_LOCAL && level == TLP_RED && (!scope || scope->any) ? SOURCES_ALL : level;
+}
+
+unsigned sources_level_of_principal(const struct engine *engine, const struct principal *principal) {
+    return sources_level(engine, principal->role == BY_LOGIN ? POLICY_LOCAL : POLICY_CONSOLE, principal->labels, &principal->scope);
 }
 
 const struct source_record *sources_record(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES],
@@ -227,6 +220,14 @@ static void level_set(struct sources *sources, enum tlp tlp, bool restricted) {
     sources->levels |= 1u << sources->level;
 }
 
+unsigned sources_level_of(struct engine *engine, const struct object_view *view) {
+    const struct secrecy source = object_secrecy(engine, view);
+    /* The levels are those of the console and hooks. */
+    const bool closed = (source.closed & SECRECY_EXITS & ~(1u << POLICY_TAXII)) != 0;
+    level_set(sources_of(engine), source.tlp, source.any_group || closed || secrecy_group(&source).size > 0);
+    return sources_of(engine)->level;
+}
+
 static void object_hear(struct engine *engine, struct sources *sources, const struct object_view *view) {
     const struct item *item = &view->item;
     uint64_t mark = dialogue_mark(item->id) % SIGHTED_BITS;
@@ -234,22 +235,20 @@ static void object_hear(struct engine *engine, struct sources *sources, const st
     if (report || item->observable_count > 0)
         misreports_hear(engine, sources->misreports, view, agency_number(sources, view->author), sighted);
     if (!report && !bytes_equal_text(item->type, "opinion") && !bytes_equal_text(item->type, "sighting")) return;
-    const struct secrecy source = object_secrecy(engine, view);
-    const bool closed =
-        (source.closed & SECRECY_EXITS & ~(1u << POLICY_TAXII)) != 0; /* the levels are those of the console and hooks */
-    level_set(sources, source.tlp, source.any_group || closed || secrecy_group(&source).size > 0);
+    const unsigned level = sources_level_of(engine, view);
     if (!report) {
-        reactions_hear(engine, &sources->next.reactions, view, sources->level);
+        reactions_hear(engine, &sources->next.reactions, view, level);
         return;
     }
-    const bool harmless = sources_harmless(item);
+    const bool harmless = sources_harmless(item), twin = twins_is_later(engine, view);
     if (item->revoked) {
         uint32_t number = agency_number(sources, view->author);
         if (number != UINT32_MAX) sources->taken_back[number][sources->level]++;
-    } else {
+    } else if (!twin) {
         author_said(sources, view, !harmless);
     }
     if (sighted && !harmless) sighting_each(engine, view, reader_said, &(struct hearing){sources, item});
+    if (!harmless && !item->revoked) worth_hear(engine, &sources->worth, view, level, sighted);
 }
 
 static bool recall_hear(void *context, const struct tombstone_row *row) {
@@ -268,7 +267,7 @@ static void walk_begin(struct engine *engine, struct sources *sources, uint64_t 
     sources->heard = (struct follow){0};
     sources->end = last_cursor(engine);
     sources->seen_cursor = sources->end;
-    sources->seen_sightings = sighting_rows_of(engine)->next;
+    sources->seen_sightings = sighting_rows_of(engine)->next + worth_stamp(engine);
     sources->began_ms = now_ms;
     /* for REST_MS after a withdrawal, a scan may still see the object, because its page may not have been rewritten yet */
     if (now_ms >= sources->withdrawn_ms + REST_MS) sources->withdrawn_ms = 0;
@@ -282,6 +281,7 @@ static void walk_begin(struct engine *engine, struct sources *sources, uint64_t 
         uint64_t mark = sighting_rows_of(engine)->rows[i].mark % SIGHTED_BITS;
         sources->sighted[mark / 8] |= (uint8_t)(1u << mark % 8);
     }
+    worth_begin(engine, &sources->worth);
     misreports_begin(engine, sources->misreports);
     if (tombstones_each(engine, 0, recall_hear, sources) != OK) engine_notice(engine, "the withdrawal list cannot be read");
 }
@@ -306,8 +306,6 @@ static int compare(const void *a, const void *b) {
     return x->yes - y->yes;
 }
 
-static bool is_report(const struct word *word, unsigned level) { return word->cursor != 0 && word->level <= level; }
-
 /* Among the sorted votes from objects with labels up to `level`, marks those that are part of a list that one agency copied from
    another, so that they do not count as independent confirmation. */
 static enum err copies_mark(struct sources *sources, unsigned level) {
@@ -318,12 +316,12 @@ static enum err copies_mark(struct sources *sources, unsigned level) {
     if (!reports) return ERR_MEMORY;
     for (size_t i = 0; i < sources->word_count; i++) {
         claim += i > 0 && words[i].value != words[i - 1].value;
-        if (is_report(&words[i], level))
+        if (word_reports(&words[i], level))
             reports[count++] = (struct copies_report){claim, words[i].source, words[i].stated_ms, words[i].cursor, false};
     }
     const enum err err = copies_find(&sources->next.copies[level], reports, count, sources->agency_count);
     for (size_t i = 0, at = 0; i < sources->word_count; i++)
-        words[i].passed_on = is_report(&words[i], level) && reports[at++].passed_on;
+        words[i].passed_on = word_reports(&words[i], level) && reports[at++].passed_on;
     free(reports);
     return err;
 }
@@ -364,6 +362,8 @@ static struct source_record *records_make(const struct sources *sources, const s
             record->voice = records[other].voice;
         }
     }
+    if (records)
+        worth_count(records, sources->agency_count, &sources->worth, sources->words, sources->word_count, level, sources->mask + 1);
     return records;
 }
 
@@ -469,6 +469,7 @@ void sources_free(struct engine *engine) {
     free(sources->votes);
     free(sources->agencies);
     free(sources->taken_back);
+    worth_free(&sources->worth);
     misreports_free(sources->misreports);
     free(sources);
     sources_set(engine, NULL);
@@ -497,8 +498,8 @@ static bool gives_way(const struct engine *engine, struct sources *sources, uint
 
 /* True if objects or sightings have come or gone since the last scan began. */
 static bool has_news(const struct engine *engine, const struct sources *sources) {
-    return last_cursor(engine) != sources->seen_cursor || sighting_rows_of(engine)->next != sources->seen_sightings ||
-           sources->withdrawn_ms != 0;
+    return last_cursor(engine) != sources->seen_cursor ||
+           sighting_rows_of(engine)->next + worth_stamp(engine) != sources->seen_sightings || sources->withdrawn_ms != 0;
 }
 
 static bool is_current(const struct engine *engine, const struct sources *sources) {
@@ -518,7 +519,7 @@ bool sources_take_over(struct engine *engine, struct handover *handover) {
     bool current;
     if (!handover_get(handover, &current, sizeof current) || !levels_take_over(&sources->last, handover)) return false;
     sources->seen_cursor = current ? last_cursor(engine) : UINT64_MAX;
-    sources->seen_sightings = sighting_rows_of(engine)->next;
+    sources->seen_sightings = sighting_rows_of(engine)->next + worth_stamp(engine);
     return true;
 }
 
@@ -578,7 +579,8 @@ enum err sources_ask(struct engine *engine, struct client *client, const struct 
         one_voice_put(engine, &others, record);
         document_row(&rows, agency_key(engine, "agency", record->agency_id), KEY("confirmed", record->right),
                      KEY("contradicted", record->wrong), KEY("one_voice_with", &others), KEY("taken_back", record->taken_back),
-                     KEY("trust", record->trust), KEY("weight", (uint64_t)llround(100 * record->weight)));
+                     KEY("trust", record->trust), KEY("weight", (uint64_t)llround(100 * record->weight)),
+                     SOURCE_WORTH_KEYS(record));
         buf_free(&others.values);
     }
     document_map(&document, KEY("current", is_current(engine, sources_of(engine))), KEY("sources", &rows));

@@ -36,7 +36,18 @@ struct source_record {
     /* weight, up to 1, of this source's votes when other sources' reports are judged; 0 until another source has confirmed one of
        its reports */
     double weight;
+    /* Its values (worth.h): all, those that no other source had, those that it had before another, and those that were seen and
+       false here. The first three are estimates if `sample` is above 1. */
+    struct source_worth {
+        uint64_t values, only, first, seen, wrong, sample;
+    } worth;
 };
+/* For a document. `record` may be null. */
+#define SOURCE_WORTH(record, member) ((record) ? (record)->worth.member : 0)
+#define SOURCE_WORTH_KEYS(record)                                                                                                  \
+    KEY("values", SOURCE_WORTH(record, values)), KEY("had_alone", SOURCE_WORTH(record, only)),                                     \
+        KEY("had_first", SOURCE_WORTH(record, first)), KEY("seen_here", SOURCE_WORTH(record, seen)),                               \
+        KEY("false_here", SOURCE_WORTH(record, wrong)), KEY("sample", SOURCE_WORTH(record, sample))
 
 /* The reliability of sources is estimated separately for each TLP label, so that an estimate reveals nothing about objects that its
    reader may not see. A label's estimate uses the objects up to that label that are in no group and are not withheld by their
@@ -46,6 +57,8 @@ struct source_record {
    Returns the level (a label, or SOURCES_ALL) of the estimate that a reader may see, given the reader's exit, labels (bits of enum
    tlp) and groups (null: all). */
 unsigned sources_level(const struct engine *engine, enum policy_exit exit, unsigned labels, const struct scope *scope);
+struct principal;
+unsigned sources_level_of_principal(const struct engine *engine, const struct principal *principal); /* a login or a console user */
 
 /* The agency's estimated reliability at this level (sources_level); null: nothing is known. Valid until the next round of the
    loop. */
@@ -76,6 +89,9 @@ bool sources_harmless(const struct item *item);
 /* Returns the agency's index in the current scan of all objects, or UINT32_MAX if there are too many agencies. For this folder
    only. */
 uint32_t sources_number(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
+
+/* Likewise: the lowest level whose estimate may use the object, which the scan then makes. */
+unsigned sources_level_of(struct engine *engine, const struct object_view *view);
 
 MODULE_LATE_STATE(sources);
 

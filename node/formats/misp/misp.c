@@ -8,8 +8,10 @@
 #include "node/formats/misp/misp_person.h"
 #include "node/formats/text/advice.h"
 #include "node/formats/values/own_list.h"
+#include "node/formats/json/jsonpick.h"
+#include "node/formats/misp/misp_archive.h"
+#include "node/formats/values/cve.h"
 
-#include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -17,7 +19,6 @@
 #define ABOUT_PEOPLE    FOR_SHELL("about people: published only with --personal", "about people: published only as personal data")
 #define WITHDRAWN       ": withdrawn, if they were published"
 #define NO_OBSERVABLE   "without to_ids it is not an indicator, and STIX has no observable for it"
-#define NAME_BYTES_MAX  256
 #define REASON_BYTES    256
 #define SHOWN_BYTES_MAX 60
 
@@ -167,17 +168,6 @@ static enum misp_form unmatched(struct misp *misp, const struct misp_put *put, c
     return MISP_FORM_COUNT;
 }
 
-/* The attribute's CVE number in capitals; empty: it is none. */
-static struct bytes cve_of(struct misp *misp, const struct misp_attribute *attribute) {
-    const struct bytes value = bytes_trimmed(attribute->value);
-    bool valid = bytes_equal_text(attribute->type, "vulnerability") && bytes_begins_any_case(value, "cve-") && value.size >= 13 &&
-                 value.size <= 28;
-    for (size_t i = 4; valid && i < value.size; i++) valid = i == 8 ? value.data[i] == '-' : isdigit(value.data[i]) != 0;
-    uint8_t *name = valid ? arena_take(&misp->arena, value.size) : NULL;
-    for (size_t i = 0; name && i < value.size; i++) name[i] = (uint8_t)toupper(value.data[i]);
-    return bytes_of(name, name ? value.size : 0);
-}
-
 /* Sets put->form to the object that it becomes; MISP_FORM_COUNT: none, and why was told. */
 static enum err form_find(struct misp *misp, struct misp_put *put) {
     const struct misp_attribute *attribute = put->attribute;
@@ -191,10 +181,11 @@ static enum err form_find(struct misp *misp, struct misp_put *put) {
     const bool blocks = (put->to_ids || identifies) && !misp->archive.draft && !expired(misp, put);
     put->personal |=
         identifies || (put->type && misp_type_use(put->type) == MISP_USE_PRIVATE) || (field != PERSON_FIELD_NONE && put->object);
-    put->name = cve_of(misp, attribute);
+    if (bytes_equal_text(attribute->type, "vulnerability"))
+        put->name = arena_copy(&misp->arena, cve_read((uint8_t[CVE_BYTES_MAX]){0}, bytes_trimmed(attribute->value)));
     put->form = put->name.size > 0 ? MISP_VULNERABILITY : MISP_FORM_COUNT;
     if (put->form == MISP_VULNERABILITY) return OK;
-    if (attribute->value.size <= NAME_BYTES_MAX) put->name = attribute->value;
+    put->name = misp_archive_title(attribute->value);
     if (identifies && !intake_personal(misp->options)) {
         leave_out(misp, 1, attribute->type, ABOUT_PEOPLE);
         return OK;
@@ -412,8 +403,9 @@ static bool event_judge(struct misp *misp, const struct misp_event *event) {
 static enum err on_value(void *context, struct bytes text, const struct intake_place *place) {
     struct misp *misp = context;
     struct jsonwalk_fault fault;
-    enum err err = misp_reader_run(misp->reader, text, &fault);
     misp->place = *place;
+    if (bytes_begins(text, "{\"authors\"") && jsonpick_exists(text, "values")) return misp_galaxy_take(misp, text);
+    enum err err = misp_reader_run(misp->reader, text, &fault);
     if (err == ERR_MEMORY) return err;
     if (err != OK) {
         misp->place = json_locate(misp->json, fault.offset);
@@ -421,7 +413,8 @@ static enum err on_value(void *context, struct bytes text, const struct intake_p
         return fault.malformed ? err : OK;
     }
     if (misp->archive.on && (err = misp_archive_open(misp, text)) != OK) return err;
-    const struct misp_event *event = misp_reader_event(misp->reader);
+    struct misp_event whole = *misp_reader_event(misp->reader), *event = &whole;
+    whole.reports = bytes_of_buf(&misp->archive.reports);
     misp->left.count = misp->withdrawn.count = 0;
     misp->event_tlp = misp_tags_tlp(event, event->tags);
     misp->unclear.source = misp->inner.source = event->creator.size > 0 ? event->creator : misp->options->source;

@@ -1,3 +1,4 @@
+#define _GNU_SOURCE /* memmem */
 #include "node/formats/misp/misp_archive.h"
 
 #include "crypto/hash.h"
@@ -10,11 +11,13 @@
 #include "node/formats/misp/misp_private.h"
 #include "node/formats/stix/file_bundle.h"
 #include "node/formats/stix/stix.h"
+#include "node/formats/markings/marklabel.h"
 
 #include <sodium.h>
 #include <string.h>
 
 #define EXTENSION      "extensions." MISP_EXTENSION
+#define NAME_BYTES_MAX 256
 #define REST_BYTES_MAX (ITEM_TEXT_BYTES_MAX / 2)
 
 /* Lists of keys; each has a space at both ends. */
@@ -83,7 +86,10 @@ static enum err tree_read(struct misp_archive *archive, struct bytes text) {
     if (member(&archive->tree, root, "response")) root = member(&archive->tree, root, "response");
     if (member(&archive->tree, root, "Event")) root = member(&archive->tree, root, "Event");
     archive->event = uuid_valid(scalar(&archive->tree, root, "uuid")) ? root : 0;
-    err = nodes_note(archive, archive->event, "Attribute");
+    buf_clear(&archive->reports);
+    JSONTREE_EACH (report, &archive->tree, member(&archive->tree, archive->event, "EventReport"))
+        if (uuid_valid(scalar(&archive->tree, report, "uuid"))) buf_put(&archive->reports, scalar(&archive->tree, report, "uuid"));
+    err = archive->reports.failed ? ERR_MEMORY : nodes_note(archive, archive->event, "Attribute");
     return err == OK ? nodes_note(archive, archive->event, "Object") : err;
 }
 
@@ -128,7 +134,8 @@ enum err misp_archive_open(struct misp *misp, struct bytes text) {
 void misp_archive_free(struct misp_archive *archive) {
     if (archive->tree.walk) jsontree_free(&archive->tree);
     hashtable_free(&archive->nodes);
-    struct buf *const all[] = {&archive->text, &archive->open, &archive->closed, &archive->parts, &archive->file};
+    struct buf *const all[] = {&archive->text,  &archive->open, &archive->closed,
+                               &archive->parts, &archive->file, &archive->reports};
     for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) buf_free(all[i]);
 }
 
@@ -304,10 +311,14 @@ static enum err other_deliver(struct misp *misp, const struct misp_event *event,
                                          .distribution = scalar(tree, node, "distribution")};
     struct misp_put put = {.event = event, .attribute = &whole, .object = object, .form = form};
     put.name = scalar(tree, node, form == MISP_HEAD ? "info" : "name");
+    enum tlp tagged = TLP_NONE; /* the reader knows no report's tags */
+    JSONTREE_EACH (tag, tree, member(tree, node, "Tag"))
+        (void)!marklabel_read(scalar(tree, tag, "name"), &(struct marks){0}, &tagged);
     if (says(tree, node, "deleted", true) && uuid_valid(whole.uuid)) misp_withdraw(misp, form, whole.uuid);
     if (says(tree, node, "deleted", true)) return OK;
     const char *bar = uuid_valid(whole.uuid) ? misp_label_find(misp, &put) : "uuid: an object or report has none that is valid";
     if (bar) misp_refuse(misp, whole.uuid, bar);
+    put.tlp = tlp_stricter(put.tlp, tagged);
     misp_put_times(&put, misp->options->now_ms);
     return bar || !misp_marks_find(misp, &put) ? OK : thing_deliver(misp, &put, node);
 }
@@ -333,11 +344,25 @@ enum err misp_archive_event(struct misp *misp, const struct misp_event *event) {
 
 /* --- stored parts --- */
 
+static bool has_member(const struct item *item, const char *key, const char *path) {
+    return item->text.size > 0 && memmem(item->text.data, item->text.size, key, strlen(key)) && jsonpick_exists(item->text, path);
+}
+
+bool misp_archive_has(const struct item *item) {
+    return bytes_equal_text(item->type, MISP_REST_TYPE) || has_member(item, "\"rest\"", EXTENSION ".rest");
+}
+
+struct bytes misp_archive_title(struct bytes value) {
+    size_t size = value.size < NAME_BYTES_MAX ? value.size : NAME_BYTES_MAX;
+    while (size > 0 && size < value.size && (value.data[size] & 0xc0) == 0x80) size--;
+    return bytes_of(value.data, size);
+}
+
 uint32_t misp_archive_parts(struct buf *ids, const struct item *item) {
     struct jsontree tree;
     struct jsonwalk_fault fault;
     uint32_t root = 0, count = 0;
-    if (!jsonpick_exists(item->text, EXTENSION ".parts")) return 0;
+    if (!has_member(item, "\"parts\"", EXTENSION ".parts")) return 0;
     if (jsontree_init(&tree) != OK) {
         ids->failed = true;
         return 0;

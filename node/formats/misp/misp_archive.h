@@ -18,7 +18,12 @@
 #include "gossip/records/item.h"
 
 #define MISP_HEAD_TYPE "x-misp-event"
+#define MISP_REST_TYPE "x-misp-rest"
 
+/* Is the item such a part, and not its shared twin (misp_twin.h)? */
+bool misp_archive_has(const struct item *item);
+/* As much of a text as serves as the name of its part. */
+struct bytes misp_archive_title(struct bytes value);
 /* Appends the ids in the item's `parts` as MessagePack strings, and returns their number. */
 uint32_t misp_archive_parts(struct buf *ids, const struct item *item);
 /* When was the attribute last seen, or else last changed? 0: the item is no attribute, or does not say. */

@@ -70,6 +70,7 @@ struct misp_event {
     struct bytes organisation, creator;       /* names of the owner and of the creator (Orgc) */
     struct bytes organisation_id, creator_id; /* their UUIDs */
     struct bytes creator_number;              /* the creator's number at the server */
+    struct bytes reports;                     /* the UUIDs of its reports, one after the other; only the own archive sets them */
     struct misp_span tags;
     size_t event_count; /* "Event" in the text; 0: the text is the event itself */
     size_t extras[MISP_EXTRA_COUNT];

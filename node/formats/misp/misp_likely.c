@@ -41,17 +41,21 @@ static int key_tells(struct bytes key) {
 }
 
 bool misp_likely(struct bytes head, bool *more) {
-    size_t at = 0;
+    size_t at = 0, keys = 0;
     *more = true;
     while (at < head.size && (blank(head.data[at]) || head.data[at] == '[')) at++;
     if (at == head.size) return false;
     *more = head.data[at++] == '{';
+    bool galaxy = false; /* a galaxy's cluster file begins with its authors, and has a type and then its values */
     while (*more) {
         while (at < head.size && blank(head.data[at])) at++;
         if (at >= head.size) return false;
         size_t end = head.data[at] == '"' ? string_end(head, at) : 0;
         if (end > head.size) return false;
-        int tells = end > 0 ? key_tells(bytes_of(head.data + at + 1, end - at - 2)) : -1;
+        const struct bytes key = end > 0 ? bytes_of(head.data + at + 1, end - at - 2) : bytes_of(NULL, 0);
+        int tells = end > 0 ? key_tells(key) : -1;
+        if (galaxy && (bytes_equal_text(key, "type") || bytes_equal_text(key, "values"))) tells = bytes_equal_text(key, "values");
+        galaxy |= keys++ == 0 && bytes_equal_text(key, "authors");
         *more = tells == 0;
         if (tells > 0) return true;
         at = value_end(head, end);

@@ -18,6 +18,7 @@ struct misp_archive {
     uint32_t event;         /* 0: the input is no whole event */
     struct hashtable nodes; /* of its attributes and objects, by their UUIDs */
     struct buf text;        /* the event with the tag of the label that the user gave */
+    struct buf reports;     /* the UUIDs of its reports, as text */
     struct buf open, closed, parts, file;
 };
 
@@ -52,6 +53,9 @@ enum tlp misp_tags_tlp(const struct misp_event *event, struct misp_span tags);
 const char *misp_label_find(const struct misp *misp, struct misp_put *put);
 /* Sets the marks of the next object. False: it has a tag that is not understood, and that was told. */
 bool misp_marks_find(struct misp *misp, struct misp_put *put) MUST_USE;
+
+/* --- misp_galaxy.c --- */
+enum err misp_galaxy_take(struct misp *misp, struct bytes text) MUST_USE;
 
 /* --- misp_archive.c --- */
 /* Call with each event's text, once the reader has read it. It may let the reader read another text. */

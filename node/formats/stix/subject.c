@@ -135,6 +135,19 @@ enum subject_class subject_of_tag(struct bytes tag, struct bytes *name, struct b
     return SUBJECT_NONE;
 }
 
+void subject_tagged(const struct subject *subject, const struct jsontree *tree, enum subject_class class, subject_visit *visit,
+                    void *context) {
+    const uint32_t extension = member(tree, member(tree, subject->root, "extensions"), MISP_EXTENSION);
+    if (!bytes_equal_text(subject->type, SUBJECT_EVENT_TYPE) || subject->event || !extension) return;
+    for (uint32_t at = first_of(tree, subject->root, "labels"); at; at = jsontree_at(tree, at)->next) {
+        struct bytes name, code;
+        const enum subject_class tagged = subject_of_tag(jsontree_at(tree, at)->text, &name, &code);
+        if (tagged == SUBJECT_NONE || (class != SUBJECT_NONE && tagged != class)) continue;
+        visit(context, name);
+        if (code.size > 0) visit(context, code);
+    }
+}
+
 const char *subject_galaxy(struct bytes type) {
     static const char *const galaxies[][2] = {
         {"threat-actor", "threat-actor"},
@@ -166,11 +179,17 @@ void subject_tag(struct buf *out, const struct subject *subject) {
 
 /* --- the index --- */
 
-struct bytes subject_name_term(char room[static SUBJECT_TERM_BYTES], struct bytes name) {
-    static const char head[] = "name=";
-    memcpy(room, head, sizeof head);
+static struct bytes name_term(char room[static SUBJECT_TERM_BYTES], const char *head, struct bytes name) {
+    memcpy(room, head, strlen(head) + 1);
     const bool whole = fold(room + strlen(head), SUBJECT_TERM_BYTES - strlen(head), name, false);
     return whole && room[strlen(head)] ? bytes_of_text(room) : bytes_of(room, 0);
+}
+
+struct bytes subject_name_term(char room[static SUBJECT_TERM_BYTES], struct bytes name) {
+    return name_term(room, "name=", name);
+}
+struct bytes subject_tag_term(char room[static SUBJECT_TERM_BYTES], struct bytes name) {
+    return name_term(room, "galaxy=", name);
 }
 
 struct bytes subject_word_term(char room[static SUBJECT_TERM_BYTES], uint64_t span, struct bytes folded_word) {
@@ -209,6 +228,12 @@ static void name_index(void *context, struct bytes name) {
     }
 }
 
+static void tag_index(void *context, struct bytes name) {
+    const struct indexing *indexing = context;
+    const struct bytes term = subject_tag_term((char[SUBJECT_TERM_BYTES]){0}, name);
+    if (term.size > 0) indexing->visit(indexing->context, term);
+}
+
 bool subject_terms(const struct item *item, uint64_t cursor, struct bytes event_title, subject_visit *visit, void *context) {
     const enum subject_class class = subject_class_of(item->type);
     char room[SUBJECT_TERM_BYTES];
@@ -223,7 +248,10 @@ bool subject_terms(const struct item *item, uint64_t cursor, struct bytes event_
     struct jsontree tree;
     struct subject subject;
     if (jsontree_init(&tree) != OK) return false;
-    if (subject_read(&subject, &tree, item)) subject_names(&subject, &tree, name_index, &indexing);
+    if (subject_read(&subject, &tree, item)) {
+        subject_names(&subject, &tree, name_index, &indexing);
+        subject_tagged(&subject, &tree, SUBJECT_NONE, tag_index, &indexing);
+    }
     jsontree_free(&tree);
     return true;
 }

@@ -45,6 +45,10 @@ bool subject_read(struct subject *out, struct jsontree *tree, const struct item 
 typedef void subject_visit(void *context, struct bytes text);
 void subject_names(const struct subject *subject, const struct jsontree *tree, subject_visit *visit, void *context);
 
+/* Visits the names and numbers in the galaxies' tags of an event's head, if they are of this class (SUBJECT_NONE: of any). */
+void subject_tagged(const struct subject *subject, const struct jsontree *tree, enum subject_class class, subject_visit *visit,
+                    void *context);
+
 /* Reads a tag of MISP's galaxies, such as misp-galaxy:mitre-attack-pattern="Phishing - T1566". SUBJECT_NONE: it names none. */
 enum subject_class subject_of_tag(struct bytes tag, struct bytes *name, struct bytes *code);
 /* The galaxy whose tags stand for objects of this STIX type in MISP; null: none. */
@@ -62,6 +66,8 @@ void subject_tag(struct buf *out, const struct subject *subject);
 
 /* Each of these returns a view into `room`. Case and punctuation do not count. A name without a letter or digit has no term. */
 struct bytes subject_name_term(char room[static SUBJECT_TERM_BYTES], struct bytes name);
+/* Of the head of a MISP event that has a galaxy's tag with this name or number. */
+struct bytes subject_tag_term(char room[static SUBJECT_TERM_BYTES], struct bytes name);
 struct bytes subject_word_term(char room[static SUBJECT_TERM_BYTES], uint64_t span, struct bytes folded_word);
 struct bytes subject_class_term(char room[static SUBJECT_TERM_BYTES], uint64_t span, enum subject_class class);
 /* Visits the terms of the item at this cursor: its class, each word of its names and, except for an event, each whole name.

@@ -13,6 +13,7 @@
 #include "node/formats/misp/misp_person.h"
 #include "node/formats/json/jsonpick.h"
 #include "node/formats/text/advice.h"
+#include "node/formats/values/cve.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -206,9 +207,23 @@ static void put_description(struct buf *text, const char *name, const struct gen
     buf_put_text(text, "\"");
 }
 
+static bool is_vulnerability(const struct generate_source *source) {
+    return !source->person && !source->field && !source->print && source->observable.kind == OBSERVABLE_TEXT &&
+           cve_read((uint8_t[CVE_BYTES_MAX]){0}, source->observable.value).size > 0;
+}
+
+static const char *type_of(const struct generate_source *source) {
+    return source->person ? "identity" : is_vulnerability(source) ? "vulnerability" : source->told ? "observed-data" : "indicator";
+}
+
+static void put_vulnerability(struct buf *text, struct bytes number) {
+    buf_put_format(text, ",\"name\":\"%.*s\",\"external_references\":[{\"source_name\":\"cve\",\"external_id\":\"%.*s\"}]",
+                   (int)number.size, (const char *)number.data, (int)number.size, (const char *)number.data);
+}
+
 static uint64_t until_of(const struct generate *generate, const struct generate_source *source) {
     const struct intake_options *options = generate->options;
-    if (source->told || source->person) return 0;
+    if (source->told || source->person || is_vulnerability(source)) return 0;
     return source->valid_until_ms == 0 && options->valid_for_ms != 0 ? options->now_ms + options->valid_for_ms
                                                                      : source->valid_until_ms;
 }
@@ -387,7 +402,7 @@ static struct repeats *repeats_of(struct generate *generate) {
 enum err generate_indicator(struct generate *generate, const struct generate_source *source, struct intake_place place) {
     struct buf *text = &generate->text;
     struct item *item = &generate->item;
-    const char *type = source->person ? "identity" : source->told ? "observed-data" : "indicator";
+    const char *type = type_of(source);
     char id[UUID_CHARS + 1];
     struct survey *survey = generate->options->survey;
     survey_value(survey, place.line);
@@ -423,6 +438,8 @@ enum err generate_indicator(struct generate *generate, const struct generate_sou
     buf_put_text(text, "\"");
     if (source->person)
         put_person(generate, source->person);
+    else if (is_vulnerability(source))
+        put_vulnerability(text, source->observable.value);
     else
         source->told ? put_observation(generate, source) : put_indicator(generate, source);
     put_extras(text, source);
@@ -447,7 +464,7 @@ enum err generate_indicator(struct generate *generate, const struct generate_sou
 void generate_id(struct generate *generate, const struct generate_source *source, char out[static GENERATE_ID_BYTES]) {
     char uuid[UUID_CHARS + 1];
     put_id(generate, uuid, source);
-    snprintf(out, GENERATE_ID_BYTES, "%s--%s", source->told ? "observed-data" : "indicator", uuid);
+    snprintf(out, GENERATE_ID_BYTES, "%s--%s", type_of(source), uuid);
 }
 
 void generate_disown(struct generate *generate, const struct generate_source *source) {

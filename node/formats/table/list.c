@@ -19,6 +19,7 @@
 #include "node/formats/values/valuescan.h"
 #include "node/formats/text/advice.h"
 #include "node/formats/values/spaced_url.h"
+#include "node/formats/values/cve.h"
 
 #include <ctype.h>
 #include <stdio.h>
@@ -66,7 +67,6 @@ struct list *list_new(const struct intake_options *options, uint64_t offset_firs
 }
 
 void list_of_rules(struct list *list) { list->rules = true; }
-
 void list_of_hosts(struct list *list) { list->hosts = true; }
 
 void list_continue(struct list *list, struct list_section *section) {
@@ -213,8 +213,7 @@ static enum err value_put(struct list *list, struct generate_source *source, con
 static enum err networks_put(struct list *list, struct generate_source *source, const struct observable *networks, size_t count) {
     enum err err = OK;
     for (size_t i = 0; i < count && err == OK; i++) {
-        const struct reading reading = {.value = networks[i]};
-        err = value_put(list, source, &reading);
+        err = value_put(list, source, &(struct reading){.value = networks[i]});
     }
     return err;
 }
@@ -453,6 +452,8 @@ static enum err text_read(struct list *list, struct generate_source *source, str
     struct bytes rest = plain;
     words = words && word_take(&rest).size < plain.size;
     if (!words && value_read(list, &reading, plain, &reason) == OK) return value_put(list, source, &reading);
+    reading = (struct reading){.value = {OBSERVABLE_TEXT, cve_read((uint8_t[CVE_BYTES_MAX]){0}, plain)}};
+    if (reading.value.value.size > 0) return value_put(list, source, &reading);
     if (marking_line(list)) return OK;
     if (identifier_put(list, source, plain, &err)) return err;
     const struct bytes unlabelled = words ? server_unlabelled(reading_labelled(plain, &print)) : plain;

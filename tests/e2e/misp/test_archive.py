@@ -143,20 +143,153 @@ def careful(place):
     one = a("export", "misp", "--archive", "--event", named("old").upper(), "--quiet").value["response"]
     check_equal([each["Event"]["info"] for each in one], ["old"], "one event can be taken out")
     keep(a, event("bare", [attribute("domain", "bare.example")], Tag=[]), "--tlp", "amber")
-    check_equal(things(archive(a)["response"])[named("bare")]["Tag"], [{"name": "tlp:amber"}], "a label that was given leaves with it")
+    check_equal(things(archive(a)["response"])[named("bare")]["Tag"], [{"name": "tlp:amber"}],
+                "a label that was given leaves with it")
     victim = event("victim", [attribute("target-user", "j.hartog", False), attribute("domain", "beside.example")])
     keep(a, victim)
     check(named("j.hartog") not in things(archive(a)["response"]), "a victim's account is left out")
     keep(a, victim, "--personal", "--purpose", "inquiry", "--legal-basis", "a law", "--retain-until", "2d")
     tags = {key: json.dumps(each.get("Tag")) for key, each in things(archive(a)["response"]).items()}
-    check("personal" in tags[named("j.hartog")] and "personal" not in tags[named("beside.example")], "or it alone is personal", tags)
+    check("personal" in tags[named("j.hartog")] and "personal" not in tags[named("beside.example")], "or it alone is personal",
+          tags)
     result = a("sighting", "lasting.example", "--seen", "--count", "3", "--json")
     check_equal((result.code, result.value.get("to")), (OK, "nobody"), "a kept value is sighted", result)
     check_equal(a("search", "lasting.example", "--json").value["sightings"]["seen"], 3, "and shows it")
-    result = a("publish", place.path("cve.json", json.dumps(event("gateways", [attribute("vulnerability", "cve-2030-0815", False)]))),
+    result = a("publish", place.path("cve.json", json.dumps(event("gateways",
+                                                                  [attribute("vulnerability", "cve-2030-0815", False)]))),
                "--to", b.name)
     settle([a, b])
-    check_equal([each["object"].get("name") for each in b.feed()], ["CVE-2030-0815"], "the partner gets a CVE number, and no more", result)
+    check_equal([each["object"].get("name") for each in b.feed()], ["CVE-2030-0815"],
+                "the partner gets a CVE number, and no more", result)
+
+
+def held(a, b):
+    """What the partner has: each object's type and label by the UUID of its id."""
+    settle([a, b])
+    return {each["object"]["id"][-36:]: (each["object"]["type"], each["tlp"]) for each in b.feed()}
+
+
+@story
+@virtual
+def shared(place):
+    """An event goes to a partner without its file, but for what MISP restricts; later acts reach the original and its twin."""
+    a, b = place.mesh("agency.a", "agency.b")
+    made = incident()
+    made["Event"]["Attribute"] += [attribute("ip-dst", "198.51.100.3", age=200),
+                                   attribute("domain", "cellar.example", distribution="0")]
+    head, pump = "x-misp-event--" + made["Event"]["uuid"], "indicator--" + named("pump.example")
+    keep(a, made, "--pap", "amber")
+    check_equal(a("comment", "add", pump, "--text", "still the loader's").code, OK, "a kept attribute takes a comment")
+    check("AMBER+STRICT" in a("show", head).text, "the dossier has the label of the restricted attributes")
+    result = a("share", head, "--to", b.name)
+    check(result.code == REFUSED and "correct indicator--" + named("cellar.example") in result.err.decode(),
+          "what stays is named", result)
+    got = held(a, b)
+    check_equal(sorted(got), sorted(map(named, ["Einbruch im Klärwerk", "pump.example", "CVE-2030-4711", "198.51.100.77",
+                                                "https://advisory.example/4711", "198.51.100.3"])),
+                "the open values go, with head and link")
+    check_equal([got[named(value)] for value in ("pump.example", "198.51.100.3")],
+                [("indicator", "TLP:GREEN"), ("observed-data", "TLP:GREEN")], "a stale value goes as an observation")
+    theirs = lambda: held(a, b) and b("export", "stix", "--quiet").text  # noqa: E731
+    check_equal([word for word in ("look-again", "unheard_of", "Waterworks", '"rest"', "still the") if word in theirs()], [],
+                "and no more")
+    check("PAP:AMBER" in b("search", "pump.example").text, "its conditions go with it")
+
+    def correct(what, *words):
+        result = a("correct", what, *words, "--reason", "checked again")
+        check_equal(result.code, OK, "%s is corrected" % what[:12], result)
+
+    cellar = "indicator--" + named("cellar.example")
+    check_equal(a("share", cellar, "--to", b.name).code, REFUSED, "an internal attribute is refused by itself too")
+    correct(cellar, "--set", "distribution=5")
+    result = a("share", cellar, "--to", b.name)
+    check_equal((result.code, held(a, b).get(named("cellar.example")), len(held(a, b))), (OK, ("indicator", "TLP:GREEN"), 7),
+                "until it is released; then it has its own label", result)
+    correct(pump, "--set", "value=pumps.example")
+    correct("indicator--" + named("198.51.100.3"), "--set", "value=198.51.100.4")
+    correct(cellar, "--tlp", "amber+strict")
+    ours = things(archive(a)["response"])
+    check_equal([ours[named(value)]["value"] for value in ("pump.example", "198.51.100.3")], ["pumps.example", "198.51.100.4"],
+                "the export has the corrections")
+    check({"name": "tlp:amber+strict"} in ours[named("cellar.example")]["Tag"], "and the stricter label")
+    check("pumps.example" in theirs() and "198.51.100.4" in theirs() and "pump.example" not in theirs(), "so has the partner")
+    check_equal(held(a, b)[named("cellar.example")][1], "TLP:AMBER+STRICT", "with the label")
+    check_equal(a("correct", pump, "--set", "distribution=0", "--reason", "no").code, REFUSED, "no distribution is narrowed")
+    keep(a, made, "--pap", "amber")
+    check("pump.example" not in blocked(a), "the old file undoes nothing")
+    result = a("share", head, "--to", b.name, "--texts", "--files")
+    check("運転員" in theirs() and "payload_bin" in theirs() and "Valve" not in theirs(), "texts and files go on request", result)
+    a("recall", "indicator--" + named("198.51.100.3"), "--reason", "wrong")
+    must(lambda: named("198.51.100.3") not in held(a, b), 20, "a recall reaches the twin in its other form")
+    check_equal(a("recall", head, "--reason", "wrong event").code, OK, "the head is recalled")
+    must(lambda: held(a, b) == {} and archive(a)["response"] == [], 20, "with all parts, on both sides", lambda: held(a, b))
+
+
+@story
+@virtual
+def later(place):
+    """A draft is shared once it is published. A kept list's object is corrected and shared."""
+    a, b = place.mesh("agency.a", "agency.b")
+    draft = event("unfinished", [attribute("domain", "maybe.example"), attribute("text", "Long story. " * 40, False)],
+                  published=False,
+                  EventReport=[{"uuid": named("notes"), "name": "Notes", "content": "First thoughts"}])
+    head = "x-misp-event--" + named("unfinished")
+    keep(a, draft)
+    check("Long story." in a("show", head).text, "a long text has its beginning as a title")
+    draft["Event"].update(EventReport=[], timestamp=str(int(now()) - 100))
+    keep(a, draft, "--recall-missing")
+    must(lambda: "First thoughts" not in a("export", "stix", "--quiet").text, 20, "a report that a later state lacks ends")
+    result = a("share", head, "--to", b.name)
+    check(result.code == REFUSED and "published=true" in result.err.decode() and held(a, b) == {}, "a draft stays", result)
+    a("correct", head, "--set", "published=true", "--reason", "reviewed")
+    result = a("share", head, "--to", b.name)
+    check_equal(held(a, b).get(named("maybe.example")), ("indicator", "TLP:GREEN"), "until it is released", result)
+    a("ledger", "erase", head, "--reason", "asked for")
+    must(lambda: held(a, b) == {}, 20, "an erasure reaches the twins", lambda: held(a, b))
+    a("publish", place.path("seen.txt", "quay.example\n"), "--to", "self", "--tlp", "green")
+    kept = a("search", "quay.example", "--json").value["object"]["id"]
+    result = a("correct", kept, "--set", "description=a decoy", "--reason", "looked closer")
+    found = a("search", "quay.example", "--json").value
+    check_equal((found["author"], found["object"].get("description")), ("list:seen.txt", "a decoy"), "it stays in its list", result)
+    check_equal(held(a, b), {}, "and here")
+    result = a("share", kept, "--to", b.name)
+    check_equal(list(held(a, b)), [kept[-36:]], "until it is shared", result)
+    a("correct", kept, "--set", "description=no decoy", "--tlp", "amber", "--reason", "looked again")
+    settle([a, b])
+    check_equal([(each["tlp"], each["object"]["description"]) for node in (a, b)
+                 for each in node("search", "quay.example", "--json").values],
+                [("TLP:AMBER", "no decoy")] * 3, "one correction reaches both")
+
+
+@story
+@virtual
+def subjects(place):
+    """A galaxy's synonyms lead to tagged events, and a CVE number to those that have it."""
+    a = place.alone("agency.a")
+    actor = lambda name, *synonyms: {"meta": {"synonyms": synonyms}, "uuid": named(name), "value": name}  # noqa: E731
+    galaxy = {"authors": ["Various"], "category": "actor", "type": "threat-actor", "uuid": named("galaxy"),
+              "values": [actor("Otter Seven", "Lutra", "River Folk"), actor("Beaver Two", "Castor", "River Folk")], "version": 3}
+    tagged = lambda name, tag, *more: event(name, [attribute("domain", name + ".example"), *more],  # noqa: E731
+                                            Tag=[{"name": "tlp:green"}, {"name": "misp-galaxy:" + tag}], Galaxy=[{"name": "any"}])
+    keep(a, [tagged("weir", 'threat-actor="Lutra"', attribute("vulnerability", "CVE-2030-0042", False)),
+             tagged("sluice", 'threat-actor="Otter Seven"'), tagged("lodge", 'threat-actor="Castor"'),
+             tagged("kit", 'tool="Lutra"')])
+    check("weir" in a("show", "lutra").text, "a tag's name finds its events")
+    check_equal([keep(a, galaxy, "--tlp", "clear").value["accepted"] for _ in range(2)], [2, 0], "a galaxy is stored once")
+
+    def events(name):
+        return sorted(each["title"] for each in a("show", name, "--json").value["parts"] if each["type"] == "x-misp-event")
+
+    check_equal([events("Otter Seven"), events("Lutra"), events("Beaver Two")], [["sluice", "weir"]] * 2 + [["lodge"]],
+                "an actor has the events of its own names")
+    offered = a("show", "River Folk").text
+    check("Several" in offered and "Otter Seven" in offered and "Beaver Two" in offered, "a shared synonym offers both", offered)
+    result = a("publish", "--value", "cve-2030-0042", "--value", "CVE-2030-0043", "--tlp", "clear", "--to", "self")
+    check_equal((result.code, events("CVE-2030-0042"), events("CVE-2030-0043")), (OK, ["weir"], []), "CVE numbers have dossiers",
+                result)
+    check("CVE-2030-0042" in a("show", "x-misp-event--" + named("weir")).text, "and stand in their event's")
+    check("CVE" not in "".join(blocked(a)) and "CVE-2030-0043" in a("export", "stix", "--quiet").text, "they never block")
+    check("weir" in a("show", "weir").text and "STRICT" not in a("show", "weir").text, "a rest gives no event its label")
 
 
 @story
@@ -193,7 +326,8 @@ def real(place):
             with contextlib.suppress(ValueError):  # one file is damaged
                 document = json.load(file)
                 events += [each for each in document.get("response", [document]) if "Event" in each]
-    keep(a, {"response": events}, "--tlp", "clear", "--personal", "--purpose", "research", "--legal-basis", "a law", "--retain-until", "9d")
+    keep(a, {"response": events}, "--tlp", "clear", "--personal", "--purpose", "research", "--legal-basis", "a law",
+         "--retain-until", "9d")
     out = archive(a)
     ours, theirs = things(events), things(out["response"])
     for key, each in theirs.items():

@@ -94,7 +94,6 @@ static void test_kept_reaches_no_partner(void **state) {
     while (block < log_end(world, A) && !list_set(list_of_block(author, author->node_id, block))) block++;
     assert_true(store_payload_exists(world->nodes[second].engine->store, author->node_id, block));
     assert_false(store_payload_exists(world->nodes[B].engine->store, author->node_id, block));
-    world_refused(world, A, "kept.self", "share %s --to b", id);
     world_must(world, A, "publish --again-to b");
     assert_non_null(strstr(world_must(world, A, "sighting %s --seen", id), "to: nobody"));
     world_run(world, 10 * MINUTE);
@@ -114,6 +113,34 @@ static void test_kept_reaches_no_partner(void **state) {
     assert_null(strstr(world_must(world, A, "search kept.example --json"), "list:drop"));
     assert_true(blocks(world, B, "kept.example"));
     assert_non_null(strstr(edition(world, A, "other", "--tlp clear --to self", "kept.example\n"), "stays recalled"));
+    world_close(world);
+}
+
+static void assert_worth(struct world *world, const char *source, const char *counts) {
+    const char *said = world_must(world, A, "source %s", source);
+    if (!strstr(said, counts)) fail_msg("%s", said);
+}
+
+static void test_what_a_source_is_worth(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 2);
+    edition(world, A, "early", "--tlp clear --to self", "old.example\nalone.example\n");
+    world_publish(world, B, "old.example", "clear", "a");
+    world_run(world, MINUTE);
+    edition(world, A, "early", "--tlp clear --to self", "old.example\nalone.example\nrace.example\n");
+    world_must(world, A, "sighting race.example --seen");
+    world_publish(world, B, "race.example", "clear", "a");
+    world_publish(world, B, "wrong.example", "clear", "a");
+    world_run(world, MINUTE);
+    world_must(world, A, "sighting wrong.example --false-positive");
+    world_must(world, A, "share %s --to b", world_id(world, A, "alone.example"));
+    world_run(world, 10 * MINUTE);
+    assert_true(blocks(world, B, "alone.example"));
+    assert_worth(world, "list:early",
+                 "reported    3 values\n  only it had 1 values\n  had first   1 values\n  seen here   1 values\n  false here  0");
+    assert_worth(world, "b",
+                 "reported    3 values\n  only it had 1 values\n  had first   0 values\n  seen here   1 values\n  false here  1");
+    assert_worth(world, "list:early", "confirmed   2 values");
     world_close(world);
 }
 
@@ -547,6 +574,7 @@ int main(int argc, char **argv) {
     const struct CMUnitTest tests[] = {
         world_test(test_kept_without_a_partner),
         world_test(test_kept_reaches_no_partner),
+        world_test(test_what_a_source_is_worth),
         world_test(test_kept_leaves_published_alone),
         world_test(test_kept_waits_in_the_quarantine),
         world_test(test_kept_is_no_vote),

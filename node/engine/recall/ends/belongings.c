@@ -15,6 +15,9 @@
 #include "node/formats/stix/request_object.h"
 #include "node/formats/text/person.h"
 #include "node/formats/values/stixid.h"
+#include "node/formats/values/own_list.h"
+#include "node/engine/objects/walk.h"
+#include "node/engine/runtime/list_rows.h"
 
 #include <string.h>
 
@@ -26,30 +29,42 @@ static uint64_t mark_of(const struct inflight *set, struct object_name name, uin
     return inflight_mark_of(set, bytes_of(all, sizeof all));
 }
 
+static void name_add(struct belongings *belongings, struct engine *engine, struct object_name name) {
+    if (name.id.size == 0 || name.id.size > ITEM_ID_BYTES_MAX) return;
+    if (belongings->count == 0) random_bytes(&engine->random, belongings->names.key, sizeof belongings->names.key);
+    if (!inflight_add(&belongings->names, mark_of(&belongings->names, name, END_ALL))) return;
+    pack_write_str(&belongings->ids, name.id);
+    belongings->ids.failed |= !inflight_has(&belongings->names, mark_of(&belongings->names, name, END_ALL));
+    belongings->count++;
+}
+
 void belongings_add(struct belongings *belongings, struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES],
                     const struct item *whole) {
     struct buf content = {0};
     struct inquiry request;
-    uint32_t count = file_object_parts(&content, whole) + comment_files(&content, whole);
-    if (list_is_author(author)) count += misp_archive_parts(&content, whole);
+    uint32_t count = file_object_parts(&content, whole) + comment_files(&content, whole) + misp_archive_parts(&content, whole);
     if (bytes_equal_text(whole->type, INQUIRY_TYPE) && inquiry_read(&request, whole->text)) {
         buf_put(&content, request.attached.values);
         pack_write_str(&content, request_object_id((char[REQUEST_OBJECT_ID_BYTES]){0}, whole->id));
         count = request.attached.count + 1;
     }
-    if (belongings->count == 0 && count > 0) random_bytes(&engine->random, belongings->names.key, sizeof belongings->names.key);
     struct pack_reader ids = pack_reader_of(bytes_of_buf(&content));
-    for (uint32_t i = 0; i < count; i++) {
-        const struct object_name name = {author, pack_read_str(&ids)};
-        if (name.id.size == 0 || name.id.size > ITEM_ID_BYTES_MAX ||
-            !inflight_add(&belongings->names, mark_of(&belongings->names, name, END_ALL)))
-            continue;
-        pack_write_str(&belongings->ids, name.id);
-        belongings->ids.failed |= !inflight_has(&belongings->names, mark_of(&belongings->names, name, END_ALL));
-        belongings->count++;
-    }
+    for (uint32_t i = 0; i < count; i++) name_add(belongings, engine, (struct object_name){author, pack_read_str(&ids)});
     belongings->ids.failed |= content.failed;
     buf_free(&content);
+}
+
+enum err belongings_event(struct belongings *belongings, struct engine *engine, struct bytes head) {
+    struct walk walk = {.engine = engine, .depth = WALK_OBJECTS};
+    struct object_view view;
+    char id[MISP_ID_BYTES];
+    walk_find(&walk, (struct observable){OBSERVABLE_TEXT, head});
+    while (walk_next(&walk, &view)) {
+        misp_id(id, MISP_HEAD, property_event(view.item.text, (uint8_t[UUID_CHARS]){0}));
+        if (author_is_ours(engine, view.author) && bytes_equal_text(head, id))
+            name_add(belongings, engine, (struct object_name){engine->agency_id, view.item.id});
+    }
+    return walk_end(&walk);
 }
 
 bool belongings_have(const struct belongings *belongings, struct object_name name) {
@@ -65,14 +80,28 @@ static bool erased_add(struct belongings *belongings, uint64_t mark) {
     return added;
 }
 
+/* An attribute goes in both its forms, from the own archive and from what the agency has published (objects/twins.h). */
+static void twins_add(struct belongings *belongings, struct engine *engine, const struct item *item) {
+    const bool indicator = bytes_equal_text(item->type, "indicator");
+    uint8_t archive[AGENCY_ID_BYTES];
+    char id[MISP_ID_BYTES];
+    if (!indicator && !bytes_equal_text(item->type, "observed-data")) return;
+    if (property_event(item->text, (uint8_t[UUID_CHARS]){0}).size == 0) return;
+    list_author(archive, own_list(engine->agency_id));
+    misp_id(id, indicator ? MISP_OBSERVED : MISP_INDICATOR, stixid_uuid(item->id));
+    name_add(belongings, engine, (struct object_name){misp_archive_has(item) ? engine->agency_id : archive, bytes_of_text(id)});
+}
+
 void belongings_erased(struct belongings *belongings, struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES],
                        const struct item *whole) {
     char room[REQUEST_OBJECT_ID_BYTES];
     const struct bytes request = request_object_id(room, whole->id);
-    const struct object_name name = {author, request.size > 0 ? request : whole->id};
+    struct object_name name = {author, request.size > 0 ? request : whole->id};
     const bool file = bytes_equal_text(whole->type, "file") && jsonpick_exists(whole->text, FILE_OBJECT_PARTS_KEY);
     belongings_add(belongings, engine, author, whole);
-    const bool head = list_is_author(author) && bytes_equal_text(whole->type, MISP_HEAD_TYPE);
+    const bool head = bytes_equal_text(whole->type, MISP_HEAD_TYPE);
+    if (author_is_ours(engine, author)) twins_add(belongings, engine, whole);
+    if (head && author_is_ours(engine, author)) name.author = engine->agency_id; /* for the archive and its twins alike */
     if (request.size == 0 && !file && !head && !person_record_type(whole->type)) return;
     if (belongings->wholes.size == 0) random_bytes(&engine->random, belongings->erased.key, sizeof belongings->erased.key);
     if (erased_add(belongings, inflight_mark_of(&belongings->erased, name.id))) pack_write_str(&belongings->wholes, name.id);
@@ -107,7 +136,7 @@ bool belongings_erase_takes(const struct belongings *belongings, struct engine *
     uint8_t room[ITEM_ID_BYTES_MAX];
     if (belongings_have(belongings, (struct object_name){author, item->id})) return true;
     if (belongings->wholes.size == 0) return false;
-    if (list_is_author(author) && event_is_erased(belongings, author, item)) return true;
+    if (event_is_erased(belongings, author_is_ours(engine, author) ? engine->agency_id : author, item)) return true;
     const struct bytes about = about_request(item, (uint8_t[ITEM_VALUE_BYTES_MAX]){0});
     if (about.size > 0 && about.size <= sizeof room)
         return person_is_erased(belongings, engine, bytes_of(memcpy(room, about.data, about.size), about.size));

@@ -26,6 +26,8 @@ struct belongings {
 
 void belongings_add(struct belongings *belongings, struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES],
                     const struct item *whole);
+/* Adds what this agency and its lists have of the MISP event with this head. Views end. */
+enum err belongings_event(struct belongings *belongings, struct engine *engine, struct bytes head) MUST_USE;
 bool belongings_have(const struct belongings *belongings, struct object_name name);
 /* belongings_add for a version that is erased. */
 void belongings_erased(struct belongings *belongings, struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES],

@@ -122,7 +122,7 @@ static void test_mostly_unreadable(void **state) {
     } cases[] = {{"", "no value", 1, 9, true},
                  {"", "no value", 10, 10, true},
                  {"", "no value", 9, 10, false},
-                 {"", "CVE-2031-1234", 1, 20, true},
+                 {"", "mutex:Quiet2031", 1, 20, true},
                  {"", "\tdetail: of the entry", 1, 20, true},
                  {"", "||a.example^$csp=x", 1, 20, true},
                  {"", "??", 4000, 4001, false},
