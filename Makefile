@@ -25,7 +25,7 @@ Q := $(if $(V),,@)
 PACKAGES_BUILD = gcc make pkg-config libc6-dev libzmq3-dev libczmq-dev libsodium-dev libmsgpack-dev librocksdb-dev libzstd-dev \
                  libyajl-dev libyaml-dev libidn2-dev libpsl-dev publicsuffix libgnutls28-dev libp11-kit-dev nettle-dev libmicrohttpd-dev zlib1g-dev libseccomp-dev libsystemd-dev libqrencode-dev libpcre2-dev libunistring-dev \
                  liblzma-dev libbz2-dev libxxhash-dev libminizip-dev libexpat1-dev libgmime-3.0-dev libssl-dev libcurl4-gnutls-dev \
-                 libxml2-dev libyara-dev uuid-dev
+                 libxml2-dev libyara-dev uuid-dev libmaxminddb-dev
 # comity-sink links these as well; the node does not.
 PACKAGES_SINK  = libnats-dev
 # What single tests need beyond these stands in tests/tools/needs.py.
@@ -115,7 +115,7 @@ PUBLIC_SUFFIXES ?= /usr/share/publicsuffix/public_suffix_list.dat
 LIBS_CRYPTO = -lsodium -lzstd $(MLKEM_LIBS)
 LIBS_GOSSIP = $(if $(filter msgpack-c,$(MSGPACK)),-lmsgpack-c,-lmsgpackc)
 LIBS_NODE   = -lczmq -lzmq -lrocksdb -lgnutls -lp11-kit -lmicrohttpd -lseccomp -lsystemd -lqrencode -lpcre2-8 \
-              -lyajl -lyaml -lidn2 -lunistring -lpsl -lnettle -lminizip -lexpat -luuid -llzma -lbz2 -lxxhash -lz -lpthread -lm
+              -lmaxminddb -lyajl -lyaml -lidn2 -lunistring -lpsl -lnettle -lminizip -lexpat -luuid -llzma -lbz2 -lxxhash -lz -lpthread -lm
 
 CRYPTO_SOURCES = $(filter-out $(if $(MLKEM_LIBS),crypto/mlkem.c,crypto/mlkem_libcrypto.c),$(wildcard crypto/*.c))
 GOSSIP_SOURCES = $(wildcard gossip/*/*.c)
@@ -186,7 +186,7 @@ $(B)/commit.o: $(B)/commit.c
 
 # The program loads these libraries when it first calls them (node/base/late.h). Its twin in linked/ names them all, so that the package's
 # dependencies and its bill of materials are made from that.
-LATE := $(if $(SAN)$(COVERAGE),,$(if $(filter x86_64-%,$(shell $(CC) -dumpmachine)),rocksdb czmq zmq microhttpd gnutls p11-kit systemd))
+LATE := $(if $(SAN)$(COVERAGE),,$(if $(filter x86_64-%,$(shell $(CC) -dumpmachine)),rocksdb czmq zmq microhttpd gnutls p11-kit systemd maxminddb))
 $(B)/late_list.h: node/base/late_list.sh $(B)/node.a
 	$(Q)sh $^ $(foreach name,$(LATE),"$$($(CC) $(LDFLAGS) -print-file-name=lib$(name).so)") >$@
 $(B)/late_calls.o: node/base/late_calls.S $(B)/late_list.h

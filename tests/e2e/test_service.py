@@ -94,7 +94,7 @@ def libraries_are_named(_):
     """The program's twin, which packagers ask, names all libraries. A plain command loads none of the large ones."""
     twin = os.path.join(BUILD, "linked", "comity")
     needed = subprocess.run(["readelf", "-d", twin], stdout=subprocess.PIPE, text=True, check=True).stdout
-    large = ("czmq", "zmq", "rocksdb", "gnutls", "p11-kit", "microhttpd", "systemd")
+    large = ("czmq", "zmq", "rocksdb", "gnutls", "p11-kit", "microhttpd", "systemd", "maxminddb")
     for library in large + ("sodium", "seccomp", "qrencode", "pcre2-8"):
         check("[lib%s.so" % library in needed, "lib%s is needed" % library, needed)
     if BUILD.endswith("-san") or os.uname().machine != "x86_64":

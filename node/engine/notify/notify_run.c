@@ -17,6 +17,7 @@
 #include "node/engine/runtime/commonplace.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/formats/affected/finding_parties.h"
+#include "node/base/dir.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -33,6 +34,7 @@ void notify_left(struct engine *engine, struct client *client) {
     if (notifications_of(engine)->sender == client) notifications_of(engine)->sender = NULL;
     for (size_t i = 0; i < run->member_count; i++) finding_draft_free(&run->members[i].draft);
     free(run->members);
+    geo_close(&run->geo);
     routes_free(&run->routes);
     notified_set_free(&run->had);
     buf_free(&run->request);
@@ -223,6 +225,19 @@ static enum err member_give(struct engine *engine, struct client *client, struct
     return run->ask.dry_run ? OK : notify_member_add(engine, client, run, member, &row, notified);
 }
 
+/* A row that has neither AS number nor country gets both from the operator's files, if there are any. */
+static enum err row_locate(struct engine *engine, struct client *client, struct notify_run *run, struct finding *row) {
+    char scratch[DIR_PATH_MAX], why[GEO_WHY_BYTES] = "";
+    if (row->address.size == 0 || row->asn != 0 || row->country[0]) return OK;
+    enum err err = run->geo.opened ? OK : dir_path(scratch, engine->settings.dir, DIR_OBSERVED);
+    if (err == OK && !run->geo.opened) err = geo_open(&run->geo, engine->settings.dir, scratch, why);
+    if (err != OK) return server_refuse(client, ERR_DENIED, "%s", why[0] ? why : err_text(err));
+    const struct geo_place place = geo_find(&run->geo, bytes_of(row->address.data, row->address.size - 1));
+    row->asn = place.asn;
+    memcpy(row->country, place.country, sizeof row->country);
+    return OK;
+}
+
 static enum err row_route(struct engine *engine, struct client *client, struct notify_run *run, const struct finding *row,
                           enum finding_fate *fate) {
     uint32_t members[LIMIT_GROUP_MEMBERS];
@@ -268,7 +283,8 @@ enum err notify_ask_send(struct engine *engine, struct client *client, const str
     for (uint32_t i = 0; err == OK && i < ask->rows.count; i++) {
         struct finding row;
         enum finding_fate fate = FATE_REFUSED;
-        err = asked_finding_next(&row, columns, &rows) ? row_route(engine, client, run, &row, &fate) : ERR_FORMAT;
+        err = asked_finding_next(&row, columns, &rows) ? row_locate(engine, client, run, &row) : ERR_FORMAT;
+        if (err == OK) err = row_route(engine, client, run, &row, &fate);
         run->fates[fate]++;
         buf_put_u8(&fates, (uint8_t)('0' + fate));
     }

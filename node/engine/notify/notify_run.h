@@ -11,6 +11,7 @@
 #include "node/engine/notify/notified.h"
 #include "node/engine/publish/stricter.h"
 #include "node/engine/routing/routing.h"
+#include "node/base/geo.h"
 
 struct notify_member {
     uint8_t id[AGENCY_ID_BYTES];
@@ -37,6 +38,7 @@ struct notify_run {
     struct notify_member *members;
     size_t member_count, member_capacity;
     struct notified_set had;
+    struct geo geo; /* opened by the first row that needs it */
     uint64_t fates[FATE_COUNT];
     uint64_t cells_left_out;
     char stricter[STRICTER_REASON_BYTES]; /* why the first of them was */
