@@ -3,7 +3,7 @@
 
   bench.py [--build build] [FIGURE...]     FIGURE: campaigns singles jobs publish latency bytes store search million export hooks recall
                                            expiry taxii subscriptions busy match logs related names console patterns observed hits sinks
-                                           editions notify oneway api costs backups released versus questions; all without one.
+                                           editions notify oneway api costs backups released versus questions archive; all without one.
                                            Only if named: sizing community
 BENCH_API_OBJECTS=N sizes the store of `api`, and BENCH_QUESTION_OBJECTS=SMALL,LARGE those of `questions`.
 BENCH_QUICK=1 takes fewer and smaller runs. Everything stands in a temporary folder and is removed; `comity run` processes are ended
@@ -20,6 +20,7 @@ import time
 
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import api
+import archive
 import backups
 import busy
 import campaigns
@@ -54,6 +55,7 @@ RUNS = 1 if QUICK else 3
 PUBLISH_ITEMS = 40_000 if QUICK else 200_000
 HELD_ITEMS = 100_000 if QUICK else 1_000_000
 API_ITEMS = int(os.environ.get("BENCH_API_OBJECTS", 100_000 if QUICK else 2_000_000))
+ARCHIVE_ATTRIBUTES = int(os.environ.get("BENCH_ARCHIVE_ATTRIBUTES", 20_000 if QUICK else 1_000_000))
 MIXED_ITEMS = 40_000
 SINGLES = 200 if QUICK else 300  # all runs together stay below the 1,000 blocks after which a node paces itself
 SEARCHES = 20_000 if QUICK else 100_000
@@ -479,6 +481,7 @@ FIGURES = {"campaigns": figure_campaigns, "singles": figure_singles, "jobs": fig
            "sinks": lambda bench: sinks.figure(bench, 10_000 if QUICK else 50_000, RUNS),
            "editions": figure_editions, "costs": figure_costs, "released": figure_released, "sizing": figure_sizing,
            "api": lambda bench: api.figure(bench, API_ITEMS, RUNS, say),
+           "archive": lambda bench: archive.figure(bench, ARCHIVE_ATTRIBUTES),
            "versus": lambda bench: versus.figure(bench, 40 if QUICK else 200),
            "notify": figure_notify, "oneway": figure_oneway, "questions": figure_questions, "community": figure_community}
 

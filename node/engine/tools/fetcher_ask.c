@@ -15,6 +15,7 @@
 #include "node/fetcher/event_cache.h"
 #include "node/fetcher/origin_url.h"
 #include "node/formats/table/layouts.h"
+#include "node/engine/sources/sources.h"
 
 #include <sodium.h>
 #include <stdio.h>
@@ -115,9 +116,20 @@ static bool is_shown(const struct principal *principal) {
 enum err fetcher_ask_list(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct principal *principal = &client->principal;
     struct document_rows rows = {0};
-    for (size_t i = 0; i < fetched_lists_of(engine)->rows.count; i++)
-        if (fetched_list_at(engine, i, &list) && is_shown(principal)) row_put(engine, &rows, false, principal->role == BY_LOGIN);
-    return rows_reply(client, frame, &rows);
+    struct document_rows worth = {0};
+    const unsigned level = sources_level_of_principal(engine, principal);
+    for (size_t i = 0; i < fetched_lists_of(engine)->rows.count; i++) {
+        uint8_t author[AGENCY_ID_BYTES];
+        if (!fetched_list_at(engine, i, &list) || !is_shown(principal)) continue;
+        row_put(engine, &rows, false, principal->role == BY_LOGIN);
+        list_author(author, list_id_of(engine->agency_id, bytes_of_text(list.name), true));
+        const struct source_record *record = sources_record(engine, author, level);
+        if (record) document_row(&worth, KEY("name", list.name), SOURCE_WORTH_KEYS(record));
+    }
+    const enum err err = reply(client, frame, KEY("lists", &rows), KEY_IF(worth.count > 0, KEY("worth", &worth)));
+    buf_free(&rows.values);
+    buf_free(&worth.values);
+    return err;
 }
 
 void fetcher_status(struct engine *engine, struct buf *document) {
