@@ -141,7 +141,7 @@ export async function show(page) {
       "div",
       { class: "scans" },
       search.outer &&
-        offer(told.network, t("search.below"), t(network ? "in.network" : "in.domain"), { within: value }, page),
+        offer(!!told.network, t("search.below"), t(network ? "in.network" : "in.domain"), { within: value }, page),
       host && offer(false, t("search.host"), t("in.domain"), { within: host }, page),
       texts(named.subjects.length === 0 && told.kind === "text" && !(told.value_kind && told.found > 0)),
     ),
