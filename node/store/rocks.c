@@ -26,7 +26,7 @@ static const struct family {
     size_t block_bytes;
     bool filter;
 } families[ROCKS_FAMILY_COUNT] = {
-    [ROCKS_DEFAULT] = {"default", 8 * MIB, 4 * KIB, false}, [ROCKS_META] = {"meta", 8 * MIB, 4 * KIB, true},
+    [ROCKS_DEFAULT] = {"default", 8 * MIB, 4 * KIB, false}, [ROCKS_META] = {"meta", 1 * MIB, 4 * KIB, true},
     [ROCKS_ENTRIES] = {"entries", 4 * MIB, 4 * KIB, true},  [ROCKS_PAYLOADS] = {"payloads", 16 * MIB, 4 * KIB, true},
     [ROCKS_PLACES] = {"places", 1 * MIB, 4 * KIB, true},    [ROCKS_PAGES] = {"pages", 16 * MIB, 4 * KIB, false},
     [ROCKS_INDEX] = {"index", 64 * KIB, 4 * KIB, true},     [ROCKS_BLOCKS] = {"blocks", 1 * MIB, 4 * KIB, true},
