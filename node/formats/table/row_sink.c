@@ -53,7 +53,8 @@ static void join(struct entry *entry, struct bytes value) {
     }
     entry->failed |= !text;
     if (!text) return;
-    memcpy(text + last->size, ", ", 2);
+    text[last->size] = ',';
+    text[last->size + 1] = ' ';
     memcpy(text + last->size + 2, value.data, value.size);
     *last = bytes_of(text, size);
 }
