@@ -2,7 +2,7 @@
 
 enum err filter_read(struct filter **out, struct bytes text, struct refusal *why) {
     struct filter_problem problem;
-    const enum err err = filter_parse(out, text, &problem);
+    const enum err err = filter_parse_private(out, text, &problem);
     if (err != OK && err != ERR_MEMORY)
         refusal_set(why, "filter.invalid", WITH(line, problem.line), WITH(column, problem.column), WITH(why, problem.text));
     return err;

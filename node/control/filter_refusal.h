@@ -6,7 +6,7 @@
 #include "node/formats/filter/filter_flaw.h"
 #include "node/refusals/refusal.h"
 
-/* Like filter_parse; `why` is set unless memory ran out. */
+/* Like filter_parse_private; `why` is set unless memory ran out. */
 enum err filter_read(struct filter **out, struct bytes text, struct refusal *why) MUST_USE;
 /* ERR_NOT_FOUND: the filter names something unknown. ERR_RANGE: a value stands in the wrong field. Both come with `why`. */
 enum err filter_check(const struct filter *filter, const struct filter_scene *scene, struct refusal *why) MUST_USE;

@@ -58,4 +58,5 @@
 #include "node/control/requests_reach.h"
 #include "node/control/requests_rules.h"
 #include "node/control/requests_sharing.h"
+#include "node/control/requests_tags.h"
 #include "node/control/requests_wholes.h"

@@ -85,6 +85,8 @@ const struct message_type engine_messages[] = {
     {QUESTION_TYPE, node_question_take, true, GOES_TO_ALL, NULL},
     {CASE_SUMS_TYPE, case_sums_take, true, GOES_TO_FULL, NULL},
     {CASE_ROWS_TYPE, case_part_take, true, GOES_TO_FULL, NULL},
+    {TAG_SUMS_TYPE, case_sums_take, true, GOES_TO_FULL, NULL},
+    {TAG_ROWS_TYPE, case_part_take, true, GOES_TO_FULL, NULL},
     {MEMORY_NEWS_TYPE, memory_news_take, true, GOES_TO_FULL, NULL},
     {MEMORY_FETCH_TYPE, memory_fetch_take, true, GOES_TO_FULL, NULL},
     {MEMORY_FACTS_TYPE, memory_facts_take, true, GOES_TO_FULL, NULL},

@@ -7,6 +7,7 @@
 #include "node/engine/cases/case_sync.h"
 #include "node/engine/cases/cases.h"
 #include "node/engine/cases/meetings.h"
+#include "node/engine/cases/tags.h"
 #include "node/engine/hits/answerer.h"
 #include "node/engine/hits/answering.h"
 #include "node/engine/hits/asking.h"
@@ -21,11 +22,13 @@
 #include "node/engine/news/happenings.h"
 #include "node/engine/news/news.h"
 #include "node/engine/news/stakes.h"
+#include "node/engine/query/tags_ask.h"
 #include "node/engine/siblings/case_grants.h"
 #include "node/engine/siblings/decisions.h"
 
 const struct module modules_cases[] = {
     {.name = "retention of cases", STATE(case_expiry), .work = cases_expire, .matters = cases_expiry_matters},
+    {.name = "rows of tags", STATE(tag_rows)},
     {.name = "cases", STATE(case_rows), .load = case_rows_load, .free = case_rows_free, .work = case_rows_work},
     {.name = "holds on own records", .work = case_holds_work, .busy = case_holds_busy},
     {.name = "copies in cases",
@@ -35,6 +38,9 @@ const struct module modules_cases[] = {
      .arrived = case_copies_arrived,
      .withdrawn = case_copies_withdrawn,
      .hidden = case_copies_withdrawn},
+    {.name = "tags", STATE(tags), .free = tags_free, .work = tags_work, .withdrawn = tags_withdrawn, .hidden = tags_withdrawn},
+    {.name = "changes of tags", CLIENT(tags_asked), .left = tags_ask_left},
+    {.name = "tags at all nodes", STATE(tag_sync)},
     {.name = "cases at all nodes",
      STATE(case_sync),
      .load = case_sync_load,

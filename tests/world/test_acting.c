@@ -63,6 +63,7 @@ static const struct {
     {RIGHT_CASES, ",case open,case close,case add,case assign,case tie,hit list,"},
     {RIGHT_AMEND, ",case amend,case remove,"},
     {RIGHT_CASE_EXPORT, ",case export,"},
+    {RIGHT_TAGS, ",tag show,tag add,tag remove,"},
     {RIGHT_HOLD, ",evidence hold,whole hold,"},
     {RIGHT_PASS_ON, ",permission ask,share,whole ask,whole share,"},
     {RIGHT_PRIVACY, ",privacy find,privacy preview,privacy erase,"},
@@ -134,7 +135,8 @@ static void test_second_factor(void **state) {
     struct asker user;
     user_enter(
         &user, world, A, "anna",
-        "--may act,records,evidence,groups,pin,accounts,confirm,cases,hold,pass-on,privacy,join,amend,suspend,policy,case-export");
+        "--may act,records,evidence,groups,pin,accounts,confirm,cases,hold,pass-on,privacy,join,amend,suspend,policy,case-export,"
+        "tags");
     world_sleep(world, 10 * MINUTE);
     for (unsigned needing = RIGHTS_FRESH, round = 0; round < 2; needing = RIGHTS_ALL, round++) {
         for (const struct request *request = requests; request->type != 0; request++) {

@@ -26,7 +26,7 @@
 
 #define ALERT(digit) "x-comity-alert--3f1c9a52-7b0e-4d68-9c41-5e2a8d7b600" #digit
 
-#define EVERY_RIGHT "act,records,evidence,groups,pin,join,accounts,confirm,privacy,policy,case-export"
+#define EVERY_RIGHT "act,records,evidence,groups,pin,join,accounts,confirm,privacy,policy,case-export,tags"
 
 /* Roles that no TLP label limits: a local login, another node of the agency, a fetch process, which reads no objects, and the web
    and hook processes, which serve all their users. */

@@ -50,7 +50,8 @@ static enum outcome rights_read(const struct invocation *invocation, struct toke
     const char *may = command_value(invocation, "may");
     if (may && !user_rights_parse_token(&token->rights, bytes_of_text(may)))
         return command_usage(
-            invocation, "--may %s: give some of query, share, requests, decide and findings, with commas between, or none", may);
+            invocation, "--may %s: give some of query, share, requests, decide, findings and tags, with commas between, or none",
+            may);
     if (gets_option(invocation, &token->gets) != OUTCOME_SUCCESS) return OUTCOME_USAGE;
     if (token->about.size > 0 || command_has(invocation, "about")) return about_read(invocation, token);
     if (token_rights_fault(token)) return command_usage(invocation, "--may: %s", token_rights_fault(token));

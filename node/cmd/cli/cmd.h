@@ -12,6 +12,6 @@ extern const struct command cmd_related, cmd_init, cmd_card, cmd_trust, cmd_run,
     cmd_token, cmd_subscription, cmd_client, cmd_hook, cmd_reload, cmd_neverblock, cmd_top, cmd_held, cmd_matter, cmd_invite,
     cmd_join, cmd_introduce, cmd_decode, cmd_match, cmd_extract, cmd_evidence, cmd_user, cmd_today, cmd_observed, cmd_source,
     cmd_grant, cmd_case, cmd_hit, cmd_correct;
-extern const struct command cmd_parcel;
+extern const struct command cmd_parcel, cmd_tag;
 
 #endif

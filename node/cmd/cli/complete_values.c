@@ -29,7 +29,7 @@ static const struct fixed {
 } fixed[] = {
     {"token", "for", "wazuh graylog splunk elastic cortex intelmq misp2sentinel zeek pymisp misp opencti crowdsec firewall"},
     {"token", "without", "read write sightings misp-published certificate until"},
-    {"token", "may", "query share requests decide findings none"},
+    {"token", "may", "query share requests decide findings tags none"},
     {"token", "tlp-max", "clear green amber amber+strict"},
     {"token", "collections", "all clear green amber amber-strict"},
     {"client", "tlp-max", "clear green amber amber+strict"},

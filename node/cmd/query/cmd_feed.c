@@ -30,7 +30,7 @@ enum outcome feed_filter(const struct invocation *invocation, const char *text) 
     struct filter *filter = NULL;
     struct filter_problem problem;
     if (!text) return OUTCOME_SUCCESS;
-    enum err err = filter_parse(&filter, bytes_of_text(text), &problem);
+    enum err err = filter_parse_private(&filter, bytes_of_text(text), &problem);
     filter_free(filter);
     if (err == OK) return OUTCOME_SUCCESS;
     if (err == ERR_MEMORY) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(err));

@@ -2,7 +2,9 @@
 #include "node/base/log.h"
 #include "node/cmd/cli/client.h"
 #include "node/cmd/cli/cmd.h"
+#include "node/cmd/query/tag_words.h"
 #include "node/control/requests_dossiers.h"
+#include "node/control/requests_tags.h"
 #include "node/dossier/dossier.h"
 #include "node/formats/json/document.h"
 #include "node/formats/stix/subject.h"
@@ -23,6 +25,23 @@ static bool engine_ask(void *context, const struct link_question *question) {
     return showing->outcome == OUTCOME_SUCCESS;
 }
 
+static enum err tags_put(void *out, const struct frame *frame) {
+    if (document_count(frame->body, "tags") > 0) buf_put_text(out, "\nPrivate tags\n");
+    return tag_words(out, frame->body);
+}
+
+/* The subject of a dossier need not be a stored object, so a refusal means that it has no tags. */
+static enum outcome tags_print(struct showing *showing, struct bytes subject, enum outcome outcome) {
+    struct buf out = {0};
+    struct link_end end;
+    const struct ask_tags ask = {subject, bytes_of_text("")};
+    if (outcome != OUTCOME_SUCCESS || showing->client.invocation->json) return outcome;
+    const enum err err = link_ask(&showing->client.link, QUESTION_OF(TAG, ask_tags, &ask, .part = tags_put, .context = &out), &end);
+    command_print_buf(&out);
+    buf_free(&out);
+    return err == OK && end.err == ERR_NOT_FOUND ? OUTCOME_SUCCESS : client_ended(&showing->client, err, &end);
+}
+
 static enum outcome dossier_print(struct showing *showing, struct bytes id) {
     const struct invocation *invocation = showing->client.invocation;
     struct dossier dossier = {0};
@@ -35,7 +54,8 @@ static enum outcome dossier_print(struct showing *showing, struct bytes id) {
     buf_free(&out);
     dossier_free(&dossier);
     if (err == ERR_NOT_FOUND) return command_fail(invocation, OUTCOME_NOT_FOUND, "no object here has this id");
-    return err == OK || err == ERR_CLOSED ? showing->outcome : command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(err));
+    if (err == OK) return tags_print(showing, id, showing->outcome);
+    return err == ERR_CLOSED ? showing->outcome : command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(err));
 }
 
 /* --- lists --- */
@@ -139,7 +159,7 @@ static enum outcome show(struct showing *showing, struct bytes text) {
     if (document_number(value, "found") == 0) return named_print(showing, text, bytes_of(NULL, 0));
     /* The typed word is a stored text value, such as a file's name, but may also name a dossier, which is then preferred. */
     if (bytes_equal_text(document_string(value, "kind"), "text")) return named_print(showing, text, value);
-    return client_document_print(showing->client.invocation, value, value_words);
+    return tags_print(showing, text, client_document_print(showing->client.invocation, value, value_words));
 }
 
 static enum outcome run(const struct invocation *invocation) {

@@ -11,7 +11,7 @@
 static bool takes_all(struct bytes text) {
     struct filter_problem problem;
     struct filter *filter;
-    const bool empty = filter_parse(&filter, text, &problem) == OK && filter_empty(filter);
+    const bool empty = filter_parse_private(&filter, text, &problem) == OK && filter_empty(filter);
     filter_free(filter);
     return empty;
 }

@@ -196,6 +196,7 @@ bool case_search_next(const struct engine *engine, struct case_search *search, u
         *out = entry->row;
         return true;
     }
+    if (search->earlier && !search->case_id) return case_row_next(engine, NULL, CASE_ROW_TAG, after, out);
     *after = rows->next - 1;
     return false;
 }

@@ -32,6 +32,14 @@ SCHEMA_WITH(case_row, 0, case_row_sound, IS(1), FIXED(case_id), UINT(kind, 1, UI
 
 /* --- finding rows --- */
 
+static struct case_rows *table_of(const struct engine *engine, uint64_t kind) {
+    return kind == CASE_ROW_TAG ? tag_rows_of(engine) : case_rows_of(engine);
+}
+
+static struct case_rows *table_at(const struct engine *engine, uint64_t number) {
+    return number >= CASE_TAGS_AFTER ? tag_rows_of(engine) : case_rows_of(engine);
+}
+
 static uint64_t place_hash(const struct engine *engine, const uint8_t *case_id, uint64_t kind, const uint8_t *key) {
     uint8_t place[CASE_ID_BYTES + CASE_KEY_BYTES + 1] = {(uint8_t)kind};
     memcpy(place + 1, case_id, CASE_ID_BYTES);
@@ -56,7 +64,7 @@ static bool of_case(const struct case_row *row, const uint8_t *case_id) {
 
 const struct case_entry *case_entry_find(const struct engine *engine, const uint8_t case_id[static CASE_ID_BYTES], uint64_t kind,
                                          const uint8_t *key) {
-    const struct case_rows *rows = case_rows_of(engine);
+    const struct case_rows *rows = table_of(engine, kind);
     if (!key) key = NO_KEY;
     const uint64_t hash = place_hash(engine, case_id, kind, key);
     uint64_t number;
@@ -68,8 +76,12 @@ const struct case_entry *case_entry_find(const struct engine *engine, const uint
     return NULL;
 }
 
+const struct case_entry *case_entry_at(const struct engine *engine, uint64_t number) {
+    return entry_at(table_at(engine, number), number);
+}
+
 const struct case_entry *case_entry_after(const struct engine *engine, uint64_t after) {
-    const struct case_rows *rows = case_rows_of(engine);
+    const struct case_rows *rows = table_at(engine, after);
     for (size_t i = after < rows->next ? index_from(rows, after + 1) : rows->count; i < rows->count; i++)
         if (rows->entries[i].encoded) return &rows->entries[i];
     return NULL;
@@ -87,12 +99,12 @@ bool case_row_find(const struct engine *engine, const uint8_t case_id[static CAS
 }
 
 bool case_row_at(const struct engine *engine, uint64_t number, struct case_row *out) {
-    return row_of(entry_at(case_rows_of(engine), number), out);
+    return row_of(case_entry_at(engine, number), out);
 }
 
 static bool next_of(const struct engine *engine, const uint8_t *case_id, const uint64_t kinds[static 2], uint64_t *after,
                     struct case_row *out) {
-    const struct case_rows *rows = case_rows_of(engine);
+    const struct case_rows *rows = table_of(engine, kinds[0]);
     for (size_t i = *after < rows->next ? index_from(rows, *after + 1) : rows->count; i < rows->count; i++) {
         const struct case_entry *entry = &rows->entries[i];
         if (entry->row.kind != kinds[0] && entry->row.kind != kinds[1]) continue;
@@ -109,7 +121,9 @@ bool case_row_next(const struct engine *engine, const uint8_t *case_id, uint64_t
 }
 
 bool case_row_next_item(const struct engine *engine, const uint8_t *case_id, uint64_t *after, struct case_row *out) {
-    return next_of(engine, case_id, (uint64_t[]){CASE_ROW_RECORD, CASE_ROW_EARLIER}, after, out);
+    if (*after < CASE_TAGS_AFTER && next_of(engine, case_id, (uint64_t[]){CASE_ROW_RECORD, CASE_ROW_EARLIER}, after, out))
+        return true;
+    return !case_id && case_row_next(engine, NULL, CASE_ROW_TAG, after, out);
 }
 
 static bool is_about(const struct case_row *row, const struct case_row *record) {
@@ -134,7 +148,7 @@ bool case_row_of_cases(const struct engine *engine, uint32_t *at, struct case_ro
 /* --- the table --- */
 
 static bool entry_index(const struct engine *engine, const struct case_entry *entry) {
-    struct multimap *index = &case_rows_of(engine)->index;
+    struct multimap *index = &table_at(engine, entry->number)->index;
     const struct case_row *row = &entry->row;
     if (row->kind == CASE_ROW_CASE && !multimap_add(index, ALL_CASES, entry->number)) return false;
     if (row->about.size > 0 && !multimap_add(index, place_hash(engine, row->case_id, KIND_ABOUT, row->about.data), entry->number))
@@ -143,7 +157,7 @@ static bool entry_index(const struct engine *engine, const struct case_entry *en
 }
 
 static enum err entry_add(struct engine *engine, uint64_t number, struct bytes encoded, uint8_t from) {
-    struct case_rows *rows = case_rows_of(engine);
+    struct case_rows *rows = table_at(engine, number);
     uint8_t hash[HASH_BYTES];
     struct case_entry *grown = array_room(rows->entries, rows->count, &rows->capacity, sizeof *grown);
     if (!grown) return ERR_MEMORY;
@@ -167,8 +181,12 @@ static enum err entry_add(struct engine *engine, uint64_t number, struct bytes e
     return OK;
 }
 
+static struct row_key key_of(uint64_t number) {
+    return number >= CASE_TAGS_AFTER ? ROW_KEY(ROW_TAG, number) : ROW_KEY(ROW_CASE_ROW, number);
+}
+
 static void entry_drop(struct case_rows *rows, struct store_batch *batch, struct case_entry *entry) {
-    rows_drop(batch, ROW_KEY(ROW_CASE_ROW, entry->number));
+    rows_drop(batch, key_of(entry->number));
     case_keys_drop(rows, (size_t)(entry - rows->entries));
     rows->scrub = true;
     rows->losses += entry->row.kind <= CASE_ROW_RECORD && entry->row.body.size > 0;
@@ -182,7 +200,7 @@ static void entry_drop(struct case_rows *rows, struct store_batch *batch, struct
 
 /* Stores the row in the place of any other with its case, kind and key. */
 static enum err row_store(struct engine *engine, struct store_batch *batch, const struct case_row *row, uint8_t from) {
-    struct case_rows *rows = case_rows_of(engine);
+    struct case_rows *rows = table_of(engine, row->kind);
     struct buf encoded = {0};
     const struct case_entry *held = case_entry_find(engine, row->case_id, row->kind, row->key);
     const uint64_t number = rows->next, replaced = held ? held->number : 0;
@@ -191,11 +209,12 @@ static enum err row_store(struct engine *engine, struct store_batch *batch, cons
     if (err == OK && ((!held && row->kind != CASE_ROW_ERASURE && rows->live >= CASE_ROWS_MAX) ||
                       (grows && rows->bytes + encoded.size > CASE_ROWS_BYTES_MAX)))
         err = ERR_FULL;
-    if (err == OK && held) case_holds_keep(engine, batch, held, row->body.size > 0 ? TOMBSTONE_NEWER : TOMBSTONE_ERASURE);
+    if (err == OK && held && row->kind != CASE_ROW_TAG)
+        case_holds_keep(engine, batch, held, row->body.size > 0 ? TOMBSTONE_NEWER : TOMBSTONE_ERASURE);
     const enum tlp label_before = held ? case_row_label(&held->row) : TLP_NONE;
     if (err == OK) err = entry_add(engine, number, bytes_of_buf(&encoded), from);
     if (err == OK) {
-        rows_put(batch, ROW_KEY(ROW_CASE_ROW, number), bytes_of_buf(&encoded));
+        rows_put(batch, key_of(number), bytes_of_buf(&encoded));
         entry_at(rows, number)->label_before = (uint8_t)label_before;
         if (replaced) entry_drop(rows, batch, entry_at(rows, replaced));
         rows->changes++;
@@ -254,7 +273,7 @@ static uint64_t erased_ms(const struct engine *engine, const uint8_t *case_id) {
 }
 
 static bool has_case(const struct engine *engine, const struct case_row *row) {
-    return row->kind == CASE_ROW_CASE || row->kind == CASE_ROW_ERASURE ||
+    return row->kind == CASE_ROW_CASE || row->kind == CASE_ROW_ERASURE || row->kind == CASE_ROW_TAG ||
            case_entry_find(engine, row->case_id, CASE_ROW_CASE, NULL);
 }
 
@@ -277,7 +296,8 @@ static enum err row_take(struct engine *engine, struct store_batch *batch, struc
 
 enum err case_row_put(struct engine *engine, struct store_batch *batch, const struct case_row *row) {
     const struct case_entry *held = case_entry_find(engine, row->case_id, row->kind, row->key);
-    const uint64_t before_ms = MAX(held ? held->row.changed_ms : 0, erased_ms(engine, row->case_id));
+    const uint64_t before_ms =
+        MAX(held ? held->row.changed_ms : 0, row->kind == CASE_ROW_TAG ? row->changed_ms : erased_ms(engine, row->case_id));
     struct case_row dated = *row;
     const enum err err = row->kind == CASE_ROW_RECORD && held && held->row.body.size > 0 ? acting_destroys(engine) : OK;
     if (err != OK) return err;
@@ -304,6 +324,12 @@ enum err case_rows_erase(struct engine *engine, struct store_batch *batch, const
     return row_take(engine, batch, erasure, 0);
 }
 
+void case_row_forget(struct engine *engine, struct store_batch *batch, uint64_t number) {
+    struct case_rows *rows = table_at(engine, number);
+    entry_drop(rows, batch, entry_at(rows, number));
+    rows->changes++;
+}
+
 /* Does `row` replace `held`? The later change wins. With equal times a removal wins, and otherwise the body that sorts later. */
 static bool wins(const struct case_row *row, const struct case_row *held) {
     if (row->changed_ms != held->changed_ms) return row->changed_ms > held->changed_ms;
@@ -326,17 +352,18 @@ enum err case_row_merge(struct engine *engine, struct store_batch *batch, const 
 static enum err row_load(void *context, const struct stored_row *row) { return entry_add(context, row->numbers[0], row->value, 0); }
 
 enum err case_rows_load(struct engine *engine) {
-    struct case_rows *rows = case_rows_of(engine);
+    struct case_rows *rows = case_rows_of(engine), *tags = tag_rows_of(engine);
     rows->next = 1;
+    tags->next = CASE_TAGS_AFTER + 1;
     enum err err = rows_load(engine->store, ROW_RANGE(ROW_CASE_ROW), row_load, engine);
+    if (err == OK) err = rows_load(engine->store, ROW_RANGE(ROW_TAG), row_load, engine);
     /* The last run may have ended after a row was removed but before the store's files were rewritten without it. A removal leaves
        a gap in the row numbers, so any gap causes a rewrite. */
-    rows->scrub = rows->live + 1 < rows->next;
+    rows->scrub = rows->live + 1 < rows->next || CASE_TAGS_AFTER + tags->live + 1 < tags->next;
     return err;
 }
 
-void case_rows_free(struct engine *engine) {
-    struct case_rows *rows = case_rows_of(engine);
+static void table_free(struct case_rows *rows) {
     for (size_t i = 0; i < rows->count; i++) free(rows->entries[i].encoded);
     free(rows->entries);
     multimap_free(&rows->index);
@@ -344,9 +371,14 @@ void case_rows_free(struct engine *engine) {
     *rows = (struct case_rows){0};
 }
 
-static void compact(struct engine *engine) {
-    struct case_rows *rows = case_rows_of(engine);
+void case_rows_free(struct engine *engine) {
+    table_free(case_rows_of(engine));
+    table_free(tag_rows_of(engine));
+}
+
+static void compact(struct engine *engine, struct case_rows *rows) {
     size_t kept = 0;
+    if (rows->count <= 2 * rows->live + 64) return;
     multimap_free(&rows->index);
     case_keys_free(rows);
     for (size_t i = 0; i < rows->count; i++) {
@@ -358,14 +390,15 @@ static void compact(struct engine *engine) {
 }
 
 void case_rows_work(struct engine *engine) {
-    struct case_rows *rows = case_rows_of(engine);
-    if (rows->count > 2 * rows->live + 64) compact(engine);
+    struct case_rows *rows = case_rows_of(engine), *tags = tag_rows_of(engine);
+    compact(engine, rows);
+    compact(engine, tags);
     case_keys_work(engine);
-    if (!rows->scrub || recalls_of(engine)->writing) return;
+    if (!(rows->scrub || tags->scrub) || recalls_of(engine)->writing) return;
     struct store_batch *batch = store_batch_new(engine->store);
     /* The erased range also covers the queue of messages for the agency's other nodes, because a removed row passed through that
        queue too. */
     rows_scrub(batch, ROW_CASE_ROW, ROW_LINK_STATEMENT);
     withdraw_commit(engine, batch);
-    rows->scrub = false;
+    rows->scrub = tags->scrub = false;
 }

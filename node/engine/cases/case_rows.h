@@ -3,7 +3,10 @@
    export) can meet them. The table is in memory; each row is also sealed under "secret/case/NUMBER".
 
    All nodes of the agency merge rows in the same way, in any order: of two rows with the same case, kind and key the later one
-   wins. A removed row stays without its body until its case is erased. gossip/AGENCY.md 5 */
+   wins. A removed row stays without its body until its case is erased. gossip/AGENCY.md 5
+
+   Private tags (tags.h) are rows too, in a second table with its own limits and messages. A row's kind or number says which table
+   is meant. */
 #ifndef NODE_CASE_ROWS_H
 #define NODE_CASE_ROWS_H
 
@@ -16,7 +19,8 @@
 #define CASE_BODY_BYTES_MAX (1024 * 1024)
 #define CASE_ROWS_MAX       1000000
 #define CASE_ROWS_BYTES_MAX (512u << 20)
-#define CASE_SUMS           512 /* buckets of rows, whose checksums two nodes compare */
+#define CASE_TAGS_AFTER     (1ull << 48) /* the rows of tags have the numbers above this */
+#define CASE_SUMS           512          /* buckets of rows, whose checksums two nodes compare */
 
 struct store_batch;
 
@@ -27,6 +31,7 @@ enum case_row_kind {
     CASE_ROW_RECORD = 2,              /* an own record: the body is an encoded item */
     CASE_ROW_ERASURE = 3,             /* the case was erased, with all rows up to this row's time */
     CASE_ROW_SEEN = 4,                /* a person has seen that a partner's object meets the record `about` */
+    CASE_ROW_TAG = 5,                 /* the body is a struct tag, and its subject stands for the case */
     CASE_ROW_NOTE = 16,               /* from here on: notes of other modules */
     CASE_ROW_LISTING = CASE_ROW_NOTE, /* the case is listed for hit/no-hit; the key is the first bytes of the partner's id */
     CASE_ROW_EARLIER = 36             /* the earlier text of the record `about`, as an encoded item (case_history.h) */
@@ -41,8 +46,9 @@ struct case_row {
     struct bytes body;  /* empty: the row was removed */
 };
 SCHEMA_FOR(case_row);
+/* Can it be read as an own record (cases.h)? */
 static inline bool case_row_has_item(const struct case_row *row) {
-    return row->kind == CASE_ROW_RECORD || row->kind == CASE_ROW_EARLIER;
+    return row->kind == CASE_ROW_RECORD || row->kind == CASE_ROW_EARLIER || row->kind == CASE_ROW_TAG;
 }
 
 struct case_entry {
@@ -67,6 +73,7 @@ struct case_rows {
     bool scrub; /* rows were removed, and the store's files may still contain them */
 };
 MODULE_STATE(case_rows);
+MODULE_STATE_AS(tag_rows, case_rows);
 
 enum err case_rows_load(struct engine *engine) MUST_USE;
 void case_rows_free(struct engine *engine);
@@ -74,13 +81,15 @@ void case_rows_work(struct engine *engine);
 
 /* The next three functions ask acting_destroys (node/engine/runtime/acting.h) before a record or a case is lost, and return its
    error. */
-/* Stores a row that was made here, and sets its time. ERR_NOT_FOUND: there is no such case. ERR_FULL, ERR_RANGE, ERR_MEMORY. */
+/* Stores and dates a row made here; a tag after its `changed_ms`. ERR_NOT_FOUND: no such case. ERR_FULL, ERR_RANGE, ERR_MEMORY. */
 enum err case_row_put(struct engine *engine, struct store_batch *batch, const struct case_row *row) MUST_USE;
 /* Removes a row, and the rows that are about it. ERR_NOT_FOUND, ERR_MEMORY. */
 enum err case_row_remove(struct engine *engine, struct store_batch *batch, const uint8_t case_id[static CASE_ID_BYTES],
                          uint64_t kind, const uint8_t key[static CASE_KEY_BYTES]) MUST_USE;
 /* Removes all rows of a case. */
 enum err case_rows_erase(struct engine *engine, struct store_batch *batch, const uint8_t case_id[static CASE_ID_BYTES]) MUST_USE;
+/* Drops a removed row at this node alone. */
+void case_row_forget(struct engine *engine, struct store_batch *batch, uint64_t number);
 /* Merges a row of another node; `from` as in struct case_entry. A row that loses is no error. */
 enum err case_row_merge(struct engine *engine, struct store_batch *batch, const struct case_row *row, uint8_t from) MUST_USE;
 
@@ -91,7 +100,7 @@ bool case_row_at(const struct engine *engine, uint64_t number, struct case_row *
 /* Gets the first row of this kind, of one case or (null) of any, whose number is above *after, and sets *after to that number. If
    there is none, *after becomes the last number. Numbers only rise, so a later call gives the additions. */
 bool case_row_next(const struct engine *engine, const uint8_t *case_id, uint64_t kind, uint64_t *after, struct case_row *out);
-/* The same for the records and their earlier texts: what a subject's search has to find. */
+/* The same for the records, their earlier texts and, without a case, the tags: what a subject's search has to find. */
 bool case_row_next_item(const struct engine *engine, const uint8_t *case_id, uint64_t *after, struct case_row *out);
 /* Gets the next row that is about this record. *at is 0 at the start; a change ends the walk. */
 bool case_row_about(const struct engine *engine, const struct case_row *record, uint32_t *at, struct case_row *out);
@@ -101,6 +110,8 @@ bool case_row_of_cases(const struct engine *engine, uint32_t *at, struct case_ro
 /* Like case_row_find and case_row_next, but with removed rows. Null: there is none. */
 const struct case_entry *case_entry_find(const struct engine *engine, const uint8_t case_id[static CASE_ID_BYTES], uint64_t kind,
                                          const uint8_t *key);
+const struct case_entry *case_entry_at(const struct engine *engine, uint64_t number);
+/* It stays in the table to which `after` belongs. */
 const struct case_entry *case_entry_after(const struct engine *engine, uint64_t after);
 
 /* Counters for modules that derive data from the rows; both are 0 at start-up. The first rises at each change. The second rises

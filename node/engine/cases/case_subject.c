@@ -50,23 +50,30 @@ static bool namesakes_note(struct bytes note, struct bytes value) {
     return !memmem(note.data, note.size, year, 4);
 }
 
-static bool row_mentions(const struct case_row *row, const struct schema_list *values) {
+static bool row_mentions(const struct engine *engine, const struct case_row *row, const struct schema_list *values) {
     struct pack_reader reader = pack_reader_of(values->values);
     struct observable value;
-    struct item item;
+    struct own_record record;
+    struct item *item = &record.item;
     if (!case_row_has_item(row))
-        item = (struct item){.text = row->body};
-    else if (item_decode(&item, row->body) != OK)
+        *item = (struct item){.text = row->body};
+    else if (row->kind == CASE_ROW_TAG ? !own_record_of(engine, row, &record) : item_decode(item, row->body) != OK)
         return false;
     for (uint32_t i = 0; i < values->count && ledger_asked_read(&value, &reader); i++) {
-        if (ledger_asked_tells(&item, value)) return true;
-        const enum subject_match match = value.kind == OBSERVABLE_TEXT ? subject_in_kept(&item, value.value) : SUBJECT_ABSENT;
+        if (ledger_asked_tells(item, value)) return true;
+        const enum subject_match match = value.kind == OBSERVABLE_TEXT ? subject_in_kept(item, value.value) : SUBJECT_ABSENT;
         /* An own record is erased only on an exact match, because a person can review those with a similar name. Nobody reviews
            notes, so a similar name is enough to erase one. */
         if (match == SUBJECT_EXACT) return true;
         if (match != SUBJECT_ABSENT && !case_row_has_item(row) && !namesakes_note(row->body, value.value)) return true;
     }
     return false;
+}
+
+/* The tags follow the cases. */
+static const struct case_entry *entry_after(const struct engine *engine, uint64_t after) {
+    const struct case_entry *entry = case_entry_after(engine, after);
+    return entry || after >= CASE_TAGS_AFTER ? entry : case_entry_after(engine, CASE_TAGS_AFTER);
 }
 
 enum err case_subject_each(struct engine *engine, const struct ask_erase *asked,
@@ -80,13 +87,13 @@ enum err case_subject_each(struct engine *engine, const struct ask_erase *asked,
         if ((cursor & CASE_CURSOR) && case_row_at(engine, cursor & ~CASE_CURSOR, &row) && case_row_has_item(&row))
             err = visit(context, row);
     }
-    for (uint64_t after = 0; err == OK && (entry = case_entry_after(engine, after));) {
+    for (uint64_t after = 0; err == OK && (entry = entry_after(engine, after));) {
         row = entry->row;
         after = entry->number;
-        if (row.body.size == 0 || (row.kind != CASE_ROW_RECORD && row.kind < CASE_ROW_NOTE)) continue;
+        if (row.body.size == 0 || (!case_row_has_item(&row) && row.kind < CASE_ROW_NOTE)) continue;
         if (row.kind == NOTE_SOURCE) continue; /* without it, a copy would outlive the erased object */
         if (asked->bound.before_ms != 0 && row.changed_ms > asked->bound.before_ms) continue;
-        if (row_mentions(&row, &asked->values)) err = visit(context, row);
+        if (row_mentions(engine, &row, &asked->values)) err = visit(context, row);
     }
     return err;
 }

@@ -19,14 +19,27 @@ SCHEMA(case_sums, IS(1), BOOL(asks), BIN(sums, CASE_SUMS * 8, CASE_SUMS * 8));
 SCHEMA(case_part, IS(1), UINT(bundle), UINT(offset, 0, BUNDLE_BYTES_MAX), UINT(size, 1, BUNDLE_BYTES_MAX),
        BIN(text, 1, CASE_PART_BYTES));
 
+/* One of the two tables, with its exchange. */
+struct table {
+    struct case_rows *rows;
+    struct case_sync *sync;
+    const char *sums_type, *rows_type;
+    uint64_t start; /* its rows have the numbers above this */
+};
+
+static struct table table_of(const struct engine *engine, bool tags) {
+    if (tags) return (struct table){tag_rows_of(engine), tag_sync_of(engine), TAG_SUMS_TYPE, TAG_ROWS_TYPE, CASE_TAGS_AFTER};
+    return (struct table){case_rows_of(engine), case_sync_of(engine), CASE_SUMS_TYPE, CASE_ROWS_TYPE, 0};
+}
+
 /* --- sending --- */
 
-static bool sums_say(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, bool asks) {
+static bool sums_say(struct engine *engine, struct table table, struct store_batch *batch, const uint8_t *node_id, bool asks) {
     uint8_t packed[CASE_SUMS * 8] = {0};
     const struct case_sums sums = {asks, bytes_of(packed, sizeof packed)};
-    for (size_t i = 0; i < CASE_SUMS; i++) put_be64(packed + 8 * i, case_rows_of(engine)->sums[i]);
+    for (size_t i = 0; i < CASE_SUMS; i++) put_be64(packed + 8 * i, table.rows->sums[i]);
     return sibling_say(engine, batch, node_id,
-                       (struct statement){.type = CASE_SUMS_TYPE, .schema = case_sums_schema(), .record = &sums});
+                       (struct statement){.type = table.sums_type, .schema = case_sums_schema(), .record = &sums});
 }
 
 /* Gets the next row that the node with this index may lack. */
@@ -63,14 +76,15 @@ static bool bundle_fill(struct engine *engine, struct case_sibling *sibling, siz
     return sibling->out.size > 0;
 }
 
-static void rows_send(struct engine *engine, struct case_sibling *sibling, size_t index, const uint8_t *node_id) {
+static void rows_send(struct engine *engine, struct table table, struct case_sibling *sibling, size_t index,
+                      const uint8_t *node_id) {
     struct store_batch *batch = NULL;
     while (say_queued(engine, node_id) < QUEUED_MAX &&
            (sibling->out_offset < sibling->out.size || bundle_fill(engine, sibling, index))) {
         const size_t size = MIN(sibling->out.size - sibling->out_offset, CASE_PART_BYTES);
         const struct case_part part = {sibling->out_bundle, sibling->out_offset, sibling->out.size,
                                        bytes_of(sibling->out.data + sibling->out_offset, size)};
-        const struct statement statement = {.type = CASE_ROWS_TYPE, .schema = case_part_schema(), .record = &part};
+        const struct statement statement = {.type = table.rows_type, .schema = case_part_schema(), .record = &part};
         if (!batch) batch = store_batch_new(engine->store);
         if (!sibling_say(engine, batch, node_id, statement)) break;
         sibling->out_offset += size;
@@ -82,65 +96,74 @@ static bool is_sending(const struct engine *engine, const struct case_sibling *s
     return sibling->out_offset < sibling->out.size || case_entry_after(engine, sibling->sent);
 }
 
-static void sibling_work(struct engine *engine, struct case_sibling *sibling, size_t index, const uint8_t *node_id) {
-    const uint64_t now_ms = engine_monotonic_ms(engine), rested_ms = case_sync_of(engine)->changed_ms + REST_MS;
+static void sibling_work(struct engine *engine, struct table table, size_t index, const uint8_t *node_id) {
+    struct case_sibling *sibling = &table.sync->siblings[index];
+    const uint64_t now_ms = engine_monotonic_ms(engine), rested_ms = table.sync->changed_ms + REST_MS;
     const bool linked = sibling_linked(engine, node_id);
     sibling->compares |= linked && !sibling->linked;
     sibling->linked = linked;
-    if (sibling->equal_at != cases_changes(engine) + 1 && sibling->behind_ms == 0) sibling->behind_ms = now_ms + 1;
+    if (sibling->equal_at != table.rows->changes + 1 && sibling->behind_ms == 0) sibling->behind_ms = now_ms + 1;
     if (!linked && sibling->behind_ms != 0) sibling_dial(engine, node_id, &sibling->dial_ms);
     if (!linked) return;
-    rows_send(engine, sibling, index, node_id);
+    rows_send(engine, table, sibling, index, node_id);
     if (sibling->repairing && now_ms < sibling->repair_ms) engine_wake_at(engine, sibling->repair_ms);
     if (!sibling->compares || sibling->repairing || is_sending(engine, sibling)) return;
     if (now_ms < rested_ms)
         engine_wake_at(engine, rested_ms);
     else
-        sibling->compares = !sums_say(engine, NULL, node_id, true);
+        sibling->compares = !sums_say(engine, table, NULL, node_id, true);
 }
 
-void case_sync_work(struct engine *engine) {
-    struct case_sync *sync = case_sync_of(engine);
-    const bool changed = sync->changes != cases_changes(engine);
-    if (case_rows_of(engine)->live == 0) return;
+static void table_work(struct engine *engine, bool tags) {
+    const struct table table = table_of(engine, tags);
+    struct case_sync *sync = table.sync;
+    const bool changed = sync->changes != table.rows->changes;
+    if (table.rows->live == 0) return;
     if (changed) sync->changed_ms = engine_monotonic_ms(engine);
-    sync->changes = cases_changes(engine);
+    sync->changes = table.rows->changes;
     for (size_t i = 0; i < AGENCY_NODES_MAX; i++) {
         const uint8_t *node_id = sibling_at(engine, i);
         sync->siblings[i].compares |= changed;
-        if (node_id) sibling_work(engine, &sync->siblings[i], i, node_id);
+        if (node_id && !(tags && node_is_behind(engine, node_id))) sibling_work(engine, table, i, node_id);
     }
+}
+
+void case_sync_work(struct engine *engine) {
+    table_work(engine, false);
+    table_work(engine, true);
 }
 
 /* --- receiving --- */
 
 void case_sums_take(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
-    const struct case_sync *sync = case_sync_of(engine);
+    const struct table table = table_of(engine, bytes_equal_text(seen->item->type, TAG_SUMS_TYPE));
+    const struct case_sync *sync = table.sync;
     const size_t index = sibling_of_message(engine, seen);
     struct case_sums sums;
     if (index == SIZE_MAX || !case_sums_read(&sums, seen->item->text)) return;
-    struct case_sibling *sibling = &case_sync_of(engine)->siblings[index];
+    struct case_sibling *sibling = &table.sync->siblings[index];
     bool differs[CASE_SUMS], equal = true;
     for (size_t i = 0; i < CASE_SUMS; i++) {
-        differs[i] = get_be64(sums.sums.data + 8 * i) != case_rows_of(engine)->sums[i];
+        differs[i] = get_be64(sums.sums.data + 8 * i) != table.rows->sums[i];
         equal &= !differs[i];
     }
-    const bool moving = sync->changes != cases_changes(engine) || is_sending(engine, sibling) ||
+    const bool moving = sync->changes != table.rows->changes || is_sending(engine, sibling) ||
                         (sync->changes > 0 && engine_monotonic_ms(engine) < sync->changed_ms + REST_MS);
     if (!equal && moving) { /* the rows that are under way may explain the difference */
         sibling->compares = true;
         return;
     }
     if (equal) {
-        sibling->equal_at = cases_changes(engine) + 1;
+        sibling->equal_at = table.rows->changes + 1;
         sibling->behind_ms = sibling->pause_ms = sibling->repair_ms = 0;
         sibling->repairing = sibling->compares = false;
     } else if (!sibling->repairing) {
         memcpy(sibling->differs, differs, sizeof differs);
-        sibling->equal_at = sibling->repaired = 0;
-        sibling->repairing = case_rows_of(engine)->live > 0;
+        sibling->equal_at = 0;
+        sibling->repaired = table.start;
+        sibling->repairing = table.rows->live > 0;
     }
-    if (sums.asks && !sums_say(engine, batch, seen->node_id, false)) sibling->compares = true;
+    if (sums.asks && !sums_say(engine, table, batch, seen->node_id, false)) sibling->compares = true;
 }
 
 static void bundle_take(struct engine *engine, struct store_batch *batch, struct bytes bundle, size_t index) {
@@ -160,7 +183,7 @@ void case_part_take(struct engine *engine, struct store_batch *batch, const stru
     const size_t index = sibling_of_message(engine, seen);
     struct case_part part;
     if (index == SIZE_MAX || !case_part_read(&part, seen->item->text)) return;
-    struct case_sibling *sibling = &case_sync_of(engine)->siblings[index];
+    struct case_sibling *sibling = &table_of(engine, bytes_equal_text(seen->item->type, TAG_ROWS_TYPE)).sync->siblings[index];
     if (part.offset == 0 && part.bundle != sibling->in_bundle) {
         buf_free(&sibling->in);
         sibling->in_bundle = part.bundle;
@@ -175,7 +198,10 @@ void case_part_take(struct engine *engine, struct store_batch *batch, const stru
 /* --- the module --- */
 
 enum err case_sync_load(struct engine *engine) {
-    for (size_t i = 0; i < AGENCY_NODES_MAX; i++) case_sync_of(engine)->siblings[i].sent = case_rows_of(engine)->next - 1;
+    for (size_t i = 0; i < AGENCY_NODES_MAX; i++) {
+        case_sync_of(engine)->siblings[i].sent = case_rows_of(engine)->next - 1;
+        tag_sync_of(engine)->siblings[i].sent = tag_rows_of(engine)->next - 1;
+    }
     return OK;
 }
 
@@ -183,6 +209,8 @@ void case_sync_free(struct engine *engine) {
     for (size_t i = 0; i < AGENCY_NODES_MAX; i++) {
         buf_free(&case_sync_of(engine)->siblings[i].out);
         buf_free(&case_sync_of(engine)->siblings[i].in);
+        buf_free(&tag_sync_of(engine)->siblings[i].out);
+        buf_free(&tag_sync_of(engine)->siblings[i].in);
     }
 }
 

@@ -1,7 +1,7 @@
 /* case_sync: keeps the rows of cases equal at all nodes of the agency. Rows travel over the link only, never through a log.
    Changes are sent at once. Afterwards, and when a link opens, two nodes compare
    checksums and send each other the buckets that differ, which also repairs whatever a crash or a restore has lost.
-   gossip/AGENCY.md 5 */
+   The table of tags goes the same way in messages of its own, and not to nodes of earlier releases. gossip/AGENCY.md 5 */
 #ifndef NODE_CASE_SYNC_H
 #define NODE_CASE_SYNC_H
 
@@ -11,6 +11,8 @@
 
 #define CASE_SUMS_TYPE  "comity-case-sums"
 #define CASE_ROWS_TYPE  "comity-case-rows"
+#define TAG_SUMS_TYPE   "comity-tag-sums"
+#define TAG_ROWS_TYPE   "comity-tag-rows"
 #define CASE_PART_BYTES (7 * 1024)
 
 struct case_sums {
@@ -50,6 +52,7 @@ struct case_sync {
     uint64_t changes, changed_ms;                   /* cases_changes at the last round, and when it last rose */
 };
 MODULE_STATE(case_sync);
+MODULE_STATE_AS(tag_sync, case_sync);
 
 enum err case_sync_load(struct engine *engine) MUST_USE;
 void case_sync_free(struct engine *engine);

@@ -4,9 +4,11 @@
 #include "gossip/codec/schema_table.h"
 #include "node/base/moment.h"
 #include "node/engine/ledger/ledger.h"
+#include "node/engine/objects/object.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/runtime/acting.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/formats/json/document_map.h"
 #include "node/formats/markings/marking.h"
 #include "node/formats/stix/file_object.h"
 
@@ -149,9 +151,35 @@ static void record_inherit(const struct engine *engine, const struct case_row *r
     out->item.tlp = known && marking_derive(&out->marks, &marks) ? MAX(out->item.tlp, item.tlp) : TLP_RED;
 }
 
+static bool tag_record_of(const struct case_row *row, struct own_record *out) {
+    const struct tag *tag = &out->tag;
+    struct buf text = {0};
+    struct json_out json = json_out_of(&text);
+    uint8_t hash[HASH_BYTES];
+    if (!tag_read(&out->tag, row->body)) return false;
+    hash_of(hash, "comity-tag-record", bytes_of(row->case_id, CASE_ID_BYTES), bytes_of(row->key, CASE_KEY_BYTES));
+    memcpy(out->id, TAG_TYPE "--", sizeof TAG_TYPE + 1);
+    hex_encode(out->id + sizeof TAG_TYPE + 1, bytes_of(hash, CASE_KEY_BYTES));
+    json_out_map(&json, KEY("type", TAG_TYPE), KEY("name", tag->text), KEY_IF(tag->value.kind == 0, KEY("object_ref", tag->id)));
+    const bool good = !text.failed && text.size <= sizeof out->text;
+    if (good) memcpy(out->text, text.data, text.size);
+    out->file = (struct case_file){.state = CASE_OPEN, .tlp = tag->secrecy.tlp, .name = bytes_of_text("private tags")};
+    out->marks = (struct marks){.case_ref = out->file.name};
+    out->item = (struct item){.type = bytes_of_text(TAG_TYPE),
+                              .id = bytes_of_text(out->id),
+                              .tlp = tag->secrecy.tlp,
+                              .observables = {tag->value},
+                              .observable_count = tag->value.kind != 0,
+                              .text = bytes_of(out->text, text.size)};
+    buf_free(&text);
+    return good;
+}
+
 bool own_record_of(const struct engine *engine, const struct case_row *row, struct own_record *out) {
     const struct case_file *file = &out->file;
     struct marks *marks = &out->marks;
+    if (row->kind == CASE_ROW_TAG) return tag_record_of(row, out);
+    out->tag = (struct tag){0};
     if (!case_of_id(engine, row->case_id, &out->file) || item_decode(&out->item, row->body) != OK) return false;
     if (marks_decode(marks, out->item.marks) != OK) return false;
     if (row->kind == CASE_ROW_EARLIER) record_inherit(engine, row, out);
@@ -196,6 +224,9 @@ struct secrecy own_record_secrecy(struct engine *engine, const struct own_record
     item.marks = bytes_of_buf(&marks);
     secrecy_join(&secrecy, written ? secrecy_of_item(engine, &item, engine->agency_id, NULL) : secrecy_unknown());
     buf_free(&marks);
+    if (record->tag.id.size == 0) return secrecy;
+    secrecy_join(&secrecy, record->tag.secrecy);
+    secrecy_join(&secrecy, object_secrecy_of_id(engine, record->tag.id, record->tag.author)); /* it may be stricter by now */
     return secrecy;
 }
 

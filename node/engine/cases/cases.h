@@ -17,7 +17,7 @@
 #include "gossip/records/marks.h"
 #include "node/control/requests_cases.h"
 #include "node/control/secrecy.h"
-#include "node/engine/cases/case_rows.h"
+#include "node/engine/cases/tags.h"
 
 #define CASES_MAX 10000
 
@@ -72,11 +72,14 @@ enum tlp case_row_label(const struct case_row *row);
 enum err case_row_relabelled(struct buf *out, const struct case_row *row, enum tlp label) MUST_USE;
 
 /* An own record as it is shown: with the label, purpose, legal basis, reference and retention that it inherits from its case. An
-   earlier text also inherits the label and marks that its record has now. */
+   earlier text also inherits the label and marks that its record has now. A person's search and erasure read a private tag as a
+   record too, of a case that stands for all tags. */
 struct own_record {
     struct case_file file;
     struct item item;
-    struct marks marks; /* the whole marks; item.marks has only the record's own */
+    struct marks marks;                                            /* the whole marks; item.marks has only the record's own */
+    struct tag tag;                                                /* all zeros unless it is one */
+    char id[sizeof TAG_TYPE + 2 + 2 * CASE_KEY_BYTES], text[2048]; /* of a tag's item */
 };
 bool own_record_of(const struct engine *engine, const struct case_row *row, struct own_record *out);
 void own_record_key(uint8_t out[static CASE_KEY_BYTES], struct bytes id);

@@ -4,10 +4,12 @@
 #define _GNU_SOURCE /* memmem */
 #include "crypto/units.h"
 #include "node/control/requests_dossiers.h"
+#include "node/engine/cases/tags.h"
 #include "node/engine/dossiers/shelves.h"
 #include "node/engine/dossiers/subject_row.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/objects/versions.h"
+#include "node/engine/query/plan.h"
 #include "node/engine/query/selection.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
@@ -244,10 +246,16 @@ static void object_take(struct scan *scan, const struct object_view *view, const
     if (!sight_allows(sight, view) || !selection_matches(&scan->selection, sight, view) || versions_superseded(sight->engine, view))
         return;
     const char *value_kind = value_kind_of_item(&view->item);
+    const struct principal *principal = &listing->reading->client->principal;
+    struct buf tags = {0};
+    if (principal->rights & RIGHT_TAGS) tags_lines(&tags, sight->engine, principal, view);
+    scan->rows.values.failed |= tags.failed;
     document_row(&scan->rows, KEY("arrived_ms", view->head.arrived_ms),
                  KEY("author", engine_agency_name(sight->engine, view->author)), KEY("cursor", view->cursor),
-                 KEY("id", view->item.id), KEY("kind", shelf_kind_name(name.kind)), KEY("title", TITLE_OF(&view->item)),
+                 KEY("id", view->item.id), KEY("kind", shelf_kind_name(name.kind)),
+                 KEY_IF(tags.size > 0, KEY("tags", bytes_of_buf(&tags))), KEY("title", TITLE_OF(&view->item)),
                  KEY("tlp", tlp_name(view->item.tlp)), KEY("type", view->item.type), VALUE_KIND_KEY(value_kind));
+    buf_free(&tags);
 }
 
 /* Lists the objects of one run that lie between these cursors, and sets `more` if the reply is full. */
@@ -262,10 +270,13 @@ static void run_list(struct scan *scan, struct shelf_run run, uint64_t after, ui
                         .items_max = scan->looked_max - scan->looked};
     struct object_view view;
     if (walk.after + 1 >= walk.before) return;
+    struct plan plan = {.filters = {scan->selection.asked}, .now_ms = listing->reading->sight.facts.context.now_ms};
+    plan_walk(&plan, &walk);
     while (scan->rows.count < listing->limit && walk_next(&walk, &view)) object_take(scan, &view, group);
     walk_leave(&walk);
+    plan_free(&plan);
     scan->looked += walk.looked + PAGE_COST;
-    listing->more = scan->rows.count == listing->limit || scan->looked >= scan->looked_max;
+    listing->more = scan->rows.count == listing->limit || scan->looked >= scan->looked_max || (!walk.done && walk.items_max == 1);
     listing->cursor = scan->upwards ? walk.after : walk.before;
 }
 
@@ -418,7 +429,7 @@ enum err dossiers_ask_objects(struct engine *engine, struct client *client, cons
     for (enum shelf_kind kind = 0; kind < SHELF_KIND_COUNT; kind++)
         if (ask->kind.size == 0 || bytes_equal_text(ask->kind, shelf_kind_name(kind))) scan.kinds |= 1u << kind;
     if (scan.kinds == 0) return server_refuse(client, ERR_RANGE, "there is no such kind of object");
-    enum err err = selection_read(&scan.selection, engine, client, &(struct selector){.filter = ask->filter});
+    enum err err = selection_read(&scan.selection, engine, client, &(struct selector){.filter = ask->filter, .tags = true});
     if (err != OK) return err;
     if ((err = listing_begin(&listing, engine, client, ask, BY_DATE)) == OK) {
         const enum policy_exit exit = sight_exit(&listing.reading->sight);

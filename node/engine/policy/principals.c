@@ -180,7 +180,7 @@ void principal_of_user(struct engine *engine, struct principal *out, const struc
     out->exits = 1u << POLICY_CONSOLE;
     out->scope.withheld = 0;
     /* A reader never acts, whatever rights are left from a higher role that an operator or the provider has taken away. */
-    out->rights = out->role == BY_READER ? user->rights & RIGHT_RECORDS : user->rights;
+    out->rights = out->role == BY_READER ? user->rights & (RIGHT_RECORDS | RIGHT_TAGS) : user->rights;
     out->writes = (out->rights & RIGHT_SHARE) != 0;
 }
 

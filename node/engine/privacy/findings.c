@@ -1,5 +1,6 @@
 #include "node/engine/privacy/findings.h"
 
+#include "node/engine/cases/tags.h"
 #include "gossip/records/marks.h"
 #include "gossip/statements/share.h"
 #include "node/base/ids.h"
@@ -241,7 +242,7 @@ static void linked_take(struct findings *findings, struct subject_object *found,
     bool passed_on;
     if (!found->named || !finding_object(found, &item, &passed_on)) return;
     const bool file = bytes_equal_text(item.type, "file") && bytes_equal(item.id, link);
-    if (!file && !about_is_notice(item.type) && !statement_is(item.type)) return;
+    if (!file && !about_is_notice(item.type) && !statement_is(item.type) && !bytes_equal_text(item.type, TAG_TYPE)) return;
     for (struct subject_object *known = findings->held; known < findings->held + findings->count; known++) {
         if (!bytes_equal(bytes_of_buf(&known->encoded), bytes_of_buf(&found->encoded))) continue;
         known->linked |= !known->named;

@@ -153,19 +153,20 @@ static enum err siblings_ask(struct privacy_search *search) {
 
 static enum err records_turn(struct privacy_search *search) {
     struct engine *engine = search->engine;
-    const struct case_sought sought = {search->person.value, search->person.meanings};
+    const struct case_sought sought = {current(search)->value, current(search)->meanings};
     struct own_record record;
     struct case_row row;
+    if (search->link_at > 0 && search->next == 0) search->next = CASE_TAGS_AFTER; /* only tags count through a link */
     for (size_t i = 0; i < TURN_RECORDS; i++) {
-        if (search->link_at > 0 || !case_row_next_item(engine, NULL, &search->next, &row)) return siblings_ask(search);
-        if (!own_record_of(engine, &row, &record) || !sees(search, own_record_secrecy(engine, &record))) continue;
+        if (!case_row_next_item(engine, NULL, &search->next, &row)) return siblings_ask(search);
+        if (!own_record_of(engine, &row, &record)) continue;
         const enum subject_match match = case_sought_in(&sought, &record.item);
         struct buf encoded = {0};
-        if (match == SUBJECT_ABSENT) continue;
+        if (match == SUBJECT_ABSENT || !sees(search, own_record_secrecy(engine, &record))) continue;
         search->person.memory_failed |= own_record_encode(&encoded, &record) != OK;
         const struct told_own_record told = {search->next, row.changed_ms, match == SUBJECT_EXACT, bytes_of_buf(&encoded),
                                              row.kind == CASE_ROW_EARLIER};
-        findings_record(&search->person, &told, engine->own_name);
+        findings_record(current(search), &told, engine->own_name);
         buf_free(&encoded);
     }
     return OK;

@@ -25,7 +25,7 @@ enum err people_ask_newest(struct engine *engine, struct client *client, const s
     struct sight sight;
     struct verdict_reader reader;
     uint64_t shown = 0;
-    const enum err err = selection_read(&selection, engine, client, &(struct selector){.filter = ask->filter});
+    const enum err err = selection_read(&selection, engine, client, &(struct selector){.filter = ask->filter, .tags = true});
     if (err != OK) return err;
     words_read(&words, ask->words);
     verdict_reader_of(&reader, engine, &client->principal);

@@ -1,5 +1,6 @@
 #include "node/engine/query/plan.h"
 
+#include "node/engine/cases/tags.h"
 #include "node/engine/objects/register.h"
 #include "node/engine/query/words.h"
 #include "node/engine/runtime/runtime.h"
@@ -11,6 +12,7 @@
 #define RANGE_MIN   1024       /* fewer cursors are read at once */
 #define VALUE_ITEMS 16         /* so many items are read in the time in which one value is looked up */
 #define CURSORS_MAX 8192       /* a more common value may be anywhere */
+#define TAGS_MAX    1024       /* and so may a more common private tag */
 #define ANY_STRETCH UINT64_MAX /* stands for the stretch in the row that says that a value was looked up */
 
 /* --- values, from the store's index --- */
@@ -19,8 +21,8 @@ struct value_row {
     uint64_t key, slices;
 };
 
-static uint64_t value_key(const struct observable *value, uint64_t stretch) {
-    const uint64_t both[] = {(uintptr_t)value, stretch};
+static uint64_t value_key(const void *test, uint64_t stretch) {
+    const uint64_t both[] = {(uintptr_t)test, stretch};
     return hashtable_hash(bytes_of(both, sizeof both));
 }
 
@@ -30,33 +32,60 @@ static bool slices_note(struct plan *plan, uint64_t key, uint64_t slices) {
     return row != NULL;
 }
 
-/* False: the index does not tell all places of the value. */
-static bool value_look_up(struct plan *plan, const struct observable *value) {
+/* Notes the places of a value, or of an id if its kind is 0, for a test. False: the index does not tell all of them. */
+static bool value_look_up(struct plan *plan, const void *test, const struct observable *value) {
     struct store *store = plan->own.walk->engine->store;
     const struct read_mark mark = store_read_mark(store);
     /* An object takes room once for each network around the address that it has, but is counted once. */
     const size_t times = value->kind == OBSERVABLE_IPV4 || value->kind == OBSERVABLE_IPV6 ? 8 * value->value.size : 1;
     uint8_t room[ITEM_VALUE_BYTES_MAX];
     uint64_t *cursors = malloc(CURSORS_MAX * sizeof *cursors);
-    const size_t count = cursors ? store_find_value(store, search_key_of(*value, room), cursors, CURSORS_MAX) : 0;
+    const size_t count = !cursors           ? 0
+                         : value->kind == 0 ? store_find_id(store, value->value, cursors, CURSORS_MAX)
+                                            : store_find_value(store, search_key_of(*value, room), cursors, CURSORS_MAX);
     bool whole = cursors && store_find_result(store) == OK && count * times < CURSORS_MAX;
     store_read_excuse(store, mark); /* the pages are read instead */
     for (size_t i = 0; i < count && whole; i++)
-        whole = slices_note(plan, value_key(value, cursors[i] / STORE_STRETCH_CURSORS), 1ull << text_index_slice(cursors[i]));
+        whole = slices_note(plan, value_key(test, cursors[i] / STORE_STRETCH_CURSORS), 1ull << text_index_slice(cursors[i]));
     plan->own.scan.effort += TEXT_INDEX_READ_EFFORT + count / 8;
     free(cursors);
     return whole;
 }
 
-static uint64_t value_where(void *context, const struct observable *value) {
-    struct plan *plan = context;
-    const uint64_t any = value_key(value, ANY_STRETCH);
-    if (!hashtable_find(&plan->own.values, any) && !slices_note(plan, any, value_look_up(plan, value) ? 0 : KEYS_EVERYWHERE))
+static uint64_t test_where(struct plan *plan, const void *test, bool (*look_up)(struct plan *plan, const void *test)) {
+    const uint64_t any = value_key(test, ANY_STRETCH);
+    if (!hashtable_find(&plan->own.values, any) && !slices_note(plan, any, look_up(plan, test) ? 0 : KEYS_EVERYWHERE))
         return KEYS_EVERYWHERE;
     const struct value_row *always = hashtable_find(&plan->own.values, any);
-    const struct value_row *here = hashtable_find(&plan->own.values, value_key(value, plan->own.stretch->number));
+    const struct value_row *here = hashtable_find(&plan->own.values, value_key(test, plan->own.stretch->number));
     return always->slices | (here ? here->slices : 0);
 }
+
+static bool value_itself(struct plan *plan, const void *value) { return value_look_up(plan, value, value); }
+static uint64_t value_where(void *plan, const struct observable *value) { return test_where(plan, value, value_itself); }
+
+struct tagged {
+    struct plan *plan;
+    const void *test;
+    bool whole;
+};
+
+static void subject_look_up(void *context, const struct case_entry *entry, const struct tag *tag) {
+    struct tagged *tagged = context;
+    const struct observable term = tag_term(tag);
+    (void)entry;
+    tagged->whole = tagged->whole && value_look_up(tagged->plan, tagged->test, &term);
+}
+
+/* Each turn does this anew, so it must leave the turn's effort for going on. */
+static bool subjects_look_up(struct plan *plan, const void *tag) {
+    struct tagged tagged = {plan, tag, true};
+    const uint64_t effort = plan->own.scan.effort;
+    const bool few = tags_fitting(plan->own.walk->engine, *(const struct bytes *)tag, TAGS_MAX, subject_look_up, &tagged);
+    plan->own.scan.effort = effort;
+    return few && tagged.whole;
+}
+static uint64_t tagged_where(void *plan, const struct bytes *tag) { return test_where(plan, tag, subjects_look_up); }
 
 /* --- the slices of one stretch --- */
 
@@ -82,7 +111,7 @@ static uint64_t marks_where(const struct plan *plan, struct key_index keys) {
 static uint64_t plan_where(void *wanted, struct text_index_stretch *stretch) {
     struct plan *plan = wanted;
     const struct key_index keys = {text_index_places, stretch};
-    const struct filter_index index = {keys, value_where, since_where, plan, plan->now_ms};
+    const struct filter_index index = {keys, value_where, since_where, tagged_where, plan, plan->now_ms};
     uint64_t slices = KEYS_EVERYWHERE;
     plan->own.stretch = stretch;
     if (plan->side != 0) slices &= mark_where(keys, plan->side);

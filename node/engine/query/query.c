@@ -140,7 +140,9 @@ enum err query_feed(struct engine *engine, struct client *client, const struct f
                                 .tlp_max = ask->tlp_max};
     struct subscription *subscription = NULL;
     enum err err = ask->subscription.size > 0 ? selection_subscription(engine, client, ask->subscription, &subscription) : OK;
-    const struct selector selector = {subscription, ask->filter, ask->type, ask->author, .exit = feed->exit};
+    const struct selector selector = {subscription,       ask->filter,
+                                      ask->type,          ask->author,
+                                      .exit = feed->exit, .tags = feed->exit == POLICY_LOCAL || feed->exit == POLICY_STIX};
     if (err == OK) err = selection_read(&feed->selection, engine, client, &selector);
     if (err != OK) return err;
     feed->active = true;

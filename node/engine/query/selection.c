@@ -2,6 +2,7 @@
 
 #include "gossip/records/list_id.h"
 #include "node/engine/blocking/sight.h"
+#include "node/engine/cases/tags.h"
 #include "node/engine/query/selection_flaws.h"
 #include "node/engine/query/value_score.h"
 #include "node/engine/runtime/carried.h"
@@ -36,6 +37,16 @@ static enum err asked_read(struct filter **out, const struct engine *engine, con
     return err;
 }
 
+static enum err tags_allow(struct selection *selection, struct client *client, const struct selector *selector) {
+    const struct principal *principal = selection->tagger = &client->principal;
+    char who[PRINCIPAL_TEXT_BYTES];
+    if (!selector->tags) return server_refuse_as(client, ERR_DENIED, "tag.filter");
+    if (principal->rights & RIGHT_TAGS) return OK;
+    principal_text(who, principal);
+    return server_refuse_as(client, ERR_DENIED, "right.lacking", WITH(who, who), WITH(right, user_right_name(RIGHT_TAGS)),
+                            WITH(user, principal->name));
+}
+
 enum err selection_read(struct selection *out, struct engine *engine, struct client *client, const struct selector *selector) {
     const struct subscription *subscription = selector->subscription;
     struct refusal why;
@@ -44,6 +55,7 @@ enum err selection_read(struct selection *out, struct engine *engine, struct cli
     enum err err = subscription ? filter_read(&out->own, bytes_of_text(subscription->filter), &why) : OK;
     if (err == OK) err = asked_read(&out->asked, engine, selector, &why);
     if (err != OK && err != ERR_MEMORY) err = server_refuse_with(client, err, &why);
+    if (err == OK && out->asked && filter_asks_private(out->asked)) err = tags_allow(out, client, selector);
     if (err == OK && out->asked && !(selector->continues && client->principal.role == BY_LOGIN))
         err = selection_flaws_check(engine, client, out->asked, selector->exit);
     if (err != OK) selection_free(out);
@@ -100,8 +112,13 @@ bool selection_matches(const struct selection *selection, const struct sight *si
                                      .score = on_score,
                                      .context = &sight};
     const struct group_known *known = group_of(engine, subject.item);
-    return takes(engine, selection->own, &subject, selection->own_names, known) &&
-           takes(engine, selection->asked, &subject, selection->asked_names, known);
+    struct buf tags = {0};
+    if (selection->tagger) tags_lines(&tags, engine, selection->tagger, view);
+    subject.tags = bytes_of_buf(&tags);
+    const bool taken = !tags.failed && takes(engine, selection->own, &subject, selection->own_names, known) &&
+                       takes(engine, selection->asked, &subject, selection->asked_names, known);
+    buf_free(&tags);
+    return taken;
 }
 
 uint64_t selection_turn_ms(const struct selection *selection, const struct object_view *view, uint64_t now_ms) {

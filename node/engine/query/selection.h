@@ -9,6 +9,7 @@
 #include "node/engine/objects/object.h"
 #include "node/engine/query/subscriptions.h"
 
+struct principal;
 struct sight;
 
 struct selection {
@@ -17,6 +18,7 @@ struct selection {
     /* identify who made the subscription's filter and the request's filter. This is needed because a group's name can be reused: a
        name in a filter keeps meaning the group that it first meant for the filter's maker */
     group_owner own_names, asked_names;
+    const struct principal *tagger; /* whose private tags `asked` tests; null: it tests none */
 };
 
 /* Returns the bit set of all labels up to `tlp_max`; for TLP_NONE, of all labels. */
@@ -28,6 +30,7 @@ struct selector {
     struct bytes type, author; /* of flags; they become tests of the filter */
     enum policy_exit exit;     /* what the objects are for */
     bool continues;            /* a consumer goes on with what it asked for before */
+    bool tags;                 /* the answer is for a reader now, so the filter may test private tags */
 };
 /* The one way from a request's words to a selection. On an error, the client is told what is wrong (selection_flaws.h). */
 enum err selection_read(struct selection *out, struct engine *engine, struct client *client,

@@ -147,6 +147,7 @@ static enum err entry_note(struct engine *engine, struct store_batch *batch, con
 enum err case_grants_load(struct engine *engine) {
     struct case_grants *state = case_grants_of(engine);
     for (const struct case_entry *entry; (entry = case_entry_after(engine, state->after));) state->after = entry->number;
+    state->tags = tag_rows_of(engine)->next - 1;
     return OK;
 }
 
@@ -168,6 +169,8 @@ void case_grants_work(struct engine *engine) {
         if (one != OK) err = one;
         last = is_change(row) ? entry : NULL;
     }
+    for (const struct case_entry *entry; (entry = case_entry_after(engine, state->tags)); state->tags = entry->number)
+        if (entry->from != 0) decision_work_came(engine, WORK_TAG, entry->from - 1u);
     if (batch) store_commit(engine->store, batch, 0);
     if (err != OK) engine_notice(engine, "the origin of a change to a case cannot be recorded: %s", err_text(err));
 }

@@ -3,7 +3,7 @@
    A listing lets a partner ask blind questions about the case. Its state is the body of its case row. Its origin is the node that
    listed the case, and also each other node that has changed the case or its records since.
    A lowered label lets more users see a case or a record. Its state is that label, in one byte.
-   All other changes are only counted, for a person to review after a theft (decisions.h). */
+   All other changes, also those of tags, are only counted, for a person to review after a theft (decisions.h). */
 #ifndef NODE_CASE_GRANTS_H
 #define NODE_CASE_GRANTS_H
 
@@ -16,6 +16,7 @@ struct case_grant_key {
 
 struct case_grants {
     uint64_t after; /* the case rows up to this number have their origins */
+    uint64_t tags;  /* and the tags up to this one are counted */
 };
 MODULE_STATE(case_grants);
 

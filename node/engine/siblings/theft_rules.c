@@ -117,6 +117,7 @@ struct theft_rule theft_rule_of_work(unsigned kind) {
     case WORK_ALERT_SEEN: return REVIEW("seen-alert", "comity alert list");
     case WORK_UNFOLLOWED: return REVIEW("unfollowed-group", "comity group list");
     case WORK_UNROUTED: return REVIEW("removed-routes", "comity notify routes GROUP");
+    case WORK_TAG: return REVIEW("tag", "comity tag");
     case WORK_END: break;
     }
     return UNKNOWN;

@@ -16,6 +16,7 @@ enum sibling_work {
     WORK_ALERT_SEEN = 3,   /* a partner's alert counts as seen, so it is no matter any more */
     WORK_UNFOLLOWED = 4,   /* a group is no longer followed, so its expulsions no longer count */
     WORK_UNROUTED = 5,     /* entries have left a routing table, so a wider entry gets their hosts */
+    WORK_TAG = 6,          /* a private tag was written or removed */
     WORK_END
 };
 

@@ -294,7 +294,7 @@ static uint16_t all_read(struct parser *parser) { return joined_read(parser, FIL
 
 static uint16_t any_read(struct parser *parser) { return joined_read(parser, FILTER_OR, all_read, or_more); }
 
-enum err filter_parse(struct filter **out, struct bytes text, struct filter_problem *problem) {
+enum err filter_parse_private(struct filter **out, struct bytes text, struct filter_problem *problem) {
     struct parser parser = {.problem = problem};
     *out = NULL;
     *problem = (struct filter_problem){.line = 1, .column = 1};
@@ -315,6 +315,15 @@ enum err filter_parse(struct filter **out, struct bytes text, struct filter_prob
     else
         filter_free(parser.filter);
     return parser.err;
+}
+
+enum err filter_parse(struct filter **out, struct bytes text, struct filter_problem *problem) {
+    const enum err err = filter_parse_private(out, text, problem);
+    if (err != OK || !filter_asks_private(*out)) return err;
+    snprintf(problem->text, sizeof problem->text, "the field private is not allowed here: tags only select what people read");
+    filter_free(*out);
+    *out = NULL;
+    return ERR_SYNTAX;
 }
 
 void filter_free(struct filter *filter) {

@@ -20,6 +20,8 @@ struct filter_problem {
 
 /* The empty text takes everything. ERR_SYNTAX, ERR_UTF8, ERR_LIMIT with *problem; ERR_MEMORY. The text is copied. */
 enum err filter_parse(struct filter **out, struct bytes text, struct filter_problem *problem) MUST_USE;
+/* The same for a reader of private tags: filter_parse refuses the field `private`. */
+enum err filter_parse_private(struct filter **out, struct bytes text, struct filter_problem *problem) MUST_USE;
 void filter_free(struct filter *filter);
 bool filter_empty(const struct filter *filter); /* it takes everything */
 /* Appends "and FIELD SIGN VALUE" to the text of a filter, which must be empty, in parentheses or made so. A null value adds nothing. */
@@ -38,8 +40,9 @@ struct filter_subject {
     /* How sure all objects about a value are, 0 to 100 (deploy/manual/SEARCH.md); null: not known, and no test of it fits. */
     unsigned (*score)(void *context, struct observable value);
     void *context;
-    bool partial;  /* only id, type and label of the item are known, of something that is gone; */
-    bool nameless; /* and not under which name its author was known when it was shown */
+    struct bytes tags; /* the private ones that the reader may see, each with a line feed behind it */
+    bool partial;      /* only id, type and label of the item are known, of something that is gone; */
+    bool nameless;     /* and not under which name its author was known when it was shown */
 };
 
 /* MAYBE: only of a partial subject, when what is not known decides. */
@@ -56,6 +59,7 @@ bool filter_requires_id(const struct filter *filter, struct bytes *id);
 bool filter_asks_group(const struct filter *filter); /* does some test look at the group? */
 bool filter_asks_age(const struct filter *filter);   /* or at the time that has passed? Then its answer changes by itself */
 bool filter_asks_score(const struct filter *filter); /* or at the score of a value, which other objects decide? */
+bool filter_asks_private(const struct filter *filter);
 size_t filter_requires_value(const struct filter *filter, struct observable *out);
 
 /* The first moment after now_ms at which a test of the age answers otherwise for this subject; 0: never. */

@@ -1,5 +1,6 @@
 #include "node/formats/filter/filter_tree.h"
 
+#include "node/base/fields.h"
 #include "node/formats/values/within.h"
 
 #include <ctype.h>
@@ -105,6 +106,15 @@ static bool labels_fit(struct question *question, const struct filter_node *node
     return false;
 }
 
+/* A name fits whatever value the tag has. */
+static bool tags_fit(struct bytes tags, const struct filter_node *node, const struct filter_value *value) {
+    while (tags.size > 0) {
+        struct bytes tag = fields_split(&tags, '\n');
+        if (text_fits(node, value, tag) || text_fits(node, value, fields_split(&tag, '='))) return true;
+    }
+    return false;
+}
+
 /* Position in the order from the best on; 9: not known, or not said. */
 static unsigned grade_rank(const char *order, struct bytes code) {
     const char *at = code.size == 1 ? strchr(order, toupper(code.data[0])) : NULL;
@@ -157,6 +167,7 @@ static bool fits(struct question *question, const struct filter_node *node, cons
         return (subject->group.size > 0 && text_fits(node, value, subject->group)) ||
                filter_id_begins(value->text, marks_of(question)->group.data, marks_of(question)->group.size);
     case FILTER_LABEL: return labels_fit(question, node, value);
+    case FILTER_PRIVATE: return tags_fit(subject->tags, node, value);
     case FILTER_NAME:
         text = text_of(question);
         return text->name.size > 0 && text_fits(node, value, text_view(text, text->name.at, text->name.size));
@@ -245,6 +256,7 @@ bool filter_asks(const struct filter *filter, enum filter_field field) {
 
 bool filter_asks_group(const struct filter *filter) { return filter_asks(filter, FILTER_GROUP); }
 bool filter_asks_age(const struct filter *filter) { return filter_asks(filter, FILTER_AGE) || filter_asks(filter, FILTER_SCORE); }
+bool filter_asks_private(const struct filter *filter) { return filter_asks(filter, FILTER_PRIVATE); }
 bool filter_asks_score(const struct filter *filter) { return filter_asks(filter, FILTER_SCORE); }
 
 bool filter_requires_id(const struct filter *filter, struct bytes *id) {

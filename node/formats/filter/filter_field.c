@@ -38,6 +38,7 @@ static const struct {
     [FILTER_REVOKED] = {"revoked", " ", SAME},
     [FILTER_VALUE] = {"value", " values ioc indicator ", TEXTS},
     [FILTER_PATTERN] = {"pattern", " patterns ", SAME},
+    [FILTER_PRIVATE] = {"private", " ", TEXTS},
     [FILTER_WITHIN] = {"within", " below inside ", SAME},
 };
 
@@ -229,6 +230,7 @@ static const char *const possible_values[FILTER_FIELD_COUNT] = {
     [FILTER_VALUE] =
         "a value, *.example.com for all names below one, a network such as 192.0.2.0/24; a * elsewhere needs ~, or quotes",
     [FILTER_PATTERN] = "a STIX pattern in quotes, such as \"[ipv4-addr:value ISSUBSET '192.0.2.0/24']\"",
+    [FILTER_PRIVATE] = "a private tag: its name, or \"NAME=VALUE\" in quotes",
     [FILTER_WITHIN] = "a domain or a network",
 };
 
@@ -260,6 +262,7 @@ bool filter_value_read(struct filter_value *out, enum filter_field field, enum f
     case FILTER_AUTHOR:
     case FILTER_GROUP:
     case FILTER_LABEL:
+    case FILTER_PRIVATE:
     case FILTER_NAME: return text.size > 0 && small_letters(out, text, arena);
     case FILTER_FIELD_COUNT: break;
     }

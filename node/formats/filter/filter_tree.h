@@ -34,6 +34,7 @@ enum filter_field {
     FILTER_REVOKED,
     FILTER_VALUE,
     FILTER_PATTERN,
+    FILTER_PRIVATE,
     FILTER_WITHIN,
     FILTER_FIELD_COUNT
 };

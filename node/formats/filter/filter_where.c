@@ -30,6 +30,7 @@ static uint64_t same_where(const struct filter_index *index, enum filter_field f
     case FILTER_NAME: return text_keys_string_where(value->text, index->keys.places, index->keys.context);
     case FILTER_VALUE: return value_where(index, value);
     case FILTER_WITHIN: return index->value(index->context, value->observables) | inside_where(index->keys, value->observables[0]);
+    case FILTER_PRIVATE: return index->tagged(index->context, &value->text);
     case FILTER_AFTER: return index->since(index->context, false, value->number);
     default: return KEYS_EVERYWHERE;
     }

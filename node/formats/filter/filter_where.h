@@ -13,6 +13,7 @@ struct filter_index {
     uint64_t (*value)(void *context, const struct observable *value);
     /* That arrived at this time or later; or else, that was modified then. */
     uint64_t (*since)(void *context, bool arrived, uint64_t time_ms);
+    uint64_t (*tagged)(void *context, const struct bytes *tag); /* with a private tag that fits; again the same pointer */
     void *context;
     uint64_t now_ms; /* no later than that of the filter's subjects */
 };

@@ -11,7 +11,7 @@ from lib import ROOT
 from web import Web, token
 
 DESCRIPTION = os.path.join(ROOT, "deploy", "api", "openapi.json")
-ALL = ("--may", "query,share,requests,decide", "--publish-to", "*", "--tlp-max", "amber+strict", "--rate", "5000")
+ALL = ("--may", "query,share,requests,decide,tags", "--publish-to", "*", "--tlp-max", "amber+strict", "--rate", "5000")
 TIME = re.compile(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z")
 
 formats = jsonschema.FormatChecker([])

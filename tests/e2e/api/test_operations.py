@@ -85,6 +85,15 @@ def discussion(ours, theirs, one):
     must(lambda: [each["text"] for each in ours.list_posts(topic)["items"]] == ["Who has any?", "We do."], 30, "and is read")
 
 
+def tags(ours, theirs, one):
+    changed = theirs.add_tags(tags=["lockbit", "owner=anna"], subjects=[one, "nowhere.example"])
+    check_equal(changed, {"changed": 2, "found": 1, "unknown": ["nowhere.example"]}, "an object is tagged")
+    check_equal([each["id"] for each in theirs.all("list_objects", filter="private = lockbit")], [one], "and found by its tag")
+    check_equal(theirs.remove_tags(tags=["owner"], subjects=[one])["changed"], 1, "a tag is removed")
+    check_equal([[each["tag"] for each in api.find_tags(subject=one)["items"]] for api in (ours, theirs)], [[], ["lockbit"]],
+                "the other one stays, in its agency")
+
+
 def reactions(ours, theirs, one):
     check_equal(theirs.report_sighting(one, count=3)["total"], 3, "a sighting")
     check_equal(theirs.report_sighting(one, kind="false-positive")["kind"], "false-positive", "a false positive")
@@ -166,6 +175,7 @@ def every_operation(place):
     publication, one = publishing(ours, theirs)
     reactions(ours, theirs, one)
     discussion(ours, theirs, one)
+    tags(ours, theirs, one)
     requests(ours, theirs, one)
     findings(a, b, theirs)
 

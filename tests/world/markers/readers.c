@@ -22,7 +22,7 @@
 
 #define REQUESTS_MAX 512
 #define FILE_MAX     (64u << 20)
-#define EVERY_RIGHT  "act,records,cases,evidence,hold,pass-on,groups,pin,join,accounts,confirm,privacy,policy,case-export"
+#define EVERY_RIGHT  "act,records,cases,evidence,hold,pass-on,groups,pin,join,accounts,confirm,privacy,policy,case-export,tags"
 #define UNLABELLED   (OFFICE | OPEN)
 
 /* These never end, or change what the other requests find. */
@@ -48,9 +48,9 @@ static const struct reader {
     {"operator", USER, "--role operator --max-label amber --may " EVERY_RIGHT, ANY_CONTENT, true, 0},
     {"green-operator", USER, "--role operator --max-label green --may " EVERY_RIGHT, UNLABELLED, false, 0},
     {"analyst", USER, "--role analyst --max-label amber --groups none", ANY_CONTENT & ~(RECORD | TOPIC), false, 0},
-    {"script", API, "--max-label amber --publish-to b --may query,act,findings", ANY_CONTENT & ~(RECORD | PERSON), true, 0},
+    {"script", API, "--max-label amber --publish-to b --may query,act,findings,tags", ANY_CONTENT & ~(RECORD | PERSON), true, 0},
     {"lookup", API, "--max-label amber --may query", OBJECT | TALK | TOPIC | PERMISSION | OPEN, false, 0},
-    {"green-script", API, "--max-label green --publish-to b --may query,act,findings", OPEN, false, 0},
+    {"green-script", API, "--max-label green --publish-to b --may query,act,findings,tags", OPEN, false, 0},
     {"school", API, "--about 203.0.113.0/24", FINDING | OPEN, false, 0},
     {"siem", TOKEN, "--max-label amber", OBJECT | OPEN, false, 0},
     {"mirror", TOKEN, "--max-label amber --gets discussions,alerts,requests,personal-data",

@@ -42,6 +42,8 @@ const struct sample samples[] = {
     {TOPIC, {"topic start {'group':'net','title':'%','text':'%','tlp':3,'key':'~'}"}, {0}},
     {TOPIC, {"topic reply {'id':'$topic','text':'%','key':'~'}"}, {0}},
     {TALK, {"a: alert send --kind warning --about % --text % --tlp amber --to b"}, {0}},
+    {TALK, {"tag add {'subjects':['$theirs'],'tags':['%'],'filter':'~'}"}, {0}},
+    {TALK, {"tag remove {'subjects':['$theirs'],'tags':['gone'],'filter':'~'}"}, {0}},
     {TALK, {"alert seen {'id':'$alert'}"}, {0}},
 
     /* --- permissions --- */

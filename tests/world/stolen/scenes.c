@@ -154,6 +154,8 @@ const struct scene scenes[] = {
      "a: !case having {\"name\":\"$kept\"}",
      "K-4",
      "case"},
+    {"tag add", {SEND("b", "tagged.example", "a")}, {"t: tag tagged.example harmless"}, "a: tag", "harmless", "tag"},
+    {"tag remove", {"a: tag tagged.example urgent"}, {"t: tag tagged.example urgent --remove"}, "a: tag", "-urgent", "tag"},
     {"case close", {OPEN("K-5")}, {"t: case close K-5"}, "a: case show K-5", "closed", "case"},
     {"case erase", {OPEN("K-6")}, {"t: case erase K-6 --reason spite"}, "a: case list", "-K-6", "case"},
 

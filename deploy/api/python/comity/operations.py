@@ -255,6 +255,18 @@ class PostPage(TypedDict):
     incomplete: bool
 
 
+class TagsChanged(TypedDict):
+    """The change is on disk."""
+    changed: int
+    found: int
+    unknown: NotRequired[list[str]]
+
+
+class TagPage(TypedDict):
+    """The tags of a value and its objects, or of an object and its values."""
+    items: list[Tag]
+
+
 class NotificationPage(TypedDict):
     """Notifications in both directions, newest first."""
     items: list[Notification]
@@ -669,6 +681,15 @@ class Post(TypedDict):
     time: str
 
 
+class Tag(TypedDict):
+    """A private tag."""
+    tag: str
+    subject: str
+    by: str
+    time: str
+    tlp: Literal["TLP:CLEAR", "TLP:GREEN", "TLP:AMBER", "TLP:AMBER+STRICT"]
+
+
 class Notification(TypedDict):
     """Findings that were sent together."""
     id: str
@@ -1068,6 +1089,25 @@ class Client(Connection):
         """Reply in a topic. It goes to all members that the policy allows, under the topic's label."""
         answer: PostSent = self._call("POST", "/topics/{}/posts", id, {"author": author}, {"text": text, "files": files,
             "own_source": own_source}, {"Idempotency-Key": idempotency_key, "Comity-Reason": reason})
+        return answer
+
+    def add_tags(self, *, tags: list[str], subjects: list[str], idempotency_key: str | None = None,
+            reason: str | None = None) -> TagsChanged:
+        """Tag values and objects. To tag an unknown value, publish it for `self` first."""
+        answer: TagsChanged = self._call("POST", "/tags", "", {}, {"tags": tags, "subjects": subjects},
+            {"Idempotency-Key": idempotency_key, "Comity-Reason": reason})
+        return answer
+
+    def find_tags(self, *, subject: str, reason: str | None = None) -> TagPage:
+        """Get the tags of a value or an object. To find objects by a tag, list them with a filter such as `private = lockbit`."""
+        answer: TagPage = self._call("POST", "/tags/searches", "", {}, {"subject": subject}, {"Comity-Reason": reason})
+        return answer
+
+    def remove_tags(self, *, tags: list[str], subjects: list[str], idempotency_key: str | None = None,
+            reason: str | None = None) -> TagsChanged:
+        """Remove tags. A name removes the tag whatever its value is."""
+        answer: TagsChanged = self._call("POST", "/tags/removals", "", {}, {"tags": tags, "subjects": subjects},
+            {"Idempotency-Key": idempotency_key, "Comity-Reason": reason})
         return answer
 
     def list_notifications(self, *, cursor: str | None = None, reason: str | None = None) -> NotificationPage:

@@ -5,6 +5,7 @@ import { choices, chosen, listed, narrows } from "./choices.js";
 import { object } from "./object.js";
 import { selection } from "./selection.js";
 import { address, el, empty, head, line, problem, put, tlp, when } from "./show.js";
+import { marking, row_tags, stages } from "./tags.js";
 import { kind_label, title_of, type_name } from "./terms.js";
 import { t } from "./words.js";
 
@@ -104,6 +105,7 @@ function row_draw(row, box, open) {
       line(title),
       el("span", { class: "quiet wide" }, kind_of(row)),
       el("span", { class: "quiet" }, line(row.author)),
+      row_tags(row),
     ),
   );
 }
@@ -145,7 +147,9 @@ export async function show(page) {
     detail = el("div", { class: "detail" }, el("p", { class: "empty wide" }, t("choose")));
   const way = scroller(box, space),
     seen = () => Math.ceil(box.clientHeight / HIGH),
-    selected = selection("cursors", () => rows.map((row) => String(row.cursor)), space);
+    marks = marking(space, () => rows, signal),
+    selected = selection("cursors", () => rows.map((row) => String(row.cursor)), space, marks.deeds);
+  marks.listen(selected);
 
   const open = async (/** @type {SubjectRow} */ row) => {
     for (const each of space.children) each.classList.toggle("chosen", each.getAttribute("data-key") === String(row.cursor));
@@ -230,7 +234,7 @@ export async function show(page) {
   put(
     main,
     head(t("page.feed"), status),
-    el("div", { class: "long" }, controls, typed_filter(now), selected.node),
+    el("div", { class: "long" }, controls, stages(now), typed_filter(now), selected.node),
     el("div", { class: "split" }, el("div", {}, headings(controls), box), detail),
   );
   const scrolled = () => {

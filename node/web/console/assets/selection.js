@@ -68,8 +68,9 @@ async function into_case(fields) {
  * @param {"cursors" | "dossiers"} by what a row's key is
  * @param {() => string[]} listed the keys of the rows that the page has
  * @param {HTMLElement} within has the rows' boxes
+ * @param {[string, (keys: string[]) => Promise<Content>][]} further the page's own buttons
  */
-export function selection(by, listed, within) {
+export function selection(by, listed, within, further = []) {
   const /** @type {Set<string>} */ keys = new Set(),
     count = el("strong", {}),
     outcome = el("p", { role: "status" });
@@ -83,6 +84,7 @@ export function selection(by, listed, within) {
     "div",
     { class: "buttons" },
     count,
+    further.map(([text, work]) => act(text, () => work([...keys]))),
     act(t("selection.csv"), (fields) => exported("csv", fields)),
     act(t("selection.stix"), (fields) => exported("stix", fields)),
     may("cases") && may("records") && act(t("selection.case"), into_case),
@@ -108,6 +110,7 @@ export function selection(by, listed, within) {
   const node = el("div", { class: "selection", hidden: true }, el("label", { class: "check" }, all, text), deeds, outcome);
   return {
     node,
+    keys,
     draw,
     /** A row's box. @param {string} key @param {string} title */
     box(key, title) {

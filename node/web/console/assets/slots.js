@@ -3,6 +3,7 @@ import { comment_button } from "./comments.js";
 import { object_buttons, value_buttons, values_buttons } from "./deeds.js";
 import { matter_buttons } from "./matter_deeds.js";
 import { object_reach } from "./reach.js";
+import { tags_of } from "./tags.js";
 import { hold_mark, kept_evidence } from "./wholes.js";
 
 /**
@@ -24,8 +25,13 @@ import { hold_mark, kept_evidence } from "./wholes.js";
 export const slots = {
   matter: matter_buttons,
   kept: kept_evidence,
-  object: (object, page) => [hold_mark(object, page), comment_button(object, page), object_buttons(object, page)],
+  object: (object, page) => [
+    hold_mark(object, page),
+    comment_button(object, page),
+    object_buttons(object, page),
+    tags_of(object.id, page, object.author),
+  ],
   reach: object_reach,
-  value: value_buttons,
+  value: (found, page) => [value_buttons(found, page), found.objects.length > 0 && tags_of(found.value, page)],
   values: values_buttons,
 };

@@ -16,7 +16,7 @@ const jobs = [
   {
     name: "casework",
     role: "analyst",
-    rights: ["share", "requests", "decide", "records", "cases", "amend", "pass-on", "evidence", "case-export"],
+    rights: ["share", "requests", "decide", "records", "cases", "amend", "pass-on", "evidence", "case-export", "tags"],
   },
   { name: "privacy", role: "officer", rights: ["records", "privacy"], label: "TLP:AMBER+STRICT" },
   {

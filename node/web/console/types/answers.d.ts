@@ -112,6 +112,8 @@ interface Requests {
   "token add": { token: string; settings: string };
   "token list": { tokens: Token[]; started: string };
   "token reach": { reasons: Api["Omission"][]; unseen: number; after: number; end: number };
+  "tag add": { subjects: number };
+  "tag show": { tags: Api["Tag"][] };
   "topic list": { topics: Api["Topic"][]; more: boolean };
   "topic reply": Posted;
   "topic start": Posted;

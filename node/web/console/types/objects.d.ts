@@ -202,6 +202,7 @@ interface SubjectRow extends Omit<Api["DossierSubject"], "category"> {
   techniques: number;
   concerns: number;
   cut?: boolean;
+  tags?: string; // one on each line
 }
 interface Subjects {
   subjects: SubjectRow[];

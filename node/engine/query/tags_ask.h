@@ -1,0 +1,17 @@
+/* tags_ask: the requests about private tags (node/engine/cases/tags.h). What somebody has just published may still be in the
+   outbox, so a change waits for that first. */
+#ifndef NODE_TAGS_ASK_H
+#define NODE_TAGS_ASK_H
+
+#include "crypto/bytes.h"
+#include "node/engine/runtime/state.h"
+
+struct tags_asked {
+    struct buf body;
+    uint64_t outbox_end, until_ms;
+};
+CLIENT_STATE(tags_asked);
+
+void tags_ask_left(struct engine *engine, struct client *client);
+
+#endif
