@@ -68,7 +68,8 @@ struct affected_said affected_said(const struct affected_fit *fit, struct bytes 
 /* A cell in the format's field of markings, as others write it: "TLP:AMBER" for n6's "need-to-know". Any other cell stays. */
 struct bytes affected_label(const struct affected_fit *fit, struct bytes cell);
 
-/* Gives each column that the format names for `publish` with its kind, those of one kind in their order. The walk begins as zeros. */
+/* Gives each column that the format names for `publish` with its kind, those of one kind in their order. The walk begins as
+   zeros. */
 struct affected_walk {
     const struct known_line *line;
     struct bytes word, rest;

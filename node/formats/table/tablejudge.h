@@ -1,5 +1,5 @@
-/* tablejudge: decides each column's meaning. The operator's choice takes precedence, then a layout, then a known format, then the column's name, then
-   the look of its first cells. Pure. */
+/* tablejudge: decides each column's meaning. The operator's choice takes precedence, then a layout, then a known format, then the
+   column's name, then the look of its first cells. Pure. */
 #ifndef NODE_TABLEJUDGE_H
 #define NODE_TABLEJUDGE_H
 

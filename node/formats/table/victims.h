@@ -10,7 +10,8 @@
 
 struct tablecells;
 
-/* Gives a known format's columns their meanings, and leaves out those that have victims. Call it once the operator's choices are applied, and before any other judgement. */
+/* Gives a known format's columns their meanings, and leaves out those that have victims. Call it once the operator's choices are
+   applied, and before any other judgement. */
 void victims_settle(struct table *table, const struct tablecells *cells, const char *file);
 
 /* The column that says that this row is about a victim; table->count: none does. Then *hostile has the kinds of values that a known

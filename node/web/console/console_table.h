@@ -1,9 +1,9 @@
 /* console_table: how the console reads a table, and how its user corrects that.
 
    Fields: name (of the file, which may have a label, and decides among layouts); layout (by its name; "": the header decides);
-   columns ("2=domain,3=none", as --column); rows (as --rows). Response, if the input is one table: {table: {columns: [{name, kind, filled}...],
-   named (it has a header), refused, layout (that was used), layouts: [name...], kinds: [word...], file (a layout that reads it
-   so)}}. */
+   columns ("2=domain,3=none", as --column); rows (as --rows). Response, if the input is one table: {table: {columns: [{name, kind,
+   filled}...], named (it has a header), refused, layout (that was used), layouts: [name...], kinds: [word...], file (a layout that
+   reads it so)}}. */
 #ifndef NODE_CONSOLE_TABLE_H
 #define NODE_CONSOLE_TABLE_H
 
