@@ -76,7 +76,7 @@ static void fill(struct world *world) {
 
 static void test_put(struct buf *out) {
     const unsigned rare = draw(RARE);
-    switch (draw(21)) {
+    switch (draw(23)) {
     case 0: buf_put_format(out, "value = 45.%u.0.0/%u", rare, 16 + draw(17)); break;
     case 1: buf_put_format(out, "value = 45.%u.0.%u", rare, draw(9)); break;
     case 2: buf_put_format(out, "value = 45.0.0.0/%u", 8 + draw(8)); break;
@@ -95,7 +95,12 @@ static void test_put(struct buf *out) {
     case 15: buf_put_format(out, "value != *.bulk.test"); break;
     case 16: buf_put_format(out, "not type = indicator"); break;
     case 17: buf_put_format(out, "arrived > 2024-01-01 and value = 44.0.0.0/7"); break;
-    case 18: buf_put_format(out, "within = %szone%u.test", draw(2) ? "h1.in." : "", rare); break;
+    case 18:
+    case 20:
+    case 21:
+        buf_put_format(out, "within = zone%u.test", rare);
+        for (unsigned i = 0; i < 9; i++) buf_put_format(out, ", h%u.in.zone%u.test", draw(3), draw(RARE));
+        break;
     case 19: buf_put_format(out, "within = 45.%u.0.0/%u", rare, 16 + draw(10)); break;
     default: {
         const unsigned number = draw(6 * FILE_SIZE);
