@@ -60,7 +60,7 @@ static enum outcome persons_refuse(const struct subject *subject, const struct n
         const struct subject_object *held = person->held;
         buf_put_format(&list, "\n  %s", person->text);
         if (held)
-            buf_put_format(&list, "\t%s%s", held->own_record ? "an own record" : "from ", held->own_record ? "" : held->author);
+            buf_put_format(&list, ": %s%s", held->own_record ? "an own record" : "from ", held->own_record ? "" : held->author);
     }
     const enum outcome outcome =
         command_fail(subject->invocation, OUTCOME_REFUSED,
