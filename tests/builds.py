@@ -42,7 +42,7 @@ ONLY_PLAIN = {
     "e2e/console/test_help", "e2e/console/test_words",
     "e2e/console/test_comments", "e2e/console/test_discussion", "e2e/console/test_second_tries",
     "e2e/console/test_reports",
-    "e2e/console/test_wholes",
+    "e2e/console/test_wholes", "e2e/console/test_tags",
     "e2e/console/test_cases", "e2e/console/test_casework", "e2e/console/test_fraud",
     "e2e/console/test_lists", "e2e/console/test_findings",
     "e2e/console/test_languages",

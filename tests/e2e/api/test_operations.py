@@ -209,7 +209,7 @@ def every_operation(place):
     check_equal([each["email"] for each in ours.find_contacts(value="www.b.example")["items"]], ["duty@b.example"], "who")
     status = ours.get_status()
     check_equal((status["agency"], status["partners_linked"], status["rights"]),
-                ("a", 1, ["query", "share", "requests", "decide"]), "status")
+                ("a", 1, ["query", "share", "requests", "decide", "tags"]), "status")
     check_equal(sorted(set(operations()) - Api.succeeded), [], "no operation was left out")
     rows = [json.dumps(row) for row in run(a, "ledger", "show", "--json").values]
     for act in ("publish", "request send", "correct", "search"):
