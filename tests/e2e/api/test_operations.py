@@ -149,6 +149,10 @@ def findings(a, b, plain):
     report = {"group": "harbour", "type": "scanner",
               "report": "seen,ip,malware\n" + "".join("2026-05-06T07:08:09Z,5.%s,mass\n" % at
                                                    for at in ("45.0.1", "45.0.2", "46.0.1"))}
+    scan = {"group": "harbour", "dry_run": True, "report": '{"found": [{"When": "13/05/2026 07:08:09Z", "Box": "5.45.0.9"}]}'}
+    check_equal(ours.send_notification(**scan, rows="found", columns=["When=seen", "Box=ip"], dates="day-first")["sent"], 1,
+                "rows and columns can be named")
+    check_equal(ours.refusal("send_notification", **scan, layout="unheard")[0], 422, "a layout must be the node's")
     sent = ours.send_notification(**report)
     check_equal((sent["sent"], sent["unrouted"], "5.46.0.1" in sent["unsent"]), (2, 1, True), "a report is split")
     must(lambda: [each["open"] for each in theirs.list_notifications()["items"]] == [2], 30, "the member has its rows")
@@ -189,6 +193,7 @@ def every_operation(place):
 
     for form, members in (("stix", {"content": bundle([indicator("stix.example")]).decode()}),
                           ("csv", {"content": "domain,note\ncsv.example,x\n"}),
+                          ("csv", {"content": "src_ip,dst_ip\n5.44.9.7,5.44.9.8\n", "columns": ["dst_ip=ip"]}),
                           ("list", {"content_base64": base64.b64encode("wide.example\n".encode("utf-16")).decode()}),
                           ("yara", {"content": 'rule harbour { strings: $a = "tide" condition: $a }'}),
                           ("csv", {"content": "They wrote from 5.44.9.1 today.", "format": "text"})):
