@@ -15,7 +15,11 @@
 /* The columns of any table that say what is wrong, by their keys. */
 static const char FLAW_KEYS[] =
     " malware malware_name malware_family malware_type family infection threat threat_name botnet virus trojan "
-    "stealer cve cves cve_id cve_ids cve_number ";
+    "stealer cve cves cve_id cve_ids cve_number vulnerability vulnerability_name vulnerability_title vuln_name nvt_name "
+    "plugin_name "
+    "finding_name finding_title issue_name check_name ";
+/* And those that do so only in a scanner's table. */
+static const char SCAN_KEYS[] = " title finding issue alert weakness check_id template_id info_name matcher_name ";
 
 /* --- options --- */
 
@@ -41,12 +45,16 @@ bool cells_options_check(struct cells_reader *reader) {
 
 /* --- the header --- */
 
+static bool key_among(const char *keys, const char *key) {
+    char word[AFFECTED_KEY_BYTES + 2];
+    snprintf(word, sizeof word, " %s ", key);
+    return strstr(keys, word) != NULL;
+}
+
 /* `listed`: the format says that it goes. */
 static struct cells_column column_of(struct bytes name, const char *key, bool listed) {
     struct cells_column column = {.use = listed ? CELLS_KEPT : CELLS_OFFERED, .listed = listed, .zone = zone_words_heading(name)};
-    char word[AFFECTED_KEY_BYTES + 2];
-    snprintf(word, sizeof word, " %s ", key);
-    if (strstr(FLAW_KEYS, word)) column = (struct cells_column){.use = CELLS_KEPT, .side = CELLS_OF_BOTH};
+    if (key_among(FLAW_KEYS, key)) column = (struct cells_column){.use = CELLS_KEPT, .side = CELLS_OF_BOTH};
     if (strcmp(key, "taxonomy") == 0 || strcmp(key, "classification_taxonomy") == 0)
         column.use = listed ? CELLS_TAXONOMY : column.use;
     if (credentials_named(name) || strcmp(key, "raw") == 0 || strcmp(key, "output") == 0) column.use = CELLS_SECRET;
@@ -66,6 +74,7 @@ static bool column_add(struct cells_plan *plan, struct bytes name, const char *k
     const enum scheme_name scheme = scheme_name_of(name);
     *column = column_of(name, key, name.size > 0 && plan->fit.travels[plan->count]);
     column->may_be_asked = !plan->fit.known && strcmp(key, "host") == 0;
+    column->may_be_tried = !plan->fit.known;
     if (scheme == SCHEME_NAME_TLP || scheme == SCHEME_NAME_PAP) column->scheme = scheme;
     (void)excerpt(shown, SHOWN_BYTES, name.size > 0 ? name : bytes_of_text("column"));
     for (size_t number = plan->count + 1; name.size == 0 || name_taken(plan, name); number++) {
@@ -140,7 +149,7 @@ static bool choices_apply(struct cells_plan *plan, const struct cells_reader *re
         part_choose(plan, field, word, &by_option);
         column->side = CELLS_OF_BOTH;
         column->listed = true;
-        column->may_be_asked = false;
+        column->may_be_asked = column->may_be_tried = false;
         column->use = word == AFFECTED_NONE ? CELLS_DROPPED : credentials_named(column->name) ? CELLS_SECRET : CELLS_KEPT;
     }
     return (by_layout | by_option) >> AFFECTED_ADDRESS & 1;
@@ -167,6 +176,14 @@ static void sides_settle(struct cells_plan *plan, const struct affected_header *
                 ADVISED("either of the columns \"%s\" and \"%s\" could be the affected host", ": name it with --column NAME=ip"),
                 host, key);
     }
+}
+
+/* What the kind of an unknown table says about its columns. */
+static void kind_settle(struct cells_plan *plan, const struct affected_header *header) {
+    if (known_fits(known_section("attempts"), header, "")) plan->fit.parts[AFFECTED_ACCOUNT].count = 0;
+    if (!known_fits(known_section("scans"), header, "")) return;
+    for (size_t i = 0; i < plan->count; i++)
+        if (plan->columns[i].use == CELLS_OFFERED && key_among(SCAN_KEYS, header->keys[i])) plan->columns[i].use = CELLS_KEPT;
 }
 
 /* What is left of a column that has a part of the finding goes with that part. */
@@ -197,6 +214,7 @@ enum err cells_plan_make(struct cells_plan *plan, struct cells_reader *reader, c
             plan->fit.parts[AFFECTED_ZONE].count = 0;
     if (whole && count == 1 && names[0].size == 0) /* a plain list */
         plan->fit.parts[AFFECTED_ADDRESS] = (struct affected_fields){{0}, 1};
+    if (!plan->fit.known) kind_settle(plan, header);
     sides_settle(plan, header, choices_apply(plan, reader, whole));
     parts_keep(plan);
     if (plan->fault[0]) return OK;

@@ -2,7 +2,7 @@
    what each column is, and finding_row.c reads the rows. Pure.
 
    A column goes to a member if a known format lists it, if the user or a layout chooses it, or if it has the host, the account, the
-   port, the time, the type, a CVE number or the malware's name. */
+   port, the time, the type, a CVE number, or the name of the malware or the flaw. */
 #ifndef NODE_FINDING_CELLS_H
 #define NODE_FINDING_CELLS_H
 
@@ -26,6 +26,7 @@ struct cells_plan {
         enum cells_side { CELLS_OF_HOST, CELLS_OF_ACCOUNT, CELLS_OF_BOTH } side; /* who gets it, if a row has both */
         bool listed;
         bool may_be_asked; /* "host": beside an infected system, it may be the one in its request */
+        bool may_be_tried; /* an account: beside a host that attacks, it is the one that this host has tried */
         enum scheme_name scheme;
         struct zone zone; /* that its name states */
     } columns[CSV_COLUMNS_MAX];

@@ -216,6 +216,11 @@ static void account_read(struct row *row) {
     struct observable site;
     struct bytes port;
     if (field == NO_FIELD) return;
+    if (row->plan->columns[field].may_be_tried && row->address_count > 0 &&
+        strcmp(row->host.type->class_name, "intrusion-attempts") == 0) {
+        withheld_note(row, "", field);
+        return;
+    }
     const struct credentials_login login = credentials_login(row->cells[field]);
     if (login.more) withheld_note(row, "secrets in ", field);
     row->taken[field] = true;

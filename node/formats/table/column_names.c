@@ -75,6 +75,30 @@ bool column_named(const char *folded, struct column *out) {
     return false;
 }
 
+/* Does one of the stems stand anywhere in the text? */
+static bool has_stem(const char *text, const char *const *stems) {
+    while (*stems && !strstr(text, *stems)) stems++;
+    return *stems != NULL;
+}
+
+bool column_names_expiry(struct bytes name) {
+    static const char *const ends[] = {
+        "expir",       "expdate",       "exptime",     "validuntil", "validtil",     "validto",     "validthr",
+        "validityend", "endofvalidity", "activeuntil", "blockuntil", "blockeduntil", "banneduntil", "ablauf",
+        "verfall",     "ltigbis",       "caduc",       "scadenza",   "verval",       "geldigtot",   NULL};
+    static const char *const others[] = {"domain",   "whois",  "rdap",   "regist",  "cert",      "zertifikat", "ssl",
+                                         "tls",      "x509",   "dns",    "passw",   "passport",  "licen",      "card",
+                                         "document", "visa",   "permit", "account", "token",     "cookie",     "session",
+                                         "lease",    "reason", "status", "days",    "expiresin", "isexpired",  NULL};
+    char joined[128];
+    size_t size = 0;
+    if (!fold(joined, sizeof joined, name, false)) return false;
+    for (const char *at = joined; *at; at++)
+        if (*at != ' ') joined[size++] = *at;
+    joined[size] = 0;
+    return has_stem(joined, ends) && !has_stem(joined, others);
+}
+
 bool column_names_path(struct bytes name) {
     static const char words[] = "path paths pathname pfad chemin ruta caminho percorso pad ścieżka stem";
     static const char fronts[] = "url uri http web request requested cs c2 download payload malicious";

@@ -2,6 +2,7 @@
 
 #include "node/formats/text/advice.h"
 
+#include <ctype.h>
 #include <stdio.h>
 
 /* Dates to come in a column that nobody knows by its name may be those on which the values end: without them they stay for ever. */
@@ -84,6 +85,10 @@ void csvleft_free(struct csvleft *left) {
     *left = (struct csvleft){0};
 }
 
+static bool dotted_words(struct bytes cell) {
+    return isalpha(cell.data[cell.size - 1]) && memchr(cell.data, '.', cell.size) && !memchr(cell.data, ' ', cell.size);
+}
+
 void csvleft_cell(struct csvleft *left, size_t field, struct bytes cell) {
     if (!left->kinds || cell.size == 0) return;
     const struct table_column *column = field < left->table->count ? &left->table->columns[field] : NULL;
@@ -93,6 +98,7 @@ void csvleft_cell(struct csvleft *left, size_t field, struct bytes cell) {
     const size_t count = column && column->told ? 0 : tablecells_indicators(left->kinds, cell, &kinds);
     counts->indicators += count;
     counts->kinds |= kinds;
+    counts->dotted += count == 0 && dotted_words(cell);
     counts->doubted += count == 0 && column && column->doubt && !tablecells_empty(cell);
 }
 
@@ -109,6 +115,8 @@ static void column_end(const struct csvleft *left, size_t field, const struct in
         options->leave_out(options->context, place, reason, doubted);
     }
     if (counts->indicators == 0 || other) return;
+    /* Among names of events or files, a few end like a domain by chance. */
+    if (counts->kinds == KINDS_OF(OBSERVABLE_DOMAIN) && counts->dotted > counts->indicators) return;
     snprintf(reason, sizeof reason,
              ADVISED("possible indicators in the column \"%s\", which is not read", "; if they are to be blocked, %s takes them"),
              table_column_name(name, left->table, field), table_option(option, left->table, field, counts->kinds));

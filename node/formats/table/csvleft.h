@@ -13,6 +13,7 @@ struct csvleft {
     struct tablecells *kinds; /* null: nobody wants the counts */
     struct csvleft_column {
         uint64_t indicators, doubted; /* `doubted`: the other cells of a column that has a doubt */
+        uint64_t dotted;              /* cells such as "login.failed", which have a domain's form and no known top-level domain */
         unsigned kinds;
     } columns[CSV_COLUMNS_MAX + 1];
 };

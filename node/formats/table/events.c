@@ -22,21 +22,28 @@ static bool called_hostile(struct bytes name) {
     return false;
 }
 
+static const char RESOLUTIONS[] = "resolutions";
+
 /* What the rows record; null: nothing shows that they do. */
 static const char *recorded(const struct table *table, const struct tablecells *cells) {
-    static const char *const kinds[] = {"connections", "events", "scans", "resolutions"};
+    static const char *const kinds[] = {RESOLUTIONS, "connections", "events"};
     struct affected_header header;
     size_t addresses = 0, dates = 0;
     header.count = 0;
     for (size_t i = 0; i < table->count; i++) {
         const struct tablecells_column *seen = &cells->columns[i];
         affected_header_add(&header, table->columns[i].nested ? bytes_of(NULL, 0) : table->columns[i].name);
+        if (2 * seen->records > seen->filled && column_of_name(table->columns[i].name).use == COLUMN_TYPE) return RESOLUTIONS;
         addresses += 2 * (seen->kinds[OBSERVABLE_IPV4] + seen->kinds[OBSERVABLE_IPV6]) > seen->filled;
         dates += 2 * seen->dates > seen->filled;
     }
     for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++)
         if (known_fits(known_section(kinds[i]), &header, "")) return kinds[i];
-    return table->names_line == 0 && addresses > 1 && dates > 0 ? kinds[0] : NULL;
+    /* Scanners keep their verdicts in nested members. */
+    header.count = 0;
+    for (size_t i = 0; i < table->count; i++) affected_header_add(&header, table->columns[i].name);
+    if (known_fits(known_section("scans"), &header, "")) return "scans";
+    return table->names_line == 0 && addresses > 1 && dates > 0 ? "connections" : NULL;
 }
 
 /* 1 for the source's side of a connection, 2 for the destination's. */
@@ -67,7 +74,7 @@ static bool ask(struct table *table, const struct table_column *column, const ch
     snprintf(table->reason, sizeof table->reason,
              ADVISED("the rows record %.14s, and do not say if \"%.20s\" is hostile",
                      ". Block with --column NAME=value, as in %.56s; for victims, use `comity notify`. "
-                     "--save-layout keeps the answer"),
+                     "`comity lint --save-layout` saves it"),
              what ? what : "nested details", table_column_name(name, table, field),
              table_option_alone(option, table, field, column->column.kinds));
     return false;
@@ -94,6 +101,7 @@ bool events_settle(struct table *table, const struct tablecells *cells, bool kee
     }
     if (table->fit.known || table->own_records || answered) return true;
     const char *what = recorded(table, cells);
+    if (what == RESOLUTIONS) typed = false; /* there, "type" and "value" are those of the answer */
     for (struct table_column *column = table->columns; column < end; column++) {
         /* A file is nobody's victim. */
         const bool doubted = guessed(column, typed) && (what || column->nested) && (column->column.kinds & KINDS_ANY & ~KINDS_HASH);

@@ -81,6 +81,12 @@ static bool label(struct bytes cell) {
     return scheme_tag(cell, &marks, &tlp) == SCHEME_GOOD && (tlp != TLP_NONE || marks.pap != PAP_NONE);
 }
 
+static bool record_type(struct bytes cell) {
+    char word[sizeof "cname "];
+    return cell.size < sizeof word && fold(word, sizeof word, cell, false) && word[0] &&
+           fold_find("a aaaa cname ns mx ptr soa srv txt", word);
+}
+
 static void identifier_add(struct tablecells_column *seen, struct column column, struct bytes cell) {
     struct identifier identifier;
     const enum identifier_kind kind = column.use == COLUMN_PERSON ? person_field_identifier(column.field) : IDENTIFIER_NONE;
@@ -111,6 +117,7 @@ static void cell_add(struct tablecells *cells, struct tablecells_column *seen, s
     seen->numbers += numeric(cell);
     seen->dates += date_parse(&moment, cell, DATE_ORDER_UNKNOWN) != DATE_NONE;
     if (moment > seen->latest_ms) seen->latest_ms = moment;
+    seen->records += record_type(cell);
     seen->rooted += cell.data[0] == '/';
     seen->local += memchr(cell.data, '\\', cell.size) != NULL;
     size_t blanks = 0;

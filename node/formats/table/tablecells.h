@@ -17,6 +17,7 @@ struct tablecells_column {
     /* number of cells that show themselves to be identifiers of each kind, and of those that the column's name promises */
     unsigned evident[IDENTIFIER_KIND_COUNT], promised;
     uint64_t latest_ms; /* the latest date among the cells */
+    unsigned records;   /* number of cells that are types of DNS records */
     unsigned rooted;    /* number of cells that begin with a slash */
     unsigned local;     /* number of cells with a backslash */
     unsigned blanks;    /* number of cells with several words */

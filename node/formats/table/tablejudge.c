@@ -364,6 +364,25 @@ static void labels_settle(struct judging *judging) {
     }
 }
 
+/* Without a column of a usual name for it, the expiry is in one whose name has such words, and whose cells are dates. */
+static void expiry_settle(struct judging *judging) {
+    struct table *table = judging->table;
+    struct table_column *empty = NULL;
+    bool found = false;
+    for (size_t i = 0; i < table->count; i++)
+        if (table->columns[i].column.use == COLUMN_VALID_UNTIL) return;
+    for (size_t i = 0; i < table->count; i++) {
+        struct table_column *column = &table->columns[i];
+        const struct tablecells_column *seen = &judging->cells->columns[i];
+        if (!free_to_judge(column, COLUMN_LEFT_OUT) || !column_names_expiry(column->name)) continue;
+        if (seen->filled == 0 && !column->holder) empty = column;
+        if (seen->dates == 0) continue;
+        column->column = (struct column){.use = COLUMN_VALID_UNTIL};
+        found = true;
+    }
+    if (empty && !found) empty->column = (struct column){.use = COLUMN_VALID_UNTIL};
+}
+
 /* Checks that no two columns have a meaning that only one may have. A second column of descriptions, labels or ids is ignored;
    other duplicates are an error. */
 static bool singles_settle(struct judging *judging) {
@@ -485,6 +504,7 @@ static bool all_settle(struct judging *judging, const struct column_choices *cho
     paths_settle(judging);
     if (!events_settle(judging->table, judging->cells, choices && choices->kept)) return false;
     labels_settle(judging);
+    expiry_settle(judging);
     if (!singles_settle(judging)) return false;
     dates_settle(judging, choices);
     return !delimiter_unclear(judging, choices);

@@ -91,6 +91,25 @@ static void test_the_side_of_the_victim(void **state) {
     has(rows(NULL, "time,ip,domain\n" AT ",192.0.2.1,c2.example\n"), "192.0.2.1,,,,,,other,undetermined,\r\n");
 }
 
+static void test_a_tried_login_is_no_affected_account(void **state) {
+    static const char trap[] = "timestamp,src_ip,username,sensor\n" AT ",192.0.2.1,pi,trap-3\n";
+    (void)state;
+    assert_string_equal(rows(NULL, trap), AT ",192.0.2.1,,,,,,other,undetermined,\r\n");
+    has(rows_of((struct findings_options){.columns = (const char *[]){"username=account"}, .column_count = 1}, trap), ",pi,");
+    assert_null(strstr(rows(NULL, "time,ip,user,type\n" AT ",192.0.2.1,oracle,brute-force\n"), "oracle"));
+    has(summary.withheld, "user");
+    has(rows(NULL, "time,ip,user,type\n" AT ",192.0.2.1,oracle,infected-system\n"), ",oracle,");
+}
+
+static void test_the_name_of_a_flaw_travels(void **state) {
+    (void)state;
+    has(rows(NULL, "Timestamp,IP,NVT Name,Specific Result\n" AT ",192.0.2.1,Old FTP,x\n"), ",NVT Name=Old FTP\r\n");
+    has(rows(NULL, "Timestamp,IP,QID,Title\n" AT ",192.0.2.1,7,Old FTP\n"), ",Title=Old FTP\r\n");
+    has(rows(NULL, "{\"timestamp\":\"" AT "\",\"ip\":\"192.0.2.1\",\"info\":{\"name\":\"Old FTP\",\"severity\":\"low\"}}\n"),
+        "info.name=Old FTP");
+    assert_null(strstr(rows(NULL, "Timestamp,IP,Title\n" AT ",192.0.2.1,Director\n"), "Director"));
+}
+
 static void test_no_zone_is_assumed(void **state) {
     static const char table[] =
         "Hosts of November, TLP:RED\nSeen;IP\n03.11.2026 06:05:06;192.0.2.1\n2026-11-03T05:05:06+01:00;192.0.2.2\n";
@@ -302,6 +321,8 @@ int main(void) {
     const struct CMUnitTest tests[] = {cmocka_unit_test(test_a_scan_has_its_type_in_the_name_of_its_file),
                                        cmocka_unit_test(test_the_side_of_the_victim),
                                        cmocka_unit_test(test_no_zone_is_assumed),
+                                       cmocka_unit_test(test_a_tried_login_is_no_affected_account),
+                                       cmocka_unit_test(test_the_name_of_a_flaw_travels),
                                        cmocka_unit_test(test_what_the_file_states_holds),
                                        cmocka_unit_test(test_no_password_leaves),
                                        cmocka_unit_test(test_a_first_row_is_no_header),

@@ -212,6 +212,54 @@ static void test_end_unread(void **state) {
     assert_true(taking.item_count == 1 && taking.note_count == 1);
 }
 
+static void test_expiry_in_any_spelling(void **state) {
+    (void)state;
+    static const char *const ends[] = {"IocExpirationDateTime", "indicatorexpirydate", "expires_on",     "EXPIRE_TS",
+                                       "acme_valid_till",       "Blocked until",       "Ablaufzeitpunkt"};
+    static const char *const others[] = {"domain_expiration_date", "CertExpiry", "whois expires"};
+    char text[160], found[160];
+    for (size_t i = 0; i < sizeof ends / sizeof *ends; i++) {
+        snprintf(text, sizeof text, "domain,%s\nold.example,2019-02-03\nnew.example,2031-04-03\n", ends[i]);
+        taking_run_text(&taking, text);
+        outcome(found, sizeof found);
+        assert_string_equal(found, "2 refused; 3 domain:new.example; ");
+        assert_true(taking.items[0].valid_until_ms == 1933027200000);
+    }
+    for (size_t i = 0; i < sizeof others / sizeof *others; i++) {
+        snprintf(text, sizeof text, "domain,%s\nold.example,2019-02-03\n", others[i]);
+        taking_run_text(&taking, text);
+        assert_int_equal(taking.item_count, 1);
+    }
+    taking_run_text(&taking, "domain,expiry_policy\none.example,manual\n");
+    assert_int_equal(taking.item_count, 1);
+}
+
+static void test_scans_and_resolutions_ask(void **state) {
+    (void)state;
+    static const char *const asked[][2] = {
+        {"{\"template-id\":\"old-ftp\",\"type\":\"tcp\",\"matched-at\":\"mill.example:21\",\"ip\":\"192.0.2.8\"}\n", "scans"},
+        {"{\"info\":{\"severity\":\"low\"},\"ip\":\"192.0.2.8\"}\n", "scans"},
+        {"{\"ip\":\"192.0.2.8\",\"data\":{\"ssh\":{\"status\":\"success\"}}}\n", "scans"},
+        {"{\"id\":\"RC4\",\"ip\":\"192.0.2.8\",\"severity\":\"HIGH\",\"finding\":\"offered\"}\n", "scans"},
+        {"url,status_code,webserver\nhttp://mill.example/,200,nginx\n", "scans"},
+        {"{\"ip\":\"192.0.2.8\",\"timestamp\":\"1793678706\",\"ports\":[{\"port\":21}]}\n", "events"},
+        {"qname,type,value\nmill.example,ip,192.0.2.8\n", "resolutions"},
+        {"{\"name\":\"mill.example\",\"type\":\"cname\",\"value\":\"cdn.example\"}\n", "resolutions"},
+        {"domain,type,value\na.example,A,192.0.2.8\nb.example,A,192.0.2.9\nc.example,MX,mx.example\n", "resolutions"},
+        {"ip_address,last_resolved\n192.0.2.8,2026-01-02\n", "resolutions"},
+    };
+    for (size_t i = 0; i < sizeof asked / sizeof *asked; i++) {
+        taking_run_text(&taking, asked[i][0]);
+        if (taking.item_count > 0 || !taking_refused(&taking, asked[i][1])) fail_msg("not asked: %s", asked[i][0]);
+        assert_true(taking_refused(&taking, "`comity lint --save-layout`"));
+    }
+    static const struct layout plain[] = {
+        {"type,value,cve\nip,192.0.2.8,CVE-2026-1111\n", "2 ipv4:192.0.2.8; "},
+        {"ip,severity,title,reliability\n192.0.2.8,high,Loader,A\n", "2 ipv4:192.0.2.8; "},
+    };
+    layouts_check(plain, sizeof plain / sizeof *plain);
+}
+
 /* An ambiguous table is reported with the option that resolves it, and that option works. */
 static void test_unclear(void **state) {
     (void)state;
@@ -507,15 +555,41 @@ static void test_rows_accounted(void **state) {
     taking.options.marks = NULL;
 }
 
+/* Among dotted words, some end like a domain by chance. */
+static void test_dotted_words(void **state) {
+    (void)state;
+    taking_run_text(&taking,
+                    "c2_ip,step\n192.0.2.1,trap.login.failed\n192.0.2.2,trap.tunnel.data\n192.0.2.3,trap.session.closed\n");
+    assert_true(taking.item_count == 3 && taking.left.size == 0);
+    taking_run_text(&taking, "c2_ip,step\n192.0.2.1,mill.com\n192.0.2.2,first try\n192.0.2.3,trap.session.closed\n");
+    buf_put_u8(&taking.left, 0);
+    assert_non_null(strstr((char *)taking.left.data, "step=domain"));
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(test_whole_rows),     cmocka_unit_test(test_reports),      cmocka_unit_test(test_names_like_domains),
-        cmocka_unit_test(test_names),          cmocka_unit_test(test_languages),    cmocka_unit_test(test_labels_anywhere),
-        cmocka_unit_test(test_words_in_cells), cmocka_unit_test(test_places),       cmocka_unit_test(test_bad_cells),
-        cmocka_unit_test(test_end_unread),     cmocka_unit_test(test_unclear),      cmocka_unit_test(test_fingerprints),
-        cmocka_unit_test(test_markdown),       cmocka_unit_test(test_enumerations), cmocka_unit_test(test_lists_with_code),
-        cmocka_unit_test(test_ad_blockers),    cmocka_unit_test(test_pages),        cmocka_unit_test(test_other_scripts),
+        cmocka_unit_test(test_whole_rows),
+        cmocka_unit_test(test_reports),
+        cmocka_unit_test(test_names_like_domains),
+        cmocka_unit_test(test_names),
+        cmocka_unit_test(test_languages),
+        cmocka_unit_test(test_labels_anywhere),
+        cmocka_unit_test(test_words_in_cells),
+        cmocka_unit_test(test_places),
+        cmocka_unit_test(test_bad_cells),
+        cmocka_unit_test(test_end_unread),
+        cmocka_unit_test(test_unclear),
+        cmocka_unit_test(test_fingerprints),
+        cmocka_unit_test(test_markdown),
+        cmocka_unit_test(test_enumerations),
+        cmocka_unit_test(test_lists_with_code),
+        cmocka_unit_test(test_ad_blockers),
+        cmocka_unit_test(test_pages),
+        cmocka_unit_test(test_other_scripts),
         cmocka_unit_test(test_rows_accounted),
+        cmocka_unit_test(test_expiry_in_any_spelling),
+        cmocka_unit_test(test_scans_and_resolutions_ask),
+        cmocka_unit_test(test_dotted_words),
     };
     return cmocka_run_group_tests_name("table", tests, setup, teardown);
 }
