@@ -24,6 +24,7 @@ struct route {
     struct inflight held;               /* the items of a whole or a dry run, so that one that comes twice is known */
     bool asked;                         /* a question of this client has waited for the outbox already */
     uint64_t awaited, awaited_until_ms; /* the next request waits for the records below this number; 0: none waits */
+    uint64_t key_until_ms;              /* monotonic: its publication waits so long for a new partner's key; 0: it does not */
 };
 
 /* For node/engine/publications/raising.h. */

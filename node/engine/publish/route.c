@@ -2,6 +2,7 @@
 
 #include "node/formats/stix/file_words.h"
 #include "node/control/items_body.h"
+#include "node/engine/ownlog/slots.h"
 #include "node/engine/publish/outbox.h"
 #include "node/engine/publish/publishing.h"
 #include "node/engine/runtime/request_answers.h"
@@ -11,6 +12,8 @@
 
 /* the longest that a client's query waits for the outbox to drain; then it is answered from what is stored */
 #define QUESTION_WAIT_MS 2000
+#define KEY_WAIT_MS      4000
+#define KEY_LOOK_MS      50
 
 /* What an accepted item of a whole does to other versions. The encoded item follows it. */
 struct effect {
@@ -169,7 +172,23 @@ enum err route_commit(struct engine *engine, struct client *client) {
     return err;
 }
 
+/* A new partner's ML-KEM key follows its first link within moments. Without it, each object would be sealed a second time. */
+static bool key_is_near(struct engine *engine, struct route *route) {
+    const uint64_t now_ms = engine_monotonic_ms(engine);
+    bool near = false;
+    for (size_t i = 0; !near && i < gossip_link_count(engine->gossip); i++) {
+        struct gossip_link_view link;
+        gossip_link_view(engine->gossip, i, &link);
+        near = link.open && now_ms < link.since_ms + KEY_WAIT_MS && slots_await_first_kem(engine, link.agency_id);
+    }
+    if (near && route->key_until_ms == 0) route->key_until_ms = now_ms + KEY_WAIT_MS;
+    if (!near || now_ms >= route->key_until_ms) route->key_until_ms = 0;
+    if (route->key_until_ms != 0) engine_wake_at(engine, now_ms + KEY_LOOK_MS);
+    return route->key_until_ms != 0;
+}
+
 bool route_holds(struct engine *engine, struct client *client, const struct request *request) {
+    if (request->type == FRAME_ASK_PUBLISH && key_is_near(engine, &publishing_of(client)->route)) return true;
     struct route *route = &publishing_of(client)->route;
     struct outbox *outbox = outbox_of(engine);
     const bool recalls = request->type == FRAME_ASK_RECALL || request->type == FRAME_ASK_WHOLE_RECALL ||

@@ -25,7 +25,7 @@ enum err route_frame_end(struct engine *engine, struct client *client) MUST_USE;
 /* Stores the items that have waited for this commit. */
 enum err route_commit(struct engine *engine, struct client *client) MUST_USE;
 /* Must this request be put off until the outbox has drained further? A recall waits for the items in the outbox, and so does a
-   command's first query. */
+   command's first query. A publication waits for the key of a partner that has just linked. */
 bool route_holds(struct engine *engine, struct client *client, const struct request *request);
 
 #endif
