@@ -168,7 +168,7 @@ def completed(place):
         (["group", "create", "x", "--history", ""], ["all", "none"]),
         (["group"] + at + ["close", ""], ["nightfall"]),
         (["group"] + at + ["add", "nightfall", ""], ["agency.b"]),
-        (["group", "create", ""], ["--admins", "--dir", "--help", "--hidden", "--history", "--json", "--purpose", "--starts", "--threshold", "--tlp-max", "--until"]),
+        (["group", "create", ""], ["--admins", "--dir", "--help", "--hidden", "--history", "--json", "--own-source", "--purpose", "--starts", "--threshold", "--tlp-max", "--until"]),
         (["token"] + at + ["remove", ""], ["soc"]),
         (["token", "add", "x", "--collections", "all,am"], ["all,amber", "all,amber-strict"]),
         (["publish", "f"] + at + ["--to", ""], ["agency.b", "group:nightfall"]),

@@ -143,7 +143,7 @@ static void pool_open(struct link_pool *pool, struct channel *watched, struct ch
     }
     link_pool_init(pool, 60000, LOG_EVENT_NONE);
     assert_int_equal(link_pool_open(pool, &child), OK);
-    assert_int_equal(pool->count, 1);
+    assert_int_equal(pool->slots.count, 1);
     channel_init(watched, fds[1][1]);
     channel_init(asked, fds[0][1]);
 }
