@@ -123,10 +123,11 @@ static void reporter_add(struct engine *engine, struct reporters *reporters, con
     const struct quarantine_object object = {&view->head, view->author, view->cursor, &view->item};
     const unsigned at = reporter_of(reporters, view->author);
     if (at == MET_MAX || (reporters->counted >> at & 1) || !reports(engine, view, value) ||
-        quarantine_range(engine, &object).reason || twins_published(engine, view))
+        quarantine_range(engine, &object).reason)
         return;
     if (at == reporters->count) reporters->ids[reporters->count++] = get_be64(view->author);
     if (quarantine_of(engine)->passed_on && quarantine_of(engine)->passed_on(engine, view)) return;
+    if (twins_published(engine, view)) return;
     reporters->counted |= 1ull << at;
     reporters->weight += weight_of(engine, view->author);
 }

@@ -254,6 +254,9 @@ def later(place):
     check_equal(held(a, b), {}, "and here")
     result = a("share", kept, "--to", b.name)
     check_equal(list(held(a, b)), [kept[-36:]], "until it is shared", result)
+    with open(os.path.join(a.dir, "policy.yaml"), "w", encoding="utf-8") as file:
+        file.write("version: 1\nmin_sources: 2\nown: {counts_as: 1}\n")
+    check_equal((a("reload").code, blocked(a)), (OK, []), "the two are one source")
     a("correct", kept, "--set", "description=no decoy", "--tlp", "amber", "--reason", "looked again")
     settle([a, b])
     check_equal([(each["tlp"], each["object"]["description"]) for node in (a, b)
