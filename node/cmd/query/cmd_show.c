@@ -8,8 +8,11 @@
 #include "node/dossier/dossier.h"
 #include "node/formats/json/document.h"
 #include "node/formats/stix/subject.h"
+#include "node/base/geo.h"
+#include "node/formats/values/address.h"
 
 #include <inttypes.h>
+#include <stdio.h>
 
 #define LIST_REQUESTS_MAX 64
 
@@ -150,12 +153,30 @@ static enum outcome named_print(struct showing *showing, struct bytes name, stru
     return dossier_print(showing, document_string(choice.first, "id"));
 }
 
+/* Tells people an address's AS number and country, if the operator's files know them. */
+static void place_print(const struct invocation *invocation, struct bytes text) {
+    uint8_t address[ADDRESS_IPV6_BYTES];
+    char why[GEO_WHY_BYTES];
+    struct geo geo = {0};
+    struct buf out = {0};
+    const size_t size = address_ipv4(address, text) ? 4 : address_ipv6(address, text) ? 16 : 0;
+    if (invocation->json || size == 0 || address[size] != 8 * size) return;
+    if (geo_open(&geo, invocation->dir, P_tmpdir, why) != OK) command_fail(invocation, OUTCOME_SUCCESS, "note: %s", why);
+    const struct geo_place place = geo_find(&geo, bytes_of(address, size));
+    if (place.asn != 0) buf_put_format(&out, "Network: AS%" PRIu32 "\n", place.asn);
+    if (place.country[0]) buf_put_format(&out, "Country: %s\n", place.country);
+    if (out.size > 0) command_print_buf(&out);
+    buf_free(&out);
+    geo_close(&geo);
+}
+
 static enum outcome show(struct showing *showing, struct bytes text) {
     if (references_is_id(text)) return dossier_print(showing, text);
     enum outcome outcome =
         client_document(&showing->client, QUESTION(DOSSIER, ask_named, asked_text("value"), text), &showing->value);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     const struct bytes value = bytes_of_buf(&showing->value);
+    place_print(showing->client.invocation, text);
     if (document_number(value, "found") == 0) return named_print(showing, text, bytes_of(NULL, 0));
     /* The typed word is a stored text value, such as a file's name, but may also name a dossier, which is then preferred. */
     if (bytes_equal_text(document_string(value, "kind"), "text")) return named_print(showing, text, value);

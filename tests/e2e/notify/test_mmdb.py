@@ -59,6 +59,8 @@ def routed(place):
                           for row in each["object"]["rows"])
     must(lambda: rows() == [("45.1.2.3", 64511, None), ("46.1.2.3", None, "LI")], 20, "and the member gets what was looked up",
          rows)
+    check_equal([a("show", address).text for address in ("45.9.9.9", "46.9.9.9", "47.9.9.9")],
+                ["Network: AS64511\n", "Country: LI\n", ""], "an address can be asked about")
     result = notify(asn=b"a login page")
     check(result.code == REFUSED and b"asn.mmdb" in result.err + result.out, "a damaged file is named", result)
 

@@ -4,8 +4,21 @@ import { button, toast } from "./forms.js";
 import { badge, distance, el, foreign, section, table, tlp } from "./show.js";
 import { number, t, t_or } from "./words.js";
 
-/** @param {FetchedList[]} lists @param {Page} page */
-export function fetched(lists, page) {
+// What a feed or partner has brought. In a large store the first three counts are estimates.
+/** @param {Worth | undefined} source */
+export function worth(source) {
+  if (!source || source.values + source.seen_here + source.false_here === 0) return "–";
+  const { values, had_alone, had_first, seen_here, false_here, sample } = source;
+  const line = (/** @type {string} */ key, /** @type {number} */ count, rough = false) =>
+    rough && count === 0 ? null : el("p", {}, el("small", {}, rough ? "≈ " : "", t("worth." + key, { count })));
+  return [
+    Object.entries({ values, had_alone, had_first }).map(([key, count]) => line(key, count, sample > 1)),
+    Object.entries({ seen_here, false_here }).map(([key, count]) => line(key, count)),
+  ];
+}
+
+/** @param {{lists: FetchedList[], worth?: (Worth & {name: string})[]}} told @param {Page} page */
+export function fetched({ lists, worth: counts = [] }, page) {
   /** @type {Values} */
   const tones = { current: "good", failing: "bad" };
   const state = (/** @type {FetchedList} */ row) => [
@@ -32,6 +45,7 @@ export function fetched(lists, page) {
       class: "tight",
     },
     { head: t("objects"), cell: (row) => number(row.objects), class: "number" },
+    { head: t("worth"), cell: (row) => worth(counts.find((each) => each.name === row.name)) },
     { head: t("fetched.to"), cell: (row) => [tlp(row.label), " ", row.to === "self" ? t("fetched.self") : foreign(row.to, 80)] },
     retries && {
       head: el("span", { class: "unseen" }, t("agency.actions")),

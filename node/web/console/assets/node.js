@@ -178,7 +178,7 @@ function partners(rows, page) {
 /** Others than operators come here for the policy, or to suspend a partner. @param {Page} page */
 async function running(page) {
   const { signal } = page;
-  const [node, backup, open, { lists }, tokens] = await Promise.all([
+  const [node, backup, open, lists, tokens] = await Promise.all([
     told("node overview", {}, signal),
     told("backup show", {}, signal),
     matters(signal, { limit: 500 }),

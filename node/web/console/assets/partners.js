@@ -2,7 +2,7 @@
 import { may, request, told } from "./act.js";
 import "./agency.js";
 import { ask } from "./ask.js";
-import { fetched } from "./fetched.js";
+import { fetched, worth } from "./fetched.js";
 import { invitations } from "./invite.js";
 import { joining } from "./join.js";
 import { oneway } from "./oneway.js";
@@ -128,6 +128,7 @@ function partner_card(partner, profile, user) {
       [t("partners.phone"), profile?.phone && foreign(profile.phone, 60)],
       [t("partners.email"), profile?.email && foreign(profile.email, 128)],
       [t("partners.reliability"), reliability(partner)],
+      [t("worth"), worth(partner)],
       partner.agreements ? [t("partners.agreements"), list(partner.agreements, agreement)] : null,
       [t("agency.groups"), list(partner.groups, (name) => el("a", { href: address("groups", { name }) }, foreign(name)))],
     ]),
@@ -263,7 +264,7 @@ export async function show(page) {
       ? empty(t("partners.none"), t(invite ? "partners.none.invite" : join ? "partners.none.join" : "partners.none.ask"))
       : el("div", { class: "columns" }, cards, mesh(user.agency, partners)),
     links && oneway(links),
-    sources && fetched(sources.lists, page),
+    sources && fetched(sources, page),
   );
   const states = (/** @type {Partner[]} */ rows) => rows.map((each) => each.agency + each.state).join();
   const look = async () =>

@@ -144,7 +144,15 @@ interface Agreement {
   title: string;
   state: string;
 }
-interface PartnerRow {
+interface Worth {
+  values: number;
+  had_alone: number;
+  had_first: number;
+  seen_here: number;
+  false_here: number;
+  sample: number;
+}
+interface PartnerRow extends Worth {
   agency: string;
   title: string;
   fingerprint: string;
