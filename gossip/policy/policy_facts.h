@@ -147,6 +147,8 @@ struct policy_settings {
     struct policy_names own_identities;   /* by which tools of the own agency sign */
     struct policy_names own_sources;      /* tokens and identities whose values come from a source of their own, */
     struct policy_names own_source_texts; /* namely this one, in the same order */
+    struct policy_names sharing_groups;   /* the UUIDs of MISP's sharing groups, */
+    struct policy_names sharing_names;    /* and the groups that stand for them, in the same order */
     bool confirm_nodes;                   /* nothing is sealed to a partner's new node before an operator has confirmed it */
     struct policy_names tell_sightings;   /* agencies that hear of it when `comity match --tell` meets their indicators */
     struct policy_names trust_rules;      /* agencies whose detection rules need no release */

@@ -197,6 +197,15 @@ static bool on_stale(void *work, struct bytes uuid) {
     return part && part->stale;
 }
 
+static bool on_mapped(void *context, struct bytes uuid) {
+    const struct sharing *work = context;
+    const char *to = command_value(work->invocation, "to");
+    for (size_t i = 0; strncmp(to, "group:", strlen("group:")) == 0 && i < work->policy.sharing_groups.count; i++)
+        if (uuid.size == UUID_CHARS && bytes_begins_any_case(uuid, work->policy.sharing_groups.names[i]))
+            return strcmp(to + strlen("group:"), work->policy.sharing_names.names[i]) == 0;
+    return false;
+}
+
 static void on_restricted(void *context, const char *id, const char *change) {
     struct sharing *work = context;
     const struct part *part = hashtable_find(&work->parts, uuid_key(stixid_uuid(bytes_of_text(id))));
@@ -219,6 +228,7 @@ static enum outcome event_read(struct sharing *work, const uint8_t agency_id[sta
                              .files = command_has(work->invocation, "files"),
                              .context = work,
                              .stale = on_stale,
+                             .mapped = on_mapped,
                              .restricted = on_restricted,
                              .left_out = on_left_out};
     memcpy(twin.agency_id, agency_id, AGENCY_ID_BYTES);

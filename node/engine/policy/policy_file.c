@@ -6,6 +6,7 @@
 #include "node/engine/policy/policy_section.h"
 #include "node/assess/score.h"
 #include "node/formats/values/stixid.h"
+#include "node/formats/text/uuid.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -268,10 +269,10 @@ static const char *identity_problem(const char *text) {
 
 /* Reads one entry of the policy setting `own_sources`: the name of a token or identity, and where it finds its values by itself,
    such as "our DNS sinkhole". It may then publish values that this node also holds under a stricter label. */
-static bool source_read(struct yaml_tree *tree, const struct yaml_node *node, void *record) {
-    struct policy_settings *settings = record;
-    struct policy_names *names = &settings->own_sources, *texts = &settings->own_source_texts;
-    if (names->count == POLICY_NAMES_MAX) return yaml_tree_refuse_key(tree, node, "more than %d sources", POLICY_NAMES_MAX);
+/* An entry of a map from names to texts. */
+static bool pair_read(struct yaml_tree *tree, const struct yaml_node *node, struct policy_names *names, struct policy_names *texts,
+                      const char *what) {
+    if (names->count == POLICY_NAMES_MAX) return yaml_tree_refuse_key(tree, node, "more than %d %s", POLICY_NAMES_MAX, what);
     if (strlen(node->key) >= POLICY_NAME_BYTES)
         return yaml_tree_refuse_key(tree, node, "a name has at most %d bytes", POLICY_NAME_BYTES - 1);
     snprintf(names->names[names->count++], POLICY_NAME_BYTES, "%s", node->key);
@@ -279,14 +280,34 @@ static bool source_read(struct yaml_tree *tree, const struct yaml_node *node, vo
     return yaml_text_good(tree, node, POLICY_NAME_BYTES - 1);
 }
 
+static void pairs_write(struct json_out *json, const struct policy_names *names, const struct policy_names *texts) {
+    json_out_object(json);
+    for (size_t i = 0; i < names->count; i++) json_out_keys(json, KEY(names->names[i], texts->names[i]));
+    json_out_object_end(json);
+}
+
+static bool source_read(struct yaml_tree *tree, const struct yaml_node *node, void *record) {
+    struct policy_settings *settings = record;
+    return pair_read(tree, node, &settings->own_sources, &settings->own_source_texts, "sources");
+}
+
 static void sources_write(struct json_out *json, const void *record, bool yaml) {
     const struct policy_settings *settings = record;
     (void)yaml;
-    json_out_object(json);
-    for (size_t i = 0; i < settings->own_sources.count; i++) {
-        json_out_keys(json, KEY(settings->own_sources.names[i], settings->own_source_texts.names[i]));
-    }
-    json_out_object_end(json);
+    pairs_write(json, &settings->own_sources, &settings->own_source_texts);
+}
+
+static bool sharing_read(struct yaml_tree *tree, const struct yaml_node *node, void *record) {
+    struct policy_settings *settings = record;
+    if (!uuid_valid(bytes_of_text(node->key)))
+        return yaml_tree_refuse_key(tree, node, "give the sharing group's UUID: its name or number may mean another one elsewhere");
+    return pair_read(tree, node, &settings->sharing_groups, &settings->sharing_names, "sharing groups");
+}
+
+static void sharing_write(struct json_out *json, const void *record, bool yaml) {
+    const struct policy_settings *settings = record;
+    (void)yaml;
+    pairs_write(json, &settings->sharing_groups, &settings->sharing_names);
 }
 
 /* If the file has a list of purposes, every purpose declared for an agency must be in that list. */
@@ -345,6 +366,7 @@ YAML_TABLE(
         NAMES("catalogues", catalogues, .problem = identity_problem, .such = POLICY_MITRE),
         NAMES("own_identities", own_identities, .problem = identity_problem, .such = POLICY_MITRE),
         SPREAD("own_sources", .read = source_read, .each = YAML_MAP, .write = sources_write),
+        SPREAD("misp_sharing_groups", .read = sharing_read, .each = YAML_MAP, .write = sharing_write),
         TABLE("never_block", warninglists, never_block_table),
         TABLE("score", score, score_table, .said_at = offsetof(record, score.given), .defaults = &score_defaults),
         TABLE("source_errors", errors, errors_table, .said_at = offsetof(record, errors.given), .defaults = &errors_defaults),

@@ -268,6 +268,11 @@ enum err policy_take_back(struct policy_settings *now, const struct policy_setti
         now->own_sources = before->own_sources;
         now->own_source_texts = before->own_source_texts;
     }
+    if (memcmp(&before->sharing_groups, &after->sharing_groups, sizeof now->sharing_groups) != 0 ||
+        memcmp(&before->sharing_names, &after->sharing_names, sizeof now->sharing_names) != 0) {
+        now->sharing_groups = before->sharing_groups;
+        now->sharing_names = before->sharing_names;
+    }
     return err;
 }
 

@@ -57,6 +57,7 @@ static bool is_asked(const struct making *work, uint32_t thing, enum misp_form f
     return asked;
 }
 
+/* A sharing group that the recipients stand for counts as a community: TLP:AMBER at least. */
 static bool may_go(struct making *work, uint32_t thing, enum misp_form form) {
     const struct misp_twin *twin = work->twin;
     const struct bytes distribution = scalar(work, thing, "distribution");
@@ -65,7 +66,12 @@ static bool may_go(struct making *work, uint32_t thing, enum misp_form form) {
                                      bytes_equal_text(jsontree_at(&work->tree, published)->text, "0"));
     enum tlp least = TLP_NONE;
     char id[MISP_ID_BYTES];
-    const bool closed = misp_distribution_bar(distribution, &least) != NULL;
+    bool closed = misp_distribution_bar(distribution, &least) != NULL;
+    if (bytes_equal_text(distribution, "4") &&
+        twin->mapped(twin->context, scalar(work, member(work, thing, "SharingGroup"), "uuid"))) {
+        work->tree.nodes[member(work, thing, "distribution")].text = bytes_of_text("1");
+        closed = false;
+    }
     if (!closed && !draft) return true;
     misp_id(id, form, scalar(work, thing, "uuid"));
     if (closed && is_asked(work, thing, form)) twin->restricted(twin->context, id, "distribution=1");

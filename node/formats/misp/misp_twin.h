@@ -13,6 +13,7 @@ struct misp_twin {
     bool texts, files; /* they go too */
     void *context;
     bool (*stale)(void *context, struct bytes attribute_uuid); /* then it goes as an observation */
+    bool (*mapped)(void *context, struct bytes sharing_group); /* do the recipients stand for the sharing group with this UUID? */
     /* `id` is of a part that may not go, and which `change` releases, as in "distribution=1". */
     void (*restricted)(void *context, const char *id, const char *change);
     void (*left_out)(void *context, const char *reason, uint64_t count);

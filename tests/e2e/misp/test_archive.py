@@ -266,6 +266,29 @@ def later(place):
 
 @story
 @virtual
+def mapped(place):
+    """A sharing group's part goes to the group that the policy names for it, and to no other recipient."""
+    a, b = place.mesh("agency.a", "agency.b")
+    for name in ("utilities", "harbours"):
+        a("group", "create", name)
+        a("group", "add", name, b.name)
+        must(lambda name=name: b("group", "join", name).code == OK, 30, "the partner joins")
+    settle([a, b])
+    keep(a, incident())
+    shift = "indicator--" + named("shift.example")
+    check_equal(a("share", shift, "--to", "group:utilities").code, REFUSED, "the part stays")
+    with open(os.path.join(a.dir, "policy.yaml"), "w", encoding="utf-8") as file:
+        file.write("version: 1\nmisp_sharing_groups:\n  %s: utilities\n" % named("water"))
+    check_equal(a("reload").code, OK, "the policy maps its sharing group")
+    check_equal([a("share", shift, "--to", to).code for to in ("group:harbours", b.name, "group:utilities+" + b.name)],
+                [REFUSED] * 3,
+                "others still do not get it")
+    result = a("share", shift, "--to", "group:utilities")
+    check_equal(held(a, b), {named("shift.example"): ("indicator", "TLP:AMBER")}, "that group does", result)
+
+
+@story
+@virtual
 def subjects(place):
     """A galaxy's synonyms lead to tagged events, and a CVE number to those that have it."""
     a = place.alone("agency.a")
