@@ -100,7 +100,7 @@ static const struct example examples[] = {
     {"See how many hosts of a report each member would get", "notify scan.csv --to group:nightfall --dry-run"},
     {"List the reported hosts that nobody has handled yet", "notify rows --state open"},
     {"Write private tags on a value", "tag evil.example lockbit owner=anna"},
-    {"Mark all of a partner's objects as reviewed", "tag --filter 'author = bank.example' reviewed"},
+    {"Mark all of a partner's objects as reviewed", "tag --filter 'author = police.example' reviewed"},
     {"Tell the author that an indicator was seen here", "sighting evil.example --seen --count 3"},
     {"Ask the author whether an object may be passed on",
      "permission ask botnet.example --to court.example --reason 'for the warrant'"},

@@ -83,7 +83,7 @@ def outer_labels(place):
              ("a.zip", lambda value: zipped({"домены.txt": value, "LIESMICH.txt": "TLP:AMBER"}), "AMBER", "liesmich.txt"),
              ("a.zip", beside("ПРОЧТИ.md", "# TLP:RED\nТекст"), "RED", "the read-me"),
              ("a.zip", beside("TLP-RED", ""), "RED", "the name"),
-             ("a.zip", beside("report TLP-RED.pdf", "%PDF-1.4"), "GREEN", ""),
+             ("a.zip", beside("report TLP-RED.pdf", "%PDF-1.4"), "RED", "the name"),
              ("a.zip", beside("README", LEGEND), "GREEN", ""),
              ("a.zip", beside("README.pdf", "%PDF-1.4"), "GREEN", '"readme.pdf" is no text')]
     cases += [("a.zip", beside("README.txt", "Grüße\r\nTLP:RED\r\n".encode(coding)), "RED", 'the read-me "readme.txt"')

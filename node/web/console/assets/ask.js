@@ -31,8 +31,19 @@ export async function ask(name, fields = {}, signal = undefined) {
   }
 }
 
-/** @param {string} name @param {Fields} fields @param {AbortSignal} [signal] */
+// A change of credentials gives the session a new cookie. A question that crosses it with the old one is asked again.
+/** @type {Promise<unknown> | null} */
+let renewal = null,
+  renewals = 0;
+/** @template T @param {Promise<T>} change */
+export function renewing(change) {
+  renewal = change.then(() => renewals++).catch(() => {});
+  return change;
+}
+
+/** @param {string} name @param {Fields} fields @param {AbortSignal} [signal] @returns {Promise<any>} */
 async function once(name, fields, signal) {
+  const known = renewals;
   let response;
   if (name !== "self") early = null; // it may have been a login
   try {
@@ -51,6 +62,8 @@ async function once(name, fields, signal) {
   }
   const answer = await response.json().catch(() => ({}));
   if (response.ok) return answer;
+  if (response.status === 401 && !("passphrase" in fields)) await renewal;
+  if (response.status === 401 && renewals !== known) return once(name, fields, signal);
   if (response.status === 401) events.dispatchEvent(new Event("ended"));
   // The catalogues are not imported above, for the first question does not wait for them.
   const { refusal_text } = await import("./words.js");

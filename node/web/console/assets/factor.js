@@ -1,6 +1,6 @@
 // factor: the second factor. Dialogs that set up one-time codes and ask for a fresh one, and the way to the agency's provider.
 import { explained, handover, patient, qr } from "./agency.js";
-import { ask, asker, self } from "./ask.js";
+import { ask, asker, renewing, self } from "./ask.js";
 import { dialog, field } from "./forms.js";
 import { el, sure } from "./show.js";
 import { t } from "./words.js";
@@ -44,7 +44,7 @@ const code_dialog = (note) =>
 
 /** Changes a credential. A user who has codes is first asked for one, unless the last is fresh. @param {string} name */
 export async function credentials_change(name, /** @type {Fields} */ fields) {
-  const change = () => explained("credentials", patient(name, fields));
+  const change = () => explained("credentials", renewing(patient(name, fields)));
   await change().catch(async (error) => {
     if (error.reason !== "ERR_UNCONFIRMED" || !(await code_dialog(t("factor.former")))) throw error;
     await change();
