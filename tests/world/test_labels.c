@@ -6,7 +6,6 @@
 #include "tests/world/helpers/askers.h"
 #include "node/engine/objects/sighting_row.h"
 #include "node/engine/policy/groups.h"
-#include "node/engine/publish/addressing.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/exchange/dialogue.h"
 #include "tests/world/parts.h"
@@ -48,8 +47,7 @@ static const char *token_posts(struct asker *token, const char *id) {
     return (const char *)answer.data;
 }
 
-/* A token replaces its agency's objects up to its label and in its groups, even if it may read none, and no others. It
-   must be allowed to publish to each agency that loses the object. */
+/* A TAXII token replaces only what it has posted itself, whatever it may read and whomever it may reach. */
 static void test_token_displaces_nothing(void **state) {
     (void)state;
     struct world *world = world_open(3, 1);
@@ -62,22 +60,13 @@ static void test_token_displaces_nothing(void **state) {
     world_publish(world, A, values[0], "amber", "b");
     world_publish(world, A, values[1], "green", "group:nightfall");
     world_publish(world, A, values[2], "green", "b");
-    world_must(world, A, "token add narrow --max-label green --collections green --write --publish-to c");
-    asker_of_token(&token, world, A, "narrow");
-    id_of(id, world, A, values[2]);
-    assert_non_null(strstr(token_posts(&token, id), ADDRESSING_REASON));
-    world_run(world, 10 * SECOND);
-    assert_true(world_finds(world, A, values[2]) && world_finds(world, B, values[2]));
-    asker_close(&token);
     world_must(world, A, "token add tool --max-label green --collections green --write --publish-to b,c");
     asker_of_token(&token, world, A, "tool");
     for (size_t i = 0; i < 3; i++) {
-        const bool kept = i < 2;
         id_of(id, world, A, values[i]);
-        assert_int_equal(strstr(token_posts(&token, id), "id.taken") != NULL, kept);
+        assert_non_null(strstr(token_posts(&token, id), i < 2 ? "id.taken" : "only what it alone has posted"));
         world_run(world, 10 * SECOND);
-        assert_int_equal(world_finds(world, A, values[i]), kept);
-        assert_int_equal(world_finds(world, B, values[i]), kept);
+        assert_true(world_finds(world, A, values[i]) && world_finds(world, B, values[i]));
     }
     asker_close(&token);
     world_close(world);

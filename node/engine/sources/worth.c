@@ -16,7 +16,12 @@ void worth_begin(struct engine *engine, struct worth_tally *tally) {
     memset(tally->counts, 0, sizeof tally->counts);
     hashtable_clear(&tally->observed);
     hashtable_clear(&tally->counted);
-    for (size_t i = 0; retro && i < retro->seen.count; i++) (void)!hashtable_note(&tally->observed, retro->seen.rows[i].mark);
+    for (size_t i = 0; retro && i < retro->seen.count; i++) {
+        struct retro_seen seen;
+        if (!retro_seen_read(&seen, records_at(&retro->seen, i))) continue;
+        (void)!hashtable_note(&tally->observed, retro->seen.rows[i].mark);
+        (void)!hashtable_note(&tally->observed, hashtable_hash(seen.value));
+    }
 }
 
 void worth_free(struct worth_tally *tally) {
@@ -30,24 +35,50 @@ static bool has_value(const struct item *item, struct observable value) {
     return false;
 }
 
-/* Counts the value once for each source that reports it. The count is as secret as the stricter of the two objects. */
+/* Another version of the indicator may have met the logs with another value. */
+static bool was_observed(const struct worth_tally *tally, struct observable value) {
+    struct buf text = {0};
+    observable_text(&text, value);
+    const bool observed = hashtable_find(&tally->observed, hashtable_hash(bytes_of_buf(&text))) != NULL;
+    buf_free(&text);
+    return observed;
+}
+
+struct counted {
+    uint64_t key;
+    unsigned above; /* the level at which it counts, plus 1 */
+};
+
+/* Moves what is counted to this level, unless it counts at this one or a lower one already. `before`: its earlier `above`. */
+static bool count_lowers(struct worth_tally *tally, uint64_t key, unsigned level, unsigned *before) {
+    struct counted *counted = hashtable_put(&tally->counted, sizeof *counted, key);
+    if (!counted || (counted->above != 0 && counted->above <= level + 1)) return false;
+    *before = counted->above;
+    counted->above = level + 1;
+    return true;
+}
+
+/* Counts the value once for each source that reports it. The count is as secret as the stricter of the two objects, in the least
+   secret such pair. */
 static void value_count(struct engine *engine, struct worth_tally *tally, struct observable value, unsigned level, bool wrong) {
     struct walk walk = {.engine = engine, .depth = WALK_OBJECTS};
     struct object_view view;
     const uint64_t key = hashtable_hash(value.value) + wrong;
-    if (hashtable_note(&tally->counted, key) != OK) return;
+    unsigned before;
+    if (!count_lowers(tally, key, level, &before)) return;
     walk_find(&walk, value);
     while (walk_next(&walk, &view)) {
         if (!bytes_equal_text(view.item.type, "indicator") || !has_value(&view.item, value) || view.item.revoked ||
             sources_harmless(&view.item) || twins_is_later(engine, &view))
             continue;
         const uint32_t source = sources_number(engine, view.author);
+        const unsigned own = sources_level_of(engine, &view), both = MAX(level, own);
         if (source == UINT32_MAX ||
-            hashtable_note(&tally->counted, key ^ hashtable_hash(bytes_of(view.author, AGENCY_ID_BYTES))) != OK)
+            !count_lowers(tally, key ^ hashtable_hash(bytes_of(view.author, AGENCY_ID_BYTES)), both, &before))
             continue;
-        const unsigned own = sources_level_of(engine, &view);
-        struct worth_count *count = &tally->counts[source][MAX(level, own)];
-        ++*(wrong ? &count->wrong : &count->seen);
+        struct worth_count *counts = tally->counts[source];
+        if (before != 0) --*(wrong ? &counts[before - 1].wrong : &counts[before - 1].seen);
+        ++*(wrong ? &counts[both].wrong : &counts[both].seen);
     }
     if (walk_end(&walk) != OK) engine_notice(engine, "the sources of a sighted value cannot be read");
 }
@@ -56,12 +87,12 @@ void worth_hear(struct engine *engine, struct worth_tally *tally, const struct o
     const struct item *item = &view->item;
     const uint32_t source = sources_number(engine, view->author);
     const unsigned kinds = sighted ? sighting_own_kinds(engine, view) : 0;
-    const bool seen = (kinds >> SIGHTING_SEEN & 1) ||
-                      (tally->observed.count > 0 && hashtable_find(&tally->observed, store_id_mark(engine->store, item->id)));
+    const bool met = tally->observed.count > 0 && hashtable_find(&tally->observed, store_id_mark(engine->store, item->id));
     if (source != UINT32_MAX && tally->counts[source][level].began == 0) tally->counts[source][level].began = view->cursor;
-    for (size_t i = 0; (seen || kinds != 0) && i < item->observable_count; i++) {
+    for (size_t i = 0; (met || kinds != 0) && i < item->observable_count; i++) {
         if (observable_doubles(item, i)) continue;
-        if (seen) value_count(engine, tally, item->observables[i], level, false);
+        if ((kinds >> SIGHTING_SEEN & 1) || (met && was_observed(tally, item->observables[i])))
+            value_count(engine, tally, item->observables[i], level, false);
         if (kinds >> SIGHTING_FALSE_POSITIVE & 1) value_count(engine, tally, item->observables[i], level, true);
     }
 }
