@@ -15,7 +15,7 @@
 
 #define SIZE (3u * 256 * 1024 + 77)
 
-static const struct command optionless = {0};
+static const struct command optionless = {.name = "publish", 0};
 static const struct invocation plain = {.command = &optionless, .dir = "/tmp"};
 
 static uint8_t content[SIZE];

@@ -2,6 +2,7 @@
 #define _GNU_SOURCE /* getline, strcasestr */
 #include "node/formats/values/logscan.h"
 #include "node/formats/values/observable.h"
+#include "node/formats/values/search_key.h"
 
 #include <glob.h>
 #include <setjmp.h>
@@ -62,7 +63,10 @@ static void on_found(void *context, struct bytes text, struct observable held, e
     bool explained = false;
     (void)text;
     for (size_t i = 0; i < SIGN_COUNT; i++) {
-        if (!line->wanted[i] || held.kind != values[i].kind || !bytes_equal(held.value, values[i].value)) continue;
+        uint8_t room[ITEM_VALUE_BYTES_MAX];
+        /* The set has each value with its search key, by which the node finds it too. */
+        const bool same = bytes_equal(held.value, values[i].value) || bytes_equal(held.value, search_key_of(values[i], room).value);
+        if (!line->wanted[i] || held.kind != values[i].kind || !same) continue;
         line->found[i] |= doubt == signs[i].doubt;
         explained |= doubt == signs[i].doubt || signs[i].doubt == LOGSCAN_SURE;
     }
