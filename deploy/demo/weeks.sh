@@ -18,6 +18,7 @@ later() { # hours ago
 report() {
     local to=(--to "$3")
     [ "$3" != all ] || to=(--to-all)
+    [ -z "${own_source:-}" ] || to+=(--own-source "$own_source")
     act "$1" publish - --tlp "$2" "${to[@]}" --title "$4" --summary "$5" < <(printf '%s\n' "${@:6}")
 }
 seen() { # agency, value...
@@ -102,7 +103,8 @@ nightfall >"$work/nightfall.json" || fail "the report on Nightfall"
 act $B publish "$work/nightfall.json" --tlp amber --to "$A,$C" --title "Nightfall: a second wave against energy suppliers" \
     --summary "Since Monday, **Grey Heron** has sent links to copies of two suppliers' login pages. They install the loader \
 Reedbed; one victim found the wiper Mudflat three days later."
-report $C green all "Pages that copy the portal of $A" "They ask constituents to renew a certificate." \
+# The police have told the ministry of another page on that portal, under TLP:AMBER.
+own_source="mails to our staff" report $C green all "Pages that copy the portal of $A" "They ask constituents to renew a certificate." \
     https://portal.north.example/renew.html cert-renewal.example north-portal.example north-{login,renew}.pages.example
 report $A green all "Servers of the loader Reedbed" "From our analysis of two samples." reedbed-{a,b,c,d,e}.example
 report $A amber "$B,$C" "Suspected relay hosts" "Not confirmed yet." relay-{1..3}.example

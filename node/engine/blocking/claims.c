@@ -5,6 +5,8 @@
 #include "node/engine/objects/versions.h"
 #include "node/engine/objects/walk.h"
 #include "node/engine/owed/owed.h"
+#include "node/engine/policy/kept.h"
+#include "node/formats/misp/misp_archive.h"
 #include "node/engine/recall/recalls.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/stix/web_facts.h"
@@ -16,7 +18,7 @@
 #define ROWS_BYTES_MAX (4 * 1024 * 1024)
 
 SCHEMA(claim_row, UINT(cursor), BIN(page), UINT(tlp, 0, TLP_RED), BOOL(passed_on), UINT(modified_ms), UINT(valid_until_ms),
-       UINT(from_ms), UINT(until_ms), BIN(id, 0, ITEM_ID_BYTES_MAX), BIN(marks), BIN(values));
+       UINT(from_ms), UINT(until_ms), UINT(dated_ms), BIN(id, 0, ITEM_ID_BYTES_MAX), BIN(marks), BIN(values));
 SCHEMA_OF(claim_page, page_head, FIXED(node_id), FIXED(agency_id), UINT(seq), UINT(arrived_ms), UINT(cursor), UINT(item_first),
           FIXED(rank.node_id), UINT(rank.seq), UINT(rank.written_ms));
 
@@ -40,6 +42,7 @@ void claim_read(struct claim *out, const struct item *item) {
     struct web_facts facts;
     out->from_ms = 0;
     out->until_ms = 0;
+    out->dated_ms = list_set(kept_list(item)) && misp_archive_has(item) ? misp_archive_date_ms(item) : 0;
     out->text = claim_possible(item) ? VERDICT_UNSOUND : VERDICT_MENTIONED;
     if (!reader) reader = web_facts_new();
     if (!claim_possible(item) || !reader || web_facts_read(reader, item, &facts) != OK) {
@@ -95,6 +98,7 @@ static void row_put(struct claims *claims, const struct object_view *view, const
                                                        .valid_until_ms = item->valid_until_ms,
                                                        .from_ms = claims->claim.from_ms,
                                                        .until_ms = claims->claim.until_ms,
+                                                       .dated_ms = claims->claim.dated_ms,
                                                        .id = item->id,
                                                        .marks = item->marks,
                                                        .values = bytes_of_buf(&claims->copy)});
@@ -190,6 +194,7 @@ static void row_take(struct claims *claims, const struct claim_row *row) {
     }
     claims->claim.from_ms = row->from_ms;
     claims->claim.until_ms = row->until_ms;
+    claims->claim.dated_ms = row->dated_ms;
     claims->passed_on = row->passed_on;
 }
 

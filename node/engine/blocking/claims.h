@@ -11,7 +11,7 @@
 
 /* version of the stored summaries of indicators; summaries of another version are rebuilt, so raise it when the results of
    claim_read change */
-#define CLAIMS_VERSION 3
+#define CLAIMS_VERSION 4
 /* flag in claim.says: the indicator calls the value benign or revokes it, which may cancel other reports of that value */
 #define CLAIM_OVERRULES 0x80
 
@@ -20,6 +20,7 @@ struct claim {
        (verdict_of_text) */
     enum verdict_reason text;
     uint64_t from_ms, until_ms; /* the period in which the indicator is valid; until_ms 0: it has no end */
+    uint64_t dated_ms;          /* the own date of a kept attribute of a MISP archive; 0: it is none */
     /* what the indicator says about each of its values: an enum verdict_reason, possibly with the flag CLAIM_OVERRULES */
     uint8_t says[ITEM_OBSERVABLES_MAX];
 };
@@ -44,7 +45,7 @@ struct claim_row {
     struct bytes page;
     enum tlp tlp;
     bool passed_on; /* another agency re-shared the indicator, so its page has to be read to check the author's proof */
-    uint64_t modified_ms, valid_until_ms, from_ms, until_ms;
+    uint64_t modified_ms, valid_until_ms, from_ms, until_ms, dated_ms;
     struct bytes id, marks;
     /* the indicator's values, each as kind (1 byte), what the indicator says about it (1 byte, as in claim.says), length (2 bytes)
        and value */

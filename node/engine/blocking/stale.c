@@ -7,7 +7,6 @@
 #include "node/engine/policy/kept.h"
 #include "node/engine/runtime/carried.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/formats/misp/misp_archive.h"
 #include "node/formats/values/own_list.h"
 
 unsigned stale_days(const struct policy_settings *policy, enum observable_kind kind) {
@@ -29,17 +28,11 @@ static unsigned days_least(const struct engine *engine) {
 static uint64_t today(const struct engine *engine) { return engine_wall_ms(engine) / DAY_MS; }
 static bool over(const struct engine *engine, uint64_t since_ms, unsigned days) { return since_ms / DAY_MS + days < today(engine); }
 
-/* An archive arrives on one day, and is as old as its own dates say. 0: the object is no attribute of it. */
-static uint64_t archive_date_ms(const struct engine *engine, const struct object_view *view) {
-    if (!list_is_author(view->author) || !misp_archive_has(&view->item)) return 0;
-    return own_list_is(kept_list(&view->item), engine->agency_id) ? misp_archive_date_ms(&view->item) : 0;
-}
-
-bool stale_is(struct engine *engine, const struct object_view *view, enum observable_kind kind) {
+bool stale_is(struct engine *engine, const struct object_view *view, uint64_t dated_ms, enum observable_kind kind) {
     const unsigned days = stale_days(&engine->policy, kind);
     if (days == 0) return false;
-    const uint64_t dated_ms = archive_date_ms(engine, view);
-    if (dated_ms != 0) return over(engine, dated_ms, days);
+    /* An archive arrives on one day, and is as old as its own dates say. */
+    if (dated_ms != 0 && own_list_is(kept_list(&view->item), engine->agency_id)) return over(engine, dated_ms, days);
     if (!over(engine, view->head.arrived_ms, days)) return false;
     if (!engine->policy.stale.given && list_note_in_edition(engine, &view->head)) return false;
     return !stale_of(engine)->renewed_ms || over(engine, stale_of(engine)->renewed_ms(engine, view), days);

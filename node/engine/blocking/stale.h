@@ -25,8 +25,8 @@ MODULE_STATE(stale);
 struct policy_settings;
 /* After how many days a value of this kind goes stale; 0: never. */
 unsigned stale_days(const struct policy_settings *policy, enum observable_kind kind);
-/* Is this object too old to block a value of this kind, if it has no end date? */
-bool stale_is(struct engine *engine, const struct object_view *view, enum observable_kind kind);
+/* Is this object too old to block a value of this kind, if it has no end date? `dated_ms`: as in its claim. */
+bool stale_is(struct engine *engine, const struct object_view *view, uint64_t dated_ms, enum observable_kind kind);
 /* An item of this block is being renewed. `before_ms`: its last renewal so far; 0: none. */
 void stale_renewed(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq, uint64_t before_ms);
 /* Appends all that decides which reports are stale today; nothing if none can be. */

@@ -201,8 +201,13 @@ static enum verdict_reason rule_reason(const char *rule) {
 
 static bool is_stale(struct verdict_reader *reader, const struct report *report, struct observable value) {
     struct claim read;
-    if (report->view->item.valid_until_ms != 0 || !stale_is(reader->engine, report->view, value.kind)) return false;
-    if (!report->claim) claim_read(&read, &report->view->item);
+    const struct item *item = &report->view->item;
+    const bool reads = !report->claim && list_is_author(report->view->author); /* only a kept object has a date of its own */
+    if (item->valid_until_ms != 0) return false;
+    if (reads) claim_read(&read, item);
+    const uint64_t dated_ms = report->claim ? report->claim->dated_ms : reads ? read.dated_ms : 0;
+    if (!stale_is(reader->engine, report->view, dated_ms, value.kind)) return false;
+    if (!report->claim && !reads) claim_read(&read, item);
     return (report->claim ? report->claim->until_ms : read.until_ms) == 0;
 }
 

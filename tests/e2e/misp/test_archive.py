@@ -336,6 +336,11 @@ def tools(place):
     post(values=["confided.example"])
     post(objects=[indicator("other.example", id="indicator--" + named("inside.example"), modified="2090-01-01T00:00:00.000Z")])
     check_equal(blocked(a, "--tlp-max", "green"), ["dropper.example"], "but no partner's secret, and no version of a closed part")
+    keep(a, event("old", [attribute("ip-dst", "80.92.65.7", age=100), attribute("ip-dst", "80.92.65.8")]))
+    firewall = Web(a, "edge", token(a, "edge"))
+    listed = firewall("/lists/ipv4.txt").body.decode()
+    check("80.92.65.8" in listed and "80.92.65.7" not in listed, "a firewall's list has no old value of the archive", listed)
+    check_equal(firewall("/lists/ipv4.txt", {"filter": "private = reviewed"}).status, 403, "and selects by no private tag")
     check_equal(post(values=["wider.example"], to=[b.name]).status, 403, "the token reaches no partner")
 
 

@@ -11,8 +11,8 @@ import { ruled, t } from "./words.js";
 const PAUSE_MS = 300; // after the last change, before the node is asked
 const FILTER_FROM = 12; // so many partners get a search field
 
-/** @param {Reachable} partners @param {string[]} chosen */
-function recipients_choice(partners, chosen) {
+/** @param {Reachable} partners @param {string[]} chosen @param {boolean} keeps may it stay with this agency alone? */
+function recipients_choice(partners, chosen, keeps) {
   /** @param {string} value @param {...Content} text */
   const box = (value, ...text) => check(text, { name: "to", value, checked: chosen.includes(value) });
   const agencies = partners.agencies.map((each) =>
@@ -32,9 +32,8 @@ function recipients_choice(partners, chosen) {
     { class: "recipients" },
     el("legend", {}, t("sending.recipients")),
     boxes.length >= FILTER_FROM ? el("input", { type: "search", "aria-label": t("sending.find"), oninput: narrow }) : null,
-    boxes.length === 0
-      ? empty(t("sending.no.partner"))
-      : el("div", {}, agencies.length > 1 ? box("all", t("sending.all")) : null, boxes),
+    boxes.length === 0 ? empty(t("sending.no.partner")) : null,
+    el("div", {}, agencies.length > 1 ? box("all", t("sending.all")) : null, boxes, keeps && box("self", t("sending.self"))),
   );
 }
 
@@ -86,7 +85,7 @@ function questions() {
  * @property {AbortSignal} signal
  * @property {string[]} [to] recipients that are chosen at first
  * @property {string} [label]
- * @property {string} [text] of the button
+ * @property {string} [text] of the button, for an alert or an answer; those are only for partners
  */
 
 /** Call `changed` whenever the content changes. @param {Plan} plan */
@@ -96,7 +95,7 @@ export async function sending(plan) {
     status = el("div", { role: "status", class: "outcome" }),
     send = el("button", { class: "main", disabled: true }, plan.text ?? t("sending.send"));
   const asked = questions();
-  const choices = [label_choice(plan.label), recipients_choice(partners, plan.to ?? []), conditions()];
+  const choices = [label_choice(plan.label), recipients_choice(partners, plan.to ?? [], !plan.text), conditions()];
   const node = el(
     "form",
     { class: "fields sending", method: "post" },
@@ -127,7 +126,7 @@ export async function sending(plan) {
     if ((await plan.checked?.(answer, signal)) === true) return dry_run(signal);
     /** @type {PlannedReach[]} */
     const answers = [];
-    for (const kind of answer?.kinds ?? []) {
+    for (const kind of fields?.to === "self" ? [] : (answer?.kinds ?? [])) {
       const tlp = ["TLP:CLEAR", "TLP:GREEN", "TLP:AMBER", "TLP:AMBER+STRICT", "TLP:RED"].indexOf(kind.tlp) + 1;
       const body = { recipients: sure(fields).to, tlp, type: kind.type, marks: { hex: kind.marks } };
       if (tlp > 0) answers.push(await told("reach planned", body, signal));
