@@ -39,7 +39,7 @@ def triage(place):
     settle([node, bank])
     page = Browser()
     try:
-        page.enter(node, "anna", "analyst", "--may", "tags")
+        page.enter(node, "anna", "analyst", "--may", "act,tags")
         page.go("Feed")
         page.click("Not reviewed")
         must(lambda: len(page.texts(TITLES)) == 4 and "private" in page.driver.current_url, 20, "all four are new", page.text)
@@ -63,6 +63,13 @@ def triage(place):
         must(lambda: page.texts(".detail .tags a") == ["actor=<b>Mole</b>"], 20, "the object shows its tag as text", page.text)
         page.all(".detail .tags .badge button")[0].click()
         must(lambda: len(tags(node)) == 5, 20, "it is removed again")
+        page.go("Share")
+        page.fill("Values", "kept.example")
+        page.click("This agency alone", ".recipients")
+        must(lambda: page.all(".sending button.main:enabled"), 20, "a value can be kept for the agency", page.text)[0].click()
+        must(lambda: node("search", "kept.example", "--json").values, 20, "it is stored", page.text)
+        page.sees("kept.example")
+        check_equal(node("search", "kept.example", "--json").value["author"], "list:own", "in the list own")
         check_equal(page.wrong(), [], "the browser has nothing to complain about")
     finally:
         page.close()

@@ -41,7 +41,7 @@ export function renewing(change) {
   return change;
 }
 
-/** @param {string} name @param {Fields} fields @param {AbortSignal} [signal] @returns {Promise<any>} */
+/** @param {string} name @param {Fields} fields @param {AbortSignal} [signal] @returns {Promise<never>} */
 async function once(name, fields, signal) {
   const known = renewals;
   let response;
@@ -61,7 +61,7 @@ async function once(name, fields, signal) {
     throw new Refused(0, { error: "OFFLINE", text: "" });
   }
   const answer = await response.json().catch(() => ({}));
-  if (response.ok) return answer;
+  if (response.ok) return /** @type {never} */ (answer);
   if (response.status === 401 && !("passphrase" in fields)) await renewal;
   if (response.status === 401 && renewals !== known) return once(name, fields, signal);
   if (response.status === 401) events.dispatchEvent(new Event("ended"));
