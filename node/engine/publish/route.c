@@ -176,7 +176,7 @@ enum err route_commit(struct engine *engine, struct client *client) {
 static bool key_is_near(struct engine *engine, struct route *route) {
     const uint64_t now_ms = engine_monotonic_ms(engine);
     bool near = false;
-    for (size_t i = 0; !near && i < gossip_link_count(engine->gossip); i++) {
+    for (size_t i = 0; engine->gossip && !near && i < gossip_link_count(engine->gossip); i++) {
         struct gossip_link_view link;
         gossip_link_view(engine->gossip, i, &link);
         near = link.open && now_ms < link.since_ms + KEY_WAIT_MS && slots_await_first_kem(engine, link.agency_id);
