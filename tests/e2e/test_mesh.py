@@ -13,7 +13,7 @@ import subprocess
 import sys
 import time
 
-from lib import BUILD, RELAY, check, check_equal, feed_id, main, must, note, story, wait_until, _die_with_parent
+from lib import BUILD, RELAY, check, check_equal, feed_id, main, must, note, settle, story, wait_until, _die_with_parent
 
 TRICKLE = os.path.join(BUILD, "tests", "e2e", "trickle")
 FULL = os.environ.get("COMITY_MESH_FULL") == "1"
@@ -55,6 +55,7 @@ class Mesh:
         place.start(*self.nodes, link=False)
         self.entries = 0  # BLOCK entries; an author's epochs and prekeys come on top
         self.authors = set()
+        self.surplus = {}  # by node: the copies that it made for readers whose keys it did not know yet
 
     def linked(self, *nodes):
         nodes = nodes or self.nodes
@@ -93,14 +94,17 @@ class Mesh:
     def items(self):
         return [node.now()["items"] for node in self.nodes]
 
+    def wanted(self, node):
+        return self.published + self.surplus.get(node.name, 0)
+
     def complete(self, nodes=None):
-        return all(node.now()["items"] == self.published for node in nodes or self.nodes)
+        return all(node.now()["items"] == self.wanted(node) for node in nodes or self.nodes)
 
     def arrived(self, seconds, text, nodes=None):
         """Waits until all have everything; returns how long that took."""
         started = time.monotonic()
         wait_until(lambda: self.complete(nodes), seconds)
-        check_equal([node.status()["items"] for node in nodes or self.nodes], [self.published] * len(nodes or self.nodes),
+        check_equal([node.status()["items"] for node in nodes or self.nodes], [self.wanted(node) for node in nodes or self.nodes],
                     "%s (within %g s)" % (text, seconds), self.state)
         return time.monotonic() - started
 
@@ -208,6 +212,10 @@ def mesh(place):
     missed = all_of.published
     place.start(wiped, restored, link=False)
     all_of.publish([wiped, restored], 2)
+    all_of.arrived(120, "the others get what they publish at once", nodes[:-3] + nodes[-1:])
+    settle(nodes, 120)
+    all_of.surplus = {node.name: max(0, node.now()["items"] - all_of.published) for node in (wiped, restored)}
+    check(max(all_of.surplus.values()) < NODES, "each made at most one copy for a reader", all_of.surplus)
     phase.row(all_of.arrived(120, "both have everything again, and their logs go on where they ended"), copies=False, deliveries=missed)
     check(not any(log["frozen"] for node in nodes for log in node.status()["logs"]), "nobody saw a fork")
 

@@ -47,7 +47,7 @@ def routed(place):
         for name, content in files.items():
             with open(os.path.join(a.dir, name + ".mmdb"), "wb") as file:
                 file.write(content)
-        return a("notify", report, "--to", "group:teams", "--type", "infected-system", "--json")
+        return a("notify", report, "--to", "group:teams", "--type", "infected-system", "--json", "--out", place.path("unsent.csv"))
 
     result = notify()
     check_equal(result.value["unrouted"], 4, "without the files no row finds its member", result)
