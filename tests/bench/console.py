@@ -243,7 +243,7 @@ def seen(node, users, text):
         for _ in range(9):
             page.driver.execute_cdp_cmd("Network.clearBrowserCache", {})
             page.driver.get("about:blank")
-            page.open(node, "#today")
+            page.open(node, "#inbox")
             views.append(wait_until(lambda: page.driver.execute_script("return window.shown"), 30))
             waited.append(page.driver.execute_script(WAITED))
             results.append(page.driver.execute_async_script(SEARCH, text))

@@ -85,7 +85,7 @@ def keyboard(page, node, amber):
 
 
 def pages(page, node):
-    page.open(node, "#today")
+    page.open(node, "#inbox")
     page.sees("received", "agency.b", "Domain", "markup.agency.a", "agency.c is not linked")  # whose node stands still
     page.picture("today")
     page.open(node, "#feed")
@@ -95,7 +95,7 @@ def pages(page, node):
     page.picture("feed")
     page.open(node, "#feed?filter=tlp%20%3D%20green")
     page.sees("One row")
-    page.open(node, "#work")
+    page.open(node, "#inbox")
     page.sees("Others wait for us", "agency.b asks for information")
     check(page.all("li.matter a[href^='#requests?id=']"), "a request leads to the page that answers it", page.text)
     page.open(node, "#sent")
@@ -103,7 +103,7 @@ def pages(page, node):
     page.picture("sent")
     page.open(node, "#groups")
     page.sees("nightfall")
-    page.open(node, "#mesh")
+    page.open(node, "#partners")
     page.sees("agency.b", "agency.c", "ms")
     page.picture("mesh")
     page.open(node, "#ledger?kind=look")
@@ -129,7 +129,7 @@ def foreign(page, node):
 
 def narrow(page, node):
     page.size(390, 844)
-    for name in ("today", "search?value=amber.example", "feed", "sent", "mesh", "ledger"):
+    for name in ("inbox", "search?value=amber.example", "feed", "sent", "partners", "ledger"):
         page.open(node, "#" + name)
         must(lambda: page.all("main h1"), 20, "%s is shown on a telephone" % name)
         must(lambda: page.driver.execute_script("return document.documentElement.scrollWidth") <= 390, 5, "and fits", page.text)
@@ -142,7 +142,7 @@ def narrow(page, node):
 def accessible(page, node):
     for dark in (False, True):
         page.dark(dark)
-        for name in ("today", "search?value=amber.example", "feed", "sent", "mesh", "ledger"):
+        for name in ("inbox", "search?value=amber.example", "feed", "sent", "partners", "ledger"):
             page.open(node, "#" + name)
             must(lambda: page.all("main h1") and page.all("main section, main table, main .rows li"), 20, "%s is shown" % name,
                  page.text)
@@ -156,7 +156,7 @@ def far(page, node, partner):
     check_equal(partner("publish", "-", "--format", "list", "--tlp", "green", "--to", node.name, input=rows).code, 0,
                 "many objects come")
     must(lambda: node.now()["items"] > 3000, 30, "they are here")
-    page.open(node, "#today")
+    page.open(node, "#inbox")
     page.open(node, "#feed")
     page.sees("About 3,0", "row-2999.example")
     page.driver.execute_script("document.querySelector('.scroll').scrollTop = 1e9")

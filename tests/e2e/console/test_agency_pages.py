@@ -133,7 +133,7 @@ def groups(page, node):
     page.open(node, "#groups?name=nightfall")
     page.sees("Last heard", "duty@a.example", MARKUP)
     page.judge("community")
-    page.open(node, "#mesh")
+    page.open(node, "#partners")
     page.sees("2 of 3 linked", "nightfall", "no link")
     check_equal(len(page.all(".mesh svg[role=img] line[class='']")), 2, "the mesh shows that two partners carry each other's data")
     page.judge("partners")

@@ -226,7 +226,7 @@ def like_match(page, node, police):
 
 
 def hostile(page, node):
-    page.open(node, "#today")
+    page.open(node, "#inbox")
     page.click("Hostile", ".subjects")
     page.sees("A heading", "<script>", "U+202E", "(https://links.example/)")
     check_equal([len(page.all(".statements .markdown " + tag)) for tag in ("strong", "code", "li", "td", "img", "a", "script")],

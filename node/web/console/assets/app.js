@@ -1,7 +1,7 @@
 // app: the frame around the pages, and the way from one to the next. An address ("#search?value=evil.example") shows the same page
 // to whoever opens it.
 import { ask, asker, events, matters, self } from "./ask.js";
-import { help_of, home, moved, pages } from "./pages.js";
+import { help_of, home, pages } from "./pages.js";
 import { el, empty, foreign, head, icon, part_of, problem, put, sure, tlp } from "./show.js";
 import { search_address } from "./terms.js";
 import { entitle, mark_read, notices, recount, unread, watch } from "./unread.js";
@@ -57,7 +57,7 @@ addEventListener("beforeunload", (event) => {
 function where() {
   const [name, query] = location.hash.slice(1).split(/\?(.*)/s);
   const fields = Object.fromEntries(new URLSearchParams(query || ""));
-  return { name: Object.keys(moved).includes(name) ? moved[name] : name || home, fields };
+  return { name: name || home, fields };
 }
 
 // --- the frame ---

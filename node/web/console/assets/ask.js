@@ -31,7 +31,7 @@ export async function ask(name, fields = {}, signal = undefined) {
   }
 }
 
-// A change of credentials gives the session a new cookie. A question that crosses it with the old one is asked again.
+// New credentials bring a new cookie. A question that crosses them is asked again.
 /** @type {Promise<unknown> | null} */
 let renewal = null,
   renewals = 0;

@@ -57,16 +57,6 @@ export const pages = {
   account: {},
 };
 
-/** Addresses of earlier versions, and the pages that they lead to. @type {Values} */
-export const moved = {
-  today: "inbox",
-  work: "inbox",
-  value: "search",
-  lookup: "search",
-  mesh: "partners",
-  report: "share",
-};
-
 export const home = "inbox";
 
 /** The manual's page for a page, or for the one that it stands under; the others have CONSOLE.html. @type {Values} */

@@ -21,7 +21,7 @@ async function catalogue(tag) {
 // The first catalogue that has a text gives it, so English stands in for what a translation lacks.
 const catalogues = await Promise.all([...new Set([language, "en"])].map(catalogue));
 
-/** A text that depends on a number has a key for each plural form of its language: days_one, days_other. @param {string} key */
+/** A text that depends on a number has a key for each plural form of its language: news_one, news_other. @param {string} key */
 function text_of(key, count = NaN) {
   for (const { texts, plural } of catalogues) {
     const text = texts.get(key + "_" + plural.select(count)) ?? texts.get(key);
