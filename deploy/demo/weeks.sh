@@ -104,7 +104,8 @@ act $B publish "$work/nightfall.json" --tlp amber --to "$A,$C" --title "Nightfal
     --summary "Since Monday, **Grey Heron** has sent links to copies of two suppliers' login pages. They install the loader \
 Reedbed; one victim found the wiper Mudflat three days later."
 # The police have told the ministry of another page on that portal, under TLP:AMBER.
-own_source="mails to our staff" report $C green all "Pages that copy the portal of $A" "They ask constituents to renew a certificate." \
+own_source="mails to our staff" report $C green all "Pages that copy the portal of $A" \
+    "They ask constituents to renew a certificate." \
     https://portal.north.example/renew.html cert-renewal.example north-portal.example north-{login,renew}.pages.example
 report $A green all "Servers of the loader Reedbed" "From our analysis of two samples." reedbed-{a,b,c,d,e}.example
 report $A amber "$B,$C" "Suspected relay hosts" "Not confirmed yet." relay-{1..3}.example
