@@ -132,7 +132,8 @@ static void test_id_alone(void **state) {
     changed.data[changed.size / 2] ^= 1;
     assert_int_equal(card_id(id, bytes_of_buf(&changed)), ERR_HASH);
     assert_int_equal(card_id(id, bytes_of_text("no card at all")), ERR_FORMAT);
-    buf_free(&text), buf_free(&changed);
+    buf_free(&text);
+    buf_free(&changed);
 }
 
 static void test_too_big(void **state) {
