@@ -5,6 +5,7 @@
 #include "node/base/moment.h"
 #include "node/base/clock.h"
 #include "node/formats/json/document_map.h"
+#include "node/formats/json/document_open.h"
 #include "node/formats/json/document_put.h"
 
 /* Keys in order. Behind the lock. */
@@ -24,7 +25,7 @@ static void hook_put(struct buf *out, const struct hook_work *work) {
 
 uint64_t hook_report(struct hooks *hooks, struct buf *out) {
     uint64_t failing = 0;
-    pack_write_map(out, 1);
+    const size_t map = document_open(out);
     document_put_array(out, "hooks", hooks->file.count);
     pthread_mutex_lock(&hooks->lock);
     for (size_t i = 0; i < hooks->file.count; i++) {
@@ -32,5 +33,6 @@ uint64_t hook_report(struct hooks *hooks, struct buf *out) {
         failing += hooks->work[i].problem[0] != 0 || hooks->work[i].hanging[0] != 0;
     }
     pthread_mutex_unlock(&hooks->lock);
+    document_close(out, map);
     return failing;
 }

@@ -1,6 +1,7 @@
 #include "node/refusals/refusal.h"
 
 #include "node/formats/json/document.h"
+#include "node/formats/json/document_open.h"
 #include "node/refusals/refusal_rows.h"
 
 #include <stdio.h>
@@ -92,7 +93,7 @@ void refusal_make(struct refusal *out, const char *id, const struct document_key
     struct buf document = {0};
     uint32_t count = 0;
     while (values[count].name) count++;
-    pack_write_map(&document, count);
+    const size_t map = document_open(&document);
     for (uint32_t i = 0; i < count; i++) {
         pack_write_str(&document, bytes_of_text(values[i].name));
         if (values[i].kind == DOCUMENT_TEXT)
@@ -100,6 +101,7 @@ void refusal_make(struct refusal *out, const char *id, const struct document_key
         else
             pack_write_uint(&document, values[i].number);
     }
+    document_close(&document, map);
     refusal_take(out, bytes_of_text(document.failed ? "" : id), bytes_of_buf(&document));
     buf_free(&document);
 }

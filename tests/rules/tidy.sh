@@ -114,6 +114,10 @@ files 'node/*.c' | xargs grep -nE '^ +static struct (item|object_view|marks|shar
     sed 's/$/   (shared by all threads and nested calls: leave out "static", the stack has room)/' >"$found"
 verdict "decoded objects are not static"
 
+files 'node/*.[ch]' | grep -v '^node/formats/json/document' | xargs grep -n 'pack_write_map(' /dev/null |
+    sed 's,$,   (let the writer count: node/formats/json/document_map.h or document_open.h),' >"$found"
+verdict "no map is counted by hand"
+
 # --- foreign JSON has one parser (node/README.md says why) -------------------------------------------------------------------
 {
     files 'node/*.[ch]' 'gossip/*.[ch]' 'crypto/*.[ch]' | grep -vx node/formats/json/jsonwalk.c |

@@ -6,6 +6,7 @@
 #include "node/control/matter.h"
 #include "node/formats/json/document.h"
 #include "node/base/moment.h"
+#include "node/formats/json/document_open.h"
 #include "node/formats/json/document_put.h"
 #include "node/cmd/cli/terminal.h"
 
@@ -48,9 +49,11 @@ enum outcome matter_list(struct client *client, const char *kind, uint64_t limit
     } while (outcome == OUTCOME_SUCCESS && next.more && (limit == 0 || listing.count < limit));
     if (outcome == OUTCOME_SUCCESS) {
         struct pack_reader counts = pack_reader_of(bytes_of_buf(&listing.counts));
-        pack_write_map(document, pack_read_map(&counts) + 1);
+        (void)pack_read_map(&counts);
+        const size_t map = document_open(document);
         document_put_list(document, "matters", listing.count, bytes_of_buf(&listing.rows));
         buf_put(document, bytes_of(counts.cursor.at, counts.cursor.left));
+        document_close(document, map);
         if (listing.rows.failed || document->failed) outcome = client_lost(client, ERR_MEMORY);
     }
     buf_free(&listing.rows);

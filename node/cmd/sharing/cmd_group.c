@@ -10,6 +10,7 @@
 #include "node/control/requests_objects.h"
 #include "node/control/requests_sharing.h"
 #include "node/base/clock.h"
+#include "node/formats/json/document_open.h"
 #include "node/formats/text/when.h"
 #include "node/cmd/sharing/group_community.h"
 #include "node/cmd/cli/grammar.h"
@@ -182,7 +183,7 @@ static enum outcome members_run(const struct invocation *invocation) {
         outcome = command_usage(invocation, "give the agencies' names, or else --cards FOLDER --fingerprints FILE");
     if (outcome == OUTCOME_SUCCESS) outcome = group_conflict(invocation);
     if (outcome == OUTCOME_SUCCESS && by_cards) outcome = group_cards_pin(invocation, &agencies);
-    pack_write_map(&directory, 0);
+    document_close(&directory, document_open(&directory));
     if (outcome == OUTCOME_SUCCESS && !by_cards) group_directory_fetch(invocation, &directory);
     for (size_t i = 2; i < invocation->argument_count; i++)
         group_directory_member(&agencies, bytes_of_buf(&directory), invocation->arguments[i]);

@@ -5,6 +5,7 @@
 #include "gossip/codec/schema_table.h"
 #include "node/engine/runtime/rows.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/formats/json/document_open.h"
 #include "node/formats/json/document_put.h"
 #include "node/engine/publish/outbox.h"
 #include "node/engine/runtime/request_answers.h"
@@ -172,10 +173,11 @@ enum err forked_ask(struct engine *engine, struct client *client, const struct f
         store_wait(engine->store);
         ledger_act(engine, NULL, client, "forked", "");
     }
-    pack_write_map(&body, 3);
+    const size_t map = document_open(&body);
     document_put_uint(&body, "count", work.count);
     document_put_list(&body, "objects", work.listed, bytes_of_buf(&work.ids));
     document_put_uint(&body, "published", publish ? work.count : 0);
+    document_close(&body, map);
     if (err == OK) err = buf_result(&body);
     store_batch_free(work.done);
     publisher_drop(engine, &work.publication);

@@ -13,6 +13,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/inquiries/inquiries.h"
 #include "node/formats/json/document_map.h"
+#include "node/formats/json/document_open.h"
 #include "node/formats/json/document_put.h"
 #include "node/engine/tools/post_store.h"
 #include "node/engine/publish/outbox.h"
@@ -465,13 +466,14 @@ static void record(struct erasing *erasing) {
         buf_put_raw(&commitments, asked, sizeof asked);
     }
     for (uint32_t i = 0; i < numbers.count; i++) store_batch_disclosure_unsalt(erasing->batch, pack_read_uint(&rows));
-    pack_write_map(&details, 10 + (erasing->records > 0));
+    const size_t map = document_open(&details);
     document_put_bins(&details, "asked", bytes_of_buf(&commitments), sizeof asked);
     ledger_by_put(&details, &client->principal);
     document_keys(&details, KEY("others", erasing->others), KEY("own", erasing->own), KEY("pid", client->pid),
                   KEY("reason", erasing->asked.reason), KEY_IF(erasing->records > 0, KEY("records", erasing->records)),
                   KEY("rows", numbers), KEY("statuses", erasing->statuses), KEY("uid", client->uid),
                   KEY("waited", erasing->waited));
+    document_close(&details, map);
     if (details.failed || commitments.failed) erasing->err = ERR_MEMORY;
     store_batch_disclosure(erasing->batch, DISCLOSURE_ERASE, engine_wall_ms(erasing->engine), salt, bytes_of_buf(&details));
     buf_free(&details), buf_free(&commitments);

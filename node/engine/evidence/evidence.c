@@ -8,6 +8,7 @@
 #include "node/engine/objects/object_shown.h"
 #include "node/engine/objects/walk.h"
 #include "node/engine/policy/lifetime.h"
+#include "node/formats/json/document_open.h"
 #include "node/formats/text/uuid.h"
 #include "node/engine/exchange/whole.h"
 #include "node/engine/policy/permission_row.h"
@@ -38,9 +39,10 @@ static void bin_put(struct buf *out, const char *key, struct bytes value) {
 /* --- permissions --- */
 
 static void consent_put(struct engine *engine, struct buf *out, const uint8_t *reader, struct bytes proof) {
-    pack_write_map(out, 2);
+    const size_t map = document_open(out);
     bin_put(out, "proof", proof);
     document_keys(out, agency_key(engine, "to", reader));
+    document_close(out, map);
 }
 
 /* For another agency's object, writes the permissions that its author gave to this agency, and the permission under which the
@@ -84,9 +86,10 @@ static void chain_answer(struct exporting *exporting, const uint8_t *agency_id) 
     memcpy(exporting->told, agency_id, AGENCY_ID_BYTES);
     for (size_t i = 0; i < gossip_agency_count(gossip); i++) {
         if (memcmp(gossip_agency(gossip, i)->id, agency_id, AGENCY_ID_BYTES) != 0) continue;
-        pack_write_map(&document, 2);
+        const size_t map = document_open(&document);
         bin_put(&document, "agency", bytes_of(agency_id, AGENCY_ID_BYTES));
         bin_put(&document, "chain", gossip_agency_chain(gossip, i));
+        document_close(&document, map);
         server_answer(exporting->client, FRAME_ANSWER_DOCUMENT, exporting->tag, bytes_of_buf(&document));
     }
     buf_free(&document);
@@ -109,7 +112,7 @@ static void version_answer(struct exporting *exporting, const struct evidence_co
     const bool passed_on = memcmp(copy->via, nobody, sizeof nobody) != 0;
     uint32_t count = leaf_of(copy->proof, leaf) ? consents_put(engine, &consents, copy, leaf) : 0;
     chain_answer(exporting, copy->agency_id);
-    pack_write_map(&document, 10);
+    const size_t map = document_open(&document);
     bin_put(&document, "agency", bytes_of(copy->agency_id, AGENCY_ID_BYTES));
     document_put_text(&document, "author", engine_agency_name(engine, copy->agency_id));
     document_put_list(&document, "consents", count, bytes_of_buf(&consents));
@@ -119,6 +122,7 @@ static void version_answer(struct exporting *exporting, const struct evidence_co
     document_keys(&document, KEY("received_ms", copy->received_ms),
                   KEY("via", passed_on ? engine_agency_name(engine, copy->via) : ""),
                   KEY("withdrawn_because", gone_ms ? tombstone_cause_name(cause) : ""), KEY("withdrawn_ms", gone_ms));
+    document_close(&document, map);
     if (consents.failed || document.failed)
         exporting->client->closing = true;
     else

@@ -2,6 +2,7 @@
 #include "node/engine/runtime/clock_check.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/document_map.h"
+#include "node/formats/json/document_open.h"
 #include "node/formats/json/document_put.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/ledger/ledger.h"
@@ -26,9 +27,10 @@ enum err clock_ask(struct engine *engine, struct client *client, const struct fr
         ledger_act(engine, NULL, client, "clock", "");
     }
     const struct clock_check *check = clock_check(engine);
-    pack_write_map(&body, 4);
+    const size_t map = document_open(&body);
     document_put_bool(&body, "confirmed", check->clocks.confirmed);
     partners_put(engine, &body, &check->clocks);
     document_keys(&body, KEY("reason", check->reason), KEY_TIME("time", engine_wall_ms(engine)));
+    document_close(&body, map);
     return server_document(client, frame->tag, &body);
 }

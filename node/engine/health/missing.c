@@ -8,6 +8,7 @@
 #include "node/engine/delivery/forked.h"
 #include "node/engine/delivery/delivery.h"
 #include "node/formats/json/document_map.h"
+#include "node/formats/json/document_open.h"
 #include "node/formats/json/document_put.h"
 #include "node/base/moment.h"
 #include "node/identity/newnode.h"
@@ -274,7 +275,7 @@ enum err missing_ask(struct engine *engine, struct client *client, const struct 
     uint64_t now_ms = engine_wall_ms(engine), web_ms = engine->settings.web_ends_ms;
     struct buf body = {0};
     const struct health_census census = health_census(engine);
-    pack_write_map(&body, all ? 2 : 11);
+    const size_t map = document_open(&body);
     if (!all) {
         document_keys(&body, KEY("forked_objects", forked_count(engine)),
                       KEY("moved", (bool)(self && own_address_moved(engine, self))),
@@ -290,5 +291,6 @@ enum err missing_ask(struct engine *engine, struct client *client, const struct 
         document_keys(&body, web_ms ? KEY("web_certificate_days", web_ms > now_ms ? (web_ms - now_ms) / DAY_MS : 0)
                                     : KEY_NIL("web_certificate_days"));
     }
+    document_close(&body, map);
     return server_document(client, frame->tag, &body);
 }

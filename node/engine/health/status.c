@@ -10,6 +10,7 @@
 #include "node/engine/siblings/history.h"
 #include "node/base/moment.h"
 #include "node/engine/inquiries/inquiries.h"
+#include "node/formats/json/document_open.h"
 #include "node/identity/newnode.h"
 #include "node/base/version.h"
 #include "node/formats/json/document_map.h"
@@ -90,11 +91,12 @@ static void put_direct(const struct engine *engine, struct buf *out) {
         struct gossip_direct_view view;
         gossip_direct_view(engine->gossip, i, &view);
         size_t readers = view.waiting < DIRECT_READERS_MAX ? view.waiting : DIRECT_READERS_MAX;
-        pack_write_map(out, 5);
+        const size_t map = document_open(out);
         document_keys(out, KEY("entry", view.seq), KEY("readers", view.readers_all),
                       KEY("since_s", (now_ms - view.since_ms) / 1000), KEY("unacknowledged", view.waiting));
         document_put_array(out, "unacknowledged_by", readers);
         for (size_t k = 0; k < readers; k++) put_reader(engine, out, view.readers[k]);
+        document_close(out, map);
     }
     document_keys(out, KEY("direct_pending_count", count), KEY("direct_pending_forgotten", forgotten));
 }
@@ -233,7 +235,7 @@ enum err status_node(struct engine *engine, struct client *client, const struct 
     store_counts(engine->store, &counts);
     const struct agency_node *self = agency_node_find(gossip_agency(engine->gossip, 0), engine->node_id);
     uint64_t now_ms = engine_wall_ms(engine);
-    pack_write_map(&body, 66);
+    const size_t map = document_open(&body);
     document_keys(&body, KEY("agency", engine->own_name), KEY("agencies_pinned", gossip_agency_count(engine->gossip) - 1),
                   KEY("agencies_split", agencies_split(engine)), KEY("awaits_admission", awaits_admission(engine)),
                   KEY("caught_up", gossip_caught_up(engine->gossip)),
@@ -279,6 +281,7 @@ enum err status_node(struct engine *engine, struct client *client, const struct 
                   KEY("version", COMITY_VERSION));
     owed_status(engine, &body);
     document_put_bool(&body, "web", web_watches(engine));
+    document_close(&body, map);
     return server_document(client, frame->tag, &body);
 }
 
@@ -372,7 +375,7 @@ enum err status_peers(struct engine *engine, struct client *client, const struct
     size_t count = gossip_link_count(engine->gossip), nodes = gossip_log_count(engine->gossip);
     const bool login = client->principal.role == BY_LOGIN;
     accounts_look(engine, client, "peers");
-    pack_write_map(&body, login ? 5 : 4);
+    const size_t map = document_open(&body);
     document_put_uint(&body, "connections_cut", engine->net_counts.cut);
     document_put_array(&body, "links", count);
     for (size_t i = 0; i < count; i++) (login ? put_link : put_link_state)(engine, &body, i);
@@ -380,5 +383,6 @@ enum err status_peers(struct engine *engine, struct client *client, const struct
     nodes_put(engine, &body, nodes);
     if (login) put_notices(engine, &body); /* a notice has no label, and may tell of anything */
     document_put_uint(&body, "strangers_refused", engine->net_counts.refused);
+    document_close(&body, map);
     return server_document(client, frame->tag, &body);
 }

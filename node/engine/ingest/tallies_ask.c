@@ -5,6 +5,7 @@
 #include "node/engine/policy/accounts.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/document_map.h"
+#include "node/formats/json/document_open.h"
 #include "node/formats/json/document_put.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/ledger/ledger.h"
@@ -86,19 +87,21 @@ static void lines_put(const struct summing *summing, struct buf *out) {
 }
 
 static void document_put(const struct summing *summing, struct buf *out) {
-    pack_write_map(out, 14);
+    const size_t map = document_open(out);
     document_put_uint(out, "before", summing->before);
     concerns_put(summing->engine, out, summing->middle * (uint64_t)HOUR_MS, summing->principal);
     document_keys(out, KEY("counting", tallies_busy(summing->engine)), KEY("hours", summing->hours));
     pack_write_str(out, bytes_of_text("labels"));
-    pack_write_map(out, TLP_RED);
+    const size_t labels = document_open(out);
     for (int tlp = TLP_CLEAR; tlp <= TLP_RED; tlp++) document_put_uint(out, tlp_name((enum tlp)tlp), summing->labels[tlp]);
+    document_close(out, labels);
     document_keys(out, KEY("left_out", summing->left_out), KEY("now", summing->now));
     bars_put(out, "own", summing->own);
     document_keys(out, KEY("own_before", summing->own_before), KEY("own_now", summing->own_now));
     bars_put(out, "received", summing->bars);
     lines_put(summing, out);
     document_put_uint(out, "until_ms", (uint64_t)(summing->middle + summing->hours) * HOUR_MS);
+    document_close(out, map);
 }
 
 enum err tallies_ask(struct engine *engine, struct client *client, const struct frame *frame) {

@@ -5,6 +5,7 @@
 #include "node/engine/runtime/rows.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/document_map.h"
+#include "node/formats/json/document_open.h"
 #include "node/formats/json/document_put.h"
 #include "node/engine/runtime/records.h"
 
@@ -36,12 +37,13 @@ static void row_add(struct engine *engine, struct store_batch *batch, enum discl
 void ledger_in(struct engine *engine, struct store_batch *batch, const struct page_head *head, const struct block_body *body,
                size_t count) {
     struct buf details = {0};
-    pack_write_map(&details, 5);
+    const size_t map = document_open(&details);
     document_put_uint(&details, "count", count);
     document_put_bin(&details, "from", head->agency_id, AGENCY_ID_BYTES);
     document_put_bin(&details, "node", head->node_id, NODE_ID_BYTES);
     document_put_bin(&details, "root", body->seal.root, HASH_BYTES);
     document_put_uint(&details, "seq", head->seq);
+    document_close(&details, map);
     row_add(engine, batch, DISCLOSURE_IN, &details);
 }
 
@@ -60,12 +62,13 @@ void ledger_act_of(struct engine *engine, struct store_batch *batch, const struc
     const bool labelled = of_case.tlp != TLP_NONE;
     struct store_batch *own = batch ? NULL : store_batch_new(engine->store);
     struct buf details = {0};
-    pack_write_map(&details, 4u + (client != NULL) + labelled);
+    const size_t map = document_open(&details);
     document_keys(&details, KEY("about", about), KEY("act", act));
     if (client) ledger_by_put(&details, &client->principal);
     if (labelled) document_put_text(&details, LEDGER_CASE_LABEL, tlp_name(of_case.tlp));
     document_keys(&details, KEY("pid", client ? client->pid : (uint64_t)getpid()),
                   KEY("uid", client ? client->uid : (uint64_t)geteuid()));
+    document_close(&details, map);
     row_add(engine, batch ? batch : own, DISCLOSURE_ACT, &details);
     if (own) store_commit(engine->store, own, 0);
     if (!client) return;
@@ -81,11 +84,12 @@ void ledger_act_of(struct engine *engine, struct store_batch *batch, const struc
 static void begin_row(struct engine *engine, struct store_batch *batch) {
     struct buf details = {0};
     uint8_t previous[HASH_BYTES];
-    pack_write_map(&details, 3);
+    const size_t map = document_open(&details);
     document_put_bin(&details, "agency", engine->agency_id, AGENCY_ID_BYTES);
     document_put_bin(&details, "node", engine->node_id, NODE_ID_BYTES);
     key_put(&details, "seq"); /* of the last entry that no row records */
     pack_write_uint(&details, gossip_own_next(engine->gossip, previous) - 1);
+    document_close(&details, map);
     row_add(engine, batch, DISCLOSURE_BEGIN, &details);
 }
 
@@ -122,7 +126,7 @@ static void start_row(struct engine *engine, struct store_batch *batch) {
     size_t pinned = gossip_agency_count(engine->gossip) - 1;
     static const uint8_t zeros[HASH_BYTES] = {0};
     bool policy = memcmp(ledger_of(engine)->policy_hash, zeros, sizeof zeros) != 0;
-    pack_write_map(&details, 7);
+    const size_t map = document_open(&details);
     document_keys(&details, KEY("about", ""), KEY("act", "start"));
     document_put_bin(&details, "node", engine->node_id, NODE_ID_BYTES);
     document_put_uint(&details, "pid", (uint64_t)getpid());
@@ -131,6 +135,7 @@ static void start_row(struct engine *engine, struct store_batch *batch) {
     for (size_t i = 1; i <= pinned; i++) pack_write_bin(&details, bytes_of(gossip_agency(engine->gossip, i)->id, AGENCY_ID_BYTES));
     document_put_bin(&details, "policy", ledger_of(engine)->policy_hash, policy ? HASH_BYTES : 0);
     document_put_uint(&details, "uid", (uint64_t)geteuid());
+    document_close(&details, map);
     row_add(engine, batch, DISCLOSURE_ACT, &details);
 }
 

@@ -1,6 +1,7 @@
 /* ledger: access records. One row covers a client's queries of one turn, or those made while its previous row was being written. So
    a bulk search costs one hash a query and one sync a row. */
 #include "node/engine/ledger/ledger_values.h"
+#include "node/formats/json/document_open.h"
 #include "node/formats/values/search_key.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/document_map.h"
@@ -46,11 +47,12 @@ void ledger_access_asked(struct engine *engine, struct client *client, uint8_t k
 }
 
 static void details_put(struct buf *out, const struct ledger_access *look, const struct ledger_asker *asker) {
-    pack_write_map(out, 7);
+    const size_t map = document_open(out);
     document_put_bins(out, "asked", bytes_of_buf(&look->asked), DISCLOSURE_ASKED_BYTES);
     ledger_by_put(out, &asker->principal);
     document_keys(out, KEY("command", look->command), KEY("pid", asker->pid), KEY("questions", look->questions),
                   KEY("shown", look->shown), KEY("uid", asker->uid));
+    document_close(out, map);
 }
 
 static bool under_way(const struct engine *engine, const struct ledger_access *look) {

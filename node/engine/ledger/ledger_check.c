@@ -3,6 +3,7 @@
 #include "crypto/bisect.h"
 #include "node/engine/ledger/ledger_details.h"
 #include "node/formats/json/document_map.h"
+#include "node/formats/json/document_open.h"
 #include "node/formats/json/document_put.h"
 #include "node/control/requests_ledger.h"
 
@@ -214,7 +215,7 @@ uint64_t ledger_check_signed(const struct ledger_check *check) {
 
 void ledger_check_document(struct buf *out, const struct ledger_check *check) {
     const uint32_t count = check->fault_count < LEDGER_FAULTS_MAX ? (uint32_t)check->fault_count : LEDGER_FAULTS_MAX;
-    pack_write_map(out, 8);
+    const size_t map = document_open(out);
     document_keys(out, KEY("blocks", check->block_count), KEY("erased", check->erased_count),
                   KEY("fault_count", check->fault_count));
     document_put_array(out, "faults", count);
@@ -224,4 +225,5 @@ void ledger_check_document(struct buf *out, const struct ledger_check *check) {
     }
     document_keys(out, KEY("rows", check->rows), KEY("signatures", check->head_count), KEY("signed_to", ledger_check_signed(check)),
                   KEY("whole", (bool)(check->fault_count == 0)));
+    document_close(out, map);
 }

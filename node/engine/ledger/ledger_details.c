@@ -1,5 +1,6 @@
 #include "node/engine/ledger/ledger_details.h"
 
+#include "node/formats/json/document_open.h"
 #include "node/formats/json/json_out.h"
 #include "node/formats/json/document.h"
 #include "node/formats/json/document_map.h"
@@ -27,17 +28,18 @@ bool ledger_details_find(struct bytes details, const char *key, struct pack_read
 }
 
 void ledger_details_without(struct buf *out, struct bytes details, const char *key) {
-    struct pack_reader reader = pack_reader_of(details), unused;
+    struct pack_reader reader = pack_reader_of(details);
     struct buf scratch = {0};
     struct json_out drop = json_out_of(&scratch);
     const uint32_t count = pack_read_map(&reader);
-    pack_write_map(out, count - ledger_details_find(details, key, &unused));
+    const size_t map = document_open(out);
     for (uint32_t i = 0; i < count && !out->failed; i++) {
         const uint8_t *field = reader.cursor.at;
         const bool stays = !bytes_equal_text(pack_read_str(&reader), key);
         out->failed |= document_json(&drop, &reader) != OK;
         if (stays && !out->failed) buf_put_raw(out, field, (size_t)(reader.cursor.at - field));
     }
+    document_close(out, map);
     buf_free(&scratch);
 }
 

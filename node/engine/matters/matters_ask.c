@@ -7,6 +7,7 @@
 #include "node/engine/policy/accounts.h"
 #include "crypto/secret.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/formats/json/document_open.h"
 #include "node/formats/json/jsonpick.h"
 #include "node/engine/siblings/shared_access.h"
 #include "node/formats/json/document_map.h"
@@ -72,15 +73,15 @@ static void row_put(struct engine *engine, const struct client *client, struct b
 /* --- list --- */
 
 static void counts_put(struct buf *out, const struct matters *matters) {
-    uint32_t kinds = 0;
-    for (int kind = MATTER_NONE + 1; kind < MATTER_KIND_END; kind++) kinds += matters->kinds[kind] > 0;
-    pack_write_map(out, 5);
+    const size_t map = document_open(out);
     document_keys(out, KEY("matters_acknowledged", matters->acknowledged), KEY("matters_due", matters->due));
     pack_write_str(out, bytes_of_text("matters_kinds"));
-    pack_write_map(out, kinds);
+    const size_t kinds = document_open(out);
     for (int kind = MATTER_NONE + 1; kind < MATTER_KIND_END; kind++)
         if (matters->kinds[kind] > 0) document_put_uint(out, matter_kind_name((enum matter_kind)kind), matters->kinds[kind]);
+    document_close(out, kinds);
     document_keys(out, KEY("matters_open", matters->open), KEY("matters_urgent", matters->urgent));
+    document_close(out, map);
 }
 
 /* Sends the client one page of the list of open matters, the numbers of open, urgent and due matters, and the position at which the

@@ -8,7 +8,6 @@
 #include "node/engine/ownlog/node_levels.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/document_map.h"
-#include "node/formats/json/document_put.h"
 #include "node/engine/nodes/ledger_look.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/waiting_act.h"
@@ -210,8 +209,7 @@ enum err node_answer_erasure(struct engine *engine, struct store_batch *batch, c
                              const uint8_t node_id[static NODE_ID_BYTES], bool over) {
     struct node_answer answer = {.parts = over};
     struct buf document = {0}, text = {0};
-    pack_write_map(&document, 1);
-    document_put_bool(&document, "erased", true);
+    document_map(&document, KEY("erased", (bool)true));
     pack_write_uint(&text, FRAME_ANSWER_DOCUMENT);
     pack_write_bin(&text, bytes_of_buf(&document));
     memcpy(answer.id, id, sizeof answer.id);

@@ -10,6 +10,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/inquiries/sighting_word.h"
 #include "node/engine/exchange/reply.h"
+#include "node/formats/json/document_open.h"
 #include "node/formats/json/document_put.h"
 #include "gossip/statements/sighting.h"
 #include "node/engine/runtime/request_answers.h"
@@ -91,7 +92,7 @@ enum err retro_ask_erase(struct engine *engine, struct client *client, const str
 enum err retro_ask_show(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct retro *retro = retro_of(engine);
     struct buf document = {0};
-    pack_write_map(&document, 5);
+    const size_t map = document_open(&document);
     document_keys(&document, KEY("days", retro->window), KEY("purpose", bytes_of_text(retro->purpose)));
     document_put_array(&document, "remembered", retro->day_count);
     for (size_t d = 0; d < retro->day_count; d++) {
@@ -104,6 +105,7 @@ enum err retro_ask_show(struct engine *engine, struct client *client, const stru
         document_map(&document, KEY("bytes", bytes), KEY_TIME("day", day->day * DAY_MS), KEY("values", values));
     }
     document_keys(&document, KEY("seen", retro->seen.count), KEY_TIME("since", retro->since_ms));
+    document_close(&document, map);
     return server_document(client, frame->tag, &document);
 }
 

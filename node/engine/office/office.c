@@ -4,6 +4,7 @@
 #include "node/engine/policy/accounts.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/document_map.h"
+#include "node/formats/json/document_open.h"
 #include "node/formats/json/document_put.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/runtime/request_answers.h"
@@ -116,8 +117,9 @@ static void recalls_put(struct engine *engine, const struct principal *principal
 enum err office_ask_work(struct engine *engine, struct client *client, const struct frame *frame) {
     struct buf body = {0};
     accounts_look(engine, client, "work");
-    pack_write_map(&body, 2);
+    const size_t map = document_open(&body);
     groups_put(engine, &client->principal, &body);
     recalls_put(engine, &client->principal, &body);
+    document_close(&body, map);
     return server_document(client, frame->tag, &body);
 }

@@ -10,6 +10,7 @@
 #include "node/engine/oneway/outward.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/formats/json/document_open.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -190,9 +191,10 @@ void oneway_matters(struct engine *engine, const struct matter_visitor *visitor)
 
 enum err oneway_ask_status(struct engine *engine, struct client *client, const struct frame *frame) {
     struct buf document = {0};
-    pack_write_map(&document, 3);
+    const size_t map = document_open(&document);
     oneway_status(engine, &document);
     document_keys(&document, KEY("refused_files", inward_of(engine)->refused));
+    document_close(&document, map);
     return server_document(client, frame->tag, &document);
 }
 

@@ -13,6 +13,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sources/renewals.h"
 #include "node/formats/json/document_map.h"
+#include "node/formats/json/document_open.h"
 #include "node/hook/settings/hook_file.h"
 #include "node/engine/objects/personal.h"
 
@@ -204,12 +205,13 @@ static void ledger_note(struct making *making) {
     snprintf(command, sizeof command, "oneway %s parcel %" PRIu64 "-%" PRIu64, row->key.name, row->series, row->number);
     for (const struct span *span = making->fresh.list; span < making->fresh.list + making->fresh.count; span++)
         buf_put_format(&cursors, "%s%" PRIu64 "-%" PRIu64, cursors.size > 0 ? "," : "", span->from, span->until - 1);
-    pack_write_map(&details, 8);
+    const size_t map = document_open(&details);
     pack_write_str(&details, bytes_of_text("asked"));
     ledger_values_of_frame(&details, salt, bytes_of_buf(&making->personal_items));
     ledger_by_put(&details, &making->client->principal);
     document_keys(&details, KEY("command", command), KEY("cursors", bytes_of_buf(&cursors)), KEY("pid", making->client->pid),
                   KEY("questions", 1u), KEY("shown", making->fresh.total), KEY("uid", making->client->uid));
+    document_close(&details, map);
     details.failed |= cursors.failed;
     ledger_row_put(making->engine, making->batch, DISCLOSURE_LOOK, &details, salt);
     buf_free(&cursors);

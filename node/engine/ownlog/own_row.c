@@ -3,6 +3,7 @@
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/formats/json/document_open.h"
 #include "node/formats/json/document_put.h"
 
 #include <string.h>
@@ -45,7 +46,7 @@ void ledger_out(struct engine *engine, struct store_batch *batch, const struct d
     struct buf marks = {0};
     random_bytes(&engine->random, salt, sizeof salt);
     const uint64_t left_out = values ? ledger_values_put(&marks, salt, draft->block) : 0;
-    pack_write_map(&details, 11u + answers + values + 2u * by + cases + grounds + (left_out > 0));
+    const size_t map = document_open(&details);
     put_texts(&details, "agreements", cause->clauses[0], LEDGER_CLAUSES_MAX, LEDGER_CLAUSE_BYTES);
     if (answers) put_texts(&details, "answers", cause->answers[0], LEDGER_ANSWERS_MAX, LEDGER_ANSWER_BYTES);
     if (values) {
@@ -67,6 +68,7 @@ void ledger_out(struct engine *engine, struct store_batch *batch, const struct d
     document_put_bins(&details, "to", bytes_of_buf(&draft->recipients), AGENCY_ID_BYTES);
     if (by) document_put_uint(&details, "uid", cause->uid);
     if (left_out > 0) document_put_uint(&details, "unmarked", left_out);
+    document_close(&details, map);
     details.failed |= marks.failed;
     buf_free(&marks);
     ledger_row_put(engine, batch, DISCLOSURE_OUT, &details, salt);

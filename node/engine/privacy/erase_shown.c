@@ -10,6 +10,7 @@
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/recall/holds/holds.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/formats/json/document_open.h"
 #include "node/formats/stix/mentions.h"
 #include "node/formats/stix/title.h"
 #include "node/engine/runtime/records.h"
@@ -99,12 +100,13 @@ static void row_put(struct previewing *previewing, const struct erasure_thing *t
     buf_put_raw(&previewing->seen, mark, ERASURE_MARK_BYTES);
     previewing->label = tlp_stricter(previewing->label, item->tlp);
     rows->count++;
-    pack_write_map(&rows->values, 5 + SHOWN_KEYS);
+    const size_t map = document_open(&rows->values);
     document_keys(&rows->values, KEY("author", engine_agency_name(engine, thing->author)),
                   KEY("chosen", (bool)(thing->number != 0)),
                   KEY("earlier", (bool)(thing->row && thing->row->kind == CASE_ROW_EARLIER)),
                   KEY_HEX("mark", mark, ERASURE_MARK_BYTES), KEY("waits", thing->waits));
     erase_shown_describe(&rows->values, engine, &previewing->sought.meanings.wanted, item);
+    document_close(&rows->values, map);
 }
 
 static bool thing_takes(void *context, const struct erasure_thing *thing) {

@@ -17,9 +17,7 @@ struct client;
 struct engine;
 struct erasure_thing;
 
-/* Writes SHOWN_KEYS keys that tell a person what the item is, and whom else it names: case, held, id, label, others, particulars,
-   text, title, type. */
-#define SHOWN_KEYS 9
+/* Writes the keys that tell a person what the item is, and whom else it names, into an open map. */
 void erase_shown_describe(struct buf *out, const struct engine *engine, const struct person_wanted *wanted,
                           const struct item *item);
 

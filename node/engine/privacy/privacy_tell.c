@@ -7,6 +7,7 @@
 #include "node/engine/privacy/letter.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ledger/ledger.h"
+#include "node/formats/json/document_open.h"
 
 #include <assert.h>
 
@@ -72,11 +73,12 @@ static void row_put(struct document_rows *rows, const struct letter_facts *facts
                             : held->linked ? "linked"
                                            : person_closeness_name(held->named ? PERSON_EXACT : held->match.closeness);
     rows->count++;
-    pack_write_map(&rows->values, 9 + SHOWN_KEYS);
+    const size_t map = document_open(&rows->values);
     document_keys(&rows->values, KEY("author", held->author), KEY("closeness", closeness), KEY("cursors", &cursors),
                   KEY("earlier", held->earlier), KEY("given_to", bytes_of_buf(&readers)), KEY("kept", held->kept),
                   KEY("node", held->at), KEY("records", &records), KEY("since_ms", held->arrived_ms));
     erase_shown_describe(&rows->values, facts->names, &findings->meanings.wanted, &item);
+    document_close(&rows->values, map);
     rows->values.failed |= readers.failed;
     buf_free(&cursors.values);
     buf_free(&records.values);

@@ -5,7 +5,6 @@
 #include "node/engine/publications/asking.h"
 #include "node/engine/publications/parts.h"
 #include "node/engine/publications/whole_recall.h"
-
 #include "gossip/core/delivery.h"
 #include "node/control/requests_publications.h"
 #include "node/engine/blocking/sight.h"
@@ -24,11 +23,11 @@
 #include "node/engine/inquiries/inquiries.h"
 #include "node/engine/exchange/reply.h"
 #include "node/formats/affected/finding_part.h"
+#include "node/formats/json/document_open.h"
 #include "node/formats/stix/subject.h"
 #include "node/formats/stix/value_kind.h"
 #include "node/formats/values/observable.h"
 #include "node/engine/query/why.h"
-#include "node/engine/exchange/exchange.h"
 #include "node/engine/query/arrival.h"
 #include "node/formats/stix/title.h"
 
@@ -41,7 +40,6 @@
 #define SIGHTED_PARTS_MAX 2000  /* the parts of a publication whose sightings are looked up */
 #define TITLE_BYTES       200
 #define RUN_ROWS          (1u << 20) /* as many as a sorting has at most */
-#define ROW_KEYS          17
 
 enum err publication_asking_begin(struct client *client, const struct frame *frame) {
     struct publication_asking *asking = publication_asking_of(client);
@@ -125,8 +123,7 @@ static enum tlp label_before(struct engine *engine, const struct row *row) {
                                                                                                                  : TLP_NONE;
 }
 
-/* Begins a map, to which the caller adds `more` keys. */
-static void row_put(struct engine *engine, struct client *client, struct buf *out, const struct row *row, uint32_t more) {
+static void row_keys_put(struct engine *engine, struct client *client, struct buf *out, const struct row *row) {
     const enum tlp before = label_before(engine, row);
     const bool raised = before != TLP_NONE;
     const struct sorting *sorting = publication_asking_of(client)->sorting;
@@ -156,7 +153,6 @@ static void row_put(struct engine *engine, struct client *client, struct buf *ou
     if (sees_readers(client)) to.count = names_put(engine, &to.values, &head);
     for (const struct row_type *type = row->types; type < row->types + ROW_TYPES_MAX && type->count > 0; type++)
         document_row(&types, KEY("count", type->count), KEY("type", sorting->types[type->type]));
-    pack_write_map(out, ROW_KEYS + row->rough + raised + more);
     document_keys(out, KEY("author", AGENCY(engine, author)), KEY("by", sees_readers(client) ? head.by : ""),
                   KEY("cover", bytes_of_buf(&cover)), KEY("group", group ? group_name(group) : ""),
                   KEY("heading", heading.text[0] ? bytes_of_text(heading.text) : bytes_of_buf(&title)), KEY("id", id),
@@ -230,7 +226,9 @@ static enum err list_answer(struct engine *engine, struct client *client, const 
         if (sorting->rows[i].position == 0) continue;
         last = sorting->rows[i].position;
         rows.count++;
-        row_put(engine, client, &rows.values, &sorting->rows[i], 0);
+        const size_t map = document_open(&rows.values);
+        row_keys_put(engine, client, &rows.values, &sorting->rows[i]);
+        document_close(&rows.values, map);
     }
     shown_record(engine, client, rows.count);
     document_map(&document, KEY("cursor", count > rows.count ? last : 0), KEY("publications", &rows));
@@ -570,8 +568,10 @@ static enum err show_answer(struct engine *engine, struct client *client, const 
     enum err err = sorting->own && sees_readers(client) ? readers_put(engine, client, sorting, row, &readers) : OK;
     if (err == OK) {
         objects_put(engine, sorting, ask, &objects);
-        row_put(engine, client, &document, row, 3);
+        const size_t map = document_open(&document);
+        row_keys_put(engine, client, &document, row);
         document_keys(&document, KEY("objects", &objects), KEY("readers", &readers), KEY("shared", row->shared));
+        document_close(&document, map);
         shown_record(engine, client, objects.count);
         err = server_document(client, client->tag, &document);
     }

@@ -19,6 +19,7 @@
 #include "node/engine/passing/passing.h"
 #include "node/engine/exchange/reply.h"
 #include "node/engine/exchange/dialogue.h"
+#include "node/formats/json/document_open.h"
 #include "node/store/keys.h"
 #include "node/engine/runtime/health.h"
 #include "node/engine/query/arrival.h"
@@ -234,7 +235,6 @@ static void object_put(struct engine *engine, const struct principal *principal,
     buf_free(&sighters);
     buf_free(&encoded);
 }
-#define OBJECT_KEYS 6
 
 /* --- a recall --- */
 
@@ -288,11 +288,12 @@ enum err reach_ask_object(struct engine *engine, struct client *client, const st
     if (err == OK) err = exchange_object(engine, client, ask->name, ask->note, &view);
     const bool stored = err == OK, recall = recalled.since_ms != 0 && (!stored || same(view.author, engine->agency_id));
     if (stored || (recall && err == ERR_NOT_FOUND)) {
-        pack_write_map(&document, (stored ? OBJECT_KEYS : 0u) + (recall ? 4u : 0u));
+        const size_t map = document_open(&document);
         if (stored) object_put(engine, &client->principal, &document, ask->name, &view);
         if (recall)
             document_keys(&document, KEY("reason", bytes_of_buf(&recalled.reason)), KEY("recalled_ms", recalled.since_ms),
                           KEY("receipts", &recalled.receipts), KEY("waiting", recalled.waiting));
+        document_close(&document, map);
         err = server_document(client, frame->tag, &document);
     }
     buf_free(&recalled.receipts.values);

@@ -15,6 +15,7 @@
 #include "node/engine/exchange/exchange.h"
 #include "node/engine/siblings/history.h"
 #include "node/engine/exchange/reply.h"
+#include "node/formats/json/document_open.h"
 #include "node/formats/json/document_put.h"
 #include "node/formats/values/stixid.h"
 #include "node/engine/query/gate.h"
@@ -331,7 +332,7 @@ static void decision_put(struct engine *engine, struct buf *out, const struct ta
     struct buf stopped = {0};
     uint32_t stopped_count = neverblock_why(engine, exit, item, &stopped, &verdict);
     if (exit == POLICY_BLOCKING) verdict_put(view, &verdict);
-    pack_write_map(out, sent->ask[0] || sent->other_label != TLP_NONE ? 9 : 8);
+    const size_t map = document_open(out);
     document_keys(out, KEY("author", engine_agency_name(engine, view->author)), KEY("label", tlp_name(item->tlp)),
                   KEY("exit", policy_exit_name(exit) ? policy_exit_name(exit) : "unknown"), KEY("allow", verdict.allow),
                   KEY("rule", verdict.rule), KEY("reason", verdict.reason));
@@ -339,13 +340,14 @@ static void decision_put(struct engine *engine, struct buf *out, const struct ta
     document_put_text(out, "sent", sent->state);
     if (sent->ask[0]) document_put_text(out, "sent_known_at", sent->ask);
     if (sent->other_label != TLP_NONE) document_put_text(out, "sent_label", tlp_name(sent->other_label));
+    document_close(out, map);
     buf_free(&stopped);
 }
 
 /* Writes the policy's decision on the object for each pinned agency; local outputs are not evaluated. */
 static void readers_put(struct engine *engine, struct buf *out, const struct object_view *view) {
     struct why why;
-    pack_write_map(out, 3);
+    const size_t map = document_open(out);
     document_keys(out, KEY("author", engine_agency_name(engine, view->author)), KEY("label", tlp_name(view->item.tlp)));
     document_put_array(out, "readers", engine->name_count);
     why_begin(&why, engine, view);
@@ -356,6 +358,7 @@ static void readers_put(struct engine *engine, struct buf *out, const struct obj
         document_map(out, KEY("agency", engine->names[i].name), KEY("allow", verdict->allow), KEY("reason", verdict->reason),
                      KEY("rule", verdict->rule));
     }
+    document_close(out, map);
     why_end(&why);
 }
 

@@ -1,6 +1,7 @@
 #include "node/control/bodies.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/document_map.h"
+#include "node/formats/json/document_open.h"
 #include "node/formats/json/document_put.h"
 #include "node/engine/repair/consistency.h"
 #include "node/engine/repair/losses.h"
@@ -39,21 +40,23 @@ static const char *state_of(struct engine *engine, const struct verified_row *ro
 
 static void put_lacks(struct buf *out, const char *key, const uint64_t *lacks, bool other) {
     pack_write_str(out, bytes_of_text(key));
-    pack_write_map(out, other ? 4 : 3);
+    const size_t map = document_open(out);
     document_put_uint(out, "ended", lacks[LACK_ENDED]);
     if (other) document_put_uint(out, "other", lacks[LACK_KINDS]);
     document_keys(out, KEY("refused", lacks[LACK_REFUSED]), KEY("unreadable", lacks[LACK_UNREADABLE]));
+    document_close(out, map);
 }
 
 static void put_row(struct engine *engine, struct buf *out, const struct verified_row *row) {
     struct gossip_log_view log;
     bool known = gossip_log_find(engine->gossip, row->node_id, &log);
-    pack_write_map(out, 9);
+    const size_t map = document_open(out);
     document_keys(out, KEY("agency", known ? engine_agency_name(engine, log.agency_id) : ""), KEY("frozen", row->frozen));
     put_lacks(out, "lacks", row->lacks, false);
     put_lacks(out, "lacks_there", row->lacks_there, true);
     document_keys(out, KEY("missing", row->missing), KEY_HEX("node", row->node_id, NODE_ID_BYTES), KEY("ours", row->ours),
                   KEY("state", state_of(engine, row)), KEY("theirs", row->theirs));
+    document_close(out, map);
 }
 
 /* --- explanations of the differences --- */
@@ -187,7 +190,7 @@ static void document(struct engine *engine, struct buf *out, const struct action
     bool known = gossip_log_find(engine->gossip, action->verified.node_id, &peer);
     const char *name = known ? engine_agency_name(engine, peer.agency_id) : "";
     reasons_of(engine, &reasons, name, action);
-    pack_write_map(out, 10);
+    const size_t map = document_open(out);
     document_keys(out, KEY("agency", name), KEY("all_told", action->verified.all_told));
     document_put_array(out, "logs", action->verified.count);
     for (size_t i = 0; i < action->verified.count; i++) put_row(engine, out, &action->verified.rows[i]);
@@ -195,6 +198,7 @@ static void document(struct engine *engine, struct buf *out, const struct action
                   KEY_HEX("node", action->verified.node_id, NODE_ID_BYTES));
     document_put_list(out, "reasons", reasons.count, bytes_of_buf(&reasons.texts));
     document_keys(out, KEY("same", (bool)(reasons.count == reasons.notes && !reasons.texts.failed)), KEY("unreadable", unreadable));
+    document_close(out, map);
     buf_free(&reasons.texts);
 }
 

@@ -1,5 +1,8 @@
 /* What --json prints is JSON whatever strangers named themselves; documents of the engine become JSON and text. */
 #include "node/formats/json/document.h"
+#include "node/formats/json/document_map.h"
+#include "node/formats/json/document_open.h"
+#include "node/formats/json/document_put.h"
 #include "node/formats/json/json_out.h"
 #include "node/formats/json/jsonwalk.h"
 
@@ -221,11 +224,66 @@ static void test_depth_and_strange_kinds_are_refused(void **state) {
     buf_free(&out);
 }
 
+static void pairs_write(struct buf *out, uint32_t count) {
+    static const uint8_t filler[300];
+    for (uint32_t i = 0; i < count; i++) {
+        if (i % 3 == 0) document_keys(out, KEY("number", (uint64_t)i << i % 40));
+        if (i % 3 == 1) document_keys(out, KEY("text", bytes_of(filler, i < 400 ? i * 7 % sizeof filler : 1)));
+        if (i % 3 != 2) continue;
+        document_put_array(out, "list", 2);
+        pack_write_bin(out, bytes_of(filler, 2));
+        document_map(out, KEY("flag", (bool)true), KEY_NIL("none"));
+    }
+}
+
+/* The ledger hashes such maps, so the bytes must be the canonical ones, at each size of the head. */
+static void test_an_open_map_counts_its_keys(void **state) {
+    (void)state;
+    static const uint32_t counts[] = {0, 1, 15, 16, 400, 65535, 65536};
+    for (size_t i = 0; i < sizeof counts / sizeof *counts; i++) {
+        struct buf counted = {0}, out = {0};
+        pack_write_map(&counted, 1);
+        pack_write_str(&counted, bytes_of_text("inner"));
+        pack_write_map(&counted, counts[i]);
+        pairs_write(&counted, counts[i]);
+        out.size_max = counted.size;
+        const size_t outer = document_open(&out);
+        pack_write_str(&out, bytes_of_text("inner"));
+        const size_t inner = document_open(&out);
+        pairs_write(&out, counts[i]);
+        document_close(&out, inner);
+        document_close(&out, outer);
+        assert_false(out.failed);
+        assert_true(bytes_equal(bytes_of_buf(&out), bytes_of_buf(&counted)));
+        buf_free(&counted);
+        buf_free(&out);
+    }
+}
+
+static void test_a_broken_map_is_not_closed(void **state) {
+    (void)state;
+    /* a key alone; a number as key; an array that lacks a value; a cut text; an inner map that is still open */
+    static const char *const broken[] = {"\xa1k", "\x01\x01", "\xa1k\x92\x01", "\xa1k\xa3v", "\xa1k\xc1"};
+    for (size_t i = 0; i < sizeof broken / sizeof *broken; i++) {
+        struct buf out = {0};
+        const size_t map = document_open(&out);
+        buf_put_text(&out, broken[i]);
+        document_close(&out, map);
+        assert_true(out.failed);
+        buf_free(&out);
+    }
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(test_strings),    cmocka_unit_test(test_each_byte_in_each_place),
-        cmocka_unit_test(test_commas),     cmocka_unit_test(test_documents),
-        cmocka_unit_test(test_long_texts), cmocka_unit_test(test_depth_and_strange_kinds_are_refused),
+        cmocka_unit_test(test_strings),
+        cmocka_unit_test(test_each_byte_in_each_place),
+        cmocka_unit_test(test_commas),
+        cmocka_unit_test(test_documents),
+        cmocka_unit_test(test_long_texts),
+        cmocka_unit_test(test_depth_and_strange_kinds_are_refused),
+        cmocka_unit_test(test_an_open_map_counts_its_keys),
+        cmocka_unit_test(test_a_broken_map_is_not_closed),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
