@@ -221,7 +221,7 @@ def lasting(place, node):
 
 @story
 def small(place):
-    """All that a browser loads, compressed; and one node over a start. It loads English and at most one other language."""
+    """All that a browser loads, compressed; and one node over a start. It loads one catalogue."""
     place.kills = True
     node, = place.mesh("agency.a", start=False)
     web.enable(node)
@@ -240,8 +240,8 @@ def small(place):
         again = asker.connection.getresponse()
         check_equal((again.status, again.read()), (304, b""), "and once")
         sizes[name] = len(data)
-    others = [sizes.pop(name) for name in list(sizes) if name.endswith(".json") and name != "en.json"]
-    size = sum(sizes.values()) + max(others)
+    catalogues = [sizes.pop(name) for name in list(sizes) if name.endswith(".json")]
+    size = sum(sizes.values()) + max(catalogues)
     check(size < 380000, "together less than 380 kB", size)
 
 

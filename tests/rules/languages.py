@@ -98,6 +98,9 @@ def check_english(english):
 
 
 def check_translation(path, texts, english):
+    # A browser loads no English behind these, so each needs every form.
+    tags = json.loads(re.search(r"const COMPLETE = (.*);", read(CONSOLE + "/assets/words.js"))[1])
+    complete = tuple("/%s.json" % tag for tag in tags)
     for key in sorted(set(english) - set(texts)):
         print('%s: "%s" is missing' % (path, key))
     for key, forms in sorted(texts.items()):
@@ -106,6 +109,10 @@ def check_translation(path, texts, english):
             continue
         if None not in forms and "other" not in forms:
             print('%s: "%s_other" is missing' % (path, key))
+        if path.endswith(complete) and None not in forms and "one" not in forms:
+            print('%s: "%s_one" is missing' % (path, key))
+        if path.endswith(complete) and None not in forms and None in english[key]:
+            print('%s: "%s" is missing: English has it without a number' % (path, key))
         wanted = set().union(*map(placeholders, english[key].values()))
         for form, text in forms.items():
             # "One case" needs no number.

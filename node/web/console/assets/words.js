@@ -18,8 +18,9 @@ async function catalogue(tag) {
   const texts = new Map(Object.entries(await load(tag)).filter(([, text]) => text));
   return { texts, plural: new Intl.PluralRules(tag) };
 }
-// The first catalogue that has a text gives it, so English stands in for what a translation lacks.
-const catalogues = await Promise.all([...new Set([language, "en"])].map(catalogue));
+// These lack no text (tests/rules/languages.py). English stands in for what another translation lacks.
+const COMPLETE = ["de", "en"];
+const catalogues = await Promise.all((COMPLETE.includes(language) ? [language] : [language, "en"]).map(catalogue));
 
 /** A text that depends on a number has a key for each plural form of its language: news_one, news_other. @param {string} key */
 function text_of(key, count = NaN) {
