@@ -141,6 +141,7 @@ static enum err losses_take(void *context, const struct frame *frame) {
     const struct bytes example = document_string(frame->body, "example");
     losses->withdrawn = document_number(frame->body, "withdrawn");
     losses->events_gone = document_number(frame->body, "events_gone");
+    losses->twins = document_number(frame->body, "twins");
     losses->kept = document_number(frame->body, "kept");
     losses->kept_events = document_number(frame->body, "kept_events");
     losses->parts = document_number(frame->body, "parts");

@@ -370,6 +370,13 @@ void publish_send_remarks(const struct publish_send *send, publish_remark *remar
                  losses->parts, FOR_SHELL(" --recall-missing recalls them.", ""));
         remark(context, text);
     }
+    if (losses->twins > 0) {
+        snprintf(text, sizeof text,
+                 "%" PRIu64 " parts that you had shared are recalled from partners: their events have dropped, changed or "
+                 "restricted them. Share the events again to send what may go now.",
+                 losses->twins);
+        remark(context, text);
+    }
     if (losses->barred > 0) {
         snprintf(text, sizeof text,
                  "%" PRIu64 " attributes that these events have lost are not recalled: they went to an agency that is not among "

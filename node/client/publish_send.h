@@ -68,7 +68,7 @@ struct publish_door {
 
 /* What the MISP events have ended, or would (node/engine/publish/events.h). */
 struct publish_losses {
-    uint64_t withdrawn, events_gone;
+    uint64_t withdrawn, events_gone, twins;
     uint64_t kept, kept_events;   /* attributes that stay because so many are missing that the export may be broken; their events */
     uint64_t parts;               /* those that stay because their event's timestamp has not risen */
     uint64_t barred;              /* those that stay because they went to others than the token's recipients */

@@ -47,7 +47,7 @@ VERB(ASK_PUBLICATION, "gone", "publication gone", TABLE(ask_ids), BY_LOGIN | BY_
 /* `uuids` are events that the feed `source` lists. Those that no such request names have left it. */
 VERB(ASK_PUBLICATION, "listed", "publication listed", TABLE(ask_event), BY_LOGIN, 0, events_ask_listed)
 /* After the commit: recalls what the events have ended. Reply, when this node has done its part: a document {barred, events_gone,
-   example, kept, kept_events, parts, withdrawn}, as in struct events. A dry run only counts. */
+   example, kept, kept_events, parts, twins, withdrawn}, as in struct events. A dry run only counts. */
 VERB(ASK_PUBLICATION, "settle", "publication settle", TABLE(ask_verb), BY_LOGIN | BY_ANALYSTS | BY_API,
      NEEDS(SHARE) | OWN_ROW | CORRECTS | IF_STOLEN(LISTED), events_ask_settle)
 /* Reply: a document {ids}: those under which this agency has published an object. */

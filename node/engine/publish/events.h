@@ -41,6 +41,7 @@ struct events {
 
     /* What events_settle.c has found: */
     uint64_t withdrawn, events_gone;
+    uint64_t twins;              /* shared parts of the own archive that were recalled (twin_ends.h); no dry run counts them */
     uint64_t kept, kept_events;  /* published attributes that stay because too many are missing, and their events */
     uint64_t parts, barred;      /* those that stay because of the timestamp, and because of the token's recipients */
     uint8_t example[UUID_BYTES]; /* one of the kept events */

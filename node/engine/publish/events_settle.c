@@ -8,6 +8,7 @@
 #include "node/engine/policy/principals.h"
 #include "node/engine/publish/publishing.h"
 #include "node/engine/publish/recall_ask.h"
+#include "node/engine/publish/twin_ends.h"
 #include "node/engine/recall/recalls.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
@@ -17,7 +18,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define REASON "taken out of its MISP event or table"
+#define REASON      "taken out of its MISP event or table"
+#define TWIN_REASON "its MISP event has dropped, changed or restricted it"
 
 struct settling {
     struct engine *engine;
@@ -28,6 +30,8 @@ struct settling {
     struct buf present;        /* and of those that an event still has, as far as that matters */
     struct buf settled;        /* UUIDs of the events whose rows are replaced or dropped, sorted */
     struct buf left;           /* UUIDs of the events that have left the feed */
+    struct buf changed;        /* UUIDs of the events that were known, and have another state now */
+    bool twins;                /* the recall has turned from the archive to what was shared of it */
     size_t feed_had;
     struct ending_wait wait;
 };
@@ -164,6 +168,7 @@ static enum err event_settle(struct settling *work, const struct event_sent *sen
     const bool same = found && state.timestamp == before.timestamp && state.source == before.source &&
                       bytes_equal(state.attributes, before.attributes);
     if (err == OK && known && !same) err = event_memory_put(work->engine, work->batch, &state);
+    if (found && (!same || work->events->certain)) buf_put_raw(&work->changed, sent->uuid, UUID_BYTES);
     if (err == OK) buf_put(&work->present, state.attributes);
     buf_put_raw(&work->settled, sent->uuid, UUID_BYTES);
     buf_free(&stored);
@@ -253,17 +258,18 @@ static enum err missed_name(struct settling *work) {
 
 static enum err ids_recall(struct settling *work, struct schema_list ids) {
     const struct publication *publication = &publishing_of(work->client)->publication;
+    const bool kept = list_kept(publication->list) && !work->twins;
     const struct ask_recall ask = {.cause = RECALL_BY_AUTHOR | CONTROL_RECALL_BY_SOURCE,
-                                   .reason = bytes_of_text(REASON),
+                                   .reason = bytes_of_text(work->twins ? TWIN_REASON : REASON),
                                    .dry_run = publication->lint,
                                    .ids = ids,
-                                   .kept = bytes_of(publication->list.bytes, list_kept(publication->list) ? LIST_ID_BYTES : 0)};
+                                   .kept = bytes_of(publication->list.bytes, kept ? LIST_ID_BYTES : 0)};
     const enum err err = recall_begin(work->engine, work->client, &ask);
     if (err != OK) return err;
     const struct ending_wait wait = recall_asked_of(work->client)->wait;
-    work->wait =
-        (struct ending_wait){work->events->withdrawn > 0 ? work->wait.first : wait.first, wait.end, work->wait.own || wait.own};
-    work->events->withdrawn += ids.count;
+    const bool begun = work->events->withdrawn + work->events->twins > 0;
+    work->wait = (struct ending_wait){begun ? work->wait.first : wait.first, wait.end, work->wait.own || wait.own};
+    *(work->twins ? &work->events->twins : &work->events->withdrawn) += ids.count;
     for (struct pack_reader each = pack_reader_of(ids.values); publication->lint && each.cursor.left > 0;)
         rehearsal_ends(work->engine, work->client, pack_read_str(&each));
     return OK;
@@ -307,6 +313,26 @@ static enum err gone_recall(struct settling *work) {
     return err;
 }
 
+static enum err twins_recall(struct settling *work) {
+    struct buf ids = {0};
+    char head[MISP_ID_BYTES];
+    uint64_t found = 0;
+    enum err err = buf_result(&work->changed);
+    work->twins = true;
+    for (size_t at = 0; err == OK && at < work->changed.size; at += UUID_BYTES)
+        err = twin_ends_find(&ids, work->engine, id_of(head, work, MISP_HEAD, work->changed.data + at));
+    for (struct pack_reader each = pack_reader_of(bytes_of_buf(&ids)); err == OK && each.cursor.left > 0;) {
+        const uint8_t *from = each.cursor.at;
+        uint32_t count = 0;
+        for (; count < RECALL_IDS_MAX && each.cursor.left > 0; count++) (void)pack_read_str(&each);
+        found += count;
+        err = chosen_recall(work, (struct schema_list){count, bytes_of(from, (size_t)(each.cursor.at - from))});
+    }
+    work->events->barred += found - work->events->twins;
+    buf_free(&ids);
+    return err;
+}
+
 /* --- the request --- */
 
 static enum err settle(struct settling *work) {
@@ -316,7 +342,9 @@ static enum err settle(struct settling *work) {
     if (err == OK) err = missed_name(work);
     if (work->missed.failed || work->present.failed || work->settled.failed || work->left.failed || events->gone.failed)
         err = ERR_MEMORY;
-    return err == OK ? gone_recall(work) : err;
+    if (err == OK) err = gone_recall(work);
+    const bool archived = list_kept(list_of(work)) && !publishing_of(work->client)->publication.lint;
+    return err == OK && archived ? twins_recall(work) : err;
 }
 
 static enum err answer(struct client *client) {
@@ -326,7 +354,7 @@ static enum err answer(struct client *client) {
     uuid_text(example, events->example);
     document_map(&document, KEY("barred", events->barred), KEY("events_gone", events->events_gone), KEY("example", example),
                  KEY("kept", events->kept), KEY("kept_events", events->kept_events), KEY("parts", events->parts),
-                 KEY("withdrawn", events->withdrawn));
+                 KEY("twins", events->twins), KEY("withdrawn", events->withdrawn));
     events_free(events);
     return server_document(client, client->tag, &document);
 }
@@ -354,6 +382,7 @@ enum err events_ask_settle(struct engine *engine, struct client *client, const s
     buf_free(&work.present);
     buf_free(&work.settled);
     buf_free(&work.left);
+    buf_free(&work.changed);
     if (err != OK) {
         events_free(work.events);
         return err;

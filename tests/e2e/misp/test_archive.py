@@ -266,6 +266,35 @@ def later(place):
 
 @story
 @virtual
+def followed(place):
+    """What a later state of a shared event takes back ends at the partner."""
+    a, b = place.mesh("agency.a", "agency.b")
+    names = {named(name + ".example"): name for name in ("stays", "deleted", "harmless", "mistyped", "tagged", "internal")}
+    state = {name: attribute("domain", name + ".example") for name in names.values()}
+    state["old"] = attribute("ip-dst", "198.51.100.31", age=200)
+    head, theirs = "x-misp-event--" + named("wave"), lambda: {names.get(key, key): tlp for key, (_, tlp) in held(a, b).items()}
+    keep(a, event("wave", list(state.values())))
+    a("share", head, "--to", b.name)
+    whole = theirs()
+    keep(a, event("wave", list(state.values()), later=10, published=False))
+    check_equal((len(whole), theirs()), (8, whole), "a draft takes nothing back")
+    del state["deleted"]
+    for name, change in (("harmless", {"to_ids": False}), ("mistyped", {"value": "retyped.example"}),
+                         ("tagged", {"Tag": [{"name": "tlp:amber"}]}), ("internal", {"distribution": "0"})):
+        state[name].update(change, timestamp=str(int(now()) - 590))
+    result = a("publish", place.path("in.json", json.dumps(event("wave", list(state.values()), later=20))), "--to", "self")
+    check("5 parts that you had shared are recalled" in result.text, "the import says what it has recalled", result)
+    check_equal(sorted(theirs()), sorted(["stays", named("wave"), named("198.51.100.31")]), "the partner keeps the rest")
+    a("share", head, "--to", b.name)
+    check_equal([theirs().get(name) for name in ("deleted", "mistyped", "tagged", "internal")],
+                [None, "TLP:GREEN", "TLP:AMBER", None], "sharing again sends what may go now")
+    check_equal(blocked(b), ["retyped.example", "stays.example", "tagged.example"], "and the partner blocks only that")
+    keep(a, event("wave", list(state.values()), later=30, distribution="0"))
+    check_equal(theirs(), {}, "an event that turns internal ends there")
+
+
+@story
+@virtual
 def mapped(place):
     """A sharing group's part goes to the group that the policy names for it, and to no other recipient."""
     a, b = place.mesh("agency.a", "agency.b")
