@@ -22,6 +22,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/values/observable.h"
+#include "node/formats/values/own_list.h"
 #include "node/formats/values/stixid.h"
 #include "node/engine/recall/ends/awaited.h"
 #include "node/engine/objects/twins.h"
@@ -482,10 +483,12 @@ enum err recall_ask_go_on(struct engine *engine, struct client *client) {
     return err == OK ? answer(engine, client, client->tag, false) : err == ERR_BUSY ? OK : err;
 }
 
-/* Only a login erases or reaches a kept list, and a token of TAXII names the versions that it recalls. */
-static bool permitted(const struct principal *principal, const struct ask_recall *asked) {
+/* Only a login erases or reaches a kept list other than `own`, and a token of TAXII names the versions that it recalls. */
+static bool permitted(const struct engine *engine, const struct principal *principal, const struct ask_recall *asked) {
+    const struct list_id own = own_list(engine->agency_id);
+    const bool reached = asked->kept.size == 0 || bytes_equal(asked->kept, bytes_of(own.bytes, LIST_ID_BYTES));
     const bool entitled = (principal->role & BY_ENTITLED) != 0;
-    const unsigned cause = asked->cause & ~(entitled && asked->kept.size == 0 ? (unsigned)CONTROL_RECALL_BY_SOURCE : 0);
+    const unsigned cause = asked->cause & ~(entitled && reached ? (unsigned)CONTROL_RECALL_BY_SOURCE : 0);
     return principal->role == BY_LOGIN || (principal->writes && (by_cursors(asked) || entitled) && cause == RECALL_BY_AUTHOR);
 }
 
@@ -512,7 +515,7 @@ enum err recall_begin(struct engine *engine, struct client *client, const struct
     const bool single = sent->cause == (RECALL_BY_AUTHOR | CONTROL_RECALL_SINGLE) && by_cursors(sent);
     uint8_t room[RECALL_REASON_BYTES_MAX];
     if (single) plain.cause = RECALL_BY_AUTHOR;
-    if (!permitted(&client->principal, ask))
+    if (!permitted(engine, &client->principal, ask))
         return server_refuse_as(client, ERR_DENIED, "recall.unseen", WITH(role, principal_role_name(client->principal.role)));
     if (!well_formed(ask)) return server_refuse(client, ERR_FORMAT, "the recall is not well formed");
     engine_settle(engine);

@@ -1,6 +1,7 @@
 #!/usr/bin/python3
 """One publisher: the same sequences of inputs go through the command, the console, the API, TAXII and a fetch. After each input the
-partner has the same objects, and the doors give the same counts, refusals and remarks, but for what LIMITS declares."""
+partner has the same objects, and the doors give the same counts, refusals and remarks, but for what LIMITS declares. The same
+inputs go to `self` too: then the node keeps the same from each door, and the partner gets nothing."""
 import base64
 import collections
 import functools
@@ -31,6 +32,7 @@ LIMITS = {
     ("fetch", "prose"): "nobody would see what a fetch takes out of prose",
     ("fetch", "history"): "an edition is all that its list has: what it lacks ends, under the editions' own guard",
     ("fetch", "counts"): "an edition counts its objects, and leaves out what others refuse",
+    ("fetch", "archive"): "a fetched list is not the list `own`, which keeps drafts too",
     ("fetch", "dry"): "a fetch has no dry run",
 }
 REMARKS = ("never-block list", "not valid STIX", "NOT recalled", "in a later state", "not published in MISP", "deleted in MISP",
@@ -135,17 +137,22 @@ class Doors:
     def __init__(self, place, address):
         self.place, self.address, self.lists = place, address, set()
         self.node, self.partner = web.web_mesh(place, "cert.example", "police.example")
-        self.user = Asker(self.node).enter("anna", "analyst", "--may", "share")
+        self.user = Asker(self.node).enter("anna", "analyst", "--may", "share", "--tlp-max", "amber+strict")
         one_time_codes.enrol(self.user)
-        wide = ("--publish-to", self.partner.name, "--tlp-max", "amber", "--rate", "10000")
-        self.script = web.Web(self.node, "soar", web.token(self.node, "soar", "--may", "query,share", *wide), bearer=True)
-        self.poster = web.Web(self.node, "poster", web.token(self.node, "poster", "--read", "--write", *wide))
+        self.address_to(self.partner.name)
+
+    def address_to(self, audience):
+        self.to, node = audience, self.node
+        soar, poster = "soar-" + audience[:4], "poster-" + audience[:4]
+        wide = ("--publish-to", audience, "--tlp-max", "amber+strict", "--rate", "10000")
+        self.script = web.Web(node, soar, web.token(node, soar, "--may", "query,share", *wide), bearer=True)
+        self.poster = web.Web(node, poster, web.token(node, poster, "--read", "--write", *wide))
 
     def command(self, home, step, dry):
         path = self.place.path("%s/%s" % (home, step.name), step.make(home))
         if "prose" in step.needs:
             path = self.place.path(home + "/extracted", self.node("extract", path).out)
-        words = ["publish", path, "--tlp", "green", "--to", self.partner.name]
+        words = ["publish", path, "--tlp", "green", "--to", self.to]
         words += ["--title", step.title + "." + home] if step.title else []
         said = self.node(*words, "--dry-run").text if dry else ""
         done = self.node(*words, "--json", *["--dry-run"] * dry)
@@ -158,7 +165,7 @@ class Doors:
     def console(self, home, step, dry):
         content = base64.urlsafe_b64encode(step.make(home)).decode().rstrip("=")
         told = self.user("share", step="check" if dry else "send", content=content, name=step.name, tlp="green",
-                         to=self.partner.name, title=step.title and step.title + "." + home)[1]
+                         to=self.to, title=step.title and step.title + "." + home)[1]
         rows = told.get("rows", [])
         # The preview of a torn report still shows which parts are good.
         refused = [row for row in rows if row["state"] == "refused" or (told.get("torn") and row["state"] == "goes")]
@@ -166,7 +173,7 @@ class Doors:
                        [row.get("rule") for row in refused], json.dumps(told))
 
     def api(self, home, step, dry):
-        body = {"content_base64": base64.b64encode(step.make(home)).decode(), "tlp": "TLP:GREEN", "to": [self.partner.name],
+        body = {"content_base64": base64.b64encode(step.make(home)).decode(), "tlp": "TLP:GREEN", "to": [self.to],
                 "dry_run": dry, **({"title": step.title + "." + home} if step.title else {}),
                 **({"name": step.name} if step.name != "input" else {}), **({"format": "text"} if "prose" in step.needs else {})}
         answer = self.script("/api/v1/publications", method="POST", body=json.dumps(body).encode(), Accept="application/json",
@@ -192,14 +199,14 @@ class Doors:
             self.node("fetch", "now", name)
         else:
             address = "%s%s/%s" % (self.address, name, step.name)
-            self.node("fetch", "add", name, address, "--tlp", "green", "--to", self.partner.name)
+            self.node("fetch", "add", name, address, "--tlp", "green", "--to", self.to)
         self.lists.add(name)
 
-    def held(self):
-        """The names that the partner has, by their sequence and door; a label other than TLP:GREEN follows its name."""
+    def held(self, node):
+        """The names that the node has, by their sequence and door; a label other than TLP:GREEN follows its name."""
         found = collections.defaultdict(set)
-        for each in self.partner.feed():
-            text = each["object"].get("pattern") or each["object"].get("name", "")
+        for each in node.feed():
+            text = str(each["object"].get("pattern") or each["object"].get("objects") or each["object"].get("name"))
             for name, home in re.findall(r"(\w+)\.(\w+\.\w+\.example)", text):
                 found[home].add(name + each["tlp"].replace("TLP:GREEN", "").replace("TLP", ""))
         return found
@@ -218,7 +225,8 @@ def step_take(doors, sequence, step):
     """Returns the homes of the doors that have taken it."""
     homes, wanted = [], None
     for door in ("command", "console", "api", "taxii", "fetch"):
-        if any((door, need) in LIMITS for need in step.needs):
+        archived = doors.to == "self" and b'"Event"' in step.make("any.example")
+        if any((door, need) in LIMITS for need in step.needs + ("archive",) * archived):
             continue
         home, send = "%s.%s.example" % (sequence, door), getattr(doors, door)
         os.makedirs(doors.place.path(home), exist_ok=True)
@@ -236,6 +244,15 @@ def step_take(doors, sequence, step):
     return homes
 
 
+def rounds(doors, prefix):
+    """The sequences go on side by side, so that the nodes settle once for each round of inputs."""
+    for number in range(max(len(steps) for steps in SEQUENCES.values())):
+        taken = [(step_take(doors, prefix + sequence, steps[number]), steps[number].has)
+                 for sequence, steps in SEQUENCES.items() if number < len(steps)]
+        settle([doors.node, doors.partner])
+        yield taken
+
+
 class Quiet(http.server.SimpleHTTPRequestHandler):
     def send_head(self):
         del self.headers["If-Modified-Since"]  # a file may change twice in a second
@@ -247,19 +264,25 @@ class Quiet(http.server.SimpleHTTPRequestHandler):
 
 @story
 def every_door(place):
-    """The sequences go on side by side, so that the nodes settle once for each round of inputs."""
+    """First to the partner, then to `self`."""
     os.makedirs(place.path("www"))
     with http.server.ThreadingHTTPServer(("127.0.0.1", 0), functools.partial(Quiet, directory=place.path("www"))) as server:
         threading.Thread(target=server.serve_forever, args=(0.05,), daemon=True).start()
         try:
             doors = Doors(place, "http://127.0.0.1:%d/" % server.server_port)
-            for number in range(max(len(steps) for steps in SEQUENCES.values())):
-                taken = [(home, steps[number].has) for sequence, steps in SEQUENCES.items() if number < len(steps)
-                         for home in step_take(doors, sequence, steps[number])]
-                settle([doors.node, doors.partner])
-                held = doors.held()
-                for home, has in taken:
-                    check_equal(sorted(held[home]), sorted(has.split()), "the partner has %s after input %d" % (home, number + 1))
+            for taken in rounds(doors, ""):
+                held = doors.held(doors.partner)
+                for homes, has in taken:
+                    for home in homes:
+                        check_equal(sorted(held[home]), sorted(has.split()), "the partner has " + home)
+            doors.address_to("self")
+            for taken in rounds(doors, "own"):
+                held = doors.held(doors.node)
+                for homes, has in taken:
+                    check(held[homes[0]] or not has, "the node keeps " + homes[0])
+                    for home in homes[1:]:
+                        check_equal(sorted(held[home]), sorted(held[homes[0]]), "the node keeps the same of " + home)
+            check_equal([home for home in doors.held(doors.partner) if home.startswith("own")], [], "and the partner has none")
         finally:
             server.shutdown()
     told = doors.user("share", step="read", text=victims("prose.console.example").decode(), prose="yes", tlp="green")[1]
