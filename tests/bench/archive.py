@@ -1,4 +1,4 @@
-"""archive: MISP events move into the list `own`: the first import, a repeated one, and what they take on disk.
+"""archive: MISP events move into the list `own`: the first import, a repeated one, what they take on disk, and a filter by a tag.
 
 BENCH_ARCHIVE_ATTRIBUTES gives another size than 1,000,000."""
 import json
@@ -8,7 +8,7 @@ import uuid
 
 from nodes import Node
 
-EVENT_ATTRIBUTES = 250
+EVENT_ATTRIBUTES, TAGGED = 250, 20
 MISP_RATE = 50_000 / 59  # attributes a second of a tuned MISP's processor time (README.md, "Beside a real MISP")
 
 
@@ -33,6 +33,20 @@ def events_write(path, count):
             file.write("\n")
 
 
+def tag_filter_ms(node, count):
+    """The whole command, by the clock. Some values from all parts of the archive have the tag."""
+    for number in range(TAGGED):
+        node.must("tag", "host-%d.example" % (count // TAGGED * number // 4 * 4), "owner=anna")
+    runs = []
+    for _ in range(9):
+        began = time.monotonic()
+        found = node.must("feed", "--filter", 'private = "owner=anna"', "--json").splitlines()
+        runs.append(1000 * (time.monotonic() - began))
+        if len(found) != TAGGED:
+            raise RuntimeError("the filter finds %d objects, not %d" % (len(found), TAGGED))
+    return runs
+
+
 def figure(bench, count):
     folder = bench.path("archive")
     os.makedirs(folder)
@@ -47,10 +61,11 @@ def figure(bench, count):
             rates.append(count / (time.monotonic() - began))
             if accepted != wanted:
                 raise RuntimeError("%d parts were stored, not %d" % (accepted, wanted))
-        disk = node.disk_bytes()
+        disk, filtered = node.disk_bytes(), tag_filter_ms(node, count)
     finally:
         node.stop()
     bench.table.add("%d MISP attributes into the list own" % count, "attributes/s", rates[:1], at_least=5 * MISP_RATE,
                     beside=[("a tuned MISP", MISP_RATE)])
     bench.table.add("  the same again", "attributes/s", rates[1:])
     bench.table.add("  on disk", "bytes each", [disk / count])
+    bench.table.add("  a filter for the %d that have a private tag" % TAGGED, "ms", filtered, at_most=10)
