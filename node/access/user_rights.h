@@ -30,9 +30,10 @@ enum user_right {
     RIGHT_QUERY = 1 << 19,       /* a token uses /api/v1. No user has it: every user may read */
     RIGHT_FINDINGS = 1 << 20,    /* a token gets findings there. No user has it either */
 };
-#define RIGHTS_ALL   (RIGHT_QUERY - 1u)
-#define RIGHTS_ACT   (RIGHT_SHARE | RIGHT_REQUESTS | RIGHT_DECIDE)            /* the daily work; "act" in a list of rights */
-#define RIGHTS_TOKEN (RIGHT_QUERY | RIGHT_FINDINGS | RIGHT_TAGS | RIGHTS_ACT) /* all that a token can have */
+#define RIGHTS_ALL (RIGHT_QUERY - 1u)
+#define RIGHTS_ACT (RIGHT_SHARE | RIGHT_REQUESTS | RIGHT_DECIDE) /* the daily work; "act" in a list of rights */
+/* All that a token can have. */
+#define RIGHTS_TOKEN (RIGHT_QUERY | RIGHT_FINDINGS | RIGHT_TAGS | RIGHTS_ACT | RIGHT_RECORDS | RIGHT_CASE_EXPORT)
 /* Using one of these rights needs a second factor from the last few minutes. */
 #define RIGHTS_FRESH (RIGHT_PIN | RIGHT_JOIN | RIGHT_SUSPEND | RIGHT_ACCOUNTS | RIGHT_CONFIRM)
 

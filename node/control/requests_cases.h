@@ -54,9 +54,12 @@ VERB(ASK_CASE, "show", "case show", TABLE(ask_named), BY_LOGIN | BY_USERS, SHOWS
    [records, `after` for the next step or 0 at the end]. */
 VERB(ASK_CASE, "records", "case records", TABLE(ask_case_records), BY_LOGIN | BY_USERS, SHOWS | NEEDS_TO_READ(RECORDS),
      case_ask_records)
-/* One step of an export. Reply: a document for each record, as for "record"; then [records, `after` for the next step or 0 at the
-   end, how many records of witnesses, victims and minors were left out]. */
-VERB(ASK_CASE, "export", "case export", TABLE(ask_case_export), BY_LOGIN | BY_ANALYSTS, SHOWS | NEEDS(CASE_EXPORT), case_ask_export)
+/* Exports the case (node/engine/case_export/case_export.h). Reply: empty documents while it works. For a preview, a document for each
+   item, {by, depth, facts: [{name, value}...], goes, key, kind, names, reason, role, text, time_ms, title, tlp, type, unread}; for
+   a file, such a document for each item that is left out, and the file in pieces (ANSWER_KEPT, struct told_bytes). Then a document
+   {after: for the next preview, or 0 at the end; count; file: a name for it; left_out; mark; signs; tlp}. */
+VERB(ASK_CASE, "export", "case export", TABLE(ask_case_export), BY_LOGIN | BY_ANALYSTS | BY_API, SHOWS | NEEDS(CASE_EXPORT),
+     case_ask_export)
 
 #elif !defined NODE_REQUESTS_CASES_H
 #define NODE_REQUESTS_CASES_H
@@ -112,10 +115,22 @@ struct ask_case_records {
 };
 SCHEMA_FOR(ask_case_records);
 
+enum case_export_form {
+    CASE_EXPORT_PREVIEW,
+    CASE_EXPORT_ARCHIVE, /* a ZIP file */
+    CASE_EXPORT_RECORDS  /* the own records alone, as a STIX bundle */
+};
+
+/* Items go by the keys of the preview. An own record's key is its id. */
 struct ask_case_export {
     struct bytes name;
-    uint64_t after;
-    struct schema_list records; /* the ids of the witnesses', victims' and minors' records that go too */
+    uint64_t after;             /* of a preview: the items so far */
+    struct schema_list records; /* the items that go, although they would be left out */
+    struct schema_list without; /* those that are left out, although they would go */
+    bool earlier;               /* the earlier texts of records go too */
+    enum case_export_form form;
+    struct bytes mark;     /* of a preview; if other items would go now, the export is refused. May be empty */
+    struct bytes language; /* of the index; empty: English */
 };
 SCHEMA_FOR(ask_case_export);
 

@@ -5,8 +5,10 @@
 VERBS(234, ASK_PRIVACY)
 /* Finds the data about a person at all nodes of this agency, and drafts the letter. Reply: empty documents while it searches, then
    {all_groups, found: [{author, closeness, cursors, given_to, kept, node, records, since_ms, ...}...], gone_to, label, letter,
-   more, neutral, police, records, siblings, silent}. node/engine/privacy/erase_shown.h has a row's further keys. */
-VERB(ASK_PRIVACY, "find", "privacy find", TABLE(ask_named), BY_OFFICERS, SHOWS | NEEDS_TO_READ(PRIVACY), privacy_ask_find)
+   more, neutral, police, records, siblings, silent}. node/engine/privacy/erase_shown.h has a row's further keys. A login gets
+   the findings themselves (node/engine/privacy/privacy_find.h). */
+VERB(ASK_PRIVACY, "find", "privacy find", TABLE(ask_privacy_find), BY_LOGIN | BY_OFFICERS, SHOWS | NEEDS_TO_READ(PRIVACY),
+     privacy_ask_find)
 /* What would go if the chosen objects and own records were erased; changes nothing. Only what "find" finds can be chosen.
    Reply: a document {goes: [{author, chosen,
    mark, waits, ...}...], label}. */
@@ -24,6 +26,14 @@ VERB(ASK_PRIVACY, "erase", "privacy erase", TABLE(ask_privacy), BY_OFFICERS,
 
 #define PRIVACY_FOUND_MAX 300  /* stored versions and own records in one answer */
 #define PRIVACY_GOES_MAX  1000 /* in one erasure, with all that belongs to them */
+
+struct ask_privacy_find {
+    struct bytes name;
+    /* These are for a login. */
+    bool here;     /* the agency's other nodes are not asked */
+    bool unlinked; /* what has only the person's telephones, accounts or ids is not searched for */
+};
+SCHEMA_FOR(ask_privacy_find);
 
 struct ask_privacy {
     struct bytes verb, value;

@@ -152,6 +152,7 @@ void engine_on_key(struct engine *engine, const struct frame *frame) {
     case KEY_TAG_SAY: say_answered(engine, which, frame); break;
     case KEY_TAG_FILTER: hit_lists_signed(engine, which, data); break;
     case KEY_TAG_FORMER: courier_on_key(engine, which, frame); break;
+    case KEY_TAG_EXPORT: break;
     case KEY_TAG_TOKEN: engine->signing_away = why != OK; break;
     case KEY_TAG_RENEW: own_renewed(engine, refused ? bytes_of(NULL, 0) : frame->body); break;
     }

@@ -95,7 +95,7 @@ static enum err on_sign(struct keyd *keyd, const struct frame *frame) {
     uint8_t signature[SIGN_BYTES];
     if (schema_read(&subject, key_sign_schema(), frame->body) != OK) return refuse(keyd, frame->tag, ERR_FORMAT);
     /* Agency records are signed by root and ops keys, never by a node's. */
-    if (subject.purpose < SIGN_ENTRY || subject.purpose > SIGN_FILTER || subject.purpose == SIGN_AGENCY)
+    if (subject.purpose < SIGN_ENTRY || subject.purpose > SIGN_EXPORT || subject.purpose == SIGN_AGENCY)
         return refuse(keyd, frame->tag, ERR_DENIED);
     memcpy(subject.agency, keyd->secrets->keys.agency_id, sizeof subject.agency);
     if (!entry_allowed(keyd, &subject)) return refuse(keyd, frame->tag, ERR_FORK);

@@ -388,7 +388,9 @@ static const struct command_option options[] = {
     {"read", NULL, "may read; this is the default for a new token without --write", "add, change"},
     {"write", NULL, "may post objects, which the node publishes", "add, change"},
     {"may", "RIGHT,...",
-     "its rights at /api/v1: query, and with it share, requests, decide, findings or tags; or none, the default", "add, change"},
+     "its rights at /api/v1: query, and with it share, requests, decide, findings, tags, records or case-export; or none, the "
+     "default",
+     "add, change"},
     GETS_OPTION,
     {"about", "NETWORK,...", "a constituent's token: it gets the findings about these networks and domains, and nothing else",
      "add, change"},

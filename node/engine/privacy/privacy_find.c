@@ -237,7 +237,8 @@ static enum err find_go_on(struct engine *engine, struct client *client) {
 }
 
 enum err privacy_ask_find(struct engine *engine, struct client *client, const struct frame *frame) {
-    const enum err err = privacy_search_begin(engine, client, ((const struct ask_named *)frame->record)->name, PRIVACY_WHOLE);
+    const enum err err =
+        privacy_search_begin(engine, client, ((const struct ask_privacy_find *)frame->record)->name, PRIVACY_WHOLE);
     if (err != OK) return err;
     const struct subject_meanings *meanings = &privacy_asked_of(client)->search->person.meanings;
     ledger_access(engine, client, "subject");

@@ -96,7 +96,7 @@ static const struct {
 static const char not_for_logins[] =
     ",groups,keep,kept,markings,layouts,held,hook attach,hook tell,user self,user logout,user salt,user login,user welcome,"
     "user passphrase,factor offer,factor enrol,factor show,own passphrase,misp search,"
-    "sso offer,sso begin,sso finish,sso found,sso next,sso token,fetch done,parcel next,privacy find,privacy preview,"
+    "sso offer,sso begin,sso finish,sso found,sso next,sso token,fetch done,parcel next,privacy preview,"
     "key begin,key resume,key end,privacy erase,";
 
 static bool listed(const char *names, const char *name) {
@@ -144,7 +144,7 @@ static void every_request_with_every_role(void **state) {
     assert_true(count > 60);
 }
 
-/* A token manages nothing, sees no own record, makes no act that may need two persons, and is held to its recipients. */
+/* A token manages nothing, changes no own record, makes no act that may need two persons, and is held to its recipients. */
 static void the_api_has_only_the_daily_work(void **state) {
     (void)state;
     size_t count = 0;
