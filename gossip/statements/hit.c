@@ -8,23 +8,22 @@
 
 #define FIRST_RUN_TAGS_MIN 256
 #define RUN_TAGS_MIN       32
-#define STEP_BYTES         (HIT_POINTS_STEP * VOPRF_POINT_BYTES)
 #define POINTS_BYTES_MAX   (HIT_POINTS_MAX * VOPRF_POINT_BYTES)
 
-static bool points_padded(struct bytes points) { return points.size > 0 && points.size % STEP_BYTES == 0; }
+static bool points_whole(struct bytes points) { return points.size > 0 && points.size % VOPRF_POINT_BYTES == 0; }
 
-static bool question_sound(const void *record) { return points_padded(((const struct hit_question *)record)->points); }
+static bool question_sound(const void *record) { return points_whole(((const struct hit_question *)record)->points); }
 
 static bool answer_sound(const void *record) {
     const struct hit_answer *answer = record;
     if (answer->refusal != HIT_NOT_REFUSED) return answer->list_count == 0 && answer->points.size == 0;
-    return answer->list < answer->list_count && points_padded(answer->points);
+    return answer->list < answer->list_count && points_whole(answer->points);
 }
 
 static bool tags_sound(const void *record) { return ((const struct hit_tags *)record)->tags.size % HIT_TAG_BYTES == 0; }
 
 SCHEMA_WITH(hit_question, 0, question_sound, IS(1), FIXED(id), UINT(kind, 1, HIT_KINDS - 1), UINT(keys_version),
-            BIN(points, STEP_BYTES, POINTS_BYTES_MAX));
+            BIN(points, VOPRF_POINT_BYTES, POINTS_BYTES_MAX));
 SCHEMA(hit_filter, UINT(kind, 0, HIT_KINDS - 1), UINT(week), FIXED(public_key), UINT(tag_count, 0, HIT_FILTER_TAGS_MAX),
        FIXED(digest), FIXED(signature));
 SCHEMA_EITHER(hit_answer, 5, answer_sound, IS(1), FIXED(id), UINT(refusal, 0, HIT_REFUSAL_MAX), UINT(budget), UINT(budget_left),
@@ -88,11 +87,16 @@ void hit_filter_subject(struct sign_subject *out, const struct hit_filter *filte
 uint64_t hit_filter_find(struct bytes tags, struct bytes wanted) {
     uint64_t by_first_byte[256] = {0}, found = 0;
     assert(wanted.size <= HIT_POINTS_MAX * HIT_TAG_BYTES);
-    for (size_t i = 0; i < wanted.size / HIT_TAG_BYTES; i++) by_first_byte[wanted.data[i * HIT_TAG_BYTES]] |= 1ull << i;
+    for (size_t i = 0; i < wanted.size / HIT_TAG_BYTES; i++) {
+        by_first_byte[wanted.data[i * HIT_TAG_BYTES]] |= 1ull << i;
+        by_first_byte[UINT8_MAX - wanted.data[i * HIT_TAG_BYTES]] |= 1ull << i;
+    }
     for (size_t at = 0; at + HIT_TAG_BYTES <= tags.size; at += HIT_TAG_BYTES)
         for (uint64_t left = by_first_byte[tags.data[at]]; left != 0; left &= left - 1) {
             const size_t i = (size_t)__builtin_ctzll(left);
-            if (tag_compare(tags.data + at, wanted.data + i * HIT_TAG_BYTES) == 0) found |= 1ull << i;
+            const uint64_t tag = get_be64(tags.data + at), sought = get_be64(wanted.data + i * HIT_TAG_BYTES);
+            if (tag == sought) found |= 1ull << i;
+            if (tag == hit_tag_withdrawal(sought)) found &= ~(1ull << i);
         }
     return found;
 }

@@ -16,13 +16,14 @@
 
 #define HIT_ID_BYTES        16
 #define HIT_KINDS           32 /* kinds of values are numbered below this, so that a set of them fits 32 bits */
-#define HIT_POINTS_STEP     8  /* a question is padded to a multiple of this many points */
+#define HIT_POINTS_STEP     8  /* a padded question has a multiple of this many points */
 #define HIT_POINTS_MAX      64
 #define HIT_PADDING_INPUT   "padding" /* what the padding points blind; no key looks like this */
 #define HIT_LISTS_MAX       32        /* lists that one holder offers to one asker */
 #define HIT_TAG_BYTES       8
-#define HIT_FILTER_TAGS_MAX (1u << 20)
-#define HIT_PART_TAGS       1000 /* most tags of a filter in one message */
+#define HIT_FILTER_TAGS_MAX (1u << 22)
+#define HIT_PLAIN_TAGS_MAX  (1u << 20) /* of a filter for a node of release 0.6.0 */
+#define HIT_PART_TAGS       1000       /* most tags of a filter in one message */
 #define HIT_FETCH_TAGS      (32 * HIT_PART_TAGS)
 
 struct hit_question {
@@ -92,12 +93,15 @@ SCHEMA_FOR(hit_news);
 
 static inline size_t hit_points_padded(size_t count) { return (count + HIT_POINTS_STEP - 1) / HIT_POINTS_STEP * HIT_POINTS_STEP; }
 
+/* A filter withdraws a tag by its complement, in a later run. */
+static inline uint64_t hit_tag_withdrawal(uint64_t tag) { return ~tag; }
+
 /* Appends `fresh` tags to a filter's tags as one run: without repetitions, filled up with random tags, and sorted, so that the run
    shows neither the order of listing nor the exact number. `fresh` is emptied. ERR_FULL, ERR_MEMORY: `tags` is unchanged. */
 enum err hit_filter_append(struct buf *tags, struct buf *fresh, struct random *random) MUST_USE;
 void hit_filter_digest(uint8_t out[static HASH_BYTES], struct bytes tags);
 void hit_filter_subject(struct sign_subject *out, const struct hit_filter *filter, const uint8_t agency_id[static AGENCY_ID_BYTES]);
-/* Looks up at most 64 tags, and returns the set of those that the filter contains. */
+/* Looks up at most 64 tags, and returns the set of those that the filter has, and has not withdrawn since. */
 uint64_t hit_filter_find(struct bytes tags, struct bytes wanted);
 
 #endif

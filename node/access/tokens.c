@@ -22,8 +22,8 @@ const char *collection_alias(unsigned collection) { return collection < COLLECTI
 static const struct {
     enum user_right right;
     char letter;
-} letters[] = {{RIGHT_QUERY, 'Q'},    {RIGHT_SHARE, 'S'}, {RIGHT_REQUESTS, 'R'}, {RIGHT_DECIDE, 'D'},
-               {RIGHT_FINDINGS, 'F'}, {RIGHT_TAGS, 'G'},  {RIGHT_RECORDS, 'K'},  {RIGHT_CASE_EXPORT, 'X'}};
+} letters[] = {{RIGHT_QUERY, 'Q'}, {RIGHT_SHARE, 'S'},   {RIGHT_REQUESTS, 'R'},    {RIGHT_DECIDE, 'D'}, {RIGHT_FINDINGS, 'F'},
+               {RIGHT_TAGS, 'G'},  {RIGHT_RECORDS, 'K'}, {RIGHT_CASE_EXPORT, 'X'}, {RIGHT_ASK, 'B'}};
 #define LETTERS (sizeof letters / sizeof *letters)
 
 /* In the order of enum token_route and of enum gets. */
@@ -54,7 +54,7 @@ const char *token_right_name(const struct token *token, size_t index) {
 
 const char *token_rights_fault(const struct token *token) {
     if (token->rights & ~(unsigned)RIGHTS_TOKEN)
-        return "a token may have the rights query, share, requests, decide, findings, tags, records and case-export";
+        return "a token may have the rights query, share, requests, decide, findings, tags, ask, records and case-export";
     if (token->rights != 0 && !(token->rights & RIGHT_QUERY)) return "each other right needs the right query";
     return token->rights != 0 && !token->read ? "a token with the right query has to read" : NULL;
 }

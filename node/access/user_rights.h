@@ -27,20 +27,21 @@ enum user_right {
     RIGHT_POLICY = 1 << 16,      /* read the policy file and the agreements' terms */
     RIGHT_CASE_EXPORT = 1 << 17, /* export a whole case */
     RIGHT_TAGS = 1 << 18,        /* read, filter by and write private tags */
-    RIGHT_QUERY = 1 << 19,       /* a token uses /api/v1. No user has it: every user may read */
-    RIGHT_FINDINGS = 1 << 20,    /* a token gets findings there. No user has it either */
+    RIGHT_ASK = 1 << 19,         /* ask a community blindly whether it knows a value */
+    RIGHT_QUERY = 1 << 20,       /* a token uses /api/v1. No user has it: every user may read */
+    RIGHT_FINDINGS = 1 << 21,    /* a token gets findings there. No user has it either */
 };
 #define RIGHTS_ALL (RIGHT_QUERY - 1u)
 #define RIGHTS_ACT (RIGHT_SHARE | RIGHT_REQUESTS | RIGHT_DECIDE) /* the daily work; "act" in a list of rights */
 /* All that a token can have. */
-#define RIGHTS_TOKEN (RIGHT_QUERY | RIGHT_FINDINGS | RIGHT_TAGS | RIGHTS_ACT | RIGHT_RECORDS | RIGHT_CASE_EXPORT)
+#define RIGHTS_TOKEN (RIGHT_QUERY | RIGHT_FINDINGS | RIGHT_TAGS | RIGHTS_ACT | RIGHT_RECORDS | RIGHT_CASE_EXPORT | RIGHT_ASK)
 /* Using one of these rights needs a second factor from the last few minutes. */
 #define RIGHTS_FRESH (RIGHT_PIN | RIGHT_JOIN | RIGHT_SUSPEND | RIGHT_ACCOUNTS | RIGHT_CONFIRM)
 
 #define USER_RIGHTS_FILE "web.rights"
 #define USER_RIGHTS_WORDS                                                                                                          \
     "act (share, requests and decide), records, cases, amend, case-export, hold, pass-on, evidence, privacy, groups, pin, join, "  \
-    "suspend, policy, tags, accounts, confirm, or none"
+    "suspend, policy, tags, ask, accounts, confirm, or none"
 #define USER_SET_UP_BY_BYTES 512
 
 const char *user_right_name(enum user_right right);

@@ -32,9 +32,25 @@ VERB(ASK_HIT, "audit", "hit audit", TABLE(ask_verb_number), BY_LOGIN, SHOWS, hit
 /* Checks one question as a partner received it. Reply: {questions: [one row, as for "audit"]}. */
 VERB(ASK_HIT, "check", "hit check", TABLE(ask_hit_check), BY_LOGIN, SHOWS, hit_ask_check)
 
+/* Offers the own archive to a group's blind questions, in place of any earlier offer to that group. Reply: as for "count". */
+VERB(ASK_HIT, "offer", "hit offer", TABLE(ask_offer), BY_LOGIN, SHOWS | WIDENS | NAME | IF_STOLEN(UNDONE), offer_ask)
+/* Counts what such an offer would have. Reply: {group, tlp, offered: is it in force, values, members, refused: [{agency, why}],
+   left_out: [{objects, reason}]}. */
+VERB(ASK_HIT, "count", "hit count", TABLE(ask_offer), BY_LOGIN, SHOWS, offer_ask_count)
+/* Ends the offer to the group `name`. Reply: {group}. */
+VERB(ASK_HIT, "withdraw", "hit withdraw", TABLE(ask_named), BY_LOGIN, CHANGES | NAME | IF_STOLEN(HARMLESS), offer_ask_withdraw)
+/* Asks a group's members blindly. Replies at once, as "answers" does; `skipped` has the values that cannot be asked. */
+VERB(ASK_HIT, "community", "hit community", TABLE(ask_community), BY_LOGIN | BY_USERS | BY_API,
+     SHOWS | NEEDS(ASK) | OWN_ROW | IF_STOLEN(HARMLESS), community_ask)
+/* Reply: as for "show", with `group` in place of `case`. Each partner has the `tlp` of its offer. In place of `hits`, each value
+   has `yes` and `no`, and with a yes the drafted request: `command`, `request_kind`, `text` and `tlp`. */
+VERB(ASK_HIT, "answers", "hit answers", TABLE(ask_answers), BY_LOGIN | BY_USERS | BY_API, SHOWS | NEEDS_TO_READ(ASK),
+     community_ask_answers)
+
 #elif !defined NODE_REQUESTS_HITS_H
 #define NODE_REQUESTS_HITS_H
 
+#include "gossip/records/label.h"
 #include "gossip/statements/hit.h"
 #include "node/control/bodies.h"
 
@@ -70,5 +86,27 @@ struct ask_hit_check {
     struct bytes points;
 };
 SCHEMA_FOR(ask_hit_check);
+
+#define OFFER_FILTER_BYTES_MAX 2048
+#define OFFER_CASES_MAX        64
+struct ask_offer {
+    struct bytes verb, group, filter;
+    enum tlp label_max;       /* TLP_NONE: TLP:AMBER */
+    bool internal;            /* also this agency's own events that MISP keeps inside the organisation */
+    struct schema_list cases; /* names */
+};
+SCHEMA_FOR(ask_offer);
+
+struct ask_community {
+    struct bytes group;        /* its name, with or without "group:" */
+    struct schema_list values; /* as typed */
+};
+SCHEMA_FOR(ask_community);
+
+struct ask_answers {
+    struct bytes id;
+    uint64_t wait_ms; /* only the command line waits */
+};
+SCHEMA_FOR(ask_answers);
 
 #endif

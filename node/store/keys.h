@@ -352,6 +352,7 @@ ROW_KIND(ROW_NOTIFIED, "secret/~notified/", PER_NUMBER, PER_NUMBER)
 /* which node answers for this agency, and the day on which this node last took over */
 ROW_KIND(ROW_HIT_ANSWERER, "hit-answerer")
 ROW_KIND(ROW_HIT_SPENT, "secret/~spent/", PER_ID(8)) /* per agency id: the points that were answered on its last day */
+ROW_KIND(ROW_OFFER_SPENT, "secret/~spent-offers/", PER_ID(8)) /* the same for its questions as a member of a community */
 /* per first 8 bytes of an agency id, and question id: the blinded points that were answered */
 ROW_KIND(ROW_HIT_HEARD, "secret/~heard/", PER_NUMBER, PER_JOINED(PER_ID(16)))
 /* per question id: the case that this node asked it for, and a hash of its points */

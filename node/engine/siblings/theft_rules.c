@@ -96,6 +96,7 @@ struct theft_rule theft_rule_of_setting(unsigned kind) {
     case ACCESS_STANDING:
     case ACCESS_FOLLOW:
     case ACCESS_ROUTES:
+    case ACCESS_OFFER:
     case ACCESS_MATTER:
     case ACCESS_SUSPENDED:
     case ACCESS_STOLEN: return GRANT;
