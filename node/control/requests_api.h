@@ -15,7 +15,7 @@ VERB(ASK_ONCE, "end", "key end", TABLE(ask_once), BY_API, 0, idempotency_ask_end
 #include "crypto/hash.h"
 #include "node/control/bodies.h"
 
-#define ONCE_ANSWER_BYTES_MAX 2048
+#define ONCE_ANSWER_BYTES_MAX (128 * 1024)
 
 /* `key` is a hash of the key, and `digest` one of the request that bore it. `answer` is JSON with ids and counts only. */
 struct ask_once {
