@@ -347,6 +347,16 @@ ROW_KIND(ROW_FINDINGS_UNLISTED, "findings-unlisted") /* a cursor; the objects in
 ROW_KIND(ROW_FINDINGS_ANSWER, "secret/~said/", PER_NUMBER, PER_NUMBER, PER_NUMBER)
 /* per day on which they were seen, and keyed hash of their object: keyed hashes of findings that were sent */
 ROW_KIND(ROW_NOTIFIED, "secret/~notified/", PER_NUMBER, PER_NUMBER)
+/* per keyed hash of sender, member and host: when the member said that the host is not its own */
+ROW_KIND(ROW_DISOWNED, "secret/~disowned/", PER_NUMBER)
+/* The index of findings (finding_index.h). Per cursor: how that object was indexed, and under which keyed hashes */
+ROW_KIND(ROW_INDEXED, "~indexed/", PER_HEX(12))
+ROW_KIND(ROW_INDEXED_TERMS, "~terms/", PER_HEX(12))
+/* per keyed hash and cursor: the places of that object's rows of one constituent, host, network or domain; of one problem */
+ROW_KIND(ROW_FINDINGS_BY, "~by/", PER_NUMBER, PER_HEX(12))
+ROW_KIND(ROW_FINDINGS_OF, "~of/", PER_NUMBER, PER_HEX(12))
+/* per keyed hash of a value, and inverted cursor: a flag that the object names this value */
+ROW_KIND(ROW_FINDINGS_NAME, "~at/", PER_NUMBER, PER_HEX(12))
 
 /* --- Hit/no-hit (hits/) --- */
 /* which node answers for this agency, and the day on which this node last took over */

@@ -30,13 +30,16 @@ static void on_open(void *context, bool object) {
     struct jsontree *tree = context;
     node_add(tree, object ? JSONTREE_OBJECT : JSONTREE_ARRAY, bytes_of(NULL, 0));
     uint32_t node = tree->last[tree->depth++];
+    if (tree->spans && !tree->failed) tree->nodes[node].text.data = tree->source + jsonwalk_offset(tree->walk) - 1;
     tree->open[tree->depth] = node;
     tree->last[tree->depth] = 0;
 }
 
 static void on_close(void *context, bool object) {
+    struct jsontree *tree = context;
+    struct bytes *text = &tree->nodes[tree->open[tree->depth--]].text;
     (void)object;
-    ((struct jsontree *)context)->depth--;
+    if (tree->spans && !tree->failed) text->size = jsonwalk_offset(tree->walk) - (size_t)(text->data - tree->source);
 }
 
 static void on_key(void *context, struct bytes key) {
@@ -75,6 +78,7 @@ void jsontree_clear(struct jsontree *tree) {
 enum err jsontree_add(struct jsontree *tree, struct bytes text, uint32_t *root, struct jsonwalk_fault *fault) {
     size_t before = tree->count;
     tree->depth = 0;
+    tree->source = text.data;
     tree->last[0] = 0;
     tree->key = bytes_of(NULL, 0);
     enum err err = jsonwalk_run(tree->walk, text, tree, fault);

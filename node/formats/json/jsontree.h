@@ -28,6 +28,8 @@ struct jsontree {
     struct jsontree_node *nodes;
     size_t count, capacity;
     size_t capacity_max; /* the caller may set it: a tree that would grow beyond fails as without memory; 0: no limit */
+    bool spans;          /* the caller may set it: the `text` of an array or object is then a view of it in the parsed text */
+    const uint8_t *source;
     struct arena arena;
     struct jsonwalk *walk;
     /* for each nesting level while parsing: the index of the last value added (`last`), and of the array or object that is open

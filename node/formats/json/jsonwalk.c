@@ -267,6 +267,8 @@ static enum err walk_text(struct jsonwalk *walk, struct bytes text) {
     return ERR_SYNTAX;
 }
 
+size_t jsonwalk_offset(const struct jsonwalk *walk) { return yajl_get_bytes_consumed(walk->yajl); }
+
 static bool blank(uint8_t c) { return c == ' ' || c == '\t' || c == '\r' || c == '\n'; }
 
 static struct bytes end_trimmed(struct bytes text) {

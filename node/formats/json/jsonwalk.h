@@ -32,6 +32,9 @@ struct jsonwalk_fault {
 /* ERR_SYNTAX, ERR_UTF8, ERR_LIMIT, with *fault filled in; ERR_MEMORY. Events may have been told before an error is found. */
 enum err jsonwalk_run(struct jsonwalk *walk, struct bytes text, void *context, struct jsonwalk_fault *fault) MUST_USE;
 
+/* During the event of a bracket: how many bytes of the text are read, with that bracket. */
+size_t jsonwalk_offset(const struct jsonwalk *walk);
+
 /* Of the text that was walked last: texts with the same keys, in the same places and order, and with the same kinds of values have the same shape. Of
    numbers with up to JSONWALK_SHAPE_DIGITS bytes, the value counts, too. */
 #define JSONWALK_SHAPE_DIGITS 3
