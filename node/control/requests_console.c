@@ -22,4 +22,4 @@ SCHEMA_SHORT(ask_welcome, 4, ask_welcome_sound, STR(verb), BIN(link, USERS_SECRE
 
 SCHEMA(ask_newest, WORD("newest"), UINT(before), UINT(after), UINT(limit), STR(filter), STR(words));
 SCHEMA_SHORT(ask_rows, 7, NULL, WORD("ledger"), UINT(before), STR(kind), STR(by), STR(partner), UINT(since_ms), UINT(until_ms),
-             STR(value));
+             STR(value), STR(object));

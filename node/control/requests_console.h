@@ -8,13 +8,19 @@ VERBS(150, ASK_USER)
 VERB(ASK_USER, "add", "user add", TABLE(ask_user), BY_LOGIN | BY_USERS,
      CHANGES | NAME | NEEDS(ACCOUNTS) | WIDENS | IF_STOLEN(UNDONE), accounts_ask_add)
 VERB(ASK_USER, "link", "user link", TABLE(ask_named), BY_LOGIN | BY_USERS,
-     CHANGES | NAME | NEEDS(ACCOUNTS) | WIDENS | IF_STOLEN(UNDONE), accounts_ask_link)
+     CHANGES | NAME | NEEDS(ACCOUNTS) | WIDENS | IF_STOLEN(UNDONE), accounts_ask_link,
+     SECOND(when_account_beyond, shows_account, seen_in_agency))
 /* Takes away a user's passphrase, second factor and sessions, and replies like "link". */
 VERB(ASK_USER, "reset", "user reset", TABLE(ask_named), BY_LOGIN | BY_USERS,
-     CHANGES | NAME | NEEDS(ACCOUNTS) | WIDENS | IF_STOLEN(UNDONE), accounts_ask_reset)
+     CHANGES | NAME | NEEDS(ACCOUNTS) | WIDENS | IF_STOLEN(UNDONE), accounts_ask_reset,
+     SECOND(when_account_beyond, shows_account, seen_in_agency))
 VERB(ASK_USER, "change", "user change", TABLE(ask_user), BY_LOGIN | BY_USERS,
-     CHANGES | NAME | NEEDS(ACCOUNTS) | WIDENS | IF_STOLEN(UNDONE), accounts_ask_change)
-/* "remove" deletes a console user, and "end" ends a user's sessions. Both reply with [number of sessions ended]. */
+     CHANGES | NAME | NEEDS(ACCOUNTS) | WIDENS | IF_STOLEN(UNDONE), accounts_ask_change,
+     SECOND(when_rights_beyond, shows_rights, seen_in_agency))
+/* "remove" deletes a console user, "lock" takes away all credentials, and "end" ends a user's sessions. All reply with [number of
+   sessions ended]. */
+VERB(ASK_USER, "lock", "user lock", TABLE(ask_named), BY_LOGIN | BY_USERS, CHANGES | NAME | NEEDS(ACCOUNTS) | IF_STOLEN(HARMLESS),
+     accounts_ask_lock)
 VERB(ASK_USER, "remove", "user remove", TABLE(ask_named), BY_LOGIN | BY_USERS,
      CHANGES | NAME | NEEDS(ACCOUNTS) | IF_STOLEN(HARMLESS), accounts_ask_remove)
 VERB(ASK_USER, "end", "user end", TABLE(ask_user_end), BY_LOGIN | BY_USERS, CHANGES | NAME | NEEDS(ACCOUNTS) | IF_STOLEN(HARMLESS),
@@ -60,7 +66,7 @@ VERBS(153, ASK_OFFICE)
 VERB(ASK_OFFICE, "work", "work", TABLE(ask_verb), BY_LOGIN | BY_ANALYSTS, 0, office_ask_work)
 /* Reply: a document {certificate_ends, disk_bytes, disk_percent, fingerprint, hooks, hooks_failing, matters_shown: may the user see
    the node's own matters, node, partners, shows_cases: the policy does so in the console,
-   started, tokens, users, version}. */
+   started, tokens, users, version, warnings: [{cause, cause_id, command, deadline_ms, id, kind, tlp, values}...]}. */
 VERB(ASK_OFFICE, "node", "node overview", TABLE(ask_verb), BY_LOGIN | BY_OPERATOR, 0, office_ask_node)
 /* Reply: a document {changed: the file is not the one in force, text: empty if there is no file}. */
 VERB(ASK_OFFICE, "policy", "policy text", TABLE(ask_verb), BY_LOGIN | BY_ANALYSTS, NEEDS_TO_READ(POLICY), office_ask_policy)
@@ -125,15 +131,15 @@ struct ask_newest {
 SCHEMA_FOR(ask_newest);
 
 /* Selects the ledger rows before row `before` (0: from the newest) that have this kind and whose user's name contains `by`, that
-   concern `partner`, that lie in the period, and that record a query for `value` or its disclosure as personal data. An empty text
-   or a 0 matches all. */
+   concern `partner`, that lie in the period, that record a query for `value` or its disclosure, and that concern the object with
+   the id `object` (node/engine/office/ledger_object.h). An empty text or a 0 matches all. */
 struct ask_rows {
     uint64_t before;
     struct bytes kind;
     struct bytes by;
     struct bytes partner;
     uint64_t since_ms, until_ms;
-    struct bytes value;
+    struct bytes value, object;
 };
 SCHEMA_FOR(ask_rows);
 

@@ -44,6 +44,7 @@ enum err second_person_hold(struct engine *engine, struct client *client, const 
     snprintf(row, sizeof row, "%s %s", act.name, act.about);
     ledger_act_of(engine, NULL, client, "ask for a second person", row, cases_request_secrecy(engine, request, frame->body));
     moment_text(until, act.at_ms + WAITING_ACT_MS);
+    if (bytes_equal_text(acts, ACTS_OF_ACCOUNTS)) return server_refuse_as(client, ERR_UNCONFIRMED, "second.account");
     return server_refuse_as(client, client->principal.role == BY_LOGIN ? ERR_DENIED : ERR_UNCONFIRMED, "second.needed",
                             WITH(acts, acts), WITH(number, number), WITH(until, bytes_of(until, sizeof "2026-01-31" - 1)));
 }

@@ -8,6 +8,8 @@ const struct refusal_row refusals_of_access[] = {
     {"user.single-sign-on", "{name} logs in by single sign-on: credentials and role come from the provider", NULL},
     {"user.confirm-right", "only the command line gives the right 'confirm'", NULL},
     {"user.would-exceed", "the account would have {beyond}", NULL},
+    {"user.unknown-group", "this node knows no group {group}", NULL},
+    {"user.own-account", "you would lock yourself out of managing users: ask a colleague to do it", NULL},
     {"user.name", "a name is 1 to 64 of letters, digits, dot, dash and underscore", NULL},
     {"user.exists", "there is a user {name} already", ": `comity user link {name}` makes a new link"},
     {"session.unknown", "{name} has no session {number}", ": `comity user sessions` lists them"},
@@ -47,6 +49,7 @@ const struct refusal_row refusals_of_access[] = {
      ": `comity matter list` shows those that do. A confirmation counts once: if the node stopped during it, ask for the action "
      "again"},
     {"reason.needed", "the policy requires a reason", NULL},
+    {"second.account", "nothing is done yet: the account has or gets more than yours, so a second person has to confirm it", NULL},
     {"second.too-many", "nothing was done: {most} actions wait for a second person already", "; see `comity matter list`"},
     {"second.unstored", "nothing was done: the action cannot be stored for a second person", NULL},
     {"second.needed", "nothing is done yet: the policy file (two_persons: [{acts}]) asks for a second person",

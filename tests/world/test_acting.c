@@ -57,8 +57,8 @@ static const struct {
     {RIGHT_EVIDENCE, ",evidence export,whole export,ledger sign,ledger part,"},
     {RIGHT_GROUPS, ",group create,group add,group remove,group join,group leave,group close,group confirm,"},
     {RIGHT_PIN, ",invite,invite show,invite accept,invite end,introduced,trust accept,"},
-    {RIGHT_ACCOUNTS, ",user add,user link,user reset,user change,user remove,user end,user list,token add,token remove,"
-                     "token list,token reach,"},
+    {RIGHT_ACCOUNTS, ",user add,user link,user reset,user change,user lock,user remove,user end,user list,token add,"
+                     "token remove,token list,token reach,"},
     {RIGHT_CONFIRM, ",matter act,matter confirm,matter refuse,"},
     {RIGHT_CASES, ",case open,case close,case add,case assign,case tie,hit list,"},
     {RIGHT_AMEND, ",case amend,case remove,"},

@@ -54,10 +54,15 @@ static void test_users(void **state) {
         {"user change", USER("bert", "operator", "", "", ""), ERR_DENIED},
         {"user change", USER("anna", "", "", "*", ""), ERR_DENIED},
         {"user change", USER("chief", "reader", "TLP:CLEAR", "all", "none"), ERR_DENIED},
-        {"user link", NAMED("chief"), ERR_DENIED},
-        {"user reset", NAMED("night"), ERR_DENIED},
-        {"user end", NAMED("chief"), ERR_DENIED},
-        {"user remove", NAMED("night"), ERR_DENIED},
+        {"user link", NAMED("chief"), ERR_UNCONFIRMED},
+        {"user reset", NAMED("night"), ERR_UNCONFIRMED},
+        {"user end", NAMED("chief"), OK},
+        {"user lock", NAMED("chief"), OK},
+        {"user remove", NAMED("night"), OK},
+        {"user add", USER("Bert", "reader", "TLP:GREEN", "all", "none"), ERR_EXISTS},
+        {"user change", USER("anna", "", "", "", "share"), ERR_DENIED},
+        {"user lock", NAMED("anna"), ERR_DENIED},
+        {"user remove", NAMED("anna"), ERR_DENIED},
         {"user reset", NAMED("bert"), OK},
         {"user change", USER("bert", "reader", "TLP:GREEN", "", "none"), OK},
         {"user list", "{}", OK},
@@ -72,6 +77,62 @@ static void test_users(void **state) {
     assert_non_null(strstr(world_must(world, A, "user list --json"),
                            "\"name\":\"bert\",\"passphrase\":false,\"rights\":\"none\",\"role\":\"reader\""));
     asker_close(&anna);
+    world_close(world);
+}
+
+static enum err confirms(struct world *world, struct asker *second) {
+    char id[64];
+    const char *at = strstr(world_must(world, A, "matter list"), "comity matter confirm ");
+    assert_true(at && sscanf(at, "comity matter confirm %63s", id) == 1);
+    return asker_do(second, "matter confirm", NAMED("%s"), id);
+}
+
+static struct user *user_at(struct world *world, const char *name) {
+    return users_of_name(accounts_users(world->nodes[A].engine), bytes_of_text(name));
+}
+
+/* Otto runs the node. He shuts an investigator out at once, but lets her in, or gives her rights, only with a second person. */
+static void test_accounts_with_more_rights(void **state) {
+    struct asker otto, clerk, lead;
+    struct world *world = world_open(1, 1);
+    (void)state;
+    world_user(world, 1001);
+    world_must(world, A, "user add otto --role operator --tlp-max amber+strict --may accounts");
+    world_user(world, 1002);
+    world_must(world, A, "user add clerk --role analyst --tlp-max amber+strict --may confirm");
+    world_must(world, A, "user add lead --role analyst --tlp-max amber+strict --may confirm,records,cases");
+    asker_of_user(&otto, world, A, "otto");
+    asker_of_user(&clerk, world, A, "clerk");
+    asker_of_user(&lead, world, A, "lead");
+    world_must(world, A, "user add ines --role analyst --may records");
+    assert_int_equal(asker_do(&otto, "user add", USER("bert", "reader", "TLP:GREEN", "all,group:typo", "none")), ERR_DENIED);
+    assert_non_null(strstr(asker_said(), "no group typo"));
+
+    assert_int_equal(asker_do(&otto, "user lock", NAMED("ines")), OK);
+    assert_false(user_at(world, "ines")->linked || user_at(world, "ines")->keyed);
+    assert_int_equal(asker_do(&otto, "user reset", NAMED("ines")), ERR_UNCONFIRMED);
+    assert_false(user_at(world, "ines")->linked);
+    assert_int_equal(confirms(world, &clerk), OK);
+    assert_true(user_at(world, "ines")->linked);
+    assert_true(user_set_up_by(user_at(world, "ines"), bytes_of_text("user otto")));
+    assert_true(user_set_up_by(user_at(world, "ines"), bytes_of_text("user clerk")));
+
+    assert_int_equal(asker_do(&otto, "user change", USER("ines", "", "", "", "records,confirm")), ERR_DENIED);
+    assert_int_equal(asker_do(&otto, "user change", USER("ines", "", "", "", "records,cases")), ERR_UNCONFIRMED);
+    assert_int_equal(confirms(world, &clerk), ERR_DENIED);
+    assert_int_equal(user_at(world, "ines")->rights, RIGHT_RECORDS);
+    assert_int_equal(confirms(world, &lead), OK);
+    assert_int_equal(user_at(world, "ines")->rights, RIGHT_RECORDS | RIGHT_CASES);
+
+    /* A later account of that name is somebody else's. */
+    assert_int_equal(asker_do(&otto, "user link", NAMED("ines")), ERR_UNCONFIRMED);
+    assert_int_equal(asker_do(&otto, "user remove", NAMED("ines")), OK);
+    world_run(world, SECOND);
+    world_must(world, A, "user add ines --role officer --may privacy");
+    assert_int_equal(confirms(world, &clerk), ERR_NOT_FOUND);
+    asker_close(&otto);
+    asker_close(&clerk);
+    asker_close(&lead);
     world_close(world);
 }
 
@@ -215,6 +276,7 @@ static void test_changed_token(void **state) {
 
 int main(void) {
     const struct CMUnitTest tests[] = {world_test(test_users),
+                                       world_test(test_accounts_with_more_rights),
                                        world_test(test_tokens),
                                        world_test(test_tokens_widen_nothing),
                                        world_test(test_a_reader_does_not_act),

@@ -2,6 +2,7 @@
 #include "gossip/codec/pack.h"
 #include "node/base/dir.h"
 #include "node/base/fields.h"
+#include "node/cmd/access/user_link.h"
 #include "node/cmd/access/web_address.h"
 #include "node/cmd/cli/client.h"
 #include "node/cmd/cli/cmd.h"
@@ -16,7 +17,7 @@
 
 /* --- the one-time login link --- */
 
-static enum outcome link_say(const struct invocation *invocation, struct bytes done) {
+enum outcome user_link_say(const struct invocation *invocation, struct bytes name, struct bytes done) {
     struct pack_reader reader = pack_reader_of(done);
     struct config config;
     struct buf out = {0}, link = {0};
@@ -29,7 +30,7 @@ static enum outcome link_say(const struct invocation *invocation, struct bytes d
     buf_put_text(&link, CONSOLE_PATH "#welcome/");
     buf_put(&link, secret);
     if (invocation->json) {
-        json_out_map(&json, KEY("name", invocation->arguments[1]), KEY("link", bytes_of_buf(&link)));
+        json_out_map(&json, KEY("name", name), KEY("link", bytes_of_buf(&link)));
         json_out_line(&json);
     } else {
         buf_put(&out, bytes_of_buf(&link));
@@ -57,7 +58,7 @@ static enum outcome change(const struct invocation *invocation, const struct lin
                              invocation->arguments[1]);
     enum outcome outcome = client_open(&client, invocation);
     if (outcome == OUTCOME_SUCCESS) outcome = client_exchange(&client, question, NULL, NULL, &done);
-    if (outcome == OUTCOME_SUCCESS && !said) outcome = link_say(invocation, done);
+    if (outcome == OUTCOME_SUCCESS && !said) outcome = user_link_say(invocation, bytes_of_text(invocation->arguments[1]), done);
     if (outcome == OUTCOME_SUCCESS && said && !invocation->json) {
         buf_put_format(&out, "%s %s\n", invocation->arguments[1], said);
         command_print_buf(&out);
@@ -98,11 +99,13 @@ static enum outcome end(const struct invocation *invocation) {
     return change(invocation, QUESTION(USER, ask_user_end, asked_text(invocation->arguments[1]), number), "is logged out.");
 }
 
-/* Creates a new one-time login link for the named user, or removes the account. */
+/* Creates a new one-time login link for the named user, or locks or removes the account. */
 static enum outcome named(const struct invocation *invocation) {
     const struct ask_named ask = {asked_text(invocation->arguments[0]), asked_text(invocation->arguments[1])};
-    return change(invocation, QUESTION_OF(USER, ask_named, &ask),
-                  bytes_equal_text(ask.verb, "remove") ? "is removed and logged out." : NULL);
+    const char *said = bytes_equal_text(ask.verb, "lock") ? "is locked and logged out. `comity user link` lets the user in again."
+                       : bytes_equal_text(ask.verb, "remove") ? "is removed and logged out."
+                                                              : NULL;
+    return change(invocation, QUESTION_OF(USER, ask_named, &ask), said);
 }
 
 static enum outcome list(const struct invocation *invocation) {
@@ -119,6 +122,7 @@ static const struct command_form forms[] = {
     {"show", "NAME", "", show},
     {"link", "NAME", "", named},
     {"reset", "NAME", "", named},
+    {"lock", "NAME", "", named},
     {"change", "NAME", "[--role ROLE] [--tlp-max LABEL] [--groups NAME,...] [--may RIGHT,...]", facts_change},
     {"remove", "NAME", "", named},
     {"sessions", "", "", list},
@@ -151,7 +155,7 @@ const struct command cmd_user = {
         "`add` and `link` print a link that works once within three days; there the user chooses a passphrase. A session lasts\n"
         "twelve hours, or two hours without use. It survives a restart of the node, and ends when the user's passphrase changes.\n"
         "Users set up one-time codes in the console; a link does not replace them. For a lost device, `reset` takes away\n"
-        "passphrase, codes and sessions, and prints a link.",
+        "passphrase, codes and sessions, and prints a link. `lock` takes them away, and makes no link.",
     .prints_json = true,
     .options = options,
 };

@@ -1,4 +1,5 @@
 /* comity matter: everything that needs a person at this agency: lists the matters, shows one, or acknowledges one. */
+#include "node/cmd/access/user_link.h"
 #include "node/cmd/cli/agency_nodes.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/dealing.h"
@@ -91,16 +92,20 @@ static enum outcome second(const struct invocation *invocation, const char *id) 
     struct client client = {.link.channel.fd = -1};
     struct buf act = {0}, out = {0};
     struct act_reply reply = {0};
+    struct bytes done = {0};
     const bool confirms = strcmp(verb, "confirm") == 0;
     enum outcome outcome = client_open(&client, invocation);
     if (outcome == OUTCOME_SUCCESS)
         outcome = client_document(&client, QUESTION(MATTER, ask_named, asked_text("act"), asked_text(id)), &act);
     if (outcome == OUTCOME_SUCCESS)
-        outcome = client_exchange(&client, QUESTION(MATTER, ask_named, asked_text(verb), asked_text(id)), act_take, &reply, NULL);
+        outcome = client_exchange(&client, QUESTION(MATTER, ask_named, asked_text(verb), asked_text(id)), act_take, &reply, &done);
+    const struct bytes name = document_string(bytes_of_buf(&act), "name");
+    if (outcome == OUTCOME_SUCCESS && confirms && (bytes_equal_text(name, "user reset") || bytes_equal_text(name, "user link")))
+        outcome = user_link_say(invocation, document_string(bytes_of_buf(&act), "about"), done);
     if (outcome == OUTCOME_SUCCESS && reply.document.size > 0)
         outcome = client_document_print(invocation, bytes_of_buf(&reply.document), NULL);
     if (outcome == OUTCOME_SUCCESS) act_words(&out, bytes_of_buf(&act));
-    if (outcome == OUTCOME_SUCCESS && confirms && bytes_equal_text(document_string(bytes_of_buf(&act), "name"), "erase"))
+    if (outcome == OUTCOME_SUCCESS && confirms && bytes_equal_text(name, "erase"))
         outcome = erase_elsewhere(&client, bytes_of_buf(&act), &out);
     buf_put_text(&out, confirms ? "Done: you confirmed it as the second person.\n" : "The action is refused.\n");
     if (outcome == OUTCOME_SUCCESS && !invocation->json) command_print_buf(&out);

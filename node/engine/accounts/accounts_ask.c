@@ -4,6 +4,8 @@
 #include "node/engine/accounts/accounts_ask.h"
 #include "node/engine/accounts/factors.h"
 #include "node/engine/policy/giving.h"
+#include "node/engine/policy/groups.h"
+#include "node/engine/runtime/acting.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/siblings/shared_access.h"
 #include "node/engine/exchange/reply.h"
@@ -43,11 +45,25 @@ static enum err user_to_change(struct engine *engine, struct client *client, str
     return beyond ? server_refuse_as(client, ERR_DENIED, "user.beyond", WITH(beyond, beyond)) : err;
 }
 
-/* Like user_to_change, but refuses a user who logs in by single sign-on, whose credentials and role come from the provider. */
-static enum err local_user(struct engine *engine, struct client *client, struct bytes name, struct user **out) {
-    enum err err = user_to_change(engine, client, name, out);
-    if (err != OK || !user_is_provided(*out)) return err;
-    return server_refuse_as(client, ERR_DENIED, "user.single-sign-on", WITH(name, (*out)->name));
+/* Refuses a user who logs in by single sign-on, whose credentials and role come from the provider. */
+static enum err local_check(struct client *client, const struct user *user) {
+    return user_is_provided(user) ? server_refuse_as(client, ERR_DENIED, "user.single-sign-on", WITH(name, user->name)) : OK;
+}
+
+/* Finds a user for whom the client may make a link. With a second person, that is any user. */
+static enum err user_to_link(struct engine *engine, struct client *client, struct bytes name, struct user **out) {
+    const enum err err = (acting_of(engine)->first[0] ? user_named : user_to_change)(engine, client, name, out);
+    return err == OK ? local_check(client, *out) : err;
+}
+
+static bool is_own(const struct client *client, const struct user *user) {
+    return client->principal.role != BY_LOGIN && strcmp(client->principal.name, user->name) == 0;
+}
+
+/* Finds a user to lock or remove. That gives nobody anything, so it may be any other user. */
+static enum err user_to_shut_out(struct engine *engine, struct client *client, struct bytes name, struct user **out) {
+    const enum err err = user_named(engine, client, name, out);
+    return err == OK && is_own(client, *out) ? server_refuse_as(client, ERR_DENIED, "user.own-account") : err;
 }
 
 static enum err save(struct engine *engine, struct client *client) {
@@ -66,13 +82,33 @@ static enum err rights_read(struct client *client, struct bytes text, struct use
         return server_refuse(client, ERR_FORMAT, "the rights are " USER_RIGHTS_WORDS);
     if (rights & ~user->rights & RIGHT_CONFIRM && client->principal.role != BY_LOGIN)
         return server_refuse_as(client, ERR_DENIED, "user.confirm-right");
+    if (user->rights & ~rights & RIGHT_ACCOUNTS && is_own(client, user))
+        return server_refuse_as(client, ERR_DENIED, "user.own-account");
     user->rights = rights;
+    return OK;
+}
+
+static bool names_group(const struct user *user, struct bytes group) {
+    struct bytes name;
+    for (struct bytes rest = user_token(user).scope; token_group_next(&rest, &name);)
+        if (bytes_equal(name, group)) return true;
+    return false;
+}
+
+/* A mistyped name would give the account the next group that takes it. The command line may mean just that. */
+static enum err groups_check(struct engine *engine, struct client *client, const struct user *before, const struct user *user) {
+    struct group_known *known;
+    struct bytes name;
+    for (struct bytes rest = user_token(user).scope; client->principal.role != BY_LOGIN && token_group_next(&rest, &name);)
+        if (groups_named(engine, name, &known) == ERR_NOT_FOUND && !(before->scope[0] && names_group(before, name)))
+            return server_refuse_as(client, ERR_DENIED, "user.unknown-group", WITH(group, name));
     return OK;
 }
 
 /* Copies the role, label, groups and rights from the request into the user. An empty text leaves its field unchanged. */
 static enum err facts_read(struct engine *engine, struct client *client, const struct ask_user *ask, struct user *out) {
     const struct bytes role = ask->role, label = ask->label, scope = ask->collections;
+    const struct user before = *out;
     struct token token;
     const char *wrong = NULL;
     if (role.size > 0 && !user_role_parse(&out->role, role)) wrong = "the role is reader, analyst, officer or operator";
@@ -85,7 +121,8 @@ static enum err facts_read(struct engine *engine, struct client *client, const s
     if (scope.size > 0) snprintf(out->scope, sizeof out->scope, "%.*s", (int)scope.size, (const char *)scope.data);
     enum err err = rights_read(client, ask->rights, out);
     const char *beyond = err == OK ? giving_user_beyond(engine, &client->principal, out) : NULL;
-    return beyond ? server_refuse_as(client, ERR_DENIED, "user.would-exceed", WITH(beyond, beyond)) : err;
+    if (beyond) return server_refuse_as(client, ERR_DENIED, "user.would-exceed", WITH(beyond, beyond));
+    return err == OK ? groups_check(engine, client, &before, out) : err;
 }
 
 /* Makes a one-time link with which the user sets a passphrase. Once it is on disk, answers with [link str]. */
@@ -96,6 +133,10 @@ static enum err link_make(struct engine *engine, struct client *client, const st
     struct buf body = {0};
     principal_text(by, &client->principal);
     user_set_up_note(user, by, users_of_name(accounts_users(engine), bytes_of_text(client->principal.name)));
+    const char *first = acting_of(engine)->first;
+    struct bytes asker = bytes_of_text(first);
+    if (bytes_equal_text(fields_split(&asker, ' '), "user")) /* the link may well pass through the first person's hands */
+        user_set_up_note(user, first, users_of_name(accounts_users(engine), asker));
     random_bytes(&engine->random, secret, sizeof secret);
     (factor_find(engine, user, &(struct factor){0}) ? user_coded_link_hash : user_link_hash)(user->link, secret);
     user->linked = true;
@@ -131,10 +172,13 @@ enum err accounts_ask_add(struct engine *engine, struct client *client, const st
     if (err == OK) err = facts_read(engine, client, ask, &user);
     if (err != OK) return err;
     memcpy(user.name, name.data, name.size);
+    /* In the ledger, nobody would tell Anna from anna. */
+    for (size_t i = 0; i < users->count; i++)
+        if (strcasecmp(users->items[i].name, user.name) == 0)
+            return server_refuse_as(client, ERR_EXISTS, "user.exists", WITH(name, users->items[i].name));
     random_bytes(&engine->random, user.salt, sizeof user.salt);
     err = users_add(users, &user);
     if (err == OK) return link_make(engine, client, frame, users_of_name(users, name), NULL);
-    if (err == ERR_EXISTS) return server_refuse_as(client, err, "user.exists", WITH(name, user.name));
     return server_refuse(client, err, "cannot add another user (%s): at most %d", err_text(err), USERS_MAX);
 }
 
@@ -143,30 +187,51 @@ enum err accounts_ask_add(struct engine *engine, struct client *client, const st
 enum err accounts_ask_link(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_named *ask = frame->record;
     struct user *user;
-    enum err err = local_user(engine, client, ask->name, &user);
+    enum err err = user_to_link(engine, client, ask->name, &user);
     if (err != OK) return err;
     const struct user before = *user;
     return link_make(engine, client, frame, user, &before);
 }
 
-/* Takes away all credentials at once. Whoever stole the passphrase along with the device could else set up a new second factor. */
+/* Takes away all credentials at once. Whoever stole the passphrase along with the device could else set up a new second factor.
+   Returns how many sessions ended. */
+static uint64_t credentials_drop(struct engine *engine, struct user *user) {
+    user->keyed = user->linked = false;
+    user->link_ends_ms = 0;
+    memset(user->key, 0, sizeof user->key);
+    memset(user->link, 0, sizeof user->link);
+    return accounts_sessions_end(engine, user->name, 0);
+}
+
 enum err accounts_ask_reset(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_named *ask = frame->record;
     struct user *user;
-    enum err err = local_user(engine, client, ask->name, &user);
+    enum err err = user_to_link(engine, client, ask->name, &user);
     if (err != OK) return err;
     const struct user before = *user;
-    user->keyed = false;
-    memset(user->key, 0, sizeof user->key);
-    accounts_sessions_end(engine, user->name, 0);
+    credentials_drop(engine, user);
     return link_make(engine, client, frame, user, &before);
+}
+
+enum err accounts_ask_lock(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_named *ask = frame->record;
+    struct user *user;
+    enum err err = user_to_shut_out(engine, client, ask->name, &user);
+    if (err == OK) err = local_check(client, user);
+    if (err != OK) return err;
+    const struct user before = *user;
+    const uint64_t ended = credentials_drop(engine, user);
+    err = save(engine, client);
+    if (err == OK) return server_counts(client, frame->tag, &ended, 1);
+    *user = before;
+    return err;
 }
 
 enum err accounts_ask_change(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_user *ask = frame->record;
     struct user *user;
-    enum err err = (ask->role.size + ask->label.size + ask->collections.size > 0 ? local_user : user_to_change)(engine, client,
-                                                                                                                ask->name, &user);
+    enum err err = user_to_change(engine, client, ask->name, &user);
+    if (err == OK && ask->role.size + ask->label.size + ask->collections.size > 0) err = local_check(client, user);
     if (err != OK) return err;
     const struct user before = *user;
     err = facts_read(engine, client, ask, user);
@@ -179,7 +244,7 @@ enum err accounts_ask_change(struct engine *engine, struct client *client, const
 enum err accounts_ask_remove(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_named *ask = frame->record;
     struct user *user;
-    enum err err = user_to_change(engine, client, ask->name, &user);
+    enum err err = user_to_shut_out(engine, client, ask->name, &user);
     if (err != OK) return err;
     const struct user before = *user;
     users_remove(accounts_users(engine), bytes_of_text(before.name));
@@ -238,7 +303,7 @@ static enum err end(struct engine *engine, struct client *client, const struct f
 enum err accounts_ask_end(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_user_end *ask = frame->record;
     struct user *user;
-    enum err err = user_to_change(engine, client, ask->name, &user);
+    enum err err = user_named(engine, client, ask->name, &user);
     return err == OK ? end(engine, client, frame, user->name, ask->number) : err;
 }
 

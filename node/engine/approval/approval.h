@@ -49,6 +49,11 @@ approval_shows shows_retention, shows_overwriting, shows_amendment, shows_remova
 /* Reads the value, as it was typed, and the reason from the body of ASK_ERASE. */
 bool erasure_read(struct act_shown *out, struct bytes body) MUST_USE;
 
+/* accounts.c: a console user acts on an account that has, or would have, more than the user's own (policy/giving.h). */
+#define ACTS_OF_ACCOUNTS "accounts" /* these wait whatever `two_persons` says */
+approval_when when_account_beyond, when_rights_beyond;
+approval_shows shows_account, shows_rights;
+
 /* seen.c */
 approval_seen seen_in_agency, seen_in_every_group;
 approval_seen seen_without_limit; /* the act may concern objects of any label and group */

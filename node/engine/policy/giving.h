@@ -1,5 +1,6 @@
-/* giving: nobody grants more than they have. A console user may create, change or remove only those accounts and tokens whose role,
-   label, groups and rights lie within the user's own. The command line has everything. */
+/* giving: nobody grants more than they have. A console user may create or change only those accounts and tokens whose role, label,
+   groups and rights lie within the user's own. approval/accounts.c says what a second person adds. The command line has
+   everything. */
 #ifndef NODE_GIVING_H
 #define NODE_GIVING_H
 

@@ -101,6 +101,6 @@ void console_ledger(struct console_ask *ask, struct buf *out) {
     console_document(ask,
                      QUESTION(OFFICE, ask_rows, console_number(ask, "before", 0), console_text(ask, "kind"),
                               console_text(ask, "by"), console_text(ask, "partner"), console_number(ask, "since", 0),
-                              console_number(ask, "until", 0), console_text(ask, "value")),
+                              console_number(ask, "until", 0), console_text(ask, "value"), console_text(ask, "object")),
                      out);
 }
