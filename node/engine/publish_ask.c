@@ -87,7 +87,7 @@ static enum err audience_named(struct engine *engine, struct client *client, con
     if (why && client->principal.role == BY_API)
         return publication->tlp > client->principal.write_max ? server_refuse_as(client, ERR_DENIED, "api.label")
                                                               : server_refuse_as(client, ERR_DENIED, "api.recipient");
-    if (why) return server_refuse(client, ERR_DENIED, "%s; nothing was published", why);
+    if (why) return server_refuse_as(client, ERR_DENIED, "publish.refused", WITH(why, why));
     enum err err = count > 0 && !list_kept(publication->list)
                        ? recipients_resolve(engine, publication, expressions, count, rows, &refusal)
                        : OK;
@@ -100,7 +100,7 @@ static enum err audience_take(struct engine *engine, struct client *client, cons
     struct publication *publication = &publishing_of(client)->publication;
     bool good = ask->recipients.count <= (ask->to_all ? 0 : LIMIT_SETEXPR_TERMS);
     if (!good || !sender_of(&publication->user, ask, &client->principal))
-        return server_refuse(client, ERR_FORMAT, "the request to publish is not well formed");
+        return server_refuse_as(client, ERR_FORMAT, "publish.malformed");
     publication->tlp = ask->tlp;
     publication->user.uid = client->uid;
     publication->named = !ask->to_all;
@@ -262,7 +262,7 @@ static enum err not_kept(struct engine *engine, struct client *client, enum err 
     if (publishing_of(client)->route.whole && outbox_of(engine)->bytes < OUTBOX_BYTES_MAX / 2)
         full = "what goes whole may have 256 MiB, and nothing was published: publish so long a list without a title";
     stop(engine, client, STOPPED);
-    return server_refuse(client, err, "%s", err == ERR_FULL ? full : err_text(err));
+    return server_refuse_as(client, err, "publish.outbox", WITH(why, err == ERR_FULL ? full : err_text(err)));
 }
 
 static enum err items_done(struct engine *engine, struct client *client) {
@@ -393,7 +393,7 @@ static enum err items_take(struct engine *engine, struct client *client) {
         struct items_row row;
         if (!items_body_next(&row, &publishing->items)) {
             client->closing = true;
-            return server_refuse(client, ERR_FORMAT, "the items are not well formed");
+            return server_refuse_as(client, ERR_FORMAT, "publish.items-malformed");
         }
         if (publication->user.fetches) row.flags &= (uint8_t)~CONTROL_ITEM_AGAIN; /* only a person lifts a recall */
         publication->references = row.references;
@@ -417,7 +417,7 @@ static enum err items_take(struct engine *engine, struct client *client) {
         }
         if (err != OK) {
             stop(engine, client, STOPPED);
-            return server_refuse(client, why ? ERR_DENIED : err, "publishing stopped: %s", why ? why : stop_reason(err));
+            return server_refuse_as(client, why ? ERR_DENIED : err, "publish.stopped", WITH(why, why ? why : stop_reason(err)));
         }
         if (verdict.repeats && !publishing->route.queued && !publication->lint) renewals_note(engine, publication);
         item_counted(engine, client, &verdict);
@@ -447,7 +447,7 @@ enum err publish_items(struct engine *engine, struct client *client, const struc
     const char *why = room_barred(engine);
     if (why) {
         stop(engine, client, STOPPED);
-        return server_refuse(client, ERR_FULL, "publishing stopped: %s", why);
+        return server_refuse_as(client, ERR_FULL, "publish.stopped", WITH(why, why));
     }
     publishing->frame = *frame;
     publishing->items = cursor_of(frame->body);
@@ -469,11 +469,12 @@ static enum err commit_go_on(struct engine *engine, struct client *client) {
     enum err err = outbox_flush(engine, publication);
     const char *why = err == ERR_BUSY ? publisher_barred(engine) : NULL;
     if (err == ERR_BUSY && !why) return OK;
-    if (err != OK) return server_refuse(client, why ? ERR_DENIED : err, "publishing stopped: %s", why ? why : stop_reason(err));
+    if (err != OK)
+        return server_refuse_as(client, why ? ERR_DENIED : err, "publish.stopped", WITH(why, why ? why : stop_reason(err)));
     if (!outbox_durable(engine, publication) || outbox_awaits(engine, publishing_of(client)->route.whole_end)) return OK;
     if (publication->last_seq > publisher_of(engine)->durable && publisher_of(engine)->count > 0) return OK;
     if (publication->last_seq > publisher_of(engine)->durable)
-        return server_refuse(client, ERR_FORK, "publishing stopped: %s", err_text(ERR_FORK));
+        return server_refuse_as(client, ERR_FORK, "publish.stopped", WITH(why, err_text(ERR_FORK)));
     if ((err = raising_finish(engine, client)) != OK) return err == ERR_BUSY ? OK : err;
     const uint64_t all = publication->accepted + publication->known + publication->refused;
     if (publication->refused > 0 && !publication->lint)
@@ -557,7 +558,8 @@ void publish_look(struct engine *engine, struct client *client) {
     if (!why) return;
     /* The client's publication has been aborted. Send the error now if one of its requests is waiting for an answer, or if the
        client is a command-line user, whose next request may come only much later. */
-    if (asked || client->process == 0) server_error(client, asked ? client->tag : 0, ERR_CLOSED, "%s", why);
+    if (asked || client->process == 0)
+        server_end(client, asked ? client->tag : 0, server_refuse_as(client, ERR_CLOSED, "publish.over", WITH(why, why)));
     stop(engine, client, why);
 }
 

@@ -141,7 +141,7 @@ enum err second_person_confirms(struct engine *engine, struct client *client, co
     const struct row_key key = ROW_KEY(ROW_PENDING_ACT, number);
     bool found = false;
     enum err err = named ? rows_get(engine->store, key, kept, &found) : OK;
-    if (err != OK) return server_refuse(client, err, "the waiting action cannot be read: %s", err_text(err));
+    if (err != OK) return server_refuse_as(client, err, "second.unreadable", WITH(why, err_text(err)));
     const struct request *request = found && waiting_act_read(out, bytes_of_buf(kept)) ? request_of(out) : NULL;
     const struct secrecy secrecy = request ? request->approval->seen(engine, out) : secrecy_unknown();
     if (!request || waiting_act_over(out, engine_wall_ms(engine)) || !secrecy_shown(engine, &client->principal, &secrecy))
@@ -176,10 +176,7 @@ enum err second_person_reason(struct client *client, const struct policy_setting
     const bool plain = request_right(request) == 0 && !(request->flags & REQUEST_OF_PERSONS);
     if (!login && ((principal->role & BY_ENTITLED) == 0 || plain)) return OK;
     if (!login) return server_refuse_as(client, ERR_DENIED, "reason.needed");
-    return server_refuse(
-        client, ERR_DENIED,
-        "the policy file (reason_for_looking: yes) requires a reason: set COMITY_REASON to it, or give --reason TEXT "
-        "if the command has that option. The ledger keeps it");
+    return server_refuse_as(client, ERR_DENIED, "reason.needed-in-shell");
 }
 
 /* --- matters --- */

@@ -151,17 +151,14 @@ static enum err rights_good(struct engine *engine, struct client *client, const 
 
 /* Checks that the request is known and well formed, and that the node can answer it now. */
 static enum err request_good(struct engine *engine, struct client *client, struct frame *frame, const struct request *request) {
-    if (!request)
-        return server_refuse(
-            client, ERR_FORMAT,
-            "the running node does not know this request: was it started before a newer version was installed? Restart it");
+    if (!request) return server_refuse_as(client, ERR_FORMAT, "question.unknown");
     if (!request_record(request, frame)) {
         struct buf body = {0};
         schema_describe(&body, request->table());
         buf_put_u8(&body, 0);
-        enum err err = server_refuse(client, ERR_FORMAT, "the request '%s' is not well formed: its body is %s%s", request->name,
-                                     body.failed ? "another" : (const char *)body.data,
-                                     request->table()->sound ? ", with a condition between its fields" : "");
+        enum err err = server_refuse_as(client, ERR_FORMAT, "question.body", WITH(request, request->name),
+                                        WITH(body, body.failed ? "another" : (const char *)body.data),
+                                        WITH(more, request->table()->sound ? ", with a condition between its fields" : ""));
         buf_free(&body);
         return err;
     }

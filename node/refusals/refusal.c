@@ -26,7 +26,7 @@ static const struct refusal_row general_rows[] = {
 
 static const struct refusal_row *const parts[] = {general_rows,        refusals_of_access,   refusals_of_objects,
                                                   refusals_of_sharing, refusals_of_casework, refusals_of_partners,
-                                                  refusals_of_api};
+                                                  refusals_of_reading, refusals_of_node,     refusals_of_api};
 
 static enum general general_of(enum err err) {
     switch (err) {
@@ -70,6 +70,12 @@ static const struct refusal_row *row_of(struct bytes id) {
     return NULL;
 }
 
+const char *refusal_page_words(const struct refusal_row *row) {
+    for (const struct refusal_row *other = refusals_on_pages; other->id; other++)
+        if (strcmp(other->id, row->id) == 0) return other->sentence;
+    return row->sentence;
+}
+
 /* --- making --- */
 
 void refusal_take(struct refusal *out, struct bytes id, struct bytes values) {
@@ -78,12 +84,13 @@ void refusal_take(struct refusal *out, struct bytes id, struct bytes values) {
     if (out->size > 0) memcpy(out->values, values.data, values.size);
 }
 
-/* A user's text may be of any length and encoding. It is cut to the room that is left, so that the id is never lost. */
+/* A user's text may be of any length and encoding. It is cut to the room that is left, so that the id is never lost. The last
+   value is often another module's message, and may fill the whole sentence. */
 static void text_put(struct buf *out, struct bytes text, size_t later) {
-    char mended[REFUSAL_TEXT_BYTES + 1];
+    char mended[REFUSAL_WORDS_BYTES];
     const size_t taken = out->size + (later + 1) * 2 * NAME_BYTES;
     const size_t room = taken < REFUSAL_VALUES_BYTES ? REFUSAL_VALUES_BYTES - taken : 0;
-    const size_t most = room < REFUSAL_TEXT_BYTES ? room : REFUSAL_TEXT_BYTES;
+    const size_t limit = later > 0 ? REFUSAL_TEXT_BYTES : sizeof mended - 1, most = room < limit ? room : limit;
     snprintf(mended, most + 1, "%.*s", (int)(text.size < most ? text.size : most), text.size > 0 ? (const char *)text.data : "");
     pack_utf8_mend(mended);
     pack_write_str(out, bytes_of_text(mended));
@@ -139,8 +146,10 @@ static void sentence_put(struct buf *out, const char *sentence, struct bytes val
 void refusal_words(char out[static REFUSAL_WORDS_BYTES], const struct refusal *refusal, enum refusal_reader reader) {
     const struct refusal_row *row = refusal->row;
     struct buf words = {0};
-    if (row) sentence_put(&words, row->sentence, refusal_values(refusal));
-    if (row && row->advice && reader == REFUSAL_FOR_SHELL) sentence_put(&words, row->advice, refusal_values(refusal));
+    const char *advice = row && row->advice && reader == REFUSAL_FOR_SHELL ? row->advice : "";
+    const bool instead = advice[0] == '=';
+    if (row && !instead) sentence_put(&words, row->sentence, refusal_values(refusal));
+    sentence_put(&words, advice + instead, refusal_values(refusal));
     snprintf(out, REFUSAL_WORDS_BYTES, "%.*s", (int)words.size, words.size > 0 ? (const char *)words.data : "");
     pack_utf8_mend(out);
     buf_free(&words);

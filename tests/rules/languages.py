@@ -1,12 +1,15 @@
 #!/usr/bin/python3
 """languages [FILE...]: checks the console's catalogues, or these ones, and prints a line for each fault. English must have every
 text that the scripts, the node's matters and its letter name. Other languages must have the texts of English, with the
-same placeholders."""
+same placeholders, and a text for each refusal.
+languages --english: prints all that a translation needs, in English."""
 import glob
 import json
 import os
 import re
 import sys
+
+import refusals
 
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 CONSOLE = "node/web/console"
@@ -125,10 +128,15 @@ def check_translation(path, texts, english):
 
 
 def main():
+    if sys.argv[1:] == ["--english"]:
+        print(json.dumps({**json.loads(read(ENGLISH)), **refusals.page_texts()}, indent=2, ensure_ascii=False))
+        return
     english = catalogue(ENGLISH)
     check_english(english)
+    english.update({key: {None: text} for key, text in refusals.page_texts().items()})
     for path in map(os.path.abspath, sys.argv[1:]) if sys.argv[1:] else glob.glob(CONSOLE + "/languages/*.json", root_dir=ROOT):
-        check_translation(path, catalogue(path), english)
+        if path != ENGLISH:
+            check_translation(path, catalogue(path), english)
 
 
 if __name__ == "__main__":

@@ -11,6 +11,7 @@ from collections.abc import Iterator
 
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 ENGLISH = "node/web/console/languages/en.json"
+PAGES = "node/refusals/refusals_pages.c"
 STRING = r'"(?:[^"\\\n]|\\.)*"'
 LITERALS = r"(?:%s\s*)+" % STRING
 SHELL = re.compile(r"`comity |(?<![\w-])--[a-z]|\bCOMITY_[A-Z]")
@@ -39,11 +40,21 @@ def names(text: str) -> set[str]:
     return set(re.findall(r"\{(\w+)\}", text))
 
 
-def rows() -> Iterator[tuple[str, str, str, str]]:
+def rows(paths: list[str] | None = None) -> Iterator[tuple[str, str, str, str]]:
     """The file, id, sentence and advice of each row."""
-    for path in files("node/refusals/*.c"):
+    for path in paths or [each for each in files("node/refusals/*.c") if each != PAGES]:
         for name, sentence, advice in re.findall(r"\{(%s),\s*(%s),\s*(NULL|%s)\}" % (STRING, LITERALS, LITERALS), read(path)):
             yield path, name[1:-1], joined(sentence), joined(advice)
+
+
+def page_texts() -> dict[str, str]:
+    """The English that the console shows, by the keys that a translation has for it. It meets none of the API's own refusals."""
+    return {"refusal." + name: sentence.replace('\\"', '"').replace("\\n", " ")
+            for _, name, sentence, _ in [*rows(), *rows([PAGES])] if not name.startswith("api.")}
+
+
+def words(text: str) -> list[str]:
+    return re.findall(r"\w+", text.lower())
 
 
 def arguments(source: str, start: int) -> list[str]:
@@ -73,15 +84,15 @@ def calls() -> Iterator[tuple[str, str, set[str]]]:
 
 
 def table_faults() -> Iterator[str]:
-    english, table, made = json.loads(read(ENGLISH)), {}, set()
+    on_pages, table, made = {name: sentence for _, name, sentence, _ in rows([PAGES])}, {}, set()
     for path, name, sentence, advice in rows():
         if name in table:
             yield '%s: "%s" has two rows' % (path, name)
-        if SHELL.search(sentence):
+        if SHELL.search(sentence + " " + on_pages.get(name, "")):
             yield '%s: "%s" names a command or an option: move that into its advice' % (path, name)
-        if "refusal." + name not in english and not name.startswith("api."):  # the console meets none of the API's own
-            yield '%s: add the text "refusal.%s" to each catalogue' % (path, name)
-        table[name] = names(sentence + advice) | names(english.get("refusal." + name, ""))
+        if words(sentence) == words(on_pages.get(name, "")):
+            yield '%s: "%s" repeats the sentence of its row: delete it' % (PAGES, name)
+        table[name] = names(sentence + advice + on_pages.get(name, ""))
     for place, name, values in calls():
         made.add(name)
         if name not in table:
@@ -91,9 +102,11 @@ def table_faults() -> Iterator[str]:
     for name in sorted(set(table) - made):
         if not name.startswith("general."):
             yield 'node/refusals: nothing refuses with "%s"' % name
-    for key in english:
-        if key.startswith("refusal.") and key[len("refusal."):] not in table:
-            yield '%s: no refusal has the text "%s"' % (ENGLISH, key)
+    for name in sorted(set(on_pages) - set(table)):
+        yield '%s: there is no refusal "%s"' % (PAGES, name)
+    for key in json.loads(read(ENGLISH)):
+        if key.startswith("refusal."):
+            yield '%s: delete "%s": the console gets the English of a refusal from its row' % (ENGLISH, key)
     for path in files("node/web/console/assets/*.js"):
         for name in re.findall(r'\berror\.id [!=]== "([^"]*)"', read(path)):
             if name not in table:

@@ -26,7 +26,7 @@ enum err accounts_keep(struct engine *engine) {
 
 static enum err users_of(struct engine *engine, struct client *client, struct users **out) {
     *out = accounts_users(engine);
-    return *out ? OK : server_refuse(client, ERR_CORRUPT, DIR_USERS " cannot be read: correct it, and start the node again");
+    return *out ? OK : server_refuse_as(client, ERR_CORRUPT, "users.unreadable", WITH(file, DIR_USERS));
 }
 
 static enum err user_named(struct engine *engine, struct client *client, struct bytes name, struct user **out) {
@@ -70,7 +70,7 @@ static enum err save(struct engine *engine, struct client *client) {
     enum err err = accounts_keep(engine);
     if (err == OK) origins_asked_by(engine, ACCESS_USERS, client);
     if (err == OK) origins_asked_by(engine, ACCESS_RIGHTS, client);
-    return err == OK ? OK : server_refuse(client, err, DIR_USERS " cannot be written: %s; nothing was changed", err_text(err));
+    return err == OK ? OK : server_refuse_as(client, err, "users.unwritable", WITH(file, DIR_USERS), WITH(why, err_text(err)));
 }
 
 /* --- users --- */
@@ -79,7 +79,7 @@ static enum err save(struct engine *engine, struct client *client) {
 static enum err rights_read(struct client *client, struct bytes text, struct user *user) {
     unsigned rights = user->rights;
     if (text.size > 0 && !user_rights_parse(&rights, text))
-        return server_refuse(client, ERR_FORMAT, "the rights are " USER_RIGHTS_WORDS);
+        return server_refuse_as(client, ERR_FORMAT, "user.rights", WITH(rights, USER_RIGHTS_WORDS));
     if (rights & ~user->rights & RIGHT_CONFIRM && client->principal.role != BY_LOGIN)
         return server_refuse_as(client, ERR_DENIED, "user.confirm-right");
     if (user->rights & ~rights & RIGHT_ACCOUNTS && is_own(client, user))
@@ -117,7 +117,7 @@ static enum err facts_read(struct engine *engine, struct client *client, const s
         wrong = "the label is TLP:CLEAR, TLP:GREEN, TLP:AMBER or TLP:AMBER+STRICT; the web process never shows TLP:RED";
     if (scope.size > 0 ? collections_parse(&token, scope) != OK : !out->scope[0])
         wrong = "the groups are names with commas between, or * for all";
-    if (wrong) return server_refuse(client, ERR_FORMAT, "%s", wrong);
+    if (wrong) return server_refuse_as(client, ERR_FORMAT, "user.invalid", WITH(why, wrong));
     if (scope.size > 0) snprintf(out->scope, sizeof out->scope, "%.*s", (int)scope.size, (const char *)scope.data);
     enum err err = rights_read(client, ask->rights, out);
     const char *beyond = err == OK ? giving_user_beyond(engine, &client->principal, out) : NULL;
@@ -168,7 +168,7 @@ enum err accounts_ask_add(struct engine *engine, struct client *client, const st
     /* An operator who gives rights to such a name means the person whom the provider knows by it. */
     if (err == OK && client->principal.role != BY_LOGIN && name.size >= strlen(SSO_NAME_PREFIX) &&
         strncasecmp((const char *)name.data, SSO_NAME_PREFIX, strlen(SSO_NAME_PREFIX)) == 0)
-        err = server_refuse(client, ERR_DENIED, "names that begin with " SSO_NAME_PREFIX " are for accounts from single sign-on");
+        err = server_refuse_as(client, ERR_DENIED, "user.name-reserved", WITH(prefix, SSO_NAME_PREFIX));
     if (err == OK) err = facts_read(engine, client, ask, &user);
     if (err != OK) return err;
     memcpy(user.name, name.data, name.size);
@@ -179,7 +179,7 @@ enum err accounts_ask_add(struct engine *engine, struct client *client, const st
     random_bytes(&engine->random, user.salt, sizeof user.salt);
     err = users_add(users, &user);
     if (err == OK) return link_make(engine, client, frame, users_of_name(users, name), NULL);
-    return server_refuse(client, err, "cannot add another user (%s): at most %d", err_text(err), USERS_MAX);
+    return server_refuse_as(client, err, "users.too-many", WITH(why, err_text(err)), WITH(most, USERS_MAX));
 }
 
 /* Makes a one-time link with which a user replaces a forgotten passphrase. The old passphrase stays valid until the new one is

@@ -18,7 +18,7 @@
 
 static enum err users_of(struct engine *engine, struct client *client, struct users **out) {
     *out = accounts_users(engine);
-    return *out ? OK : server_refuse(client, ERR_DENIED, "nobody can log in: " DIR_USERS " cannot be read");
+    return *out ? OK : server_refuse_as(client, ERR_DENIED, "login.users-unreadable", WITH(file, DIR_USERS));
 }
 
 static uint64_t key_of(const char *purpose, struct bytes text) {
@@ -168,7 +168,7 @@ enum err accounts_credentials_set(struct engine *engine, struct client *client, 
     if (err == OK) err = accounts_keep(engine);
     if (err != OK) {
         *user = before;
-        return server_refuse(client, err, "the credentials cannot be stored: %s", err_text(err));
+        return server_refuse_as(client, err, "login.unstored", WITH(why, err_text(err)));
     }
     accounts_sessions_end(engine, user->name, 0);
     return OK;

@@ -73,7 +73,7 @@ enum err factor_refuse(struct client *client, enum err err, uint64_t wait_ms) {
     if (err == ERR_LIMIT) return server_refuse_as(client, err, "code.too-many", WITH(seconds, wait_ms / 1000 + 1));
     if (err == ERR_EXISTS) return server_refuse_as(client, err, "code.used");
     if (err == ERR_SIGNATURE) return server_refuse_as(client, err, "code.wrong");
-    return server_refuse(client, err, "the use of the code cannot be recorded: %s", err_text(err));
+    return server_refuse_as(client, err, "code.unrecorded", WITH(why, err_text(err)));
 }
 
 enum err factor_check(struct engine *engine, struct client *client, const struct user *user, struct factor *factor,

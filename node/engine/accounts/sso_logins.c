@@ -13,7 +13,6 @@
 
 #define DERIVED_BYTES 44 /* a hash in base64url, with its zero */
 #define NAME_BYTES    48 /* most bytes of an account's name that come from the provider */
-#define BEGIN_AGAIN   ": begin again at the login page"
 
 /* --- what follows from a browser's secret: the monotonic time of the begin (8 bytes), then random bytes --- */
 
@@ -38,7 +37,7 @@ static uint64_t age_ms(const struct engine *engine, const uint8_t *secret) {
 
 static enum err file_of(struct engine *engine, struct client *client, const struct sso_file **out) {
     *out = accounts_provider(engine);
-    return *out ? OK : server_refuse(client, ERR_NOT_FOUND, "this node has no single sign-on");
+    return *out ? OK : server_refuse_as(client, ERR_NOT_FOUND, "sso.none");
 }
 
 enum err sso_ask_offer(struct engine *engine, struct client *client, const struct frame *frame) {
@@ -61,7 +60,7 @@ enum err sso_ask_begin(struct engine *engine, struct client *client, const struc
     struct buf url = {0};
     enum err err = file_of(engine, client, &file);
     if (err != OK) return err;
-    if (!login_url[0]) return server_refuse(client, ERR_IO, "the node cannot reach %s: its log says why", file->name);
+    if (!login_url[0]) return server_refuse_as(client, ERR_IO, "sso.unreachable", WITH(provider, file->name));
     random_bytes(&engine->random, secret, sizeof secret);
     put_be64(secret, engine_monotonic_ms(engine));
     buf_put_format(&url, "%s%cresponse_type=code", login_url, strchr(login_url, '?') ? '&' : '?');
@@ -124,14 +123,12 @@ static enum err account_of(struct engine *engine, struct client *client, const s
     const struct sso_file *file = accounts_provider(engine);
     struct users *users = accounts_users(engine);
     *out = (struct user){.made_ms = engine_wall_ms(engine)};
-    if (!users) return server_refuse(client, ERR_DENIED, "nobody can log in: the file of users cannot be read");
+    if (!users) return server_refuse_as(client, ERR_DENIED, "sso.users-unreadable");
     user_provided_make(out, file->issuer, token->subject);
     struct user *known = account_find(users, out);
     if (token->role == SIZE_MAX) {
         if (known) accounts_sessions_end(engine, known->name, 0);
-        return server_refuse(
-            client, ERR_DENIED,
-            "%s knows you, but names no group of yours that may use this console: the node's log says what it named", file->name);
+        return server_refuse_as(client, ERR_DENIED, "sso.no-group", WITH(provider, file->name));
     }
     if (known) *out = *known;
     const struct user before = *out;
@@ -140,7 +137,7 @@ static enum err account_of(struct engine *engine, struct client *client, const s
     if (known) *known = *out;
     enum err err = known ? accounts_keep(engine) : account_add(engine, users, out, token);
     if (err != OK && known) *known = before;
-    if (err != OK) return server_refuse(client, err, "the account cannot be stored: %s", err_text(err));
+    if (err != OK) return server_refuse_as(client, err, "sso.unstored", WITH(why, err_text(err)));
     origins_asked(engine, ACCESS_USERS, "single sign-on");
     return OK;
 }
@@ -155,14 +152,14 @@ static enum err attempt_begin(struct engine *engine, struct client *client, cons
     struct sso_logins *logins = sso_logins_of(engine);
     struct sso_attempt *attempt = logins->attempts;
     while (attempt < logins->attempts + SSO_ATTEMPTS_MAX && lives(engine, attempt)) attempt++;
-    if (attempt == logins->attempts + SSO_ATTEMPTS_MAX) return server_refuse(client, ERR_BUSY, "many logins are under way");
+    if (attempt == logins->attempts + SSO_ATTEMPTS_MAX) return server_refuse_as(client, ERR_BUSY, "sso.busy");
     enum err err = accounts_attempt_charge(engine, client, ask->address);
     if (err != OK) return err;
     *attempt = (struct sso_attempt){
         .state = SSO_QUEUED, .number = ++logins->numbers, .ends_ms = engine_monotonic_ms(engine) + SSO_EXCHANGE_MS};
     memcpy(attempt->secret, ask->secret, SSO_SECRET_BYTES);
     memcpy(attempt->code, ask->code.data, ask->code.size);
-    return server_refuse(client, ERR_BUSY, "the provider is being asked");
+    return server_refuse_as(client, ERR_BUSY, "sso.asking");
 }
 
 static enum err attempt_end(struct engine *engine, struct client *client, const struct frame *frame, struct sso_attempt *attempt) {
@@ -172,9 +169,8 @@ static enum err attempt_end(struct engine *engine, struct client *client, const 
     const bool good = attempt->state == SSO_GOOD;
     struct user user;
     attempt->state = SSO_FREE;
-    if (!good) return server_refuse(client, ERR_SIGNATURE, "the provider's answer was refused: the node's log says why");
-    if (logins->used[logins->used_next].ends_ms > now_ms)
-        return server_refuse(client, ERR_LIMIT, "too many logins: try again later");
+    if (!good) return server_refuse_as(client, ERR_SIGNATURE, "sso.answer-refused");
+    if (logins->used[logins->used_next].ends_ms > now_ms) return server_refuse_as(client, ERR_LIMIT, "sso.too-many");
     memcpy(logins->used[logins->used_next].secret, attempt->secret, SSO_SECRET_BYTES);
     logins->used[logins->used_next].ends_ms = now_ms + SSO_LOGIN_MS;
     logins->used_next = (logins->used_next + 1) % SSO_USED_MAX;
@@ -209,15 +205,14 @@ enum err sso_ask_finish(struct engine *engine, struct client *client, const stru
     enum err err = file_of(engine, client, &file);
     if (err != OK) return err;
     const char *fault = return_fault(engine, file, ask);
-    if (fault) return server_refuse(client, ERR_EXPIRED, "%s" BEGIN_AGAIN, fault);
+    if (fault) return server_refuse_as(client, ERR_EXPIRED, "sso.return", WITH(why, fault));
     for (size_t i = 0; i < SSO_ATTEMPTS_MAX; i++) {
         struct sso_attempt *attempt = &sso_logins_of(engine)->attempts[i];
         if (attempt->state == SSO_FREE || memcmp(attempt->secret, ask->secret, SSO_SECRET_BYTES) != 0) continue;
-        if (lives(engine, attempt) && attempt->state < SSO_GOOD)
-            return server_refuse(client, ERR_BUSY, "the provider is being asked");
+        if (lives(engine, attempt) && attempt->state < SSO_GOOD) return server_refuse_as(client, ERR_BUSY, "sso.asking");
         if (lives(engine, attempt)) return attempt_end(engine, client, frame, attempt);
         attempt->state = SSO_FREE;
-        return server_refuse(client, ERR_TIMEOUT, "the provider did not answer in time" BEGIN_AGAIN);
+        return server_refuse_as(client, ERR_TIMEOUT, "sso.timeout");
     }
     return attempt_begin(engine, client, ask);
 }

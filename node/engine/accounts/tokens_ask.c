@@ -21,7 +21,7 @@
 static enum err tokens_of(struct engine *engine, struct client *client, struct tokens *out) {
     char why[TOKEN_FILE_WHY_BYTES];
     enum err err = token_file_read(out, NULL, engine->settings.dir, why);
-    return err == OK ? OK : server_refuse(client, err, "%s", why);
+    return err == OK ? OK : server_refuse_as(client, err, "token.file", WITH(why, why));
 }
 
 /* Checks that all tokens of this name lie within the client's own rights. */
@@ -37,8 +37,7 @@ static enum err within(struct engine *engine, struct client *client, const struc
 /* The engine never waits for the lock on the access files: a command that holds it may be suspended. */
 static enum err hold(struct engine *engine, struct client *client, int *lock) {
     enum err err = access_hold(lock, engine->settings.dir, false);
-    return err == OK ? OK
-                     : server_refuse(client, err == ERR_BUSY ? ERR_TIMEOUT : err, "the access files cannot be locked: try again");
+    return err == OK ? OK : server_refuse_as(client, err == ERR_BUSY ? ERR_TIMEOUT : err, "token.locked");
 }
 
 /* --- add, remove --- */
@@ -62,7 +61,7 @@ enum err tokens_ask_add(struct engine *engine, struct client *client, const stru
     struct token token;
     int lock = -1;
     const char *problem = ask_token_take(&token, frame->record);
-    if (problem) return server_refuse(client, ERR_FORMAT, "%s", problem);
+    if (problem) return server_refuse_as(client, ERR_FORMAT, "token.invalid", WITH(why, problem));
     if (token.expires_ms != 0 && token.expires_ms <= engine_wall_ms(engine) && client->principal.role != BY_LOGIN)
         return server_refuse_as(client, ERR_RANGE, "token.end-past");
     problem = giving_token_beyond(engine, &client->principal, &token);
@@ -74,7 +73,7 @@ enum err tokens_ask_add(struct engine *engine, struct client *client, const stru
     access_let_go(&lock);
     if (err == OK) added_send(client, frame, &token, text);
     sodium_memzero(text, sizeof text);
-    return err == OK ? watch_tokens(engine, client, frame) : server_refuse(client, err, "%s", why);
+    return err == OK ? watch_tokens(engine, client, frame) : server_refuse_as(client, err, "token.file", WITH(why, why));
 }
 
 enum err tokens_ask_remove(struct engine *engine, struct client *client, const struct frame *frame) {
@@ -85,7 +84,8 @@ enum err tokens_ask_remove(struct engine *engine, struct client *client, const s
     enum err err = hold(engine, client, &lock);
     if (err == OK) err = tokens_of(engine, client, &tokens);
     if (err == OK) err = within(engine, client, &tokens, name);
-    if (err == OK && (err = token_file_remove(engine->settings.dir, name, why)) != OK) server_words(client, "%s", why);
+    if (err == OK && (err = token_file_remove(engine->settings.dir, name, why)) != OK)
+        err = server_refuse_as(client, err, "token.file", WITH(why, why));
     access_let_go(&lock);
     tokens_free(&tokens);
     return err == OK ? watch_tokens(engine, client, frame) : err;
@@ -188,7 +188,7 @@ enum err tokens_ask_reach(struct engine *engine, struct client *client, const st
     struct tokens tokens;
     enum err err = tokens_of(engine, client, &tokens);
     const struct token *token = err == OK ? tokens_of_name(&tokens, ask->name) : NULL;
-    if (err == OK && !token) err = server_refuse(client, ERR_NOT_FOUND, "there is no such token");
+    if (err == OK && !token) err = server_refuse_as(client, ERR_NOT_FOUND, "token.unknown");
     if (err == OK) err = within(engine, client, &tokens, ask->name);
     accounts_look(engine, client, "token reach");
     if (err == OK) err = reach_send(engine, client, frame, token);

@@ -12,5 +12,8 @@ enum err backup_ask(struct engine *engine, struct client *client, const struct f
     if (err == OK) err = store_copy(engine->store, path, why, sizeof why);
     const char *full = room_barred(engine);
     if (err == OK) return server_counts(client, frame->tag, NULL, 0);
-    return server_refuse(client, err, "the store cannot be copied to %s: %s", path, full ? full : why[0] ? why : err_text(err));
+    return server_refuse_as(client, err, "backup.not-copied", WITH(path, path),
+                            WITH(why, full     ? full
+                                      : why[0] ? why
+                                               : err_text(err)));
 }

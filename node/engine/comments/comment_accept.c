@@ -217,7 +217,7 @@ static enum err proposal_accept(struct engine *engine, struct client *client, co
                       : said->item.tlp > said->subject.item.tlp      ? "the proposal has a stricter label than the object"
                       : said_accepted(said, engine)                  ? "the proposal is accepted already"
                                                                      : NULL;
-    if (why) return server_refuse(client, ERR_DENIED, "%s", why);
+    if (why) return server_refuse_as(client, ERR_DENIED, "proposal.refused", WITH(why, why));
     if (!said->comment.disputes) return value_add(engine, client, frame, said);
     return proposal_replace(engine, client, frame, &said->subject, bytes_of_buf(&said->value_text),
                             (struct proposal_words){ask->reason, ask->own_source});

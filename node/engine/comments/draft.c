@@ -86,7 +86,7 @@ enum err draft_make(struct engine *engine, struct client *client, enum intake_fo
                     const struct draft_terms *terms, struct buf *out, struct item *item) {
     char refusal[INTAKE_REASON_BYTES];
     const enum err err = draft_encode(engine, format, text, terms, out, refusal);
-    if (err == ERR_DENIED) return server_refuse(client, err, "%s; " DRAFT_NOTHING, refusal);
+    if (err == ERR_DENIED) return server_refuse_as(client, err, "draft.invalid", WITH(why, refusal));
     return err == OK ? item_decode(item, bytes_of_buf(out)) : err;
 }
 
@@ -113,7 +113,7 @@ enum err draft_add(struct engine *engine, struct client *client, struct publicat
     struct item_verdict verdict;
     room_look(engine);
     const char *why = room_barred(engine) ? room_barred(engine) : publisher_barred(engine);
-    if (why) return server_refuse(client, ERR_DENIED, "%s; " DRAFT_NOTHING, why);
+    if (why) return server_refuse_as(client, ERR_DENIED, "draft.barred", WITH(why, why));
     const enum err err = outbox_item(engine, publication, encoded, flags, &verdict);
     if (err == ERR_BUSY) return server_refuse_as(client, err, "node.starting");
     if (err != OK) return err;
@@ -142,7 +142,7 @@ enum err draft_commit(struct engine *engine, struct client *client, struct publi
     const uint64_t count = publication->box_items;
     stricter_record(engine, NULL, client, &publication->user);
     const enum err err = outbox_put(engine, publication);
-    if (err != OK) return server_refuse(client, err, "the outbox takes nothing more: %s; " DRAFT_NOTHING, err_text(err));
+    if (err != OK) return server_refuse_as(client, err, "draft.outbox", WITH(why, err_text(err)));
     engine->counters.published += count;
     outbox_of(engine)->urgent_end = outbox_of(engine)->next;
     engine_settle(engine);

@@ -82,12 +82,11 @@ static enum err file_group(struct engine *engine, struct client *client, const s
     if (groups_named(engine, bytes_of_text(first->name), &other) == OK &&
         (follows_group(engine, other->id, NULL) ||
          (group_chosen(engine, other) && group_phase(other, engine_wall_ms(engine)) != ROSTER_OVER)))
-        return server_refuse(client, ERR_DENIED, "this agency is in another group called %s: leave and unfollow that first",
-                             first->name);
+        return server_refuse_as(client, ERR_DENIED, "following.name-taken", WITH(group, first->name));
     struct store_batch *batch = store_batch_new(engine->store);
     const enum err err = group_begin(engine, batch, &seen, bytes_of(NULL, 0), file->first, out);
     store_commit(engine->store, batch, 0);
-    return err == OK ? OK : server_refuse(client, err, "the group cannot be stored: %s", err_text(err));
+    return err == OK ? OK : server_refuse_as(client, err, "group.unstored", WITH(why, err_text(err)));
 }
 
 static enum err file_handovers(struct engine *engine, struct client *client, const struct group_file *file,
@@ -99,8 +98,7 @@ static enum err file_handovers(struct engine *engine, struct client *client, con
         err = handovers_take(engine, batch, known, pack_read_bin(&handovers));
     store_commit(engine->store, batch, 0);
     if (err == OK) return OK;
-    return server_refuse(client, ERR_DENIED,
-                         "this node cannot accept the file's change of admins (%s): ask an admin for a new file", err_text(err));
+    return server_refuse_as(client, ERR_DENIED, "following.admins", WITH(why, err_text(err)));
 }
 
 /* `problem` names an admin that could not be pinned. */
@@ -112,16 +110,12 @@ static enum err file_take(struct engine *engine, struct client *client, const st
     struct roster first;
     size_t pinned = 0;
     enum err err = group_file_open(&file, &first, id, ask->file);
-    if (err != OK)
-        return server_refuse(client, ERR_DENIED, "the group's file is damaged (%s): ask an admin for it again", err_text(err));
+    if (err != OK) return server_refuse_as(client, ERR_DENIED, "following.damaged", WITH(why, err_text(err)));
     snprintf(typed, sizeof typed, "%.*s", (int)MIN(ask->name.size, sizeof typed),
              ask->name.size ? (const char *)ask->name.data : "");
-    if (!agency_fingerprint_matches(typed, id))
-        return server_refuse(client, ERR_DENIED,
-                             "the fingerprint differs from the group's: somebody may have changed the file in "
-                             "transit.\nNothing was pinned");
+    if (!agency_fingerprint_matches(typed, id)) return server_refuse_as(client, ERR_DENIED, "following.fingerprint");
     *out = groups_find(engine, id);
-    if (*out && group_hidden(*out)) return server_refuse(client, ERR_DENIED, "this group is hidden");
+    if (*out && group_hidden(*out)) return server_refuse_as(client, ERR_DENIED, "following.hidden");
     if (!*out && (err = file_group(engine, client, &file, &first, out)) != OK) return err;
     if ((err = file_handovers(engine, client, &file, *out)) != OK) return err;
     struct pack_reader cards = pack_reader_of(file.cards.values);
@@ -131,7 +125,7 @@ static enum err file_take(struct engine *engine, struct client *client, const st
         else
             memcpy(problem, why, sizeof why);
     }
-    return pinned > 0 ? OK : server_refuse(client, ERR_DENIED, "no admin of the group can be pinned: %s", problem);
+    return pinned > 0 ? OK : server_refuse_as(client, ERR_DENIED, "following.no-admin", WITH(why, problem));
 }
 
 /* --- following --- */
@@ -145,16 +139,14 @@ enum err following_ask(struct engine *engine, struct client *client, const struc
     enum err err = ask->file.size == 0 ? open_group(engine, client, ask->name, fits, &known) : OK;
     const bool followed = err == OK && ask->file.size == 0 && follows_group(engine, known->id, &terms);
     if (err == OK && ask->file.size == 0 && !followed && !following_governs(engine, known))
-        return server_refuse(client, ERR_DENIED, "this agency is not a member of %s", group_name(known));
-    if (err == OK && !followed && ask->label_max == TLP_NONE)
-        return server_refuse(client, ERR_DENIED, "give --tlp-max LABEL: the highest label for the agencies that the roster pins");
+        return server_refuse_as(client, ERR_DENIED, "following.outside", WITH(group, group_name(known)));
+    if (err == OK && !followed && ask->label_max == TLP_NONE) return server_refuse_as(client, ERR_DENIED, "following.label");
     if (err == OK && ask->file.size > 0) err = file_take(engine, client, ask, &known, problem);
     if (err != OK) return err;
     const enum tlp label_max = ask->label_max != TLP_NONE ? ask->label_max : terms.label_max;
     origins_asked_by(engine, ACCESS_FOLLOW, client);
     following_decide(engine, known, label_max, engine_wall_ms(engine));
-    if (!follows_group(engine, known->id, NULL))
-        return server_refuse(client, ERR_IO, "the decision could not be stored: see `comity status`");
+    if (!follows_group(engine, known->id, NULL)) return server_refuse_as(client, ERR_IO, "following.unstored");
     return terms_reply(engine, client, frame, known, problem);
 }
 
@@ -163,7 +155,7 @@ enum err following_ask_end(struct engine *engine, struct client *client, const s
     const enum err err = group_to_act_on(engine, client, ((const struct ask_named *)frame->record)->name, is_followed, &known);
     if (err != OK) return err;
     if (group_hidden(known) || !follows_group(engine, known->id, NULL))
-        return server_refuse(client, ERR_NOT_FOUND, "this agency does not follow %s", group_name(known));
+        return server_refuse_as(client, ERR_NOT_FOUND, "following.none", WITH(group, group_name(known)));
     origins_asked_by(engine, ACCESS_FOLLOW, client);
     access_say(engine, ACCESS_FOLLOW, bytes_of(known->id, HASH_BYTES), bytes_of(NULL, 0), false);
     origins_asked_end(engine, ACCESS_FOLLOW);
@@ -176,15 +168,9 @@ enum err following_ask_end(struct engine *engine, struct client *client, const s
 static enum err leading(struct engine *engine, struct client *client, struct bytes name, struct group_known **out) {
     const enum err err = open_group(engine, client, name, group_is_ours_to_change, out);
     if (err != OK) return err;
-    if (!group_led(engine, *out))
-        return server_refuse(client, ERR_DENIED, "only an admin of %s may do that; `comity group show %s` names them",
-                             group_name(*out), group_name(*out));
+    if (!group_led(engine, *out)) return server_refuse_as(client, ERR_DENIED, "following.not-admin", WITH(group, group_name(*out)));
     if (follows_group(engine, (*out)->id, NULL)) return OK;
-    return server_refuse(
-        client, ERR_DENIED,
-        "an admin's node sends the members each other's cards only if it follows the group: first `comity group follow "
-        "%s --tlp-max LABEL`",
-        group_name(*out));
+    return server_refuse_as(client, ERR_DENIED, "following.needed", WITH(group, group_name(*out)));
 }
 
 enum err following_ask_card(struct engine *engine, struct client *client, const struct frame *frame) {
@@ -195,7 +181,8 @@ enum err following_ask_card(struct engine *engine, struct client *client, const 
     struct group_known *known;
     enum err err = leading(engine, client, ask->name, &known);
     if (err != OK) return err;
-    if (card_pin(engine, client, known, ask->card, id, problem) != OK) return server_refuse(client, ERR_DENIED, "%s", problem);
+    if (card_pin(engine, client, known, ask->card, id, problem) != OK)
+        return server_refuse_as(client, ERR_DENIED, "following.card", WITH(why, problem));
     return reply(client, frame, KEY("agency", directory_name(engine, id, name)),
                  KEY("place", places[group_place(known->group, id)]));
 }

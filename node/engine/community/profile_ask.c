@@ -72,11 +72,12 @@ static enum err claims_read(struct client *client, struct schema_list *list, enu
         const uint32_t count = claim_put(&values, kind, bytes_of(text.data + at, end - at), kinds[kind].max, arena);
         list->count += count;
         if (list->count > kinds[kind].max)
-            err = server_refuse(client, ERR_DENIED, "--%s: a profile has at most %u; claim wider ones", kinds[kind].option,
-                                kinds[kind].max);
+            err = server_refuse_as(client, ERR_DENIED, "profile.too-many", WITH(field, kinds[kind].option),
+                                   WITH(most, kinds[kind].max));
         else if (count == 0)
-            err = server_refuse(client, ERR_DENIED, "--%s: '%.*s' is not %s; the profile is unchanged", kinds[kind].option,
-                                (int)MIN(end - at, 80), (const char *)text.data + at, kinds[kind].like);
+            err =
+                server_refuse_as(client, ERR_DENIED, "profile.claim", WITH(field, kinds[kind].option),
+                                 WITH(value, bytes_of(text.data + at, (size_t)MIN(end - at, 80))), WITH(wanted, kinds[kind].like));
     }
     list->values = arena_copy(arena, bytes_of_buf(&values));
     if (err == OK && (values.failed || list->values.size != values.size)) err = ERR_MEMORY;
@@ -98,14 +99,12 @@ static enum err contact_read(struct client *client, struct profile *profile, con
     const struct country *country = country_read(ask->country);
     struct observable email = {0};
     const char *why;
-    if (ask->country.size > 0 && !country)
-        return server_refuse(client, ERR_DENIED, "--country: give the code of ISO 3166-1, such as AT");
+    if (ask->country.size > 0 && !country) return server_refuse_as(client, ERR_DENIED, "profile.country");
     if (ask->email.size > 0 && observable_normalise(&email, OBSERVABLE_EMAIL, ask->email, arena, &why) != OK)
-        return server_refuse(client, ERR_DENIED, "--email: give one address, such as duty@cert.example: %s", why);
-    if (ask->phone.size > 0 && !is_phone(ask->phone))
-        return server_refuse(client, ERR_DENIED, "--phone: give one number with its country code, such as '+43 1 5550100'");
+        return server_refuse_as(client, ERR_DENIED, "profile.email", WITH(why, why));
+    if (ask->phone.size > 0 && !is_phone(ask->phone)) return server_refuse_as(client, ERR_DENIED, "profile.phone");
     if (ask->release.data && !bytes_equal_text(ask->release, "yes") && !bytes_equal_text(ask->release, "no"))
-        return server_refuse(client, ERR_DENIED, "--release: give yes or no");
+        return server_refuse_as(client, ERR_DENIED, "profile.release");
     if (ask->team.data) profile->name = ask->team;
     if (ask->country.data) profile->country = bytes_of_text(country ? country->two : "");
     if (ask->email.data) profile->email = email.value;
@@ -176,8 +175,7 @@ enum err profile_ask(struct engine *engine, struct client *client, const struct 
     if (err != OK) return err;
     if (group_phase(known, engine_wall_ms(engine)) == ROSTER_OVER ||
         group_standing(engine, known, engine->agency_id) != ROSTER_MEMBER)
-        return server_refuse(client, ERR_DENIED, "this agency is not a member of %s, or its node has not heard so yet",
-                             group_name(known));
+        return server_refuse_as(client, ERR_DENIED, "profile.outside", WITH(group, group_name(known)));
     if (!ask->anew) (void)profile_of(engine, known, engine->agency_id, &profile);
     memcpy(profile.group_id, known->id, HASH_BYTES);
     err = contact_read(client, &profile, ask, &arena);
@@ -185,7 +183,7 @@ enum err profile_ask(struct engine *engine, struct client *client, const struct 
     if (err == OK) err = claims_read(client, &profile.asns, CLAIM_ASN, ask->asns, &arena);
     if (err == OK) err = claims_read(client, &profile.domains, CLAIM_DOMAIN, ask->domains, &arena);
     if (err == OK && (profile_write(&text, &profile) != OK || !profile_read(&check, bytes_of_buf(&text))))
-        err = server_refuse(client, ERR_DENIED, "--name and --email are one line of at most %d bytes each", PROFILE_TEXT_BYTES);
+        err = server_refuse_as(client, ERR_DENIED, "profile.texts", WITH(most, PROFILE_TEXT_BYTES));
     if (err == OK) err = texts_judge(engine, client, known, ask);
     if (err == OK) err = profile_set(engine, &check);
     if (err == OK) profiles_tell(engine, known);

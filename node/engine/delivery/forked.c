@@ -158,7 +158,7 @@ enum err forked_ask(struct engine *engine, struct client *client, const struct f
     struct work work = {.engine = engine};
     struct buf body = {0};
     const char *why = publish ? publisher_barred(engine) : NULL;
-    if (why) return server_refuse(client, ERR_DENIED, "%s", why);
+    if (why) return server_refuse_as(client, ERR_DENIED, "node.barred", WITH(why, why));
     work.publication.named = true;
     work.done = publish ? store_batch_new(engine->store) : NULL;
     enum err err = rows_each(engine->store, ROW_RANGE(ROW_FORKED), row_work, &work);
@@ -185,5 +185,5 @@ enum err forked_ask(struct engine *engine, struct client *client, const struct f
     buf_free(&work.ids);
     if (err == OK) return server_document(client, frame->tag, &body);
     buf_free(&body);
-    return server_refuse(client, err, "the objects after the fork were not published: %s; try again", err_text(err));
+    return server_refuse_as(client, err, "fork.unpublished", WITH(why, err_text(err)));
 }

@@ -42,10 +42,9 @@ enum err owed_ask(struct engine *engine, struct client *client, const struct fra
     const struct ask_name *ask = frame->record;
     uint8_t agency_id[AGENCY_ID_BYTES];
     const char *why = publisher_barred(engine);
-    if (why) return server_refuse(client, ERR_DENIED, "%s", why);
+    if (why) return server_refuse_as(client, ERR_DENIED, "node.barred", WITH(why, why));
     if (!engine_agency_of_name(engine, ask->name, agency_id) || !engine_agency(engine, agency_id))
-        return server_refuse(client, ERR_NOT_FOUND, "no agency is pinned as '%.*s'; `comity trust list` shows who is",
-                             (int)ask->name.size, (const char *)ask->name.data);
+        return server_refuse_as(client, ERR_NOT_FOUND, "owed.partner-unknown", WITH(name, ask->name));
     struct store_batch *batch = store_batch_new(engine->store);
     const uint64_t objects = everybody_add(engine, batch, agency_id);
     store_commit(engine->store, batch, 0);

@@ -318,9 +318,9 @@ static enum err listing_begin(struct listing *listing, struct engine *engine, st
     *listing = (struct listing){.ask = ask, .shelves = shelves_of(engine)};
     while (ask->sort.size > 0 && listing->sorting < SORTINGS && !bytes_equal_text(ask->sort, sortings[listing->sorting]))
         listing->sorting++;
-    if (listing->sorting >= sortings_end) return server_refuse(client, ERR_RANGE, "this list cannot be sorted so");
+    if (listing->sorting >= sortings_end) return server_refuse_as(client, ERR_RANGE, "dossiers.order");
     if (ask->words.size >= SUBJECT_WORDS_BYTES || (ask->place.size > 0 && !hex_decode(place, sizeof place, ask->place)))
-        return server_refuse(client, ERR_RANGE, "the words are too long, or the place is not one that a list gave");
+        return server_refuse_as(client, ERR_RANGE, "dossiers.question");
     listing->place = get_be64(place);
     listing->cursor = get_be64(place + 8);
     listing->upto = ask->upto > 0 && ask->upto < last_cursor(engine) ? ask->upto : last_cursor(engine);
@@ -369,7 +369,7 @@ enum err dossiers_ask_sorted(struct engine *engine, struct client *client, const
     const enum subject_class class = ask->kind.size > 0 ? subject_class_named(ask->kind) : SUBJECT_REPORT;
     struct listing listing;
     struct arena names = {0};
-    if (class == SUBJECT_NONE) return server_refuse(client, ERR_RANGE, DOSSIER_CLASSES_TEXT);
+    if (class == SUBJECT_NONE) return server_refuse_as(client, ERR_RANGE, "dossiers.class");
     enum err err = listing_begin(&listing, engine, client, ask, SORTINGS);
     if (err != OK) return err;
     struct subject_rows rows = {.reading = listing.reading};
@@ -428,7 +428,7 @@ enum err dossiers_ask_objects(struct engine *engine, struct client *client, cons
     struct arena names = {0};
     for (enum shelf_kind kind = 0; kind < SHELF_KIND_COUNT; kind++)
         if (ask->kind.size == 0 || bytes_equal_text(ask->kind, shelf_kind_name(kind))) scan.kinds |= 1u << kind;
-    if (scan.kinds == 0) return server_refuse(client, ERR_RANGE, "there is no such kind of object");
+    if (scan.kinds == 0) return server_refuse_as(client, ERR_RANGE, "dossiers.kind");
     enum err err = selection_read(&scan.selection, engine, client, &(struct selector){.filter = ask->filter, .tags = true});
     if (err != OK) return err;
     if ((err = listing_begin(&listing, engine, client, ask, BY_DATE)) == OK) {

@@ -140,9 +140,9 @@ enum err dossiers_ask_list(struct engine *engine, struct client *client, const s
     const struct ask_subjects *ask = frame->record;
     struct buf document = {0};
     const enum subject_class class = subject_class_named(ask->class);
-    if (ask->class.size > 0 && class == SUBJECT_NONE) return server_refuse(client, ERR_RANGE, DOSSIER_CLASSES_TEXT);
+    if (ask->class.size > 0 && class == SUBJECT_NONE) return server_refuse_as(client, ERR_RANGE, "dossiers.class");
     if (ask->words.size >= SUBJECT_WORDS_BYTES)
-        return server_refuse(client, ERR_RANGE, "a name has fewer than %d bytes", SUBJECT_WORDS_BYTES);
+        return server_refuse_as(client, ERR_RANGE, "dossiers.name", WITH(most, SUBJECT_WORDS_BYTES));
     struct listing *listing = calloc(1, sizeof *listing);
     if (!listing || !(listing->reading = reading_new(engine, client))) {
         free(listing);

@@ -88,7 +88,7 @@ static enum err edition_refuse(struct engine *engine, struct client *client, con
         list_row_put(engine, row);
     }
     edition_left(engine, client);
-    return server_refuse(client, ERR_DENIED, "this edition is not taken: %s. %s%s", fault, effect, advice);
+    return server_refuse_as(client, ERR_DENIED, "edition.refused", WITH(fault, fault), WITH(effect, effect), WITH(advice, advice));
 }
 
 static uint64_t last_count(const struct engine *engine, struct list_id list) {
@@ -101,11 +101,10 @@ enum err edition_ask(struct engine *engine, struct client *client, const struct 
     struct edition *edition = edition_of(client);
     char fault[LIST_FAULT_BYTES];
     edition_left(engine, client);
-    if (!publication->open || !list_set(publication->list))
-        return server_refuse(client, ERR_FORMAT, "no publication of a list is open on this connection");
-    if (engine->unbriefed) return server_refuse(client, ERR_BUSY, PUBLISHER_UNBRIEFED "; nothing was published: `comity status`");
-    if (!publication->lint && open_find(engine, publication->list))
-        return server_refuse(client, ERR_DENIED, "another edition of this list is being published; nothing was published");
+    if (!publication->open || !list_set(publication->list)) return server_refuse_as(client, ERR_FORMAT, "edition.not-open");
+    if (engine->unbriefed)
+        return server_refuse_as(client, ERR_BUSY, "node.unbriefed", WITH(rest, "; nothing was published: `comity status`"));
+    if (!publication->lint && open_find(engine, publication->list)) return server_refuse_as(client, ERR_DENIED, "edition.busy");
     *edition = (struct edition){.list = publication->list,
                                 .lint = publication->lint,
                                 .client = client,
@@ -240,8 +239,7 @@ static enum err end_wait(struct engine *engine, struct client *client) {
     if (err == ERR_BUSY) return OK;
     if (err == OK) return end_answer(engine, client);
     edition_left(engine, client);
-    return server_refuse(client, err,
-                         "some objects of the last edition cannot be read, and may not have ended: see `comity status`");
+    return server_refuse_as(client, err, "edition.unreadable");
 }
 
 static enum err end_go_on(struct engine *engine, struct client *client) {
@@ -296,7 +294,7 @@ enum err edition_end_ask(struct engine *engine, struct client *client, const str
     struct edition *edition = edition_of(client);
     char fault[LIST_FAULT_BYTES];
     if (!list_set(edition->list) || !publishing_of(client)->publication.open)
-        return server_refuse(client, ERR_CLOSED, "the edition was broken off, and nothing has left the list: publish it again");
+        return server_refuse_as(client, ERR_CLOSED, "edition.broken-off");
     if (edition->failed) return ERR_MEMORY;
     if (is_short(fault, &edition->asked, edition->seen.marks.count, last_count(engine, edition->list)) ||
         is_broken(fault, &edition->asked, edition->seen.marks.count, edition->refused))

@@ -485,8 +485,8 @@ static void record(struct erasing *erasing) {
 
 static enum err refuse(struct erasing *erasing) {
     store_batch_free(erasing->batch);
-    if (erasing->err == ERR_FORMAT) return server_refuse(erasing->client, ERR_FORMAT, "the erasure is not well formed");
-    return server_refuse(erasing->client, erasing->err, "nothing was erased: %s", err_text(erasing->err));
+    if (erasing->err == ERR_FORMAT) return server_refuse_as(erasing->client, ERR_FORMAT, "erasure.malformed");
+    return server_refuse_as(erasing->client, erasing->err, "erasure.failed", WITH(why, err_text(erasing->err)));
 }
 
 static enum err answer(struct erasing *erasing) {

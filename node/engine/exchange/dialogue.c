@@ -297,8 +297,8 @@ enum err dialogue_commit(struct engine *engine, struct store_batch *batch, enum 
 enum err dialogue_done(struct engine *engine, struct client *client, struct store_batch *batch, enum err err, const char *what) {
     err = dialogue_commit(engine, batch, err);
     if (err == ERR_DENIED) return dialogue_gate_refuse(engine, client);
-    if (err == ERR_BUSY) return server_refuse(client, err, "%s: the node is still reading its store; try again in a moment", what);
-    return err == OK ? OK : server_refuse(client, err, "%s: %s", what, err_text(err));
+    if (err == ERR_BUSY) return server_refuse_as(client, err, "message.starting", WITH(what, what));
+    return err == OK ? OK : server_refuse_as(client, err, "message.failed", WITH(what, what), WITH(why, err_text(err)));
 }
 
 /* Answers a client's request to list a dialogue's rows, such as permissions. The reply has their count, the number of overdue rows

@@ -84,7 +84,7 @@ enum err exchange_object(struct engine *engine, struct client *client, struct by
     if (err == ERR_EXISTS) return server_refuse_as(client, ERR_DENIED, "object.ambiguous", WITH(id, id));
     if (err == ERR_NOT_FOUND)
         return server_refuse_as(client, err, stixid_type(id).size > 0 ? "object.unknown" : "object.no-id", WITH(id, id));
-    return err == OK ? OK : server_refuse(client, err, "the object cannot be read: %s", err_text(err));
+    return err == OK ? OK : server_refuse_as(client, err, "object.read-failed", WITH(why, err_text(err)));
 }
 
 enum err exchange_agencies(struct engine *engine, struct client *client, const struct schema_list *names, enum err unknown,

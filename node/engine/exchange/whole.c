@@ -301,7 +301,7 @@ enum err whole_asked(struct whole *whole, struct engine *engine, struct client *
     if (err == OK && ask->objects.count > 0) err = seen_keep(whole, ask->objects);
     if (err == ERR_NOT_FOUND) return server_refuse_as(client, err, "object.unknown", WITH(id, ask->id));
     if (err == ERR_LIMIT) return server_refuse_as(client, ERR_DENIED, "whole.too-large", WITH(most, WHOLE_OBJECTS_MAX));
-    return err == OK ? OK : server_refuse(client, err, "not all parts can be read: %s; nothing was done", err_text(err));
+    return err == OK ? OK : server_refuse_as(client, err, "whole.unreadable", WITH(why, err_text(err)));
 }
 
 const char *whole_act_name(const char *name, const struct frame *frame) {

@@ -48,7 +48,8 @@ enum err group_ask_admins(struct engine *engine, struct client *client, const st
     group_next(known->group, &next, engine_wall_ms(engine));
     err = group_change_apply(known->group, &next, &change, &at);
     if (err == OK) err = roster_decode(&first, bytes_of_buf(&known->group->first));
-    if (err != OK) return server_refuse(client, err, "group %s cannot be changed: %s", group_name(known), err_text(err));
+    if (err != OK)
+        return server_refuse_as(client, err, "group.change-failed", WITH(group, group_name(known)), WITH(why, err_text(err)));
     if (!handover_decided(roster, &next)) return server_refuse_as(client, ERR_DENIED, "group.same-admins");
     if (!ask->foresee) return group_change_make(engine, client, frame, known, &change);
     return reply(client, frame, KEY("all_must_sign", (bool)(next.threshold > 1 && next.threshold == next.admin_count)),

@@ -125,7 +125,7 @@ static enum err document_send(struct engine *engine, struct client *client, cons
 /* Refuses the client's request if this node may not publish, because the change could never be sent. */
 static enum err barred(struct engine *engine, struct client *client) {
     const char *why = publisher_barred(engine);
-    return why ? server_refuse(client, ERR_DENIED, "%s; nothing was changed", why) : OK;
+    return why ? server_refuse_as(client, ERR_DENIED, "group.refused", WITH(why, why)) : OK;
 }
 
 enum err group_commit(struct engine *engine, struct client *client, const struct frame *frame, struct store_batch *batch,
@@ -133,7 +133,7 @@ enum err group_commit(struct engine *engine, struct client *client, const struct
     if (err == OK) err = group_keep(batch, known);
     if (err != OK) {
         store_batch_free(batch);
-        return server_refuse(client, err, "the group cannot be stored: %s", err_text(err));
+        return server_refuse_as(client, err, "group.unstored", WITH(why, err_text(err)));
     }
     store_commit(engine->store, batch, 0);
     return document_send(engine, client, frame, known);
@@ -252,11 +252,7 @@ enum err group_ask_create(struct engine *engine, struct client *client, const st
         return group_commit(engine, client, frame, batch, known, group_tell(engine, batch, known, NULL, bytes_of(NULL, 0)));
     }
     store_batch_free(batch);
-    return server_refuse(client, err, "the group cannot be created: %s",
-                         err == ERR_RANGE
-                             ? "a name has letters, digits, '.', '_' and '-'; --until is after --starts; the threshold is at "
-                               "most the number of admins"
-                             : err_text(err));
+    return server_refuse_as(client, err, err == ERR_RANGE ? "group.invalid" : "group.not-created", WITH(why, err_text(err)));
 }
 
 static enum err change_refused(const struct engine *engine, struct client *client, const struct group_known *known,
@@ -271,7 +267,7 @@ static enum err change_refused(const struct engine *engine, struct client *clien
                                 WITH(rest, unchanged));
     if (err == ERR_DENIED) return server_refuse_as(client, ERR_DENIED, "group.last-admin", WITH(group, name));
     if (err == ERR_EXISTS) return server_refuse_as(client, ERR_DENIED, "group.signed");
-    return server_refuse(client, err, "group %s cannot be changed: %s", name, err_text(err));
+    return server_refuse_as(client, err, "group.change-failed", WITH(group, name), WITH(why, err_text(err)));
 }
 
 /* Does the change add an agency that is still in the group's current member list, but that a conflicting version of that list has

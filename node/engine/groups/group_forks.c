@@ -67,10 +67,10 @@ enum err group_ask_choose(struct engine *engine, struct client *client, const st
     const struct ask_noted *ask = frame->record;
     const bool fork = bytes_equal_text(ask->note, "fork");
     struct group_known *known;
-    if (!fork && !bytes_equal_text(ask->note, "known")) return server_refuse(client, ERR_RANGE, "choose `known` or `fork`");
+    if (!fork && !bytes_equal_text(ask->note, "known")) return server_refuse_as(client, ERR_RANGE, "group.fork-choice");
     const enum err err = group_to_act_on(engine, client, ask->name, is_forked, &known);
     if (err != OK) return err;
-    if (!is_forked(engine, known)) return server_refuse(client, ERR_NOT_FOUND, "no rival roster of %s waits", group_name(known));
+    if (!is_forked(engine, known)) return server_refuse_as(client, ERR_NOT_FOUND, "group.no-fork", WITH(group, group_name(known)));
     const struct roster before = known->group->roster;
     struct store_batch *batch = store_batch_new(engine->store);
     group_fork_choose(known->group, fork);

@@ -58,14 +58,13 @@ enum err group_ask_link(struct engine *engine, struct client *client, const stru
     if (err != OK) return err;
     const char *name = group_name(known);
     if (ask->case_ref.size > MARKS_NAME_BYTES_MAX)
-        return server_refuse(client, ERR_FORMAT, "a case has at most %d bytes", MARKS_NAME_BYTES_MAX);
-    if (!group_led(engine, known))
-        return server_refuse(client, ERR_DENIED, "only an admin of %s may link it; `comity group show %s` names them", name, name);
+        return server_refuse_as(client, ERR_FORMAT, "group.case-long", WITH(most, MARKS_NAME_BYTES_MAX));
+    if (!group_led(engine, known)) return server_refuse_as(client, ERR_DENIED, "group.link-not-admin", WITH(group, name));
     if (group_phase(known, engine_wall_ms(engine)) == ROSTER_OVER)
         return server_refuse_as(client, ERR_DENIED, "group.ended", WITH(group, name));
     if (digits.size > 0 && agreements_named(engine, digits, &agreement) != OK)
-        return server_refuse(client, ERR_NOT_FOUND, "no single agreement begins with '%.*s': `comity agreement list` shows them",
-                             (int)(digits.size < 64 ? digits.size : 64), (const char *)digits.data);
+        return server_refuse_as(client, ERR_NOT_FOUND, "group.agreement-unknown",
+                                WITH(digits, bytes_of(digits.data, digits.size < 64 ? digits.size : 64)));
     struct store_batch *batch = store_batch_new(engine->store);
     err = group_link_make(engine, batch, known, agreement ? agreement->id : NULL, ask->case_ref);
     return group_commit(engine, client, frame, batch, known, err);

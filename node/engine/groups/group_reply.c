@@ -109,7 +109,7 @@ enum err group_ask_reply(struct engine *engine, struct client *client, const str
     err = say(engine, batch, known, &reply);
     if (err != OK) {
         store_batch_free(batch);
-        return server_refuse(client, err, "nothing was sent to the group: %s", err_text(err));
+        return server_refuse_as(client, err, "group.unsent", WITH(why, err_text(err)));
     }
     if (leaves && group_led(engine, known)) err = removal_sign(engine, batch, known, engine->agency_id, reply.at_ms);
     if (leaves)

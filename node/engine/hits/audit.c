@@ -38,7 +38,7 @@ enum err hit_ask_heard(struct engine *engine, struct client *client, const struc
     const struct ask_noted *ask = frame->record;
     uint8_t agency_id[AGENCY_ID_BYTES], id[HIT_ID_BYTES];
     if (!engine_agency_of_name(engine, ask->name, agency_id) && !hex_decode(agency_id, sizeof agency_id, ask->name))
-        return server_refuse(client, ERR_NOT_FOUND, "no agency is pinned under that name: see `comity trust list`, or give its id");
+        return server_refuse_as(client, ERR_NOT_FOUND, "hit.audit-agency");
     const struct row_range questions = ROW_RANGE(ROW_HIT_HEARD, get_be64(agency_id));
     const struct row_key after =
         hex_decode(id, sizeof id, ask->note) ? ROW_KEY(ROW_HIT_HEARD, get_be64(agency_id), id) : questions.prefix;
@@ -176,7 +176,7 @@ enum err hit_ask_check(struct engine *engine, struct client *client, const struc
     struct case_file file;
     struct case_row note;
     bool found = false;
-    if (!voprf_points_valid(ask->points)) return server_refuse(client, ERR_DENIED, "these are not the points of a question");
+    if (!voprf_points_valid(ask->points)) return server_refuse_as(client, ERR_DENIED, "hit.audit-points");
     for (size_t at = 0; !found && case_next(engine, &at, &file);)
         found = case_row_find(engine, file.id, NOTE_QUESTION, ask->id, &note);
     if (found)

@@ -102,7 +102,7 @@ static enum err questions_send(struct engine *engine, struct client *client, str
         err = asking_send(engine, batch, &plan);
     }
     store_commit(engine->store, batch, 0);
-    return err == OK ? OK : server_refuse(client, err, "not all values were asked: %s", err_text(err));
+    return err == OK ? OK : server_refuse_as(client, err, "hit.partial", WITH(why, err_text(err)));
 }
 
 static bool under_way(const struct engine *engine, const uint8_t *id) {

@@ -110,7 +110,7 @@ enum err tallies_ask(struct engine *engine, struct client *client, const struct 
     struct buf body = {0};
     if (!summing || !tallies_begin(engine)) {
         free(summing);
-        return server_refuse(client, ERR_MEMORY, "out of memory for counts");
+        return server_refuse_as(client, ERR_MEMORY, "tallies.memory");
     }
     if (hours < BARS / 2) hours = BARS / 2;
     if (hours > TALLIES_HOURS / 2) hours = TALLIES_HOURS / 2;

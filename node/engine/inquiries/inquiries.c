@@ -291,7 +291,7 @@ enum err inquiry_named(struct engine *engine, struct client *client, struct byte
     if (*at != SIZE_MAX && dialogue_shown(engine, client, &dialogue_inquiries, row)) {
         const enum err err = unsent_apply(engine, row);
         if (err == OK || err == ERR_NOT_FOUND) return OK;
-        return server_refuse(client, err, "the messages that wait to be sent cannot be read: %s", err_text(err));
+        return server_refuse_as(client, err, "message.waiting-unreadable", WITH(why, err_text(err)));
     }
     if (choice.count > 1) return id_choice_refuse(&choice, client, "requests");
     return server_refuse_as(client, ERR_NOT_FOUND, "request.unknown");

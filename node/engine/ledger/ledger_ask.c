@@ -105,7 +105,7 @@ void ledger_ask_pump(struct engine *engine, struct client *client) {
     if (err == OK)
         server_counts(client, client->tag, (uint64_t[]){walk->count, walk->part == LEDGER_ROWS ? walk->until : walk->next - 1}, 2);
     else
-        server_error(client, client->tag, err, "the ledger cannot be read: %s", err_text(err));
+        server_end(client, client->tag, server_refuse_as(client, err, "ledger.unreadable", WITH(why, err_text(err))));
 }
 
 /* --- the signed end --- */
@@ -115,7 +115,7 @@ static void sign_answer(struct engine *engine, struct client *client, enum err e
     if (err == OK)
         server_counts(client, client->tag, (uint64_t[]){ledger_of(engine)->signed_number, 0}, 2);
     else
-        server_error(client, client->tag, err, "the key process did not sign the ledger's end: see the node's log");
+        server_end(client, client->tag, server_refuse_as(client, err, "ledger.unsigned"));
 }
 
 enum err ledger_ask_sign(struct engine *engine, struct client *client, const struct frame *frame) {
@@ -183,7 +183,7 @@ enum err ledger_asked_take(struct observable out[static LEDGER_MEANINGS_MAX], si
     struct pack_reader reader = pack_reader_of(values->values);
     bool good = values->count <= LEDGER_MEANINGS_MAX;
     for (*count = 0; good && *count < values->count; ++*count) good = ledger_asked_read(&out[*count], &reader);
-    return good ? OK : server_refuse(client, ERR_FORMAT, "the question is not well formed");
+    return good ? OK : server_refuse_as(client, ERR_FORMAT, "question.malformed");
 }
 
 size_t ledger_asked_find(struct store *store, struct observable asked, uint64_t *cursors, size_t max) {

@@ -129,7 +129,7 @@ enum err ledger_scan_turn(struct engine *engine, struct bytes question, struct l
 
 enum err ledger_scan_answer(struct client *client, uint64_t tag, const struct ledger_scan *scan, enum err err) {
     if (err == OK) return server_counts(client, tag, (uint64_t[]){scan->found, 0, scan->next, scan->read}, 4);
-    if (err == ERR_FORMAT) return server_refuse(client, err, "the question is not well formed");
+    if (err == ERR_FORMAT) return server_refuse_as(client, err, "question.malformed");
     return err;
 }
 

@@ -109,7 +109,7 @@ static void list_send(struct engine *engine, struct client *client, uint64_t tag
 static enum err collect(struct engine *engine, struct client *client, const struct matters_question *question,
                         struct matters *out) {
     enum err err = matters_collect(engine, question, out);
-    return err == OK ? OK : server_refuse(client, err, "open matters cannot be listed: %s", err_text(err));
+    return err == OK ? OK : server_refuse_as(client, err, "matter.unlisted", WITH(why, err_text(err)));
 }
 
 enum err matters_ask_list(struct engine *engine, struct client *client, const struct frame *frame) {

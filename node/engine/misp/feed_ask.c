@@ -48,12 +48,11 @@ enum err misp_view_read(struct misp_view *out, struct engine *engine, struct cli
     const bool login = client->principal.role == BY_LOGIN, token = client->principal.role == BY_TOKEN;
     unsigned labels = selection_labels(token ? TLP_AMBER_STRICT : TLP_RED);
     *out = (struct misp_view){.of_export = login, .scope.any = true, .kinds = choice->kinds};
-    if (token && !schema_empty(misp_choice_schema(), choice))
-        return server_refuse(client, ERR_DENIED, "a token's feed has all that the token may see");
+    if (token && !schema_empty(misp_choice_schema(), choice)) return server_refuse_as(client, ERR_DENIED, "misp.token-filter");
     if (!principal_narrow(&client->principal, &(struct principal_view){POLICY_LIST, &labels, &out->scope}))
-        return server_refuse(client, ERR_DENIED, PRINCIPAL_NOTHING);
+        return server_refuse_as(client, ERR_DENIED, "exit.nothing");
     if (choice->subscription.size > 0 && !principal_takes(engine, client, choice->subscription, POLICY_LIST))
-        return server_refuse(client, ERR_DENIED, PRINCIPAL_NOTHING);
+        return server_refuse_as(client, ERR_DENIED, "exit.nothing");
     enum err err = choice->subscription.size > 0 ? selection_subscription(engine, client, choice->subscription, &subscription) : OK;
     const struct selector selector = {subscription, choice->filter, choice->type,
                                       choice->author.size > 0 ? choice->author : bytes_of(NULL, 0), .exit = POLICY_LIST};
@@ -149,7 +148,7 @@ static enum err reply_begin(struct engine *engine, struct client *client, struct
     }
     struct misp_head *event = event_asked(engine, asking, catalogue);
     *done = event == NULL;
-    if (!event) return asking->ask.file == MISP_FEED_EVENT ? server_refuse(client, ERR_NOT_FOUND, "there is no such event") : OK;
+    if (!event) return asking->ask.file == MISP_FEED_EVENT ? server_refuse_as(client, ERR_NOT_FOUND, "misp.event-unknown") : OK;
     uuid_text(asking->event, event->uuid);
     asking->writing.distribution = asking->ask.distribution;
     if (asking->ask.file == MISP_FEED_EVENT) event_head_write(asking, event);
@@ -195,7 +194,7 @@ static enum err turn(struct engine *engine, struct client *client) {
     struct misp_asking *asking = misp_asking_of(client);
     struct misp_catalogue *catalogue = catalogue_find(engine, asking->key);
     bool ready = asking->offer != NULL, done = false;
-    if (!catalogue) return server_refuse(client, ERR_BUSY, "the feed's catalogue was closed meanwhile: ask again");
+    if (!catalogue) return server_refuse_as(client, ERR_BUSY, "misp.catalogue-closed");
     if (!client_has_room(client)) return OK;
     enum err err = ready ? OK : catalogue_await(engine, asking, catalogue, &ready);
     if (err == OK && ready && !asking->offer) err = reply_begin(engine, client, catalogue, &done);
@@ -226,9 +225,9 @@ enum err misp_feed_ask(struct engine *engine, struct client *client, const struc
     enum err err = misp_view_read(&view, engine, client, &ask->choice);
     if (err != OK) return err;
     err = catalogue_open(engine, &view, &catalogue);
-    if (err != OK) return server_refuse(client, err, "the feed's catalogue cannot be read (%s)", err_text(err));
+    if (err != OK) return server_refuse_as(client, err, "misp.catalogue-unreadable", WITH(why, err_text(err)));
     if (engine->room.full && catalogue->state.cursor + FULL_OBJECTS < store_cursor_end(engine->store))
-        return server_refuse(client, ERR_FULL, "the disk is too full for the feed's catalogue: `comity status` says what to do");
+        return server_refuse_as(client, ERR_FULL, "misp.disk-full");
     *asking = (struct misp_asking){.ask = *ask,
                                    .key = view.key,
                                    .until = store_cursor_end(engine->store),

@@ -302,13 +302,13 @@ static enum err piece_make(struct engine *engine, struct piece *piece) {
         event_read_shown(piece->catalogue);
         if (piece->search.offer) err = batches_work(piece);
     }
-    return err == OK ? OK : server_refuse(piece->client, err, "the store cannot be searched (%s)", err_text(err));
+    return err == OK ? OK : server_refuse_as(piece->client, err, "misp.search-failed", WITH(why, err_text(err)));
 }
 
 enum err misp_search_ask(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_misp_search *ask = frame->record;
     if (ask->kind == MISP_QUERY_SIGHTING && !principal_sights(engine, client))
-        return server_refuse(client, ERR_DENIED, "this token may not report sightings: that needs `comity token add --sightings`");
+        return server_refuse_as(client, ERR_DENIED, "misp.sightings-right");
     struct piece *piece = calloc(1, sizeof *piece);
     if (!piece) return ERR_MEMORY;
     piece->client = client;
@@ -318,7 +318,7 @@ enum err misp_search_ask(struct engine *engine, struct client *client, const str
     if (err == OK)
         err = piece_make(engine, piece);
     else if (err != ERR_MEMORY)
-        err = server_refuse(client, err, "%s", piece->terms->query.why);
+        err = server_refuse_as(client, err, "misp.search-invalid", WITH(why, piece->terms->query.why));
     if (err == OK) {
         if (piece->told.current && !ask->waited) ledger_session_look(engine, client, POLICY_LIST, client->principal.name);
         if (piece->told.taken > 0 && ask->kind != MISP_QUERY_EVENTS)

@@ -146,7 +146,7 @@ enum err nodes_ask_erase_here(struct engine *engine, struct client *client, cons
     enum err err = erasure_take(engine, batch, questions_of(engine)->erasures, &erasure);
     store_commit(engine->store, batch, 0);
     store_wait(engine->store);
-    if (err != OK) return server_refuse(client, err, "the erasure cannot begin: %s", err_text(err));
+    if (err != OK) return server_refuse_as(client, err, "erasure.not-begun", WITH(why, err_text(err)));
     return server_counts(client, frame->tag, NULL, 0);
 }
 
@@ -385,7 +385,7 @@ static enum err question_put(struct engine *engine, struct client *client, struc
     store_commit(engine->store, batch, 0);
     if (err == OK) return OK; /* questions_work sends the answers to the client as they arrive */
     question_end(questions, questions->count - 1);
-    return server_refuse(client, err, "this agency's other nodes cannot be asked: %s", err_text(err));
+    return server_refuse_as(client, err, "nodes.unasked", WITH(why, err_text(err)));
 }
 
 static enum err nodes_ask(struct engine *engine, struct client *client, const struct frame *frame, struct node_question told) {
@@ -412,7 +412,7 @@ static enum err own_check_go_on(struct engine *engine, struct client *client) {
     if (err == OK) server_answer(client, FRAME_ANSWER_DOCUMENT, client->tag, bytes_of_buf(&document));
     buf_free(&document);
     own_check_left(engine, client);
-    if (err != OK) return server_refuse(client, err, "the ledger cannot be checked: %s", err_text(err));
+    if (err != OK) return server_refuse_as(client, err, "ledger.unchecked", WITH(why, err_text(err)));
     server_later(client, client->tag, NULL);
     return nodes_ask(engine, client, &(struct frame){.tag = client->tag}, (struct node_question){.what = QUESTION_LEDGER});
 }

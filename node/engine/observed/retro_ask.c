@@ -23,7 +23,6 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 
-#define OFF "this node does not record values from logs; turn that on with `comity observed start --purpose TEXT`"
 /* most objects for which a sighting is reported to their authors when one value was seen in this agency's logs */
 #define TELL_MAX 64 /* the newest so many reports of a value get its sighting */
 
@@ -58,11 +57,11 @@ enum err retro_ask_start(struct engine *engine, struct client *client, const str
     const uint64_t days = ask->days;
     char path[1100];
     if (purpose.size == 0 || purpose.size > OBSERVED_PURPOSE_BYTES || days == 0 || days > OBSERVED_DAYS_MAX)
-        return server_refuse(client, ERR_RANGE, "give a purpose of at most %d bytes, and 1 to %d days", OBSERVED_PURPOSE_BYTES,
-                             OBSERVED_DAYS_MAX);
+        return server_refuse_as(client, ERR_RANGE, "observed.terms", WITH(most, OBSERVED_PURPOSE_BYTES),
+                                WITH(days, OBSERVED_DAYS_MAX));
     snprintf(path, sizeof path, "%s/" DIR_OBSERVED, engine->settings.dir);
     if (mkdir(path, 0700) != 0 && errno != EEXIST)
-        return server_refuse(client, ERR_IO, "%s cannot be created: %s", path, strerror(errno));
+        return server_refuse_as(client, ERR_IO, "observed.folder", WITH(path, path), WITH(why, strerror(errno)));
     settings_set(engine, client, "observed start", purpose, days);
     return server_counts(client, frame->tag, NULL, 0);
 }
@@ -79,7 +78,7 @@ enum err retro_ask_erase(struct engine *engine, struct client *client, const str
     uint32_t day = (uint32_t)ask->number;
     const struct retro_day *found = retro_day_find(retro, day);
     char about[32];
-    if (!found) return server_refuse(client, ERR_NOT_FOUND, "nothing is remembered of that day");
+    if (!found) return server_refuse_as(client, ERR_NOT_FOUND, "observed.day-unknown");
     struct store_batch *batch = store_batch_new(engine->store);
     retro_write_settle(engine);
     retro_day_end(engine, batch, (size_t)(found - retro->days));
@@ -123,8 +122,7 @@ enum err retro_ask_look(struct engine *engine, struct client *client, const stru
     for (size_t i = 0; i < count; i++) {
         ledger_access_asked(engine, client, (uint8_t)values[i].kind, values[i].value);
         err = retro_look(engine, values[i], &sum);
-        if (err != OK && err != ERR_RANGE)
-            return server_refuse(client, err, "the observed values cannot be read: %s", err_text(err));
+        if (err != OK && err != ERR_RANGE) return server_refuse_as(client, err, "observed.unreadable", WITH(why, err_text(err)));
         if (err == OK && sum.times > best.times) best = sum;
     }
     if (best.days > 0) retro_sum_text(text, sizeof text, &best);
@@ -138,11 +136,9 @@ enum err retro_ask_look(struct engine *engine, struct client *client, const stru
 enum err retro_ask_begin(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_verb_number *ask = frame->record;
     uint32_t day = (uint32_t)ask->number;
-    if (retro_of(engine)->window == 0) return server_refuse(client, ERR_DENIED, "%s", OFF);
+    if (retro_of(engine)->window == 0) return server_refuse_as(client, ERR_DENIED, "observed.off");
     const struct retro_day *found = retro_day_open(engine, day ? day : retro_today(engine));
-    if (!found)
-        return server_refuse(client, ERR_RANGE, "the day must be one of the last %llu, which this node remembers",
-                             (unsigned long long)retro_of(engine)->window);
+    if (!found) return server_refuse_as(client, ERR_RANGE, "observed.day", WITH(days, retro_of(engine)->window));
     struct told_observed_day told = {.day = found->day};
     memcpy(told.key, found->hash_key, sizeof told.key);
     server_record(client, FRAME_ANSWER_DONE, frame->tag, told_observed_day_schema(), &told);
@@ -160,11 +156,12 @@ enum err retro_ask_put(struct engine *engine, struct client *client, const struc
     bool good = given.size > 0 && given.size % 8 == 0;
     if (barred || !retro_day_find(retro, day) || retro->waiting_count == OBSERVED_WAITING_MAX) {
         enum err err = barred ? ERR_FULL : retro->waiting_count == OBSERVED_WAITING_MAX ? ERR_BUSY : ERR_NOT_FOUND;
-        return server_refuse(client, err, "%s",
-                             barred              ? barred
-                             : err == ERR_BUSY   ? "too many clients are scanning logs at once; try again"
-                             : retro->window > 0 ? "that day was erased meanwhile"
-                                                 : OFF);
+        return server_refuse_as(client, err,
+                                barred              ? "disk.full"
+                                : err == ERR_BUSY   ? "observed.busy"
+                                : retro->window > 0 ? "observed.day-erased"
+                                                    : "observed.off",
+                                WITH(why, barred ? barred : ""));
     }
     part.entries = malloc(given.size + 1);
     for (size_t i = 0; i < part.count && part.entries && good; i++) {
@@ -174,7 +171,7 @@ enum err retro_ask_put(struct engine *engine, struct client *client, const struc
     if (!part.entries) return ERR_MEMORY;
     if (!good) {
         free(part.entries);
-        return server_refuse(client, ERR_FORMAT, "the values are not in order");
+        return server_refuse_as(client, ERR_FORMAT, "observed.order");
     }
     retro->waiting[retro->waiting_count++] = part;
     return OK;
@@ -193,7 +190,7 @@ enum err retro_ask_tell(struct engine *engine, struct client *client, const stru
     struct verdict_reader reader;
     struct value_verdict verdict = {0};
     if (value.kind == 0 || value.kind >= OBSERVABLE_KIND_COUNT || !observable_valid(value) || count == 0)
-        return server_refuse(client, ERR_FORMAT, "the value is not valid, or it was never seen");
+        return server_refuse_as(client, ERR_FORMAT, "observed.value");
     /* Report sightings only for a value that deserves an alarm and is on no never-block list: everybody sees the popular names on
        such lists, so reporting them would only reveal who uses them. */
     verdict_reader_of(&reader, engine, &client->principal);

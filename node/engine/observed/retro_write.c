@@ -51,7 +51,7 @@ static void given_end(struct engine *engine, struct retro_given *given, enum err
     if (client && err == OK)
         server_counts(client, given->tag, NULL, 0);
     else if (client)
-        server_error(client, given->tag, err, "the observed values cannot be stored: %s", err_text(err));
+        server_end(client, given->tag, server_refuse_as(client, err, "observed.unstored", WITH(why, err_text(err))));
     free(given->entries);
     *given = (struct retro_given){0};
 }

@@ -203,20 +203,13 @@ static enum err key_judge(struct engine *engine, struct client *client, const st
     for (size_t i = 0; i < inward->count; i++)
         if (memcmp(inward->links[i].row.key.link, key->link, TAG_BYTES) == 0) *out = &inward->links[i];
     if (memcmp(key->agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0)
-        return server_refuse(client, ERR_DENIED,
-                             "this key file is of this agency itself. The inner node needs keys of its own, from `comity init`");
-    if (*out && (*out)->row.removed) return server_refuse(client, ERR_BUSY, "the link is still being removed; try again");
-    if (*out && key->made_ms < (*out)->row.key.made_ms)
-        return server_refuse(
-            client, ERR_DENIED,
-            "a later key of this link is trusted already. To replace that, run `comity parcel key NAME --new` outside");
+        return server_refuse_as(client, ERR_DENIED, "oneway.own-key");
+    if (*out && (*out)->row.removed) return server_refuse_as(client, ERR_BUSY, "oneway.leaving");
+    if (*out && key->made_ms < (*out)->row.key.made_ms) return server_refuse_as(client, ERR_DENIED, "oneway.later-key");
     if (!*out && inward_find(engine, bytes_of_text(key->name)))
-        return server_refuse(client, ERR_EXISTS,
-                             "another link is called %s here: give this one a name with --as, or first `comity parcel remove %s`",
-                             key->name, key->name);
+        return server_refuse_as(client, ERR_EXISTS, "oneway.name-taken", WITH(name, key->name));
     if (!*out && inward->count == CARRIED_LINKS_MAX)
-        return server_refuse(client, ERR_LIMIT, "at most %d links lead into a node: `comity parcel remove NAME` ends one",
-                             CARRIED_LINKS_MAX);
+        return server_refuse_as(client, ERR_LIMIT, "oneway.too-many-in", WITH(most, CARRIED_LINKS_MAX));
     return OK;
 }
 
@@ -242,9 +235,8 @@ enum err inward_ask_trust(struct engine *engine, struct client *client, const st
     char mark[LINK_KEY_MARK_BYTES];
     bool replaced;
     enum err err = link_key_file_read(&key, ask->file);
-    if (err != OK) return server_refuse(client, ERR_RANGE, "this is no key file of a one-way link (%s)", err_text(err));
-    if (!link_name_valid(ask->name))
-        return server_refuse(client, ERR_RANGE, "a link's name has 1 to %d letters, digits, '-' and '_'", LINK_NAME_BYTES_MAX);
+    if (err != OK) return server_refuse_as(client, ERR_RANGE, "oneway.key-file", WITH(why, err_text(err)));
+    if (!link_name_valid(ask->name)) return server_refuse_as(client, ERR_RANGE, "oneway.name", WITH(most, LINK_NAME_BYTES_MAX));
     snprintf(key.name, sizeof key.name, "%.*s", (int)ask->name.size, (const char *)ask->name.data);
     err = key_judge(engine, client, &key, &link);
     if (err == OK) err = key_take(engine, &link, &key, &replaced);

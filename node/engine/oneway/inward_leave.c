@@ -95,9 +95,7 @@ static enum err settle_go_on(struct engine *engine, struct client *client) {
     for (const struct inward_link *link = inward->links; link < inward->links + inward->count; link++) {
         if (cause_due(link) != INWARD_CAUSES || (link->row.removed && inward_leaving(link) == 0)) return OK;
         if (inward_leaving(link) > 0)
-            return server_refuse(client, ERR_CORRUPT,
-                                 "some objects of the link %s cannot be read, and so not removed: `comity status`",
-                                 link->row.key.name);
+            return server_refuse_as(client, ERR_CORRUPT, "oneway.unreadable", WITH(name, link->row.key.name));
         keys += (get_be64(link->row.key.public_key) >> 8) + link->row.trusted_ms;
     }
     return recalls_of(engine)->writing ? OK : server_counts(client, client->tag, &keys, 1);

@@ -342,10 +342,10 @@ enum err inward_ask_put(struct engine *engine, struct client *client, const stru
     struct told_parcel_read told = {.outcome = PARCEL_PARTIAL};
     const struct hook *hook = principals_hook(engine, bytes_of_text(client->principal.name));
     if (client->principal.role == BY_HOOK && !(hook && hook->inward))
-        return server_refuse(client, ERR_DENIED, "this hook reads no parcels");
+        return server_refuse_as(client, ERR_DENIED, "oneway.hook-reads-none");
     if (ask->offset == 0) buf_free(file);
     if (ask->offset != file->size || file->size + ask->piece.size > PARCEL_BYTES_MAX)
-        return server_refuse(client, ERR_RANGE, "the pieces of a parcel do not follow each other, or it is too large");
+        return server_refuse_as(client, ERR_RANGE, "oneway.pieces");
     buf_put(file, ask->piece);
     enum err err = buf_result(file);
     if (err == OK && ask->last) err = file_take(engine, client, bytes_of_buf(file), &told);

@@ -202,10 +202,7 @@ enum err oneway_ask_left(struct engine *engine, struct client *client, const str
     const struct ask_named *ask = frame->record;
     struct carried_left left;
     const enum err err = carried_left_get(engine, ask->name, &left);
-    if (err == ERR_NOT_FOUND)
-        return server_refuse(client, err,
-                             "no object with this whole id was withdrawn here after it had left by a one-way link. A restored node "
-                             "does not know what left after its backup");
+    if (err == ERR_NOT_FOUND) return server_refuse_as(client, err, "oneway.not-withdrawn");
     if (err != OK) return err;
     return reply(client, frame, KEY("id", ask->name), KEY("link", left.link), KEY("state", CARRIED_UNCONFIRMED),
                  KEY_TIME("withdrawn", left.withdrawn_ms));
@@ -215,13 +212,9 @@ enum err oneway_ask_remove(struct engine *engine, struct client *client, const s
     const struct ask_named *ask = frame->record;
     struct inward_link *in = inward_find(engine, ask->name);
     struct outward_link *out = outward_find(engine, ask->name);
-    if (!in && !out)
-        return server_refuse(client, ERR_NOT_FOUND, "no one-way link has this name: `comity parcel status` shows them");
+    if (!in && !out) return server_refuse_as(client, ERR_NOT_FOUND, "oneway.unknown");
     /* Its last parcel is to name nothing, or the inner node would keep everything for ever. */
-    if (!in && out->row.named + out->unread > 0)
-        return server_refuse(client, ERR_DENIED,
-                             "the inner node still holds the objects of this link. First have the hook send an empty inventory: "
-                             "close the exit oneway, or give it a filter that nothing matches");
+    if (!in && out->row.named + out->unread > 0) return server_refuse_as(client, ERR_DENIED, "oneway.still-held");
     const uint64_t objects = in ? in->placed.total + in->former.total : 0;
     const enum err err = in ? inward_remove(engine, in) : outward_remove(engine, out);
     return err != OK ? err : reply(client, frame, KEY("link", ask->name), KEY("objects", objects));

@@ -174,11 +174,9 @@ enum err outward_ask_key(struct engine *engine, struct client *client, const str
     struct buf file = {0};
     const uint64_t made = !link || ask->replace;
     if (!link_name_valid(ask->name))
-        return server_refuse(client, ERR_RANGE, "a link has the name of its hook: 1 to %d letters, digits, '-' and '_'",
-                             LINK_NAME_BYTES_MAX);
+        return server_refuse_as(client, ERR_RANGE, "oneway.hook-name", WITH(most, LINK_NAME_BYTES_MAX));
     if (!link && outward->count == CARRIED_LINKS_MAX)
-        return server_refuse(client, ERR_LIMIT, "at most %d links lead out of a node: `comity parcel remove NAME` ends one",
-                             CARRIED_LINKS_MAX);
+        return server_refuse_as(client, ERR_LIMIT, "oneway.too-many-out", WITH(most, CARRIED_LINKS_MAX));
     if (!link) {
         link = &outward->links[outward->count++];
         memcpy(link->row.key.name, ask->name.data, ask->name.size);

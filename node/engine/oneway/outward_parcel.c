@@ -303,16 +303,13 @@ enum err outward_ask_next(struct engine *engine, struct client *client, const st
     const struct hook *hook = principals_hook(engine, bytes_of_text(client->principal.name));
     struct gate gate;
     bool current = false;
-    if (!hook || !hook->parcels || hook->inward) return server_refuse(client, ERR_DENIED, "this hook writes no parcels");
+    if (!hook || !hook->parcels || hook->inward) return server_refuse_as(client, ERR_DENIED, "oneway.hook-writes-none");
     struct outward_link *link = outward_find(engine, bytes_of_text(hook->name));
-    if (!link)
-        return server_refuse(client, ERR_NOT_FOUND, "the link has no key yet: `comity parcel key %s --out FILE`", hook->name);
+    if (!link) return server_refuse_as(client, ERR_NOT_FOUND, "oneway.no-key", WITH(name, hook->name));
     enum err err = wishes_take(engine, link, frame->record);
     /* Once something has left, a closed exit goes on to send its empty inventory, also in a new series. */
     if (link->row.number == 0 && link->crossed.total == 0 && engine->policy.exits[POLICY_ONEWAY].closed)
-        return server_refuse(
-            client, ERR_DENIED,
-            "the exit oneway is closed: write \"oneway: open\" under \"exits:\" in policy.yaml, then `comity reload`");
+        return server_refuse_as(client, ERR_DENIED, "oneway.closed");
     if (err == OK) err = gate_open(&gate, engine, hook);
     if (err != OK) return err;
     err = stock_turn(&link->stock, &gate, &current);
@@ -321,10 +318,8 @@ enum err outward_ask_next(struct engine *engine, struct client *client, const st
     gate_close(&gate);
     told.objects = link->row.named;
     told.unconfirmed = link->row.unconfirmed;
-    if (err == ERR_TOO_BIG)
-        return server_refuse(client, err, "the inventory does not fit into a parcel: give the hook a simpler filter");
-    if (err != OK)
-        return server_refuse(client, err, "no parcel was written, for some objects could not be read: %s", err_text(err));
+    if (err == ERR_TOO_BIG) return server_refuse_as(client, err, "oneway.inventory-large");
+    if (err != OK) return server_refuse_as(client, err, "oneway.unwritten", WITH(why, err_text(err)));
     server_record(client, FRAME_ANSWER_DONE, frame->tag, told_parcel_schema(), &told);
     return OK;
 }

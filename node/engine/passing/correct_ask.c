@@ -40,8 +40,6 @@
 #include <stdlib.h>
 #include <sys/param.h>
 
-#define NOTHING "nothing was corrected"
-
 static void form_drop(struct engine *engine, struct correction_form *form) {
     publisher_drop(engine, &form->publication);
     buf_free(&form->item);
@@ -456,8 +454,7 @@ static enum err finish(struct engine *engine, struct client *client) {
     buf_free(&records.values);
     buf_free(&replaced.values);
     if (err == OK) return server_document(client, client->tag, &document);
-    return server_refuse(client, err, "the correction is published, but its permissions or own records were not renewed: %s",
-                         err_text(err));
+    return server_refuse_as(client, err, "correction.unrenewed", WITH(why, err_text(err)));
 }
 
 /* Adds one form to a block. ERR_BUSY: call again later. */
@@ -501,15 +498,15 @@ static enum err go_on(struct engine *engine, struct client *client) {
     const struct publication *first = &correcting->forms->publication;
     const struct publication *publication = &correcting->forms[correcting->form_count - 1].publication;
     const bool moved = publication->last_seq == 0 && publication->recipients_changes != engine->recipients_changes;
-    enum err err = moved ? server_refuse(client, ERR_CLOSED, "the partners have just changed; %s: try again",
-                                         first->last_seq == 0 ? NOTHING : "only some readers got the correction")
-                         : forms_publish(engine, client);
+    enum err err =
+        moved ? server_refuse_as(client, ERR_CLOSED, first->last_seq == 0 ? "correction.partners-changed" : "correction.partial")
+              : forms_publish(engine, client);
     const char *why = err == ERR_BUSY ? publisher_barred(engine) : NULL;
     if (err == ERR_BUSY && !why) return OK;
-    if (why) err = server_refuse(client, ERR_DENIED, "%s; " NOTHING, why);
+    if (why) err = server_refuse_as(client, ERR_DENIED, "correction.barred", WITH(why, why));
     if (err == OK && publication->last_seq > publisher_of(engine)->durable) {
         if (publisher_of(engine)->count > 0) return OK;
-        err = server_refuse(client, ERR_FORK, "%s; " NOTHING, err_text(ERR_FORK));
+        err = server_refuse_as(client, ERR_FORK, "correction.barred", WITH(why, err_text(ERR_FORK)));
     }
     if (err == OK) err = finish(engine, client);
     correcting_left(engine, client);
@@ -578,7 +575,8 @@ enum err correction_ask_make(struct engine *engine, struct client *client, const
     const char *why = NULL;
     room_look(engine);
     if (!publisher_discloses(engine, &why) || outbox_takes(engine) || (why = room_barred(engine)))
-        return server_refuse(client, ERR_BUSY, "%s; " NOTHING, why ? why : "earlier publications still wait in the outbox");
+        return server_refuse_as(client, ERR_BUSY, "correction.barred",
+                                WITH(why, why ? why : "earlier publications still wait in the outbox"));
     engine_settle(engine);
     enum err err = before_find(engine, client, ask, &encoded, &before, node);
     if (err == OK && ask->version_ms != 0 && ask->version_ms != before.modified_ms &&

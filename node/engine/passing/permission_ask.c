@@ -74,8 +74,8 @@ static enum err finish(struct asking *asking, enum err err, const char *why) {
               KEY("object", asking->ask->object), KEY("permissions", &asking->rows),
               KEY_IF(asking->members_unknown, KEY("warning", MEMBERS_UNKNOWN)));
     buf_free(&asking->rows.values);
-    if (err != OK && why) return server_refuse(asking->client, err, "%s", why);
-    return err == OK ? OK : server_refuse(asking->client, err, "nothing was sent to anybody: %s", err_text(err));
+    if (err != OK && why) return server_refuse_as(asking->client, err, "permission.refused", WITH(why, why));
+    return err == OK ? OK : server_refuse_as(asking->client, err, "permission.unsent", WITH(why, err_text(err)));
 }
 
 /* Does something stand in the way that no permission removes? Pins and keys may still come before the answer does. */
@@ -125,7 +125,8 @@ enum err permission_ask(struct engine *engine, struct client *client, const stru
     if (err != OK) return err;
     if (memcmp(view.author, engine->agency_id, AGENCY_ID_BYTES) == 0) return server_refuse_as(client, ERR_DENIED, "permission.own");
     err = sharing_open(&sharing, engine, &view);
-    err = err == OK ? readers_ask(&asking, &sharing) : server_refuse(client, err, "%s; nothing was asked", sharing.verdict.reason);
+    err = err == OK ? readers_ask(&asking, &sharing)
+                    : server_refuse_as(client, err, "permission.unsharable", WITH(why, sharing.verdict.reason));
     sharing_free(&sharing);
     return err;
 }

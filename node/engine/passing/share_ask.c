@@ -14,7 +14,7 @@
 
 static enum err refuse(const struct sharing *sharing, struct client *client, const char *name, enum err err) {
     if (sharing->verdict.allow || !sharing->verdict.rule)
-        return server_refuse(client, err, "to %s: %s; nothing was passed on", name, err_text(err));
+        return server_refuse_as(client, err, "pass.failed", WITH(agency, name), WITH(why, err_text(err)));
     if (sharing->lacks)
         return server_refuse_as(client, err, "pass.permission-lacking", WITH(agency, name), WITH(why, sharing->lacks));
     return server_refuse_as(client, err, sharing->askable ? "pass.askable" : "pass.policy", WITH(agency, name),
@@ -58,7 +58,7 @@ enum err reshare_ask(struct engine *engine, struct client *client, const struct 
     if (err != OK) return err;
     err = sharing_open(&sharing, engine, &view);
     err = err == OK ? share_all(&sharing, engine, client, frame)
-                    : server_refuse(client, err, "%s; nothing was passed on", sharing.verdict.reason);
+                    : server_refuse_as(client, err, "pass.unsharable", WITH(why, sharing.verdict.reason));
     sharing_free(&sharing);
     return err;
 }

@@ -78,7 +78,7 @@ static enum err judge(struct passing *passing, const struct whole_part *part, co
     /* An author needs no copy of its own object. */
     if (opened)
         err = memcmp(reader, part->author, AGENCY_ID_BYTES) == 0 ? ERR_EXISTS : sharing_to(sharing, passing->engine, batch, reader);
-    if (err == ERR_BUSY) return server_refuse(passing->client, err, "%s; nothing was sent", sharing->verdict.reason);
+    if (err == ERR_BUSY) return server_refuse_as(passing->client, err, "pass.whole-unsharable", WITH(why, sharing->verdict.reason));
     if (err == ERR_MEMORY || err == ERR_FULL || err == ERR_IO) return err;
     if (err == OK || err == ERR_EXISTS)
         passing->fate = err == OK ? FATE_GOES : FATE_KNOWN;
@@ -137,15 +137,16 @@ static enum err act(struct passing *passing, const struct frame *frame, reader_a
     if (passing->reader_count == 0) return server_refuse_as(passing->client, ERR_FORMAT, "pass.no-recipient");
     enum err err = (passing->batch = store_batch_new(passing->engine->store)) ? OK : ERR_MEMORY;
     for (size_t i = 0; err == OK && i < passing->reader_count; i++) err = each(passing, passing->readers[i]);
-    if (err == OK && passing->said + account->known == 0) err = server_refuse(passing->client, ERR_DENIED, "%s", idle);
+    if (err == OK && passing->said + account->known == 0)
+        err = server_refuse_as(passing->client, ERR_DENIED, "pass.idle", WITH(why, idle));
     prove_many_end(passing->engine);
     err = dialogue_commit(passing->engine, passing->batch, err);
     return err == OK ? reply(passing->client, frame, WHOLE_ACCOUNT_KEYS(account, &passing->whole, passing->ask->id)) : err;
 }
 
 static enum err head_refuse(const struct passing *passing, const uint8_t *reader, const char *more) {
-    return server_refuse(passing->client, ERR_DENIED, "to %s: %s%s; nothing was sent", AGENCY(passing->engine, reader),
-                         reason_of(passing), more);
+    return server_refuse_as(passing->client, ERR_DENIED, "pass.whole-refused", WITH(agency, AGENCY(passing->engine, reader)),
+                            WITH(why, reason_of(passing)), WITH(more, more));
 }
 
 /* Parts do not go without their report. It goes last, so that its parts are there when it arrives. */

@@ -139,14 +139,14 @@ static enum err order_go_on(struct engine *engine, struct client *client) {
     if (err == OK && !ended) return OK;
     erase_order_left(engine, client);
     privacy_left(engine, client);
-    return ended ? err : server_refuse(client, err, "nothing was erased: %s", err_text(err));
+    return ended ? err : server_refuse_as(client, err, "erasure.failed", WITH(why, err_text(err)));
 }
 
 static enum err order_begin(struct engine *engine, struct client *client, const struct frame *frame, bool preview) {
     const struct ask_privacy *ask = frame->record;
     struct erase_ordered *order = erase_ordered_of(client);
     if (ask->cursors.count + ask->records.count > PRIVACY_GOES_MAX || ask->marks.count > PRIVACY_GOES_MAX)
-        return server_refuse(client, ERR_RANGE, "more was chosen than a search shows");
+        return server_refuse_as(client, ERR_RANGE, "erasure.too-many-chosen");
     const enum err err = privacy_search_begin(engine, client, ask->value, PRIVACY_LOCAL);
     if (err != OK) return err;
     store_wait(engine->store);

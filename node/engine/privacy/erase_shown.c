@@ -161,7 +161,7 @@ static enum err preview_run(struct previewing *previewing) {
     enum err err = request_make(previewing);
     if (err == OK) err = ledger_erase_try(previewing->engine, bytes_of_buf(&previewing->request), thing_takes, previewing);
     if (err == OK && (previewing->seen.failed || previewing->rows->values.failed)) err = ERR_MEMORY;
-    if (err != OK) return server_refuse(client, err, "nothing was erased: %s", err_text(err));
+    if (err != OK) return server_refuse_as(client, err, "erasure.failed", WITH(why, err_text(err)));
     if (previewing->over) return server_refuse_as(client, ERR_RANGE, "erasure.too-much");
     if (previewing->ordered && previewing->rows->count != ask->marks.count)
         return server_refuse_as(client, ERR_EXISTS, "erasure.changed");

@@ -233,7 +233,7 @@ static enum err find_go_on(struct engine *engine, struct client *client) {
     if (search->step != PRIVACY_SIBLINGS) engine_wake_at(engine, 0);
     const enum err err = done ? privacy_tell(search) : privacy_search_turn(search);
     if (done || err != OK) privacy_left(engine, client);
-    return err == OK ? OK : server_refuse(client, err, "the search is not complete, so nothing is shown: %s", err_text(err));
+    return err == OK ? OK : server_refuse_as(client, err, "person.search-incomplete", WITH(why, err_text(err)));
 }
 
 enum err privacy_ask_find(struct engine *engine, struct client *client, const struct frame *frame) {

@@ -458,9 +458,7 @@ static enum err holder_find(struct engine *engine, struct client *client, const 
         return OK;
     }
     if (entry->recalled_ms != 0 || row->parts > 0 || history_lost(engine) <= first_ms) return OK;
-    return server_refuse(client, ERR_DENIED,
-                         "this node was added later, and lacks parts of this publication; nothing was recalled. Unless they have "
-                         "ended, restore the node that published them, or ask the readers to erase");
+    return server_refuse_as(client, ERR_DENIED, "recall.parts-lacking");
 }
 
 /* Notes a member of a run, with what belongs to it: a file's content fills blocks of its own, which are runs by themselves. */

@@ -37,7 +37,7 @@ static enum err events_open(struct client *client, struct events **out) {
     const enum err err = publishing_open(client);
     if (err != OK || events->sent.size + events->attributes.size + events->gone.size + events->listed.size <= SAID_BYTES_MAX)
         return err;
-    return server_refuse(client, ERR_LIMIT, "these events have too many attributes for one publication: split the input");
+    return server_refuse_as(client, ERR_LIMIT, "publish.events-large");
 }
 
 static enum err terms_take(const struct engine *engine, struct events *events, struct client *client, const struct ask_event *ask) {
@@ -45,7 +45,7 @@ static enum err terms_take(const struct engine *engine, struct events *events, s
     if (ask->uuids.size % UUID_BYTES != 0) return ERR_FORMAT;
     if (list_set(list) && (!own_list_is(list, engine->agency_id) || ask->source != 0)) return ERR_FORMAT;
     if (client->principal.role != BY_LOGIN && (ask->certain || ask->source != 0))
-        return server_refuse(client, ERR_DENIED, "only the node's operator publishes feeds, or recalls most of an event");
+        return server_refuse_as(client, ERR_DENIED, "publish.events-operator");
     events->certain = ask->certain;
     events->source = ask->source;
     return OK;

@@ -22,23 +22,17 @@ enum err listing_take(struct engine *engine, struct client *client, const struct
     publication->valid_for_ms = ask->valid_for_ms;
     user->fetches = client->principal.role == BY_FETCH;
     const char *why = user->fetches ? fetched_list_refuses(engine, client, ask) : NULL;
-    if (why) return server_refuse(client, ERR_DENIED, "%s", why);
+    if (why) return server_refuse_as(client, ERR_DENIED, "edition.fetch", WITH(why, why));
     const bool kept = names_self(ask), pinned = kept && engine_agency_of_name(engine, bytes_of_text(LIST_SELF), named);
     if (ask->list.size == 0 && (!kept || pinned)) return OK;
-    if (ask->list.size > 0 && !list_name_valid(ask->list))
-        return server_refuse(client, ERR_FORMAT, "the list's name is not well formed");
+    if (ask->list.size > 0 && !list_name_valid(ask->list)) return server_refuse_as(client, ERR_FORMAT, "edition.name");
     const bool limited = client->principal.role & (BY_TOKEN | BY_ENTITLED);
-    if (ask->list.size > 0 && limited)
-        return server_refuse(client, ERR_DENIED, "only the node's operator publishes lists; nothing was published");
-    if (pinned)
-        return server_refuse(client, ERR_DENIED,
-                             "an agency is pinned as '" LIST_SELF "', which in a list means this agency alone: "
-                             "pin it under another name; nothing was published");
+    if (ask->list.size > 0 && limited) return server_refuse_as(client, ERR_DENIED, "edition.operator");
+    if (pinned) return server_refuse_as(client, ERR_DENIED, "edition.self", WITH(name, LIST_SELF));
     const struct bytes name = name_of(ask);
     publication->list = ask->list.size > 0 ? list_id_of(engine->agency_id, name, kept) : own_list(engine->agency_id);
     if (ask->list.size > 0 && !list_row_find(engine, publication->list) && list_rows_of(engine)->count >= LIST_ROWS_MAX)
-        return server_refuse(client, ERR_LIMIT, "this agency has %d lists: use one of them with --edition; nothing was published",
-                             LIST_ROWS_MAX);
+        return server_refuse_as(client, ERR_LIMIT, "edition.too-many", WITH(most, LIST_ROWS_MAX));
     /* That a partner has told the same value in confidence does not keep it out of the operator's feed or archive. A user or a
        token could give it a weaker label in this way, and so show it to others. */
     if (kept && !limited && !user->own_source[0])

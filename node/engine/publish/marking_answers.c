@@ -9,8 +9,9 @@
 enum err marking_answers_ask(struct engine *engine, struct client *client, const struct frame *frame) {
     struct buf file = {0};
     enum err err = dir_read(&file, engine->settings.dir, ANSWERS_FILE, ANSWERS_FILE_BYTES_MAX);
-    err = err == OK || err == ERR_NOT_FOUND ? server_bytes(client, FRAME_ANSWER_KEPT, frame->tag, bytes_of_buf(&file))
-                                            : server_refuse(client, err, ANSWERS_FILE " cannot be read: %s", err_text(err));
+    err = err == OK || err == ERR_NOT_FOUND
+              ? server_bytes(client, FRAME_ANSWER_KEPT, frame->tag, bytes_of_buf(&file))
+              : server_refuse_as(client, err, "marking.answers-unreadable", WITH(file, ANSWERS_FILE), WITH(why, err_text(err)));
     buf_free(&file);
     return err;
 }

@@ -354,9 +354,7 @@ static enum err object_add(struct recalling *recalling, struct bytes id) {
         return server_refuse_as(client, ERR_DENIED, "recall.denied", WITH(role, principal_role_name(client->principal.role)),
                                 WITH(id, id));
     if (found.too_wide)
-        return server_refuse(client, ERR_DENIED,
-                             "older versions of %.*s would end too: ask the node that published this version, or name all versions",
-                             shown, id.data);
+        return server_refuse_as(client, ERR_DENIED, "recall.older-versions", WITH(id, bytes_of(id.data, (size_t)shown)));
     if (found.own || name_find(recalling, id)->waits) {
         recall_asked_of(client)->objects++;
         return OK;
@@ -403,8 +401,7 @@ static enum err targets_find(struct recalling *recalling) {
     free(recalling->names);
     recalling->names = calloc(recalling->ask->ids.count, sizeof *recalling->names);
     enum err err = recalling->names ? waiting_find(recalling, NULL) : ERR_MEMORY;
-    if (err != OK)
-        return server_refuse(recalling->client, err, "the outbox cannot be read: %s; nothing was recalled", err_text(err));
+    if (err != OK) return server_refuse_as(recalling->client, err, "recall.outbox-unreadable", WITH(why, err_text(err)));
     for (uint32_t i = 0; err == OK && i < recalling->ask->ids.count; i++) {
         recalling->part = i >= recalling->asked_count;
         err = object_add(recalling, pack_read_str(&ids));
@@ -434,7 +431,7 @@ static bool parts_name(struct recalling *recalling) {
 
 static enum err targets_allowed(struct recalling *recalling) {
     struct target target;
-    if (recalling->of_others) return server_refuse(recalling->client, ERR_DENIED, "a token deletes only what it alone has posted");
+    if (recalling->of_others) return server_refuse_as(recalling->client, ERR_DENIED, "recall.token");
     for (size_t at = 0; !recalling->unaddressed && at < recalling->targets.size; at += sizeof target) {
         memcpy(&target, recalling->targets.data + at, sizeof target);
         recalling->unaddressed = !list_is_author(target.author) &&
@@ -517,7 +514,7 @@ enum err recall_begin(struct engine *engine, struct client *client, const struct
     if (single) plain.cause = RECALL_BY_AUTHOR;
     if (!permitted(engine, &client->principal, ask))
         return server_refuse_as(client, ERR_DENIED, "recall.unseen", WITH(role, principal_role_name(client->principal.role)));
-    if (!well_formed(ask)) return server_refuse(client, ERR_FORMAT, "the recall is not well formed");
+    if (!well_formed(ask)) return server_refuse_as(client, ERR_FORMAT, "recall.malformed");
     engine_settle(engine);
     struct ask_recall whole = *ask;
     whole.reason = single ? recall_ground_text(GROUND_SINGLE) : recall_reason_typed(ask->reason, room);

@@ -27,8 +27,9 @@ enum err publishing_open(struct client *client) {
     char by[PRINCIPAL_TEXT_BYTES];
     principal_text(by, &client->principal);
     if (publishing->publication.open && strcmp(by, publishing->publication.user.by) == 0) return OK;
-    return server_refuse(client, publishing->over ? ERR_CLOSED : ERR_FORMAT, "%s",
-                         publishing->over ? publishing->over : "no publication is open on this connection");
+    return server_refuse_as(client, publishing->over ? ERR_CLOSED : ERR_FORMAT,
+                            publishing->over ? "publish.over" : "publish.not-open",
+                            WITH(why, publishing->over ? publishing->over : ""));
 }
 
 void route_forget(struct client *client) {
@@ -51,7 +52,7 @@ enum err route_ask_whole(struct engine *engine, struct client *client, const str
     struct publishing *publishing = publishing_of(client);
     (void)engine;
     if (!publishing->publication.open || publishing->route.bytes > 0)
-        return server_refuse(client, ERR_FORMAT, "no publication has just been opened on this connection");
+        return server_refuse_as(client, ERR_FORMAT, "publish.not-fresh");
     publishing->route.whole = true;
     return server_counts(client, frame->tag, NULL, 0);
 }

@@ -50,7 +50,7 @@ enum err acknowledge_ask(struct engine *engine, struct client *client, const str
     if (!subscription || !principal_takes(engine, client, taken->subscription, subscription->exit))
         return server_refuse_as(client, ERR_NOT_FOUND, "subscription.unknown");
     if (taken->at.cursor > last_cursor(engine) || taken->at.gone > tombstones_of(engine)->last)
-        return server_refuse(client, ERR_RANGE, "this position is beyond the newest object or withdrawal");
+        return server_refuse_as(client, ERR_RANGE, "position.beyond");
     struct store_batch *batch = store_batch_new(engine->store);
     acknowledge_move(engine, subscription, taken->at);
     count(subscriptions_of(engine), subscription, &fetch_client_of(client)->tally, taken->delivered);

@@ -131,16 +131,16 @@ static enum err go_on(struct engine *engine, struct client *client) {
         server_record(client, FRAME_ANSWER_DONE, client->tag, told_blocklist_schema(), &reply->told);
     }
     blocklist_ask_left(engine, client);
-    return err == OK ? OK : server_refuse(client, err, "the values that may be blocked cannot be read (%s)", err_text(err));
+    return err == OK ? OK : server_refuse_as(client, err, "blocklist.unreadable", WITH(why, err_text(err)));
 }
 
 enum err blocklist_ask(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_blocklist *ask = frame->record;
     struct blocklist_reply *reply = blocklist_reply_of(client);
-    if (!(client->principal.exits >> POLICY_BLOCKING & 1)) return server_refuse(client, ERR_DENIED, PRINCIPAL_NOTHING);
+    if (!(client->principal.exits >> POLICY_BLOCKING & 1)) return server_refuse_as(client, ERR_DENIED, "exit.nothing");
     blocklist_ask_left(engine, client);
     const enum err err = blocklist_enter(engine, &client->principal, &reply->list);
-    if (err == ERR_BUSY) return server_refuse(client, err, "%d other lists are being sent: ask again later", BLOCKLISTS_MAX);
+    if (err == ERR_BUSY) return server_refuse_as(client, err, "blocklist.busy", WITH(count, BLOCKLISTS_MAX));
     if (err != OK) return err;
     neverblock_fresh(engine);
     reply->goal = blocklist_goal(engine, reply->list);

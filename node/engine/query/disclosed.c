@@ -108,5 +108,5 @@ enum err disclosed_ask(struct engine *engine, struct client *client, const struc
         ledger_client_of(client)->look.shown += disclosing.shown;
     }
     if (err == OK) return server_counts(client, frame->tag, (uint64_t[]){disclosing.next <= last ? disclosing.next : 0, last}, 2);
-    return server_refuse(client, err, "the ledger cannot be read: %s", err_text(err));
+    return server_refuse_as(client, err, "ledger.unreadable", WITH(why, err_text(err)));
 }

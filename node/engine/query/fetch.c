@@ -374,7 +374,7 @@ static bool place_take(struct engine *engine, struct client *client) {
     struct subscription *subscription = through(engine, take);
     take->placed = true;
     if (take->name[0] && !subscription) {
-        server_error(client, client->tag, ERR_NOT_FOUND, "the subscription was removed meanwhile");
+        server_end(client, client->tag, server_refuse_as(client, ERR_NOT_FOUND, "subscription.removed"));
         fetch_end(client);
         return false;
     }
@@ -454,7 +454,7 @@ static enum err begin(struct engine *engine, struct client *client, const struct
     if (question->who.size > 0) memcpy(take->who, question->who.data, question->who.size);
     if (take->exit < POLICY_LOCAL) {
         fetch_end(client);
-        return server_refuse(client, ERR_RANGE, "this exit does not serve subscribers");
+        return server_refuse_as(client, ERR_RANGE, "subscription.exit");
     }
     if (consumer_of(&take->stands[0], question)) take->stand_count = 1;
     if (subscription) {
@@ -489,11 +489,11 @@ enum err fetch_ask(struct engine *engine, struct client *client, const struct fr
     fetch_end(client);
     server_later(client, frame->tag, NULL);
     /* Also covers the rules beyond the schema: names must fit, and clients that know no groups get all groups. */
-    if (!fetch_question_read(&question, frame->body)) return server_refuse(client, ERR_FORMAT, "the question is not well formed");
+    if (!fetch_question_read(&question, frame->body)) return server_refuse_as(client, ERR_FORMAT, "question.malformed");
     enum err err =
         question.subscription.size > 0 ? selection_subscription(engine, client, question.subscription, &subscription) : OK;
     if (err != OK) return err;
-    if (!narrow(engine, client, &question, subscription)) return server_refuse(client, ERR_DENIED, PRINCIPAL_NOTHING);
+    if (!narrow(engine, client, &question, subscription)) return server_refuse_as(client, ERR_DENIED, "exit.nothing");
     err = selection_read(&take->selection, engine, client,
                          &(struct selector){subscription, question.filter, .continues = question.at.cursor > 0});
     if (err != OK) return err;

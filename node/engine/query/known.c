@@ -47,7 +47,7 @@ static enum err begin(struct knowing *knowing, struct engine *engine, struct cli
     struct pack_reader reader = pack_reader_of(ask->texts.values);
     *knowing = (struct knowing){engine, client, .after = ask->after};
     if (ask->texts.count > KNOWN_TEXTS_MAX)
-        return server_refuse(client, ERR_RANGE, "ask for at most %d texts at a time", KNOWN_TEXTS_MAX);
+        return server_refuse_as(client, ERR_RANGE, "texts.too-many", WITH(most, KNOWN_TEXTS_MAX));
     if (!(knowing->texts = calloc(ask->texts.count + 1, sizeof *knowing->texts))) return ERR_MEMORY;
     for (uint32_t i = 0; i < ask->texts.count; i++) {
         struct sought_text *text = &knowing->texts[knowing->count];

@@ -208,7 +208,7 @@ static enum err go_on(struct engine *engine, struct client *client) {
     }
     if (err == OK) server_record(client, FRAME_ANSWER_DONE, client->tag, told_listed_schema(), &reply->told);
     listed_left(engine, client);
-    return err == OK ? OK : server_refuse(client, err, "the values of the list cannot be read (%s)", err_text(err));
+    return err == OK ? OK : server_refuse_as(client, err, "blocklist.values-unreadable", WITH(why, err_text(err)));
 }
 
 static enum err begin(struct listed_reply *reply, struct engine *engine, struct client *client, const struct ask_listing *ask) {
@@ -218,13 +218,13 @@ static enum err begin(struct listed_reply *reply, struct engine *engine, struct 
     if (ask->format.size > 0) memcpy(name, ask->format.data, ask->format.size);
     reply->client = client;
     reply->format = export_format_find(name);
-    if (!reply->format || !reply->format->row) return server_refuse(client, ERR_RANGE, "no list has this format");
+    if (!reply->format || !reply->format->row) return server_refuse_as(client, ERR_RANGE, "blocklist.format");
     const enum policy_exit exit = export_exit(reply->format);
     enum err err = ask->subscription.size > 0 ? selection_subscription(engine, client, ask->subscription, &subscription) : OK;
     if (err != OK) return err;
     if (!(principal->exits >> exit & 1) ||
         (subscription && !principal_takes(engine, client, ask->subscription, subscription->exit)))
-        return server_refuse(client, ERR_DENIED, PRINCIPAL_NOTHING);
+        return server_refuse_as(client, ERR_DENIED, "exit.nothing");
     err = selection_read(&reply->selection, engine, client, &(struct selector){subscription, ask->filter, .exit = exit});
     if (err != OK) return err;
     reply->selection.labels &= principal->scope.only ? principal->group_labels : principal->labels;
@@ -238,7 +238,7 @@ static enum err begin(struct listed_reply *reply, struct engine *engine, struct 
     ledger_session_look(engine, client, exit, who_asks(client));
     if (exit != POLICY_BLOCKING) return OK;
     err = blocklist_enter(engine, principal, &reply->list);
-    if (err == ERR_BUSY) return server_refuse(client, err, "%d other lists are being sent: ask again later", BLOCKLISTS_MAX);
+    if (err == ERR_BUSY) return server_refuse_as(client, err, "blocklist.busy", WITH(count, BLOCKLISTS_MAX));
     neverblock_fresh(engine);
     if (err == OK) reply->goal = blocklist_goal(engine, reply->list);
     return err;

@@ -107,6 +107,6 @@ enum err meant_ask(struct engine *engine, struct client *client, const struct fr
     err = ask->from > 0 ? pages_look(&asking, ask->text, &next) : index_look(&asking, found_id(ask->text));
     for (size_t i = 0; err == OK && ask->from == 0 && i < count; i++) err = index_look(&asking, values[i]);
     ledger_client_of(client)->look.shown += asking.named;
-    if (err == ERR_TOO_BIG) return server_refuse(client, err, "this value is too common to name one object: give the object's id");
+    if (err == ERR_TOO_BIG) return server_refuse_as(client, err, "value.too-common");
     return err == OK ? server_counts(client, frame->tag, &next, 1) : err;
 }

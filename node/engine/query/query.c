@@ -126,11 +126,7 @@ enum err query_feed(struct engine *engine, struct client *client, const struct f
     const struct ask_feed *ask = frame->record;
     query_feed_end(engine, client); /* end a previous feed that the client did not read to its end */
     /* refuse a start position beyond the last stored object: the feed would skip the next objects to arrive */
-    if (ask->after > last_cursor(engine))
-        return server_refuse(client, ERR_RANGE,
-                             "no object here has the number %llu: it comes from another node or an earlier store. Start without "
-                             "it; with --withdrawn a position identifies its node",
-                             (unsigned long long)ask->after);
+    if (ask->after > last_cursor(engine)) return server_refuse_as(client, ERR_RANGE, "position.foreign", WITH(number, ask->after));
     *feed = (struct feed_state){.tag = frame->tag,
                                 .after = ask->after,
                                 .follow = ask->follow,

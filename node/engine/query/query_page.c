@@ -202,7 +202,7 @@ static void tombstones_pump(struct engine *engine, struct client *client) {
     struct tombstone_walk walk = {.engine = engine, .client = client, .turn = page->looked + TURN_ITEMS};
     enum err err = tombstones_each(engine, page->after, on_tombstone, &walk);
     if (err != OK) {
-        server_error(client, client->tag, err, "the withdrawal list cannot be read (%s)", err_text(err));
+        server_end(client, client->tag, server_refuse_as(client, err, "position.withdrawals-unreadable", WITH(why, err_text(err))));
         query_page_end(client);
     } else if (!walk.full || page->count == page->limit || page->looked >= LOOKED_MAX) {
         page_done(engine, client, walk.full);
@@ -297,8 +297,8 @@ enum err query_page(struct engine *engine, struct client *client, const struct f
     const uint64_t after_us = ask->after_us;
     uint64_t cursor = 0;
     *page = (struct page_state){0};
-    if (!page_read(page, ask)) return server_refuse(client, ERR_FORMAT, "the question is not well formed");
-    if (!page_narrow(page, &client->principal)) return server_refuse(client, ERR_DENIED, PRINCIPAL_NOTHING);
+    if (!page_read(page, ask)) return server_refuse_as(client, ERR_FORMAT, "question.malformed");
+    if (!page_narrow(page, &client->principal)) return server_refuse_as(client, ERR_DENIED, "exit.nothing");
     page->recalls = after_us > 0 && page->versions == CONTROL_VERSION_GONE;
     enum err err = page->recalls  ? tombstones_at(engine, after_us, &cursor)
                    : after_us > 0 ? store_cursor_at(engine->store, after_us, &cursor)

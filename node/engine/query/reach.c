@@ -82,7 +82,7 @@ enum err reach_ask_planned(struct engine *engine, struct client *client, const s
     struct marks marks;
     struct document_rows rows = {0};
     struct buf audience = {0};
-    if (marks_decode(&marks, ask->marks) != OK) return server_refuse(client, ERR_FORMAT, "the marks are not well formed");
+    if (marks_decode(&marks, ask->marks) != OK) return server_refuse_as(client, ERR_FORMAT, "object.marks-malformed");
     struct publication *publication = calloc(1, sizeof *publication);
     if (!publication) return ERR_MEMORY;
     publication->named = true;

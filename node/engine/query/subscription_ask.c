@@ -108,10 +108,9 @@ enum err subscription_ask_add(struct engine *engine, struct client *client, cons
     const struct ask_subscription_add *ask = frame->record;
     struct selection selection;
     if (!fields_name_valid(ask->name))
-        return server_refuse(client, ERR_RANGE, "invalid subscription name: letters, digits, '.', '-' and '_', at most %d of them",
-                             SUBSCRIPTION_NAME_BYTES_MAX);
+        return server_refuse_as(client, ERR_RANGE, "subscription.name", WITH(most, SUBSCRIPTION_NAME_BYTES_MAX));
     if (!principal_takes(engine, client, ask->name, ask->exit))
-        return server_refuse(client, ERR_DENIED, "this client may not create a subscription of this name");
+        return server_refuse_as(client, ERR_DENIED, "subscription.name-denied");
     enum err err = selection_read(&selection, engine, client, &(struct selector){.filter = ask->filter});
     if (err != OK) return err;
     selection_free(&selection);
@@ -130,10 +129,11 @@ enum err subscription_ask_add(struct engine *engine, struct client *client, cons
     bool former = err == OK && former_heed(engine, made);
     if (err != OK) {
         store_batch_free(batch);
-        return server_refuse(client, err, "the subscription was not created: %s",
-                             err == ERR_EXISTS ? "one with this name exists; see `comity subscription show`"
-                             : err == ERR_FULL ? "this node has reached its limit"
-                                               : err_text(err));
+        return server_refuse_as(client, err,
+                                err == ERR_EXISTS ? "subscription.exists"
+                                : err == ERR_FULL ? "subscription.too-many"
+                                                  : "subscription.not-created",
+                                WITH(why, err_text(err)));
     }
     made_keep(engine, batch, made, former);
     subscription_groups(engine, made, false);
@@ -166,8 +166,7 @@ enum err subscription_ask_rewind(struct engine *engine, struct client *client, c
     enum err err = selection_subscription(engine, client, ask->name, &subscription);
     if (err != OK) return err;
     if (cursor > last_cursor(engine))
-        return server_refuse(client, ERR_RANGE, "the newest object has the cursor %llu: %llu is beyond it",
-                             (unsigned long long)last_cursor(engine), (unsigned long long)cursor);
+        return server_refuse_as(client, ERR_RANGE, "subscription.cursor", WITH(newest, last_cursor(engine)), WITH(cursor, cursor));
     struct store_batch *batch = store_batch_new(engine->store);
     subscription->at.cursor = cursor;
     subscription->rewound = true;

@@ -49,9 +49,7 @@ enum err waiting_ask(struct engine *engine, struct client *client, const struct 
         selection_free(&finding.selection);
         /* The search that follows waits for an outbox that flows. */
         if (outbox_flows(engine)) return server_counts(client, frame->tag, NULL, 0);
-        return server_refuse(
-            client, ERR_DENIED,
-            "objects wait in the outbox, and have no score yet: leave the score out of the filter, or wait for a link");
+        return server_refuse_as(client, ERR_DENIED, "outbox.no-score");
     }
     store_wait(engine->store);
     sight_open(&finding.sight, engine, POLICY_LOCAL, finding.selection.labels, NULL);
@@ -60,5 +58,5 @@ enum err waiting_ask(struct engine *engine, struct client *client, const struct 
     selection_free(&finding.selection);
     if (err == OK) err = finding.err;
     return err == OK ? server_counts(client, frame->tag, NULL, 0)
-                     : server_refuse(client, err, "the outbox cannot be read: %s", err_text(err));
+                     : server_refuse_as(client, err, "outbox.unreadable", WITH(why, err_text(err)));
 }

@@ -87,7 +87,7 @@ static enum err files_go_on(struct engine *engine, struct client *client) {
     for (size_t i = 0; i < CONTROL_CLIENTS_MAX; i++)
         unsaid |= engine->clients[i].used && watching_of(&engine->clients[i])->on && watching_of(&engine->clients[i])->unsaid > 0;
     if (unsaid && !due) return OK;
-    if (unsaid) return server_refuse(client, ERR_BUSY, "the web or live process has not confirmed the change");
+    if (unsaid) return server_refuse_as(client, ERR_BUSY, "token.unconfirmed");
     return server_counts(client, client->tag, NULL, 0);
 }
 
@@ -126,7 +126,7 @@ enum err watch_clients(struct engine *engine, struct client *client, const struc
         return server_counts(client, frame->tag, NULL, 0);
     }
     if (live || !ask_name_read(&act, frame->body) || act.name.size >= sizeof about)
-        return server_refuse(client, ERR_FORMAT, "the question is not well formed");
+        return server_refuse_as(client, ERR_FORMAT, "question.malformed");
     snprintf(about, sizeof about, "%.*s", (int)act.name.size, (const char *)act.name.data);
     ledger_act(engine, NULL, client, "live client", about);
     return files_again(engine, client, frame, CONTROL_WATCH_CLIENTS);

@@ -413,11 +413,8 @@ enum err why_ask(struct engine *engine, struct client *client, const struct fram
     const struct bytes id = ask->id, name = ask->to;
     struct target target;
     if (!target_read(engine, name, &target))
-        return server_refuse(
-            client, ERR_NOT_FOUND,
-            "'%.*s' is neither a pinned agency nor an exit (local, search, feed, export-stix, export-list, export-blocking, "
-            "taxii, live, hook, console, oneway, metrics)",
-            (int)(name.size < 64 ? name.size : 64), (const char *)name.data);
+        return server_refuse_as(client, ERR_NOT_FOUND, "why.target",
+                                WITH(name, bytes_of(name.data, name.size < 64 ? name.size : 64)));
     if (client->principal.role != BY_LOGIN) {
         ledger_access(engine, client, "why");
         ledger_access_asked(engine, client, 0, id);

@@ -219,9 +219,8 @@ static enum err peer_ask(struct engine *engine, struct client *client, uint64_t 
     struct event event = {.kind = EVENT_VERIFY, .verify = {.agency_id = verifying->agency_id, .number = ++engine->verify_numbers}};
     const enum err err = engine_step(engine, &event);
     if (err != OK)
-        return server_refuse(client, ERR_DENIED, "%s '%.64s'; `comity peers` shows the links",
-                             err == ERR_NOT_FOUND ? "no link is open to" : "a check is already in progress with",
-                             engine_agency_name(engine, verifying->agency_id));
+        return server_refuse_as(client, ERR_DENIED, err == ERR_NOT_FOUND ? "verify.no-link" : "verify.busy",
+                                WITH(agency, engine_agency_name(engine, verifying->agency_id)));
     verifying->number = event.verify.number;
     verifying->due_ms = engine_monotonic_ms(engine) + ANSWER_MS;
     verifying->asked++;
@@ -237,15 +236,15 @@ static enum err tick(struct engine *engine, struct client *client) {
     }
     if (verifying_of(client)->number == 0) return peer_ask(engine, client, client->tag);
     end(engine, client);
-    return server_refuse(client, ERR_DENIED, "the peer did not answer within %d s", ANSWER_MS / 1000);
+    return server_refuse_as(client, ERR_DENIED, "verify.timeout", WITH(seconds, ANSWER_MS / 1000));
 }
 
 enum err consistency_ask(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct bytes name = ((const struct ask_name *)frame->record)->name;
     uint8_t *id = verifying_of(client)->agency_id;
     if (!engine_agency_of_name(engine, name, id) || memcmp(id, engine->agency_id, AGENCY_ID_BYTES) == 0)
-        return server_refuse(client, ERR_NOT_FOUND, "'%.*s' is not pinned here. `comity trust list` shows the pinned agencies.",
-                             (int)(name.size < 64 ? name.size : 64), (const char *)name.data);
+        return server_refuse_as(client, ERR_NOT_FOUND, "verify.partner-unknown",
+                                WITH(name, bytes_of(name.data, name.size < 64 ? name.size : 64)));
     verifying_of(client)->asked = 0;
     return peer_ask(engine, client, frame->tag);
 }

@@ -163,7 +163,7 @@ static enum err ask_go_on(struct engine *engine, struct client *client) {
     struct damage known;
     if (scrub->passes < scrub_asking_of(client)->pass) return OK;
     if (scrub->inspection.failed != OK)
-        return server_refuse(client, ERR_IO, "the store could not be scrubbed: %s", err_text(scrub->inspection.failed));
+        return server_refuse_as(client, ERR_IO, "store.unscrubbed", WITH(why, err_text(scrub->inspection.failed)));
     store_damage(engine->store, &known);
     damage_text(&damaged, &known, DAMAGE_FILES_MAX);
     damage_text(&mended, &scrub->mended, DAMAGE_FILES_MAX);

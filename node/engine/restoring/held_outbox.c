@@ -128,7 +128,7 @@ enum err held_outbox_ask_list(struct engine *engine, struct client *client, cons
     ledger_access(engine, client, "outbox");
     ledger_client_of(client)->look.shown += listing.rows.count;
     err = err == OK ? reply(client, frame, KEY("count", listing.count), KEY("objects", &listing.rows))
-                    : server_refuse(client, err, "the outbox cannot be read: %s", err_text(err));
+                    : server_refuse_as(client, err, "outbox.unreadable", WITH(why, err_text(err)));
     buf_free(&listing.rows.values);
     return err;
 }
@@ -161,7 +161,7 @@ enum err held_outbox_ask_decide(struct engine *engine, struct client *client, co
     store_commit(engine->store, batch, 0);
     engine_settle(engine);
     if (err == OK) err = file_remove(engine->settings.dir);
-    if (err != OK) return server_refuse(client, err, "the backup's outbox is still held: %s", err_text(err));
+    if (err != OK) return server_refuse_as(client, err, "outbox.still-held", WITH(why, err_text(err)));
     const uint64_t released = held_count(engine);
     hold_end(engine);
     return reply(client, frame, KEY("dropped", objects + statements), KEY("released", released));

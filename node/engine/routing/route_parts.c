@@ -46,10 +46,8 @@ enum err route_parts_may_grow(struct engine *engine, struct client *client, int6
     for (size_t i = 0; i < all.count; i++) bytes += (int64_t)all.list[i].lines.size;
     free(all.list);
     if (err != OK || (parts <= ROUTING_PARTS_MAX && bytes <= ROUTING_BYTES_MAX)) return err;
-    return server_refuse(client, ERR_DENIED,
-                         "nothing was changed: the routing tables hold at most %u MB in %d parts. `comity notify unroute GROUP "
-                         "MEMBER` frees a member's",
-                         ROUTING_BYTES_MAX >> 20, ROUTING_PARTS_MAX);
+    return server_refuse_as(client, ERR_DENIED, "routes.full", WITH(megabytes, ROUTING_BYTES_MAX >> 20),
+                            WITH(parts, ROUTING_PARTS_MAX));
 }
 
 static enum err part_say(struct engine *engine, const struct client *client, const struct route_part_key *part,

@@ -126,9 +126,7 @@ enum err routing_ask_unroute(struct engine *engine, struct client *client, const
     if (err == OK && (held.size == 0 || rest.size > 0)) {
         struct bytes unknown = rest.size > 0 ? bytes_of_buf(&rest) : bytes_of_text("anything");
         unknown = fields_split(&unknown, '\n');
-        err = server_refuse(client, ERR_NOT_FOUND,
-                            "nothing was changed: that member has no entry for %.*s. `comity notify routes %s` shows the table",
-                            (int)unknown.size, (const char *)unknown.data, group_name(known));
+        err = server_refuse_as(client, ERR_NOT_FOUND, "routes.no-entry", WITH(entry, unknown), WITH(group, group_name(known)));
     }
     for (size_t i = 0; err == OK && i < parts.count; i++) {
         const struct route_part *part = &parts.list[i];

@@ -56,7 +56,7 @@ enum err routing_ask_put(struct engine *engine, struct client *client, const str
         err = server_refuse_as(client, ERR_DENIED, "routes.member", WITH(name, ask->member), WITH(group, ask->group));
     upload->bytes += ask->entries.size;
     if (err == OK && upload->bytes > ROUTING_BYTES_MAX)
-        err = server_refuse(client, ERR_DENIED, "a routing table holds at most %u MB of entries", ROUTING_BYTES_MAX >> 20);
+        err = server_refuse_as(client, ERR_DENIED, "routes.too-large", WITH(megabytes, ROUTING_BYTES_MAX >> 20));
     if (err == OK) {
         struct routing_wanted *wanted =
             wanted_of(upload, route_part_key(known, agency_id, ask->registry ? ROUTE_FROM_REGISTRY : ROUTE_FROM_FILE));

@@ -156,10 +156,7 @@ static enum err review_make(struct review *review, struct client *client) {
 
 static enum err review_accept(struct review *review, struct client *client, const char *code) {
     size_t bytes = 0, members = 0;
-    if (!bytes_equal_text(review->ask->code, code))
-        return server_refuse(client, ERR_DENIED,
-                             "nothing was accepted: that is not the code of the claims that wait now. Review them again, without "
-                             "--accept");
+    if (!bytes_equal_text(review->ask->code, code)) return server_refuse_as(client, ERR_DENIED, "routes.claims-changed");
     for (size_t i = 0; i < LIMIT_GROUP_MEMBERS; i++) {
         bytes += review->shown[i].size;
         members += review->shown[i].size > 0;

@@ -47,8 +47,7 @@ enum err acting_ask_exception(struct engine *engine, struct client *client, cons
     (void)engine;
     while (blanks < grounds.size && grounds.data[blanks] <= ' ') blanks++;
     if (blanks == grounds.size || grounds.size >= REQUEST_ABOUT_BYTES)
-        return server_refuse(client, ERR_RANGE, "--exception needs the grounds in 1 to %d bytes, which the ledger records",
-                             REQUEST_ABOUT_BYTES - 1);
+        return server_refuse_as(client, ERR_RANGE, "exception.grounds", WITH(most, REQUEST_ABOUT_BYTES - 1));
     acting_client_of(client)->exception = true;
     return server_counts(client, frame->tag, NULL, 0);
 }

@@ -107,9 +107,8 @@ static enum err named(struct engine *engine, struct client *client, struct bytes
     for (size_t i = 0; i < agreements_of(engine)->count; i++)
         id_choice_offer(&choice, bytes_of(agreements_of(engine)->list[i]->id, HASH_BYTES));
     if (err == ERR_EXISTS) return id_choice_refuse(&choice, client, "agreements");
-    return server_refuse(client, ERR_NOT_FOUND,
-                         "no agreement's id begins with these (8 or more) digits: '%.*s': `comity agreement list` shows them",
-                         (int)(digits.size < 64 ? digits.size : 64), (const char *)digits.data);
+    return server_refuse_as(client, ERR_NOT_FOUND, "agreement.unknown",
+                            WITH(digits, bytes_of(digits.data, digits.size < 64 ? digits.size : 64)));
 }
 
 enum err agreement_ask_show(struct engine *engine, struct client *client, const struct frame *frame) {
@@ -187,21 +186,17 @@ static enum err say(struct engine *engine, struct client *client, const struct f
     /* A new node normally may not publish until it has received the records that its agency's nodes share. It may sign agreements
        all the same: if the agency has lost its other nodes, the new node has to sign again the agreements that partners send it. */
     const char *why = agreements_of(engine)->awaited ? NULL : publisher_barred(engine);
-    if (why) return server_refuse(client, ERR_DENIED, "%s; nothing was changed", why);
+    if (why) return server_refuse_as(client, ERR_DENIED, "agreement.refused", WITH(why, why));
     struct store_batch *batch = store_batch_new(engine->store);
     enum err err = agreements_take(engine, batch, engine->agency_id, &said, &known);
     if (err == OK) err = agreements_say(engine, batch, known, said.word, said.time_ms, NULL);
     err = dialogue_commit(engine, batch, err);
     if (err == OK && known) return known_send(engine, client, frame, known);
-    if (err == ERR_DENIED) return server_refuse(client, err, "this agency is not a party to the agreement: list it as self");
-    if (err == ERR_EXISTS)
-        return server_refuse(client, ERR_DENIED,
-                             "this agency has done that already, or the agreement was ended: see `comity agreement show`");
+    if (err == ERR_DENIED) return server_refuse_as(client, err, "agreement.no-party");
+    if (err == ERR_EXISTS) return server_refuse_as(client, ERR_DENIED, "agreement.done");
     if (err == ERR_LIMIT && !places_allow(engine, ROOM_AGREEMENT, engine->agency_id, true))
-        return server_refuse(
-            client, err, "%d agreements are proposed or in force, which is the limit: `comity agreement terminate` frees a place",
-            PLACES_MAX);
-    return server_refuse(client, err, "the agreement cannot be accepted: %s", err_text(err));
+        return server_refuse_as(client, err, "agreement.too-many", WITH(most, PLACES_MAX));
+    return server_refuse_as(client, err, "agreement.unaccepted", WITH(why, err_text(err)));
 }
 
 enum err agreement_ask_propose(struct engine *engine, struct client *client, const struct frame *frame) {
@@ -244,8 +239,9 @@ static void chain_answer(void *context, const struct heard_chain *heard) {
 /* Handles a request of `comity node add`: sends the client all records that this agency's nodes share, such as agreements and
    groups, so that the new node starts with them. */
 enum err agreement_ask_copy(struct engine *engine, struct client *client, const struct frame *frame) {
-    if (agreements_of(engine)->awaited) return server_refuse(client, ERR_BUSY, "%s", AGREEMENTS_AWAITED);
-    if (engine->unbriefed) return server_refuse(client, ERR_BUSY, PUBLISHER_UNBRIEFED);
+    if (agreements_of(engine)->awaited)
+        return server_refuse_as(client, ERR_BUSY, "agreement.awaited", WITH(why, AGREEMENTS_AWAITED));
+    if (engine->unbriefed) return server_refuse_as(client, ERR_BUSY, "node.unbriefed", WITH(rest, ""));
     struct copying copying = {client, frame->tag, OK};
     common_records_each(engine, record_answer, &copying);
     for (size_t i = 0; i < origins_of(engine)->rows.count; i++)

@@ -50,26 +50,18 @@ enum err standing_ask_set(struct engine *engine, struct client *client, const st
     const bool sets = suspends || bytes_equal_text(ask->verb, "third-country");
     uint8_t id[AGENCY_ID_BYTES];
     if (!engine_agency_of_name(engine, ask->name, id) || memcmp(id, engine->agency_id, AGENCY_ID_BYTES) == 0)
-        return server_refuse(client, ERR_NOT_FOUND, "no partner is pinned under that name: `comity trust list` shows them");
-    if (resumes && partner_pinned_by_thief(engine, id))
-        return server_refuse(client, ERR_DENIED,
-                             "a stolen node pinned this partner: decide about that first, see `comity grant list`");
+        return server_refuse_as(client, ERR_NOT_FOUND, "partner.unknown");
+    if (resumes && partner_pinned_by_thief(engine, id)) return server_refuse_as(client, ERR_DENIED, "partner.of-thief");
     const bool bound = is_bound(engine, id);
     if (resumes && !bound && !(partner_standing(engine, id) & STANDING_SUSPENDED) && follows_tie(engine, id).unlisted)
-        return server_refuse(client, ERR_DENIED,
-                             "only a followed group pinned this partner, and none lists it now: `comity trust accept %s` keeps it",
-                             engine_agency_name(engine, id));
+        return server_refuse_as(client, ERR_DENIED, "partner.unlisted", WITH(name, engine_agency_name(engine, id)));
     const unsigned before = partner_standing(engine, id);
     unsigned after = sets ? before | bit : before & ~bit;
     if (bound && after != before) after |= STANDING_SUSPENDED; /* no other change may pass for the decision to keep it */
     if (after != before) standing_say(engine, client, id, after);
     if (resumes) standing_keep(engine, client, id);
-    if (resumes && is_bound(engine, id))
-        return server_refuse(
-            client, ERR_DENIED,
-            "the group's removal of this partner is dated later than this node's clock: try again after that time");
-    if (partner_standing(engine, id) != after)
-        return server_refuse(client, ERR_IO, "the standing could not be stored: see `comity status`");
+    if (resumes && is_bound(engine, id)) return server_refuse_as(client, ERR_DENIED, "partner.removal-later");
+    if (partner_standing(engine, id) != after) return server_refuse_as(client, ERR_IO, "partner.unstored");
     return reply(client, frame, KEY("changed", (bool)(after != before || (resumes && bound))), KEY("name", ask->name),
                  KEY("standing", partner_standing_name(after)), KEY("third_country", (bool)(after & STANDING_THIRD_COUNTRY)));
 }

@@ -12,8 +12,6 @@
 
 #include <string.h>
 
-#define NO_PROCESS "this node has no hooks: write DIR/hooks.yaml (comity-hooks(5) describes it), then `comity hook reload`"
-
 static struct client *process_of(struct engine *engine) {
     for (size_t i = 0; i < CONTROL_CLIENTS_MAX; i++)
         if (engine->clients[i].used && hook_client_of(&engine->clients[i])->on) return &engine->clients[i];
@@ -39,12 +37,12 @@ static void reload_done(struct engine *engine, bool changed) {
 
 static enum err reload_begin(struct engine *engine, struct client *client, const struct frame *frame, bool with_policy) {
     struct hook_desk *desk = hook_desk_of(engine);
-    if (desk->reloader) return server_refuse(client, ERR_BUSY, "another client is already reloading the hooks");
+    if (desk->reloader) return server_refuse_as(client, ERR_BUSY, "hook.reloading");
     if (!with_policy) ledger_act(engine, NULL, client, "hook", "reload");
     desk->with_policy = with_policy;
     desk->reload_waits = desk->reload_fresh = false;
     if (channel_send(&engine->child.parent, FRAME_RELOAD, ++desk->reload_number, bytes_of(NULL, 0)) != OK)
-        return server_refuse(client, ERR_CLOSED, "the node is stopping");
+        return server_refuse_as(client, ERR_CLOSED, "node.stopping");
     desk->reloader = client;
     desk->reload_tag = frame->tag;
     return OK;
@@ -58,7 +56,7 @@ enum err hooks_ask_reload_all(struct engine *engine, struct client *client, cons
     const struct ask_name *ask = frame->record;
     char message[POLICY_FILE_ERROR_MAX];
     enum err err = reload_policy_check(engine, message);
-    if (err != OK) return server_refuse(client, err, "nothing was changed: %s", message);
+    if (err != OK) return server_refuse_as(client, err, "hook.reload-refused", WITH(why, message));
     err = reload_begin(engine, client, frame, true);
     if (err == OK) hook_desk_of(engine)->by_signal = bytes_equal_text(ask->name, RELOAD_BY_SIGNAL);
     return err;
@@ -71,7 +69,7 @@ static bool policy_follows(struct engine *engine) {
     char message[POLICY_FILE_ERROR_MAX];
     const enum err err = reload_policy(engine, desk->reloader, desk->by_signal, &desk->policy_changed, message);
     if (err == OK) return true;
-    server_error(desk->reloader, desk->reload_tag, err, "the hooks were reloaded, but the policy was not: %s", message);
+    server_end(desk->reloader, desk->reload_tag, server_refuse_as(desk->reloader, err, "hook.policy-refused", WITH(why, message)));
     desk->reloader = NULL;
     return false;
 }
@@ -85,8 +83,8 @@ void hooks_reloaded(struct engine *engine, const struct frame *frame) {
     if (frame->tag != desk->reload_number || !desk->reloader) return;
     if (told.err == OK && desk->with_policy && !policy_follows(engine)) return;
     if (told.err != OK) {
-        server_error(desk->reloader, desk->reload_tag, told.err, "nothing was changed: %.*s", (int)told.why.size,
-                     told.why.size > 0 ? (const char *)told.why.data : "");
+        server_end(desk->reloader, desk->reload_tag,
+                   server_refuse_as(desk->reloader, told.err, "hook.reload-refused", WITH(why, told.why)));
         desk->reloader = NULL;
     } else if (!told.changed || told.hooks == 0) {
         reload_done(engine, told.changed);
@@ -100,7 +98,7 @@ void hooks_reloaded(struct engine *engine, const struct frame *frame) {
 enum err hooks_ask_tell(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_hook_tell *ask = frame->record;
     struct hook_desk *desk = hook_desk_of(engine);
-    if (!hook_client_of(client)->on) return server_refuse(client, ERR_FORMAT, "only the hook process may report on hooks");
+    if (!hook_client_of(client)->on) return server_refuse_as(client, ERR_FORMAT, "hook.reporter");
     buf_clear(&desk->document);
     buf_put(&desk->document, ask->document);
     desk->count = ask->hooks;
@@ -112,7 +110,7 @@ enum err hooks_ask_tell(struct engine *engine, struct client *client, const stru
 
 enum err hooks_ask_list(struct engine *engine, struct client *client, const struct frame *frame) {
     struct buf document = {0};
-    if (hook_desk_of(engine)->document.size == 0) return server_refuse(client, ERR_NOT_FOUND, NO_PROCESS);
+    if (hook_desk_of(engine)->document.size == 0) return server_refuse_as(client, ERR_NOT_FOUND, "hook.none");
     buf_put(&document, bytes_of_buf(&hook_desk_of(engine)->document));
     return server_document(client, frame->tag, &document);
 }
@@ -120,7 +118,7 @@ enum err hooks_ask_list(struct engine *engine, struct client *client, const stru
 enum err hooks_ask_run(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_named *ask = frame->record;
     struct client *process = process_of(engine);
-    if (!process) return server_refuse(client, ERR_NOT_FOUND, NO_PROCESS);
+    if (!process) return server_refuse_as(client, ERR_NOT_FOUND, "hook.none");
     const struct told_hook told = {++hook_desk_of(engine)->number, ask->name};
     server_record(process, FRAME_ANSWER_HOOK, hook_client_of(process)->tag, told_hook_schema(), &told);
     return server_counts(client, frame->tag, &told.number, 1);

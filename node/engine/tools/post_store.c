@@ -175,7 +175,7 @@ static bool text_take(char *out, size_t size, struct bytes text) {
 
 static enum err number_take(struct client *client, char id[static UUID_CHARS + 1], struct bytes number) {
     bool good = uuid_valid(number) && text_take(id, UUID_CHARS + 1, number);
-    return good ? OK : server_refuse(client, ERR_FORMAT, "the question is not well formed");
+    return good ? OK : server_refuse_as(client, ERR_FORMAT, "question.malformed");
 }
 
 static bool document_put(struct engine *engine, const char *id, struct bytes value, uint64_t ticket) {
@@ -201,7 +201,7 @@ enum err post_store_put(struct engine *engine, struct client *client, const stru
     struct post_store_row *row = value.failed || final.failed ? NULL : row_place(post_store_of(engine), id, value.size);
     if (row && !before) row_open(post_store_of(engine), row);
     if (!row) {
-        err = server_refuse(client, ERR_FULL, "the status of %d posts is stored already", CONTROL_KEPT_MAX);
+        err = server_refuse_as(client, ERR_FULL, "post.too-many", WITH(most, CONTROL_KEPT_MAX));
     } else {
         row->asked_ms = asked.asked_ms;
         post_waiting_of(client)->ticket = ++ledger_of(engine)->tickets;
@@ -236,11 +236,11 @@ enum err post_store_get(struct engine *engine, struct client *client, const stru
     bool found = false;
     if (row_of(post_store_of(engine), id)) err = rows_get(engine->store, ROW_KEY(ROW_POST_STATUS, id), &value, &found);
     if (err != OK)
-        err = server_refuse(client, err, "the status of this post cannot be read: %s", err_text(err));
+        err = server_refuse_as(client, err, "post.unreadable", WITH(why, err_text(err)));
     else if (found && kept_post_read(&post, bytes_of_buf(&value)) && bytes_equal(post.who, asked.who))
         server_bytes(client, FRAME_ANSWER_KEPT, frame->tag, post.document);
     else
-        err = server_refuse(client, ERR_NOT_FOUND, "no status is stored for this post");
+        err = server_refuse_as(client, ERR_NOT_FOUND, "post.unknown");
     buf_free(&value);
     return err;
 }

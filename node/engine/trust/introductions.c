@@ -374,7 +374,7 @@ enum err introduction_ask_send(struct engine *engine, struct client *client, con
     uint8_t id[AGENCY_ID_BYTES];
     name_copy(name, ask->agency);
     if (!engine_agency_of_name(engine, bytes_of_text(name), id) || memcmp(id, engine->agency_id, AGENCY_ID_BYTES) == 0)
-        return server_refuse(client, ERR_NOT_FOUND, "%s is not pinned here: only a partner can be introduced", name);
+        return server_refuse_as(client, ERR_NOT_FOUND, "introduction.stranger", WITH(name, name));
     enum err err = exchange_agencies(engine, client, &ask->readers, ERR_DENIED, to, STATEMENT_AGENCIES_MAX, &count);
     if (err != OK) return err;
     for (size_t i = 0; i < count; i++) {
@@ -388,11 +388,9 @@ enum err introduction_ask_send(struct engine *engine, struct client *client, con
     const uint64_t told = count;
     if (err == OK) return server_counts(client, frame->tag, &told, 1);
     if (err == ERR_TOO_BIG)
-        return server_refuse(client, err,
-                             "a card of more than %d KiB is not forwarded automatically: send it as a file (`comity trust card`)",
-                             INTRODUCTION_CARD_MAX / 1024);
-    if (count == 0) return server_refuse(client, err, "no recipient: name partners other than %s", name);
-    return server_refuse(client, err, "%s was not introduced: %s", name, err_text(err));
+        return server_refuse_as(client, err, "introduction.card-large", WITH(kibibytes, INTRODUCTION_CARD_MAX / 1024));
+    if (count == 0) return server_refuse_as(client, err, "introduction.no-recipient", WITH(name, name));
+    return server_refuse_as(client, err, "introduction.failed", WITH(name, name), WITH(why, err_text(err)));
 }
 
 static void newcomer_put(struct buf *out, const struct engine *engine, const struct newcomer *newcomer) {
@@ -455,7 +453,8 @@ enum err introduction_ask_take(struct engine *engine, struct client *client, con
         newcomer_free(&newcomer);
         if (!meant) continue;
         if (taken) return server_refuse_as(client, ERR_DENIED, "introduction.name-taken", WITH(name, name));
-        return err == OK ? server_counts(client, frame->tag, NULL, 0) : server_refuse(client, err, "%s", problem);
+        return err == OK ? server_counts(client, frame->tag, NULL, 0)
+                         : server_refuse_as(client, err, "introduction.refused", WITH(why, problem));
     }
     return server_refuse_as(client, ERR_NOT_FOUND, "introduction.unknown");
 }

@@ -286,9 +286,8 @@ enum err invitation_ask_make(struct engine *engine, struct client *client, const
     if (ask->accepted && client->principal.role != BY_LOGIN) return server_refuse_as(client, ERR_DENIED, "invitation.blind");
     if (ask->as.size > 0 && ask->as.size < sizeof name) memcpy(name, ask->as.data, ask->as.size);
     if (ask->as.size > 0 && (!trust_name_valid(name) || trust_name_known(engine->settings.dir, name)))
-        return server_refuse(client, ERR_EXISTS, "--as %s: %s", name,
-                             trust_name_valid(name) ? "an agency is pinned under this name already"
-                                                    : "a name has 1 to 64 letters, digits, '.', '_' or '-'");
+        return server_refuse_as(client, ERR_EXISTS, trust_name_valid(name) ? "invitation.name-taken" : "invitation.name",
+                                WITH(name, name));
     if (invitation_of(engine) && invitation_of(engine)->open) return server_refuse_as(client, ERR_BUSY, "invitation.open");
     if (address_read(engine, ask->address, &code) != OK) return server_refuse_as(client, ERR_SYNTAX, "invitation.no-address");
     invitation_free(engine);

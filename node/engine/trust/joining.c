@@ -258,7 +258,7 @@ enum err joining_ask_begin(struct engine *engine, struct client *client, const s
         return server_refuse_as(client, ERR_SYNTAX, "joining.code", WITH(why, problem));
     const enum err err = begin(engine, &code, name);
     secret_wipe(&code, sizeof code);
-    if (err != OK) return server_refuse(client, err, "this node cannot read its own card: %s", err_text(err));
+    if (err != OK) return server_refuse_as(client, err, "joining.own-card", WITH(why, err_text(err)));
     ledger_act(engine, NULL, client, "join", joining_of(engine)->target);
     return joining_ask_show(engine, client, frame);
 }

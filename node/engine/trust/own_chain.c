@@ -125,10 +125,8 @@ enum err own_chain_take(struct engine *engine, struct bytes chain, struct bytes 
 enum err own_chain_ask(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_chain *ask = frame->record;
     enum err err = own_chain_take(engine, ask->chain, ask->prekeys);
-    if (err == ERR_CHAIN)
-        return server_refuse(client, ERR_DENIED,
-                             "the running node has a different or longer version of the agency's chain: create the record again");
-    if (err != OK) return server_refuse(client, ERR_DENIED, "the running node rejects this chain: %s", err_text(err));
+    if (err == ERR_CHAIN) return server_refuse_as(client, ERR_DENIED, "chain.other");
+    if (err != OK) return server_refuse_as(client, ERR_DENIED, "chain.rejected", WITH(why, err_text(err)));
     outbox_again(engine);
     ledger_act(engine, NULL, client, "chain", "");
     statement_again(engine);
@@ -145,18 +143,15 @@ enum err own_entry_ask(struct engine *engine, struct client *client, const struc
     struct told_entry told = {0};
     bool verified;
     if (ask->node_id.size != NODE_ID_BYTES && ask->node_id.size != 0)
-        return server_refuse(client, ERR_FORMAT, "the question is not well formed");
+        return server_refuse_as(client, ERR_FORMAT, "question.malformed");
     memcpy(told.node_id, ask->node_id.size > 0 ? ask->node_id.data : engine->node_id, NODE_ID_BYTES);
-    if (!gossip_log_find(engine->gossip, told.node_id, &log))
-        return server_refuse(client, ERR_NOT_FOUND, "the running node knows no such node");
+    if (!gossip_log_find(engine->gossip, told.node_id, &log)) return server_refuse_as(client, ERR_NOT_FOUND, "chain.node-unknown");
     const uint64_t seq = told.seq = ask->last ? log.head_durable : ask->seq;
     store_wait(engine->store);
     buf_clear(&engine->scratch_entry);
     if (seq > 0 && (store_entry(engine->store, told.node_id, seq, &engine->scratch_entry, &verified) != OK ||
                     entry_parse(&entry, bytes_of_buf(&engine->scratch_entry)) != OK))
-        return server_refuse(client, ERR_NOT_FOUND,
-                             "entry %llu of that node's log is not stored here; this node has entries 1 to %llu",
-                             (unsigned long long)seq, (unsigned long long)log.head_durable);
+        return server_refuse_as(client, ERR_NOT_FOUND, "chain.entry-unknown", WITH(entry, seq), WITH(last, log.head_durable));
     if (seq > 0) memcpy(told.id, entry.id, HASH_BYTES);
     server_record(client, FRAME_ANSWER_DONE, frame->tag, told_entry_schema(), &told);
     return OK;

@@ -67,13 +67,11 @@ enum err preshared_ask_set(struct engine *engine, struct client *client, const s
     const struct ask_preshared *ask = frame->record;
     uint8_t id[AGENCY_ID_BYTES];
     if (!engine_agency_of_name(engine, ask->agency, id))
-        return server_refuse(client, ERR_NOT_FOUND, "%.*s is not pinned here", (int)ask->agency.size,
-                             (const char *)ask->agency.data);
+        return server_refuse_as(client, ERR_NOT_FOUND, "preshared.partner-unknown", WITH(name, ask->agency));
     enum err err = ask->key.size == 0 || ask->key.size == PRESHARED_BYTES ? preshared_set(engine, id, ask->key) : ERR_RANGE;
     store_wait(engine->store); /* wait for the disk, because the operator may delete the key file once we reply */
     if (err == OK) return server_counts(client, frame->tag, NULL, 0);
-    if (err == ERR_NOT_FOUND) return server_refuse(client, err, "there is no pre-shared key with this partner");
-    if (err == ERR_DENIED && ask->key.size == 0)
-        return server_refuse(client, err, "this agency's own secret cannot be removed; --create replaces it");
-    return server_refuse(client, err, "the key was rejected: %s", err_text(err));
+    if (err == ERR_NOT_FOUND) return server_refuse_as(client, err, "preshared.none");
+    if (err == ERR_DENIED && ask->key.size == 0) return server_refuse_as(client, err, "preshared.own");
+    return server_refuse_as(client, err, "preshared.rejected", WITH(why, err_text(err)));
 }

@@ -147,7 +147,7 @@ enum err trust_card_ask(struct engine *engine, struct client *client, const stru
                 chain = gossip_agency_chain(engine->gossip, k);
     }
     if (chain.size > 0) return server_bytes(client, FRAME_ANSWER_CARD, frame->tag, chain);
-    return server_refuse(client, ERR_NOT_FOUND, "the running node has no such agency pinned");
+    return server_refuse_as(client, ERR_NOT_FOUND, "partner.not-running");
 }
 
 enum err trust_prekeys_ask(struct engine *engine, struct client *client, const struct frame *frame) {
@@ -157,7 +157,7 @@ enum err trust_prekeys_ask(struct engine *engine, struct client *client, const s
     size_t count = 0;
     for (size_t i = 0; i < engine->name_count; i++)
         if (bytes_equal_text(name, engine->names[i].name)) agency = engine_agency(engine, engine->names[i].agency_id);
-    if (!agency) return server_refuse(client, ERR_NOT_FOUND, "the running node has no such agency pinned");
+    if (!agency) return server_refuse_as(client, ERR_NOT_FOUND, "partner.not-running");
     for (size_t i = 0; i < agency->node_count; i++) {
         const struct prekey *newest = gossip_prekey(engine->gossip, agency->nodes[i].id);
         if (!newest) continue;

@@ -189,8 +189,8 @@ enum err trust_reload_ask(struct engine *engine, struct client *client, const st
     uint64_t count = gossip_agency_count(engine->gossip) - 1;
     ledger_act(engine, NULL, client, err == OK ? "trust" : "trust refused", name);
     if (err == OK) return server_counts(client, frame->tag, &count, 1);
-    return server_refuse(client, ERR_DENIED, "the change is saved, but the running node rejects the card of '%s': %s", name,
-                         err == ERR_CHAIN ? "it has a conflicting version of that agency's chain" : err_text(err));
+    return server_refuse_as(client, ERR_DENIED, err == ERR_CHAIN ? "partner.card-conflicts" : "partner.card-rejected",
+                            WITH(name, name), WITH(why, err_text(err)));
 }
 
 void pins_look(struct engine *engine) {

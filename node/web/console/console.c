@@ -7,6 +7,7 @@
 #include "node/web/console/console_dossiers.h"
 #include "node/web/console/console_report.h"
 #include "node/formats/text/encoding.h"
+#include "node/refusals/refusal_rows.h"
 
 #include <stdlib.h>
 
@@ -51,6 +52,7 @@ static void refusal_put(struct buf *out, enum err err, const struct refusal *ref
     buf_clear(out);
     json_out_object(&json);
     json_out_keys(&json, KEY("error", err_name(err)), KEY("id", refusal_id(refusal, err)), KEY("text", words[0] ? words : text));
+    if (refusal->row) json_out_keys(&json, KEY("words", refusal_page_words(refusal->row)));
     json_out_key(&json, "values");
     refusal_values_json(&json, refusal);
     json_out_object_end(&json);
@@ -88,7 +90,7 @@ static bool session_lasts(struct console_ask *ask) {
 }
 
 void console_session_check(struct console_ask *ask, struct buf *out) {
-    if (!session_lasts(ask)) console_refuse(ask, out, MHD_HTTP_UNAUTHORIZED, ERR_EXPIRED, "log in first");
+    if (!session_lasts(ask)) console_refuse_as(ask, out, MHD_HTTP_UNAUTHORIZED, ERR_EXPIRED, "login.needed");
 }
 
 bool console_engine(struct console_ask *ask, const struct link_question *question, struct buf *done, struct buf *out) {
@@ -207,19 +209,18 @@ static enum MHD_Result question(struct web_request *request, const char *name) {
     while (at < count && strcmp(questions[at].name, name) != 0) at++;
     session_read(&ask);
     if (strcmp(request->method, "POST") != 0 || !web_header(request, "Comity-Console")) {
-        console_refuse(&ask, &out, MHD_HTTP_METHOD_NOT_ALLOWED, ERR_FORMAT,
-                       "requests are sent by POST, with the header Comity-Console");
+        console_refuse_as(&ask, &out, MHD_HTTP_METHOD_NOT_ALLOWED, ERR_FORMAT, "console.method");
     } else if (console_cross_site(request)) {
-        console_refuse(&ask, &out, MHD_HTTP_FORBIDDEN, ERR_DENIED, "requests from other sites' pages are refused");
+        console_refuse_as(&ask, &out, MHD_HTTP_FORBIDDEN, ERR_DENIED, "console.other-site");
     } else if (at == count) {
-        console_refuse(&ask, &out, MHD_HTTP_NOT_FOUND, ERR_NOT_FOUND, "there is no such request");
+        console_refuse_as(&ask, &out, MHD_HTTP_NOT_FOUND, ERR_NOT_FOUND, "console.request-unknown");
     } else if (request->refused) {
-        console_refuse(&ask, &out, request->refused, ERR_TOO_BIG, "the request is too long");
+        console_refuse_as(&ask, &out, request->refused, ERR_TOO_BIG, "console.request-long");
     } else if (!web_client_take(ask.web, key_of(&ask), ASK_A_SECOND) ||
                atomic_load(&ask.web->answers_bytes) > WEB_ANSWERS_BYTES_MAX) {
         console_refuse_as(&ask, &out, MHD_HTTP_TOO_MANY_REQUESTS, ERR_LIMIT, "console.too-many");
     } else if (!questions[at].stranger && !ask.logged_in) {
-        console_refuse(&ask, &out, MHD_HTTP_UNAUTHORIZED, ERR_EXPIRED, "log in first");
+        console_refuse_as(&ask, &out, MHD_HTTP_UNAUTHORIZED, ERR_EXPIRED, "login.needed");
     } else if (!fair_slots_take(&ask.web->calls, key_of(&ask), WEB_CALL_WAIT_MS, &slot)) {
         console_refuse_as(&ask, &out, MHD_HTTP_TOO_MANY_REQUESTS, ERR_LIMIT, "console.too-many");
     } else {

@@ -80,7 +80,7 @@ void console_findings(struct console_ask *ask, struct buf *out) {
     if (err != OK || !ask_notify_rows_read(&saving->asked, bytes_of_buf(&saving->made.body))) {
         console_refuse(ask, out, MHD_HTTP_BAD_REQUEST, ERR_FORMAT, err != OK ? saving->made.problem : "body: it chooses no rows");
     } else if (!bytes_equal_text(format, "csv") && !bytes_equal_text(format, "intelmq")) {
-        console_refuse(ask, out, MHD_HTTP_BAD_REQUEST, ERR_RANGE, "format: give csv or intelmq");
+        console_refuse_as(ask, out, MHD_HTTP_BAD_REQUEST, ERR_RANGE, "notify.format");
     } else {
         saving->link = link_pool_take(&ask->web->links, bytes_of(ask->proof.bytes, sizeof ask->proof.bytes));
         file_put(saving, bytes_equal_text(format, "csv"));

@@ -190,7 +190,7 @@ void console_qr(struct console_ask *ask, struct buf *out) {
     if (text.size > 0 && text.size <= QR_BYTES_MAX) code = QRcode_encodeData((int)text.size, text.data, 0, QR_ECLEVEL_L);
     pthread_mutex_unlock(&lock);
     if (!code) {
-        console_refuse(ask, out, MHD_HTTP_BAD_REQUEST, ERR_RANGE, "a QR code holds 1 to 600 bytes");
+        console_refuse_as(ask, out, MHD_HTTP_BAD_REQUEST, ERR_RANGE, "console.qr-size");
         return;
     }
     for (int y = 0; y < code->width; y++) {
@@ -215,7 +215,7 @@ void console_sso_begin(struct console_ask *ask, struct buf *out) {
         console_cookie_write(ask, CONSOLE_SSO, begun.secret, SSO_SECONDS);
         json_out_map(&json, KEY("url", begun.url));
     } else {
-        console_refuse(ask, out, MHD_HTTP_INTERNAL_SERVER_ERROR, ERR_FORMAT, "this page cannot read the node's answer");
+        console_refuse_as(ask, out, MHD_HTTP_INTERNAL_SERVER_ERROR, ERR_FORMAT, "console.answer-unreadable");
     }
     buf_free(&done);
 }
@@ -230,7 +230,7 @@ void console_sso_finish(struct console_ask *ask, struct buf *out) {
                                     .origin = asked_text(web_header(ask->request, "Origin")),
                                     .address = bytes_of_text(address)};
     if (!console_cookie_read(ask->request, CONSOLE_SSO, finish.secret, sizeof finish.secret)) {
-        console_refuse(ask, out, MHD_HTTP_FORBIDDEN, ERR_EXPIRED, "this login was not begun in this browser");
+        console_refuse_as(ask, out, MHD_HTTP_FORBIDDEN, ERR_EXPIRED, "sso.other-browser");
     } else if (console_engine_alone(ask, QUESTION_OF(SSO, ask_sso_finish, &finish), &done, out)) {
         console_session_set(ask, &done, out);
         console_cookie_write(ask, CONSOLE_SSO, bytes_of(NULL, 0), 0);

@@ -161,7 +161,7 @@ void console_search(struct console_ask *ask, struct buf *out) {
     if (parts > 0 && (text.size > ITEM_VALUE_BYTES_MAX || memchr(text.data, '\n', text.size))) {
         found_put(objects, first, parts, bytes_of(NULL, 0), out);
     } else if (!question(ask, &list, &look) || !objects->score) {
-        console_refuse(ask, out, MHD_HTTP_BAD_REQUEST, ERR_RANGE, "invalid search value");
+        console_refuse_as(ask, out, MHD_HTTP_BAD_REQUEST, ERR_RANGE, "console.search-value");
     } else {
         const struct link_question asked = {
             .type = FRAME_ASK_LOOK, .schema = ask_look_schema(), .record = &look, .part = object_take, .context = objects};
@@ -189,7 +189,7 @@ static bool filter_make(struct console_ask *ask, struct objects *objects, struct
                (observable_of_list(&objects->outer, outer, arena, &reason) == OK && objects->outer.kind == OBSERVABLE_DOMAIN)) {
         within_filter(filter, objects->outer);
     } else {
-        console_refuse(ask, objects->out, MHD_HTTP_BAD_REQUEST, ERR_RANGE, "within: give a network or a domain");
+        console_refuse_as(ask, objects->out, MHD_HTTP_BAD_REQUEST, ERR_RANGE, "console.within");
         return false;
     }
     if (filter->failed) console_refuse(ask, objects->out, MHD_HTTP_SERVICE_UNAVAILABLE, ERR_MEMORY, err_text(ERR_MEMORY));

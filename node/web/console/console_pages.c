@@ -6,8 +6,6 @@
 
 #include "node/formats/json/document.h"
 
-#define NOT_UNDERSTOOD "this page cannot read the node's answer"
-
 void console_document(struct console_ask *ask, const struct link_question *question, struct buf *out) {
     struct buf told = {0};
     struct link_question asked = *question;
@@ -17,7 +15,7 @@ void console_document(struct console_ask *ask, const struct link_question *quest
     if (console_engine(ask, &asked, NULL, out)) {
         struct pack_reader reader = pack_reader_of(bytes_of_buf(&told));
         if (document_json(&json, &reader) != OK || pack_done(&reader) != OK)
-            console_refuse(ask, out, MHD_HTTP_INTERNAL_SERVER_ERROR, ERR_FORMAT, NOT_UNDERSTOOD);
+            console_refuse_as(ask, out, MHD_HTTP_INTERNAL_SERVER_ERROR, ERR_FORMAT, "console.answer-unreadable");
     }
     buf_free(&told);
 }
@@ -34,7 +32,7 @@ void console_documents(struct console_ask *ask, const struct link_question *ques
         json_out_array(&json);
         while (err == OK && reader.cursor.left > 0) err = document_json(&json, &reader);
         json_out_array_end(&json);
-        if (err != OK) console_refuse(ask, out, MHD_HTTP_INTERNAL_SERVER_ERROR, ERR_FORMAT, NOT_UNDERSTOOD);
+        if (err != OK) console_refuse_as(ask, out, MHD_HTTP_INTERNAL_SERVER_ERROR, ERR_FORMAT, "console.answer-unreadable");
     }
     buf_free(&told);
 }

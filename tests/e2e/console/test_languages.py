@@ -10,8 +10,8 @@ import web  # noqa: E402
 from browser import Browser  # noqa: E402
 from lib import ROOT, check, check_equal, main, story  # noqa: E402
 
-with open(os.path.join(ROOT, "node", "web", "console", "languages", "en.json"), encoding="utf-8") as source:
-    ENGLISH = json.load(source)
+RULE = [sys.executable, "-B", os.path.join(ROOT, "tests", "rules", "languages.py")]
+ENGLISH = json.loads(subprocess.check_output([*RULE, "--english"]))
 COUNTED = next(key[:-6] for key, text in ENGLISH.items() if key.endswith("_other") and "{count}" in text and text.count("{") == 1)
 # Stands in for a program that was built with one more catalogue.
 WITH_POLISH = """const files = %s, real = fetch;
@@ -21,8 +21,7 @@ Object.defineProperty(navigator, "languages", {value: ["fi", "pl-PL", "en"]});""
 
 def faults(place, text):
     path = place.path("pl.json", text.encode())
-    done = subprocess.run([sys.executable, "-B", os.path.join(ROOT, "tests", "rules", "languages.py"), path], text=True,
-                          stdout=subprocess.PIPE, stderr=subprocess.STDOUT, check=False)
+    done = subprocess.run([*RULE, path], text=True, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, check=False)
     return [line.removeprefix(path + ": ") for line in done.stdout.splitlines()]
 
 

@@ -183,22 +183,20 @@ static enum err object_put(struct status *status, struct bytes id, struct object
 static enum err unknown_refuse(struct engine *engine, struct client *client, struct bytes id) {
     uint8_t nodes[AGENCY_NODES_MAX][NODE_ID_BYTES];
     char list[AGENCY_NODES_MAX * 9 + 1] = "";
-    if (stixid_type(id).size == 0)
-        return server_refuse(
-            client, ERR_NOT_FOUND,
-            "give the whole id, which `comity recall` printed: a recalled object is no longer stored, so its value or "
-            "the beginning of its id finds nothing. For a whole publication, give no id");
+    if (stixid_type(id).size == 0) return server_refuse_as(client, ERR_NOT_FOUND, "recall.whole-id");
     const size_t count = memory_lagging(engine, MEMORY_UNHEARD | MEMORY_UNLINKED, nodes);
     for (size_t i = 0; i < count; i++) {
         list[9 * i] = ' ';
         hex_encode(list + 9 * i + 1, bytes_of(nodes[i], 4));
     }
     const struct agency *own = gossip_agency(engine->gossip, 0);
-    const char *doubt = "";
-    for (size_t i = 0; i < own->node_count; i++)
-        if (own->nodes[i].revoked) doubt = ". A node that was lost may have recalled it";
-    return server_refuse(client, ERR_NOT_FOUND, "no recall of this object by this agency is known%s%s",
-                         count > 0 ? " here; these of its nodes may know of one:" : doubt, list);
+    bool revoked = false;
+    for (size_t i = 0; i < own->node_count; i++) revoked |= own->nodes[i].revoked;
+    return server_refuse_as(client, ERR_NOT_FOUND,
+                            count > 0 ? "recall.none-here"
+                            : revoked ? "recall.none-but-lost"
+                                      : "recall.none",
+                            WITH(nodes, list));
 }
 
 enum err recall_status_ask(struct engine *engine, struct client *client, const struct frame *frame) {
@@ -223,7 +221,7 @@ enum err recall_status_ask(struct engine *engine, struct client *client, const s
     } else if (err == ERR_NOT_FOUND) {
         err = unknown_refuse(engine, client, id);
     } else {
-        err = server_refuse(client, err, "the records of recalls cannot be read: %s", err_text(err));
+        err = server_refuse_as(client, err, "recall.records-unreadable", WITH(why, err_text(err)));
     }
     buf_free(&status.rows);
     buf_free(&status.recalls.values);

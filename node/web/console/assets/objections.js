@@ -96,7 +96,7 @@ export const standing = (each, value_kind) => [
   ),
   each.former_member && el("p", {}, el("strong", {}, t("objection.former"))),
   each.claims && el("p", {}, el("strong", {}, sentence("objection.claims", { value: foreign(each.claims, 128) }))),
-  answerable(each) && each.effect === "by-hand" && el("p", {}, el("small", {}, t("refusal.objection.by-hand"))),
+  answerable(each) && each.effect === "by-hand" && el("p", {}, el("small", {}, t("objection.by-hand"))),
 ];
 
 /** @param {ObjectionRow} each @param {Page} page */

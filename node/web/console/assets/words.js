@@ -46,8 +46,11 @@ export const has = (key) => text_of(key) !== null;
  * @param {Fields} values
  * @returns {string}
  */
-export function t(key, values = {}) {
-  return (text_of(key, Number(values.count)) ?? key).replace(/\{(\w+)\}/g, (whole, name) =>
+export const t = (key, values = {}) => filled(text_of(key, Number(values.count)) ?? key, values);
+
+/** @param {string} text @param {Fields} values */
+function filled(text, values) {
+  return text.replace(/\{(\w+)\}/g, (whole, name) =>
     name in values ? String(typeof values[name] === "number" ? number(values[name]) : values[name]) : whole,
   );
 }
@@ -76,14 +79,22 @@ export function ruled({ rule = "", reason = "", may = false }) {
   return t_or("rule." + rule, language === "en" ? reason : t_or(family, reason));
 }
 
+/** The node writes its English as for a terminal: in lower case, and without a full stop. @param {string} words */
+const printed = (words) =>
+  words
+    .replace(/'(\{\w+\})'/g, "“$1”")
+    .replace("; nothing ", ". Nothing ")
+    .replace(/^[a-z](?!\w*[._]\w)/, (first) => first.toUpperCase())
+    .replace(/[^.?]$/, "$&.");
+
 /**
- * A refusal of the node (node/refusals/refusal.h). Of a general one, only the node's English says more.
+ * A refusal of the node (node/refusals/refusal.h), which brings its English. Of a general one, only the node's text says more.
  * @param {Refusal} refusal
  */
-export function refusal_text({ id = "", text = "", values = {} }) {
-  if (!has("refusal." + id)) return text;
-  if (id.startsWith("general.")) return language === "en" ? text : `${t("refusal." + id)} (${text})`;
-  return t("refusal." + id, values.rule ? { ...values, reason: ruled(values) } : values);
+export function refusal_text({ id = "", text = "", words = "", values = {} }) {
+  const translated = text_of("refusal." + id, Number(values.count));
+  if (!words) return translated ? `${translated} (${text})` : text;
+  return filled(translated ?? printed(words), values.rule ? { ...values, reason: ruled(values) } : values);
 }
 
 // Dates and numbers as the browser has them, if it is in that language.

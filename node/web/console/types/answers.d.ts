@@ -4,12 +4,13 @@
 /** The schemas of deploy/api/openapi.json. `npm run api` generates them. */
 type Api = import("./openapi.js").components["schemas"];
 
-/** node/refusals/refusal.h. `said` is the node's English. */
+/** node/refusals/refusal.h. `said` is the node's English, and `words` the English for a page, with its {names}. */
 interface Refusal {
   error?: string;
   id?: string;
   text?: string;
   said?: string;
+  words?: string;
   values?: Record<string, string | number>;
 }
 
