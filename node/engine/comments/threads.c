@@ -21,22 +21,38 @@ static int entry_compare(const void *one, const void *other) {
     return a->index > b->index ? -1 : a->index < b->index;
 }
 
+static uint64_t written_key(const struct engine *engine, struct bytes id) { return news_key("written", engine->agency_id, id, 0); }
+
+enum err threads_written(struct engine *engine, const struct client *client, struct bytes id) {
+    return news_read_put(engine, &client->principal, written_key(engine, id), engine_wall_ms(engine));
+}
+
+/* A tool hears only of partners' posts. */
+static bool is_news(const struct threads *threads, const struct engine *engine, const struct client *client,
+                    const struct remark *row) {
+    if (row->at_ms < engine_wall_ms(engine) - NEWS_KEPT_MS) return false;
+    if (!agency_is_own(engine, row->agency_id)) return true;
+    return row->in_topic && (client->principal.role & (BY_USERS | BY_LOGIN)) &&
+           !inflight_has(&threads->read, written_key(engine, row->id));
+}
+
 enum err threads_find(struct threads *out, struct engine *engine, const struct client *client) {
     const struct records *rows = &remarks_of(engine)->rows;
-    const uint64_t since_ms = engine_wall_ms(engine) - NEWS_KEPT_MS;
     struct remark row;
     *out = (struct threads){0};
-    for (size_t i = 0; i < rows->count; i++) {
+    const enum err err = rows->count > 0 ? news_read_get(engine, &client->principal, &out->read) : OK;
+    for (size_t i = 0; err == OK && i < rows->count; i++) {
         if (!remarks_at(engine, i, &row) || !threads_have(engine, &row)) continue;
         if (!secrecy_shown(engine, &client->principal, &row.least)) continue;
-        const bool fresh = !agency_is_own(engine, row.agency_id) && row.at_ms >= since_ms;
+        const bool fresh = is_news(out, engine, client, &row);
         const struct thread_entry entry = {rows->rows[i].mark ^ get_be64(row.about_author), row.at_ms,
                                            fresh ? news_key("comment", row.agency_id, row.id, 0) : 0, i};
         buf_put_raw(&out->entries, &entry, sizeof entry);
     }
+    if (err != OK) return err;
     if (out->entries.failed || out->entries.size == 0) return buf_result(&out->entries);
     qsort(out->entries.data, out->entries.size / sizeof(struct thread_entry), sizeof(struct thread_entry), entry_compare);
-    return news_read_get(engine, &client->principal, &out->read);
+    return OK;
 }
 
 void threads_free(struct threads *threads) {

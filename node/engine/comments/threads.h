@@ -12,7 +12,7 @@
 struct thread_entry {
     uint64_t thread; /* a mark of its subject */
     uint64_t at_ms;
-    uint64_t news; /* its key; 0: it is this agency's, or too old */
+    uint64_t news; /* its key; 0: it is no news to the client */
     size_t index;  /* of its row */
 };
 /* Newest first, and never empty. */
@@ -29,6 +29,8 @@ struct threads {
 
 /* Does the row's comment belong to a thread, and so make no news of its own? */
 bool threads_have(const struct engine *engine, const struct remark *row);
+/* Notes that the client has written this post, which is news to its colleagues alone. */
+enum err threads_written(struct engine *engine, const struct client *client, struct bytes id) MUST_USE;
 /* Finds the entries that the client may see by their rows. Call threads_free also after an error. */
 enum err threads_find(struct threads *out, struct engine *engine, const struct client *client) MUST_USE;
 void threads_free(struct threads *threads);

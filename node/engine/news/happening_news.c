@@ -134,6 +134,7 @@ static void ends_join(const struct engine *engine, const struct news_lead *lead,
     if (row->stake == STAKE_OBJECTED || !recall_find(engine, row, &own)) return;
     for (size_t i = lead->index > JOIN_ROWS ? lead->index - JOIN_ROWS : 0; i < rows->count && i < lead->index + JOIN_ROWS; i++) {
         if (i == lead->index || !happenings_at(engine, i, &other) || other.kind != HAPPENING_ENDED) continue;
+        if (other.stake == STAKE_OBJECTED) continue; /* that is news of its own */
         if (memcmp(other.case_id, row->case_id, CASE_ID_BYTES) != 0 || !secrecy_equal(&other.least, &row->least)) continue;
         if (!recall_find(engine, &other, &notice) || recall_lead(&notice).key != recall_lead(&own).key) continue;
         news->further += other.further + 1;
@@ -192,7 +193,8 @@ static bool lead_make(const struct news_desk *desk, const struct happening *row,
         return true;
     }
     *out = news_lead_of("ended", row->author, row->id, row->version_ms);
-    return !stake_is_slight(row->stake) || memcmp(sender_id, row->author, AGENCY_ID_BYTES) != 0;
+    const bool closed = notices_find(engine, row->id, &notice) && recall_ground_of(notice.reason) == GROUND_GROUP_OVER;
+    return !stake_is_slight(row->stake) || (!closed && memcmp(sender_id, row->author, AGENCY_ID_BYTES) != 0);
 }
 
 /* A user who is told of an event under its case is not told again without the case. `told` has the keys of those events. */

@@ -3,6 +3,7 @@
 #include "gossip/codec/schema_table.h"
 #include "gossip/statements/share.h"
 #include "node/base/moment.h"
+#include "node/engine/comments/remarks.h"
 #include "node/engine/ingest/concerns.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/recall/withdrawals/tombstones.h"
@@ -170,6 +171,12 @@ static void report_note(const struct noting *noting, const struct stake *stake) 
     row_keep(noting, at, &row);
 }
 
+/* A large group brings reports all day, so of those only the recall is news. */
+static bool is_report_for_us(const struct item *item) {
+    struct marks marks;
+    return bytes_equal_text(item->type, "report") && marks_decode(&marks, item->marks) == OK && marks.group.size == 0;
+}
+
 static void version_note(void *context, const struct stake *stake) {
     const struct noting *noting = context;
     const struct item *item = noting->object->item;
@@ -178,7 +185,7 @@ static void version_note(void *context, const struct stake *stake) {
         report_note(noting, stake);
         return;
     }
-    if (stake->kind == STAKE_SENT && !bytes_equal_text(item->type, "report")) return;
+    if (stake->kind == STAKE_SENT && !is_report_for_us(item)) return;
     if (correction_may_be(item->text) && correction_is(item->text) && !versions_none(engine, item->id)) return; /* see remarks.h */
     struct happening row = row_of(noting, stake), held;
     bool known = !versions_none(engine, item->id) && !is_first_version(item);
@@ -215,12 +222,25 @@ void happenings_arrived(struct engine *engine, struct store_batch *batch, const 
 
 /* --- what ends --- */
 
+static bool was_corrected(const struct engine *engine, const struct withdrawn *object) {
+    const struct remarks *remarks = remarks_of(engine);
+    const uint64_t mark = remarks_mark(engine, object->item->id);
+    struct remark row;
+    if (remarks->rows.count == 0 || !inflight_has(&remarks->watched, mark)) return false;
+    for (size_t i = 0; i < remarks->rows.count; i++)
+        if (remarks->rows.rows[i].mark == mark && remarks_at(engine, i, &row) && row.kind == REMARK_CORRECTION &&
+            row.version_ms > object->item->modified_ms && memcmp(row.agency_id, object->author, AGENCY_ID_BYTES) == 0)
+            return true;
+    return false;
+}
+
 static void end_note(void *context, const struct stake *stake) {
     const struct noting *noting = context;
     const struct withdrawn *object = noting->object;
     const struct records *rows = &happenings_of(noting->engine)->rows;
     /* Objects expire all day. That is news only where somebody has worked with them. */
     if (stake_is_slight(stake->kind) && object->cause != TOMBSTONE_RECALL) return;
+    if (stake_is_slight(stake->kind) && was_corrected(noting->engine, object)) return; /* it counts once, by its correction */
     struct happening row = row_of(noting, stake), held;
     row.block = block_of(object);
     for (size_t at = rows->count; at-- > 0 && at + FOLD_ROWS >= rows->count;) {

@@ -99,7 +99,6 @@ void stakes_each(struct engine *engine, const struct withdrawn *object, stake_vi
     const uint64_t mark = remarks->rows.count > 0 ? remarks_mark(engine, object->item->id) : 0;
     const bool watched = remarks->rows.count > 0 && inflight_has(&remarks->watched, mark);
     struct stake stake = {.kind = STAKE_COMMENTED};
-    struct marks marks;
     filed_each(engine, object, visit, context);
     matched_each(engine, object, visit, context);
     if (watched && comment_has_type(object->item->type)) return; /* a comment comes and goes with its subject */
@@ -109,7 +108,7 @@ void stakes_each(struct engine *engine, const struct withdrawn *object, stake_vi
         visit(context, &stake);
     else if (reports_us(engine, object->item))
         visit(context, &(struct stake){.kind = STAKE_REPORTED});
-    else if (marks_decode(&marks, object->item->marks) == OK && marks.group.size == 0)
+    else
         visit(context, &(struct stake){.kind = STAKE_SENT});
 }
 

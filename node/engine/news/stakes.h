@@ -10,7 +10,7 @@
 
 /* The numbers are stored. */
 enum stake_kind {
-    /* It came outside any group. A recipient cannot tell whether the author named it, or wrote to all partners. */
+    /* It came, by itself or in a group. A recipient cannot tell whether the author named it, or wrote to all partners. */
     STAKE_SENT = 1,
     STAKE_COMMENTED = 2,
     STAKE_FILED = 3,    /* under a case */

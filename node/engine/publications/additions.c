@@ -59,11 +59,18 @@ void additions_register(struct engine *engine, struct bytes subject_id, const st
 
 /* --- the rows --- */
 
+/* Empty: the item is no addition. */
+static struct bytes id_named(const struct item *item, uint8_t room[static ITEM_ID_BYTES_MAX]) {
+    const struct bytes id = addition_part_of(item->text, room);
+    if (id.size > 0 || !correction_may_be(item->text) || !correction_is(item->text)) return id;
+    return bytes_of(memcpy(room, item->id.data, item->id.size), item->id.size);
+}
+
 /* The mark of the id that a partner's item names; 0: it is no addition. What another agency has passed on is none. */
 static uint64_t mark_named(struct engine *engine, const struct page_head *head, const struct item *item) {
     uint8_t room[ITEM_ID_BYTES_MAX];
     if (agency_is_own(engine, head->agency_id) || statement_is(item->type)) return 0;
-    const struct bytes id = addition_part_of(item->text, room);
+    const struct bytes id = id_named(item, room);
     return id.size > 0 ? store_id_mark(engine->store, id) | 1 : 0;
 }
 
@@ -114,10 +121,14 @@ static uint64_t first_version(struct engine *engine, struct bytes id, const uint
 uint64_t addition_home(const struct sight *sight, const struct object_view *view) {
     uint8_t room[2][ITEM_ID_BYTES_MAX], author[AGENCY_ID_BYTES];
     const uint64_t cursor = view->cursor;
-    const struct bytes id = view->via ? bytes_of(NULL, 0) : addition_part_of(view->item.text, room[0]);
+    const struct bytes id = view->via ? bytes_of(NULL, 0) : id_named(&view->item, room[0]);
     struct object_view home;
     memcpy(author, view->author, AGENCY_ID_BYTES);
-    const uint64_t first = id.size > 0 ? first_version(sight->engine, id, author) : 0;
+    /* A correction that an earlier release has stored has no row. */
+    struct store *store = sight->engine->store;
+    bool noted = false;
+    if (id.size == 0 || rows_get(store, ROW_KEY(ROW_ADDITION, store_id_mark(store, id) | 1, cursor), NULL, &noted) != OK) return 0;
+    const uint64_t first = noted ? first_version(sight->engine, id, author) : 0;
     if (first == 0 || first == cursor || object_view_at(sight->engine, &home, first) != OK) return 0;
     /* A home stands in its own run. Otherwise two objects that name each other would be listed nowhere. */
     const struct bytes further = addition_part_of(home.item.text, room[1]);

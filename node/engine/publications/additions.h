@@ -4,7 +4,7 @@
 
    So an *addition* names an object of its publication in `x_comity_part_of`. Its *home* at a recipient is the first version of that
    object which is stored there, and sorting.h lists it in the row of its home. An addition without a home stays where it arrived.
-   PROTOCOL.md 5.11
+   PROTOCOL.md 5.11. A correction counts as an addition that names its own id, so it takes the place of what it corrects.
 
    Meta keys "addition/MARK/CURSOR", without a value: the item at the cursor names the id with this mark. */
 #ifndef NODE_ADDITIONS_H

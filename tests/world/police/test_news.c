@@ -91,8 +91,8 @@ static void recall_is_told_with_its_reason(void **state) {
     world_close(world);
 }
 
-/* In a group, only the agency that has commented is told, and there only the users of that group. */
-static void group_report_needs_a_stake(void **state) {
+/* Every member is told of the recall of a group's report, and there only the users of that group. Its closing is no recall. */
+static void recall_in_a_group_is_news(void **state) {
     (void)state;
     struct world *world = world_open(3, 2);
     group_make(world);
@@ -108,7 +108,31 @@ static void group_report_needs_a_stake(void **state) {
     report_recall(world, report);
     says(news_of(world, B, "bert", "--groups '*'"), "The order was lifted", 1);
     says(news_of(world, B, "olga", "--groups -"), "lifted", 0);
+    says(news_at(world, C), "\"kind\"", 1);
+    says(world_said(world), "The order was lifted", 1);
+    world_must(world, C, "news read --all");
+    report_send(world, "wick.example\n", "--tlp amber --to group:heron");
+    world_must(world, A, "group close heron");
+    world_run(world, SETTLE);
     says(news_at(world, C), "\"kind\"", 0);
+    world_close(world);
+}
+
+/* A recall counts each object once, also one that was corrected, and is one piece of news. */
+static void recall_counts_objects(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 9);
+    const char *values = "one.example\ntwo.example\nthree.example\nfour.example\nfive.example\n";
+    world_must(world, A, "publish %s --tlp amber --to b", world_file(world, "values.txt", values));
+    world_run(world, SETTLE);
+    const struct word publication = word_after(world_must(world, A, "publication list --json"), "\"id\":\"");
+    world_must(world, A, "correct two.example --set description=Checked --reason 'More detail'");
+    world_run(world, SETTLE);
+    says(world_must(world, B, "publication list --received --json"), "\"parts\":", 1);
+    says(world_said(world), "\"parts\":5", 1);
+    report_recall(world, publication);
+    says(news_at(world, B), "\"kind\"", 1);
+    says(world_said(world), "\"further\":4", 1);
     world_close(world);
 }
 
@@ -157,7 +181,8 @@ static void filed_report_ends(void **state) {
     says(news_at(world, B), "\"case\":\"wren\"", 1);
     says(world_said(world), "The order was lifted", 1);
     world_must(world, B, "case close wren");
-    says(news_at(world, B), "lifted", 0);
+    says(news_at(world, B), "wren", 0);
+    says(world_said(world), "lifted", 1);
     world_close(world);
 }
 
@@ -311,7 +336,8 @@ static void constituency_is_reported(void **state) {
 int main(void) {
     const struct CMUnitTest tests[] = {
         world_test(recall_is_told_with_its_reason),
-        world_test(group_report_needs_a_stake),
+        world_test(recall_in_a_group_is_news),
+        world_test(recall_counts_objects),
         world_test(match_ends),
         world_test(filed_report_ends),
         world_test(erasure_brings_nothing_back),
