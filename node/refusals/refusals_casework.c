@@ -79,6 +79,7 @@ const struct refusal_row refusals_of_casework[] = {
     {"listing.hidden", "the case also has records that this user may not see: somebody who may has to list it", NULL},
     {"evidence.too-large", "this evidence is too large for the console: ask the node's operator to export it", NULL},
     {"evidence.changed", "the report or one of its parts has changed during the export: try again", NULL},
+    {"record.value", "\"{value}\": {why}", NULL},
     {"record.personal", "this is personal data, and is not marked so; nothing was changed", NULL},
     {"records.too-many", "these records are too many or too large to be shared at once", NULL},
     {"record.several", "a correction is one record, and this text gives several", NULL},

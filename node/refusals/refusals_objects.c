@@ -2,6 +2,8 @@
 
 const struct refusal_row refusals_of_objects[] = {
     {"held.unknown", "there is no entry {entry}", "; `comity held` lists them"},
+    {"held.sources",
+     "refusing the entry {entry} also covers values that others have confirmed, so only the command line does or undoes it", NULL},
     {"held.hidden", "the entry also holds objects that this user may not see: somebody who may has to decide", NULL},
     {"held.counting", "the entry's objects are still being counted: try again", NULL},
     {"held.decided", "entry {entry} is already in that state", NULL},

@@ -84,6 +84,7 @@ static const struct {
      "a world has no web process"},
     {" hooks.failed hooks.set-aside matter.withheld ", "a world has no hook process"},
     {" trust.invited restored.outdated ", "invitations and a restored node's introduction need the real network process"},
+    {" backup.first policy.changed ", "they are warnings, and never matters"},
     {" disk.full disk.low ", "a world cannot fill its file system"},
     {" delivery.waits.least held.errors.least held.jump.least log.forked.some ",
      "other words for a user who may not see all; the matter and its command are tried under the id without the last word"},

@@ -56,6 +56,7 @@ memory_handler backups_learned;
 
 /* --- backups_tell.c --- */
 void backups_matters(struct engine *engine, const struct matter_visitor *visitor);
+void backups_warnings(struct engine *engine, const struct matter_visitor *visitor); /* node/engine/health/warnings.h */
 void backups_metrics(struct engine *engine, struct metrics *out);
 /* Sets the cause and the command of the matter for the last job, which has failed. */
 void backups_failure(const struct engine *engine, struct matter *matter);

@@ -77,7 +77,7 @@ static void tell(const struct matter_visitor *visitor, struct matter *matter, co
 static void lacking_tell(struct engine *engine, const struct matter_visitor *visitor) {
     struct matter matter = {0};
     char moment[MOMENT_TEXT_BYTES];
-    if (engine->settings.backup_other_means || visitor->now_ms < backups_of(engine)->born_ms + WEEK_MS) return;
+    if (engine->settings.backup_other_means) return;
     const uint64_t last_ms = backed_up_ms(engine);
     if (visitor->now_ms < last_ms + WEEK_MS) return;
     moment_text(moment, last_ms);
@@ -91,7 +91,7 @@ static void lacking_tell(struct engine *engine, const struct matter_visitor *vis
             "the last backup of this node is of %.10s. Run `comity config set backup.folder PATH` and restart the node, and it "
             "backs itself up; or set backup.other_means",
             moment);
-    matter_command(&matter, "comity help backup");
+    matter_command(&matter, "comity config set backup.folder PATH");
     tell(visitor, &matter, "no-backup");
 }
 
@@ -120,7 +120,7 @@ void backups_matters(struct engine *engine, const struct matter_visitor *visitor
     const struct backups *backups = backups_of(engine);
     struct matter matter = {.since_ms = backups->failing_ms};
     if (!engine->settings.backup_folder[0]) {
-        lacking_tell(engine, visitor);
+        if (visitor->now_ms >= backups->born_ms + WEEK_MS) lacking_tell(engine, visitor);
         return;
     }
     if (backups->last.problem != BACKUP_FINE) {
@@ -132,10 +132,21 @@ void backups_matters(struct engine *engine, const struct matter_visitor *visitor
     matter = (struct matter){.once = true};
     matter_cause(&matter, "backup.same-disk",
                  "the backup folder %.120s is on the node's own disk, and would be lost with it. Name a folder on another disk or "
-                 "machine, or archive this one there",
+                 "machine and restart the node, or archive this one there",
                  engine->settings.backup_folder);
-    matter_command(&matter, "comity matter acknowledge problem-backup-disk");
+    matter_command(&matter, "comity config set backup.folder PATH");
     tell(visitor, &matter, "backup-disk");
+}
+
+void backups_warnings(struct engine *engine, const struct matter_visitor *visitor) {
+    struct matter matter = {0};
+    if (!engine->settings.backup_folder[0]) {
+        lacking_tell(engine, visitor);
+    } else if (backed_up_ms(engine) == 0 && backups_of(engine)->last.problem == BACKUP_FINE) {
+        matter_cause(&matter, "backup.first", "the first backup of this node is not finished yet");
+        matter_command(&matter, "comity backup --now");
+        tell(visitor, &matter, "no-backup");
+    }
 }
 
 void backups_metrics(struct engine *engine, struct metrics *out) {

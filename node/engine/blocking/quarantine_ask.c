@@ -269,6 +269,10 @@ enum err quarantine_ask(struct engine *engine, struct client *client, const stru
     enum err err = entry_named(engine, client, ask->number, &named, &seen);
     if (err != OK) return err;
     if (seen.hidden) return server_refuse_as(client, ERR_DENIED, "held.hidden");
+    /* Such a refusal also takes the author's earlier and confirmed objects, which the console does not list with the entry. */
+    if (named->reason == QUARANTINE_SOURCES && client->principal.role != BY_LOGIN &&
+        (decision == QUARANTINE_REFUSE || named->state == QUARANTINE_REFUSED))
+        return server_refuse_as(client, ERR_DENIED, "held.sources", WITH(entry, ask->number));
     if (!seen.counted) return server_refuse_as(client, ERR_BUSY, "held.counting");
     err = quarantine_decide(engine, client, named->number, decision, &entry);
     if (err == ERR_EXISTS) return server_refuse_as(client, err, "held.decided", WITH(entry, ask->number));

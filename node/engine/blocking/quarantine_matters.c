@@ -17,7 +17,11 @@
 static void census_add(struct engine *engine, struct quarantine_entry *entry, const struct object_view *view) {
     struct quarantine_census *census = &entry->census;
     const struct quarantine_object object = {&view->head, view->author, view->cursor, &view->item};
-    if (!quarantine_entry_holds(engine, entry, &object)) return;
+    const bool held = quarantine_entry_holds(engine, entry, &object);
+    /* An object that has a second source may lose it by a recall, and a release then covers it too. */
+    const bool covered = entry->reason == QUARANTINE_SOURCES && view->item.observable_count > 0 &&
+                         memcmp(view->author, entry->agency_id, AGENCY_ID_BYTES) == 0;
+    if (!held && !covered) return;
     const struct secrecy source = object_secrecy(engine, view);
     size_t at = 0;
     while (at < census->count && !secrecy_equal(&census->parts[at].source, &source)) at++;
@@ -26,7 +30,7 @@ static void census_add(struct engine *engine, struct quarantine_entry *entry, co
     } else if (at == census->count) {
         census->parts[census->count++] = (struct quarantine_part){source, 0};
     }
-    census->parts[at].objects++;
+    census->parts[at].objects += held;
 }
 
 /* Counts from census.at on. The count stops in front of damage, and so stays "at least". */
@@ -62,8 +66,6 @@ struct quarantine_seen quarantine_seen_by(struct engine *engine, struct quaranti
                                           size_t *budget) {
     const struct quarantine_census *census = &entry->census;
     if (principal->role == BY_LOGIN) return (struct quarantine_seen){entry->objects, false, true};
-    /* What lacks a second source changes with each recall, so no count could tell that a user sees all of it. */
-    if (entry->reason == QUARANTINE_SOURCES) return (struct quarantine_seen){.counted = true};
     census_go_on(engine, entry, budget);
     struct quarantine_seen seen = {.counted = census->at > entry->last};
     for (size_t i = 0; i < census->count; i++) {

@@ -208,6 +208,7 @@ static void survey_end(struct engine *engine, uint64_t now_ms) {
     for (size_t i = 0; i < quarantine_of(engine)->count; i++) {
         struct quarantine_source *source;
         struct quarantine_entry *entry = entry_of(engine, quarantine_of(engine)->sources[i]->agency_id, &source);
+        if (entry) entry->census.from = 0; /* other objects may wait now */
         if (entry && source->waiting == 0) quarantine_drop(source, batch, entry);
         if (entry && source->waiting > 0 && entry->objects != source->waiting) {
             entry->objects = source->waiting;

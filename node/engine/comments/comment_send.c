@@ -14,6 +14,7 @@
 #include "node/engine/runtime/acting.h"
 #include "node/engine/runtime/commonplace.h"
 #include "node/engine/runtime/request_answers.h"
+#include "node/formats/text/identifier.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -98,7 +99,8 @@ static enum err publication_open(struct engine *engine, struct client *client, s
 static enum err value_take(struct engine *engine, struct client *client, struct bytes value, struct sending *sending) {
     struct said *said = sending->said;
     const char *why = said_value_read(said, value);
-    if (why) return server_refuse_as(client, ERR_FORMAT, "proposal.invalid", WITH(why, why));
+    if (why && identifier_mistyped(value)) return server_refuse_as(client, ERR_FORMAT, "proposal.mistyped", WITH(why, why));
+    if (why) return server_refuse_as(client, ERR_FORMAT, "proposal.invalid");
     if (said->subject.request[0]) return server_refuse_as(client, ERR_DENIED, "proposal.on-request");
     if (sending->comment.disputes && !comment_subject_has_one_value(&said->subject))
         return server_refuse_as(client, ERR_DENIED, "proposal.no-single-value");

@@ -2,6 +2,7 @@
 #include "node/control/requests_comments.h"
 #include "node/engine/comments/draft.h"
 #include "node/engine/comments/said.h"
+#include "node/engine/comments/threads.h"
 #include "node/engine/exchange/reply.h"
 #include "node/engine/groups/group_change.h"
 #include "node/engine/ownlog/recipients.h"
@@ -119,6 +120,7 @@ static enum err post_send(struct engine *engine, struct client *client, uint64_t
         err = draft_make(engine, client, INTAKE_STIX, bytes_of_buf(&posting->text), &posting->terms, &posting->encoded,
                          &posting->item);
     if (err == OK) err = draft_add(engine, client, &posting->publication, bytes_of_buf(&posting->encoded), 0);
+    if (err == OK) err = threads_written(engine, client, bytes_of_text(posting->id));
     if (err == OK && client->principal.role != BY_API)
         posting->held = held_post_keep(engine, &posting->publication, &posting->item, &posting->comment);
     if (err == OK) err = draft_commit(engine, client, &posting->publication);
@@ -138,7 +140,14 @@ static void posting_free(struct engine *engine, struct posting *posting) {
 static bool is_title(struct bytes title) {
     for (size_t i = 0; i < title.size; i++)
         if (title.data[i] < ' ') return false;
-    return !comment_is_blank(title) && title.size <= TITLE_BYTES_MAX;
+    return !comment_is_blank(title);
+}
+
+/* The characters that do not fit. The limit is in bytes, and a character has up to four. */
+static size_t title_excess(struct bytes title) {
+    size_t count = 0;
+    for (size_t i = TITLE_BYTES_MAX; i < title.size; i++) count += i == TITLE_BYTES_MAX || (title.data[i] & 0xc0) != 0x80;
+    return count;
 }
 
 /* What the writer has not said is as the members' agreements demand. */
@@ -162,7 +171,9 @@ enum err topic_ask_start(struct engine *engine, struct client *client, const str
     enum err err = group_to_act_on(engine, client, ask->group, group_has_us, &known);
     if (err != OK) return err;
     if (group_hidden(known)) return server_refuse_as(client, ERR_DENIED, "topic.hidden-group");
-    if (!is_title(ask->title)) return server_refuse_as(client, ERR_RANGE, "topic.title", WITH(most, TITLE_BYTES_MAX));
+    if (!is_title(ask->title)) return server_refuse_as(client, ERR_RANGE, "topic.title");
+    if (title_excess(ask->title) > 0)
+        return server_refuse_as(client, ERR_RANGE, "topic.title-long", WITH(count, title_excess(ask->title)));
     struct posting *posting = calloc(1, sizeof *posting);
     if (!posting) return ERR_MEMORY;
     posting->known = known;

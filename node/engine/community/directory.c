@@ -96,7 +96,7 @@ enum err directory_ask(struct engine *engine, struct client *client, const struc
     char fingerprint[AGENCY_FINGERPRINT_CHARS + 1];
     enum err err = group_named(engine, client, ((const struct ask_named *)frame->record)->name, &known);
     if (err != OK) return err;
-    if (group_hidden(known)) return reply(client, frame, KEY("community", (bool)false));
+    if (!known->group) return reply(client, frame, KEY("community", (bool)false)); /* only a hidden group's admins have a roster */
     const struct roster *roster = &known->group->roster;
     const bool follows = follows_group(engine, known->id, &terms);
     bool community = follows;
@@ -108,8 +108,9 @@ enum err directory_ask(struct engine *engine, struct client *client, const struc
     qsort(entries, roster->member_count, sizeof *entries, entries_order);
     for (size_t i = 0; i < roster->member_count; i++) row_put(engine, &rows, known, &entries[i]);
     agency_fingerprint(fingerprint, known->id);
-    err = reply(client, frame, KEY("community", community), KEY("directory", &rows), KEY("fingerprint", fingerprint),
-                KEY("followed_up_to", follows ? tlp_name(terms.label_max) : ""), KEY("listed", group_belongs(engine, known)));
+    err = reply(client, frame, KEY("community", (bool)(community && !group_hidden(known))), KEY("directory", &rows),
+                KEY("fingerprint", fingerprint), KEY("followed_up_to", follows ? tlp_name(terms.label_max) : ""),
+                KEY("listed", group_belongs(engine, known)));
     buf_free(&rows.values);
     return err;
 }

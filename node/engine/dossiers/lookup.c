@@ -8,6 +8,7 @@
 #include "node/engine/query/value_score.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/export/export_value.h"
 #include "node/formats/stix/value_kind.h"
 #include "node/formats/values/observable.h"
 #include "node/formats/values/within.h"
@@ -101,7 +102,10 @@ static void value_send(struct lookup *lookup, uint64_t tag, struct bytes text) {
     verdict_of_covers(verdicts, values[0], &verdict, &cover);
     const bool judged = found || cover.value.kind != 0;
     if (found && lookup->full) timeline_scores(&lookup->timeline, reading, values[meant], &lookup->scores);
-    const struct lists_verdict listed = count > 0 ? neverblock_judge(engine, values[meant]) : (struct lists_verdict){0};
+    struct lists_verdict listed = count > 0 ? neverblock_judge(engine, values[meant]) : (struct lists_verdict){0};
+    /* No export blocks it, and it would tell partners of this agency's own network. */
+    if (count > 0 && !judged && listed.word != LISTS_STOPPED && export_value_judge(values[meant]) == EXPORT_LOCAL)
+        listed = (struct lists_verdict){LISTS_STOPPED, "private-addresses"};
     if (found && lookup->full && values[meant].kind != OBSERVABLE_TEXT) observable_text(&lookup->normal, values[meant]);
     /* The scanner reads logs, where nothing is defanged. */
     buf_clear(&lookup->document);

@@ -36,6 +36,7 @@ typedef void expiry_kind(const struct expiry_look *look);
 /* expiry_terms.c */
 expiry_kind expiry_node_certificates, expiry_web_certificate, expiry_tokens, expiry_clients, expiry_agreements, expiry_never_block,
     expiry_tools;
+expiry_kind expiry_tokens_all; /* also those that were made for days, or have ended long ago (warnings.h) */
 /* expiry_limits.c */
 expiry_kind expiry_nodes, expiry_chain, expiry_group_places, expiry_agreement_places, expiry_members, expiry_access;
 

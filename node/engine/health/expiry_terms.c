@@ -101,23 +101,33 @@ static void grant_id(struct matter *matter, const char *what, const uint8_t secr
     matter->source = secrecy_unknown(); /* a name may tell of any group */
 }
 
+static void token_tell(const struct expiry_look *look, struct matter *matter, const struct token *token) {
+    char end[END_BYTES];
+    const bool ended = end_text(end, look, token->expires_ms);
+    grant_id(matter, "token", token->hash);
+    matter_cause(matter, ended ? "token.ended" : "token.ends",
+                 "the token %.*s %s, and its tool is refused from then on: extend it, or remove it", (int)token->name.size,
+                 (const char *)token->name.data, end);
+    matter_command(matter, "comity token change %.*s --until 365d", (int)token->name.size, (const char *)token->name.data);
+    expiry_tell(look, matter);
+}
+
+void expiry_tokens_all(const struct expiry_look *look) {
+    const struct tokens *tokens = principals_token_list(look->engine);
+    struct matter matter;
+    for (size_t i = 0; tokens && i < tokens->count; i++)
+        if (expiry_near(look, 0, tokens->items[i].expires_ms, &matter)) token_tell(look, &matter, &tokens->items[i]);
+}
+
 void expiry_tokens(const struct expiry_look *look) {
     const struct tokens *tokens = principals_token_list(look->engine);
     struct matter matter;
-    char end[END_BYTES];
     for (size_t i = 0; tokens && i < tokens->count; i++) {
         const struct token *token = &tokens->items[i];
         struct buf line = {0};
         if (!expiry_near(look, 0, token->expires_ms, &matter)) continue;
         token_write(&line, token);
-        if (!grant_near(look, token_file_of(token), &line, token->expires_ms, &matter)) continue;
-        const bool ended = end_text(end, look, token->expires_ms);
-        grant_id(&matter, "token", token->hash);
-        matter_cause(&matter, ended ? "token.ended" : "token.ends",
-                     "the token %.*s %s, and its tool is refused from then on: extend it, or remove it", (int)token->name.size,
-                     (const char *)token->name.data, end);
-        matter_command(&matter, "comity token change %.*s --until 365d", (int)token->name.size, (const char *)token->name.data);
-        expiry_tell(look, &matter);
+        if (grant_near(look, token_file_of(token), &line, token->expires_ms, &matter)) token_tell(look, &matter, token);
     }
 }
 

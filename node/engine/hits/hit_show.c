@@ -7,6 +7,7 @@
 #include "node/engine/runtime/id_choice.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/formats/stix/title.h"
 #include "node/engine/exchange/reply.h"
 
 #include <stdlib.h>
@@ -48,6 +49,17 @@ static struct hit_result result_of(const struct showing *showing, const struct h
     return result;
 }
 
+/* A file is compared by its hash, which tells people nothing. False: the value is no file's. */
+static bool file_title(const struct showing *showing, const struct hit_point *point, struct title *out) {
+    struct own_record own;
+    struct case_row row;
+    if (point->record.size == 0 || !case_row_find(showing->engine, showing->file.id, CASE_ROW_RECORD, point->record.data, &row))
+        return false;
+    if (!own_record_of(showing->engine, &row, &own) || !bytes_equal_text(own.item.type, "file")) return false;
+    (void)title_of(out, &own.item);
+    return true;
+}
+
 /* `hit_at` has the places in `partners` of those that know the value, also if `hits` has no room for them. */
 static void value_put(struct showing *showing, const struct hit_asked *asked, const struct hit_point *point) {
     struct document_rows places = {0};
@@ -56,8 +68,10 @@ static void value_put(struct showing *showing, const struct hit_asked *asked, co
         pack_write_uint(&places.values, k);
         places.count++;
     }
-    document_row(&showing->values, KEY("hit_at", &places), KEY("kind", comparison_kind_name(asked->kind)),
-                 KEY("value", point->text));
+    struct title title = {0};
+    const bool file = file_title(showing, point, &title);
+    document_row(&showing->values, KEY_IF(file, KEY("file", title.text)), KEY("hit_at", &places),
+                 KEY("kind", comparison_kind_name(asked->kind)), KEY("value", point->text));
     showing->values.values.failed |= places.values.failed;
     buf_free(&places.values);
 }

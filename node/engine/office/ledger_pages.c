@@ -8,6 +8,7 @@
 #include "node/engine/ledger/ledger_details.h"
 #include "node/engine/ledger/ledger_export.h"
 #include "node/engine/ledger/subject_rules.h"
+#include "node/engine/office/ledger_object.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
@@ -24,6 +25,7 @@
 #define BATCH_ROWS  256 /* rows that are read from the store at a time */
 #define BATCHES_MAX 32  /* most batches of ledger rows that one request reads */
 #define ROWS_MAX    100
+#define TERMS_CHEAP 16           /* with more terms to look for, one request reads fewer batches */
 #define PART_BYTES  (512 * 1024) /* a part of an export ends with the row that passes this size */
 
 /* --- the names of cases --- */
@@ -57,8 +59,9 @@ struct reading {
     uint64_t from;
     const struct principal *asker;
     struct subject_meanings meanings; /* of the value by which the rows are filtered */
-    struct buf shortened;             /* the details of a disclosure, without its cases */
-    struct buf rows[BATCH_ROWS];      /* the batch's rows in order; those that do not match the filter are empty */
+    struct ledger_objects of_value, of_id;
+    struct buf shortened;        /* the details of a disclosure, without its cases */
+    struct buf rows[BATCH_ROWS]; /* the batch's rows in order; those that do not match the filter are empty */
 };
 
 static const char *agency_named(void *context, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
@@ -82,11 +85,16 @@ struct thing {
     struct title title;
 };
 
-/* Reads the first item of the row's block, or the first object that an act names by its id. */
-static bool thing_find(struct engine *engine, struct object_view *out, const struct disclosure_row *row, struct bytes details) {
+/* Reads the object of the row's block that was asked for, or else its first item, or the first object that an act names. */
+static bool thing_find(const struct reading *reading, struct object_view *out, const struct disclosure_row *row,
+                       struct bytes details) {
+    struct engine *engine = reading->engine;
+    const uint64_t sought =
+        ledger_objects_carried(reading->ask->object.size > 0 ? &reading->of_id : &reading->of_value, engine, row, details);
     uint8_t node_id[NODE_ID_BYTES];
     uint64_t seq, first;
     uint32_t count;
+    if (sought != 0) return object_view_at(engine, out, sought) == OK;
     if (subject_row_block(row, details, node_id, &seq))
         return store_block(engine->store, node_id, seq, &first, &count) && object_view_at(engine, out, first) == OK;
     for (struct bytes about = ledger_details_str(details, "about"); about.size > 0;) {
@@ -99,13 +107,26 @@ static bool thing_find(struct engine *engine, struct object_view *out, const str
 /* A message between nodes is named by its type alone: reading a request may need a reason. */
 static void thing_read(const struct reading *reading, struct thing *out, const struct disclosure_row *row, struct bytes details) {
     struct object_view view;
-    if (details.size == 0 || !thing_find(reading->engine, &view, row, details)) return;
+    if (details.size == 0 || !thing_find(reading, &view, row, details)) return;
     const struct secrecy secrecy = object_secrecy(reading->engine, &view);
     if (!secrecy_shown(reading->engine, reading->asker, &secrecy)) return;
     memcpy(out->type, view.item.type.data, view.item.type.size);
     if (statement_is(view.item.type)) return;
     memcpy(out->id, view.item.id.data, view.item.id.size);
     (void)title_of(&out->title, &view.item);
+}
+
+static bool concerns_objects(struct engine *engine, const struct ledger_objects *objects, const struct disclosure_row *row,
+                             struct bytes details, const uint8_t salt[static DISCLOSURE_SALT_BYTES]) {
+    return ledger_objects_named(objects, details, salt) || ledger_objects_carried(objects, engine, row, details) != 0;
+}
+
+/* Does the row pass the filters by value and by object? */
+static bool is_sought(const struct reading *reading, const struct disclosure_row *row, struct bytes details,
+                      const uint8_t salt[static DISCLOSURE_SALT_BYTES]) {
+    if (reading->ask->object.size > 0 && !concerns_objects(reading->engine, &reading->of_id, row, details, salt)) return false;
+    return reading->ask->value.size == 0 || subject_in_row(&reading->meanings, details, salt) == SUBJECT_EXACT ||
+           concerns_objects(reading->engine, &reading->of_value, row, details, salt);
 }
 
 static bool row_take(void *context, uint64_t number, const struct disclosure_record *record) {
@@ -119,8 +140,7 @@ static bool row_take(void *context, uint64_t number, const struct disclosure_rec
     if (ask->kind.size > 0 && !bytes_equal_text(ask->kind, disclosure_kind_name(row.kind))) return true;
     struct bytes details = record->details_state == DISCLOSURE_GOOD ? bytes_of_buf(&record->details) : bytes_of(NULL, 0);
     const bool hidden = case_hidden(reading->engine, reading->asker, number, record);
-    if (ask->value.size > 0 &&
-        (hidden || details.size == 0 || subject_in_row(&reading->meanings, details, record->salt) != SUBJECT_EXACT))
+    if (ask->value.size + ask->object.size > 0 && (hidden || details.size == 0 || !is_sought(reading, &row, details, record->salt)))
         return true;
     if (hidden) {
         buf_clear(&reading->shortened);
@@ -136,8 +156,8 @@ static bool row_take(void *context, uint64_t number, const struct disclosure_rec
     struct buf text = {0};
     if (details.size > 0) ledger_details_line(&text, details, agency_named, reading->engine);
     if (details.size > 0) fields.count = ledger_details_fields(&fields.values, details, agency_named, reading->engine);
-    document_map(out, KEY("by", by), KEY("fields", &fields), KEY("kind", disclosure_kind_name(row.kind)), KEY("number", number),
-                 KEY("object", thing.id),
+    document_map(out, KEY("by", by), KEY("fields", &fields), KEY_IF(hidden, KEY("hidden", hidden)),
+                 KEY("kind", disclosure_kind_name(row.kind)), KEY("number", number), KEY("object", thing.id),
                  KEY("text", pack_utf8_valid(bytes_of_buf(&text)) ? bytes_of_buf(&text) : bytes_of(NULL, 0)),
                  KEY("time_ms", row.time_ms), KEY("title", thing.title.text), KEY("type", thing.type));
     buf_free(&fields.values);
@@ -172,6 +192,19 @@ static enum err value_take(struct reading *reading, struct client *client) {
     return OK;
 }
 
+static enum err objects_take(struct reading *reading, struct client *client) {
+    const struct bytes id = reading->ask->object;
+    enum err err = id.size > 0 && id.size <= ITEM_ID_BYTES_MAX
+                       ? ledger_objects_add(&reading->of_id, reading->engine, reading->asker, (struct observable){.value = id})
+                       : OK;
+    for (size_t i = 0; err == OK && i < reading->meanings.count; i++)
+        err = ledger_objects_add(&reading->of_value, reading->engine, reading->asker, reading->meanings.list[i]);
+    if (err == ERR_LIMIT) return server_refuse_as(client, err, "ledger.too-many-objects");
+    return err == OK && id.size > 0 && reading->of_id.cursors.size == 0
+               ? server_refuse_as(client, ERR_NOT_FOUND, "ledger.unknown-object")
+               : err;
+}
+
 enum err ledger_pages_ask_rows(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_rows *ask = frame->record;
     struct reading *reading = calloc(1, sizeof *reading);
@@ -184,9 +217,11 @@ enum err ledger_pages_ask_rows(struct engine *engine, struct client *client, con
     reading->ask = ask;
     reading->asker = &client->principal;
     if (!engine_agency_of_name(engine, ask->partner, reading->partner)) memset(reading->partner, 0, sizeof reading->partner);
-    const enum err refusal = value_take(reading, client);
+    enum err refusal = value_take(reading, client);
+    if (refusal == OK) refusal = objects_take(reading, client);
+    const size_t terms = ledger_objects_terms(&reading->of_id) + ledger_objects_terms(&reading->of_value);
     enum err err = refusal;
-    for (int i = 0; err == OK && i < BATCHES_MAX && before > 1 && rows.count < ROWS_MAX; i++)
+    for (size_t i = 0; err == OK && i * (1 + terms / TERMS_CHEAP) < BATCHES_MAX && before > 1 && rows.count < ROWS_MAX; i++)
         err = batch_read(reading, &before, &rows);
     if (ask->value.size == 0) ledger_access(engine, client, "ledger");
     ledger_client_of(client)->look.shown += rows.count;
@@ -194,6 +229,8 @@ enum err ledger_pages_ask_rows(struct engine *engine, struct client *client, con
     buf_free(&rows.values);
     buf_free(&reading->shortened);
     arena_free(&reading->meanings.arena);
+    ledger_objects_free(&reading->of_value);
+    ledger_objects_free(&reading->of_id);
     free(reading);
     return err == refusal ? err : server_refuse(client, err, "the ledger cannot be read: %s", err_text(err));
 }

@@ -2,6 +2,7 @@
 #include "node/base/dir.h"
 #include "node/base/version.h"
 #include "node/engine/exchange/reply.h"
+#include "node/engine/health/warnings.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/policy/accounts.h"
 #include "node/engine/policy/principals.h"
@@ -31,14 +32,19 @@ enum err office_ask_node(struct engine *engine, struct client *client, const str
     const bool disk = disk_read(engine, &disk_bytes, &disk_percent);
     char fingerprint[AGENCY_FINGERPRINT_CHARS + 1];
     agency_fingerprint(fingerprint, engine->agency_id);
-    return reply(client, frame, KEY_TIME("certificate_ends", self ? agency_node_term(self, now_ms).not_after_ms : 0),
-                 KEY_IF(disk, KEY("disk_bytes", disk_bytes)), KEY_IF(disk, KEY("disk_percent", disk_percent)),
-                 KEY("fingerprint", fingerprint), KEY("hooks", hook_desk_of(engine)->count),
-                 KEY("hooks_failing", hook_desk_of(engine)->failing),
-                 KEY("matters_shown", secrecy_shown(engine, &client->principal, &internal)), KEY_HEX("node", engine->node_id, 4),
-                 KEY("partners", gossip_agency_count(engine->gossip) - 1),
-                 KEY("shows_cases", engine->policy.exits[POLICY_CONSOLE].own_records), KEY_TIME("started", now_ms - running_ms),
-                 KEY("tokens", tokens ? tokens->count : 0), KEY("users", users ? users->count : 0), KEY("version", COMITY_VERSION));
+    struct document_rows warnings = {0};
+    warnings_put(engine, &client->principal, &warnings);
+    const enum err err = reply(client, frame, KEY_TIME("certificate_ends", self ? agency_node_term(self, now_ms).not_after_ms : 0),
+                               KEY_IF(disk, KEY("disk_bytes", disk_bytes)), KEY_IF(disk, KEY("disk_percent", disk_percent)),
+                               KEY("fingerprint", fingerprint), KEY("hooks", hook_desk_of(engine)->count),
+                               KEY("hooks_failing", hook_desk_of(engine)->failing),
+                               KEY("matters_shown", secrecy_shown(engine, &client->principal, &internal)),
+                               KEY_HEX("node", engine->node_id, 4), KEY("partners", gossip_agency_count(engine->gossip) - 1),
+                               KEY("shows_cases", engine->policy.exits[POLICY_CONSOLE].own_records),
+                               KEY_TIME("started", now_ms - running_ms), KEY("tokens", tokens ? tokens->count : 0),
+                               KEY("users", users ? users->count : 0), KEY("version", COMITY_VERSION), KEY("warnings", &warnings));
+    buf_free(&warnings.values);
+    return err;
 }
 
 enum err office_ask_policy(struct engine *engine, struct client *client, const struct frame *frame) {

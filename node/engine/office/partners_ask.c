@@ -71,6 +71,16 @@ static void carriers_add(const struct engine *engine, struct document_rows *name
     }
 }
 
+/* In a large mesh most partners have no link, and that is no trouble while others carry their logs. */
+static const char *state_of(const struct engine *engine, const struct agency *agency, const struct health *health, bool carried) {
+    if (partner_suspended(engine, agency->id)) return "suspended";
+    if (health->state == HEALTH_LINKED) return "linked";
+    if (!health->direct) return "indirect";
+    if (health->state == HEALTH_REFUSES) return "refuses";
+    if (health->state != HEALTH_WELL) return "cut";
+    return carried && health->heard_ms != 0 ? "well" : health->admits ? "cut" : "linking";
+}
+
 static void partner_send(struct engine *engine, struct client *client, uint64_t tag, const struct agency *agency) {
     const struct principal *asker = &client->principal;
     const struct secrecy internal = secrecy_of_agency();
@@ -90,6 +100,7 @@ static void partner_send(struct engine *engine, struct client *client, uint64_t 
                  KEY("fingerprint", fingerprint), KEY("groups", &groups), KEY("direct", health.direct),
                  KEY_TIME("heard", health.heard_ms), KEY("health", health_name(health.state)),
                  KEY("standing", partner_standing_name(partner_standing(engine, agency->id))),
+                 KEY("state", state_of(engine, agency, &health, carriers.count > 0)),
                  KEY("suspended", partner_suspended(engine, agency->id)), KEY("taken_back", record ? record->taken_back : 0),
                  KEY("title", agency->name), KEY("trust", record ? record->trust : 100), SOURCE_WORTH_KEYS(record));
     client->closing |= document.failed;

@@ -29,6 +29,7 @@ uint64_t fetcher_wait_ms(const struct engine *engine, const struct fetched_list 
 
 /* fetcher_ask.c */
 void fetcher_matters(struct engine *engine, const struct matter_visitor *visitor);
+void fetcher_warnings(struct engine *engine, const struct matter_visitor *visitor); /* node/engine/health/warnings.h */
 void fetcher_metrics(struct engine *engine, struct metrics *out);
 /* Appends the key "fetched", and the rows of all lists. */
 void fetcher_status(struct engine *engine, struct buf *document);

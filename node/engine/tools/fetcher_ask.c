@@ -68,23 +68,24 @@ static void row_put(const struct engine *engine, struct document_rows *rows, boo
     struct document_rows remarks[3] = {0};
     const char *state = is_running(engine) ? "fetching" : list.failures > 0 ? "failing" : list.checked_ms ? "current" : "new";
     char to[FETCHER_TEXT_BYTES];
-    struct origin_url origin;
+    struct origin_url origin = {0};
     origin_url_read(&origin, list.wish.url);
+    const bool cut = !whole && strlen(list.wish.url) > origin.path_at + 1;
     fetched_list_to(engine, &list, false, to);
     const char *error = list.error[0] && list.error_quotes && !quotes ? "its content was not accepted" : list.error;
     if (whole) omitted_put(engine, &remarks[FETCHER_NOTE]);
     if (whole) remarks_put(remarks, &list.downloading);
     if (whole) remarks_put(remarks, &list.reading);
     const struct bytes hosts = bytes_of(list.wish.hosts, strlen(list.wish.hosts) - (list.wish.hosts[0] != 0));
-    document_row(rows, KEY("age_s", age_s(engine)), KEY_TIME("changed", list.changed_ms), KEY_TIME("checked", list.checked_ms),
-                 KEY("ended", list.ended), KEY("error", error), KEY("every_s", list.wish.every_ms / 1000),
-                 KEY("failures", list.failures), KEY("format", kinds[list.wish.kind]), KEY("label", tlp_name(list.wish.tlp)),
-                 KEY("left_out", &remarks[FETCHER_LEFT_OUT]), KEY("name", list.name),
-                 KEY("next_s", fetcher_wait_ms(engine, &list) / 1000), KEY("notes", &remarks[FETCHER_NOTE]),
-                 KEY("objects", list.objects), KEY("redirect_to", hosts), KEY("refusal", quotes ? list.refusal : ""),
-                 KEY("refusals", &remarks[FETCHER_REFUSAL]), KEY("refused", list.refused), KEY("runs", list.runs),
-                 KEY("stale", (bool)(unchanged_s(engine) > STALE_S)), KEY("state", state), KEY("to", to),
-                 KEY("unchanged_s", unchanged_s(engine)), KEY("url", whole ? list.wish.url : origin.text));
+    document_row(
+        rows, KEY("age_s", age_s(engine)), KEY_TIME("changed", list.changed_ms), KEY_TIME("checked", list.checked_ms),
+        KEY("ended", list.ended), KEY("error", error), KEY("every_s", list.wish.every_ms / 1000), KEY("failures", list.failures),
+        KEY("format", kinds[list.wish.kind]), KEY("label", tlp_name(list.wish.tlp)), KEY("left_out", &remarks[FETCHER_LEFT_OUT]),
+        KEY("name", list.name), KEY("next_s", fetcher_wait_ms(engine, &list) / 1000), KEY("notes", &remarks[FETCHER_NOTE]),
+        KEY("objects", list.objects), KEY("redirect_to", hosts), KEY("refusal", quotes ? list.refusal : ""),
+        KEY("refusals", &remarks[FETCHER_REFUSAL]), KEY("refused", list.refused), KEY("runs", list.runs),
+        KEY("stale", (bool)(unchanged_s(engine) > STALE_S)), KEY("state", state), KEY("to", to),
+        KEY("unchanged_s", unchanged_s(engine)), KEY("url", whole ? list.wish.url : origin.text), KEY_IF(cut, KEY("url_cut", cut)));
     for (size_t i = 0; i < sizeof remarks / sizeof *remarks; i++) buf_free(&remarks[i].values);
 }
 
@@ -171,18 +172,28 @@ static void kept_tell(uint64_t number, const struct matter_visitor *visitor) {
     visitor->visit(visitor->context, &matter);
 }
 
+static void failing_tell(uint64_t number, const struct matter_visitor *visitor) {
+    struct matter matter = {.source = secrecy_of_agency(), .since_ms = list.checked_ms};
+    matter_id(&matter, MATTER_PROBLEM, "fetch-%llu", (unsigned long long)number);
+    matter_cause(&matter, "fetch.failing",
+                 "the list %s could not be fetched (failures in a row: %llu): its values stay as they were", list.name,
+                 (unsigned long long)list.failures);
+    matter_command(&matter, "comity fetch show %s", list.name);
+    visitor->visit(visitor->context, &matter);
+}
+
+void fetcher_warnings(struct engine *engine, const struct matter_visitor *visitor) {
+    const struct records *rows = &fetched_lists_of(engine)->rows;
+    for (size_t i = 0; i < rows->count; i++)
+        if (fetched_list_at(engine, i, &list) && list.failures > 0) failing_tell(rows->rows[i].number, visitor);
+}
+
 void fetcher_matters(struct engine *engine, const struct matter_visitor *visitor) {
     for (size_t i = 0; i < fetched_lists_of(engine)->rows.count; i++) {
         if (!fetched_list_at(engine, i, &list)) continue;
         if (list.columns == FETCHED_KEPT) kept_tell(fetched_lists_of(engine)->rows.rows[i].number, visitor);
         const bool waits = list.wish.kind == FETCHER_NEVER_BLOCK && list.error_quotes;
-        if (list.failures < (waits ? 1 : MATTER_FAILURES)) continue;
-        struct matter matter = {.source = secrecy_of_agency(), .since_ms = list.checked_ms};
-        matter_id(&matter, MATTER_PROBLEM, "fetch-%llu", (unsigned long long)fetched_lists_of(engine)->rows.rows[i].number);
-        matter_cause(&matter, "fetch.failing", "the list %s could not be fetched %llu times in a row: its values stay as they were",
-                     list.name, (unsigned long long)list.failures);
-        matter_command(&matter, "comity fetch show %s", list.name);
-        visitor->visit(visitor->context, &matter);
+        if (list.failures >= (waits ? 1 : MATTER_FAILURES)) failing_tell(fetched_lists_of(engine)->rows.rows[i].number, visitor);
     }
 }
 

@@ -271,6 +271,7 @@ static const char *members_put(struct buf *out, struct jsontree *tree, const str
     if (!bytes_equal(jsontree_string(tree, base, "id"), jsontree_string(tree, before, "id")))
         return "the new text must be the object itself, with the same id, and no bundle";
     why = person_change(&person, tree, base, base == before ? correction->before : correction->text, changes, &count);
+    if (!why && (person.fields & FIELD_BIT(PERSON_BORN))) why = person_record_unborn(&person.record, correction->modified_ms);
     if (why) return why;
     for (uint32_t at = jsontree_at(tree, before)->child; at; at = jsontree_at(tree, at)->next)
         if (among(KEPT, jsontree_at(tree, at)->key)) member_put(out, tree, at);

@@ -1,5 +1,7 @@
 #include "node/formats/stix/person_record.h"
 
+#include "crypto/units.h"
+#include "node/base/moment.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/stix/roles.h"
 #include "node/formats/text/blanks.h"
@@ -64,6 +66,16 @@ const char *person_record_add(struct person_record *record, enum person_field fi
         if (record->values[i].field == field && bytes_equal(record->values[i].text, text)) return NULL;
     if (record->count == PERSON_RECORD_VALUES_MAX) return "one person may have at most 128 values";
     record->values[record->count++] = (struct person_value){field, text};
+    return NULL;
+}
+
+const char *person_record_unborn(const struct person_record *record, uint64_t now_ms) {
+    char latest[MOMENT_TEXT_BYTES];
+    moment_text(latest, now_ms + DAY_MS); /* somewhere it is tomorrow already */
+    for (const struct person_value *value = record->values; value < record->values + record->count; value++)
+        if (value->field == PERSON_BORN && value->text.size < DATE_BIRTH_BYTES &&
+            memcmp(value->text.data, latest, value->text.size) > 0)
+            return "a date of birth cannot lie in the future";
     return NULL;
 }
 

@@ -23,6 +23,8 @@ struct person_record {
 /* Adds one value. Returns null, or why the text is no value of this field. */
 const char *person_record_add(struct person_record *record, enum person_field field, struct bytes text, enum date_order order,
                               struct arena *arena) MUST_USE;
+/* Returns null, or why a date of birth that this record has is impossible at this time. */
+const char *person_record_unborn(const struct person_record *record, uint64_t now_ms) MUST_USE;
 /* Adds these roles (roles.h), which stand beside the extension. Returns null, or why that is impossible. */
 const char *person_record_roles(struct person_record *record, unsigned roles) MUST_USE;
 /* The first value of this field; empty: there is none. */

@@ -175,6 +175,7 @@ enum err persontable_row(struct generate *generate, struct csvsource *reader, co
         for (*any = true; cell.size > 0;) {
             const struct bytes part = part_next(&cell, field);
             const char *fault = person_record_add(&record, field, part, table->dates, &reader->arena);
+            if (!fault && field == PERSON_BORN) fault = person_record_unborn(&record, reader->options->now_ms);
             if (!fault) continue;
             /* Half a record could be taken for another person, so the row waits until it is corrected. */
             (void)csvsource_refuse(reader, i, part, fault);

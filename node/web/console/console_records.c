@@ -8,9 +8,11 @@
 #include "node/web/console/console_act.h"
 
 #include "node/base/clock.h"
+#include "node/base/fields.h"
 #include "node/control/requests_cases.h"
 #include "node/formats/intake.h"
 #include "node/formats/json/document_map.h"
+#include "node/formats/stix/person_record.h"
 #include "node/formats/table/exported.h"
 #include "node/formats/table/survey.h"
 #include "node/web/console/console_offers.h"
@@ -72,9 +74,30 @@ static const char *text_read(struct adding *adding, const struct console_ask *as
 
 static bool says_personal(const struct console_ask *ask) { return console_field(ask, "personal").size > 0; }
 
+/* A form sends its fields beside the table that it makes of them. Its user has typed no line and no column. */
+static bool field_refuse(struct console_ask *ask, struct buf *out) {
+    struct person_record record;
+    struct arena arena = {0};
+    struct link_end end = {0};
+    const char *why = NULL;
+    for (enum person_field field = PERSON_FIELD_NONE + 1; !why && field < PERSON_FIELD_COUNT; field++) {
+        for (struct bytes rest = console_text(ask, person_field_word(field)); !why && rest.size > 0;) {
+            const struct bytes value = fields_split(&rest, ';');
+            record.count = 0;
+            why = person_record_add(&record, field, value, DATE_ORDER_UNKNOWN, &arena);
+            if (!why) why = person_record_unborn(&record, clock_wall_ms());
+            if (why) refusal_set(&end.refusal, "record.value", WITH(value, value), WITH(why, why));
+        }
+    }
+    arena_free(&arena);
+    if (why) console_refused(ask, out, ERR_FORMAT, &end);
+    return why != NULL;
+}
+
 /* If the text would be taken as personal data, the refusal says so. */
 static void text_refuse(struct console_ask *ask, struct buf *out, const char *problem) {
     struct adding again = {0};
+    if (field_refuse(ask, out)) return;
     if (!says_personal(ask) && !text_read(&again, ask, true))
         console_refuse_as(ask, out, MHD_HTTP_BAD_REQUEST, ERR_FORMAT, "record.personal");
     else

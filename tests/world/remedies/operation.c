@@ -102,7 +102,8 @@ struct world *story_backups(void) {
     struct world *world = world_open(2, 45);
     for (int old = 0; old <= 1; old++) {
         world_sleep(world, 8 * DAY);
-        waits(world, B, old ? "backup.old" : "backup.none", "backup.folder", "backup.folder");
+        remedy_fill("PATH", file_in(world, B, "../backups"));
+        waits(world, B, old ? "backup.old" : "backup.none", "comity.yaml", "restart");
         step(world, B, "backup %s", file_in(world, B, old ? "../second.backup" : "../first.backup"));
         settled(world);
     }

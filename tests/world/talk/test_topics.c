@@ -45,6 +45,33 @@ static void in_order(const char *text, const char *first, const char *second) {
     talk_has(strstr(text, first), second);
 }
 
+/* A post is unread for the writer's colleagues, and does not mark what the writer has not read. */
+static void colleagues_post(void **state) {
+    (void)state;
+    struct world *world = ring_open(3, 21);
+    struct asker anna;
+    world_must(world, A, "user add anna --role analyst --may act");
+    asker_of_user(&anna, world, A, "anna");
+    const struct talk_id topic = start(world, A, "Ports", "--text 'Who sees this?' --tlp amber");
+    talk_has(world_must(world, A, "topic list ring --json"), "\"unread\":0");
+    assert_int_equal(asker_do(&anna, "topic list", "{\"group\":\"ring\"}"), OK);
+    talk_has(asker_said(), "unread=1");
+    answer(world, B, topic, "--text 'We do'");
+    assert_int_equal(asker_do(&anna, "topic reply", "{\"id\":\"%s\",\"text\":\"So do I\"}", topic.text), OK);
+    world_run(world, TALK_SETTLE);
+    assert_int_equal(asker_do(&anna, "topic list", "{\"group\":\"ring\"}"), OK);
+    talk_has(asker_said(), "unread=2");
+    talk_has(world_must(world, A, "news --json"), "So do I");
+
+    struct buf title = {0};
+    for (int i = 0; i < 100; i++) buf_put_text(&title, "灯");
+    buf_put_u8(&title, 0);
+    world_refused(world, A, "characters to take out: 20", "topic start ring --title %s --text x --tlp amber", (char *)title.data);
+    buf_free(&title);
+    asker_close(&anna);
+    world_close(world);
+}
+
 static void replies_are_one_piece_of_news(void **state) {
     (void)state;
     struct world *world = ring_open(3, 1);
@@ -236,9 +263,13 @@ static void excluded_member_is_left_out(void **state) {
 
 int main(void) {
     const struct CMUnitTest tests[] = {
-        world_test(replies_are_one_piece_of_news),  world_test(history_and_expulsion_apply),
-        world_test(expelled_member_is_not_counted), world_test(files_and_replies_end_with_the_topic),
-        world_test(bad_posts_are_refused),          world_test(marked_files_are_refused),
+        world_test(colleagues_post),
+        world_test(replies_are_one_piece_of_news),
+        world_test(history_and_expulsion_apply),
+        world_test(expelled_member_is_not_counted),
+        world_test(files_and_replies_end_with_the_topic),
+        world_test(bad_posts_are_refused),
+        world_test(marked_files_are_refused),
         world_test(excluded_member_is_left_out),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
