@@ -10,7 +10,7 @@ const ROWS_SHOWN = 50;
 const TONES = { hit: "bad", waiting: "info", "no-hit": "good", "not-compared": "warn" };
 
 /** @typedef {{result: string, note?: string, hit?: Hit}} Cell */
-/** @typedef {{key: string, value: string, kind?: string, cells: Cell[]}} GridRow */
+/** @typedef {{key: string, value: string, kind?: string, file?: string, cells: Cell[]}} GridRow */
 
 /** @param {Cell[]} cells */
 const rank = (cells) => Math.min(...cells.map((cell) => Object.keys(TONES).indexOf(cell.result)));
@@ -37,7 +37,7 @@ function rows_of({ values, partners, hits, unanswered, skipped }) {
     return !gap ? { result: "no-hit" } : gap.reason === "waiting" ? { result: "waiting" } : uncompared(gap.reason);
   };
   const rows = [
-    ...values.map(({ value }, at) => ({ key: value, value, cells: partners.map((_, place) => cell(at, place)) })),
+    ...values.map(({ value, file }, at) => ({ key: value, value, file, cells: partners.map((_, place) => cell(at, place)) })),
     ...skipped.map(({ value, reason }) => ({
       key: value,
       value,
@@ -62,7 +62,10 @@ export function hit_grid(question, follow) {
   ];
   /** @type {Columns<GridRow>} */
   const columns = [
-    { head: t("correct.value"), cell: (row) => hit_value(row.value, row.kind) },
+    {
+      head: t("correct.value"),
+      cell: (row) => (row.file ? [foreign(row.file, 120), " ", el("small", {}, t("hits.file"))] : hit_value(row.value, row.kind)),
+    },
     ...places.map((place) => ({
       head: plain(question.partners[place].agency, 80),
       cell: (/** @type {GridRow} */ row) => draw(row.cells[place]),

@@ -105,7 +105,7 @@ interface HitQuestion {
   case: string;
   asked: string;
   waiting: boolean;
-  values: { value: string; hit_at: number[] }[];
+  values: { value: string; file?: string; hit_at: number[] }[];
   partners: HitPartner[];
   hits: Hit[];
   skipped: { value: string; reason: string }[];
