@@ -321,6 +321,25 @@ def on_terminal(node, line, **env):
     return shown.decode().replace("\r\n", "\n")
 
 
+def piped_lists(node):
+    """Every noun's list has only rows in a pipe, with tabs and without headings. Four show what people wrote, as paragraphs."""
+    check_equal(node("subscription", "add", "siem", "--filter", "kind = domain").code, 0, "a subscription is made")
+    check_equal(node(*"alert send --kind warning --tlp green --to-all --text Beware".split()).code, 0, "an alert is sent")
+    filled = set()
+    for noun in re.findall(r"^  (\S+) ", comity("help", "--all").text, re.MULTILINE)[:-1]:
+        if noun in ("export", "matter", "news", "comment", "objection") or not re.search(r"^list\b", comity("--complete", noun, "").text, re.M):
+            continue
+        rows = node(noun, "list").text.splitlines()
+        check(all("\t" in row for row in rows), noun + " list has only rows with tabs", rows)
+        if rows:
+            filled.add(noun)
+            check(on_terminal(node, noun + " list", NO_COLOR="1").split()[:2] != rows[0].split()[:2] or noun == "alert",
+                  noun + " list has its headings only on a terminal", rows)
+    check(filled >= {"alert", "group", "never-block", "node", "publication", "subscription", "token", "trust", "user"}, "many had rows", filled)
+    check_equal(node("subscription", "list").text.split("\t")[3], "-", "an empty column keeps its place")
+    check(b"There are no cases" in node("case", "list").err, "an empty list says so on standard error")
+
+
 @story
 def tables(place):
     """A terminal gets headings, plain words and colour; a pipe, JSON and a user who wants no colour get none of it."""
@@ -330,7 +349,7 @@ def tables(place):
                  "group create nightfall --tlp-max green"):
         check_equal(node(*line.split()).code, 0, line)
     for line, heading in (("feed", "cursor"), ("get evil.example", "cursor"), ("token list", "name"),
-                          ("user list", "users"), ("group list", "name")):
+                          ("user list", "name"), ("group list", "name")):
         coloured, plain, piped = on_terminal(node, line), on_terminal(node, line, NO_COLOR="1"), node(*line.split()).text
         check(coloured.startswith("\033[1m" + heading) and "\033[32mTLP:GREEN\033[0m" in coloured, line + ": colour", coloured)
         check_equal(re.sub("\033\\[[0-9]*m", "", coloured), plain, line + ": NO_COLOR takes only the colour")
@@ -341,7 +360,9 @@ def tables(place):
     piped, shown = node("ledger", "show", "--kind", "out").text, on_terminal(node, "ledger show --kind out")
     check("to=partner.agency.a" in piped and "to: partner.agency.a" in shown and "=" not in shown,
           "the ledger in words", piped, shown)
-    check("link_ends" in node("user", "list").text and "_" not in on_terminal(node, "user list"), "keys are words on a terminal")
+    check("link_ends" in node("user", "show", "analyst1").text and "_" not in on_terminal(node, "user show analyst1"),
+          "keys are words on a terminal")
+    piped_lists(node)
 
 
 main()

@@ -57,7 +57,7 @@ def a_jump(place):
     a.publish_good(history("old", 730, 3) + jump("today", 10), "TLP:GREEN", [b])
     must(lambda: len(of(in_file(), "old")) == 2190, 60, "history is no jump", lambda: len(in_file()), b.log_tail)
     check_equal(held(b), [], "nothing is held back")
-    check("Nothing" in b("held").text, "and the list says so")
+    check(b"Nothing" in b("held").err, "and the list says so")
 
     a.publish_good(jump("many"), "TLP:GREEN", [b])
     must(lambda: b.finds("many-%d.example" % (JUMP - 1)), 30, "the jump can be found", b.log_tail)

@@ -504,7 +504,7 @@ def words(place):
     check_equal(read(place.path("copy/hooks.yaml")), read(node.dir + "/hooks.yaml"), "which has the hooks")
     check_equal(node("hook", "run", "nobody").code, NOT_FOUND, "no such hook")
     shown = node("hook", "list")
-    check(shown.code == OK and b"calls_failed" in shown.out, "a table for people", shown)
+    check(shown.code == OK and {row.count("\t") for row in shown.text.splitlines()} == {9}, "a row for each hook", shown)
 
 
 main()

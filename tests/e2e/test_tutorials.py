@@ -1,20 +1,26 @@
 #!/usr/bin/python3
-"""The pages of the guide, pasted into one shell in an empty folder.
+"""README and the pages of the guide, pasted into one shell on a terminal, in an empty folder; and the commands of the reference.
 
 An `sh` block is run, and must succeed. The lines of the `text` block after it must stand in its output, whole and in that order.
 Ids, times and sizes may differ, and `...` stands for anything. A comment in front of a block changes that:
   <!-- repeat -->   the block asks for something that a partner must hear first, so it is repeated until it holds
   <!-- exit 3 -->   the block's last command exits so
-Other blocks are for a real server; the commands and options that they name must exist."""
+Other blocks, and those of the reference, take a server or earlier data for granted. Their lines are run without a node, which shows that
+the program takes them as they are written. Commands, verbs and options that any page names in its text must exist."""
+import contextlib
+import functools
 import glob
 import os
 import re
+import select
+import shlex
 import shutil
 import signal
 import subprocess
 import tempfile
+import tty
 
-from lib import BUILD, PATIENCE, ROOT, check, check_equal, comity, free_port, main, skip, story, wait_until
+from lib import BUILD, PATIENCE, ROOT, USAGE, check, check_equal, comity, free_port, main, skip, story, wait_until
 
 GUIDE = os.path.join(ROOT, "deploy", "manual", "guide")
 BLOCK = re.compile(r"^(?:<!-- (.*?) -->\n)?```(\w*)\n(.*?)^```", re.M | re.S)
@@ -55,10 +61,11 @@ class Shell:
 
     def __init__(self, place):
         self.dir, self.ports = tempfile.mkdtemp(dir=place.dir), {}
-        self.output = self.dir + ".said"
+        self.screen, self.terminal = os.openpty()
+        tty.setraw(self.terminal)
         path = os.path.abspath(BUILD) + os.pathsep + os.environ["PATH"]
-        self.bash = subprocess.Popen(["timeout", str(240 * PATIENCE), "bash"], cwd=self.dir, env=dict(os.environ, PATH=path),
-                                     stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True, start_new_session=True)
+        self.bash = subprocess.Popen(["timeout", str(240 * PATIENCE), "bash"], cwd=self.dir, stdin=subprocess.PIPE,
+                                     env=dict(os.environ, PATH=path, TERM="dumb"), text=True, start_new_session=True)
 
     def __enter__(self):
         return self
@@ -66,21 +73,25 @@ class Shell:
     def __exit__(self, *_):
         os.killpg(self.bash.pid, signal.SIGKILL)
         self.bash.communicate()
-        subprocess.run("for lock in */lock; do flock -n $lock true || kill $(cat $lock); flock $lock true; done", shell=True,
+        subprocess.run("for lock in */lock practice/*/lock; do flock -n $lock true || kill $(cat $lock); flock $lock true; done", shell=True,
                        cwd=self.dir, stderr=subprocess.DEVNULL, check=False)
+        os.close(self.screen)
+        os.close(self.terminal)
 
     def paste(self, text):
         """(the exit codes of the commands that failed, what they all printed)"""
         text = PRACTICE_PORT.sub(lambda port: self.ports.setdefault(port[0], str(free_port())), text)
         self.bash.stdin.write("failed=; trap 'failed+=\" $?\"' ERR\n")
-        self.bash.stdin.write("{\n%s} </dev/null >%s 2>&1\necho $failed\n" % (text, self.output))
+        self.bash.stdin.write("{\n%s\necho @@$failed@@; } </dev/null >%s 2>&1\n" % (text, os.ttyname(self.terminal)))
         self.bash.stdin.flush()
-        answer = self.bash.stdout.readline()
-        with open(self.output, encoding="utf-8") as file:
-            said = file.read().replace(self.dir, "/srv/practice")
+        shown = b""
+        while not shown.endswith(b"@@\n") and self.bash.poll() is None:
+            if select.select([self.screen], [], [], 1)[0]:
+                shown += os.read(self.screen, 65536)
+        said, *answer = shown.decode().replace(self.dir, "/srv/practice").rsplit("@@", 2)
         for written, used in self.ports.items():
             said = re.sub(r"\b%s\b" % used, written, said)
-        return answer.split() if answer else ["the shell has ended"], said
+        return answer[0].split() if answer else ["the shell has ended"], said
 
     def step(self, comment, text, shown):
         wanted, seen = re.findall(r"exit (\d)", comment), {}
@@ -131,15 +142,78 @@ def oneway(place):
 
 
 @story
-def on_a_server(place):
-    """The lines that only a server can run name commands and options that exist."""
-    del place
-    text = "".join(body for page in glob.glob("*.md", root_dir=GUIDE) for _, kind, body in blocks(page) if not kind)
-    lines = re.findall(r"(?:^|[ /])comity (?!comity)([a-z][a-z-]*)([^|#\n]*)", text.replace("\\\n", ""), re.M)
-    check(len(lines) > 5, "there are such lines", lines)
-    for command, rest in lines:
-        known = re.findall(r"^  (--[a-z-]+)", comity("help", command).text, re.M)
-        check_equal({"--help", *re.findall(r" (--[a-z-]+)", rest)} - set(known), set(), "comity " + command + rest)
+def readme(place):
+    """README's first screen, in a checkout."""
+    with Shell(place) as shell:
+        os.symlink(os.path.abspath(BUILD), os.path.join(shell.dir, "build"))
+        os.symlink(os.path.join(ROOT, "deploy"), os.path.join(shell.dir, "deploy"))
+        shell.paste("export PORTS='17447 17448'\n")
+        shell.follow(os.path.join(ROOT, "README.md"))
+        shell.step("", "sh deploy/demo/practice.sh stop\n", "The node has stopped.\nThe node has stopped.")
+
+
+def pages():
+    """README and the manual, by name. The changelog is left out, for it names what is gone."""
+    names = ["README.md"] + sorted(glob.glob("deploy/manual/**/*.md", root_dir=ROOT, recursive=True))
+    for name in names:
+        with open(os.path.join(ROOT, name), encoding="utf-8") as file:
+            yield name, file.read()
+
+
+@functools.cache
+def known(command):
+    """(its options, its verbs if it takes no other word there); None if there is no such command."""
+    done = comity("help", command)
+    if "\nUsage: comity " + command not in done.text:
+        return None
+    offered = lambda word: {line.split("\t")[0] for line in comity("--complete", command, word).text.splitlines()}  # noqa: E731
+    forms = re.findall(r"comity %s\b ?(\S*)" % command, done.text.split("Usage:")[1].split("\n\n")[0])
+    only_verbs = any(forms) and not any(re.search(r"^\[?[A-Z]", form) for form in forms)
+    return offered("-"), offered("") if only_verbs else None
+
+
+def unknown_in(line):
+    """The words of `comity COMMAND ...` that the program does not have."""
+    command, *rest = re.sub(r"'[^']*'|\"[^\"]*\"", "TEXT", line).split()[1:]
+    if command == "help":
+        return []
+    if not known(command):
+        return [command]
+    options, verbs = known(command)
+    wrong = [word for word in re.findall(r"(?:^| )(--[a-z][a-z0-9-]*)", " ".join(rest)) if word not in options]
+    if verbs and rest and re.fullmatch("[a-z-]+", rest[0]) and rest[0][0] != "-" and rest[0] not in verbs:
+        wrong += rest[:1] if b"valid values" in comity(command, rest[0], "--dir", "/nonexistent").err else []
+    return wrong
+
+
+# These work without a node, so they would create one, wait, or call somebody.
+NOT_RUN = ("init", "run", "join", "webhook", "restore", "help")
+TAKEN_FOR_GRANTED = re.compile(rb"no agency is pinned|No such file")
+COMMAND = re.compile(r"(?:^ *|[|(;&] *|sudo |-u comity |exec comity |/bin/)(comity [a-z-]+(?![\w:-])(?:'[^'\n]*'|\"[^\"\n]*\"|[^|#<>;&)\n])*)", re.M)
+
+
+@story
+def reference(place):
+    """The program takes each line of the other blocks, and has each command, verb and option that a page names."""
+    named, run, wrong = 0, 0, []
+    for name, text in pages():
+        fences = re.findall(r"^ *```(\w*)\n(.*?)^ *```", text, re.M | re.S)
+        typed = [line for kind, body in fences if kind in ("", "sh") and not (kind == "sh" and ("/guide/" in name or name == "README.md"))
+                 for line in COMMAND.findall(re.sub(r"\\\n|(^| )# .*", "", body, flags=re.M))]
+        mentioned = re.findall(r"`(?:sudo -u comity )?(comity [a-z][^`|<>]*)[^`]*`", re.sub(r"```.*?```", "", text, flags=re.S))
+        wrong += [(name, line, unknown_in(line)) for line in typed + mentioned if unknown_in(line)]
+        for line in typed:
+            words = shlex.split(line)[1:]
+            if words[0] not in NOT_RUN and not re.search(r"\b[A-Z]{3,}(?!:)\b|\$|\.\.\.|\[", re.sub(r"TLP:\S+", "", line)):
+                with contextlib.chdir(place.dir):
+                    done = comity(*words, *["--dir", "none"] * ("--dir" not in words))
+                wrong += [(name, line, done.err)] * (done.code == USAGE and not TAKEN_FOR_GRANTED.search(done.err))
+                run += 1
+        named += len(typed + mentioned)
+    check(not wrong, "the program takes them all", *wrong)
+    check(named > 1000 and run > 100, "there are many", named, run)
+    check_equal([unknown_in("comity " + each) for each in ("publsh x", "publish x --until 3d", "trust forget x", "trust list")],
+                [["publsh"], ["--until"], ["forget"], []], "a wrong line is found")
 
 
 main()

@@ -43,11 +43,11 @@ static void test_twenty(void **state) {
     /* One admin alone admits nobody. */
     world_must(world, A, "group add net %s", members_cards_file(world, NEWCOMER, NEWCOMER));
     world_run(world, 20 * SECOND);
-    assert_silent(world, D, "trust list", "\nt ");
+    assert_silent(world, D, "trust list", "\nt\t");
     world_must(world, C, "group add net %s", members_cards_file(world, NEWCOMER, NEWCOMER));
     members_join(world, C, NEWCOMER, NEWCOMER);
     world_run(world, MINUTE);
-    assert_says(world, B, "trust list", "\nt ");
+    assert_says(world, B, "trust list", "\nt\t");
     both_sign(world, A, B, "remove", "j");
     world_run(world, 10 * SECOND);
     world_publish(world, D, "group.example", "amber", "group:net");
@@ -93,10 +93,10 @@ static void test_fingerprints(void **state) {
     const char *options = members_cards_file(world, C, D);
     (void)world_file(world, "fingerprints.txt", "AAAA-AAAA-AAAA-AAAA-AAAA-AAAA-AAAA-AAAA\n");
     world_refused(world, A, "2 of 2 cards are refused", "group add net %s", options);
-    assert_silent(world, A, "trust list", "\nc ");
+    assert_silent(world, A, "trust list", "\nc\t");
     world_refused(world, C, "fingerprint differs", "group join %s --tlp-max amber --fingerprint AAAA-AAAA",
                   world_file(world, "net.group", world_must(world, A, "group invite net")));
-    assert_says(world, C, "trust list", "No agency is pinned");
+    assert_string_equal(world_must(world, C, "trust list"), "");
     world_must(world, A, "group add net %s", members_cards_file(world, C, D));
     assert_says(world, A, "group show net", "never");
     world_must(world, A, "group create secret --hidden");
@@ -122,7 +122,7 @@ static void test_own_decisions(void **state) {
     assert_says(world, B, "trust remove e", "comity group remove net e");
     world_must(world, A, "group remove net c");
     world_run(world, 3 * MINUTE);
-    assert_silent(world, B, "trust list", "\ne ");
+    assert_silent(world, B, "trust list", "\ne\t");
     world_must(world, B, "trust accept c");
     assert_says(world, B, "matter", "That pin is this agency's own");
     world_publish(world, B, "kept.example", "amber", "c");
@@ -188,7 +188,7 @@ static void test_waits_for_a_person(void **state) {
     world_run(world, 11 * MINUTE);
     members_admit(world, C, 8);
     assert_says(world, B, "matter", "more than 5 members in a day");
-    assert_silent(world, B, "trust list", "\nd ");
+    assert_silent(world, B, "trust list", "\nd\t");
     world_publish(world, B, "early.example", "amber", "group:net");
     world_must(world, B, "group follow net");
     world_run(world, MINUTE);

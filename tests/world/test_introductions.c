@@ -31,7 +31,7 @@ static void test_accepted(void **state) {
     assert_null(strstr(world_must(world, A, "status"), "has not announced support for introductions"));
     assert_null(strstr(world_must(world, B, "trust list"), "introduced by"));
     world_must(world, B, "trust accept d");
-    assert_non_null(strstr(world_must(world, B, "trust list"), "introduced by a\n"));
+    assert_non_null(strstr(world_must(world, B, "trust list"), "introduced by a;"));
     assert_non_null(strstr(world_must(world, B, "ledger show"), "d, introduced by a"));
     assert_null(strstr(world_must(world, B, "matter"), "introduces d"));
     assert_non_null(strstr(world_must(world, D, "trust accept"), "b "));
@@ -41,7 +41,7 @@ static void test_accepted(void **state) {
     world_run(world, 5 * SECOND);
     assert_true(world_finds(world, B, "evil.example"));
     assert_non_null(strstr(world_must(world, C, "matter"), "a introduces d"));
-    assert_null(strstr(world_must(world, C, "trust list"), "\nd "));
+    assert_null(strstr(world_must(world, C, "trust list"), "\nd\t"));
     world_refused(world, C, "d", "publish %s --tlp green --to d", world_file(world, "one.txt", "other.example\n"));
     world_close(world);
 }

@@ -103,7 +103,7 @@ static void test_left(void **state) {
     assert_silent(world, B, "matter", "has removed");
     assert_says(world, B, "group show net", "left, SUSPENDED");
     assert_says(world, B, "group show net --json", "\"standing\":\"left\",\"state\":\"removed\"");
-    assert_says(world, C, "group list", " left ");
+    assert_says(world, C, "group list", "\tleft\t");
     world_must(world, A, "group add net c");
     world_run(world, MINUTE);
     world_must(world, A, "group remove net c");
@@ -121,7 +121,7 @@ static void test_restored(void **state) {
     const size_t heir = lost_since(world, backup, A);
     world_run(world, 10 * MINUTE);
     members_admit(world, D, D);
-    assert_says(world, heir, "trust list", "\nd ");
+    assert_says(world, heir, "trust list", "\nd\t");
     assert_silent(world, heir, "matter", "pins nobody");
     world_close(world);
 }

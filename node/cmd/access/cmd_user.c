@@ -6,6 +6,7 @@
 #include "node/cmd/access/web_address.h"
 #include "node/cmd/cli/client.h"
 #include "node/cmd/cli/cmd.h"
+#include "node/cmd/cli/print.h"
 #include "node/cmd/cli/setup.h"
 #include "node/control/requests_console.h"
 #include "node/formats/json/document_map.h"
@@ -108,8 +109,19 @@ static enum outcome named(const struct invocation *invocation) {
     return change(invocation, QUESTION_OF(USER, ask_named, &ask), said);
 }
 
+static enum err list_words(struct buf *out, struct bytes document) {
+    return print_list(out, document, "users",
+                      "name, role, labels up to: label, rights, collections, second factor: factor, sessions, link valid until "
+                      "(UTC): link_ends_ms 16",
+                      NULL, "There is no user. `comity user add NAME --role ROLE` creates one.\n");
+}
+
 static enum outcome list(const struct invocation *invocation) {
-    return client_print(invocation, QUESTION(USER, ask_verb, asked_text(invocation->arguments[0])), NULL);
+    return client_print(invocation, QUESTION(USER, ask_verb, asked_text("list")), list_words);
+}
+
+static enum outcome sessions(const struct invocation *invocation) {
+    return client_print(invocation, QUESTION(USER, ask_verb, asked_text("sessions")), NULL);
 }
 
 static enum outcome show(const struct invocation *invocation) {
@@ -125,7 +137,7 @@ static const struct command_form forms[] = {
     {"lock", "NAME", "", named},
     {"change", "NAME", "[--role ROLE] [--tlp-max LABEL] [--groups NAME,...] [--may RIGHT,...]", facts_change},
     {"remove", "NAME", "", named},
-    {"sessions", "", "", list},
+    {"sessions", "", "", sessions},
     {"end", "NAME [NUMBER]", "", end},
     {0},
 };

@@ -135,17 +135,19 @@ static void node_text(struct buf *out, const struct agency_node *node, bool self
     char hex[2 * NODE_ID_BYTES + 1], until[MOMENT_TEXT_BYTES], safe[AGENCY_ENDPOINT_BYTES_MAX * 4 + 1];
     hex_encode(hex, bytes_of(node->id, NODE_ID_BYTES));
     moment_text(until, agency_node_term(node, now_ms).not_after_ms);
-    buf_put_format(out, "%s  %-13s until %.10s%s", hex, node_state(node, now_ms), until, self ? "  this node" : "");
+    buf_put_format(out, "%s\t%s\tuntil %.10s\t%s\t", hex, node_state(node, now_ms), until, self ? "this node" : "-");
     if (node->suspended)
-        buf_put_format(out, "  by an ops key: confirm it with the root key, `comity node revoke %.8s --after %" PRIu64 "`", hex,
+        buf_put_format(out, "by an ops key: confirm it with the root key, `comity node revoke %.8s --after %" PRIu64 "`", hex,
                        node->suspended_seq);
     else if (node->revoked)
-        buf_put_format(out, "  entries up to %" PRIu64 " stay", node->revoked_seq);
+        buf_put_format(out, "entries up to %" PRIu64 " stay", node->revoked_seq);
+    else
+        buf_put_text(out, "-");
     for (size_t i = 0; i < node->endpoint_count; i++) {
         log_escape(safe, sizeof safe, bytes_of_text(node->endpoints[i].text));
-        buf_put_format(out, "  %s", safe);
+        buf_put_format(out, "%c%s", i == 0 ? '\t' : ' ', safe);
     }
-    buf_put_text(out, "\n");
+    buf_put_text(out, node->endpoint_count > 0 ? "\n" : "\t-\n");
 }
 
 static enum outcome list(const struct invocation *invocation) {
@@ -161,7 +163,7 @@ static enum outcome list(const struct invocation *invocation) {
         const struct agency *agency = &own.card.agency;
         struct json_out json = json_out_of(&out);
         bool known = lastentry_self(invocation, self);
-        if (terminal_present()) terminal_heading(&out, "node                              certificate, addresses\n");
+        terminal_table("node 32, state 13, certificate 16, here 9, note 4, addresses");
         if (invocation->json && !only) json_out_array(&json);
         for (size_t i = 0; i < agency->node_count; i++) {
             const struct agency_node *node = &agency->nodes[i];

@@ -274,6 +274,7 @@ static enum outcome form_run(struct invocation *invocation, const char *verb) {
         return usage_say(invocation, problem, verb);
     }
     invocation->form = form;
+    terminal_verb(verb);
     const enum outcome fit = verb ? options_fit(invocation, verb) : OUTCOME_SUCCESS;
     return fit == OUTCOME_SUCCESS ? ids_run(invocation, form->run ? form->run : command->run) : fit;
 }
@@ -442,12 +443,17 @@ void command_print_buf(struct buf *text) {
         fprintf(stderr, "comity: %s\n", err_text(buf_result(text)));
         _Exit(OUTCOME_INTERNAL);
     }
-    struct buf shown = {0}, rows = {0};
+    struct buf shown = {0}, rows = {0}, remarks = {0};
     bool revealed = log_reveal(&shown, bytes_of_buf(text));
     const struct bytes lines = bytes_of_buf(revealed ? &shown : text);
-    const bool tabled = terminal_rows(&rows, lines);
-    if (shown.failed || rows.failed) output_failed();
+    const bool tabled = terminal_rows(&rows, &remarks, lines);
+    if (shown.failed || rows.failed || remarks.failed) output_failed();
     command_print(tabled ? bytes_of_buf(&rows) : lines);
+    if (remarks.size > 0) {
+        command_flush();
+        (void)fwrite(remarks.data, 1, remarks.size, stderr);
+    }
+    buf_free(&remarks);
     buf_free(&rows);
     buf_free(&shown);
     buf_clear(text);

@@ -183,7 +183,7 @@ static const struct step {
      "diode air gap airgap offline stick usb guard one-way", "comity parcel key inside --out inside.link"},
     {"dial partners through a SOCKS5 proxy: set it (`man comity-install`), and restart", "proxy socks outbound",
      "comity config set proxy.socks5 proxy.example:1080"},
-    {"upgrade: read UPGRADES in /usr/share/doc/comity, make a backup, then install the new package", "upgrade release",
+    {"upgrade: read CHANGELOG in /usr/share/doc/comity, make a backup, then install the new package", "upgrade release",
      "comity backup /var/backups/comity/before-upgrade"},
     {"go back to the earlier release: restore the backup from before the upgrade, as UPGRADES says", "rollback downgrade revert",
      "comity restore /var/backups/comity/before-upgrade --key root.key"},

@@ -1,6 +1,7 @@
 #include "node/cmd/cli/object_texts.h"
 
 #include "node/base/log.h"
+#include "node/cmd/cli/terminal.h"
 #include "node/control/answer.h"
 #include "node/formats/json/jsonwalk.h"
 #include "node/base/moment.h"
@@ -55,18 +56,24 @@ void object_texts_line(struct buf *out, const struct answer *answer, bool label,
     for (; shown[texts.count][0]; texts.count++) names[texts.count] = shown[texts.count][0];
     moment_text(moment, answer->item.modified_ms);
     log_escape(safe, sizeof safe, answer->author);
-    buf_put_format(out, "%.10s %.5s  %s%s%s", moment, moment + 11, safe, label ? "  " : "", label ? tlp_name(answer->tlp) : "");
+    const bool piped = terminal_piped_list();
+    const char *gap = piped ? "\t" : "  ";
+    buf_put_format(out, "%.10s %.5s%s%s", moment, moment + 11, gap, safe);
+    if (label) buf_put_format(out, "%s%s", gap, tlp_name(answer->tlp));
+    if (piped) buf_put_text(out, answer->standing.size > 0 ? "\t" : "\t-");
     if (answer->standing.size > 0)
-        buf_put_format(out, "  (its author is %.*s)", (int)answer->standing.size, (const char *)answer->standing.data);
+        buf_put_format(out, "%s(its author is %.*s)", piped ? "" : gap, (int)answer->standing.size,
+                       (const char *)answer->standing.data);
     bool read = object_texts_read(&texts, answer->item.text);
-    for (int i = 0; read && i < texts.count; i++) {
-        struct bytes text = bytes_of_buf(&texts.texts[i]);
+    for (int i = 0; i < texts.count; i++) {
+        struct bytes text = read ? bytes_of_buf(&texts.texts[i]) : bytes_of(NULL, 0);
         const bool cut = text.size > LINE_TEXT_BYTES;
         if (cut) text.size = LINE_TEXT_BYTES;
         log_escape(safe, sizeof safe, text);
-        if (text.size > 0) buf_put_format(out, "%s%s%s", shown[i][1], safe, cut ? "..." : "");
+        if (text.size > 0) buf_put_format(out, "%s%s%s", piped ? gap : shown[i][1], safe, cut ? "..." : "");
+        if (text.size == 0 && piped) buf_put_text(out, "\t-");
     }
     log_escape(safe, sizeof safe, answer->item.id);
-    buf_put_format(out, "\n                  %s\n", safe);
+    buf_put_format(out, "%s%s\n", piped ? gap : "\n                  ", safe);
     object_texts_free(&texts);
 }

@@ -90,12 +90,22 @@ static void row_take(void *context, struct bytes row) {
     }
 }
 
+static void piped_row(void *context, struct bytes row) {
+    const struct table *table = context;
+    char text[CELL_BYTES_MAX];
+    for (size_t i = 0; i < table->count; i++) {
+        cell_read(text, table, &table->columns[i], row);
+        buf_put_format(table->out, "%s%c", *text ? text : "-", i + 1 < table->count ? '\t' : '\n');
+    }
+}
+
 size_t print_table(struct buf *out, struct bytes document, const char *array, const char *columns, const struct print_own *own) {
     struct table table = {.out = out, .document = document};
     struct column *column = table.columns;
     for (; table.count < COLUMNS_MAX && column_next(column, &columns); table.count++, column++)
         for (const struct print_own *made = own; made && made->heading; made++)
             if (strcmp(made->heading, column->heading) == 0) column->cell = made->cell;
+    if (terminal_piped_list()) return document_each(document, array, piped_row, &table);
     size_t rows = document_each(document, array, row_take, &table);
     table.measured = true;
     for (size_t i = 0; i < table.count; i++) {

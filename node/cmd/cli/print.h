@@ -17,7 +17,8 @@ struct print_own {
    answer: reason" shows 16 characters of the key "id", then the key "state", then the key "reason" under the heading "answer". */
 
 /* Prints the document's array with the key `array` as a table with a heading, or nothing if it is empty. A column that is empty in
-   every row is left out. `own` (computed columns) may be null. Returns the number of rows. */
+   every row is left out. A piped list (terminal.h) has all columns, with "-" for an empty cell. `own` (computed columns) may be
+   null. Returns the number of rows. */
 size_t print_table(struct buf *out, struct bytes document, const char *array, const char *columns, const struct print_own *own);
 
 /* Prints a line with `heading` and the value of the document's `key`, unless that value is empty. */

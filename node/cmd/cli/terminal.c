@@ -15,7 +15,9 @@
 #define YELLOW "33"
 
 static struct {
-    bool present, colour;
+    bool present, colour, json;
+    bool listing;        /* the verb is `list` */
+    bool piped;          /* a piped list has begun */
     const char *columns; /* headings and widths of the columns of the table being printed; null: there is no table */
     bool headed;         /* the current table's headings have been printed already */
 } terminal;
@@ -24,10 +26,19 @@ void terminal_begin(bool json) {
     const char *kind = getenv("TERM"), *plain = getenv("NO_COLOR");
     terminal.present = !json && isatty(STDOUT_FILENO);
     terminal.colour = terminal.present && kind && *kind && strcmp(kind, "dumb") != 0 && !(plain && *plain);
+    terminal.json = json;
     terminal.columns = NULL;
+    terminal.piped = false;
 }
 
 bool terminal_present(void) { return terminal.present; }
+
+void terminal_verb(const char *verb) { terminal.listing = verb && strcmp(verb, "list") == 0; }
+
+bool terminal_piped_list(void) {
+    terminal.piped = terminal.listing && !terminal.present && !terminal.json;
+    return terminal.piped;
+}
 
 /* --- colour --- */
 
@@ -79,7 +90,7 @@ enum err terminal_document(struct buf *out, struct bytes document) {
 /* --- lines with tabs --- */
 
 void terminal_table(const char *columns) {
-    terminal.columns = terminal.present ? columns : NULL;
+    terminal.columns = !terminal_piped_list() && terminal.present ? columns : NULL;
     terminal.headed = false;
 }
 
@@ -125,12 +136,15 @@ static void row_put(struct buf *out, struct bytes line) {
     buf_put(out, line);
 }
 
-bool terminal_rows(struct buf *out, struct bytes lines) {
-    if (!terminal.columns) return false;
+bool terminal_rows(struct buf *out, struct buf *remarks, struct bytes lines) {
+    if (!terminal.columns && !terminal.piped) return false;
     while (lines.size > 0) {
         const uint8_t *end = memchr(lines.data, '\n', lines.size);
         const size_t size = end ? (size_t)(end - lines.data) + 1 : lines.size;
-        row_put(out, bytes_of(lines.data, size));
+        if (!terminal.piped)
+            row_put(out, bytes_of(lines.data, size));
+        else if (lines.data[0] != '\n')
+            buf_put(memchr(lines.data, '\t', size) ? out : remarks, bytes_of(lines.data, size));
         lines = bytes_of(lines.data + size, lines.size - size);
     }
     return true;

@@ -42,7 +42,7 @@ static enum outcome part_take(struct listing *listing) {
 struct words {
     struct buf *out;
     size_t examples;
-    size_t columns;
+    bool piped;
 };
 
 static void moment_put(struct buf *out, uint64_t ms) {
@@ -70,7 +70,7 @@ static void example_put(void *context, struct bytes example) {
     struct words *words = context;
     struct bytes value = document_string(example, "value");
     if (value.size == 0) value = document_string(example, "id");
-    buf_put_text(words->out, words->examples++ > 0 ? ", " : "      such as ");
+    buf_put_text(words->out, words->examples++ > 0 ? ", " : words->piped ? "" : "      such as ");
     foreign_put(words->out, value, EXAMPLE_COLUMNS);
 }
 
@@ -89,21 +89,22 @@ static void entry_words(void *context, struct bytes entry) {
     struct bytes state = document_string(entry, "state");
     human_count(objects, count);
     words->examples = 0;
-    buf_put_format(out, "%5llu  ", (unsigned long long)document_number(entry, "entry"));
+    buf_put_format(out, words->piped ? "%llu\t" : "%5llu  ", (unsigned long long)document_number(entry, "entry"));
     moment_put(out, document_number(entry, "since_ms"));
-    buf_put_format(out, "  %10s  ", bytes_equal_text(state, "always") ? "-" : objects);
+    buf_put_format(out, words->piped ? "\t%s\t" : "  %10s  ", bytes_equal_text(state, "always") ? "-" : objects);
     foreign_put(out, document_string(entry, "from"), 64);
-    buf_put_format(out, "\n      %s; why: ", decision_text(state, document_string(entry, "reason")));
+    buf_put_format(out, words->piped ? "\t%s\t" : "\n      %s; why: ", decision_text(state, document_string(entry, "reason")));
     foreign_put(out, document_string(entry, "why"), 4 * WHY_COLUMNS);
-    buf_put_u8(out, '\n');
+    buf_put_u8(out, words->piped ? '\t' : '\n');
     document_each(entry, "examples", example_put, words);
     if (words->examples > 0) buf_put_text(out, count > words->examples ? ", ...\n" : "\n");
+    if (words->examples == 0 && words->piped) buf_put_text(out, "-\n");
 }
 
 static enum err list_words(struct buf *out, struct bytes document) {
-    struct words words = {.out = out};
+    struct words words = {.out = out, .piped = terminal_piped_list()};
     size_t before = out->size;
-    terminal_heading(out, "ENTRY  SINCE (UTC)          OBJECTS  FROM\n");
+    if (!words.piped) terminal_heading(out, "ENTRY  SINCE (UTC)          OBJECTS  FROM\n");
     if (document_each(document, "entries", entry_words, &words) > 0) {
         buf_put_text(out, "\n"
                           "`comity held release ENTRY` lets it block, with --always also this source's future objects with this "

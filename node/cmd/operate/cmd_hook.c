@@ -3,6 +3,7 @@
 #include "node/cmd/cli/client.h"
 #include "node/control/requests_processes.h"
 #include "node/cmd/cli/cmd.h"
+#include "node/cmd/cli/print.h"
 #include "node/cmd/cli/settings_source.h"
 #include "node/cmd/cli/setup.h"
 #include "node/formats/json/document.h"
@@ -25,8 +26,15 @@
 
 /* --- list --- */
 
+static enum err list_words(struct buf *out, struct bytes document) {
+    return print_list(
+        out, document, "hooks",
+        "name, kind, objects, withdrawals, calls, failed: calls_failed, writings, set aside: set_aside, last, problem", NULL,
+        "There is no hook.\n");
+}
+
 static enum outcome list(const struct invocation *invocation) {
-    return client_print(invocation, QUESTION(HOOK, ask_verb, asked_text("list")), NULL);
+    return client_print(invocation, QUESTION(HOOK, ask_verb, asked_text("list")), list_words);
 }
 
 static enum outcome show(const struct invocation *invocation) {

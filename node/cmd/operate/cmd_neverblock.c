@@ -3,6 +3,7 @@
 #include "node/cmd/cli/client.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/human.h"
+#include "node/cmd/cli/terminal.h"
 #include "node/cmd/operate/neverblock_edit.h"
 #include "node/cmd/operate/neverblock_make.h"
 #include "node/formats/json/document_map.h"
@@ -12,7 +13,6 @@
 #include "node/neverblock/textlist.h"
 
 #include <string.h>
-#include <unistd.h>
 
 /* --- list, reload --- */
 
@@ -40,12 +40,12 @@ static void rows_json(struct buf *out, const struct lists *lists) {
 }
 
 static void rows_text(struct buf *out, const struct lists *lists) {
-    buf_put_format(out, "%-32s %-7s %9s  %s\n", "LIST", "ACTION", "ENTRIES", "DATE");
+    terminal_table("list 32, action 6, entries 9, date");
     for (size_t i = 0; i < lists_count(lists); i++) {
         const struct lists_about *about = lists_about(lists, i);
         char entries[HUMAN_BYTES];
         human_count(entries, about->entries);
-        buf_put_format(out, "%-32s %-7s %9s  %s\n", about->name, about->refuses ? "refuse" : "flag", entries,
+        buf_put_format(out, "%s\t%s\t%s\t%s\n", about->name, about->refuses ? "refuse" : "flag", entries,
                        about->date[0] ? about->date : "-");
     }
 }
@@ -59,7 +59,7 @@ static enum outcome list(const struct invocation *invocation) {
     if (outcome == OUTCOME_SUCCESS) (invocation->json ? rows_json : rows_text)(&out, lists);
     if (outcome == OUTCOME_SUCCESS && keep && !invocation->json)
         buf_put_text(&out, "A running node uses these lists from now on.\n");
-    const bool entries = outcome == OUTCOME_SUCCESS && !keep && !invocation->json && isatty(STDOUT_FILENO);
+    const bool entries = outcome == OUTCOME_SUCCESS && !keep && terminal_present();
     if (entries) buf_put_text(&out, "\nYour own entries:\n");
     command_print_buf(&out);
     buf_free(&out);

@@ -253,8 +253,9 @@ struct listing {
     struct links_known links;
     struct buf peers;    /* the running node's answer to `comity peers`; empty: no node runs */
     bool as_json, brief; /* brief: one line for a partner, unless something is wrong with its pin */
+    bool piped;
     uint64_t now_ms;
-    size_t count;
+    size_t count, notes;
     size_t stale; /* cards that are shown as they were pinned */
 };
 
@@ -306,11 +307,22 @@ static void list_json(struct listing *listing, const char *name, enum err error,
     json_out_object_end(json);
 }
 
+/* Begins a note on the partner: a line of its own, or in a piped list a part of the last cell. */
+static struct buf *note(struct listing *listing) {
+    if (listing->piped)
+        buf_put_text(&listing->out, listing->notes > 0 ? "; " : "\t");
+    else
+        buf_put_format(&listing->out, "\n%-20s ", "");
+    listing->notes++;
+    return &listing->out;
+}
+
 static void list_text(struct listing *listing, const char *name, enum err error, const struct card *card, bool current) {
     char fingerprint[AGENCY_FINGERPRINT_CHARS + 1], safe[AGENCY_ENDPOINT_BYTES_MAX * 4 + 1];
     struct buf *out = &listing->out;
     if (error != OK) {
-        buf_put_format(out, "%-20s the pinned card cannot be used: %s\n", name, err_text(error));
+        buf_put_format(out, listing->piped ? "%s\t-\t-\t" : "%-20s ", name);
+        buf_put_format(out, "the pinned card cannot be used: %s\n", err_text(error));
         return;
     }
     const struct agency *agency = &card->agency;
@@ -319,36 +331,35 @@ static void list_text(struct listing *listing, const char *name, enum err error,
     struct trust_origin origin;
     trust_origin_read(&origin, listing->dir, name);
     const char *by = trust_origin_by_roster(&origin) ? " (by a roster)" : origin.by_policy ? " (by the policy)" : "";
-    buf_put_format(out, "%-20s %s  %s%s\n", name, fingerprint, safe, listing->brief ? by : "");
+    buf_put_format(out, listing->piped ? "%s\t%s\t%s%s" : "%-20s %s  %s%s", name, fingerprint, safe, listing->brief ? by : "");
+    listing->notes = 0;
     const struct standing_search found = standing_of(listing, name);
-    if (bytes_equal_text(found.standing, "third-country")) buf_put_format(out, "%-20s a third country\n", "");
+    if (bytes_equal_text(found.standing, "third-country")) buf_put_text(note(listing), "a third country");
     if (bytes_equal_text(found.standing, "suspended"))
-        buf_put_format(out, "%-20s SUSPENDED, and gets no new objects until `comity trust resume`\n", "");
+        buf_put_text(note(listing), "SUSPENDED, and gets no new objects until `comity trust resume`");
     else if (found.unlisted)
-        buf_put_format(out, "%-20s SUSPENDED: no followed group lists it. `comity trust accept` keeps it as a partner\n", "");
+        buf_put_text(note(listing), "SUSPENDED: no followed group lists it. `comity trust accept` keeps it as a partner");
     else if (found.suspended)
-        buf_put_format(out, "%-20s SUSPENDED after the theft of a node, and gets no new objects: `comity grant list`\n", "");
+        buf_put_text(note(listing), "SUSPENDED after the theft of a node, and gets no new objects: `comity grant list`");
     for (size_t i = 0; i < agency->node_count; i++) {
         const struct agency_node *node = &agency->nodes[i];
         const char *problem = card_node_problem(card, node, listing->now_ms);
         if (listing->brief && (!problem || node->revoked)) continue;
-        buf_put_format(out, "%-20s node %02x%02x%02x%02x", "", node->id[0], node->id[1], node->id[2], node->id[3]);
+        buf_put_format(note(listing), "node %02x%02x%02x%02x", node->id[0], node->id[1], node->id[2], node->id[3]);
         for (size_t j = 0; j < node->endpoint_count; j++) {
             log_escape(safe, sizeof safe, bytes_of_text(node->endpoints[j].text));
             buf_put_format(out, " %s", safe);
         }
-        buf_put_format(out, "%s%s%s\n", node->endpoint_count ? "" : " (dials out only)",
-                       !problem  ? ""
-                       : current ? ", not usable: "
-                                 : ", by the pinned card: ",
-                       problem ? problem : "");
+        if (node->endpoint_count == 0) buf_put_text(out, " (dials out only)");
+        if (problem) buf_put_format(out, ", %s: %s", current ? "not usable" : "by the pinned card", problem);
     }
     if (origin.introducers[0] && !listing->brief)
-        buf_put_format(out, "%-20s introduced by %s%s\n", "", origin.introducers,
+        buf_put_format(note(listing), "introduced by %s%s", origin.introducers,
                        origin.by_policy && !trust_origin_by_roster(&origin) ? ", accepted by the policy file" : "");
     char why[LINKS_WHY_BYTES];
     if (!listing->brief && links_of(&listing->links, bytes_of_text(name), why) == LINKS_MISSING)
-        buf_put_format(out, "%-20s no link%s%s\n", "", why[0] ? ": " : "", why);
+        buf_put_format(note(listing), "no link%s%s", why[0] ? ": " : "", why);
+    buf_put_text(out, listing->piped && listing->notes == 0 ? "\t-\n" : "\n");
 }
 
 static bool list_visit(void *context, const char *name, enum err error, const struct card_file *file) {
@@ -376,6 +387,7 @@ static enum outcome list(const struct invocation *invocation) {
     peers_ask(&listing);
     listing.brief =
         !listing.only && document_count(bytes_of_buf(&listing.peers), "nodes") > BRIEF_FROM && !command_has(invocation, "verbose");
+    listing.piped = terminal_piped_list();
     listing.json = json_out_of(&listing.out);
     if (listing.as_json && !listing.only) json_out_array(&listing.json);
     enum err err = trust_files_each(invocation->dir, list_visit, &listing);

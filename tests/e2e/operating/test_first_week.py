@@ -68,8 +68,8 @@ def a_firewall(place):
     check(stream.status == 200 and b"" in (stream.readline() for _ in range(10)), "an open stream ends")
     check(b"amber.example" not in firewall(firewall.collection("all") + "objects/").body, "over TAXII too")
     check_equal(cert("token", "list", "--json").value, [dict(before, max_label="TLP:GREEN")], "its other rights are as they were")
-    granted = [row for row in cert("grant", "list").text.splitlines() if re.search(r"token +fw ", row)]
-    check(granted and all(re.search(r"AMBER.*  up to TLP:GREEN", row) for row in granted), "grants show today's rights", granted)
+    granted = [row for row in cert("grant", "list").text.splitlines() if re.search(r"token\tfw\t", row)]
+    check(granted and all(re.search(r"AMBER.*\tup to TLP:GREEN", row) for row in granted), "grants show today's rights", granted)
     for words in (["--write"], ["--tlp-max", "red"], ["--without", "read"], ["--without", "dir"], []):
         check_equal(cert("token", "change", "fw", *words).code, USAGE, "token change %s" % " ".join(words))
     check_equal(cert("token", "change", "nobody", "--read").code, NOT_FOUND, "an unknown token")

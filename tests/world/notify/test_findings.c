@@ -83,7 +83,7 @@ static void test_each_member_gets_its_own_rows_once(void **state) {
     assert_int_equal(notify(world, A, "time,ip,tlp\n" SEEN ",10.1.0.1,green\n" SEEN ",10.1.0.2,amber\n", "--tlp green --dry-run"),
                      0);
     assert_said(world, "\"raised_by\":\"line 3\"");
-    assert_says(world, A, "notify list", "no notification");
+    assert_string_equal(world_must(world, A, "notify list"), "");
     assert_int_equal(notify(world, A, MIXED, "--text 'Please clean up'"), 0);
     assert_said(world, "\"tlp\":\"TLP:AMBER\"");
     assert_said(world, "{\"agency\":\"b\",\"sent\":2,\"repeated\":1,");
@@ -93,7 +93,7 @@ static void test_each_member_gets_its_own_rows_once(void **state) {
     assert_says(world, B, "notify rows --json", "\"seen\":\"2026-03-01T04:05:06.000Z\",\"class\":\"malicious-code\"");
     assert_says(world, B, with_id("notify rows", ""), "Please clean up");
     assert_says(world, B, "notify list --before 1000", "Please clean up");
-    assert_says(world, B, "notify list --before 1", "no notification");
+    assert_string_equal(world_must(world, B, "notify list --before 1"), "");
     assert_says(world, A, with_id("publication show", ""), "comity notify status");
     assert_says(world, B, "notify export", ",'=cmd|");
     assert_says(world, B, "notify export --format intelmq", "\"source.port\":4712");
@@ -245,7 +245,7 @@ static void test_a_source_has_one_matter_a_day_and_a_recall_takes_all(void **sta
     assert_int_equal(occurrences(world_must(world, A, "publication show %s --json", id), "\"state\":\"sent\""), 2);
     world_must(world, A, "publication recall %s --reason 'a faulty sensor'", id);
     world_run(world, MINUTE);
-    assert_says(world, B, "notify list", "no notification");
+    assert_string_equal(world_must(world, B, "notify list"), "");
     assert_int_equal(world_ask(world, A, "notify status %s", id), 1);
     assert_non_null(strstr(world_blamed(world), "publication show"));
     assert_says(world, A, with_id("publication show", ""), "a faulty sensor");
@@ -438,7 +438,7 @@ static void test_findings_end_and_leave_nothing(void **state) {
     assert_says(world, B, "notify rows", "10.1.0.1");
     world_sleep(world, 2 * DAY);
     world_run(world, 5 * MINUTE);
-    assert_says(world, B, "notify list", "no notification");
+    assert_string_equal(world_must(world, B, "notify list"), "");
     assert_false(world_holds(world, B, "10.1.0.1") || has_rows(world, B, ROW_RANGE(ROW_FINDINGS)));
     assert_false(has_rows(world, A, ROW_RANGE(ROW_FINDINGS_ANSWER)));
     assert_true(has_rows(world, A, ROW_RANGE(ROW_NOTIFIED)));

@@ -188,7 +188,7 @@ static void test_trust_is_shared(void **state) {
     size_t second = sister(world, A);
     world_must(world, A, "trust remove b");
     world_run(world, 3 * SECOND);
-    assert_false(says(world, second, "trust list", "b  "));
+    assert_false(says(world, second, "trust list", "b\t"));
     world_crash(world, second);
     world_must(world, A, "trust remove c");
     world_start(world, second);
@@ -214,18 +214,18 @@ static void crash_at_each_commit(size_t dying, uint64_t seed) {
         assert_true(commits < 100);
         world_must(world, A, "trust remove c");
         world_run(world, 10 * SECOND);
-        assert_false(says(world, A, "trust list", "c  ") || says(world, second, "trust list", "c  "));
+        assert_false(says(world, A, "trust list", "c\t") || says(world, second, "trust list", "c\t"));
         world_crash_at(world, dying, commits);
         bool pinned = world_ask(world, A, "trust add %s/../c.card --as c --yes", world_dir(world, A)) == 0;
         world_run(world, 10 * SECOND);
         crashed = world_crashed(world, dying);
         world_start(world, dying);
         world_run(world, MINUTE);
-        bool held = says(world, A, "trust list", "c  ");
-        if (held != says(world, second, "trust list", "c  "))
+        bool held = says(world, A, "trust list", "c\t");
+        if (held != says(world, second, "trust list", "c\t"))
             world_sleep(world, HOUR); /* a node that lacks something asks for it */
         assert_true(!pinned || held);
-        assert_int_equal(held, says(world, second, "trust list", "c  "));
+        assert_int_equal(held, says(world, second, "trust list", "c\t"));
     }
     world_close(world);
 }
@@ -264,8 +264,9 @@ static void test_tools_are_shared(void **state) {
     world_must(world, A, "client remove desk");
     world_start(world, second);
     world_run(world, MINUTE);
-    assert_true(says(world, second, "token list", "There is no token") && says(world, second, "client list", "There is no client"));
-    assert_true(says(world, A, "token list", "There is no token"));
+    assert_string_equal(world_must(world, second, "token list"), "");
+    assert_string_equal(world_must(world, second, "client list"), "");
+    assert_string_equal(world_must(world, A, "token list"), "");
     world_close(world);
 }
 

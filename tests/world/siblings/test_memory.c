@@ -499,7 +499,7 @@ static void test_changed_while_stopped(void **state) {
     world_start(world, A);
     world_run(world, MINUTE);
     assert_true(news_count(world, second) > before);
-    assert_false(police_says(world, second, "trust list", "b  "));
+    assert_false(police_says(world, second, "trust list", "b\t"));
     world_close(world);
 }
 
