@@ -297,7 +297,10 @@ groups:
   - name: comity-people
     rules:
       - alert: ComityRefusals
-        expr: sum by (instance, rule) (increase(comity_objects_refused_total[1h])) > 100
+        # A rule's series begins with its first refusal, which increase() does not see. So a young series counts whole.
+        expr: >-
+          sum by (instance, rule) ((comity_objects_refused_total unless comity_objects_refused_total offset 1h)
+          or increase(comity_objects_refused_total[1h])) > 100
         labels: {severity: info}
         annotations:
           summary: "{{ $labels.instance }}: {{ $value | humanize }} objects refused within an hour by the rule {{ $labels.rule }}"

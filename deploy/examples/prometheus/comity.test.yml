@@ -195,3 +195,14 @@ tests:
         exp_alerts:
           - exp_labels: {severity: info, instance: a}
             exp_annotations: {summary: "a: files arrived that are no parcel of a trusted link"}
+  - interval: 1m
+    input_series:
+      # A first burst, with which the series begins; and one that is over.
+      - {series: 'comity_objects_refused_total{instance="a", rule="never-block"}', values: "_x70 500x20"}
+      - {series: 'comity_objects_refused_total{instance="a", rule="label"}', values: "500x90"}
+    alert_rule_test:
+      - eval_time: 80m
+        alertname: ComityRefusals
+        exp_alerts:
+          - exp_labels: {severity: info, instance: a, rule: never-block}
+            exp_annotations: {summary: "a: 500 objects refused within an hour by the rule never-block"}

@@ -1,6 +1,7 @@
 /* api_answer: what the engine has told becomes the answer of an operation, or its refusal. */
 #include "node/web/api/api_call.h"
 
+#include "node/control/requests_api.h"
 #include <sodium.h>
 #include <stdio.h>
 #include <string.h>
@@ -42,6 +43,8 @@ bool api_failed(struct api_call *call, const struct link_end *end) {
 }
 
 /* --- answers --- */
+
+#define KEPT_REST_BYTES 4096
 
 struct writing {
     struct json_out json;
@@ -98,6 +101,14 @@ static bool has_value(const struct api_field *field, const struct jsontree_node 
     return field->kind != API_CURSOR || !bytes_equal_text(value->text, "0");
 }
 
+/* A kept answer has a limit, at which its lists end. The fields after them have room left. */
+static bool item_kept(const struct writing *writing, const struct api_field *field, uint32_t item) {
+    if (writing->json.out->size > ONCE_ANSWER_BYTES_MAX - KEPT_REST_BYTES) return false;
+    if (!field->kept_with) return true;
+    const uint32_t member = jsontree_member(writing->tree, item, bytes_of_text(field->kept_with));
+    return member != 0 && has_value(field, jsontree_at(writing->tree, member));
+}
+
 /* The recursion is as deep as shapes are nested. */
 static void record_put(struct writing *writing, const struct api_shape *shape, uint32_t node) {
     const struct jsontree *tree = writing->tree;
@@ -114,7 +125,7 @@ static void record_put(struct writing *writing, const struct api_shape *shape, u
         }
         json_out_array(&writing->json);
         for (uint32_t each = member != 0 ? jsontree_at(tree, member)->child : 0; each != 0; each = jsontree_at(tree, each)->next)
-            value_put(writing, field, each);
+            if (!writing->keeps || item_kept(writing, field, each)) value_put(writing, field, each);
         json_out_array_end(&writing->json);
     }
     json_out_object_end(&writing->json);

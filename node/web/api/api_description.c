@@ -17,8 +17,8 @@ static const char overview[] =
     "**Errors** are RFC 9457 problems. Decide by `id` and `values`; `detail` is for people. 429 and 503 have `Retry-After`.\n\n"
     "**Lists** have `items`. While a page has `next`, send that as `cursor`.\n\n"
     "**Repeats.** A write that is repeated with the same `Idempotency-Key` acts once. This node remembers a key for at least 24 "
-    "hours, also across a restart. The repeated answer has the header `Idempotent-Replayed`, and only ids and counts. A refused "
-    "write may be tried again with its key.\n\n"
+    "hours, also across a restart. The repeated answer has the header `Idempotent-Replayed`, and no content: only ids, counts, "
+    "recipients, and the lines and rules of refused entries. A refused write may be tried again with its key.\n\n"
     "**Limits.** A body has at most 8 MiB, and a token 50 requests a second unless its operator says otherwise. Each text and "
     "array states its own limit; that of a text counts bytes of UTF-8. Unknown members and parameters are refused. A member that "
     "is `null` counts as absent.\n\n"
@@ -187,11 +187,13 @@ static void parameter_put(struct describing *describing, const struct api_field 
 }
 
 static void parameters_put(struct describing *describing, const struct api_operation *operation) {
-    static const struct api_field key =
-                                      TEXT("Idempotency-Key", "A random text, such as a UUID. With it, a repeat acts once.",
-                                           "1b9d6bcd-bbfd-4b2d-9b5d-ab8dfbbd4bed", OPTIONAL, .least = 1, .most = API_KEY_BYTES_MAX),
-                                  reason = TEXT("Comity-Reason", "For the ledger, where the policy says `reason_for_looking: yes`.",
-                                                "ticket 4711", OPTIONAL, .least = 1, .most = API_REASON_BYTES_MAX);
+    static const struct api_field
+        key = TEXT("Idempotency-Key", "A random text, such as a UUID. With it, a repeat acts once.",
+                   "1b9d6bcd-bbfd-4b2d-9b5d-ab8dfbbd4bed", OPTIONAL, .least = 1, .most = API_KEY_BYTES_MAX),
+        reason = TEXT("Comity-Reason",
+                      "For the audit log, where the policy says `reason_for_looking: yes`. Write it in UTF-8 or Latin-1, or "
+                      "percent-encoded as in RFC 8187: `UTF-8''%C5%9Bledztwo`.",
+                      "ticket 4711", OPTIONAL, .least = 1, .most = API_REASON_BYTES_MAX);
     json_out_key(&describing->json, "parameters");
     json_out_array(&describing->json);
     for (const struct api_field *field = operation->in ? operation->in->fields : NULL; field && field->name; field++)

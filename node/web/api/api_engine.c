@@ -4,6 +4,9 @@
 #include "node/control/readers/request_json.h"
 #include "node/formats/json/document.h"
 
+#include <string.h>
+#include <strings.h>
+
 static bool linked_ask(struct api_call *call, struct link *link, const struct link_question *question) {
     struct link_end end = {0};
     const enum err err = link_ask(link, question, &end);
@@ -13,17 +16,37 @@ static bool linked_ask(struct api_call *call, struct link *link, const struct li
     return end.err == OK || api_failed(call, &end);
 }
 
+/* HTTP libraries send a header's text as UTF-8 or as Latin-1, and some take only ASCII. For those, RFC 8187 has percent-encoding. */
+static struct bytes header_text(struct buf *out, const char *header) {
+    static const char mark[] = "UTF-8''";
+    const bool encoded = strncasecmp(header, mark, strlen(mark)) == 0, latin = !encoded && !pack_utf8_valid(bytes_of_text(header));
+    for (const char *at = header + (encoded ? strlen(mark) : 0); *at; at++) {
+        uint8_t byte = (uint8_t)*at;
+        if (encoded && byte == '%') {
+            if (!at[1] || !at[2] || !hex_decode(&byte, 1, bytes_of(at + 1, 2)) || byte < ' ') return bytes_of(NULL, 0);
+            at += 2;
+        }
+        if (latin && byte >= 0x80) buf_put_u8(out, (uint8_t)(0xc0 | byte >> 6));
+        buf_put_u8(out, latin && byte >= 0x80 ? byte & 0xbf : byte);
+    }
+    return !out->failed && pack_utf8_valid(bytes_of_buf(out)) ? bytes_of_buf(out) : bytes_of(NULL, 0);
+}
+
 /* A reason holds for the next request on its connection. */
 bool api_ask(struct api_call *call, const struct link_question *question) {
     const char *header = call->operation->reasoned ? web_header(call->request, "Comity-Reason") : NULL;
-    const struct bytes reason = asked_text(header);
-    if (header && (reason.size == 0 || reason.size > API_REASON_BYTES_MAX))
+    struct buf text = {0};
+    const struct bytes reason = header_text(&text, header ? header : "");
+    if (header && (reason.size == 0 || reason.size > API_REASON_BYTES_MAX)) {
+        buf_free(&text);
         return api_refuse(call, MHD_HTTP_BAD_REQUEST, "api.header-invalid", WITH(header, "Comity-Reason"),
                           WITH(bytes, API_REASON_BYTES_MAX));
+    }
     struct link *link = link_pool_take(&call->request->web->links, bytes_of(call->proof.bytes, sizeof call->proof.bytes));
     const bool good = (!header || linked_ask(call, link, QUESTION(EVIDENCE, ask_named, asked_text("reason"), reason))) &&
                       linked_ask(call, link, question);
     link_pool_give(link);
+    buf_free(&text);
     return good;
 }
 

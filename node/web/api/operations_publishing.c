@@ -73,19 +73,19 @@ SHAPE(publish_in, "PublishInput", "What to publish, and to whom. Give one of `va
 static const struct api_field addressee_fields[] = {
     TEXT("agency", "Its name.", AN_AGENCY, .engine = "name"),
     NUMBER("nodes", "How many nodes it has. 0: a group's member that is not pinned here, and gets nothing.", 1),
-    TEXT("away", "Why it gets the objects only later.", "no key of it is known yet", OPTIONAL),
+    TEXT("away", "Why it gets the objects only later.", "no key of it is known yet", UNKEPT),
     {0},
 };
 SHAPE(addressee, "Addressee", "An agency that a publication goes to.");
 
 static const struct api_field entry_fields[] = {
-    TEXT("id", "Its STIX id.", AN_ID, OPTIONAL),
-    TEXT("type", "Its STIX type.", "indicator", OPTIONAL),
-    TEXT("value", "Its first value, or its name.", "evil.example", OPTIONAL),
+    TEXT("id", "Its STIX id.", AN_ID, UNKEPT),
+    TEXT("type", "Its STIX type.", "indicator", UNKEPT),
+    TEXT("value", "Its first value, or its name.", "evil.example", UNKEPT),
     NUMBER("line", "Its line in the input.", 1),
     TEXT("state", "`goes`, `known` (it was published before) or `refused`.", "goes"),
     TEXT("rule", "The id of the rule that refused it, or that warns of one that goes.", "token", OPTIONAL),
-    TEXT("reason", "The same for people.", "its label is stricter than this token's", OPTIONAL),
+    TEXT("reason", "The same for people.", "its label is stricter than this token's", UNKEPT),
     {0},
 };
 SHAPE(entry, "PublishedEntry", "What became of one entry of the input.");
@@ -113,7 +113,7 @@ static const struct api_field forecast_fields[] = {
 SHAPE(forecast, "Forecast", "What would happen at one agency. One that is no recipient is listed if it would get a recall.");
 
 #define WAS_DRY    FLAG("dry_run", "Nothing was done.")
-#define ADDRESSEES RECORD("recipients", "To whom it goes.", addressee, MANY, UNKEPT)
+#define ADDRESSEES RECORD("recipients", "To whom it goes.", addressee, MANY, OPTIONAL)
 
 static const struct api_field publish_out_fields[] = {
     TEXT("id", "The publication's id; absent in a dry run.", A_PUBLICATION, OPTIONAL, .engine = "publication"),
@@ -128,7 +128,8 @@ static const struct api_field publish_out_fields[] = {
     WARNING,
     ADDRESSEES,
     RECORD("forecast", "Of a dry run.", forecast, MANY, UNKEPT),
-    RECORD("entries", "Each entry.", entry, MANY, UNKEPT, .engine = "rows"),
+    RECORD("entries", "Each entry. A repeated answer has only those with a `rule`, by their `line`.", entry, MANY, OPTIONAL,
+           .engine = "rows", .kept_with = "rule"),
     RECORD("left_out", "What was passed over.", omission, MANY, UNKEPT),
     TEXT("notes", "Remarks on the input, for people.", "line 1: the column 'notes' is left out", MANY, UNKEPT),
     {0},
@@ -376,7 +377,7 @@ SHAPE(correct_in, "CorrectionInput", "What is right. Give `changes` or `content`
 static const struct api_field corrected_fields[] = {
     AGENCY,
     TEXT("gets", "`correction`, or `recall` if it may not have the right version.", "correction"),
-    TEXT("note", "Why, for people.", "it is suspended", OPTIONAL),
+    TEXT("note", "Why, for people.", "it is suspended", UNKEPT),
     {0},
 };
 SHAPE(corrected, "CorrectionRecipient", "An agency that had the wrong version.");
@@ -384,7 +385,7 @@ SHAPE(corrected, "CorrectionRecipient", "An agency that had the wrong version.")
 static const struct api_field correct_out_fields[] = {
     TEXT("id", "The object's id.", AN_ID, .engine = "object"),
     TIME("modified", "The date of the new version."),
-    RECORD("recipients", "Who is told.", corrected, MANY, UNKEPT),
+    RECORD("recipients", "Who is told.", corrected, MANY, OPTIONAL),
     WARNING,
     {0},
 };

@@ -1,14 +1,19 @@
-"""described: a client of /api/v1 that holds every answer against the committed description, and refuses members that it lacks."""
+"""described: a client of /api/v1 that holds every answer against the committed description, and refuses members that it lacks.
+Calls that are to succeed go through the Python client, so the tests of the operations are also those of its methods."""
 import functools
 import json
 import os
 import re
+import sys
 import urllib.parse
 
 import jsonschema
 
-from lib import ROOT
+from lib import PATIENCE, ROOT
 from web import Web, token
+
+sys.path.append(os.path.join(ROOT, "deploy", "api", "python"))
+from comity import Client  # noqa: E402
 
 DESCRIPTION = os.path.join(ROOT, "deploy", "api", "openapi.json")
 ALL = ("--may", "query,share,requests,decide,tags", "--publish-to", "*", "--tlp-max", "amber+strict", "--rate", "5000")
@@ -37,6 +42,15 @@ def validate(value, schema):
     jsonschema.Draft202012Validator(dict(schema, components=description()["components"]), format_checker=formats).validate(value)
 
 
+def answer_of(name):
+    return operations()[name][2]["responses"]["200"]["content"]["application/json"]["schema"]
+
+
+def methods():
+    """Those that the Python client has for the operations."""
+    return {name for name in vars(Client) if not name.startswith("_")}
+
+
 def hold(operation, status, headers, value):
     """Raises unless the description has this answer."""
     response = operation["responses"][str(status)]
@@ -49,10 +63,12 @@ def hold(operation, status, headers, value):
 
 class Api:
     """api.publish(values=[...]) gives the answer of a success; api.ask("publish", ...) any answer."""
-    succeeded = set()
+    succeeded = set()  # the methods of the Python client that have worked
 
     def __init__(self, node, name, *options):
         self.web = Web(node, name, token(node, name, *options), bearer=True)
+        self.client = Client("https://127.0.0.1:%d" % node.web_port, self.web.secret, cafile=os.path.join(node.dir, "web.crt"),
+                             timeout=30 * PATIENCE)
 
     def ask(self, name, part="", /, *, key=None, reason=None, **members):
         method, path, operation = operations()[name]
@@ -69,8 +85,6 @@ class Api:
                           json.dumps(members) if method == "POST" else None, Content_Type="application/json", Accept=None,
                           **headers)
         hold(operation, answer.status, answer.headers, answer.value)
-        if answer.status == 200:
-            Api.succeeded.add(name)
         return answer
 
     def refusal(self, name, *part, **members):
@@ -78,12 +92,25 @@ class Api:
         return answer.status, answer.value.get("id") if answer.status != 200 else None
 
     def all(self, name, *part, **query):
-        page = getattr(self, name)(*part, **query)
-        return page["items"] + (self.all(name, *part, **dict(query, cursor=page["next"])) if "next" in page else [])
+        """The items of all pages."""
+        if name not in Api.succeeded:
+            getattr(self, name)(*part, **query)
+        return self.walk(name, *part, **query)
+
+    def walk(self, name, *part, **query):
+        walker = name.replace("list_", "iter_")
+        items = list(getattr(self.client, walker)(*part, **query))
+        for item in items:
+            validate(item, description()["components"]["schemas"][answer_of(name)["$ref"].rsplit("/", 1)[1]]["properties"]["items"]["items"])
+        Api.succeeded.update([walker] if items else [])
+        return items
 
     def __getattr__(self, name):
-        def call(*part, **members):
-            answer = self.ask(name, *part, **members)
-            assert answer.status == 200, "%s: %s" % (name, answer)
-            return answer.value
+        def call(*part, key=None, **members):
+            value = getattr(self.client, name)(*part, **members, **({"idempotency_key": key} if key else {}))
+            validate(value, answer_of(name))
+            Api.succeeded.add(name)
+            if value.get("items") and "cursor" not in members and name.replace("list_", "iter_") in methods() - Api.succeeded:
+                assert self.walk(name, *part, **members), "the walk over all pages has what the first page has"
+            return value
         return call

@@ -8,6 +8,8 @@ import shutil
 import signal
 import subprocess
 import sys
+import types
+import unittest.mock
 import zipfile
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
@@ -121,15 +123,28 @@ def when_lines_break(place):
     check_equal(len(list(node.iter_objects(limit=1))), 3, "it walks the pages")
     reader = comity.Client(token=token(ours, "desk", "--may", "query,findings"), **reach)
     check_equal(list(reader.iter_findings(reason="a test")), [], "also where an operation takes a header")
-    stream = node.follow("0")
+    stream = comity.Client(token=secret, retries=0, **reach).follow("0")
     ids = [next(stream).data["object"]["id"] for _ in range(3)]
     ours.stop()
-    start(place, ours, link=False)
-    node.recall_object(ids[0], reason="wrong")
-    event = next(stream)
+    pauses = []
+
+    def away(seconds):
+        """In place of the client's sleep: the node returns after an hour's worth of pauses."""
+        pauses.append(seconds)
+        if sum(pauses) > 3600 >= sum(pauses[:-1]):
+            start(place, ours, link=False)
+            ours("recall", ids[0], "--reason", "wrong")
+    with unittest.mock.patch("comity.connection.time", types.SimpleNamespace(sleep=away)):
+        event = next(stream)
+    check(max(pauses) <= 10, "it tries again within ten seconds", max(pauses))
     check_equal((event.kind, event.data.get("withdrawn")), ("withdrawn", ids[0]),
-                "the stream goes on after a restart, and repeats nothing")
-    stream.close()
+                "the stream goes on after the node was away for an hour, and repeats nothing")
+    ours("token", "remove", "soar")
+    try:
+        check(False, "the stream ends with its token", next(stream))
+    except comity.Refusal as refusal:
+        check_equal(refusal.status, 401, "the stream ends with its token")
+    node.close()
 
 
 main()

@@ -2,6 +2,7 @@
 """/api/v1 between real nodes: each operation, what binds a token, the conventions, and writes that are repeated."""
 import base64
 import concurrent.futures
+import datetime
 import gzip
 import json
 import os
@@ -10,7 +11,7 @@ import time
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
 from browser import Asker  # noqa: E402
-from described import ALL, Api, operations  # noqa: E402
+from described import ALL, Api, methods, operations  # noqa: E402
 from lib import bundle, check, check_equal, indicator, main, must, settle, story  # noqa: E402
 from lib import wait_until  # noqa: E402
 from web import Authority, Web, configure, enable, start, web_mesh  # noqa: E402
@@ -164,6 +165,8 @@ def findings(a, b, plain):
     check_equal(theirs.mark_findings(sent["id"], mark="not-ours", rows=[rows[1]["id"]])["marked"], 1, "it marks one")
     must(lambda: ours.get_notification(sent["id"])["members"][0]["not_ours"] == 1, 30, "the sender learns that")
     check_equal([row["address"] for row in theirs.all("list_findings", state="open")], ["5.45.0.1"], "a filter")
+    check_equal([len(theirs.all("list_findings", since=datetime.datetime(year, 1, 1, tzinfo=datetime.timezone.utc)))
+                 for year in (2020, 2099)], [2, 0], "a time in a query")
     check_equal(plain.refusal("list_findings"), (403, "notify.token"), "a token without that right gets none")
     for api in (plain, theirs):
         check("x-comity-findings" not in json.dumps(api.all("list_objects")), "and no token gets their objects")
@@ -215,7 +218,7 @@ def every_operation(place):
     status = ours.get_status()
     check_equal((status["agency"], status["partners_linked"], status["rights"]),
                 ("a", 1, ["query", "share", "requests", "decide", "tags"]), "status")
-    check_equal(sorted(set(operations()) - Api.succeeded), [], "no operation was left out")
+    check_equal(sorted(methods() - Api.succeeded), [], "no method of the Python client was left out")
     rows = [json.dumps(row) for row in run(a, "ledger", "show", "--json").values]
     for act in ("publish", "request send", "correct", "search"):
         check(any('"token soar"' in row and '"%s"' % act in row for row in rows), "the ledger names the token for: " + act)
@@ -422,6 +425,22 @@ def conventions(place):
     repeated = api.ask("publish", key="k2", **good)
     check_equal((repeated.value["id"], repeated.value["accepted"], b"once.example" in repeated.body, verdicts(api, "once.example")),
                 (published["id"], 1, False, ["none"]), "it brings nothing recalled back")
+    mixed = dict(good, values=["twice.example", "no value", "thrice.example"])
+    whole, kept = api.publish(key="k4", **mixed), api.publish(key="k4", **mixed)
+    check_equal((kept["entries"], kept["recipients"][0]["agency"]),
+                ([{"line": 2, "state": "refused", "rule": each["rule"]} for each in whole["entries"] if each["line"] == 2], "b"),
+                "a repeat names the refused line and the recipients")
+    flood = dict(good, values=["one.more.example"] + ["no value"] * 4000)
+    api.publish(key="k5", **flood)
+    kept = api.publish(key="k5", **flood)
+    check(kept["refused"] == 4000 and 1000 < len(kept["entries"]) < 4000, "of very many, it names the first", kept["refused"])
+    for written, reason in (("Fall Müller", "Fall Müller"), ("Fall Sø".encode(), "Fall Sø"), ("utf-8''%C5%9Bledztwo%201", "śledztwo 1"),
+                            ("100%25", "100%25")):
+        check_equal(api.ask("list_requests", reason=written).status, 200, "the reason %r is taken" % written)
+        must(lambda text=reason: any(text in json.dumps(row, ensure_ascii=False) for row in run(a, "ledger", "show", "--json").values),
+             20, "and recorded as " + reason)
+    check_equal({api.refusal("list_requests", reason="UTF-8''" + each) for each in ("", "%", "%C5", "a%00b", "%zz")},
+                {(400, "api.header-invalid")}, "a broken encoding is refused")
     check(Api(a, "other", *ALL).send_request(key="k1", **question)["id"] != first["id"], "each token has its own keys")
 
     def ask_at_once(_):

@@ -11,7 +11,7 @@ import uuid
 from typing import Any, Iterator, Mapping, NamedTuple
 
 ROOT = "/api/v1"
-PAUSE_MAX = 30.0
+PAUSE_MAX = 30.0  # seconds, also if the node asks for more
 BROKEN = (OSError, http.client.HTTPException)
 
 
@@ -51,6 +51,12 @@ def _plain(value: object) -> object:
     raise TypeError(f"{value!r} has no form in JSON; a time needs its zone")
 
 
+def _parameter(value: object) -> str:
+    """A value in a query is written as in a body, but without quotes."""
+    plain = json.loads(json.dumps(value, default=_plain))
+    return plain if isinstance(plain, str) else json.dumps(plain)
+
+
 def _given(members: Mapping[str, Any]) -> dict[str, Any]:
     return {name: value for name, value in members.items() if value is not None}
 
@@ -80,7 +86,7 @@ class Connection:
 
     def _send(self, https: http.client.HTTPSConnection, method: str, path: str, query: Mapping[str, Any], body: bytes | None,
               headers: Mapping[str, Any]) -> http.client.HTTPResponse:
-        parameters = urllib.parse.urlencode(_given(query))
+        parameters = urllib.parse.urlencode({name: _parameter(value) for name, value in _given(query).items()})
         sent = {name: text.encode() for name, text in _given({**self._authorization, **headers}).items()}
         https.request(method, self._prefix + path + ("?" + parameters if parameters else ""), body, sent)
         response = https.getresponse()
@@ -88,13 +94,13 @@ class Connection:
             raise Refusal(response.status, response.read(), response.getheader("Retry-After"))
         return response
 
-    def _pause(self, failures: int, error: Exception) -> None:
+    def _pause(self, failures: int, error: Exception, endless: bool = False) -> None:
         """Waits for the next try, or raises `error`."""
         lasting = isinstance(error, ssl.SSLCertVerificationError) or (isinstance(error, Refusal) and not error.passing)
-        if lasting or failures >= self._retries:
+        if lasting or (failures >= self._retries and not endless):
             raise error
         # The first try fails whenever the node has closed an idle connection.
-        doubled = 0.25 * 2 ** min(failures, 8) if failures else 0
+        doubled = 0.25 * 2 ** min(failures, 5) if failures else 0
         time.sleep(min(PAUSE_MAX, max(doubled, error.retry_after if isinstance(error, Refusal) else 0)))
 
     def _call(self, method: str, path: str, part: str, query: Mapping[str, Any], members: Mapping[str, Any] | None,
@@ -124,15 +130,19 @@ class Connection:
             yield from page["items"]
 
     def follow(self, position: str | None = None, *, filter: str | None = None, subscription: str | None = None) -> Iterator[Event]:
-        """Follows /feed without end, and resumes after a broken connection. Position "0" is the beginning. Without one it begins
-        now, or where the subscription stands."""
-        failures = 0
+        """Follows /feed without end. Position "0" is the beginning. Without one it begins now, or where the subscription stands.
+
+        Once the stream has opened, it waits for the node however long that is away, and resumes. Only a lasting refusal, such as
+        that of a revoked token, or a wrong certificate ends it."""
+        failures, opened = 0, False
         while True:
             https = self._connect()
             try:
                 fields: dict[str, str] = {}
-                for line in self._send(https, "GET", "/feed", {"filter": filter, "subscription": subscription}, None,
-                                       {"Last-Event-ID": position}):
+                stream = self._send(https, "GET", "/feed", {"filter": filter, "subscription": subscription}, None,
+                                    {"Last-Event-ID": position})
+                opened = True
+                for line in stream:
                     if line.strip():
                         name, _, text = line.decode(errors="replace").rstrip("\r\n").partition(": ")
                         fields[name] = text
@@ -143,7 +153,7 @@ class Connection:
                     fields = {}
                 raise ConnectionError("the stream has ended")
             except (Refusal, *BROKEN) as error:
-                self._pause(failures, error)
+                self._pause(failures, error, endless=opened)
                 failures += 1
             finally:
                 https.close()
