@@ -1,11 +1,12 @@
 """MkDocs' hooks for the manual. Its pages are written as GitHub reads them, and link to a few files outside deploy/manual.
 
-MkDocs' own search and themes need a web server, or fetch from other hosts. So the theme is the project's, and this file writes the
-index of its search as a script."""
-import html
+The theme and its search are Material's. Two things are added to them. The console runs no inline script, so those of the theme become
+files. And a page on a disk may neither fetch the search's index nor start its worker from a file, so there a script brings both."""
+import hashlib
 import json
 import logging
 import os
+import pathlib
 import posixpath
 import re
 import runpy
@@ -18,24 +19,49 @@ ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__)
 MANUAL = "deploy/manual"
 LINK = re.compile(r"(!?)\[([^\]]*)\]\(([^)#:\s]*)(#[^)\s]*)?\)")
 BLOCK = re.compile(r"(- |\d+\. |\|)")
-HEADING = re.compile(r'<h([1-3]) id="([^"]*)">(.*?)<a class="headerlink".*?</h\1>', re.S)
+COMMAND = re.compile(r"\s*(comity|sudo|make|curl|git|tar|dpkg|podman|ssh-keygen|systemctl|export|alias|echo)[ -]")
+
+# Every page loads this first. The node also knows the manual's folder by its name.
+LOADER = """if (location.protocol === "file:")
+  document.write(`<script src="${new URL("search/search_index.js", document.currentScript.src)}"></script>`);
+"""
+ON_A_DISK = """var __index = %s;
+var __search = { index: Promise.resolve(__index) };
+Worker = class extends Worker { constructor() { super(URL.createObjectURL(new Blob([%s]))); } };
+"""
 
 GENERATED: dict[str, str] = runpy.run_path(ROOT + "/deploy/html/generated.py")["pages"](os.environ["COMITY_PROGRAM"])
 
 scratch = tempfile.TemporaryDirectory()  # MkDocs reads pages from files only
 log = logging.getLogger("mkdocs.manual")
-sections: list[tuple[str, str, str]] = []
-titles: dict[str, str] = {}
+scripts: dict[str, str] = {"comity-manual.js": LOADER}
 anchors: dict[str, set[str]] = {}
 anchor_links: list[tuple[str, str, str]] = []
 
 
 def outside() -> dict[str, str]:
-    """The protocol's pages: their paths in the tree, and in the manual."""
-    return {"gossip/" + name: "protocol/" + name for name in sorted(os.listdir(ROOT + "/gossip")) if name.endswith(".md")}
+    """The changelog and the protocol's pages: their paths in the tree, and in the manual."""
+    protocol = {"gossip/" + name: "protocol/" + name for name in sorted(os.listdir(ROOT + "/gossip")) if name.endswith(".md")}
+    return {"deploy/CHANGELOG.md": "CHANGELOG.md", **protocol}
+
+
+def on_config(config: Any) -> Any:
+    """The menu has the headings of INDEX.md, each with the pages that it links to."""
+    menu: dict[str, list[str]] = {}
+    listed: set[str | None] = set()
+    with open(os.path.join(ROOT, MANUAL, "INDEX.md"), encoding="utf-8") as file:
+        for part in file.read().split("\n## ")[1:]:
+            places = dict.fromkeys(place_of(posixpath.normpath(posixpath.join(MANUAL, link[3]))) for link in LINK.finditer(part))
+            menu[part.split("\n")[0]] = [place for place in places if place and place not in listed]
+            listed.update(places)
+    config["nav"] = ["index.md", *({heading: pages} for heading, pages in menu.items()), {"From the program": list(GENERATED)}]
+    return config
 
 
 def on_files(files: Files, config: Any) -> Files:
+    for file in [each for each in files if each.src_uri.endswith(".map") or "/lunr/" in each.src_uri]:  # lunr: other languages
+        files.remove(file)
+    files.append(File("blocks.css", ROOT + "/deploy/html", config["site_dir"], False))
     for path, name in outside().items():
         file = File(name, config["docs_dir"], config["site_dir"], False)
         file.abs_src_path = os.path.join(ROOT, path)
@@ -65,7 +91,7 @@ def relinked(link: re.Match[str], page: Any) -> str:
     source = os.path.relpath(page.file.abs_src_path, ROOT)
     path = posixpath.normpath(posixpath.join(posixpath.dirname(source), target)) if target else source
     place = place_of(path)
-    if not os.path.exists(os.path.join(ROOT, path)) and not path.startswith("tests/"):  # a container's build has no tests
+    if not os.path.exists(os.path.join(ROOT, path)) and not path.startswith("tests/"):  # a package is built without tests
         log.warning("%s links to %s, which does not exist", source, target)
     if place is None:
         return f"{text} (`{path}` in the source)"
@@ -75,12 +101,15 @@ def relinked(link: re.Match[str], page: Any) -> str:
 
 
 def on_page_markdown(markdown: str, page: Any, **_: Any) -> str:
-    """Python-Markdown needs an empty line before a list or table, and takes no fence inside a list."""
+    """Python-Markdown needs an empty line before a list or table, and takes no fence inside a list. A block without a language
+    that begins with a command is shown as commands."""
     lines, fence, indent, in_block = [], False, 0, False
-    for line in markdown.split("\n"):
+    written = markdown.split("\n")
+    for line, following in zip(written, written[1:] + [""]):
         if line.lstrip().startswith("```"):
             fence, indent, in_block = not fence, len(line) - len(line.lstrip()), False
-            lines += ["", line.lstrip()] if fence else [line.lstrip(), ""]
+            language = "sh" if line.strip() == "```" and COMMAND.match(following) else ""
+            lines += ["", line.lstrip() + language] if fence else [line.lstrip(), ""]
         elif fence:
             lines.append(line[indent:])
         else:
@@ -92,44 +121,33 @@ def on_page_markdown(markdown: str, page: Any, **_: Any) -> str:
     return "\n".join(lines)
 
 
-def plain(markup: str) -> str:
-    spaced = re.sub(r"</?(?:td|th|p|li|pre)\b[^>]*>", " ", markup)
-    return " ".join(html.unescape(re.sub(r"<[^>]*>", "", spaced)).split())
-
-
 def on_page_content(markup: str, page: Any, **_: Any) -> str:
-    headings = list(HEADING.finditer(markup))
-    titles[page.file.src_uri] = plain(headings[0][3])
     anchors[page.file.src_uri] = set(re.findall(r' id="([^"]*)"', markup))
-    for heading, following in zip(headings, [*headings[1:], None]):
-        title = plain(heading[3]) if heading is headings[0] else f"{plain(headings[0][3])}: {plain(heading[3])}"
-        sections.append((f"{page.url}#{heading[2]}", title, plain(markup[heading.end():following.start() if following else None])))
     return markup
 
 
-def on_env(env: Any, **_: Any) -> Any:
-    """The menu has the headings of INDEX.md, each with the pages that it links to."""
-    menu: list[tuple[str, list[tuple[str, str]]]] = []
-    listed = set()
-    with open(os.path.join(ROOT, MANUAL, "INDEX.md"), encoding="utf-8") as file:
-        for line in file:
-            if line.startswith("## "):
-                menu.append((line[3:].strip(), []))
-            for link in LINK.finditer(line if menu else ""):
-                place = place_of(posixpath.normpath(posixpath.join(MANUAL, link[3]))) or ""
-                if place in titles and place not in listed:
-                    listed.add(place)
-                    menu[-1][1].append((titles[place], place.removesuffix(".md") + ".html"))
-    menu.append(("From the program", [(titles[place], place.removesuffix(".md") + ".html") for place in GENERATED]))
-    env.globals["menu"] = menu
-    return env
+def on_post_page(markup: str, page: Any, **_: Any) -> str:
+    top = "../" * page.file.src_uri.count("/")
+
+    def filed(script: re.Match[str]) -> str:
+        name = f"assets/javascripts/{hashlib.sha256(script[1].encode()).hexdigest()[:12]}.js"
+        scripts[name] = script[1]
+        return f'<script src="{top}{name}"></script>'
+
+    markup = re.sub(r"<script>(.*?)</script>", filed, markup, flags=re.S)
+    menu, article, rest = markup.replace("</head>", f'<script src="{top}comity-manual.js"></script></head>').partition("<article")
+    return re.sub(r"\s*\n\s*", "\n", menu) + article + rest  # a node keeps all pages in memory
 
 
 def on_post_build(config: Any) -> None:
     for source, place, anchor in anchor_links:
         if re.sub("-+", "-", anchor) not in anchors.get(place, ()):
             log.warning("%s links to %s#%s, which has no such heading", source, place, anchor)
-    with open(os.path.join(config["site_dir"], "comity-manual.js"), "w", encoding="utf-8") as file:
-        file.write(f"var SECTIONS = {json.dumps(sorted(sections))};\n")
-    for name in ("sitemap.xml", "sitemap.xml.gz"):
-        os.remove(os.path.join(config["site_dir"], name))
+    site = pathlib.Path(config["site_dir"])
+    worker, = site.glob("assets/javascripts/workers/search.*.js")
+    scripts["search/search_index.js"] = ON_A_DISK % ((site / "search/search_index.json").read_text("utf-8"),
+                                                     json.dumps(worker.read_text("utf-8")))
+    for name, text in scripts.items():
+        (site / name).write_text(text, "utf-8")
+    for name in ("sitemap.xml", "sitemap.xml.gz", "404.html"):
+        (site / name).unlink()

@@ -43,7 +43,7 @@ INSTALLED = {
     "procps": r'"ps"',
     "iproute2": r"\bip link\b",
     "dpkg-dev": r"dpkg-shlibdeps",
-    "mkdocs": r'dpkg-shlibdeps|"make", "html"',
+    "mkdocs-material": r'dpkg-shlibdeps|"make", "html"',
     "softhsm2": r"softhsm2|fixture_token",
     "valgrind": r"\bvalgrind\b",
     "poppler-utils": r"pdftotext|\bdef pdf\b",

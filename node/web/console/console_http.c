@@ -7,16 +7,20 @@
 #include <sodium.h>
 #include <stdio.h>
 
-static const char policy[] =
-    "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; form-action 'self'; "
-    "base-uri 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'";
+#define MANUAL_PATH "/console/help/"
+#define POLICY                                                                                                                     \
+    "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; form-action 'self'; base-uri 'none'; "           \
+    "frame-ancestors 'none'; "
+static const char policy[] = POLICY "img-src 'self'; require-trusted-types-for 'script'";
+/* The manual's theme has icons in its style sheet, and writes the results of a search as HTML. No inline script runs there either. */
+static const char manual_policy[] = POLICY "img-src 'self' data:";
 
 static const char *const headers[] = {
-    "Content-Security-Policy",    policy,        "X-Content-Type-Options",       "nosniff",    "Referrer-Policy", "no-referrer",
-    "Cross-Origin-Opener-Policy", "same-origin", "Cross-Origin-Resource-Policy", "same-origin"};
+    "X-Content-Type-Options",       "nosniff",    "Referrer-Policy", "no-referrer", "Cross-Origin-Opener-Policy", "same-origin",
+    "Cross-Origin-Resource-Policy", "same-origin"};
 
-static bool headers_add(struct MHD_Response *response) {
-    bool good = true;
+static bool headers_add(struct MHD_Response *response, const char *content_policy) {
+    bool good = MHD_add_response_header(response, "Content-Security-Policy", content_policy) == MHD_YES;
     for (size_t i = 0; i < sizeof headers / sizeof *headers; i += 2)
         good = good && MHD_add_response_header(response, headers[i], headers[i + 1]) == MHD_YES;
     return good;
@@ -39,12 +43,14 @@ static struct MHD_Response *response_of(struct bytes text) {
 
 enum MHD_Result console_file_answer(struct web_request *request, const struct console_file *file) {
     const char *known = web_header(request, "If-None-Match"), *coding = web_header(request, "Accept-Encoding");
+    const bool manual = strncmp(request->url, MANUAL_PATH, strlen(MANUAL_PATH)) == 0;
     bool same = known && strstr(known, file->etag);
     if (!same && file->gzipped && coding && !strstr(coding, "gzip") && !strchr(coding, '*'))
         return web_error(request, MHD_HTTP_NOT_ACCEPTABLE, "The console's files are gzipped");
     struct MHD_Response *response = response_of(same ? bytes_of("", 0) : file->content);
     if (!response) return MHD_NO;
-    bool good = headers_add(response) && MHD_add_response_header(response, "ETag", file->etag) == MHD_YES &&
+    bool good = headers_add(response, manual ? manual_policy : policy) &&
+                MHD_add_response_header(response, "ETag", file->etag) == MHD_YES &&
                 MHD_add_response_header(response, "Cache-Control", "no-cache") == MHD_YES &&
                 MHD_add_response_header(response, "Vary", "Accept-Encoding") == MHD_YES;
     if (!same)
@@ -57,7 +63,7 @@ enum MHD_Result console_redirect(struct web_request *request, const char *to) {
     struct MHD_Response *response = response_of(bytes_of("", 0));
     if (!response) return MHD_NO;
     return queue(request, MHD_HTTP_FOUND, response,
-                 headers_add(response) && MHD_add_response_header(response, "Location", to) == MHD_YES);
+                 headers_add(response, policy) && MHD_add_response_header(response, "Location", to) == MHD_YES);
 }
 
 enum MHD_Result console_json_answer(struct console_ask *ask, struct buf *body) {
@@ -71,7 +77,7 @@ enum MHD_Result console_json_answer(struct console_ask *ask, struct buf *body) {
     ask->request->answer_bytes += size;
     atomic_fetch_add(&ask->web->answers_bytes, size);
     atomic_fetch_add(&ask->web->bytes_sent, size);
-    bool good = headers_add(response) && MHD_add_response_header(response, "Content-Type", "application/json") == MHD_YES &&
+    bool good = headers_add(response, policy) && MHD_add_response_header(response, "Content-Type", "application/json") == MHD_YES &&
                 MHD_add_response_header(response, "Cache-Control", "no-store") == MHD_YES;
     for (size_t i = 0; i < CONSOLE_COOKIES; i++)
         if (ask->cookies[i][0]) good = good && MHD_add_response_header(response, "Set-Cookie", ask->cookies[i]) == MHD_YES;

@@ -20,13 +20,22 @@ def built(tree, folder):
                           timeout=120 * PATIENCE, check=False)
 
 
+SEARCHES = {"recall overdue": "incidents/recall-overdue.html", "uninstall": "INSTALL.html", "changelog": "CHANGELOG.html",
+            "troubleshooting": "INCIDENTS.html"}
+
+
 def searched(page):
-    page.all("header input")[0].send_keys("recall overdue")
-    must(lambda: page.all("#found a"), 20, "a search finds sections", page.text)
-    check(any("incidents/recall-overdue.html" in each.get_attribute("href") for each in page.all("#found a")[:3]),
-          "the page on overdue recalls is among the first", page.text())
-    page.all("#found a")[0].click()
-    must(lambda: page.all("article:not([hidden]) h1"), 20, "a result opens", page.text)
+    field = page.all("input[name=query]")[0]
+    for words, wanted in SEARCHES.items():
+        field.clear()
+        field.send_keys(words)
+        must(lambda name=wanted: any("/" + name in each for each in page.driver.execute_script(
+            "return [...document.querySelectorAll('.md-search-result__item > a')].slice(0, 3).map((link) => link.href)")),
+             30, "%s is among the first results for '%s'" % (wanted, words), page.text)
+    loaded = page.driver.execute_script("""return [...document.querySelectorAll("[src], link[href]")].map((each) => each.src ?? each.href)
+        .concat(performance.getEntriesByType("resource").map((each) => each.name))""")
+    home = page.driver.current_url.split("/help/")[0].split("/html/")[0]
+    check_equal([each for each in loaded if not each.startswith((home, "data:", "blob:")) and "favicon" not in each], [], "nothing comes from outside")
 
 
 def helps(page, node):
@@ -52,10 +61,12 @@ def manual(place):
         page.sees("This node has no manual")
         done = built(ROOT, os.path.dirname(node.program))
         check_equal(done.returncode, 0, "make html", done.stdout[-3000:])
-        with open(place.path("html/comity-manual.js"), encoding="utf-8") as file:
+        with open(place.path("html/search/search_index.json"), encoding="utf-8") as file:
             index = file.read()
         check(all(each in index for each in ("--passphrase-file", "web.metrics", "POST /lookups")), "the search has all tables")
-        page.driver.get("file://" + place.path("html/index.html"))
+        page.driver.get("file://" + place.path("html/guide/install.html"))
+        check_equal(len({page.all("code.language-" + kind)[0].value_of_css_property("background-color") for kind in ("sh", "text")}), 2,
+                    "commands and their output look different")
         searched(page)
         node.stop()
         web.start(place, node)
@@ -67,7 +78,9 @@ def manual(place):
         page.go("Look up")
         page.driver.get(page.all("a.help")[0].get_attribute("href"))
         check(page.driver.current_url.endswith("/help/console/searching.html"), "a page links to its own help")
-        page.judge("help")
+        page.size(390)
+        check(page.driver.execute_script("return document.documentElement.scrollWidth <= 390"), "and fits a telephone")
+        page.size(1280)
         searched(page)
         check_equal([each for each in page.wrong() if "favicon" not in each["message"]], [], "the browser refuses nothing")
     finally:
