@@ -1,4 +1,4 @@
-# Comity. make, make check, make check-all, make demo, make bench, make install, make deb, make release; CC, AR, CFLAGS, PREFIX and DESTDIR are the packager's.
+# Comity. make, make check, make check-all, make demo, make bench, make install, make deb, make image, make release; CC, AR, CFLAGS, PREFIX and DESTDIR are the packager's.
 #   make sink, make install-sink and make deb-sink do the same for comity-sink.
 #   SAN=1 builds the same under AddressSanitizer and UndefinedBehaviorSanitizer in a folder of its own.
 
@@ -32,12 +32,23 @@ PACKAGES_SINK  = libnats-dev
 PACKAGES_TEST  = libcmocka-dev python3
 PACKAGES_BENCH = python3-zmq python3-msgpack python3-cryptography curl zstd procps
 PACKAGES_DEMO  = jq
-PACKAGES_DEB   = dpkg-dev mkdocs
+PACKAGES_DEB   = dpkg-dev mkdocs-material
+PACKAGES_IMAGE = mmdebstrap uidmap umoci
 PACKAGES_RELEASE = git openssh-client python3-setuptools python3-wheel
 PACKAGES_FUZZ  = clang libclang-rt-dev
 
 B := build$(if $(SAN),-san,$(if $(COVERAGE),-cov))
 MODULES = libsodium libzstd libczmq libzmq $(MSGPACK) yaml-0.1 libidn2 libpsl gnutls p11-kit-1 nettle libmicrohttpd zlib libseccomp libsystemd yajl libqrencode libpcre2-8 expat
+
+# A release names whom to write to, and is signed by KEY, a private key of OpenSSH.
+ifneq ($(filter release,$(MAKECMDGOALS)),)
+ifeq ($(shell printf '%s\n' '$(subst ',,$(MAINTAINER))' | grep -Ex '[^<>]+ <[^<>@ ]+@[^<>@ ]+\.[^<>@ ]+>'),)
+$(error give the name and address to which users report faults: make release MAINTAINER='NAME <ADDRESS>' KEY=FILE)
+endif
+ifeq ($(wildcard $(KEY)),)
+$(error give the key that signs the release: make release KEY=FILE. `ssh-keygen -t ed25519 -f FILE` makes one; keep it outside this tree)
+endif
+endif
 
 # Everything that needs a package asks for this stamp first, so that a fresh machine is set up before pkg-config is asked.
 ifneq ($(filter-out packages clean format,$(or $(MAKECMDGOALS),all)),)
@@ -46,8 +57,9 @@ for_goals = $(if $(filter $(1),$(MAKECMDGOALS)),$(2))
 PACKAGES_DONE := $(shell sh deploy/package/packages.sh $(PACKAGES_BUILD) \
                    $(call for_goals,check check-all coverage tests bench fuzz% tidy golden sim-% %mutants kills,$(PACKAGES_TEST)) \
                    $(call for_goals,tests golden engine-mutants,valgrind softhsm2) $(call for_goals,tidy,clang-format) \
-                   $(call for_goals,bench soak,$(PACKAGES_BENCH)) $(call for_goals,demo,$(PACKAGES_DEMO)) $(call for_goals,deb deb-sink release,$(PACKAGES_DEB)) \
-                   $(call for_goals,html,mkdocs) $(call for_goals,release,$(PACKAGES_RELEASE)) \
+                   $(call for_goals,bench soak,$(PACKAGES_BENCH)) $(call for_goals,demo,$(PACKAGES_DEMO)) $(call for_goals,deb deb-sink image image-check release,$(PACKAGES_DEB)) \
+                   $(call for_goals,html,mkdocs-material) $(call for_goals,release,$(PACKAGES_RELEASE)) \
+                   $(call for_goals,image image-check release,$(PACKAGES_IMAGE)) $(call for_goals,image-check,crun) \
                    $(call for_goals,%sink check check-all coverage tests story-programs bench tidy golden release,$(PACKAGES_SINK)) \
                    $(call for_goals,fuzz%,$(PACKAGES_FUZZ)) >&2 && echo yes)
 ifneq ($(PACKAGES_DONE),yes)
@@ -133,8 +145,12 @@ TEST_HELPERS = $(call objects,$(wildcard tests/unit/support/*.c))
 
 all: $(B)/comity $(B)/linked/comity $(B)/man/made
 
+# A first build counts the program's files as it compiles them: "[12/1300]".
+UNBUILT := $(call objects,$(CRYPTO_SOURCES) $(GOSSIP_SOURCES) $(NODE_SOURCES) node/main.c)
+UNBUILT := $(filter-out $(wildcard $(UNBUILT)),$(UNBUILT))
+PROGRESS = $(if $(filter $@,$(UNBUILT)),$(eval BEGUN += x)[$(words $(BEGUN))/$(words $(UNBUILT))] )
 $(B)/%.o: %.c
-	@mkdir -p $(@D); echo "  CC   $<"
+	@mkdir -p $(@D); echo "  CC   $(PROGRESS)$<"
 	$(Q)$(CC) $(ALL_CFLAGS) -c $< -o $@
 
 # The lists that are part of the program.

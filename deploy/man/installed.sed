@@ -38,5 +38,5 @@ s,\([a-z./]*/\)\{0\,1\}INCIDENTS\.md,comity-incidents(7),g
 s,\([a-z./]*/\)\{0\,1\}incidents/[a-z-]*\.md,comity-incidents(7),g
 s,\([a-z./]*/\)\{0\,1\}LAW\.md,comity-law(7),g
 s,\([a-z./]*/\)\{0\,1\}law/[a-z-]*\.md,comity-law(7),g
-s,\([a-z./]*/\)\{0\,1\}UPGRADES\.md,the page UPGRADES in /usr/share/doc/comity,g
+s,\([a-z./]*/\)\{0\,1\}\(UPGRADES\|CHANGELOG\)\.md,the page \2 in /usr/share/doc/comity,g
 s,\([a-z./]*/\)\{0\,1\}SECURITY\.md,the threat model in /usr/share/doc/comity,g

@@ -1,5 +1,5 @@
 # Manual pages, installation and packages, for the Makefile.
-.PHONY: install install-sink uninstall uninstall-sink deb deb-sink html release
+.PHONY: install install-sink uninstall uninstall-sink deb deb-sink html image image-check release
 
 VERSION := $(shell sed -n 's/^.define COMITY_VERSION "\(.*\)"/\1/p' node/base/version.h)
 # What is made of one commit is the same everywhere: its time stands for all times in it.
@@ -12,7 +12,8 @@ $(B)/man/made: $(B)/comity $(MANUALS)
 
 # The manual as pages for a browser. `make install` installs them if they were built, and the package always has them.
 html: $(B)/html/comity-manual.js
-$(B)/html/comity-manual.js: $(B)/comity $(MANUALS) README.md $(wildcard deploy/manual/*.png deploy/manual/*/*.png deploy/api/*.json deploy/html/*.* deploy/html/theme/*)
+$(B)/html/comity-manual.js: $(B)/comity $(MANUALS) README.md deploy/CHANGELOG.md $(wildcard deploy/manual/*.png deploy/manual/*/*.png deploy/api/*.json deploy/html/*.*)
+	@echo "  HTML $(@D)"
 	$(Q)SOURCE_DATE_EPOCH=$(SOURCE_DATE_EPOCH) COMITY_PROGRAM=$(abspath $<) \
 	    /usr/bin/python3 -B -m mkdocs build --strict -f deploy/html/mkdocs.yml -d $(abspath $(@D))
 
@@ -53,7 +54,7 @@ install: all $(if $(wildcard $(B)/html/comity-manual.js),html)
 	    $(call put,$$page,$(DOC)/audit/$${page##*/},$(NAMED)) || exit 1; done
 	[ ! -d $(B)/html ] || (cd $(B) && find html -type f) | while read -r file; do install -D -m 0644 $(B)/$$file $(DOC)/$$file || exit 1; done
 	sh deploy/package/sbom.sh $(B)/linked/comity $(VERSION) $(SOURCE_DATE_EPOCH) >$(DOC)/comity.cdx.json && chmod 0644 $(DOC)/comity.cdx.json
-	install -D -m 0644 -t $(DOC)/examples $(wildcard deploy/examples/*.example) deploy/demo/sample.json
+	install -D -m 0644 -t $(DOC)/examples $(wildcard deploy/examples/*.example) deploy/demo/sample.json deploy/demo/practice.sh
 	for folder in deploy/examples/prometheus deploy/examples/clients deploy/examples/containers; do \
 	    install -D -m 0644 -t $(DOC)/examples/$${folder##*/} $$folder/* || exit 1; done
 
@@ -74,20 +75,23 @@ uninstall uninstall-sink: all
 	rm -rf $(B)/installed
 	[ ! -d $(DOC) ] || find $(DOC) -depth -type d -empty -delete
 
-# DEBDIR/comity_VERSION~DISTRIBUTION_ARCHITECTURE.deb, for the distribution that it is made on.
+# DEBDIR/comity_VERSION~DISTRIBUTION_ARCHITECTURE.deb, for the distribution that it is made on. Unless MAINTAINER names somebody, it is this
+# machine's administrator who answers for the package.
 DEBDIR     = $(B)/deb
-MAINTAINER ?= The Comity developers <comity@comity.invalid>
+MAINTAINER ?= Local build <root@localhost>
 deb-sink: sink
 deb: html
 deb deb-sink: all
 	$(Q)SOURCE_DATE_EPOCH=$(SOURCE_DATE_EPOCH) MAKE="$(MAKE_COMMAND)" sh deploy/package/debian/build.sh $(DEBDIR) $(VERSION) "$(MAINTAINER)" $(@:deb%=comity%) \
 	    $(B)/$(if $(filter deb,$@),linked/comity,comity-sink)
 
-# All that a maintainer uploads, in $(B)/release. KEY is a private key of OpenSSH, which signs the checksums.
-ifneq ($(filter release,$(MAKECMDGOALS)),)
-ifeq ($(wildcard $(KEY)),)
-$(error give the key that signs the release: make release KEY=FILE. `ssh-keygen -t ed25519 -f FILE` makes one; keep it outside this tree)
-endif
-endif
+# The container image, as an OCI archive in $(B)/image; and one run of it, which needs root.
+image: deb
+	$(Q)rm -rf $(B)/image
+	$(Q)SOURCE_DATE_EPOCH=$(SOURCE_DATE_EPOCH) sh deploy/package/image.sh $(DEBDIR)/comity_$(VERSION)~*.deb $(VERSION) $(B)/image
+image-check: image
+	$(Q)tests/tools/image_check.py $(B)/image/*.tar comity:$(VERSION)
+
+# All that a maintainer uploads, in $(B)/release. The Makefile has checked KEY and MAINTAINER.
 release: all sink html
 	$(Q)SOURCE_DATE_EPOCH=$(SOURCE_DATE_EPOCH) MAKE="$(MAKE_COMMAND)" sh deploy/package/release/release.sh $(B) $(VERSION) "$(KEY)"

@@ -11,7 +11,7 @@ import subprocess
 import sys
 
 from clone import Clone
-from lib import BUILD, COMITY, NOT_RUNNING, PATIENCE, ROOT, check, check_equal, free_port, main, must, note, skip, story
+from lib import BUILD, COMITY, PATIENCE, ROOT, check, check_equal, free_port, main, note, skip, story
 
 with open(os.path.join(ROOT, "node/base/version.h"), encoding="utf-8") as _file:
     VERSION = re.search(r'COMITY_VERSION "(.*)"', _file.read()).group(1)
@@ -112,7 +112,7 @@ def contents(place):
     with open(place.path("destdir") + "/usr/local/lib/systemd/system/comity.service", encoding="utf-8") as unit:
         check("ExecStart=/usr/local/bin/comity run" in unit.read(), "the unit runs the program where it was installed")
     for path in ("usr/bin/comity", "lib/systemd/system/comity.service", "usr/lib/sysusers.d/comity.conf", "usr/lib/tmpfiles.d/comity.conf",
-                 "usr/share/bash-completion/completions/comity", doc + "examples/comity.yaml.example", doc + "policies/POLICY.md",
+                 "usr/share/bash-completion/completions/comity", doc + "examples/comity.yaml.example", doc + "policies/POLICY.md", doc + "CHANGELOG.md",
                  "usr/share/man/man8/comity.8.gz"):
         check(path in files, "it holds " + path)
     check_equal([path for path in files if "comity-sink" in path], [], "and no file of the sink's package")
@@ -408,76 +408,15 @@ def setup_listens(place):
               "it turns backups on, and seals the root keys", done.stdout)
 
 
-def instructions():
-    """The lines of the container file, as [(stage, word, rest)]."""
-    with open(os.path.join(ROOT, "deploy/package/Containerfile"), encoding="utf-8") as file:
-        text = "".join(line for line in file if not line.startswith("#"))
-    found, stage = [], -1
-    for line in text.replace("\\\n", " ").splitlines():
-        if line.strip():
-            word, rest = line.split(None, 1)
-            stage += word == "FROM"
-            found.append((stage, word, rest))
-    return found
-
-
 @story
-def container_build(place):
-    """What the container file copies is there, and is all that `make deb` wants. The images themselves are not at hand."""
-    lines = instructions()
-    check_equal([rest for _, word, rest in lines if word == "FROM"], ["debian:trixie-slim AS build", "debian:trixie-slim"], "two stages of one base")
-    tree = place.path("tree")
-    os.mkdir(tree)
-    for stage, word, rest in lines:
-        if word == "COPY" and stage == 0:
-            *sources, target = rest.split()
-            for source in sources:
-                check(os.path.exists(os.path.join(ROOT, source)), "%s is there to be copied" % source)
-                if os.path.isdir(os.path.join(ROOT, source)):
-                    shutil.copytree(os.path.join(ROOT, source), os.path.join(tree, target))
-                else:
-                    shutil.copy2(os.path.join(ROOT, source), tree)
-    run = " ".join(rest for stage, word, rest in lines if stage == 0 and word == "RUN")
-    made = re.search(r"\bmake [^&]*\bdeb\b.*", run).group(0)
-    # -n: every file that the package is made of has a rule or is there; what a compiler does with it other tests show.
-    done = subprocess.run(["sh", "-c", made.replace("make ", "make -n ", 1)], cwd=tree, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
-                          check=False, timeout=120 * PATIENCE, env={"PATH": os.environ["PATH"], "SOURCE_DATE_EPOCH": ""})
-    check(done.returncode == 0 and "deploy/package/debian/build.sh /out " + VERSION in done.stdout, "`%s` has all that it needs there" % made, done.stdout[-2000:])
-    check("SOURCE_DATE_EPOCH= " not in done.stdout, "and a time for all files")
-    check([rest for stage, word, rest in lines if word == "COPY" and stage == 1] == ["--from=build /out/ /tmp/comity/"], "the second stage takes the package")
-
-
-@story
-def container_run(place):
-    """The second stage, done by hand in a copy of this machine: the package is installed, and the node runs as the user that it says."""
-    if os.geteuid() != 0:
-        skip("only root can make a copy of this machine")
-    package = deb_bytes(place, VERSION)
-    lines = [(word, rest) for stage, word, rest in instructions() if stage == 1]
-    said = dict(lines)
-    words = lambda text: re.findall(r'"([^"]+)"', text)
-    with Clone(place.path("clone")) as machine:
-        if machine.why_not:
-            skip("no copy of this machine can be made: " + machine.why_not)
-        machine.shell("userdel comity; groupdel comity; mkdir /tmp/comity; cat >/tmp/comity/comity_1.deb", input=package)
-        for word, rest in lines:
-            if word == "RUN":
-                # The base image knows no packages; this machine has those that the package depends on.
-                code, out = machine.shell(rest.replace("apt-get update", "true"))
-                check(code == 0, "RUN %s ..." % " ".join(rest.split()[:3]), out)
-        user, group = said["USER"].split(":")
-        check_equal(machine.shell("stat -c '%u %g %a' " + said["VOLUME"])[1].strip(), "%s %s 700" % (user, group), "the volume is the user's")
-        as_user = "cd / && exec env %s setpriv --reuid %s --regid %s --clear-groups --no-new-privs --bounding-set=-all " % (said["ENV"], user, group)
-        entry, command, health = words(said["ENTRYPOINT"]), words(said["CMD"]), words(said["HEALTHCHECK"])
-        check(entry == ["comity"] and health == ["comity", "status", "--alive"], "it is the program that runs and is asked", said)
-        port = free_port()
-        code, out = machine.shell(as_user + "comity init --agency cert.example --no-passphrase --listen tcp://127.0.0.1:%d" % port)
-        check(code == 0, "a node is made in the volume", out)
-        check_equal(machine.shell(as_user + " ".join(health))[0], NOT_RUNNING, "before it runs it is not healthy")
-        machine.shell("(%s %s) >/tmp/log 2>&1 & echo $! >/tmp/pid" % (as_user, " ".join(entry + command)))
-        must(lambda: machine.shell(as_user + " ".join(health))[0] == 0, 30, "it runs and is healthy", lambda: machine.shell("cat /tmp/log")[1])
-        machine.shell("kill -%s $(cat /tmp/pid)" % said["STOPSIGNAL"].replace("SIG", ""))
-        must(lambda: not machine.running("comity"), 30, "it ends when it is told to", lambda: machine.shell("cat /tmp/log")[1])
+def release_needs(place):
+    """`make release` refuses without the maintainer's address or a key, before it installs or builds anything."""
+    key = "KEY=" + place.path("key", "")
+    for words, wanted in (([key], "MAINTAINER="), ([key, "MAINTAINER=nobody"], "MAINTAINER="), ([key, "MAINTAINER=A <root@localhost>"], "MAINTAINER="),
+                          (["MAINTAINER=The O'Team <team@cert.example>"], "ssh-keygen")):
+        done = subprocess.run(["make", "release", *words], cwd=ROOT, env={"PATH": os.environ["PATH"]}, stdin=subprocess.DEVNULL, capture_output=True,
+                              text=True, check=False)
+        check(done.returncode != 0 and wanted in done.stderr and not done.stdout, "it refuses %s" % words, done)
 
 
 # The sources become a repository in the machine. Git's hook gives each clone the objects at hand, so that `make` only links.
@@ -522,27 +461,35 @@ class Newcomer:
         return said
 
     def session(self, text, where):
-        for written in set(re.findall(r"127\.0\.0\.1:\d+", text)):
-            text = text.replace(written, "127.0.0.1:%d" % free_port())
-        check("1 object found" in self.types(text + "kill $(cat $try/*/lock)", where), "the partner finds the value")
+        """README's blocks of commands, in one shell."""
+        lines = "".join(re.findall(r"^```sh\n(.*?)^```", text, re.M | re.S)) + re.search(r"`(sh \S+ stop)`", text)[1]
+        said = self.types("export PORTS='%d %d'\n%s" % (free_port(), free_port(), lines), where)
+        check("1 object found" in said and "withdrawn" in said, "the partner finds the value, and it is recalled", said)
 
     def installed_session(self, prefix):
         """The session of the installed README, far from the checkout."""
-        text = self.machine("cat", prefix + "/share/doc/comity/README.md")[1]
-        self.session("PATH=%s/bin:$PATH\n" % prefix + next(each for each in blocks_of(text) if "comity init" in each), "/")
+        self.session(self.machine("cat", prefix + "/share/doc/comity/README.md")[1], self.machine("mktemp", "-d")[1].strip())
+
+    def as_the_user(self):
+        """In the shell that the guide opens on a server, a command writes its file."""
+        with open(os.path.join(ROOT, "deploy/manual/guide/install.md"), encoding="utf-8") as file:
+            opening = next(each for each in blocks_of(file.read()) if "/srv/comity" in each)
+        self.types(opening.rstrip() + " <<END\nset -e; echo 'It calls implant.example.net.' >report.txt; comity extract report.txt --out found.csv\n"
+                   "comity status; grep implant found.csv\nEND")
 
 
 def as_readme_says(place, shell):
     if os.geteuid() != 0 or SANITIZED or not shutil.which(shell):
         skip("this needs root, %s and the build for use" % shell)
     with open(os.path.join(ROOT, "README.md"), encoding="utf-8") as file:
-        build, session, service = blocks_of(file.read())  # a further block must be added here
+        readme = file.read()
+    build, service = re.findall(r"^```\n(.*?)^```", re.sub(r"```\w+\n.*?```\n", "", readme, flags=re.S), re.M | re.S)  # a further one must be added here
     with Clone(place.path("clone")) as machine:
         if machine.why_not:
             skip("no copy of this machine can be made: " + machine.why_not)
         newcomer = Newcomer(machine, shell)
         newcomer.types(build.replace("ADDRESS", "file:///srv/source"), "/srv/home")
-        newcomer.session(session, "/srv/home/comity")
+        newcomer.session(readme, "/srv/home/comity")
         newcomer.types("cp deploy/demo/sample.json bundle.json")
         for line in service.splitlines():
             line = re.sub(r"--advertise \S+", "--listen tcp://127.0.0.1:%d" % free_port(), line)
@@ -552,6 +499,7 @@ def as_readme_says(place, shell):
             answers = "/srv/stick\n/var/backups/comity\na passphrase\na passphrase\n"
             said = newcomer.types(line, answers=answers if "comity-setup" in line else None)
         check("cert.example" in said and "root keys" not in said, "the service's node answers, and its root keys are away", said)
+        newcomer.as_the_user()
         newcomer.installed_session("/usr")
         newcomer.types("dpkg --purge comity")
         listing = "find /usr/local -type f | sort"

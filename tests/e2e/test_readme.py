@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""The lines of README.md and of the manual for response teams, run as they stand there."""
+"""What README.md and the manual for response teams say, tried as it stands there. test_tutorials.py runs README's first screen."""
 import glob
 import json
 import os
@@ -10,7 +10,6 @@ import shutil
 import socket
 import ssl
 import subprocess
-import tempfile
 import urllib.request
 
 from lib import BUILD, COMITY, OK, PATIENCE, REFUSED, ROOT, check, check_equal, comity, free_port, indicator, main, must, skip, story
@@ -27,36 +26,26 @@ def block(page, behind):
     return re.search(r"^```\n(.*?)^```", text, re.M | re.S).group(1)
 
 
-def pasted(place, shell, port):
-    """Runs the README's session with this first port, and then its command that stops the nodes."""
-    text = block("README.md", "to be pasted as it is")
-    for written, used in (("17447", port), ("17448", free_port())):
-        check(written in text, "the session has this port", written)
-        text = text.replace(written, str(used))
-    folder = tempfile.mkdtemp(dir=place.dir)
-    text = text.replace("$PWD/build", shlex.quote(BUILD)).replace("$(mktemp -d)", shlex.quote(folder))
-    stop = "for lock in $try/*/lock; do flock -n $lock true || kill $(cat $lock); flock $lock true; done"
-    done = subprocess.run([shell, "-c", "trap '%s' EXIT\n%s" % (stop, text)], cwd=ROOT, stdin=subprocess.DEVNULL,
-                          stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=120 * PATIENCE, check=False)
-    return done.returncode, done.stdout.decode()
-
-
-@story
-def session(place):
-    """What a new user pastes ends with the partner's finding of the value."""
-    for shell in filter(shutil.which, ("bash", "zsh")):
-        code, said = pasted(place, shell, free_port())
-        check_equal(code, 0, "every line succeeds in " + shell, said)
-        check("110 accepted" in said, "the sample is published", said)
-        check(re.search(r"^author +cert\.example$", said, re.M) and "1 object found" in said, "the partner finds the value", said)
-
-
 @story
 def port_taken(place):
-    """The session stops at the first mishap, and names its cause."""
+    """The start of README's two nodes stops at the first mishap, and names its cause."""
     with socket.create_server(("127.0.0.1", 0)) as taken:
-        code, said = pasted(place, "bash", taken.getsockname()[1])
-    check(code != 0 and "Address already in use" in said and "accepted" not in said, "it stops at the start of the node", said)
+        environment = dict(os.environ, PATH=os.path.abspath(BUILD) + os.pathsep + os.environ["PATH"],
+                           PORTS="%d %d" % (taken.getsockname()[1], free_port()))
+        done = subprocess.run(["sh", os.path.join(ROOT, "deploy", "demo", "practice.sh")], cwd=place.dir, env=environment,
+                              stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=120 * PATIENCE, check=False)
+    check(done.returncode != 0 and "Address already in use" in done.stderr and not done.stdout, "it stops at the start of the node", done)
+
+
+@story
+def console_user(place):
+    """The user that README makes may do what README says."""
+    with open(os.path.join(ROOT, "README.md"), encoding="utf-8") as file:
+        words = shlex.split(re.search(r"`comity (user add [^`]*)`", file.read())[1])
+    node = place.alone("agency.a")
+    check_equal(node(*words).code, OK, "the user is made")
+    rights = node("user", "show", words[2], "--json").value["rights"]
+    check("share" in rights and "cases" in rights, "and may share, recall, and work on cases", rights)
 
 
 @story

@@ -190,7 +190,7 @@ done >"$found"
 verdict "the manual explains each exemption of the histories' model"
 
 files '*' | xargs -r grep -HnoIE '\b[A-Z][A-Z0-9]+\.md\b' | while IFS=: read -r file line page; do
-    [ "$page" = README.md ] || [ -e "deploy/manual/$page" ] || [ -e "gossip/$page" ] || [ -e "deploy/$page" ] ||
+    [ "$page" = README.md ] || [ -e "deploy/manual/$page" ] || [ -e "gossip/$page" ] || [ -e "deploy/$page" ] || [ -e ".github/$page" ] ||
         echo "$file:$line: $page"
 done >"$found"
 verdict "the pages that are named exist"

@@ -1,4 +1,4 @@
-# A node with Docker Compose. Build the image from deploy/package/Containerfile, and put beside this file:
+# A node with Docker Compose. Load the image (`make image`, or from a release), and put beside this file:
 #   settings/comity.yaml   as in statefulset.yaml; policy.yaml and hooks.yaml may lie beside it
 #   passphrase             one line, readable by the user 7447 alone
 # `docker compose up -d` makes the agency at the first start, and keeps it at every later one.
@@ -6,7 +6,7 @@
 name: comity
 
 x-comity: &comity
-  image: comity
+  image: comity:0.7.0
   read_only: true
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]

@@ -1,4 +1,4 @@
-# A node on Kubernetes. Build the image from deploy/package/Containerfile, push it to your registry, and name it below. Then:
+# A node on Kubernetes. Take the image (`make image`, or from a release), push it to your registry, and name it below. Then:
 #   kubectl create secret generic comity --from-file=passphrase
 #   kubectl apply -f statefulset.yaml
 # After a change of policy.yaml or hooks.yaml has reached the pod: kubectl exec comity-0 -- comity reload

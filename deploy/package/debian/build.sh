@@ -30,7 +30,7 @@ find "$root/usr/share/man" -type f -exec gzip -9n {} +
 
 cp deploy/package/debian/copyright "$doc/copyright"
 {
-    printf '%s (%s) unstable; urgency=medium\n\n  * Release %s, as its sources made it.\n\n' "$name" "$version" "$version"
+    printf '%s (%s) unstable; urgency=medium\n\n  * Release %s. /usr/share/doc/comity/CHANGELOG.md has the changes\n    and the steps of an upgrade.\n\n' "$name" "$version" "$version"
     printf ' -- %s  %s\n' "$maintainer" "$(date -u -R -d "@$SOURCE_DATE_EPOCH")"
 } | gzip -9n >"$doc/changelog.gz"
 mkdir -p "$root/DEBIAN"
@@ -42,6 +42,7 @@ printf 'Source: comity\n\nPackage: comity\nArchitecture: any\n' >"$work/debian/c
 depends=$(cd "$work" && dpkg-shlibdeps -O --warnings=1 comity 2>shlibs) || { cat "$work/shlibs" >&2; exit 1; }
 depends=${depends#shlibs:Depends=}
 
+maintainer=$(printf %s "$maintainer" | sed 's,[\\/&],\\&,g')
 sed -e "s/@VERSION@/$version/" -e "s/@ARCHITECTURE@/$architecture/" -e "s/@MAINTAINER@/$maintainer/" -e "s/@DEPENDS@/$depends/" \
     -e "s/@SIZE@/$(du -k -s --apparent-size "$root" | cut -f1)/" "$here/control.in" >"$root/DEBIAN/control"
 for script in postinst prerm postrm; do install -m 0755 "$here/$script" "$root/DEBIAN/$script"; done

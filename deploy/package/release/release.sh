@@ -34,20 +34,7 @@ cp -R deploy/api/python "$work/python"
 (cd "$work/python" && /usr/bin/python3 -B -c 'import setuptools.build_meta as build; build.build_wheel("../out")' >log 2>&1) ||
     { cat "$work/python/log" >&2 && exit 1; }
 
-image=$work/out/comity-image_${version}_${system##*_}.tar
-if podman info >/dev/null 2>&1; then
-    engine=podman options="--format=docker"
-elif docker info >/dev/null 2>&1; then
-    engine=docker options=""
-else
-    engine=""
-    echo "LEFT OUT: the container image, because neither podman nor docker works here" >&2
-fi
-if [ -n "$engine" ]; then
-    $engine build ${options:+"$options"} --build-arg SOURCE_DATE_EPOCH="$SOURCE_DATE_EPOCH" \
-        -f deploy/package/Containerfile -t "comity:$version" .
-    $engine save -o "$image" "comity:$version"
-fi
+sh deploy/package/image.sh "$package" "$version" "$work/out" >/dev/null
 
 (cd "$work/out" && sha256sum -- *) >"$work/SHA256SUMS"
 mv "$work/SHA256SUMS" "$work/out/"
