@@ -52,6 +52,8 @@ enum access_file {
     ACCESS_STANDING = 150,    /* not a file: a partner's standing (node/engine/siblings/standings.h) */
     ACCESS_FOLLOW = 160,      /* not a file: the decision to follow a group (node/engine/policy/follows.h) */
     ACCESS_ROUTES = 161,      /* not a file: a part of a routing table (node/engine/siblings/route_grants.h) */
+    ACCESS_CONSTITUENT = 162, /* not a file: one row of the table (node/engine/siblings/constituent_grants.h) */
+    ACCESS_MAILER = 163,      /* not a file: the node that mails the constituents (node/engine/constituents/links.h) */
     ACCESS_OFFER = 170,       /* not a file: what this agency offers to a group's blind questions (node/engine/hits/offers.h) */
     ACCESS_PLAIN_END
 };

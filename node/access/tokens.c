@@ -23,7 +23,7 @@ static const struct {
     enum user_right right;
     char letter;
 } letters[] = {{RIGHT_QUERY, 'Q'}, {RIGHT_SHARE, 'S'},   {RIGHT_REQUESTS, 'R'},    {RIGHT_DECIDE, 'D'}, {RIGHT_FINDINGS, 'F'},
-               {RIGHT_TAGS, 'G'},  {RIGHT_RECORDS, 'K'}, {RIGHT_CASE_EXPORT, 'X'}, {RIGHT_ASK, 'B'}};
+               {RIGHT_TAGS, 'G'},  {RIGHT_RECORDS, 'K'}, {RIGHT_CASE_EXPORT, 'X'}, {RIGHT_ASK, 'B'},    {RIGHT_CONSTITUENTS, 'N'}};
 #define LETTERS (sizeof letters / sizeof *letters)
 
 /* In the order of enum token_route and of enum gets. */

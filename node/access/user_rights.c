@@ -13,7 +13,7 @@
 
 static const char *const names[] = {"records",  "share",   "requests", "decide",      "evidence", "groups", "pin",
                                     "accounts", "confirm", "cases",    "hold",        "pass-on",  "join",   "amend",
-                                    "privacy",  "suspend", "policy",   "case-export", "tags",     "ask"};
+                                    "privacy",  "suspend", "policy",   "case-export", "tags",     "ask",    "constituents"};
 #define NAME_COUNT (sizeof names / sizeof *names)
 _Static_assert(RIGHTS_ALL == (1u << NAME_COUNT) - 1, "each right has a name");
 

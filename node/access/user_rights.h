@@ -8,40 +8,42 @@
 #include "crypto/bytes.h"
 
 enum user_right {
-    RIGHT_RECORDS = 1,           /* see the agency's own records */
-    RIGHT_SHARE = 2,             /* publish, correct and recall objects, report sightings, send alerts */
-    RIGHT_REQUESTS = 4,          /* ask partners and answer them */
-    RIGHT_DECIDE = 8,            /* grant permissions, decide on the quarantine, acknowledge matters */
-    RIGHT_EVIDENCE = 16,         /* export evidence */
-    RIGHT_GROUPS = 32,           /* manage groups */
-    RIGHT_PIN = 64,              /* invite and pin partners */
-    RIGHT_ACCOUNTS = 128,        /* manage users and tokens */
-    RIGHT_CONFIRM = 256,         /* confirm as second person */
-    RIGHT_CASES = 512,           /* open and close cases, add records, offer them for hit/no-hit */
-    RIGHT_HOLD = 1024,           /* place a legal hold */
-    RIGHT_PASS_ON = 2048,        /* ask an author for permission, and pass a partner's object on */
-    RIGHT_JOIN = 4096,           /* use a partner's invitation code, and pin that partner */
-    RIGHT_AMEND = 8192,          /* correct and remove the records of a case */
-    RIGHT_PRIVACY = 16384,       /* find all data about a person, and erase them */
-    RIGHT_SUSPEND = 1 << 15,     /* suspend a partner; only the command line resumes one */
-    RIGHT_POLICY = 1 << 16,      /* read the policy file and the agreements' terms */
-    RIGHT_CASE_EXPORT = 1 << 17, /* export a whole case */
-    RIGHT_TAGS = 1 << 18,        /* read, filter by and write private tags */
-    RIGHT_ASK = 1 << 19,         /* ask a community blindly whether it knows a value */
-    RIGHT_QUERY = 1 << 20,       /* a token uses /api/v1. No user has it: every user may read */
-    RIGHT_FINDINGS = 1 << 21,    /* a token gets findings there. No user has it either */
+    RIGHT_RECORDS = 1,            /* see the agency's own records */
+    RIGHT_SHARE = 2,              /* publish, correct and recall objects, report sightings, send alerts */
+    RIGHT_REQUESTS = 4,           /* ask partners and answer them */
+    RIGHT_DECIDE = 8,             /* grant permissions, decide on the quarantine, acknowledge matters */
+    RIGHT_EVIDENCE = 16,          /* export evidence */
+    RIGHT_GROUPS = 32,            /* manage groups */
+    RIGHT_PIN = 64,               /* invite and pin partners */
+    RIGHT_ACCOUNTS = 128,         /* manage users and tokens */
+    RIGHT_CONFIRM = 256,          /* confirm as second person */
+    RIGHT_CASES = 512,            /* open and close cases, add records, offer them for hit/no-hit */
+    RIGHT_HOLD = 1024,            /* place a legal hold */
+    RIGHT_PASS_ON = 2048,         /* ask an author for permission, and pass a partner's object on */
+    RIGHT_JOIN = 4096,            /* use a partner's invitation code, and pin that partner */
+    RIGHT_AMEND = 8192,           /* correct and remove the records of a case */
+    RIGHT_PRIVACY = 16384,        /* find all data about a person, and erase them */
+    RIGHT_SUSPEND = 1 << 15,      /* suspend a partner; only the command line resumes one */
+    RIGHT_POLICY = 1 << 16,       /* read the policy file and the agreements' terms */
+    RIGHT_CASE_EXPORT = 1 << 17,  /* export a whole case */
+    RIGHT_TAGS = 1 << 18,         /* read, filter by and write private tags */
+    RIGHT_ASK = 1 << 19,          /* ask a community blindly whether it knows a value */
+    RIGHT_CONSTITUENTS = 1 << 20, /* read and change the table of constituents, and decide on their answers */
+    RIGHT_QUERY = 1 << 21,        /* a token uses /api/v1. No user has it: every user may read */
+    RIGHT_FINDINGS = 1 << 22,     /* a token gets findings there. No user has it either */
 };
 #define RIGHTS_ALL (RIGHT_QUERY - 1u)
 #define RIGHTS_ACT (RIGHT_SHARE | RIGHT_REQUESTS | RIGHT_DECIDE) /* the daily work; "act" in a list of rights */
 /* All that a token can have. */
-#define RIGHTS_TOKEN (RIGHT_QUERY | RIGHT_FINDINGS | RIGHT_TAGS | RIGHTS_ACT | RIGHT_RECORDS | RIGHT_CASE_EXPORT | RIGHT_ASK)
+#define RIGHTS_TOKEN                                                                                                               \
+    (RIGHT_QUERY | RIGHT_FINDINGS | RIGHT_TAGS | RIGHTS_ACT | RIGHT_RECORDS | RIGHT_CASE_EXPORT | RIGHT_ASK | RIGHT_CONSTITUENTS)
 /* Using one of these rights needs a second factor from the last few minutes. */
 #define RIGHTS_FRESH (RIGHT_PIN | RIGHT_JOIN | RIGHT_SUSPEND | RIGHT_ACCOUNTS | RIGHT_CONFIRM)
 
 #define USER_RIGHTS_FILE "web.rights"
 #define USER_RIGHTS_WORDS                                                                                                          \
     "act (share, requests and decide), records, cases, amend, case-export, hold, pass-on, evidence, privacy, groups, pin, join, "  \
-    "suspend, policy, tags, ask, accounts, confirm, or none"
+    "suspend, policy, tags, ask, constituents, accounts, confirm, or none"
 #define USER_SET_UP_BY_BYTES 512
 
 const char *user_right_name(enum user_right right);

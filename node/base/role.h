@@ -18,12 +18,13 @@ enum role {
     ROLE_LIVE = 5,
     ROLE_HOOK = 6,
     ROLE_SSO = 7,
-    ROLE_FETCH = 8,
-    ROLE_RESOLVE = 9,
-    ROLE_TOKEN = 10,
-    ROLE_BACKUP = 11
+    ROLE_PORTAL = 8,
+    ROLE_FETCH = 9,
+    ROLE_RESOLVE = 10,
+    ROLE_TOKEN = 11,
+    ROLE_BACKUP = 12
 };
-#define ROLE_COUNT 12 /* size of an array indexed by role; 0 is unused */
+#define ROLE_COUNT 13 /* size of an array indexed by role; 0 is unused */
 
 /* ROLE_NET to ROLE_KEY are the inner ones, and up to ROLE_LAST the outer ones. */
 #define ROLE_LAST ROLE_FETCH
@@ -32,10 +33,14 @@ static inline bool role_outer(int role) { return role >= ROLE_WEB && role <= ROL
 /* Connections of an outer role to the engine. */
 #define ROLE_LINKS_MAX 18
 static inline int role_links(int role) {
-    return role == ROLE_WEB ? ROLE_LINKS_MAX : role == ROLE_SSO ? 2 : role == ROLE_FETCH ? 1 : role_outer(role) ? 4 : 0;
+    return role == ROLE_WEB                          ? ROLE_LINKS_MAX
+           : role == ROLE_SSO || role == ROLE_PORTAL ? 2
+           : role == ROLE_FETCH                      ? 1
+           : role_outer(role)                        ? 4
+                                                     : 0;
 }
 
-/* "net", "engine", "key", "web", "live", "hook", "sso", "fetch", "resolve", "token", "backup"; null outside the enum. */
+/* "net", "engine", "key", "web", "live", "hook", "sso", "portal", "fetch", "resolve", "token", "backup"; null outside the enum. */
 const char *role_name(int role);
 /* 0 when unknown. */
 int role_of(const char *name);

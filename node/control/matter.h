@@ -63,6 +63,7 @@ enum matter_kind matter_kind_of(struct bytes word); /* MATTER_NONE if no kind ha
     X(VALUE, "value")               /* an observable: its text */                                                                  \
     X(OBJECT, "object")             /* its id */                                                                                   \
     X(OBJECTIONS, "objections")     /* those to one publication: a name for `objection list` */                                    \
+    X(CONSTITUENTS, "constituents") /* the table, its mail and the answers to it; no name */                                       \
     X(ACT, "act")                   /* an act that waits for a second person: the matter's id */
 
 enum matter_subject {

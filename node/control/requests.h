@@ -38,6 +38,7 @@
 #include "node/control/requests_cases.h"
 #include "node/control/requests_comments.h"
 #include "node/control/requests_console.h"
+#include "node/control/requests_constituents.h"
 #include "node/control/requests_dossiers.h"
 #include "node/control/requests_evidence.h"
 #include "node/control/requests_fetcher.h"

@@ -5,7 +5,7 @@
 
 #include "gossip/codec/schema_table.h"
 #include "node/access/rights.h"
-#include "node/formats/values/route_scope.h"
+#include "node/formats/affected/constituent.h"
 
 #include <string.h>
 
@@ -58,6 +58,7 @@ const char *token_about_fault(const struct token *token) {
     if (token->read || token->write || token->sightings || token->misp_published || token->rights != 0 || token->gets != 0 ||
         !token_groups_all(token))
         return "a constituent's token gets its findings, and has no other rights or collections";
+    if (constituent_of_about(token->about) != 0) return NULL;
     if (token->about.size > TOKENS_ABOUT_MAX * 64) return "the networks and domains are too long for one token";
     for (struct bytes rest = token->about; count == 0 || rest.size > 0; count++)
         if (count == TOKENS_ABOUT_MAX || !place_good(fields_split(&rest, ',')))

@@ -8,6 +8,7 @@
 #include "node/engine/community/group_returns.h"
 #include "node/engine/community/handovers.h"
 #include "node/engine/community/told.h"
+#include "node/engine/constituents/table.h"
 #include "node/engine/exchange/sharing_matters.h"
 #include "node/engine/inquiries/inquiries.h"
 #include "node/engine/inquiries/inquiry_row.h"
@@ -78,6 +79,13 @@ const struct module modules_community[] = {
      .news = remarks_news,
      CLIENT(draft_reply),
      .left = draft_left},
+    {.name = "constituents", STATE(constituents), .free = constituents_free},
+    {.name = "table of constituents",
+     STATE(constituents_watch),
+     .load = constituents_read,
+     .work = constituents_work,
+     CLIENT(constituents_upload),
+     .left = constituents_upload_left},
     {.name = "notifications",
      STATE(notifications),
      .load = notifications_load,

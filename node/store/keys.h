@@ -345,6 +345,11 @@ ROW_KIND(ROW_FINDINGS, "secret/~findings/", PER_NUMBER) /* per cursor: an object
 ROW_KIND(ROW_FINDINGS_UNLISTED, "findings-unlisted") /* a cursor; the objects in front of it have no ROW_FINDINGS yet */
 /* per keyed hash of a notification, time of an answer or count of a receipt, and hash: what a recipient has said */
 ROW_KIND(ROW_FINDINGS_ANSWER, "secret/~said/", PER_NUMBER, PER_NUMBER, PER_NUMBER)
+/* per constituent's id: when it was mailed, and which of its links hold (constituents/links.h) */
+ROW_KIND(ROW_CONSTITUENT_MAIL, "secret/~mailed/", PER_NUMBER)
+ROW_KIND(ROW_CONSTITUENT_LINK, "secret/~link/", PER_ID(24)) /* per hash of a link: whose it is, and until when */
+/* per constituent's id and keyed hash of a host: when the constituent said that the host is not theirs */
+ROW_KIND(ROW_DISOWNED_WAITS, "secret/~not-theirs/", PER_NUMBER, PER_NUMBER)
 /* per day on which they were seen, and keyed hash of their object: keyed hashes of findings that were sent */
 ROW_KIND(ROW_NOTIFIED, "secret/~notified/", PER_NUMBER, PER_NUMBER)
 /* per keyed hash of sender, member and host: when the member said that the host is not its own */

@@ -14,7 +14,9 @@
 #include "node/cmd/cli/setup.h"
 #include "node/cmd/cli/stopped_change.h"
 #include "node/cmd/cli/terminal.h"
+#include "node/control/requests_constituents.h"
 #include "node/control/requests_login.h"
+#include "node/formats/affected/constituent.h"
 #include "node/formats/json/document.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
@@ -128,6 +130,26 @@ static void token_say(const struct invocation *invocation, const struct config *
     buf_free(&address);
 }
 
+static void id_take(void *id, struct bytes row) { *(uint64_t *)id = constituent_id_read(document_string(row, "id")); }
+
+/* The token gets only the constituent's id, and so follows the table. */
+static enum outcome constituent_take(const struct invocation *invocation, struct token *token,
+                                     char about[static 1 + CONSTITUENT_ID_BYTES]) {
+    const struct ask_constituents ask = {.name = asked_text(command_value(invocation, "constituent"))};
+    struct buf document = {0};
+    uint64_t id = 0;
+    if (command_has(invocation, "about") || ask.name.size == 0)
+        return command_usage(invocation, "--constituent takes a name of `comity constituent list`, and no --about");
+    const enum outcome outcome = client_fetch(invocation, QUESTION_OF(CONSTITUENT, ask_constituents, &ask), &document);
+    (void)document_each(bytes_of_buf(&document), "constituents", id_take, &id);
+    buf_free(&document);
+    about[0] = '@';
+    constituent_id_text(about + 1, id);
+    token->about = bytes_of_text(about);
+    token->read = false;
+    return outcome;
+}
+
 static enum outcome add(const struct invocation *invocation) {
     struct token token = {.name = bytes_of_text(invocation->arguments[1]),
                           .label_max = TLP_AMBER,
@@ -145,7 +167,9 @@ static enum outcome add(const struct invocation *invocation) {
     if (command_has(invocation, "without")) return command_usage(invocation, "--without belongs to `comity token change`");
     if (tool && !token_tool_find(bytes_of_text(tool)))
         return command_usage(invocation, "--for %s: give one of " TOKEN_SETTINGS_TOOLS, tool);
-    enum outcome outcome = token_options(invocation, &token);
+    char about[1 + CONSTITUENT_ID_BYTES];
+    enum outcome outcome = command_has(invocation, "constituent") ? constituent_take(invocation, &token, about) : OUTCOME_SUCCESS;
+    if (outcome == OUTCOME_SUCCESS) outcome = token_options(invocation, &token);
     if (outcome == OUTCOME_SUCCESS) outcome = setup_config(invocation, &config);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     const struct ask_token ask = ask_token_of(&token);
@@ -368,7 +392,7 @@ static enum outcome losses(const struct invocation *invocation) {
 static const struct command_form forms[] = {
     {"add", "NAME",
      "[--for TOOL] [--tlp-max LABEL] [--collections C,...] [--read] [--write --publish-to NAME,...] [--until TIME] [--may "
-     "RIGHT,...] [--gets KIND,...] [--about NETWORK,...] [--certificate FINGERPRINT]",
+     "RIGHT,...] [--gets KIND,...] [--constituent NAME] [--about NETWORK,...] [--certificate FINGERPRINT]",
      add},
     {"change", "NAME", "[--tlp-max LABEL] [--gets KIND,...] [--until TIME] [--without RIGHT,...] [--definitions yes|no]",
      change_one},
@@ -388,10 +412,12 @@ static const struct command_option options[] = {
     {"read", NULL, "may read; this is the default for a new token without --write", "add, change"},
     {"write", NULL, "may post objects, which the node publishes", "add, change"},
     {"may", "RIGHT,...",
-     "its rights at /api/v1: query, and with it share, requests, decide, findings, tags, records or case-export; or none, the "
+     "its rights at /api/v1: query, and with it share, requests, decide, findings, tags, records, case-export or constituents; or "
+     "none, the "
      "default",
      "add, change"},
     GETS_OPTION,
+    {"constituent", "NAME", "a token that gets this constituent's findings, by the table, and nothing else", "add"},
     {"about", "NETWORK,...", "a constituent's token: it gets the findings about these networks and domains, and nothing else",
      "add, change"},
     {"publish-to", "NAME[,NAME...]", "the pinned agencies that may read what it posts or sends; * for all", "add, change"},

@@ -4,7 +4,7 @@
 
 #include "node/cmd/cli/command.h"
 
-extern const struct command cmd_show, cmd_fetch, cmd_who, cmd_notify, cmd_stop, cmd_webhook;
+extern const struct command cmd_show, cmd_fetch, cmd_who, cmd_notify, cmd_constituent, cmd_stop, cmd_webhook;
 extern const struct command cmd_related, cmd_init, cmd_card, cmd_trust, cmd_run, cmd_publish, cmd_search, cmd_get, cmd_feed,
     cmd_status, cmd_peers, cmd_config, cmd_check_config, cmd_version, cmd_rebuild, cmd_scrub, cmd_backup, cmd_restore, cmd_verify,
     cmd_node, cmd_root, cmd_export, cmd_recall, cmd_publication, cmd_rule, cmd_policy, cmd_why, cmd_lint, cmd_group, cmd_agreement,

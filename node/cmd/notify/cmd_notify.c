@@ -26,7 +26,7 @@ static const struct command_form forms[] = {
 };
 
 static const struct command_option options[] = {
-    {"to", "group:NAME", "the group whose routing table chooses the recipients", "send"},
+    {"to", "group:NAME", "the group whose routing table chooses the recipients; or self, for your constituents alone", "send"},
     {"to", "NAME", "the rows that went to this member", "rows, export"},
     {"dry-run", NULL, "count each member's rows, and send nothing", "send"},
     {"dry-run", NULL, "show what would change", "load"},

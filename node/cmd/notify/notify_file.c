@@ -72,9 +72,12 @@ static enum outcome sending_options(struct sending *sending) {
         if (!grammar_option_of(option, "send"))
             return command_usage(invocation, "--%s does not apply to sending a file", option->name);
     }
-    if (!to || strncmp(to, "group:", 6) != 0 || !to[6])
-        return command_usage(invocation, "give the group whose routing table chooses the recipients: --to group:NAME");
-    *ask = (struct ask_notify_begin){.group = asked_text(to + 6),
+    const bool self = to && strcmp(to, "self") == 0;
+    if (!self && (!to || strncmp(to, "group:", 6) != 0 || asked_text(to + 6).size == 0))
+        return command_usage(
+            invocation,
+            "give the group whose routing table chooses the recipients: --to group:NAME, or --to self for your constituents");
+    *ask = (struct ask_notify_begin){.group = asked_text(self ? "" : to + 6),
                                      .text = asked_text(command_value(invocation, "text")),
                                      .source = asked_text(command_value(invocation, "source")),
                                      .own_source = asked_text(command_value(invocation, "own-source")),

@@ -13,4 +13,6 @@ enum outcome notify_rows(const struct invocation *invocation);
 enum outcome notify_export(const struct invocation *invocation);
 enum outcome notify_mark(const struct invocation *invocation);
 
+enum outcome constituents_load(const struct invocation *invocation); /* constituents_load.c */
+
 #endif

@@ -1,9 +1,10 @@
-/* Decides what a partner's word alone does not block: a value that a list flags, one of this agency's profile, a wide network, and
-   all that a partner sends while it is suspended. */
+/* Decides what a partner's word alone does not block: a value that a list flags, one of this agency's profile or
+   constituents, a wide network, and all that a partner sends while it is suspended. */
 #include "node/engine/blocking/claims.h"
 #include "node/engine/blocking/neverblock.h"
 #include "node/engine/blocking/quarantine.h"
 #include "node/engine/policy/constituency.h"
+#include "node/engine/policy/constituents.h"
 #include "node/engine/policy/suspended.h"
 #include "node/engine/runtime/list_rows.h"
 #include "node/engine/runtime/runtime.h"
@@ -18,7 +19,7 @@ static bool is_wide(struct observable value) {
     return value.value.data[value.value.size - 1] < (value.kind == OBSERVABLE_IPV4 ? 16 : 32);
 }
 
-/* --- this agency's profile --- */
+/* --- this agency's profile and constituents --- */
 
 /* A national team's profile covers its country, whose attackers it must still block. So a public suffix and a wide network are left
    out. */
@@ -38,13 +39,14 @@ static void claim_put(struct lists_writer *writer, struct route_scope scope) {
 }
 
 void quarantine_profile_read(struct engine *engine) {
-    const struct route_table *table = &constituency_of(engine)->table;
+    const struct route_table *table = &constituency_of(engine)->table, *claims = &constituents_of(engine)->claims;
     struct quarantine *all = quarantine_of(engine);
     struct lists_writer writer = {0};
     lists_free(all->profile);
     all->profile = NULL;
     lists_write_list(&writer, &(struct lists_about){.name = "profile", .refuses = true});
     for (size_t i = 0; i < table->count; i++) claim_put(&writer, table->entries[i].scope);
+    for (size_t i = 0; i < claims->count; i++) claim_put(&writer, claims->entries[i].scope);
     const bool any = writer.entries > 0;
     enum err err = lists_write_end(&writer);
     if (err == OK && any) err = lists_read(&all->profile, bytes_of_buf(&writer.out));

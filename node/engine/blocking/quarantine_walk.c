@@ -37,7 +37,7 @@ static void lists_look(struct engine *engine) {
     struct quarantine_walk *walk = &quarantine_of(engine)->walk;
     const struct lists *lists = neverblock_of(engine)->lists;
     struct buf counted = {0};
-    const uint64_t stamp = neverblock_of(engine)->stamp + constituency_of(engine)->stamp;
+    const uint64_t stamp = neverblock_of(engine)->stamp + constituency_stamp(engine);
     if (walk->lists_known && walk->stamp == stamp) return;
     walk->lists_known = true;
     walk->stamp = stamp;

@@ -18,7 +18,7 @@ void concerns_free(struct concerns *concerns) {
 
 /* --- does a value belong to this agency? --- */
 
-uint64_t concerns_stamp(const struct engine *engine) { return neverblock_of(engine)->stamp + constituency_of(engine)->stamp; }
+uint64_t concerns_stamp(const struct engine *engine) { return neverblock_of(engine)->stamp + constituency_stamp(engine); }
 
 static const char *own_list(const struct engine *engine, struct observable host) {
     const char *list = lists_own(neverblock_of(engine)->lists, host);

@@ -59,6 +59,7 @@ static enum err part_make(struct making **out, struct engine *engine, struct cli
 static bool is_reached(const struct engine *engine, const struct notify_run *run, const struct notify_member *member,
                        const struct publication *publication) {
     const struct group_known *known = groups_find(engine, run->group_id);
+    if (run->ask.group.size == 0) return publication->inside;
     return known && routing_reaches(engine, known, member->id) && (publication->inside || publication->recipients > 0);
 }
 

@@ -8,6 +8,7 @@
 #include "node/engine/objects/versions.h"
 #include "node/engine/ownlog/node_levels.h"
 #include "node/engine/ownlog/recipients.h"
+#include "node/engine/policy/constituents.h"
 #include "node/engine/policy/fetched_lists.h"
 #include "node/engine/policy/principals.h"
 #include "node/engine/publish/outbox.h"
@@ -55,11 +56,24 @@ static size_t member_find(struct notify_run *run, const uint8_t *agency_id) {
     return run->member_count++;
 }
 
+/* The hosts of this agency's constituents stay here, as if the table had a route to this agency for each claim. */
+static enum err constituents_join(struct routes *routes, const struct engine *engine) {
+    size_t own = 0;
+    if (constituents_of(engine)->claims.count == 0) return OK;
+    while (own < routes->member_count && !agency_is_own(engine, routes->members[own].id)) own++;
+    if (own == LIMIT_GROUP_MEMBERS) return OK;
+    if (own == routes->member_count) memcpy(routes->members[routes->member_count++].id, engine->agency_id, AGENCY_ID_BYTES);
+    const enum err err = constituents_route(&routes->table, engine, (uint32_t)own);
+    return err == OK ? route_table_finish(&routes->table) : err;
+}
+
 static enum err table_read(struct engine *engine, struct notify_run *run) {
     const struct group_known *known = groups_find(engine, run->group_id);
     routes_free(&run->routes);
     run->routes_ms = engine_monotonic_ms(engine);
-    enum err err = known ? routes_read(&run->routes, engine, known) : ERR_NOT_FOUND;
+    run->routes.member_count = 0;
+    enum err err = run->ask.group.size == 0 ? OK : known ? routes_read(&run->routes, engine, known) : ERR_NOT_FOUND;
+    if (err == OK) err = constituents_join(&run->routes, engine);
     for (size_t i = 0; err == OK && i < run->routes.member_count; i++)
         if ((run->places[i] = member_find(run, run->routes.members[i].id)) == SIZE_MAX) err = ERR_MEMORY;
     return err;
@@ -93,6 +107,15 @@ static enum err group_choose(struct engine *engine, struct client *client, struc
     buf_free(&expression);
     buf_free(&rows);
     return err;
+}
+
+/* Without a group, the rows stay in this agency. A token needs the right to keep the table, in the place of a recipient. */
+static enum err self_choose(struct client *client, const struct notify_run *run) {
+    const struct principal *principal = &client->principal;
+    if (!(principal->role & BY_ENTITLED)) return OK;
+    if (principal->role == BY_API && !(principal->rights & RIGHT_CONSTITUENTS))
+        return server_refuse_as(client, ERR_DENIED, "api.recipient");
+    return run->terms.tlp > principal->write_max ? server_refuse_as(client, ERR_DENIED, "notify.label") : OK;
 }
 
 static enum err terms_take(struct engine *engine, struct client *client, struct notify_run *run) {
@@ -138,11 +161,12 @@ enum err notify_ask_begin(struct engine *engine, struct client *client, const st
     if (err == OK && client->principal.role == BY_FETCH && !fetched_list_notifies(engine, client, &run->ask))
         err = server_refuse(client, ERR_DENIED, "a fetch may send only its own report, as the operator has set it up");
     if (err == OK) err = terms_take(engine, client, run);
-    if (err == OK) err = group_choose(engine, client, run);
+    if (err == OK) err = run->ask.group.size > 0 ? group_choose(engine, client, run) : self_choose(client, run);
     if (err == OK && !run->ask.dry_run) err = turn_take(engine, client);
     if (err == OK) err = table_read(engine, run);
     if (err == OK && run->member_count == 0)
-        err = server_refuse_as(client, ERR_DENIED, "notify.no-table", WITH(group, run->ask.group));
+        err = run->ask.group.size > 0 ? server_refuse_as(client, ERR_DENIED, "notify.no-table", WITH(group, run->ask.group))
+                                      : server_refuse_as(client, ERR_DENIED, "constituent.none");
     if (err == OK) engine_settle(engine); /* the hashes of the last input */
     if (err == OK) err = notify_number_choose(engine, run);
     if (err != OK) {

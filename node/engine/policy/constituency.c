@@ -1,6 +1,7 @@
 #include "node/engine/policy/constituency.h"
 
 #include "node/base/hashtable.h"
+#include "node/engine/policy/constituents.h"
 #include "node/engine/policy/profile_rows.h"
 #include "node/engine/runtime/runtime.h"
 
@@ -46,9 +47,14 @@ enum err constituency_read(struct engine *engine) {
     return err;
 }
 
+uint64_t constituency_stamp(const struct engine *engine) {
+    return constituency_of(engine)->stamp + constituents_of(engine)->settled;
+}
+
 bool constituency_has(const struct engine *engine, struct observable host) {
-    const struct route_table *table = &constituency_of(engine)->table;
+    const struct route_table *table = &constituency_of(engine)->table, *claims = &constituents_of(engine)->claims;
     struct route_host asked = {0};
     *(host.kind == OBSERVABLE_DOMAIN ? &asked.domain : &asked.address) = host.value;
-    return table->count > 0 && route_table_find(table, &asked).entry;
+    return (table->count > 0 && route_table_find(table, &asked).entry) ||
+           (claims->count > 0 && route_table_find(claims, &asked).entry);
 }

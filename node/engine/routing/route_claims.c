@@ -2,41 +2,25 @@
 #include "node/engine/community/profiles.h"
 #include "node/engine/policy/constituency.h"
 #include "node/engine/routing/routing.h"
-#include "node/formats/values/route_table.h"
-
-/* The widest network that can be claimed, and how many such a member's networks may add up to. */
-#define WIDEST_IPV4  ((uint64_t)1 << 24) /* addresses */
-#define WIDEST_IPV6  ((uint64_t)1 << 48) /* networks of 64 bits */
-#define WIDEST_TIMES 16
+#include "node/formats/values/route_widths.h"
 
 void route_claims_free(struct route_claims *claims) {
     buf_free(&claims->lines);
     buf_free(&claims->too_wide);
 }
 
-static uint64_t network_width(const struct route_scope *scope) {
-    return scope->kind == ROUTE_IPV4 ? route_scope_width(scope).low : route_scope_width(scope).high;
-}
-
 enum err route_claims_read(struct route_claims *out, const struct engine *engine, const struct group_known *known,
                            const uint8_t *agency_id) {
-    static const uint64_t widest[ROUTE_AS] = {[ROUTE_IPV4] = WIDEST_IPV4, [ROUTE_IPV6] = WIDEST_IPV6};
-    uint64_t sum[ROUTE_AS] = {0};
     struct route_table table = {0};
     struct profile profile;
     (void)profile_of(engine, known, agency_id, &profile);
     *out = (struct route_claims){.at_ms = profile.at_ms};
     enum err err = constituency_add(&table, &profile);
     if (err == OK) err = route_table_finish(&table);
+    const struct route_widths widths = route_widths_of(&table);
     for (size_t i = 0; i < table.count; i++) {
         const struct route_scope *scope = &table.entries[i].scope;
-        if (scope->kind < ROUTE_AS && network_width(scope) < widest[scope->kind]) sum[scope->kind] += network_width(scope) + 1;
-    }
-    for (size_t i = 0; i < table.count; i++) {
-        const struct route_scope *scope = &table.entries[i].scope;
-        bool wide = scope->kind == ROUTE_DOMAIN && scope->name.size != 2 && !memchr(scope->name.data, '.', scope->name.size);
-        if (scope->kind < ROUTE_AS)
-            wide = network_width(scope) >= widest[scope->kind] || sum[scope->kind] > WIDEST_TIMES * widest[scope->kind];
+        const bool wide = route_too_wide(&widths, scope);
         route_scope_text(wide ? &out->too_wide : &out->lines, scope);
         buf_put_u8(wide ? &out->too_wide : &out->lines, '\n');
     }

@@ -5,9 +5,10 @@
 static const struct {
     enum principal_role role;
     const char *name;
-} names[] = {{BY_LOGIN, "login"},   {BY_WEB, "web"},   {BY_TOKEN, "token"}, {BY_LIVE, "live"},    {BY_CLIENT, "client"},
-             {BY_HOOKS, "hooks"},   {BY_HOOK, "hook"}, {BY_READER, "user"}, {BY_ANALYST, "user"}, {BY_OFFICER, "user"},
-             {BY_OPERATOR, "user"}, {BY_NODE, "node"}, {BY_SSO, "sso"},     {BY_FETCH, "fetch"},  {BY_API, "token"}};
+} names[] = {{BY_LOGIN, "login"},   {BY_WEB, "web"},      {BY_TOKEN, "token"},   {BY_LIVE, "live"},
+             {BY_CLIENT, "client"}, {BY_HOOKS, "hooks"},  {BY_HOOK, "hook"},     {BY_READER, "user"},
+             {BY_ANALYST, "user"},  {BY_OFFICER, "user"}, {BY_OPERATOR, "user"}, {BY_NODE, "node"},
+             {BY_SSO, "sso"},       {BY_FETCH, "fetch"},  {BY_API, "token"},     {BY_PORTAL, "portal"}};
 
 const char *principal_role_name(enum principal_role role) {
     for (size_t i = 0; i < sizeof names / sizeof *names; i++)

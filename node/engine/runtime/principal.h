@@ -23,10 +23,11 @@ enum principal_role {
     BY_ANALYST = 256,
     BY_OFFICER = 512,
     BY_OPERATOR = 1024,
-    BY_SSO = 4096,   /* the process that talks to the provider of single sign-on */
-    BY_FETCH = 8192, /* a fetch process, for the list of its job */
-    BY_API = 16384,  /* the web process, acting for a token in an operation of /api/v1 */
-    BY_NODE = 2048   /* somebody at another node of this agency (node/engine/nodes/questions.h) */
+    BY_SSO = 4096,     /* the process that talks to the provider of single sign-on */
+    BY_FETCH = 8192,   /* a fetch process, for the list of its job */
+    BY_API = 16384,    /* the web process, acting for a token in an operation of /api/v1 */
+    BY_PORTAL = 32768, /* the process that serves the constituents' page */
+    BY_NODE = 2048     /* somebody at another node of this agency (node/engine/nodes/questions.h) */
 };
 #define BY_OFFICERS (BY_OFFICER | BY_OPERATOR)
 #define BY_ANALYSTS (BY_ANALYST | BY_OFFICERS)

@@ -10,6 +10,7 @@
 #include "node/engine/exchange/dialogue.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/siblings/constituent_grants.h"
 #include "node/store/keys.h"
 
 #include <inttypes.h>
@@ -136,6 +137,8 @@ enum err decision_setting_came(struct engine *engine, struct store_batch *batch,
     if (line->file == ACCESS_FOLLOW && line->text.size == 0 && before.size > 0 && node_id)
         sibling_work_note(engine, WORK_UNFOLLOWED, node_id);
     if (line->file == ACCESS_ROUTES && line->text.size < before.size && node_id) sibling_work_note(engine, WORK_UNROUTED, node_id);
+    if (line->file == ACCESS_CONSTITUENT && node_id && constituent_grant_drops(before, line->text))
+        sibling_work_note(engine, WORK_UNCLAIMED, node_id);
     if (rule.fate != THEFT_SUSPENDS && rule.fate != THEFT_REVIEW) return OK;
     const struct note_key key = note_key(engine, SETTINGS, (unsigned)line->file, line->key);
     /* No suspension ends a refusal, so whoever ends one has decided. */

@@ -5,12 +5,19 @@
 
 #include <string.h>
 
-static bool is_account(uint64_t kind, struct bytes key, struct bytes user) {
-    return (kind == ACCESS_USERS || kind == ACCESS_RIGHTS) && bytes_equal(access_key(key, 1), user);
+/* A console user, or a token that keeps the table of constituents. */
+struct actor {
+    enum access_file file;
+    struct bytes name;
+};
+
+static bool is_account(uint64_t kind, struct bytes key, struct actor actor) {
+    return (kind == actor.file || (kind == ACCESS_RIGHTS && actor.file == ACCESS_USERS)) &&
+           bytes_equal(access_key(key, 1), actor.name);
 }
 
 /* Appends the ids of the nodes to which the user owed rights at that time. */
-static void sources_put(const struct engine *engine, struct buf *nodes, struct bytes user, uint64_t at_ms) {
+static void sources_put(const struct engine *engine, struct buf *nodes, struct actor user, uint64_t at_ms) {
     struct suspension suspension;
     struct access_line line, account;
     struct origin_row row;
@@ -19,8 +26,8 @@ static void sources_put(const struct engine *engine, struct buf *nodes, struct b
             buf_put_raw(nodes, row.origin.node_id, NODE_ID_BYTES);
     /* A change may arrive after its user's account was suspended here, and lost its origins with that. */
     for (size_t i = 0; suspension_next(engine, &i, &line, &suspension); i++)
-        if (suspension.kind == ACCESS_USERS && is_account(suspension.kind, suspension.key, user) &&
-            !(access_said(engine, ACCESS_USERS, suspension.key, &account) && account.text.size > 0))
+        if (suspension.kind == user.file && is_account(suspension.kind, suspension.key, user) &&
+            !(access_said(engine, user.file, suspension.key, &account) && account.text.size > 0))
             buf_put_raw(nodes, suspension.origin.node_id, NODE_ID_BYTES);
 }
 
@@ -28,9 +35,13 @@ enum err descent_note(struct engine *engine, struct store_batch *batch, const st
     struct origin_row row = *made;
     struct buf nodes = {0};
     /* "user anna", or "user anna or login 1000" if it is not known which of them made the change */
-    for (struct bytes words = bytes_of_text(made->origin.by); words.size > 0;)
-        if (bytes_equal_text(fields_split(&words, ' '), "user"))
-            sources_put(engine, &nodes, fields_split(&words, ' '), made->at_ms);
+    for (struct bytes words = bytes_of_text(made->origin.by); words.size > 0;) {
+        const struct bytes role = fields_split(&words, ' ');
+        const bool token = bytes_equal_text(role, "token");
+        if (token || bytes_equal_text(role, "user"))
+            sources_put(engine, &nodes, (struct actor){token ? ACCESS_TOKENS : ACCESS_USERS, fields_split(&words, ' ')},
+                        made->at_ms);
+    }
     enum err err = buf_result(&nodes);
     row.inherited = row.origin.maker = true;
     for (size_t at = 0; err == OK && at < nodes.size; at += NODE_ID_BYTES) {

@@ -6,6 +6,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/siblings/bonds.h"
 #include "node/engine/siblings/case_grants.h"
+#include "node/engine/siblings/constituent_grants.h"
 #include "node/engine/siblings/profile_grants.h"
 #include "node/engine/siblings/route_grants.h"
 #include "node/engine/siblings/shared_access.h"
@@ -137,6 +138,7 @@ static const struct grant_kind {
     {ACCESS_POLICY, "policy", 0, line_name, policy_back, policy_state_read, policy_state_impose},
     {ACCESS_FOLLOW, "followed-group", HASH_BYTES, name_of_group, follow_back, NULL, NULL},
     {ACCESS_ROUTES, "routes", sizeof(struct route_part_key), route_grant_name, route_grant_take_back, NULL, NULL},
+    {ACCESS_CONSTITUENT, "constituent", CONSTITUENT_KEY_BYTES, constituent_grant_name, constituent_grant_take_back, NULL, NULL},
     {ACCESS_PROFILE, "profile", HASH_BYTES, name_of_group, profile_grant_take_back, profile_grant_state, profile_grant_impose},
     {ACCESS_LISTING, "listing", sizeof(struct case_grant_key), listing_grant_name, whole_back, listing_grant_state,
      listing_grant_impose},

@@ -42,6 +42,10 @@ void route_grant_take_back(struct buf *out, const struct grant_change *change, s
 void route_grant_describe(struct buf *out, const struct engine *engine, struct bytes key, struct bytes lines) {
     const struct group_known *group = groups_find(engine, key.data);
     buf_put_format(out, "notifications in %s about", group ? group_name(group) : "a group");
+    route_lines_describe(out, lines);
+}
+
+void route_lines_describe(struct buf *out, struct bytes lines) {
     for (size_t i = 0; i < LINES_SHOWN && lines.size > 0; i++) {
         const struct bytes line = fields_split(&lines, '\n');
         buf_put_format(out, "%s %.*s", i > 0 ? "," : "", (int)MIN(line.size, 80), (const char *)line.data);

@@ -22,6 +22,8 @@ struct route_part_key {
 size_t route_lines_count(struct bytes lines);
 /* Appends `lines` without those that are in `others`. */
 void route_lines_without(struct buf *out, struct bytes lines, struct bytes others);
+/* Appends the first few, each after a space, and how many more there are. */
+void route_lines_describe(struct buf *out, struct bytes lines);
 
 /* For grant_kinds.c and `comity grant list`. */
 void route_grant_name(char out[static ORIGIN_NAME_BYTES], const struct engine *engine, struct bytes key);

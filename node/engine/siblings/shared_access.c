@@ -6,6 +6,7 @@
 #include "node/engine/policy/agreements.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/exchange/exchange.h"
+#include "node/engine/siblings/constituent_grants.h"
 #include "node/engine/siblings/decisions.h"
 #include "node/engine/siblings/lost_grants.h"
 #include "node/engine/exchange/dialogue.h"
@@ -126,6 +127,7 @@ static bool well_formed(const struct access_line *line, const struct access_kind
     if (line->file == ACCESS_POLICY) return bytes_equal_text(line->key, DIR_POLICY);
     if (line->file == ACCESS_FOLLOW) return line->key.size == HASH_BYTES;
     if (line->file == ACCESS_ROUTES) return origin_key_fits(line->file, line->key) && pack_utf8_valid(line->text);
+    if (line->file == ACCESS_CONSTITUENT) return constituent_grant_good(line->key, line->text);
     if (!kind || line->text.size == 0) return true;
     return !memchr(line->text.data, '\n', line->text.size) && bytes_equal(access_key(line->text, kind->key_fields), line->key);
 }
@@ -159,7 +161,8 @@ static bool plain(void *row) {
 
 static bool stays(const void *row) {
     const struct access_line *line = row;
-    if (line->file == ACCESS_ROUTES) return line->text.size > 0; /* nothing applies it, so it is due for good */
+    /* Nothing applies these, so they are due for good. */
+    if (line->file == ACCESS_ROUTES || line->file == ACCESS_CONSTITUENT) return line->text.size > 0;
     return line->file != ACCESS_MATTER && (line->key.size == 0 || line->text.size > 0 || line->due);
 }
 
@@ -216,13 +219,31 @@ static void kept(struct engine *engine, struct store_batch *batch, enum err err)
     common_records_again(engine);
 }
 
+/* Makes the setting's next line, and finds its row. False: it has this text already. */
+static bool line_changes(struct access_line *line, size_t *at, const struct engine *engine, uint64_t file, struct bytes key,
+                         struct bytes text) {
+    struct access_line held;
+    *at = row_find(engine, file, key, &held);
+    *line = (struct access_line){.file = file, .changed_ms = engine_wall_ms(engine), .key = key, .text = text};
+    line->generation = *at == SIZE_MAX ? 1 : held.generation + (text.size > 0);
+    return *at == SIZE_MAX ? text.size > 0 : !bytes_equal(held.text, text);
+}
+
 void access_say(struct engine *engine, uint64_t file, struct bytes key, struct bytes text, bool first) {
-    struct access_line held, line = {.file = file, .changed_ms = engine_wall_ms(engine), .key = key, .text = text};
-    size_t at = row_find(engine, file, key, &held);
-    if (at == SIZE_MAX ? text.size == 0 : bytes_equal(held.text, text)) return;
-    line.generation = at == SIZE_MAX ? !first : held.generation + (text.size > 0);
+    struct access_line line;
+    size_t at;
+    if (!line_changes(&line, &at, engine, file, key, text)) return;
+    if (first && at == SIZE_MAX) line.generation = 0;
     struct store_batch *batch = store_batch_new(engine->store);
     kept(engine, batch, row_change(engine, batch, at, &line));
+}
+
+enum err access_say_in(struct engine *engine, struct store_batch *batch, uint64_t file, struct bytes key, struct bytes text) {
+    struct access_line line;
+    size_t at;
+    if (!line_changes(&line, &at, engine, file, key, text)) return OK;
+    common_records_again(engine);
+    return row_change(engine, batch, at, &line);
 }
 
 enum err access_impose(struct engine *engine, uint64_t file, struct bytes key, struct bytes text, bool narrows) {

@@ -25,6 +25,9 @@ SCHEMA_FOR(access_line);
 /* Sets a setting that this agency's nodes share but keep in no file, such as a subscription; an empty text removes it. `first`: the
    setting existed before nodes began to share such settings. */
 void access_say(struct engine *engine, uint64_t file, struct bytes key, struct bytes text, bool first);
+/* The same as part of a batch, which the caller commits. */
+enum err access_say_in(struct engine *engine, struct store_batch *batch, uint64_t file, struct bytes key,
+                       struct bytes text) MUST_USE;
 /* Looks up the shared setting of the kind `file` with this key; `out` is valid until the next change. False: it was never set. */
 bool access_said(const struct engine *engine, uint64_t file, struct bytes key, struct access_line *out);
 /* Finds the next setting of the kind `file` that the agency's nodes share, such as a line of the tokens file, from index *at on.

@@ -96,6 +96,7 @@ struct theft_rule theft_rule_of_setting(unsigned kind) {
     case ACCESS_STANDING:
     case ACCESS_FOLLOW:
     case ACCESS_ROUTES:
+    case ACCESS_CONSTITUENT:
     case ACCESS_OFFER:
     case ACCESS_MATTER:
     case ACCESS_SUSPENDED:
@@ -103,6 +104,7 @@ struct theft_rule theft_rule_of_setting(unsigned kind) {
     /* Which node does a job, and since when it has objects. */
     case ACCESS_TAKER:
     case ACCESS_HISTORY:
+    case ACCESS_MAILER:
     case ACCESS_ANSWERER: return HARMLESS;
     case ACCESS_FILE_END:
     case ACCESS_PLAIN_END: break;
@@ -119,6 +121,7 @@ struct theft_rule theft_rule_of_work(unsigned kind) {
     case WORK_UNFOLLOWED: return REVIEW("unfollowed-group", "comity group list");
     case WORK_UNROUTED: return REVIEW("removed-routes", "comity notify routes GROUP");
     case WORK_TAG: return REVIEW("tag", "comity tag");
+    case WORK_UNCLAIMED: return REVIEW("removed-constituents", "comity constituent list");
     case WORK_END: break;
     }
     return UNKNOWN;

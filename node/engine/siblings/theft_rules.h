@@ -17,6 +17,7 @@ enum sibling_work {
     WORK_UNFOLLOWED = 4,   /* a group is no longer followed, so its expulsions no longer count */
     WORK_UNROUTED = 5,     /* entries have left a routing table, so a wider entry gets their hosts */
     WORK_TAG = 6,          /* a private tag was written or removed */
+    WORK_UNCLAIMED = 7,    /* a constituent has lost claims or was removed, so another gets its hosts, or nobody */
     WORK_END
 };
 

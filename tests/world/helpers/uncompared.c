@@ -27,6 +27,8 @@ bool refused_here(const struct request *request) {
     if (is(request, "comment add") || is(request, "comment accept")) return true;
     /* A notification has a random id, and its rows come in several requests; test_findings.c hides one from a user. */
     if (request->type == FRAME_ASK_NOTIFY && !is(request, "notify list") && !is(request, "notify rows")) return true;
+    /* Only those who see all groups and TLP:AMBER may have the table; notify/test_constituents.c has them try. */
+    if (request->type == FRAME_ASK_CONSTITUENT) return true;
     /* So has an objection; talk/test_objections.c hides one from a user. */
     if (is(request, "objection accept") || is(request, "objection decline")) return true;
     /* Only a hook of a one-way link gets a parcel, and a parcel comes in ordered pieces; test_oneway.c does both. */

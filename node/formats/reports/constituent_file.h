@@ -1,0 +1,46 @@
+/* constituent_file: reads a spreadsheet of constituents by the common reader of tables (row_reader.h). The header says what each
+   column holds. Rows with the same name are one constituent, so a sheet may have a row for each network. The cells are only
+   collected here; formats/affected/constituent.h checks them. Pure. */
+#ifndef NODE_CONSTITUENT_FILE_H
+#define NODE_CONSTITUENT_FILE_H
+
+#include "node/base/hashtable.h"
+#include "node/formats/row_reader.h"
+
+#define CONSTITUENT_FILE_WORDS "name, networks, asns, domains, sector, contact, language or none"
+
+enum constituent_field {
+    FIELD_NAME,
+    FIELD_NETWORKS,
+    FIELD_ASNS,
+    FIELD_DOMAINS,
+    FIELD_SECTOR,
+    FIELD_CONTACT,
+    FIELD_LANGUAGE,
+    FIELD_COUNT
+};
+
+struct constituent_cells {
+    struct buf fields[FIELD_COUNT];
+    struct intake_place place; /* of its first row */
+};
+
+/* Zero-initialise what the caller does not set. */
+struct constituent_file {
+    const struct column_choices *choices;
+    const char *const *columns; /* each NAME=WORD */
+    size_t column_count;
+
+    struct constituent_cells *rows;
+    size_t count, capacity;
+    struct hashtable places; /* of the rows, by name */
+    struct buf unread;       /* the names of the other columns, with ", " between */
+    char problem[INTAKE_REASON_BYTES];
+    struct intake_place place; /* of the problem */
+};
+
+/* ERR_SYNTAX: `problem` says why. Release the file in any case. */
+enum err constituent_file_read(struct constituent_file *file, struct intake_input input) MUST_USE;
+void constituent_file_free(struct constituent_file *file);
+
+#endif
