@@ -408,6 +408,7 @@ static void test_ledger_rows_have_labels(void **state) {
     assert_int_equal(asker_do(&plain, "ledger newest", "{}"), OK);
     assert_true(has(asker_said(), "act=group create") && has(asker_said(), "labels=TLP:GREEN"));
     assert_false(has(asker_said(), "Wren") || has(asker_said(), "Kestrel"));
+    assert_true(has(asker_said(), "hidden=true"));
     assert_int_equal(asker_do(&entitled, "ledger newest", "{}"), OK);
     assert_true(has(asker_said(), "about=Wren") && has(asker_said(), "cases=Wren"));
     assert_false(has(asker_said(), "Kestrel"));

@@ -207,6 +207,8 @@ export function object_buttons(object, page) {
     may("hold") && button(t("deed.hold"), () => hold(object, page)),
     may("evidence") && button(t("deed.evidence"), () => evidence(object, page)),
     el("a", { href: address("publications", { id: object.id, author: object.own ? "" : object.author }) }, t("publication.open")),
+    pages.ledger.may?.(page.user) &&
+      ["look", "out"].map((kind) => el("a", { href: address("ledger", { object: object.id, kind }) }, t("deed.ledger." + kind))),
   ];
 }
 

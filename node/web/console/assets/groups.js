@@ -20,6 +20,7 @@ import {
   sure,
   table,
   tlp,
+  until,
   when,
 } from "./show.js";
 import { group_plan } from "./tasks.js";
@@ -70,8 +71,8 @@ async function create() {
     check(t("groups.history.choice"), { name: "history" }),
   ];
   const made = await dialog(t("groups.create"), fields, t("groups.create.go"), async (values, form) => {
-    const { name, purpose, label, until, hidden, history } = values;
-    const body = { name, purpose, ceiling: labels.indexOf(label) + 1, ends_ms: day_end(until), threshold: 1 };
+    const { name, purpose, label, hidden, history } = values;
+    const body = { name, purpose, ceiling: labels.indexOf(label) + 1, ends_ms: day_end(values.until), threshold: 1 };
     const group = await send("group create", { ...body, hidden: Boolean(hidden), history: history ? 1 : 0 });
     // The group exists by now, so the form must not be sent again, whatever becomes of its members.
     if (ticked(form).length > 0) await send("group add", { name, agencies: ticked(form) }).catch(toast);
@@ -154,7 +155,7 @@ function changes(group, name, { user, reload }) {
       leaves ? button(t("groups.leave"), confirmed("leave", { name })) : null,
     ],
     remove: (/** @type {Member} */ row) =>
-      leads && row.state === "member" && row !== own
+      leads && row.state === "member" && row.pinned !== "self"
         ? button(
             t("groups.remove"),
             confirmed("remove", { name, agencies: [by_name(row) ? row.agency : row.id] }, row.agency),
@@ -164,18 +165,22 @@ function changes(group, name, { user, reload }) {
   };
 }
 
-// A community's page: who is who, and who is there.
-/** @param {DirectoryRow[]} rows @param {(row: Member) => Content} remove */
-function directory(rows, remove) {
+// Who is who. A community's members have profiles, and its page also says who is there.
+/** @param {Directory} directory @param {(row: Member) => Content} remove */
+function members({ directory: rows, community }, remove) {
+  if (!rows) return empty(t("groups.members.hidden"));
   const small = (/** @type {string | undefined} */ text) => (text ? el("p", { class: "quiet" }, foreign(text, 128)) : null),
     mark = (/** @type {boolean} */ shown, /** @type {string} */ key, tone = "") =>
       shown ? [" ", badge(t_or(key, key), tone)] : null;
+  const state = (/** @type {DirectoryRow} */ row) => [
+    mark(row.state !== "member", "groups.member." + row.standing, "warn"),
+    mark(row.state === "member" && !by_name(row), "groups.unpinned", "bad"),
+    mark(row.suspended, "groups.suspended", "bad"),
+  ];
   const name = (/** @type {DirectoryRow} */ row) => [
     el("strong", {}, foreign(row.agency)),
     mark(row.admin, "groups.admin"),
-    mark(row.state !== "member", "groups.member." + row.standing, "warn"),
-    mark(row.state === "member" && ["no", "removed"].includes(row.pinned), "groups.unpinned", "bad"),
-    mark(row.suspended, "groups.suspended", "bad"),
+    community && state(row),
     small(row.name),
   ];
   const heard = (/** @type {DirectoryRow} */ row) =>
@@ -185,45 +190,29 @@ function directory(rows, remove) {
       ? badge(t("groups.indirect"))
       : row.admits_us && badge(t("groups.admits." + row.admits_us), { yes: "good", no: "bad" }[row.admits_us]);
   /** @type {Columns<DirectoryRow>} */
-  const columns = [
-    { head: t("groups.member.member"), cell: name, class: "name" },
+  const plain_columns = [
+    { head: t("state"), cell: (row) => [state(row).some(Boolean) ? state(row) : t("groups.member.member"), small(row.unreachable)] },
+    { head: t("groups.since"), cell: (row) => when(row.removed ?? row.since), class: "tight" },
+  ];
+  /** @type {Columns<DirectoryRow>} */
+  const profile_columns = [
     { head: t("groups.country"), cell: (row) => foreign(row.country), class: "tight" },
     { head: t("groups.contact"), cell: (row) => [foreign(row.email, 128), small(row.phone)] },
     { head: t("groups.heard"), cell: heard, by: (row) => (row.health === "linked" ? "now" : row.heard), class: "tight" },
     { head: t("groups.release"), cell: (row) => foreign(row.release, 20), class: "tight" },
     { head: t("groups.admits"), cell: admits, class: "tight" },
-    {
-      head: el("span", { class: "unseen" }, t("agency.actions")),
-      cell: (row) => el("div", { class: "buttons" }, row.pinned === "self" ? null : remove(row)),
-      class: "acts",
-    },
   ];
-  return table(t("groups.members"), columns, rows);
-}
-
-/** @param {Group} group @param {(row: Member) => Content} remove */
-function members(group, remove) {
-  if (!group.members) return empty(t("groups.members.hidden"));
-  const name = (/** @type {Member} */ row) => [
-    el("strong", {}, foreign(row.agency)),
-    group.admins.includes(row.agency) ? [" ", badge(t("groups.admin"))] : null,
-  ];
-  const state = (/** @type {Member} */ row) => [
-    t_or("groups.member." + row.standing, row.state),
-    row.unreachable ? el("p", { class: "quiet" }, foreign(row.unreachable)) : null,
-  ];
-  /** @type {Columns<Member>} */
+  /** @type {Columns<DirectoryRow>} */
   const columns = [
     { head: t("agency"), cell: name, class: "name" },
-    { head: t("state"), cell: state },
-    { head: t("groups.since"), cell: (row) => when(row.removed ?? row.since), class: "tight" },
+    ...(community ? profile_columns : plain_columns),
     {
       head: el("span", { class: "unseen" }, t("agency.actions")),
       cell: (row) => el("div", { class: "buttons" }, remove(row)),
       class: "acts",
     },
   ];
-  return table(t("groups.members"), columns, group.members);
+  return table(t("groups.members"), columns, rows);
 }
 
 /** @param {Page} page */
@@ -239,7 +228,7 @@ async function one_show(page) {
   const about = facts([
     [t("label"), tlp(group.tlp_max)],
     [t("groups.starts"), when(group.starts)],
-    [t("groups.ends"), group.ends ? when(group.ends) : t("agency.no.end")],
+    [t("groups.ends"), group.ends ? until(group.ends) : t("agency.no.end")],
     [t("groups.admins"), foreign(group.admins.join(", "))],
     [t("groups.known"), group.hidden ? t("groups.known.admins") : t("groups.known.all")],
     [t("groups.history"), group.history && t("groups.history." + group.history)],
@@ -256,7 +245,7 @@ async function one_show(page) {
     ),
     topics,
     plan,
-    section(t("groups.members"), community.community ? directory(community.directory, remove) : members(group, remove)),
+    section(t("groups.members"), members(community, remove)),
     el("p", {}, objects_link(group)),
   );
 }

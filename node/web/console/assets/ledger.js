@@ -4,19 +4,22 @@ import { day_end, explained } from "./agency.js";
 import { ask } from "./ask.js";
 import { button, choice, field, progress, toast } from "./forms.js";
 import { address, badge, card, el, empty, facts, foreign, head, person, put, table, tlp, when } from "./show.js";
-import { link_to, title_of, type_name } from "./terms.js";
+import { joined, link_to, title_of, type_name } from "./terms.js";
 import { has, number, sentence, t, t_or } from "./words.js";
 
 /** @typedef {Partial<Record<string, string[]>>} Details a row's fields */
 
 /** @param {Content} content */
 const strong = (content) => el("strong", {}, content);
+/** @param {string} by */
+const within = (by) => person(by, true);
 const kinds = ["look", "out", "in", "act", "erase"];
 
 // --- a row as a sentence ---
 
 const OBJECT_ID = /([a-z][a-z0-9-]*--[0-9a-f-]{36})/;
 const GRANT = /^(\S+) (.*), (at|from) node (\w+)(?: by (.*))?$/s; // ledger_write in engine/siblings/origins.c
+const ASKED = /^(.*?),? asked for by (.+)$/s; // second_person_confirms in engine/second_person.c
 const HIT = /^question \w+ of case \w+, [^:]*: (?:to )?/;
 
 // The ledger keeps no content. The node adds the title of a row's first object while that is stored and the user may see it.
@@ -30,18 +33,22 @@ function thing(row) {
 const object_name = (id, row) => (id === row.object ? thing(row) : t("ledger.unnamed", { type: type_name(id.split("--")[0]) }));
 
 // What an action was about, without the long ids. The row's details have the node's own text.
-/** @param {string} act @param {string} about @param {LedgerRow} row */
+/** @param {string} act @param {string} about @param {LedgerRow} row @returns {Content} */
 function subject(act, about, row) {
   const [, kind, name, where, node, by] = (act.startsWith("grant") && GRANT.exec(about)) || [];
-  if (has("ledger.grant." + kind)) {
+  if (kind) {
     const origin = [
-      by && sentence("ledger.grant.by", { who: person(by, true) }),
+      by && sentence("ledger.grant.by", { who: joined(by.split(" or ").map(within), ` ${t("ledger.or")} `) }),
       where === "from" && t("ledger.that.node", { name: node }),
     ].filter(Boolean);
-    return [sentence("ledger.grant." + kind, { name: strong(foreign(name, 80)) }), origin.map((each) => [", ", each])];
+    const named = strong(foreign(name, 80)),
+      what = has("ledger.grant." + kind) ? sentence("ledger.grant." + kind, { name: named }) : [foreign(kind), " ", named];
+    return [what, origin.map((each) => [", ", each])];
   }
   const pieces = (act.startsWith("hit ") ? about.replace(HIT, "") : about).split(OBJECT_ID);
   const text = (/** @type {string} */ piece) => foreign(piece.replace(/\b([0-9a-f]{8})[0-9a-f]{24,}\b/g, "$1…"), 160);
+  const [, deed, asker] = ASKED.exec(about) ?? [];
+  if (asker) return [subject("", deed, row), ", ", sentence("ledger.asked.by", { who: within(asker) })];
   return [pieces.slice(0, 7).map((piece, at) => (at % 2 === 1 ? object_name(piece, row) : text(piece))), pieces.length > 7 && "…"];
 }
 
@@ -73,7 +80,7 @@ function row_sentence(row, details) {
   const who = strong(person(row.by)),
     count = Number(details.count?.[0] ?? 0),
     names = (/** @type {string} */ key) => strong(foreign((details[key] ?? []).join(", "), 200));
-  if (row.fields.length === 0) return el("span", { class: "quiet" }, t("ledger.gone"));
+  if (row.fields.length === 0) return el("span", { class: "quiet" }, t(row.hidden ? "ledger.hidden" : "ledger.gone"));
   if (row.kind === "act") return act_sentence(who, details, row);
   if (row.kind === "look") return look_sentence(who, details);
   const more = count > 1 && [" ", t("ledger.and.more", { count: count - 1 })],
@@ -95,7 +102,7 @@ function entry(row) {
   const details = Object.fromEntries(row.fields.map(({ key, values }) => [key, values]));
   const all = row.fields.map(({ key, values }) => [
     t_or("ledger.key." + key, key),
-    values.join("") && foreign(values.join(", "), 200),
+    key === "by" ? person(values[0]) : values.join("") && foreign(values.join(", "), 200),
   ]);
   return [el("p", {}, row_sentence(row, details)), el("details", {}, el("summary", {}, t("details")), facts(all))];
 }
@@ -156,6 +163,9 @@ async function download(notes, signal, { since, until }, about) {
 
 // --- the page ---
 
+/** Who asks about one value or object wants to know of its readers too. @param {Values} fields */
+const sought = (fields) => Boolean(fields.value?.trim() || fields.object?.trim());
+
 /** @param {Values} fields @param {string[]} partners */
 function sieve(fields, partners) {
   const any = ["", t("ledger.any")],
@@ -167,8 +177,8 @@ function sieve(fields, partners) {
       t("kind"),
       "kind",
       [
-        ["", fields.value ? any[1] : t("ledger.no.looks")],
-        ...(fields.value ? [] : [["all", any[1]]]),
+        ["", sought(fields) ? any[1] : t("ledger.no.looks")],
+        ...(sought(fields) ? [] : [["all", any[1]]]),
         ...kinds.map((each) => [each, t("ledger.kind." + each)]),
       ],
       fields.kind,
@@ -176,6 +186,7 @@ function sieve(fields, partners) {
     choice(t("ledger.partner"), "partner", [any, ...names.map((each) => [each, each])], fields.partner),
     field(t("ledger.person"), { name: "by", value: fields.by ?? "", autocomplete: "off", spellcheck: "false" }),
     may("evidence") && field(t("ledger.value"), { name: "value", value: fields.value ?? "", autocomplete: "off", class: "value" }),
+    field(t("ledger.object"), { name: "object", value: fields.object ?? "", autocomplete: "off", class: "value" }),
     field(t("ledger.from"), { name: "from", type: "date", value: fields.from ?? "" }),
     field(t("ledger.to"), { name: "to", type: "date", value: fields.to ?? "" }),
     el("button", {}, t("filter")),
@@ -192,7 +203,8 @@ export async function show({ main, fields, signal }) {
   const kind = kinds.includes(fields.kind) ? fields.kind : "",
     period = { since: (fields.from && +new Date(fields.from + "T00:00")) || 0, until: day_end(fields.to) || 0 },
     value = (fields.value ?? "").trim(),
-    filter = { kind, by: (fields.by ?? "").trim(), partner: fields.partner ?? "", value, ...period };
+    object = (fields.object ?? "").trim(),
+    filter = { kind, by: (fields.by ?? "").trim(), partner: fields.partner ?? "", value, object, ...period };
   const notes = el("div", { role: "status", hidden: true }),
     body = el("div", {}),
     foot = el("div", { class: "buttons" }),
@@ -207,7 +219,7 @@ export async function show({ main, fields, signal }) {
     try {
       do {
         const answer = await ask("ledger", { before, ...filter }, bar.signal);
-        rows.push(...answer.rows.filter((row) => fields.kind || value || row.kind !== "look"));
+        rows.push(...answer.rows.filter((row) => fields.kind || sought(fields) || row.kind !== "look"));
         before = answer.before;
       } while (before > 0 && rows.length < wanted);
     } finally {
@@ -243,14 +255,18 @@ export async function show({ main, fields, signal }) {
   const note = el(
     "p",
     { class: "quiet" },
-    value ? sentence("ledger.of.value", { value: strong(foreign(value, 120)) }) : t("ledger.hashed"),
+    object
+      ? sentence("ledger.of.object", { object: el("a", { href: address("dossier", { id: object }) }, t("ledger.this.object")) })
+      : value
+        ? sentence("ledger.of.value", { value: strong(foreign(value, 120)) })
+        : t("ledger.hashed"),
   );
   put(
     main,
     head(t("page.ledger"), el("div", { class: "buttons" }, buttons)),
     notes,
     sieve(fields, partners),
-    (value || kind === "look") && note,
+    (sought(fields) || kind === "look") && note,
     body,
     foot,
   );

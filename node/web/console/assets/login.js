@@ -126,7 +126,8 @@ export async function welcome(link, done) {
   try {
     invited = await ask("welcome", { link });
   } catch (error) {
-    return door(agency, t("welcome.failed"), problem(error));
+    const enter = el("a", { href: location.pathname }, t("welcome.login"));
+    return door(agency, t("welcome.failed"), problem(error), el("p", {}, enter));
   }
   const { name, code } = invited;
   const set = async (/** @type {Values} */ values) => {

@@ -29,7 +29,8 @@ function place_of({ subject, subject_id, agency }) {
 
 /** @param {Matter} matter @param {string} verb @param {Page} page */
 async function second_person(matter, verb, page) {
-  const act = await told("matter act", { name: matter.id });
+  const act = await told("matter act", { name: matter.id }),
+    { rights_text } = await import("./account.js");
   const described = facts([
     [t("settle.action"), [t_or("settle.act." + act.name, act.name), " ", el("strong", {}, foreign(act.about || act.value))]],
     [t("settle.by"), [person(act.by), ", ", when(act.at)]],
@@ -37,15 +38,17 @@ async function second_person(matter, verb, page) {
   ]);
   const fields = [
     described,
-    act.stale && el("p", { class: "problem" }, t("privacy.stale")),
+    act.stale && el("p", { class: "problem" }, t(act.name.startsWith("user ") ? "users.stale" : "privacy.stale")),
     act.goes && (await import("./privacy.js")).what_goes(act.goes),
-    act.text && el("p", {}, foreign(act.text, 4000)),
+    act.text && el("p", {}, act.name === "user change" ? rights_text(act.text.split(",")) : foreign(act.text, 4000)),
     verb === "refuse" && el("p", {}, t("settle.refuse.note")),
   ];
   const submit = () => request("matter " + verb, { name: matter.id });
-  if (!(await dialog(t("settle." + verb), fields, t(verb === "refuse" ? "settle.refuse" : "settle.confirm.go"), submit))) return;
+  const answer = await dialog(t("settle." + verb), fields, t(verb === "refuse" ? "settle.refuse" : "settle.confirm.go"), submit);
+  if (!answer) return;
   if (verb === "confirm") toast(t("settle.confirmed"));
-  await page.reload();
+  if (typeof answer.done?.[0] === "string") await (await import("./users.js")).link_show(page, sure(act.about), answer);
+  else await page.reload();
 }
 
 /** @param {Matter} matter @param {Page} page */

@@ -189,6 +189,7 @@ const hours = { hour: "2-digit", minute: "2-digit", timeZoneName: "short" };
 const clock = new Intl.DateTimeFormat(locale, hours);
 const day = new Intl.DateTimeFormat(locale, { day: "numeric", month: "short", ...hours });
 const year = new Intl.DateTimeFormat(locale, { day: "numeric", month: "short", year: "numeric" });
+const dated = new Intl.DateTimeFormat(locale, { day: "numeric", month: "short", year: "numeric", ...hours });
 const whole = new Intl.DateTimeFormat(locale, { weekday: "short", day: "numeric", month: "short", year: "numeric", ...hours });
 const full = new Intl.DateTimeFormat(locale, { dateStyle: "full", timeStyle: "long" });
 const relative = new Intl.RelativeTimeFormat(locale, { numeric: "auto" });
@@ -198,9 +199,16 @@ export function when(moment) {
   const date = new Date(moment ?? NaN);
   if (!moment || Number.isNaN(date.getTime())) return el("span", { class: "quiet" }, "–");
   const now = new Date();
-  const same = date.toDateString() === now.toDateString();
-  const text = same ? clock.format(date) : Math.abs(+now - +date) < 300 * 86400e3 ? day.format(date) : year.format(date);
-  return el("time", { datetime: date.toISOString(), title: full.format(date) }, text);
+  const other = Math.abs(+now - +date) < 31 * 86400e3 ? dated : year,
+    format = date.toDateString() === now.toDateString() ? clock : date.getFullYear() === now.getFullYear() ? day : other;
+  return el("time", { datetime: date.toISOString(), title: full.format(date) }, format.format(date));
+}
+
+/** The end of a term. One that ends at the user's midnight is given by its last day, as it was entered. @param {Time} end */
+export function until(end) {
+  const date = new Date(end);
+  if (+date !== new Date(end).setHours(0, 0, 0, 0)) return when(end);
+  return el("time", { datetime: date.toISOString(), title: full.format(date) }, year.format(+date - 1));
 }
 
 /** A moment that people agree on, such as a time of action: "Tue, 5 Jan 2027, 06:00 CET". @param {Time} moment */
@@ -220,9 +228,12 @@ export const zone = clock.resolvedOptions().timeZone;
 export const last_day = (end) =>
   new Date(end).toLocaleDateString(locale, { day: "numeric", month: "short", year: "numeric", timeZone: "UTC" });
 
-/** @param {Time | undefined} moment */
-export const date = (moment) =>
-  moment ? new Date(moment).toLocaleDateString(locale, { day: "numeric", month: "short", timeZone: "UTC" }) : "–"; // of a whole day
+/** A whole day, in UTC; with its year, unless that is this one. @param {Time | undefined} moment */
+export function date(moment) {
+  if (!moment) return "–";
+  if (new Date(moment).getUTCFullYear() !== new Date().getFullYear()) return last_day(moment);
+  return new Date(moment).toLocaleDateString(locale, { day: "numeric", month: "short", timeZone: "UTC" });
+}
 
 // "in 3 hours", "2 days ago"
 /** @param {Time} moment */

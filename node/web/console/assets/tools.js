@@ -2,7 +2,7 @@
 import { request } from "./act.js";
 import { day_end, explained, groups_of, handover, label_choice, name_props } from "./agency.js";
 import { button, choice, dialog, field, progress, toast } from "./forms.js";
-import { address, badge, distance, el, empty, foreign, head, part_of, put, section, table, tlp, when } from "./show.js";
+import { address, badge, distance, el, empty, foreign, head, part_of, put, section, table, tlp, until, when } from "./show.js";
 import { number, sentence, t, t_or } from "./words.js";
 
 // The keys are those of node/access/token_settings.c.
@@ -50,8 +50,8 @@ async function connect({ main, user, reload }) {
       field(t("tools.until"), { name: "until", type: "date" }, t("tools.until.note")),
     ),
   ];
-  const made = await dialog(t("tools.connect"), fields, t("tools.connect.go"), async ({ tool, name, label, until }) => {
-    const body = { name, label, tool, collections: user.collections, read: true, expires_ms: day_end(until), address: base };
+  const made = await dialog(t("tools.connect"), fields, t("tools.connect.go"), async ({ tool, name, label, until: last }) => {
+    const body = { name, label, tool, collections: user.collections, read: true, expires_ms: day_end(last), address: base };
     return { tool, name, ...(await send("token add", body)).documents[0] };
   });
   if (!made) return;
@@ -126,7 +126,7 @@ function columns_of(page, started) {
       ? el("span", { title: row.used }, distance(row.used))
       : el("span", { class: "quiet" }, sentence("tools.unused", { when: when(started) }));
   const ends = (/** @type {Token} */ row) =>
-    !row.expires ? t("agency.no.end") : Date.parse(row.expires) < Date.now() ? badge(t("tools.expired"), "bad") : when(row.expires);
+    !row.expires ? t("agency.no.end") : Date.parse(row.expires) < Date.now() ? badge(t("tools.expired"), "bad") : until(row.expires);
   const may = (/** @type {Token} */ row) =>
     /** @type {const} */ (["read", "write", "sightings"])
       .flatMap((each) => (row[each] ? [t("tools.may." + each)] : []))

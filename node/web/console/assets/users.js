@@ -1,4 +1,4 @@
-// Users: the people who use the console. Nobody is offered more than they have themselves.
+// Users: the people who use the console. What goes beyond a user's own account waits for a second person.
 import { factor_badge, rights_text } from "./account.js";
 import { request } from "./act.js";
 import { explained, group_names, groups_of, handover, label_choice, name_props } from "./agency.js";
@@ -32,7 +32,8 @@ const send = (name, body) => explained("users", request(name, body));
 /** @param {User} me @param {Pick<Account, "rights">} account */
 function rights_fields(me, account) {
   // Only the command line gives the right to confirm; here it can be taken away.
-  const offered = me.rights.filter((each) => each !== "confirm" || account.rights.includes(each));
+  const known = new Set([...me.rights, ...account.rights, ...jobs.flatMap((job) => job.rights)]),
+    offered = [...known].filter((each) => each !== "confirm" || account.rights.includes(each));
   return el(
     "fieldset",
     { class: "ticks" },
@@ -63,13 +64,14 @@ function sight_fields({ label, collections }) {
   );
 }
 
-/** @param {User} me @param {Account} account */
+/** @param {User} me @param {Colleague} account */
 function fields_of(me, account) {
+  if (!account.within) return [el("p", { class: "quiet" }, t("users.second")), rights_fields(me, account)];
   if (account.factor === "provider") return [el("p", { class: "quiet" }, t("users.provided")), rights_fields(me, account)];
   return [role_choice(me, account.role), sight_fields(account), rights_fields(me, account)];
 }
 
-/** A job only fills in the form, as far as the giver may. @param {User} me */
+/** A job only fills in the form. @param {User} me */
 function job_fields(me) {
   const single = el("div", { class: "fields" }),
     sight = sight_fields({ label: "TLP:AMBER", collections: me.collections }),
@@ -102,18 +104,22 @@ function job_fields(me) {
   ];
 }
 
-/** @param {string} name @param {Values} values */
-function body_of(name, values) {
-  const rights = Object.keys(values).flatMap((key) => (key.startsWith("may.") ? [key.slice(4)] : []));
-  const body = { name, rights: rights.join(",") || "none" };
-  if (!values.role) return body;
+// The node does what the user may give at once. All the ticked rights are then asked for by themselves, for a second person.
+/** @param {string} verb @param {string} name @param {Values} values @param {User} me */
+async function account_save(verb, name, values, me) {
+  const rights = Object.keys(values).flatMap((key) => (key.startsWith("may.") ? [key.slice(4)] : [])),
+    own = rights.filter((each) => me.rights.includes(each)),
+    body = (/** @type {string[]} */ some) => ({ name, rights: some.join(",") || "none" });
+  if (!values.role) return { answer: await send("user change", body(rights)), rest: null };
   const groups = values.groups.split(/[\s,]+/).filter(Boolean);
   const collections = groups.includes("*") ? "*" : ["all", ...groups.map((each) => "group:" + each)].join(",");
-  return { ...body, role: values.role, label: values.label, collections };
+  const answer = await send(verb, { ...body(own), role: values.role, label: values.label, collections });
+  const waits = (/** @type {Failure} */ error) => (error.code === "SECOND_PERSON" ? t("users.waits", { name }) : error);
+  return { answer, rest: own.length < rights.length ? await send("user change", body(rights)).then(() => null, waits) : null };
 }
 
 /** @param {Page} page @param {string} name @param {Done<string>} answer */
-async function link_show({ main, reload }, name, answer) {
+export async function link_show({ main, reload }, name, answer) {
   await reload();
   const link = location.origin + location.pathname + "#welcome/" + answer.done[0];
   const note = el(
@@ -131,8 +137,9 @@ async function add(page) {
   const fields = [field(t("name"), { ...name_props, name: "name", required: true }, t("agency.name.note")), job_fields(page.user)];
   const made = await dialog(t("users.add"), fields, t("users.add.go"), async (values) => ({
     name: values.name,
-    answer: await send("user add", body_of(values.name, values)),
+    ...(await account_save("user add", values.name, values, page.user)),
   }));
+  if (made?.rest) toast(made.rest);
   if (made) await link_show(page, made.name, made.answer);
 }
 
@@ -140,17 +147,19 @@ async function add(page) {
 function actions(page, account) {
   const { name } = account;
   const change = async () => {
-    const save = (/** @type {Values} */ values) => send("user change", body_of(name, values));
-    if (!(await dialog(t("users.change.title", { name }), fields_of(page.user, account), t("users.save"), save))) return;
-    toast(t("users.changed", { name }));
+    const save = (/** @type {Values} */ values) => account_save("user change", name, values, page.user);
+    const saved = await dialog(t("users.change.title", { name }), fields_of(page.user, account), t("users.save"), save);
+    if (!saved) return;
+    toast(saved.rest ?? t("users.changed", { name }));
     await page.reload();
   };
   const access = async () => {
-    const ways = ["link", "reset", "end"].filter((each) => account.factor !== "provider" || each === "end");
+    const ways = ["link", "reset", "lock", "end"].filter((each) => account.factor !== "provider" || each === "end");
     const options = ways.map((each, at) =>
       check(t("users.way." + each), { type: "radio", name: "way", value: each, checked: at === 0 }),
     );
-    const answer = await dialog(t("users.access.title", { name }), options, t("users.access.go"), ({ way }) =>
+    const note = !account.within && el("p", { class: "quiet" }, t("users.second.link"));
+    const answer = await dialog(t("users.access.title", { name }), [options, note], t("users.access.go"), ({ way }) =>
       send("user " + way, { name }),
     );
     if (typeof answer?.done[0] === "string") await link_show(page, name, answer);
@@ -161,7 +170,6 @@ function actions(page, account) {
     const work = () => send("user remove", { name });
     if (await dialog(t("users.remove.title", { name }), note, t("agency.remove"), work, { kind: "danger" })) await page.reload();
   };
-  if (!account.within) return el("span", { class: "quiet" }, t("users.beyond"));
   const own = name === page.user.name;
   return [
     button(t("users.change"), change, "link"),

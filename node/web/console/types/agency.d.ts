@@ -85,7 +85,9 @@ interface Backup {
   backup_in_clear?: boolean;
   backup_same_disk?: boolean;
 }
+type Warning = Pick<Matter, "id" | "kind" | "tlp" | "cause" | "cause_id" | "values" | "command" | "deadline">;
 interface NodeOverview {
+  warnings: Warning[];
   version: string;
   node: string;
   fingerprint: string;
@@ -157,6 +159,7 @@ interface PartnerRow extends Worth {
   title: string;
   fingerprint: string;
   health: string;
+  state: string;
   standing: string;
   direct: boolean;
   suspended: boolean;
@@ -203,6 +206,7 @@ interface Joining {
 interface FetchedList {
   name: string;
   url: string;
+  url_cut?: boolean;
   state: string;
   error?: string;
   checked?: string;
@@ -260,6 +264,7 @@ interface LedgerRow {
   object?: string;
   type: string;
   title?: string;
+  hidden?: boolean;
   fields: { key: string; values: string[] }[];
 }
 /** A node of the agency, or the result of the node before it. */
