@@ -123,7 +123,7 @@ static enum outcome objects_find(struct rest *rest, struct bytes value) {
 
 static void request_take(void *context, struct bytes row) {
     struct rest *rest = context;
-    const bool ours = bytes_equal_text(document_string(row, "direction"), "asked by us");
+    const bool ours = !document_flag(row, "incoming");
     struct buf text = {0};
     uint8_t id[UUID_BYTES];
     char name[sizeof INQUIRY_TYPE "--" + UUID_CHARS] = INQUIRY_TYPE "--";

@@ -39,8 +39,8 @@ static const struct print_own cells[] = {{"consents to", codes_cell}, {"state", 
 
 static void open_count(void *context, struct bytes row) {
     size_t *open = context;
-    *open += bytes_equal_text(document_string(row, "direction"), "asked of us") &&
-             bytes_equal_text(document_string(row, "state"), "asked") && document_string(row, "lapsed").size == 0;
+    *open += document_flag(row, "incoming") && bytes_equal_text(document_string(row, "state"), "asked") &&
+             document_string(row, "lapsed").size == 0;
 }
 
 static enum err list_words(struct buf *out, struct bytes document) {

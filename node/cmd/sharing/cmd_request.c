@@ -159,7 +159,7 @@ static enum err one_words(struct buf *out, struct bytes document) {
     if (document_flag(document, "waiting")) buf_put_text(out, "This agency's last message about it waits to be sent.\n");
     if (document_count(document, "attached") > 0) buf_put_text(out, "`comity get ID --out FILE` saves an attachment.\n");
     const struct bytes about = document_string(document, "about");
-    if (!bytes_equal_text(document_string(document, "direction"), "asked of us")) return buf_result(out);
+    if (!document_flag(document, "incoming")) return buf_result(out);
     if (about.size == 0) {
         buf_put_text(out,
                      "\nThe request has no subject, so nothing was looked up: use `comity search` for the names in its text.\n");

@@ -183,27 +183,28 @@ static void put(struct engine *engine, struct buf *out, const void *from) {
     struct marks marks;
     const bool marked = row->marks.size > 0 && marks_decode(&marks, row->marks) == OK;
     if (marked) conditions_line(&conditions, &marks);
-    document_map(
-        out, KEY("about", inquiry->about_text), KEY("agency", AGENCY(engine, row->head.other)), KEY("asked_ms", inquiry->asked_ms),
-        KEY_IF(inquiry->attached.count > 0, KEY("attached", inquiry->attached)), KEY("changed_ms", row->head.at_ms),
-        KEY_IF(marked, KEY("conditions", bytes_of_buf(&conditions))), KEY("deadline_ms", due_ms),
-        KEY_IF(row->delay.size > 0, KEY("delay", row->delay)), KEY("direction", row->head.of_us ? "asked of us" : "asked by us"),
-        KEY_IF(row->head.state == INQUIRY_DRAFT && unsent == ERR_NOT_FOUND, KEY("dropped", (bool)true)),
-        KEY_IF(inquiry->follows.size > 0, KEY_HEX("follows", inquiry->follows.data, inquiry->follows.size)),
-        KEY_HEX("id", inquiry->id, INQUIRY_ID_BYTES), KEY("kind", inquiry_kind_name(inquiry->kind)), KEY("late", late),
-        KEY("legal_basis", inquiry->legal_basis),
-        KEY_IF(answered && row->objects.count == 0 && bytes_equal_text(row->reason, INQUIRY_NO_RECORD),
-               KEY("no_record", (bool)true)),
-        KEY("objects", row->objects), KEY("overdue", overdue),
-        KEY_IF(inquiry->period_ms > 0, KEY("period_days", (inquiry->period_ms + DAY_MS - 1) / DAY_MS)),
-        KEY_IF(preserved, KEY("preserved_until_ms", due_ms)), KEY("purpose", inquiry->purpose), KEY("reason", row->reason),
-        KEY_IF(row->received_ms != 0, KEY("received_ms", row->received_ms)),
-        KEY_IF(row->seen_ms != 0, KEY("seen_ms", row->seen_ms)), KEY_IF(standing, KEY("standing", standing ? standing : "")),
-        KEY("state", overdue && !dialogue_open(&dialogue_inquiries, row, now_ms) ? "expired" : state->name),
-        KEY("text", inquiry->text), KEY_IF(row->tlp != TLP_NONE, KEY("tlp", tlp_name(row->tlp))),
-        KEY("urgency", inquiry_urgency_name(inquiry->urgency)), KEY_IF(unsent == OK, KEY("waiting", (bool)true)),
-        KEY_IF(unsent != OK && unsent != ERR_NOT_FOUND, KEY("waiting_unknown", (bool)true)),
-        KEY_IF(row->wished_ms > due_ms, KEY("wished_until_ms", row->wished_ms)));
+    document_map(out, KEY("about", inquiry->about_text), KEY("agency", AGENCY(engine, row->head.other)),
+                 KEY("asked_ms", inquiry->asked_ms), KEY_IF(inquiry->attached.count > 0, KEY("attached", inquiry->attached)),
+                 KEY("changed_ms", row->head.at_ms), KEY_IF(marked, KEY("conditions", bytes_of_buf(&conditions))),
+                 KEY("deadline_ms", due_ms), KEY_IF(row->delay.size > 0, KEY("delay", row->delay)),
+                 KEY("direction", row->head.of_us ? "asked of us" : "asked by us"), KEY("incoming", row->head.of_us),
+                 KEY_IF(row->head.state == INQUIRY_DRAFT && unsent == ERR_NOT_FOUND, KEY("dropped", (bool)true)),
+                 KEY_IF(inquiry->follows.size > 0, KEY_HEX("follows", inquiry->follows.data, inquiry->follows.size)),
+                 KEY_HEX("id", inquiry->id, INQUIRY_ID_BYTES), KEY("kind", inquiry_kind_name(inquiry->kind)), KEY("late", late),
+                 KEY("legal_basis", inquiry->legal_basis),
+                 KEY_IF(answered && row->objects.count == 0 && bytes_equal_text(row->reason, INQUIRY_NO_RECORD),
+                        KEY("no_record", (bool)true)),
+                 KEY("objects", row->objects), KEY("overdue", overdue),
+                 KEY_IF(inquiry->period_ms > 0, KEY("period_days", (inquiry->period_ms + DAY_MS - 1) / DAY_MS)),
+                 KEY_IF(preserved, KEY("preserved_until_ms", due_ms)), KEY("purpose", inquiry->purpose), KEY("reason", row->reason),
+                 KEY_IF(row->received_ms != 0, KEY("received_ms", row->received_ms)),
+                 KEY_IF(row->seen_ms != 0, KEY("seen_ms", row->seen_ms)),
+                 KEY_IF(standing, KEY("standing", standing ? standing : "")),
+                 KEY("state", overdue && !dialogue_open(&dialogue_inquiries, row, now_ms) ? "expired" : state->name),
+                 KEY("text", inquiry->text), KEY_IF(row->tlp != TLP_NONE, KEY("tlp", tlp_name(row->tlp))),
+                 KEY("urgency", inquiry_urgency_name(inquiry->urgency)), KEY_IF(unsent == OK, KEY("waiting", (bool)true)),
+                 KEY_IF(unsent != OK && unsent != ERR_NOT_FOUND, KEY("waiting_unknown", (bool)true)),
+                 KEY_IF(row->wished_ms > due_ms, KEY("wished_until_ms", row->wished_ms)));
     buf_free(&conditions);
 }
 

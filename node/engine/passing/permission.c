@@ -83,8 +83,9 @@ static void put(struct engine *engine, struct buf *out, const void *from) {
     const struct permit *permit = &row->permit;
     const char *lapsed = permission_lapse(engine, row);
     document_map(out, KEY("agency", AGENCY(engine, row->head.other)), KEY("at_ms", row->head.at_ms), KEY("codes", permit->codes),
-                 KEY("direction", row->head.of_us ? "asked of us" : "asked by us"), KEY_IF(lapsed, KEY("lapsed", lapsed)),
-                 KEY("object", permit->object_id), KEY("reader", AGENCY(engine, permit->reader)), KEY("reason", permit->reason),
+                 KEY("direction", row->head.of_us ? "asked of us" : "asked by us"), KEY("incoming", row->head.of_us),
+                 KEY_IF(lapsed, KEY("lapsed", lapsed)), KEY("object", permit->object_id),
+                 KEY("reader", AGENCY(engine, permit->reader)), KEY("reason", permit->reason),
                  KEY("state", dialogue_permissions.states[row->head.state].name), KEY("until_ms", permit->until_ms));
 }
 

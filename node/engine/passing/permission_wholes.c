@@ -194,9 +194,9 @@ static void whole_tell(void *context, const struct permission_whole *whole) {
     }
     document_map(&document, KEY("agency", AGENCY(engine, row->head.other)), KEY("at_ms", row->head.at_ms),
                  KEY("count", whole->count), KEY("direction", row->head.of_us ? "asked of us" : "asked by us"),
-                 KEY("id", whole->id), KEY_IF(lapsed, KEY("lapsed", lapsed)), KEY("objects", whole->objects),
-                 KEY("reader", AGENCY(engine, row->permit.reader)), KEY("reason", row->permit.reason),
-                 KEY("state", dialogue_permissions.states[row->head.state].name),
+                 KEY("incoming", row->head.of_us), KEY("id", whole->id), KEY_IF(lapsed, KEY("lapsed", lapsed)),
+                 KEY("objects", whole->objects), KEY("reader", AGENCY(engine, row->permit.reader)),
+                 KEY("reason", row->permit.reason), KEY("state", dialogue_permissions.states[row->head.state].name),
                  KEY("title", name.size > 0 ? name : bytes_of_text("")), KEY("until_ms", row->permit.until_ms));
     listing->failed |= document.failed;
     if (!document.failed) server_answer(listing->client, FRAME_ANSWER_DOCUMENT, listing->tag, bytes_of_buf(&document));

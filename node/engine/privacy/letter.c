@@ -207,9 +207,7 @@ static void onward_add(void *context, struct bytes row) {
     const struct bytes state = document_string(row, "state"), reader = document_string(row, "reader");
     const struct bytes by = document_string(row, "agency");
     struct buf one = {0};
-    if (!bytes_equal(document_string(row, "object"), onward->id) ||
-        !bytes_equal_text(document_string(row, "direction"), "asked of us"))
-        return;
+    if (!bytes_equal(document_string(row, "object"), onward->id) || !document_flag(row, "incoming")) return;
     if (bytes_equal_text(state, "asked") || bytes_equal_text(state, "denied")) return;
     buf_put_format(&one, "%.*s ({letter.value.permitted|%.*s})", (int)reader.size, (const char *)reader.data, (int)by.size,
                    (const char *)by.data);

@@ -72,8 +72,7 @@ static void text_put(struct json_out *json, const struct api_field *field, struc
 }
 
 /* Where the engine has a text, the flag says whether there is one. */
-static bool flag_of(const struct api_field *field, const struct jsontree_node *value) {
-    if (field->equals) return bytes_equal_text(value->text, field->equals);
+static bool flag_of(const struct jsontree_node *value) {
     return value->kind == JSONTREE_STRING ? value->text.size > 0 : value->kind == JSONTREE_TRUE;
 }
 
@@ -88,7 +87,7 @@ static void value_put(struct writing *writing, const struct api_field *field, ui
     case API_TEXT:
     case API_TIME: text_put(&writing->json, field, value->text); break;
     case API_NUMBER: json_out_raw(&writing->json, value->kind == JSONTREE_NUMBER ? value->text : bytes_of_text("0")); break;
-    case API_FLAG: json_out_bool(&writing->json, flag_of(field, value)); break;
+    case API_FLAG: json_out_bool(&writing->json, flag_of(value)); break;
     case API_CURSOR: api_cursor_put(&writing->json, value->text); break;
     case API_RECORD: record_put(writing, field->of, node); break;
     case API_OBJECT: writing->json.out->failed = true; break; /* an operation with foreign JSON writes its answer itself */

@@ -43,7 +43,6 @@ struct api_field {
 
     /* Of an answer. */
     const char *pick;      /* the engine has a record for each value, with the value under this name */
-    const char *equals;    /* a flag that is set if the engine has this text */
     bool slug;             /* the engine's words have blanks, for which this has hyphens */
     bool unkept;           /* it is content, so the answer to a repeated write lacks it */
     const char *kept_with; /* of these records, that answer has only those with this member */

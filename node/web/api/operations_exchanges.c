@@ -205,7 +205,7 @@ SHAPE(decline_out, "Declines", "What was declined. It is on disk.");
 
 static const struct api_field request_fields[] = {
     TEXT("id", "Its id.", A_REQUEST),
-    FLAG("incoming", "The other agency asks this one.", .engine = "direction", .equals = "asked of us"),
+    FLAG("incoming", "The other agency asks this one."),
     TEXT("agency", "The other agency.", "police.example"),
     TEXT("kind", "What is asked for.", "context"),
     TEXT("urgency", "`normal`, `urgent` or `immediate`.", "normal"),
