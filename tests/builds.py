@@ -44,7 +44,7 @@ ONLY_PLAIN = {
     "e2e/console/test_reports",
     "e2e/console/test_wholes", "e2e/console/test_tags",
     "e2e/console/test_cases", "e2e/console/test_casework", "e2e/console/test_fraud",
-    "e2e/console/test_lists", "e2e/console/test_findings",
+    "e2e/console/test_jobs", "e2e/console/test_lists", "e2e/console/test_findings",
     "e2e/console/test_languages",
     "e2e/test_delivery", "e2e/test_full_disk", "e2e/test_groups", "e2e/test_kill", "e2e/test_ledger", "e2e/test_mesh",
     "e2e/test_narrowed", "e2e/test_nodes", "e2e/test_outbox", "e2e/test_owed", "e2e/test_own_terms", "e2e/test_permits",

@@ -8,6 +8,9 @@ VERBS(236, ASK_NEWS)
 VERB(ASK_NEWS, "list", "news list", TABLE(ask_verb), BY_LOGIN | BY_USERS | BY_HOOK | BY_API, SHOWS, news_ask_list)
 /* Reply: {more, unread: [ids]}. It has no content, so the ledger does not record it. */
 VERB(ASK_NEWS, "count", "news count", TABLE(ask_verb), BY_LOGIN | BY_USERS, SHOWS, news_ask_count)
+/* The objects that have ended since the number, which is the `mark` of an earlier reply or 0 (node/engine/news/just_ended.h).
+   Reply: {ended: [the ends of their ids], mark, more: some are forgotten}. The ledger does not record it either. */
+VERB(ASK_NEWS, "ended", "news ended", TABLE(ask_verb_number), BY_LOGIN | BY_USERS, SHOWS, just_ended_ask)
 /* Reply: {more, read: how many were marked}. */
 VERB(ASK_NEWS, "read", "news read", TABLE(ask_news_read), BY_LOGIN | BY_USERS | BY_HOOK | BY_API, 0, news_ask_read)
 
@@ -32,7 +35,8 @@ VERB(ASK_COMMENT, "close", "comment close", TABLE(ask_named), BY_LOGIN | BY_ANAL
 VERB(ASK_COMMENT, "accept", "comment accept", TABLE(ask_comment_accept), BY_LOGIN | BY_ANALYSTS,
      SHOWS | CHANGES | NAME | NEEDS(SHARE) | CORRECTS | MAY_DESTROY | DISCLOSES | IF_STOLEN(LISTED), comment_ask_accept,
      SECOND(when_overwriting, shows_name, seen_in_agency))
-/* Those with unread posts first. Reply: {more, topics: [{agency, id, last_ms, own, replies, time_ms, title, tlp, unread}...]}. */
+/* Of one group or, without one, of all. Those with unread posts first. Reply: {more, topics: [{agency, group (only for all), id,
+   last_ms, own, replies, time_ms, title, tlp, unread}...]}. */
 VERB(ASK_COMMENT, "topics", "topic list", TABLE(ask_topics), BY_LOGIN | BY_USERS | BY_API, SHOWS, topics_ask_list)
 /* Reply to both, once the post is on disk: {group_id, id, marks: in hexadecimal, for its files; tlp, to: [names], topic}. With
    {files_to} it is only accepted so far, and leaves when all its files have been published to that recipient

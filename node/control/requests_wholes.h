@@ -30,7 +30,8 @@ VERB(ASK_WHOLE, "release", "whole release", TABLE(ask_whole), BY_LOGIN, CHANGES 
 VERB(ASK_WHOLE, "export", "whole export", TABLE(ask_whole), BY_LOGIN | BY_ANALYSTS, SHOWS | NAME | NEEDS(EVIDENCE),
      whole_ask_export)
 /* Which of `objects` are on hold? Reply: a document {holds: [{by, count, held, id, order, since_ms}...]}: `held` of the whole's
-   `count` objects are. Only the rights `hold` and `evidence` give `by` and `order`, and what a standing hold keeps. */
+   `count` objects are. Only the rights `hold` and `evidence` give `by` and `order`, and what a standing hold keeps. If `id` names
+   a case, `objects` are its records, and a hold on the whole case has a row with that name. */
 VERB(ASK_WHOLE, "holds", "whole holds", TABLE(ask_whole), BY_LOGIN | BY_USERS, SHOWS, whole_ask_holds)
 /* The permissions, with those for one whole in one row. Reply: for each a document {agency, at_ms, count, direction, id, lapsed,
    objects: [ids], reader, reason, state, title, until_ms}. */

@@ -20,6 +20,7 @@
 #include "node/engine/hits/listings.h"
 #include "node/engine/news/filed.h"
 #include "node/engine/news/happenings.h"
+#include "node/engine/news/just_ended.h"
 #include "node/engine/news/news.h"
 #include "node/engine/news/stakes.h"
 #include "node/engine/query/tags_ask.h"
@@ -63,6 +64,7 @@ const struct module modules_cases[] = {
      .arrived = filed_arrived,
      .withdrawn = filed_withdrawn,
      .news = filed_news},
+    {.name = "just ended", STATE(just_ended), .free = just_ended_free, .withdrawn = just_ended_note, .hidden = just_ended_note},
     {.name = "news of exchanges", .news = exchange_news},
     {.name = "meetings",
      STATE(meetings),

@@ -8,6 +8,7 @@
 #include "node/control/requests_publications.h"
 #include "node/formats/json/document.h"
 #include "node/formats/json/document_map.h"
+#include "node/formats/stix/about.h"
 #include "node/formats/stix/title.h"
 #include "node/formats/stix/value_kind.h"
 #include "node/formats/table/victims.h"
@@ -52,10 +53,11 @@ static struct web_share_row *row_add(struct web_sharing *share, struct intake_pl
         refuse(share, ERR_TOO_BIG, TOO_MANY);
         return NULL;
     }
-    const bool left = share->left[number / 8] >> number % 8 & 1;
+    const bool left = !share->attaching && share->left[number / 8] >> number % 8 & 1;
     share->rows = grown;
     place->source = (uint32_t)share->count++;
     grown[number] = (struct web_share_row){.line = place->line,
+                                           .attached = share->attaching,
                                            .state = left                 ? SHARE_LEFT
                                                     : share->send.unsent ? SHARE_READ
                                                                          : SHARE_GOES};
@@ -65,7 +67,7 @@ static struct web_share_row *row_add(struct web_sharing *share, struct intake_pl
 /* The preview lists values by themselves, so that the user sees what partners would block. */
 static struct bytes shown_of(struct web_sharing *share, const struct item *item) {
     buf_clear(&share->scratch);
-    if (item->observable_count > 0)
+    if (item->observable_count > 0 && !share->attaching)
         observable_text(&share->scratch, item->observables[0]);
     else
         buf_put_text(&share->scratch, TITLE_OF(item));
@@ -82,15 +84,32 @@ static void kind_count(struct web_sharing *share, const struct item *item, const
     kind->objects++;
 }
 
+/* The row is listed only if a piece is refused. */
+static enum publish_choice piece_offer(struct web_sharing *share, const struct item *item, struct intake_place *place) {
+    if (share->pieces == 0) {
+        struct web_share_row *row = row_add(share, place);
+        if (!row) return PUBLISH_STOP;
+        row->type = kept(share, item->type, ITEM_TYPE_BYTES_MAX);
+        row->state = SHARE_UNLISTED;
+        share->pieces = share->count;
+    }
+    place->source = (uint32_t)share->pieces - 1;
+    return PUBLISH_TAKE;
+}
+
 static enum publish_choice on_offer(struct publish_send *send, const struct item *item, struct intake_place *place) {
     struct web_sharing *share = share_of(send);
+    const bool piece = share->attaching && bytes_equal_text(item->type, "artifact");
+    if (share->attaching) send->covers = !piece;
+    if (piece) return piece_offer(share, item, place);
     struct web_share_row *row = row_add(share, place);
     if (!row) return PUBLISH_STOP;
+    row->unmatched = about_matches_nobody(item);
     row->id = kept(share, item->id, ITEM_ID_BYTES_MAX);
     row->type = kept(share, item->type, ITEM_TYPE_BYTES_MAX);
     row->value = shown_of(share, item);
-    row->values = item->observable_count;
-    row->kind = item->observable_count > 0 ? observable_kind_name(item->observables[0].kind) : NULL;
+    row->values = share->attaching ? 0 : item->observable_count;
+    row->kind = row->values > 0 ? observable_kind_name(item->observables[0].kind) : NULL;
     row->value_kind = value_kind_of_item(item);
     row->tlp = item->tlp;
     if (row->state == SHARE_LEFT) return PUBLISH_LEAVE;
@@ -124,6 +143,7 @@ static void on_told(struct publish_send *send, const struct publish_verdict *ver
     struct web_sharing *share = share_of(send);
     struct web_share_row *row = &share->rows[verdict->place->source];
     char text[2 * INTAKE_REASON_BYTES];
+    if (verdict->place->source + 1 == share->pieces && states[verdict->state] != SHARE_REFUSED) return;
     row->state = states[verdict->state];
     row->sound = verdict->sound;
     if (row->id.size == 0) row->id = kept(share, verdict->id, ITEM_ID_BYTES_MAX);
@@ -215,13 +235,17 @@ static bool text_make(struct web_sharing *share) {
     return share->report.converted;
 }
 
+void web_share_named(struct web_sharing *share) {
+    text_cut_copy(share->file_name, sizeof share->file_name, share->name);
+    share->choices.file = share->archive.name[0] ? share->archive.name : share->file_name[0] ? share->file_name : NULL;
+    outer_label_path(&share->archive.label, share->name);
+}
+
 static void input_read(struct web_sharing *share) {
     struct publish_send *send = &share->send;
     char reason[2 * INTAKE_REASON_BYTES];
     if (!text_make(share)) return;
-    text_cut_copy(share->file_name, sizeof share->file_name, share->name);
-    share->choices.file = share->archive.name[0] ? share->archive.name : share->file_name[0] ? share->file_name : NULL;
-    outer_label_path(&share->archive.label, share->name);
+    web_share_named(share);
     /* The user should know that the label cannot be lowered, even if it is the chosen one. */
     if (share->archive.label.label.tlp != TLP_NONE && share->archive.label.label.tlp == send->options.tlp)
         outer_label_tell(&share->archive.label, &(struct intake_options){.context = send, .note = on_note});
@@ -361,6 +385,7 @@ static void rows_put(struct json_out *json, const struct web_sharing *share) {
             KEY("value", row->value), KEY("values", row->values), KEY_IF(row->kind, KEY("kind", row->kind ? row->kind : "")),
             VALUE_KIND_KEY(row->value_kind ? row->value_kind : ""), KEY_IF(row->tlp != TLP_NONE, KEY("tlp", tlp_name(row->tlp))),
             KEY("state", states[row->state]), KEY_IF(row->sound, KEY("left_out", row->sound)),
+            KEY_IF(row->attached, KEY("attached", row->attached)), KEY_IF(row->unmatched, KEY("unmatched", row->unmatched)),
             KEY_IF(row->reason.size > 0, KEY("rule", row->rule)), KEY_IF(row->reason.size > 0, KEY("reason", row->reason)));
     }
     json_out_array_end(json);

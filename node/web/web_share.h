@@ -24,7 +24,9 @@ struct web_share_row {
     enum tlp tlp;
     enum web_share_state state;
     const char *kind, *value_kind;
-    bool sound; /* it is refused, but the account has it as left out */
+    bool sound;     /* it is refused, but the account has it as left out */
+    bool attached;  /* it is a file or its content, and cannot be left out by its number */
+    bool unmatched; /* it is an alert about a name by which no record is found */
 };
 
 /* Why nothing more was done. */
@@ -45,6 +47,8 @@ struct web_sharing {
     uint8_t left[WEB_SHARE_ROWS_MAX / 8 + 1];    /* a bit for each row that the user leaves out */
     enum err (*more)(struct web_sharing *share); /* passes further objects to options.accept; may be null */
 
+    bool attaching; /* set while `more` passes files on: all their pieces share one row, and no report names them */
+
     /* --- the result --- */
     enum web_share_fault fault;
     struct link_end end; /* of the fault */
@@ -64,6 +68,7 @@ struct web_sharing {
     struct buf unpacked, table, rehearsal, scratch;
     struct arena arena;
     size_t capacity, rows_max, kind_count;
+    size_t pieces; /* 1 + the number of their row; 0: there is none */
     struct web_share_kind {
         enum tlp tlp;
         struct bytes type, marks;
@@ -71,12 +76,15 @@ struct web_sharing {
     } kinds[WEB_SHARE_KINDS_MAX]; /* for which the page can ask who would get them */
 };
 
-/* `share` is zeroed. Loads the node's layouts and markings, over connections of their own. */
 /* Gets the node's layouts into zeroed ones. */
 void web_layouts_load(struct layouts *layouts, struct web *web);
 
+/* `share` is zeroed. Loads the node's layouts and markings, over connections of their own. */
 void web_share_init(struct web_sharing *share, struct web *web);
 void web_share_free(struct web_sharing *share);
+
+/* Once the file is unpacked: takes `choices.file` and the label in `archive` from its name. */
+void web_share_named(struct web_sharing *share);
 
 /* Publishes, or rehearses that, for the user or token with this proof. False: `fault` and `end` say why it stopped. */
 bool web_share_run(struct web_sharing *share, const struct web_proof *proof) MUST_USE;

@@ -1,5 +1,6 @@
 #include "node/engine/cases/case_change.h"
 
+#include "node/access/user_rights.h"
 #include "node/engine/cases/case_copies.h"
 #include "node/engine/cases/case_correct.h"
 #include "node/engine/cases/case_history.h"
@@ -53,19 +54,45 @@ static enum err file_store(struct engine *engine, struct client *client, const s
                             WITH(text_most, CASE_TEXT_BYTES_MAX));
 }
 
-/* A console user opens a new case that the user may see, or opens such a case again as it is. A change could shorten the retention
-   of records, or lower the label of records that the user may not see. */
+static bool records_all_shown(struct engine *engine, const struct client *client, const struct case_file *file) {
+    struct own_record record;
+    struct case_row row;
+    for (uint64_t after = 0; case_row_next(engine, file->id, CASE_ROW_RECORD, &after, &row);)
+        if (!own_record_shown(engine, client, &row, &record)) return false;
+    return true;
+}
+
+static bool text_replaced(struct bytes held, struct bytes asked) {
+    return held.size > 0 && asked.size > 0 && !bytes_equal(held, asked);
+}
+
+/* A case's grounds bind all its records, so a console user has to see them all. Giving what the case lacks is part of opening it;
+   replacing something takes the right `amend`, as for a record. */
+static enum err grounds_check(struct engine *engine, struct client *client, const struct ask_case_open *ask,
+                              const struct case_file *file) {
+    const bool replaces =
+        text_replaced(file->text, ask->text) || text_replaced(file->purpose, ask->purpose) ||
+        text_replaced(file->legal_basis, ask->legal_basis) ||
+        (file->retain_until_ms != 0 && ask->retain_until_ms != 0 && file->retain_until_ms != ask->retain_until_ms);
+    /* A first end of retention erases the records that the case has. */
+    const bool ends = file->retain_until_ms == 0 && ask->retain_until_ms != 0 &&
+                      case_row_next(engine, file->id, CASE_ROW_RECORD, &(uint64_t){0}, &(struct case_row){0});
+    if (ask->retain_until_ms == 0 && ask->text.size + ask->purpose.size + ask->legal_basis.size == 0) return OK;
+    if ((replaces || ends) && !(client->principal.rights & RIGHT_AMEND)) return server_refuse_as(client, ERR_DENIED, "case.amend");
+    return records_all_shown(engine, client, file) ? OK : server_refuse_as(client, ERR_DENIED, "case.partly-seen");
+}
+
+/* A console user opens a new case that the user may see, or changes such a case and opens it again. A label means a new case: a
+   change of it could show records to those who may not see them. */
 static enum err opening_check(struct engine *engine, struct client *client, const struct ask_case_open *ask) {
     struct case_file file;
     const bool exists = case_named(engine, ask->name, &file);
-    const bool changes =
-        ask->tlp != TLP_NONE || ask->retain_until_ms != 0 || ask->text.size + ask->purpose.size + ask->legal_basis.size > 0;
     if (!exists) file = (struct case_file){.tlp = ask->tlp != TLP_NONE ? ask->tlp : TLP_AMBER};
     const struct secrecy secrecy = case_secrecy(&file);
     const bool shown = secrecy_shown(engine, &client->principal, &secrecy);
-    if (exists && (changes || !shown)) return server_refuse_as(client, ERR_EXISTS, "case.exists");
-    if (shown) return OK;
-    return server_refuse_as(client, ERR_DENIED, "case.unseen");
+    if (exists && (ask->tlp != TLP_NONE || !shown)) return server_refuse_as(client, ERR_EXISTS, "case.exists");
+    if (!shown) return server_refuse_as(client, ERR_DENIED, "case.unseen");
+    return exists ? grounds_check(engine, client, ask, &file) : OK;
 }
 
 enum err case_ask_open(struct engine *engine, struct client *client, const struct frame *frame) {
@@ -112,6 +139,8 @@ enum err case_ask_erase(struct engine *engine, struct client *client, const stru
     struct case_file file;
     enum err err = case_asked(engine, client, ask->name, &file);
     if (err != OK) return err;
+    if (client->principal.role != BY_LOGIN && case_row_next_item(engine, file.id, &(uint64_t){0}, &(struct case_row){0}))
+        return server_refuse_as(client, ERR_DENIED, "case.not-empty");
     struct store_batch *batch = store_batch_new(engine->store);
     err = case_commit(engine, client, batch, case_rows_erase(engine, batch, file.id));
     return err == OK ? state_answer(client, frame, ask->name, "erased") : err;
@@ -125,15 +154,16 @@ static enum err record_check(struct engine *engine, struct client *client, const
     const struct marks *marks = &record.marks;
     if (row->body.size > CASE_BODY_BYTES_MAX || !own_record_of(engine, row, &record) || statement_is(record.item.type))
         return server_refuse(client, ERR_FORMAT, "a record is not well formed");
-    const struct secrecy secrecy = own_record_secrecy(engine, &record);
-    if (!secrecy_shown(engine, &client->principal, &secrecy))
-        return server_refuse_as(client, ERR_DENIED, "record.unseen", WITH(id, record.item.id));
     if (marks->retain_until_ms != 0 && marks->retain_until_ms <= engine_wall_ms(engine))
         return server_refuse_as(client, ERR_DENIED, "record.retention-past", WITH(id, record.item.id));
-    if (!marks->personal && !marks->police) return OK;
-    if (marks->purposes.count > 0 && marks->legal_basis.size > 0 && marks->retain_until_ms != 0) return OK;
+    /* Nobody may see personal data without their grounds, so that cause is named first. */
+    const bool grounded = marks->purposes.count > 0 && marks->legal_basis.size > 0 && marks->retain_until_ms != 0;
     case_name_quoted(name, record.file.name);
-    return server_refuse_as(client, ERR_DENIED, "record.grounds-lacking", WITH(id, record.item.id), WITH(case, name));
+    if ((marks->personal || marks->police) && !grounded)
+        return server_refuse_as(client, ERR_DENIED, "record.grounds-lacking", WITH(id, record.item.id), WITH(case, name));
+    const struct secrecy secrecy = own_record_secrecy(engine, &record);
+    if (secrecy_shown(engine, &client->principal, &secrecy)) return OK;
+    return server_refuse_as(client, ERR_DENIED, "record.unseen", WITH(id, record.item.id));
 }
 
 /* Reads a record that is added. It keeps the roles of the one that it replaces, in `room`: only `case mark` takes one away. */

@@ -1,5 +1,6 @@
 #include "node/engine/cases/case_holds.h"
 
+#include "node/engine/cases/case_show.h"
 #include "node/engine/cases/cases.h"
 #include "node/engine/recall/recalls.h"
 #include "node/engine/recall/holds/standing_holds.h"
@@ -73,6 +74,17 @@ size_t case_holds_copies(struct engine *engine, struct bytes id, hold_copy_visit
     }
     buf_free(&room);
     return count;
+}
+
+bool case_holds_record_shown(struct engine *engine, const struct client *client, struct bytes id) {
+    struct own_record record;
+    struct case_row file, row;
+    uint8_t key[CASE_KEY_BYTES];
+    own_record_key(key, id);
+    for (uint32_t at = 0; case_row_of_cases(engine, &at, &file);)
+        if (case_row_find(engine, file.case_id, CASE_ROW_RECORD, key, &row) && own_record_shown(engine, client, &row, &record))
+            return true;
+    return false;
 }
 
 void case_holds_work(struct engine *engine) {

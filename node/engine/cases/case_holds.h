@@ -6,11 +6,16 @@
 #include "node/engine/cases/case_rows.h"
 #include "node/engine/recall/holds/holds.h"
 
+struct client;
+
 /* Call before a row leaves, while its case is still there. */
 void case_holds_keep(struct engine *engine, struct store_batch *batch, const struct case_entry *entry, enum tombstone_cause cause);
 
 /* Visits a copy for a court of each own record with this id, as hold_copies does. Returns how many there are. */
 size_t case_holds_copies(struct engine *engine, struct bytes id, hold_copy_visit *visit, void *context);
+
+/* Does a case have a record with this id that the client may see? */
+bool case_holds_record_shown(struct engine *engine, const struct client *client, struct bytes id);
 
 /* Standing holds look at the records that were added. */
 void case_holds_work(struct engine *engine);

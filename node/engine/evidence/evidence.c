@@ -229,7 +229,7 @@ enum err evidence_hold_ask(struct engine *engine, struct client *client, const s
     engine_settle(engine);
     struct found found = {0};
     enum err err = found_add(&found, engine, found_id(id));
-    bool shown = client->principal.role == BY_LOGIN && (found.count > 0 || case_holds_copies(engine, id, NULL, NULL) > 0);
+    bool shown = (client->principal.role == BY_LOGIN && found.count > 0) || case_holds_record_shown(engine, client, id);
     struct object_view view;
     struct sight sight;
     sight_of_person(&sight, engine, &client->principal);

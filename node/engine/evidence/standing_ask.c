@@ -57,7 +57,10 @@ enum err standing_set(struct engine *engine, struct client *client, const struct
 enum err standing_ask_hold(struct engine *engine, struct client *client, const struct frame *frame) {
     uint8_t id[STANDING_ID_BYTES];
     char name[STANDING_NAME_BYTES];
-    const enum err err = standing_set(engine, client, frame->record, (struct standing_hold){0}, id);
+    const struct ask_standing_hold *ask = frame->record;
+    /* The other scopes reach beyond what a user may see. */
+    if (client->principal.role != BY_LOGIN && ask->scope != HOLD_CASE) return server_refuse_as(client, ERR_DENIED, "hold.scope");
+    const enum err err = standing_set(engine, client, ask, (struct standing_hold){0}, id);
     return err == OK ? reply(client, frame, KEY("hold", standing_hold_name(name, id))) : err;
 }
 

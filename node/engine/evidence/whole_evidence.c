@@ -1,12 +1,15 @@
 /* Legal holds and evidence for a report with its parts (node/engine/exchange/whole.h). Each part gets a hold of its own, which the
    agency's other nodes take in every release. */
 #include "node/control/requests_wholes.h"
+#include "node/engine/cases/case_holds.h"
+#include "node/engine/cases/cases.h"
 #include "node/engine/evidence/evidence.h"
 #include "node/engine/exchange/reply.h"
 #include "node/engine/exchange/whole.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/objects/prove.h"
 #include "node/engine/recall/holds/holds.h"
+#include "node/engine/recall/holds/standing_holds.h"
 #include "node/engine/recall/recalls.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
@@ -141,8 +144,40 @@ enum err whole_ask_release(struct engine *engine, struct client *client, const s
 
 /* --- showing holds --- */
 
+static bool is_entitled(const struct principal *principal) {
+    return principal->role == BY_LOGIN || (principal->rights & (RIGHT_HOLD | RIGHT_EVIDENCE)) != 0;
+}
+
+static void single_put(struct document_rows *rows, const struct hold *hold, bool named) {
+    document_row(rows, KEY_IF(named, KEY("by", hold->by)), KEY("count", 1u), KEY("held", 1u), KEY("id", hold->id),
+                 KEY_IF(named, KEY("order", hold->order)), KEY("since_ms", hold->since_ms));
+}
+
+static enum err case_holds_put(struct engine *engine, struct client *client, const struct ask_whole *ask,
+                               struct document_rows *rows) {
+    const struct standing_holds *standing = standing_holds_of(engine);
+    const bool entitled = is_entitled(&client->principal);
+    struct pack_reader ids = pack_reader_of(ask->objects.values);
+    struct case_file file;
+    struct hold hold;
+    uint64_t number;
+    const enum err err = case_asked(engine, client, ask->id, &file);
+    if (err != OK) return err;
+    for (size_t i = 0; entitled && i < standing->count; i++) {
+        const struct standing_hold *each = &standing->rows[i].hold;
+        hold = (struct hold){.id = each->what, .order = each->order, .by = each->by, .since_ms = each->since_ms};
+        if (each->scope == HOLD_CASE && bytes_equal(each->what, file.name)) single_put(rows, &hold, true);
+    }
+    for (uint32_t i = 0; i < ask->objects.count; i++) {
+        const struct bytes id = pack_read_str(&ids);
+        if (hold_find(engine, id, &hold, &number) && (entitled || !hold.derived) && case_holds_record_shown(engine, client, id))
+            single_put(rows, &hold, entitled && !hold.derived);
+    }
+    return OK;
+}
+
 static enum err hold_put(struct engine *engine, const struct principal *principal, struct bytes id, struct document_rows *rows) {
-    const bool entitled = principal->role == BY_LOGIN || (principal->rights & (RIGHT_HOLD | RIGHT_EVIDENCE)) != 0;
+    const bool entitled = is_entitled(principal);
     /* What only a hold keeps is known to those who may export it. */
     struct whole whole = {.kept = principal->role == BY_LOGIN || (principal->rights & RIGHT_EVIDENCE) != 0};
     struct hold hold, first = {0};
@@ -171,7 +206,8 @@ enum err whole_ask_holds(struct engine *engine, struct client *client, const str
     enum err err = OK;
     if (ask->objects.count > HOLDS_ASKED_MAX)
         return server_refuse_as(client, ERR_RANGE, "objects.too-many", WITH(most, HOLDS_ASKED_MAX));
-    for (uint32_t i = 0; err == OK && recalls_of(engine)->holds.count > 0 && i < ask->objects.count; i++)
+    if (ask->id.size > 0) err = case_holds_put(engine, client, ask, &rows);
+    for (uint32_t i = 0; err == OK && ask->id.size == 0 && recalls_of(engine)->holds.count > 0 && i < ask->objects.count; i++)
         err = hold_put(engine, &client->principal, pack_read_str(&ids), &rows);
     if (err == OK) err = reply(client, frame, KEY("holds", &rows));
     buf_free(&rows.values);

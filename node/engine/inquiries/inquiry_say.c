@@ -62,6 +62,16 @@ static enum err marks_of(struct marks *marks, const struct inquiry_row *row) {
 
 /* --- sending --- */
 
+/* The marks that a request was given or has inherited are judged as they will be sent: a follow-up's personal data get their end of
+   retention only then, and nobody may see them without one. */
+static bool sender_sees(struct engine *engine, const struct client *client, struct inquiry_row row, const struct marks *marks) {
+    struct buf encoded = {0};
+    if (row.marks.size > 0 && marks_write(&encoded, marks) == OK) row.marks = bytes_of_buf(&encoded);
+    const bool shown = dialogue_shown(engine, client, &dialogue_inquiries, &row);
+    buf_free(&encoded);
+    return shown;
+}
+
 static enum err send(struct engine *engine, struct client *client, const struct frame *frame, struct inquiry_row *row) {
     struct marks marks;
     const struct inquiry *inquiry = &row->inquiry;
@@ -84,6 +94,7 @@ static enum err send(struct engine *engine, struct client *client, const struct 
         marks.retain_until_ms = ask->retain_until_ms;
     row->inquiry.movable = marks.retain_until_ms == 0;
     if (marks.retain_until_ms == 0 && (marks.personal || marks.police)) marks.retain_until_ms = said.kept_until_ms;
+    if (!sender_sees(engine, client, *row, &marks)) return server_refuse_as(client, ERR_DENIED, "request.beyond");
     struct store_batch *batch = store_batch_new(engine->store);
     enum err err = dialogue_say(engine, batch, &said);
     row->marks = bytes_of_buf(&said.encoded);
@@ -125,7 +136,6 @@ enum err inquiry_send(struct engine *engine, struct client *client, const struct
     struct follow_up_room room;
     const enum err err = inquiry->follows.size > 0 ? follow_up_take(engine, client, &row, &room) : OK;
     if (err != OK) return err;
-    if (!dialogue_shown(engine, client, &dialogue_inquiries, &row)) return server_refuse_as(client, ERR_DENIED, "request.beyond");
     if (inquiry->kind >= INQUIRY_KIND_PRESERVATION && (inquiry->about_text.size == 0 || inquiry->text.size == 0))
         return server_refuse_as(client, ERR_DENIED, "request.incomplete");
     if (inquiry->attached.count > INQUIRY_ATTACHED_MAX)

@@ -1,5 +1,6 @@
 #include "node/formats/stix/about.h"
 
+#include "gossip/codec/pack.h"
 #include "gossip/statements/alert.h"
 #include "gossip/statements/inquiry.h"
 #include "node/formats/json/jsonpick.h"
@@ -10,6 +11,7 @@
 #include "node/formats/values/stixid.h"
 
 #include <stdio.h>
+#include <string.h>
 
 bool about_is_notice(struct bytes type) { return bytes_equal_text(type, ALERT_TYPE) || bytes_equal_text(type, TASK_TYPE); }
 
@@ -54,6 +56,39 @@ bool about_alert_of_person(const struct item *item) {
     for (size_t i = 0; bytes_equal_text(item->type, ALERT_TYPE) && i < sizeof kinds / sizeof *kinds; i++)
         if (bytes_equal_text(jsonpick_string(item->text, "alert_kind", room, sizeof room), kinds[i])) return true;
     return false;
+}
+
+static void any_note(void *found, const struct particular *particular) {
+    (void)particular;
+    *(bool *)found = true;
+}
+
+bool about_matches_nobody(const struct item *item) {
+    uint8_t room[ITEM_VALUE_BYTES_MAX];
+    bool found = false;
+    if (!about_alert_of_person(item)) return false;
+    const struct bytes about = about_text(item, room);
+    about_particulars(item, any_note, &found);
+    return !found && about.size > 0 && memchr(about.data, ' ', about.size);
+}
+
+struct listing {
+    struct buf *ids;
+    uint32_t count;
+};
+
+static void file_list(void *context, struct bytes id, enum reference_kind kind) {
+    struct listing *listing = context;
+    if (kind != REFERENCE_PROPERTY || !bytes_equal_text(stixid_type(id), "file")) return;
+    pack_write_str(listing->ids, id);
+    listing->count++;
+}
+
+uint32_t about_alert_files(struct buf *ids, const struct item *item) {
+    struct listing listing = {ids, 0};
+    if (bytes_equal_text(item->type, ALERT_TYPE) && jsonpick_exists(item->text, "file_refs"))
+        ids->failed |= references_each(item->text, file_list, &listing) == ERR_MEMORY;
+    return listing.count;
 }
 
 bool about_type_may_be_person(struct bytes type) { return about_is_notice(type) || person_record_type(type); }

@@ -128,6 +128,7 @@ static const struct {
     {"today", console_today, false},
     {"matters", console_matters, false},
     {"unread", console_unread, false},
+    {"glance", console_glance, false},
     {"search", console_search, false},
     {"newest", console_newest, false},
     {"pasted", console_pasted, false},
@@ -149,6 +150,7 @@ static const struct {
     {"file", console_file_attach, false},
     {"evidence", console_evidence, false},
     {"findings", console_findings, false},
+    {"notify", console_notify, false},
     /* clang-format on */
 };
 
@@ -172,7 +174,9 @@ static bool from_user(struct web_request *request) {
 
 void console_body_take(struct web_request *request, struct bytes piece) {
     const size_t before = request->body.size, after = before + piece.size;
-    const size_t most = strcmp(request->url, API "file") == 0 ? CONSOLE_FILE_BODY_BYTES_MAX : WEB_BODY_BYTES_MAX;
+    const bool files =
+        strcmp(request->url, API "file") == 0 || strcmp(request->url, API "share") == 0 || strcmp(request->url, API "notify") == 0;
+    const size_t most = files ? CONSOLE_FILE_BODY_BYTES_MAX : WEB_BODY_BYTES_MAX;
     if (request->refused != 0) return;
     if (after > CONSOLE_BODY_BYTES_MAX) {
         if (after > most || (before <= CONSOLE_BODY_BYTES_MAX && !from_user(request)))

@@ -9,9 +9,9 @@
 
 #include "node/web/web_state.h"
 
-#define CONSOLE_FIELDS_MAX          24
+#define CONSOLE_FIELDS_MAX          40
 #define CONSOLE_BODY_BYTES_MAX      (64 * 1024)        /* without a valid session; with one, WEB_BODY_BYTES_MAX */
-#define CONSOLE_FILE_BODY_BYTES_MAX (43 * 1024 * 1024) /* of api/file: the largest file, in base64 */
+#define CONSOLE_FILE_BODY_BYTES_MAX (43 * 1024 * 1024) /* of a request with files: the largest file, in base64 */
 
 struct console_file {
     const char *name, *type;
@@ -85,6 +85,7 @@ console_answer console_self, console_today, console_matters, console_readers, co
     console_ledger;                            /* these API handlers are in console_pages.c */
 console_answer console_search, console_newest; /* the API handlers in console_objects.c */
 console_answer console_unread;                 /* console_pages.c */
+console_answer console_glance;                 /* console_glance.c */
 console_answer console_photograph;             /* console_photograph.c */
 console_answer console_records;                /* console_records.c */
 console_answer console_bundle;                 /* console_bundle.c */

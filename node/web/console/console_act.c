@@ -28,8 +28,7 @@ bool console_reasoned_ask(struct console_ask *ask, struct link *link, const stru
     return console_link_ask(ask, link, question, end, out);
 }
 
-bool console_content(struct buf *out, const struct console_ask *ask) {
-    const struct bytes text = console_field(ask, "content");
+bool console_content(struct buf *out, struct bytes text) {
     const size_t room = text.size / 4 * 3 + 3;
     return buf_reserve(out, room) && sodium_base642bin(out->data, room, (const char *)text.data, text.size, NULL, &out->size, NULL,
                                                        sodium_base64_VARIANT_URLSAFE_NO_PADDING) == 0;

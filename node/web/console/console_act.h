@@ -17,6 +17,8 @@ console_answer console_share;
 console_answer console_evidence;
 /* "findings": see console_findings.c. */
 console_answer console_findings;
+/* "notify": see console_notify.c. */
+console_answer console_notify;
 
 /* Sends a request on a connection that the caller took from the pool for the session. A refusal becomes the response, as in
    console_engine; call console_link_give afterwards. */
@@ -28,7 +30,13 @@ bool console_reasoned_ask(struct console_ask *ask, struct link *link, const stru
 /* Gives the connection back, and turns a refusal into "log in first" if the session has ended. */
 void console_link_give(struct console_ask *ask, struct link *link, struct buf *out);
 
-/* Decodes the field "content", a file in base64url without padding, into the empty `out`. */
-bool console_content(struct buf *out, const struct console_ask *ask) MUST_USE;
+/* Decodes a file in base64url without padding into the empty `out`. */
+bool console_content(struct buf *out, struct bytes text) MUST_USE;
+
+/* console_file.c: passes the files of the field "files" to options->accept, under the label and marks of the options. Each line of
+   the field has a random UUID, the content and the name, with a blank between them. In a dry run the content may be empty. Each
+   file is linked to the object that the field "linked" names. ERR_FORMAT: `out` has the refusal. */
+struct intake_options;
+enum err console_files_read(struct console_ask *ask, const struct intake_options *options, bool dry, struct buf *out) MUST_USE;
 
 #endif

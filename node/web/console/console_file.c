@@ -2,11 +2,12 @@
    do. The user gives its label; a stricter marking in its name or text refuses it (file_text.h).
 
    Fields: name; content (base64url, without padding); tlp; uuid (random, for the file object's id); about (the person in the file);
-   personal. Then either `case`; or `to`, marks (encoded, in hexadecimal) and answers (the id of a request's copy).
+   personal. Then either `case`; or `to`, marks (encoded, in hexadecimal), answers (the id of a request's copy) and own_source.
    Response: {id}. A partner gets the whole file or nothing. */
 #include "node/web/console/console_act.h"
 
 #include "node/base/clock.h"
+#include "node/base/fields.h"
 #include "node/client/publish_send.h"
 #include "node/control/fetch_wire.h"
 #include "node/control/requests_cases.h"
@@ -24,12 +25,15 @@
 
 #define NAME_BYTES_MAX 255
 #define TEXT_BYTES_MAX (64u * 1024 * 1024)
+#define FILES_MAX      20   /* of a report or alert */
+#define STAND_IN       "AA" /* one byte, for a file whose content has stayed in the browser */
 #define FRAME_BYTES    (768 * 1024)
 
 struct attaching {
     struct publish_send send; /* for a case, only its `link` and `options` */
     struct console_ask *ask;
     struct buf *out;
+    struct bytes content;   /* as it was sent */
     struct bytes case_name; /* empty: the file goes to a partner */
     struct marks marks;
     uint8_t encoded[MARKS_BYTES_MAX]; /* holds the texts of `marks` */
@@ -113,7 +117,7 @@ static bool label_bind(struct attaching *attaching, const struct file_bundle *fi
 
 static bool bundle_make(struct attaching *attaching, struct file_bundle file, struct buf *out, char id[static FILE_ID_BYTES]) {
     struct buf content = {0}, words = {0};
-    if (!console_content(&content, attaching->ask) && !content.failed)
+    if (!console_content(&content, attaching->content) && !content.failed)
         refuse(attaching, ERR_FORMAT, "the file's content did not arrive whole: attach it again");
     else if (!content.failed && (content.size == 0 || content.size > FILE_PARTS_BYTES_MAX))
         refuse(attaching, ERR_RANGE, content.size == 0 ? "the file is empty" : "the file is larger than 32 MiB");
@@ -203,6 +207,7 @@ static void partner_attach(struct attaching *attaching, struct file_bundle file,
     pack_write_str(&recipients, console_text(attaching->ask, "to"));
     const struct ask_publish asked = {.tlp = send->options.tlp,
                                       .recipients = {1, bytes_of_buf(&recipients)},
+                                      .own_source = console_text(attaching->ask, "own_source"),
                                       .exit = POLICY_CONSOLE,
                                       .labels = FETCH_LABELS_ALL,
                                       .scope.any = true};
@@ -223,8 +228,45 @@ static void partner_attach(struct attaching *attaching, struct file_bundle file,
         refuse(attaching, err != OK ? err : ERR_FORMAT, err_text(err != OK ? err : ERR_FORMAT));
 }
 
+/* --- with a report or an alert --- */
+
+static enum err line_read(struct attaching *attaching, struct bytes line, const struct intake_options *options, bool dry) {
+    const struct bytes linked = console_text(attaching->ask, "linked"), uuid = fields_split(&line, ' ');
+    struct file_bundle file = {.linked = {linked}, .now_ms = options->now_ms};
+    struct intake_options bound = *options;
+    struct buf bundle = {0};
+    char id[FILE_ID_BYTES];
+    attaching->content = fields_split(&line, ' ');
+    if (dry && attaching->content.size == 0) attaching->content = bytes_of_text(STAND_IN);
+    attaching->marks = options->marks ? *options->marks : (struct marks){0};
+    attaching->send.options = (struct intake_options){.tlp = options->tlp};
+    file.name = line;
+    if (!uuid_parse(file.uuid, uuid) || line.size == 0 || line.size > NAME_BYTES_MAX || !pack_utf8_valid(line)) {
+        console_refuse_as(attaching->ask, attaching->out, MHD_HTTP_BAD_REQUEST, ERR_FORMAT, "file.name");
+        return ERR_FORMAT;
+    }
+    enum err err = bundle_make(attaching, file, &bundle, id) ? OK : ERR_FORMAT;
+    const struct bytes text = bytes_of_buf(&bundle);
+    bound.marks = attaching->send.options.marks;
+    if (err == OK) err = intake_read(&bound, intake_input_of(&text), NULL);
+    buf_free(&bundle);
+    return err;
+}
+
+enum err console_files_read(struct console_ask *ask, const struct intake_options *options, bool dry, struct buf *out) {
+    struct attaching attaching = {.ask = ask, .out = out};
+    struct bytes rest = console_field(ask, "files");
+    enum err err = OK;
+    for (size_t count = 0; err == OK && rest.size > 0 && count < FILES_MAX; count++)
+        err = line_read(&attaching, fields_split(&rest, '\n'), options, dry);
+    if (err != OK || rest.size == 0) return err;
+    console_refuse_as(ask, out, MHD_HTTP_BAD_REQUEST, ERR_RANGE, "file.too-many");
+    return ERR_FORMAT;
+}
+
 void console_file_attach(struct console_ask *ask, struct buf *out) {
-    struct attaching attaching = {.ask = ask, .out = out, .case_name = console_text(ask, "case")};
+    struct attaching attaching = {
+        .ask = ask, .out = out, .content = console_field(ask, "content"), .case_name = console_text(ask, "case")};
     struct file_bundle file;
     struct buf bundle = {0};
     char id[FILE_ID_BYTES];

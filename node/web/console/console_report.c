@@ -6,10 +6,11 @@
 #include "node/dossier/entries.h"
 #include "node/formats/intake.h"
 #include "node/formats/markings/marking.h"
+#include "node/formats/stix/file_object.h"
 
 #include <stdlib.h>
 
-#define ANSWER_BYTES_MAX (16 * 1024 * 1024)
+#define ANSWER_BYTES_MAX (48 * 1024 * 1024) /* the largest file fits, in base64 */
 
 /* --- objects by their ids --- */
 
@@ -105,6 +106,24 @@ static void own_put(struct buf *out, const struct answer *answer) {
     buf_free(&item);
 }
 
+static bool content_fetch(struct console_report *report, struct console_ask *ask, struct buf *out) {
+    struct pack_reader reader = pack_reader_of(bytes_of_buf(&report->kept));
+    struct buf packed = {0}, ids = {0};
+    uint32_t count = 0;
+    for (struct item item; reader.cursor.left > 0 && item_decode(&item, pack_read_bin(&reader)) == OK;)
+        count += file_object_parts(&packed, &item);
+    reader = pack_reader_of(bytes_of_buf(&packed));
+    for (uint32_t i = 0; i < count; i++) {
+        buf_put(&ids, pack_read_str(&reader));
+        buf_put_u8(&ids, ',');
+    }
+    const bool good = packed.failed || ids.failed ? refuse_as(ask, out, ERR_MEMORY, "general.failed")
+                                                  : objects_fetch(ask, bytes_of_buf(&ids), own_put, &report->content, out);
+    buf_free(&packed);
+    buf_free(&ids);
+    return good;
+}
+
 bool console_report_load(struct console_report *report, struct console_ask *ask, enum tlp *tlp, struct marks *marks,
                          struct buf *out) {
     const struct bytes id = console_text(ask, "continues");
@@ -121,7 +140,7 @@ bool console_report_load(struct console_report *report, struct console_ask *ask,
         return refuse_as(ask, out, ERR_RANGE, "report.conditions");
     if (*tlp > item.tlp) report->raised = *tlp;
     *tlp = tlp_stricter(*tlp, item.tlp);
-    return objects_fetch(ask, console_text(ask, "keep"), own_put, &report->kept, out);
+    return objects_fetch(ask, console_text(ask, "keep"), own_put, &report->kept, out) && content_fetch(report, ask, out);
 }
 
 enum tlp console_report_laxest(const struct console_report *report, enum tlp tlp) {
@@ -131,8 +150,8 @@ enum tlp console_report_laxest(const struct console_report *report, enum tlp tlp
     return tlp;
 }
 
-enum err console_report_kept(const struct console_report *report, const struct intake_options *options) {
-    struct pack_reader reader = pack_reader_of(bytes_of_buf(&report->kept));
+static enum err items_pass(const struct console_report *report, const struct buf *items, const struct intake_options *options) {
+    struct pack_reader reader = pack_reader_of(bytes_of_buf(items));
     struct item item;
     enum err err = OK;
     while (err == OK && reader.cursor.left > 0) {
@@ -141,6 +160,14 @@ enum err console_report_kept(const struct console_report *report, const struct i
         if (err == OK) err = options->accept(options->context, &item, &(struct intake_place){0});
     }
     return err;
+}
+
+enum err console_report_kept(const struct console_report *report, const struct intake_options *options) {
+    return items_pass(report, &report->kept, options);
+}
+
+enum err console_report_content(const struct console_report *report, const struct intake_options *options) {
+    return items_pass(report, &report->content, options);
 }
 
 enum err console_report_context(struct bytes context, const struct cover *cover, const struct intake_options *options) {
@@ -157,4 +184,5 @@ enum err console_report_context(struct bytes context, const struct cover *cover,
 void console_report_free(struct console_report *report) {
     buf_free(&report->earlier);
     buf_free(&report->kept);
+    buf_free(&report->content);
 }

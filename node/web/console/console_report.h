@@ -15,6 +15,7 @@
 struct console_report {
     struct buf earlier; /* the encoded item of the version that is continued */
     struct buf kept;    /* the encoded items of this agency's parts that stay, each as MessagePack's bin */
+    struct buf content; /* the same for the pieces of the files among them */
     enum tlp raised;    /* the new version's label if it is stricter than the earlier one's; the parts get it too */
 };
 void console_report_free(struct console_report *report);
@@ -27,6 +28,8 @@ bool console_report_load(struct console_report *report, struct console_ask *ask,
 enum tlp console_report_laxest(const struct console_report *report, enum tlp tlp);
 /* Passes the parts that stay to options->accept, and returns its first error. */
 enum err console_report_kept(const struct console_report *report, const struct intake_options *options) MUST_USE;
+/* The same for the pieces of the files among them, which a new recipient needs too. */
+enum err console_report_content(const struct console_report *report, const struct intake_options *options) MUST_USE;
 /* Reads the context. Its objects describe the parts in `cover`, so they get the strictest label and restrictions of those. */
 enum err console_report_context(struct bytes context, const struct cover *cover, const struct intake_options *options) MUST_USE;
 

@@ -4,7 +4,7 @@
    "check": a dry run, "send"); tlp; to (a set expression); prose (take the indicators out of a running text); leave (numbers of
    rows to leave out, with commas between); title, summary and source (of a report, which is the last row); drafts (MISP events go
    although they are not published); own_source; marks (encoded, in hexadecimal), pap, purpose, legal_basis, retain_until_ms,
-   personal.
+   personal; files and linked (console_act.h), which make it a whole.
    earlier ("recall" or "keep") and recalled_too are as in struct ask_publish.
 
    Response: {rows: [{number, line, id, type, value, values, tlp, state, rule, reason}...], kinds: [{tlp, type, marks, objects}...],
@@ -73,9 +73,13 @@ static bool input_take(struct sharing *sharing) {
     struct web_sharing *share = &sharing->share;
     uint64_t number;
     share->file = console_field(ask, "content").size > 0;
-    if (share->file && !console_content(&sharing->content, ask))
+    if (share->file && !console_content(&sharing->content, console_field(ask, "content")))
         return refuse(sharing, ERR_FORMAT, "the file's content did not arrive whole: choose it again");
     share->text = share->file ? bytes_of_buf(&sharing->content) : console_field(ask, "text");
+    if (share->text.size > WEB_BODY_BYTES_MAX) {
+        console_refuse_as(sharing->ask, sharing->out, MHD_HTTP_CONTENT_TOO_LARGE, ERR_TOO_BIG, "share.too-long");
+        return false;
+    }
     share->name = console_text(ask, "name");
     if (share->file) share->encoding = console_text(ask, "encoding");
     share->prose = console_field(ask, "prose").size > 0;
@@ -91,12 +95,36 @@ static bool input_take(struct sharing *sharing) {
     return !fault || refuse(sharing, ERR_RANGE, fault);
 }
 
-/* The context names every part, so it waits until none is refused. */
-static enum err context_read(struct web_sharing *share) {
-    const struct sharing *sharing = sharing_of(share);
+/* A file may tell all that the other parts do, so it gets their strictest label and restrictions. */
+static enum err files_read(struct sharing *sharing) {
+    struct publish_send *send = &sharing->share.send;
+    struct intake_options bound = send->options;
+    struct marks marks = bound.marks ? *bound.marks : (struct marks){0};
+    struct buf encoded = {0}; /* the marks may not point into the cover, which grows */
+    bound.tlp = tlp_stricter(bound.tlp, cover_terms(&send->cover, &marks));
+    marks.group = bytes_of(NULL, 0);
+    enum err err = marks_empty(&marks) ? OK : marks_write(&encoded, &marks);
+    if (err == OK) err = marks_decode(&marks, bytes_of_buf(&encoded));
+    bound.marks = marks_empty(&marks) ? NULL : &marks;
+    bound.format = INTAKE_STIX;
+    bound.survey = NULL;
+    sharing->share.attaching = true;
+    if (err == OK) err = console_report_content(&sharing->written, &send->options);
+    if (err == OK) err = console_files_read(sharing->ask, &bound, send->dry, sharing->out);
+    sharing->share.attaching = false;
+    send->covers = true;
+    send->cut |= err != OK;
+    buf_free(&encoded);
+    return err;
+}
+
+/* What follows the text. The context names every part, so it waits until none is refused. */
+static enum err rest_read(struct web_sharing *share) {
+    struct sharing *sharing = sharing_of(share);
     struct publish_send *send = &share->send;
-    const enum err err = console_report_kept(&sharing->written, &send->options);
-    if (err != OK || !publish_send_sound(send)) return err;
+    enum err err = console_report_kept(&sharing->written, &send->options);
+    if (err == OK) err = files_read(sharing);
+    if (err != OK || console_field(sharing->ask, "context").size == 0 || !publish_send_sound(send)) return err;
     struct cover parts = send->cover; /* the marks of the context point into it, so nothing may drop from it */
     send->cover = (struct cover){0};
     send->covers = false;
@@ -126,10 +154,10 @@ static bool form_take(struct sharing *sharing) {
     send->unsent = send->dry && !bytes_equal_text(step, "check");
     send->drafts = console_field(ask, "drafts").size > 0;
     send->options.layout = on_layout;
-    if (console_field(ask, "context").size > 0) {
-        send->words = (struct cover_words){0};
+    if (console_field(ask, "context").size > 0) send->words = (struct cover_words){0};
+    if (console_field(ask, "context").size + console_field(ask, "files").size > 0) {
         send->whole = send->covers = true;
-        share->more = context_read;
+        share->more = rest_read;
     }
     const struct bytes earlier = console_field(ask, "earlier");
     share->to = console_text(ask, "to");
@@ -159,7 +187,9 @@ static void response_put(struct sharing *sharing) {
 
 static void share_run(struct sharing *sharing) {
     const struct link_end *end = &sharing->share.end;
-    if (web_share_run(&sharing->share, &sharing->ask->proof)) {
+    const bool ran = web_share_run(&sharing->share, &sharing->ask->proof);
+    if (sharing->ask->status != 0) return; /* a file is refused */
+    if (ran) {
         response_put(sharing);
     } else if (sharing->share.fault == SHARE_FAULT_ENGINE) {
         console_refused(sharing->ask, sharing->out, end->err, end);

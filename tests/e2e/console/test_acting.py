@@ -115,8 +115,10 @@ def share_prose_and_file(page, place, police):
     events = sorted(glob.glob(os.path.join(EVENTS, "*", "*.json")), key=os.path.getsize)
     if not events:
         note("no real MISP event is dropped: ../shared/data is absent")
-    page.all("input[type=file]")[0].send_keys(
-        os.path.abspath(events[0]) if events else place.path("report.json", bundle([indicator("file.evil.example", name=HOSTILE)])))
+    chosen = events[0] if events else place.path("report.json", bundle([indicator("file.evil.example", name=HOSTILE)]))
+    page.all("input[type=file]")[0].send_keys(os.path.abspath(chosen))
+    page.fill(os.path.basename(chosen)[:20], "Read its values")
+    page.click("Continue")
     page.sees("Remove the file")
     if events:
         page.click("Also send events that are not published in MISP")

@@ -1,10 +1,10 @@
 #!/usr/bin/python3
 """Both sides of a notification in Chromium: a team works off its affected hosts, and the sender sees who has acted."""
 import csv
+import gzip
 import io
 import json
 import os
-import shlex
 import sys
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
@@ -12,6 +12,7 @@ import web  # noqa: E402
 from browser import HOSTILE, Asker, Browser  # noqa: E402
 from lib import check, check_equal, main, must, story  # noqa: E402
 
+STRAY = b"2026-04-02T05:00:00Z,45.99.0.1,443,,exchange\n"
 FORMULA = "=cmd|' /C calc'"
 
 
@@ -49,16 +50,48 @@ def review(page, cert, isp):
     page.click("Routing table", "main")
     page.sees("lies in 45.10.0.0/16 of isp.example", "too wide", "The table is empty")
     page.judge("routes-review")
-    check_equal(cert(*shlex.split(page.texts("main code")[0])[1:]).code, 0, "the page's command accepts the claims")
+    page.click("Accept", "main tbody")
+    page.sees("One claim is accepted")
+    page.click("Accept all 2 claims")
+    page.sees("2 claims are accepted")
+    page.fill("Entries that cover", "45.20.3/")
+    page.click("Filter")
+    must(lambda: page.all(".finding-filter .problem"), 20, "a wrong filter is refused in its form", page.text)
     page.fill("Entries that cover", "45.20.3.4")
     page.click("Filter")
-    must(lambda: [row.split() for row in page.texts("main tbody tr")] == [["45.20.0.0/16", "uni.example", "Reviewed", "claim"]], 20,
-         "the one entry that covers an address", page.text)
+    wanted = [["45.20.0.0/16", "uni.example", "Reviewed", "claim", "Remove"]]
+    must(lambda: [row.split() for row in page.texts("main tbody tr")] == wanted, 20, "the one entry that covers an address", page.text)
     isp("group", "profile", "teams", "--networks", "45.10.0.0/16,45.11.0.0/16")
     must(lambda: "new claims" in cert("matter", "list").text, 30, "a new claim is a matter")
     page.go("Inbox")
     page.click("Routing table", "main")
     page.sees("Claims that route nothing yet", "45.11.0.0/16")
+    page.driver.execute_script("""[...document.querySelectorAll("main tr")].find(
+        (row) => row.innerText.includes("45.10.7.0/24")).querySelector("button").click()""")
+    page.click("Remove", "dialog")
+    must(lambda: "45.10.7.0" not in cert("notify", "routes", "teams", "uni.example").text, 20, "an entry is removed", page.text)
+
+
+def upload(page, place, cert):
+    """Returns the notification's id."""
+    page.go("Affected hosts")
+    page.click("Report affected hosts")
+    page.sees("Choose a table")
+    page.all("main input[type=file]")[0].send_keys(place.path("scan.csv.gz", gzip.compress(report() + STRAY)))
+    page.fill("Your words", "Patch these today")
+    page.sees("do not say what is wrong")
+    page.fill("What is wrong", "vulnerable system")
+    page.fill("Columns", "tag=send")
+    must(lambda: page.all(".sending button.main:enabled") and "do not say" not in page.text(), 20, "it may be sent", page.text)
+    check_equal(sorted(row.split() for row in page.texts(".outcome tbody tr")),
+                [["isp.example", "250", "0"], ["uni.example", "3", "0"]], "the preview is by member")
+    check_equal(cert("notify", "list", "--json").value["notifications"], [], "and sends nothing")
+    page.judge("notify")
+    page.click("Send", ".sending")
+    page.sees("253 rows were sent", "One row goes nowhere")
+    page.judge("notify-sent")
+    check("45.99.0.1" in saved(page, "Save the rows", "scan.csv.unsent.csv"), "the row without a member is saved")
+    return cert("notify", "list", "--json").value["notifications"][0]["id"]
 
 
 def shows(page, count):
@@ -91,6 +124,10 @@ def work_off(page, isp, sent):
     page.click("Handled", ".ticked")
     page.sees("2 rows have changed", "248 open, 2 handled")
 
+    page.fill("Network, AS", "45.10.1")
+    page.click("Filter")
+    must(lambda: page.all(".finding-filter .problem"), 20, "half an address is refused beside its field", page.text)
+    page.judge("findings-refused")
     page.fill("Network, AS", "45.10.1.0/29")
     page.click("Filter")
     shows(page, 7)
@@ -147,14 +184,15 @@ def both_sides(place):
     cert, isp, _ = community(place)
     page = Browser()
     try:
-        page.enter(cert, "anna", "analyst", "--may", "act", "--max-label", "amber+strict")
+        page.enter(cert, "anna", "analyst", "--may", "act,groups", "--max-label", "amber+strict")
         review(page, cert, isp)
-        sent = cert("notify", place.path("scan.csv", report()), "--to", "group:teams", "--type", "vulnerable-system",
-                    "--column", "tag=send", "--text", "Patch these today", "--json").value["id"]
+        sent = upload(page, place, cert)
         must(lambda: "250 of 250" in isp("matter", "list").text, 30, "the rows arrive")
         status, answer = Asker(isp).enter("gerd", "reader", "--max-label", "green")("findings", format="csv", body="{}")
         check_equal((status, answer["written"]), (200, 0), "an export keeps to its user's label")
-        check_equal(Asker(isp)("findings", format="csv", body="{}")[0], 401, "and needs a login")
+        check_equal(Asker(cert).enter("rita", "analyst")("notify", group="teams", content="AA", step="send")[0], 403,
+                    "sending takes the right to share")
+        check_equal(Asker(isp)("findings", format="csv", body="{}")[0], 401, "an export needs a login")
         first = page.driver.current_window_handle
 
         page.driver.switch_to.new_window("tab")
@@ -169,7 +207,7 @@ def both_sides(place):
         check("not sent" not in page.text(), "no member seems to lack its rows", page.text())
         page.click("Recall")
         must(lambda: isp("notify", "list", "--json").value["notifications"] == [], 30, "the recall reaches the member")
-        wrong = page.wrong()
+        wrong = [each for each in page.wrong() if "status of 403" not in each["message"]]  # the two filters
         check(wrong == [], "no page did anything wrong", wrong)
     finally:
         page.close()

@@ -65,6 +65,7 @@ def retry(page, place, node):
         place.path("drop.txt", b"one.example\ntwo.example\n")
         page.click("Try again")
         must(lambda: node("fetch", "list", "--json").value["lists"][0]["objects"] == 2, 40, "the button fetches it again")
+        must(lambda: "current" in page.texts("main .badge"), 20, "and the page says so", page.text)
         server.shutdown()
 
 

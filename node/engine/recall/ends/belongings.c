@@ -9,6 +9,7 @@
 #include "node/formats/misp/misp_archive.h"
 #include "node/formats/misp/misp_put.h"
 #include "node/formats/stix/about.h"
+#include "node/formats/stix/about.h"
 #include "node/formats/stix/comment.h"
 #include "node/formats/stix/file_object.h"
 #include "node/formats/stix/properties.h"
@@ -43,6 +44,7 @@ void belongings_add(struct belongings *belongings, struct engine *engine, const 
     struct buf content = {0};
     struct inquiry request;
     uint32_t count = file_object_parts(&content, whole) + comment_files(&content, whole) + misp_archive_parts(&content, whole);
+    count += about_alert_files(&content, whole);
     if (bytes_equal_text(whole->type, INQUIRY_TYPE) && inquiry_read(&request, whole->text)) {
         buf_put(&content, request.attached.values);
         pack_write_str(&content, request_object_id((char[REQUEST_OBJECT_ID_BYTES]){0}, whole->id));

@@ -1,53 +1,101 @@
-// Alerts: those that nobody here has seen, and then all others. The field `id` shows one; `new` or `about` begins a new one.
-import { may, request, told } from "./act.js";
+// Alerts: those that nobody here has seen, and then all others. The field `id` shows one; `new` or `about` begins a new one, and
+// `case` with `record` one about that person.
+import { may, reasoned, request, told } from "./act.js";
 import { ask, matters } from "./ask.js";
+import { file_fields } from "./attached.js";
 import { comments } from "./comments.js";
 import { area, button, check, choice, field, toast, values_of } from "./forms.js";
 import { markdown } from "./markdown.js";
 import { newest } from "./newest.js";
 import { object_link } from "./object.js";
+import { photographs } from "./photograph.js";
 import { reach_of } from "./reach.js";
+import { particulars_of, role_badges } from "./record.js";
 import { new_object, one_sent, sending } from "./sending.js";
-import { address, badge, card, el, empty, foreign, head, problem, put, section, tlp, when } from "./show.js";
+import { address, badge, card, el, empty, facts, foreign, head, problem, put, section, tlp, when } from "./show.js";
 import { group_tasks, task_cards } from "./tasks.js";
-import { conditions } from "./terms.js";
+import { conditions, title_of } from "./terms.js";
 import { t, t_or } from "./words.js";
 
 const TYPE = "x-comity-alert";
+const FILES_MAX = 20;
 const KINDS = ["warning", "imminent-threat", "modus-operandi", "wanted", "missing", "identify", "unidentified-remains", "assets"];
+
+/** A person's record of a case, which goes with the alert. @param {Page} page */
+async function record_load({ fields, signal }) {
+  const record = await told("case record", { name: fields.case, note: fields.record }, signal),
+    { file } = await reasoned("bundle", { case: fields.case, ids: record.id }, signal);
+  const node = el(
+    "div",
+    { class: "holdings" },
+    el("p", {}, el("strong", {}, foreign(title_of(record), 120)), " ", tlp(record.tlp), role_badges(record)),
+    facts(particulars_of(record, (each) => foreign(each, 200))),
+    el("p", { class: record.role ? "problem" : "quiet" }, t(record.role ? "alerts.record.protected" : "alerts.record.note")),
+  );
+  return { id: record.id, tlp: record.tlp, file, node };
+}
 
 /** @param {Page} page */
 async function compose(page) {
-  const kinds = KINDS.map((kind) => [kind, t("alert.kind." + kind)]),
-    begun = new_object(TYPE);
+  const { fields, signal } = page,
+    kinds = KINDS.map((kind) => [kind, t("alert.kind." + kind)]),
+    begun = new_object(TYPE),
+    record = fields.record ? await record_load(page) : null,
+    files = file_fields({ required: false, within: true }),
+    unmatched = el("p", { class: "notice", role: "status", hidden: true }, t("alerts.unmatched"));
   const what = el(
     "form",
     { class: "fields", onsubmit: (event) => event.preventDefault(), oninput: () => form.changed() },
-    choice(t("kind"), "kind", kinds),
+    choice(t("kind"), "kind", kinds, record ? "wanted" : fields.kind),
     area(t("alerts.text"), { name: "text", rows: 7, required: true, maxlength: 16000 }),
-    field(t("alerts.about"), { name: "about", value: page.fields.about ?? "", class: "value" }),
+    record?.node ?? field(t("alerts.about"), { name: "about", value: fields.about ?? "", class: "value" }, t("alerts.about.note")),
+    unmatched,
+    files.node,
     field(t("alerts.until"), { name: "until", type: "datetime-local" }),
     check(t("alerts.is.urgent"), { name: "urgent" }),
   );
+  /** @returns {Values | null} */
   const content = () => {
     const { kind, text, about, until, urgent } = values_of(what);
-    const valid_until = until ? new Date(until).toISOString() : undefined;
-    const alert = { ...begun, alert_kind: kind, valid_until, urgent: urgent ? true : undefined, about: about.trim() || undefined };
-    return text.trim() ? { text: JSON.stringify({ ...alert, description: text }) } : null;
+    const alert = JSON.stringify({
+      ...begun,
+      alert_kind: kind,
+      valid_until: until ? new Date(until).toISOString() : undefined,
+      urgent: urgent ? true : undefined,
+      about: record?.id ?? (about.trim() || undefined),
+      description: text,
+      file_refs: files.any() ? files.ids() : undefined,
+    });
+    // As the context of a record, the alert gets that record's label and conditions (node/web/console/console_report.h).
+    if (!text.trim()) return null;
+    return record ? { text: record.file, linked: record.id, context: alert } : { text: alert };
   };
-  const sent = (/** @type {Shared} */ answer) => {
+  const checked = (/** @type {Shared | null} */ answer) => void (unmatched.hidden = !answer?.rows.some((row) => row.unmatched));
+  const sent = async (/** @type {Shared} */ answer) => {
     one_sent(answer);
+    page.draft(null);
     toast(t("alerts.sent"));
+    if (record) await (await import("./case_timeline.js")).file_shared(fields.case, answer);
     location.hash = address("alerts", { id: begun.id });
   };
-  const form = await sending({ content, sent, signal: page.signal, text: t("alerts.send") });
+  const form = await sending({ content, files, checked, sent, signal, label: record?.tlp, text: t("alerts.send") });
   /** @param {string} title @param {Content} node */
   const column = (title, node) => el("div", { class: "column" }, section(title, node));
   put(
     page.main,
-    head(t("alerts.new")),
+    head(t("alerts.new"), el("div", { class: "buttons" }, button(t("share.discard"), page.reload, "link"))),
     el("div", { class: "columns even" }, column(t("alerts.what"), card(what)), column(t("share.whom"), form.node)),
   );
+  page.draft({ begun: () => Boolean(values_of(what).text.trim()) || files.any(), resumed: form.changed, alone: true });
+}
+
+/** Photographs are shown on the alert's own page. @param {Stored} answer @param {Page} page */
+function alert_files({ object, author, tlp: label }, page) {
+  const ids = [object.file_refs ?? []].flat().filter((id) => String(id).startsWith("file--")),
+    part = (/** @type {string} */ id) => ({ id, type: "file", title: "", section: "file", sources: [author], tlp: label });
+  if (ids.length === 0) return null;
+  if (page.fields.id) return photographs(ids.slice(0, FILES_MAX).map(part), page.signal);
+  return el("p", {}, el("a", { href: address("alerts", { id: object.id }) }, t("alerts.files", { count: ids.length })));
 }
 
 /** Tells the author that a person has seen the alert. @param {string} id @param {Page} page */
@@ -81,6 +129,7 @@ function alert_card(answer, unseen, page) {
     ),
     text.length > 2000 ? el("p", { class: "words" }, foreign(text, 2000)) : markdown(text),
     typeof alert.about === "string" && el("p", {}, t("alerts.about"), ": ", about(alert.about)),
+    alert_files(answer, page),
     alert.valid_until && el("p", { class: "quiet" }, t("alerts.until"), " ", when(alert.valid_until)),
     terms.length > 0 && el("p", {}, el("small", {}, t("conditions"), ": ", terms)),
     el(
@@ -108,7 +157,7 @@ async function waiting_tasks(waiting, page) {
 /** @param {Page} page */
 export async function show(page) {
   const { main, fields, signal } = page;
-  if (("new" in fields || fields.about) && may("share")) return compose(page);
+  if (("new" in fields || fields.about || fields.record) && may("share")) return compose(page);
   const waiting = (await matters(signal, { kind: "alert" })).rows;
   const unseen = waiting.filter((matter) => matter.subject === "alert").flatMap((matter) => matter.subject_id || []);
   /** @param {string} id */

@@ -1,6 +1,8 @@
 // app: the frame around the pages, and the way from one to the next. An address ("#search?value=evil.example") shows the same page
 // to whoever opens it.
 import { ask, asker, events, matters, self } from "./ask.js";
+import { unsent, visits } from "./drafts.js";
+import { following, standing } from "./following.js";
 import { help_of, home, pages } from "./pages.js";
 import { el, empty, foreign, head, icon, part_of, problem, put, sure, tlp } from "./show.js";
 import { search_address } from "./terms.js";
@@ -20,11 +22,8 @@ import { choose, language, languages, number, t } from "./words.js";
  * @property {() => Promise<void>} reload shows the page anew, in its place
  */
 
-/**
- * @typedef {object} Draft
- * @property {() => boolean} begun is there anything to lose?
- * @property {() => void} resumed is called when the page is in sight again
- */
+/** @typedef {import("./drafts.js").Draft} Draft */
+/** @typedef {import("./drafts.js").Visit} Visit */
 
 /** @param {string} name */
 const load = (name) => import("./" + name + ".js");
@@ -35,13 +34,9 @@ const finder = () => /** @type {HTMLInputElement | null} */ (document.querySelec
 
 /** @type {User | null} */
 let user = null;
-/** @typedef {{name: string, address: string, main: HTMLElement, life: AbortController, draft?: Draft | null}} Visit */
 /** @type {Visit | null} */
 let shown = null;
 
-// What somebody has typed lives in these two alone, never in the browser's storage or history. Loading the page anew ends both.
-/** Pages with a draft that are out of sight, by their addresses. @type {Map<string, Visit>} */
-const drafts = new Map();
 /** All that was in sight when the session ended. @type {{nodes: ChildNode[], title: string} | null} */
 let parked = null;
 let forgetting = false;
@@ -51,7 +46,7 @@ function forget() {
   location.reload();
 }
 addEventListener("beforeunload", (event) => {
-  if (!forgetting && (drafts.size > 0 || shown?.draft?.begun())) event.preventDefault();
+  if (!forgetting && (unsent() || shown?.draft?.begun())) event.preventDefault();
 });
 
 function where() {
@@ -222,7 +217,7 @@ function frame() {
     ),
     el("header", { class: "top" }, form, el("a", { class: "help", target: "manual" }, t("help")), account()),
     el("main", { tabindex: "-1" }),
-    el("div", { class: "toasts", role: "status" }),
+    document.querySelector(".toasts") ?? el("div", { class: "toasts", role: "status" }),
   );
 }
 
@@ -277,6 +272,35 @@ const keeper = (main, signal) => (load, draw) => {
   signal.addEventListener("abort", () => clearInterval(timer));
 };
 
+// A dialog holds on to its page, so the page waits for it.
+/** @param {() => unknown} work */
+function when_free(work) {
+  const dialog = document.querySelector("dialog[open]");
+  if (dialog) dialog.addEventListener("close", () => setTimeout(when_free, 500, work), { once: true });
+  else if (user) work();
+}
+
+/** Draws the navigation and the page anew, if these rights are new. @param {User} now */
+async function rights_take(now) {
+  if (!user || standing(now) === standing(user)) return;
+  Object.assign(asker, { role: now.role, user: (user = now) });
+  step_aside(true);
+  shown = null;
+  frame();
+  await show();
+  (await load("forms")).toast(t("rights.changed"));
+}
+
+const follow = following({
+  // Somebody else may have logged in in another tab.
+  user: (now) => (now.name === asker.user?.name ? when_free(() => rights_take(now)) : forget()),
+  ended() {
+    const visit = shown;
+    when_free(() => visit && visit === shown && !visit.draft?.begun() && !pages[visit.name]?.stays && show(true));
+  },
+  doubt: () => shown?.draft?.begun() || pill(t("news.page"), () => show(true)),
+});
+
 // --- pages ---
 
 const unknown = () => [head(t("page.unknown")), empty(t("page.unknown.next"), el("a", { href: "#" + home }, t("page." + home)))];
@@ -286,7 +310,7 @@ const unknown = () => [head(t("page.unknown")), empty(t("page.unknown.next"), el
 function step_aside(keeps) {
   const main = document.querySelector("main");
   if (keeps && shown?.draft?.begun()) {
-    drafts.set(shown.address, shown);
+    visits.set(shown.address, shown);
     sure(main).replaceWith(el("main", { tabindex: "-1" }));
   } else shown?.life.abort();
   return part_of(document, "main");
@@ -300,18 +324,20 @@ async function show(in_place = false) {
   const main = step_aside(!in_place);
   if (name !== "search") sure(finder()).value = "";
   // The navigation leads to a page's latest draft.
-  const latest = Object.keys(fields).length === 0 ? [...drafts.values()].filter((each) => each.name === name).pop() : null,
-    kept = in_place ? null : (drafts.get(location.hash) ?? latest),
+  const own = [...visits.values()].filter((each) => each.name === name && !each.draft?.alone),
+    latest = Object.keys(fields).length === 0 ? own.pop() : null,
+    kept = in_place || !offered(name) ? null : (visits.get(location.hash) ?? latest),
     /** @type {Visit} */
     visit = kept ?? { name, address: location.hash, main, life: new AbortController() },
     { signal } = visit.life;
   shown = visit;
+  follow();
   navigation_mark(name);
   if (name !== home) matters(signal, { limit: 0 }).catch(() => {}); // for the counts
   part_of(document, "button.menu").setAttribute("aria-expanded", "false");
   document.querySelector(".news")?.remove();
   if (kept) {
-    drafts.delete(kept.address);
+    visits.delete(kept.address);
     history.replaceState(null, "", kept.address);
     sure(main).replaceWith(kept.main);
     kept.draft?.resumed();
@@ -375,9 +401,14 @@ async function start() {
   }
   if (!user.name) return enter();
   if (asker.user && asker.user.name !== user.name) return forget();
+  const [before, now] = [asker.user, user];
   Object.assign(asker, { role: user.role, user });
   watch(true);
-  if (parked) return resume();
+  if (parked) {
+    if (before && standing(before) !== standing(now)) user = before; // for whom that page was drawn
+    await resume();
+    return when_free(() => rights_take(now));
+  }
   frame();
   await show();
   for (const each of Object.keys(pages).filter(offered)) await load(each).catch(() => {}); // so that the next one is there at once

@@ -13,7 +13,10 @@ export class Refused extends Error {
 
 /** @type {{role: string, user: User | null}} */
 export const asker = { role: "reader", user: null }; // who asks
-export const events = new EventTarget(); // "ended": nobody is logged in any more; "counted": the numbers of matters
+// "ended": nobody is logged in any more; "counted": the numbers of matters; "denied": the node has refused something
+export const events = new EventTarget();
+/** The ends of the ids that the answers for the page in sight have named (following.js). @type {Set<string>} */
+export const named = new Set();
 
 /**
  * @template {string} Name
@@ -60,7 +63,11 @@ async function once(name, fields, signal) {
     if (error.name === "AbortError") throw error;
     throw new Refused(0, { error: "OFFLINE", text: "" });
   }
-  const answer = await response.json().catch(() => ({}));
+  const text = await response.text().catch(() => ""),
+    answer = await new Response(text).json().catch(() => ({}));
+  if (signal?.aborted) throw signal.reason;
+  if (!["glance", "unread"].includes(name)) for (const [tail] of text.matchAll(/[0-9a-f]{12}(?=")/g)) named.add(tail);
+  if (response.status === 403 && name !== "glance") events.dispatchEvent(new Event("denied"));
   if (response.ok) return /** @type {never} */ (answer);
   if (response.status === 401 && !("passphrase" in fields)) await renewal;
   if (response.status === 401 && renewals !== known) return once(name, fields, signal);

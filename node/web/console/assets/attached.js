@@ -4,11 +4,13 @@ import { labels, reasoned, told } from "./act.js";
 import { ask, asker } from "./ask.js";
 import { download } from "./files.js";
 import { button, choice, field } from "./forms.js";
-import { el, foreign, part_of, plain, put, sure, tlp } from "./show.js";
+import { card, el, foreign, part_of, plain, put, section, sure, tlp } from "./show.js";
 import { patiently } from "./terms.js";
 import { locale, t } from "./words.js";
 
 const BYTES_MAX = 32 * 1024 * 1024; // FILE_PARTS_BYTES_MAX
+const WITHIN_BYTES_MAX = 24 * 1024 * 1024; // so that they fit CONSOLE_FILE_BODY_BYTES_MAX beside a text
+const LOOKED_MAX = 500; // files of a dossier
 const PARTS_MAX = 256; // FILE_OBJECT_PARTS_MAX
 
 // --- attaching ---
@@ -26,50 +28,79 @@ export function base64url(file) {
   });
 }
 
+/** Spares the user an upload that the node would refuse. @param {File[]} files */
+export function size_check(files) {
+  for (const file of files)
+    if (file.size === 0 || file.size > BYTES_MAX)
+      throw new Error(t(file.size === 0 ? "file.empty" : "file.large", { name: plain(file.name, 80) }));
+}
+
 /**
- * Fields for files and their label, of which none is chosen at first. `ids` checks the files and gives their ids beforehand. `send`
- * sends those that have not gone yet, so that a form can be sent again after a refusal.
- * @param {{required?: boolean, most?: number, least?: string}} options `least`: the least restrictive label that is offered
+ * Fields for files and their label, of which none is chosen at first. `ids` checks the files and gives their ids beforehand.
+ *
+ * With a request, a reply, a post or a case, `send` sends those that have not gone yet, so that a form can be sent again after a
+ * refusal. With a report or an alert they go `within` its publication and under its label, as the `lines` of api/share.
+ * @param {{required?: boolean, most?: number, least?: string, within?: boolean}} options `least`: the least restrictive label that
+ * is offered
  */
-export function file_fields({ required = true, most = 20, least = labels[0] } = {}) {
+export function file_fields({ required = true, most = 20, least = labels[0], within = false } = {}) {
   const own = labels.slice(labels.indexOf(least), labels.indexOf(sure(asker.user).label) + 1),
     options = own.map((label) => [label, label + " – " + t("act.label." + labels.indexOf(label))]);
-  const picking = field(t("file.choose"), { type: "file", multiple: true, required }, t("file.choose.note", { count: most })),
+  const note = t(within ? "file.within.note" : "file.choose.note", { count: most }),
+    picking = field(t(within ? "file.within" : "file.choose"), { type: "file", multiple: true, required }, note),
     labelling = choice(t("file.label"), "file_tlp", [["", "–"], ...options], "", t("file.label.note")),
-    naming = field(t("file.about"), { name: "file_about", maxlength: 120, autocomplete: "off" }, t("file.about.note"));
+    naming = field(t("file.about"), { name: "file_about", maxlength: 120, autocomplete: "off" }, t("file.about.note")),
+    unread = el("p", { class: "quiet" }, t("file.label.note"));
   const picker = part_of(picking, "input"),
     label = part_of(labelling, "select");
   /** @type {{file: File, uuid: string, sent: boolean}[]} */
   let files = [];
+  /** @param {File[]} chosen */
+  const choose = (chosen) => {
+    const list = new DataTransfer();
+    for (const each of chosen) list.items.add(each);
+    picker.files = list.files;
+    for (const type of ["input", "change"]) picker.dispatchEvent(new Event(type, { bubbles: true }));
+  };
+  const removing = el("div", {}, button(t("file.remove"), () => choose([]), "link"));
   const changed = () => {
     files = [...sure(picker.files)].map((file) => ({ file, uuid: crypto.randomUUID(), sent: false }));
     label.required = required || files.length > 0;
     labelling.hidden = naming.hidden = !label.required;
+    unread.hidden = removing.hidden = files.length === 0;
   };
   picker.addEventListener("change", changed);
   changed();
   const ids = () => {
     if (files.length > most) throw new Error(t("file.too.many", { count: most }));
-    for (const { file } of files)
-      if (file.size === 0 || file.size > BYTES_MAX)
-        throw new Error(t(file.size === 0 ? "file.empty" : "file.large", { name: plain(file.name, 80) }));
+    size_check(files.map((each) => each.file));
+    if (within && files.reduce((sum, each) => sum + each.file.size, 0) > WITHIN_BYTES_MAX) throw new Error(t("file.within.large"));
     return files.map((each) => "file--" + each.uuid);
   };
   /**
+   * The source that the user names in the form holds for its files too.
    * @param {Values} where the further fields of api/file
    * @param {boolean} anew the node has dropped the files of an earlier try, so all are sent
    */
   const send = async (where, anew = false) => {
     const all = ids(),
-      about = part_of(naming, "input").value.trim();
+      terms = { tlp: label.value, about: part_of(naming, "input").value.trim(), own_source: picker.form?.own_source?.value ?? "" };
     for (const each of files.filter((one) => anew || !one.sent)) {
       const { file, uuid } = each;
-      await reasoned("file", { ...where, name: file.name, uuid, tlp: label.value, about, content: await base64url(file) });
+      await reasoned("file", { ...where, ...terms, name: file.name, uuid, content: await base64url(file) });
       each.sent = true;
     }
     return all;
   };
-  return { node: [picking, labelling, naming], picker, ids, send };
+  /** @param {boolean} whole false: without their content, for a dry run */
+  const lines = async (whole) => {
+    const line = async (/** @type {typeof files[0]} */ { file, uuid }) =>
+      [uuid, whole ? await base64url(file) : "", file.name.replaceAll("\n", " ")].join(" ");
+    return ids().length > 0 ? (await Promise.all(files.map(line))).join("\n") : "";
+  };
+  const add = (/** @type {File} */ file) => choose([...sure(picker.files), file]),
+    node = within ? [picking, unread, removing] : [picking, labelling, naming, removing];
+  return { node, picker, ids, send, lines, add, any: () => files.length > 0 };
 }
 
 // --- saving ---
@@ -148,7 +179,17 @@ export function file_line({ object, tlp: label }, read) {
   );
 }
 
-/** The same for a file that is known by its id. @param {string} id @param {Reader} read */
+/** Those of a dossier's files that have a content. @param {DossierPart[]} parts @param {AbortSignal} signal */
+export async function attachments(parts, signal) {
+  const ids = parts.flatMap((each) => (each.id?.startsWith("file--") ? each.id : [])).slice(0, LOOKED_MAX),
+    found = ids.length > 0 ? await ask("objects", { ids: ids.join(",") }, signal) : [];
+  const lines = found
+    .filter((each) => has_content(each.object))
+    .map((each) => el("p", {}, file_line(each, published(each.author, signal))));
+  return lines.length > 0 && section(t("file.within"), card(lines));
+}
+
+/** A file's line, if only its id is known. @param {string} id @param {Reader} read */
 export function file_of_id(id, read) {
   const node = el("span", {}, t("type.file")),
     again = () => button(t("again"), load, "link");

@@ -1,6 +1,7 @@
 // Cases: the list, and each case as a workplace: its own records, what partners know of them, and its timeline. The field `name`
 // shows one case, `tab` one of its tabs, and `record` one of its records.
 import { label_choice, labels, may, request, told } from "./act.js";
+import { grounds_fields, hold_marks, retention_ms, terms_buttons } from "./case_terms.js";
 import { case_timeline, file_more } from "./case_timeline.js";
 import { area, button, check, dialog, field, tabs, toast } from "./forms.js";
 import { hits_table } from "./hits.js";
@@ -45,16 +46,14 @@ async function case_open() {
     field(t("case.name"), { name: "name", required: true, maxlength: 64, autocomplete: "off" }),
     area(t("case.text"), { name: "text", rows: 2, maxlength: 1000 }),
     label_choice(),
-    field(t("case.purpose"), { name: "purpose", maxlength: 64 }),
-    field(t("case.basis"), { name: "legal_basis", maxlength: 64 }),
-    field(t("case.until"), { name: "until", type: "date" }, t("case.grounds")),
+    grounds_fields(),
   ];
   const submit = (/** @type {Values} */ { until, tlp: label, name, ...texts }) =>
     told("case open", {
       ...texts,
       name: name.trim(),
       tlp: labels.indexOf(label) + 1,
-      retain_until_ms: until ? Date.parse(until + "T23:59:59Z") : 0,
+      retain_until_ms: retention_ms(until),
     });
   const made = await dialog(t("case.new"), fields, t("case.new"), submit);
   if (made) location.hash = address("cases", { name: made.name });
@@ -270,7 +269,7 @@ async function case_page(page) {
       offered,
       known.node,
     ),
-    tab("details", null, card(about, toolbar(buttons.details))),
+    tab("details", null, card(about, toolbar(buttons.details, terms_buttons(file, page)))),
   ];
   const exporting = may("case-export") && toolbar(button(t("case.export"), () => exported(file, found, page)));
   // Opening the case has marked its new matches as seen, so they come first.
@@ -283,6 +282,7 @@ async function case_page(page) {
       el("p", { class: "eyebrow" }, t("case")),
       head(foreign(file.name), tlp(file.tlp), state(file), exporting),
     ),
+    hold_marks(file.name, page),
     file.text && markdown(file.text),
     tabs(t("case"), all, first, (chosen) => tab_note(file, chosen)),
   );

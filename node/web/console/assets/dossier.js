@@ -2,6 +2,7 @@
 // statement. node/dossier/dossier.h explains heads and parts.
 import { may } from "./act.js";
 import { ask } from "./ask.js";
+import { attachments } from "./attached.js";
 import { attack } from "./attack.js";
 import { csv, download } from "./files.js";
 import { comments } from "./comments.js";
@@ -365,12 +366,14 @@ export async function show(page) {
       { class: "statements" },
       telling(dossier.heads).map((each) => statement(each, dossier, page)),
     ),
-    first = dossier.heads.find((each) => each.own) || dossier.heads[0];
+    first = dossier.heads.find((each) => each.own) || dossier.heads[0],
+    attached = await attachments(dossier.type === "file" ? dossier.parts.slice(0, 1) : of(dossier, "file"), signal);
   put(
     main,
     top(dossier, talk),
     dossier.cut && el("p", { class: "notice" }, t("dossier.cut")),
     opening(dossier, statements),
+    attached,
     slots.reach?.(acted_on(first), page),
     contents(dossier, main.clientWidth - 84),
     talk,

@@ -1,8 +1,10 @@
 // fetched: the lists that the node fetches. Only the command line sets them.
-import { may, request } from "./act.js";
+import { may, request, told } from "./act.js";
 import { button, toast } from "./forms.js";
 import { badge, distance, el, foreign, section, table, tlp } from "./show.js";
 import { number, t, t_or } from "./words.js";
+
+const RETRY_LOOKS = 30; // one a second
 
 // What a feed or partner has brought. In a large store the first three counts are estimates.
 /** @param {Worth | undefined} source */
@@ -27,8 +29,15 @@ export function fetched({ lists, worth: counts = [] }, page) {
   ];
   const retry = async (/** @type {string} */ name) => {
     await request("fetch retry", { name });
-    await page.reload();
     toast(t("fetched.retried", { name }));
+    // The node fetches by itself, so the page waits for the list's state to change.
+    const before = JSON.stringify(lists.find((row) => row.name === name));
+    for (let left = RETRY_LOOKS; left > 0; left--) {
+      await new Promise((resume) => setTimeout(resume, 1000));
+      const now = (await told("fetch list", {}, page.signal)).lists.find((row) => row.name === name);
+      if (now?.state !== "fetching" && JSON.stringify(now) !== before) break;
+    }
+    await page.reload();
   };
   const retries = page.user.role === "operator" && may("decide") && lists.some((row) => row.state === "failing");
   /** @type {Columns<FetchedList>} */

@@ -1,5 +1,6 @@
 // forms: fields, buttons, dialogs and progress, with the behaviour that every page needs: labels, focus, errors, cancelling.
-import { el, problem, put } from "./show.js";
+import { drafted } from "./drafts.js";
+import { el, part_of, problem, put } from "./show.js";
 import { t } from "./words.js";
 
 /** @param {Content} label @param {Element} control @param {Content} note */
@@ -76,24 +77,42 @@ export function button(text, press, kind = "") {
 export const values_of = (node) => /** @type {Values} */ (Object.fromEntries(new FormData(node)));
 
 /**
- * A form that shows the errors of `submit` above its button.
+ * A form that shows the errors of `submit` above its button. What is typed into it is kept until it is sent or reset (drafts.js).
  * @param {Content} fields
  * @param {Content} text of the button
  * @param {(values: Values, form: HTMLFormElement) => unknown} submit
- * @param {{kind?: string, beside?: Content}} options
+ * @param {{kind?: string, beside?: Content, title?: string}} options `title`: of its dialog
  */
-export function form(fields, text, submit, { kind = "main", beside = null } = {}) {
+export function form(fields, text, submit, { kind = "main", beside = null, title = "" } = {}) {
   const errors = el("div", { class: "errors" }),
     send = el("button", { class: kind }, text);
   const node = el("form", { class: "fields", method: "post" }, fields, errors, el("div", { class: "buttons" }, send, beside));
+  const draft = drafted(node, title);
+  // `submit` may draw the page anew, and its next form must be empty.
+  const work = async () => {
+    draft.drop();
+    try {
+      await submit(values_of(node), node);
+    } catch (error) {
+      draft.keep();
+      throw error;
+    }
+  };
+  node.addEventListener("reset", draft.drop);
   node.addEventListener("submit", (event) => {
     event.preventDefault();
     errors.replaceChildren();
-    const work = () => submit(values_of(node), node);
     busy(send, work, (error) => errors.replaceChildren(problem(error)));
   });
   return node;
 }
+
+/** For what a page loads by the values of a filter: the node's refusal stands in the filter's form. @param {HTMLElement} filter */
+export const blamed_on = (filter) => (/** @type {Failure} */ error) => {
+  if (![400, 403, 404].includes(error.status ?? 0)) throw error;
+  put(part_of(filter, ".errors"), problem(error));
+  return null;
+};
 
 /**
  * Tabs, of which one is in sight. The arrow keys move between them.
@@ -135,6 +154,7 @@ let dialogs = 0;
 
 /**
  * A form above the page. It closes when `submit` succeeds, and resolves to its result; to undefined if the user cancels.
+ * Only the button Cancel discards what was typed.
  * @template Result
  * @param {Content} title
  * @param {Content} fields
@@ -154,7 +174,8 @@ export function dialog(title, fields, text, submit, { kind = "main" } = {}) {
     result = (await submit(values, sent)) ?? true;
     close();
   };
-  node.append(form(fields, text, finish, { kind, beside: el("button", { type: "button", onclick: close }, t("cancel")) }));
+  const beside = el("button", { type: "reset", onclick: close }, t("cancel"));
+  node.append(form(fields, text, finish, { kind, beside, title: node.textContent }));
   document.body.append(node);
   node.showModal();
   addEventListener("hashchange", close);

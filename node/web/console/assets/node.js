@@ -148,7 +148,7 @@ function tools(node, tokens) {
 }
 
 /** @param {string} name @param {Page} page */
-async function suspend(name, page) {
+export async function suspend(name, page) {
   const notes = [el("p", {}, t("node.suspend.note", { name })), el("p", {}, t("node.suspend.back"))],
     work = () => told("trust suspend", { name });
   const done = await dialog(t("node.suspend.title", { name }), notes, t("node.suspend"), work, { kind: "danger" });

@@ -2,7 +2,7 @@
 // fields of a filter (findings.js) without them search all that came.
 import { may, told } from "./act.js";
 import { filter_form, filtered, findings, type_name } from "./findings.js";
-import { button } from "./forms.js";
+import { blamed_on, button } from "./forms.js";
 import { address, badge, card, el, empty, facts, foreign, head, put, section, style, table, tlp, when } from "./show.js";
 import { long_table } from "./terms.js";
 import { number, sentence, t } from "./words.js";
@@ -87,7 +87,10 @@ async function one(page) {
     );
   const status = await load();
   draw(status);
-  const rows = await findings(page, { id: status.id, from: status.agency }, status.own, async () => draw(await load()));
+  const filter = filter_form(page, status.types),
+    rows = await findings(page, { id: status.id, from: status.agency }, status.own, async () => draw(await load())).catch(
+      blamed_on(filter),
+    );
   async function recall() {
     const whole = await told("publication show", { id: status.id, limit: 1 }, page.signal);
     await (await import("./deeds.js")).whole_recall(whole, page);
@@ -99,7 +102,7 @@ async function one(page) {
     el("p", {}, el("a", { href: "#notifications" }, t("notified.all"))),
     head(title, tlp(status.tlp), deeds),
     summary,
-    section(t("findings.title"), filter_form(page, status.types), rows),
+    section(t("findings.title"), filter, rows),
   );
 }
 
@@ -110,17 +113,19 @@ export async function show(page) {
   const { notifications, more, cursor } = await told("notify list", { number: Number(page.fields.before) || 0 }, page.signal),
     came = notifications.filter((each) => !each.own),
     sent = notifications.filter((each) => each.own);
-  const search = (came.length > 0 || more) && filter_form(page, [...new Set(came.flatMap((each) => each.types))]);
+  const search = filter_form(page, [...new Set(came.flatMap((each) => each.types))]);
   if (filtered(page.fields)) {
-    const rows = await findings(page, { id: "", from: "" }, false, async () => {});
+    const rows = await findings(page, { id: "", from: "" }, false, async () => {}).catch(blamed_on(search));
     const back = el("a", { href: "#notifications" }, t("notified.all"));
     return put(page.main, head(t("page.notifications"), back), section(t("findings.title"), search, rows));
   }
+  const routes = page.user.role !== "reader" && el("a", { href: "#routes" }, t("page.routes")),
+    send = routes && may("share") && button(t("page.notify"), () => (location.hash = "#notify"), "main");
   put(
     page.main,
-    head(t("page.notifications"), page.user.role !== "reader" && el("a", { href: "#routes" }, t("page.routes"))),
+    head(t("page.notifications"), el("div", { class: "buttons" }, routes, send)),
     notifications.length === 0 && empty(t("notified.none"), t("notified.none.next")),
-    search,
+    (came.length > 0 || more) && search,
     listed(t("notified.came"), came),
     listed(t("notified.went"), sent),
     more && el("p", { class: "quiet" }, t("notified.more")),

@@ -7,6 +7,7 @@
  * @property {string} [under] the page that the navigation marks while this one is shown
  * @property {boolean} [beside] the navigation lists it below `under`
  * @property {boolean} [heading] it is no page, and leads to the first one under it
+ * @property {boolean} [stays] it shows the result of an act, and so is not drawn anew when an object on it ends
  * @property {string[]} [counts] the kinds of matters that the navigation counts for it; empty: all
  * @property {(user: User) => boolean} [may] who is offered the page; the engine decides what it answers
  */
@@ -23,8 +24,9 @@ export const pages = {
   inbox: { section: "read", counts: [] },
   publications: { under: "inbox" },
   objections: { under: "inbox" },
-  topics: { under: "inbox" },
+  topics: { under: "inbox", beside: true },
   notifications: { under: "inbox", beside: true },
+  notify: { under: "notifications", may: analyst },
   routes: { under: "notifications", may: analyst },
   week: { section: "read" },
   search: { section: "read" },
@@ -53,7 +55,7 @@ export const pages = {
   tools: { under: "manage", beside: true, may: holds("accounts") },
   users: { under: "manage", beside: true, may: holds("accounts") },
   ledger: { under: "manage", beside: true, may: from("officer") },
-  privacy: { under: "manage", beside: true, may: (user) => from("officer")(user) && holds("privacy")(user) },
+  privacy: { under: "manage", beside: true, stays: true, may: (user) => from("officer")(user) && holds("privacy")(user) },
   account: {},
 };
 

@@ -3,6 +3,7 @@ import { may, request, told } from "./act.js";
 import "./agency.js";
 import { ask } from "./ask.js";
 import { fetched, worth } from "./fetched.js";
+import { button } from "./forms.js";
 import { invitations } from "./invite.js";
 import { joining } from "./join.js";
 import { oneway } from "./oneway.js";
@@ -109,8 +110,11 @@ const reason = (each) =>
     el("p", { class: "quiet" }, foreign(each.why, 600)),
   );
 
-/** @param {Partner} partner @param {DirectoryRow | undefined} profile @param {User} user */
-function partner_card(partner, profile, user) {
+/** @param {Partner} partner @param {DirectoryRow | undefined} profile @param {Page} page */
+function partner_card(partner, profile, page) {
+  const { user } = page,
+    press = async () => (await import("./node.js")).suspend(partner.agency, page),
+    suspend = may("suspend") ? button(t("node.suspend"), press, "link") : el("small", {}, t("partners.suspend.who"));
   const ledger = is_officer(user) ? el("a", { href: address("ledger", { partner: partner.agency }) }, t("page.ledger")) : null;
   const node = card(
     el(
@@ -120,7 +124,7 @@ function partner_card(partner, profile, user) {
       partner.title === partner.agency ? null : el("span", { class: "quiet" }, foreign(partner.title, 80)),
       state_badge(partner),
       standing(partner) === "third-country" && badge(t("partners.standing.third-country"), "warn"),
-      el("div", { class: "buttons" }, ledger),
+      el("div", { class: "buttons" }, ledger, !partner.suspended && suspend),
     ),
     facts([
       [t("partners.contact"), contact(partner)],
@@ -249,7 +253,7 @@ export async function show(page) {
   const cards = el(
     "div",
     { class: "partners" },
-    partners.map((each) => partner_card(each, profiles.get(each.agency), user)),
+    partners.map((each) => partner_card(each, profiles.get(each.agency), page)),
   );
   put(
     main,

@@ -77,6 +77,7 @@ export async function person_page(answer, files, page) {
   // Where the policy asks for a reason, the user may decline to give one.
   const cases = may("records") && (await own_records(sought, page.signal).catch((error) => empty(error.message)));
   const hit = may("records") && may("requests") && el("a", { href: address("hits", { value: sought.join("\n") }) }, t("deed.hit"));
+  const alert = may("share") && el("a", { href: address("alerts", { about: object.id, kind: "wanted" }) }, t("alerts.start"));
   return [
     el("div", { class: "title" }, el("p", { class: "eyebrow" }, t("person")), head(foreign(names[0], 200), status_badges(status))),
     notices.length > 0 ? el("ul", { class: "plain matters" }, notices.map(notice)) : empty(t("person.no.alert")),
@@ -94,7 +95,7 @@ export async function person_page(answer, files, page) {
       ]),
       typeof answer.object.description === "string" && el("p", {}, foreign(answer.object.description, 900)),
       stored_facts(answer),
-      el("div", { class: "buttons" }, slots.object?.(object, page), hit),
+      el("div", { class: "buttons" }, slots.object?.(object, page), hit, alert),
     ),
     files.length > 0 && section(t("person.files"), photographs(files, page.signal)),
     cases && section(t("person.cases"), cases),

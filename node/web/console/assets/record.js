@@ -1,6 +1,7 @@
 // record: a case's own records: the forms that add and correct them, and the page of one record.
 import { may, reasoned, request, told } from "./act.js";
 import { file_fields, file_line, has_content, recorded } from "./attached.js";
+import { grounded, hold_button, hold_marks } from "./case_terms.js";
 import { area, button, check, dialog, field, toast } from "./forms.js";
 import { markdown } from "./markdown.js";
 import { status_badges } from "./object.js";
@@ -192,7 +193,8 @@ function values_form(file) {
 
 /** @param {Case} file @param {string} title @param {Form} form @param {Page} page */
 async function records_add(file, title, { fields, text_of }, page) {
-  const submit = (/** @type {Values} */ values) => reasoned("records", { case: file.name, tlp: file.tlp, ...text_of(values) });
+  const submit = (/** @type {Values} */ values) =>
+    grounded(file, () => reasoned("records", { case: file.name, tlp: file.tlp, ...text_of(values) }));
   const done = await dialog(title, fields, t("case.add"), submit);
   if (!done) return;
   toast(t("case.added", { count: done.added, known: done.known }));
@@ -202,7 +204,7 @@ async function records_add(file, title, { fields, text_of }, page) {
 /** @param {Case} file @param {Page} page */
 async function files_add(file, page) {
   const files = file_fields({ least: file.tlp }),
-    submit = (/** @type {Values} */ { personal = "" }) => files.send({ case: file.name, personal });
+    submit = (/** @type {Values} */ { personal = "" }) => grounded(file, () => files.send({ case: file.name, personal }));
   await dialog(t("case.add.file"), [files.node, personal_box(file)], t("case.add"), submit);
   await page.reload(); // also after a refusal, some may have been added
 }
@@ -276,6 +278,7 @@ export async function record_page(page) {
     [...NAMES, ...DESCRIBING].includes(key) ? foreign(value) : looked_up(value),
   );
   const changes = change_parts(record, when, (text) => foreign(text, 800)),
+    alert = () => (location.hash = address("alerts", { case: name, record: record.id })),
     back = el("a", { href: address("cases", { name }) }, t("case"), " ", foreign(name));
   put(
     page.main,
@@ -286,6 +289,7 @@ export async function record_page(page) {
       head(foreign(title_of(record), 200), tlp(record.tlp), role_badges(record), status_badges(record)),
     ),
     card(
+      hold_marks(name, page, record.id),
       has_content(object) && el("p", {}, file_line({ object, tlp: record.tlp }, recorded(name, page.signal))),
       typeof object.description === "string" && markdown(object.description),
       facts([
@@ -299,9 +303,14 @@ export async function record_page(page) {
         [t("modified"), when(record.changed)],
         [t("conditions"), joined(grounds_of(record), " · ")],
       ]),
-      may("amend")
-        ? el("div", { class: "buttons" }, amending_buttons(record, object, known, page))
-        : may("cases") && el("p", { class: "quiet" }, t("record.lacking")),
+      el(
+        "div",
+        { class: "buttons" },
+        is_person && may("cases") && may("share") && button(t("alerts.start"), alert),
+        hold_button(name, record.id, page),
+        may("amend") && amending_buttons(record, object, known, page),
+      ),
+      !may("amend") && may("cases") && el("p", { class: "quiet" }, t("record.lacking")),
     ),
     changes && section(t("record.changes"), changes),
   );

@@ -199,7 +199,7 @@ function values_take(report, rows, fields) {
   for (const { id, type, value, state, ...row } of rows) {
     const kind = row.value_kind ?? row.kind;
     if (values.has(id)) Object.assign(sure(values.get(id)), { kind, value });
-    else if (type && state !== "left" && !others.has(id)) values.set(id, { id, type, title: value, value, kind });
+    else if (id && type && state !== "left" && !others.has(id)) values.set(id, { id, type, title: value, value, kind });
   }
   report.values = [...values.values()];
   return listed() !== before;

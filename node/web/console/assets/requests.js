@@ -14,7 +14,6 @@ import { new_object, one_sent } from "./sending.js";
 import {
   address,
   badge,
-  card,
   deadline,
   el,
   empty,
@@ -235,7 +234,7 @@ function answer_dialog(row, page) {
 // The files go first, under the request's conditions of use, and the reply names them.
 /** @param {Inquiry} row @param {Page} page */
 function files_dialog(row, page) {
-  const files = file_fields(),
+  const files = file_fields({ least: row.tlp ?? "TLP:AMBER" }),
     words = area(t("requests.file.words"), { name: "reason", rows: 2 });
   const submit = async (/** @type {Values} */ { reason, own_source }) => {
     if (bytes_in(reason) > WORDS_BYTES_MAX) throw new Error(t("requests.too.long", { count: WORDS_BYTES_MAX }));
@@ -388,7 +387,9 @@ function conversation(row, page) {
         objects.map((id, at) => el("li", {}, answer_part(id, row, at, page))),
       ),
   ].filter(Boolean);
-  return card(
+  return el(
+    "div",
+    { class: "card", "data-key": row.id },
     el(
       "div",
       { class: "about" },

@@ -1,15 +1,18 @@
 // Routes: who gets the findings about which hosts, for the group that the field `group` names. `member` and `covering` choose
-// entries. The table is changed at the command line.
-import { told } from "./act.js";
-import { button, choice, field, form } from "./forms.js";
-import { address, badge, copier, el, empty, foreign, head, plain, put, section, style, table } from "./show.js";
+// entries. The members' claims are reviewed here.
+import { may, request, told } from "./act.js";
+import { blamed_on, button, choice, dialog, field, form, toast } from "./forms.js";
+import { address, badge, el, empty, foreign, head, plain, put, section, style, table } from "./show.js";
 import { long_table } from "./terms.js";
 import { number, sentence, t } from "./words.js";
 
 const PAGE = 200;
 
-/** A word for the shell. @param {string} word */
-const quoted = (word) => (/^\w[\w.-]*$/.test(word) ? word : "'" + word.replaceAll("'", "'\\''") + "'");
+/** How the groups that can have a table are named. Two groups may have one name. @param {Group[]} all */
+export function group_words(all) {
+  const groups = all.filter((each) => each.state !== "over" && !each.hidden);
+  return groups.map((each) => (groups.filter(({ name }) => name === each.name).length > 1 ? each.id : each.name));
+}
 
 /** @param {Routes["members"]} rows @param {string} group */
 function members(rows, group) {
@@ -24,8 +27,11 @@ function members(rows, group) {
   return section(t("routes.members"), long_table(t("routes.members"), columns, rows));
 }
 
-/** @param {RouteReview} review @param {string} group @param {string} member */
-function waiting({ claims, too_wide, more, code }, group, member) {
+/** @template Row @param {(row: Row) => Content} cell @returns {Column<Row>} */
+const action = (cell) => ({ head: el("span", { class: "unseen" }, t("agency.actions")), cell, class: "tight" });
+
+/** @param {RouteReview} review @param {string} group @param {string} member @param {Page} page */
+function waiting({ claims, too_wide, more, code }, group, member, page) {
   const rows = [...claims, ...too_wide.map((each) => ({ ...each, overlap: "wide", other: "", other_entry: "", overlaps: 0 }))];
   /** @param {RouteReview["claims"][0]} row */
   const overlap = (row) => [
@@ -38,27 +44,50 @@ function waiting({ claims, too_wide, more, code }, group, member) {
     { head: t("notified.member"), cell: (row) => foreign(row.agency, 60) },
     { head: t("routes.overlap"), cell: overlap },
   ];
-  // The code accepts exactly the claims of this review.
-  const command = ["comity notify review", quoted(group), member && quoted(member), "--accept", code].filter(Boolean).join(" ");
+  // The code accepts exactly the claims of its review.
+  const accept = async (/** @type {Fields} */ asked, /** @type {string} */ shown) => {
+    const accepted = await told("notify accept", { ...asked, code: shown });
+    await page.reload();
+    toast(t("routes.accepted", { count: accepted.claims.length }));
+  };
+  const accept_one = async (/** @type {RouteReview["claims"][0]} */ row) => {
+    const asked = { group, member: row.agency, entries: row.claim },
+      now = await told("notify review", asked);
+    if (JSON.stringify(now.claims) === JSON.stringify([row])) return accept(asked, now.code);
+    await page.reload();
+    throw new Error(t("routes.changed"));
+  };
+  const one = (/** @type {RouteReview["claims"][0]} */ row) =>
+    row.overlap !== "wide" && button(t("routes.accept"), () => accept_one(row), "link");
+  if (may("groups")) columns.push(action(one));
+  const all = button(t("routes.accept.all", { count: claims.length }), () => accept({ group, member }, code), "main");
   const note = claims.length > 0 && [
-    el("p", {}, t("routes.review"), more > 0 && [" ", t("routes.review.more", { count: more })]),
-    el("p", {}, el("code", {}, foreign(command)), " ", copier(command)),
+    el("p", { class: "below" }, t("routes.review"), more > 0 && [" ", t("routes.review.more", { count: more })]),
+    may("groups") ? el("div", { class: "buttons below" }, all) : el("p", { class: "quiet" }, t("routes.lacking")),
   ];
   return rows.length > 0 && section(t("routes.claims"), long_table(t("routes.claims"), columns, rows, rows.length), note);
 }
 
-/** @param {Routes} first @param {Fields} asked @param {AbortSignal} signal */
-function entries(first, asked, signal) {
+/** @param {Routes["entries"][0]} row @param {string} group @param {Page} page */
+async function remove(row, group, page) {
+  const note = el("p", {}, sentence("routes.remove.note", { entry: foreign(row.entry), name: foreign(row.agency, 60) })),
+    submit = () => request("notify unroute", { group, member: row.agency, entries: row.entry });
+  if (await dialog(t("routes.remove"), note, t("routes.remove"), submit, { kind: "danger" })) await page.reload();
+}
+
+/** @param {Routes} first @param {Fields & {group: string}} asked @param {Page} page */
+function entries(first, asked, page) {
   /** @type {Columns<Routes["entries"][0]>} */
   const columns = [
     { head: t("routes.entry"), cell: (row) => el("span", { class: "value" }, foreign(row.entry)) },
     { head: t("notified.member"), cell: (row) => foreign(row.agency, 60) },
     { head: t("routes.source"), cell: (row) => t("routes." + row.source) },
+    may("groups") && action((row) => button(t("routes.remove"), () => remove(row, asked.group, page), "link")),
   ];
   let { entries: rows, next } = first;
   const list = el("div", {});
   const more = button(t("findings.more"), async () => {
-    const answer = await told("notify routes", { ...asked, from: next }, signal);
+    const answer = await told("notify routes", { ...asked, from: next }, page.signal);
     [rows, next] = [[...rows, ...answer.entries], answer.next];
     draw();
   });
@@ -72,15 +101,13 @@ function entries(first, asked, signal) {
 }
 
 /** @param {Page} page */
-export async function show({ main, fields, signal }) {
+export async function show(page) {
+  const { main, fields, signal } = page;
   await style("notifications.css");
-  const groups = (await told("group list", {}, signal)).groups.filter((each) => each.state !== "over" && !each.hidden);
-  if (groups.length === 0) return put(main, head(t("page.routes")), empty(t("routes.no.group")));
-  // Two groups may have one name.
-  const words = groups.map((each) => (groups.filter(({ name }) => name === each.name).length > 1 ? each.id : each.name));
+  const words = group_words((await told("group list", {}, signal)).groups);
+  if (words.length === 0) return put(main, head(t("page.routes")), empty(t("routes.no.group")));
   const { group = words[0], member = "", covering = "" } = fields,
     asked = { group, member, covering, limit: PAGE },
-    routes = await told("notify routes", asked, signal),
     review = await told("notify review", { group, member }, signal);
   const options = words.map((word) => [word, plain(word, 64)]);
   const filter = form(
@@ -93,11 +120,12 @@ export async function show({ main, fields, signal }) {
     { kind: "" },
   );
   filter.classList.add("finding-filter");
+  const routes = await told("notify routes", asked, signal).catch(blamed_on(filter));
   put(
     main,
     head(t("page.routes"), member && el("a", { href: address("routes", { group }) }, t("routes.all"))),
     filter,
-    !covering && [routes.members.length > 0 && members(routes.members, group), waiting(review, group, member)],
-    entries(routes, asked, signal),
+    routes && !covering && [routes.members.length > 0 && members(routes.members, group), waiting(review, group, member, page)],
+    routes && entries(routes, asked, page),
   );
 }

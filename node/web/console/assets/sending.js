@@ -81,6 +81,7 @@ function questions() {
  * @property {() => Values | null} content the fields of api/share that say what is sent; null: nothing yet
  * @property {(answer: Shared | null, signal: AbortSignal) => unknown} [checked] is shown each dry run (null: none); true: check
  * again
+ * @property {ReturnType<typeof import("./attached.js").file_fields>} [files] that go with it
  * @property {(answer: Shared, fields: Fields) => unknown} sent
  * @property {AbortSignal} signal
  * @property {string[]} [to] recipients that are chosen at first
@@ -122,7 +123,8 @@ export async function sending(plan) {
   /** @param {AbortSignal} signal */
   async function dry_run(signal) {
     const fields = fields_now();
-    const answer = fields && (await reasoned("share", { ...fields, step: fields.to ? "check" : "read" }, signal));
+    const files = (await plan.files?.lines(false)) ?? "",
+      answer = fields && (await reasoned("share", { ...fields, files, step: fields.to ? "check" : "read" }, signal));
     if ((await plan.checked?.(answer, signal)) === true) return dry_run(signal);
     /** @type {PlannedReach[]} */
     const answers = [];
@@ -170,6 +172,7 @@ export async function sending(plan) {
   }
 
   node.addEventListener("input", changed);
+  plan.files?.picker.addEventListener("change", changed);
   node.addEventListener("submit", async (event) => {
     event.preventDefault();
     const fields = approved;
@@ -178,7 +181,8 @@ export async function sending(plan) {
     send.setAttribute("aria-busy", "true");
     put(status, el("p", {}, t("sending.going")));
     try {
-      await plan.sent(await reasoned("share", { ...fields, step: "send" }), fields);
+      const files = (await plan.files?.lines(true)) ?? "";
+      await plan.sent(await reasoned("share", { ...fields, files, step: "send" }), fields);
     } catch (error) {
       approved = fields; // sending it again creates no duplicates
       put(status, problem(error));
@@ -245,7 +249,7 @@ export function new_object(type) {
   return { type, spec_version: "2.1", id: type + "--" + crypto.randomUUID(), created: now, modified: now };
 }
 
-/** Throws unless the node took the one object that was sent. @param {Shared} answer of api/share */
+/** Throws unless the node took all that was sent. @param {Shared} answer of api/share */
 export function one_sent(answer) {
-  if (answer.refused > 0) throw new Error(sure(answer.rows.find((row) => row.state === "refused")).reason);
+  if (answer.refused > 0) throw new Error(ruled(sure(answer.rows.find((row) => row.state === "refused" && row.rule !== "report.whole"))));
 }

@@ -2,7 +2,7 @@
 // report, to which report.js adds context. With the field `answer`, the objects answer that request for information; `id`
 // continues that report; `case` files what was sent, and `records` has the ids of that case's records to begin with.
 import { lacking, may, reasoned, request, told } from "./act.js";
-import { base64url } from "./attached.js";
+import { base64url, file_fields } from "./attached.js";
 import { area, button, check, choice, dialog, field, toast, values_of } from "./forms.js";
 import { corrections } from "./layout.js";
 import { never_block_note } from "./lookup.js";
@@ -42,8 +42,8 @@ async function content_of(file) {
 }
 
 // The field for the text. A file takes its place, because a text area is slow with megabytes.
-/** @param {string} label @param {string} first @param {() => void} changed */
-function source(label, first, changed) {
+/** @param {string} label @param {string} first @param {(file: File) => void} attach @param {() => void} changed */
+function source(label, first, attach, changed) {
   const props = { rows: 7, class: "value", spellcheck: "false", placeholder: t("share.hint"), value: first, oninput: changed };
   const pasted = area(label, props),
     named = el("div", { class: "buttons" }),
@@ -61,13 +61,24 @@ function source(label, first, changed) {
     put(named, file ? [el("strong", {}, foreign(file.name, 80)), button(t("share.file.drop"), () => take(null), "link")] : null);
     changed();
   };
-  const picker = el("input", { type: "file", onchange: (event) => take(event.target.files?.[0] ?? null).catch(toast) });
+  // Beside pasted values, a file may be meant to go with them.
+  const offer = async (/** @type {File | undefined} */ file) => {
+    if (!file) return;
+    const ways = ["attach", "read"].map((way) => [way, t("share.file." + way)]),
+      question = choice(plain(file.name, 80), "way", ways),
+      beside = !content && part_of(pasted, "textarea").value.trim(),
+      way = beside ? await dialog(t("share.file.how"), question, t("act.reason.go"), (values) => values.way) : "read";
+    if (way === "attach") attach(file);
+    if (way === "read") await take(file);
+    picker.value = "";
+  };
+  const picker = el("input", { type: "file", onchange: (event) => offer(event.target.files?.[0]).catch(toast) });
   const node = card(pasted, named, encoded, el("label", { class: "file" }, el("span", {}, t("share.file")), picker));
   node.addEventListener("dragover", (event) => sure(event.dataTransfer).types.includes("Files") && event.preventDefault());
   node.addEventListener("drop", (event) => {
     if (sure(event.dataTransfer).files.length === 0) return;
     event.preventDefault();
-    take(sure(event.dataTransfer).files[0]).catch(toast);
+    offer(sure(event.dataTransfer).files[0]).catch(toast);
   });
   const replace = (/** @type {string} */ text) => {
     part_of(pasted, "textarea").value = text;
@@ -79,12 +90,13 @@ function source(label, first, changed) {
 }
 
 // With a title, the node adds a report that names all the objects.
-/** @param {Stix | undefined} earlier @param {() => void} changed */
-function about(earlier, changed) {
+/** @param {Stix | undefined} earlier @param {Content} files @param {() => void} changed */
+function about(earlier, files, changed) {
   const fields = [
     field(t("share.title"), { name: "title", autocomplete: "off", value: earlier?.name }, t("share.title.note")),
     area(t("share.summary"), { name: "summary", rows: 3, value: earlier?.description }, t("report.summary.note")),
     field(t("share.source"), { name: "source", autocomplete: "off", placeholder: t("share.source.hint") }),
+    files,
   ];
   const node = el("form", { class: "card fields", oninput: changed, onsubmit: (event) => event.preventDefault() }, fields);
   const words = () =>
@@ -124,7 +136,7 @@ function review(rows, view = {}) {
     if (sure(same)[0].number !== row.number) return null;
     return el("small", {}, sure(same).length > 1 && [t("share.same", { count: sure(same).length - 1 }), " "], text);
   };
-  const optional = (/** @type {SharedRow} */ row) => row.type || view.torn || row.state === "left";
+  const optional = (/** @type {SharedRow} */ row) => !row.attached && (row.type || view.torn || row.state === "left");
   const name = (/** @type {SharedRow} */ row) => {
     const record = view.persons?.get(row.id);
     const value = [
@@ -259,8 +271,11 @@ async function records_file(fields, persons, signal) {
 }
 
 // The text or file, how it is read, and what the user has left out of it.
-/** @param {string} label @param {string} first @param {ReturnType<typeof report_part>} report @param {() => void} changed */
-function reading(label, first, report, changed) {
+/**
+ * @param {string} label @param {string} first @param {ReturnType<typeof report_part>} report
+ * @param {ReturnType<typeof file_fields>} files @param {() => void} changed
+ */
+function reading(label, first, report, files, changed) {
   /** @type {Set<number>} */
   const left = new Set();
   /** @type {Map<string, string>} */
@@ -274,7 +289,7 @@ function reading(label, first, report, changed) {
     changed();
   };
   const columns = corrections(() => anew(false));
-  const input = source(label, first, () => {
+  const input = source(label, first, files.add, () => {
     columns.clear();
     drafts = false;
     anew(null);
@@ -299,7 +314,7 @@ function reading(label, first, report, changed) {
     const is_table = answer?.victims || (answer?.table?.named && answer.table.columns.length > 1),
       running_text = answer && answer.format !== "stix" && answer.format !== "misp" && !is_table && (prose || !answer.prose),
       unread = rows.filter((row) => row.rule === "input").length;
-    if (running_text && prose === null && !input.name() && 2 * unread > rows.length) return (prose = true);
+    if (running_text && prose === null && !input.name() && 2 * unread > rows.filter((row) => !row.attached).length) return (prose = true);
     view.torn = Boolean(answer?.torn);
     if (report.wanted() && report.take(all)) return true;
     // The number of the report that a title has made may have passed to a part of the context, which nobody has left out.
@@ -315,7 +330,7 @@ function reading(label, first, report, changed) {
       changed();
     };
     const parts = answer &&
-      input.text().trim() && [
+      (input.text().trim() || files.any()) && [
         running_text && (prose !== null || unread > 0) && check(t("share.prose"), { checked: prose, onchange }),
         (drafts || answer.drafts > 0) && check(t("share.drafts"), { checked: drafts, onchange: vouch }),
         answer.withdrawn > 0 && el("p", { class: "notice" }, t("share.withdrawn", { count: answer.withdrawn })),
@@ -358,13 +373,15 @@ export async function show(page) {
     form?.changed();
   };
   const report = report_part(earlier, page, changed),
-    read = reading(t(earlier ? "report.values.more" : "share.text"), searched(fields), report, changed),
+    files = file_fields({ required: false, within: true }),
+    read = reading(t(earlier ? "report.values.more" : "share.text"), searched(fields), report, files, changed),
     { input } = read,
-    cover = about(earlier?.object, changed);
+    cover = about(earlier?.object, files.node, changed);
   /** @returns {Values | null} */
   const content = () => {
     const words = report.wanted() ? report.content(cover.words()) : cover.words();
-    return input.text().trim() || "context" in words ? { ...read.fields(), ...words, marks: asked?.marks ?? "" } : null;
+    const any = input.text().trim() || files.any() || "context" in words;
+    return any ? { ...read.fields(), ...words, marks: asked?.marks ?? "" } : null;
   };
   /** @param {Shared | null} answer @param {AbortSignal} running */
   const checked = async (answer, running) => {
@@ -381,8 +398,9 @@ export async function show(page) {
     else result(page, answer, asked && (await answer_tell(asked.id, asked.asker, answer)));
     if (fields.case) await (await import("./case_timeline.js")).file_shared(fields.case, answer);
   };
-  const text = asked ? t("share.answer.send") : undefined;
-  form = await sending({ content, checked, sent, signal, to: asked ? [asked.asker] : earlier?.to, label: earlier?.tlp, text });
+  const text = asked ? t("share.answer.send") : undefined,
+    to = asked ? [asked.asker] : earlier?.to;
+  form = await sending({ content, files, checked, sent, signal, to, label: earlier?.tlp, text });
   const title = asked ? t("share.answer", { agency: plain(asked.asker, 60) }) : t(earlier ? "report.continue" : "page.share"),
     notes = earlier && [t("report.earlier"), earlier.missing > 0 && " " + t("report.missing", { count: earlier.missing })];
   put(
@@ -401,6 +419,6 @@ export async function show(page) {
     report.previewed,
   );
   if (fields.case && fields.records) await input.take(await records_file(fields, read.persons, signal));
-  const filled = () => report.wanted() || [input.text().trim(), ...Object.values(cover.words())].some(Boolean);
+  const filled = () => report.wanted() || files.any() || [input.text().trim(), ...Object.values(cover.words())].some(Boolean);
   page.draft({ begun: () => (earlier ? touched : filled()), resumed: form.changed });
 }

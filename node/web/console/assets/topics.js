@@ -1,4 +1,4 @@
-// Topics: a group's threads that are about no object. The group's page lists them; this page shows one. A post is plain text.
+// Topics: a group's threads that are about no object. This page lists those of all groups, and the field `id` shows one. A post is plain text.
 import { label_choice, labels, may, told } from "./act.js";
 import { events } from "./ask.js";
 import { file_fields, file_of_id, published } from "./attached.js";
@@ -23,7 +23,7 @@ const FILES_MAX = 4; // COMMENT_FILES_MAX
  */
 function posting(group) {
   const files = file_fields({ required: false, most: FILES_MAX }),
-    [picking, labelling] = files.node;
+    [picking, labelling, , removing] = files.node;
   const key = crypto.randomUUID();
   /** @param {"topic start" | "topic reply"} name @param {Fields} body @param {Values} values */
   const send = async (name, body, { text, own_source }) => {
@@ -37,7 +37,7 @@ function posting(group) {
       "details",
       { class: "conditions" },
       el("summary", {}, t("topics.files")),
-      el("div", { class: "fields" }, picking, el("p", { class: "quiet" }, t("file.label.note"))),
+      el("div", { class: "fields" }, picking, removing, el("p", { class: "quiet" }, t("file.label.note"))),
     ),
     source_fold(),
     el("p", { class: "quiet" }, t("topics.note", { group: plain(group, 64) })),
@@ -70,11 +70,9 @@ async function start(group) {
 
 // --- a group's topics ---
 
-/** @param {Group} group @param {Page} page */
-export async function group_topics(group, page) {
-  const { topics, more } = await told("topic list", { group: group.id }, page.signal);
-  const own = group.members?.find((each) => each.agency === page.user.agency),
-    starts = may("share") && group.state === "running" && own?.state === "member";
+/** @param {string} id of a group; empty: all groups @param {Page} page */
+async function topics_list(id, page) {
+  const { topics, more } = await told("topic list", { group: id }, page.signal);
   /** @param {Api["Topic"]} row */
   const title = (row) => [
     el(
@@ -84,14 +82,25 @@ export async function group_topics(group, page) {
     ),
     row.unread > 0 && [" ", badge(t("topics.unread", { count: row.unread }), "info")],
   ];
-  /** @type {Columns<Api["Topic"]>} */
+  /** @type {Columns<Requests["topic list"]["topics"][0]>} */
   const columns = [
     { head: t("topics.title"), cell: title, class: "name" },
+    !id && { head: t("group"), cell: (row) => foreign(row.group, 64) },
     { head: t("act.label"), cell: (row) => tlp(row.tlp), class: "tight" },
     { head: t("topics.from"), cell: (row) => foreign(row.agency, 80) },
     { head: t("topics.replies"), cell: (row) => number(row.replies), class: "number" },
     { head: t("topics.last"), cell: (row) => when(row.last), class: "tight" },
   ];
+  return [
+    topics.length === 0 ? empty(t("topics.empty")) : table(t("page.topics"), columns, topics),
+    more && empty(t("topics.cut")),
+  ];
+}
+
+/** @param {Group} group @param {Page} page */
+export async function group_topics(group, page) {
+  const own = group.members?.find((each) => each.agency === page.user.agency),
+    starts = may("share") && group.state === "running" && own?.state === "member";
   return el(
     "section",
     { class: "topics" },
@@ -106,8 +115,7 @@ export async function group_topics(group, page) {
           button(t("topics.start"), () => start(group)),
         ),
     ),
-    topics.length === 0 ? empty(t("topics.empty")) : table(t("page.topics"), columns, topics),
-    more && empty(t("topics.cut")),
+    await topics_list(group.id, page),
   );
 }
 
@@ -152,7 +160,11 @@ function reply_form(group, named, page) {
 
 /** @param {Page} page */
 export async function show(page) {
-  const named = { id: page.fields.id ?? "", author: page.fields.author ?? "" },
+  if (!page.fields.id) {
+    const groups = may("share") && el("div", { class: "buttons" }, el("a", { href: "#groups" }, t("topics.start.where")));
+    return put(page.main, head(t("page.topics"), groups), await topics_list("", page));
+  }
+  const named = { id: page.fields.id, author: page.fields.author ?? "" },
     list = el("ul", { class: "plain" });
   const load = () => told("comment list", named, page.signal),
     thread = await load();

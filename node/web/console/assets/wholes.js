@@ -172,7 +172,7 @@ export async function evidence(object, page) {
 }
 
 /** @param {Hold} row */
-const hold_words = (row) => {
+export const hold_words = (row) => {
   const share = row.count > 1 && t("hold.share", { held: row.held, count: row.count }),
     about = [share, row.order && foreign(row.order, 80), row.by && person(row.by), when(row.since)];
   return [badge(t(row.held < row.count ? "hold.partly" : "hold.mark"), "warn"), " ", el("small", {}, joined(about, " · "))];

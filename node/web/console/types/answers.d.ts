@@ -20,6 +20,7 @@ interface Questions {
   "bundle": { file: string; written: number };
   "evidence": { file: string; versions: number; objects: number; unproved: number; cut: boolean };
   "export": Exported;
+  "glance": User & { ended: string[]; mark: number; more: boolean };
   "front": Front;
   "ledger": { rows: LedgerRow[]; before: number };
   "matters": [...Matter[], MatterCounts];
@@ -115,7 +116,7 @@ interface Requests {
   "token reach": { reasons: Api["Omission"][]; unseen: number; after: number; end: number };
   "tag add": { subjects: number };
   "tag show": { tags: Api["Tag"][] };
-  "topic list": { topics: Api["Topic"][]; more: boolean };
+  "topic list": { topics: (Api["Topic"] & { group?: string })[]; more: boolean };
   "topic reply": Posted;
   "topic start": Posted;
   "user list": { users: AccountRow[] };

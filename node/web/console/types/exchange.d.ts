@@ -24,6 +24,8 @@ interface SharedRow extends Pick<Api["PublishedEntry"], "line" | "state" | "rule
   tlp: string;
   reason: string;
   left_out?: boolean;
+  attached?: boolean;
+  unmatched?: boolean;
   /** The never-block list that has the value; the page adds it. */
   list?: string;
 }

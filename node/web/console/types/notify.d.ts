@@ -58,7 +58,27 @@ interface RouteReview {
   code: string;
 }
 
+/** A dry run of api/notify, or what it has sent. */
+interface NotifySent extends Record<"sent" | "repeated" | "unrouted" | "tied" | "personal" | "stricter" | "refused" | "unread", number> {
+  id: string;
+  dry_run: boolean;
+  group: string;
+  tlp: string;
+  until: string;
+  members: { agency: string; sent: number; repeated: number; refused: number; why?: string; earlier_release: boolean }[];
+  claims_waiting: number;
+  cells_left_out: number;
+  others_left_out: number;
+  undetermined: number;
+  unreadable: number;
+  unreadable_line: number;
+  unreadable_why: string;
+  unsent: string;
+  withheld: string;
+}
+
 interface Requests {
+  "notify accept": RouteReview;
   "notify list": { notifications: Notified[]; more: boolean; cursor: number };
   "notify mark": { marked: number; matched: number };
   "notify review": RouteReview;
@@ -68,5 +88,6 @@ interface Requests {
 }
 
 interface Questions {
+  "notify": NotifySent;
   "findings": { file: string; written: number };
 }

@@ -15,6 +15,7 @@ interface Stix {
   alert_kind?: string;
   valid_until?: string;
   object_refs?: string[];
+  file_refs?: string[];
   external_references?: Values[];
   kill_chain_phases?: Values[];
   extensions?: Record<string, { event?: Values }>;
