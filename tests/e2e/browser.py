@@ -1,14 +1,18 @@
 """browser: what the stories of the console are told with: Debian's Chromium, driven by python3-selenium, and the same questions
 without it."""
+import functools
 import http.client
 import json
 import os
+import re
 import shutil
 import ssl
+import subprocess
+import sys
 import tempfile
 import urllib.parse
 
-from lib import PATIENCE, check_equal, must, skip
+from lib import PATIENCE, ROOT, check, check_equal, must, skip
 
 try:
     from selenium import webdriver
@@ -21,6 +25,8 @@ except ImportError:
 
 PICTURES = os.environ.get("COMITY_PICTURES")  # a folder for pictures of the pages
 AXE = os.environ.get("COMITY_AXE")  # axe-core's axe.min.js, which then judges every page too
+# A file that collects the answers which do not fit their types; no story fails on them then.
+MISMATCHES = os.environ.get("COMITY_MISMATCHES", os.path.join(ROOT, "build", "mismatches.txt"))
 PASSPHRASE = "correct horse battery staple"
 # Markup, Markdown that would load or run something, and characters that turn and hide others.
 HOSTILE = "<img src=x onerror=\"document.title='taken'\"><script>document.title='taken'</script>" \
@@ -79,6 +85,13 @@ return [...new Set(faults)];
 """
 
 
+@functools.cache
+def answers_check():
+    """The script that holds each answer of a page against its type in node/web/console/types."""
+    return subprocess.check_output(["sh", os.path.join(os.path.dirname(os.path.abspath(__file__)), "answers", "declared.sh")],
+                                   text=True)
+
+
 class Asker:
     """Questions as the console's pages ask them, with a cookie of their own."""
 
@@ -121,6 +134,8 @@ class Browser:
             skip("python3-selenium and chromium-driver are not here: `make check-all` gets them")
         self.profile = tempfile.mkdtemp()
         self.serious = []  # what axe-core has found
+        self.mismatches = set()
+        answers_check()  # before there is a browser to close
         options = webdriver.ChromeOptions()
         for each in ("--headless=new", "--no-sandbox", "--disable-dev-shm-usage", "--disable-gpu", "--lang=en-GB",
                      "--user-data-dir=" + self.profile,
@@ -134,10 +149,27 @@ class Browser:
         options.set_capability("goog:loggingPrefs", {"browser": "ALL"})
         self.driver = webdriver.Chrome(service=Service(shutil.which("chromedriver")), options=options)
         self.driver.set_page_load_timeout(60 * PATIENCE)
+        self._check_answers()
+
+    def _check_answers(self):
+        self.driver.execute_cdp_cmd("Page.addScriptToEvaluateOnNewDocument", {"source": answers_check()})
+
+    def new_tab(self):
+        self.driver.switch_to.new_window("tab")
+        self._check_answers()
 
     def close(self):
-        self.driver.quit()
-        shutil.rmtree(self.profile, ignore_errors=True)
+        failed = sys.exc_info()[0] is not None  # the story's own failure is not to be hidden
+        try:
+            self.wrong()
+        finally:
+            self.driver.quit()
+            shutil.rmtree(self.profile, ignore_errors=True)
+        if MISMATCHES:
+            with open(MISMATCHES, "a", encoding="utf-8") as file:
+                file.writelines(each + "\n" for each in self.mismatches)
+        elif not failed:
+            check(not self.mismatches, "each answer fits its declared type", *sorted(self.mismatches))
         if AXE:
             check_equal(self.serious, [], "axe-core has found nothing serious")
 
@@ -284,4 +316,6 @@ class Browser:
 
     def wrong(self):
         """What the browser complained about: errors of scripts, violations of the Content-Security-Policy."""
-        return [each for each in self.driver.get_log("browser") if each["level"] in ("SEVERE", "WARNING")]
+        log = self.driver.get_log("browser")
+        self.mismatches |= {json.loads(found[1]) for each in log if (found := re.search(r'"mismatch" (".*")$', each["message"]))}
+        return [each for each in log if each["level"] in ("SEVERE", "WARNING")]

@@ -18,15 +18,15 @@ verdict() {
     fi
 }
 
-# The tools are those of package-lock.json. They are fetched again when that file is newer.
-tools() { [ -n "$(find node_modules/.package-lock.json -newer package-lock.json 2>/dev/null)" ] || npm ci --ignore-scripts; }
+# The tools are those of package-lock.json, which the browser tests use too. The lock keeps those from a half-written file.
+tools() { sh ../../../tests/e2e/answers/declared.sh tools; }
 # Prints nothing if the script of package.json succeeds.
 judged() { said=$(npm run --silent "$1" 2>&1) || echo "${said:-npm run $1 has failed}"; }
 
 if ! said=$(tools 2>&1); then
     verdict "npm ci gets ESLint and TypeScript" "$said"
 else
-    verdict "tsc --strict accepts the types" "$(judged types)"
+    verdict "tsc --strict accepts the types" "$({ flock 9 && judged types; } 9<package-lock.json)"
     verdict "ESLint finds nothing" "$(judged lint)"
 fi
 verdict "no type is any" "$(grep -nE '@(type|typedef|param|returns|property) \{[^}]*\bany\b|@ts-(ignore|nocheck)' assets/*.js
