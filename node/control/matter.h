@@ -112,8 +112,9 @@ struct matter {
     bool urgent; /* comes before other matters, whatever its deadline */
     /* the matter reports a past event, so it never ends by itself; acknowledging it closes it */
     bool once;
-    uint64_t since_ms, deadline_ms;     /* when the matter began (0: unknown), and its deadline (0: none), by the wall clock */
-    char cause[MATTER_CAUSE_BYTES];     /* one human-readable sentence, without a final full stop */
+    uint64_t renewed_ms;            /* when something was last added to it: an earlier acknowledgement does not count; 0: never */
+    uint64_t since_ms, deadline_ms; /* when the matter began (0: unknown), and its deadline (0: none), by the wall clock */
+    char cause[MATTER_CAUSE_BYTES]; /* one human-readable sentence, without a final full stop */
     char command[MATTER_COMMAND_BYTES]; /* the command that settles the matter, ready to type; no program reads it */
     enum matter_subject subject;
     char subject_id[MATTER_SUBJECT_BYTES]; /* "": no single one can be named */

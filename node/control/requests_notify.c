@@ -17,6 +17,9 @@ SCHEMA(ask_notify_rows, WORD("rows"), STR(id), STR(from), RECORD(choice, finding
        UINT(limit, 0, NOTIFY_PAGE_MAX));
 SCHEMA(ask_notify_mark, WORD("mark"), STR(id), STR(from), RECORD(choice, finding_choice),
        UINT(state, FINDING_OPEN, FINDING_NOT_OURS));
+SCHEMA(ask_notify_wave, WORD("wave"), STR(problem, 0, 256));
+SCHEMA(ask_notify_hosts, WORD("hosts"), STR(problem, 0, 256), STR(constituent), STR(state), UINT(after, 0, UINT64_MAX >> 16),
+       UINT(limit, 0, NOTIFY_PAGE_MAX));
 
 enum err asked_finding_put(struct buf *out, const struct finding *row, struct buf *scratch) {
     buf_clear(scratch);
@@ -91,6 +94,7 @@ static const struct {
     [FATE_STRICTER] = {"stricter", "the words for its member name a restricted value"},
     [FATE_REFUSED] = {"refused", "its member may not get it"},
     [FATE_UNREAD] = {"unread", "its AS number or name cannot be read, and could choose another member"},
+    [FATE_DISOWNED] = {"disowned", "its member has answered that the host is not its own"},
 };
 
 const char *finding_fate_name(enum finding_fate fate) { return fates[fate].name; }

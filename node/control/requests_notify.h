@@ -25,6 +25,13 @@ VERB(ASK_NOTIFY, "rows", "notify rows", TABLE(ask_notify_rows), BY_LOGIN | BY_US
 /* Reply, once it is on disk: {marked: how many rows changed, matched}. */
 VERB(ASK_NOTIFY, "mark", "notify mark", TABLE(ask_notify_mark), BY_LOGIN | BY_ANALYSTS | BY_API,
      SHOWS | CHANGES | NAME | NEEDS(SHARE) | DISCLOSES | IF_STOLEN(LISTED), finding_rows_ask_mark)
+/* Counts distinct hosts. A *line* is {hosts, open, back_again, fixed, no_longer_seen, not_ours}. Reply: a line, and {problem,
+   complete: false while the index is being made, days: [{day_ms, hosts: absent on a day without rows}...], sectors: [a line and
+   {sector, constituents: false for the hosts without one}...], problems: [a line and {problem, type, port}...], more_problems}. */
+VERB(ASK_NOTIFY, "wave", "notify wave", TABLE(ask_notify_wave), BY_LOGIN | BY_USERS | BY_API, SHOWS, host_waves_ask)
+/* Each host and problem once, in no useful order. Reply: {next: for `after`, 0 at the end, complete, hosts: [{host, port, type,
+   problem, state, since_ms, seen_ms, notification, constituent, sector}...]}. A page may be empty before the end. */
+VERB(ASK_NOTIFY, "hosts", "notify hosts", TABLE(ask_notify_hosts), BY_LOGIN | BY_USERS | BY_API, SHOWS, host_waves_ask_hosts)
 
 #elif !defined NODE_REQUESTS_NOTIFY_H
 #define NODE_REQUESTS_NOTIFY_H
@@ -49,6 +56,7 @@ enum finding_fate {
     FATE_STRICTER,
     FATE_REFUSED,
     FATE_UNREAD,
+    FATE_DISOWNED,
     FATE_COUNT
 };
 const char *finding_fate_name(enum finding_fate fate); /* "unrouted" */
@@ -126,5 +134,18 @@ struct ask_notify_mark {
     enum finding_state state;
 };
 SCHEMA_FOR(ask_notify_mark);
+
+/* `problem`: a CVE number, a malware's name, or a type or class of the taxonomy. An empty field selects all. */
+struct ask_notify_wave {
+    struct bytes problem;
+};
+SCHEMA_FOR(ask_notify_wave);
+
+struct ask_notify_hosts {
+    struct bytes problem, constituent;
+    struct bytes state;    /* node/formats/affected/host_state.h */
+    uint64_t after, limit; /* limit 0: the most that the node gives */
+};
+SCHEMA_FOR(ask_notify_hosts);
 
 #endif

@@ -18,8 +18,10 @@
 #include "node/engine/inquiries/unsent.h"
 #include "node/engine/nodes/ledger_look.h"
 #include "node/engine/nodes/questions.h"
+#include "node/engine/notify/finding_index.h"
 #include "node/engine/notify/finding_rows.h"
 #include "node/engine/notify/host_index.h"
+#include "node/engine/notify/host_waves.h"
 #include "node/engine/notify/notifications.h"
 #include "node/engine/publish/restrictions.h"
 #include "node/engine/siblings/bonds.h"
@@ -97,6 +99,13 @@ const struct module modules_community[] = {
      CLIENT(notifying),
      .left = notify_left,
      .matters = notifications_matters},
+    {.name = "index of findings",
+     STATE(finding_index),
+     .load = finding_index_load,
+     .free = finding_index_free,
+     .work = finding_index_work,
+     CLIENT(host_question),
+     .left = host_waves_left},
     {.name = "bonds", STATE(bonds), .arrived = bonds_arrived, .work = bonds_work},
     {.name = "restrictions for later nodes",
      STATE(restrictions_telling),
@@ -106,9 +115,9 @@ const struct module modules_community[] = {
     {.name = "notified hosts",
      STATE(notified_hosts),
      .load = host_index_load,
-     .free = host_index_free,
      .work = host_index_work,
-     .arrived = host_index_arrived},
+     .arrived = host_index_arrived,
+     .withdrawn = host_index_withdrawn},
     {.name = "findings", STATE(notified_sweeping), .work = notified_sweep, CLIENT(finding_marking), .left = finding_rows_left},
     {.name = "retention of requests", STATE(inquiry_keeping), .work = inquiry_keep_work},
     {.name = "unsent messages about requests", STATE(unsent), .free = unsent_free, .work = unsent_work},

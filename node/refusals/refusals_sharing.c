@@ -16,6 +16,8 @@ const struct refusal_row refusals_of_sharing[] = {
      ". `comity notify export` has no limit"},
     {"notify.group", "name one group, whose routing table then chooses the recipients", NULL},
     {"notify.hidden-group", "the members of a hidden group cannot be addressed one by one", NULL},
+    {"notify.host-state", "a host is open, back-again, fixed, no-longer-seen or not-ours", NULL},
+    {"notify.no-constituent", "there is no constituent of this name", ". `comity constituent list` shows all"},
     {"notify.label", "that label is stricter than your own", NULL},
     {"notify.no-table", "the routing table of {group} has no entry in force; nothing was sent",
      ". Fill it with `comity notify review` or `comity notify load`"},

@@ -362,6 +362,7 @@ ROW_KIND(ROW_FINDINGS_BY, "~by/", PER_NUMBER, PER_HEX(12))
 ROW_KIND(ROW_FINDINGS_OF, "~of/", PER_NUMBER, PER_HEX(12))
 /* per keyed hash of a value, and inverted cursor: a flag that the object names this value */
 ROW_KIND(ROW_FINDINGS_NAME, "~at/", PER_NUMBER, PER_HEX(12))
+ROW_KIND(ROW_FINDINGS_UNNAMED, "findings-unnamed") /* a cursor; the objects from there on have no ROW_FINDINGS_NAME yet; 0: none */
 
 /* --- Hit/no-hit (hits/) --- */
 /* which node answers for this agency, and the day on which this node last took over */

@@ -19,6 +19,7 @@
 #define INDEX_RUNS_MAX     4          /* sorted files of terms side by side before they are merged */
 #define INDEX_LEVEL_BYTES  (32 * MIB) /* of the first level below them */
 #define INDEX_FILE_BYTES   (4 * MIB)
+#define META_LEVEL_BYTES   (16 * MIB)
 
 static const struct family {
     const char *name;
@@ -26,7 +27,7 @@ static const struct family {
     size_t block_bytes;
     bool filter;
 } families[ROCKS_FAMILY_COUNT] = {
-    [ROCKS_DEFAULT] = {"default", 8 * MIB, 4 * KIB, false}, [ROCKS_META] = {"meta", 1 * MIB, 4 * KIB, true},
+    [ROCKS_DEFAULT] = {"default", 8 * MIB, 4 * KIB, false}, [ROCKS_META] = {"meta", 4 * MIB, 4 * KIB, true},
     [ROCKS_ENTRIES] = {"entries", 4 * MIB, 4 * KIB, true},  [ROCKS_PAYLOADS] = {"payloads", 16 * MIB, 4 * KIB, true},
     [ROCKS_PLACES] = {"places", 1 * MIB, 4 * KIB, true},    [ROCKS_PAGES] = {"pages", 16 * MIB, 4 * KIB, false},
     [ROCKS_INDEX] = {"index", 64 * KIB, 4 * KIB, true},     [ROCKS_BLOCKS] = {"blocks", 1 * MIB, 4 * KIB, true},
@@ -82,6 +83,11 @@ static rocksdb_options_t *family_options_of(const struct rocks *rocks, enum rock
            fewer a seek has to look at. */
         rocksdb_options_set_level0_file_num_compaction_trigger(options, 2);
         rocksdb_options_set_target_file_size_base(options, PAGE_FILE_BYTES);
+    }
+    /* Each merge of new files rewrites the whole first level, and the index of findings makes this family large. */
+    if (family == ROCKS_META) {
+        rocksdb_options_set_max_bytes_for_level_base(options, META_LEVEL_BYTES);
+        rocksdb_options_set_target_file_size_base(options, META_LEVEL_BYTES / 2);
     }
     if (family == ROCKS_INDEX) {
         rocksdb_options_set_prefix_extractor(options, rocksdb_slicetransform_create_fixed_prefix(8));

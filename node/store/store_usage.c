@@ -1,5 +1,6 @@
 /* store_usage: the bytes that each node's log takes in this store. The sums are written with the batches that change them. */
 #include "crypto/pair.h"
+#include "node/store/store_charge.h"
 #include "node/store/keys.h"
 #include "node/store/store_private.h"
 
@@ -27,6 +28,10 @@ struct store_usage *store_batch_usage(struct store_batch *batch, const uint8_t n
     struct usage_row *row = row_of(&batch->usage, node_id);
     if (!row) store_batch_failed(batch, ERR_MEMORY);
     return row ? &row->usage : &lost;
+}
+
+void store_batch_charge(struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], int64_t bytes) {
+    store_batch_usage(batch, node_id)->object_bytes += (uint64_t)bytes;
 }
 
 /* Adds `change`, which may be negative in two's complement, to a counter of a node's disk usage. The counter stops at zero, because

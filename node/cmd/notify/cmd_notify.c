@@ -18,6 +18,8 @@ static const struct command_form forms[] = {
      .means = "search"},
     {"export", "[NOTIFICATION]", "[--format csv|intelmq] [--out FILE]", notify_export, .marks = FORM_LOOKS},
     {"mark", "NOTIFICATION STATE [ROW...]", "[--about ENTRY]", notify_mark},
+    {"hosts", "[PROBLEM]", "[--constituent NAME] [--state STATE]", notify_hosts, .marks = FORM_LOOKS},
+    {"wave", "[PROBLEM]", "[--by day|sector|problem] [--csv]", notify_wave, .marks = FORM_LOOKS},
     {"routes", "GROUP [MEMBER]", "", routes_list},
     {"review", "GROUP [MEMBER] [ENTRY...]", "[--accept CODE]", routes_review},
     {"load", "GROUP FILE...", "[--dry-run]", routes_load},
@@ -34,7 +36,7 @@ static const struct command_option options[] = {
     {"valid-for", "SPAN", "how long the findings are kept; 30d by default", "send"},
     {"text", "TEXT", "your words to all recipients", "send"},
     {"source", "NAME", "a source that repeats: all that it gives on one day is one notification", "send"},
-    {"again", NULL, "also send the rows that a member has had", "send"},
+    {"again", NULL, "also send the rows that a member has had, and the hosts that it has disowned", "send"},
     {"out", "FILE", "where to write the rows that go nowhere; by default NAME.unsent.csv in the current folder", "send"},
     {"out", "FILE", "write to this file", "export"},
     {"type", "TYPE", "what is wrong, for rows that do not say it: infected-system, vulnerable-system ...", "send"},
@@ -58,11 +60,15 @@ static const struct command_option options[] = {
     {"about", "ENTRY", "the rows in this network, AS, domain or country: 192.0.2.0/24, AS64496, example.org, AT", CHOOSING},
     {"search", "TEXT", "the rows that have this text in any column", CHOOSING},
     {"state", "STATE", "the rows that are open, handled or not-ours", CHOOSING},
+    {"state", "STATE", "the hosts that are open, back-again, fixed, no-longer-seen or not-ours", "hosts"},
+    {"constituent", "NAME", "the hosts of this constituent", "hosts"},
+    {"by", "WHAT", "only the table by day, sector or problem", "wave"},
+    {"csv", NULL, "print that table as CSV; without --by, the one by day", "wave"},
     {"since", "TIME", "the rows that were seen since then", CHOOSING},
     {"before", "POSITION", "go on where an earlier list ended", "list"},
     {"from", "NAME", "the sender", "status, " CHOOSING},
     {"format", "FORMAT", "csv (the default), or intelmq for IntelMQ's events", "export"},
-    {"reason", "TEXT", "the reason for the query, which the ledger records", "list, status, rows, export"},
+    {"reason", "TEXT", "the reason for the query, which the ledger records", "list, status, rows, export, hosts, wave"},
     {"accept", "CODE", "route by the claims that the review with this code has shown", "review"},
     {0},
 };
@@ -77,7 +83,9 @@ const struct command cmd_notify = {
         "Your routing table says who gets which hosts, and `routes` shows it. `review` fills it from the members' profiles.\n"
         "`load` replaces its entries from files: lines such as 192.0.2.0/24,NAME or AT,NAME, and RIRs' delegation files.\n"
         "A recipient reads its rows with `rows` or `export`. `mark` tells the sender that rows are handled or not-ours, or open\n"
-        "again; without ROW or an option that chooses, it marks all.",
+        "again; without ROW or an option that chooses, it marks all.\n"
+        "`hosts` shows each host and problem once, with its state. `wave` counts the hosts by day, sector and problem. PROBLEM is\n"
+        "a CVE number, a malware's name, or a type such as infected-system.",
     .prints_json = true,
     .options = options,
     .options_of_verbs = true,

@@ -15,4 +15,8 @@ enum outcome notify_mark(const struct invocation *invocation);
 
 enum outcome constituents_load(const struct invocation *invocation); /* constituents_load.c */
 
+/* notify_wave.c */
+enum outcome notify_wave(const struct invocation *invocation);
+enum outcome notify_hosts(const struct invocation *invocation);
+
 #endif

@@ -3,13 +3,16 @@
 #include "node/cmd/cli/client.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/query/tag_words.h"
+#include "node/cmd/query/wave_words.h"
 #include "node/control/requests_dossiers.h"
+#include "node/control/requests_notify.h"
 #include "node/control/requests_tags.h"
 #include "node/dossier/dossier.h"
 #include "node/formats/json/document.h"
 #include "node/formats/stix/subject.h"
 #include "node/base/geo.h"
 #include "node/formats/values/address.h"
+#include "node/formats/values/cve.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -45,12 +48,32 @@ static enum outcome tags_print(struct showing *showing, struct bytes subject, en
     return err == OK && end.err == ERR_NOT_FOUND ? OUTCOME_SUCCESS : client_ended(&showing->client, err, &end);
 }
 
+static enum err wave_put(void *out, const struct frame *frame) {
+    if (frame->type != FRAME_ANSWER_DOCUMENT || document_number(frame->body, "hosts") == 0) return OK;
+    buf_put_text(out, "\nAffected hosts\n");
+    wave_words(out, frame->body, NULL);
+    return OK;
+}
+
+/* A vulnerability's dossier ends with the hosts that have it. */
+static enum err wave_add(struct showing *showing, const struct dossier *dossier, struct buf *out) {
+    uint8_t room[CVE_BYTES_MAX];
+    struct ask_notify_wave ask = {0};
+    for (size_t i = 0; i < dossier->count && ask.problem.size == 0; i++) {
+        const struct dossier_entry *entry = &dossier->entries[i];
+        if (entry->section == DOSSIER_HEAD) ask.problem = cve_read(room, entry->code.size > 0 ? entry->code : entry->title);
+    }
+    if (ask.problem.size == 0) return OK;
+    return engine_ask(showing, QUESTION_OF(NOTIFY, ask_notify_wave, &ask, .part = wave_put, .context = out)) ? OK : ERR_CLOSED;
+}
+
 static enum outcome dossier_print(struct showing *showing, struct bytes id) {
     const struct invocation *invocation = showing->client.invocation;
     struct dossier dossier = {0};
     struct buf out = {0};
     enum err err = dossier_gather(&dossier, id, engine_ask, showing);
     if (err == OK) (invocation->json ? dossier_json : dossier_text)(&out, &dossier);
+    if (err == OK && !invocation->json) err = wave_add(showing, &dossier, &out);
     if (err == OK && invocation->json) buf_put_u8(&out, '\n');
     if (err == OK) err = buf_result(&out);
     if (err == OK) command_print_buf(&out);

@@ -129,6 +129,7 @@ static bool acknowledged_there(const struct engine *engine, const struct matter 
 bool matter_acknowledged(const struct engine *engine, const struct acknowledgements *here, const struct matter *matter,
                          struct acknowledgement *out) {
     const struct acknowledgement *known = acknowledgements_find(here, matter->id);
+    if (known && known->at_ms < matter->renewed_ms) return false;
     if (!known || (known->seen != 0 && known->seen != matter_seen(matter))) return acknowledged_there(engine, matter, out);
     *out = *known;
     return true;

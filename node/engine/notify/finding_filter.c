@@ -1,6 +1,7 @@
 #include "node/engine/notify/finding_filter.h"
 
 #include "gossip/codec/pack.h"
+#include "node/engine/policy/constituents.h"
 #include "node/engine/runtime/answer.h"
 
 #include <stdio.h>
@@ -32,9 +33,11 @@ enum err finding_filter_open(struct finding_filter *out, struct client *client, 
     return OK;
 }
 
-void finding_filter_limit(struct finding_filter *filter, struct bytes about) {
+void finding_filter_limit(struct finding_filter *filter, const struct engine *engine, struct bytes about) {
     filter->limited = true;
-    while (about.size > 0 && filter->within_count < TOKENS_ABOUT_MAX)
+    filter->engine = engine;
+    filter->constituent = constituent_of_about(about);
+    while (filter->constituent == 0 && about.size > 0 && filter->within_count < TOKENS_ABOUT_MAX)
         filter->within_count += route_scope_read(&filter->within[filter->within_count], fields_split(&about, ','), &filter->arena);
 }
 
@@ -69,9 +72,16 @@ static bool is_about(const struct finding *row, struct bytes name, const struct 
 }
 
 static bool is_within(const struct finding_filter *filter, const struct finding *row) {
+    if (filter->constituent != 0) return constituent_owns(filter->engine, filter->constituent, row);
     for (size_t i = 0; i < filter->within_count; i++)
         if (is_about(row, finding_own_name(row), &filter->within[i])) return true;
     return !filter->limited;
+}
+
+bool finding_filter_may_take(const struct finding_filter *filter, uint64_t types) {
+    for (size_t i = 0; finding_types[i].name; i++)
+        if ((types >> i & 1) && (filter->choice->type.size == 0 || type_fits(&finding_types[i], filter->choice->type))) return true;
+    return false;
 }
 
 bool finding_filter_takes(const struct finding_filter *filter, const struct finding *row, const char *id,

@@ -11,12 +11,15 @@
 #define FINDING_ID_BYTES 24
 
 struct client;
+struct engine;
 
 /* It points into the choice. */
 struct finding_filter {
     const struct finding_choice *choice;
     struct route_scope about;
-    bool limited; /* a row must also be about one of `within` */
+    bool limited; /* a row must also be the constituent's, or about one of `within` */
+    const struct engine *engine;
+    uint64_t constituent;
     struct route_scope within[TOKENS_ABOUT_MAX];
     size_t within_count;
     struct hashtable ids;
@@ -25,9 +28,11 @@ struct finding_filter {
 
 /* An error comes with its message. Release with finding_filter_free in any case. */
 enum err finding_filter_open(struct finding_filter *out, struct client *client, const struct finding_choice *choice) MUST_USE;
-/* Limits an open filter to a constituent's networks and domains. What cannot be read among them covers nothing. */
-void finding_filter_limit(struct finding_filter *filter, struct bytes about);
+/* Limits an open filter to a constituent of the table, or to networks and domains. What cannot be read among them covers nothing. */
+void finding_filter_limit(struct finding_filter *filter, const struct engine *engine, struct bytes about);
 void finding_filter_free(struct finding_filter *filter);
+/* Could a part with these types (a bit for each of finding_types) have such a row? */
+bool finding_filter_may_take(const struct finding_filter *filter, uint64_t types);
 /* Judges all but `to`. */
 bool finding_filter_takes(const struct finding_filter *filter, const struct finding *row, const char *id, enum finding_state state);
 

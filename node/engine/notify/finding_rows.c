@@ -3,19 +3,20 @@
 #include "node/engine/exchange/exchange.h"
 #include "node/engine/exchange/reply.h"
 #include "node/engine/ledger/ledger.h"
-#include "node/engine/notify/finding_filter.h"
+#include "node/engine/notify/finding_plan.h"
 #include "node/engine/notify/finding_sight.h"
 #include "node/engine/notify/finding_states.h"
 #include "node/engine/objects/register.h"
 #include "node/engine/objects/walk.h"
 #include "node/engine/runtime/commonplace.h"
 #include "node/engine/runtime/request_answers.h"
+#include "node/engine/runtime/rows.h"
 #include "node/formats/affected/finding_part.h"
 
 #include <stdlib.h>
 #include <sys/param.h>
 
-#define TURN_PARTS 160 /* their marks fit into one statement */
+#define TURN_PARTS 160
 #define TURN_MS    8
 #define PAGE_BYTES (512 * 1024)
 #define PLACE_BITS 8 /* a place is a cursor, and the number of its part's rows that are done */
@@ -34,23 +35,23 @@ struct scan {
     uint64_t cursors[TURN_PARTS];
     size_t count;
     uint64_t next; /* the place at which the next turn begins; 0: none is needed */
-    struct finding_states states;
-    uint64_t states_key;
+    struct finding_plan plan;
+    struct hashtable verdicts;
     struct finding_reader reader;
     struct object_view view;
     row_visit *visit; /* false: the row is left for the next turn */
-    void (*part_done)(struct scan *scan);
     struct document_rows out;
-    uint64_t limit, matched, marked;
+    uint64_t limit, matched;
     enum finding_state state;
-    uint8_t changes[FINDINGS_ROWS_MAX];
-    size_t change_count;
+    struct buf answers; /* struct row_answer */
 };
 
 static void scan_free(struct scan *scan) {
     if (!scan) return;
     finding_filter_free(&scan->filter);
-    finding_states_free(&scan->states);
+    buf_free(&scan->plan.rows);
+    hashtable_free(&scan->verdicts);
+    buf_free(&scan->answers);
     finding_reader_free(&scan->reader);
     buf_free(&scan->out.values);
     free(scan);
@@ -66,62 +67,143 @@ static enum err scan_open(struct scan **out, struct engine *engine, struct clien
     enum err err =
         finding_sight_open(&scan->sight, engine, client, marks || ask->id.size + ask->from.size + ask->choice.to.size > 0);
     if (err == OK) err = finding_filter_open(&scan->filter, client, &ask->choice);
-    if (err == OK && scan->sight.about.size > 0) finding_filter_limit(&scan->filter, scan->sight.about);
+    if (err == OK && scan->sight.about.size > 0) finding_filter_limit(&scan->filter, engine, scan->sight.about);
     if (err == OK && ask->choice.to.size > 0 && !marks)
         err = exchange_named(engine, client, ask->choice.to, ERR_NOT_FOUND, scan->to);
     if (err == OK && ask->from.size > 0) err = exchange_named(engine, client, ask->from, ERR_NOT_FOUND, scan->only.author);
-    if (err == OK) err = notifications_count(engine);
+    if (err == OK) err = finding_index_settle(engine);
     if (err != OK || (ask->id.size == 0 && !marks)) return err;
     const struct notification *named = finding_sight_named(&scan->sight, client, ask->id, ask->from, &err);
     if (named) scan->only = *named;
     return err;
 }
 
-static bool part_choose(void *context, uint64_t cursor, const struct part_row *part) {
+/* --- the parts of a turn --- */
+
+static bool is_of_sender(const struct scan *scan, const uint8_t *author) {
     static const uint8_t anybody[AGENCY_ID_BYTES];
-    struct scan *scan = context;
-    const uint8_t *author = scan->only.author;
-    if (scan->only.number != 0 && part->number != scan->only.number) return true;
-    if (memcmp(author, anybody, sizeof anybody) != 0 && memcmp(author, part->author, sizeof anybody) != 0) return true;
-    if (!scan->any_member && memcmp(part->to, scan->to, AGENCY_ID_BYTES) != 0) return true;
-    if (scan->count == TURN_PARTS) scan->next = cursor << PLACE_BITS;
-    if (scan->count < TURN_PARTS) scan->cursors[scan->count++] = cursor;
-    return scan->next == 0;
+    return memcmp(scan->only.author, anybody, sizeof anybody) == 0 || memcmp(scan->only.author, author, sizeof anybody) == 0;
 }
 
-/* ERR_BUSY: the visitor has had enough. */
-static enum err part_scan(struct scan *scan, size_t first) {
-    struct engine *engine = scan->engine;
-    struct finding_reader *reader = &scan->reader;
-    const struct item *item = &scan->view.item;
-    enum err err = finding_reader_open(reader, item);
-    if (err != OK) return err;
-    const uint64_t key = notification_key(engine, scan->view.author, reader->head.notification);
-    if (key != scan->states_key) err = finding_states_load(&scan->states, engine, scan->states_key = key);
-    const struct bytes states = finding_states_of(&scan->states, part_mark(engine, reader->head.to, item->id));
-    for (size_t i = first; err == OK && i < reader->count; i++) {
-        const enum finding_state state = i < states.size && states.data[i] != FINDING_UNSAID ? states.data[i] : FINDING_OPEN;
-        char id[FINDING_ID_BYTES];
-        struct finding row;
-        if (!finding_reader_row(reader, i, &row)) return ERR_FORMAT;
-        finding_id(id, item->id, i);
-        if (!finding_filter_takes(&scan->filter, &row, id, state) || scan->visit(scan, &row, i, id, state)) continue;
-        scan->next = scan->view.cursor << PLACE_BITS | i;
-        return ERR_BUSY;
+static bool cursor_add(struct scan *scan, uint64_t cursor) {
+    if (scan->count < TURN_PARTS) {
+        scan->cursors[scan->count++] = cursor;
+        return true;
     }
-    if (scan->part_done) scan->part_done(scan);
+    scan->next = cursor << PLACE_BITS;
+    return false;
+}
+
+static bool part_choose(void *context, uint64_t cursor, const struct part_row *part) {
+    struct scan *scan = context;
+    const struct indexed_part *indexed = finding_index_part(scan->engine, cursor);
+    if (scan->only.number != 0 && part->number != scan->only.number) return true;
+    if (!is_of_sender(scan, part->author) || !finding_filter_may_take(&scan->filter, part->types)) return true;
+    if (!scan->any_member && memcmp(part->to, scan->to, AGENCY_ID_BYTES) != 0) return true;
+    if (indexed && indexed->stamp.kind != 0 && indexed->stamp.newest_ms < scan->filter.choice->since_ms) return true;
+    return cursor_add(scan, cursor);
+}
+
+static const struct planned_row *plan_end(const struct scan *scan) {
+    return scan->plan.rows.size > 0 ? (const struct planned_row *)(void *)(scan->plan.rows.data + scan->plan.rows.size) : NULL;
+}
+
+static const struct planned_row *plan_first(const struct scan *scan) {
+    return scan->plan.rows.size > 0 ? (const struct planned_row *)(void *)scan->plan.rows.data : NULL;
+}
+
+static enum err parts_choose(struct scan *scan, uint64_t cursor) {
+    const uint64_t last = scan->only.number != 0 ? scan->only.last : UINT64_MAX;
+    const bool ours = scan->any_member ? scan->only.own.rows == scan->only.all.rows : agency_is_own(scan->engine, scan->to);
+    const enum err err = ours ? finding_plan_make(&scan->plan, scan->engine, &scan->filter, cursor) : ERR_NOT_FOUND;
+    if (err != OK) return err == ERR_NOT_FOUND ? parts_each(scan->engine, cursor, last, part_choose, scan) : err;
+    scan->next = scan->plan.end <= last ? scan->plan.end << PLACE_BITS : 0;
+    for (const struct planned_row *row = plan_first(scan); row < plan_end(scan); row++) {
+        const struct indexed_part *part = finding_index_part(scan->engine, row->cursor);
+        if (scan->count > 0 && scan->cursors[scan->count - 1] == row->cursor) continue;
+        if (part && (scan->only.number == 0 || part->notification == scan->only.key) && !cursor_add(scan, row->cursor)) break;
+    }
+    return OK;
+}
+
+/* --- repeats. A sender's second node does not know what the first has sent. Each notification keeps its rows and gets its
+   answers, but among all rows a repeat is left out while the reader sees the earlier one --- */
+
+struct twin_search {
+    struct scan *scan;
+    size_t row;
+    uint32_t essence;
+    bool found;
+};
+
+static bool twin_note(void *context, struct posting posting) {
+    struct twin_search *search = context;
+    struct scan *scan = search->scan;
+    struct finding_entry entry;
+    while (!search->found && posting.part->cursor <= scan->view.cursor && posting_next(&posting, &entry))
+        search->found = entry.essence == search->essence && (posting.part->cursor < scan->view.cursor || entry.row < search->row) &&
+                        finding_sight_indexed(&scan->sight, &scan->verdicts, posting.part);
+    return !search->found && posting.part->cursor < scan->view.cursor;
+}
+
+/* ERR_EXISTS: it is a repeat. */
+static enum err repeat_check(struct scan *scan, const struct indexed_part *part, size_t index, const struct finding *row) {
+    if (scan->only.number != 0 || !part->ours || (part->stamp.kind != 0 && !row_set_has(&part->stamp.repeats, index))) return OK;
+    struct twin_search search = {scan, index, finding_essence_key(scan->engine, scan->view.author, row), false};
+    const uint64_t host = finding_term_host(scan->engine, finding_host(row));
+    const enum err err = postings_each(scan->engine, ROW_FINDINGS_BY, host, 0, twin_note, &search);
+    return err == OK && search.found ? ERR_EXISTS : err;
+}
+
+/* --- the rows of a turn. ERR_BUSY: the visitor has had enough --- */
+
+static enum err row_scan(struct scan *scan, const struct indexed_part *part, size_t index, const struct finding *row) {
+    const struct row_mark mark = indexed_mark(part, index);
+    const enum finding_state state = mark.state != FINDING_UNSAID ? (enum finding_state)mark.state : FINDING_OPEN;
+    char id[FINDING_ID_BYTES];
+    finding_id(id, scan->view.item.id, index);
+    if (!finding_filter_takes(&scan->filter, row, id, state)) return OK;
+    const enum err err = repeat_check(scan, part, index, row);
+    if (err != OK || scan->visit(scan, row, index, id, state)) return err == ERR_EXISTS ? OK : err;
+    scan->next = scan->view.cursor << PLACE_BITS | index;
+    return ERR_BUSY;
+}
+
+static enum err whole_scan(struct scan *scan, const struct indexed_part *part, size_t first) {
+    struct finding row;
+    enum err err = finding_reader_open(&scan->reader, &scan->view.item);
+    for (size_t i = first; err == OK && i < scan->reader.count; i++)
+        err = finding_reader_row(&scan->reader, i, &row) ? row_scan(scan, part, i, &row) : ERR_FORMAT;
+    return err;
+}
+
+static enum err part_scan(struct scan *scan, size_t first) {
+    const struct indexed_part *part = finding_index_part(scan->engine, scan->view.cursor);
+    const struct notification *whole = part ? hashtable_find(&notifications_of(scan->engine)->table, part->notification) : NULL;
+    const struct planned_row *planned = plan_first(scan), *end = plan_end(scan);
+    enum err err = OK;
+    if (!whole || !is_of_sender(scan, scan->view.author) || !finding_sight_part(&scan->sight, &scan->view)) return OK;
+    while (planned < end && planned->cursor < part->cursor) planned++;
+    if (planned == end || planned->span.size == 0) return whole_scan(scan, part, first);
+    scan->reader.head.notification = whole->number;
+    memcpy(scan->reader.head.to, scan->engine->agency_id, AGENCY_ID_BYTES);
+    for (; err == OK && planned < end && planned->cursor == part->cursor; planned++) {
+        struct finding row;
+        if (planned->row < first) continue;
+        err = finding_entry_read(&scan->reader, &scan->view.item, part, planned->span, &row);
+        if (err == OK) err = row_scan(scan, part, planned->row, &row);
+    }
     return err;
 }
 
 static enum err scan_turn(struct scan *scan, uint64_t place) {
-    const uint64_t cursor = place >> PLACE_BITS, last = scan->only.number != 0 ? scan->only.last : UINT64_MAX;
-    enum err err = parts_each(scan->engine, MAX(cursor, scan->only.first), last, part_choose, scan);
+    const uint64_t cursor = place >> PLACE_BITS;
+    enum err err = parts_choose(scan, MAX(cursor, scan->only.first));
     if (err != OK || scan->count == 0) return err;
     const struct found found = {scan->cursors, scan->count};
     struct walk walk = {.engine = scan->engine, .depth = WALK_CURRENT, .among = &found};
     const uint64_t end_ms = engine_monotonic_ms(scan->engine) + TURN_MS;
     while (err == OK && walk_next(&walk, &scan->view)) {
-        if (!finding_sight_part(&scan->sight, &scan->view)) continue;
         err = part_scan(scan, scan->view.cursor == cursor ? place & ((1u << PLACE_BITS) - 1) : 0);
         if (err != OK || scan->view.cursor == scan->cursors[scan->count - 1] || engine_monotonic_ms(scan->engine) < end_ms)
             continue;
@@ -184,29 +266,17 @@ static bool row_mark(struct scan *scan, const struct finding *row, size_t index,
     (void)row;
     (void)id;
     scan->matched++;
-    if (state == scan->state) return true;
-    while (scan->change_count < index) scan->changes[scan->change_count++] = FINDING_UNSAID;
-    scan->changes[scan->change_count++] = (uint8_t)scan->state;
-    scan->marked++;
+    const struct row_answer answer = {scan->view.cursor, index, row_mark_of(0, (uint8_t)scan->state)};
+    if (state != scan->state) buf_put_raw(&scan->answers, &answer, sizeof answer);
     return true;
-}
-
-static void part_marked(struct scan *scan) {
-    if (scan->change_count == 0) return;
-    findings_marked_write(&scan->out.values,
-                          &(struct findings_marked){scan->view.item.id, bytes_of(scan->changes, scan->change_count)});
-    scan->out.count++;
-    scan->change_count = 0;
 }
 
 static enum err marks_say(struct scan *scan) {
     struct engine *engine = scan->engine;
-    if (scan->out.count == 0 || scan->out.values.failed) return buf_result(&scan->out.values);
+    if (scan->answers.size == 0) return buf_result(&scan->answers);
     struct store_batch *batch = store_batch_new(engine->store);
-    const enum err err = finding_states_say(engine, batch, &scan->only, MAX(engine_wall_ms(engine), scan->states.own_ms + 1),
-                                            (struct schema_list){scan->out.count, bytes_of_buf(&scan->out.values)});
+    const enum err err = finding_answers_say(engine, batch, &scan->answers);
     store_commit(engine->store, batch, 0);
-    notification_touch(engine, scan->only.key);
     return err;
 }
 
@@ -218,14 +288,13 @@ static enum err mark_turn(struct engine *engine, struct client *client, struct f
     if (err == OK && scan->only.own.rows == 0) err = server_refuse_as(client, ERR_DENIED, "notify.others");
     if (err == OK) {
         scan->visit = row_mark;
-        scan->part_done = part_marked;
         scan->state = ask.state;
         err = scan_turn(scan, marking->after);
     }
     if (err == OK) err = marks_say(scan);
     if (err == OK) {
         marking->after = scan->next;
-        marking->marked += scan->marked;
+        marking->marked += scan->answers.size / sizeof(struct row_answer);
         marking->matched += scan->matched;
     }
     scan_free(scan);

@@ -22,14 +22,20 @@ static struct bytes about_of(const struct engine *engine, const struct principal
 
 enum err finding_sight_open(struct finding_sight *out, struct engine *engine, struct client *client, bool whole) {
     const bool tool = client->principal.role == BY_API;
+    *out = (struct finding_sight){.principal = &client->principal};
     if (tool && !(client->principal.rights & RIGHT_FINDINGS)) return server_refuse_as(client, ERR_DENIED, "notify.token");
-    out->principal = &client->principal;
     sight_of_person(&out->sight, engine, &client->principal);
     out->sight.findings = tool;
-    out->about = bytes_of(NULL, 0);
     if (!tool || (client->principal.rights & RIGHT_QUERY)) return OK;
     out->about = about_of(engine, &client->principal);
+    out->vouched = true;
     return whole || out->about.size == 0 ? server_refuse_as(client, ERR_DENIED, "notify.constituent") : OK;
+}
+
+void finding_sight_public(struct finding_sight *out, struct engine *engine) {
+    *out = (struct finding_sight){.vouched = true, .plain = true};
+    sight_open(&out->sight, engine, POLICY_TAXII, (2u << TLP_AMBER) - 1, NULL);
+    out->sight.findings = true;
 }
 
 enum finding_doubt finding_doubt_of(const struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES], struct bytes group) {
@@ -42,10 +48,23 @@ enum finding_doubt finding_doubt_of(const struct engine *engine, const uint8_t a
 
 bool finding_sight_part(const struct finding_sight *sight, const struct object_view *view) {
     struct marks marks;
-    if (sight->about.size > 0 && (marks_decode(&marks, view->item.marks) != OK ||
-                                  finding_doubt_of(sight->sight.engine, view->author, marks.group) != FINDINGS_VOUCHED))
+    if (sight->vouched && (marks_decode(&marks, view->item.marks) != OK || (sight->plain && (marks.personal || marks.police)) ||
+                           finding_doubt_of(sight->sight.engine, view->author, marks.group) != FINDINGS_VOUCHED))
         return false;
     return !view->via && sight_allows(&sight->sight, view);
+}
+
+/* A refusal may be due to a part's age, so it holds only for its notification. */
+bool finding_sight_indexed(const struct finding_sight *sight, struct hashtable *verdicts, const struct indexed_part *part) {
+    struct engine *engine = sight->sight.engine;
+    const uint64_t allowed = part->stamp.kind, refused = allowed ^ part->notification;
+    struct object_view view;
+    if (part->until_ms != 0 && part->until_ms <= engine_wall_ms(engine)) return false;
+    if (hashtable_find(verdicts, allowed)) return true;
+    if (hashtable_find(verdicts, refused) || object_view_at(engine, &view, part->cursor) != OK) return false;
+    const bool shown = finding_sight_part(sight, &view);
+    (void)!hashtable_note(verdicts, shown ? allowed : refused);
+    return shown;
 }
 
 bool finding_sight_notification(const struct finding_sight *sight, const struct notification *notification,

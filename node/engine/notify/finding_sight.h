@@ -7,14 +7,15 @@
 #define NODE_FINDING_SIGHT_H
 
 #include "node/engine/blocking/sight.h"
-#include "node/engine/notify/notifications.h"
-#include "node/formats/affected/finding.h"
+#include "node/engine/notify/finding_index.h"
 
 /* Valid for one round of the engine's loop. */
 struct finding_sight {
     struct sight sight;
     const struct principal *principal;
     struct bytes about; /* of a constituent's token; empty: the reader is no constituent */
+    bool vouched;       /* only rows for which this agency vouches */
+    bool plain;         /* no personal or police data */
 };
 
 /* Why the findings of this author, in this group, reach no constituent; the id may be empty. */
@@ -24,7 +25,11 @@ enum finding_doubt finding_doubt_of(const struct engine *engine, const uint8_t a
 /* `whole`: the request is about whole notifications or changes something, so a reader of only some rows may not make it. An error
    comes with its message. */
 enum err finding_sight_open(struct finding_sight *out, struct engine *engine, struct client *client, bool whole) MUST_USE;
+/* Of a constituent's page and mail (constituent_hosts.h). It has no principal. */
+void finding_sight_public(struct finding_sight *out, struct engine *engine);
 bool finding_sight_part(const struct finding_sight *sight, const struct object_view *view);
+/* The same for a part of the index. It reads one page for each kind of part, and `verdicts` keeps the results for one question. */
+bool finding_sight_indexed(const struct finding_sight *sight, struct hashtable *verdicts, const struct indexed_part *part);
 /* Loads the notification's first part. False: the reader may not know of the notification. */
 bool finding_sight_notification(const struct finding_sight *sight, const struct notification *notification,
                                 struct object_view *out) MUST_USE;

@@ -6,22 +6,28 @@
 
 #include "gossip/statements/findings_answer.h"
 #include "node/engine/notify/notifications.h"
+#include "node/formats/affected/host_state.h"
 
 /* All answers to one notification. Zero-initialise. */
 struct finding_states {
     struct hashtable parts, receipts;
-    struct buf states;
-    uint64_t own_ms; /* of this agency's last answer */
+    struct buf marks; /* struct row_mark */
+    uint64_t own_ms;  /* of this agency's last answer */
 };
 enum err finding_states_load(struct finding_states *out, struct engine *engine, uint64_t key) MUST_USE;
 void finding_states_free(struct finding_states *states);
-/* An enum finding_state for each row of the part with this mark. The rows behind the last one are open, like unsaid ones. */
-struct bytes finding_states_of(const struct finding_states *states, uint64_t mark);
+/* The marks of the first *count rows of the part with this mark. */
+const struct row_mark *finding_states_of(const struct finding_states *states, uint64_t mark, size_t *count);
 uint64_t finding_states_received(const struct finding_states *states, const struct engine *engine, const uint8_t *agency_id);
 
-/* Queues the answer of this agency, and stores it. */
-enum err finding_states_say(struct engine *engine, struct store_batch *batch, const struct notification *notification,
-                            uint64_t at_ms, struct schema_list marked) MUST_USE;
+/* What this agency says of one row. Time 0: now. */
+struct row_answer {
+    uint64_t cursor;
+    size_t row;
+    struct row_mark mark;
+};
+/* Queues these answers (struct row_answer) for their senders, in few statements, and stores them. Views end. */
+enum err finding_answers_say(struct engine *engine, struct store_batch *batch, const struct buf *answers) MUST_USE;
 /* Tells the author how many rows have arrived. */
 void finding_states_receipt(struct engine *engine, const struct notification *notification);
 

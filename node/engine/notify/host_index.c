@@ -2,13 +2,13 @@
 
 #include "node/engine/notify/notifications.h"
 #include "node/engine/runtime/commonplace.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/runtime/rows.h"
 #include "node/formats/affected/finding_part.h"
 #include "node/formats/stix/named.h"
-
-#include <sys/param.h>
+#include "node/store/store_charge.h"
 
 #define TURN_PARTS 32
+#define ROW_BYTES  40 /* on disk */
 
 size_t finding_values(struct observable out[static FINDING_VALUES_MAX], const struct finding *row) {
     const bool mails = row->account.size > 0 && memchr(row->account.data, '@', row->account.size);
@@ -22,27 +22,28 @@ size_t finding_values(struct observable out[static FINDING_VALUES_MAX], const st
 }
 
 struct indexing {
-    struct notified_hosts *hosts;
+    struct engine *engine;
+    struct store_batch *batch;
     uint64_t cursor;
-    bool received, failed;
+    bool drops, received, failed;
+    struct hashtable done;
 };
 
 static void host_put(void *context, struct observable value) {
     struct indexing *indexing = context;
-    const uint64_t cursor = indexing->cursor;
     if (value.kind == 0) return;
-    const uint64_t key = notified_host_key(value) ^ (indexing->received ? NOTIFIED_HOST_RECEIVED : 0);
-    struct notified_host *host = hashtable_put(&indexing->hosts->table, sizeof *host, key);
-    indexing->failed |= !host;
-    if (!host) return;
-    if (cursor != host->cursor) host->earlier = MAX(host->earlier, MIN(host->cursor, cursor));
-    host->cursor = MAX(host->cursor, cursor);
+    const uint64_t key = notified_host_key(indexing->engine, value, indexing->received);
+    const enum err err = hashtable_note(&indexing->done, key);
+    indexing->failed |= err == ERR_MEMORY;
+    if (err == OK && indexing->drops) rows_drop(indexing->batch, notified_host_row(key, indexing->cursor));
+    if (err == OK && !indexing->drops) rows_put(indexing->batch, notified_host_row(key, indexing->cursor), bytes_of_text("1"));
 }
 
 /* An own report is its own source for all but its hosts. A partner's restricts also what its other cells and its words name. */
-static void part_read(struct engine *engine, const struct item *item, uint64_t cursor, const uint8_t *author) {
+static void part_read(struct indexing indexing, const struct item *item, const struct page_head *head) {
+    struct engine *engine = indexing.engine;
     struct notified_hosts *hosts = notified_hosts_of(engine);
-    struct indexing indexing = {hosts, cursor, .received = !agency_is_own(engine, author)};
+    indexing.received = !agency_is_own(engine, head->agency_id);
     struct naming naming = {.visit = host_put, .context = &indexing};
     struct finding_reader reader = {0};
     struct observable values[FINDING_VALUES_MAX];
@@ -56,13 +57,20 @@ static void part_read(struct engine *engine, const struct item *item, uint64_t c
     }
     finding_reader_free(&reader);
     if (naming_end(&naming) != OK || indexing.failed || err == ERR_MEMORY) engine_fail(engine, "out of memory for notified hosts");
+    store_batch_charge(indexing.batch, head->node_id, (int64_t)indexing.done.count * (indexing.drops ? -ROW_BYTES : ROW_BYTES));
+    hashtable_free(&indexing.done);
     hosts->labels |= 1u << item->tlp;
-    if (hosts->sweep_ms == 0) hosts->sweep_ms = engine_monotonic_ms(engine) + DAY_MS;
+    hosts->stored[indexing.received] = true;
 }
 
 void host_index_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object) {
-    (void)batch;
-    if (finding_part_is(object->item)) part_read(engine, object->item, object->cursor, object->head->agency_id);
+    const struct indexing indexing = {.engine = engine, .batch = batch, .cursor = object->cursor};
+    if (finding_part_is(object->item)) part_read(indexing, object->item, object->head);
+}
+
+void host_index_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object) {
+    const struct indexing indexing = {.engine = engine, .batch = batch, .cursor = object->cursor, .drops = true};
+    if (finding_part_is(object->item)) part_read(indexing, object->item, object->head);
 }
 
 /* --- the stored parts --- */
@@ -83,44 +91,26 @@ enum err host_index_load(struct engine *engine) {
     struct notified_hosts *hosts = notified_hosts_of(engine);
     for (const struct notification *each = NULL; (each = hashtable_each(&notifications_of(engine)->table, each));) {
         hosts->labels |= 1u << each->least.tlp;
-        hosts->unread = 1;
+        hosts->stored[!agency_is_own(engine, each->author)] = true;
     }
-    return OK;
+    hosts->unread = 1;
+    return rows_get_numbers(engine->store, ROW_KEY(ROW_FINDINGS_UNNAMED), &hosts->unread, 1, NULL);
 }
 
-void host_index_free(struct engine *engine) { hashtable_free(&notified_hosts_of(engine)->table); }
-
 /* A part that cannot be read is left out, or nothing could be published until the store is repaired. */
-static void stored_read(struct engine *engine) {
+void host_index_work(struct engine *engine) {
     struct notified_hosts *hosts = notified_hosts_of(engine);
     struct listing listing = {0};
     struct object_view view;
+    if (hosts->unread == 0) return;
+    struct store_batch *batch = store_batch_new(engine->store);
     (void)!parts_each(engine, hosts->unread, UINT64_MAX, part_list, &listing);
     for (size_t i = 0; i < listing.count && i < TURN_PARTS; i++)
-        if (object_view_at(engine, &view, listing.cursors[i]) == OK) part_read(engine, &view.item, view.cursor, view.author);
+        if (object_view_at(engine, &view, listing.cursors[i]) == OK)
+            host_index_arrived(engine, batch, &(struct arrived){&view.head, view.cursor, &view.item});
     hosts->unread = listing.cursors[TURN_PARTS];
+    rows_put_numbers(batch, ROW_KEY(ROW_FINDINGS_UNNAMED), &hosts->unread, 1);
+    store_commit(engine->store, batch, 0);
+    if (hosts->unread == 0 && listing.count > 0) store_wait(engine->store); /* from now on, readers trust the rows */
     engine_wake_at(engine, 0);
-}
-
-/* Parts end about in the order in which they came. */
-static void ended_drop(struct engine *engine) {
-    struct notified_hosts *hosts = notified_hosts_of(engine);
-    struct listing listing = {0};
-    hosts->sweep_ms = engine_monotonic_ms(engine) + DAY_MS;
-    if (parts_each(engine, 0, UINT64_MAX, part_list, &listing) != OK) return;
-    if (listing.count == 0) {
-        host_index_free(engine);
-        *hosts = (struct notified_hosts){0};
-    }
-    for (size_t slot = 0; slot < hosts->table.capacity; slot++)
-        for (struct notified_host *host; (host = hashtable_at(&hosts->table, slot)) && host->cursor < listing.cursors[0];)
-            hashtable_remove(&hosts->table, host);
-}
-
-void host_index_work(struct engine *engine) {
-    const struct notified_hosts *hosts = notified_hosts_of(engine);
-    if (hosts->unread != 0)
-        stored_read(engine);
-    else if (hosts->sweep_ms != 0 && engine_monotonic_ms(engine) >= hosts->sweep_ms)
-        ended_drop(engine);
 }

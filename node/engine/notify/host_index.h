@@ -1,5 +1,5 @@
-/* host_index: fills the table of notified hosts (publish/notified_hosts.h) from parts of findings: from those that arrive, and
-   in turns after a start from those that are stored. */
+/* host_index: writes the rows of notified hosts (publish/notified_hosts.h) with each part of findings, and drops them with it. The
+   parts that an earlier release has stored get theirs in turns. */
 #ifndef NODE_HOST_INDEX_H
 #define NODE_HOST_INDEX_H
 
@@ -12,8 +12,8 @@
 size_t finding_values(struct observable out[static FINDING_VALUES_MAX], const struct finding *row);
 
 enum err host_index_load(struct engine *engine) MUST_USE;
-void host_index_free(struct engine *engine);
 void host_index_work(struct engine *engine);
 void host_index_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);
+void host_index_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
 
 #endif

@@ -1,15 +1,12 @@
-/* Notifications as wholes: "notify list", the sender's table in "notify status", and the recipient's matter. */
-#include "node/control/matter.h"
+/* Notifications as wholes: "notify list", and the sender's table in "notify status". */
 #include "node/control/requests_notify.h"
 #include "node/engine/exchange/reply.h"
 #include "node/engine/notify/finding_sight.h"
-#include "node/engine/policy/principals.h"
 #include "node/engine/policy/suspended.h"
 #include "node/engine/notify/notify_run.h"
 #include "node/engine/objects/register.h"
 #include "node/engine/ownlog/node_levels.h"
 #include "node/engine/policy/group_word.h"
-#include "node/engine/policy/secrecy_of.h"
 #include "node/engine/runtime/commonplace.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/formats/json/jsonpick.h"
@@ -107,60 +104,4 @@ enum err notifications_ask_status(struct engine *engine, struct client *client, 
     buf_free(&rows.values);
     buf_free(&members);
     return err == OK ? server_document(client, frame->tag, &document) : err;
-}
-
-/* --- the matter --- */
-
-static bool has_constituents(const struct engine *engine) {
-    const struct tokens *tokens = principals_token_list(engine);
-    for (size_t i = 0; tokens && i < tokens->count; i++)
-        if (tokens->items[i].about.size > 0) return true;
-    return false;
-}
-
-static void doubt_tell(struct engine *engine, struct matter *matter, const struct notification *notification) {
-    const enum finding_doubt doubt = finding_doubt_of(engine, notification->author, secrecy_group(&notification->least));
-    const struct group_known *group = groups_find(engine, notification->least.group_id);
-    const char *name = engine_agency_name(engine, notification->author);
-    if (doubt == FINDINGS_SHUNNED)
-        matter_cause(
-            matter, "findings.shunned",
-            "%s, which is %s, has reported affected hosts or accounts: no constituent gets them. Do not act on them unchecked",
-            name, partner_shunned(engine, notification->author));
-    if (doubt == FINDINGS_UNJOINED && group && has_constituents(engine))
-        matter_cause(matter, "findings.unjoined",
-                     "%s has reported affected hosts or accounts in the group %s: no constituent gets them until this agency joins "
-                     "it (`comity group join`)",
-                     name, group_name(group));
-}
-
-/* It has only a count, so a hook may tell of it although it gets no findings. */
-static void matter_tell(struct engine *engine, const struct matter_visitor *visitor, const struct notification *notification,
-                        const struct object_view *first) {
-    struct matter matter = {
-        .source = secrecy_of_marks(engine, &first->item, first->author), .once = true, .since_ms = notification->arrived_ms};
-    char id[REGISTER_ID_CHARS + 1];
-    register_id_text(id, notification->number);
-    secrecy_join(&matter.source, notification->least);
-    memcpy(matter.agency_id, notification->author, AGENCY_ID_BYTES);
-    matter_id(&matter, MATTER_FINDINGS, "%016llx", (unsigned long long)notification->key);
-    matter_cause(&matter, "findings.open", "%s has reported affected hosts or accounts: %llu of %llu are open",
-                 engine_agency_name(engine, notification->author), (unsigned long long)open_count(notification->own),
-                 (unsigned long long)notification->own.rows);
-    matter_command(&matter, "comity notify rows %s", id);
-    doubt_tell(engine, &matter, notification);
-    matter_subject(&matter, ABOUT_NOTIFICATION, bytes_of_text(id), 0);
-    visitor->visit(visitor->context, &matter);
-}
-
-void notifications_matters(struct engine *engine, const struct matter_visitor *visitor) {
-    const struct hashtable *table = &notifications_of(engine)->table;
-    struct object_view view;
-    struct sight sight;
-    if (table->count == 0) return;
-    sight_open(&sight, engine, POLICY_LOCAL, SIGHT_ALL_LABELS, NULL);
-    for (const struct notification *each = NULL; (each = hashtable_each(table, each));)
-        if (open_count(each->own) > 0 && !agency_is_own(engine, each->author) && object_view_at(engine, &view, each->first) == OK &&
-            sight_allows(&sight, &view))
-            matter_tell(engine, visitor, each, &view);
 }

@@ -1,7 +1,9 @@
 #include "node/engine/notify/notifications.h"
 
 #include "gossip/codec/schema_table.h"
+#include "node/engine/notify/finding_index.h"
 #include "node/engine/notify/finding_states.h"
+#include "node/engine/notify/host_index.h"
 #include "node/engine/notify/notified.h"
 #include "node/engine/objects/walk.h"
 #include "node/engine/policy/lifetime.h"
@@ -87,6 +89,7 @@ static bool part_enter(void *context, uint64_t cursor, const struct part_row *pa
     notification->number = part->number;
     notification->all.rows += part->count;
     part_add(notification, cursor, part);
+    finding_index_add(engine, cursor, part);
     notification_touch(engine, key);
     return true;
 }
@@ -136,6 +139,7 @@ void notifications_withdrawn(struct engine *engine, struct store_batch *batch, c
     struct finding_head head;
     if (!finding_head_pick(&head, object->item)) return;
     rows_drop(batch, ROW_KEY(ROW_FINDINGS, object->cursor));
+    finding_index_drop(engine, object->cursor);
     notification_touch(engine, notification_key(engine, object->author, head.notification));
 }
 
@@ -147,36 +151,54 @@ void notifications_recalled(struct engine *engine, struct store_batch *batch, co
 /* --- counting --- */
 
 struct counting {
+    struct engine *engine;
     struct notification counted;
     struct finding_states states;
     struct hashtable parts; /* a part is stored twice if it was sent again as a copy */
     struct buf *members;
 };
 
-static struct finding_counts *member_counts(struct buf *members, const uint8_t *agency_id) {
+static struct member_counts *member_counts(struct buf *members, const uint8_t *agency_id) {
     struct member_counts member = {0};
     for (size_t at = 0; at < members->size; at += sizeof member)
         if (memcmp(members->data + at, agency_id, AGENCY_ID_BYTES) == 0)
-            return &((struct member_counts *)(void *)(members->data + at))->counts;
+            return (struct member_counts *)(void *)(members->data + at);
     memcpy(member.agency_id, agency_id, AGENCY_ID_BYTES);
     buf_put_raw(members, &member, sizeof member);
     return members->failed ? NULL : member_counts(members, agency_id);
+}
+
+static void news_count(struct finding_news *news, const struct indexed_part *part) {
+    news->returned += part->stamp.returned;
+    for (size_t i = 0; part->ours && i < part->count; i++) {
+        if (!row_set_has(&part->stamp.news, i)) continue;
+        news->count++;
+        news->open += indexed_mark(part, i).state < FINDING_HANDLED;
+        news->last_ms = MAX(news->last_ms, part->arrived_ms);
+    }
 }
 
 static bool part_count(void *context, uint64_t cursor, const struct part_row *part) {
     struct counting *counting = context;
     if (part->number != counting->counted.number || memcmp(part->author, counting->counted.author, AGENCY_ID_BYTES) != 0)
         return true;
+    size_t count;
+    const struct row_mark *marks = finding_states_of(&counting->states, part->mark, &count);
+    const struct indexed_part *indexed = finding_index_marked(counting->engine, cursor, marks, count);
     part_add(&counting->counted, cursor, part);
     const enum err err = hashtable_note(&counting->parts, part->mark);
     counting->members->failed |= err == ERR_MEMORY;
-    struct finding_counts *counts = err == OK ? member_counts(counting->members, part->to) : NULL;
-    if (!counts) return true;
-    const struct bytes states = finding_states_of(&counting->states, part->mark);
+    struct member_counts *member = err == OK ? member_counts(counting->members, part->to) : NULL;
+    if (!member) return true;
+    struct finding_counts *counts = &member->counts;
+    if (indexed) news_count(&counting->counted.news, indexed);
     counts->rows += part->count;
-    for (size_t i = 0; i < part->count && i < states.size; i++) {
-        counts->handled += states.data[i] == FINDING_HANDLED;
-        counts->not_ours += states.data[i] == FINDING_NOT_OURS;
+    for (size_t i = 0; i < part->count && i < count; i++) {
+        counts->handled += marks[i].state == FINDING_HANDLED;
+        counts->not_ours += marks[i].state == FINDING_NOT_OURS;
+        /* The member's clock may be ahead, and a matter that is renewed in the future could never be acknowledged. */
+        if (marks[i].state == FINDING_NOT_OURS && marks[i].at_ms <= engine_wall_ms(counting->engine))
+            member->disowned_ms = MAX(member->disowned_ms, (uint64_t)marks[i].at_ms);
     }
     return true;
 }
@@ -184,7 +206,8 @@ static bool part_count(void *context, uint64_t cursor, const struct part_row *pa
 /* `out` gets what is stored now. */
 static enum err tally(struct engine *engine, const struct notification *notification, struct notification *out,
                       struct buf *members) {
-    struct counting counting = {.counted = {.key = notification->key, .number = notification->number}, .members = members};
+    struct counting counting = {
+        .engine = engine, .counted = {.key = notification->key, .number = notification->number}, .members = members};
     struct notification *counted = &counting.counted;
     memcpy(counted->author, notification->author, AGENCY_ID_BYTES);
     enum err err = finding_states_load(&counting.states, engine, notification->key);
@@ -203,6 +226,7 @@ static enum err tally(struct engine *engine, const struct notification *notifica
         counted->all.handled += counts->handled;
         counted->all.not_ours += counts->not_ours;
     }
+    counted->own_ms = counting.states.own_ms;
     *out = *counted;
     finding_states_free(&counting.states);
     hashtable_free(&counting.parts);
@@ -227,10 +251,18 @@ static enum err sent_follow(struct engine *engine, const struct notification *no
     return err == OK ? whole_recall_repeat(engine, notification->number) : err == ERR_NOT_FOUND ? OK : err;
 }
 
+static void disowned_keep(struct engine *engine, struct notification *notification, const struct buf *members) {
+    for (size_t at = 0; at < members->size && agency_is_own(engine, notification->author); at += sizeof(struct member_counts)) {
+        const struct member_counts *member = (const struct member_counts *)(void *)(members->data + at);
+        if (member->counts.not_ours > 0) buf_put_raw(&notification->disowned, member, sizeof *member);
+    }
+}
+
 enum err notifications_count(struct engine *engine) {
     struct notifications *state = notifications_of(engine);
     struct buf members = {0};
     enum err err = OK;
+    state->counted |= state->count_ms == 0;
     if (state->count_ms == 0) return OK;
     engine_settle(engine);
     for (size_t slot = 0; err == OK && slot < state->table.capacity; slot++) {
@@ -241,13 +273,16 @@ enum err notifications_count(struct engine *engine) {
             if (err == OK && counted.all.rows > 0 && agency_is_own(engine, counted.author))
                 err = sent_follow(engine, &counted, &members);
             if (err != OK) break;
+            buf_free(&notification->disowned);
             *notification = counted;
+            disowned_keep(engine, notification, &members);
             if (counted.all.rows == 0) hashtable_remove(&state->table, notification);
             if (counted.own.rows > counted.own.received && !agency_is_own(engine, counted.author))
                 finding_states_receipt(engine, &counted);
         }
     }
     buf_free(&members);
+    state->counted |= err == OK;
     state->count_ms = err == OK ? 0 : engine_monotonic_ms(engine) + RETRY_MS;
     return err;
 }
@@ -256,19 +291,25 @@ enum err notifications_count(struct engine *engine) {
 
 enum err notifications_load(struct engine *engine) { return parts_each(engine, 0, UINT64_MAX, part_enter, engine); }
 
-void notifications_free(struct engine *engine) { hashtable_free(&notifications_of(engine)->table); }
+void notifications_free(struct engine *engine) {
+    struct hashtable *table = &notifications_of(engine)->table;
+    for (struct notification *each = NULL; (each = hashtable_each(table, each));) buf_free(&each->disowned);
+    hashtable_free(table);
+}
 
 void notifications_take_up(struct engine *engine, struct store_batch *batch, const struct object_view *view) {
+    const struct arrived object = {&view->head, view->cursor, &view->item};
     if (bytes_equal_text(view->item.type, FINDINGS_ANSWER_TYPE))
         finding_states_take(engine, batch, view->head.agency_id, &view->item);
-    else if (finding_part_is(&view->item) && !object_ended(engine, &view->head, view->cursor, &view->item))
-        part_note(engine, batch, &(struct arrived){&view->head, view->cursor, &view->item});
+    if (!finding_part_is(&view->item) || object_ended(engine, &view->head, view->cursor, &view->item)) return;
+    part_note(engine, batch, &object);
+    host_index_arrived(engine, batch, &object);
 }
 
 void notifications_work(struct engine *engine) {
     struct notifications *state = notifications_of(engine);
     if (engine->replaying) return;
     /* After an error the counts stay stale, and it is tried again. */
-    if (state->count_ms != 0 && engine_monotonic_ms(engine) >= state->count_ms) (void)!notifications_count(engine);
+    if (engine_monotonic_ms(engine) >= state->count_ms) (void)!notifications_count(engine);
     if (state->count_ms != 0) engine_wake_at(engine, state->count_ms);
 }

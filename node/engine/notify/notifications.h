@@ -1,7 +1,8 @@
 /* notifications: a national team has 5,000 infected hosts, and each member must get its own. The team's node splits the rows by
    its routing table (notify_run.c), and seals each member's as objects for that member alone (formats/affected/finding_part.h).
    Together they are one *notification*, whose number each part carries; the register has only its head. A member reads and marks
-   its rows (finding_rows.c), and its answers (finding_states.h) make the sender's table (notification_list.c).
+   its rows (finding_rows.c), and its answers (finding_states.h) make the sender's table (notification_list.c). The member's index
+   (finding_index.h) groups the rows by host and problem.
 
    This file: which parts are stored, so that nothing has to search the store. Each part has a row under its cursor, and memory
    has each notification's totals. Release 0.5.0 stored parts as plain objects, so one pass after the upgrade makes their rows. */
@@ -37,12 +38,18 @@ struct notification {
     uint64_t arrived_ms, until_ms, types;
     struct secrecy least;
     struct finding_counts all, own; /* `own`: of the rows for this agency */
-    bool stale;                     /* parts or answers have come or gone since they were counted */
+    struct finding_news {           /* the rows for this agency whose host and problem were new or returned (finding_index.h) */
+        uint64_t count, returned, open, last_ms;
+    } news;
+    uint64_t own_ms;     /* of this agency's last answer */
+    struct buf disowned; /* of an own one: a struct member_counts for each member that has said "not ours" */
+    bool stale;          /* parts or answers have come or gone since they were counted */
 };
 
 struct notifications {
     struct hashtable table;      /* struct notification */
     uint64_t count_ms;           /* monotonic time of the next counting; 0: none is due */
+    bool counted;                /* since the start, so the marks are known */
     const struct client *sender; /* whose notification is under way; null: nobody's */
     uint64_t sender_ms;          /* monotonic time of its last request */
 };
@@ -59,6 +66,7 @@ enum err notifications_count(struct engine *engine) MUST_USE;
 struct member_counts {
     uint8_t agency_id[AGENCY_ID_BYTES];
     struct finding_counts counts;
+    uint64_t disowned_ms; /* of its last "not ours" */
 };
 /* Appends a struct member_counts for each recipient. */
 enum err notification_members(struct engine *engine, const struct notification *notification, struct buf *out) MUST_USE;
@@ -76,6 +84,6 @@ void notifications_work(struct engine *engine);
 void notifications_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);
 void notifications_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
 memory_handler notifications_recalled;
-void notifications_matters(struct engine *engine, const struct matter_visitor *visitor); /* notification_list.c */
+void notifications_matters(struct engine *engine, const struct matter_visitor *visitor); /* finding_matters.c */
 
 #endif

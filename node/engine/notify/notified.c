@@ -78,17 +78,18 @@ static bool row_sweep(void *context, const struct stored_row *row) {
 }
 
 void notified_sweep(struct engine *engine) {
+    static const struct row_kind *const kinds[] = {ROW_NOTIFIED, ROW_FINDINGS_ANSWER, ROW_DISOWNED};
     struct notified_sweeping *state = notified_sweeping_of(engine);
     struct turn turn = {.engine = engine};
     /* Not at the start, when the clock may still be wrong. */
     if (state->due_ms == 0) state->due_ms = engine_monotonic_ms(engine) + HOUR_MS;
     if (engine_monotonic_ms(engine) < state->due_ms) return;
-    const struct row_range range = state->kind == 0 ? ROW_RANGE(ROW_NOTIFIED) : ROW_RANGE(ROW_FINDINGS_ANSWER);
+    const struct row_range range = ROW_RANGE_AS(kinds[state->kind]);
     const enum err err = rows_each_from(engine->store, range, state->at.text[0] ? state->at : range.prefix, row_sweep, &turn);
     if (turn.batch) store_commit(engine->store, turn.batch, 0);
     if (err != OK || turn.looked < TURN_ROWS) {
         state->at = (struct row_key){0};
-        state->kind = !state->kind;
+        state->kind = (state->kind + 1) % 3;
         if (state->kind == 0) state->due_ms = engine_monotonic_ms(engine) + DAY_MS;
     }
     engine_wake_at(engine, state->due_ms);

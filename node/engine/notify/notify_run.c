@@ -3,6 +3,7 @@
 #include "node/engine/notify/host_index.h"
 #include "node/engine/exchange/reply.h"
 #include "node/engine/memory/siblings.h"
+#include "node/engine/notify/disowned.h"
 #include "node/engine/notify/finding_sight.h"
 #include "node/engine/objects/register.h"
 #include "node/engine/objects/versions.h"
@@ -167,7 +168,8 @@ enum err notify_ask_begin(struct engine *engine, struct client *client, const st
     if (err == OK && run->member_count == 0)
         err = run->ask.group.size > 0 ? server_refuse_as(client, ERR_DENIED, "notify.no-table", WITH(group, run->ask.group))
                                       : server_refuse_as(client, ERR_DENIED, "constituent.none");
-    if (err == OK) engine_settle(engine); /* the hashes of the last input */
+    if (err == OK) engine_settle(engine);              /* the hashes of the last input */
+    if (err == OK) err = finding_index_settle(engine); /* the last "not ours" */
     if (err == OK) err = notify_number_choose(engine, run);
     if (err != OK) {
         notify_left(engine, client);
@@ -234,6 +236,10 @@ static enum err member_give(struct engine *engine, struct client *client, struct
     if (err != OK || member->why[0]) return err;
     struct notified notified = notified_of(engine, member->id, whole);
     err = notified_set_lacks(&run->had, engine, notified, labels);
+    if (err == OK && !run->ask.again && (err = disowned_lacks(engine, member->id, whole)) == ERR_EXISTS) {
+        *fate = FATE_DISOWNED;
+        return OK;
+    }
     if (err == OK) err = cells_judge(engine, run, member, &row, room);
     if (err == ERR_BUSY) return server_refuse_as(client, err, "node.starting");
     if (err == OK && row.column_count < whole->column_count) {
@@ -337,7 +343,7 @@ static void summary_put(struct buf *out, struct engine *engine, const struct not
     document_map(out, KEY("id", id), KEY("dry_run", run->ask.dry_run), KEY("group", run->ask.group),
                  KEY("tlp", tlp_name(run->terms.tlp)), KEY("until_ms", run->until_ms), KEY("rows", rows), FATE(SENT),
                  FATE(REPEATED), FATE(UNROUTED), FATE(TIED), FATE(PERSONAL), FATE(STRICTER), FATE(REFUSED), FATE(UNREAD),
-                 KEY("stricter_why", run->stricter), KEY("cells_left_out", run->cells_left_out),
+                 FATE(DISOWNED), KEY("stricter_why", run->stricter), KEY("cells_left_out", run->cells_left_out),
                  KEY("claims_waiting", run->routes.waiting), KEY("members", &members));
     buf_free(&members.values);
 }

@@ -319,9 +319,11 @@ enum err holding_of_value(struct holding *out, const struct holding_ask *ask, st
     if (ask->valued == 0 || !strictest_distinctive(value)) return OK;
     if ((hosts->labels & ask->valued) && hosts->unread != 0) return ERR_BUSY;
     const bool findings = hosts->labels & ask->valued, older = restrictions_apply(engine);
-    const uint64_t key = findings ? notified_host_key(value) : 0;
-    const struct notified_host *host = findings ? hashtable_find(&hosts->table, key) : NULL;
-    const struct notified_host *received = findings ? hashtable_find(&hosts->table, key ^ NOTIFIED_HOST_RECEIVED) : NULL;
+    struct notified_host sent = {0}, got = {0};
+    enum err err = findings ? notified_host_find(engine, value, false, &sent) : OK;
+    if (err == OK && findings) err = notified_host_find(engine, value, true, &got);
+    if (err != OK) return err;
+    const struct notified_host *host = sent.cursor != 0 ? &sent : NULL, *received = got.cursor != 0 ? &got : NULL;
     const unsigned labels = holding_known(engine) ? value_labels_lookup(value_labels_of(engine), value) : ~0u;
     const bool site = value.kind == OBSERVABLE_DOMAIN || value.kind == OBSERVABLE_IPV4 || value.kind == OBSERVABLE_IPV6;
     const unsigned hosting = site ? value_labels_of_host(value_labels_of(engine), value) & ask->valued : 0;
@@ -331,7 +333,7 @@ enum err holding_of_value(struct holding *out, const struct holding_ask *ask, st
     if (host) host_note(&tally, host);
     if (held && received) received_note(&tally, received, host != NULL);
     const struct bytes itself = ask->question->flags & CONTROL_ITEM_GENERATED ? bytes_of(NULL, 0) : ask->question->item->id;
-    enum err err = held && older ? restrictions_each(engine, value, itself, restriction_note, &tally) : OK;
+    err = held && older ? restrictions_each(engine, value, itself, restriction_note, &tally) : OK;
     if (err == OK && held && hosting != 0) err = urls_note(&tally, value, hosting);
     if (err != OK) return err;
     if ((held && (labels & ask->valued)) || tally.restricting_count > 0 || tally.own_stricter.tlp != TLP_NONE)

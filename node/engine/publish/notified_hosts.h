@@ -1,31 +1,34 @@
 /* notified_hosts: the hosts, names and accounts that this agency has told its members about. They are victims, and must not be
-   published as attackers (holding.h). The table also has all values in partners' findings. Findings have no values for the store's
-   index, so memory has this one. node/engine/notify/host_index.c keeps it current. */
+   published as attackers (holding.h). It also has all values in partners' findings. Findings have no values for the store's index,
+   so each value has a row for each part that names it. node/engine/notify/host_index.c writes them. */
 #ifndef NODE_NOTIFIED_HOSTS_H
 #define NODE_NOTIFIED_HOSTS_H
 
-#include "node/base/hashtable.h"
+#include "gossip/records/item.h"
 #include "node/engine/runtime/state.h"
-#include "node/formats/values/search_key.h"
+#include "node/store/row_key.h"
 
-#define NOTIFIED_HOST_RECEIVED (UINT64_C(1) << 40) /* flips the key of a value in a partner's findings */
+#define NOTIFIED_HOSTS_CACHED 256
 
 struct notified_host {
-    uint64_t key;
-    uint64_t cursor, earlier; /* of the last two parts that name it, for the last may be recalled; `earlier` 0: there is one */
+    uint64_t cursor, earlier; /* of the last two parts that name it; 0: there is none */
 };
 
 struct notified_hosts {
-    struct hashtable table;
-    unsigned labels;   /* of the parts, as bits of enum tlp */
-    uint64_t unread;   /* the parts from this cursor on have yet to be read since the start; 0: none */
-    uint64_t sweep_ms; /* monotonic time at which the hosts of ended parts are dropped; 0: none is due */
+    unsigned labels; /* of the parts, as bits of enum tlp */
+    bool stored[2];  /* there are own parts; there are partners' */
+    uint64_t unread; /* the parts from this cursor on were stored by an earlier release, and have no rows yet; 0: none */
+    /* A report names its sinkhole in every row. An answer holds while the store's end stays. */
+    struct notified_answer {
+        uint64_t key, end;
+        struct notified_host host;
+    } cache[NOTIFIED_HOSTS_CACHED];
 };
 MODULE_STATE(notified_hosts);
 
-static inline uint64_t notified_host_key(struct observable value) {
-    uint8_t room[ITEM_VALUE_BYTES_MAX];
-    return hashtable_hash(search_key_for_identity(value, room).value) + value.kind;
-}
+/* `received`: in a partner's findings. */
+uint64_t notified_host_key(const struct engine *engine, struct observable value, bool received);
+struct row_key notified_host_row(uint64_t key, uint64_t cursor);
+enum err notified_host_find(struct engine *engine, struct observable value, bool received, struct notified_host *out) MUST_USE;
 
 #endif

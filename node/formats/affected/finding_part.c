@@ -3,6 +3,7 @@
 #include "node/base/moment.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/jsonpick.h"
+#include "node/formats/json/jsontree_out.h"
 
 static bool head_take(struct finding_head *out, struct bytes notification, struct bytes to) {
     uint8_t number[8];
@@ -120,17 +121,28 @@ static uint32_t first_of(const struct jsontree *tree, uint32_t object, const cha
     return array != 0 && jsontree_at(tree, array)->kind == JSONTREE_ARRAY ? jsontree_at(tree, array)->child : 0;
 }
 
-enum err finding_reader_open(struct finding_reader *reader, const struct item *item) {
-    struct jsontree *tree = &reader->tree;
-    struct jsonwalk_fault fault;
-    uint32_t root;
+static enum err tree_clear(struct finding_reader *reader) {
     reader->count = 0;
-    if (!finding_part_is(item)) return ERR_FORMAT;
-    reader->ready = reader->ready || jsontree_init(tree) == OK;
+    reader->head.text = bytes_of(NULL, 0);
+    reader->ready = reader->ready || jsontree_init(&reader->tree) == OK;
     if (!reader->ready) return ERR_MEMORY;
-    jsontree_clear(tree);
-    const enum err err = jsontree_add(tree, item->text, &root, &fault);
-    if (err != OK) return err == ERR_MEMORY ? err : ERR_FORMAT;
+    reader->tree.spans = true;
+    jsontree_clear(&reader->tree);
+    return OK;
+}
+
+static enum err tree_add(struct finding_reader *reader, struct bytes text, uint32_t *root) {
+    struct jsonwalk_fault fault;
+    const enum err err = jsontree_add(&reader->tree, text, root, &fault);
+    return err == OK || err == ERR_MEMORY ? err : ERR_FORMAT;
+}
+
+enum err finding_reader_open(struct finding_reader *reader, const struct item *item) {
+    const struct jsontree *tree = &reader->tree;
+    enum err err = tree_clear(reader);
+    if (err == OK) err = finding_part_is(item) ? tree_add(reader, item->text, &reader->root) : ERR_FORMAT;
+    if (err != OK) return err;
+    const uint32_t root = reader->root;
     if (!head_take(&reader->head, jsontree_string(tree, root, "notification"), jsontree_string(tree, root, "recipient")))
         return ERR_FORMAT;
     reader->head.text = jsontree_string(tree, root, "description");
@@ -182,4 +194,77 @@ bool finding_reader_row(struct finding_reader *reader, size_t index, struct find
     if (!out->type) out->type = finding_type_undetermined(); /* of a later taxonomy */
     finding_place(out, reader->address, address, country);
     return moment_parse(&out->seen_ms, jsontree_string(tree, row, "seen")) && columns_read(reader, row, out) && finding_valid(out);
+}
+
+struct finding_span finding_reader_span(const struct finding_reader *reader, const struct item *item, size_t index) {
+    const struct jsontree *tree = &reader->tree;
+    if (index == FINDING_SPAN_COLUMNS && reader->names == 0) return (struct finding_span){0};
+    const uint32_t node =
+        index == FINDING_SPAN_COLUMNS ? jsontree_member(tree, reader->root, bytes_of_text("columns")) : reader->rows[index];
+    const struct bytes text = jsontree_at(tree, node)->text;
+    return (struct finding_span){(uint32_t)(text.data - item->text.data), (uint32_t)text.size};
+}
+
+static enum err span_add(struct finding_reader *reader, const struct item *item, struct finding_span span, uint32_t *root) {
+    if (span.at > item->text.size || span.size > item->text.size - span.at) return ERR_FORMAT;
+    return tree_add(reader, bytes_of(item->text.data + span.at, span.size), root);
+}
+
+enum err finding_reader_pick(struct finding_reader *reader, const struct item *item, struct finding_span columns,
+                             struct finding_span row, struct finding *out) {
+    uint32_t names = 0;
+    enum err err = tree_clear(reader);
+    if (err == OK && columns.size > 0) err = span_add(reader, item, columns, &names);
+    if (err == OK) err = span_add(reader, item, row, &reader->rows[0]);
+    if (err != OK) return err;
+    reader->names = names != 0 ? jsontree_at(&reader->tree, names)->child : 0;
+    return finding_reader_row(reader, 0, out) ? OK : ERR_FORMAT;
+}
+
+/* --- the rest of a part --- */
+
+void finding_reader_earlier(const struct finding_reader *reader, struct finding_earlier *out) {
+    const struct jsontree *tree = &reader->tree;
+    out->count = 0;
+    for (uint32_t node = first_of(tree, reader->root, "replaces"); node != 0 && out->count < FINDING_EARLIER_MAX;
+         node = jsontree_at(tree, node)->next) {
+        struct finding_replaced *replaced = &out->list[out->count];
+        replaced->id = jsontree_string(tree, node, "part");
+        out->count += replaced->id.size > 0 && replaced->id.size <= ITEM_ID_BYTES_MAX &&
+                      hex_decode(replaced->places, reader->count, jsontree_string(tree, node, "places"));
+    }
+}
+
+static void earlier_write(struct json_out *json, const struct finding_reader *reader, struct bytes id, struct bytes places) {
+    struct finding_earlier earlier;
+    uint8_t there[FINDINGS_ROWS_MAX];
+    finding_reader_earlier(reader, &earlier);
+    json_out_key(json, "replaces");
+    json_out_array(json);
+    json_out_map(json, KEY("part", id), KEY_HEX("places", places.data, places.size));
+    for (size_t i = 0; i < earlier.count && i + 1 < FINDING_EARLIER_MAX; i++) {
+        for (size_t row = 0; row < places.size; row++) there[row] = earlier.list[i].places[places.data[row]];
+        json_out_map(json, KEY("part", earlier.list[i].id), KEY_HEX("places", there, places.size));
+    }
+    json_out_array_end(json);
+}
+
+void finding_rest_write(struct buf *out, const struct finding_reader *reader, const struct item *item, const char *id,
+                        struct bytes places, bool words) {
+    const struct jsontree *tree = &reader->tree;
+    struct json_out json = json_out_of(out);
+    json_out_object(&json);
+    for (uint32_t node = jsontree_at(tree, reader->root)->child; node != 0; node = jsontree_at(tree, node)->next) {
+        const struct bytes key = jsontree_at(tree, node)->key;
+        if (bytes_equal_text(key, "id")) json_out_keys(&json, KEY("id", id));
+        if (bytes_equal_text(key, "id") || bytes_equal_text(key, "rows") || bytes_equal_text(key, "replaces")) continue;
+        if (words || !bytes_equal_text(key, "description")) jsontree_member_out(&json, tree, node);
+    }
+    earlier_write(&json, reader, item->id, places);
+    buf_put_text(out, ",\"rows\":[");
+    for (size_t i = 0; i < places.size; i++) {
+        if (i > 0) buf_put_u8(out, ',');
+        buf_put(out, jsontree_at(tree, reader->rows[places.data[i]])->text);
+    }
+    buf_put_text(out, "]}");
 }

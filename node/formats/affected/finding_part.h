@@ -1,6 +1,7 @@
 /* finding_part: findings travel as STIX objects of the type x-comity-findings. Each is a *part* of a notification, with rows for
    one agency. A part has no pattern, no reference and no observables, so no release and no tool takes it for an indicator. An
-   erasure removes whole objects, so a row with an account has a part of its own. Pure. PROTOCOL.md 5.11 */
+   erasure removes whole objects, so a row with an account has a part of its own, and the sender replaces any other part by its
+   *rest*. Pure. PROTOCOL.md 5.11 */
 #ifndef NODE_FINDING_PART_H
 #define NODE_FINDING_PART_H
 
@@ -52,7 +53,7 @@ struct finding_reader {
     size_t count;
     struct jsontree tree;
     bool ready;
-    uint32_t rows[FINDINGS_ROWS_MAX], names;
+    uint32_t rows[FINDINGS_ROWS_MAX], root, names;
     uint8_t address[ADDRESS_IPV6_BYTES];
     struct finding_column columns[FINDING_COLUMNS_MAX];
 };
@@ -61,5 +62,32 @@ void finding_reader_free(struct finding_reader *reader);
 enum err finding_reader_open(struct finding_reader *reader, const struct item *item) MUST_USE;
 /* `out` is valid until the next call. False: that row is not well formed. */
 bool finding_reader_row(struct finding_reader *reader, size_t index, struct finding *out) MUST_USE;
+
+/* Where a row, or the list of the columns' names, stands in the item's text. */
+struct finding_span {
+    uint32_t at, size;
+};
+#define FINDING_SPAN_COLUMNS SIZE_MAX
+/* `item` is the open part. */
+struct finding_span finding_reader_span(const struct finding_reader *reader, const struct item *item, size_t index);
+/* Reads one row by its spans, and nothing else of the part. No part is open afterwards, and `head` has no text. */
+enum err finding_reader_pick(struct finding_reader *reader, const struct item *item, struct finding_span columns,
+                             struct finding_span row, struct finding *out) MUST_USE;
+
+/* --- the rest of a part --- */
+
+/* The parts in whose place the open one stands, the latest first, and where each of its rows stood there. */
+#define FINDING_EARLIER_MAX 8
+struct finding_earlier {
+    size_t count;
+    struct finding_replaced {
+        struct bytes id;
+        uint8_t places[FINDINGS_ROWS_MAX];
+    } list[FINDING_EARLIER_MAX];
+};
+void finding_reader_earlier(const struct finding_reader *reader, struct finding_earlier *out);
+/* Appends the open part `item` under another id, with only the rows at these places. `words`: with the sender's words. */
+void finding_rest_write(struct buf *out, const struct finding_reader *reader, const struct item *item, const char *id,
+                        struct bytes places, bool words);
 
 #endif

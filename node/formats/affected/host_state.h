@@ -1,7 +1,7 @@
 /* host_state: a daily scan reports one host thirty times, and people want to know about the host. So findings are grouped by *host*
    and *problem*, and each such pair has a state that follows from its rows and their marks. Pure.
 
-   The host is the address, else the name, else the account. The problem is the row's type with each of its CVE numbers, or without
+   The host is the address, else the account, else the name. The problem is the row's type with each of its CVE numbers, or without
    one with its malware or tag. The port counts only in the class `vulnerable`, because a sinkhole's source port always changes. */
 #ifndef NODE_HOST_STATE_H
 #define NODE_HOST_STATE_H
@@ -12,7 +12,7 @@
 
 #define HOST_QUIET_MS      (7 * DAY_MS)
 #define PROBLEM_NAME_BYTES 49
-#define ROW_PROBLEMS_MAX   32
+#define ROW_PROBLEMS_MAX   128
 
 /* The most pressing first. */
 enum host_state { HOST_BACK, HOST_OPEN, HOST_GONE, HOST_FIXED, HOST_NOT_OURS, HOST_STATE_COUNT };
@@ -37,6 +37,10 @@ uint16_t finding_problem_port(const struct finding *row);
 struct row_mark {
     uint64_t at_ms : 62, state : 2; /* an enum finding_state */
 };
+
+static inline struct row_mark row_mark_of(uint64_t at_ms, uint8_t state) {
+    return (struct row_mark){at_ms & (UINT64_MAX >> 2), state & 3u};
+}
 
 /* The rows of one host and problem, taken in any order. Zero-initialise. */
 struct host_history {

@@ -3,6 +3,7 @@
 #include "node/client/notify_send.h"
 #include "node/formats/affected/finding_csv.h"
 #include "node/formats/affected/finding_part.h"
+#include "node/formats/affected/host_state.h"
 #include "node/formats/text/csvcell.h"
 #include "node/web/api/api_share.h"
 #include "node/web/api/api_table.h"
@@ -180,6 +181,93 @@ static bool mark_more(struct api_call *call, struct json_out *json) {
     return true;
 }
 
+/* --- hosts and waves --- */
+
+#define PROBLEM                                                                                                                    \
+    TEXT("problem", "Only this CVE number, malware, type or class.", "CVE-2024-21887", IN_QUERY, .least = 1, .most = NAME_BYTES)
+#define COMPLETE FLAG("complete", "False while the node is indexing its findings: hosts are missing, so ask again.")
+#define PROBLEM_FIELDS                                                                                                             \
+    TEXT("problem", "The CVE number, malware or tag, if the rows name one.", "CVE-2024-21887", OPTIONAL),                          \
+        TEXT("type", "The type in the Reference Security Incident Taxonomy.", "vulnerable-system"),                                \
+        NUMBER("port", "The port, in the class `vulnerable`.", 443, OPTIONAL)
+#define STATE_COUNTS                                                                                                               \
+    NUMBER("hosts", "Distinct hosts. Each counts under the most pressing state of its problems.", 70),                             \
+        NUMBER("open", "Seen, and not answered.", 20), NUMBER("back_again", "Seen again after they were marked as fixed.", 2),     \
+        NUMBER("fixed", "Marked as handled, and not seen since.", 40), NUMBER("no_longer_seen", "Without a row for 7 days.", 7),   \
+        NUMBER("not_ours", "Marked as not ours.", 1)
+
+static const struct api_field hosts_in_fields[] = {
+    PROBLEM,
+    TEXT("constituent", "Only this constituent's hosts.", "City Clinic", IN_QUERY, .least = 1, .most = NAME_BYTES),
+    TEXT("state", "Only hosts in this state.", "open", IN_QUERY, .word = host_state_name, .spelled = true),
+    CURSOR(.engine = "after"),
+    LIMIT(),
+    {0},
+};
+PARAMETERS(hosts_in);
+
+static const struct api_field host_fields[] = {
+    TEXT("host", "Its address, else its account or name.", "192.0.2.17"),
+    PROBLEM_FIELDS,
+    TEXT("state", "`open`, `back-again`, `fixed`, `no-longer-seen` or `not-ours`.", "open"),
+    TIME("since", "When the row arrived that made it new, or brought it back."),
+    TIME("seen", "When it was last seen."),
+    TEXT("notification", "The notification with that last row.", A_NOTIFICATION),
+    TEXT("constituent", "Whose host it is.", "City Clinic", OPTIONAL),
+    TEXT("sector", "That constituent's sector.", "health", OPTIONAL),
+    {0},
+};
+SHAPE(host, "AffectedHost", "A host with one of its problems. Never block it.");
+
+static const struct api_field hosts_out_fields[] = {
+    ITEMS(host, .engine = "hosts"),
+    COMPLETE,
+    FIELD(API_CURSOR, "next", "The cursor of the next page; absent on the last. A page before the last may be short or empty.",
+          .example = "\"MTIz\"", OPTIONAL),
+    {0},
+};
+SHAPE(hosts_out, "AffectedHostPage", "Each host and problem once, in no useful order.");
+
+static const struct api_field wave_in_fields[] = {
+    PROBLEM,
+    {0},
+};
+PARAMETERS(wave_in);
+
+static const struct api_field day_fields[] = {
+    TIME("day", "Its beginning, in UTC."),
+    NUMBER("hosts", "The hosts that were seen on it. Absent on a day without rows, when the number is not known.", 20, OPTIONAL),
+    {0},
+};
+SHAPE(day, "WaveDay", "One day of a wave.");
+
+static const struct api_field sector_fields[] = {
+    TEXT("sector", "Its name in the table of constituents.", "health", OPTIONAL),
+    FLAG("constituents", "False for the hosts that belong to no constituent."),
+    STATE_COUNTS,
+    {0},
+};
+SHAPE(sector, "WaveSector", "The hosts of one sector.");
+
+static const struct api_field problem_fields[] = {
+    PROBLEM_FIELDS,
+    STATE_COUNTS,
+    {0},
+};
+SHAPE(problem, "WaveProblem", "The hosts with one problem.");
+
+static const struct api_field wave_out_fields[] = {
+    TEXT("problem", "What was asked for, in its normal form.", "CVE-2024-21887", OPTIONAL),
+    COMPLETE,
+    STATE_COUNTS,
+    RECORD("days", "From the first day with a row until today; at most 64.", day, MANY),
+    RECORD("sectors", "The largest first.", sector, MANY),
+    RECORD("problems", "The 50 largest.", problem, MANY),
+    FLAG("more_problems", "There are more than those."),
+    {0},
+};
+SHAPE(wave_out, "Wave", "This agency's affected hosts, by day, sector and problem.");
+
 /* --- rows as one table --- */
 
 static const struct api_field table_in_fields[] = {
@@ -309,6 +397,7 @@ static const struct api_field send_out_fields[] = {
     NUMBER("stricter", "Those whose member may not get `text`, because that names a restricted value.", 0),
     NUMBER("refused", "Those that their member may not get.", 0),
     NUMBER("unread", "Those whose AS number or name cannot be read, and could choose another member.", 0, OPTIONAL),
+    NUMBER("disowned", "Those whose member has answered that the host is not its own.", 0, OPTIONAL),
     TEXT("columns_left_out", "The columns that go to no member. `columns` sends one, unless it has credentials.", "city, pin",
          UNKEPT),
     NUMBER("others_left_out", "The cells that were left out, because they name another row's host or account.", 0, UNKEPT),
@@ -437,6 +526,10 @@ static const struct api_operation operations[] = {
      "A constituent's token needs no rights for it, and gets the rows about its own networks and domains. "
      "`/findings.csv`, beside this API, gives all pages as one table.",
      .reasoned = true, .in = &rows_in, .out = &rows_out, .request = "notify rows", .more = rows_more},
+    {"list_affected_hosts", "GET", "/findings/hosts", "List this agency's affected hosts, each problem once, with its state",
+     .reasoned = true, .in = &hosts_in, .out = &hosts_out, .request = "notify hosts"},
+    {"get_wave", "GET", "/findings/wave", "Count the affected hosts by day, sector and problem", .reasoned = true, .in = &wave_in,
+     .out = &wave_out, .request = "notify wave"},
     {0}};
 
 const struct api_subject api_findings = {"findings", "Affected hosts and accounts. Each operation also needs the right `findings`.",

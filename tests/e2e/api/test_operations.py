@@ -167,6 +167,10 @@ def findings(a, b, plain):
     check_equal([row["address"] for row in theirs.all("list_findings", state="open")], ["5.45.0.1"], "a filter")
     check_equal([len(theirs.all("list_findings", since=datetime.datetime(year, 1, 1, tzinfo=datetime.timezone.utc)))
                  for year in (2020, 2099)], [2, 0], "a time in a query")
+    check_equal(sorted((each["host"], each["problem"], each["state"]) for each in theirs.all("list_affected_hosts", limit=1)),
+                [("5.45.0.1", "mass", "open"), ("5.45.0.2", "mass", "not-ours")], "each host has its state")
+    wave = theirs.get_wave(problem="Mass")
+    check_equal((wave["hosts"], wave["not_ours"], [each["constituents"] for each in wave["sectors"]]), (2, 1, [False]), "a wave")
     check_equal(plain.refusal("list_findings"), (403, "notify.token"), "a token without that right gets none")
     for api in (plain, theirs):
         check("x-comity-findings" not in json.dumps(api.all("list_objects")), "and no token gets their objects")

@@ -253,6 +253,7 @@ static void test_a_source_has_one_matter_a_day_and_a_recall_takes_all(void **sta
     assert_false(world_holds(world, B, "10.1.0.1") || world_holds(world, C, "10.1.200.3"));
     assert_int_equal(notify(world, A, many(3), "--source sinkhole"), 0);
     assert_said(world, "\"sent\":1,\"repeated\":2,");
+    world_run(world, SETTLE);
     world_sleep(world, DAY);
     world_run(world, MINUTE);
     assert_int_equal(notify(world, A, many(4), "--source sinkhole"), 0);

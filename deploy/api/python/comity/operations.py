@@ -288,6 +288,7 @@ class NotificationSent(TypedDict):
     stricter: int
     refused: int
     unread: NotRequired[int]
+    disowned: NotRequired[int]
     columns_left_out: NotRequired[str]
     others_left_out: NotRequired[int]
     cells_left_out: int
@@ -327,6 +328,29 @@ class FindingPage(TypedDict):
     """Findings in the order of their arrival."""
     items: list[Finding]
     next: NotRequired[str]
+
+
+class AffectedHostPage(TypedDict):
+    """Each host and problem once, in no useful order."""
+    items: list[AffectedHost]
+    complete: bool
+    next: NotRequired[str]
+
+
+class Wave(TypedDict):
+    """This agency's affected hosts, by day, sector and problem."""
+    problem: NotRequired[str]
+    complete: bool
+    hosts: int
+    open: int
+    back_again: int
+    fixed: int
+    no_longer_seen: int
+    not_ours: int
+    days: list[WaveDay]
+    sectors: list[WaveSector]
+    problems: list[WaveProblem]
+    more_problems: bool
 
 
 class Status(TypedDict):
@@ -749,6 +773,51 @@ class Finding(TypedDict):
     columns: list[FindingColumn]
 
 
+class AffectedHost(TypedDict):
+    """A host with one of its problems. Never block it."""
+    host: str
+    problem: NotRequired[str]
+    type: str
+    port: NotRequired[int]
+    state: str
+    since: str
+    seen: str
+    notification: str
+    constituent: NotRequired[str]
+    sector: NotRequired[str]
+
+
+class WaveDay(TypedDict):
+    """One day of a wave."""
+    day: str
+    hosts: NotRequired[int]
+
+
+class WaveSector(TypedDict):
+    """The hosts of one sector."""
+    sector: NotRequired[str]
+    constituents: bool
+    hosts: int
+    open: int
+    back_again: int
+    fixed: int
+    no_longer_seen: int
+    not_ours: int
+
+
+class WaveProblem(TypedDict):
+    """The hosts with one problem."""
+    problem: NotRequired[str]
+    type: str
+    port: NotRequired[int]
+    hosts: int
+    open: int
+    back_again: int
+    fixed: int
+    no_longer_seen: int
+    not_ours: int
+
+
 class News(TypedDict):
     """A partner's reaction: an answer, a comment, a false positive or a decision."""
     id: str
@@ -1165,6 +1234,24 @@ class Client(Connection):
         """The items of all pages of list_findings."""
         return self._items("/findings", "", {"notification": notification, "sender": sender, "to": to, "about": about,
             "search": search, "type": type, "state": state, "since": since, "limit": limit}, {"Comity-Reason": reason})
+
+    def list_affected_hosts(self, *, problem: str | None = None, constituent: str | None = None, state: str | None = None,
+            cursor: str | None = None, limit: int | None = None, reason: str | None = None) -> AffectedHostPage:
+        """List this agency's affected hosts, each problem once, with its state."""
+        answer: AffectedHostPage = self._call("GET", "/findings/hosts", "", {"problem": problem, "constituent": constituent,
+            "state": state, "cursor": cursor, "limit": limit}, None, {"Comity-Reason": reason})
+        return answer
+
+    def iter_affected_hosts(self, *, problem: str | None = None, constituent: str | None = None, state: str | None = None,
+            limit: int | None = None, reason: str | None = None) -> Iterator[AffectedHost]:
+        """The items of all pages of list_affected_hosts."""
+        return self._items("/findings/hosts", "", {"problem": problem, "constituent": constituent, "state": state,
+            "limit": limit}, {"Comity-Reason": reason})
+
+    def get_wave(self, *, problem: str | None = None, reason: str | None = None) -> Wave:
+        """Count the affected hosts by day, sector and problem."""
+        answer: Wave = self._call("GET", "/findings/wave", "", {"problem": problem}, None, {"Comity-Reason": reason})
+        return answer
 
     def get_status(self) -> Status:
         """See the node's health, and this token's rights."""
