@@ -34,6 +34,7 @@ GENERATED: dict[str, str] = runpy.run_path(ROOT + "/deploy/html/generated.py")["
 
 scratch = tempfile.TemporaryDirectory()  # MkDocs reads pages from files only
 log = logging.getLogger("mkdocs.manual")
+logging.getLogger("mkdocs.structure.nav").setLevel(logging.WARNING)  # checklists and tools are reached from their tables, not the menu
 scripts: dict[str, str] = {"comity-manual.js": LOADER}
 anchors: dict[str, set[str]] = {}
 anchor_links: list[tuple[str, str, str]] = []
@@ -91,7 +92,7 @@ def relinked(link: re.Match[str], page: Any) -> str:
     source = os.path.relpath(page.file.abs_src_path, ROOT)
     path = posixpath.normpath(posixpath.join(posixpath.dirname(source), target)) if target else source
     place = place_of(path)
-    if not os.path.exists(os.path.join(ROOT, path)) and not path.startswith("tests/"):  # a package is built without tests
+    if not os.path.exists(os.path.join(ROOT, path)) and not path.startswith(("tests/", ".github/")):  # a package needs neither
         log.warning("%s links to %s, which does not exist", source, target)
     if place is None:
         return f"{text} (`{path}` in the source)"

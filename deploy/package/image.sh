@@ -45,9 +45,16 @@ umoci config --image "$image" --no-history --created "$made" --config.user 7447:
     --config.exposedports 7447/tcp --config.exposedports 8443/tcp --config.stopsignal SIGTERM \
     --config.label org.opencontainers.image.version="$version"
 umoci gc --layout "$work/oci"
+# Docker's own list of the same files, which `docker load` reads in place of the index.
+(cd "$work/oci" && /usr/bin/python3 - "comity:$version" >manifest.json) <<'END'
+import json, sys
+path = lambda blob: "blobs/" + blob["digest"].replace(":", "/")
+image = json.load(open(path(json.load(open("index.json"))["manifests"][0])))
+print(json.dumps([{"Config": path(image["config"]), "RepoTags": sys.argv[1:], "Layers": list(map(path, image["layers"]))}]))
+END
 
 mkdir -p "$folder"
 archive=$folder/comity-image_$version~$system.tar
 tar -C "$work/oci" --sort=name --mtime="@$SOURCE_DATE_EPOCH" --owner=0 --group=0 --numeric-owner --mode=u+rw,go+rX \
-    -cf "$archive" oci-layout index.json blobs
+    -cf "$archive" oci-layout index.json manifest.json blobs
 echo "$archive"

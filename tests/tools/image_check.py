@@ -1,49 +1,65 @@
 #!/usr/bin/python3
 """Runs the container image through set-up, a publication and a restart: image_check.py ARCHIVE NAME. `make image-check` calls it, as root.
 
-umoci turns the image's own settings into those of the OCI runtime crun, which needs no engine. The container has a read-only root, no
-capabilities, and a network of its own with only the loopback. The partner is a second node in the same container."""
+umoci unpacks the image and reads its user, command and environment. util-linux then runs it as an engine would: in namespaces of its own,
+with a read-only root, no capabilities, and only the loopback. The partner is a second node in the same container."""
 import json
 import os
 import pathlib
+import signal
 import subprocess
 import sys
 import tempfile
 import time
 
-USER = 7447
 PARTNER = ("--dir", "/var/backups/comity/partner")
+# In the new namespaces: $1 is the image's root, $2 the folder of the volumes, and the rest the command.
+MOUNTS = """set -e
+root=$1 volumes=$2; shift 2
+ip link set lo up
+mount --bind "$root" "$root"
+mount -t proc proc "$root/proc"
+for device in null urandom; do mount --bind /dev/$device "$root/dev/$device"; done
+for volume in var/lib/comity var/backups/comity; do mount --bind "$volumes/$volume" "$root/$volume"; done
+mount --bind "$volumes/run" "$root/run"
+mount -o remount,bind,ro "$root"
+exec chroot "$root" "$@"
+"""
 
 
 class Container:
     def __init__(self, work: pathlib.Path, archive: str, name: str) -> None:
-        self.bundle, self.crun = work / "bundle", ["crun", "--cgroup-manager=disabled", "--root", str(work / "state")]
         subprocess.run(["tar", "-C", work, "--one-top-level=oci", "-xf", archive], check=True)
-        subprocess.run(["umoci", "unpack", "--image", f"{work}/oci:{name}", self.bundle], check=True)
-        self.settings = json.loads((self.bundle / "config.json").read_text())
-        self.settings["root"]["readonly"] = True
-        self.settings["linux"].pop("resources", None)
-        self.settings["process"].update(terminal=False, capabilities={}, noNewPrivileges=True)
-        self.settings["process"]["env"].append("CREDENTIALS_DIRECTORY=/run/credentials")
-        self.settings["process"].pop("rlimits", None)
-        for target in ("/var/lib/comity", "/var/backups/comity", "/run/credentials"):
-            volume = work / target.replace("/", "-")
-            volume.mkdir(0o700)
-            os.chown(volume, USER, USER)
-            self.settings["mounts"] = [each for each in self.settings["mounts"] if each["destination"] != target]
-            self.settings["mounts"].append({"destination": target, "type": "bind", "source": str(volume), "options": ["bind"]})
-        (work / "-run-credentials/passphrase").write_text("four quiet words\n")
-        self.program, self.usual = self.settings["process"]["args"][:1], self.settings["process"]["args"][1:]
+        subprocess.run(["umoci", "unpack", "--image", f"{work}/oci:{name}", work / "bundle"], check=True)
+        settings = json.loads((work / "bundle/config.json").read_text())
+        process = settings["process"]
+        user, group = process["user"]["uid"], process["user"]["gid"]
+        self.root, self.volumes = work / "bundle/rootfs", work / "volumes"
+        self.signal = signal.Signals[settings["annotations"]["org.opencontainers.image.stopSignal"]]
+        self.program = ["env", "-i", *process["env"], "CREDENTIALS_DIRECTORY=/run", "setpriv", f"--reuid={user}", f"--regid={group}",
+                        "--clear-groups", "--no-new-privs", "--bounding-set=-all", process["args"][0]]
+        self.usual = process["args"][1:]
+        self.running: subprocess.Popen[bytes] | None = None
+        # An engine makes a new volume as a copy of the image's folder, with its owner.
+        self.volumes.mkdir()
+        subprocess.run(["cp", "-a", "--parents", "var/lib/comity", "var/backups/comity", "run", self.volumes], cwd=self.root, check=True)
+        (self.volumes / "run/passphrase").write_text("four quiet words\n")
+        (self.volumes / "run/passphrase").chmod(0o400)
+        os.chown(self.volumes / "run/passphrase", user, group)
 
     def start(self, *words: str) -> subprocess.Popen[bytes]:
-        """Without words it runs the image's own command."""
-        self.settings["process"]["args"] = self.program + (list(words) or self.usual)
-        (self.bundle / "config.json").write_text(json.dumps(self.settings))
-        return subprocess.Popen([*self.crun, "run", "--no-new-keyring", "--bundle", self.bundle, "node"], stdin=subprocess.DEVNULL)
+        """Without words it runs the image's own command. That is the first process of its namespace."""
+        self.running = subprocess.Popen(["unshare", "--mount", "--net", "--pid", "--kill-child", "sh", "-c", MOUNTS, "sh", self.root,
+                                         self.volumes, *self.program, *(words or self.usual)], stdin=subprocess.DEVNULL)
+        return self.running
+
+    def first(self) -> str:
+        assert self.running
+        return pathlib.Path(f"/proc/{self.running.pid}/task/{self.running.pid}/children").read_text().strip()
 
     def ask(self, *words: str) -> subprocess.CompletedProcess[str]:
-        return subprocess.run([*self.crun, "exec", "node", "comity", *words], stdin=subprocess.DEVNULL, capture_output=True, text=True,
-                              timeout=180, check=False)
+        return subprocess.run(["nsenter", "--target", self.first(), "--mount", "--net", "--pid", "chroot", self.root, *self.program, *words],
+                              stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=180, check=False)
 
     def must(self, *words: str) -> str:
         done = self.ask(*words)
@@ -61,8 +77,7 @@ class Container:
         return process
 
     def stop(self, process: subprocess.Popen[bytes]) -> None:
-        signal = self.settings["annotations"]["org.opencontainers.image.stopSignal"]
-        subprocess.run([*self.crun, "kill", "node", signal], check=True)
+        os.kill(int(self.first()), self.signal)
         if process.wait(60) != 0:
             sys.exit(f"the node has ended with {process.returncode}")
 
@@ -97,7 +112,9 @@ def main() -> None:
         try:
             course(node)
         finally:
-            subprocess.run([*node.crun, "delete", "--force", "node"], stderr=subprocess.DEVNULL, check=False)
+            if node.running:
+                node.running.kill()
+                node.running.wait()
 
 
 if __name__ == "__main__":

@@ -58,6 +58,7 @@ STEPS: list[tuple[str, str, str]] = [
 
 # File, story and the whole text of one check: why it fails today. A row whose check passes is an error.
 ACCEPTED: dict[tuple[str, str, str], str] = {
+    ("test_hooks", "words", "a table for people"): "A piped `hook list` has no headings now, as the manual said.",
     ("test_misp", "feeds", "for a list, the option says that it does nothing"):
         "--recall-missing on a plain list is a usage error now.",
     ("clusters/test_follow", "lines_stand_alone", "UTF-16 is refused as a whole"):
