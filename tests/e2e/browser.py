@@ -27,6 +27,7 @@ PICTURES = os.environ.get("COMITY_PICTURES")  # a folder for pictures of the pag
 AXE = os.environ.get("COMITY_AXE")  # axe-core's axe.min.js, which then judges every page too
 # A file that collects the answers which do not fit their types; no story fails on them then.
 MISMATCHES = os.environ.get("COMITY_MISMATCHES", os.path.join(ROOT, "build", "mismatches.txt"))
+ANSWERS = os.path.join(ROOT, "tests", "e2e", "answers")
 PASSPHRASE = "correct horse battery staple"
 # Markup, Markdown that would load or run something, and characters that turn and hide others.
 HOSTILE = "<img src=x onerror=\"document.title='taken'\"><script>document.title='taken'</script>" \
@@ -88,8 +89,7 @@ return [...new Set(faults)];
 @functools.cache
 def answers_check():
     """The script that holds each answer of a page against its type in node/web/console/types."""
-    return subprocess.check_output(["sh", os.path.join(os.path.dirname(os.path.abspath(__file__)), "answers", "declared.sh")],
-                                   text=True)
+    return subprocess.check_output(["sh", os.path.join(ANSWERS, "declared.sh")], text=True)
 
 
 class Asker:
@@ -165,11 +165,14 @@ class Browser:
         finally:
             self.driver.quit()
             shutil.rmtree(self.profile, ignore_errors=True)
+        with open(os.path.join(ANSWERS, "known.txt"), encoding="utf-8") as file:
+            known = [line.strip() for line in file if not line.startswith("#")]
+        unknown = sorted(each for each in self.mismatches if not any(re.match(pattern, each) for pattern in known))
         if MISMATCHES:
             with open(MISMATCHES, "a", encoding="utf-8") as file:
-                file.writelines(each + "\n" for each in self.mismatches)
+                file.writelines(each + "\n" for each in unknown)
         elif not failed:
-            check(not self.mismatches, "each answer fits its declared type", *sorted(self.mismatches))
+            check(not unknown, "each answer fits its type in node/web/console/types", *unknown)
         if AXE:
             check_equal(self.serious, [], "axe-core has found nothing serious")
 

@@ -31,6 +31,7 @@ function described(type) {
   if (is(TypeFlags.BooleanLiteral)) return { value: checker.typeToString(type) === "true" };
   if (type.isLiteral()) return { value: type.value };
   if (type.isUnion()) return { either: type.types.map(place_of) };
+  if (type.symbol?.name === "Stix") return { kind: "object", members: {} }; // a partner wrote it, and not the node
   if (type.symbol?.name === "Set") return { kind: "a member that the page adds" };
   if (checker.isArrayType(type)) return { kind: "array", each: place_of(checker.getTypeArguments(type)[0]) };
   if (checker.isTupleType(type)) {

@@ -34,7 +34,7 @@ function credentials(user, reload) {
   return card(
     el("div", { class: "head" }, el("h2", {}, t("factor.title")), factor_badge(user.factor)),
     el("p", {}, t("factor.note." + user.factor)),
-    Date.parse(user.factor_shown) > 1
+    user.factor_shown && Date.parse(user.factor_shown) > 1
       ? el("p", { class: "quiet" }, sentence("factor.shown", { when: when(user.factor_shown) }))
       : null,
     user.factor === "provider" ? null : el("div", { class: "buttons" }, buttons),

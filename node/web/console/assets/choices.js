@@ -42,7 +42,8 @@ export const narrows = (now) => NAMES.some((name) => name !== "sort" && now[name
 
 /**
  * The next rows, or the end of the list. `more` has the members for the rows behind them, and is null at the end.
- * @param {List} list
+ * @template {List["request"]} Name
+ * @param {List & {request: Name}} list
  * @param {Values} now the choice
  * @param {Fields} more further members of the request
  * @param {AbortSignal} signal
@@ -65,7 +66,7 @@ export async function listed(list, now, more, signal, waits = () => {}) {
     down: sort.startsWith("-"),
   };
   for (;;) {
-    const answer = await patiently(() => told(list.request, { ...body, ...more }, signal)),
+    const answer = await patiently(() => told(/** @type {Name} */ (list.request), { ...body, ...more }, signal)),
       { upto, place } = answer;
     more = answer.waiting > 0 ? { ...more, upto } : { ...more, upto, place };
     if (answer.waiting === 0 && (answer.rows.length > 0 || !place || more.authors)) return { ...answer, more: place ? more : null };
@@ -114,7 +115,7 @@ export function choices(list, now, changed, signal) {
     reset,
   );
   reset.hidden = !narrows(now);
-  const authors = (/** @type {Listed<SubjectRow>} */ { authors: rows }) => {
+  const authors = (/** @type {Listed<unknown>} */ { authors: rows }) => {
     const names = kept(
       rows.map((row) => row.name),
       now.author,

@@ -12,7 +12,7 @@ const sorts = ["-arrived", "arrived", "-date", "date", "name", "-name", "author"
 /** @param {Page} page */
 export async function show({ main, fields, signal }) {
   const kind = classes.includes(fields.class) ? fields.class : classes[0],
-    /** @type {import("./choices.js").List} */
+    /** @type {import("./choices.js").List & {request: "dossier sorted"}} */
     list = { page: "dossiers", request: "dossier sorted", always: { kind }, sorts, utc: true };
   const now = { class: kind, words: fields.words || "", ...chosen(list, fields) };
   const tabs = el("div", { "class": "switch", "role": "group", "aria-label": t("kind") }),

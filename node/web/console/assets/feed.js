@@ -15,11 +15,11 @@ const MANY = 50; // new ones that are told one by one
 
 const kinds = "domain ip url email hash report actor campaign malware technique relationship remark other".split(" "),
   sorts = ["-arrived", "arrived", "author", "-author", "-label", "label", "kind"];
-/** @type {import("./choices.js").List} */
+/** @type {import("./choices.js").List & {request: "dossier objects"}} */
 const list = { page: "feed", request: "dossier objects", always: {}, sorts, kinds, headed: true };
 
 // An indicator is known by the kind of its value.
-/** @param {SubjectRow} row */
+/** @param {ObjectRow} row */
 const kind_of = ({ type, kind, value_kind }) =>
   value_kind
     ? kind_label({ value_kind })
@@ -90,7 +90,7 @@ function scroller(box, space) {
   };
 }
 
-/** @param {SubjectRow} row @param {(key: string, title: string) => Content} box @param {(row: SubjectRow) => unknown} open */
+/** @param {ObjectRow} row @param {(key: string, title: string) => Content} box @param {(row: ObjectRow) => unknown} open */
 function row_draw(row, box, open) {
   const title = title_of(row);
   return el(
@@ -133,7 +133,7 @@ export async function show(page) {
     whole = () => !narrows(now) && !now.filter && !now.sort;
   // `rows` are those from number `base` on. The whole list, the newest first, is about as long as the newest one's cursor says, so
   // that the scrollbar leads anywhere. `more` is null at its end.
-  let /** @type {SubjectRow[]} */ rows = [],
+  let /** @type {ObjectRow[]} */ rows = [],
     base = 0,
     newest = 0,
     /** @type {Fields | null} */
@@ -151,7 +151,7 @@ export async function show(page) {
     selected = selection("cursors", () => rows.map((row) => String(row.cursor)), space, marks.deeds);
   marks.listen(selected);
 
-  const open = async (/** @type {SubjectRow} */ row) => {
+  const open = async (/** @type {ObjectRow} */ row) => {
     for (const each of space.children) each.classList.toggle("chosen", each.getAttribute("data-key") === String(row.cursor));
     try {
       put(

@@ -14,7 +14,7 @@ const LINES_MOST = 20;
 
 /** @param {string} value */
 const look_link = (value) => el("a", { href: address("search", { value }) }, cut(value, 80));
-/** @param {Value} row */
+/** @param {ValueRow} row */
 const value_line = (row) => sentence("known.objects", { count: row.found, value: look_link(row.value) });
 /** @param {Stored} each */
 const object_line = (each) => [

@@ -58,7 +58,7 @@ export const shown = (answer, user) => ({
 function sightings(told) {
   if (!told) return false;
   const counts = /** @type {const} */ (["seen", "false_positive", "expired"])
-    .filter((each) => told[each] > 0)
+    .filter((each) => (told[each] ?? 0) > 0)
     .map((each) => t("sighting." + each, { count: told[each] }));
   const names = (told.by || []).map((each) => each.agency);
   return counts.length > 0 && [counts.join(", "), names.length > 0 && [" (", foreign(names.join(", ")), ")"]];

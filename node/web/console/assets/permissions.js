@@ -11,7 +11,7 @@ const CODES = { H1: 2, H2: 4 }; // MARKS_H1, MARKS_H2
 const ROWS_MOST = 200;
 
 /** @param {Permission} row */
-const of_us = (row) => row.direction === "asked of us";
+const of_us = (row) => row.incoming;
 /** @param {Permission} row */
 const waits = (row) => row.state === "asked" && !row.lapsed;
 /** @param {Permission} row */

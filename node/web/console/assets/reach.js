@@ -128,7 +128,7 @@ export function object_rows(answer) {
   const rows = new Map(recall_rows(answer.receipts ?? []).map((row) => [row.agency, row]));
   for (const each of answer.agencies ?? []) {
     const recalled = rows.get(each.agency),
-      row = stored_row(each, answer.own);
+      row = stored_row(each, Boolean(answer.own));
     rows.set(each.agency, recalled && each.sent !== "yes" && each.sent !== "waits" ? { ...row, ...recalled } : row);
   }
   return [...rows.values()];
@@ -287,8 +287,8 @@ export function redraw(place, ...parts) {
 }
 
 // A recall is complete only when every reader has confirmed it.
-/** @param {{waiting: number, receipts?: Api["Receipt"][]}} recall */
-export function recall_badge({ waiting, receipts = [] }) {
+/** @param {{waiting?: number, receipts?: Api["Receipt"][]}} recall */
+export function recall_badge({ waiting = 0, receipts = [] }) {
   if (waiting > 0) return badge(t("reach.missing", { count: waiting }), "bad");
   const confirmed = receipts.every((each) => ["erased", "kept: court order"].includes(each.state));
   return confirmed ? badge(t("reach.complete"), "good") : badge(t("reach.unconfirmed"), "warn");
@@ -340,7 +340,7 @@ export function reach_of(object, signal, title = t("reach")) {
   /** @type {(answer: ObjectReach) => [Content, boolean]} */
   const draw = (answer) => {
     const rows = object_rows(answer),
-      moving = answer.waiting > 0 || rows.some((row) => row.state === "waits" || (row.state === "sent" && answer.own));
+      moving = Boolean(answer.waiting) || rows.some((row) => row.state === "waits" || (row.state === "sent" && answer.own));
     return [[reach_picture(title, rows, object), answer.recalled && recall_line(answer)], moving];
   };
   return followed(() => told("reach object", { name: object.id, note: object.author }, signal), draw, signal);

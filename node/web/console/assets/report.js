@@ -268,7 +268,7 @@ export function report_part(earlier, { main, signal, user }, changed) {
     /** Shows a dry run. @param {Shared | null} answer @param {Values} words @param {string} chosen the label */
     show(answer, words, chosen) {
       const rows = answer?.rows ?? [],
-        label = strictest([chosen, ...rows.filter((row) => row.tlp && row.state !== "left").map((row) => row.tlp)]),
+        label = strictest([chosen, ...rows.map((row) => row.state !== "left" && row.tlp).filter(Boolean)]),
         unadded = editor.unadded() && el("p", { class: "notice" }, t("report.unadded", { name: plain(editor.unadded(), 80) }));
       put(warned, wanted() && notices(report, words, label, chosen), unadded || null);
       previewed.hidden = !wanted();

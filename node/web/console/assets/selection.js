@@ -50,8 +50,8 @@ async function into_case(fields) {
       const done = await patiently(() => reasoned("records", { case: name, tlp, text })).catch((error) => {
         throw at > 0 ? new Error(t("case.added", sum) + " " + error.message) : error;
       });
-      sum.count += done.added;
-      sum.known += done.known;
+      sum.count += done.added ?? 0;
+      sum.known += done.known ?? 0;
     }
     return [el("a", { href: address("cases", { name }) }, foreign(name, 80)), ": ", t("case.added", sum), omissions(answer)];
   };

@@ -122,7 +122,7 @@ const link = (text, onclick) => Object.assign(el("button", { type: "button", cla
 function review(rows, view = {}) {
   const { toggle, most = ROWS_SHOWN } = view;
   // Rows that are refused for the same reason follow each other, and only the first one gives it.
-  /** @type {Map<string, SharedRow[]>} */
+  /** @type {Map<string | undefined, SharedRow[]>} */
   const refusals = new Map();
   for (const row of rows.filter((each) => each.state === "refused")) {
     if (!refusals.has(row.reason)) refusals.set(row.reason, []);

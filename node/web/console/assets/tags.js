@@ -52,9 +52,9 @@ export function tags_of(subject, page, author = "") {
   return node;
 }
 
-/** @param {SubjectRow} row */
+/** @param {ObjectRow} row */
 const tags_in = (row) => (row.tags ?? "").split("\n").filter(Boolean);
-/** @param {SubjectRow} row */
+/** @param {ObjectRow} row */
 export const row_tags = (row) =>
   el(
     "span",
@@ -80,7 +80,7 @@ export function stages(now) {
 
 /**
  * The buttons and keys that mark rows of the feed. A marked row stays in its place until the list is read again.
- * @param {HTMLElement} space has the rows that are drawn @param {() => SubjectRow[]} listed @param {AbortSignal} signal
+ * @param {HTMLElement} space has the rows that are drawn @param {() => ObjectRow[]} listed @param {AbortSignal} signal
  */
 export function marking(space, listed, signal) {
   /** @param {string[]} keys @param {string} tag */

@@ -56,10 +56,10 @@ export function account_toast(text, account, announced = 0) {
 
 /** @param {Awaited<ReturnType<typeof whole_of>>} given @param {string} how @param {Whole} object @param {string} reader */
 function pass_preview({ parts, missing }, how, object, reader) {
-  const having = (/** @type {string[]} */ ...states) => parts.filter((each) => states.includes(each.state)),
+  const having = (/** @type {string[]} */ ...states) => parts.filter((each) => states.includes(each.state ?? "")),
     names = { reader: plain(reader, 60), author: plain(object.author, 60) },
     head = parts.find((each) => each.id === named(object).id);
-  const stuck = head && !["goes", "known"].includes(head.state);
+  const stuck = head && !["goes", "known"].includes(head.state ?? "");
   if (head?.state === "refused") return el("p", { class: "problem" }, t("whole.refused", names), " ", foreign(ruled(head), 200));
   if (how === "share" && stuck) return el("p", { class: "problem" }, t("whole.stuck", names));
   const [acted, idle] = how === "share" ? [having("goes"), "whole.nothing.goes"] : [having("needs"), "whole.nothing.asked"];
@@ -105,7 +105,7 @@ export async function pass_on(object, page, chosen) {
     const whole = await whole_of({ ...named(object), readers: [reader] }, page.signal);
     if (reader !== readers.value) return;
     seen = whole;
-    how.value = whole.parts.some((each) => ["needs", "asked"].includes(each.state)) ? "ask" : "share";
+    how.value = whole.parts.some((each) => ["needs", "asked"].includes(each.state ?? "")) ? "ask" : "share";
     draw();
   };
   readers.addEventListener("change", () => judge().catch((error) => put(status, problem(error))));
@@ -113,7 +113,7 @@ export async function pass_on(object, page, chosen) {
   await judge();
   const submit = async (/** @type {Values} */ values) => {
     if (!seen) throw new Error(t("whole.wait"));
-    const sent = values.how === "share" ? seen.all.filter((each) => ["goes", "known"].includes(each.state)) : seen.all,
+    const sent = values.how === "share" ? seen.all.filter((each) => ["goes", "known"].includes(each.state ?? "")) : seen.all,
       head = seen.all.filter((each) => each.id === named(object).id);
     const body = { ...named(object), readers: [values.reader], objects: ids([...head, ...sent]), note: values.reason };
     if (body.objects.length === 0) throw new Error(t("whole.nothing.goes"));

@@ -17,7 +17,7 @@ interface Account {
 /** Who is logged in. */
 interface User extends Account {
   agency: string;
-  factor_shown: string;
+  factor_shown?: string;
   factor_needed: boolean;
   session: number;
   sessions: Session[];
@@ -229,7 +229,7 @@ interface Member extends Pick<Api["GroupMember"], "agency" | "state" | "since" |
   id: string;
   standing: string;
   pinned: string;
-  agreed?: boolean;
+  agreed?: string;
   unreachable?: string;
 }
 interface Group extends Omit<Api["GroupDetails"], "members"> {
@@ -238,7 +238,7 @@ interface Group extends Omit<Api["GroupDetails"], "members"> {
   members?: Member[];
   history?: string;
   case?: string;
-  change_waiting?: boolean;
+  change_waiting?: string;
 }
 interface DirectoryRow extends Member, Pick<Api["Contact"], "country" | "email" | "phone"> {
   name?: string;
@@ -248,7 +248,7 @@ interface DirectoryRow extends Member, Pick<Api["Contact"], "country" | "email" 
   health?: string;
   heard?: string;
   release?: string;
-  admits_us?: "yes" | "no";
+  admits_us?: "yes" | "no" | "";
 }
 interface Directory {
   community: boolean;

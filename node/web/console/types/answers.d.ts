@@ -1,5 +1,6 @@
-// The node's answers, by the names under which they are asked for. A new question or request gets a line here; one without a line
-// is answered with `unknown`. The types beside this file name what the scripts read, and build on the API's schemas.
+// The node's answers, by the names under which they are asked for. A new question or request gets a line here, or in the same interface
+// of a file beside this one. The types name what the scripts read, and build on the API's schemas. The browser tests hold each
+// answer against its type (tests/e2e/answers/check.js): a member that can be missing or null needs a `?`.
 
 /** The schemas of deploy/api/openapi.json. `npm run api` generates them. */
 type Api = import("./openapi.js").components["schemas"];
@@ -13,6 +14,9 @@ interface Refusal {
   words?: string;
   values?: Record<string, string | number>;
 }
+
+/** The type with these members optional: the API always writes them, and the engine only if it has something to say. */
+type Lacking<Type, Names extends keyof Type> = Omit<Type, Names> & Partial<Pick<Type, Names>>;
 
 /** ask(NAME) */
 interface Questions {
@@ -30,7 +34,7 @@ interface Questions {
   "pasted": Pasted;
   "photograph": Photograph;
   "qr": string[];
-  "records": Offers & { problem?: string; id: string; added: number; known: number };
+  "records": Offers & { problem?: string; id: string; added?: number; known?: number };
   "search": Search;
   "self": User;
   "share": Shared;
@@ -40,10 +44,10 @@ interface Questions {
   "unread": { unread: string[]; more: boolean };
   "value": Value;
   "values": ValueRow[];
-  "welcome": { name: string; code: boolean };
+  "welcome": { name: string; code?: boolean };
   "why": { decisions: { author: string; inputs: { name: string; value: string }[] }[] };
   "work": { recalls: RecalledBlock[] };
-  "do": Done<string>;
+  "do": { documents: unknown[]; done?: unknown[] };
 }
 type AnswerTo<Name extends string> = Name extends keyof Questions ? Questions[Name] : unknown;
 
@@ -55,16 +59,16 @@ interface Requests {
   "case export": CaseRecord;
   "case having": { cases: { name: string }[] };
   "case list": { cases: CaseRow[] };
-  "case open": CaseRow;
+  "case open": Pick<CaseRow, "name" | "state">;
   "case record": CaseRecord;
   "case records": CaseRecord;
   "case show": Case;
   "case timeline": CaseRecord | CaseTie | CaseCorrection | CaseEnd;
-  "comment add": Api["CommentSent"] & CommentHearers;
+  "comment add": Lacking<Api["CommentSent"], "warned"> & CommentHearers;
   "comment list": CommentList;
   "comment plan": CommentPlan;
   "correct": Corrected;
-  "dossier objects": Listed<SubjectRow>;
+  "dossier objects": Listed<ObjectRow>;
   "dossier sorted": Listed<SubjectRow>;
   "factor offer": { key: string; uri: string };
   "fetch list": { lists: FetchedList[] };
@@ -99,7 +103,7 @@ interface Requests {
   "person status": PersonStatus;
   "policy text": PolicyText;
   "privacy find": Holdings;
-  "privacy preview": { goes: Holding[]; label: string };
+  "privacy preview": { goes: Holding[]; label: number };
   "publication list": Publications;
   "publication recall": { id: string; parts: number; kept: number; handed_to?: string };
   "publication show": Publication;

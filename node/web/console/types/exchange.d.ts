@@ -9,7 +9,7 @@ interface Ruling {
 interface Warned {
   warning?: string;
 }
-interface Corrected extends Pick<Api["Corrected"], "id"> {
+interface Corrected extends Partial<Pick<Api["Corrected"], "id">> {
   recipients: Api["CorrectionRecipient"][];
 }
 
@@ -21,8 +21,8 @@ interface SharedRow extends Pick<Api["PublishedEntry"], "line" | "state" | "rule
   value: string;
   values: number;
   kind?: string;
-  tlp: string;
-  reason: string;
+  tlp?: string;
+  reason?: string;
   left_out?: boolean;
   attached?: boolean;
   unmatched?: boolean;
@@ -99,8 +99,8 @@ interface Recipient extends Omit<Api["ObjectRecipient"], "may" | "rule">, Ruling
   passed_by?: string;
   sent_label?: string;
 }
-interface ObjectReach extends Pick<Api["ObjectRecipients"], "recalled" | "reason" | "waiting"> {
-  own: boolean;
+interface ObjectReach extends Partial<Pick<Api["ObjectRecipients"], "recalled" | "reason" | "waiting">> {
+  own?: boolean;
   agencies?: Recipient[];
   receipts?: Api["Receipt"][];
 }
@@ -116,7 +116,7 @@ interface WholePart extends Ruling {
   type: string;
   title: string;
   label: string;
-  state: string;
+  state?: string;
   held: boolean;
   content: boolean;
 }
@@ -141,18 +141,19 @@ interface Permission {
   title: string;
   objects: string[];
   count: number;
-  direction: string;
+  incoming: boolean;
   agency: string;
   reader: string;
   state: string;
-  lapsed: boolean;
+  lapsed?: string;
   reason?: string;
   at: string;
 }
 
 /** A request for information. */
-interface Inquiry extends Omit<Api["InformationRequest"], "incoming" | "answer" | "no_record" | "about"> {
+interface Inquiry extends Omit<Api["InformationRequest"], "answer" | "no_record" | "about" | "attached"> {
   direction: string;
+  attached?: string[];
   about: string;
   reason?: string;
   delay?: string;
@@ -190,7 +191,7 @@ interface CommentList {
   title?: string;
   tlp?: string;
 }
-type Posted = Api["PostSent"] & { group_id: string; marks: string; files_to?: string };
+type Posted = Lacking<Api["PostSent"], "warned"> & { group_id: string; marks: string; files_to?: string };
 interface CommentHearers {
   readers?: string[];
   unpinned?: number;

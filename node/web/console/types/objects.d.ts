@@ -66,7 +66,7 @@ interface Stored extends Pick<Api["StoredObject"], "title" | "author" | "tlp" | 
   conditions?: Marks;
   particulars?: Particular[];
   alerts?: InForce[];
-  sightings?: Api["SightingCounts"] & { by: Author[] };
+  sightings?: Lacking<Api["SightingCounts"], "false_positive"> & { by: Author[] };
 }
 interface Author {
   agency: string;
@@ -139,7 +139,7 @@ interface Value extends Judged {
   scores: { at: string; points: number }[];
 }
 /** With what the page Look up adds. */
-interface ValueRow extends Value {
+interface ValueRow extends Omit<Value, "events" | "scores"> {
   inside?: number;
   searched?: boolean;
   line?: boolean;
@@ -194,16 +194,20 @@ interface Photograph {
   tlp: string;
 }
 
-interface SubjectRow extends Omit<Api["DossierSubject"], "category"> {
+interface ListedRow extends Omit<Api["DossierSubject"], "category" | "indicators" | "revoked"> {
   value_kind?: string;
-  class: string;
-  kind: string;
-  code: string;
-  cursor: number;
-  techniques: number;
-  concerns: number;
   cut?: boolean;
   tags?: string; // one on each line
+}
+interface ObjectRow extends ListedRow {
+  kind: string;
+  cursor: number;
+}
+interface SubjectRow extends ListedRow, Pick<Api["DossierSubject"], "indicators" | "revoked"> {
+  class: string;
+  code: string;
+  techniques: number;
+  concerns: number;
 }
 interface Subjects {
   subjects: SubjectRow[];

@@ -1,0 +1,28 @@
+// Requests and questions of whose answers no page reads anything.
+
+type UnreadRequest =
+  | "alert seen"
+  | `case ${"assign" | "close" | "erase" | "remove" | "tie"}`
+  | "comment close"
+  | "factor show"
+  | "fetch retry"
+  | `group ${"add" | "close" | "confirm" | "join" | "leave" | "remove"}`
+  | `held ${"refuse" | "release" | "release always" | "undo"}`
+  | "hit list"
+  | `${"invite" | "join"}${"" | " accept" | " end"}`
+  | `matter ${"acknowledge" | "confirm" | "refuse"}`
+  | "news read"
+  | "privacy erase"
+  | "reach probe"
+  | "recall"
+  | "request show"
+  | "sighting"
+  | "tag remove"
+  | "token remove"
+  | `trust ${"accept" | "suspend"}`
+  | `user ${"add" | "change" | "end" | "link" | "lock" | "remove" | "reset"}`
+  | `whole ${"deny" | "release" | "withdraw"}`;
+interface Requests extends Record<UnreadRequest, object> {}
+
+type UnreadQuestion = "enrol" | "file" | "login" | "logout" | "own-passphrase" | "passphrase" | "sso-finish";
+interface Questions extends Record<UnreadQuestion, object> {}
