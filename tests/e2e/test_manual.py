@@ -55,6 +55,22 @@ def pages(place):
 
 
 @story
+def in_the_console(place):
+    """The manual gives each command and verb a page of the console, or a reason why it has none."""
+    del place
+    text = pathlib.Path(ROOT, "deploy", "manual", "console", "commands.md").read_text(encoding="utf-8")
+    listed = [name for cell in re.findall(r"^\| (`.*?) \| \S", text, re.MULTILINE) for name in re.findall(r"`(.*?)`", cell)]
+    known, unlisted = set(), []
+    for command in commands():
+        usage = comity("help", command).text.split("Usage:")[1].split("\n\n")[0]
+        forms = {"%s %s" % (command, verb) for verb in re.findall(r"comity %s ([a-z][a-z-]*)" % command, usage)}
+        known |= forms | {command}
+        unlisted += [form for form in sorted(forms or {command}) if form not in listed and command not in listed]
+    check_equal(unlisted, [], "console/commands.md has a row for each")
+    check_equal([name for name in listed if name not in known or listed.count(name) > 1], [], "and names no other, nor one twice")
+
+
+@story
 def levels(place):
     """The first level of help is short, the second has everything, and no line is wider than 100 columns."""
     del place

@@ -1,6 +1,7 @@
 /* The console's data stays correct through any events: the counts of received objects, and users who log in at any node of the
    agency. */
 #include "node/control/requests_console.h"
+#include "node/control/requests_evidence.h"
 #include "node/engine/policy/accounts.h"
 #include "tests/world/helpers/askers.h"
 #include "tests/world/parts.h"
@@ -273,6 +274,79 @@ static void test_police_acts(void **state) {
     world_close(world);
 }
 
+#define LARK     "{\"name\": \"lark\", "
+#define STANDING "{\"scope\": %d, \"what\": \"%s\", \"order\": \"order 8\"}"
+
+/* A user gives a case what it lacks. Replacing its grounds takes `amend`, and all its records in sight. A hold reaches no further
+   than its user sees. */
+static void test_grounds_and_holds(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 1);
+    struct asker olga, anna;
+    char path[512], hidden[64];
+    snprintf(path, sizeof path, "%s/policy.yaml", world_dir(world, A));
+    FILE *policy = fopen(path, "w");
+    assert_true(policy && fputs("version: 1\nexits: {console: {own_records: yes}}\n", policy) >= 0 && fclose(policy) == 0);
+    world_stop(world, A);
+    world_start(world, A);
+    world_must(world, A, "case open lark --tlp green");
+    world_must(world, A, "case open wren --tlp amber");
+    world_must(world, A, "user add olga --role analyst --max-label green --may records,cases,hold");
+    world_must(world, A, "user add anna --role analyst --max-label green --may records,cases,amend");
+    asker_of_user(&olga, world, A, "olga");
+    asker_of_user(&anna, world, A, "anna");
+    assert_int_equal(asker_do(&olga, "case open", LARK "\"purpose\": \"fraud\"}"), OK);
+    assert_int_equal(asker_do(&olga, "case open", LARK "\"purpose\": \"theft\"}"), ERR_DENIED);
+    assert_int_equal(asker_do(&anna, "case open", LARK "\"purpose\": \"theft\"}"), OK);
+    world_must(world, A, "case add lark --value seen.example");
+    assert_int_equal(asker_do(&olga, "case open", LARK "\"retain_until_ms\": 4000000000000}"), ERR_DENIED);
+    assert_int_equal(asker_do(&anna, "case erase", LARK "\"note\": \"a slip\"}"), ERR_DENIED);
+    world_must(world, A, "case add lark --value stricter.example --tlp amber");
+    assert_int_equal(asker_do(&anna, "case open", LARK "\"purpose\": \"fraud\"}"), ERR_DENIED);
+    assert_non_null(strstr(world_must(world, A, "case show lark"), "theft"));
+
+    const char *id = strstr(world_must(world, A, "case find stricter.example --json"), "\"id\":\"");
+    assert_true(id && sscanf(id, "\"id\":\"%63[^\"]", hidden) == 1);
+    assert_int_equal(asker_do(&olga, "evidence hold", "{\"name\": \"%s\", \"note\": \"order 7\"}", hidden), ERR_NOT_FOUND);
+    assert_int_equal(asker_do(&olga, "evidence hold standing", STANDING, HOLD_SUBJECT, "stricter.example"), ERR_DENIED);
+    assert_int_equal(asker_do(&olga, "evidence hold standing", STANDING, HOLD_CASE, "wren"), ERR_NOT_FOUND);
+    assert_int_equal(asker_do(&olga, "evidence hold standing", STANDING, HOLD_CASE, "lark"), OK);
+    world_run(world, SECOND);
+    assert_int_equal(asker_do(&olga, "whole holds", "{\"id\": \"lark\", \"objects\": [\"%s\"]}", hidden), OK);
+    assert_true(strstr(asker_said(), "order 8") && !strstr(asker_said(), hidden));
+    assert_int_equal(asker_do(&anna, "whole holds", "{\"id\": \"lark\"}"), OK);
+    assert_null(strstr(asker_said(), "lark"));
+    asker_close(&anna);
+    asker_close(&olga);
+    world_close(world);
+}
+
+/* An open page learns of the recalls that its user could see. */
+static void test_just_ended(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 1);
+    struct asker gerd;
+    char amber[64], green[64];
+    world_publish(world, B, "amber.example", "amber", "a");
+    world_publish(world, B, "green.example", "green", "a");
+    world_run(world, 2 * SECOND);
+    snprintf(amber, sizeof amber, "%s", world_id(world, A, "amber.example"));
+    snprintf(green, sizeof green, "%s", world_id(world, A, "green.example"));
+    world_must(world, A, "user add gerd --role reader --max-label green");
+    asker_of_user(&gerd, world, A, "gerd");
+    assert_int_equal(asker_do(&gerd, "news ended", "{}"), OK);
+    world_must(world, B, "recall %s --reason wrong", amber);
+    world_must(world, B, "recall %s --reason wrong", green);
+    world_run(world, 5 * SECOND);
+    assert_int_equal(asker_do(&gerd, "news ended", "{\"number\": 1}"), OK);
+    assert_non_null(strstr(asker_said(), strrchr(green, '-') + 1));
+    assert_null(strstr(asker_said(), strrchr(amber, '-') + 1));
+    assert_int_equal(asker_do(&gerd, "news ended", "{\"number\": 4000000000000}"), OK);
+    assert_null(strstr(asker_said(), strrchr(green, '-') + 1));
+    asker_close(&gerd);
+    world_close(world);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {world_test(test_sums),
                                        world_test(test_concerns),
@@ -280,6 +354,8 @@ int main(void) {
                                        world_test(test_only_erased_is_new),
                                        world_test(test_rights_outlive_a_restart),
                                        world_test(test_week),
-                                       world_test(test_police_acts)};
+                                       world_test(test_police_acts),
+                                       world_test(test_grounds_and_holds),
+                                       world_test(test_just_ended)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

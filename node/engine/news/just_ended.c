@@ -8,7 +8,10 @@
 #include "node/engine/runtime/module.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/formats/affected/finding_part.h"
 
+#include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -19,10 +22,16 @@ void just_ended_free(struct engine *engine) { free(just_ended_of(engine)->rows);
 /* What ends by its age is left out: feeds lose such objects all the time, and a page shows their last day. */
 void just_ended_note(struct engine *engine, struct store_batch *batch, const struct withdrawn *object) {
     struct just_ended *ended = just_ended_of(engine);
-    const struct bytes id = object->item->id;
+    struct bytes id = object->item->id;
+    struct finding_head head;
+    char notification[17];
     (void)batch;
     if (!ended->rows || engine_monotonic_ms(engine) > ended->asked_ms + UNASKED_MS || id.size < JUST_ENDED_TAIL_BYTES) return;
     if (object->cause == TOMBSTONE_EXPIRY || object->cause == TOMBSTONE_RETENTION) return;
+    if (finding_head_pick(&head, object->item)) { /* pages know a notification, and not its parts */
+        snprintf(notification, sizeof notification, "%016" PRIx64, head.notification);
+        id = bytes_of_text(notification);
+    }
     struct just_ended_row *row = &ended->rows[ended->count++ % JUST_ENDED_MAX];
     row->at_ms = engine_wall_ms(engine);
     row->secrecy = secrecy_of_item(engine, object->item, object->author, NULL);

@@ -82,7 +82,7 @@ def upload(page, place, cert):
     page.sees("do not say what is wrong")
     page.fill("What is wrong", "vulnerable system")
     page.fill("Columns", "tag=send")
-    must(lambda: page.all(".sending button.main:enabled") and "do not say" not in page.text(), 20, "it may be sent", page.text)
+    must(lambda: page.all(".sending button.main:enabled") and "rows do not" not in page.text(), 20, "it may be sent", page.text)
     check_equal(sorted(row.split() for row in page.texts(".outcome tbody tr")),
                 [["isp.example", "250", "0"], ["uni.example", "3", "0"]], "the preview is by member")
     check_equal(cert("notify", "list", "--json").value["notifications"], [], "and sends nothing")
@@ -197,6 +197,7 @@ def both_sides(place):
 
         page.driver.switch_to.new_window("tab")
         page.enter(isp, "ines", "analyst", "--may", "act")
+        second = page.driver.current_window_handle
         work_off(page, isp, sent)
         reported(page, place, cert, isp)
 
@@ -207,7 +208,10 @@ def both_sides(place):
         check("not sent" not in page.text(), "no member seems to lack its rows", page.text())
         page.click("Recall")
         must(lambda: isp("notify", "list", "--json").value["notifications"] == [], 30, "the recall reaches the member")
-        wrong = [each for each in page.wrong() if "status of 403" not in each["message"]]  # the two filters
+        page.driver.switch_to.window(second)
+        must(lambda: page.driver.execute_script("dispatchEvent(new Event('focus'))") or not page.all(".findings tbody tr"), 20,
+             "and leaves the member's open page", page.text)
+        wrong = [each for each in page.wrong() if "api/do - Failed to load" not in each["message"]]  # two filters
         check(wrong == [], "no page did anything wrong", wrong)
     finally:
         page.close()

@@ -45,7 +45,7 @@ export function grounds_change(file, why) {
  */
 export const grounded = (file, add) =>
   add().catch(async (error) => {
-    if (error.id !== "record.grounds-lacking" || !(await grounds_change(file, t("case.grounds")))) throw error;
+    if (error.id !== "record.grounds-lacking" || !(await grounds_change(file, t("case.grounds.first")))) throw error;
     return add();
   });
 

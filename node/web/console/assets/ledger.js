@@ -215,6 +215,7 @@ export async function show({ main, fields, signal }) {
   const more = async () => {
     const bar = progress(t("ledger.searching"), signal),
       wanted = rows.length + 50;
+    let answered = false;
     put(foot, bar.node);
     try {
       do {
@@ -222,8 +223,10 @@ export async function show({ main, fields, signal }) {
         rows.push(...answer.rows.filter((row) => fields.kind || sought(fields) || row.kind !== "look"));
         before = answer.before;
       } while (before > 0 && rows.length < wanted);
+      answered = true;
     } finally {
-      const none = before > 0 || bar.signal.aborted ? empty(t("cancelled")) : empty(t("ledger.none"), t("ledger.none.next"));
+      const nothing = answered && empty(t("ledger.none"), t("ledger.none.next")),
+        none = before > 0 || bar.signal.aborted ? empty(t("cancelled")) : nothing;
       put(
         body,
         rows.length === 0

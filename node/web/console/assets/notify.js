@@ -47,7 +47,7 @@ function reading_fields() {
   return fold(
     t("notify.reading"),
     choice(t("notify.type"), "type", [none, ...TYPES.map((each) => [each, type_name(each)])], "", t("notify.type.note")),
-    field(t("notify.zone"), { name: "zone", placeholder: "UTC", autocomplete: "off" }, t("notify.zone.note")),
+    field(t("notify.zone"), { name: "zone", autocomplete: "off" }, t("notify.zone.note")),
     field(t("notify.seen"), { name: "seen", type: "datetime-local" }, t("notify.seen.note")),
     choice(t("notify.dates"), "dates", [none, ...["day-first", "month-first"].map((each) => [each, t("notify." + each)])], ""),
     area(t("notify.column"), { name: "columns", rows: 2, class: "value", placeholder: "Target=ip" }, t("notify.column.note")),
