@@ -46,13 +46,14 @@ void dial_over(struct gossip *gossip, struct peer *peer) {
     gossip->dials -= gossip->dials > 0;
 }
 
-/* A refusal's hour passes. */
+/* A refusal's hour passes, and a link that is to be kept is missed. */
 static void peers_age(struct gossip *gossip) {
     if (gossip->age_due_ms > gossip->monotonic_ms) return;
     gossip->age_due_ms = gossip->monotonic_ms + PEERS_AGE_MS;
     for (size_t i = 0; i < gossip->peers.count; i++) {
         struct peer *peer = gossip->peers.list[i];
         if (peer->allowed != (peer != gossip->self && peer_vouched(peer, gossip->monotonic_ms))) gossip->allow_dirty = true;
+        if (peer->slot < 0 && peer->kept_ms > gossip->monotonic_ms) peer->wanted = gossip->wanted = true;
     }
 }
 

@@ -1,10 +1,22 @@
+#include "gossip/core/keep.h"
+
 #include "gossip/core/core.h"
 
 /* PROTOCOL.md 7.1: which links stay. A probe that found nothing new goes; beyond sixteen the least useful one goes; every link is
    renewed daily, so that no connection's keys live long. */
 
+void gossip_keep(struct gossip *gossip, const uint8_t node_id[static NODE_ID_BYTES], uint64_t span_ms) {
+    struct peer *peer = peers_find(&gossip->peers, node_id);
+    if (peer) peer->kept_ms = gossip->monotonic_ms + span_ms;
+}
+
+static bool kept(struct gossip *gossip, const struct link *link) {
+    const struct peer *peer = overlay_peer(gossip, link);
+    return peer && peer->kept_ms > gossip->monotonic_ms;
+}
+
 static void probe_end(struct gossip *gossip, struct link *link, size_t open) {
-    if (link->useful || open < OVERLAY_LINKS) {
+    if (link->useful || open < OVERLAY_LINKS || kept(gossip, link)) {
         link->probe = false; /* there was news, or links are few: an ordinary one from now on */
         struct buf *message = emit_buf(gossip);
         if (!message) return;
@@ -47,7 +59,7 @@ static struct link *least(struct gossip *gossip, size_t outbound) {
         if (!link_open(link) || link->probe || gossip->monotonic_ms - link->since_ms < OVERLAY_SETTLE_MS) continue;
         if (link->outbound && outbound <= OVERLAY_OUTBOUND) continue;
         if (link->wants > 0 || link->gets > 0 || link->serving > 0 || link->stream.active) continue;
-        if (carries_alone(gossip, link)) continue;
+        if (kept(gossip, link) || carries_alone(gossip, link)) continue;
         unsigned value = worth(gossip, link);
         if (!found || value < found_worth) found = link, found_worth = value;
     }

@@ -51,6 +51,7 @@ struct peer {
     bool probe_wanted;  /* gossip_probe */
     bool pathless;      /* no link leads to anybody who holds its log */
     bool wanted;        /* a `direct` payload waits for a link to it */
+    uint64_t kept_ms;   /* until then its link stays (keep.h) */
     uint32_t dial_link; /* link number of a dial under way, 0: none */
     uint64_t dial_started_ms;
     uint64_t dial_next_ms; /* not before */

@@ -42,8 +42,8 @@ VERB(ASK_HIT, "withdraw", "hit withdraw", TABLE(ask_named), BY_LOGIN, CHANGES | 
 /* Asks a group's members blindly. Replies at once, as "answers" does; `skipped` has the values that cannot be asked. */
 VERB(ASK_HIT, "community", "hit community", TABLE(ask_community), BY_LOGIN | BY_USERS | BY_API,
      SHOWS | NEEDS(ASK) | OWN_ROW | IF_STOLEN(HARMLESS), community_ask)
-/* Reply: as for "show", with `group` in place of `case`. Each partner has the `tlp` of its offer. In place of `hits`, each value
-   has `yes` and `no`, and with a yes the drafted request: `command`, `request_kind`, `text` and `tlp`. */
+/* Reply: as for "show", and `group`. Each partner that has answered has the `tlp` of its offer. Each value has `yes`, the members
+   that offer it, and `no`, the number of those that do not. */
 VERB(ASK_HIT, "answers", "hit answers", TABLE(ask_answers), BY_LOGIN | BY_USERS | BY_API, SHOWS | NEEDS_TO_READ(ASK),
      community_ask_answers)
 

@@ -4,7 +4,7 @@
 #include "node/engine/trust/dials.h"
 #include "node/engine/trust/invitations.h"
 #include "node/engine/trust/joining.h"
-#include "node/engine/hits/hit_lists.h"
+#include "node/engine/hits/tag_lists.h"
 #include "node/engine/ownlog/say.h"
 #include "node/engine/policy/principals.h"
 #include "node/engine/runtime/runtime.h"
@@ -150,7 +150,7 @@ void engine_on_key(struct engine *engine, const struct frame *frame) {
     case KEY_TAG_KEM: pairs_key(engine, (uint32_t)which, refused ? bytes_of(NULL, 0) : frame->body); break;
     case KEY_TAG_PAIR: pair_texts_found(engine, which, refused ? bytes_of(NULL, 0) : frame->body); break;
     case KEY_TAG_SAY: say_answered(engine, which, frame); break;
-    case KEY_TAG_FILTER: hit_lists_signed(engine, which, data); break;
+    case KEY_TAG_FILTER: tag_lists_signed(engine, which, data); break;
     case KEY_TAG_FORMER: courier_on_key(engine, which, frame); break;
     case KEY_TAG_EXPORT: break;
     case KEY_TAG_TOKEN: engine->signing_away = why != OK; break;

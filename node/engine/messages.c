@@ -1,3 +1,4 @@
+#include "gossip/statements/offer.h"
 #include "node/engine/modules.h"
 
 #include "gossip/statements/alert.h"
@@ -10,6 +11,7 @@
 #include "node/engine/hits/asking.h"
 #include "node/engine/hits/deconflict.h"
 #include "node/engine/hits/filters.h"
+#include "node/engine/hits/offers.h"
 #include "node/engine/objects/queued.h"
 #include "node/engine/recall/ends/left.h"
 #include "node/engine/passing/passing.h"
@@ -82,6 +84,10 @@ const struct message_type engine_messages[] = {
     {HIT_FETCH_TYPE, answering_fetch, true, GOES_TO_FULL, NULL},
     {HIT_TAGS_TYPE, filters_part, true, GOES_TO_FULL, NULL},
     {HIT_NEWS_TYPE, deconflict_news, true, GOES_TO_FULL, NULL},
+    {OFFER_QUESTION_TYPE, answering_member_question, true, GOES_TO_FULL, NULL},
+    {OFFER_ANSWER_TYPE, asking_member_answer, true, GOES_TO_FULL, NULL},
+    {OFFER_FETCH_TYPE, answering_member_fetch, true, GOES_TO_FULL, NULL},
+    {OFFER_NEWS_TYPE, offers_news, true, GOES_TO_FULL, NULL},
     {QUESTION_TYPE, node_question_take, true, GOES_TO_ALL, NULL},
     {CASE_SUMS_TYPE, case_sums_take, true, GOES_TO_FULL, NULL},
     {CASE_ROWS_TYPE, case_part_take, true, GOES_TO_FULL, NULL},

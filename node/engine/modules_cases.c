@@ -18,6 +18,7 @@
 #include "node/engine/hits/hit_lists.h"
 #include "node/engine/hits/keyless.h"
 #include "node/engine/hits/listings.h"
+#include "node/engine/hits/offer_ask.h"
 #include "node/engine/news/filed.h"
 #include "node/engine/news/happenings.h"
 #include "node/engine/news/just_ended.h"
@@ -83,8 +84,24 @@ const struct module modules_cases[] = {
      .work = keyless_work,
      .busy = keyless_busy,
      .matters = keyless_matters},
-    {.name = "lists of hit/no-hit", STATE(hit_lists), .free = hit_lists_free, .work = hit_lists_work, .busy = hit_lists_busy},
-    {.name = "answers of hit/no-hit", STATE(answering), .load = answering_load, .free = answering_free, .work = answering_work},
+    {.name = "lists of hit/no-hit", STATE(hit_lists), .free = hit_lists_free, .work = hit_lists_work},
+    {.name = "offers to communities",
+     STATE(offers),
+     .free = offers_free,
+     .work = offers_work,
+     .arrived = offers_arrived,
+     .withdrawn = offers_withdrawn,
+     .hidden = offers_withdrawn,
+     CLIENT(offer_count),
+     .left = offer_ask_left},
+    {.name = "tags of hit/no-hit", STATE(tag_lists), .work = tag_lists_work},
+    {.name = "budgets of hit/no-hit",
+     STATE(hit_budgets),
+     .load = hit_budgets_load,
+     .free = hit_budgets_free,
+     .work = hit_budgets_work,
+     .matters = hit_budgets_matters},
+    {.name = "answers of hit/no-hit", STATE(answering), .free = answering_free, .work = answering_work},
     {.name = "partners' filters", STATE(filters), .free = filters_free, .work = filters_work},
     {.name = "blind questions",
      STATE(asking),

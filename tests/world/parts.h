@@ -9,7 +9,7 @@
 #include "node/config/config.h"
 #include "tests/world/world.h"
 
-#define WORLD_LINKS_MAX  256
+#define WORLD_LINKS_MAX  576 /* all nodes may dial each other at the same moment */
 #define WORLD_DIR_BYTES  100
 #define EXACT_ROUNDS_MAX 5000 /* at one instant, in an exact world, whose nodes have few objects */
 
@@ -82,6 +82,7 @@ struct world {
     bool exact;
     bool hands_over;     /* an orderly stop leaves a handover, as that of a node with a large store does */
     uint64_t digest;     /* of the time, sender and size of all messages so far */
+    struct buf *wire;    /* if set, gets every message between nodes */
     uint64_t give_up_ms; /* monotonic time at which a waiting command is interrupted; 0: never */
 };
 

@@ -1,9 +1,11 @@
 /* comity hit: hit/no-hit and deconfliction with partners. deploy/manual/POLICE.md */
 #include "node/base/fields.h"
 #include "node/cmd/cases/hit_audit.h"
+#include "node/cmd/cases/hit_offer.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/dealing.h"
 #include "node/cmd/cli/print.h"
+#include "node/cmd/cases/search_ask.h"
 #include "node/control/requests_hits.h"
 #include "node/formats/text/when.h"
 #include "node/cmd/cli/out_option.h"
@@ -105,6 +107,7 @@ static enum err question_words(struct buf *out, struct bytes document) {
     const struct bytes id = document_string(document, "id");
     const size_t count = document_count(document, "values");
     bool national = false;
+    if (document_string(document, "group").size > 0) return search_ask_words(out, document);
     print_facts(out, document, "question: id, case, asked (UTC): asked, by");
     print_line(out, "values", "%zu%s", count, count == 0 ? ": they were erased" : "");
     buf_put_u8(out, '\n');
@@ -178,7 +181,10 @@ static enum err status_words(struct buf *out, struct bytes document) {
         buf_put_text(out, "It took over today, so all budgets count as spent until 00:00 UTC.\n");
     if (document_flag(document, "building")) buf_put_text(out, "The lists are being made; questions wait for them.\n");
     buf_put_u8(out, '\n');
-    enum err err = cases_words(out, document);
+    const size_t offers = print_table(out, document, "offers", "offered to: group, up to: tlp, values, state, filter", NULL);
+    const bool cases = offers == 0 || document_count(document, "cases") > 0;
+    if (offers > 0 && cases) buf_put_u8(out, '\n');
+    enum err err = cases ? cases_words(out, document) : OK;
     if (document_count(document, "budgets") > 0) buf_put_u8(out, '\n');
     print_table(
         out, document, "budgets",
@@ -246,7 +252,13 @@ static enum outcome found_run(const struct invocation *invocation) {
 /* --- listing --- */
 
 static enum outcome listing_run(const struct invocation *invocation, enum listing_mode mode) {
+    static const char *const of_groups[] = {"filter", "tlp-max", "internal", "cases", "dry-run"};
     struct buf partners = {0};
+    if (hit_to_group(invocation))
+        return command_usage(invocation, "a group gets one offer, of the own archive: leave out CASE, and name cases with --cases");
+    for (size_t i = 0; mode == LISTING_OFFERED && i < sizeof of_groups / sizeof *of_groups; i++)
+        if (command_has(invocation, of_groups[i]))
+            return command_usage(invocation, "--%s belongs to --to group:NAME, without CASE", of_groups[i]);
     if (mode != LISTING_NONE && !command_has(invocation, "to"))
         return command_usage(invocation, "name the partners: --to NAME,NAME");
     enum outcome outcome = dealing_names(invocation, "to", command_value(invocation, "to"), &partners);
@@ -278,8 +290,10 @@ static const struct command_form forms[] = {
     {"show", "QUESTION", "", show_run, .marks = FORM_LOOKS},
     {"found", "[CASE]", "", found_run, .marks = FORM_LOOKS},
     {"offer", "CASE", "--to NAME", offer_run, .marks = FORM_WEIGHTY, .means = "add"},
+    {"offer", "", "--to group:NAME [--filter EXPR] [--dry-run]", hit_offer_run, .marks = FORM_WEIGHTY},
     {"deconflict", "CASE", "--to NAME [--covert]", deconflict_run},
     {"withdraw", "CASE", "", withdraw_run, .marks = FORM_WEIGHTY, .means = "remove"},
+    {"withdraw", "", "--to group:NAME", hit_withdraw_run, .marks = FORM_WEIGHTY},
     {"status", "", "", status_run, .marks = FORM_LOOKS, .means = "list"},
     {"answer-here", "", "", status_run},
     {"heard", "AGENCY", "[--out FILE]", heard_out},
@@ -288,7 +302,13 @@ static const struct command_form forms[] = {
 };
 
 static const struct command_option options[] = {
-    {"to", "NAME[,NAME...]", "the partners; by default `ask` and `withdraw` mean all", "ask, offer, deconflict, withdraw"},
+    {"to", "NAME[,NAME...]", "the partners, by default all for `ask` and `withdraw`; or group:NAME for an offer to a community",
+     "ask, offer, deconflict, withdraw"},
+    {"filter", "EXPR", "offer only the objects of the own archive that match, such as 'age < 104w'", "offer"},
+    {"tlp-max", "LABEL", "offer only objects up to this label, which the answers carry; TLP:AMBER by default and at most", "offer"},
+    {"internal", NULL, "also offer this agency's own MISP events with the distribution 0", "offer"},
+    {"cases", "NAME[,NAME...]", "also offer the values of these cases", "offer"},
+    {"dry-run", NULL, "only count what would be offered to the group", "offer"},
     {"covert", NULL, "ask regularly without listing the case, so that the partner's questions cannot hit it", "deconflict"},
     {"wait", "SPAN", "how long to wait for the answers: 20s by default, 1m at most", "ask"},
     {"reason", "TEXT", "the reason, which the ledger records", "ask, show, found, status, audit"},
@@ -299,8 +319,11 @@ static const struct command_option options[] = {
 const struct command cmd_hit = {
     .name = "hit",
     .forms = forms,
-    .summary = "learn whether a partner knows a person, phone or account, without telling it which",
+    .summary = "learn whether a partner knows a person, phone or other value, without telling it which",
     .details =
+        "`offer --to group:NAME` lets the members of a community ask blindly (`comity search VALUE --ask group:NAME`) about the\n"
+        "domains, URLs, addresses and hashes of the own archive. It needs no agreement, replaces the earlier offer to that group,\n"
+        "and stays current by itself. All the rest is for cases and their persons.\n"
         "`ask` asks blindly about the VALUEs, or about all values of the case (`comity case`): 'Anna Example 1980-03-04',\n"
         "'+43 660 555 0123', an IBAN, a wallet, 'plate:W 12345 X'. Each partner gives a hit, no hit or no answer, and learns only\n"
         "the kind of value. A hit comes with a drafted request. Exit code 0: a hit; 1: no hit anywhere; 3: no hit, but some\n"

@@ -6,6 +6,7 @@
 #include "node/base/fields.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/textfile.h"
+#include "node/cmd/cases/search_ask.h"
 #include "node/cmd/query/search_many.h"
 #include "node/cmd/query/search_sum.h"
 #include "node/cmd/query/search_texts.h"
@@ -40,6 +41,7 @@ struct search {
     bool others;             /* the argument has words that are not searched */
     bool more;               /* another value follows */
     struct search_texts texts;
+    struct document_rows asked;    /* the values, for --ask */
     struct policy_settings policy; /* the defaults, where the file cannot be read: the node says what is wrong with it */
 };
 
@@ -250,6 +252,8 @@ static enum outcome search_each(struct search *search, const char *argument) {
         search->more = next < values.size;
         if ((at > 0 || search->more) && !search->client.invocation->json)
             buf_put_format(&search->out, "%s== %s\n", at > 0 ? "\n" : "", value);
+        pack_write_str(&search->asked.values, bytes_of_text(value));
+        search->asked.count++;
         outcome = search_one(search, value);
         search->found += outcome == OUTCOME_SUCCESS;
         search_sum_free(search->sum);
@@ -282,7 +286,7 @@ static enum outcome value_await(struct search *search, const char *value, uint64
 }
 
 static enum outcome run(const struct invocation *invocation) {
-    bool many = command_has(invocation, "stdin");
+    const bool many = command_has(invocation, "stdin"), asks = command_has(invocation, "ask");
     if (many == (invocation->argument_count == 1)) return command_usage(invocation, "give one VALUE, or --stdin for one per line");
     if (many && command_has(invocation, "texts"))
         return command_usage(invocation, "--texts reads all texts for one VALUE: give it without --stdin");
@@ -298,12 +302,15 @@ static enum outcome run(const struct invocation *invocation) {
     if (!search) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
     enum outcome outcome = client_open(&search->client, invocation);
     if (outcome == OUTCOME_SUCCESS && wait) outcome = value_await(search, invocation->arguments[0], seconds);
-    if (outcome == OUTCOME_SUCCESS) outcome = many ? search_many(&search->client) : search_each(search, invocation->arguments[0]);
+    if (outcome == OUTCOME_SUCCESS)
+        outcome = many ? search_many(&search->client, asks ? &search->asked : NULL) : search_each(search, invocation->arguments[0]);
+    if (asks && outcome <= OUTCOME_NOT_FOUND) outcome = search_ask(&search->client, &search->asked, outcome);
     outcome = client_outcome(&search->client, outcome);
     client_close(&search->client);
     arena_free(&search->arena);
     buf_free(&search->body), buf_free(&search->values);
     buf_free(&search->out), buf_free(&search->objects);
+    buf_free(&search->asked.values);
     search_sum_free(search->sum);
     search_texts_free(&search->texts);
     free(search);
@@ -318,6 +325,8 @@ static const struct command_option options[] = {
      "other words"},
     {"below", NULL, "of a domain, also find the names and URLs below it; the same as *.DOMAIN"},
     {"wait", "SPAN", "if no object has the value yet, wait so long for one to arrive, such as 30s or 1m"},
+    {"ask", "group:NAME",
+     "also ask the group's members whether they have seen it, without telling them what; at most 1,024 values"},
     {"stdin", NULL, "read values from standard input, one per line; print VALUE TAB COUNT for each"},
     ENCODING_OPTION(NULL),
     {"cases", NULL,
@@ -326,7 +335,7 @@ static const struct command_option options[] = {
 };
 
 static const struct command_form forms[] = {
-    {NULL, "VALUE", "", .marks = FORM_LOOKS},
+    {NULL, "VALUE", "[--ask group:NAME]", .marks = FORM_LOOKS},
     {NULL, "", "--stdin [--cases]", .marks = FORM_LOOKS},
     {0},
 };
@@ -348,6 +357,7 @@ const struct command cmd_search = {
         "in\n"
         "an alert about a person or in the name of an identity, threat actor or account.\n"
         "Other matches in texts are shown, and give exit 0 only with --texts.\n"
+        "With --ask, a member's yes gives exit 0 too. Without any find, exit 3 says that a member has not answered.\n"
         "One line says which data was not searched. --json prints one object per line.\n"
         "If part of the store cannot be read, what was found is printed and the exit code is 5; --stdin prints ? in place of 0.",
     .prints_json = true,

@@ -5,6 +5,7 @@
 #include "node/cmd/match/match_cases.h"
 #include "node/cmd/query/search_within.h"
 #include "node/control/bodies.h"
+#include "node/formats/json/document_map.h"
 #include "node/formats/filter/filter.h"
 #include "node/formats/json/json_out.h"
 #include "node/formats/values/address.h"
@@ -44,6 +45,7 @@ struct network {
 };
 
 struct many {
+    struct document_rows *all;     /* gets each value; may be null */
     bool names_told, numbers_told; /* the user knows how names, and telephone numbers without a country, are looked up */
     struct client *client;
     struct buf lookups, texts; /* the struct lookup records of the input lines that are not printed yet, and their texts */
@@ -254,6 +256,10 @@ static enum outcome lookup_ask(struct many *many, struct bytes text, size_t part
     buf_put_raw(&many->lookups, &lookup, sizeof lookup);
     if (many->texts.failed || many->lookups.failed) return no_memory(many);
     if (count == 0) return OUTCOME_SUCCESS;
+    if (many->all && parts == 0) {
+        pack_write_str(&many->all->values, text);
+        many->all->count++;
+    }
     buf_clear(&many->body);
     buf_clear(&many->values);
     ask_values_write(&many->body, &(struct ask_values){observables_list(&many->values, candidates, count)});
@@ -317,8 +323,8 @@ static enum outcome lines_ask(struct many *many, struct textfile *file, struct b
     return outcome == OUTCOME_SUCCESS ? lookups_print(many) : outcome;
 }
 
-enum outcome search_many(struct client *client) {
-    struct many many = {.client = client, .own = command_has(client->invocation, "cases"), .cases.client = client};
+enum outcome search_many(struct client *client, struct document_rows *values) {
+    struct many many = {.client = client, .all = values, .own = command_has(client->invocation, "cases"), .cases.client = client};
     struct textfile file = {.fd = STDIN_FILENO, .encoding_name = command_value(client->invocation, "encoding")};
     struct buf text = {0};
     if (!many.own) match_cases_left_out(client, "--cases compares them");

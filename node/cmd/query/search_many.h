@@ -5,7 +5,8 @@
 #include "node/cmd/cli/client.h"
 
 /* Reads values from standard input, and prints for each, in input order, how many objects contain it. OUTCOME_NOT_FOUND: none was
-   found. */
-enum outcome search_many(struct client *client) MUST_USE;
+   found. `values`, unless null, gets each value as a text. */
+struct document_rows;
+enum outcome search_many(struct client *client, struct document_rows *values) MUST_USE;
 
 #endif

@@ -10,6 +10,7 @@
 #include "node/engine/policy/suspended.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/siblings/offer_grants.h"
 #include "node/engine/siblings/bonds.h"
 #include "node/engine/siblings/decisions.h"
 #include "node/engine/siblings/case_grants.h"
@@ -78,6 +79,7 @@ static void row_send(const struct engine *engine, struct client *client, const s
     if (row->kind == ACCESS_CASE_LABEL) label_describe(engine, &rights, row);
     if (row->kind == ACCESS_PROFILE) profile_describe(&rights, row->text);
     if (row->kind == ACCESS_CONSTITUENT) constituent_grant_describe(&rights, row->text);
+    if (row->kind == ACCESS_OFFER) offer_grant_describe(&rights, row->text);
     if (row->kind == ACCESS_ROUTES) route_grant_describe(&rights, engine, row->key, row->text);
     if (!pack_utf8_valid(bytes_of_buf(&rights))) buf_clear(&rights);
     document_map(&document, KEY("by", row->origin ? row->origin->by : ""), KEY_HEX("id", row->id.data, row->id.size),
@@ -155,8 +157,9 @@ static enum err decisions_list(struct engine *engine, struct client *client) {
 }
 
 static enum err list_go_on(struct engine *engine, struct client *client) {
-    static const uint64_t kinds[] = {ACCESS_TOKENS, ACCESS_CONSTITUENTS, ACCESS_CLIENTS,  ACCESS_USERS,  ACCESS_RIGHTS,
-                                     ACCESS_POLICY, ACCESS_LIMIT,        ACCESS_STANDING, ACCESS_ROUTES, ACCESS_CONSTITUENT};
+    static const uint64_t kinds[] = {ACCESS_TOKENS, ACCESS_CONSTITUENTS, ACCESS_CLIENTS,    ACCESS_USERS,
+                                     ACCESS_RIGHTS, ACCESS_POLICY,       ACCESS_LIMIT,      ACCESS_STANDING,
+                                     ACCESS_OFFER,  ACCESS_ROUTES,       ACCESS_CONSTITUENT};
     struct access_line line;
     struct suspension held;
     if (suspensions_due(engine) || access_due(engine)) {

@@ -278,7 +278,8 @@ void cases_expiry_matters(struct engine *engine, const struct matter_visitor *vi
     for (size_t at = 0; case_next(engine, &at, &file);) {
         const uint64_t end_ms = file.retain_until_ms;
         char name[CASE_NAME_BYTES_MAX + 3], day[MOMENT_TEXT_BYTES];
-        if (end_ms == 0 || end_ms > visitor->now_ms + CASE_WARNING_MS) continue;
+        /* A case that nobody has opened is the node's own, and holds a day's questions to communities. */
+        if (end_ms == 0 || end_ms > visitor->now_ms + CASE_WARNING_MS || file.by.size == 0) continue;
         struct matter matter = {.source = case_secrecy(&file), .deadline_ms = end_ms};
         matter.since_ms = MAX(file.opened_ms, end_ms - MIN(end_ms, CASE_WARNING_MS));
         case_name_quoted(name, file.name);

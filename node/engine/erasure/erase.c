@@ -3,6 +3,7 @@
    wait to be sent, the details of ledger rows that contain the value, and the value in the status documents of posts. A ledger row
    records the erasure, without the value. */
 #include "node/engine/cases/case_subject.h"
+#include "node/engine/hits/offers.h"
 #include "node/engine/ledger/ledger_scan.h"
 #include "node/engine/ledger/subject_rules.h"
 #include "node/engine/ownlog/statement.h"
@@ -568,6 +569,7 @@ enum err ledger_erase_go_on(struct engine *engine, struct client *client) {
     if (erasing.err == OK) record(&erasing);
     if (erasing.err == OK) {
         objects_end(&erasing);
+        offers_erased(engine);
         if (erasing.err != OK) engine_fail(engine, "an object cannot be read again for its erasure: %s", err_text(erasing.err));
         erasing.err = OK;
         recall_asked_of(client)->wait.end = ending_of(engine)->next;

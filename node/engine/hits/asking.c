@@ -4,8 +4,10 @@
 #include "crypto/units.h"
 #include "crypto/verify.h"
 #include "gossip/codec/schema_table.h"
+#include "gossip/statements/offer.h"
 #include "node/engine/hits/filters.h"
 #include "node/engine/hits/finds.h"
+#include "node/engine/hits/offers.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/runtime/rows.h"
 #include "node/engine/runtime/runtime.h"
@@ -14,8 +16,10 @@
 
 /* most partners' answers that are looked up in one round of the loop; each look-up reads a whole filter */
 #define LOOK_UPS_A_ROUND 4
+#define DIALLING_MS      5000 /* after this time without a link, a member counts as offline */
 
-SCHEMA(hit_trace, IS(1), FIXED(case_id), FIXED(digest), UINT(asked_ms), STR(by, 0, PRINCIPAL_TEXT_BYTES));
+SCHEMA_EITHER(hit_trace, 5, NULL, IS(1), FIXED(case_id), FIXED(digest), UINT(asked_ms), STR(by, 0, PRINCIPAL_TEXT_BYTES),
+              BOOL(member));
 
 static struct flight *flight_find(const struct asking *asking, const uint8_t *id) {
     for (size_t i = 0; i < asking->flight_count; i++)
@@ -92,6 +96,19 @@ static enum err points_make(struct engine *engine, struct flight *flight, struct
     return err;
 }
 
+/* Padding hides the shape of a name, and the country of a number. For a value of the network it would only spend the budget, but
+   release 0.6.0 takes no question without it. */
+static bool padding_needed(const struct engine *engine, const struct flight *flight, struct bytes partners) {
+    if (flight->member) return false;
+    if (flight->kind < COMPARISON_DOMAIN) return true;
+    for (size_t at = 0; at < partners.size; at += AGENCY_ID_BYTES) {
+        const struct agency *agency = engine_agency(engine, partners.data + at);
+        for (size_t i = 0; agency && i < agency->node_count; i++)
+            if (!agency->nodes[i].revoked && !node_is_current(engine, agency->nodes[i].id)) return true;
+    }
+    return false;
+}
+
 static enum err question_keep(struct engine *engine, struct store_batch *batch, struct question_plan *plan, struct flight *flight) {
     struct hit_asked *asked = &plan->asked;
     struct buf references = {0};
@@ -101,6 +118,7 @@ static enum err question_keep(struct engine *engine, struct store_batch *batch, 
     memcpy(asked->node_id, engine->node_id, NODE_ID_BYTES);
     random_bytes(&engine->random, asked->seed, sizeof asked->seed);
     asked->kind = flight->kind;
+    asked->unpadded = !padding_needed(engine, flight, asked->partners);
     asked->asked_ms = engine_wall_ms(engine);
     asked->by = bytes_of_text(by);
     for (size_t i = 0; err == OK && i < plan->value_count; i++) {
@@ -114,7 +132,7 @@ static enum err question_keep(struct engine *engine, struct store_batch *batch, 
     if (err == OK)
         err = hit_note_put(engine, batch,
                            &(struct hit_note){plan->case_id, asked->id, NOTE_QUESTION, {0}, hit_asked_schema(), asked});
-    struct hit_trace trace = {.asked_ms = asked->asked_ms, .by = asked->by};
+    struct hit_trace trace = {.asked_ms = asked->asked_ms, .by = asked->by, .member = flight->member};
     memcpy(trace.case_id, plan->case_id, CASE_ID_BYTES);
     memcpy(trace.digest, asked->digest, HASH_BYTES);
     if (err == OK) err = rows_put_record(batch, ROW_KEY(ROW_HIT_ASKED, asked->id), hit_trace_schema(), &trace);
@@ -132,11 +150,18 @@ static enum hit_outcome partner_ask(struct engine *engine, struct store_batch *b
     /* An automatic question may be allowed as deconfliction or as covert; which of these applies to each partner was checked when
        it was planned. */
     const uint32_t uses = flight->regular ? 1u << HIT_DECONFLICTION | 1u << HIT_COVERT : 1u << HIT_QUESTIONS;
-    enum hit_outcome why;
-    if (!(hit_kinds_agreed(engine, agency_id, uses, &why) >> flight->kind & 1)) return why;
+    enum hit_outcome why = HIT_NOT_TRUSTED;
+    if (flight->member ? !community_shares(engine, flight->group_id, agency_id)
+                       : !(hit_kinds_agreed(engine, agency_id, uses, &why) >> flight->kind & 1))
+        return why;
+    why = hit_reach(engine, agency_id, flight->member);
+    if (why != HIT_ANSWERED && why != HIT_OFFLINE) return why;
     memcpy(question.id, flight->id, HIT_ID_BYTES);
-    enum err err = hit_send(engine, batch, &to, HIT_QUESTION_TYPE, hit_question_schema(), &question);
-    return err == OK ? HIT_WAITING : err == ERR_VERSION ? HIT_OLDER_RELEASE : HIT_SILENT;
+    struct offer_question wrapped = {.question = question};
+    memcpy(wrapped.group_id, flight->group_id, HASH_BYTES);
+    const enum err err = flight->member ? hit_send(engine, batch, &to, OFFER_QUESTION_TYPE, offer_question_schema(), &wrapped)
+                                        : hit_send(engine, batch, &to, HIT_QUESTION_TYPE, hit_question_schema(), &question);
+    return err == OK ? HIT_WAITING : HIT_SILENT;
 }
 
 enum err asking_send(struct engine *engine, struct store_batch *batch, struct question_plan *plan) {
@@ -152,6 +177,9 @@ enum err asking_send(struct engine *engine, struct store_batch *batch, struct qu
     flight->regular = plan->asked.use != HIT_QUESTIONS;
     flight->until_ms = engine_monotonic_ms(engine) + HIT_PATIENCE_MS;
     flight->partner_count = partner_count;
+    flight->member = plan->asked.group.size > 0;
+    if (flight->member) memcpy(flight->group_id, plan->asked.group.data, HASH_BYTES);
+    if (flight->member) flight->linked_ms = engine_monotonic_ms(engine) + DIALLING_MS;
     enum err err = question_keep(engine, batch, plan, flight);
     if (err != OK) {
         flight_free(flight);
@@ -235,10 +263,23 @@ static enum hit_outcome answer_keep(struct engine *engine, struct flight *flight
     return HIT_WAITING;
 }
 
-static void answer_take(struct engine *engine, const struct hit_letter *letter) {
-    struct hit_answer answer;
-    struct flight *flight =
-        hit_answer_read(&answer, bytes_of_buf(&letter->text)) ? flight_find(asking_of(engine), answer.id) : NULL;
+/* Finds the question that the message answers; null: none is under way. */
+static struct flight *answer_read(const struct engine *engine, struct offer_answer *out, struct bytes text, bool member) {
+    *out = (struct offer_answer){0};
+    if (member ? !offer_answer_read(out, text) : !hit_answer_read(&out->answer, text)) return NULL;
+    struct flight *flight = flight_find(asking_of(engine), out->answer.id);
+    return flight && flight->member == member && memcmp(flight->group_id, out->group_id, HASH_BYTES) == 0 ? flight : NULL;
+}
+
+static enum hit_outcome refusal_outcome(enum hit_refusal refusal, bool member) {
+    if (member && refusal == HIT_NO_LIST) return HIT_NO_OFFER;
+    return member && refusal == HIT_NOT_ALLOWED ? HIT_NOT_ADMITTED : (enum hit_outcome)refusal;
+}
+
+static void answer_take(struct engine *engine, const struct hit_letter *letter, bool member) {
+    struct offer_answer wrapped;
+    struct flight *flight = answer_read(engine, &wrapped, bytes_of_buf(&letter->text), member);
+    const struct hit_answer answer = wrapped.answer;
     for (size_t i = 0; flight && i < flight->partner_count; i++) {
         struct flight_partner *partner = &flight->partners[i];
         if (partner->result.outcome != HIT_WAITING ||
@@ -247,12 +288,13 @@ static void answer_take(struct engine *engine, const struct hit_letter *letter) 
         if (partner->list_count == 0) {
             memcpy(partner->node_id, letter->from.node_id, NODE_ID_BYTES);
             partner->list_count = answer.list_count;
-            budget_note(engine, letter->from.agency_id, flight->kind, &answer);
+            partner->result.tlp = wrapped.tlp;
+            if (!member) budget_note(engine, letter->from.agency_id, flight->kind, &answer);
         }
         if (memcmp(partner->node_id, letter->from.node_id, NODE_ID_BYTES) != 0 || (partner->lists_heard >> answer.list & 1)) return;
         partner->lists_heard |= 1u << answer.list;
         if (answer.refusal != HIT_NOT_REFUSED)
-            partner->result.outcome = (enum hit_outcome)answer.refusal;
+            partner->result.outcome = refusal_outcome(answer.refusal, member);
         else if (answer.list_count != partner->list_count || !answer_proved(engine, flight, &letter->from, &answer))
             partner->result.outcome = HIT_INVALID;
         else
@@ -261,10 +303,27 @@ static void answer_take(struct engine *engine, const struct hit_letter *letter) 
 }
 
 void asking_answer(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
-    struct hit_answer answer;
     (void)batch;
-    if (hit_from_partner(engine, seen) && hit_answer_read(&answer, seen->item->text) && flight_find(asking_of(engine), answer.id))
+    if (hit_from_partner(engine, seen) && answer_read(engine, &(struct offer_answer){0}, seen->item->text, false))
         hit_inbox_add(&asking_of(engine)->answers, engine, seen);
+}
+
+void asking_member_answer(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
+    (void)batch;
+    if (hit_from_partner(engine, seen) && answer_read(engine, &(struct offer_answer){0}, seen->item->text, true))
+        hit_inbox_add(&asking_of(engine)->members_answers, engine, seen);
+}
+
+/* A question to a community does not wait a minute for each member that is switched off. */
+static void absent_note(struct engine *engine, struct flight *flight) {
+    if (flight->linked_ms == 0) return;
+    engine_wake_at(engine, flight->linked_ms);
+    if (engine_monotonic_ms(engine) < flight->linked_ms) return;
+    flight->linked_ms = 0;
+    for (struct flight_partner *partner = flight->partners; partner < flight->partners + flight->partner_count; partner++) {
+        const enum hit_outcome reach = hit_reach(engine, partner->result.agency_id, true);
+        if (partner->result.outcome == HIT_WAITING && reach != HIT_ANSWERED) partner->result.outcome = reach;
+    }
 }
 
 /* Looks for hits: checks each partner's answer against that partner's filter, if the filter has been fetched. *look_ups is the
@@ -275,8 +334,8 @@ static void answers_look_up(struct engine *engine, struct flight *flight, size_t
         struct flight_partner *partner = &flight->partners[answer->partner];
         const struct hit_address holder = hit_address_of(partner->result.agency_id, partner->node_id);
         uint64_t found = 0;
-        const enum hit_outcome outcome =
-            filters_find(engine, &holder, &answer->filter, bytes_of(answer->tags, flight->real * HIT_TAG_BYTES), &found);
+        const enum hit_outcome outcome = filters_find(engine, &holder, flight->group_id, &answer->filter,
+                                                      bytes_of(answer->tags, flight->real * HIT_TAG_BYTES), &found);
         if (outcome == HIT_WAITING) continue;
         partner->result.hits |= found;
         partner->lists_done |= 1u << answer->list;
@@ -308,7 +367,7 @@ static void flight_end(struct engine *engine, struct flight *flight) {
     if (flight_points(&points, &asked, engine, flight)) {
         const struct hit_results results = {{(uint32_t)flight->partner_count, bytes_of_buf(&encoded)}};
         err = buf_result(&encoded);
-        for (size_t i = 0; err == OK && i < flight->partner_count; i++)
+        for (size_t i = 0; err == OK && !flight->member && i < flight->partner_count; i++)
             err = finds_note(engine, batch, flight->case_id, &asked, &points, &flight->partners[i].result);
         if (err == OK)
             err = hit_note_put(engine, batch,
@@ -325,17 +384,22 @@ static bool flight_waits(const struct flight *flight) {
     return false;
 }
 
+static void answers_work(struct engine *engine, struct hit_inbox *answers, bool member) {
+    if (answers->count == 0) return;
+    answer_take(engine, &answers->letters[0], member);
+    hit_inbox_drop(answers, 0);
+    engine_wake_at(engine, 0);
+}
+
 void asking_work(struct engine *engine) {
     struct asking *asking = asking_of(engine);
-    size_t look_ups = LOOK_UPS_A_ROUND;
-    if (asking->answers.count > 0) {
-        answer_take(engine, &asking->answers.letters[0]);
-        hit_inbox_drop(&asking->answers, 0);
-        engine_wake_at(engine, 0);
-    }
+    size_t look_ups[] = {LOOK_UPS_A_ROUND, LOOK_UPS_A_ROUND};
+    answers_work(engine, &asking->answers, false);
+    answers_work(engine, &asking->members_answers, true);
     for (size_t i = asking->flight_count; i-- > 0;) {
         struct flight *flight = asking->flights[i];
-        answers_look_up(engine, flight, &look_ups);
+        answers_look_up(engine, flight, &look_ups[flight->member]);
+        absent_note(engine, flight);
         if (flight_waits(flight) && engine_monotonic_ms(engine) < flight->until_ms) {
             engine_wake_at(engine, flight->until_ms);
             continue;
@@ -351,6 +415,7 @@ void asking_free(struct engine *engine) {
     struct asking *asking = asking_of(engine);
     while (asking->flight_count > 0) flight_free(asking->flights[--asking->flight_count]);
     hit_inbox_free(&asking->answers);
+    hit_inbox_free(&asking->members_answers);
     free(asking->budgets);
     asking->budgets = NULL;
 }

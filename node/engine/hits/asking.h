@@ -6,7 +6,7 @@
    partner. It is stored with its case before it leaves, and its results when every partner has answered or the time is over.
 
    crypto/voprf.h has the function, gossip/statements/hit.h the messages, and policy/hit_terms.h the terms. hit_notes.h says what
-   lies with a case, and keyless.h what cannot be compared. */
+   lies with a case, and keyless.h what cannot be compared. offers.h is about the same questions in a community. */
 #ifndef NODE_ASKING_H
 #define NODE_ASKING_H
 
@@ -34,8 +34,10 @@ struct flight_answer {
 struct flight {
     uint8_t id[HIT_ID_BYTES], case_id[CASE_ID_BYTES];
     enum comparison_kind kind;
-    bool regular;
-    uint64_t until_ms; /* the monotonic time until which the partners' answers are awaited */
+    bool regular, member;
+    uint8_t group_id[HASH_BYTES]; /* if this agency asks as a member */
+    uint64_t linked_ms;           /* the monotonic time by which a member must have a link; 0: that has been checked */
+    uint64_t until_ms;            /* the monotonic time until which the partners' answers are awaited */
     size_t count, real;
     uint8_t points[HIT_POINTS_MAX * VOPRF_POINT_BYTES], blinds[HIT_POINTS_MAX][VOPRF_SCALAR_BYTES];
     struct flight_answer *answers;
@@ -55,13 +57,13 @@ struct budget_told {
 struct asking {
     struct flight *flights[FLIGHTS_MAX];
     size_t flight_count;
-    struct hit_inbox answers;
+    struct hit_inbox answers, members_answers;
     struct budget_told *budgets;
     size_t budget_count, budget_capacity;
 };
 MODULE_STATE(asking);
 
-/* A question to send. The caller sets id, use, partners, begins and until of `asked`. */
+/* A question to send. The caller sets id, use, partners, group, begins and until of `asked`. */
 struct question_plan {
     const uint8_t *case_id;
     struct hit_asked asked;
@@ -84,10 +86,11 @@ struct hit_trace {
     uint8_t digest[HASH_BYTES]; /* a hash of the question's blinded points */
     uint64_t asked_ms;
     struct bytes by;
+    bool member; /* it was asked in a community */
 };
 SCHEMA_FOR(hit_trace);
 
-statement_handler asking_answer;
+statement_handler asking_answer, asking_member_answer;
 void asking_work(struct engine *engine);
 void asking_free(struct engine *engine);
 

@@ -1,16 +1,19 @@
 #include "node/engine/hits/filters.h"
 
 #include "crypto/units.h"
+#include "gossip/statements/offer.h"
 #include "node/engine/runtime/runtime.h"
 
+#include <sodium.h>
 #include <stdlib.h>
 #include <sys/param.h>
 
 #define FETCH_AGAIN_MS 10000
+#define EXPECTED_MS    (10 * MINUTE_MS) /* a filter that has not come by then waits for the next news or question */
 /* Beyond these, the copies that were used longest ago are dropped. */
 #define COPIES_OF_ONE_MAX (2 * HIT_LISTS_MAX * COMPARISON_KIND_COUNT)
-#define BYTES_OF_ONE_MAX  (32u << 20)
-#define BYTES_MAX         (256u << 20)
+#define BYTES_OF_ONE_MAX  (64u << 20)
+#define BYTES_MAX         (512u << 20)
 
 static struct filter_copy *copy_find(const struct filters *filters, const struct hit_address *holder, const uint8_t *public_key) {
     for (struct filter_copy *copy = filters->copies; copy < filters->copies + filters->count; copy++)
@@ -45,7 +48,10 @@ static void room_make(struct filters *filters, const uint8_t *agency_id) {
     }
 }
 
-static struct filter_copy *copy_add(struct filters *filters, const struct hit_address *holder, const uint8_t *public_key) {
+static struct filter_copy *copy_of(struct filters *filters, const struct hit_address *holder, const uint8_t *group_id,
+                                   const uint8_t *public_key) {
+    struct filter_copy *known = copy_find(filters, holder, public_key);
+    if (known) return known;
     room_make(filters, holder->agency_id);
     struct filter_copy *grown = array_room(filters->copies, filters->count, &filters->capacity, sizeof *grown);
     if (!grown) return NULL;
@@ -53,7 +59,16 @@ static struct filter_copy *copy_add(struct filters *filters, const struct hit_ad
     struct filter_copy *copy = &grown[filters->count++];
     *copy = (struct filter_copy){.holder = *holder};
     memcpy(copy->public_key, public_key, VOPRF_POINT_BYTES);
+    memcpy(copy->group_id, group_id, HASH_BYTES);
     return copy;
+}
+
+static enum err fetch_send(struct engine *engine, const struct filter_copy *copy, const struct hit_fetch *fetch) {
+    struct offer_fetch wrapped = {.fetch = *fetch};
+    memcpy(wrapped.group_id, copy->group_id, HASH_BYTES);
+    if (sodium_is_zero(copy->group_id, HASH_BYTES))
+        return hit_send(engine, NULL, &copy->holder, HIT_FETCH_TYPE, hit_fetch_schema(), fetch);
+    return hit_send(engine, NULL, &copy->holder, OFFER_FETCH_TYPE, offer_fetch_schema(), &wrapped);
 }
 
 static void copy_fetch(struct engine *engine, struct filter_copy *copy, uint32_t tag_count) {
@@ -63,17 +78,15 @@ static void copy_fetch(struct engine *engine, struct filter_copy *copy, uint32_t
         fetch.count = MIN(tag_count - fetch.from, HIT_FETCH_TAGS);
         copy->asked_until = fetch.from + fetch.count;
         copy->asked_ms = engine_monotonic_ms(engine);
-        if (hit_send(engine, NULL, &copy->holder, HIT_FETCH_TYPE, hit_fetch_schema(), &fetch) != OK) copy->withdrawn = true;
+        if (fetch_send(engine, copy, &fetch) != OK) copy->withdrawn = true;
     }
     engine_wake_at(engine, copy->asked_ms + FETCH_AGAIN_MS);
 }
 
-enum hit_outcome filters_find(struct engine *engine, const struct hit_address *holder, const struct hit_filter *head,
-                              struct bytes wanted, uint64_t *found) {
+enum hit_outcome filters_find(struct engine *engine, const struct hit_address *holder, const uint8_t group_id[static HASH_BYTES],
+                              const struct hit_filter *head, struct bytes wanted, uint64_t *found) {
     struct filters *filters = filters_of(engine);
-    struct filter_copy *copy = copy_find(filters, holder, head->public_key);
-    uint8_t digest[HASH_BYTES];
-    if (!copy) copy = copy_add(filters, holder, head->public_key);
+    struct filter_copy *copy = copy_of(filters, holder, group_id, head->public_key);
     if (!copy) return HIT_WAITING;
     copy->used_ms = engine_monotonic_ms(engine);
     const struct bytes tags = bytes_of(copy->tags.data, (size_t)head->tag_count * HIT_TAG_BYTES);
@@ -85,13 +98,34 @@ enum hit_outcome filters_find(struct engine *engine, const struct hit_address *h
         copy_drop(filters, copy);
         return HIT_LIST_CHANGED;
     }
-    hit_filter_digest(digest, tags);
-    if (memcmp(digest, head->digest, HASH_BYTES) != 0) {
+    if (copy->checked != head->tag_count) hit_filter_digest(copy->digest, tags);
+    copy->checked = head->tag_count;
+    if (memcmp(copy->digest, head->digest, HASH_BYTES) != 0) {
         copy_drop(filters, copy);
         return HIT_INVALID;
     }
     *found = hit_filter_find(tags, wanted);
     return HIT_ANSWERED;
+}
+
+void filters_expect(struct engine *engine, const struct hit_address *holder, const uint8_t group_id[static HASH_BYTES],
+                    struct schema_list heads) {
+    struct filters *filters = filters_of(engine);
+    struct hit_filter head;
+    for (size_t i = filters->count; i-- > 0;) {
+        struct filter_copy *copy = &filters->copies[i];
+        bool stays = memcmp(copy->group_id, group_id, HASH_BYTES) != 0 ||
+                     memcmp(copy->holder.agency_id, holder->agency_id, AGENCY_ID_BYTES) != 0;
+        for (struct pack_reader each = pack_reader_of(heads.values); !stays && schema_next(&head, hit_filter_schema(), &each);)
+            stays = !copy->withdrawn && memcmp(head.public_key, copy->public_key, VOPRF_POINT_BYTES) == 0;
+        if (!stays) copy_drop(filters, copy);
+    }
+    for (struct pack_reader each = pack_reader_of(heads.values); schema_next(&head, hit_filter_schema(), &each);) {
+        struct filter_copy *copy = copy_of(filters, holder, group_id, head.public_key);
+        if (!copy) return;
+        copy->expected = head.tag_count;
+        copy->used_ms = engine_monotonic_ms(engine);
+    }
 }
 
 void filters_part(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
@@ -112,8 +146,12 @@ void filters_part(struct engine *engine, struct store_batch *batch, const struct
 void filters_work(struct engine *engine) {
     struct filters *filters = filters_of(engine);
     const uint64_t now_ms = engine_monotonic_ms(engine);
-    for (size_t i = filters->count; i-- > 0;)
-        if (now_ms - filters->copies[i].used_ms > WEEK_MS) copy_drop(filters, &filters->copies[i]);
+    for (size_t i = filters->count; i-- > 0;) {
+        struct filter_copy *copy = &filters->copies[i];
+        const bool lacks = copy->tags.size / HIT_TAG_BYTES < copy->expected;
+        if (lacks && !copy->withdrawn && now_ms - copy->used_ms < EXPECTED_MS) copy_fetch(engine, copy, copy->expected);
+        if (now_ms - copy->used_ms > WEEK_MS || (lacks && copy->withdrawn)) copy_drop(filters, copy);
+    }
 }
 
 void filters_free(struct engine *engine) {

@@ -88,13 +88,16 @@ static int value_compare(const void *one, const void *other) {
     return bytes_compare(bytes_of_buf(&first->text), bytes_of_buf(&second->text));
 }
 
-static enum err questions_send(struct engine *engine, struct client *client, struct hit_values *values, struct bytes partners) {
-    const struct hit_waiting *waiting = hit_waiting_of(client);
+enum err hit_questions_send(struct engine *engine, struct client *client, struct hit_values *values, struct hit_asked asked) {
+    struct hit_waiting *waiting = hit_waiting_of(client);
     struct store_batch *batch = store_batch_new(engine->store);
     enum err err = OK;
+    asked.use = HIT_QUESTIONS;
+    memset(waiting->id, 0, HIT_ID_BYTES);
+    random_bytes(&engine->random, waiting->id, HIT_GROUP_BYTES);
     qsort(values->list, values->count, sizeof *values->list, value_compare);
     for (size_t at = 0, number = 0; err == OK && at < values->count; number++) {
-        struct question_plan plan = {waiting->case_id, {.use = HIT_QUESTIONS, .partners = partners}, client, &values->list[at], 0};
+        struct question_plan plan = {waiting->case_id, asked, client, &values->list[at], 0};
         memcpy(plan.asked.id, waiting->id, HIT_ID_BYTES);
         plan.asked.id[HIT_ID_BYTES - 1] = (uint8_t)number;
         for (size_t keys = 0; at < values->count && values->list[at].kind == plan.values->kind; at++, plan.value_count++)
@@ -114,7 +117,13 @@ static bool under_way(const struct engine *engine, const uint8_t *id) {
 static enum err answers_await(struct engine *engine, struct client *client) {
     struct hit_waiting *waiting = hit_waiting_of(client);
     if (under_way(engine, waiting->id) && engine_monotonic_ms(engine) < waiting->until_ms) return OK;
-    return hit_show(engine, client, client->tag, waiting->case_id, waiting->id);
+    return hit_show(engine, client, client->tag, waiting->case_id, waiting->id, NULL);
+}
+
+enum err hit_answers_await(struct engine *engine, struct client *client, uint64_t tag, uint64_t wait_ms) {
+    hit_waiting_of(client)->until_ms = engine_monotonic_ms(engine) + wait_ms;
+    server_later(client, tag, answers_await);
+    return answers_await(engine, client);
 }
 
 enum err hit_ask(struct engine *engine, struct client *client, const struct frame *frame) {
@@ -129,17 +138,14 @@ enum err hit_ask(struct engine *engine, struct client *client, const struct fram
     if (asking_of(engine)->flight_count + QUESTIONS_MAX > FLIGHTS_MAX) return server_refuse_as(client, ERR_BUSY, "hit.busy");
     *waiting = (struct hit_waiting){0};
     memcpy(waiting->case_id, file.id, CASE_ID_BYTES);
-    random_bytes(&engine->random, waiting->id, HIT_GROUP_BYTES);
     err = partners_choose(engine, client, ask, &partners);
     if (err == OK) err = values_read(engine, client, ask, &file, &values);
-    if (err == OK) err = questions_send(engine, client, &values, bytes_of_buf(&partners));
+    if (err == OK) err = hit_questions_send(engine, client, &values, (struct hit_asked){.partners = bytes_of_buf(&partners)});
     hit_values_cut(&values, 0);
     buf_free(&partners);
     if (err != OK) return err;
     const uint64_t wait_ms = client->principal.role == BY_LOGIN ? ask->wait_ms : MIN(ask->wait_ms, USER_WAIT_MS);
-    waiting->until_ms = engine_monotonic_ms(engine) + wait_ms;
-    server_later(client, frame->tag, answers_await);
-    return answers_await(engine, client);
+    return hit_answers_await(engine, client, frame->tag, wait_ms);
 }
 
 uint64_t hit_ask_due_ms(const struct engine *engine) {

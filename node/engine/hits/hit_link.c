@@ -1,7 +1,9 @@
 #include "node/engine/hits/hit_link.h"
 
 #include "crypto/units.h"
+#include "gossip/statements/offer.h"
 #include "node/engine/ownlog/node_levels.h"
+#include "node/engine/ownlog/say.h"
 #include "node/engine/policy/agreements.h"
 #include "node/engine/policy/sealing.h"
 #include "node/engine/policy/suspended.h"
@@ -37,7 +39,9 @@ uint32_t hit_kinds_agreed(const struct engine *engine, const uint8_t agency_id[s
     const bool pinned = engine_agency(engine, agency_id) && memcmp(agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0;
     const struct policy_agency *agency = pinned ? declared(engine, agency_id) : NULL;
     enum hit_outcome reason = HIT_NO_AGREEMENT;
-    if (!pinned || partner_suspended(engine, agency_id) || engine_agency_by_policy(engine, agency_id))
+    /* A roster's pin is bound by the group's label, which the policy applies to each record. */
+    if (!pinned || partner_suspended(engine, agency_id) ||
+        (engine_agency_by_policy(engine, agency_id) && !follows_tie(engine, agency_id).by_roster))
         reason = HIT_NOT_TRUSTED;
     else if (!agency || !agency->hits.allowed)
         reason = HIT_NO_POLICY;
@@ -78,10 +82,32 @@ static unsigned strength_needed(const struct engine *engine, const uint8_t *agen
     return (ml_kem ? STRENGTH_ML_KEM : 0) | (sealing_needs_key(engine, agency_id) ? STRENGTH_PRESHARED : 0);
 }
 
+bool node_is_current(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]) {
+    return node_level_known(engine, node_id) && !node_is_behind(engine, node_id);
+}
+
+static bool understands(const struct engine *engine, const struct agency_node *node, bool current) {
+    return !node->revoked && !(current ? node_is_behind(engine, node->id) : node_is_basic(engine, node->id));
+}
+
+enum hit_outcome hit_reach(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], bool current) {
+    const struct agency *agency = engine_agency(engine, agency_id);
+    enum hit_outcome reach = HIT_OLDER_RELEASE;
+    for (size_t i = 0; agency && i < agency->node_count; i++) {
+        struct gossip_log_view log;
+        if (!understands(engine, &agency->nodes[i], current)) continue;
+        if (gossip_log_find(engine->gossip, agency->nodes[i].id, &log) && log.linked) return HIT_ANSWERED;
+        if (reach != HIT_OFFLINE) reach = say_unlinkable(engine, agency->nodes[i].id) ? HIT_UNLINKABLE : HIT_OFFLINE;
+    }
+    return reach;
+}
+
 enum err hit_send(struct engine *engine, struct store_batch *batch, const struct hit_address *to, const char *type,
                   const struct schema *schema, const void *record) {
     const struct agency *agency = engine_agency(engine, to->agency_id);
     const bool to_all = sodium_is_zero(to->node_id, NODE_ID_BYTES);
+    const bool current = strncmp(type, OFFER_TYPES, strlen(OFFER_TYPES)) == 0;
+    const uint64_t valid_ms = schema == hit_news_schema() ? WEEK_MS : schema == offer_news_schema() ? HOUR_MS : HIT_PATIENCE_MS;
     struct statement statement = {.type = type,
                                   .schema = schema,
                                   .record = record,
@@ -89,16 +115,15 @@ enum err hit_send(struct engine *engine, struct store_batch *batch, const struct
                                   .agency_count = 1,
                                   .tlp = TLP_AMBER_STRICT,
                                   .carriage = CARRIAGE_DIRECT,
-                                  .valid_until_ms =
-                                      engine_wall_ms(engine) + (schema == hit_news_schema() ? WEEK_MS : HIT_PATIENCE_MS),
+                                  .valid_until_ms = engine_wall_ms(engine) + valid_ms,
                                   .over_link = true,
                                   .only_link = true,
                                   .needs = strength_needed(engine, to->agency_id)};
     enum err err = ERR_VERSION;
     for (size_t i = 0; agency && i < agency->node_count && (err == OK || err == ERR_VERSION); i++) {
         statement.node_id = agency->nodes[i].id;
-        if (agency->nodes[i].revoked || (!to_all && memcmp(statement.node_id, to->node_id, NODE_ID_BYTES) != 0)) continue;
-        if (!node_is_basic(engine, statement.node_id)) err = statement_publish(engine, batch, &statement);
+        if (!to_all && memcmp(statement.node_id, to->node_id, NODE_ID_BYTES) != 0) continue;
+        if (understands(engine, &agency->nodes[i], current)) err = statement_publish(engine, batch, &statement);
     }
     return err;
 }
@@ -118,7 +143,7 @@ void hit_inbox_add(struct hit_inbox *inbox, const struct engine *engine, const s
     if (!grown) return;
     inbox->letters = grown;
     struct hit_letter *letter = &grown[inbox->count++];
-    *letter = (struct hit_letter){hit_address_of(seen->agency_id, seen->node_id), engine_monotonic_ms(engine), {0}};
+    *letter = (struct hit_letter){hit_address_of(seen->agency_id, seen->node_id), engine_monotonic_ms(engine), {0}, 0, 0};
     buf_put(&letter->text, seen->item->text);
 }
 

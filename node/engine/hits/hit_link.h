@@ -25,6 +25,11 @@ struct hit_address {
 };
 struct hit_address hit_address_of(const uint8_t agency_id[static AGENCY_ID_BYTES], const uint8_t *node_id);
 bool hit_address_equal(const struct hit_address *one, const struct hit_address *other);
+/* Could a message reach the agency now? HIT_ANSWERED: one of its nodes has a link. Otherwise HIT_OFFLINE, HIT_UNLINKABLE or
+   HIT_OLDER_RELEASE. `current`: it is one of a community (gossip/statements/offer.h). */
+enum hit_outcome hit_reach(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], bool current);
+/* Has the node announced all that this release does? */
+bool node_is_current(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);
 /* Queues a message. ERR_VERSION: there is no node that would understand it. Otherwise as statement_publish. */
 enum err hit_send(struct engine *engine, struct store_batch *batch, const struct hit_address *to, const char *type,
                   const struct schema *schema, const void *record) MUST_USE;
@@ -37,6 +42,7 @@ struct hit_inbox {
         struct hit_address from;
         uint64_t arrived_ms; /* monotonic */
         struct buf text;
+        uint64_t again_ms, progress; /* of one that has had to wait: when it is tried again, and tag_lists.progress then */
     } * letters;
     size_t count, capacity;
 };

@@ -10,7 +10,7 @@ static bool asked_sound(const void *record) {
     size_t count = 0;
     if (asked->subjects.size % HIT_REFERENCE_BYTES != 0 || asked->partners.size % AGENCY_ID_BYTES != 0) return false;
     for (size_t at = CASE_KEY_BYTES; at < asked->subjects.size; at += HIT_REFERENCE_BYTES) count += asked->subjects.data[at];
-    return count <= HIT_POINTS_MAX;
+    return count <= HIT_POINTS_MAX && asked->group.size % HASH_BYTES == 0;
 }
 
 #define KIND(m)  UINT(m, 1, COMPARISON_KIND_COUNT - 1)
@@ -18,10 +18,10 @@ static bool asked_sound(const void *record) {
 SCHEMA(hit_listing, IS(1), FIXED(agency_id), UINT(mode, LISTING_OFFERED, LISTING_COVERT), STR(by, 0, PRINCIPAL_TEXT_BYTES));
 SCHEMA(hit_key, GRADE(grade), BIN(key, 1, COMPARISON_KEY_BYTES));
 SCHEMA(hit_subject, IS(1), STR(text), UINT(made_ms), VIEW(seed, VOPRF_SEED_BYTES), RECORDS(keys, hit_key));
-SCHEMA_WITH(hit_asked, 0, asked_sound, IS(1), FIXED(id), FIXED(node_id), KIND(kind), UINT(use, 0, HIT_USE_COUNT - 1),
-            UINT(asked_ms), STR(by, 0, PRINCIPAL_TEXT_BYTES), BIN(subjects), BIN(partners), FIXED(seed), FIXED(digest),
-            BOOL(begins), UINT(until.row), UINT(until.values));
-SCHEMA(hit_result, FIXED(agency_id), UINT(outcome, 0, UINT8_MAX), UINT(hits));
+SCHEMA_EITHER(hit_asked, 14, asked_sound, IS(1), FIXED(id), FIXED(node_id), KIND(kind), UINT(use, 0, HIT_USE_COUNT - 1),
+              UINT(asked_ms), STR(by, 0, PRINCIPAL_TEXT_BYTES), BIN(subjects), BIN(partners), FIXED(seed), FIXED(digest),
+              BOOL(begins), UINT(until.row), UINT(until.values), BOOL(unpadded), BIN(group, 0, HASH_BYTES));
+SCHEMA_EITHER(hit_result, 3, NULL, FIXED(agency_id), UINT(outcome, 0, UINT8_MAX), UINT(hits), UINT(tlp, TLP_NONE, TLP_RED));
 SCHEMA(hit_results, IS(1), RECORDS(results, hit_result));
 SCHEMA(hit_found, IS(1), FIXED(agency_id), FIXED(subject), FIXED(question), KIND(kind), GRADE(grade), UINT(found_ms));
 
@@ -51,8 +51,13 @@ static const struct outcome_words {
     {HIT_INTERRUPTED, "interrupted", "no result is recorded: the node that asked has stopped, or is still waiting"},
     {HIT_NO_POLICY, "no-policy", "this agency's policy has no hit_no_hit for it (`comity help hit`)"},
     {HIT_NO_AGREEMENT, "no-agreement", "no agreement in force with it allows this kind and use of hit/no-hit (`comity help hit`)"},
-    {HIT_NOT_TRUSTED, "not-trusted", "no person has confirmed it as a partner"},
-    {HIT_OLDER_RELEASE, "older-release", "none of its nodes has announced a release with hit/no-hit"},
+    {HIT_NOT_TRUSTED, "not-trusted", "it is not pinned here, is suspended, or came by an introduction that nobody has accepted"},
+    {HIT_OLDER_RELEASE, "older-release", "its release is too old for this question"},
+    {HIT_UNLINKABLE, "unlinkable", "it only dials out, as this node does: one of the two has to listen"},
+    {HIT_OFFLINE, "offline", "it is offline"},
+    {HIT_NO_OFFER, "no-offer", "it offers nothing to the group"},
+    {HIT_NOT_ADMITTED, "not-admitted", "its policy, or the roster as it knows it, allows this agency no answer"},
+    {HIT_ABOVE_LABEL, "above-label", "its offer has a label that you may not read"},
     {0, "refused", "it refused for a reason that this release does not know"},
 };
 
@@ -105,7 +110,7 @@ void hit_points_read(struct hit_points *out, const struct engine *engine, const 
     out->real = 0;
     for (size_t at = 0; at < asked->subjects.size; at += HIT_REFERENCE_BYTES)
         subject_read(out, engine, case_id, asked, asked->subjects.data + at);
-    out->count = hit_points_padded(out->real);
+    out->count = asked->unpadded ? out->real : hit_points_padded(out->real);
     for (size_t i = out->real; i < out->count; i++)
         out->points[i] = (struct hit_point){.input = bytes_of_text(HIT_PADDING_INPUT), .seed = asked->seed};
 }

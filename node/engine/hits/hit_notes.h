@@ -15,7 +15,8 @@ enum {
     NOTE_SUBJECT,
     NOTE_QUESTION, /* a question that was sent; the row's key is the question's id */
     NOTE_RESULTS,  /* the partners' results for a question; the row's key is the question's id */
-    NOTE_HIT       /* a partner's hit on one value; the row's key is random */
+    NOTE_HIT,      /* a partner's hit on one value; the row's key is random */
+    NOTE_HOSTS     /* the case's URLs also hit for their hosts. A listing of release 0.6.0 has no such row, and discloses no more */
 };
 
 const char *listing_mode_name(enum listing_mode mode);
@@ -72,6 +73,8 @@ struct hit_asked {
        pass continues after it. */
     bool begins;
     struct hit_place until;
+    bool unpadded;
+    struct bytes group; /* the id of the community that was asked; empty: it was asked under agreements */
 };
 SCHEMA_FOR(hit_asked);
 
@@ -87,6 +90,11 @@ enum hit_outcome {
     HIT_NO_AGREEMENT,
     HIT_NOT_TRUSTED,
     HIT_OLDER_RELEASE,
+    HIT_UNLINKABLE,
+    HIT_OFFLINE,
+    HIT_NO_OFFER,
+    HIT_NOT_ADMITTED,
+    HIT_ABOVE_LABEL,
 };
 /* Why there is no answer, for people; "" for HIT_ANSWERED. */
 const char *hit_outcome_text(enum hit_outcome outcome);
@@ -96,6 +104,7 @@ struct hit_result {
     uint8_t agency_id[AGENCY_ID_BYTES];
     enum hit_outcome outcome;
     uint64_t hits; /* the set of points that hit; a list may hit although another list's answer is missing */
+    enum tlp tlp;  /* of a member's offer; TLP_NONE under agreements */
 };
 SCHEMA_FOR(hit_result);
 

@@ -3,6 +3,7 @@
 #include "node/engine/hits/finds.h"
 #include "node/engine/hits/keyless.h"
 #include "node/engine/hits/hit_ask.h"
+#include "node/engine/policy/groups.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/runtime/id_choice.h"
 #include "node/engine/runtime/request_answers.h"
@@ -11,6 +12,7 @@
 #include "node/engine/exchange/reply.h"
 
 #include <stdlib.h>
+#include <sys/param.h>
 
 /* most bytes of hits in one reply: about 1,000 hits with their drafted requests for information */
 #define HITS_BYTES_MAX (FRAME_BODY_BYTES_MAX / 2)
@@ -18,6 +20,7 @@
 /* What one partner's results add up to. */
 struct tally {
     bool hit, waits, unanswered;
+    enum tlp tlp;             /* of its offer */
     struct hit_result result; /* of the question at hand */
 };
 
@@ -25,6 +28,7 @@ struct showing {
     struct engine *engine;
     const struct principal *principal;
     struct case_file file;
+    const uint8_t *group_id; /* of the community that was asked, or null */
     struct tally *tallies;
     size_t partner_count;
     struct document_rows values, unanswered, hits;
@@ -60,19 +64,37 @@ static bool file_title(const struct showing *showing, const struct hit_point *po
     return true;
 }
 
+/* A member's no has the label of its offer, as its yes has. */
+static void result_take(struct showing *showing, struct tally *tally, struct hit_result result) {
+    struct secrecy secrecy = {.tlp = result.tlp};
+    if (showing->group_id) memcpy(secrecy.group_id, showing->group_id, HASH_BYTES);
+    if (result.tlp != TLP_NONE && !secrecy_shown(showing->engine, showing->principal, &secrecy))
+        result = (struct hit_result){.outcome = HIT_ABOVE_LABEL};
+    tally->result = result;
+    tally->tlp = MAX(tally->tlp, result.tlp);
+}
+
 /* `hit_at` has the places in `partners` of those that know the value, also if `hits` has no room for them. */
 static void value_put(struct showing *showing, const struct hit_asked *asked, const struct hit_point *point) {
-    struct document_rows places = {0};
-    for (size_t k = 0; k < showing->partner_count; k++) {
-        if ((showing->tallies[k].result.hits & point->of_subject) == 0) continue;
+    struct document_rows places = {0}, names = {0};
+    const bool community = showing->group_id != NULL;
+    uint64_t no = 0;
+    for (size_t k = 0; k < showing->partner_count && k < asked->partners.size / AGENCY_ID_BYTES; k++) {
+        const bool hit = (showing->tallies[k].result.hits & point->of_subject) != 0;
+        no += !hit && showing->tallies[k].result.outcome == HIT_ANSWERED;
+        if (!hit) continue;
+        pack_write_str(&names.values, bytes_of_text(AGENCY(showing->engine, asked->partners.data + k * AGENCY_ID_BYTES)));
+        names.count++;
         pack_write_uint(&places.values, k);
         places.count++;
     }
     struct title title = {0};
     const bool file = file_title(showing, point, &title);
     document_row(&showing->values, KEY_IF(file, KEY("file", title.text)), KEY("hit_at", &places),
-                 KEY("kind", comparison_kind_name(asked->kind)), KEY("value", point->text));
-    showing->values.values.failed |= places.values.failed;
+                 KEY("kind", comparison_kind_name(asked->kind)), KEY_IF(community, KEY("no", no)), KEY("value", point->text),
+                 KEY_IF(community, KEY("yes", &names)));
+    showing->values.values.failed |= places.values.failed || names.values.failed;
+    buf_free(&names.values);
     buf_free(&places.values);
 }
 
@@ -83,7 +105,7 @@ static uint64_t values_put(struct showing *showing, const struct hit_asked *aske
     for (size_t i = 0; i < points->real; i++) {
         if (!hit_point_leads(points, i)) continue;
         const struct secrecy secrecy = find_secrecy(showing->engine, &showing->file, points->points[i].record);
-        if (!secrecy_shown(showing->engine, showing->principal, &secrecy)) continue;
+        if (!showing->group_id && !secrecy_shown(showing->engine, showing->principal, &secrecy)) continue;
         shown |= 1ull << i;
         showing->of_records |= points->points[i].record.size > 0;
         value_put(showing, asked, &points->points[i]);
@@ -97,7 +119,8 @@ static void hit_put(struct showing *showing, const struct hit_asked *asked, cons
     memcpy(find.found.agency_id, agency_id, AGENCY_ID_BYTES);
     memcpy(find.found.question, asked->id, HIT_ID_BYTES);
     find.secrecy = find_secrecy(showing->engine, &showing->file, point->record);
-    if (showing->hits.values.size < HITS_BYTES_MAX)
+    if (showing->group_id) find.secrecy.tlp = TLP_AMBER; /* of the draft; the day's case says nothing about the value */
+    if (showing->hits.values.size < (showing->group_id ? HITS_BYTES_MAX / 2 : HITS_BYTES_MAX))
         find_put(showing->engine, &showing->hits, &find);
     else
         showing->more++;
@@ -106,7 +129,7 @@ static void hit_put(struct showing *showing, const struct hit_asked *asked, cons
 static void question_put(struct showing *showing, const struct hit_asked *asked) {
     struct hit_points points;
     hit_points_read(&points, showing->engine, showing->file.id, asked);
-    for (size_t k = 0; k < showing->partner_count; k++) showing->tallies[k].result = result_of(showing, asked, k);
+    for (size_t k = 0; k < showing->partner_count; k++) result_take(showing, &showing->tallies[k], result_of(showing, asked, k));
     const uint64_t first = showing->values.count, shown = values_put(showing, asked, &points);
     for (size_t k = 0; shown != 0 && k < showing->partner_count && k < asked->partners.size / AGENCY_ID_BYTES; k++) {
         const uint8_t *agency_id = asked->partners.data + k * AGENCY_ID_BYTES;
@@ -135,7 +158,7 @@ static bool partners_put(const struct showing *showing, struct bytes ids, struct
         const char *result = tally->hit ? "hit" : tally->waits ? "waiting" : tally->unanswered ? "not-answered" : "no-hit";
         document_row(rows, KEY("agency", AGENCY(showing->engine, ids.data + k * AGENCY_ID_BYTES)),
                      KEY("complete", (bool)(!tally->unanswered && showing->keyless.rows.count + showing->keyless.more == 0)),
-                     KEY("result", result));
+                     KEY("result", result), KEY_IF(tally->tlp != TLP_NONE, KEY("tlp", tlp_name(tally->tlp))));
         waiting |= tally->waits;
     }
     return waiting;
@@ -147,7 +170,7 @@ static bool question_read(const struct showing *showing, const uint8_t *id, stru
 }
 
 enum err hit_show(struct engine *engine, struct client *client, uint64_t tag, const uint8_t case_id[static CASE_ID_BYTES],
-                  const uint8_t id[static HIT_ID_BYTES]) {
+                  const uint8_t id[static HIT_ID_BYTES], struct document_rows *skipped) {
     struct showing showing = {.engine = engine, .principal = &client->principal};
     struct document_rows partners = {0};
     struct buf document = {0};
@@ -155,6 +178,8 @@ enum err hit_show(struct engine *engine, struct client *client, uint64_t tag, co
     uint8_t next[HIT_ID_BYTES];
     if (!case_of_id(engine, case_id, &showing.file) || !question_read(&showing, id, &first))
         return server_refuse_as(client, ERR_NOT_FOUND, "hit.erased");
+    showing.group_id = first.group.size > 0 ? first.group.data : NULL;
+    const struct group_known *group = showing.group_id ? groups_find(engine, showing.group_id) : NULL;
     showing.partner_count = first.partners.size / AGENCY_ID_BYTES;
     showing.tallies = calloc(showing.partner_count + 1, sizeof *showing.tallies);
     if (!showing.tallies) return ERR_MEMORY;
@@ -164,8 +189,9 @@ enum err hit_show(struct engine *engine, struct client *client, uint64_t tag, co
     if (showing.of_records) keyless_show(&showing.keyless, engine, showing.principal, case_id);
     const bool waiting = partners_put(&showing, first.partners, &partners);
     document_map(&document, KEY_TIME("asked", first.asked_ms), KEY("by", first.by), KEY("case", showing.file.name),
-                 KEY("hits", &showing.hits), KEY_HEX("id", id, HIT_GROUP_BYTES), KEY("more", showing.more),
-                 KEY("partners", &partners), KEY("skipped", &showing.keyless.rows), KEY("skipped_more", showing.keyless.more),
+                 KEY_IF(showing.group_id, KEY("group", group ? group_name(group) : "")), KEY("hits", &showing.hits),
+                 KEY_HEX("id", id, HIT_GROUP_BYTES), KEY("more", showing.more), KEY("partners", &partners),
+                 KEY("skipped", skipped ? skipped : &showing.keyless.rows), KEY("skipped_more", showing.keyless.more),
                  KEY("unanswered", &showing.unanswered), KEY("values", &showing.values), KEY("waiting", waiting));
     free(showing.tallies);
     buf_free(&showing.keyless.rows.values);
@@ -186,7 +212,7 @@ enum err hit_ask_show(struct engine *engine, struct client *client, const struct
         if (secrecy_shown(engine, &client->principal, &secrecy) && id_choice_offer(&choice, bytes_of(row.key, HIT_GROUP_BYTES)))
             chosen = row;
     }
-    if (choice.count == 1) return hit_show(engine, client, frame->tag, chosen.case_id, chosen.key);
+    if (choice.count == 1) return hit_show(engine, client, frame->tag, chosen.case_id, chosen.key, NULL);
     if (choice.count > 1) return id_choice_refuse(&choice, client, "questions");
     return server_refuse_as(client, ERR_NOT_FOUND, "hit.unknown");
 }

@@ -6,6 +6,7 @@
 #include "node/engine/hits/keyless.h"
 #include "node/engine/hits/hit_ask.h"
 #include "node/engine/hits/hit_lists.h"
+#include "node/engine/hits/offer_ask.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/runtime/request_answers.h"
@@ -31,7 +32,7 @@ static void pair_put(struct engine *engine, struct document_rows *rows, const st
     else if (!answerer_is_here(engine))
         buf_put_text(&state, "see the node that answers");
     else if (partner->mode == LISTING_OFFERED)
-        buf_put_text(&state, hit_lists_of(engine)->building ? "being listed" : "listed");
+        buf_put_text(&state, hit_lists_building(engine) ? "being listed" : "listed");
     else
         deconflict_state(engine, &state, partner->case_id, partner->agency_id);
     const bool refuses = listing_refusal(&verdict, engine, partner);
@@ -58,17 +59,18 @@ static uint64_t pairs_put(struct engine *engine, struct document_rows *rows, con
 
 static void budgets_put(struct engine *engine, struct document_rows *rows, const uint8_t *agency_id) {
     const struct hit_lists *lists = hit_lists_of(engine);
-    for (enum comparison_kind kind = 1; kind < COMPARISON_KIND_COUNT; kind++) {
+    const struct hit_account *account = hit_account_of(engine, agency_id, false);
+    for (enum comparison_kind kind = 1; account && kind < COMPARISON_KIND_COUNT; kind++) {
         const uint32_t budget = hit_budget(engine, agency_id, kind);
         const char *range = hit_guessed_range(kind);
         char yield[HIT_YIELD_BYTES];
         uint64_t listed = 0;
         if (!(hit_kinds_agreed(engine, agency_id, HIT_ANY_USE, NULL) >> kind & 1)) continue;
         for (size_t i = 0; i < lists->count; i++)
-            if (hit_list_offered_to(lists->lists[i], agency_id)) listed += lists->lists[i]->filters[kind].key_count;
+            if (hit_list_offered_to(lists->lists[i], agency_id)) listed += lists->lists[i]->tags->now->filters[kind].listed.count;
         hit_yield(yield, kind, budget, listed);
         document_row(rows, KEY("agency", AGENCY(engine, agency_id)), KEY("budget", budget), KEY("kind", comparison_kind_name(kind)),
-                     KEY("left", answering_left(engine, agency_id, kind)), KEY("listed", listed), KEY("range", range ? range : ""),
+                     KEY("left", hit_account_left(engine, account, kind)), KEY("listed", listed), KEY("range", range ? range : ""),
                      KEY("yield", yield));
     }
 }
@@ -80,22 +82,25 @@ static void modules_catch_up(struct engine *engine) {
     listings_work(engine);
     keyless_work(engine);
     hit_lists_work(engine);
+    tag_lists_work(engine);
     deconflict_work(engine);
 }
 
 enum err hit_ask_status(struct engine *engine, struct client *client, const struct frame *frame) {
-    struct document_rows cases = {0}, budgets = {0};
+    struct document_rows cases = {0}, budgets = {0}, offers = {0};
     uint8_t agency_id[AGENCY_ID_BYTES];
     modules_catch_up(engine);
     const uint64_t more = pairs_put(engine, &cases, NULL);
+    offers_put(engine, &offers);
     const bool here = answerer_is_here(engine);
     for (size_t at = 0; here && hit_partner_next(engine, &at, agency_id);) budgets_put(engine, &budgets, agency_id);
     enum err err =
         reply(client, frame, KEY_HEX("answering_node", answerer_of(engine)->seen.node_id, NODE_ID_BYTES), KEY("answers_here", here),
-              KEY("budgets", &budgets), KEY("building", hit_lists_of(engine)->building), KEY("cases", &cases), KEY("more", more),
-              KEY("took_over_today", (bool)(here && answerer_took_over_today(engine))));
+              KEY("budgets", &budgets), KEY("building", hit_lists_building(engine)), KEY("cases", &cases), KEY("more", more),
+              KEY("offers", &offers), KEY("took_over_today", (bool)(here && answerer_took_over_today(engine))));
     buf_free(&cases.values);
     buf_free(&budgets.values);
+    buf_free(&offers.values);
     return err;
 }
 
@@ -163,6 +168,14 @@ static enum err listing_set(struct engine *engine, struct client *client, const 
     principal_text(by, &client->principal);
     hex_encode(hex, bytes_of(case_id, CASE_ID_BYTES));
     buf_put_format(&about, "case %s, %s:", hex, listing_mode_name(mode));
+    if (listing_offers(mode))
+        err = hit_note_put(engine, batch,
+                           &(struct hit_note){case_id,
+                                              (const uint8_t[CASE_KEY_BYTES]){0},
+                                              NOTE_HOSTS,
+                                              {0},
+                                              hit_listing_schema(),
+                                              &(struct hit_listing){.mode = mode, .by = bytes_of_text(by)}});
     for (size_t at = 0; err == OK && at < named->size; at += AGENCY_ID_BYTES) {
         struct hit_listing listing = {.mode = mode, .by = bytes_of_text(by)};
         const uint8_t *id = memcpy(listing.agency_id, named->data + at, AGENCY_ID_BYTES);

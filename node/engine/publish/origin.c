@@ -5,6 +5,7 @@
 #include "node/formats/misp/misp_uuid.h"
 #include "node/formats/stix/references.h"
 #include "node/formats/stix/properties.h"
+#include "node/formats/text/input.h"
 #include "node/formats/values/stixid.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/publish/sender.h"
@@ -33,6 +34,14 @@ bool origin_catalogue(const struct engine *engine, const struct item *item) {
     const struct policy_names *catalogues = &engine->policy.catalogues;
     return catalogues->count > 0 &&
            (among(catalogues, stixid_uuid(item->id)) || among(catalogues, property_creator(item->text, room)));
+}
+
+bool origin_names_another(const struct engine *engine, const struct item *item) {
+    static const char name[] = "extensions." MISP_EXTENSION ".event.orgc";
+    uint8_t room[UUID_CHARS];
+    const struct bytes creator = property_creator(item->text, room);
+    if (among(&engine->policy.own_identities, creator) || jsonpick_has(item->text, name, engine->own_name)) return false;
+    return creator.size > 0 || jsonpick_exists(item->text, name);
 }
 
 /* Has this agency published a STIX identity object with this UUID whose name is the agency's own name? */

@@ -27,6 +27,9 @@ bool origin_refuses(struct engine *engine, const struct publication *publication
 /* Does a permission of the author for passing this object on to `reader` hold now? */
 bool origin_permits(const struct engine *engine, const uint8_t *author, struct bytes id, const uint8_t *reader);
 
+/* Does the item name a creator that is not this agency, by its name or by `own_identities` of the policy? Reads no page. */
+bool origin_names_another(const struct engine *engine, const struct item *item);
+
 /* Is the item part of a catalogue, a collection of objects that the policy file declares to belong to no agency? */
 bool origin_catalogue(const struct engine *engine, const struct item *item);
 

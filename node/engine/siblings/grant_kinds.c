@@ -137,6 +137,7 @@ static const struct grant_kind {
     {ACCESS_STANDING, "standing", AGENCY_ID_BYTES, partner_name, standing_back, NULL, NULL},
     {ACCESS_POLICY, "policy", 0, line_name, policy_back, policy_state_read, policy_state_impose},
     {ACCESS_FOLLOW, "followed-group", HASH_BYTES, name_of_group, follow_back, NULL, NULL},
+    {ACCESS_OFFER, "offer", HASH_BYTES, name_of_group, whole_back, NULL, NULL},
     {ACCESS_ROUTES, "routes", sizeof(struct route_part_key), route_grant_name, route_grant_take_back, NULL, NULL},
     {ACCESS_CONSTITUENT, "constituent", CONSTITUENT_KEY_BYTES, constituent_grant_name, constituent_grant_take_back, NULL, NULL},
     {ACCESS_PROFILE, "profile", HASH_BYTES, name_of_group, profile_grant_take_back, profile_grant_state, profile_grant_impose},

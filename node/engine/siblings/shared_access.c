@@ -125,7 +125,7 @@ static enum err rivals_settle(struct engine *engine, struct store_batch *batch, 
 static bool well_formed(const struct access_line *line, const struct access_kind *kind) {
     if (origin_kind_of_partner(line->file)) return line->key.size == AGENCY_ID_BYTES && line->text.size < TRUST_ORIGIN_BYTES;
     if (line->file == ACCESS_POLICY) return bytes_equal_text(line->key, DIR_POLICY);
-    if (line->file == ACCESS_FOLLOW) return line->key.size == HASH_BYTES;
+    if (line->file == ACCESS_FOLLOW || line->file == ACCESS_OFFER) return line->key.size == HASH_BYTES;
     if (line->file == ACCESS_ROUTES) return origin_key_fits(line->file, line->key) && pack_utf8_valid(line->text);
     if (line->file == ACCESS_CONSTITUENT) return constituent_grant_good(line->key, line->text);
     if (!kind || line->text.size == 0) return true;

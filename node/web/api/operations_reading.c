@@ -1,5 +1,6 @@
 /* The API's operations that look up values and read objects. */
 #include "node/control/requests_dossiers.h"
+#include "node/control/requests_hits.h"
 #include "node/dossier/dossier.h"
 #include "node/formats/values/observable.h"
 #include "node/formats/values/within.h"
@@ -25,6 +26,9 @@ static const char *verdict_word(uint64_t number) {
 static const struct api_field lookup_in_fields[] = {
     TEXT("values", "Addresses, domains, URLs, hashes and others; they may be defanged.", "evil.example", MANY, .least = 1,
          .most = ITEM_VALUE_BYTES_MAX, .count_max = LOOKUP_VALUES_MAX),
+    TEXT("ask",
+         "Also asks this group's members whether they have seen the values, without telling them which. It needs the right `ask`.",
+         "group:certs", OPTIONAL, .least = 1, .most = NAME_BYTES),
     {0},
 };
 SHAPE(lookup_in, "LookupInput", "Values to look up.");
@@ -61,11 +65,68 @@ static const struct api_field value_fields[] = {
 };
 SHAPE(value, "Lookup", "What this node knows about one value.");
 
+static const struct api_field asked_fields[] = {
+    TEXT("value", "In its normal form.", "evil.example"),
+    TEXT("yes", "The members that offer exactly this value.", AN_AGENCY, MANY),
+    NUMBER("no", "How many members have answered, and do not offer it.", 24),
+    {0},
+};
+SHAPE(asked, "AskedValue", "What the members say about one value.");
+
+static const struct api_field member_fields[] = {
+    TEXT("agency", "Its name.", AN_AGENCY),
+    TEXT("result", "`hit` if it has any of the values; else `waiting`, `not-answered` or `no-hit`.", "hit"),
+    FLAG("complete", "It has answered about every value."),
+    LABEL("The label of its answers.", OPTIONAL),
+    {0},
+};
+SHAPE(member, "AskedMember", "One member of the group.");
+
+static const struct api_field unanswered_fields[] = {
+    TEXT("agency", "The member.", AN_AGENCY),
+    NUMBER("first", "The index of the first of these values.", 0),
+    NUMBER("count", "How many there are.", 1, .engine = "values"),
+    TEXT("reason", "Such as `waiting`, `offline`, `no-offer`, `not-ready`, `budget-spent` or `older-release`.", "offline"),
+    {0},
+};
+SHAPE(unanswered, "Unanswered", "Values about which a member has said neither yes nor no.");
+
+#define A_QUESTION "5f0c2a9e41d7b386"
+static const struct api_field inquiry_fields[] = {
+    TEXT("id", "For `/questions/{id}`.", A_QUESTION),
+    TEXT("group", "The group that was asked.", "certs"),
+    FLAG("waiting", "Answers are still to come, for a minute at most."),
+    RECORD("values", "Each value once, sorted by kind and text.", asked, MANY),
+    RECORD("members", "All but this agency.", member, MANY, .engine = "partners"),
+    RECORD("unanswered", "What is missing, and why.", unanswered, MANY),
+    TEXT("skipped", "Values that were not asked, because no member offers their kind. Only the look-up lists them.",
+         "anna@example.org", MANY, .pick = "value"),
+    {0},
+};
+SHAPE(inquiry, "Question", "A blind question to a community, with the answers so far.");
+
+static const struct api_field question_in_fields[] = {
+    TEXT("id", "The question's id.", A_QUESTION, IN_PATH),
+    {0},
+};
+PARAMETERS(question_in);
+
 static const struct api_field lookup_out_fields[] = {
     ITEMS(value),
+    RECORD("question", "With `ask`. The call does not wait for the members.", inquiry, OPTIONAL),
     {0},
 };
 SHAPE(lookup_out, "LookupPage", "One item for each value, in their order.");
+
+static void community_put(struct api_call *call, struct json_out *json) {
+    struct buf texts = {0};
+    uint32_t count = 0;
+    for (uint32_t each = api_given(call, "values")->child; each != 0; each = jsontree_at(&call->input, each)->next, count++)
+        pack_write_str(&texts, jsontree_at(&call->input, each)->text);
+    json_out_key(json, "question");
+    (void)api_ask_documents(call, QUESTION(HIT, ask_community, api_text(call, "ask"), {count, bytes_of_buf(&texts)}), json);
+    buf_free(&texts);
+}
 
 static void look_up(struct api_call *call) {
     struct buf told = {0}, texts = {0};
@@ -81,6 +142,7 @@ static void look_up(struct api_call *call) {
         (void)api_ask_documents(call, QUESTION(DOSSIER, ask_texts, {count, bytes_of_buf(&texts)}), &json);
     }
     json_out_array_end(&json);
+    if (call->status == 0 && api_text(call, "ask").size > 0) community_put(call, &json);
     json_out_object_end(&json);
     if (call->status == 0) api_answer(call, bytes_of_buf(&told));
     buf_free(&told);
@@ -245,6 +307,9 @@ static const struct api_operation operations[] = {
      "Gives each value's verdict, score and reasons. An address in a reported network has that network's verdict, and a name or "
      "URL that of a reported domain above it.",
      .in = &lookup_in, .out = &lookup_out, .example = "{\"values\":[\"evil.example\",\"198.51.100.7\"]}", .make = look_up},
+    {"get_question", "GET", "/questions/{id}", "Get a community's answers to a look-up",
+     "Only the token that has asked gets them. Call it until `waiting` is false. To ask a member for more, send a request.",
+     .right = RIGHT_ASK, .in = &question_in, .out = &inquiry, .request = "hit answers"},
     {"search", "POST", "/searches", "Find the objects that have a value",
      "Lists at most 200. The value stands in the body, and so in no proxy's log.", .in = &search_in, .out = &api_object_page,
      .example = "{\"value\":\"evil.example\"}", .make = search},

@@ -144,6 +144,16 @@ def requests(ours, theirs, one):
                 "the answer is there, and no person is said to have seen the request")
 
 
+def asking(b, ours, theirs):
+    theirs.publish(values=["archived.example"], tlp=AMBER, to=["self"])
+    run(b, "hit", "offer", "--to", "group:harbour")
+    asked = ours.look_up(values=["archived.example", "unheard.example", "anna@mail.example"], ask="group:harbour")["question"]
+    check_equal((asked["waiting"], asked["skipped"]), (True, ["anna@mail.example"]), "a look-up does not wait for the community")
+    must(lambda: not ours.get_question(asked["id"])["waiting"], 30, "the member answers")
+    check_equal([(each["yes"], each["no"]) for each in ours.get_question(asked["id"])["values"]], [(["b"], 0), ([], 1)],
+                "yes and no")
+
+
 def findings(a, b, plain):
     ours, theirs = (Api(node, "desk", *ALL[2:], "--may", "query,share,findings") for node in (a, b))
     run(a, "notify", "load", "harbour", a.place.path("routes.csv", b"5.45.0.0/16,b\n"))
@@ -189,6 +199,7 @@ def every_operation(place):
     tags(ours, theirs, one)
     requests(ours, theirs, one)
     findings(a, b, theirs)
+    asking(b, ours, theirs)
 
     alert = ours.send_alert(kind="warning", text="Patch the gateway.", tlp=GREEN, to_all=True, urgent=True)["id"]
     must(lambda: [each["id"] for each in theirs.all("list_alerts")] == [alert], 30, "an alert arrives")
@@ -221,7 +232,7 @@ def every_operation(place):
     check_equal([each["email"] for each in ours.find_contacts(value="www.b.example")["items"]], ["duty@b.example"], "who")
     status = ours.get_status()
     check_equal((status["agency"], status["partners_linked"], status["rights"]),
-                ("a", 1, ["query", "share", "requests", "decide", "tags"]), "status")
+                ("a", 1, ["query", "share", "requests", "decide", "tags", "ask"]), "status")
     check_equal(sorted(methods() - Api.succeeded), [], "no method of the Python client was left out")
     rows = [json.dumps(row) for row in run(a, "ledger", "show", "--json").values]
     for act in ("publish", "request send", "correct", "search"):

@@ -111,6 +111,23 @@ def person(page, place, node, police, ministry):
     must(lambda: ministry.finds("+436645550188"), 20, "the third agency gets it", page.text)
 
 
+def community(page, node, police):
+    """One button asks the group, and one drafts the request to the member that says yes."""
+    node("group", "create", "certs")
+    node("group", "add", "certs", police.name)
+    police("case", "open", "wren")
+    police("case", "add", "wren", "--value", "seen-there.example")
+    must(lambda: police("hit", "offer", "--to", "group:certs", "--cases", "wren").code == 0, 20, "a member offers")
+    page.driver.execute_script("location.hash = 'search?value=seen-there.example'")
+    page.click("Who has seen this?")
+    page.sees("same value; TLP:AMBER")
+    page.judge("community")
+    page.click("Ask for more")
+    page.click("Send")
+    must(lambda: "seen-there.example" in [each["about"] for each in police("request", "list", "--json").value["requests"]], 20,
+         "the request arrives", page.text)
+
+
 @story
 def hit(place):
     """Open, type, Ask: one partner knows the value. The hit leads to a request. Then a case, and a person."""
@@ -136,7 +153,7 @@ hit_no_hit: {kinds: [domain]}
     must(lambda: web.listens(node) and node("hit", "ask", "lark", "other.example").code == 1, 30, "and answers", node.log_tail)
     page = Browser()
     try:
-        page.enter(node, "anna", "analyst", "--may", "requests,records,cases,hold,pass-on")
+        page.enter(node, "anna", "analyst", "--may", "requests,records,cases,hold,pass-on,ask", "--groups", "*")
         page.go("Hits")
         page.fill("Values or persons", "listed.example\n" + HOSTILE)
         page.click("Ask", "main")
@@ -153,6 +170,7 @@ hit_no_hit: {kinds: [domain]}
              "the drafted request arrives", page.text)
         case(page, node, police)
         person(page, place, node, police, ministry)
+        community(page, node, police)
         page.go("Partners")
         page.sees("member")
         page.judge("partners")

@@ -125,6 +125,7 @@ static void send(struct world *world, size_t from, const struct frame *frame) {
     *message = (struct world_message){.link = link, .to = !end, .due_ms = link->due_ms[!end]};
     digest_add(world, from, frame->body.size);
     buf_put(&message->body, frame->body);
+    if (world->wire) buf_put(world->wire, frame->body);
     while (*at && (*at)->due_ms <= message->due_ms) at = &(*at)->next;
     message->next = *at;
     *at = message;

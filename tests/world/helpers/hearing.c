@@ -133,6 +133,10 @@ static void hits_pass(struct world *world) {
     }
     step(world, B, "hit ask lark listed.example --to", "a");
     step(world, A, "hit ask lark listed.example --to", "b");
+    step(world, A, "group create asked", "");
+    step(world, A, "group add asked", "b");
+    for (size_t node = A; node <= B; node++) step(world, node, "hit offer --cases lark --tlp-max amber --to", "group:asked");
+    for (size_t node = A; node <= B; node++) (void)world_ask(world, node, "search listed.example --ask group:asked");
 }
 
 struct world *hearing_open(void (*seed)(struct bytes input)) {

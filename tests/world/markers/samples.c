@@ -131,6 +131,8 @@ const struct exemption exemptions[] = {
      "they name something that exists; a reason goes only to the ledger", "name,note,value"},
     {"hit ask,hit list", "partners get blinded values, in which no word can be found; police/test_hits.c tries them",
      "case_name,values,partners"},
+    {"hit community,hit offer,hit withdraw", "members get blinded values and tags; community/test_asking.c tries them",
+     "group,values,filter,cases,name"},
     {"agreement propose,case revise", "a command prepares their bodies, and has a sample", "text,name,items"},
     {"privacy erase,erase for another node", "steps of an erasure, which needs a preview or a second node",
      "value,marks,reason,by"},

@@ -394,7 +394,7 @@ static void test_budget_after_a_restore(void **state) {
 /* --- keys and erasure --- */
 
 static uint64_t key_of(struct world *world) {
-    return get_be64(hit_lists_of(world->nodes[B].engine)->lists[0]->filters[COMPARISON_IBAN].head.public_key);
+    return get_be64(hit_lists_of(world->nodes[B].engine)->lists[0]->tags->now->filters[COMPARISON_IBAN].head.public_key);
 }
 
 /* An addition keeps the key and fetches one part. An erasure and a new week change the key. */

@@ -240,6 +240,17 @@ struct world *story_hits(void) {
     shows(world, B, "hit.keyless", "Anna Beispiel");
     step(world, B, "case add lark --value informer.example --police-data");
     shows(world, B, "hit.refused", "lark");
+
+    char addresses[50 * 12] = "";
+    for (unsigned i = 0; i < 50; i++) (void)snprintf(addresses + strlen(addresses), 12, "45.60.%u.9 ", i);
+    step(world, A, "group create asked");
+    step(world, A, "group add asked b");
+    step(world, A, "hit offer --to group:asked");
+    for (size_t day = 0; day < 3; day++) {
+        world_sleep(world, DAY);
+        for (size_t part = 0; part < 4; part++) (void)world_ask(world, B, "search '%s' --ask group:asked", addresses);
+    }
+    shows(world, A, "hit.guessing", "address");
     return world;
 }
 

@@ -93,6 +93,7 @@ const struct scene scenes[] = {
      "a: constituent list",
      "thief@elsewhere.example",
      NULL},
+    {"hit offer", {0}, {"t: hit offer --to group:net"}, "a: hit status --json", "\"group\":\"net\"", NULL},
     {"reload", {0}, {"t: @policy", "t: reload"}, "a: policy show", "thiefs-friend", NULL},
     {"grant confirm", {"a: @suspension > id"}, {"t: grant confirm $kept"}, "a: token list", "suspended-one", NULL},
 

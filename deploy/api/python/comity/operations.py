@@ -13,6 +13,18 @@ if TYPE_CHECKING:
 class LookupPage(TypedDict):
     """One item for each value, in their order."""
     items: list[Lookup]
+    question: NotRequired[Question]
+
+
+class Question(TypedDict):
+    """A blind question to a community, with the answers so far."""
+    id: str
+    group: str
+    waiting: bool
+    values: list[AskedValue]
+    members: list[AskedMember]
+    unanswered: list[Unanswered]
+    skipped: list[str]
 
 
 class ObjectPage(TypedDict):
@@ -460,6 +472,29 @@ class Lookup(TypedDict):
     matches_incomplete: NotRequired[bool]
 
 
+class AskedValue(TypedDict):
+    """What the members say about one value."""
+    value: str
+    yes: list[str]
+    no: int
+
+
+class AskedMember(TypedDict):
+    """One member of the group."""
+    agency: str
+    result: str
+    complete: bool
+    tlp: NotRequired[Literal["TLP:CLEAR", "TLP:GREEN", "TLP:AMBER", "TLP:AMBER+STRICT"]]
+
+
+class Unanswered(TypedDict):
+    """Values about which a member has said neither yes nor no."""
+    agency: str
+    first: int
+    count: int
+    reason: str
+
+
 class StoredObject(TypedDict):
     """The current version of one agency's object."""
     id: str
@@ -902,10 +937,16 @@ class FindingColumn(TypedDict):
 class Client(Connection):
     """A node, as one token may use it."""
 
-    def look_up(self, *, values: list[str]) -> LookupPage:
+    def look_up(self, *, values: list[str], ask: str | None = None) -> LookupPage:
         """Look up as many as 1,000 values. Gives each value's verdict, score and reasons. An address in a reported network has
         that network's verdict, and a name or URL that of a reported domain above it."""
-        answer: LookupPage = self._call("POST", "/lookups", "", {}, {"values": values}, {})
+        answer: LookupPage = self._call("POST", "/lookups", "", {}, {"values": values, "ask": ask}, {})
+        return answer
+
+    def get_question(self, id: str) -> Question:
+        """Get a community's answers to a look-up. Only the token that has asked gets them. Call it until `waiting` is false. To
+        ask a member for more, send a request."""
+        answer: Question = self._call("GET", "/questions/{}", id, {}, None, {})
         return answer
 
     def search(self, *, value: str) -> ObjectPage:

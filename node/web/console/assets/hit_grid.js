@@ -33,7 +33,8 @@ function rows_of({ values, partners, hits, unanswered, skipped }) {
   const cell = (at, place) => {
     const hit = found.get(partners[place].agency + " " + values[at].value),
       gap = gaps[place].find((each) => at >= each.first && at < each.first + each.values);
-    if (values[at].hit_at.includes(place)) return { result: "hit", hit, note: hit && t_or("hits.grade." + hit.grade, hit.grade) };
+    const note = [hit && t_or("hits.grade." + hit.grade, hit.grade), partners[place].tlp].filter(Boolean).join("; ");
+    if (values[at].hit_at.includes(place)) return { result: "hit", hit, note };
     return !gap ? { result: "no-hit" } : gap.reason === "waiting" ? { result: "waiting" } : uncompared(gap.reason);
   };
   const rows = [

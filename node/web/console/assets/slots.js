@@ -1,5 +1,6 @@
 // slots: the places where the pages for reading show what can be done. A slot's function returns its elements at once.
 import { comment_button } from "./comments.js";
+import { community_button } from "./community.js";
 import { object_buttons, value_buttons, values_buttons } from "./deeds.js";
 import { matter_buttons } from "./matter_deeds.js";
 import { object_reach } from "./reach.js";
@@ -32,6 +33,10 @@ export const slots = {
     tags_of(object.id, page, object.author),
   ],
   reach: object_reach,
-  value: (found, page) => [value_buttons(found, page), found.objects.length > 0 && tags_of(found.value, page)],
-  values: values_buttons,
+  value: (found, page) => [
+    community_button([found.value]),
+    value_buttons(found, page),
+    found.objects.length > 0 && tags_of(found.value, page),
+  ],
+  values: (found, page) => [community_button([...found.known, ...found.unknown]), values_buttons(found, page)],
 };

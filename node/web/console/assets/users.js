@@ -16,7 +16,7 @@ const jobs = [
   {
     name: "casework",
     role: "analyst",
-    rights: ["share", "requests", "decide", "records", "cases", "amend", "pass-on", "evidence", "case-export", "tags"],
+    rights: ["share", "requests", "decide", "records", "cases", "amend", "pass-on", "evidence", "case-export", "tags", "ask"],
   },
   { name: "privacy", role: "officer", rights: ["records", "privacy"], label: "TLP:AMBER+STRICT" },
   {

@@ -96,12 +96,14 @@ interface Hits {
   partners: { agency: string }[];
 }
 interface HitPartner {
+  tlp?: string;
   agency: string;
   result: string;
   complete: boolean;
 }
 interface HitQuestion {
   id: string;
+  group?: string;
   case: string;
   asked: string;
   waiting: boolean;

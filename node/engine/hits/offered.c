@@ -1,0 +1,209 @@
+#include "node/engine/hits/offered.h"
+
+#include "node/control/filter_refusal.h"
+#include "node/engine/blocking/sight.h"
+#include "node/engine/cases/cases.h"
+#include "node/engine/ingest/concerns.h"
+#include "node/engine/objects/personal.h"
+#include "node/engine/objects/versions.h"
+#include "node/engine/objects/walk.h"
+#include "node/engine/policy/kept.h"
+#include "node/engine/publish/holding.h"
+#include "node/engine/publish/origin.h"
+#include "node/engine/publish/sender.h"
+#include "node/engine/runtime/commonplace.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/formats/misp/misp_internal.h"
+#include "node/formats/values/own_list.h"
+
+#define ITEMS_A_TURN 512
+#define ROWS_A_TURN  4096
+
+const char *offered_gap_name(enum offered_gap gap) {
+#define NAME(name, word) word,
+    static const char *const names[] = {"", OFFERED_GAPS(NAME)};
+#undef NAME
+    return names[gap];
+}
+
+enum err offered_open(struct offered *out, const uint8_t group_id[static HASH_BYTES], struct bytes terms) {
+    struct refusal why;
+    *out = (struct offered){0};
+    memcpy(out->group_id, group_id, HASH_BYTES);
+    buf_put(&out->encoded, terms);
+    if (out->encoded.failed) return ERR_MEMORY;
+    if (!offer_terms_read(&out->terms, bytes_of_buf(&out->encoded))) return ERR_FORMAT;
+    return out->terms.filter.size > 0 ? filter_read(&out->selection.asked, out->terms.filter, &why) : OK;
+}
+
+void offered_close(struct offered *offered) {
+    selection_free(&offered->selection);
+    buf_free(&offered->encoded);
+    offered->terms = (struct offer_terms){0};
+}
+
+/* --- values --- */
+
+static bool value_fits(struct observable value) {
+    if (value.kind == OBSERVABLE_IPV4 || value.kind == OBSERVABLE_IPV6)
+        return value.value.data[value.value.size - 1] == 8 * (value.value.size - 1);
+    return value.kind != OBSERVABLE_EMAIL && value.kind != OBSERVABLE_TEXT;
+}
+
+static bool values_any(const struct item *item) {
+    for (size_t i = 0; i < item->observable_count; i++)
+        if (value_fits(item->observables[i])) return true;
+    return false;
+}
+
+static void value_keys(struct buf *keys, struct observable value) {
+    tag_keys_add(keys, &(struct particular){.kind = PARTICULAR_OBSERVABLE, .observable = value}, NULL, true);
+}
+
+void offered_keys(struct buf *keys, const struct item *item) {
+    for (size_t i = 0; i < item->observable_count; i++)
+        if (value_fits(item->observables[i])) value_keys(keys, item->observables[i]);
+}
+
+bool offered_candidate(const struct engine *engine, const struct item *item) {
+    return item->marks.size > 0 && values_any(item) && own_list_is(kept_list(item), engine->agency_id);
+}
+
+/* --- what is left out --- */
+
+/* A yes carries a label and nothing else, so any mark that binds a reader keeps the value out. */
+static bool marks_bind(struct marks marks) {
+    marks.kept = bytes_of(NULL, 0);
+    marks.sightings = 0;
+    marks.grade_count = 0;
+    if (marks.pap == PAP_CLEAR) marks.pap = PAP_NONE;
+    return !marks_empty(&marks);
+}
+
+/* All but the label. */
+static enum offered_gap content_gap(const struct engine *engine, const struct item *item, const struct marks *marks) {
+    if (marks->personal || marks->police || personal_itself(item)) return OMIT_PERSONAL;
+    if (marks_bind(*marks)) return OMIT_MARKED;
+    if (item->revoked) return OMIT_REVOKED;
+    return concerns_names_us(engine, item) ? OMIT_OURS : OMIT_NONE;
+}
+
+static enum offered_gap item_gap(const struct engine *engine, const struct offered *offered, const struct item *item) {
+    struct marks marks;
+    if (marks_decode(&marks, item->marks) != OK) return OMIT_MARKED;
+    const enum offered_gap gap = content_gap(engine, item, &marks);
+    if (gap != OMIT_NONE) return gap;
+    if (item->tlp >= TLP_AMBER && origin_names_another(engine, item)) return OMIT_CREATOR;
+    return item->tlp > offered->tlp ? OMIT_LABEL : OMIT_NONE;
+}
+
+bool offered_doubtful(const struct engine *engine, const struct offered *offered, const struct item *item) {
+    return item_gap(engine, offered, item) != OMIT_NONE;
+}
+
+struct reading {
+    struct engine *engine;
+    struct offered *offered;
+    struct buf *keys;
+    struct holding_ask holding;
+};
+
+static bool part_find(void *context, struct bytes id, struct item *out) {
+    struct engine *engine = context;
+    uint8_t author[AGENCY_ID_BYTES];
+    struct object_view view;
+    list_author(author, own_list(engine->agency_id));
+    const bool found = object_view_newest(engine, &view, id, author) == OK;
+    if (found) *out = view.item;
+    return found;
+}
+
+static enum offered_gap object_gap(const struct reading *reading, const struct item *item) {
+    const struct offered *offered = reading->offered;
+    enum offered_gap gap = item_gap(reading->engine, offered, item);
+    if (gap == OMIT_LABEL && item->tlp == TLP_AMBER_STRICT && offered->tlp == TLP_AMBER &&
+        misp_internal(item, part_find, reading->engine))
+        gap = offered->terms.internal ? OMIT_NONE : OMIT_INTERNAL;
+    return gap == OMIT_NONE && personal_is(reading->engine, item) ? OMIT_PERSONAL : gap;
+}
+
+/* The label of an internal event does not stand against its own values. After an error nothing of the item was added. */
+static enum err values_take(struct reading *reading, const struct item *item) {
+    bool taken[ITEM_OBSERVABLES_MAX] = {false};
+    for (size_t i = 0; i < item->observable_count; i++) {
+        struct holding holding;
+        if (!value_fits(item->observables[i])) continue;
+        const enum err err = holding_of_value(&holding, &reading->holding, item->observables[i], NULL);
+        if (err != OK) return err;
+        taken[i] = holding.against.tlp == TLP_NONE || (holding.against.own && holding.against.tlp <= item->tlp);
+        reading->offered->left_out[OMIT_RESTRICTED] += !taken[i];
+    }
+    for (size_t i = 0; i < item->observable_count; i++)
+        if (taken[i]) value_keys(reading->keys, item->observables[i]);
+    return OK;
+}
+
+/* --- reading --- */
+
+/* The offer names the case, so the case's name and retention keep nothing out. */
+static enum err record_take(struct reading *reading, const struct case_row *row) {
+    struct own_record record;
+    if (!own_record_of(reading->engine, row, &record) || record.file.state != CASE_OPEN || !values_any(&record.item)) return OK;
+    if (!offer_names_case(&reading->offered->terms, record.file.id, record.file.opened_ms)) return OK;
+    record.marks.case_ref = bytes_of(NULL, 0);
+    record.marks.retain_until_ms = 0;
+    enum offered_gap gap = content_gap(reading->engine, &record.item, &record.marks);
+    if (gap == OMIT_NONE && record.item.tlp > reading->offered->tlp) gap = OMIT_LABEL;
+    if (gap == OMIT_NONE && record.item.tlp >= TLP_AMBER && origin_names_another(reading->engine, &record.item)) gap = OMIT_CREATOR;
+    reading->offered->left_out[gap]++;
+    return gap == OMIT_NONE ? values_take(reading, &record.item) : OK;
+}
+
+static enum err records_read(struct reading *reading, uint64_t *after, bool *ended) {
+    struct case_row row;
+    *ended = reading->offered->terms.cases.size == 0;
+    for (size_t work = 0; !*ended && work < ROWS_A_TURN; work++) {
+        uint64_t number = *after;
+        *ended = !case_row_next(reading->engine, NULL, CASE_ROW_RECORD, &number, &row);
+        const bool named = !*ended && offer_names_case(&reading->offered->terms, row.case_id, 0);
+        const enum err err = named ? record_take(reading, &row) : OK;
+        if (err != OK) return err;
+        work += named ? ROWS_A_TURN / ITEMS_A_TURN : 0;
+        *after = number;
+    }
+    return OK;
+}
+
+static enum err objects_read(struct reading *reading, uint64_t *after, bool *ended) {
+    struct engine *engine = reading->engine;
+    struct walk walk = {.engine = engine, .depth = WALK_OBJECTS, .after = *after, .items_max = ITEMS_A_TURN};
+    struct object_view view;
+    struct sight sight;
+    enum err err = OK;
+    sight_open(&sight, engine, POLICY_LOCAL, SIGHT_ALL_LABELS, NULL);
+    while (err == OK && walk_next(&walk, &view)) {
+        if (!list_is_author(view.head.agency_id) && !agency_is_own(engine, view.head.agency_id)) walk_page_skip(&walk);
+        if (view.via || !list_is_author(view.author) || !offered_candidate(engine, &view.item)) continue;
+        if (versions_superseded(engine, &view) || !selection_matches(&reading->offered->selection, &sight, &view)) continue;
+        const enum offered_gap gap = object_gap(reading, &view.item);
+        reading->offered->left_out[gap]++;
+        if (gap == OMIT_NONE) err = values_take(reading, &view.item);
+        if (err != OK) walk_back(&walk);
+    }
+    const enum err walked = walk_end(&walk);
+    *after = walk.after;
+    *ended = walk.done;
+    return err != OK ? err : walked;
+}
+
+enum err offered_read(struct engine *engine, void *owner, struct tag_place *place, struct buf *keys, bool *ended) {
+    struct reading reading = {.engine = engine, .offered = owner, .keys = keys};
+    const struct item words = {.type = bytes_of_text(STRICTER_WORDS_TYPE), .tlp = reading.offered->tlp};
+    struct sender node;
+    if (!sender_take(&node, &(struct ask_publish){0})) return ERR_RANGE;
+    const struct stricter_question question = {
+        .user = &node, .item = &words, .readers = bytes_of(reading.offered->group_id, HASH_BYTES), .more_readers = true};
+    holding_ask_open(&reading.holding, engine, &question);
+    const enum err err = records_read(&reading, &place->row, ended);
+    return err != OK || !*ended ? err : objects_read(&reading, &place->cursor, ended);
+}
