@@ -271,9 +271,24 @@ notification() { # the step's number
     if as $B search 192.0.2.21 --json 2>/dev/null | grep -qF "'192.0.2.21'"; then fail "a victim has become an indicator"; fi
 }
 
+# A has an event in its archive that it would never send. B learns that A has seen a domain, and nobody learns which.
+question() { # the step's number
+    local value=locker.example
+    say "" "$1. $A offers its archive to the group, and $B asks blindly who has seen $value"
+    jq -n --arg value $value '{Event: {uuid: "3d6b1c90-52aa-4f07-9c31-7e0a8b5d2f11", info: "A locker", date: "2026-01-05",
+        published: true, distribution: "1", Attribute: [{uuid: "3d6b1c90-52aa-4f07-9c31-7e0a8b5d2f12", type: "domain",
+        category: "Network activity", value: $value, to_ids: true}]}}' >"$work/archive.json"
+    as $A publish "$work/archive.json" --to self --tlp amber >/dev/null || fail "the archive of $A"
+    for node in $A $C; do as "$node" hit offer --to group:teams >/dev/null || fail "the offer of $node"; done
+    as $B search $value --ask group:teams >"$work/asked" || fail "nobody says yes: $(cat "$work/asked")"
+    sed -n '/^yes\|^no /s/^/   /p' "$work/asked"
+    [ -z "$(clear_in $C $value)" ] || fail "$value stands in the files of $C"
+}
+
 # --- 5. the consoles -------------------------------------------------------------------------------------------------------
 if [ -z "$consoles" ]; then
     notification 8
+    question 9
     say "" "On a terminal, or with KEEP=1, the demonstration goes on to the agencies' consoles."
     exit 0
 fi
@@ -281,9 +296,10 @@ say "" "8. Some weeks of invented work, to look at in the consoles"
 # shellcheck source=deploy/demo/weeks.sh
 . "$root/deploy/demo/weeks.sh"
 notification 9
+question 10
 say "" "Open a link and choose a passphrase; begin with $A. The browser warns, since each node signed its own certificate."
 for node in $A $B $C; do
-    link=$(as $node user add guest --role officer --may act,records,cases,amend,hold,pass-on,evidence) || fail "user of $node"
+    link=$(as $node user add guest --role officer --may act,records,cases,amend,hold,pass-on,evidence,ask) || fail "user of $node"
     printf '  %-14s %s\n' $node "$link"
 done
 if [ -z "${KEEP:-}" ]; then

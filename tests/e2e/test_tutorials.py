@@ -135,6 +135,13 @@ def first_case(place):
 
 
 @story
+def asking(place):
+    """A member offers its archive, and another asks blindly."""
+    with Shell(place) as shell:
+        shell.follow("asking.md")
+
+
+@story
 def oneway(place):
     """A node behind a diode that loses parcels."""
     with Shell(place) as shell:
