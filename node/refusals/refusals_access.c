@@ -53,6 +53,8 @@ const struct refusal_row refusals_of_access[] = {
     {"console.request-unknown", "there is no such request", NULL},
     {"console.search-value", "invalid search value", NULL},
     {"console.within", "within: give a network or a domain", NULL},
+    {"console.answer-lost", "the request was carried out, but its answer is unreadable", NULL},
+    {"console.credentials", "credentials are changed on the page of your account", NULL},
     {"login.busy", "somebody else is logging in at this moment: try again", NULL},
     {"login.link-incomplete", "this link is incomplete: copy all of it", NULL},
     {"login.passphrase-short", "the passphrase must have at least 12 characters", NULL},

@@ -182,16 +182,15 @@ static enum err made_wait(struct engine *engine, struct client *client) {
     if (backups_of(engine)->jobs_ended < backups_asking_of(client)->job) return OK;
     if (backups_of(engine)->last.problem == BACKUP_FINE) return show(engine, client, client->tag);
     backups_failure(engine, &matter);
-    return server_refuse(client, backups_of(engine)->last.problem == BACKUP_DAMAGED ? ERR_CORRUPT : ERR_DENIED, "%s", matter.cause);
+    return server_refuse_as(client, backups_of(engine)->last.problem == BACKUP_DAMAGED ? ERR_CORRUPT : ERR_DENIED, "backup.failed",
+                            WITH(why, matter.cause));
 }
 
 /* A job under way may have its checkpoint already, so the client waits for the next. */
 enum err backups_ask_make(struct engine *engine, struct client *client, const struct frame *frame) {
     struct backups *backups = backups_of(engine);
     const struct bytes verb = ((const struct ask_verb *)frame->record)->verb;
-    if (!engine->settings.backup_folder[0])
-        return server_refuse(client, ERR_DENIED,
-                             "the node has no backup folder: run `comity config set backup.folder PATH`, and restart it");
+    if (!engine->settings.backup_folder[0]) return server_refuse_as(client, ERR_DENIED, "backup.no-folder");
     backups->asked.confirmed |= bytes_equal_text(verb, "init");
     backups->asked.drop |= bytes_equal_text(verb, "drop");
     backups->due_ms = engine_monotonic_ms(engine);

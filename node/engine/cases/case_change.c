@@ -153,7 +153,7 @@ static enum err record_check(struct engine *engine, struct client *client, const
     char name[CASE_NAME_BYTES_MAX + 3];
     const struct marks *marks = &record.marks;
     if (row->body.size > CASE_BODY_BYTES_MAX || !own_record_of(engine, row, &record) || statement_is(record.item.type))
-        return server_refuse(client, ERR_FORMAT, "a record is not well formed");
+        return server_refuse_as(client, ERR_FORMAT, "record.malformed");
     if (marks->retain_until_ms != 0 && marks->retain_until_ms <= engine_wall_ms(engine))
         return server_refuse_as(client, ERR_DENIED, "record.retention-past", WITH(id, record.item.id));
     /* Nobody may see personal data without their grounds, so that cause is named first. */
@@ -310,7 +310,7 @@ enum err case_ask_amend(struct engine *engine, struct client *client, const stru
     enum err err = own_record_asked(engine, client, ask->name, ask->id, &row, &record);
     if (err != OK) return err;
     if (ask->item.size == 0) return server_counts(client, frame->tag, NULL, 0);
-    if (item_decode(&item, ask->item) != OK) return server_refuse(client, ERR_FORMAT, "the corrected record is not well formed");
+    if (item_decode(&item, ask->item) != OK) return server_refuse_as(client, ERR_FORMAT, "record.correction-malformed");
     if (is_file(&record.item) || is_file(&item)) return server_refuse_as(client, ERR_DENIED, "record.file");
     err = amendment_complete(&item, &record.item, &text) ? OK : ERR_FORMAT;
     document_map(&document, KEY("id", item.id));

@@ -23,8 +23,7 @@ static const char *const SCOPES[] = {
 static enum err filter_allowed(struct engine *engine, struct client *client, struct bytes text) {
     struct selection selection;
     enum err err = selection_read(&selection, engine, client, &(struct selector){.filter = text});
-    if (selection_asks_score(&selection))
-        err = server_refuse(client, ERR_DENIED, "a standing hold cannot rest on a score, which changes");
+    if (selection_asks_score(&selection)) err = server_refuse_as(client, ERR_DENIED, "hold.standing-score");
     selection_free(&selection);
     return err;
 }
@@ -44,14 +43,14 @@ enum err standing_set(struct engine *engine, struct client *client, const struct
     if (ask->scope == HOLD_FILTER) err = filter_allowed(engine, client, ask->what);
     if (ask->scope == HOLD_CASE) err = case_asked(engine, client, ask->what, &file);
     if (ask->scope == HOLD_GROUP && groups_named(engine, ask->what, &group) != OK)
-        return server_refuse(client, ERR_NOT_FOUND, "no single group has that name: `comity group list` shows names and ids");
+        return server_refuse_as(client, ERR_NOT_FOUND, "hold.standing-group");
     if (ask->scope == HOLD_GROUP) memcpy(hold.group_id, group->id, HASH_BYTES);
     if (err != OK) return err;
     err = standing_hold_add(engine, &hold, id);
-    if (err == ERR_FULL) return server_refuse(client, err, "%d standing holds are in force already", STANDING_HOLDS_MAX);
+    if (err == ERR_FULL) return server_refuse_as(client, err, "hold.standing-too-many", WITH(most, STANDING_HOLDS_MAX));
     if (err != ERR_RANGE) return err;
-    return server_refuse(client, err, "a standing hold takes an order of 1 to %d bytes, and a filter or subject of at most %d",
-                         HOLD_ORDER_BYTES_MAX, STANDING_WHAT_BYTES_MAX);
+    return server_refuse_as(client, err, "hold.standing-texts", WITH(most, HOLD_ORDER_BYTES_MAX),
+                            WITH(what_most, STANDING_WHAT_BYTES_MAX));
 }
 
 enum err standing_ask_hold(struct engine *engine, struct client *client, const struct frame *frame) {
@@ -81,7 +80,7 @@ enum err standing_ask_release(struct engine *engine, struct client *client, cons
     uint8_t id[STANDING_ID_BYTES];
     if (name.size < prefix || !hex_decode(id, sizeof id, bytes_of(name.data + prefix, name.size - prefix)) ||
         !standing_hold_find(engine, id))
-        return server_refuse(client, ERR_NOT_FOUND, "no standing hold of that name is in force: `comity evidence list` shows them");
+        return server_refuse_as(client, ERR_NOT_FOUND, "hold.standing-unknown");
     const enum err err = standing_hold_release(engine, id);
     return err == OK ? standing_ask_await(engine, client, frame) : err;
 }
@@ -115,7 +114,7 @@ static const char *preserving_fault(const struct engine *engine, const struct in
 static enum err untold_refuse(struct client *client, enum err err, const char *hold) {
     char why[sizeof client->words];
     (void)snprintf(why, sizeof why, "%s", client->words[0] ? client->words : err_text(err));
-    return server_refuse(client, err, "the hold %s is set, but the requester is not told: %s", hold, why);
+    return server_refuse_as(client, err, "hold.untold", WITH(hold, hold), WITH(why, why));
 }
 
 /* The hold comes first: the requester is never told of one that is not there. */
@@ -129,7 +128,8 @@ enum err standing_ask_preserve(struct engine *engine, struct client *client, con
     size_t at;
     enum err err = inquiry_named(engine, client, ask->id, &at, &row);
     if (err != OK) return err;
-    if (preserving_fault(engine, &row)) return server_refuse(client, ERR_DENIED, "%s", preserving_fault(engine, &row));
+    if (preserving_fault(engine, &row))
+        return server_refuse_as(client, ERR_DENIED, "hold.request", WITH(why, preserving_fault(engine, &row)));
     /* Setting the hold waits for the store, and meanwhile rows may change. */
     if (inquiry_row_write(&encoded, &row) != OK || !inquiry_row_read(&row, bytes_of_buf(&encoded))) err = ERR_MEMORY;
     hex_encode(digits, bytes_of(row.inquiry.id, INQUIRY_ID_BYTES));

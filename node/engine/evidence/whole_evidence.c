@@ -67,7 +67,7 @@ enum err whole_ask_hold(struct engine *engine, struct client *client, const stru
     if (err == OK) {
         err = parts_hold(engine, &whole, (struct hold){.order = ask->note, bytes_of_text(by), engine_wall_ms(engine)}, &account);
         err = err == OK ? reply(client, frame, WHOLE_ACCOUNT_KEYS(&account, &whole, ask->id))
-                        : server_refuse(client, err, "not all parts are on hold: %s; try again", err_text(err));
+                        : server_refuse_as(client, err, "hold.partial", WITH(why, err_text(err)));
     }
     whole_free(&whole);
     return err;
@@ -134,7 +134,7 @@ enum err whole_ask_release(struct engine *engine, struct client *client, const s
     if (err == OK && count + account.left_count == 0) err = server_refuse_as(client, ERR_NOT_FOUND, "hold.none");
     for (size_t i = 0; err == OK && i < count; i++) hold_lift_told(engine, ids[i]);
     if (err == OK && count > 0 && (err = holds_lift_here(engine, ids, count)) != OK)
-        server_words(client, "it cannot be released now: ask again");
+        err = server_refuse_as(client, err, "hold.whole-release-later");
     if (err == OK) err = reply(client, frame, WHOLE_ACCOUNT_KEYS(&account, &whole, ask->id));
     buf_free(&account.left.values);
     buf_free(&lifted);

@@ -288,7 +288,7 @@ enum err inquiry_extend(struct engine *engine, struct client *client, const stru
                       : term.reason.size == 0                             ? "an extension needs a reason"
                       : ask->by_ms == 0 || term.until_ms <= now_ms        ? "the request would still be overdue: give more time"
                                                                           : NULL;
-    if (why) return server_refuse(client, ERR_DENIED, "%s", why);
+    if (why) return server_refuse_as(client, ERR_DENIED, "request.extension", WITH(why, why));
     struct dialogue_person person = {client, ask->own_source, false};
     return inquiry_say_for(engine, &person, frame, at, wish ? INQUIRY_LONGER_TYPE : INQUIRY_TERM_TYPE, &term);
 }

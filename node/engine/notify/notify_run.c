@@ -160,7 +160,7 @@ enum err notify_ask_begin(struct engine *engine, struct client *client, const st
     enum err err = ask_notify_begin_read(&run->ask, bytes_of_buf(&run->request)) ? OK : ERR_MEMORY;
     if (err == OK) err = finding_sight_open(&sight, engine, client, true);
     if (err == OK && client->principal.role == BY_FETCH && !fetched_list_notifies(engine, client, &run->ask))
-        err = server_refuse(client, ERR_DENIED, "a fetch may send only its own report, as the operator has set it up");
+        err = server_refuse_as(client, ERR_DENIED, "notify.fetch");
     if (err == OK) err = terms_take(engine, client, run);
     if (err == OK) err = run->ask.group.size > 0 ? group_choose(engine, client, run) : self_choose(client, run);
     if (err == OK && !run->ask.dry_run) err = turn_take(engine, client);
@@ -261,7 +261,7 @@ static enum err row_locate(struct engine *engine, struct client *client, struct 
     if (row->address.size == 0 || row->asn != 0 || row->country[0]) return OK;
     enum err err = run->geo.opened ? OK : dir_path(scratch, engine->settings.dir, DIR_OBSERVED);
     if (err == OK && !run->geo.opened) err = geo_open(&run->geo, engine->settings.dir, scratch, why);
-    if (err != OK) return server_refuse(client, ERR_DENIED, "%s", why[0] ? why : err_text(err));
+    if (err != OK) return server_refuse_as(client, ERR_DENIED, "notify.geo", WITH(why, why[0] ? why : err_text(err)));
     const struct geo_place place = geo_find(&run->geo, bytes_of(row->address.data, row->address.size - 1));
     row->asn = place.asn;
     memcpy(row->country, place.country, sizeof row->country);

@@ -185,7 +185,7 @@ static enum err value_take(struct reading *reading, struct client *client) {
     if (reading->ask->value.size == 0) return OK;
     if ((client->principal.rights & RIGHT_EVIDENCE) == 0) return server_refuse_as(client, ERR_DENIED, "ledger.search-right");
     if (!subject_meanings_guess(&reading->meanings, reading->ask->value))
-        return server_refuse(client, ERR_RANGE, "the value is too long");
+        return server_refuse_as(client, ERR_RANGE, "ledger.value-long");
     ledger_access(reading->engine, client, "ledger");
     for (size_t i = 0; i < meanings->count; i++)
         ledger_access_asked(reading->engine, client, (uint8_t)meanings->list[i].kind, meanings->list[i].value);
@@ -232,7 +232,7 @@ enum err ledger_pages_ask_rows(struct engine *engine, struct client *client, con
     ledger_objects_free(&reading->of_value);
     ledger_objects_free(&reading->of_id);
     free(reading);
-    return err == refusal ? err : server_refuse(client, err, "the ledger cannot be read: %s", err_text(err));
+    return err == refusal ? err : server_refuse_as(client, err, "ledger.unreadable", WITH(why, err_text(err)));
 }
 
 /* --- an export --- */
@@ -277,7 +277,7 @@ enum err ledger_pages_ask_part(struct engine *engine, struct client *client, con
                                   .asker = &client->principal};
     enum err err = store_disclosure_heads(engine->store, ask->end, head_take, &exporting.head);
     if (err == OK && (ask->end == 0 || exporting.head.number != ask->end || exporting.next > ask->end))
-        return server_refuse(client, ERR_NOT_FOUND, "an export ends with a signed row: ask for 'ledger sign' first");
+        return server_refuse_as(client, ERR_NOT_FOUND, "ledger.export-unsigned");
     const uint64_t until =
         ask->end - exporting.next >= BATCH_ROWS * BATCHES_MAX ? exporting.next + BATCH_ROWS * BATCHES_MAX : ask->end;
     if (err == OK && ask->next == 0) err = first_line(engine, &exporting);
@@ -291,5 +291,5 @@ enum err ledger_pages_ask_part(struct engine *engine, struct client *client, con
         reply(client, frame, KEY("next", exporting.next > ask->end ? 0 : exporting.next), KEY("rows", exporting.export.rows),
               KEY("text", bytes_of_buf(&exporting.text)));
     buf_free(&exporting.text);
-    return err == OK ? OK : server_refuse(client, err, "the ledger cannot be read: %s", err_text(err));
+    return err == OK ? OK : server_refuse_as(client, err, "ledger.unreadable", WITH(why, err_text(err)));
 }

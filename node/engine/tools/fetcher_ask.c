@@ -101,9 +101,7 @@ static enum err list_reply(struct engine *engine, struct client *client, const s
     return rows_reply(client, frame, &rows);
 }
 
-static enum err unknown(struct client *client) {
-    return server_refuse(client, ERR_NOT_FOUND, "this node fetches no list of this name: `comity fetch list` shows them");
-}
+static enum err unknown(struct client *client) { return server_refuse_as(client, ERR_NOT_FOUND, "fetch.unknown"); }
 
 enum err fetcher_ask_show(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_named *ask = frame->record;
@@ -222,9 +220,10 @@ static void cache_remove(const struct engine *engine, const char *name) {
 }
 
 static enum err list_keep(struct engine *engine, struct client *client, size_t index) {
-    if (engine->unbriefed) return server_refuse(client, ERR_BUSY, PUBLISHER_UNBRIEFED "; nothing is fetched: `comity status`");
+    if (engine->unbriefed)
+        return server_refuse_as(client, ERR_BUSY, "node.unbriefed", WITH(rest, "; nothing is fetched: `comity status`"));
     const enum err err = fetched_list_keep(engine, index, &list);
-    if (err == ERR_FULL) return server_refuse(client, err, "a node fetches at most %d lists", FETCHED_LISTS_MAX);
+    if (err == ERR_FULL) return server_refuse_as(client, err, "fetch.too-many", WITH(most, FETCHED_LISTS_MAX));
     if (err != OK) return err;
     engine_settle(engine);
     fetcher_of(engine)->look_ms = 0;
@@ -242,21 +241,16 @@ enum err fetcher_ask_add(struct engine *engine, struct client *client, const str
     const struct ask_fetch_add *ask = frame->record;
     const char *problem = wish_problem(&ask->wish, ask->to);
     struct buf ids = {0};
-    if (!list_name_valid(ask->name))
-        return server_refuse(client, ERR_FORMAT,
-                             "a list's name has up to 64 letters, digits, '.', '-' and '_', and begins with a letter or digit");
-    if (problem) return server_refuse(client, ERR_RANGE, "this address is not fetched: %s", problem);
+    if (!list_name_valid(ask->name)) return server_refuse_as(client, ERR_FORMAT, "fetch.name");
+    if (problem) return server_refuse_as(client, ERR_RANGE, "fetch.address", WITH(why, problem));
     const size_t index = fetched_list_find(engine, ask->name, &list);
-    if (index != SIZE_MAX && !ask->replace)
-        return server_refuse(client, ERR_EXISTS, "a list of this name was added before: --replace changes it");
+    if (index != SIZE_MAX && !ask->replace) return server_refuse_as(client, ERR_EXISTS, "fetch.exists");
     if (index != SIZE_MAX && (list.agencies.size + list.group.size == 0) != bytes_equal_text(ask->to, LIST_SELF))
-        return server_refuse(client, ERR_EXISTS,
-                             "a list for self and one for partners are two lists: `comity fetch remove` ends this one");
+        return server_refuse_as(client, ERR_EXISTS, "fetch.other-readers");
     if (index != SIZE_MAX && (list.wish.kind == FETCHER_REPORT) != (ask->wish.kind == FETCHER_REPORT))
-        return server_refuse(client, ERR_EXISTS, "--replace cannot add or drop --notify: `comity fetch remove` ends this list");
+        return server_refuse_as(client, ERR_EXISTS, "fetch.other-notify");
     if (index != SIZE_MAX && (list.wish.kind == FETCHER_NEVER_BLOCK) != (ask->wish.kind == FETCHER_NEVER_BLOCK))
-        return server_refuse(client, ERR_EXISTS,
-                             "--replace cannot add or drop --never-block: `comity fetch remove` ends this list");
+        return server_refuse_as(client, ERR_EXISTS, "fetch.other-never-block");
     /* The cache has the last values of events that are missing or unpublished now. */
     const bool cached = index != SIZE_MAX && list.wish.kind == ask->wish.kind && strcmp(list.wish.url, ask->wish.url) == 0;
     uint8_t key[FETCHER_KEY_BYTES];
@@ -267,9 +261,7 @@ enum err fetcher_ask_add(struct engine *engine, struct client *client, const str
     memcpy(list.key, key, sizeof key);
     const struct bytes stranger = fetched_list_to_read(engine, ask->to, &ids, &list);
     enum err err = buf_result(&ids);
-    if (stranger.size > 0)
-        err = server_refuse(client, ERR_NOT_FOUND, "--to: %.*s is unknown; give self, one group:NAME, or names of pinned agencies",
-                            (int)stranger.size, (const char *)stranger.data);
+    if (stranger.size > 0) err = server_refuse_as(client, ERR_NOT_FOUND, "fetch.recipient", WITH(name, stranger));
     if (err == OK) {
         fetcher_stop(engine, list.name);
         if (!cached) cache_remove(engine, list.name);
@@ -305,7 +297,7 @@ enum err fetcher_ask_allow(struct engine *engine, struct client *client, const s
     if (index == SIZE_MAX) return unknown(client);
     snprintf(host, sizeof host, "%.*s", (int)ask->note.size, (const char *)ask->note.data);
     const char *problem = origin_url_hosts_add(list.wish.hosts, sizeof list.wish.hosts, host);
-    if (problem) return server_refuse(client, ERR_RANGE, "this host is not taken: %s", problem);
+    if (problem) return server_refuse_as(client, ERR_RANGE, "fetch.host", WITH(why, problem));
     fetcher_of(engine)->again |= is_running(engine);
     list.pause_ms = 0;
     return kept_reply(engine, client, frame, index, ask->name);

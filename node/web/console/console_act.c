@@ -53,8 +53,7 @@ static void reply_put(struct console_ask *ask, struct buf *out, struct bytes doc
     if (done.size > 0) json_out_key(&json, "done");
     if (done.size > 0 && err == OK) err = document_json(&json, &last);
     json_out_object_end(&json);
-    if (err != OK)
-        console_refuse(ask, out, MHD_HTTP_INTERNAL_SERVER_ERROR, err, "the request was carried out, but its answer is unreadable");
+    if (err != OK) console_refuse_as(ask, out, MHD_HTTP_INTERNAL_SERVER_ERROR, err, "console.answer-lost");
 }
 
 /* These requests have routes of their own, which fill in the browser's address, check the passphrase's length, and keep the new
@@ -68,7 +67,7 @@ void console_do(struct console_ask *ask, struct buf *out) {
     struct buf documents = {0};
     struct link_end end;
     if (sets_credentials(console_field(ask, "request"))) {
-        console_refuse(ask, out, MHD_HTTP_NOT_FOUND, ERR_NOT_FOUND, "credentials are changed on the page of your account");
+        console_refuse_as(ask, out, MHD_HTTP_NOT_FOUND, ERR_NOT_FOUND, "console.credentials");
         return;
     }
     enum err err = request_json_read(&made, console_field(ask, "request"), console_field(ask, "body"));
@@ -99,7 +98,7 @@ static void evidence_put(struct console_ask *ask, struct evidence_file *file, st
     struct json_out json = json_out_of(out);
     struct buf text = {0};
     if (file->count == 0) {
-        console_refuse(ask, out, MHD_HTTP_NOT_FOUND, ERR_NOT_FOUND, "no object with this id is stored here");
+        console_refuse_as(ask, out, MHD_HTTP_NOT_FOUND, ERR_NOT_FOUND, "why.unknown");
         return;
     }
     evidence_file_write(&text, file, id, settings->agency_name, settings->agency_id, clock_wall_ms());
