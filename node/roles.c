@@ -4,6 +4,7 @@
 #include "node/process/proc.h"
 #include "node/process/tokend.h"
 #include "node/process/unpacker.h"
+#include "node/web/portal/portal.h"
 
 int proc_role_main(const char *name) {
     switch (role_of(name)) {
@@ -14,6 +15,7 @@ int proc_role_main(const char *name) {
     case ROLE_LIVE: return live_main(PROC_PARENT_FD);
     case ROLE_HOOK: return hook_main(PROC_PARENT_FD);
     case ROLE_SSO: return sso_main(PROC_PARENT_FD);
+    case ROLE_PORTAL: return portal_main(PROC_PARENT_FD);
     case ROLE_FETCH: return fetch_main(PROC_PARENT_FD);
     case ROLE_RESOLVE: return resolve_main(PROC_PARENT_FD);
     case ROLE_TOKEN: return tokend_main(PROC_PARENT_FD);

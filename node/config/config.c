@@ -82,7 +82,7 @@ static const char *url_problem(const char *text) {
     const char *host = text + strlen("https://");
     bool good = strncmp(text, "https://", strlen("https://")) == 0 && *host && *host != '/' && text[strspn(text, allowed)] == 0 &&
                 !strstr(host, "//") && strlen(text) < 240;
-    return good ? NULL : "this is not a proxy address";
+    return good ? NULL : "this is not a plain https address";
 }
 
 /* Reads the setting web.url and removes trailing slashes. The web process copies the rest unchanged into its responses. */
@@ -173,6 +173,13 @@ YAML_TABLE(
                  "Behind a proxy: the address by which clients reach it, such as https://taxii.agency.example; \"\" without one."),
         FLAG("web.second_factor", web_factor_optional, "required", "optional",
              .about = "Whether users of the console need a second factor in order to act: required or optional."),
+        HOST("constituents.listen", portal_listen, config_web_problem,
+             .about = "Where constituents open their page (HTTPS, without a login): HOST:PORT, or \"\" for no page."),
+        TEXT("constituents.url", portal_url, .empty = true, .problem = url_problem, .such = "https://hosts.cert.example:8444",
+             .read = url_read, .about = "The address that their links begin with. The page is off until both are set."),
+        PATH("constituents.certificate", portal_certificate,
+             .about = "That page's certificate and key, PEM files; \"\" for a self-signed one, which only suits a proxy."),
+        PATH("constituents.key", portal_key),
         HOST("live.listen", live_listen, config_web_problem,
              .about = "Where the live feed's clients connect to (ZeroMQ with CURVE; `comity client add` admits them): HOST:PORT, "
                       "or \"\"."),

@@ -8,7 +8,8 @@
 #include "node/engine/community/group_returns.h"
 #include "node/engine/community/handovers.h"
 #include "node/engine/community/told.h"
-#include "node/engine/constituents/table.h"
+#include "node/engine/constituents/disowned.h"
+#include "node/engine/constituents/links.h"
 #include "node/engine/exchange/sharing_matters.h"
 #include "node/engine/inquiries/inquiries.h"
 #include "node/engine/inquiries/inquiry_row.h"
@@ -106,6 +107,18 @@ const struct module modules_community[] = {
      .work = finding_index_work,
      CLIENT(host_question),
      .left = host_waves_left},
+    {.name = "constituents' links",
+     STATE(constituent_links),
+     .load = constituent_links_load,
+     .free = constituent_links_free,
+     .work = constituent_links_work},
+    {.name = "constituents' mails", .work = constituent_mails_work, .matters = constituent_mails_matters},
+    {.name = "constituents' answers",
+     STATE(disowned_answers),
+     .load = disowned_answers_load,
+     .free = disowned_answers_free,
+     .work = disowned_answers_work,
+     .matters = disowned_answers_matters},
     {.name = "bonds", STATE(bonds), .arrived = bonds_arrived, .work = bonds_work},
     {.name = "restrictions for later nodes",
      STATE(restrictions_telling),

@@ -112,7 +112,8 @@ static void *work_main(void *context) {
     struct hook_work *work = context;
     struct hooks *hooks = work->hooks;
     hook_folder_look(work);
-    work->hook->parcels ? hook_parcels_main(work) : work->hook->file ? hook_view_main(work) : hook_command_main(work);
+    const struct hook *hook = work->hook;
+    (hook->parcels ? hook_parcels_main : hook->file ? hook_view_main : hook->mails ? hook_mails_main : hook_command_main)(work);
     hook_busy(work, false);
     uint64_t one = 1;
     pthread_mutex_lock(&hooks->lock);
@@ -128,7 +129,7 @@ static void place_name(struct hook_work *work) {
     const struct hook *hook = work->hook;
     if (!hook->file && hook->subscription)
         snprintf(work->place, sizeof work->place, "%s", hook->subscription);
-    else if (!hook->file && !hook->parcels)
+    else if (!hook->file && !hook->parcels && !hook->mails)
         snprintf(work->place, sizeof work->place, HOOK_PLACE_PREFIX "%s", hook->name);
 }
 

@@ -92,7 +92,8 @@ void hook_folder_look(struct hook_work *work);
 /* Keeps each hook's `hanging` current. True: one has changed. */
 bool hook_folders_watch(struct hooks *hooks);
 
-/* --- hook_command.c, hook_view.c, hook_parcels.c --- */
+/* --- hook_command.c, hook_view.c, hook_parcels.c, hook_mails.c --- */
+void hook_mails_main(struct hook_work *work);
 void hook_parcels_main(struct hook_work *work);
 void hook_command_main(struct hook_work *work);
 void hook_view_main(struct hook_work *work);

@@ -9,7 +9,7 @@
                  writes the
                  folders below
      key         none             inherited ones                  the same
-     web         none             TCP sockets that listen already the same
+     web, portal none             TCP sockets that listen already the same
      live        none             TCP over IPv4 and IPv6          the same
      hook        the folders of   inherited ones                  the same
                  its files only
@@ -62,7 +62,7 @@ enum {
     N = 1 << ROLE_NET,
     E = 1 << ROLE_ENGINE | 1 << ROLE_BACKUP,
     K = 1 << ROLE_KEY,
-    W = 1 << ROLE_WEB,
+    W = 1 << ROLE_WEB | 1 << ROLE_PORTAL,
     L = 1 << ROLE_LIVE,
     H = 1 << ROLE_HOOK,
     S = 1 << ROLE_SSO | 1 << ROLE_FETCH,
@@ -372,7 +372,7 @@ static bool calls_restrict(enum role role) {
 static void limits_set(enum role role) {
     struct rlimit none = {0, 0}, descriptors;
     setrlimit(RLIMIT_CORE, &none);
-    if ((role == ROLE_NET || role == ROLE_WEB || role == ROLE_LIVE) && getrlimit(RLIMIT_NOFILE, &descriptors) == 0) {
+    if (((N | W | L) >> role & 1) != 0 && getrlimit(RLIMIT_NOFILE, &descriptors) == 0) {
         if (descriptors.rlim_max > NET_DESCRIPTORS_MAX) descriptors.rlim_max = NET_DESCRIPTORS_MAX;
         descriptors.rlim_cur = descriptors.rlim_max;
         setrlimit(RLIMIT_NOFILE, &descriptors);

@@ -5,7 +5,6 @@
 #include "node/web/web_problem.h"
 #include "node/web/web_state.h"
 
-#include <netinet/in.h>
 #include <sodium.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -114,22 +113,6 @@ enum MHD_Result web_error(struct web_request *request, unsigned status, const ch
 }
 
 /* --- who asks --- */
-
-/* One client's, as far as that can be known. */
-uint64_t web_sockaddr_key(const struct sockaddr *from, const char *purpose) {
-    uint8_t hash[HASH_BYTES];
-    struct bytes address = bytes_of(NULL, 0);
-    if (from && from->sa_family == AF_INET) address = bytes_of(&((const struct sockaddr_in *)(const void *)from)->sin_addr, 4);
-    if (from && from->sa_family == AF_INET6)
-        address = bytes_of(&((const struct sockaddr_in6 *)(const void *)from)->sin6_addr, 8); /* a network of /64 */
-    hash_of(hash, purpose, address, bytes_of(NULL, 0));
-    return get_be64(hash);
-}
-
-uint64_t web_connection_key(struct MHD_Connection *connection) {
-    const union MHD_ConnectionInfo *info = MHD_get_connection_info(connection, MHD_CONNECTION_INFO_CLIENT_ADDRESS);
-    return web_sockaddr_key(info ? info->client_addr : NULL, "comity-web-address");
-}
 
 uint64_t web_address_key(const struct web_request *request) { return web_connection_key(request->connection); }
 

@@ -17,6 +17,7 @@
 #include "node/access/tokens.h"
 #include "node/web/web.h"
 #include "node/web/web_limiter.h"
+#include "node/web/web_socket.h"
 #include "node/control/fetch_wire.h"
 #include "node/formats/stix/web_facts.h"
 
@@ -34,17 +35,10 @@
 #define WEB_TOKEN_BYTES_MAX   (64 * 1024 * 1024)  /* of one token's answers and POSTs under way, before the next request */
 #define WEB_TOKEN_STREAMS_MAX 64                  /* of one token */
 #define WEB_SHARES            1024                /* places for what tokens hold; a few may stand in one */
-#define WEB_CLIENTS_MAX       4096                /* whose requests are counted at once */
 
 /* For whom the engine is asked: node/access/tokens.h. */
 struct web_proof {
     uint8_t bytes[TOKEN_PROOF_BYTES];
-};
-
-/* Requests of one client: a bucket that fills with time. */
-struct web_client {
-    uint64_t key, used_ms;
-    double tokens;
 };
 
 /* The resources that one token currently uses. */
@@ -197,8 +191,6 @@ const char *web_header(const struct web_request *request, const char *name); /* 
 uint64_t web_address_key(const struct web_request *request);
 /* Somebody whom the engine knows sent it: the connection is no stranger's any more. */
 void web_request_known(struct web_request *request, uint64_t key);
-uint64_t web_sockaddr_key(const struct sockaddr *from, const char *purpose);
-uint64_t web_connection_key(struct MHD_Connection *connection);
 struct web_guest *web_guest_of(const struct web_request *request);
 
 /* --- server/web_routes.c --- */

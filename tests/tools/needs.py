@@ -24,6 +24,7 @@ def imported(module: str) -> str:
 # Libraries and small tools, which are installed. None of them brings a service.
 INSTALLED = {
     "python3-msgpack": imported("msgpack"),
+    "python3-aiosmtpd": imported("aiosmtpd"),
     "python3-zmq": imported("zmq"),
     "python3-cryptography": imported("cryptography") + r"|deploy/audit",
     "python3-nacl": imported("nacl"),

@@ -64,6 +64,8 @@ static const struct {
     {RIGHT_CASES, ",case open,case close,case add,case assign,case tie,hit list,"},
     {RIGHT_AMEND, ",case amend,case remove,case erase,"},
     {RIGHT_CASE_EXPORT, ",case export,"},
+    {RIGHT_CONSTITUENTS, ",constituent list,constituent add,constituent edit,constituent remove,constituent unlink,"
+                         "constituent disowned,constituent confirm,constituent reject,"},
     {RIGHT_TAGS, ",tag show,tag add,tag remove,"},
     {RIGHT_HOLD, ",evidence hold,evidence hold standing,whole hold,"},
     {RIGHT_PASS_ON, ",permission ask,share,whole ask,whole share,"},

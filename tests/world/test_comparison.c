@@ -28,9 +28,9 @@
 
 #define EVERY_RIGHT "act,records,evidence,groups,pin,join,accounts,confirm,privacy,policy,case-export,tags"
 
-/* Roles that no TLP label limits: a local login, another node of the agency, a fetch process, which reads no objects, and the web
-   and hook processes, which serve all their users. */
-#define UNLIMITED (BY_LOGIN | BY_NODE | BY_WEB | BY_HOOKS | BY_SSO | BY_FETCH)
+/* Roles that no TLP label limits: a local login, another node of the agency, a fetch process, which reads no objects, the web
+   and hook processes, which serve all their users, and the portal, which a link limits. */
+#define UNLIMITED (BY_LOGIN | BY_NODE | BY_WEB | BY_HOOKS | BY_SSO | BY_FETCH | BY_PORTAL)
 
 /* --- the scenario; all requests go to agency a --- */
 

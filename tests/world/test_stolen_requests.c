@@ -27,7 +27,9 @@ static const struct {
     /* An invitation needs the network process. It ends in the same pin. */
     {"invite accept", "trust"},
     {"join accept", "trust"},
-    {"match --tell", "sighting"},        /* it sends sightings */
+    {"match --tell", "sighting"},          /* it sends sightings */
+    {"constituent answer", "notify mark"}, /* both make marks */
+    {"constituent confirm", "notify mark"},
     {"publication settle", "recall"},    /* it makes recalls */
     {"user welcome", "user passphrase"}, /* its first step */
     {"group confirm", "group create"},   /* only a restored node takes it; the same suspension stops the group */

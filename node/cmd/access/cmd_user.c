@@ -163,7 +163,7 @@ const struct command cmd_user = {
         "(invite partners), accounts (users and tokens), confirm (as second person), cases (open them, add records, offer them),\n"
         "amend (correct and remove records), hold (legal holds), pass-on (partners' objects), join (by a partner's code),\n"
         "privacy (an officer finds and erases a person's data), case-export (a whole case), suspend (a partner), policy (read it\n"
-        "and the agreements), tags (private tags), ask (a community, blindly), or none.\n"
+        "and the agreements), tags (private tags), ask (a community, blindly), constituents (their table), or none.\n"
         "`add` and `link` print a link that works once within three days; there the user chooses a passphrase. A session lasts\n"
         "twelve hours, or two hours without use. It survives a restart of the node, and ends when the user's passphrase changes.\n"
         "Users set up one-time codes in the console; a link does not replace them. For a lost device, `reset` takes away\n"

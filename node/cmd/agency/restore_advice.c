@@ -25,6 +25,8 @@ void restore_missing_tell(const struct invocation *invocation, const struct conf
     missing_tell(invocation, "web.certificate", config->web_certificate);
     missing_tell(invocation, "web.key", config->web_key);
     missing_tell(invocation, "web.client_ca", config->web_client_ca);
+    missing_tell(invocation, "constituents.certificate", config->portal_certificate);
+    missing_tell(invocation, "constituents.key", config->portal_key);
     missing_tell(invocation, "proxy.login", config->proxy_login);
     if (policy_file_read_dir(&policy, invocation->dir, &found, message) != OK) return;
     missing_tell(invocation, "never_block.warninglists", policy.warninglists.folder);

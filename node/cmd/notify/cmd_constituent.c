@@ -20,8 +20,15 @@ static void row_keep(void *context, struct bytes row) {
 
 /* --- reading --- */
 
+static void mail_cell(struct buf *out, struct bytes row, struct bytes document) {
+    (void)document;
+    if (document_flag(row, "mail_failed")) buf_put_text(out, "FAILED ");
+    document_cell(out, row, "mailed_ms");
+}
+
 static enum err list_words(struct buf *out, struct bytes document) {
-    return print_list(out, document, "constituents", "name, sector, contact, networks, AS numbers: asns, domains", NULL,
+    static const struct print_own cells[] = {{"mail", mail_cell}, {0}};
+    return print_list(out, document, "constituents", "name, sector, contact, mail, networks, AS numbers: asns, domains", cells,
                       "There is no such constituent. `comity constituent load FILE` fills the table.");
 }
 
@@ -36,7 +43,7 @@ static enum outcome list(const struct invocation *invocation) {
         buf_clear(&page);
         outcome = client_document(&client, QUESTION_OF(CONSTITUENT, ask_constituents, &ask), &page);
         (void)document_each(bytes_of_buf(&page), "constituents", row_keep, &rows);
-        ask.from = document_number(bytes_of_buf(&page), "next");
+        ask.from = document_number(bytes_of_buf(&page), "cursor");
     } while (outcome == OUTCOME_SUCCESS && ask.from != 0);
     client_close(&client);
     buf_free(&page);
@@ -44,7 +51,8 @@ static enum outcome list(const struct invocation *invocation) {
 }
 
 static enum err row_words(struct buf *out, struct bytes row) {
-    print_facts(out, row, "name, id, sector, networks, AS numbers: asns, domains, contact, language");
+    print_facts(out, row, "name, id, sector, networks, AS numbers: asns, domains, contact, language, last mail (UTC): mailed_ms");
+    if (document_flag(row, "mail_failed")) buf_put_text(out, "The hook could not send that mail; the log says why.\n");
     return buf_result(out);
 }
 
@@ -102,6 +110,60 @@ static enum err removed_words(struct buf *out, struct bytes document) {
 
 static enum outcome remove_one(const struct invocation *invocation) { return named_ask(invocation, "remove", removed_words); }
 
+/* --- links and mail --- */
+
+static enum err link_words(struct buf *out, struct bytes document) {
+    buf_put(out, document_string(document, "link"));
+    buf_put_u8(out, '\n');
+    return buf_result(out);
+}
+
+static enum outcome link_make(const struct invocation *invocation) { return named_ask(invocation, "link", link_words); }
+
+static enum err unlinked_words(struct buf *out, struct bytes document) {
+    (void)document;
+    buf_put_text(out, "Its links have ended. The next mail brings a new one.\n");
+    return buf_result(out);
+}
+
+static enum outcome links_end(const struct invocation *invocation) { return named_ask(invocation, "unlink", unlinked_words); }
+
+static enum err serve_words(struct buf *out, struct bytes document) {
+    buf_put_text(out, "This node mails the constituents.\n");
+    print_facts(out, document, "from (UTC): from_ms");
+    return buf_result(out);
+}
+
+static enum outcome serve(const struct invocation *invocation) {
+    return client_print(invocation, QUESTION(CONSTITUENT, ask_verb, asked_text("serve")), serve_words);
+}
+
+/* --- "not ours" --- */
+
+static enum err disowned_words(struct buf *out, struct bytes document) {
+    return print_list(out, document, "disowned", "id, constituent, host, since (UTC): since_ms", NULL,
+                      "No answer of a constituent waits at this node.");
+}
+
+static enum outcome disowned(const struct invocation *invocation) {
+    return client_print(invocation, QUESTION(CONSTITUENT, ask_verb, asked_text("disowned")), disowned_words);
+}
+
+static enum err confirmed_words(struct buf *out, struct bytes document) {
+    (void)document;
+    buf_put_text(out, "Its senders are told that the host is not this agency's. Take it out of the constituent's networks too.\n");
+    return buf_result(out);
+}
+
+static enum err rejected_words(struct buf *out, struct bytes document) {
+    (void)document;
+    buf_put_text(out, "The constituent sees the host again. No sender was told.\n");
+    return buf_result(out);
+}
+
+static enum outcome confirm(const struct invocation *invocation) { return named_ask(invocation, "confirm", confirmed_words); }
+static enum outcome reject(const struct invocation *invocation) { return named_ask(invocation, "reject", rejected_words); }
+
 static const struct command_form forms[] = {
     {"list", "[WORDS]", "", list},
     {"show", "NAME", "", show},
@@ -109,6 +171,12 @@ static const struct command_form forms[] = {
     {"add", "NAME", "[--networks LIST] [--asns LIST] [--domains LIST] [--sector TEXT] [--contact LIST]", add},
     {"edit", "NAME", "[--networks LIST] [--asns LIST] [--domains LIST] [--sector TEXT] [--contact LIST]", edit},
     {"remove", "NAME", "", remove_one},
+    {"link", "NAME", "", link_make},
+    {"unlink", "NAME", "", links_end},
+    {"serve", "", "", serve},
+    {"disowned", "", "", disowned},
+    {"confirm", "ANSWER", "", confirm},
+    {"reject", "ANSWER", "", reject},
     {0},
 };
 
@@ -134,7 +202,10 @@ const struct command cmd_constituent = {
     .details =
         "FILE is a spreadsheet with the columns name, networks, asns, domains, sector and contact. It replaces the whole table.\n"
         "A host belongs to the constituent with the narrowest claim; `list ADDRESS` shows which. `notify FILE --to self` and\n"
-        "`token add --constituent` go by the table, and a partner's indicator on a constituent waits in the quarantine.",
+        "`token add --constituent` go by the table, and a partner's indicator on a constituent waits in the quarantine.\n"
+        "With constituents.listen, constituents.url and a hook that mails, each gets a link to its hosts. `link` prints one,\n"
+        "`unlink` ends all of them, and `serve` makes this node the one that mails. `disowned` lists the hosts that they call\n"
+        "not theirs: `confirm` tells the senders, and `reject` shows the host to the constituent again.",
     .prints_json = true,
     .options = options,
     .options_of_verbs = true,

@@ -50,7 +50,7 @@ void quarantine_why(const struct engine *engine, char out[static QUARANTINE_WHY_
             snprintf(out, QUARANTINE_WHY_BYTES, "a list flags its value, which may be popular or harmless");
         break;
     case QUARANTINE_PROFILE:
-        snprintf(out, QUARANTINE_WHY_BYTES, "blocking %.150s would cut off hosts of this agency's profile",
+        snprintf(out, QUARANTINE_WHY_BYTES, "blocking %.150s would cut off hosts of this agency's profile or constituents",
                  value[0] ? value : "its value");
         break;
     case QUARANTINE_WIDE:

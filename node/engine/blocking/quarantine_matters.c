@@ -85,7 +85,8 @@ static void value_say(struct matter *matter, const struct quarantine_entry *entr
     const char *shown = value[0] ? value : "a value";
     if (entry->reason == QUARANTINE_PROFILE)
         matter_cause(matter, "held.profile",
-                     "%s published %.150s, which has hosts of this agency's profile: it is quarantined from blocking exports",
+                     "%s published %.150s, which has hosts of this agency's profile or constituents: it is quarantined from "
+                     "blocking exports",
                      author, shown);
     else if (entry->reason == QUARANTINE_WIDE)
         matter_cause(matter, "held.wide", "%s published %.150s, a very wide network: it is quarantined from blocking exports",

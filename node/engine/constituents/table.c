@@ -5,6 +5,8 @@
 #include "node/engine/siblings/constituent_grants.h"
 #include "node/engine/siblings/shared_access.h"
 
+#include <stdio.h>
+
 #define QUIET_MS 2000 /* a sibling's load arrives over several rounds */
 
 static enum err table_read(struct engine *engine) {
@@ -54,6 +56,11 @@ void constituents_work(struct engine *engine) {
 }
 
 void constituents_free(struct engine *engine) { constituents_release(constituents_of(engine)); }
+
+const char *constituent_name_text(char out[static CONSTITUENT_NAME_BYTES_MAX + 1], const struct constituent *row) {
+    snprintf(out, CONSTITUENT_NAME_BYTES_MAX + 1, "%.*s", (int)row->name.size, (const char *)row->name.data);
+    return out;
+}
 
 enum err constituent_say(struct engine *engine, struct store_batch *batch, const struct client *client, uint64_t id,
                          const struct constituent *row) {

@@ -26,6 +26,8 @@ enum err constituents_read(struct engine *engine) MUST_USE;
 void constituents_work(struct engine *engine);
 void constituents_free(struct engine *engine);
 
+/* The name as a C string, for the ledger. */
+const char *constituent_name_text(char out[static CONSTITUENT_NAME_BYTES_MAX + 1], const struct constituent *row);
 /* Stores the row with this id; null removes it. */
 enum err constituent_say(struct engine *engine, struct store_batch *batch, const struct client *client, uint64_t id,
                          const struct constituent *row) MUST_USE;

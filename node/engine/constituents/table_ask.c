@@ -1,5 +1,5 @@
 /* Listing constituents, and changing one. */
-#include "node/engine/constituents/table.h"
+#include "node/engine/constituents/links.h"
 #include "node/engine/exchange/reply.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
@@ -9,7 +9,10 @@
 
 #define PAGE_BYTES (512 * 1024)
 
-static void row_put(struct buf *out, const struct constituent *row) {
+static const char *const MAILERS[] = {[MAILER_NONE] = "", [MAILER_HERE] = "here", [MAILER_ELSEWHERE] = "elsewhere"};
+
+static void row_put(struct buf *out, struct engine *engine, const struct constituent *row) {
+    const struct constituent_post *post = constituent_post_find(engine, row->id);
     struct buf networks = {0}, asns = {0}, domains = {0}, contact = {0};
     char id[CONSTITUENT_ID_BYTES];
     constituent_id_text(id, row->id);
@@ -19,7 +22,8 @@ static void row_put(struct buf *out, const struct constituent *row) {
     constituent_contact_text(&contact, row->contact);
     document_map(out, KEY("id", id), KEY("name", row->name), KEY("sector", row->sector), KEY("contact", bytes_of_buf(&contact)),
                  KEY("language", row->language), KEY("networks", bytes_of_buf(&networks)), KEY("asns", bytes_of_buf(&asns)),
-                 KEY("domains", bytes_of_buf(&domains)));
+                 KEY("domains", bytes_of_buf(&domains)), KEY("mailed_ms", post ? post->mailed_ms : 0),
+                 KEY("mail_failed", (bool)(post && post->failed)));
     out->failed |= networks.failed || asns.failed || domains.failed || contact.failed;
     buf_free(&networks);
     buf_free(&asns);
@@ -70,10 +74,11 @@ enum err constituents_ask_list(struct engine *engine, struct client *client, con
     qsort(found, count, sizeof *found, name_order);
     for (; at < count && rows.count < (ask->limit != 0 ? ask->limit : CONSTITUENTS_PAGE_MAX) && rows.values.size < PAGE_BYTES;
          at++) {
-        row_put(&rows.values, &found[at]);
+        row_put(&rows.values, engine, &found[at]);
         rows.count++;
     }
-    err = reply(client, frame, KEY("constituents", &rows), KEY("next", at < count ? at : 0), KEY("total", count));
+    err = reply(client, frame, KEY("constituents", &rows), KEY("cursor", at < count ? at : 0), KEY("total", count),
+                KEY("mailer", MAILERS[constituent_mailer(engine)]));
     buf_free(&rows.values);
     free(found);
     return err;
@@ -115,7 +120,7 @@ enum err constituents_ask_set(struct engine *engine, struct client *client, cons
     row.unlinked = held ? held->unlinked : 0;
     if (err == OK) err = row_fits(constituents_of(engine), client, &row);
     if (err == OK) err = change_commit(engine, client, row.id, &row);
-    if (err == OK) row_put(&document, &row);
+    if (err == OK) row_put(&document, engine, &row);
     arena_free(&arena);
     return err == OK ? server_document(client, frame->tag, &document) : err;
 }

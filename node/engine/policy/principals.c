@@ -101,7 +101,7 @@ void principals_hooks(struct engine *engine, struct bytes settings) {
 
 void principal_of_process(struct engine *engine, struct client *client) {
     static const enum principal_role roles[ROLE_COUNT] = {
-        [ROLE_WEB] = BY_WEB, [ROLE_LIVE] = BY_LIVE, [ROLE_HOOK] = BY_HOOKS, [ROLE_SSO] = BY_SSO};
+        [ROLE_WEB] = BY_WEB, [ROLE_LIVE] = BY_LIVE, [ROLE_HOOK] = BY_HOOKS, [ROLE_SSO] = BY_SSO, [ROLE_PORTAL] = BY_PORTAL};
     struct principal *principal = &client->principal;
     *principal = (struct principal){.role = roles[client->process]};
     if (principal->role != BY_LIVE) return;

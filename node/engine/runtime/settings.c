@@ -21,7 +21,7 @@ void engine_settings_of_config(struct engine_settings *out, const struct config 
     if (config->proxy_socks5[0]) snprintf(out->proxy, sizeof out->proxy, "tcp://%s", config->proxy_socks5);
     memcpy(out->proxy_except, config->proxy_except, sizeof out->proxy_except);
     memcpy(out->backup_folder, config->backup_folder, sizeof out->backup_folder);
-    memcpy(out->portal_url, config->portal_url, sizeof out->portal_url);
+    if (config->portal_listen[0]) memcpy(out->portal_url, config->portal_url, sizeof out->portal_url);
     out->backup_other_means = config->backup_other_means;
     /* The configuration rejects an endpoint that would not fit. */
     size_t size = strlen(config->advertise);

@@ -139,12 +139,13 @@ static bool hook_whole(struct yaml_tree *tree, const struct yaml_node *map, void
 }
 
 #define GETS OWN("gets", gets, .read = gets_read, .each = YAML_LIST)
-#define OF_EVERY_HOOK                                                                                                              \
-    LABEL("max-label", label_max, .most = TLP_AMBER_STRICT, .needed = "TLP:GREEN"),                                                \
-        OWNS_ENDED("runs", runs.words, runs.count, .read = path_word_read, .least_rows = 1),                                       \
+#define OF_A_PROGRAM                                                                                                               \
+    OWNS_ENDED("runs", runs.words, runs.count, .read = path_word_read, .least_rows = 1),                                           \
         OWNS_ENDED("reads", reads.words, reads.count, .read = path_word_read, .least_rows = 1),                                    \
         OWNS_ENDED("writes", writes.words, writes.count, .read = path_word_read, .least_rows = 1),                                 \
-        FLAG("network", network, "no", "yes"), DURATION("time-limit", limit_ms, SECOND_MS, DAY_MS), GETS,                          \
+        FLAG("network", network, "no", "yes"), DURATION("time-limit", limit_ms, SECOND_MS, DAY_MS)
+#define OF_EVERY_HOOK                                                                                                              \
+    LABEL("max-label", label_max, .most = TLP_AMBER_STRICT, .needed = "TLP:GREEN"), OF_A_PROGRAM, GETS,                            \
         TEXT("subscription", subscription), TEXT("filter", filter, .read = filter_read)
 
 static YAML_TABLE(command_table, hook, "line in a hook that calls a command", hook_whole,
@@ -170,6 +171,28 @@ static YAML_TABLE(file_table, hook, "line in a hook that writes a file", hook_wh
                       DURATION("interval", interval_ms, SECOND_MS, DAY_MS),
                       OF_EVERY_HOOK,
                   });
+
+static bool mail_whole(struct yaml_tree *tree, const struct yaml_node *map, void *record) {
+    (void)record;
+    return path_good(tree, yaml_tree_find(map, "mail")->first);
+}
+
+static YAML_TABLE(mail_table, hook, "line in a hook that mails constituents", mail_whole,
+                  {
+                      OWNS_ENDED("mail", command.words, command.count, .read = word_read, .least_rows = 1),
+                      DURATION("interval", interval_ms, SECOND_MS, DAY_MS),
+                      OF_A_PROGRAM,
+                  });
+
+static bool mail_read(struct yaml_tree *tree, const struct yaml_node *node, struct hook *hook) {
+    *hook = (struct hook){.name = node->key,
+                          .line = node->key_line,
+                          .mails = true,
+                          .no_objects = true,
+                          .interval_ms = 10 * MINUTE_MS,
+                          .limit_ms = 60 * SECOND_MS};
+    return yaml_table_read(tree, node, mail_table(), hook);
+}
 
 static bool parcels_whole(struct yaml_tree *tree, const struct yaml_node *map, void *record) {
     struct hook *hook = record;
@@ -219,11 +242,12 @@ static bool hook_read(struct yaml_tree *tree, const struct yaml_node *node, void
     if (!yaml_tree_want(tree, node, YAML_MAP)) return false;
     const bool inward = yaml_tree_find(node, "parcels-from");
     if (inward || yaml_tree_find(node, "parcels-to")) return parcels_read(tree, node, row, inward);
+    if (yaml_tree_find(node, "mail")) return mail_read(tree, node, row);
     bool file = yaml_tree_find(node, "file");
     if (file == (yaml_tree_find(node, "command") != NULL))
         return yaml_tree_refuse_key(tree, node,
                                     "either a command or a file: write one of \"command: [PROGRAM, ...]\" and \"file: PATH\"; a "
-                                    "one-way link has parcels-to or parcels-from");
+                                    "one-way link has parcels-to or parcels-from, and a hook for constituents has mail");
     *(struct hook *)row = (struct hook){.name = node->key,
                                         .line = node->key_line,
                                         .batch = 1000,

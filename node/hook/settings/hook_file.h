@@ -42,13 +42,14 @@ struct hook {
     bool urgent;      /* only urgent matters, and no objects: for a pager */
     bool news;        /* the command also receives news, without its content */
     bool no_objects;  /* it receives only matters or news */
+    bool mails;       /* the command gets the constituents' mails, and nothing else; `labels` is 0 */
     /* of a file */
     const struct export_format *format;
     const char *zone;     /* null: the format's own */
     unsigned kinds;       /* of values; 0: all */
     bool for_source;      /* of misp and misp-feed: as `comity export --for-source` */
     unsigned mode;        /* of the file, perhaps with OUTFILE_ANY_MODE */
-    uint64_t interval_ms; /* between two writings, at least */
+    uint64_t interval_ms; /* between two writings, at least; of mails: between two looks */
     /* of a one-way link, which has neither file nor command; `labels` is 0, for it gets no object but in a parcel */
     const char *parcels;                       /* the folder; null: it is no such hook */
     bool inward;                               /* it reads the folder; else it writes there */
@@ -68,7 +69,9 @@ struct hook_file {
     size_t count;
 };
 
-static inline const char *hook_kind(const struct hook *hook) { return hook->parcels ? "parcels" : hook->file ? "file" : "command"; }
+static inline const char *hook_kind(const struct hook *hook) {
+    return hook->parcels ? "parcels" : hook->file ? "file" : hook->mails ? "mail" : "command";
+}
 /* Of a hook: the exit that the policy is asked about. */
 enum policy_exit hook_exit(const struct hook *hook);
 

@@ -12,7 +12,6 @@
 #include "node/web/console/console.h"
 #include "node/web/web_identity.h"
 
-#include <arpa/inet.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <malloc.h>
@@ -20,46 +19,23 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/socket.h>
 #include <unistd.h>
 
-#define BACKLOG 128
 #define ARENAS  2 /* of malloc: each keeps what its threads have freed */
 #define DOOR_MS 5000
 
 /* --- sockets, before the sandbox closes --- */
 
-static int listen_open(const char *endpoint) {
-    char host[ENDPOINT_HOST_MAX];
-    struct sockaddr_in six_not = {.sin_family = AF_INET};
-    struct sockaddr_in6 six = {.sin6_family = AF_INET6};
-    uint16_t port;
-    if (endpoint_split(bytes_of_text(endpoint), host, &port) != OK) return -1;
-    bool ipv4 = inet_pton(AF_INET, host, &six_not.sin_addr) == 1;
-    if (!ipv4 && inet_pton(AF_INET6, host, &six.sin6_addr) != 1) return -1;
-    six_not.sin_port = six.sin6_port = htons(port);
-    const struct sockaddr *address = ipv4 ? (const struct sockaddr *)&six_not : (const struct sockaddr *)&six;
-    socklen_t size = ipv4 ? sizeof six_not : sizeof six;
-    int fd = socket(ipv4 ? AF_INET : AF_INET6, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0), on = 1;
-    if (fd < 0) return -1;
-    setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
-    if (bind(fd, address, size) == 0 && listen(fd, BACKLOG) == 0) return fd;
-    int number = errno;
-    close(fd);
-    errno = number;
-    return -1;
-}
-
 static bool serves(const struct web *web) { return web->settings.listen[0] != 0; }
 
 static bool listeners_open(struct web *web, char why[static 256]) {
-    if (serves(web)) web->listener = listen_open(web->settings.listen);
+    if (serves(web)) web->listener = web_listen(web->settings.listen);
     if (serves(web) && web->listener < 0) {
         snprintf(why, 256, "web.listen: cannot listen on %.200s: %s", web->settings.listen, strerror(errno));
         return false;
     }
     if (web->settings.metrics[0] == 0) return true;
-    web->metrics_listener = listen_open(web->settings.metrics);
+    web->metrics_listener = web_listen(web->settings.metrics);
     if (web->metrics_listener >= 0) return true;
     snprintf(why, 256, "web.metrics: cannot listen on %.200s: %s", web->settings.metrics, strerror(errno));
     return false;

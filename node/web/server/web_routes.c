@@ -280,14 +280,7 @@ static enum MHD_Result on_accept(void *context, const struct sockaddr *address, 
 
 static void on_connection(void *context, struct MHD_Connection *connection, void **guest,
                           enum MHD_ConnectionNotificationCode code) {
-    struct web *web = context;
-    if (code == MHD_CONNECTION_NOTIFY_CLOSED) {
-        web_limiter_leave(web->door, *guest); /* its descriptor is closed after this */
-        *guest = NULL;
-        return;
-    }
-    const union MHD_ConnectionInfo *info = MHD_get_connection_info(connection, MHD_CONNECTION_INFO_CONNECTION_FD);
-    if (info) *guest = web_limiter_enter(web->door, info->connect_fd, web_connection_key(connection), clock_monotonic_ms());
+    web_door_notify(((struct web *)context)->door, connection, guest, code == MHD_CONNECTION_NOTIFY_CLOSED);
 }
 
 /* A zero would end the text in the middle: such a path or value stays as it was sent, and is then none that is known. */
@@ -307,7 +300,7 @@ static void on_log(void *context, const char *format, va_list arguments) {
 }
 
 bool web_http_start(struct web *web, char why[static 256]) {
-    static char priorities[] = "SECURE128:-VERS-ALL:+VERS-TLS1.3:+VERS-TLS1.2:%SERVER_PRECEDENCE";
+    static char priorities[] = WEB_TLS_PRIORITIES;
     unsigned flags = MHD_USE_TLS | MHD_USE_POLL_INTERNAL_THREAD | MHD_USE_THREAD_PER_CONNECTION | MHD_USE_ITC | MHD_USE_ERROR_LOG;
     struct MHD_OptionItem options[] = {
         {MHD_OPTION_EXTERNAL_LOGGER, (intptr_t)on_log, web},

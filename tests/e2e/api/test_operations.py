@@ -154,6 +154,18 @@ def asking(b, ours, theirs):
                 "yes and no")
 
 
+def constituents(node):
+    api = Api(node, "register", "--may", "query,constituents", "--rate", "5000")
+    made = [api.add_constituent(name=name, networks=network) for name, network in (("Port", "5.47.0.0/24"), ("dairy", "5.47.1.0/24"))]
+    check_equal(api.refusal("add_constituent", name="rival", networks="5.47.0.0/24")[1], "constituent.equal", "a claim has one owner")
+    check_equal(api.replace_constituent(made[0]["id"], asns="64500", contact="IT@port.example")["contact"], "it@port.example", "an edit")
+    check_equal([(each["name"], each.get("asns")) for each in api.all("list_constituents", limit=1)][1], ("Port", "AS64500"), "a list")
+    check_equal([api.end_constituent_links(made[0]["id"])["name"], api.remove_constituent(made[1]["id"])["name"]], ["Port", "dairy"],
+                "links end, and a constituent goes")
+    check_equal((api.list_disowned_hosts()["total"], [api.refusal(name + "_disowned_host", "0" * 16) for name in ("confirm", "reject")]),
+                (0, [(404, "constituent.no-answer")] * 2), "no answer waits")
+
+
 def findings(a, b, plain):
     ours, theirs = (Api(node, "desk", *ALL[2:], "--may", "query,share,findings") for node in (a, b))
     run(a, "notify", "load", "harbour", a.place.path("routes.csv", b"5.45.0.0/16,b\n"))
@@ -199,6 +211,7 @@ def every_operation(place):
     tags(ours, theirs, one)
     requests(ours, theirs, one)
     findings(a, b, theirs)
+    constituents(a)
     asking(b, ours, theirs)
 
     alert = ours.send_alert(kind="warning", text="Patch the gateway.", tlp=GREEN, to_all=True, urgent=True)["id"]

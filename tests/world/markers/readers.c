@@ -8,6 +8,7 @@
 #include "node/export/export.h"
 #include "node/store/keys.h"
 #include "node/web/api/api_operation.h"
+#include "tests/world/helpers/portal.h"
 #include "tests/world/helpers/usual.h"
 #include "tests/world/markers/markers.h"
 
@@ -28,7 +29,8 @@
 /* These never end, or change what the other requests find. */
 static const char UNASKED[] = "watch,held,hook attach,hook run,scrub,verify,nodes verify,observed stop,observed erase,news read,"
                               "matter confirm,matter refuse,held release,held refuse,held undo,held release always,evidence await,"
-                              "recalling,publication continue,notify put,lint,edition,notify begin,key begin,key end,taken";
+                              "constituent mail,constituent mail failed,constituent put,recalling,publication continue,notify "
+                              "put,lint,edition,notify begin,key begin,key end,taken";
 /* The ledger keeps what was asked for and disclosed, and only officers and the login read it. */
 static const char AUDITS[] = "ledger,ledger newest,ledger part,ledger sign,nodes subject,subject";
 /* What a stolen node wrote is hidden, but not erased. These tell of all that a node holds. */
@@ -62,6 +64,8 @@ static const struct reader {
 };
 static const struct reader exports = {"an export", FILES, NULL, ANY_CONTENT, false, 0};
 static const struct reader everybody = {"every login", EVERYBODY, NULL, UNLABELLED, false, 0};
+/* The page has a row's address, and so none of the words in its other cells or the sender's text. */
+static const struct reader visitor = {"a constituent", EVERYBODY, NULL, 0, false, 0};
 static const struct reader store = {"a store", STORE, NULL, ANY_CONTENT, false, 0};
 
 static struct asker askers[2][COUNT(readers)]; /* at a and b; they stay connected through the ending */
@@ -296,6 +300,21 @@ static void files_search(size_t node) {
     assert_int_equal(nftw(world_dir(world, node), file_search, 8, FTW_PHYS), 0);
 }
 
+/* --- a constituent's mail and page --- */
+
+static void portal_search(void) {
+    struct world *world = scene.world;
+    world_must(world, A, "constituent edit Plover --contact %s@plover.example",
+               scene.ended ? "later" : "first"); /* who is due a mail */
+    const char *mails = portal_mails(world, A, NULL);
+    (void)text_search(bytes_of_text(mails), &visitor, A, "the mail", "");
+    if (!scene.ended) assert_non_null(strstr(mails, "To: first@plover.example"));
+    assert_null(strstr(mails, "203.0.113."));
+    const char *page = portal_shown(world, A, portal_link_in(world_must(world, A, "constituent link Plover")));
+    (void)text_search(bytes_of_text(page), &visitor, A, "the page", "");
+    if (!scene.ended) assert_non_null(strstr(page, "203.0.113.9"));
+}
+
 /* --- stores --- */
 
 static bool row_search(void *node, const char *key, struct bytes value) {
@@ -340,6 +359,7 @@ void stores_search(void) {
 void readers_search(void) {
     const bool ends = scene.ending != ENDINGS, before = ends && !scene.ended;
     operations_check();
+    portal_search();
     stores_search();
     for (size_t node = C; !before && node < scene.world->node_count; node++) /* each question wakes all nodes */
         if (scene.world->nodes[node].engine) world_stop(scene.world, node);

@@ -123,8 +123,10 @@ const struct exemption exemptions[] = {
     {"group add,group remove,group admins,group join,group leave,group close,group confirm,group follow,group unfollow,group card,"
      "agreement sign,agreement terminate,notify accept,notify unroute,notify load",
      "they name a group, agreement, member or route that exists", "name,agencies,admins,file,card,group,member,entries,code"},
-    {"constituent add,constituent edit,constituent remove,constituent unlink,constituent load",
-     "the table stays in the agency, and is about no object", "name,networks,asns,domains,sector,contact,language"},
+    {"constituent add,constituent edit,constituent remove,constituent unlink,constituent load,constituent link,"
+     "constituent serve,constituent answer,constituent confirm,constituent reject",
+     "the table stays in the agency, and an answer only names hosts that exist",
+     "name,networks,asns,domains,sector,contact,language,link"},
     {"fetch add,fetch remove,fetch now,fetch retry,fetch allow", "the settings of a list; what it fetches goes through \"publish\"",
      "name,to,wish,note"},
     {"subscription remove,subscription rewind,case close,case assign,ledger sign,evidence release standing,match --tell",

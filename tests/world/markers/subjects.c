@@ -1,6 +1,7 @@
 /* The scene, its subjects, and what each ending does to them. */
 #include "node/engine/runtime/runtime.h"
 #include "tests/world/helpers/police.h"
+#include "tests/world/helpers/portal.h"
 #include "tests/world/markers/markers.h"
 
 #include <setjmp.h>
@@ -184,6 +185,7 @@ void scene_open(enum ending ending) {
     subject_count = 0;
     words_reset();
     for (size_t node = A; node <= B; node++) police_policy(world, node, POLICY);
+    portal_turn_on(world, A);
     if (ending == THEFT) scene.partner = police_sibling(world, B);
     world_must(world, A, "group create net");
     world_must(world, A, "group add net b c");
@@ -192,6 +194,7 @@ void scene_open(enum ending ending) {
     world_run(world, SETTLE);
     world_must(world, A, "notify load net %s", world_file(world, "routes", "198.51.100.0/24,b\n"));
     world_must(world, scene.partner, "notify load net %s", world_file(world, "routes", "203.0.113.0/24,a\n"));
+    world_must(world, A, "constituent add Plover --networks 203.0.113.0/24 --contact it@plover.example");
     world_must(world, A, "case open Wren --tlp amber --retain-until 30d " TERMS);
     world_must(world, A, "subscription add tap --filter '' --exit live --from start");
     for (size_t i = 0; i < COUNT(kinds); i++) subject_get(kinds[i].name, true);

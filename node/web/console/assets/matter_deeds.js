@@ -13,6 +13,7 @@ function place_of({ subject, subject_id, agency }) {
   const places = {
     alert: () => address("alerts", { id }),
     case: () => may("records") && address("cases", { name: id }),
+    constituents: () => may("constituents") && address("constituents"),
     group: () => address("groups", { name: id }),
     held: () => address("quarantine", { entry: id }),
     hits: () => may("records") && address("hits"),

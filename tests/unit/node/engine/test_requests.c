@@ -61,7 +61,7 @@ static int teardown(void **state) {
     "show,person status,whole holds,known limits,known corrections,"                                                               \
     "own passphrase,dossier gather,dossier list,dossier values,dossier value,week,publication list,publication show,"              \
     "dossier sorted,dossier objects,dossier export,news list,news count,news read,comment list,topic list,"                        \
-    "news ended,objection list,notify list,notify status,notify rows,"
+    "news ended,objection list,notify list,notify status,notify rows,notify wave,notify hosts,"
 #define FOR_ANALYSTS                                                                                                               \
     "look readers,why,peers,links,work,partners,group list,group show,request list,permission list,held list,held values,reach "   \
     "partners,reach object,backup show,reach probe,group directory,who,whole show,whole permissions,known requests,"               \
@@ -76,6 +76,7 @@ static const struct {
     {BY_WEB,
      ",figures,watch,held,keep,markings,layouts,user salt,user login,user welcome,user passphrase,sso offer,sso begin,sso finish,"},
     {BY_SSO, ",sso found,sso next,sso token,"},
+    {BY_PORTAL, ",constituent page,constituent answer,"},
     {BY_FETCH,
      ",fetch done,publish,publish items,publish commit,publication draft,edition,edition end,notify begin,notify send,notify end,"},
     {BY_TOKEN, ",publish,publish items,publish commit,verdict,blocklist,listed,page,take,taken,subscription "
@@ -83,7 +84,8 @@ static const struct {
     {BY_LIVE, ",page,watch,held,live clients,"},
     {BY_CLIENT, ",take,taken,subscription show,"},
     {BY_HOOKS, ",watch,hook attach,hook tell,"},
-    {BY_HOOK, ",blocklist,take,taken,subscription add,subscription show,matter list,matter show,misp feed,news list,news "
+    {BY_HOOK, ",constituent mail,constituent mail failed,blocklist,take,taken,subscription add,subscription show,matter "
+              "list,matter show,misp feed,news list,news "
               "read,parcel next,parcel put,parcel settle,"},
     {BY_READER, FOR_READERS},
     {BY_ANALYST, FOR_READERS FOR_ANALYSTS},
@@ -97,6 +99,7 @@ static const char not_for_logins[] =
     ",groups,keep,kept,markings,layouts,held,hook attach,hook tell,user self,user logout,user salt,user login,user welcome,"
     "user passphrase,factor offer,factor enrol,factor show,own passphrase,misp search,"
     "sso offer,sso begin,sso finish,sso found,sso next,sso token,fetch done,parcel next,privacy preview,"
+    "constituent page,constituent answer,constituent mail,constituent mail failed,"
     "key begin,key resume,key end,privacy erase,";
 
 static bool listed(const char *names, const char *name) {
@@ -144,7 +147,8 @@ static void every_request_with_every_role(void **state) {
     assert_true(count > 60);
 }
 
-/* A token manages nothing, changes no own record, makes no act that may need two persons, and is held to its recipients. */
+/* A token manages nothing but the table of constituents, changes no own record, makes no act that may need two persons, and is held
+   to its recipients. */
 static void the_api_has_only_the_daily_work(void **state) {
     (void)state;
     size_t count = 0;
@@ -152,7 +156,8 @@ static void the_api_has_only_the_daily_work(void **state) {
         if (!(request->roles & BY_API)) continue;
         count++;
         if (request_right(request) & ~(unsigned)RIGHTS_TOKEN) fail_msg("no token has the right for '%s'", request->name);
-        if (request->flags & (REQUEST_DESTROYS | REQUEST_WIDENS | REQUEST_SIGNS | REQUEST_CLOSES))
+        const uint64_t widens = request_right(request) == RIGHT_CONSTITUENTS ? 0 : REQUEST_WIDENS;
+        if (request->flags & (REQUEST_DESTROYS | widens | REQUEST_SIGNS | REQUEST_CLOSES))
             fail_msg("'%s' is not for tokens", request->name);
         if ((request->flags & REQUEST_EFFECTS) && request_right(request) == 0) fail_msg("'%s' needs a right", request->name);
         client->principal = (struct principal){.role = BY_API, .rights = RIGHTS_TOKEN & ~request_right(request)};

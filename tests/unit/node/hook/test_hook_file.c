@@ -89,8 +89,9 @@ static void test_example(void **state) {
     assert_int_equal(dir_read_path(&text, "deploy/examples/hooks.yaml.example", HOOKS_FILE_BYTES_MAX), OK);
     enum err err = hook_file_parse(&file, bytes_of_buf(&text), "hooks.yaml.example", DIR);
     if (err != OK) fail_msg("%s", file.tree.message);
-    assert_int_equal(file.count, 7);
-    assert_true(hook_exit(&file.hooks[6]) == POLICY_ONEWAY && file.hooks[6].labels == 0 && !file.hooks[6].clear);
+    assert_int_equal(file.count, 8);
+    assert_true(file.hooks[4].mails && file.hooks[4].labels == 0 && !file.hooks[3].mails);
+    assert_true(hook_exit(&file.hooks[7]) == POLICY_ONEWAY && file.hooks[7].labels == 0 && !file.hooks[7].clear);
     assert_true(file.hooks[2].news && !file.hooks[2].no_objects && file.hooks[3].news && file.hooks[3].no_objects);
     assert_string_equal(file.hooks[0].name, "resolver");
     assert_int_equal(file.hooks[2].batch, 500);

@@ -241,6 +241,18 @@ static void test_table(void **state) {
     }
 }
 
+/* It faces the Internet, and has only the listener and the connections that it was given. */
+static void test_the_portal_reaches_nothing(void **state) {
+    (void)state;
+    check(ROLE_PORTAL, "TCP socket", try_socket_tcp, DEATH);
+    check(ROLE_PORTAL, "local socket", try_socket_unix, DEATH);
+    check(ROLE_PORTAL, "read a file", try_read_outside, DENIED);
+    check(ROLE_PORTAL, "write a file", try_write_outside, DENIED);
+    check(ROLE_PORTAL, "exec", try_exec, DEATH);
+    check(ROLE_PORTAL, "fork", try_fork, DEATH);
+    check(ROLE_PORTAL, "executable memory", try_executable_memory, DEATH);
+}
+
 /* Settings and keys lie in the directory itself, which the engine only reads. */
 static void test_engine_keeps_out_of_settings(void **state) {
     (void)state;
@@ -452,6 +464,7 @@ int main(void) {
     const struct CMUnitTest tests[] = {cmocka_unit_test(test_names_are_converted),
                                        cmocka_unit_test(test_table),
                                        cmocka_unit_test(test_engine_keeps_out_of_settings),
+                                       cmocka_unit_test(test_the_portal_reaches_nothing),
                                        cmocka_unit_test(test_scribe),
                                        cmocka_unit_test(test_hook),
                                        cmocka_unit_test(test_sso),

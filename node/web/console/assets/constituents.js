@@ -1,0 +1,100 @@
+// Constituents: the table of the organisations that this agency warns, and the hosts that they call not theirs. The field `search`
+// chooses rows.
+import { told } from "./act.js";
+import { area, button, choice, dialog, field, form, toast } from "./forms.js";
+import { address, badge, el, empty, foreign, head, put, section, style, table, when } from "./show.js";
+import { long_table } from "./terms.js";
+import { t } from "./words.js";
+
+/** @param {Constituent | null} row null: a new one */
+function edit(row) {
+  const lists = /** @type {const} */ (["networks", "asns", "domains"]),
+    languages = [
+      ["", t("constituents.both")],
+      ["en", "English"],
+      ["de", "Deutsch"],
+    ];
+  const fields = [
+    !row && field(t("constituents.name"), { name: "name", required: true }),
+    lists.map((name) => area(t("constituents." + name), { name, rows: 2, value: row?.[name] ?? "" })),
+    field(t("constituents.sector"), { name: "sector", value: row?.sector ?? "" }),
+    field(t("constituents.contact"), { name: "contact", value: row?.contact ?? "" }, t("constituents.contact.note")),
+    choice(t("constituents.language"), "language", languages, row?.language),
+  ];
+  return dialog(row ? foreign(row.name) : t("constituents.add"), fields, t("constituents.save"), (values) =>
+    told(row ? "constituent edit" : "constituent add", { name: row?.id, ...values }),
+  );
+}
+
+/** A button that asks, and then makes the request. @param {string} verb @param {string} id @param {string} name @param {Reload} reload */
+const deed = (verb, id, name, reload) =>
+  button(t("constituents." + verb), async () => {
+    const note = el("p", {}, t("constituents." + verb + ".note"));
+    if (!(await dialog(foreign(name), note, t("constituents." + verb), () => told("constituent " + verb, { name: id })))) return;
+    toast(t("constituents.done"));
+    await reload();
+  });
+
+/** @param {Requests["constituent disowned"]} waiting @param {Reload} reload */
+function answers({ disowned }, reload) {
+  /** @type {Columns<Disowned>} */
+  const columns = [
+    { head: t("constituents.host"), cell: (row) => el("span", { class: "value" }, foreign(row.host)) },
+    { head: t("constituents.name"), cell: (row) => foreign(row.constituent, 60) },
+    { head: t("constituents.since"), cell: (row) => when(row.since) },
+    { head: t("constituents.deeds"), cell: (row) => ["confirm", "reject"].map((verb) => [deed(verb, row.id, row.host, reload), " "]) },
+  ];
+  return disowned.length > 0 && section(t("constituents.disowned"), long_table(t("constituents.disowned"), columns, disowned));
+}
+
+/** @param {Requests["constituent list"]} first @param {Fields} asked @param {Reload} reload */
+function listing(first, asked, reload) {
+  /** @type {Columns<Constituent>} */
+  const columns = [
+    { head: t("constituents.name"), cell: (row) => button(foreign(row.name), async () => (await edit(row)) && reload(), "link") },
+    { head: t("constituents.sector"), cell: (row) => foreign(row.sector) },
+    { head: t("constituents.claims"), cell: (row) => foreign([row.networks, row.asns, row.domains].filter(Boolean).join(", "), 80) },
+    { head: t("constituents.contact"), cell: (row) => foreign(row.contact, 80) },
+    { head: t("constituents.mailed"), cell: (row) => [when(row.mailed), row.mail_failed && [" ", badge(t("constituents.failed"), "bad")]] },
+    { head: t("constituents.deeds"), cell: (row) => ["unlink", "remove"].map((verb) => [deed(verb, row.id, row.name, reload), " "]) },
+  ];
+  let { constituents: rows, cursor } = first;
+  const list = el("div", {});
+  const more = button(t("findings.more"), async () => {
+    const next = await told("constituent list", { ...asked, from: cursor });
+    [rows, cursor] = [[...rows, ...next.constituents], next.cursor];
+    draw();
+  });
+  function draw() {
+    put(list, rows.length > 0 ? table(t("page.constituents"), columns, rows, {}, false) : empty(t("constituents.none")));
+    more.hidden = cursor === 0;
+  }
+  draw();
+  return [list, more];
+}
+
+/** @param {Page} page */
+export async function show({ main, fields, signal, reload }) {
+  await style("notifications.css");
+  const asked = { search: fields.search ?? "", limit: 200 },
+    first = await told("constituent list", asked, signal),
+    waiting = await told("constituent disowned", {}, signal);
+  const filter = form(
+    field(t("constituents.search"), { name: "search", value: asked.search }),
+    t("findings.filter"),
+    (values) => (location.hash = address("constituents", { search: values.search.trim() })),
+    { kind: "" },
+  );
+  filter.classList.add("finding-filter");
+  put(
+    main,
+    head(
+      t("page.constituents"),
+      button(t("constituents.add"), async () => (await edit(null)) && reload(), "main"),
+    ),
+    first.mailer === "elsewhere" && el("p", { class: "quiet" }, t("constituents.elsewhere")),
+    answers(waiting, reload),
+    filter,
+    listing(first, asked, reload),
+  );
+}
