@@ -26,7 +26,6 @@
 #define NOTES_BYTES 4096
 #define SHOWN_BYTES 300  /* of a value or name in a row */
 #define HEAD_BYTES  8192 /* that tell a text from other files */
-#define TOO_MANY    "one request may have 20,000 objects: split the input, or ask the node's operator to publish the file"
 
 static struct web_sharing *share_of(void *send) { return send; }
 
@@ -35,6 +34,14 @@ static bool refuse(struct web_sharing *share, enum err err, const char *text) {
     share->fault = SHARE_FAULT_INPUT;
     share->end = (struct link_end){.err = err};
     text_cut_copy(share->end.why, sizeof share->end.why, bytes_of_text(text));
+    return false;
+}
+
+static bool refuse_as(struct web_sharing *share, enum err err, const char *id) {
+    if (share->fault != SHARE_FAULT_NONE) return false;
+    refuse(share, err, "");
+    refusal_take(&share->end.refusal, bytes_of_text(id), bytes_of(NULL, 0));
+    refusal_words(share->end.why, &share->end.refusal, REFUSAL_FOR_ANYBODY);
     return false;
 }
 
@@ -50,7 +57,7 @@ static struct web_share_row *row_add(struct web_sharing *share, struct intake_pl
     struct web_share_row *grown =
         number < share->rows_max ? array_room(share->rows, number, &share->capacity, sizeof *grown) : NULL;
     if (!grown) {
-        refuse(share, ERR_TOO_BIG, TOO_MANY);
+        refuse_as(share, ERR_TOO_BIG, "share.too-many");
         return NULL;
     }
     const bool left = !share->attaching && share->left[number / 8] >> number % 8 & 1;
@@ -209,9 +216,8 @@ static bool prose_allowed(struct web_sharing *share) {
 
 static bool prose_read(struct web_sharing *share, struct bytes *input) {
     bool more;
-    if (foreign_binary(share->text)) return refuse(share, ERR_FORMAT, "this is no text");
-    if (!share->report.converted && foreign_mail(share->text, &more))
-        return refuse(share, ERR_FORMAT, "this is the source of a mail: paste the text that the mail shows, or choose its file");
+    if (foreign_binary(share->text)) return refuse_as(share, ERR_FORMAT, "share.not-text");
+    if (!share->report.converted && foreign_mail(share->text, &more)) return refuse_as(share, ERR_FORMAT, "share.mail-source");
     if (!prose_allowed(share)) return false;
     share->send.options.format = INTAKE_CSV;
     share->send.options.columns = NULL;
@@ -264,7 +270,7 @@ static void input_read(struct web_sharing *share) {
         struct probe probe = {0};
         const struct intake_options options = probe_options(&send->options, &probe);
         (void)!intake_read(&options, intake_input_of(&input), NULL);
-        if (probe.entries > WEB_SHARE_ENTRIES_MAX) refuse(share, ERR_TOO_BIG, TOO_MANY);
+        if (probe.entries > WEB_SHARE_ENTRIES_MAX) refuse_as(share, ERR_TOO_BIG, "share.too-many");
     }
     if (err == OK && share->fault == SHARE_FAULT_NONE) err = publish_send_read(send);
     share->rows_max = WEB_SHARE_ROWS_MAX;

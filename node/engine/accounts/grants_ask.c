@@ -218,19 +218,12 @@ enum err grants_ask_decide(struct engine *engine, struct client *client, const s
         if (origin_kind_stands(kind) && kind != ACCESS_PIN) bond_refusing(refusing, engine, kind, suspension.key);
     }
     if (choice.count > 1) return id_choice_refuse(&choice, client, "suspended grants");
-    if (choice.count == 0)
-        return server_refuse(client, ERR_NOT_FOUND, "no suspended grant has this id: `comity grant list` shows the ids");
-    if (kind == ACCESS_PIN && !restore)
-        return server_refuse(client, ERR_DENIED, "this is a partner: `comity trust remove NAME` removes it");
-    if (refusing[0] && !restore)
-        return server_refuse(client, ERR_DENIED, "other agencies have been told this, so refuse it with `%s`", refusing);
+    if (choice.count == 0) return server_refuse_as(client, ERR_NOT_FOUND, "grant.unknown");
+    if (kind == ACCESS_PIN && !restore) return server_refuse_as(client, ERR_DENIED, "grant.partner");
+    if (refusing[0] && !restore) return server_refuse_as(client, ERR_DENIED, "grant.told", WITH(command, refusing));
     enum err err = suspension_end(engine, client, bytes_of(key, sizeof key), restore);
-    if (err == ERR_CHAIN)
-        return server_refuse(
-            client, ERR_DENIED,
-            "the grant has changed since it was suspended, and confirming would undo that change. Grant the rights "
-            "again with the usual command, then use `comity grant discard`");
-    if (err != OK) return server_refuse(client, err, "the suspension was not ended: %s", err_text(err));
+    if (err == ERR_CHAIN) return server_refuse_as(client, ERR_DENIED, "grant.changed");
+    if (err != OK) return server_refuse_as(client, err, "grant.unstored", WITH(why, err_text(err)));
     return server_counts(client, frame->tag, &(uint64_t){kind == ACCESS_POLICY}, 1);
 }
 
@@ -243,14 +236,9 @@ enum err grants_ask_one_person(struct engine *engine, struct client *client, con
     if (err == OK) return server_counts(client, frame->tag, NULL, 0);
     char acts[TWO_PERSONS_LIST_BYTES];
     two_persons_list(engine, acts);
-    if (err == ERR_NOT_FOUND && !*acts)
-        return server_refuse(client, err, "nothing was changed: no act needs two persons at this node");
-    if (err == ERR_NOT_FOUND)
-        return server_refuse(client, err,
-                             "nothing was changed: name acts that need two persons at this node, with commas between: %s", acts);
-    return server_refuse(client, err,
-                         "nothing was changed: first delete these acts from two_persons in " DIR_POLICY
-                         ", and check the file with `comity policy check`");
+    if (err == ERR_NOT_FOUND && !*acts) return server_refuse_as(client, err, "second.no-acts");
+    if (err == ERR_NOT_FOUND) return server_refuse_as(client, err, "second.acts", WITH(acts, acts));
+    return server_refuse_as(client, err, "second.in-policy", WITH(file, DIR_POLICY));
 }
 
 enum err grants_ask_two_persons(struct engine *engine, struct client *client, const struct frame *frame) {

@@ -18,7 +18,6 @@
 #define DOSSIERS_MAX    100
 #define DEFINITIONS_MAX 16
 #define FILE_BYTES_MAX  (32 * 1024 * 1024)
-#define TOO_MUCH        "an export of the console has up to 100 dossiers, 20,000 objects and 32 MiB: select fewer rows"
 
 struct exporting {
     struct console_ask *ask;
@@ -33,6 +32,11 @@ struct exporting {
 
 static bool refuse(struct exporting *exporting, enum err err, const char *text) {
     console_refuse(exporting->ask, exporting->out, console_status(err), err, text);
+    return false;
+}
+
+static bool refuse_as(struct exporting *exporting, enum err err, const char *id) {
+    console_refuse_as(exporting->ask, exporting->out, console_status(err), err, id);
     return false;
 }
 
@@ -81,7 +85,7 @@ static bool cursors_settle(struct exporting *exporting) {
         kept += 8;
     }
     cursors->size = kept;
-    return kept / 8 <= OBJECTS_MAX || refuse(exporting, ERR_RANGE, TOO_MUCH);
+    return kept / 8 <= OBJECTS_MAX || refuse_as(exporting, ERR_RANGE, "export.too-large");
 }
 
 static bool selection_read(struct exporting *exporting) {
@@ -90,11 +94,11 @@ static bool selection_read(struct exporting *exporting) {
     uint64_t cursor;
     while (cursors.size > 0) {
         if (!fields_number(&cursor, fields_split(&cursors, ','), UINT64_MAX))
-            return refuse(exporting, ERR_RANGE, "cursors: give numbers");
+            return refuse_as(exporting, ERR_RANGE, "export.cursors");
         buf_put_u64(&exporting->cursors, cursor);
     }
     for (size_t i = 0; i < ids.size; i++) commas += ids.data[i] == ',';
-    if (commas >= DOSSIERS_MAX) return refuse(exporting, ERR_RANGE, TOO_MUCH);
+    if (commas >= DOSSIERS_MAX) return refuse_as(exporting, ERR_RANGE, "export.too-large");
     bool good = cursors_settle(exporting);
     while (good && ids.size > 0) good = dossier_select(exporting, fields_split(&ids, ','), true) && cursors_settle(exporting);
     return good;
@@ -169,7 +173,7 @@ void console_export(struct console_ask *ask, struct buf *out) {
                                                           .now_ms = clock_wall_ms()});
     bool good = exporting->work || refuse(exporting, ERR_MEMORY, err_text(ERR_MEMORY));
     if (good && !whole && !bytes_equal_text(console_field(ask, "format"), "csv"))
-        good = refuse(exporting, ERR_RANGE, "format: give csv or stix");
+        good = refuse_as(exporting, ERR_RANGE, "export.format");
     /* An empty request comes first, so that the session is checked also if nothing is selected. */
     good = good && engine_ask(exporting, QUESTION(DOSSIER, ask_texts, {0}));
     if (good && selection_read(exporting) && objects_fetch(exporting, whole) && definitions_fetch(exporting)) {
@@ -177,7 +181,8 @@ void console_export(struct console_ask *ask, struct buf *out) {
         if (err == OK)
             response_put(exporting);
         else
-            (void)refuse(exporting, err == ERR_TOO_BIG ? ERR_RANGE : err, err == ERR_TOO_BIG ? TOO_MUCH : err_text(err));
+            (void)(err == ERR_TOO_BIG ? refuse_as(exporting, ERR_RANGE, "export.too-large")
+                                      : refuse(exporting, err, err_text(err)));
     }
     if (exporting->work) export_free(exporting->work);
     answer_reader_free(&exporting->reader);

@@ -47,6 +47,11 @@ static bool refuse(struct attaching *attaching, enum err err, const char *text) 
     return false;
 }
 
+static bool refuse_as(struct attaching *attaching, enum err err, const char *id) {
+    if (attaching->ask->status == 0) console_refuse_as(attaching->ask, attaching->out, console_status(err), err, id);
+    return false;
+}
+
 /* --- the form --- */
 
 static bool marks_take(struct attaching *attaching, bool personal) {
@@ -54,7 +59,7 @@ static bool marks_take(struct attaching *attaching, bool personal) {
     struct marks *marks = &attaching->marks;
     if (digits.size > 2 * sizeof attaching->encoded || !hex_decode(attaching->encoded, digits.size / 2, digits) ||
         marks_decode(marks, bytes_of(attaching->encoded, digits.size / 2)) != OK)
-        return refuse(attaching, ERR_FORMAT, "the conditions of use cannot be read");
+        return refuse_as(attaching, ERR_FORMAT, "file.conditions");
     marks->group = bytes_of(NULL, 0);
     marks->personal |= personal;
     return true;
@@ -67,12 +72,12 @@ static bool form_take(struct attaching *attaching, struct file_bundle *file) {
                                  .answers = console_text(ask, "answers"),
                                  .now_ms = attaching->send.options.now_ms};
     if (!tlp_parse(&attaching->send.options.tlp, console_text(ask, "tlp")) || attaching->send.options.tlp == TLP_NONE)
-        return refuse(attaching, ERR_RANGE, "choose a label for the file");
+        return refuse_as(attaching, ERR_RANGE, "file.label");
     if (file->name.size == 0 || file->name.size > NAME_BYTES_MAX || file->about.size > FILE_ABOUT_BYTES_MAX)
-        return refuse(attaching, ERR_RANGE, "a file's name has 1 to 255 bytes, and the name of the person in it at most 256");
-    if (!uuid_parse(file->uuid, console_text(ask, "uuid"))) return refuse(attaching, ERR_FORMAT, "uuid: give a random UUID");
+        return refuse_as(attaching, ERR_RANGE, "file.names-long");
+    if (!uuid_parse(file->uuid, console_text(ask, "uuid"))) return refuse_as(attaching, ERR_FORMAT, "file.uuid");
     if ((attaching->case_name.size > 0) == (console_text(ask, "to").size > 0))
-        return refuse(attaching, ERR_FORMAT, "name either a case or a recipient");
+        return refuse_as(attaching, ERR_FORMAT, "file.place");
     return marks_take(attaching, file->about.size > 0 || console_field(ask, "personal").size > 0);
 }
 
@@ -108,7 +113,7 @@ static bool label_bind(struct attaching *attaching, const struct file_bundle *fi
     char reason[INTAKE_REASON_BYTES];
     file_label_read(&label, file->name, file->content);
     if (attaching->case_name.size == 0) text_read(&label, words, file);
-    if (words->failed) return refuse(attaching, ERR_RANGE, "the file's text is too long to be checked: send it in pieces");
+    if (words->failed) return refuse_as(attaching, ERR_RANGE, "file.text-long");
     if (!file_label_bind(&label, attaching->send.options.tlp, &attaching->marks, reason))
         return refuse(attaching, ERR_DENIED, reason);
     if (!marks_empty(&attaching->marks)) attaching->send.options.marks = &attaching->marks;
@@ -118,9 +123,9 @@ static bool label_bind(struct attaching *attaching, const struct file_bundle *fi
 static bool bundle_make(struct attaching *attaching, struct file_bundle file, struct buf *out, char id[static FILE_ID_BYTES]) {
     struct buf content = {0}, words = {0};
     if (!console_content(&content, attaching->content) && !content.failed)
-        refuse(attaching, ERR_FORMAT, "the file's content did not arrive whole: attach it again");
+        refuse_as(attaching, ERR_FORMAT, "file.torn");
     else if (!content.failed && (content.size == 0 || content.size > FILE_PARTS_BYTES_MAX))
-        refuse(attaching, ERR_RANGE, content.size == 0 ? "the file is empty" : "the file is larger than 32 MiB");
+        refuse_as(attaching, ERR_RANGE, content.size == 0 ? "file.empty" : "file.too-large");
     file.content = bytes_of_buf(&content);
     const bool bound = !content.failed && attaching->ask->status == 0 && label_bind(attaching, &file, &words);
     file.words = bytes_of_buf(&words);

@@ -78,7 +78,7 @@ void console_findings(struct console_ask *ask, struct buf *out) {
     saving->out = out;
     const enum err err = request_json_read(&saving->made, bytes_of_text("notify rows"), console_field(ask, "body"));
     if (err != OK || !ask_notify_rows_read(&saving->asked, bytes_of_buf(&saving->made.body))) {
-        console_refuse(ask, out, MHD_HTTP_BAD_REQUEST, ERR_FORMAT, err != OK ? saving->made.problem : "body: it chooses no rows");
+        console_refuse(ask, out, MHD_HTTP_BAD_REQUEST, ERR_FORMAT, err != OK ? saving->made.problem : err_text(ERR_FORMAT));
     } else if (!bytes_equal_text(format, "csv") && !bytes_equal_text(format, "intelmq")) {
         console_refuse_as(ask, out, MHD_HTTP_BAD_REQUEST, ERR_RANGE, "notify.format");
     } else {

@@ -31,7 +31,7 @@ struct notifying {
     struct buf content, unsent;
 };
 
-static bool refuse(struct notifying *notifying, enum err err, const char *id) {
+static bool refuse_as(struct notifying *notifying, enum err err, const char *id) {
     console_refuse_as(notifying->ask, notifying->out, MHD_HTTP_BAD_REQUEST, err, id);
     return false;
 }
@@ -60,11 +60,11 @@ static bool reading_take(struct notifying *notifying) {
         const struct bytes line = fields_split(&rest, '\n');
         const size_t at = options->column_count;
         if (line.size == 0) continue;
-        if (at == COLUMN_CHOICES_MAX || line.size >= WORD_BYTES) return refuse(notifying, ERR_RANGE, "notify.form");
+        if (at == COLUMN_CHOICES_MAX || line.size >= WORD_BYTES) return refuse_as(notifying, ERR_RANGE, "notify.form");
         text_cut_copy(notifying->texts[at], WORD_BYTES, line);
         notifying->columns[options->column_count++] = notifying->texts[at];
     }
-    return type.size == 0 || options->type || refuse(notifying, ERR_RANGE, "notify.form");
+    return type.size == 0 || options->type || refuse_as(notifying, ERR_RANGE, "notify.form");
 }
 
 static bool sending_take(struct notifying *notifying) {
@@ -82,14 +82,14 @@ static bool sending_take(struct notifying *notifying) {
     bool good = label.size == 0 || tlp_parse(&send->ask.tlp, label);
     for (struct bytes rest = console_text(ask, "purpose"); good && rest.size > 0;)
         good = marks_names_add(&send->marks.purposes, fields_split(&rest, ',')) == OK;
-    return good || refuse(notifying, ERR_RANGE, "notify.form");
+    return good || refuse_as(notifying, ERR_RANGE, "notify.form");
 }
 
 /* Archives and workbooks are opened by the confined child. */
 static bool file_take(struct notifying *notifying) {
     struct web_sharing *file = &notifying->file;
     if (!console_content(&notifying->content, console_field(notifying->ask, "content")))
-        return refuse(notifying, ERR_FORMAT, "file.torn");
+        return refuse_as(notifying, ERR_FORMAT, "file.torn");
     file->text = bytes_of_buf(&notifying->content);
     file->name = console_text(notifying->ask, "name");
     file->encoding = console_text(notifying->ask, "encoding");

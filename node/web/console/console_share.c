@@ -41,6 +41,11 @@ static bool refuse(struct sharing *sharing, enum err err, const char *text) {
     return false;
 }
 
+static bool refuse_as(struct sharing *sharing, enum err err, const char *id) {
+    console_refuse_as(sharing->ask, sharing->out, MHD_HTTP_BAD_REQUEST, err, id);
+    return false;
+}
+
 /* --- the form --- */
 
 static bool marks_take(struct sharing *sharing) {
@@ -65,7 +70,7 @@ static bool marks_take(struct sharing *sharing) {
         good = marks_write(&scratch, marks) == OK;
     }
     buf_free(&scratch);
-    return good || refuse(sharing, ERR_RANGE, "a purpose and the legal basis have 1 to 64 bytes, and no control characters");
+    return good || refuse_as(sharing, ERR_RANGE, "share.grounds");
 }
 
 static bool input_take(struct sharing *sharing) {
@@ -74,7 +79,7 @@ static bool input_take(struct sharing *sharing) {
     uint64_t number;
     share->file = console_field(ask, "content").size > 0;
     if (share->file && !console_content(&sharing->content, console_field(ask, "content")))
-        return refuse(sharing, ERR_FORMAT, "the file's content did not arrive whole: choose it again");
+        return refuse_as(sharing, ERR_FORMAT, "file.torn");
     share->text = share->file ? bytes_of_buf(&sharing->content) : console_field(ask, "text");
     if (share->text.size > WEB_BODY_BYTES_MAX) {
         console_refuse_as(sharing->ask, sharing->out, MHD_HTTP_CONTENT_TOO_LARGE, ERR_TOO_BIG, "share.too-long");
@@ -88,7 +93,7 @@ static bool input_take(struct sharing *sharing) {
         if (bytes_equal_text(console_field(ask, "format"), intake_format_name(format))) share->send.options.format = format;
     for (struct bytes rest = console_field(ask, "leave"); rest.size > 0;) {
         if (!fields_number(&number, fields_split(&rest, ','), WEB_SHARE_ROWS_MAX - 1))
-            return refuse(sharing, ERR_RANGE, "leave: give numbers of objects");
+            return refuse_as(sharing, ERR_RANGE, "share.leave");
         share->left[number / 8] |= (uint8_t)(1u << number % 8);
     }
     const char *fault = share->prose ? NULL : console_table_choose(&share->choices, ask);
@@ -145,7 +150,7 @@ static bool form_take(struct sharing *sharing) {
     struct web_sharing *share = &sharing->share;
     struct publish_send *send = &share->send;
     const struct bytes label = console_text(ask, "tlp"), step = console_field(ask, "step");
-    if (label.size > 0 && !tlp_parse(&send->options.tlp, label)) return refuse(sharing, ERR_RANGE, "the label is unknown");
+    if (label.size > 0 && !tlp_parse(&send->options.tlp, label)) return refuse_as(sharing, ERR_RANGE, "share.label");
     send->words = (struct cover_words){console_text(ask, "title"), console_text(ask, "summary"), console_text(ask, "source")};
     const char *fault = cover_words_fault(&send->words);
     if (fault) return refuse(sharing, ERR_RANGE, fault);
@@ -195,7 +200,8 @@ static void share_run(struct sharing *sharing) {
         console_refused(sharing->ask, sharing->out, end->err, end);
         if (sharing->ask->status == MHD_HTTP_FORBIDDEN) console_session_check(sharing->ask, sharing->out);
     } else {
-        refuse(sharing, end->err, end->why);
+        console_refused(sharing->ask, sharing->out, end->err, end);
+        sharing->ask->status = MHD_HTTP_BAD_REQUEST;
     }
 }
 
