@@ -59,7 +59,7 @@ PACKAGES_DONE := $(shell sh deploy/package/packages.sh $(PACKAGES_BUILD) \
                    $(call for_goals,tests golden engine-mutants,valgrind softhsm2) $(call for_goals,tidy,clang-format) \
                    $(call for_goals,bench soak,$(PACKAGES_BENCH)) $(call for_goals,demo,$(PACKAGES_DEMO)) $(call for_goals,deb deb-sink image image-check release,$(PACKAGES_DEB)) \
                    $(call for_goals,html,mkdocs-material) $(call for_goals,release,$(PACKAGES_RELEASE)) \
-                   $(call for_goals,image image-check release,$(PACKAGES_IMAGE)) $(call for_goals,image-check,crun) \
+                   $(call for_goals,image image-check release,$(PACKAGES_IMAGE)) $(call for_goals,image-check,iproute2) \
                    $(call for_goals,%sink check check-all coverage tests story-programs bench tidy golden release,$(PACKAGES_SINK)) \
                    $(call for_goals,fuzz%,$(PACKAGES_FUZZ)) >&2 && echo yes)
 ifneq ($(PACKAGES_DONE),yes)
