@@ -185,9 +185,9 @@ verdict "planted bugs name code that stands exactly once"
 verdict "the tests that the manual names exist"
 
 sed -n '/define EXEMPTIONS/,/^$/s/^ *X([A-Z_]*, "\([a-z-]*\)").*/\1/p' tests/world/histories/model.h | while read -r name; do
-    grep -q "^| \`$name\` |" deploy/manual/concepts/exceptions.md || echo "deploy/manual/concepts/exceptions.md has no row for $name"
+    grep -q "^| \`$name\` |" tests/world/histories/README.md || echo "tests/world/histories/README.md has no row for $name"
 done >"$found"
-verdict "the manual explains each exemption of the histories' model"
+verdict "each exemption of the histories' model is explained"
 
 files '*' | xargs -r grep -HnoIE '\b[A-Z][A-Z0-9]+\.md\b' | while IFS=: read -r file line page; do
     [ "$page" = README.md ] || [ -e "deploy/manual/$page" ] || [ -e "gossip/$page" ] || [ -e "deploy/$page" ] || [ -e ".github/$page" ] ||
