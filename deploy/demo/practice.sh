@@ -1,5 +1,5 @@
 #!/bin/sh
-# Two agencies to practise with: starts cert.example in ./practice/cert and police.example in ./practice/police, and makes them partners.
+# Two agencies to practise with: starts cert.example and police.example in ./practice, and makes them partners.
 # `practice.sh stop` stops both. They listen on the loopback, at the two ports in PORTS. Their keys have no passphrase.
 set -eu
 if [ "${1:-}" = stop ]; then

@@ -1,7 +1,8 @@
 """MkDocs' hooks for the manual. Its pages are written as GitHub reads them, and link to a few files outside deploy/manual.
 
-The theme and its search are Material's. Two things are added to them. The console runs no inline script, so those of the theme become
-files. And a page on a disk may neither fetch the search's index nor start its worker from a file, so there a script brings both."""
+The theme and its search are Material's. Two things are added to them. The console runs no inline script, so those of the theme
+become files. And a page on a disk may neither fetch the search's index nor start its worker from a file, so there a script brings
+both."""
 import hashlib
 import json
 import logging
@@ -34,7 +35,8 @@ GENERATED: dict[str, str] = runpy.run_path(ROOT + "/deploy/html/generated.py")["
 
 scratch = tempfile.TemporaryDirectory()  # MkDocs reads pages from files only
 log = logging.getLogger("mkdocs.manual")
-logging.getLogger("mkdocs.structure.nav").setLevel(logging.WARNING)  # checklists and tools are reached from their tables, not the menu
+# Checklists and tools are reached from their tables. That the menu lacks them is worth no remark.
+logging.getLogger("mkdocs.structure.nav").setLevel(logging.WARNING)
 scripts: dict[str, str] = {"comity-manual.js": LOADER}
 anchors: dict[str, set[str]] = {}
 anchor_links: list[tuple[str, str, str]] = []

@@ -1,6 +1,6 @@
 #!/bin/sh
 # Makes the container image as an OCI archive, of Debian's packages and the node's: image.sh PACKAGE VERSION FOLDER.
-# `make image` calls it, with SOURCE_DATE_EPOCH. It needs no registry and no engine, and of a user who is not root only subordinate ids.
+# `make image` calls it, with SOURCE_DATE_EPOCH. It needs no registry and no engine. A user other than root needs subordinate ids.
 set -eu
 umask 022
 export LC_ALL=C SOURCE_DATE_EPOCH
@@ -18,15 +18,18 @@ release=$(. /etc/os-release && echo "$VERSION_CODENAME")
 # shellcheck disable=SC2016 # apt expands them
 apt-get indextargets --format 'deb $(REPO_URI) $(RELEASE) main' 'Created-By: Packages' 'Origin: Debian' 'Component: main' |
     sort -u >"$work/sources.list"
-[ -s "$work/sources.list" ] || { echo "image: apt knows no mirror of Debian. Run apt-get update as root, and try again" >&2 && exit 1; }
+[ -s "$work/sources.list" ] ||
+    { echo "image: apt knows no mirror of Debian. Run apt-get update as root, and try again" >&2 && exit 1; }
 recommended=$(dpkg-deb --field "$package" Recommends | tr -d , | tr ' ' '\n' | grep -vx systemd | paste -s -d ,)
 
 # The user has a fixed number, so that a volume of one image belongs to the user of the next. Of the manuals only the node's stays,
 # for the console shows it. Nothing that names this machine or its mirrors goes into the image.
 # shellcheck disable=SC2016 # the hooks get the root as $1
-mmdebstrap --variant=essential --include="$recommended" --include="$work/comity.deb" --hook-dir=/usr/share/mmdebstrap/hooks/file-mirror-automount \
+mmdebstrap --variant=essential --include="$recommended" --include="$work/comity.deb" \
+    --hook-dir=/usr/share/mmdebstrap/hooks/file-mirror-automount \
     --aptopt='Acquire::Check-Valid-Until "'"$(apt-config dump --format '%v' Acquire::Check-Valid-Until | grep . || echo true)"'"' \
-    --dpkgopt='path-exclude=/usr/share/man/*' --dpkgopt='path-exclude=/usr/share/locale/*' --dpkgopt='path-exclude=/usr/share/doc/*' \
+    --dpkgopt='path-exclude=/usr/share/man/*' --dpkgopt='path-exclude=/usr/share/locale/*' \
+    --dpkgopt='path-exclude=/usr/share/doc/*' \
     --dpkgopt='path-include=/usr/share/doc/*/copyright' --dpkgopt='path-include=/usr/share/doc/comity/*' \
     --essential-hook='echo "comity:x:7447:7447:Comity node:/var/lib/comity:/usr/sbin/nologin" >>"$1/etc/passwd"' \
     --essential-hook='echo "comity:x:7447:" >>"$1/etc/group"' \

@@ -10,7 +10,8 @@ sign_of() {
     kind=module
     case $1 in
     gcc) kind=command name=${CC:-cc} name=${name%% *} ;;
-    make | pkg-config | python3 | jq | curl | zstd | valgrind | clang | clang-format | git | mmdebstrap | umoci) kind=command name=$1 ;;
+    make | pkg-config | python3 | jq | curl | zstd | valgrind | clang | clang-format | git) kind=command name=$1 ;;
+    mmdebstrap | umoci) kind=command name=$1 ;;
     mkdocs-material) kind=command name=mkdocs ;;
     dpkg-dev) kind=command name=dpkg-deb ;;
     libc6-dev) kind=header name=stdio.h ;;

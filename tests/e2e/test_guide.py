@@ -327,7 +327,8 @@ def piped_lists(node):
     check_equal(node(*"alert send --kind warning --tlp green --to-all --text Beware".split()).code, 0, "an alert is sent")
     filled = set()
     for noun in re.findall(r"^  (\S+) ", comity("help", "--all").text, re.MULTILINE)[:-1]:
-        if noun in ("export", "matter", "news", "comment", "objection") or not re.search(r"^list\b", comity("--complete", noun, "").text, re.M):
+        has_list = re.search(r"^list\b", comity("--complete", noun, "").text, re.M)
+        if not has_list or noun in ("export", "matter", "news", "comment", "objection"):
             continue
         rows = node(noun, "list").text.splitlines()
         check(all("\t" in row for row in rows), noun + " list has only rows with tabs", rows)
@@ -335,7 +336,8 @@ def piped_lists(node):
             filled.add(noun)
             check(on_terminal(node, noun + " list", NO_COLOR="1").split()[:2] != rows[0].split()[:2] or noun == "alert",
                   noun + " list has its headings only on a terminal", rows)
-    check(filled >= {"alert", "group", "never-block", "node", "publication", "subscription", "token", "trust", "user"}, "many had rows", filled)
+    check(filled >= {"alert", "group", "never-block", "node", "publication", "subscription", "token", "trust", "user"},
+          "many had rows", filled)
     check_equal(node("subscription", "list").text.split("\t")[3], "-", "an empty column keeps its place")
     check(b"There are no cases" in node("case", "list").err, "an empty list says so on standard error")
 

@@ -5,8 +5,8 @@ An `sh` block is run, and must succeed. The lines of the `text` block after it m
 Ids, times and sizes may differ, and `...` stands for anything. A comment in front of a block changes that:
   <!-- repeat -->   the block asks for something that a partner must hear first, so it is repeated until it holds
   <!-- exit 3 -->   the block's last command exits so
-Other blocks, and those of the reference, take a server or earlier data for granted. Their lines are run without a node, which shows that
-the program takes them as they are written. Commands, verbs and options that any page names in its text must exist."""
+Other blocks, and those of the reference, take a server or earlier data for granted. Their lines are run without a node, which
+shows that the program takes them as they are written. Commands, verbs and options that any page names must exist."""
 import contextlib
 import functools
 import glob
@@ -73,8 +73,8 @@ class Shell:
     def __exit__(self, *_):
         os.killpg(self.bash.pid, signal.SIGKILL)
         self.bash.communicate()
-        subprocess.run("for lock in */lock practice/*/lock; do flock -n $lock true || kill $(cat $lock); flock $lock true; done", shell=True,
-                       cwd=self.dir, stderr=subprocess.DEVNULL, check=False)
+        subprocess.run("for lock in */lock practice/*/lock; do flock -n $lock true || kill $(cat $lock); flock $lock true; done",
+                       shell=True, cwd=self.dir, stderr=subprocess.DEVNULL, check=False)
         os.close(self.screen)
         os.close(self.terminal)
 
@@ -196,7 +196,8 @@ def unknown_in(line):
 # These work without a node, so they would create one, wait, or call somebody.
 NOT_RUN = ("init", "run", "join", "webhook", "restore", "help")
 TAKEN_FOR_GRANTED = re.compile(rb"no agency is pinned|No such file")
-COMMAND = re.compile(r"(?:^ *|[|(;&] *|sudo |-u comity |exec comity |/bin/)(comity [a-z-]+(?![\w:-])(?:'[^'\n]*'|\"[^\"\n]*\"|[^|#<>;&)\n])*)", re.M)
+COMMAND = re.compile(r"(?:^ *|[|(;&] *|sudo |-u comity |exec comity |/bin/)"
+                     r"(comity [a-z-]+(?![\w:-])(?:'[^'\n]*'|\"[^\"\n]*\"|[^|#<>;&)\n])*)", re.M)
 
 
 @story
@@ -205,7 +206,8 @@ def reference(place):
     named, run, wrong = 0, 0, []
     for name, text in pages():
         fences = re.findall(r"^ *```(\w*)\n(.*?)^ *```", text, re.M | re.S)
-        typed = [line for kind, body in fences if kind in ("", "sh") and not (kind == "sh" and ("/guide/" in name or name == "README.md"))
+        kinds = ("",) if "/guide/" in name or name == "README.md" else ("", "sh")
+        typed = [line for kind, body in fences if kind in kinds
                  for line in COMMAND.findall(re.sub(r"\\\n|(^| )# .*", "", body, flags=re.M))]
         mentioned = re.findall(r"`(?:sudo -u comity )?(comity [a-z][^`|<>]*)[^`]*`", re.sub(r"```.*?```", "", text, flags=re.S))
         wrong += [(name, line, unknown_in(line)) for line in typed + mentioned if unknown_in(line)]

@@ -1,8 +1,8 @@
 #!/usr/bin/python3
-"""Runs the container image through set-up, a publication and a restart: image_check.py ARCHIVE NAME. `make image-check` calls it, as root.
+"""Runs the container image through set-up, a publication and a restart: image_check.py ARCHIVE NAME. `make image-check` calls it.
 
-umoci unpacks the image and reads its user, command and environment. util-linux then runs it as an engine would: in namespaces of its own,
-with a read-only root, no capabilities, and only the loopback. The partner is a second node in the same container."""
+umoci unpacks the image and reads its user, command and environment. util-linux then runs it as an engine would: in namespaces of
+its own, with a read-only root, no capabilities, and only the loopback. The partner is a second node in the same container."""
 import json
 import os
 import pathlib
@@ -36,21 +36,23 @@ class Container:
         user, group = process["user"]["uid"], process["user"]["gid"]
         self.root, self.volumes = work / "bundle/rootfs", work / "volumes"
         self.signal = signal.Signals[settings["annotations"]["org.opencontainers.image.stopSignal"]]
-        self.program = ["env", "-i", *process["env"], "CREDENTIALS_DIRECTORY=/run", "setpriv", f"--reuid={user}", f"--regid={group}",
-                        "--clear-groups", "--no-new-privs", "--bounding-set=-all", process["args"][0]]
+        self.program = ["env", "-i", *process["env"], "CREDENTIALS_DIRECTORY=/run", "setpriv", f"--reuid={user}",
+                        f"--regid={group}", "--clear-groups", "--no-new-privs", "--bounding-set=-all", process["args"][0]]
         self.usual = process["args"][1:]
         self.running: subprocess.Popen[bytes] | None = None
         # An engine makes a new volume as a copy of the image's folder, with its owner.
         self.volumes.mkdir()
-        subprocess.run(["cp", "-a", "--parents", "var/lib/comity", "var/backups/comity", "run", self.volumes], cwd=self.root, check=True)
+        subprocess.run(["cp", "-a", "--parents", "var/lib/comity", "var/backups/comity", "run", self.volumes], cwd=self.root,
+                       check=True)
         (self.volumes / "run/passphrase").write_text("four quiet words\n")
         (self.volumes / "run/passphrase").chmod(0o400)
         os.chown(self.volumes / "run/passphrase", user, group)
 
     def start(self, *words: str) -> subprocess.Popen[bytes]:
         """Without words it runs the image's own command. That is the first process of its namespace."""
-        self.running = subprocess.Popen(["unshare", "--mount", "--net", "--pid", "--kill-child", "sh", "-c", MOUNTS, "sh", self.root,
-                                         self.volumes, *self.program, *(words or self.usual)], stdin=subprocess.DEVNULL)
+        self.running = subprocess.Popen(["unshare", "--mount", "--net", "--pid", "--kill-child", "sh", "-c", MOUNTS, "sh",
+                                         self.root, self.volumes, *self.program, *(words or self.usual)],
+                                        stdin=subprocess.DEVNULL)
         return self.running
 
     def first(self) -> str:
@@ -58,8 +60,9 @@ class Container:
         return pathlib.Path(f"/proc/{self.running.pid}/task/{self.running.pid}/children").read_text().strip()
 
     def ask(self, *words: str) -> subprocess.CompletedProcess[str]:
-        return subprocess.run(["nsenter", "--target", self.first(), "--mount", "--net", "--pid", "chroot", self.root, *self.program, *words],
-                              stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=180, check=False)
+        entering = ["nsenter", "--target", self.first(), "--mount", "--net", "--pid", "chroot", str(self.root)]
+        return subprocess.run([*entering, *self.program, *words], stdin=subprocess.DEVNULL, capture_output=True, text=True,
+                              timeout=180, check=False)
 
     def must(self, *words: str) -> str:
         done = self.ask(*words)

@@ -1,8 +1,8 @@
 /* terminal: what a person at a terminal sees beyond the text that a pipe or a file gets: headings over tab-separated lines, words
    in place of JSON keys, and colour. Colour also needs $TERM to be set and not "dumb", and $NO_COLOR to be unset or empty.
 
-   Into a pipe or a file, the table of `comity NOUN list` has one form: a line for each row, tabs between the cells, and no headings.
-   Its other lines, such as "There is no group", go to standard error. With --json nothing here changes a byte. */
+   Into a pipe or a file, the table of `comity NOUN list` has one form: a line for each row, tabs between the cells, and no
+   headings. Its other lines, such as "There is no group", go to standard error. With --json nothing here changes a byte. */
 #ifndef NODE_TERMINAL_H
 #define NODE_TERMINAL_H
 

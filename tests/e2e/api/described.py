@@ -100,8 +100,8 @@ class Api:
     def walk(self, name, *part, **query):
         walker = name.replace("list_", "iter_")
         items = list(getattr(self.client, walker)(*part, **query))
-        for item in items:
-            validate(item, description()["components"]["schemas"][answer_of(name)["$ref"].rsplit("/", 1)[1]]["properties"]["items"]["items"])
+        page = description()["components"]["schemas"][answer_of(name)["$ref"].rsplit("/", 1)[1]]
+        validate(items, page["properties"]["items"])
         Api.succeeded.update([walker] if items else [])
         return items
 

@@ -462,11 +462,11 @@ def conventions(place):
     api.publish(key="k5", **flood)
     kept = api.publish(key="k5", **flood)
     check(kept["refused"] == 4000 and 1000 < len(kept["entries"]) < 4000, "of very many, it names the first", kept["refused"])
-    for written, reason in (("Fall Müller", "Fall Müller"), ("Fall Sø".encode(), "Fall Sø"), ("utf-8''%C5%9Bledztwo%201", "śledztwo 1"),
-                            ("100%25", "100%25")):
+    for written, reason in (("Fall Müller", "Fall Müller"), ("Fall Sø".encode(), "Fall Sø"),
+                            ("utf-8''%C5%9Bledztwo%201", "śledztwo 1"), ("100%25", "100%25")):
         check_equal(api.ask("list_requests", reason=written).status, 200, "the reason %r is taken" % written)
-        must(lambda text=reason: any(text in json.dumps(row, ensure_ascii=False) for row in run(a, "ledger", "show", "--json").values),
-             20, "and recorded as " + reason)
+        must(lambda text=reason: text in json.dumps(run(a, "ledger", "show", "--json").values, ensure_ascii=False), 20,
+             "and recorded as " + reason)
     check_equal({api.refusal("list_requests", reason="UTF-8''" + each) for each in ("", "%", "%C5", "a%00b", "%zz")},
                 {(400, "api.header-invalid")}, "a broken encoding is refused")
     check(Api(a, "other", *ALL).send_request(key="k1", **question)["id"] != first["id"], "each token has its own keys")

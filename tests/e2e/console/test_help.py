@@ -32,10 +32,11 @@ def searched(page):
         must(lambda name=wanted: any("/" + name in each for each in page.driver.execute_script(
             "return [...document.querySelectorAll('.md-search-result__item > a')].slice(0, 3).map((link) => link.href)")),
              30, "%s is among the first results for '%s'" % (wanted, words), page.text)
-    loaded = page.driver.execute_script("""return [...document.querySelectorAll("[src], link[href]")].map((each) => each.src ?? each.href)
-        .concat(performance.getEntriesByType("resource").map((each) => each.name))""")
+    loaded = page.driver.execute_script("""return [...document.querySelectorAll("[src], link[href]")]
+        .map((each) => each.src ?? each.href).concat(performance.getEntriesByType("resource").map((each) => each.name))""")
     home = page.driver.current_url.split("/help/")[0].split("/html/")[0]
-    check_equal([each for each in loaded if not each.startswith((home, "data:", "blob:")) and "favicon" not in each], [], "nothing comes from outside")
+    check_equal([each for each in loaded if not each.startswith((home, "data:", "blob:")) and "favicon" not in each], [],
+                "nothing comes from outside")
 
 
 def helps(page, node):
@@ -65,8 +66,8 @@ def manual(place):
             index = file.read()
         check(all(each in index for each in ("--passphrase-file", "web.metrics", "POST /lookups")), "the search has all tables")
         page.driver.get("file://" + place.path("html/guide/install.html"))
-        check_equal(len({page.all("code.language-" + kind)[0].value_of_css_property("background-color") for kind in ("sh", "text")}), 2,
-                    "commands and their output look different")
+        grounds = {page.all("code.language-" + kind)[0].value_of_css_property("background-color") for kind in ("sh", "text")}
+        check_equal(len(grounds), 2, "commands and their output look different")
         searched(page)
         node.stop()
         web.start(place, node)
