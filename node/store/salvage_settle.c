@@ -77,6 +77,15 @@ static void identity_settle(struct settling *settling, const uint8_t *store_key)
 }
 
 /* The ledger stays as it is, sound or not. */
+/* The engine makes these anew if all are gone, but would not notice that some are. */
+static bool is_findings_index(struct bytes key) {
+    static const struct row_kind *const kinds[] = {ROW_INDEXED,     ROW_INDEXED_TERMS, ROW_FINDINGS_BY,
+                                                   ROW_FINDINGS_OF, ROW_FINDINGS_NAME, ROW_FINDINGS_UNNAMED};
+    for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++)
+        if (bytes_begins(key, kinds[i]->prefix)) return true;
+    return false;
+}
+
 static bool meta_sound(struct settling *settling, struct bytes key, struct bytes value) {
     struct salvage *salvage = settling->work->salvage;
     settling->ledger_rows += bytes_begins(key, META_LEDGER_ROW);
@@ -86,6 +95,7 @@ static bool meta_sound(struct settling *settling, struct bytes key, struct bytes
         salvage->entries_before = get_be64(value.data + 40);
     }
     if (bytes_equal_text(key, META_INDEX_MARK) || bytes_begins(key, META_BUCKET_PAGES)) return false;
+    if (settling->work->salvage->hurt[ROCKS_META] && is_findings_index(key)) return false;
     if (!bytes_begins(key, META_SEALED) || bytes_begins(key, META_LEDGER_DETAILS)) return true;
     buf_clear(&settling->plain);
     const enum err err = keyring_unseal(settling->vault, &settling->plain, key, value);

@@ -6,6 +6,7 @@
 #include "node/engine/hits/offers.h"
 #include "node/engine/ledger/ledger_scan.h"
 #include "node/engine/ledger/subject_rules.h"
+#include "node/engine/notify/finding_rest.h"
 #include "node/engine/ownlog/statement.h"
 #include "node/engine/policy/kept.h"
 #include "node/engine/recall/ends/relatives.h"
@@ -48,6 +49,7 @@ struct erasing {
     size_t candidate_count;
     struct buf found; /* the cursors of the items that contain the value */
     struct buf ended; /* struct ended */
+    struct buf rests; /* of the own findings that go (finding_rest.h) */
     struct ask_erase asked;
     struct buf ids;                         /* of objects that mention the value, each preceded by its size */
     struct buf own_marks;                   /* the store_id_mark of each of this node's own items */
@@ -73,6 +75,10 @@ static bool question_read(struct erasing *erasing, struct bytes body) {
     return true;
 }
 
+static struct subject_asked asked_of(const struct erasing *erasing) {
+    return (struct subject_asked){erasing->candidates, erasing->candidate_count};
+}
+
 /* --- erasing only some of what is found --- */
 
 static bool is_marked(void *context, const struct erasure_thing *thing) {
@@ -87,12 +93,6 @@ static bool goes(const struct erasing *erasing, struct erasure_thing thing) {
 }
 
 /* --- finding stored items --- */
-
-bool ledger_erase_covers(struct engine *engine, struct erasure_bound bound, const uint8_t node_id[static NODE_ID_BYTES],
-                         uint64_t seq, const struct item *item) {
-    if (bound.before_ms == 0 || object_written_ms(engine, node_id, seq, 0) <= bound.before_ms) return true;
-    return seq < bound.own_end && memcmp(node_id, engine->node_id, NODE_ID_BYTES) == 0 && object_date_ms(item) <= bound.before_ms;
-}
 
 /* `part`: the item only belongs to one with the value. False: it stays. */
 static bool item_add(struct erasing *erasing, const struct page_head *head, uint64_t cursor, const uint8_t *author,
@@ -274,6 +274,8 @@ static void item_end(struct erasing *erasing, const struct page_head *head, uint
         ending_one(engine, erasing->batch, name, cursor, RECALL_BY_ERASURE, reason_told());
         return;
     }
+    const bool sends = erasing->asked.bound.before_ms == 0 || memcmp(head->node_id, engine->node_id, NODE_ID_BYTES) == 0;
+    if (sends) finding_rest_of_stored(&erasing->rests, engine, &(struct arrived){head, cursor, item}, asked_of(erasing));
     ended_add(erasing, name, object);
 }
 
@@ -306,14 +308,6 @@ static void objects_end(struct erasing *erasing) {
 
 /* --- what waits to be sent --- */
 
-/* No index has such an item yet. The candidate without a kind is the term as it was typed. */
-static bool waiting_tells(const struct erasing *erasing, const struct item *item) {
-    for (const struct observable *asked = erasing->candidates; asked < erasing->candidates + erasing->candidate_count; asked++)
-        if (ledger_asked_tells(item, *asked) || (asked->kind == 0 && subject_in_kept(item, asked->value) == SUBJECT_EXACT))
-            return true;
-    return false;
-}
-
 /* The key of the ends is in use at once, so it must not be made in a batch that a refusal drops. */
 static void key_ensure(struct engine *engine) {
     if (end_table_of(engine)->key_count != 0) return;
@@ -324,7 +318,7 @@ static void key_ensure(struct engine *engine) {
 
 static bool waiting_goes(struct erasing *erasing, const struct item *item, uint8_t author[static AGENCY_ID_BYTES]) {
     kept_author(author, erasing->engine, item);
-    return (belongings_erase_takes(&erasing->belongings, erasing->engine, author, item) || waiting_tells(erasing, item)) &&
+    return (belongings_erase_takes(&erasing->belongings, erasing->engine, author, item) || subject_told(asked_of(erasing), item)) &&
            goes(erasing, (struct erasure_thing){.author = author, .item = item, .waits = true});
 }
 
@@ -351,6 +345,7 @@ static bool waiting_erase(void *context, const struct item *item, const struct o
     if (!waiting_goes(erasing, item, author)) return false;
     ledger_id_add(&erasing->ids, item->id);
     key_ensure(erasing->engine);
+    finding_rest_make(&erasing->rests, erasing->engine, item, asked_of(erasing));
     ended_add(erasing, (struct object_name){author, item->id}, item);
     return true;
 }
@@ -367,7 +362,7 @@ static bool statement_erase(void *context, const struct item *item) {
     const bool has_words = ledger_words(item, &words).size > 0;
     buf_free(&words);
     const bool taken = request ? waiting_goes(erasing, item, (uint8_t[AGENCY_ID_BYTES]){0})
-                               : has_words && waiting_tells(erasing, item) &&
+                               : has_words && subject_told(asked_of(erasing), item) &&
                                      goes(erasing, (struct erasure_thing){.author = name.author, .item = item, .waits = true});
     if (!taken || !erasing->batch) return false;
     if (!request) {
@@ -529,6 +524,7 @@ static void all_find(struct erasing *erasing) {
 static void erasing_free(struct erasing *erasing) {
     buf_free(&erasing->found);
     buf_free(&erasing->ended);
+    buf_free(&erasing->rests);
     buf_free(&erasing->replies);
     buf_free(&erasing->blocks);
     belongings_free(&erasing->belongings);
@@ -572,6 +568,7 @@ enum err ledger_erase_go_on(struct engine *engine, struct client *client) {
         offers_erased(engine);
         if (erasing.err != OK) engine_fail(engine, "an object cannot be read again for its erasure: %s", err_text(erasing.err));
         erasing.err = OK;
+        finding_rests_queue(engine, erasing.batch, &erasing.rests);
         recall_asked_of(client)->wait.end = ending_of(engine)->next;
         withdraw_commit(engine, erasing.batch);
         engine_settle(engine); /* the erasure is complete before it is reported, and the outbox rereads its records */

@@ -1,5 +1,6 @@
 #include "node/engine/ledger/subject_rules.h"
 
+#include "node/engine/ledger/ledger.h"
 #include "node/engine/ledger/ledger_details.h"
 #include "node/engine/ledger/ledger_scan.h"
 #include "node/formats/text/person.h"
@@ -40,6 +41,13 @@ enum subject_match subject_in_kept(const struct item *item, struct bytes value) 
     buf_free(&scratch);
     if (closeness == PERSON_EXACT || bytes_equal(item->id, value)) return SUBJECT_EXACT;
     return closeness == PERSON_ABSENT ? SUBJECT_ABSENT : SUBJECT_SIMILAR_NAME;
+}
+
+bool subject_told(struct subject_asked asked, const struct item *item) {
+    for (const struct observable *each = asked.list; each < asked.list + asked.count; each++)
+        if (ledger_asked_tells(item, *each) || (each->kind == 0 && subject_in_kept(item, each->value) == SUBJECT_EXACT))
+            return true;
+    return false;
 }
 
 enum subject_match subject_in_row(const struct subject_meanings *meanings, struct bytes details,

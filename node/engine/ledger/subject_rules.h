@@ -30,6 +30,14 @@ enum subject_match { SUBJECT_ABSENT, SUBJECT_SIMILAR_NAME, SUBJECT_EXACT };
 /* Searches one item for `value`, as a scan of the store does. Only an exact match is erased without a person's judgement. */
 enum subject_match subject_in_kept(const struct item *item, struct bytes value);
 
+/* The meanings of what is erased. The one without a kind is the term as it was typed. */
+struct subject_asked {
+    const struct observable *list;
+    size_t count;
+};
+/* Does an item that no index has tell of it? */
+bool subject_told(struct subject_asked asked, const struct item *item);
+
 /* Do the details of a ledger row record a request for the value, or its disclosure as personal data? */
 enum subject_match subject_in_row(const struct subject_meanings *meanings, struct bytes details,
                                   const uint8_t salt[static DISCLOSURE_SALT_BYTES]);

@@ -277,25 +277,28 @@ static enum err part_index(struct turn *turn) {
     return OK;
 }
 
+static enum err part_forget(struct turn *turn, struct indexed_part *part) {
+    const enum err err = postings_drop(turn, part);
+    claims_put(turn, part);
+    if (err == OK && part->stamped) rows_drop(turn->batch, ROW_KEY(ROW_INDEXED, part->cursor));
+    part->stamped &= err != OK;
+    return err;
+}
+
 static enum err part_follow(struct turn *turn, struct indexed_part *part) {
     const struct found one = {&part->cursor, 1};
     struct walk walk = {.engine = turn->engine, .depth = WALK_STORED, .among = &one};
     struct object_view view;
-    enum err err = ERR_NOT_FOUND;
     buf_clear(&turn->claims);
-    if (part->gone) {
-        err = postings_drop(turn, part);
-        claims_put(turn, part);
-        if (err == OK && part->stamped) rows_drop(turn->batch, ROW_KEY(ROW_INDEXED, part->cursor));
-        part->stamped &= err != OK;
-        return err;
-    }
+    if (part->gone) return part_forget(turn, part);
     turn->part = part;
     turn->view = &view;
-    if (walk_next(&walk, &view)) err = part_index(turn);
+    const enum err err = walk_next(&walk, &view) ? part_index(turn) : ERR_NOT_FOUND;
     turn->view = NULL;
     const enum err read = walk_end(&walk);
-    return read != OK ? read : err;
+    if (read != OK || err != ERR_NOT_FOUND) return read != OK ? read : err;
+    finding_index_drop(turn->engine, part->cursor); /* a repair has lost its page */
+    return part_forget(turn, part);
 }
 
 /* --- the turn --- */

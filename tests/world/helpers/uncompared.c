@@ -28,7 +28,9 @@ bool refused_here(const struct request *request) {
     /* A comment has a random id. "comment plan" makes the same decisions, and test_comments.c the comments. */
     if (is(request, "comment add") || is(request, "comment accept")) return true;
     /* A notification has a random id, and its rows come in several requests; test_findings.c hides one from a user. */
-    if (request->type == FRAME_ASK_NOTIFY && !is(request, "notify list") && !is(request, "notify rows")) return true;
+    const bool reads =
+        is(request, "notify list") || is(request, "notify rows") || is(request, "notify wave") || is(request, "notify hosts");
+    if (request->type == FRAME_ASK_NOTIFY && !reads) return true;
     /* Only those who see all groups and TLP:AMBER may have the table; notify/test_constituents.c has them try. */
     if (request->type == FRAME_ASK_CONSTITUENT) return true;
     /* So has an objection; talk/test_objections.c hides one from a user. */
