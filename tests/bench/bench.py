@@ -3,7 +3,7 @@
 
   bench.py [--build build] [FIGURE...]     FIGURE: campaigns singles jobs publish latency bytes store search million export hooks recall
                                            expiry taxii subscriptions busy match logs related names console patterns observed hits sinks
-                                           editions notify offers oneway api costs backups released versus questions archive; all without one.
+                                           editions notify constituents offers oneway api costs backups released versus questions archive; all without one.
                                            Only if named: sizing community
 BENCH_API_OBJECTS=N sizes the store of `api`, and BENCH_QUESTION_OBJECTS=SMALL,LARGE those of `questions`.
 BENCH_QUICK=1 takes fewer and smaller runs. Everything stands in a temporary folder and is removed; `comity run` processes are ended
@@ -25,6 +25,7 @@ import backups
 import busy
 import campaigns
 import community
+import constituents
 import costs
 import editions
 import exports
@@ -485,6 +486,7 @@ FIGURES = {"campaigns": figure_campaigns, "singles": figure_singles, "jobs": fig
            "api": lambda bench: api.figure(bench, API_ITEMS, RUNS, say),
            "archive": lambda bench: archive.figure(bench, ARCHIVE_ATTRIBUTES),
            "versus": lambda bench: versus.figure(bench, 40 if QUICK else 200),
+           "constituents": lambda bench: constituents.figure(bench, QUICK, say),
            "notify": figure_notify, "oneway": figure_oneway, "questions": figure_questions, "community": figure_community}
 
 

@@ -1,0 +1,122 @@
+"""constituents: a national team's month. Its node has 5,000 constituents, and gets 300,000 rows about their hosts for each of 30 days.
+Each day a twentieth of the hosts is replaced by others, and the rows come in no order. All days are sent at once, each with its
+own date. Measures what one constituent, the director and the operator then wait for, over HTTPS on one open connection.
+
+BENCH_CONSTITUENTS=CONSTITUENTS,ROWS,DAYS gives other sizes, such as 500,30000,3."""
+import http.client
+import json
+import os
+import random
+import ssl
+import time
+from collections.abc import Callable
+from typing import Any
+
+from nodes import Node, free_port, wait_until
+
+FLAWS = ("CVE-2031-1001", "CVE-2031-1001", "CVE-2031-1001", "CVE-2030-2002", "CVE-2029-3003")
+SECTORS = ("health", "energy", "water", "government", "education", "transport")
+ASKED = 9  # constituents whose page and pull are timed
+HOSTS_MAX = 250  # of one constituent
+
+
+def network(constituent: int) -> str:
+    return "30.%d.%d" % divmod(constituent, 256)
+
+
+def date(days_ago: int) -> str:
+    return time.strftime("%Y-%m-%d", time.gmtime(time.time() - days_ago * 86400))
+
+
+def hosts_of(day: int, each: int) -> range:
+    """The last bytes of one constituent's addresses."""
+    first = min(day * each // 20, HOSTS_MAX - each)
+    return range(1 + first, 1 + first + each)
+
+
+def report_write(path: str, constituents: int, each: int, day: int, days: int) -> None:
+    hosts = [(constituent, host) for constituent in range(constituents) for host in hosts_of(day, each)]
+    random.Random(day).shuffle(hosts)
+    seen = date(days - day)
+    with open(path, "w", encoding="utf-8") as file:
+        file.write("timestamp,ip,port,cve\n")
+        file.writelines("%sT%02d:%02d:%02dZ,%s.%d,443,%s\n" % (seen, row // 3600 % 24, row // 60 % 60, row % 60, network(constituent),
+                                                               host, FLAWS[host % len(FLAWS)])
+                        for row, (constituent, host) in enumerate(hosts))
+
+
+def timed(connection: http.client.HTTPSConnection, token: str, path: str, right: Callable[[bytes], bool]) -> float:
+    begun = time.monotonic()
+    connection.request("GET", path, headers={"Authorization": "Bearer " + token})
+    answer = connection.getresponse()
+    body = answer.read()
+    seconds = time.monotonic() - begun
+    if answer.status != 200 or not right(body):
+        raise RuntimeError("%s: %d, and not the expected answer: %r" % (path, answer.status, body[:300]))
+    return seconds
+
+
+def questions(bench: Any, node: Node, port: int, constituents: int, each: int, days: int) -> None:
+    asked = range(0, constituents, max(1, constituents // ASKED))[:ASKED]
+    desk = node.must("token", "add", "desk", "--may", "query,findings", "--rate", "1000000").strip()
+    tokens = [node.must("token", "add", "t%d" % number, "--constituent", "c%d" % number).strip() for number in asked]
+    known = {host for day in range(days) for host in hosts_of(day, each)}
+    flawed = constituents * sum(FLAWS[host % len(FLAWS)] == FLAWS[0] for host in known)
+    connection = http.client.HTTPSConnection("127.0.0.1", port, timeout=120,
+                                             context=ssl.create_default_context(cafile=os.path.join(node.dir, "web.crt")))
+    timed(connection, desk, "/api/v1/status", bool)
+    bench.table.add("constituents: the page of one, with %d hosts" % min(200, len(known)), "ms",
+                    [1000 * timed(connection, desk, "/api/v1/findings/hosts?limit=200&constituent=c%d" % number,
+                                  lambda body: len(json.loads(body)["items"]) == min(200, len(known))) for number in asked], at_most=20)
+    bench.table.add("constituents: the pull of one day's %d rows" % each, "ms",
+                    [1000 * timed(connection, token, "/findings.csv?since=%sT00:00:00Z" % date(1),
+                                  lambda body: body.count(b"\n") == each + 1) for token in tokens], at_most=20)
+    bench.table.add("constituents: the pull of all its %d rows" % (each * days), "ms",
+                    [1000 * timed(connection, token, "/findings.csv", lambda body: body.count(b"\n") == each * days + 1)
+                     for token in tokens])
+    bench.table.add("constituents: a wave of %d hosts" % flawed, "s",
+                    [timed(connection, desk, "/api/v1/findings/wave?problem=" + FLAWS[0],
+                           lambda body: json.loads(body)["hosts"] == flawed) for _ in range(3)], at_most=1)
+    connection.close()
+
+
+def crash_start(node: Node) -> float:
+    """Until it answers a question that needs the index."""
+    node.stop(crash=True)
+    begun = time.monotonic()
+    node.start()
+    node.must("notify", "hosts", "--constituent", "c0")
+    return time.monotonic() - begun
+
+
+def figure(bench: Any, quick: bool, say: Callable[[str], None]) -> None:
+    constituents, rows, days = map(int, os.environ.get("BENCH_CONSTITUENTS", "500,30000,3" if quick else "5000,300000,30").split(","))
+    each = rows // constituents
+    if not (0 < each <= HOSTS_MAX and days > 0):
+        raise RuntimeError("BENCH_CONSTITUENTS needs a day at least, and 1 to %d rows a day for each constituent" % HOSTS_MAX)
+    folder, port = bench.path("constituents"), free_port()
+    os.makedirs(folder)
+    node, path = Node(bench.comity, folder, "team", listen=False), os.path.join(folder, "table.csv")
+    node.must("config", "set", "web.listen", "127.0.0.1:%d" % port)
+    with open(path, "w", encoding="utf-8") as file:
+        file.write("name,networks,sector\n")
+        file.writelines("c%d,%s.0/24,%s\n" % (number, network(number), SECTORS[number % len(SECTORS)]) for number in range(constituents))
+    try:
+        node.start()
+        node.must("constituent", "load", path)
+        used = []
+        for day in range(days):
+            say("constituents: day %d of %d" % (day + 1, days))
+            report_write(path, constituents, each, day, days)
+            before = sum(node.cpu_s().values())
+            node.must("notify", path, "--to", "self", "--type", "vulnerable-system", "--out", path + ".unsent")
+            if not wait_until(lambda: node.status()["outbox"] == 0 and node.run("notify", "wave", "spam").returncode == 1, 1800, 0.5):
+                raise RuntimeError("the rows are not indexed: " + node.log_tail())
+            used.append(sum(node.cpu_s().values()) - before)
+        bench.table.add("constituents: the node's processor time for a day of %d rows" % (each * constituents), "s", used)
+        bench.table.add("constituents: the disk after %d days" % days, "MB", [node.disk_bytes() / 1e6])
+        questions(bench, node, port, constituents, each, days)
+        bench.table.add("constituents: the node's memory", "MB", [node.memory_bytes() / 1e6])
+        bench.table.add("constituents: a start after a crash", "s", [crash_start(node) for _ in range(3)], at_most=5)
+    finally:
+        node.stop()
