@@ -79,7 +79,9 @@ interface Requests {
   "group terms": { tlp_max: string; purpose: string; retain_until?: string };
   "held list": HeldEntry;
   "held values": { objects: { values: string[] }[]; cursor: number };
+  "hit answers": HitQuestion;
   "hit ask": HitQuestion;
+  "hit community": HitQuestion;
   "hit found": Hits;
   "hit offers": { cases: Offer[] };
   "hit show": HitQuestion;
