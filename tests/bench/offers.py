@@ -13,7 +13,7 @@ from typing import Any, Callable
 import control
 from nodes import Node, wait_until
 
-ASK_HIT = 173
+ASK_PEERS, ASK_HIT = 87, 173
 HOURS = 24
 SMALL = 1000
 MB = 1e6
@@ -89,7 +89,7 @@ def ask(node: Node, values: str, holder: Node, has: bool) -> float:
 
 def sent_bytes(holder: Node, to: Node) -> int:
     asked = control.Control(holder)
-    links = asked.document(control.ASK_STATUS, [])["links"]
+    links = asked.document(ASK_PEERS, [])["links"]
     asked.close()
     return sum(link["bytes_out"] for link in links if link["agency"] == to.name)
 

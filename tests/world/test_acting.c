@@ -66,6 +66,7 @@ static const struct {
     {RIGHT_CASE_EXPORT, ",case export,"},
     {RIGHT_CONSTITUENTS, ",constituent list,constituent add,constituent edit,constituent remove,constituent unlink,"
                          "constituent disowned,constituent confirm,constituent reject,"},
+    {RIGHT_ASK, ",hit community,hit answers,"},
     {RIGHT_TAGS, ",tag show,tag add,tag remove,"},
     {RIGHT_HOLD, ",evidence hold,evidence hold standing,whole hold,"},
     {RIGHT_PASS_ON, ",permission ask,share,whole ask,whole share,"},
@@ -139,7 +140,7 @@ static void test_second_factor(void **state) {
     user_enter(
         &user, world, A, "anna",
         "--may act,records,evidence,groups,pin,accounts,confirm,cases,hold,pass-on,privacy,join,amend,suspend,policy,case-export,"
-        "tags");
+        "ask,tags");
     world_sleep(world, 10 * MINUTE);
     for (unsigned needing = RIGHTS_FRESH, round = 0; round < 2; needing = RIGHTS_ALL, round++) {
         for (const struct request *request = requests; request->type != 0; request++) {

@@ -16,7 +16,7 @@ sys.path.append(os.path.join(ROOT, "deploy", "api", "python"))
 from comity import Client  # noqa: E402
 
 DESCRIPTION = os.path.join(ROOT, "deploy", "api", "openapi.json")
-ALL = ("--may", "query,share,requests,decide,tags", "--publish-to", "*", "--tlp-max", "amber+strict", "--rate", "5000")
+ALL = ("--may", "query,share,requests,decide,tags,ask", "--publish-to", "*", "--tlp-max", "amber+strict", "--rate", "5000")
 TIME = re.compile(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z")
 
 formats = jsonschema.FormatChecker([])

@@ -46,6 +46,21 @@ static void test_additions(void **state) {
     buf_free(&tags);
 }
 
+/* Of a tag and its withdrawal, the later one counts. */
+static void test_withdrawals(void **state) {
+    const uint64_t tag = 0x1122334455667788u;
+    uint8_t wanted[HIT_TAG_BYTES];
+    struct buf tags = {0}, fresh = {0};
+    (void)state;
+    put_be64(wanted, tag);
+    for (size_t run = 0; run < 3; run++) {
+        buf_put_u64(&fresh, run == 1 ? hit_tag_withdrawal(tag) : tag);
+        assert_int_equal(hit_filter_append(&tags, &fresh, &draw), OK);
+        assert_int_equal(hit_filter_find(bytes_of_buf(&tags), bytes_of(wanted, sizeof wanted)), run != 1);
+    }
+    buf_free(&tags);
+}
+
 static void test_full(void **state) {
     struct buf tags = {0}, fresh = {0};
     (void)state;
@@ -59,7 +74,7 @@ static void test_full(void **state) {
 
 int main(void) {
     const struct CMUnitTest tests[] = {cmocka_unit_test(test_sizes_are_padded), cmocka_unit_test(test_additions),
-                                       cmocka_unit_test(test_full)};
+                                       cmocka_unit_test(test_withdrawals), cmocka_unit_test(test_full)};
     random_init_seed(&draw, (const uint8_t[RANDOM_SEED_BYTES]){7});
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -5,6 +5,7 @@
 #include "tests/world/parts.h"
 
 #include "gossip/statements/offer.h"
+#include "node/engine/hits/hit_lists.h"
 #include "node/engine/hits/offers.h"
 #include "node/engine/modules.h"
 #include "node/engine/runtime/runtime.h"
@@ -389,6 +390,17 @@ static void test_beside_an_agreement(void **state) {
     assert_said(world, "not-ready");
     assert_int_equal(world_ask(world, C, "hit ask lark in-a-case.example"), YES);
     assert_says(world, B, "hit status --json", "\"kind\":\"domain\",\"left\":1,");
+
+    /* Release 0.6.0 would ignore a withdrawal, so it waits for a new key. */
+    members_policy_set(world, B, "version: 1\nagencies: {c: {hit_no_hit: yes}}\n");
+    world_announce(world, C, WORLD_FULL);
+    assert_int_equal(world_ask(world, C, "hit ask lark in-a-case.example"), YES);
+    struct tag_list *list = hit_lists_of(world->nodes[B].engine)->lists[0]->tags;
+    const uint64_t key = get_be64(list->now->filters[COMPARISON_DOMAIN].head.public_key);
+    list->grace_ms = DAY;
+    world_must(world, B, "ledger erase https://in-a-case.example/login --reason 'a court has ordered it'");
+    assert_int_equal(world_ask(world, C, "hit ask lark in-a-case.example"), NO);
+    assert_true(get_be64(list->now->filters[COMPARISON_DOMAIN].head.public_key) != key);
     world_close(world);
 }
 

@@ -1,9 +1,10 @@
 // reach: who has an object. One picture serves before sending, after it and during a recall; what was sent and what may be sent
-// are shown apart.
-import { request, told } from "./act.js";
+// are shown apart. Who has a value is asked of a community.
+import { may, request, told } from "./act.js";
 import { ask, asker } from "./ask.js";
-import { button } from "./forms.js";
-import { badge, el, empty, facts, foreign, line, picture, plain, problem, put, style, sure, svg, table, when } from "./show.js";
+import { button, toast } from "./forms.js";
+import { address, badge, el, empty, facts, foreign, line, picture, plain, problem, put } from "./show.js";
+import { style, sure, svg, table, when } from "./show.js";
 import { has, ruled, t } from "./words.js";
 
 await style("act.css");
@@ -380,4 +381,32 @@ export function object_reach(object, page) {
   const node = el("details", { class: "rest" }, el("summary", {}, t("reach.of", { agency: plain(object.author, 60) })));
   node.addEventListener("toggle", () => node.append(reach_of(object, page.signal)), { once: true });
   return node;
+}
+
+/** @param {string} group @param {string[]} values */
+async function community_ask(group, values) {
+  const { id, skipped } = await told("hit community", { group, values });
+  if (skipped.length > 0) toast(t("hits.community.skipped", { count: skipped.length }));
+  location.hash = address("hits", { question: id });
+}
+
+/**
+ * "Who has seen this?"; hits.js shows the answers. In several groups, the button gives way to one for each.
+ * @param {string[]} values
+ */
+export function community_button(values) {
+  if (!may("ask") || values.length === 0) return false;
+  const place = el("span", { class: "buttons" });
+  const press = async () => {
+    const { groups } = await told("reach partners");
+    if (groups.length === 0) throw new Error(t("hits.community.none"));
+    if (groups.length === 1) return community_ask(groups[0].name, values);
+    const each = groups.map(({ name }) =>
+      button(t("hits.community.one", { group: plain(name, 64) }), () => community_ask(name, values)),
+    );
+    put(place, each);
+    each[0].focus();
+  };
+  place.append(button(t("hits.community"), press));
+  return place;
 }

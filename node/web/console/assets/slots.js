@@ -1,9 +1,8 @@
 // slots: the places where the pages for reading show what can be done. A slot's function returns its elements at once.
 import { comment_button } from "./comments.js";
-import { community_button } from "./community.js";
 import { object_buttons, value_buttons, values_buttons } from "./deeds.js";
 import { matter_buttons } from "./matter_deeds.js";
-import { object_reach } from "./reach.js";
+import { community_button, object_reach } from "./reach.js";
 import { tags_of } from "./tags.js";
 import { hold_mark, kept_evidence } from "./wholes.js";
 
