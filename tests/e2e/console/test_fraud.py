@@ -97,6 +97,7 @@ def persons(desks, page):
         page.fill("IBAN", account[:-1] + "7")
         page.click("Add", "dialog .buttons")
         must(lambda: page.all("dialog .problem"), 20, "the mistyped account is refused", page.text)
+        check("column" not in page.texts("dialog .problem")[0], "in the words of the form", page.text)
         page.fill("IBAN", account)
         submit(page, "Add")
         page.sees(name)

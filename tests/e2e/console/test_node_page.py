@@ -1,5 +1,6 @@
 #!/usr/bin/python3
-"""The page "This node", the grid of hit/no-hit, and the news of a recall, in Chromium."""
+"""The pages "This node" and Users, the grid of hit/no-hit, a recall, the quarantine and an object's ledger, in Chromium."""
+import datetime
 import functools
 import http.server
 import os
@@ -8,8 +9,9 @@ import threading
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
 import web  # noqa: E402
-from browser import HOSTILE, Browser  # noqa: E402
-from lib import check, check_equal, main, must, story  # noqa: E402
+from browser import HOSTILE, Asker, Browser  # noqa: E402
+from lib import check, check_equal, main, must, note, story  # noqa: E402
+from logins import at_another_login  # noqa: E402
 
 AGREEMENT = b"""agreement: Fraud desk
 parties: [self, police.example]
@@ -43,10 +45,91 @@ def add_user(page, node):
     page.sees("The account will lack what you may not do yourself: correct and remove records")
     check("see own records" not in page.texts("dialog")[0], "the single rights are folded away")
     page.judge("user-jobs")
+    for name, groups, refusal in (("Otto", "*", "a user of this name already"), ("ines", "typo", "knows no group typo")):
+        page.fill("Name", name)
+        page.fill("Groups", groups)
+        page.click("Add and make a link")
+        page.sees(refusal)
+    page.fill("Groups", "*")
     page.click("Add and make a link")
-    page.sees("#welcome/")
+    page.sees("#welcome/", "The others wait for a second person")
+    check('"user change ines"' in node("matter", "list").text, "the other rights wait", lambda: node("matter", "list"))
     ines, = [each for each in node("user", "list", "--json").value["users"] if each["name"] == "ines"]
-    check_equal((ines["role"], ines["rights"]), ("analyst", "records,share,requests,decide,cases"), "she has the job's rights")
+    check_equal((ines["role"], ines["rights"]), ("analyst", "records,share,requests,decide,cases"), "she has the rights that he may give")
+
+
+def row_click(page, name, text):
+    page.click(text, "tbody tr:nth-child(%d)" % (page.texts("tbody .name strong").index(name) + 1))
+
+
+def stronger_user(page, node):
+    """Dora has a right that Otto lacks. He locks or removes such a user alone, and resets her login with a second person."""
+    node("user", "add", "emil", "--role", "officer", "--may", "privacy")
+    dora = Asker(node).enter("dora", "officer", "--may", "privacy")
+    page.driver.refresh()
+    page.sees("dora")
+    row_click(page, "dora", "Reset or lock")
+    page.click("Lost device")
+    page.click("Carry out")
+    page.sees("a second person has to confirm it")
+    page.judge("user-stronger")
+    check_equal(dora("today")[0], 200, "until then she keeps her login")
+    page.click("Lock:")
+    page.click("Carry out")
+    page.sees("cannot log in")
+    check_equal(dora("today")[0], 401, "a lock ends her session")
+    page.judge("users-locked")
+    row_click(page, "emil", "Remove")
+    page.click("Remove", "dialog")
+    must(lambda: "emil" not in page.text(), 20, "he is removed", page.text)
+    row_click(page, "otto", "Change")
+    page.click("manage users")
+    page.click("Save")
+    page.sees("You would lock yourself out")
+    page.click("Cancel")
+
+
+def second_person(page, node):
+    """The second person gets Dora's new link."""
+    operator = at_another_login(node)
+    if not operator:
+        return note("no second person confirms: a second login cannot be had here")
+    page.driver.get("about:blank")
+    page.enter(operator, "clerk", "analyst", "--may", "confirm", "--max-label", "amber+strict")
+    place = 1 + [index for index, text in enumerate(page.texts("li.matter[data-key^=signature]")) if "dora" in text][0]
+    page.click("Confirm as second person", "li.matter:nth-child(%d of [data-key^=signature])" % place)
+    page.sees("Reset the login of dora")
+    page.click("Confirm and carry out")
+    page.sees("Link for dora", "#welcome/")
+    return page.judge("user-confirmed")
+
+
+def private_addresses(page, node):
+    page.open(node, "#search?value=10.1.2.3%0A192.168.7.7%0Anew.example%0Afd00::1")
+    page.click("Share the unknown one")
+    page.sees("What was read", "new.example")
+    check_equal(page.all("main textarea")[0].get_attribute("value"), "new.example", "no private address is offered to partners")
+    page.click("Discard")
+
+
+def leaving(page, node):
+    """A logout that does not reach the node says so. A used link leads to the login."""
+    page.driver.execute_cdp_cmd("Network.enable", {})
+    page.driver.execute_cdp_cmd("Network.setBlockedURLs", {"urls": ["*/api/logout"]})
+    page.all("details.who summary")[0].click()
+    page.click("Log out", "details.who")
+    page.sees("You are still logged in")
+    page.judge("logout-failed")
+    page.driver.execute_cdp_cmd("Network.setBlockedURLs", {"urls": []})
+    page.click("Log out", "details.who")
+    page.sees("Passphrase")
+    link = node("user", "add", "once", "--role", "reader", "--json").value["link"]
+    Asker(node)("passphrase", link=link.rsplit("/", 1)[1], passphrase=HOSTILE)
+    page.driver.get(link)
+    page.sees("Have you set your passphrase")
+    page.judge("welcome-used")
+    page.click("Have you set your passphrase")
+    must(lambda: page.all("input[name=name]:not([hidden])"), 20, "the login is there", page.text)
 
 
 def retry(page, place, node):
@@ -60,7 +143,8 @@ def retry(page, place, node):
         node("fetch", "now", "drop")
         must(lambda: node("fetch", "list", "--json").value["lists"][0]["state"] == "failing", 20, "it fails")
         page.go("This node")
-        page.sees("Try again")
+        page.sees("Try again", "This node has no backup", "The list drop could not be fetched", "%d/…" % server.server_port)
+        check("No fault is known" not in page.text(), "the node is not called well")
         page.judge("node-new")
         place.path("drop.txt", b"one.example\ntwo.example\n")
         page.click("Try again")
@@ -86,8 +170,12 @@ def first_day(place):
         page.go("Hits")
         page.sees("allows hit/no-hit with no partner")
         add_user(page, node)
+        stronger_user(page, node)
         retry(page, place, node)
-        check_equal(page.wrong(), [], "the browser has nothing to complain about")
+        private_addresses(page, node)
+        leaving(page, node)
+        second_person(page, node)
+        check_equal([each for each in page.wrong() if each["source"] != "network"], [], "the browser complains of refusals only")
     finally:
         page.close()
 
@@ -116,13 +204,63 @@ def grid(page, node, police, ministry):
     page.judge("hit-grid")
 
 
+def readers(page, place, node, police):
+    """An object's page leads to its readers and recipients. It is the second of its block."""
+    node("publish", place.path("own.txt", b"first.example\nsecond.example\n"), "--tlp", "amber", "--to", police.name)
+    police.finds("second.example")
+    second = node("search", "second.example", "--json").values[0]["object"]["id"]
+    Asker(node).enter("rita", "reader")("dossier", id=second)
+    page.open(node, "#dossier?id=" + second)
+    page.sees("To whom it went")
+    page.judge("object-ledger")
+    page.click("Who read it")
+    page.sees("rita looked at dossiers")
+    page.judge("ledger-object")
+    page.driver.back()
+    page.click("To whom it went")
+    page.sees("sent to %s: Indicator" % police.name, "second.example")
+
+
+def quarantine(page, node):
+    with open(os.path.join(node.dir, "policy.yaml"), "a") as file:
+        file.write("min_sources: 2\n")
+    page.go("This node")
+    page.sees("policy.yaml has changed", "comity reload")
+    node("reload")
+    must(lambda: "sources" in node("held", "--json").text, 20, "values wait for a second agency")
+    page.go("Quarantine")
+    page.sees("too few others confirm it", "lure.example")
+    page.judge("quarantine-sources")
+
+
+def tokens(page, node):
+    """A token that ends tonight is named with its remedy. A term is given with its last day, and its year."""
+    year = datetime.date.today().year + 1
+    page.go("Tools")
+    page.click("Connect a tool")
+    page.fill("Name", "yearly")
+    page.driver.execute_script("document.querySelector('dialog [name=until]').value = '%d-01-07'" % year)
+    page.click("Make its token")
+    page.sees("Enter this in yearly")
+    page.go("This node")
+    page.sees("The token edge expires soon", "comity token change edge --until 365d")
+    ends, = [each for each in page.texts("tbody tr") if each.startswith("yearly")]
+    check("7" in ends.replace(str(year), "") and str(year) in ends, "its last day is 7 January of next year", ends)
+
+
 def recall(page, place, node, police):
-    values = place.path("values.txt", b"lure.example\nbait.example\n")
-    police("publish", values, "--title", "Bogus brokers", "--tlp", "amber", "--to", node.name)
-    must(lambda: "Bogus brokers" in node("news").text, 20, "a report is news")
+    values = place.path("values.txt", b"lure.example\nbait.example\nhook.example\nline.example\n")
+    police("publish", values, "--title", "Bogus brokers", "--tlp", "amber", "--to", "group:brokers")
+    node.finds("lure.example")
     report = police("publication", "list", "--json").value["publications"][0]["cover"]
+    police("correct", "bait.example", "--set", "description=Checked", "--reason", "More detail")
+    must(lambda: "More detail" in node("news").text, 20, "a correction is news")
+    page.go("Inbox")
+    page.sees("4 indicators")
+    check_equal([each for each in page.texts(".subjects .title") if "bait" in each], [], "it is no arrival of its own")
+    quarantine(page, node)
     police("publication", "recall", report, "--reason", "The court has lifted its order.")
-    must(lambda: "lifted" in node("news").text, 20, "so is its recall")
+    must(lambda: "lifted" in node("news").text, 20, "the recall of a group's report is news")
     page.go("Inbox")
     page.sees("has recalled what it had sent", "The court has lifted its order.")
     page.judge("inbox-recall")
@@ -138,14 +276,18 @@ def with_partners(place):
     place.start(*nodes)
     agree(place, node, police)
     must(lambda: web.listens(node), 20, "the web process listens")
-    node("token", "add", "edge", "--until", "20d")
+    node("token", "add", "edge", "--until", "6h")
+    police("group", "create", "brokers", "--tlp-max", "amber")
+    police("group", "add", "brokers", node.name, ministry.name)
+    must(lambda: node("group", "join", "brokers").code == 0, 20, "the node joins a group")
     page = Browser()
     try:
         page.enter(node, "otto", "operator", *OPERATOR)
         grid(page, node, police, ministry)
         recall(page, place, node, police)
-        page.go("This node")
-        page.sees("hit_no_hit: yes", HOSTILE[:40], "Remedy in the node's shell", "Tokens that end within 30 days: 1")
+        readers(page, place, node, police)
+        tokens(page, node)
+        page.sees("hit_no_hit: yes", HOSTILE[:40], "Remedy in the node's shell")
         page.click("Fraud desk")
         page.sees("with permission")
         page.click("Suspend", "main")
@@ -153,6 +295,9 @@ def with_partners(place):
         page.click("Suspend")
         page.sees("comity trust resume " + ministry.name)
         page.judge("node")
+        page.open(node, "#groups?name=brokers")
+        page.sees("Members", "suspended")
+        page.judge("group-suspended")
         check("user otto" in node("ledger", "show").text, "the ledger names the user")
         check_equal(page.wrong(), [], "the browser has nothing to complain about")
     finally:

@@ -108,7 +108,12 @@ function account() {
 
 /** @param {number} session */
 async function leave(session) {
-  await ask("logout", { number: session }).catch(() => {});
+  try {
+    await ask("logout", { number: session });
+  } catch (error) {
+    // Whoever walks away now leaves an open session behind.
+    if (/** @type {Failure} */ (error).status !== 401) return (await load("forms")).toast(new Error(t("logout.failed")));
+  }
   forget();
 }
 

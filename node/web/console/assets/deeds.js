@@ -206,9 +206,9 @@ export function object_buttons(object, page) {
     may("pass-on") && !object.own && button(t("deed.pass"), () => pass_on(object, page)),
     may("hold") && button(t("deed.hold"), () => hold(object, page)),
     may("evidence") && button(t("deed.evidence"), () => evidence(object, page)),
-    el("a", { href: address("publications", { id: object.id, author: object.own ? "" : object.author }) }, t("publication.open")),
     pages.ledger.may?.(page.user) &&
-      ["look", "out"].map((kind) => el("a", { href: address("ledger", { object: object.id, kind }) }, t("deed.ledger." + kind))),
+      ["look", "out"].map((kind) => leads(t("deed.ledger." + kind), "ledger", { object: object.id, kind })),
+    el("a", { href: address("publications", { id: object.id, author: object.own ? "" : object.author }) }, t("publication.open")),
   ];
 }
 

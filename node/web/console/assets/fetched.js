@@ -26,25 +26,29 @@ export function fetched({ lists, worth: counts = [] }, page) {
   const state = (/** @type {FetchedList} */ row) => [
     badge(t_or("fetched." + row.state, row.state), tones[row.state]),
     row.error && el("p", { class: "quiet note", lang: "en" }, foreign(row.error, 200)),
+    retries && row.state === "failing" && button(t("fetched.retry"), () => retry(row.name)),
   ];
   const retry = async (/** @type {string} */ name) => {
     await request("fetch retry", { name });
     toast(t("fetched.retried", { name }));
     // The node fetches by itself, so the page waits for the list's state to change.
-    const before = JSON.stringify(lists.find((row) => row.name === name));
+    const before = lists.find((row) => row.name === name)?.failures;
     for (let left = RETRY_LOOKS; left > 0; left--) {
       await new Promise((resume) => setTimeout(resume, 1000));
       const now = (await told("fetch list", {}, page.signal)).lists.find((row) => row.name === name);
-      if (now?.state !== "fetching" && JSON.stringify(now) !== before) break;
+      if (now?.state !== "fetching" && now?.failures !== before) break;
     }
     await page.reload();
   };
-  const retries = page.user.role === "operator" && may("decide") && lists.some((row) => row.state === "failing");
+  const retries = page.user.role === "operator" && may("decide");
   /** @type {Columns<FetchedList>} */
   const columns = [
     {
       head: t("name"),
-      cell: (row) => [el("strong", {}, foreign(row.name, 64)), el("p", { class: "quiet note" }, foreign(row.url, 80))],
+      cell: (row) => [
+        el("strong", {}, foreign(row.name, 64)),
+        el("p", { class: "quiet note origin" }, foreign(row.url + (row.url_cut ? "/…" : ""), 80)),
+      ],
     },
     { head: t("state"), cell: state },
     {
@@ -56,11 +60,6 @@ export function fetched({ lists, worth: counts = [] }, page) {
     { head: t("objects"), cell: (row) => number(row.objects), class: "number" },
     { head: t("worth"), cell: (row) => worth(counts.find((each) => each.name === row.name)) },
     { head: t("fetched.to"), cell: (row) => [tlp(row.label), " ", row.to === "self" ? t("fetched.self") : foreign(row.to, 80)] },
-    retries && {
-      head: el("span", { class: "unseen" }, t("agency.actions")),
-      cell: (row) => row.state === "failing" && button(t("fetched.retry"), () => retry(row.name)),
-      class: "tight",
-    },
   ];
   return (
     lists.length > 0 &&

@@ -6,7 +6,7 @@ import { fetched } from "./fetched.js";
 import { button, dialog, toast } from "./forms.js";
 import { matter } from "./matter.js";
 import { terms } from "./node_terms.js";
-import { address, badge, card, date, distance, el, empty, facts, foreign, head, put, section, table, when } from "./show.js";
+import { address, badge, card, date, distance, el, empty, facts, foreign, head, put, section, table, until, when } from "./show.js";
 import { number, sentence, t } from "./words.js";
 
 const DISK_FULL_PERCENT = 90;
@@ -44,9 +44,9 @@ function first_steps(node, backup) {
 
 // --- health ---
 
-/** @param {Matter[]} rows @param {Page} page */
+/** @param {Warning[]} rows @param {Page} page */
 function remedies(rows, page) {
-  const item = (/** @type {Matter} */ each) => {
+  const item = (/** @type {Warning} */ each) => {
     const node = matter(each, page);
     if (each.command) node.append(handover(t("node.remedy"), each.command));
     return node;
@@ -54,26 +54,21 @@ function remedies(rows, page) {
   return el("ul", { class: "plain matters remedies" }, rows.map(item));
 }
 
-/** @param {NodeOverview} node @param {Matter[]} own @param {number} left_out @param {Token[]} tokens @param {Page} page */
-function health(node, own, left_out, tokens, page) {
+/** @param {NodeOverview} node @param {Matter[]} own @param {number} left_out @param {Page} page */
+function health(node, own, left_out, page) {
   if (!node.matters_shown) return section(t("node.health"), empty(t("node.health.hidden")));
-  const faults = own.filter((each) => !each.deadline),
-    ending = own.filter((each) => each.deadline);
-  // A token becomes a matter only shortly before its end.
-  const left = (/** @type {Token} */ { expires }) => (expires ? Date.parse(expires) - Date.now() : Infinity),
-    soon = tokens.filter((each) => left(each) > 0 && left(each) < ENDING_MS).length;
+  // A warning is no matter yet, so nobody can acknowledge it.
+  const early = node.warnings.filter(({ id }) => !own.some((each) => each.id === id)).map((each) => ({ ...each, link: [] })),
+    all = [...own, ...early],
+    ending = all.filter(({ deadline }) => deadline && Date.parse(deadline) > Date.now()),
+    faults = all.filter((each) => !ending.includes(each));
   return [
     section(
       t("node.health"),
       faults.length > 0 ? remedies(faults, page) : left_out === 0 && el("p", {}, badge(t("node.health.well"), "good")),
       left_out > 0 && empty(t("waiting.cut", { count: left_out })),
     ),
-    section(
-      t("node.ending"),
-      ending.length > 0 && remedies(ending, page),
-      soon > 0 && el("p", {}, link("tools", t("node.ending.tokens", { count: soon }))),
-      ending.length + soon === 0 && el("p", { class: "quiet" }, t("node.ending.none")),
-    ),
+    section(t("node.ending"), ending.length > 0 ? remedies(ending, page) : el("p", { class: "quiet" }, t("node.ending.none"))),
   ];
 }
 
@@ -90,7 +85,7 @@ function backups({ backup_at, backup_failing, backup_other_means, backup_folder,
   const flaws = [
     backup_failing && badge(t("backup.failing"), "bad"),
     backup_at && backup_same_disk && badge(t("node.backup.same"), "warn"),
-    backup_at && backup_in_clear && badge(t("node.backup.clear"), "warn"),
+    backup_at && backup_in_clear && [badge(t("node.backup.clear"), "warn"), " ", command("comity node passphrase")],
   ];
   return [
     [t("node.backup"), [backup_at ? distance(backup_at) : none, flaws.filter(Boolean).map((each) => [" ", each])]],
@@ -119,7 +114,7 @@ function tools(node, tokens) {
   const ends = (/** @type {Token} */ { expires }) => {
     if (!expires) return t("agency.no.end");
     const left = Date.parse(expires) - Date.now();
-    return left < 0 ? badge(t("tools.expired"), "bad") : left < ENDING_MS ? badge(date(expires), "warn") : date(expires);
+    return left < 0 ? badge(t("tools.expired"), "bad") : left < ENDING_MS ? badge(until(expires), "warn") : until(expires);
   };
   /** @type {Columns<Token>} */
   const columns = [
@@ -168,7 +163,7 @@ function partners(rows, page) {
     { head: t("agency"), cell: (row) => foreign(row.agency, 80) },
     {
       head: t("partners.standing"),
-      cell: (row) => (row.suspended ? badge(t("partners.standing.suspended"), "bad") : t("partners.standing." + row.standing)),
+      cell: (row) => (row.suspended ? badge(t("partners.standing.suspended"), "warn") : t("partners.standing." + row.standing)),
     },
     may("suspend") && { head: el("span", { class: "unseen" }, t("agency.actions")), cell: action },
   ];
@@ -188,7 +183,7 @@ async function running(page) {
   const own = open.rows.filter((each) => each.subject === "node"),
     left_out = open.counts.matters_open - open.rows.length;
   return {
-    main: [first_steps(node, backup), health(node, own, left_out, tokens?.tokens ?? [], page), fetched(lists, page)],
+    main: [first_steps(node, backup), health(node, own, left_out, page), fetched(lists, page)],
     top: overview(node, backup),
     side: tools(node, tokens?.tokens ?? null),
   };

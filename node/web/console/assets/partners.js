@@ -26,7 +26,7 @@ import {
 } from "./show.js";
 import { number, t, t_or } from "./words.js";
 
-/** @typedef {PartnerRow & {key: string, state: string, nodes: MeshNode[], open: MeshLink[], reasons: Unlinked[]}} Partner */
+/** @typedef {PartnerRow & {key: string, nodes: MeshNode[], open: MeshLink[], reasons: Unlinked[]}} Partner */
 
 const RATED_LEAST = 10; // judged reports, below which a percentage would mislead
 
@@ -44,15 +44,10 @@ async function load(signal) {
     const own = (rows) => rows.filter((each) => each.agency === partner.agency);
     const nodes = own(peers.nodes).filter((each) => each.state !== "revoked"),
       open = own(peers.links).filter((each) => each.state === "open");
-    // In a large mesh most partners have no link, and that is no trouble.
-    const known = partner.health === "refuses" || (partner.health === "well" && partner.heard);
-    const unlinked = !partner.direct ? "indirect" : known ? partner.health : "cut";
-    const state = partner.suspended ? "suspended" : open.length > 0 ? "linked" : unlinked;
     return {
       ...partner,
       key: partner.agency,
       contact: partner.heard ?? partner.contact,
-      state,
       nodes,
       open,
       reasons: own(links.unlinked).filter((each) => each.cause !== "revoked"),
@@ -64,8 +59,10 @@ async function load(signal) {
 // --- one partner ---
 
 /** @param {Partner} partner */
-const state_badge = (partner) =>
-  badge(t("partners.state." + partner.state), is_well(partner) ? "good" : partner.state === "indirect" ? "warn" : "bad");
+function state_badge(partner) {
+  const tone = is_well(partner) ? "good" : ["indirect", "linking"].includes(partner.state) ? "warn" : "bad";
+  return badge(t("partners.state." + partner.state), tone);
+}
 
 /** @param {Partner} partner */
 function contact({ open, nodes, contact: last }) {

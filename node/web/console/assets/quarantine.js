@@ -49,7 +49,7 @@ async function values_load(entry, place, signal) {
       bar.step((objects += answer.objects.length), entry.objects);
       after = answer.cursor;
     }
-    put(place, values_list(entry, values));
+    put(place, values_list(entry, [...new Set(values)]));
   } catch (thrown) {
     const error = /** @type {Failure} */ (thrown);
     put(

@@ -130,7 +130,7 @@ function person_form(known = new Map(), roles = []) {
   // The empty columns go too: a name alone would not look like a table of persons.
   const text_of = (/** @type {Values} */ typed) => {
     const cells = Object.fromEntries(shown.map((name) => [name === "value" ? "person_email" : name, typed[name]]));
-    return { text: table_text({ ...cells, role: ROLES.filter((name) => typed[name]).join(", ") }), personal: "yes" };
+    return { ...cells, text: table_text({ ...cells, role: ROLES.filter((name) => typed[name]).join(", ") }), personal: "yes" };
   };
   const protection = el("fieldset", { class: "recipients" }, el("legend", {}, t("person.roles")), el("div", {}, boxes), note);
   return { fields: [shown.map(input), protection], text_of };
@@ -142,6 +142,7 @@ function value_form(record, name, value) {
   return {
     fields: field(field_name(name), { name: "text", value, required: true, class: "value", autocomplete: "off" }),
     text_of: (/** @type {Values} */ { text }) => ({
+      [name]: text,
       text: name === "value" ? text : table_text({ [name]: text, description: "" }),
       personal,
     }),
