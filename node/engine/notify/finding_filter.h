@@ -17,7 +17,8 @@ struct engine;
 struct finding_filter {
     const struct finding_choice *choice;
     struct route_scope about;
-    bool limited; /* a row must also be the constituent's, or about one of `within` */
+    struct bytes words; /* the choice's, without blanks around them, and folded to one case */
+    bool limited;       /* a row must also be the constituent's, or about one of `within` */
     const struct engine *engine;
     uint64_t constituent;
     struct route_scope within[TOKENS_ABOUT_MAX];

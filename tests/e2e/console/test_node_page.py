@@ -180,12 +180,13 @@ def first_day(place):
         page.close()
 
 
-def grid(page, node, police, ministry):
+def grid(page, place, node, police, ministry):
     for each in (node, police):
         each("case", "open", "lark", "--tlp", "amber", "--purpose", "fraud", "--legal-basis", "Art. 3", "--retain-until", "90d")
     police("case", "add", "lark", "--value", "listed.example")
     values = "absent.example", "listed.example", "+44 20 7946 0199", "Nora Beispiel 1979-05-06", "@nora_b"
     node("case", "add", "lark", *[word for each in values for word in ("--value", each)])
+    node("case", "add", "lark", "--file", place.path("invoice.bin", b"\0invoice"))
     police("hit", "offer", "lark", "--to", node.name)
     must(lambda: node("hit", "ask", "lark", "other.example", "--to", police.name).code == 1, 30, "the partner answers")
     page.go("Hits")
@@ -201,6 +202,7 @@ def grid(page, node, police, ministry):
     check_equal(set(cells[7::3] + cells[8::3]), {uncovered, "not compared chat handles are not compared"},
                 "the other kinds were not compared")
     check(b"send a request" in node("hit", "ask", "lark", "@nora_b", "--to", police.name).err, "nor is a typed handle")
+    page.sees("invoice.bin file, compared by its hash")
     page.judge("hit-grid")
 
 
@@ -219,6 +221,16 @@ def readers(page, place, node, police):
     page.driver.back()
     page.click("To whom it went")
     page.sees("sent to %s: Indicator" % police.name, "second.example")
+
+
+def hidden_rows(page, node):
+    """An officer who may not see cases is told that rows are hidden, and reads none in the node's own words."""
+    page.driver.delete_all_cookies()
+    page.driver.get("about:blank")
+    page.enter(node, "gerd", "officer", "--max-label", "green")
+    page.open(node, "#ledger?kind=act")
+    page.sees("This row is about a case that you may not see")
+    check_equal([each for each in ("were erased", "login 0", "asked for “") if each in page.text()], [], "each row reads plainly")
 
 
 def quarantine(page, node):
@@ -283,7 +295,7 @@ def with_partners(place):
     page = Browser()
     try:
         page.enter(node, "otto", "operator", *OPERATOR)
-        grid(page, node, police, ministry)
+        grid(page, place, node, police, ministry)
         recall(page, place, node, police)
         readers(page, place, node, police)
         tokens(page, node)
@@ -300,6 +312,7 @@ def with_partners(place):
         page.judge("group-suspended")
         check("user otto" in node("ledger", "show").text, "the ledger names the user")
         check_equal(page.wrong(), [], "the browser has nothing to complain about")
+        hidden_rows(page, node)
     finally:
         page.close()
 
