@@ -202,7 +202,7 @@ def grid(page, place, node, police, ministry):
     check_equal(set(cells[7::3] + cells[8::3]), {uncovered, "not compared chat handles are not compared"},
                 "the other kinds were not compared")
     check(b"send a request" in node("hit", "ask", "lark", "@nora_b", "--to", police.name).err, "nor is a typed handle")
-    page.sees("invoice.bin file, compared by its hash")
+    page.sees("invoice.bin the file's hash")
     page.judge("hit-grid")
 
 

@@ -3,14 +3,14 @@
 import json
 import os
 import re
-import subprocess
 import sys
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
 import web  # noqa: E402
 from browser import HOSTILE, Asker, Browser  # noqa: E402
 from caseworkers import PDF, attach, submit  # noqa: E402
-from lib import COMITY, Result, check, check_equal, main, must, note, settle, story  # noqa: E402
+from lib import check, check_equal, main, must, note, settle, story  # noqa: E402
+from logins import at_another_login  # noqa: E402
 
 CITIZEN, SUSPECT, ONCE_KNOWN = "Timo Muster", "Ilka Beispiel", "Runa Probe"
 GROUNDS = ("--personal", "--purpose", "fraud", "--legal-basis", "Art. 3", "--retain-until", "90d")
@@ -169,16 +169,6 @@ def german_letters(browser):
     check_equal(re.findall("<th>[a-z].*", letter + neutral), [], "with the name of each line")
     check("weder bestätigen" in neutral and "You may" not in letter + neutral, "and so is the neutral one", neutral)
     speak("en", "Search")
-
-
-def at_another_login(node):
-    """The node's commands as a second operator runs them. None: this kernel keeps no logins, or the test has one already."""
-    def run(*words):
-        ended = subprocess.run(["sh", "-c", 'echo 4711 >/proc/self/loginuid && exec "$@"', "sh", COMITY, *words, "--dir", node.dir],
-                               capture_output=True, check=False)
-        return Result(words, ended.returncode, ended.stdout, ended.stderr)
-
-    return run if run("user", "list").code == 0 else None
 
 
 def second_person(browser, operator, name):

@@ -126,7 +126,11 @@ function columns_of(page, started) {
       ? el("span", { title: row.used }, distance(row.used))
       : el("span", { class: "quiet" }, sentence("tools.unused", { when: when(started) }));
   const ends = (/** @type {Token} */ row) =>
-    !row.expires ? t("agency.no.end") : Date.parse(row.expires) < Date.now() ? badge(t("tools.expired"), "bad") : until(row.expires);
+    !row.expires
+      ? t("agency.no.end")
+      : Date.parse(row.expires) < Date.now()
+        ? badge(t("tools.expired"), "bad")
+        : until(row.expires);
   const may = (/** @type {Token} */ row) =>
     /** @type {const} */ (["read", "write", "sightings"])
       .flatMap((each) => (row[each] ? [t("tools.may." + each)] : []))

@@ -207,6 +207,7 @@ interface FetchedList {
   name: string;
   url: string;
   url_cut?: boolean;
+  failures: number;
   state: string;
   error?: string;
   checked?: string;
