@@ -25,6 +25,7 @@ const struct refusal_row refusals_of_objects[] = {
     {"held.hidden", "the entry also holds objects that this user may not see: somebody who may has to decide", NULL},
     {"held.counting", "the entry's objects are still being counted: try again", NULL},
     {"held.decided", "entry {entry} is already in that state", NULL},
+    {"held.failed", "nothing was decided: {why}", NULL},
     {"edition.broken-off", "the edition was broken off, and nothing has left the list: publish it again", NULL},
     {"edition.busy", "another edition of this list is being published; nothing was published", NULL},
     {"edition.fetch", "{why}", NULL},

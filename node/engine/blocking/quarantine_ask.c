@@ -276,7 +276,7 @@ enum err quarantine_ask(struct engine *engine, struct client *client, const stru
     if (!seen.counted) return server_refuse_as(client, ERR_BUSY, "held.counting");
     err = quarantine_decide(engine, client, named->number, decision, &entry);
     if (err == ERR_EXISTS) return server_refuse_as(client, err, "held.decided", WITH(entry, ask->number));
-    if (err != OK) return server_refuse(client, err, "nothing was decided: %s", err_text(err));
+    if (err != OK) return server_refuse_as(client, err, "held.failed", WITH(why, err_text(err)));
     if (quarantine_of(engine)->decided) quarantine_of(engine)->decided(engine, &entry);
     entry_put_for(engine, client, &body, &entry, seen);
     return server_document(client, frame->tag, &body);

@@ -9,6 +9,7 @@
 #include "node/engine/hits/finds.h"
 #include "node/engine/hits/offers.h"
 #include "node/engine/ledger/ledger.h"
+#include "node/engine/ledger/ledger_details.h"
 #include "node/engine/runtime/rows.h"
 #include "node/engine/runtime/runtime.h"
 
@@ -194,7 +195,7 @@ enum err asking_send(struct engine *engine, struct store_batch *batch, struct qu
         if (result->outcome == HIT_WAITING)
             buf_put_format(&about, "%s %s", sent++ ? "," : " to", engine_agency_name(engine, result->agency_id));
     }
-    if (sent == 0) buf_put_text(&about, " to nobody");
+    if (sent == 0) buf_put_text(&about, LEDGER_UNSENT);
     about_end(engine, batch, plan->client, "hit asked", &about);
     asking->flights[asking->flight_count++] = flight;
     engine_wake_at(engine, 0);

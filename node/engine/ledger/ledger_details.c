@@ -1,5 +1,6 @@
 #include "node/engine/ledger/ledger_details.h"
 
+#include "node/base/texts.h"
 #include "node/formats/json/document_open.h"
 #include "node/formats/json/json_out.h"
 #include "node/formats/json/document.h"
@@ -56,6 +57,12 @@ struct bytes ledger_details_bin(struct bytes details, const char *key) {
 struct bytes ledger_details_str(struct bytes details, const char *key) {
     struct pack_reader reader;
     return ledger_details_find(details, key, &reader) ? pack_read_str(&reader) : bytes_of(NULL, 0);
+}
+
+const char *ledger_details_outcome(struct bytes details) {
+    if (bytes_ends(ledger_details_str(details, "command"), LEDGER_ENDED)) return "ended";
+    const bool hit = bytes_equal_text(ledger_details_str(details, "act"), "hit asked");
+    return hit && bytes_ends(ledger_details_str(details, "about"), LEDGER_UNSENT) ? "unsent" : "";
 }
 
 bool ledger_details_to(struct bytes details, struct bytes agency_id) {

@@ -12,6 +12,12 @@ uint64_t ledger_details_uint(struct bytes details, const char *key); /* 0 if the
 struct bytes ledger_details_bin(struct bytes details, const char *key);
 struct bytes ledger_details_str(struct bytes details, const char *key);
 
+/* A stored row cannot gain a field, so these two outcomes stand where every release has written them: at the end of a text. */
+#define LEDGER_UNSENT " to nobody" /* of the act "hit asked": no partner could be asked */
+#define LEDGER_ENDED  " ended"     /* of a look's command: the row closes a feed or a session */
+/* "unsent", "ended", or "". */
+const char *ledger_details_outcome(struct bytes details);
+
 /* Did an own block go to this agency? */
 bool ledger_details_to(struct bytes details, struct bytes agency_id);
 

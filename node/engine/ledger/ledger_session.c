@@ -4,6 +4,7 @@
    LEDGER_SESSION_IDLE_MS without a request, and after LEDGER_SESSION_MS in any case. */
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ledger/ledger.h"
+#include "node/engine/ledger/ledger_details.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -12,7 +13,7 @@ static void row_write(struct engine *engine, const struct ledger_session *sessio
                       uint64_t ticket) {
     char command[LEDGER_COMMAND_MAX];
     struct ledger_access look = {.questions = questions, .shown = ended ? session->shown : 0};
-    snprintf(command, sizeof command, "%s %s%s", policy_exit_name(session->exit), session->who, ended ? " ended" : "");
+    snprintf(command, sizeof command, "%s %s%s", policy_exit_name(session->exit), session->who, ended ? LEDGER_ENDED : "");
     memcpy(look.command, command, sizeof command);
     random_bytes(&engine->random, look.salt, sizeof look.salt);
     ledger_access_put(engine, &look, &session->asker, ticket ? ticket_of(TICKET_LEDGER, ticket) : 0);

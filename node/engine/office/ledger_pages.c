@@ -158,6 +158,7 @@ static bool row_take(void *context, uint64_t number, const struct disclosure_rec
     if (details.size > 0) fields.count = ledger_details_fields(&fields.values, details, agency_named, reading->engine);
     document_map(out, KEY("by", by), KEY("fields", &fields), KEY_IF(hidden, KEY("hidden", hidden)),
                  KEY("kind", disclosure_kind_name(row.kind)), KEY("number", number), KEY("object", thing.id),
+                 KEY("outcome", details.size > 0 ? ledger_details_outcome(details) : ""),
                  KEY("text", pack_utf8_valid(bytes_of_buf(&text)) ? bytes_of_buf(&text) : bytes_of(NULL, 0)),
                  KEY("time_ms", row.time_ms), KEY("title", thing.title.text), KEY("type", thing.type));
     buf_free(&fields.values);

@@ -1,5 +1,6 @@
 #include "node/base/clock.h"
 #include "node/engine/blocking/rule_gate.h"
+#include "node/engine/ledger/ledger_details.h"
 #include "node/engine/objects/walk.h"
 #include "node/engine/query/plan.h"
 #include "node/engine/runtime/runtime.h"
@@ -118,7 +119,7 @@ void query_feed_end(struct engine *engine, struct client *client) {
     if (!query_client_of(client)->feed.active) return;
     query_client_of(client)->feed.active = false;
     selection_free(&query_client_of(client)->feed.selection);
-    feed_look(engine, client, " ended");
+    feed_look(engine, client, LEDGER_ENDED);
 }
 
 enum err query_feed(struct engine *engine, struct client *client, const struct frame *frame) {

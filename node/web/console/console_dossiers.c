@@ -7,6 +7,9 @@
 
 #include <string.h>
 
+#define NO_DOSSIER                                                                                                                 \
+    "{\"cut\":false,\"heads\":[],\"id\":\"\",\"missing\":0,\"parts\":[],\"relationships\":[],\"title\":\"\",\"type\":\"\"}"
+
 struct asking {
     struct console_ask *ask;
     struct buf *out;
@@ -21,7 +24,7 @@ void console_dossier(struct console_ask *ask, struct buf *out) {
     struct dossier dossier = {0};
     const enum err err = dossier_gather(&dossier, console_text(ask, "id"), engine_ask, &(struct asking){ask, out});
     if (err == OK) dossier_json(out, &dossier);
-    if (err == ERR_NOT_FOUND) buf_put_text(out, "{\"heads\":[]}");
+    if (err == ERR_NOT_FOUND) buf_put_text(out, NO_DOSSIER);
     if (err == ERR_MEMORY) console_refuse(ask, out, MHD_HTTP_SERVICE_UNAVAILABLE, err, err_text(err));
     dossier_free(&dossier);
 }

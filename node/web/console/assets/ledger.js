@@ -55,7 +55,7 @@ function subject(act, about, row) {
 /** @param {Content} who @param {Details} details @param {LedgerRow} row */
 function act_sentence(who, { act: [act] = [""], about: [about] = [""] }, row) {
   const values = { who, about: subject(act, about, row) };
-  if (act === "hit asked" && about.endsWith(" to nobody")) return sentence("ledger.act.hit unsent", values);
+  if (row.outcome === "unsent") return sentence("ledger.act.hit unsent", values);
   if (act === "request send" && about) return sentence("ledger.act.request to", values);
   if (act === "publish") return sentence("ledger.act.publish", { who, count: parseInt(about, 10) || 0 });
   if (has("ledger.act." + act)) return sentence("ledger.act." + act, values);
@@ -65,12 +65,12 @@ function act_sentence(who, { act: [act] = [""], about: [about] = [""] }, row) {
   return [asked, about ? [": ", values.about] : "."];
 }
 
-/** @param {Content} who @param {Details} details */
-function look_sentence(who, details) {
+/** @param {Content} who @param {Details} details @param {LedgerRow} row */
+function look_sentence(who, details, row) {
   const command = details.command?.[0] ?? "",
     count = Number(details.shown?.[0] ?? 0),
     key = "ledger.look." + (has("ledger.look." + command) ? command : command.split(" ")[0]);
-  if (command.endsWith(" ended")) return sentence("ledger.look.ended", { who, count });
+  if (row.outcome === "ended") return sentence("ledger.look.ended", { who, count });
   const what = has(key) ? sentence(key, { who }) : sentence("ledger.look.other", { who, command: foreign(command, 80) });
   return [what, count > 0 ? [" ", t("ledger.shown", { count })] : null];
 }
@@ -82,7 +82,7 @@ function row_sentence(row, details) {
     names = (/** @type {string} */ key) => strong(foreign((details[key] ?? []).join(", "), 200));
   if (row.fields.length === 0) return el("span", { class: "quiet" }, t(row.hidden ? "ledger.hidden" : "ledger.gone"));
   if (row.kind === "act") return act_sentence(who, details, row);
-  if (row.kind === "look") return look_sentence(who, details);
+  if (row.kind === "look") return look_sentence(who, details, row);
   const more = count > 1 && [" ", t("ledger.and.more", { count: count - 1 })],
     what = (row.object || has("type." + row.type)) && [thing(row), more];
   if (row.kind === "in")

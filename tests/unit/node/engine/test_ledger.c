@@ -3,6 +3,7 @@
 #include "gossip/codec/pack.h"
 #include "node/engine/ledger/ledger_check.h"
 #include "node/engine/ledger/ledger_details.h"
+#include "node/formats/json/document_map.h"
 #include "tests/unit/support/store_fixture.h"
 
 #include <setjmp.h>
@@ -299,6 +300,24 @@ static void test_details_do_not_go_without_a_record(void **state) {
     expect_fault(fixture, 0, 2, "details");
 }
 
+/* The texts are those that stores have on disk. */
+static void test_outcomes_of_stored_rows(void **state) {
+    (void)state;
+    static const char *const rows[][4] = {
+        {"hit asked", "question 1f of case 2e, 3 values: to nobody", "", "unsent"},
+        {"hit asked", "question 1f of case 2e, 3 values: to agency.b", "", ""},
+        {"case note", "a letter to nobody", "", ""},
+        {"", "", "taxii token soc ended", "ended"},
+        {"", "", "feed", ""},
+    };
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        struct buf details = {0};
+        document_map(&details, KEY("about", rows[i][1]), KEY("act", rows[i][0]), KEY("command", rows[i][2]));
+        assert_string_equal(ledger_details_outcome(bytes_of_buf(&details)), rows[i][3]);
+        buf_free(&details);
+    }
+}
+
 int main(void) {
     agency_make();
 #define TEST(function) cmocka_unit_test_setup_teardown(function, fixture_test_setup, fixture_test_teardown)
@@ -315,6 +334,7 @@ int main(void) {
         TEST(test_own_entries_need_rows),
         TEST(test_erased_details_leave_the_chain_whole),
         TEST(test_details_do_not_go_without_a_record),
+        cmocka_unit_test(test_outcomes_of_stored_rows),
     };
     int failed = cmocka_run_group_tests(tests, NULL, NULL);
     ledger_check_free(&check);
