@@ -79,6 +79,11 @@ struct constituent_post *constituent_post_find(struct engine *engine, uint64_t i
 
 /* --- links --- */
 
+/* One that was made while the clock was ahead does not last longer for that. */
+static bool link_lasts(uint64_t until_ms, uint64_t now_ms) {
+    return now_ms < until_ms && until_ms <= now_ms + (LINK_DAYS + 1) * DAY_MS;
+}
+
 static struct row_key link_key(const uint8_t secret[static LINK_BYTES]) {
     uint8_t hash[HASH_BYTES];
     hash_of(hash, "comity-constituent-link", bytes_of(secret, LINK_BYTES), bytes_of(NULL, 0));
@@ -111,7 +116,9 @@ enum err constituent_link_open(const struct constituent **out, struct engine *en
     if (err != OK) return err;
     const struct constituent_post *post = constituent_post_find(engine, numbers[LINK_OWNER]);
     *out = constituent_find(engine, numbers[LINK_OWNER]);
-    return *out && post && post->stamp == numbers[LINK_STAMP] && engine_wall_ms(engine) < numbers[LINK_UNTIL] ? OK : ERR_NOT_FOUND;
+    return *out && post && post->stamp == numbers[LINK_STAMP] && link_lasts(numbers[LINK_UNTIL], engine_wall_ms(engine))
+               ? OK
+               : ERR_NOT_FOUND;
 }
 
 enum err constituents_ask_link(struct engine *engine, struct client *client, const struct frame *frame) {
@@ -139,7 +146,7 @@ struct sweeping {
 static bool link_sweep(void *context, const struct stored_row *row) {
     const struct sweeping *sweeping = context;
     if (row->value.size != LINK_NUMBERS * sizeof(uint64_t) ||
-        get_be64(row->value.data + LINK_UNTIL * sizeof(uint64_t)) <= sweeping->now_ms)
+        !link_lasts(get_be64(row->value.data + LINK_UNTIL * sizeof(uint64_t)), sweeping->now_ms))
         rows_drop(sweeping->batch, row->key);
     return true;
 }

@@ -109,6 +109,7 @@ static enum err due_judge(bool *due, struct engine *engine, const struct constit
     const uint64_t now_ms = engine_wall_ms(engine), today = now_ms / DAY_MS;
     struct constituent_sum sum;
     *due = false;
+    if (post->mailed_ms > now_ms + DAY_MS) post = &never; /* the clock was ahead then */
     if (row->contact.size == 0 || post->mailed_ms / DAY_MS >= today || now_ms < post->mailed_ms + APART_MS) return OK;
     const enum err err = disowned_sum_without(engine, row->id, &sum);
     if (err != OK) return err;

@@ -3,6 +3,7 @@
    wait to be sent, the details of ledger rows that contain the value, and the value in the status documents of posts. A ledger row
    records the erasure, without the value. */
 #include "node/engine/cases/case_subject.h"
+#include "node/engine/constituents/contacts.h"
 #include "node/engine/hits/offers.h"
 #include "node/engine/ledger/ledger_scan.h"
 #include "node/engine/ledger/subject_rules.h"
@@ -442,6 +443,20 @@ static void records_erase(struct erasing *erasing) {
     store_commit(erasing->engine->store, batch, 0);
 }
 
+static bool contact_goes(void *context, const struct item *item, struct bytes encoded) {
+    struct erasing *erasing = context;
+    (void)encoded;
+    const bool taken = goes(erasing, (struct erasure_thing){.author = erasing->engine->agency_id, .item = item});
+    erasing->records += taken;
+    return taken;
+}
+
+/* Without a client, it only looks. */
+static enum err contacts_erase(struct erasing *erasing) {
+    return constituent_contacts_each(erasing->engine, erasing->candidates, erasing->candidate_count, erasing->client, contact_goes,
+                                     erasing);
+}
+
 /* --- the ledger row --- */
 
 static void record(struct erasing *erasing) {
@@ -538,6 +553,7 @@ enum err ledger_erase_try(struct engine *engine, struct bytes request, erasure_t
     erasing.err = question_read(&erasing, request) ? OK : ERR_FORMAT;
     all_find(&erasing);
     if (erasing.err == OK) erasing.err = statement_take_back(engine, NULL, statement_erase, &erasing, &erasing.waited);
+    if (erasing.err == OK) erasing.err = contacts_erase(&erasing);
     erasing_free(&erasing);
     return erasing.err;
 }
@@ -562,6 +578,7 @@ enum err ledger_erase_go_on(struct engine *engine, struct client *client) {
     if (erasing.err == OK) unsent_each(&erasing, statement_erase);
     if (erasing.err == OK) statuses_erase(&erasing);
     if (erasing.err == OK) records_erase(&erasing);
+    if (erasing.err == OK) erasing.err = contacts_erase(&erasing);
     if (erasing.err == OK) record(&erasing);
     if (erasing.err == OK) {
         objects_end(&erasing);

@@ -13,8 +13,10 @@
 #define WORDS(id) portal_words(id, view->language)
 
 const char portal_style[] =
-    ":root{color-scheme:light dark}body{font:1rem/1.5 system-ui,sans-serif;max-width:64rem;margin:0 auto;padding:1rem}"
-    "nav{float:right}table{border-collapse:collapse;width:100%}th,td{text-align:left;padding:.4rem .6rem;border-bottom:1px solid "
+    ":root{color-scheme:light dark;background:Canvas}body{font:1rem/1.5 system-ui,sans-serif;max-width:64rem;margin:0 "
+    "auto;padding:1rem}"
+    "nav a{float:right;padding:.4rem}table{border-collapse:collapse;width:100%}th,td{text-align:left;padding:.4rem "
+    ".6rem;border-bottom:1px solid "
     "#8886}"
     ".wide{overflow-x:auto}label{white-space:nowrap}small{display:block;opacity:.75}.open,.back-again{font-weight:bold}"
     "[role=status]{border-left:.3rem solid #27a;background:#27a2;padding:.6rem}.label{background:#000;color:#ffc000;padding:.3rem "
