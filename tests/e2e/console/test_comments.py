@@ -86,6 +86,7 @@ def dispute(page, author):
     page.fill("Your words", "The same server has this name too.")
     page.click("Send")
     page.sees("telephone or @handle can be proposed.")
+    check_equal([each["source"] for each in page.wrong()], ["network"], "the browser has logged only this refusal")
     page.fill("Value to add", "harbour-cdn.example")
     page.click("Send")
     page.sees("Proposes to add harbour-cdn.example")
