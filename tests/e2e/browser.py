@@ -26,7 +26,7 @@ except ImportError:
 PICTURES = os.environ.get("COMITY_PICTURES")  # a folder for pictures of the pages
 AXE = os.environ.get("COMITY_AXE")  # axe-core's axe.min.js, which then judges every page too
 # A file that collects the answers which do not fit their types; no story fails on them then.
-MISMATCHES = os.environ.get("COMITY_MISMATCHES", os.path.join(ROOT, "build", "mismatches.txt"))
+MISMATCHES = os.environ.get("COMITY_MISMATCHES")
 ANSWERS = os.path.join(ROOT, "tests", "e2e", "answers")
 PASSPHRASE = "correct horse battery staple"
 # Markup, Markdown that would load or run something, and characters that turn and hide others.

@@ -9,7 +9,7 @@ import uuid
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
 import web  # noqa: E402
-from browser import Browser  # noqa: E402
+from browser import Browser, answers_check  # noqa: E402
 from lib import ROOT, check, check_equal, indicator, main, must, settle, story  # noqa: E402
 
 JARGON = re.compile(r"\[[\w-]+:[\w.'-]+ (?:=|IN|LIKE|MATCHES) |[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}|x-comity-|x-misp-"
@@ -112,6 +112,23 @@ def refusals(page, node):
     check("No PDF" not in page.text(), "an error ends with its page")
 
 
+def wrong_answers(page):
+    """The check of answers, which every story has, finds each kind of mismatch in answers that are made up here."""
+    page.wrong()
+    real = set(page.mismatches)
+    page.driver.execute_async_script("""const real = fetch, done = arguments[0];
+        window.fetch = async () => Response.json({ documents: [{ text: 7, more: true }], done: [] });
+        %s
+        const asked = (request) => fetch("api/do", { body: new URLSearchParams({ request }) }).then((answer) => answer.json());
+        Promise.all(["policy text", "made up"].map(asked)).then(done);
+        window.fetch = real;""" % answers_check())
+    page.wrong()
+    found, page.mismatches = page.mismatches - real, real
+    check_equal(sorted(found), ['request("made up"): declare its type in node/web/console/types/',
+                                'request("policy text").changed: missing, but declared as boolean',
+                                'request("policy text").text: number, but declared as string'], "a wrong answer would be found")
+
+
 @story
 def pages(place):
     """A user with every right follows the links, up to four of each kind."""
@@ -142,6 +159,7 @@ def pages(place):
                          "The node's administrator asked to preserve evidence: Malware Nightjar"):
             check(sentence in seen["#ledger"], "the ledger says: " + sentence, seen["#ledger"])
         refusals(page, node)
+        wrong_answers(page)
     finally:
         page.close()
 
