@@ -125,7 +125,8 @@ async function verify(notes, signal) {
     if (!("answered" in node)) return [];
     const name = node.here ? t("ledger.this.node") : t("ledger.that.node", { name: node.node.slice(0, 8) }),
       result = node.answered ? documents[node.here ? 0 : at + 1] : null;
-    if (!result) return el("p", {}, badge(t("ledger.unchecked"), "warn"), " ", name, ": ", foreign(node.why, 600));
+    if (!result || "answered" in result)
+      return el("p", {}, badge(t("ledger.unchecked"), "warn"), " ", name, ": ", foreign(node.why, 600));
     const faults = result.faults.map((each) =>
       el("p", { class: "problem" }, t("ledger.row", { row: each.row }), " ", foreign(each.text, 600)),
     );

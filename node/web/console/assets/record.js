@@ -249,7 +249,7 @@ function amending_buttons(record, object, known, page) {
     if (!done) return;
     toast(t("record.corrected"));
     if (done.id === record.id) await page.reload();
-    else location.replace(record_address({ ...record, id: done.id }));
+    else location.replace(record_address({ ...record, id: done.id ?? record.id }));
   };
   const remove = async () => {
     const fields = [el("p", {}, el("strong", {}, foreign(title_of(record)))), el("p", {}, t("record.remove.note"))],

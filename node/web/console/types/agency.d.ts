@@ -266,14 +266,12 @@ interface LedgerRow {
   type: string;
   title?: string;
   hidden?: boolean;
+  outcome: "unsent" | "ended" | "";
   fields: { key: string; values: string[] }[];
 }
 /** A node of the agency, or the result of the node before it. */
-interface Verified {
-  node: string;
-  here: boolean;
-  answered?: boolean;
-  why?: string;
+type Verified = { node: string; here: boolean; answered: boolean; why?: string } | LedgerVerdict;
+interface LedgerVerdict {
   whole: boolean;
   rows: number;
   signed_to: number;

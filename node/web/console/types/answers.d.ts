@@ -34,7 +34,7 @@ interface Questions {
   "pasted": Pasted;
   "photograph": Photograph;
   "qr": string[];
-  "records": Offers & { problem?: string; id: string; added?: number; known?: number };
+  "records": Offers & { problem?: string; id?: string; added?: number; known?: number };
   "search": Search;
   "self": User;
   "share": Shared;
