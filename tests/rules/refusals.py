@@ -107,14 +107,14 @@ def table_faults() -> Iterator[str]:
     for key in json.loads(read(ENGLISH)):
         if key.startswith("refusal."):
             yield '%s: delete "%s": the console gets the English of a refusal from its row' % (ENGLISH, key)
-    for path in files("node/web/console/assets/*.js"):
+    for path in files("node/web/console/*/*.js"):
         for name in re.findall(r'\berror\.id [!=]== "([^"]*)"', read(path)):
             if name not in table:
                 yield '%s: there is no refusal "%s"' % (path, name)
 
 
 def reader_faults() -> Iterator[str]:
-    for pattern, reads in (("node/**/*.c", READS_C), ("node/web/console/assets/*.js", READS_JS)):
+    for pattern, reads in (("node/**/*.c", READS_C), ("node/web/console/*/*.js", READS_JS)):
         for path in files(pattern):
             for number, line in enumerate(read(path).split("\n"), 1):
                 if reads.search(line):
