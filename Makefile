@@ -160,8 +160,8 @@ $(B)/node/formats/text/latin.o: $(wildcard node/formats/text/*.txt)
 
 # The console's files, gzipped, and their list, which is replaced when it changes.
 LANGUAGES     := $(sort $(wildcard node/web/console/languages/*.json))
-CONSOLE_FILES := $(sort $(wildcard $(addprefix node/web/console/assets/*.,js svg html) node/web/console/styles/*.css)) $(LANGUAGES) \
-                 node/web/console/languages.json
+CONSOLE_FILES := $(sort $(wildcard $(addprefix node/web/console/,frame/*.js frame/*.svg frame/*.html assets/*.js styles/*.css))) \
+                 $(LANGUAGES) node/web/console/languages.json
 CONSOLE_LIST   = build/generated/node/web/console/files.h
 CONSOLE_MACRO  = FILES(X) $(foreach file,$(notdir $(CONSOLE_FILES)),X($(subst -,_,$(subst .,_,$(file))), "$(file)"))
 ifneq ($(shell cut -d ' ' -f 2- $(CONSOLE_LIST) 2>/dev/null),$(CONSOLE_MACRO))
@@ -170,7 +170,7 @@ endif
 $(CONSOLE_LIST):
 	@mkdir -p $(@D); printf '\043define %s\n' '$(CONSOLE_MACRO)' >$@
 $(B)/node/web/console/assets.o: $(CONSOLE_FILES:%=$(B)/%.gz) $(CONSOLE_LIST)
-$(B)/node/web/console/assets.o: ALL_CFLAGS += $(foreach folder,styles assets languages .,-Wa,-I$(B)/node/web/console/$(folder))
+$(B)/node/web/console/assets.o: ALL_CFLAGS += $(foreach folder,styles frame assets languages .,-Wa,-I$(B)/node/web/console/$(folder))
 # {"de": "Deutsch", ...}, from the catalogues themselves, so that a new language is one file.
 $(B)/node/web/console/languages.json.gz: $(LANGUAGES) $(CONSOLE_LIST)
 	@mkdir -p $(@D)

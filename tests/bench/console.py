@@ -257,8 +257,8 @@ def seen(node, users, text):
 
 
 def files():
-    folder, size = os.path.join(ROOT, "node", "web", "console", "assets"), 0
-    for name in os.listdir(folder):
+    folder, size = os.path.join(ROOT, "node", "web", "console"), 0
+    for name in [os.path.join(part, each) for part in ("frame", "assets") for each in os.listdir(os.path.join(folder, part))]:
         with open(os.path.join(folder, name), "rb") as file:
             size += len(gzip.compress(file.read(), 9))
     say("files", "%.1f kB", size / 1000)

@@ -228,7 +228,8 @@ def small(place):
     web.start(place, node)
     lasting(place, node)
     asker, sizes = Asker(node), {}
-    for path in [path for part in ("assets/*", "styles/*", "languages/*.json") for path in glob.glob(CONSOLE + "/" + part)]:
+    parts = ("frame/*", "assets/*", "styles/*", "languages/*.json")
+    for path in [path for part in parts for path in glob.glob(CONSOLE + "/" + part)]:
         name = os.path.basename(path)
         asker.connection.request("GET", "/console/" + name, headers={"Accept-Encoding": "gzip"})
         response = asker.connection.getresponse()

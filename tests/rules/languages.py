@@ -79,7 +79,7 @@ def placeholders(text):
 
 def used():
     """Yields the file and the key of each text that a script names in full."""
-    for path in sorted(glob.glob(CONSOLE + "/assets/*.js", root_dir=ROOT)):
+    for path in sorted(glob.glob(CONSOLE + "/*/*.js", root_dir=ROOT)):
         for key in re.findall(r'\b(?:t|sentence)\(\s*"([^"]+)"[,)]', read(path)):
             yield path, key
     for name in re.findall(r"^  (\w+): \{", read(CONSOLE + "/assets/pages.js"), re.M):

@@ -29,10 +29,11 @@ else
     verdict "tsc --strict accepts the types" "$({ flock 9 && judged types; } 9<package-lock.json)"
     verdict "ESLint finds nothing" "$(judged lint)"
 fi
-verdict "no type is any" "$(grep -nE '@(type|typedef|param|returns|property) \{[^}]*\bany\b|@ts-(ignore|nocheck)' assets/*.js
+verdict "no type is any" \
+    "$(grep -nE '@(type|typedef|param|returns|property) \{[^}]*\bany\b|@ts-(ignore|nocheck)' frame/*.js assets/*.js
     grep -nE '[:<,|=] ?any\b' --exclude=openapi.d.ts types/*.d.ts)"
 verdict "no text becomes markup or code" \
-    "$(grep -nE 'innerHTML|outerHTML|insertAdjacentHTML|document\.write|DOMParser|\beval\(|new Function' assets/*.js)"
+    "$(grep -nE 'innerHTML|outerHTML|insertAdjacentHTML|document\.write|DOMParser|\beval\(|new Function' frame/*.js assets/*.js)"
 verdict "every language has every text, with its placeholders" "$(/usr/bin/python3 -B ../../../tests/rules/languages.py 2>&1)"
 
 echo "1..$number"

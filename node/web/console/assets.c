@@ -1,5 +1,6 @@
-/* assets: the console's files. The Makefile gzips all files of assets/, styles/ and languages/, and lists them in files.h as
-   X(symbol, name). */
+/* assets: the console's files. The Makefile gzips all files of frame/ (what stands around the pages: navigation, login, drafts),
+   assets/ (the pages and their parts), styles/ and languages/, and lists them in files.h as X(symbol, name). The browser sees them
+   in one folder. */
 #include "node/web/console/console.h"
 
 #include "node/web/console/files.h"

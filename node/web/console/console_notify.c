@@ -1,7 +1,7 @@
 /* console_notify: the form that sends a table of affected hosts, as a door to node/client/notify_send.h.
 
-   Fields: content (the file in base64url, without padding) with its name and encoding; step ("send"; any other is a dry run); group;
-   tlp; until_ms; text; type; zone; seen_ms; dates ("day-first" or "month-first"); columns (NAME=WORD, a line each); again;
+   Fields: content (the file in base64url, without padding) with its name and encoding; step ("send"; any other is a dry run);
+   group; tlp; until_ms; text; type; zone; seen_ms; dates ("day-first" or "month-first"); columns (NAME=WORD, a line each); again;
    personal, purpose and legal_basis; own_source.
 
    Response: the keys of "notify end", and {layout, unreadable, unreadable_line, unreadable_why, undetermined, withheld, offers,

@@ -5,7 +5,7 @@ import globals from "globals";
 export default [
   js.configs.recommended,
   {
-    files: ["assets/*.js"],
+    files: ["frame/*.js", "assets/*.js"],
     languageOptions: { ecmaVersion: 2022, globals: globals.browser },
     linterOptions: { reportUnusedDisableDirectives: "error" },
     rules: {

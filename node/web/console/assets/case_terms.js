@@ -65,7 +65,9 @@ async function erase(file) {
 /** @param {string} name of the case @param {string} id of one of its records; empty: the whole case @param {Page} page */
 export function hold_button(name, id, page) {
   const submit = (/** @type {Values} */ { order }) =>
-    id ? request("evidence hold", { name: id, note: order }) : request("evidence hold standing", { scope: HOLD_CASE, what: name, order });
+    id
+      ? request("evidence hold", { name: id, note: order })
+      : request("evidence hold standing", { scope: HOLD_CASE, what: name, order });
   const place = async () => {
     const fields = [
       el("p", {}, t(id ? "hold.record.note" : "hold.case.note")),

@@ -73,7 +73,8 @@ function outcome(answer, name) {
   /** @param {NotifySent["members"][0]} row */
   const member = (row) => [
     foreign(row.agency, 60),
-    (row.earlier_release || row.why) && el("div", { class: "quiet" }, row.earlier_release ? t("notified.earlier") : foreign(row.why)),
+    (row.earlier_release || row.why) &&
+      el("div", { class: "quiet" }, row.earlier_release ? t("notified.earlier") : foreign(row.why)),
   ];
   const columns = [
     { head: t("notified.member"), cell: member },
@@ -107,7 +108,8 @@ function outcome(answer, name) {
   ];
 }
 
-/** The rows that went nowhere exist only in this answer, so the page stays for them. @param {NotifySent} answer @param {Page} page */
+// The rows that went nowhere exist only in this answer, so the page stays for them.
+/** @param {NotifySent} answer @param {Page} page */
 function finish(answer, page, name = "") {
   const status = address("notifications", { id: answer.id, from: page.user.agency }),
     done = t("notify.done", { count: answer.sent });

@@ -251,5 +251,6 @@ export function new_object(type) {
 
 /** Throws unless the node took all that was sent. @param {Shared} answer of api/share */
 export function one_sent(answer) {
-  if (answer.refused > 0) throw new Error(ruled(sure(answer.rows.find((row) => row.state === "refused" && row.rule !== "report.whole"))));
+  const refused = answer.rows.find((row) => row.state === "refused" && row.rule !== "report.whole");
+  if (answer.refused > 0) throw new Error(ruled(sure(refused)));
 }

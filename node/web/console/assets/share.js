@@ -314,7 +314,8 @@ function reading(label, first, report, files, changed) {
     const is_table = answer?.victims || (answer?.table?.named && answer.table.columns.length > 1),
       running_text = answer && answer.format !== "stix" && answer.format !== "misp" && !is_table && (prose || !answer.prose),
       unread = rows.filter((row) => row.rule === "input").length;
-    if (running_text && prose === null && !input.name() && 2 * unread > rows.filter((row) => !row.attached).length) return (prose = true);
+    const lines = rows.filter((row) => !row.attached).length;
+    if (running_text && prose === null && !input.name() && 2 * unread > lines) return (prose = true);
     view.torn = Boolean(answer?.torn);
     if (report.wanted() && report.take(all)) return true;
     // The number of the report that a title has made may have passed to a part of the context, which nobody has left out.

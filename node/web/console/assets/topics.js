@@ -1,4 +1,5 @@
-// Topics: a group's threads that are about no object. This page lists those of all groups, and the field `id` shows one. A post is plain text.
+// Topics: a group's threads that are about no object. This page lists those of all groups, and the field `id` shows one.
+// A post is plain text.
 import { label_choice, labels, may, told } from "./act.js";
 import { events } from "./ask.js";
 import { file_fields, file_of_id, published } from "./attached.js";

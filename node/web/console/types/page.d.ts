@@ -2,7 +2,7 @@
 
 /** Lists nest; null and false are left out. */
 type Content = Node | string | number | boolean | null | undefined | Content[];
-type Page = import("../assets/app.js").Page;
+type Page = import("../frame/app.js").Page;
 type Shown = import("../assets/slots.js").Shown;
 
 /** A form's entries or an address's fields, by their names. */

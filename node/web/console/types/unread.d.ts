@@ -4,6 +4,7 @@ type UnreadRequest =
   | "alert seen"
   | `case ${"assign" | "close" | "erase" | "remove" | "tie"}`
   | "comment close"
+  | `evidence hold${"" | " standing"}`
   | "factor show"
   | "fetch retry"
   | `group ${"add" | "close" | "confirm" | "join" | "leave" | "remove"}`
@@ -12,6 +13,7 @@ type UnreadRequest =
   | `${"invite" | "join"}${"" | " accept" | " end"}`
   | `matter ${"acknowledge" | "confirm" | "refuse"}`
   | "news read"
+  | "notify unroute"
   | "privacy erase"
   | "reach probe"
   | "recall"
