@@ -140,7 +140,7 @@ static void test_second_factor(void **state) {
     user_enter(
         &user, world, A, "anna",
         "--may act,records,evidence,groups,pin,accounts,confirm,cases,hold,pass-on,privacy,join,amend,suspend,policy,case-export,"
-        "ask,tags");
+        "ask,tags,constituents");
     world_sleep(world, 10 * MINUTE);
     for (unsigned needing = RIGHTS_FRESH, round = 0; round < 2; needing = RIGHTS_ALL, round++) {
         for (const struct request *request = requests; request->type != 0; request++) {

@@ -6,14 +6,17 @@ import datetime
 import gzip
 import json
 import os
+import re
+import ssl
 import sys
 import time
+import urllib.request
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
 from browser import Asker  # noqa: E402
 from described import ALL, Api, methods, operations  # noqa: E402
 from lib import bundle, check, check_equal, indicator, main, must, settle, story  # noqa: E402
-from lib import wait_until  # noqa: E402
+from lib import free_port, wait_until  # noqa: E402
 from web import Authority, Web, configure, enable, start, web_mesh  # noqa: E402
 
 AMBER, GREEN = "TLP:AMBER", "TLP:GREEN"
@@ -154,16 +157,30 @@ def asking(b, ours, theirs):
                 "yes and no")
 
 
-def constituents(node):
+def constituents(place):
+    node, port = place.node("c", relayed=False), free_port()
+    enable(node)
+    configure(node, "constituents.listen", "127.0.0.1:%d" % port)
+    configure(node, "constituents.url", "https://127.0.0.1:%d" % port)
+    start(place, node, link=False)
     api = Api(node, "register", "--may", "query,constituents", "--rate", "5000")
     made = [api.add_constituent(name=name, networks=network) for name, network in (("Port", "5.47.0.0/24"), ("dairy", "5.47.1.0/24"))]
-    check_equal(api.refusal("add_constituent", name="rival", networks="5.47.0.0/24")[1], "constituent.equal", "a claim has one owner")
+    check_equal(api.refusal("replace_constituent", made[1]["id"], networks="5.47.0.0/24")[1], "constituent.equal", "one owner")
     check_equal(api.replace_constituent(made[0]["id"], asns="64500", contact="IT@port.example")["contact"], "it@port.example", "an edit")
     check_equal([(each["name"], each.get("asns")) for each in api.all("list_constituents", limit=1)][1], ("Port", "AS64500"), "a list")
     check_equal([api.end_constituent_links(made[0]["id"])["name"], api.remove_constituent(made[1]["id"])["name"]], ["Port", "dairy"],
                 "links end, and a constituent goes")
-    check_equal((api.list_disowned_hosts()["total"], [api.refusal(name + "_disowned_host", "0" * 16) for name in ("confirm", "reject")]),
-                (0, [(404, "constituent.no-answer")] * 2), "no answer waits")
+    run(node, "notify", place.path("own.csv", b"seen,ip,asn\n" + b"".join(b"2026-05-06T07:08:09Z,5.47.0.%d,64500\n" % n for n in (1, 2))),
+        "--to", "self", "--type", "scanner")
+    link, unchecked = run(node, "constituent", "link", "Port").text.strip(), ssl._create_unverified_context()
+    with urllib.request.urlopen(link, context=unchecked) as page:
+        form = "".join("h=%s&" % key for key in re.findall(r'name="h" value="(\w+)"', page.read().decode())) + "answer=not-ours"
+    urllib.request.urlopen(link, form.encode(), context=unchecked).close()
+    waiting = {each["host"]: each["id"] for each in api.list_disowned_hosts()["items"]}
+    api.confirm_disowned_host(waiting["5.47.0.1"])
+    api.reject_disowned_host(waiting["5.47.0.2"])
+    rows = run(node, "notify", "rows", "--json").value["rows"]
+    check_equal((api.list_disowned_hosts()["total"], [row["state"] for row in rows]), (0, ["not-ours", "open"]), "answers are decided")
 
 
 def findings(a, b, plain):
@@ -211,7 +228,7 @@ def every_operation(place):
     tags(ours, theirs, one)
     requests(ours, theirs, one)
     findings(a, b, theirs)
-    constituents(a)
+    constituents(place)
     asking(b, ours, theirs)
 
     alert = ours.send_alert(kind="warning", text="Patch the gateway.", tlp=GREEN, to_all=True, urgent=True)["id"]

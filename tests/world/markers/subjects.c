@@ -195,6 +195,9 @@ void scene_open(enum ending ending) {
     world_must(world, A, "notify load net %s", world_file(world, "routes", "198.51.100.0/24,b\n"));
     world_must(world, scene.partner, "notify load net %s", world_file(world, "routes", "203.0.113.0/24,a\n"));
     world_must(world, A, "constituent add Plover --networks 203.0.113.0/24 --contact it@plover.example");
+    /* It stays open whatever the samples mark, so a mail is due. */
+    world_must(world, A, "notify %s --to self --type spam",
+               world_file(world, "own.csv", "seen,ip\n2026-02-02T10:00:00Z,203.0.113.200\n"));
     world_must(world, A, "case open Wren --tlp amber --retain-until 30d " TERMS);
     world_must(world, A, "subscription add tap --filter '' --exit live --from start");
     for (size_t i = 0; i < COUNT(kinds); i++) subject_get(kinds[i].name, true);

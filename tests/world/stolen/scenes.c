@@ -82,7 +82,7 @@ const struct scene scenes[] = {
     {"constituent load",
      {0},
      {"t: constituent load "
-      "<name,networks,contact\nharbour,10.45.0.0/24,it@harbour.example\nferry,10.46.0.0/24,\nfront,10.44.0.0/24,>"},
+      "<name,networks\nfront,10.44.0.0/24>"},
      "a: constituent list",
      "front",
      NULL},
