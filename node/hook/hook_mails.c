@@ -1,6 +1,6 @@
 /* hook_mails: hands the constituents' mails to the operator's program, one call for each message, which is its standard input. The
-   engine counts a mail as sent when it gives it out (node/engine/constituents/mails.c). So a call that fails is told to the engine and
-   not repeated, and the next mail follows at once. */
+   engine counts a mail as sent when it gives it out (node/engine/constituents/mails.c). So a call that fails is told to the engine
+   and not repeated, and the next mail follows at once. */
 #include "crypto/secret.h"
 #include "node/base/clock.h"
 #include "node/base/log.h"

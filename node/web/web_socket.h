@@ -1,5 +1,5 @@
-/* web_socket: what the two HTTPS servers, the web process and the portal, do alike below their requests: the listener, the versions of
-   TLS, and how often a client may come. */
+/* web_socket: what the two HTTPS servers, the web process and the portal, do alike below their requests: the listener, the versions
+   of TLS, and how often a client may come. */
 #ifndef NODE_WEB_SOCKET_H
 #define NODE_WEB_SOCKET_H
 
@@ -26,7 +26,8 @@ struct web_client {
     uint64_t key, used_ms;
     double tokens;
 };
-/* Counts one request of `key` in a table of WEB_CLIENTS_MAX. False: it has made more than `rate` a second, or twice that at once. */
+/* Counts one request of `key` in a table of WEB_CLIENTS_MAX. False: it has made more than `rate` a second, or twice that at
+   once. */
 bool web_rate_take(struct web_client *clients, uint64_t key, unsigned rate) MUST_USE;
 
 #endif

@@ -1,7 +1,7 @@
 #!/bin/sh
 # mail_constituent.sh SERVER FROM: a hook that sends one constituent's mail. hooks.yaml.example has its lines.
-# SERVER is a relay, such as smtp://127.0.0.1:25 or smtps://mail.example. The input is the message without From and Date, and its first
-# line is "To: ADDRESS". The message has the constituent's link, so do not print it: what a hook prints goes to the log.
+# SERVER is a relay, such as smtp://127.0.0.1:25 or smtps://mail.example. The input is the message without From and Date, and
+# its first line is "To: ADDRESS". It has the constituent's link, so do not print it: what a hook prints goes to the log.
 set -eu
 [ $# = 2 ] || { echo "usage: mail_constituent.sh SERVER FROM" >&2; exit 2; }
 

@@ -1,6 +1,6 @@
-/* contacts: a constituent's e-mail address may be a person's, so a search for that person finds it, and an erasure takes it. It stands
-   in the table, and in the earlier states of a row that are kept for a theft (siblings/origins.h, suspensions.h). To searches and
-   previews each is shown as an object that no store has. */
+/* contacts: a constituent's e-mail address may be a person's, so a search for that person finds it, and an erasure takes it. It
+   stands in the table, and in the earlier states of a row that are kept for a theft (siblings/origins.h, suspensions.h). To
+   searches and previews each is shown as an object that no store has. */
 #ifndef NODE_CONSTITUENTS_CONTACTS_H
 #define NODE_CONSTITUENTS_CONTACTS_H
 

@@ -1,6 +1,7 @@
 /* disowned: the hosts of which a constituent has said "not ours". That mark would stop the sender for 90 days, and anybody with a
    forwarded link can give the answer. So it only hides the host from that constituent, and waits for a person here, who confirms or
-   rejects it. The node that serves the page keeps it, under a keyed hash of the host, for as long as the constituent has the host. */
+   rejects it. The node that serves the page keeps it, under a keyed hash of the host, for as long as the constituent has the
+   host. */
 #ifndef NODE_CONSTITUENTS_DISOWNED_H
 #define NODE_CONSTITUENTS_DISOWNED_H
 

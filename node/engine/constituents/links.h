@@ -1,5 +1,5 @@
-/* links: how a constituent without a node or an account learns of its hosts. One node of the agency mails it a link (mails.c), which
-   opens a page at that node (portal_ask.c, node/web/portal/). There it answers "fixed", or "not ours" (disowned.h).
+/* links: how a constituent without a node or an account learns of its hosts. One node of the agency mails it a link (mails.c),
+   which opens a page at that node (portal_ask.c, node/web/portal/). There it answers "fixed", or "not ours" (disowned.h).
 
    Mail scanners open links, and people forward them, so a link is not for single use. It is 256 random bits, and the store has only
    its hash. It ends after 14 days, or earlier with the constituent's *stamp*. That is a random number which each link repeats, and

@@ -1,8 +1,8 @@
 /* Who is due a mail, and its text. A constituent gets at most one a day: when a host is new or back, and weekly while one is open.
    Mail is not encrypted, so it names no host, problem or count.
 
-   The day is recorded before the hook gets the text. So a crash or a refused address costs that day's mail, and never repeats it. One
-   node of the agency mails: the first whose hook asks, until it is revoked or an operator names another. */
+   The day is recorded before the hook gets the text. So a crash or a refused address costs that day's mail, and never repeats it.
+   One node of the agency mails: the first whose hook asks, until it is revoked or an operator names another. */
 #include "node/access/access_files.h"
 #include "node/base/fields.h"
 #include "node/engine/constituents/disowned.h"

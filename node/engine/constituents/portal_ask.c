@@ -1,5 +1,5 @@
-/* The two requests of the portal process (node/web/portal/), which faces the Internet. Each names a link, and the link alone decides
-   whose hosts are meant. So that process learns nothing but what a visitor's link opens. */
+/* The two requests of the portal process (node/web/portal/), which faces the Internet. Each names a link, and the link alone
+   decides whose hosts are meant. So that process learns nothing but what a visitor's link opens. */
 #include "node/engine/constituents/disowned.h"
 #include "node/engine/constituents/links.h"
 #include "node/engine/exchange/reply.h"

@@ -1,6 +1,6 @@
 /* constituent_grants: a constituent as a grant (origins.h), since its claims say which victims it learns of, and its contact who
-   gets the link. Each is one shared setting (ACCESS_CONSTITUENT): the key is its id, and the text a struct constituent. A theft takes
-   back the constituents, claims and contacts that the stolen node added. gossip/AGENCY.md 4 */
+   gets the link. Each is one shared setting (ACCESS_CONSTITUENT): the key is its id, and the text a struct constituent. A theft
+   takes back the constituents, claims and contacts that the stolen node added. gossip/AGENCY.md 4 */
 #ifndef NODE_CONSTITUENT_GRANTS_H
 #define NODE_CONSTITUENT_GRANTS_H
 

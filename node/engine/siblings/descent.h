@@ -1,6 +1,6 @@
-/* descent: authority ends with its source. What a console user or a token grants rests on every node that made or widened its account.
-   So the grant gets a further origin (origins.h) for each of these nodes, at the moment when it is made. An account that was
-   granted in this way has such origins itself, so they reach any depth, and stay if an account in between is removed. */
+/* descent: authority ends with its source. What a console user or a token grants rests on every node that made or widened its
+   account. So the grant gets a further origin (origins.h) for each of these nodes, at the moment when it is made. An account that
+   was granted in this way has such origins itself, so they reach any depth, and stay if an account in between is removed. */
 #ifndef NODE_DESCENT_H
 #define NODE_DESCENT_H
 

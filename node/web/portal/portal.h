@@ -26,8 +26,8 @@ struct portal {
 };
 
 int portal_main(int parent_fd);
-/* For the parent: reads the files that the configuration names. Without them it makes a self-signed certificate, which lasts until the
-   node stops. */
+/* For the parent: reads the files that the configuration names. Without them it makes a self-signed certificate, which lasts until
+   the node stops. */
 enum err portal_identity(const struct config *config, struct buf *certificate, struct buf *key,
                          char problem[static WEB_IDENTITY_PROBLEM_MAX]) MUST_USE;
 

@@ -1,5 +1,6 @@
 /* The portal's three addresses: the page, its table and its style sheet. Only a POST changes anything, because mail scanners open
-   every link. The link is a secret, so nothing here logs a request, and no answer may be cached or name its address to another site. */
+   every link. The link is a secret, so nothing here logs a request, and no answer may be cached or name its address to another
+   site. */
 #include "gossip/codec/pack.h"
 #include "node/base/clock.h"
 #include "node/base/fields.h"

@@ -164,14 +164,15 @@ def constituents(place):
     configure(node, "constituents.url", "https://127.0.0.1:%d" % port)
     start(place, node, link=False)
     api = Api(node, "register", "--may", "query,constituents", "--rate", "5000")
-    made = [api.add_constituent(name=name, networks=network) for name, network in (("Port", "5.47.0.0/24"), ("dairy", "5.47.1.0/24"))]
+    made = [api.add_constituent(name=name, networks="5.47.%d.0/24" % at) for at, name in enumerate(("Port", "dairy"))]
     check_equal(api.refusal("replace_constituent", made[1]["id"], networks="5.47.0.0/24")[1], "constituent.equal", "one owner")
-    check_equal(api.replace_constituent(made[0]["id"], asns="64500", contact="IT@port.example")["contact"], "it@port.example", "an edit")
-    check_equal([(each["name"], each.get("asns")) for each in api.all("list_constituents", limit=1)][1], ("Port", "AS64500"), "a list")
-    check_equal([api.end_constituent_links(made[0]["id"])["name"], api.remove_constituent(made[1]["id"])["name"]], ["Port", "dairy"],
-                "links end, and a constituent goes")
-    run(node, "notify", place.path("own.csv", b"seen,ip,asn\n" + b"".join(b"2026-05-06T07:08:09Z,5.47.0.%d,64500\n" % n for n in (1, 2))),
-        "--to", "self", "--type", "scanner")
+    edited = api.replace_constituent(made[0]["id"], asns="64500", contact="IT@port.example")
+    check_equal((edited["asns"], edited["contact"]), ("AS64500", "it@port.example"), "an edit")
+    check_equal([each["name"] for each in api.all("list_constituents", limit=1)], ["dairy", "Port"], "a list, page by page")
+    check_equal([api.end_constituent_links(made[0]["id"])["name"], api.remove_constituent(made[1]["id"])["name"]],
+                ["Port", "dairy"], "links end, and a constituent goes")
+    report = b"seen,ip,asn\n" + b"".join(b"2026-05-06T07:08:09Z,5.47.0.%d,64500\n" % last for last in (1, 2))
+    run(node, "notify", place.path("own.csv", report), "--to", "self", "--type", "scanner")
     link, unchecked = run(node, "constituent", "link", "Port").text.strip(), ssl._create_unverified_context()
     with urllib.request.urlopen(link, context=unchecked) as page:
         form = "".join("h=%s&" % key for key in re.findall(r'name="h" value="(\w+)"', page.read().decode())) + "answer=not-ours"
@@ -180,7 +181,7 @@ def constituents(place):
     api.confirm_disowned_host(waiting["5.47.0.1"])
     api.reject_disowned_host(waiting["5.47.0.2"])
     rows = run(node, "notify", "rows", "--json").value["rows"]
-    check_equal((api.list_disowned_hosts()["total"], [row["state"] for row in rows]), (0, ["not-ours", "open"]), "answers are decided")
+    check_equal((api.list_disowned_hosts()["total"], [row["state"] for row in rows]), (0, ["not-ours", "open"]), "decided")
 
 
 def findings(a, b, plain):

@@ -85,7 +85,7 @@ def mailed(cert, mailbox):
     check_equal([to for to, _ in mailbox.mails], [["it@clinic.example"]], "one mail, although another address is refused")
     mail = mailbox.mails[0][1]
     text = mail.get_content()
-    check(mail["From"] == "notices@cert.example" and "Bitte öffnen Sie" in text and not mail.defects, "it is well formed", str(mail))
+    check(mail["From"] == "notices@cert.example" and "Bitte öffnen Sie" in text and not mail.defects, "it is well formed", mail)
     check(not re.search(r"45\.10|CVE-|vulnerable|abroad", text), "and names no host, problem or sender", text)
     check("could not mail" in cert("matter", "list").text, "the refused one is a matter")
     return re.search(r"https://\S+", text)[0]
@@ -105,12 +105,13 @@ def bounds(cert, link):
     """What a visitor without a browser gets."""
     query = "?" + urllib.parse.urlsplit(link).query
     status, headers, table = fetch(cert, "/findings.csv" + query)
-    check_equal((status, table.splitlines()[1], headers["Cache-Control"], headers["Referrer-Policy"]),
-                (200, "2026-04-02T03:00:00Z,45.10.0.1,443,vulnerable,vulnerable-system,CVE-2031-4711,open", "no-store", "no-referrer"),
-                "the table")
+    check_equal((status, headers["Cache-Control"], headers["Referrer-Policy"]), (200, "no-store", "no-referrer"), "the table")
+    check_equal(table.splitlines()[1], "2026-04-02T03:00:00Z,45.10.0.1,443,vulnerable,vulnerable-system,CVE-2031-4711,open",
+                "has the same hosts")
     unknown = [fetch(cert, target)[::2] for target in ("/?link=" + "0" * 64, "/?link=%3Cb%3E", "/", "/console/", "/api/v1/status")]
     check(all(each == unknown[0] for each in unknown) and unknown[0][0] == 404, "all else gets one answer", unknown)
-    check_equal([fetch(cert, "/" + query, "POST", body)[0] for body in ("answer=fixed", "answer=fixed&note=hello", "h=1&answer=fixed")],
+    bodies = "answer=fixed", "answer=fixed&note=hello", "h=1&answer=fixed"
+    check_equal([fetch(cert, "/" + query, "POST", body)[0] for body in bodies],
                 [303, 400, 400], "an answer has ticked hosts and nothing else")
     check_equal(fetch(cert, "/" + query, "POST", Content_Length="100000")[0], 413, "a large one is not read")
     check(429 in [fetch(cert, "/findings.csv" + query)[0] for _ in range(12)], "a link has a rate")
@@ -172,7 +173,8 @@ def there_and_back(place):
         officer_decides(page, cert)
         must(lambda: answers(abroad, sent) == (1, 1), 30, "'not ours' follows a person's word")
         check_equal(fetch(cert, "/?" + urllib.parse.urlsplit(link).query)[::2], refusal, "the new contact has ended the link")
-        check(not cert.contains(re.search("link=(\\w+)", link)[1].encode()) and "link=" not in cert.log_tail(1000), "nothing keeps it")
+        secret = re.search(r"link=(\w+)", link)[1]
+        check(not cert.contains(secret.encode()) and secret not in cert.log_tail(1000), "no file or log has it")
         wrong = page.wrong()
         check(wrong == [], "no page did anything wrong", wrong)
     finally:

@@ -26,7 +26,10 @@ function edit(row) {
   );
 }
 
-/** A button that asks, and then makes the request. @param {string} verb @param {string} id @param {string} name @param {Reload} reload */
+/**
+ * A button that asks, and then makes the request.
+ * @param {string} verb @param {string} id @param {string} name @param {Reload} reload
+ */
 const deed = (verb, id, name, reload) =>
   button(t("constituents." + verb), async () => {
     const note = el("p", {}, t("constituents." + verb + ".note"));
@@ -34,6 +37,8 @@ const deed = (verb, id, name, reload) =>
     toast(t("constituents.done"));
     await reload();
   });
+/** @param {string[]} verbs @param {string} id @param {string} name @param {Reload} reload */
+const deeds = (verbs, id, name, reload) => verbs.map((verb) => [deed(verb, id, name, reload), " "]);
 
 /** @param {Requests["constituent disowned"]} waiting @param {Reload} reload */
 function answers({ disowned }, reload) {
@@ -42,10 +47,15 @@ function answers({ disowned }, reload) {
     { head: t("constituents.host"), cell: (row) => el("span", { class: "value" }, foreign(row.host)) },
     { head: t("constituents.name"), cell: (row) => foreign(row.constituent, 60) },
     { head: t("constituents.since"), cell: (row) => when(row.since) },
-    { head: t("constituents.deeds"), cell: (row) => ["confirm", "reject"].map((verb) => [deed(verb, row.id, row.host, reload), " "]) },
+    { head: t("constituents.deeds"), cell: (row) => deeds(["confirm", "reject"], row.id, row.host, reload) },
   ];
   return disowned.length > 0 && section(t("constituents.disowned"), long_table(t("constituents.disowned"), columns, disowned));
 }
+
+/** @param {Constituent} row */
+const claims = (row) => foreign([row.networks, row.asns, row.domains].filter(Boolean).join(", "), 80);
+/** @param {Constituent} row */
+const mailed = (row) => [when(row.mailed ?? undefined), row.mail_failed && [" ", badge(t("constituents.failed"), "bad")]];
 
 /** @param {Requests["constituent list"]} first @param {Fields} asked @param {Reload} reload */
 function listing(first, asked, reload) {
@@ -53,10 +63,10 @@ function listing(first, asked, reload) {
   const columns = [
     { head: t("constituents.name"), cell: (row) => button(foreign(row.name), async () => (await edit(row)) && reload(), "link") },
     { head: t("constituents.sector"), cell: (row) => foreign(row.sector) },
-    { head: t("constituents.claims"), cell: (row) => foreign([row.networks, row.asns, row.domains].filter(Boolean).join(", "), 80) },
+    { head: t("constituents.claims"), cell: claims },
     { head: t("constituents.contact"), cell: (row) => foreign(row.contact, 80) },
-    { head: t("constituents.mailed"), cell: (row) => [when(row.mailed), row.mail_failed && [" ", badge(t("constituents.failed"), "bad")]] },
-    { head: t("constituents.deeds"), cell: (row) => ["unlink", "remove"].map((verb) => [deed(verb, row.id, row.name, reload), " "]) },
+    { head: t("constituents.mailed"), cell: mailed },
+    { head: t("constituents.deeds"), cell: (row) => deeds(["unlink", "remove"], row.id, row.name, reload) },
   ];
   let { constituents: rows, cursor } = first;
   const list = el("div", {});

@@ -9,7 +9,7 @@ interface Constituent {
   networks: string;
   asns: string;
   domains: string;
-  mailed?: Time;
+  mailed?: Time | null;
   mail_failed: boolean;
 }
 
@@ -21,6 +21,12 @@ interface Disowned {
 }
 
 interface Requests {
+  "constituent add": object;
+  "constituent confirm": object;
+  "constituent edit": object;
+  "constituent reject": object;
+  "constituent remove": object;
+  "constituent unlink": object;
   "constituent disowned": { disowned: Disowned[]; total: number };
   "constituent list": { constituents: Constituent[]; cursor: number; total: number; mailer: string };
 }
