@@ -460,15 +460,15 @@ class Newcomer:
         check(code == 0, "%s: %s" % (self.shell, lines.splitlines()[0][:70]), said[-3000:])
         return said
 
-    def session(self, text, where):
+    def session(self, text, where, prefix="/usr"):
         """README's blocks of commands, in one shell."""
         lines = "".join(re.findall(r"^```sh\n(.*?)^```", text, re.M | re.S)) + re.search(r"`(sh \S+ stop)`", text)[1]
-        said = self.types("export PORTS='%d %d'\n%s" % (free_port(), free_port(), lines), where)
+        said = self.types("export PATH=%s/bin:$PATH PORTS='%d %d'\n%s" % (prefix, free_port(), free_port(), lines), where)
         check("1 object found" in said and "withdrawn" in said, "the partner finds the value, and it is recalled", said)
 
     def installed_session(self, prefix):
         """The session of the installed README, far from the checkout."""
-        self.session(self.machine("cat", prefix + "/share/doc/comity/README.md")[1], self.machine("mktemp", "-d")[1].strip())
+        self.session(self.machine("cat", prefix + "/share/doc/comity/README.md")[1], self.machine("mktemp", "-d")[1].strip(), prefix)
 
     def as_the_user(self):
         """In the shell that the guide opens on a server, a command writes its file."""

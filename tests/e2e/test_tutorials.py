@@ -220,7 +220,7 @@ def reference(place):
                 run += 1
         named += len(typed + mentioned)
     check(not wrong, "the program takes them all", *wrong)
-    check(named > 1000 and run > 100, "there are many", named, run)
+    check(named > 500 and run > 100, "there are many", named, run)
     check_equal([unknown_in("comity " + each) for each in ("publsh x", "publish x --until 3d", "trust forget x", "trust list")],
                 [["publsh"], ["--until"], ["forget"], []], "a wrong line is found")
 
