@@ -156,6 +156,7 @@ $(B)/%.o: %.c
 # The lists that are part of the program.
 $(B)/node/neverblock/shipped.o: $(wildcard node/neverblock/*.txt)
 $(B)/node/formats/affected/known.o: node/formats/affected/known_formats.txt
+$(B)/node/formats/json/phrasebook.o: node/web/console/languages/en.json node/web/console/languages/de.json
 $(B)/node/formats/text/latin.o: $(wildcard node/formats/text/*.txt)
 
 # The console's files, gzipped, and their list, which is replaced when it changes.

@@ -2,9 +2,10 @@
 """verify_evidence.py FILE [AGENCY]: checks an object that `comity evidence export` wrote (LAW.md): that a node of its author
 signed it, in this wording, and who its author permitted to have it. AGENCY: the file of the author's current card, as you got it
 from the author; or, which proves less, its fingerprint or id in hexadecimal. Prints what the author signed, then what the exporter
-only claims, then what was not checked. Exit 0: every signature is good; 1: not, with each fault. Needs verify_ledger.py beside it,
+only claims, then what was not checked. FILE may also be the unpacked folder of a case's export: its exporter's signature and
+all its files are then checked. Exit 0: every signature is good; 1: not, with each fault. Needs verify_ledger.py beside it,
 Python 3.7 and cryptography (Debian: python3-cryptography), and nothing of Comity."""
-import base64, hashlib, json, sys
+import base64, hashlib, json, os, sys
 from verify_ledger import DAMAGE, Signers, digest, escaped, moment, number, run, shown, signed, unpack
 
 LABELS = ["no label", "TLP:CLEAR", "TLP:GREEN", "TLP:AMBER", "TLP:AMBER+STRICT", "TLP:RED"]
@@ -126,9 +127,38 @@ def content_lines(version, parts, signers):
         raise Fault("the file's content does not have the hash that its author signed")
     return ["  content: %d bytes in this export, with the SHA-256 above" % len(content)]
 
+def content(*path: str) -> bytes:
+    with open(os.path.join(*path), "rb") as file:
+        return file.read()
+
+def case_check(folder: str, named: str) -> None:
+    """The node has signed the list of checksums. The folder must have exactly the files of that list."""
+    sums, seal = content(folder, "SHA256SUMS"), json.loads(content(folder, "SHA256SUMS.sig"))
+    signers, node = Signers(bytes.fromhex(seal["chain"]), named), bytes.fromhex(seal["node"])
+    if not signers.meant:
+        sys.exit("NOT PROVEN: its exporter is agency %s" % signers.agency.hex())
+    if node not in signers.keys or not signed(signers.keys[node], bytes.fromhex(seal["signature"]), 7, 1, signers.agency,
+                                              seal["made_ms"], digest("comity-case-export", sums)):
+        sys.exit("NOT PROVEN: no node of the agency has signed this SHA256SUMS")
+    if node in signers.cuts or node in signers.suspended:
+        sys.exit("NOT PROVEN: the node that signed it has been revoked, and nothing proves that it signed before that")
+    listed = {line[66:]: line[:64] for line in sums.decode().splitlines()}
+    paths = {os.path.relpath(os.path.join(place, name), folder).replace(os.sep, "/")
+             for place, _, names in os.walk(folder) for name in names} - {"SHA256SUMS", "SHA256SUMS.sig"}
+    faults = ["%s %s" % (shown(path), "is missing" if path not in paths else "was added" if path not in listed else "was changed")
+              for path in sorted(paths | set(listed))
+              if path not in paths or hashlib.sha256(content(folder, path)).hexdigest() != listed.get(path)]
+    print("\n".join(["NOT PROVEN: " + fault for fault in faults] or [
+        "proven: %d files, exported by agency %s, which calls itself %s, on %s by its own clock"
+        % (len(listed), signers.agency.hex(), shown(signers.name), moment(seal["made_ms"]))]))
+    print("\n".join(signers.limits + ["NOT CHECKED: the authors' own signatures. Give this program each file of evidence/."]))
+    sys.exit(1 if faults else 0)
+
 def main():
     if len(sys.argv) not in (2, 3):
         sys.exit(__doc__)
+    if os.path.isdir(sys.argv[1]):
+        case_check(sys.argv[1], "".join(sys.argv[2:]))
     with open(sys.argv[1], encoding="utf-8") as file:
         evidence = json.load(file)
     authors, limits, faults = {}, [], 0

@@ -1,6 +1,7 @@
 /* The level "cases" (modules.c): cases, what happens to the objects in them, and hit/no-hit. */
 #include "node/engine/modules.h"
 
+#include "node/engine/case_export/case_export.h"
 #include "node/engine/cases/case_copies.h"
 #include "node/engine/cases/case_holds.h"
 #include "node/engine/cases/case_rows.h"
@@ -42,6 +43,7 @@ const struct module modules_cases[] = {
      .hidden = case_copies_withdrawn},
     {.name = "tags", STATE(tags), .free = tags_free, .work = tags_work, .withdrawn = tags_withdrawn, .hidden = tags_withdrawn},
     {.name = "changes of tags", CLIENT(tags_asked), .left = tags_ask_left},
+    {.name = "exports of cases", CLIENT(case_export_asked), .left = case_export_left},
     {.name = "tags at all nodes", STATE(tag_sync)},
     {.name = "cases at all nodes",
      STATE(case_sync),

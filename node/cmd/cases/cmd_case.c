@@ -1,5 +1,6 @@
 /* comity case: cases, and the records that the agency keeps under them for itself alone. */
 #include "node/cmd/cases/case_add.h"
+#include "node/cmd/cases/case_export_run.h"
 #include "node/cmd/cases/case_roles.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/consent.h"
@@ -7,7 +8,6 @@
 #include "node/cmd/cli/file_parts.h"
 #include "node/cmd/cli/own_records.h"
 #include "node/cmd/cli/print.h"
-#include "node/cmd/cli/private_file.h"
 #include "node/cmd/publish/marking_options.h"
 #include "node/cmd/publish/table_options.h"
 #include "node/cmd/cli/out_option.h"
@@ -132,24 +132,11 @@ static enum outcome find_run(const struct invocation *invocation) {
     return outcome == OUTCOME_SUCCESS && !found ? OUTCOME_NOT_FOUND : outcome;
 }
 
-static enum outcome export_run(const struct invocation *invocation) {
-    struct client client = {.link.channel.fd = -1};
-    struct private_file file = {0};
-    struct buf bundle = {0};
-    if (name_of(invocation).size == 0) return command_usage(invocation, "the case's name is empty, or not UTF-8");
-    enum outcome outcome = client_open(&client, invocation);
-    if (outcome == OUTCOME_SUCCESS) outcome = own_records_bundle(&client, name_of(invocation), bytes_of(NULL, 0), &bundle);
-    if (outcome == OUTCOME_SUCCESS)
-        outcome = private_file_open(&file, invocation, invocation->argument_count > 2 ? invocation->arguments[2] : "-");
-    if (outcome == OUTCOME_SUCCESS) private_file_write(&file, &bundle);
-    client_close(&client);
-    buf_free(&bundle);
-    return private_file_finish(&file, outcome);
-}
-
 /* --- the command --- */
 
-static enum outcome export_out(const struct invocation *invocation) { return out_as_argument(invocation, 2, false, export_run); }
+static enum outcome export_out(const struct invocation *invocation) {
+    return out_as_argument(invocation, 2, false, case_export_run);
+}
 
 static const struct command_form forms[] = {
     {"open", "NAME", "[--purpose NAME] [--legal-basis TEXT] [--retain-until TIME]", open_run, .means = "create change"},
@@ -157,7 +144,7 @@ static const struct command_form forms[] = {
     {"list", "", "", list_run, .marks = FORM_LOOKS},
     {"show", "NAME", "", show_run, .marks = FORM_LOOKS},
     {"find", "VALUE", "", find_run, .marks = FORM_LOOKS},
-    {"export", "NAME [FILE]", "[--record RECORD] [--out FILE]", export_out, .marks = FORM_LOOKS},
+    {"export", "NAME [FILE]", "[--record ITEM] [--without ITEM] [--dry-run] [--out FILE]", export_out, .marks = FORM_LOOKS},
     {"mark", "NAME RECORD", "--role ROLE", case_mark},
     {"remove", "NAME RECORD", "", remove_run},
     {"assign", "NAME USER", "", assign_run},
@@ -177,7 +164,13 @@ static const struct command_option options[] = {
     FILE_LINK_OPTIONS("", "add"),
     {"role", "ROLE[,ROLE...]", "the person is a witness, victim or minor", "add, mark"},
     {"role", "ROLE[,ROLE...]", "none takes the roles away", "mark"},
-    {"record", "RECORD[,RECORD...]", "also these records of witnesses, victims or minors, which are otherwise left out", "export"},
+    {"record", "ITEM[,ITEM...]", "also these items, which are otherwise left out, such as a victim's record", "export"},
+    {"without", "ITEM[,ITEM...]", "leave these items out", "export"},
+    {"earlier", NULL, "also what corrected records said before; only an archive has it", "export"},
+    {"format", "FORMAT", "zip: the whole case as a signed archive, the default for a FILE that ends in .zip; stix: its own records",
+     "export"},
+    {"language", "LANGUAGE", "of the archive's index: en or de", "export"},
+    {"dry-run", NULL, "list each item, and whether it would go; write nothing", "export"},
     {"format", "FORMAT", "the file's format, as for publish", "add"},
     {"dry-run", NULL, "show how the file is read, and which rows are refused; change nothing", "add"},
     ENCODING_OPTION("add"),
@@ -200,7 +193,8 @@ const struct command cmd_case = {
         "A partner's object that has the same value as a record, or the same person with a date of birth, is an open matter\n"
         "until somebody runs `show`. The partner learns nothing. `comity request show` lists the records on a request's subject,\n"
         "and `comity request answer ID --record RECORD` sends one.\n"
-        "The record of a witness, victim or minor leaves its case only if it is named with --record; hit/no-hit never lists it.\n"
+        "`export` leaves out a witness, victim or minor, and all that names or is linked to one, unless --record names it.\n"
+        "Hit/no-hit never lists such a person.\n"
         "`assign` makes a user of the console the case's owner; until then that is whoever opened it.\n"
         "A closed case keeps its records, takes no new ones and opens no matters. `open` changes a case, or opens it again.\n"
         "`erase` removes a case with all its records from every node. `comity help police` has the whole course of the work.",

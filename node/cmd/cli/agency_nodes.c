@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
-static enum err node_take(void *context, const struct frame *frame) {
+enum err agency_nodes_take(void *context, const struct frame *frame) {
     struct agency_nodes *nodes = context;
     if (frame->type != FRAME_ANSWER_DOCUMENT) return nodes->part ? nodes->part(nodes->context, frame) : ERR_FORMAT;
     if (document_string(frame->body, "node").size == 0)
@@ -18,7 +18,7 @@ static enum err node_take(void *context, const struct frame *frame) {
 }
 
 enum outcome agency_nodes_ask(struct agency_nodes *nodes, struct client *client, const struct link_question *question) {
-    return client_exchange(client, question, node_take, nodes, NULL);
+    return client_exchange(client, question, agency_nodes_take, nodes, NULL);
 }
 
 void agency_nodes_unasked(struct agency_nodes *nodes, const struct agency *own, const uint8_t node_id[static NODE_ID_BYTES]) {

@@ -22,6 +22,8 @@ struct agency_nodes {
 /* Sends a query to all nodes of this agency (FRAME_ASK_NODES), and collects their answers in `nodes`. Release with
    agency_nodes_free, also after a failure. */
 enum outcome agency_nodes_ask(struct agency_nodes *nodes, struct client *client, const struct link_question *question) MUST_USE;
+/* Takes one frame of such a reply; `context` is the struct agency_nodes. */
+enum err agency_nodes_take(void *context, const struct frame *frame);
 /* For when this node is not running: lists all other nodes in the agency's card as not having answered. */
 void agency_nodes_unasked(struct agency_nodes *nodes, const struct agency *own, const uint8_t node_id[static NODE_ID_BYTES]);
 void agency_nodes_free(struct agency_nodes *nodes);

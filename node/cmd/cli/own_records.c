@@ -5,7 +5,6 @@
 #include "node/export/export.h"
 #include "node/formats/markings/without_case.h"
 #include "node/formats/stix/file_object.h"
-#include "node/formats/stix/roles.h"
 
 static enum outcome walk(struct client *client, struct ask_case_records ask, link_part *part, void *context) {
     uint64_t counts[2] = {0, ask.after};
@@ -37,11 +36,6 @@ enum outcome own_records_each(struct client *client, struct bytes name, struct b
     return walk(client, (struct ask_case_records){.name = name, .value = value, .encoded = true}, record_take, &visiting);
 }
 
-enum outcome own_records_of_subject(struct client *client, struct bytes value, own_record_visit *visit, void *context) {
-    struct visiting visiting = {visit, context};
-    return walk(client, (struct ask_case_records){.value = value, .encoded = true, .earlier = true}, record_take, &visiting);
-}
-
 enum outcome own_records_after(struct client *client, uint64_t after, own_record_visit *visit, void *context) {
     struct visiting visiting = {visit, context};
     return walk(client, (struct ask_case_records){.after = after, .encoded = true}, record_take, &visiting);
@@ -64,11 +58,8 @@ enum outcome own_records_rows(struct client *client, struct bytes name, struct b
 struct bundling {
     struct export *work;
     struct answer_reader reader;
-    const struct invocation *invocation;
-    struct bytes name;
     struct bytes legal_basis;
-    struct bytes id; /* the one record that is wanted; empty: all */
-    struct schema_list chosen;
+    struct bytes id; /* the record that is wanted */
     bool found;
     struct buf parts;
     uint32_t part_count;
@@ -84,33 +75,16 @@ static enum err text_take(void *context, struct bytes text) {
     return buf_result(context);
 }
 
-static void left_out_note(const struct bundling *bundling, const struct item *item, unsigned roles) {
-    struct pack_reader ids = pack_reader_of(bundling->chosen.values);
-    struct buf words = {0};
-    for (uint32_t i = 0; i < bundling->chosen.count; i++)
-        if (bytes_equal(pack_read_str(&ids), item->id)) return;
-    if (bytes_equal_text(item->type, "artifact")) return;
-    roles_text(&words, roles);
-    command_fail(bundling->invocation, OUTCOME_SUCCESS, "note: left out (%.*s); to include it: --record %.*s", (int)words.size,
-                 (const char *)words.data, (int)item->id.size, (const char *)item->id.data);
-    buf_free(&words);
-}
-
 static enum err bundle_add(void *context, const struct told_own_record *told, const struct item *item) {
     struct bundling *bundling = context;
     struct buf encoded = {0};
-    const bool chosen = bundling->id.size > 0;
-    if (chosen && (bundling->found || !bytes_equal(item->id, bundling->id))) return OK;
+    if (bundling->found || !bytes_equal(item->id, bundling->id)) return OK;
     bundling->found = true;
-    const bool of_case = bundling->name.size > 0;
-    const unsigned roles = of_case ? roles_of(item->text) : 0;
-    if (!chosen && roles != 0) left_out_note(bundling, item, roles);
-    if (of_case && chosen != (roles != 0)) return OK;
-    if (chosen) bundling->part_count += file_object_parts(&bundling->parts, item);
-    enum err err = of_case ? OK : without_case(&encoded, item, bundling->legal_basis);
+    bundling->part_count += file_object_parts(&bundling->parts, item);
+    enum err err = without_case(&encoded, item, bundling->legal_basis);
     if (err == OK)
-        err = answer_of_item(&bundling->reader, told->number, bytes_of(NULL, 0), item->tlp, told->changed_ms,
-                             of_case ? told->encoded : bytes_of_buf(&encoded));
+        err =
+            answer_of_item(&bundling->reader, told->number, bytes_of(NULL, 0), item->tlp, told->changed_ms, bytes_of_buf(&encoded));
     if (err == OK) err = export_add(bundling->work, &bundling->reader.answer);
     buf_free(&encoded);
     return err;
@@ -122,7 +96,7 @@ static enum outcome chosen_add(struct client *client, struct bundling *bundling,
     for (uint32_t i = 0; i < ids.count && outcome == OUTCOME_SUCCESS; i++) {
         bundling->id = pack_read_str(&reader);
         bundling->found = false;
-        if (bundling->id.size > 0) outcome = own_records_each(client, bundling->name, bundling->id, bundle_add, bundling);
+        if (bundling->id.size > 0) outcome = own_records_each(client, bytes_of(NULL, 0), bundling->id, bundle_add, bundling);
         if (outcome == OUTCOME_SUCCESS && !bundling->found)
             outcome = command_fail(client->invocation, OUTCOME_NOT_FOUND,
                                    "no own record has the id '%.*s': `comity case find VALUE` shows the whole ids",
@@ -131,10 +105,10 @@ static enum outcome chosen_add(struct client *client, struct bundling *bundling,
     return outcome;
 }
 
-static struct schema_list chosen_read(const struct invocation *invocation, struct buf *ids) {
+struct schema_list own_records_named(const struct invocation *invocation, const char *option, struct buf *ids) {
     uint32_t count = 0;
     const char *list;
-    for (size_t i = 0; (list = command_value_at(invocation, "record", i)); i++)
+    for (size_t i = 0; (list = command_value_at(invocation, option, i)); i++)
         for (const char *at = list, *end; at; at = *end ? end + 1 : NULL, count++) {
             end = at + strcspn(at, ",");
             pack_write_str(ids, bytes_of(at, (size_t)(end - at)));
@@ -142,19 +116,13 @@ static struct schema_list chosen_read(const struct invocation *invocation, struc
     return (struct schema_list){count, bytes_of_buf(ids)};
 }
 
-enum outcome own_records_bundle(struct client *client, struct bytes name, struct bytes legal_basis, struct buf *out) {
+enum outcome own_records_bundle(struct client *client, struct bytes legal_basis, struct buf *out) {
     const struct export_options options = {.format = &export_stix, .sink = {out, text_begin, text_take}, .now_ms = clock_wall_ms()};
     struct buf ids = {0};
-    struct bundling bundling = {.work = export_new(&options),
-                                .invocation = client->invocation,
-                                .name = name,
-                                .legal_basis = legal_basis,
-                                .chosen = chosen_read(client->invocation, &ids)};
+    struct bundling bundling = {.work = export_new(&options), .legal_basis = legal_basis};
     enum outcome outcome =
         bundling.work && answer_reader_init(&bundling.reader) == OK ? OUTCOME_SUCCESS : client_lost(client, ERR_MEMORY);
-    if (outcome == OUTCOME_SUCCESS && name.size > 0)
-        outcome = own_records_each(client, name, bytes_of(NULL, 0), bundle_add, &bundling);
-    if (outcome == OUTCOME_SUCCESS) outcome = chosen_add(client, &bundling, bundling.chosen);
+    if (outcome == OUTCOME_SUCCESS) outcome = chosen_add(client, &bundling, own_records_named(client->invocation, "record", &ids));
     struct buf parts = bundling.parts;
     bundling.parts = (struct buf){0};
     if (outcome == OUTCOME_SUCCESS)

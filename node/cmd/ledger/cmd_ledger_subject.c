@@ -12,6 +12,8 @@
 #include "node/engine/runtime/records.h"
 #include "node/base/moment.h"
 #include "node/base/clock.h"
+#include "node/base/log.h"
+#include "node/formats/stix/title.h"
 #include "node/cmd/cli/private_file.h"
 #include "node/control/requests_sharing.h"
 #include "node/engine/privacy/letter.h"
@@ -33,6 +35,15 @@ static bool is_among(const struct found *found, unsigned kinds) {
 static size_t reasons_count(const struct subject *subject) {
     size_t count = 0;
     for (size_t i = 0; i < subject->found_count; i++) count += subject->found[i].reason;
+    return count;
+}
+
+/* It has only the person's telephone, account or id, and stands apart from what is held under the name. */
+static bool is_apart(const struct subject_object *held) { return !held->named && finding_only_linked(held); }
+
+static size_t apart_count(const struct subject *subject) {
+    size_t count = 0;
+    for (size_t i = 0; i < subject->data.count; i++) count += is_apart(&subject->data.held[i]);
     return count;
 }
 
@@ -74,8 +85,9 @@ static void held_json(struct json_out *json, const struct subject_object *held) 
     json_out_key(json, "kept"); /* only as evidence, by a court's order */
     json_out_bool(json, held->kept);
     json_out_key(json, "similar"); /* a name like the value stands in it, not the value itself */
-    json_out_bool(json, !held->named);
-    json_out_keys(json, KEY("closeness", person_closeness_name(held->named ? PERSON_EXACT : held->match.closeness)));
+    json_out_bool(json, !held->named && !is_apart(held));
+    json_out_keys(json, KEY("closeness",
+                            is_apart(held) ? "linked" : person_closeness_name(held->named ? PERSON_EXACT : held->match.closeness)));
     if (held->match.birth != BIRTH_NOT_ASKED) json_out_keys(json, KEY("born", particular_birth_name(held->match.birth)));
     if (held->at[0]) json_out_key(json, "at"), json_out_text(json, held->at);
     struct buf scratch = {0};
@@ -83,6 +95,14 @@ static void held_json(struct json_out *json, const struct subject_object *held) 
     json_out_string(json, statement_is(item.type) ? ledger_words(&item, &scratch) : item.text);
     buf_free(&scratch);
     json_out_object_end(json);
+}
+
+static void list_json(struct json_out *json, const struct subject *subject, bool apart) {
+    json_out_key(json, apart ? "linked" : "held");
+    json_out_array(json);
+    for (size_t i = 0; i < subject->data.count; i++)
+        if (is_apart(&subject->data.held[i]) == apart) held_json(json, &subject->data.held[i]);
+    json_out_array_end(json);
 }
 
 #define KINDS_BLOCK (1u << DISCLOSURE_OUT | 1u << DISCLOSURE_IN)
@@ -94,10 +114,8 @@ static void answer_put_json(struct buf *out, const struct subject *subject) {
     struct json_out json = json_out_of(out);
     json_out_object(&json);
     json_out_keys(&json, KEY("value", subject->value));
-    json_out_key(&json, "held");
-    json_out_array(&json);
-    for (size_t i = 0; i < subject->data.count; i++) held_json(&json, &subject->data.held[i]);
-    json_out_array_end(&json);
+    list_json(&json, subject, false);
+    list_json(&json, subject, true);
     json_out_keys(&json, KEY("more", subject->data.more), KEY("texts_read", subject->read));
     if (person_caveat(&subject->data.meanings.wanted))
         json_out_keys(&json, KEY("note", person_caveat(&subject->data.meanings.wanted)));
@@ -144,7 +162,7 @@ static void held_text(struct buf *out, const struct subject *subject, const stru
     moment_text(moment, held->arrived_ms);
     buf_put_format(out, "  %s%s%s%.*s\t%s\t%s\t%s, ", held->personal ? "PERSONAL " : "",
                    held->kept ? "KEPT BY A COURT'S ORDER " : "",
-                   held->named                           ? ""
+                   held->named || is_apart(held)         ? ""
                    : subject->data.meanings.wanted.named ? "SIMILAR NAME "
                                                          : "SIMILAR ",
                    (int)item.id.size, (const char *)item.id.data, tlp_name(item.tlp), moment, held->author);
@@ -153,18 +171,30 @@ static void held_text(struct buf *out, const struct subject *subject, const stru
                        (const char *)case_of(&item).data);
     else
         buf_put_format(out, "entry %" PRIu64 "%s%.8s\n", held->seq, held->at[0] ? ", at node " : "", held->at);
-    if (!held->named)
+    char title[2 * TITLE_BYTES_MAX];
+    log_escape(title, sizeof title, bytes_of_text(is_apart(held) ? TITLE_OF(&item) : ""));
+    if (is_apart(held))
+        buf_put_format(out, "    %s\n", title);
+    else if (!held->named)
         buf_put_format(out, "    %s%s%s\n", person_closeness_text(held->match.closeness), held->match.birth ? "; " : "",
                        particular_birth_text(held->match.birth));
+}
+
+static void apart_text(struct buf *out, const struct subject *subject, const char *head) {
+    if (apart_count(subject) > 0) buf_put_format(out, "%s: %zu\n", head, apart_count(subject));
+    for (size_t i = 0; i < subject->data.count; i++)
+        if (is_apart(&subject->data.held[i])) held_text(out, subject, &subject->data.held[i]);
 }
 
 static void answer_put_text(struct buf *out, const struct subject *subject) {
     char place[SUBJECT_PLACE_BYTES];
     if (subject->data.count > 0)
-        buf_put_format(out, "held: %zu\n", subject->data.count);
+        buf_put_format(out, "held: %zu\n", subject->data.count - apart_count(subject));
     else
         buf_put_text(out, "held: none was found in what was searched\n");
-    for (size_t i = 0; i < subject->data.count; i++) held_text(out, subject, &subject->data.held[i]);
+    for (size_t i = 0; i < subject->data.count; i++)
+        if (!is_apart(&subject->data.held[i])) held_text(out, subject, &subject->data.held[i]);
+    apart_text(out, subject, "linked by a telephone, an account or a record's id");
     if (subject->data.more)
         buf_put_text(out, "  and more, which are not listed: ask for more of the name, or erase and ask again\n");
     buf_put_format(out, "searched: the index of values, and %" PRIu64 " texts of objects, alerts, requests and their answers\n",
@@ -219,9 +249,7 @@ enum outcome ledger_subject(const struct invocation *invocation, const char *val
     struct buf out = {0};
     const char *path = command_value(invocation, "answer");
     if (!path && command_has(invocation, "neutral")) return command_usage(invocation, "--neutral is a form of --answer FILE");
-    enum outcome outcome = subject_open(&subject, invocation, value, path != NULL);
-    if (outcome == OUTCOME_SUCCESS) outcome = subject_nodes(&subject);
-    if (outcome == OUTCOME_SUCCESS && path) outcome = subject_links(&subject);
+    enum outcome outcome = subject_open(&subject, invocation, value, path ? SUBJECT_LINKED_COUNT | SUBJECT_UNDATED_COUNT : 0);
     if (outcome == OUTCOME_SUCCESS && path) outcome = ledger_answer(&subject, path);
     if (outcome == OUTCOME_SUCCESS) {
         (invocation->json ? answer_put_json : answer_put_text)(&out, &subject);
@@ -255,7 +283,7 @@ static enum outcome erase_ask(struct subject *subject, const char *reason, bool 
     struct buf values = {0}, rows = {0}, cursors = {0};
     uint32_t count = 0, held = 0;
     for (size_t i = 0; i < subject->data.count; i++)
-        if (subject->data.held[i].by_text && (similar || subject->data.held[i].named))
+        if ((subject->data.held[i].by_text || subject->data.held[i].linked) && erase_outlook_takes(&subject->data.held[i], similar))
             pack_write_uint(&cursors, subject->data.held[i].cursor), held++;
     for (size_t i = 0; i < subject->found_count; i++)
         if (row_erased(&subject->found[i], similar)) pack_write_uint(&rows, subject->found[i].number), count++;
@@ -290,10 +318,12 @@ static enum outcome erase_all(const struct invocation *invocation, const char *v
     struct agency_nodes nodes = {0};
     const bool all = command_has(invocation, "similar");
     uint64_t rows = 0, kept = 0, similar = 0;
-    enum outcome outcome = subject_open(&subject, invocation, value, false);
+    enum outcome outcome = subject_open(
+        &subject, invocation, value, SUBJECT_HERE | (command_has(invocation, "linked") ? SUBJECT_LINKED_COUNT : SUBJECT_UNLINKED));
     for (size_t i = 0; i < subject.found_count; i++) rows += row_erased(&subject.found[i], all);
     for (size_t i = 0; i < subject.data.count; i++) kept += subject.data.held[i].on_hold && subject.data.held[i].named;
-    for (size_t i = 0; i < subject.data.count; i++) similar += !subject.data.held[i].named && !subject.data.held[i].kept;
+    for (size_t i = 0; i < subject.data.count; i++)
+        similar += !subject.data.held[i].named && !subject.data.held[i].kept && !is_apart(&subject.data.held[i]);
     if (outcome == OUTCOME_SUCCESS && subject.data.count > 0) client_recall_note(&subject.source.client);
     if (outcome == OUTCOME_SUCCESS) outcome = erase_ask(&subject, reason, all, &erased);
     if (outcome == OUTCOME_SUCCESS) outcome = erase_elsewhere(&subject, reason, &nodes);
@@ -342,6 +372,7 @@ static void outlook_json(struct buf *out, const struct subject *subject, bool si
     for (size_t i = 0; i < subject->data.count; i++)
         if (erase_outlook_takes(&subject->data.held[i], similar)) held_json(&json, &subject->data.held[i]);
     json_out_array_end(&json);
+    list_json(&json, subject, true);
     agency_nodes_json(&json, &subject->nodes);
     json_out_object_end(&json);
     json_out_line(&json);
@@ -357,6 +388,8 @@ static void outlook_text(struct buf *out, const struct subject *subject, bool si
     buf_put_text(out,
                  "with them go their earlier versions and attachments, what waits in the outbox with this value, and the value "
                  "in the ledger's searches\n");
+    apart_text(out, subject, "would stay, linked by a telephone, an account or a record's id (--linked erases them too)");
+    count += apart_count(subject);
     if (count < subject->data.count)
         buf_put_format(out, "would stay: %zu, similar or kept by a court's order (`comity ledger subject`)\n",
                        subject->data.count - count);
@@ -376,8 +409,7 @@ static enum outcome erase_foresee(const struct invocation *invocation, const cha
     struct buf out = {0};
     person_wanted_of(&wanted, bytes_of_text(value));
     if (!wanted.named && !dry && !consent_wanted(invocation)) return OUTCOME_SUCCESS;
-    enum outcome outcome = subject_open(&subject, invocation, value, false);
-    if (outcome == OUTCOME_SUCCESS) outcome = subject_nodes(&subject);
+    enum outcome outcome = subject_open(&subject, invocation, value, command_has(invocation, "linked") ? SUBJECT_LINKED_COUNT : 0);
     if (outcome == OUTCOME_SUCCESS && wanted.named) outcome = erase_outlook_one_person(&subject, similar);
     if (outcome == OUTCOME_SUCCESS) (invocation->json ? outlook_json : outlook_text)(&out, &subject, similar);
     subject_close(&subject);

@@ -1,4 +1,4 @@
-/* subject: collects a node's data about a value or a person, the related ledger rows, and the places that were not searched; for
+/* subject: what the engine's search (node/engine/privacy/privacy_find.h) has found about a value or a person, for
    `comity ledger subject` and `erase`. */
 #ifndef NODE_SUBJECT_H
 #define NODE_SUBJECT_H
@@ -7,7 +7,12 @@
 #include "node/cmd/ledger/ledger_row.h"
 #include "node/engine/privacy/findings.h"
 
-#define SUBJECT_HELD_MAX 10000 /* the most objects listed; with more, the name is too common to mean one person */
+enum subject_how {
+    SUBJECT_HERE = 1,         /* the agency's other nodes are not asked */
+    SUBJECT_UNLINKED = 2,     /* what has only the person's telephones, accounts or ids is not searched for */
+    SUBJECT_LINKED_COUNT = 4, /* that counts as `named` */
+    SUBJECT_UNDATED_COUNT = 8 /* so does the name without the date of birth that was asked for */
+};
 
 /* A ledger row that concerns the value, as one line. */
 struct found {
@@ -28,17 +33,13 @@ struct subject {
     struct found *found;
     size_t found_count, found_capacity;
     uint64_t read;             /* number of stored objects whose text was scanned for the subject */
-    bool readers_wanted;       /* for each object found about the subject, also look up which agencies received it */
-    struct agency_nodes nodes; /* the agency's other nodes and whether they answered; filled in by subject_nodes */
+    unsigned how;              /* bits of enum subject_how */
+    struct agency_nodes nodes; /* the agency's other nodes and whether they answered */
 };
 
-/* Asks the running node for the objects and ledger rows about `value`, a value or a person's name, and prints any error. With
-   `readers`, also finds the recipients of each object. Release with subject_close, also after a failure. */
-enum outcome subject_open(struct subject *subject, const struct invocation *invocation, const char *value, bool readers) MUST_USE;
-/* Adds the objects and ledger rows of this agency's other nodes. A node that does not answer is listed as not searched. */
-enum outcome subject_nodes(struct subject *subject) MUST_USE;
-/* Adds the requests, alerts and tasks that name one of the person's records by its id, or have one of its identifiers. */
-enum outcome subject_links(struct subject *subject) MUST_USE;
+/* Asks the running node for the objects and ledger rows about `value`, a value or a person's name, and prints any error. A node
+   that does not answer is listed as not searched. Release with subject_close, also after a failure. */
+enum outcome subject_open(struct subject *subject, const struct invocation *invocation, const char *value, unsigned how) MUST_USE;
 void subject_close(struct subject *subject);
 
 /* Buffer size for the description of a data source that may contain personal data and was not searched. The function below iterates

@@ -108,6 +108,13 @@ static enum outcome create_run(const struct invocation *invocation) {
 }
 
 /* Lists each object that closing the group would delete on this node. */
+static void case_warn(void *invocation, struct bytes row) {
+    const struct bytes name = document_string(row, "name");
+    command_fail(*(const struct invocation **)invocation, OUTCOME_SUCCESS,
+                 "the case %.*s loses the group's tasks and results: `comity case export '%.*s' FILE.zip` saves them first",
+                 (int)name.size, (const char *)name.data, (int)name.size, (const char *)name.data);
+}
+
 static enum outcome close_foresee(const struct invocation *invocation) {
     struct buf document = {0}, filter = {0};
     const char *name = invocation->arguments[1];
@@ -126,6 +133,10 @@ static enum outcome close_foresee(const struct invocation *invocation) {
                      "members",
                      command_has(invocation, "dry-run") ? "nothing was changed. " : "", name, (unsigned long long)count,
                      count == 1 ? "" : "s");
+    buf_clear(&filter);
+    const struct ask_named having = {bytes_of_text("having"), document_string(bytes_of_buf(&document), "id")};
+    if (outcome == OUTCOME_SUCCESS) outcome = client_fetch(invocation, QUESTION_OF(CASE, ask_named, &having), &filter);
+    if (outcome == OUTCOME_SUCCESS) document_each(bytes_of_buf(&filter), "cases", case_warn, &invocation);
     buf_free(&document), buf_free(&filter);
     return outcome;
 }

@@ -56,7 +56,7 @@ static enum outcome objects_publish(const struct invocation *invocation, const s
 static enum outcome records_collect(const struct invocation *invocation, struct bytes legal_basis, struct buf *bundle) {
     struct client client = {.link.channel.fd = -1};
     enum outcome outcome = client_open(&client, invocation);
-    if (outcome == OUTCOME_SUCCESS) outcome = own_records_bundle(&client, bytes_of(NULL, 0), legal_basis, bundle);
+    if (outcome == OUTCOME_SUCCESS) outcome = own_records_bundle(&client, legal_basis, bundle);
     client_close(&client);
     return outcome;
 }
@@ -75,12 +75,10 @@ static enum outcome note_write(const struct invocation *invocation, struct buf *
 
 /* A note stands in for the reply's own words, which would have all restrictions of the request. The options may change the purposes
    and the retention (file_parts_inherit). */
-static enum outcome note_protect(const struct invocation *invocation, const struct answered *answered, enum tlp *tlp,
-                                 struct marks *marks) {
+static enum outcome note_protect(const struct invocation *invocation, const struct answered *answered, struct marks *marks) {
     struct marks asked = answered->marks;
     asked.purposes = marks->purposes;
     asked.retain_until_ms = marks->retain_until_ms;
-    *tlp = tlp_stricter(*tlp, answered->tlp);
     if (marking_derive(marks, &asked)) return OUTCOME_SUCCESS;
     return command_fail(invocation, OUTCOME_REFUSED, "the request stays open: these options contradict its conditions of use");
 }
@@ -140,12 +138,14 @@ enum outcome request_answer_make(const struct invocation *invocation, struct req
     if (outcome == OUTCOME_SUCCESS && recorded) outcome = records_collect(invocation, marks.legal_basis, &records);
     struct publish_task task = {
         .request = &request, .marks = &of_file, .path = path, .data = bytes_of_buf(&file), .ids = &out->ids};
-    if (file.size > 0 && request.tlp == TLP_NONE) request.tlp = answered.tlp;
+    /* An answer is never labelled lower than its question. Objects that bring their own labels may be published already. */
+    if (file.size > 0 || request.tlp != TLP_NONE) request.tlp = tlp_stricter(request.tlp, answered.tlp);
     if (outcome == OUTCOME_SUCCESS && file.size > 0) outcome = file_parts_bind_at(invocation, path, &label, request.tlp, &of_file);
     task.basis_yields = !command_has(invocation, "legal-basis");
     task.case_yields = !command_has(invocation, "case");
     task.whole = file.size > 0;
     if (outcome == OUTCOME_SUCCESS && path) outcome = objects_publish(invocation, &task);
+    request.tlp = tlp_stricter(request.tlp, answered.tlp);
     task.whole = false;
     task.marks = &marks;
     task.path = "the own records";
@@ -153,7 +153,7 @@ enum outcome request_answer_make(const struct invocation *invocation, struct req
     if (outcome == OUTCOME_SUCCESS && records.size > 0) outcome = objects_publish(invocation, &task);
     task.path = "the answer";
     task.data = bytes_of_buf(&note);
-    if (outcome == OUTCOME_SUCCESS && note.size > 0) outcome = note_protect(invocation, &answered, &request.tlp, &marks);
+    if (outcome == OUTCOME_SUCCESS && note.size > 0) outcome = note_protect(invocation, &answered, &marks);
     if (outcome == OUTCOME_SUCCESS && note.size > 0) outcome = objects_publish(invocation, &task);
     if (outcome == OUTCOME_SUCCESS && out->ids.left_out > 0)
         command_fail(invocation, OUTCOME_SUCCESS, "note: the answer names the first %d objects only; all were published",

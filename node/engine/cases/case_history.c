@@ -43,6 +43,14 @@ static size_t changes_list(struct buf *out, const struct engine *engine, const s
     return count;
 }
 
+void case_history_keys(struct buf *out, const struct engine *engine, const struct case_row *record) {
+    struct buf list = {0};
+    for (size_t i = changes_list(&list, engine, record); i-- > 0;)
+        buf_put_raw(out, ((const struct dated *)(const void *)list.data)[i].key, CASE_KEY_BYTES);
+    out->failed |= list.failed;
+    buf_free(&list);
+}
+
 static struct bytes body_of(const struct engine *engine, const struct case_row *record, uint64_t kind, const uint8_t *key) {
     struct case_row row;
     return case_row_find(engine, record->case_id, kind, key, &row) ? row.body : bytes_of(NULL, 0);
@@ -79,6 +87,17 @@ static enum err change_put(struct engine *engine, struct store_batch *batch, con
     return err;
 }
 
+/* A corrected value has another key, and was still entered by the same person. */
+static enum err entered_carry(struct engine *engine, struct store_batch *batch, const struct case_row *before,
+                              const struct case_row *record) {
+    struct case_row row = *record;
+    row.kind = NOTE_ENTERED;
+    row.about = bytes_of(record->key, CASE_KEY_BYTES);
+    row.body = body_of(engine, before, NOTE_ENTERED, before->key);
+    return row.body.size == 0 || body_of(engine, record, NOTE_ENTERED, record->key).size > 0 ? OK
+                                                                                             : case_row_put(engine, batch, &row);
+}
+
 enum err case_history_add(struct engine *engine, struct store_batch *batch, const struct client *client,
                           const struct case_row *before, const uint8_t key[static CASE_KEY_BYTES]) {
     struct case_row record;
@@ -92,6 +111,7 @@ enum err case_history_add(struct engine *engine, struct store_batch *batch, cons
         err = pair_put(engine, batch, &record, bytes_of(changes[i].key, CASE_KEY_BYTES),
                        body_of(engine, before, NOTE_CHANGE, changes[i].key),
                        body_of(engine, before, CASE_ROW_EARLIER, changes[i].key));
+    if (err == OK) err = entered_carry(engine, batch, before, &record);
     const uint64_t at_ms = MAX(MAX(engine_wall_ms(engine), record.changed_ms), count > 0 ? changes[0].at_ms + 1 : 0);
     if (err == OK) err = change_put(engine, batch, client, &record, before->body, at_ms);
     buf_free(&list);
@@ -107,7 +127,7 @@ enum err own_record_put(struct engine *engine, struct store_batch *batch, const 
     earlier.body = bytes_of_buf(&body);
     enum err err = body.failed ? ERR_MEMORY : item_decode(&item, row->body);
     if (err == OK) err = case_row_put(engine, batch, row);
-    if (err == OK && !before && case_entry_is(&item)) err = case_entered_put(engine, batch, client, row);
+    if (err == OK && !before && own_record_listed(&item)) err = case_entered_put(engine, batch, client, row);
     /* The parts of a file change only with it. */
     if (err == OK && before && own_record_listed(&item)) err = case_history_add(engine, batch, client, &earlier, row->key);
     buf_free(&body);

@@ -25,6 +25,8 @@ enum err own_record_put(struct engine *engine, struct store_batch *batch, const 
 enum err case_history_add(struct engine *engine, struct store_batch *batch, const struct client *client,
                           const struct case_row *before, const uint8_t key[static CASE_KEY_BYTES]) MUST_USE;
 
+/* Appends the keys of the record's changes, oldest first. */
+void case_history_keys(struct buf *out, const struct engine *engine, const struct case_row *record);
 /* Adds the record's newest changes, newest first: {at_ms, by, confirmed_by, fields, role, text, title, type}. All but the first
    three tell the earlier text, and are absent if that is not kept. Returns how many changes the client may see. */
 uint64_t case_history_rows(struct document_rows *out, struct engine *engine, const struct client *client,

@@ -339,46 +339,6 @@ enum err case_ask_records(struct engine *engine, struct client *client, const st
     return err == OK ? server_counts(client, frame->tag, (uint64_t[]){shown, more ? after : 0}, 2) : err;
 }
 
-/* --- exporting a case --- */
-
-static bool is_named(const struct schema_list *ids, struct bytes id) {
-    struct pack_reader reader = pack_reader_of(ids->values);
-    for (uint32_t i = 0; i < ids->count; i++)
-        if (bytes_equal(pack_read_str(&reader), id)) return true;
-    return false;
-}
-
-enum err case_ask_export(struct engine *engine, struct client *client, const struct frame *frame) {
-    const struct ask_case_export *ask = frame->record;
-    struct buf document = {0};
-    struct own_record record;
-    struct case_file file;
-    struct case_row row;
-    uint64_t after = ask->after, shown = 0, left_out = 0, bytes = 0;
-    bool more = true;
-    enum err err = case_asked(engine, client, ask->name, &file);
-    if (err != OK) return err;
-    while (err == OK && shown < SHOWN_MAX && bytes < TURN_BYTES / 2) {
-        if (!(more = case_row_next(engine, file.id, CASE_ROW_RECORD, &after, &row))) break;
-        if (!own_record_shown(engine, client, &row, &record) || !own_record_listed(&record.item)) continue;
-        if (roles_of(record.item.text) != 0 && !is_named(&ask->records, record.item.id)) {
-            left_out++;
-            continue;
-        }
-        buf_clear(&document);
-        own_record_whole_put(&document, engine, client, &row, &record);
-        err = buf_result(&document);
-        if (err == OK) server_answer(client, FRAME_ANSWER_DOCUMENT, frame->tag, bytes_of_buf(&document));
-        bytes += document.size;
-        shown++;
-    }
-    buf_free(&document);
-    ledger_access(engine, client, "case export");
-    ledger_access_asked(engine, client, OBSERVABLE_TEXT, ask->name);
-    ledger_client_of(client)->look.shown += shown;
-    return err == OK ? server_counts(client, frame->tag, (uint64_t[]){shown, more ? after : 0, left_out}, 3) : err;
-}
-
 /* --- what the agency holds on the subject of a request --- */
 
 /* A person reads the list, so it also has similar names, and telephone numbers without their country. */

@@ -34,9 +34,13 @@ static bool row_put(struct buf *out, struct engine *engine, const struct client 
     case NOTE_END: return filed_end_put(out, engine, client, row);
     case NOTE_TIE:
         if (!case_tie_shown(engine, client, row, &tie)) return false;
+        if (filed_group_end_put(out, engine, &tie)) return true;
+        const bool gone = filed_end_noted(engine, client, row, &tie);
+        if (gone && tie.kind == CASE_TIE_REQUEST) return false; /* the line about its end stands for it */
         const uint64_t until_ms = counted ? 0 : filed_until_ms(engine, client, &tie);
-        document_map(out, KEY("author", tie.author), KEY("by", tie.by), KEY("entered_ms", tie.at_ms), KEY("id", tie.id),
-                     KEY("tie", case_tie_kind_name(tie.kind)), KEY_IF(until_ms != 0, KEY("until_ms", until_ms)));
+        document_map(out, KEY("author", tie.author), KEY("by", tie.by), KEY("entered_ms", tie.at_ms),
+                     KEY_IF(gone, KEY("gone", gone)), KEY("id", tie.id), KEY("tie", case_tie_kind_name(tie.kind)),
+                     KEY_IF(until_ms != 0, KEY("until_ms", until_ms)));
         return true;
     case CASE_ROW_RECORD:
         if (!own_record_shown(engine, client, row, &record) || !case_entry_is(&record.item)) return false;

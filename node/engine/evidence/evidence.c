@@ -1,4 +1,5 @@
 #include "node/control/bodies.h"
+#include "node/control/readers/evidence_file.h"
 #include "node/control/requests_cases.h"
 #include "node/engine/cases/case_holds.h"
 #include "node/engine/evidence/evidence.h"
@@ -77,7 +78,16 @@ struct exporting {
     uint8_t told[AGENCY_ID_BYTES];
     /* cursors of the object's versions that are still in the store's pages (not only kept under a hold), 8 bytes each */
     struct buf live;
+    struct evidence_file *file; /* takes the documents in the client's place; may be null */
+    enum err err;
 };
+
+static void document_give(struct exporting *exporting, const struct buf *document) {
+    const struct frame frame = {.type = FRAME_ANSWER_DOCUMENT, .body = bytes_of_buf(document), .fd = -1};
+    if (exporting->err == OK) exporting->err = buf_result(document);
+    if (exporting->err == OK && exporting->file) exporting->err = evidence_file_take(exporting->file, &frame);
+    if (exporting->err == OK && !exporting->file) server_answer(exporting->client, frame.type, exporting->tag, frame.body);
+}
 
 static void chain_answer(struct exporting *exporting, const uint8_t *agency_id) {
     const struct gossip *gossip = exporting->engine->gossip;
@@ -90,7 +100,7 @@ static void chain_answer(struct exporting *exporting, const uint8_t *agency_id) 
         bin_put(&document, "agency", bytes_of(agency_id, AGENCY_ID_BYTES));
         bin_put(&document, "chain", gossip_agency_chain(gossip, i));
         document_close(&document, map);
-        server_answer(exporting->client, FRAME_ANSWER_DOCUMENT, exporting->tag, bytes_of_buf(&document));
+        document_give(exporting, &document);
     }
     buf_free(&document);
 }
@@ -123,10 +133,8 @@ static void version_answer(struct exporting *exporting, const struct evidence_co
                   KEY("via", passed_on ? engine_agency_name(engine, copy->via) : ""),
                   KEY("withdrawn_because", gone_ms ? tombstone_cause_name(cause) : ""), KEY("withdrawn_ms", gone_ms));
     document_close(&document, map);
-    if (consents.failed || document.failed)
-        exporting->client->closing = true;
-    else
-        server_answer(exporting->client, FRAME_ANSWER_DOCUMENT, exporting->tag, bytes_of_buf(&document));
+    document.failed |= consents.failed;
+    document_give(exporting, &document);
     exporting->count++;
     buf_free(&document);
     buf_free(&consents);
@@ -148,6 +156,13 @@ static enum err stored_answer(struct exporting *exporting, uint64_t cursor) {
     buf_put_u64(&exporting->live, cursor);
     buf_free(&value);
     return err;
+}
+
+enum err evidence_version_add(struct engine *engine, uint64_t cursor, struct evidence_file *file) {
+    struct exporting exporting = {.engine = engine, .file = file};
+    const enum err err = stored_answer(&exporting, cursor);
+    buf_free(&exporting.live);
+    return err == OK ? exporting.err : err;
 }
 
 /* A request and the words of its answer are statements, which a walk over objects passes over. */
@@ -202,6 +217,7 @@ enum err evidence_versions_answer(struct engine *engine, struct client *client, 
     enum err err = (evidence_of_request(id) ? statement_answer : live_answer)(&exporting, id);
     if (err == OK && exporting.count == 0) (void)case_holds_copies(engine, id, kept_answer, &exporting);
     if (err == OK && hold_find(engine, id, &hold, &number)) err = hold_copies(engine, number, kept_answer, &exporting);
+    if (err == OK) err = exporting.err;
     buf_free(&exporting.live);
     ledger_client_of(client)->look.shown += exporting.count;
     *count = exporting.count;

@@ -11,11 +11,15 @@
 
 struct client;
 struct engine;
+struct evidence_file;
 struct frame;
 
 /* Sends the client the documents of "evidence export" for one object, and sets *count to the number of its versions. */
 enum err evidence_versions_answer(struct engine *engine, struct client *client, uint64_t tag, struct bytes id,
                                   uint64_t *count) MUST_USE;
+
+/* Adds the one version at this cursor to a file. The caller has checked who may see it. ERR_NOT_FOUND: it is gone. */
+enum err evidence_version_add(struct engine *engine, uint64_t cursor, struct evidence_file *file) MUST_USE;
 
 /* Is it the id of the item that carries a request for information, or the words of its answer? These have no parts. */
 bool evidence_of_request(struct bytes id);

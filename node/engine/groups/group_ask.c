@@ -1,4 +1,5 @@
 #include "node/control/requests_sharing.h"
+#include "node/engine/policy/group_end.h"
 #include "node/engine/policy/places.h"
 #include "node/engine/publish/outgoing.h"
 #include "node/engine/runtime/runtime.h"
@@ -103,7 +104,7 @@ static enum err document_send(struct engine *engine, struct client *client, cons
     struct document_rows admins = names_of(engine, facts.admins, facts.admin_count);
     reply(client, frame, KEY("admins", &admins), agreement_key(known), KEY("case", known->case_ref),
           KEY_IF(roster, KEY("change_waiting", change)), KEY_IF(roster, KEY("changes_waiting", &changes)),
-          KEY_IF(roster, KEY("contradicted", known->group->contradicted)), KEY_TIME("ends", facts.ends_ms),
+          KEY_IF(roster, KEY("contradicted", known->group->contradicted)), KEY_TIME("ends", group_end_ms(known)),
           KEY("hidden", (bool)(!roster || roster->hidden)),
           KEY_IF(roster, KEY("history", roster->history == ROSTER_HISTORY_ALL ? "all" : "none")),
           KEY_HEX("id", known->id, HASH_BYTES), KEY("introduced_by", AGENCY(engine, known->introducer)),

@@ -186,6 +186,7 @@ enum err hit_show(struct engine *engine, struct client *client, uint64_t tag, co
     memcpy(next, id, sizeof next);
     for (; next[HIT_ID_BYTES - 1] < UINT8_MAX && question_read(&showing, next, &asked); next[HIT_ID_BYTES - 1]++)
         question_put(&showing, &asked);
+    showing.keyless.asked_ms = first.asked_ms;
     if (showing.of_records) keyless_show(&showing.keyless, engine, showing.principal, case_id);
     const bool waiting = partners_put(&showing, first.partners, &partners);
     document_map(&document, KEY_TIME("asked", first.asked_ms), KEY("by", first.by), KEY("case", showing.file.name),

@@ -144,6 +144,7 @@ void keyless_show(struct keyless_shown *out, struct engine *engine, const struct
     size_t known = 0, read = 0;
     for (uint64_t after = 0; case_row_next(engine, case_id, CASE_ROW_RECORD, &after, &row);) {
         while (known < keyless->count && keyless->rows[known] < after) known++;
+        if (out->asked_ms != 0 && row.changed_ms > out->asked_ms) continue;
         const bool examined = current && after <= keyless->after;
         if ((examined && (known == keyless->count || keyless->rows[known] != after)) ||
             !record_seen(engine, principal, &row, &record))

@@ -30,6 +30,7 @@ void keyless_matters(struct engine *engine, const struct matter_visitor *visitor
 struct keyless_shown {
     struct document_rows rows;
     uint64_t more;
+    uint64_t asked_ms; /* set it for a question: a record that was entered later is no part of that */
 };
 /* Gets those that the principal may see. If more than KEYLESS_READ_MAX records are not yet examined, these count as `more`. */
 #define KEYLESS_READ_MAX 2048

@@ -1,6 +1,7 @@
 /* ledger: requests of local commands, over the control socket. Rows are sent as stored; the command verifies them. */
 #include "node/engine/ledger/ledger_scan.h"
 #include "node/engine/ledger/ledger_check.h"
+#include "node/engine/ledger/ledger_told.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/ledger/ledger.h"
@@ -32,14 +33,7 @@ enum err ledger_ask(struct engine *engine, struct client *client, const struct f
 
 static bool row_answer(void *context, uint64_t number, const struct disclosure_record *record) {
     struct client *client = context;
-    const bool row = record->row_state == DISCLOSURE_GOOD, details = record->details_state == DISCLOSURE_GOOD;
-    const struct told_ledger_row told = {.number = number,
-                                         .row = bytes_of(record->row, row ? sizeof record->row : 0),
-                                         .row_state = record->row_state,
-                                         .details_state = record->details_state,
-                                         .written = bytes_of(record->written, details ? sizeof record->written : 0),
-                                         .salt = bytes_of(record->salt, details ? sizeof record->salt : 0),
-                                         .details = bytes_of(record->details.data, details ? record->details.size : 0)};
+    const struct told_ledger_row told = ledger_record_told(number, record);
     server_record(client, FRAME_ANSWER_LEDGER, client->tag, told_ledger_row_schema(), &told);
     ledger_client_of(client)->walk.next = number + 1;
     ledger_client_of(client)->walk.count++;

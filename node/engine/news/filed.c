@@ -9,6 +9,7 @@
 #include "node/engine/objects/object.h"
 #include "node/engine/objects/recall_ground.h"
 #include "node/engine/policy/accounts.h"
+#include "node/engine/policy/group_end.h"
 #include "node/engine/policy/lifetime.h"
 #include "node/engine/policy/principals.h"
 #include "node/engine/policy/secrecy_of.h"
@@ -117,9 +118,22 @@ static void piece_date(void *context, const struct piece *piece) {
     dating->secrecy = secrecy;
 }
 
+static const struct group_known *group_of(const struct engine *engine, const struct case_tie *tie) {
+    uint8_t id[HASH_BYTES];
+    return tie->kind == CASE_TIE_GROUP && hex_decode(id, sizeof id, tie->id) ? groups_find(engine, id) : NULL;
+}
+
+static void tie_date(struct dating *dating, const struct case_tie *tie) {
+    const struct group_known *group = group_of(dating->engine, tie);
+    pieces_each(dating->engine, tie, piece_date, dating);
+    if (!group || group_phase(group, engine_wall_ms(dating->engine)) == ROSTER_OVER) return;
+    dating->until_ms = group_end_ms(group);
+    snprintf(dating->title.text, sizeof dating->title.text, "%s", group_name(group));
+}
+
 uint64_t filed_until_ms(struct engine *engine, const struct client *client, const struct case_tie *tie) {
     struct dating dating = {.engine = engine, .principal = &client->principal};
-    pieces_each(engine, tie, piece_date, &dating);
+    tie_date(&dating, tie);
     return dating.until_ms;
 }
 
@@ -147,7 +161,7 @@ static void look_turn(struct engine *engine) {
             filed->looked = 0;
             return;
         }
-        if (case_tie_read(&tie, row.body)) pieces_each(engine, &tie, piece_date, &dating);
+        if (case_tie_read(&tie, row.body)) tie_date(&dating, &tie);
         if (dating.until_ms != 0 && dating.until_ms <= engine_wall_ms(engine) + FILED_WARNING_MS + LOOK_MS)
             buf_put_raw(&filed->next, &(struct ending){filed->looked, dating.until_ms}, sizeof(struct ending));
     }
@@ -215,7 +229,7 @@ static void warning_tell(struct news_desk *desk, const struct news_lead *lead, s
     struct case_tie tie;
     struct case_row row;
     if (!tie_at(engine, lead->index, &row, &tie, &file)) return;
-    pieces_each(engine, &tie, piece_date, &dating);
+    tie_date(&dating, &tie);
     if (dating.until_ms == 0 || dating.until_ms > engine_wall_ms(engine) + FILED_WARNING_MS) return;
     moment_text(until, dating.until_ms);
     news->secrecy = case_secrecy(&file);
@@ -245,7 +259,9 @@ void filed_news(struct news_desk *desk) {
         if (file.retain_until_ms != 0 && file.retain_until_ms <= until_ms + DAY_MS) continue; /* the case has its own warning */
         const uint64_t since_ms =
             until_ms - (until_ms <= now_ms + FILED_LAST_WARNING_MS ? FILED_LAST_WARNING_MS : FILED_WARNING_MS);
-        const char *kind = tie.kind == CASE_TIE_REQUEST ? "request-ends" : "publication-ends";
+        const char *kind = tie.kind == CASE_TIE_REQUEST ? "request-ends"
+                           : tie.kind == CASE_TIE_GROUP ? "filed-group-ends"
+                                                        : "publication-ends";
         struct news_lead lead = news_lead_of(kind, engine->agency_id, tie.id, get_be64(file.id) + since_ms / DAY_MS);
         lead.least = case_secrecy(&file);
         news_offer(desk, lead, warning_tell, endings[i].number, MAX(since_ms, tie.at_ms));
@@ -271,9 +287,55 @@ static bool tie_having(struct engine *engine, struct bytes id, uint32_t *at, uin
     return filed->pieces.count > 0 && multimap_next(&filed->pieces, store_id_mark(engine->store, id), at, number);
 }
 
+/* All nodes of the agency make the same row. One that a user has taken out stays out. */
+static void follow_up_tie(struct engine *engine, struct store_batch *batch, struct case_row row, struct case_tie tie) {
+    struct buf body = {0};
+    own_record_key(row.key, tie.id);
+    if (case_entry_find(engine, row.case_id, NOTE_TIE, row.key)) return;
+    enum err err = case_tie_write(&body, &tie);
+    row.body = bytes_of_buf(&body);
+    if (err == OK) err = case_row_put(engine, batch, &row);
+    if (err != OK) engine_notice(engine, "a follow-up cannot be filed under its case: %s", err_text(err));
+    buf_free(&body);
+}
+
+/* A request that follows a filed one between the same two agencies is filed too, whichever of them sends it. */
+static void follow_up_file(struct engine *engine, struct store_batch *batch, const struct arrived *object) {
+    struct inquiry_row wanted = {0}, earlier;
+    struct inquiry inquiry;
+    struct case_file file;
+    struct case_tie tie;
+    struct case_row row;
+    struct buf cases = {0};
+    uint8_t key[CASE_KEY_BYTES];
+    char id[2 * INQUIRY_ID_BYTES + 1];
+    if (!bytes_equal_text(object->item->type, INQUIRY_TYPE) || !inquiry_read(&inquiry, object->item->text)) return;
+    if (inquiry.follows.size != INQUIRY_ID_BYTES) return;
+    memcpy(wanted.inquiry.id, inquiry.follows.data, INQUIRY_ID_BYTES);
+    const uint8_t *other = agency_is_own(engine, object->head->agency_id) ? inquiry.asked : object->head->agency_id;
+    if (dialogue_find(engine, &dialogue_inquiries, &wanted, &earlier) == SIZE_MAX ||
+        memcmp(earlier.head.other, other, AGENCY_ID_BYTES) != 0)
+        return;
+    hex_encode(id, inquiry.follows);
+    own_record_key(key, bytes_of_text(id));
+    hex_encode(id, bytes_of(inquiry.id, INQUIRY_ID_BYTES));
+    for (size_t at = 0; case_next(engine, &at, &file);)
+        if (file.state == CASE_OPEN && case_row_find(engine, file.id, NOTE_TIE, key, &row))
+            buf_put_raw(&cases, file.id, CASE_ID_BYTES);
+    if (cases.failed) engine_fail(engine, "out of memory for a case");
+    for (size_t at = 0; at < cases.size; at += CASE_ID_BYTES) {
+        if (!case_row_find(engine, cases.data + at, NOTE_TIE, key, &row) || !case_tie_read(&tie, row.body)) continue;
+        tie.id = bytes_of_text(id);
+        tie.secrecy = secrecy_of_item(engine, object->item, object->head->agency_id, NULL);
+        tie.at_ms = inquiry.asked_ms;
+        follow_up_tie(engine, batch, row, tie);
+    }
+    buf_free(&cases);
+}
+
 void filed_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object) {
     uint64_t number;
-    (void)batch;
+    follow_up_file(engine, batch, object);
     if (tie_having(engine, object->item->id, &(uint32_t){0}, &number)) look_soon(engine);
 }
 
@@ -369,4 +431,36 @@ bool filed_end_put(struct buf *out, struct engine *engine, const struct client *
                  KEY("ended", end.piece == PIECE_WHOLE ? case_tie_kind_name(tie.kind) : pieces[end.piece]),
                  KEY("entered_ms", end.at_ms), KEY("id", tie.id), KEY("reason", explaining.reason));
     return true;
+}
+
+bool filed_group_end_put(struct buf *out, struct engine *engine, const struct case_tie *tie) {
+    const struct group_known *group = group_of(engine, tie);
+    if (!group || group_phase(group, engine_wall_ms(engine)) != ROSTER_OVER) return false;
+    document_map(out, KEY("agency", group_name(group)), KEY("cause", "filed-group"), KEY("ended", "group"),
+                 KEY("entered_ms", group_end_ms(group)), KEY("id", tie->id), KEY("reason", ""));
+    return true;
+}
+
+struct noting {
+    struct engine *engine;
+    const struct client *client;
+    const struct case_row *tied;
+    bool noted;
+};
+
+static void whole_note(void *context, const struct piece *piece) {
+    struct noting *noting = context;
+    uint8_t key[CASE_KEY_BYTES];
+    struct buf line = {0};
+    struct case_row row;
+    end_key(key, noting->tied->key, piece->id);
+    noting->noted |= piece->kind == PIECE_WHOLE && case_row_find(noting->engine, noting->tied->case_id, NOTE_END, key, &row) &&
+                     filed_end_put(&line, noting->engine, noting->client, &row);
+    buf_free(&line);
+}
+
+bool filed_end_noted(struct engine *engine, const struct client *client, const struct case_row *row, const struct case_tie *tie) {
+    struct noting noting = {engine, client, row, false};
+    pieces_each(engine, tie, whole_note, &noting);
+    return noting.noted;
 }

@@ -4,7 +4,7 @@
    row that says when and why, and has none of its words or ids (gossip/AGENCY.md 5).
 
    The *pieces* of a tie are what can end by itself: a publication's object; a request, the words of its answer, and each object
-   that was sent with either. */
+   that was sent with either. A group needs no row, for the node remembers how it ended. */
 #ifndef NODE_FILED_H
 #define NODE_FILED_H
 
@@ -49,5 +49,9 @@ uint64_t filed_until_ms(struct engine *engine, const struct client *client, cons
 /* Appends a row NOTE_END as a document of "case timeline". False: it is not for this client, its tie is gone, or another version
    of the piece is still stored. Reads pages. */
 bool filed_end_put(struct buf *out, struct engine *engine, const struct client *client, const struct case_row *row);
+/* The same for a filed group, whose tasks and results have gone with it. False: the tie is no group's, or the group goes on. */
+bool filed_group_end_put(struct buf *out, struct engine *engine, const struct case_tie *tie);
+/* Has the client's timeline a line that says that this tie's request or publication has ended? Reads pages. */
+bool filed_end_noted(struct engine *engine, const struct client *client, const struct case_row *row, const struct case_tie *tie);
 
 #endif

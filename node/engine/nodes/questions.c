@@ -392,8 +392,9 @@ static enum err nodes_ask(struct engine *engine, struct client *client, const st
     return question_put(engine, client, (struct question){.client = client->number, .tag = frame->tag}, told);
 }
 
-enum err nodes_subject_ask(struct engine *engine, struct client *client, struct bytes value, nodes_heard *heard) {
-    const struct node_question told = {.what = QUESTION_SUBJECT, .value = value};
+enum err nodes_subject_ask(struct engine *engine, struct client *client, struct bytes value, struct bytes known,
+                           nodes_heard *heard) {
+    const struct node_question told = {.what = QUESTION_SUBJECT, .value = value, .known = known};
     return question_put(engine, client, (struct question){.client = client->number, .heard = heard}, told);
 }
 

@@ -71,9 +71,12 @@ enum err nodes_say(struct engine *engine, struct store_batch *batch, const char 
 /* Tells the node that requested an erasure that this node is carrying it out or, if `over` is set, has finished it. */
 enum err node_answer_erasure(struct engine *engine, struct store_batch *batch, const uint8_t id[static QUESTION_ID_BYTES],
                              const uint8_t node_id[static NODE_ID_BYTES], bool over) MUST_USE;
-/* Asks like the request "nodes subject", but gives the reply's frames to `heard`. The last is an empty ANSWER_DONE. */
+/* Asks the agency's other nodes for their data about a value or person, but for the versions `known` (question_version_mark, 8
+   bytes each). `heard` gets a document {answered, here, node, why} for each node, then that node's ANSWER_HELD, ANSWER_KEPT and
+   ANSWER_LEDGER, and its summary. The last frame is an empty ANSWER_DONE. */
 typedef void nodes_heard(struct client *client, const struct frame *frame);
-enum err nodes_subject_ask(struct engine *engine, struct client *client, struct bytes value, nodes_heard *heard) MUST_USE;
+enum err nodes_subject_ask(struct engine *engine, struct client *client, struct bytes value, struct bytes known,
+                           nodes_heard *heard) MUST_USE;
 /* Returns a hash of the object's id and modification time, which identifies this version at all nodes. */
 uint64_t question_version_mark(const struct item *item);
 statement_handler node_question_take, node_answer_take;

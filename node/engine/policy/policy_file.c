@@ -56,10 +56,11 @@ static void exit_write(struct json_out *json, const void *member, bool yaml) {
 static bool exits_whole(struct yaml_tree *tree, const struct yaml_node *map, void *record) {
     const struct policy_settings *settings = record;
     for (enum policy_exit exit = POLICY_PUBLISH; exit < POLICY_EXIT_END; exit++)
-        if (settings->exits[exit].own_records && exit != POLICY_CONSOLE && exit != POLICY_HOOK)
-            return yaml_tree_refuse(tree, yaml_tree_find(yaml_tree_find(map, policy_exit_name(exit)), "own_records"),
-                                    "only the exits console and hook can be opened for own records; the command line always has "
-                                    "them, and `comity case export` writes them to a file");
+        if (settings->exits[exit].own_records && exit != POLICY_CONSOLE && exit != POLICY_HOOK && exit != POLICY_TAXII)
+            return yaml_tree_refuse(
+                tree, yaml_tree_find(yaml_tree_find(map, policy_exit_name(exit)), "own_records"),
+                "only the exits console, hook and taxii (for the API) can be opened for own records; the command line always has "
+                "them, and `comity case export` writes them to a file");
     return settings->exits[POLICY_BLOCKING].pap_max <= PAP_GREEN ||
            yaml_tree_refuse(tree, yaml_tree_find(yaml_tree_find(map, "export-blocking"), "pap_max"),
                             "PAP:AMBER or PAP:RED data is never exported to blocking rules; write PAP:GREEN or PAP:CLEAR");

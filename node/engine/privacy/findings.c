@@ -9,7 +9,10 @@
 #include "node/engine/ledger/ledger_scan.h"
 #include "node/engine/nodes/questions.h"
 #include "node/formats/stix/about.h"
+#include "node/formats/stix/references.h"
 #include "node/engine/runtime/records.h"
+#include "node/formats/json/document.h"
+#include "node/formats/json/document_open.h"
 #include "node/formats/json/jsonpick.h"
 #include "node/formats/values/stixid.h"
 
@@ -147,6 +150,58 @@ void findings_sort(struct findings *findings) {
     if (findings->count > 1) qsort(findings->held, findings->count, sizeof *findings->held, held_compare);
 }
 
+/* --- as documents --- */
+
+static void bin_put(struct buf *out, const char *key, struct bytes value) {
+    pack_write_str(out, bytes_of_text(key));
+    pack_write_bin(out, value);
+}
+
+void findings_sum_write(struct buf *out, const struct findings *findings, uint64_t texts_read) {
+    const size_t map = document_open(out);
+    document_keys(out, KEY("more", findings->more), KEY("texts_read", texts_read));
+    bin_put(out, "readers", bytes_of_buf(&findings->readers));
+    document_close(out, map);
+}
+
+#define FINDING_FLAGS(X)    X(personal) X(by_text) X(named) X(on_hold) X(kept) X(undated) X(linked) X(own_record) X(earlier)
+#define FINDING_NUMBERS(X)  X(cursor) X(seq) X(arrived_ms) X(thing) X(version)
+#define MEMBER_PUT(member)  KEY(#member, held->member),
+#define FLAG_TAKE(member)   .member = document_flag(document, #member),
+#define NUMBER_TAKE(member) .member = document_number(document, #member),
+
+void finding_write(struct buf *out, const struct subject_object *held) {
+    const size_t map = document_open(out);
+    document_keys(out, FINDING_FLAGS(MEMBER_PUT) FINDING_NUMBERS(MEMBER_PUT) KEY("author", held->author), KEY("at", held->at),
+                  KEY("closeness", (unsigned)held->match.closeness), KEY("birth", (unsigned)held->match.birth),
+                  KEY_HEX("node", held->node_id, NODE_ID_BYTES));
+    bin_put(out, "item", bytes_of_buf(&held->encoded));
+    bin_put(out, "readers", bytes_of_buf(&held->readers));
+    document_close(out, map);
+}
+
+void findings_read(struct findings *findings, struct bytes document, uint64_t *texts_read) {
+    const struct bytes item = document_bin(document, "item"), author = document_string(document, "author"),
+                       at = document_string(document, "at");
+    struct subject_object *held = item.size > 0 ? held_new(findings) : NULL;
+    if (item.size == 0) {
+        findings->more |= document_flag(document, "more");
+        *texts_read += document_number(document, "texts_read");
+        buf_put(&findings->readers, document_bin(document, "readers"));
+        findings->memory_failed |= findings->readers.failed;
+    }
+    if (!held) return;
+    *held = (struct subject_object){FINDING_FLAGS(FLAG_TAKE) FINDING_NUMBERS(NUMBER_TAKE)};
+    held->match.closeness = (enum person_closeness)document_number(document, "closeness");
+    held->match.birth = (enum particular_birth)document_number(document, "birth");
+    snprintf(held->author, sizeof held->author, "%.*s", (int)author.size, (const char *)author.data);
+    snprintf(held->at, sizeof held->at, "%.*s", (int)at.size, (const char *)at.data);
+    buf_put(&held->encoded, item);
+    buf_put(&held->readers, document_bin(document, "readers"));
+    findings->memory_failed |= !hex_decode(held->node_id, NODE_ID_BYTES, document_string(document, "node")) ||
+                               held->encoded.failed || held->readers.failed;
+}
+
 /* --- ledger rows --- */
 
 enum subject_match findings_in_row(const struct findings *findings, const struct disclosure_row *row,
@@ -231,46 +286,72 @@ void findings_links(struct findings *findings, struct buf *out) {
     bool passed_on;
     for (const struct subject_object *held = findings->held; held < findings->held + findings->count; held++) {
         if (!held->named || !finding_object(held, &item, &passed_on) || !person_record_type(item.type)) continue;
-        link_add(&links, item.id);
+        /* Somebody else's record may mention the person, and an earlier text may stand under somebody else's id. */
+        if (findings->meanings.wanted.named && !held->match.own_name && held->by_text) continue;
+        if (!held->earlier) link_add(&links, item.id);
         findings->memory_failed |= !particulars_of_item(&item, identifier_link, &links);
     }
     undated_take(findings);
 }
 
-static void linked_take(struct findings *findings, struct subject_object *found, struct bytes link) {
+static void name_note(void *named, const struct particular *particular) { *(bool *)named |= particular->kind == PARTICULAR_PERSON; }
+
+/* A record with a name of its own is another person's, who may share a telephone. */
+static bool is_another(const struct item *item) {
+    bool named = false;
+    return bytes_equal_text(item->type, "identity") && (!particulars_of_item(item, name_note, &named) || named);
+}
+
+/* By an identifier, all that has it counts. By an id: the thing itself, and what is about it, but no report that lists it. */
+static bool link_counts(const struct item *item, struct bytes link) {
+    return !references_is_id(link) || bytes_equal(item->id, link) || about_is_notice(item->type) || statement_is(item->type) ||
+           bytes_equal_text(item->type, TAG_TYPE);
+}
+
+static void linked_take(struct links *links, struct subject_object *found, struct bytes link) {
+    struct findings *findings = links->findings;
     struct item item;
     bool passed_on;
-    if (!found->named || !finding_object(found, &item, &passed_on)) return;
-    const bool file = bytes_equal_text(item.type, "file") && bytes_equal(item.id, link);
-    if (!file && !about_is_notice(item.type) && !statement_is(item.type) && !bytes_equal_text(item.type, TAG_TYPE)) return;
+    if (!found->named || !finding_object(found, &item, &passed_on) || !link_counts(&item, link)) return;
+    if (is_another(&item) && !bytes_equal(item.id, link)) return;
     for (struct subject_object *known = findings->held; known < findings->held + findings->count; known++) {
         if (!bytes_equal(bytes_of_buf(&known->encoded), bytes_of_buf(&found->encoded))) continue;
+        if (found->earlier != known->earlier || (found->earlier && found->cursor != known->cursor)) continue;
         known->linked |= !known->named;
         known->named = true;
         return;
     }
+    if (bytes_equal(item.id, link) && !bytes_equal_text(item.type, "file"))
+        findings->memory_failed |= !particulars_of_item(&item, identifier_link, links);
     struct subject_object *place = held_new(findings);
     if (!place) return;
     *place = *found;
     place->linked = true;
+    place->match = (struct particular_match){0};
     found->encoded = found->readers = (struct buf){0};
 }
 
-/* A photograph is tied to the person's record by a relationship. */
-static void file_link(struct links *links, const struct subject_object *found) {
-    uint8_t room[ITEM_ID_BYTES_MAX];
+/* A photograph, a statement or an account is tied to the person's record by a relationship. */
+static void ties_link(struct links *links, const struct subject_object *found, struct bytes record) {
+    uint8_t rooms[2][ITEM_ID_BYTES_MAX];
     struct item item;
     bool passed_on;
     if (!found->named || !finding_object(found, &item, &passed_on) || !bytes_equal_text(item.type, "relationship")) return;
-    if (!person_record_type(stixid_type(jsonpick_string(item.text, "target_ref", room, sizeof room)))) return;
-    const struct bytes source = jsonpick_string(item.text, "source_ref", room, sizeof room);
-    if (bytes_equal_text(stixid_type(source), "file")) link_add(links, source);
+    const struct bytes source = jsonpick_string(item.text, "source_ref", rooms[0], sizeof rooms[0]);
+    const struct bytes target = jsonpick_string(item.text, "target_ref", rooms[1], sizeof rooms[1]);
+    const struct bytes other = bytes_equal(target, record) ? source : target, type = stixid_type(other);
+    if (bytes_equal_text(type, "file") || bytes_equal_text(type, "user-account") || bytes_equal_text(type, "email-addr"))
+        link_add(links, other);
 }
 
-void findings_linked(struct findings *findings, struct findings *other, struct buf *links) {
-    const bool by_record = person_record_type(stixid_type(other->value));
-    for (size_t i = 0; i < other->count; i++) linked_take(findings, &other->held[i], other->value);
-    for (size_t i = 0; i < other->count && by_record; i++) file_link(&(struct links){findings, links}, &other->held[i]);
+void findings_linked(struct findings *findings, struct findings *other, struct buf *texts) {
+    uint8_t room[ITEM_VALUE_BYTES_MAX];
+    struct links links = {findings, texts};
+    const struct bytes link = bytes_of(memcpy(room, other->value.data, other->value.size), other->value.size);
+    for (size_t i = 0; i < other->count; i++) {
+        if (person_record_type(stixid_type(link))) ties_link(&links, &other->held[i], link);
+        linked_take(&links, &other->held[i], link);
+    }
     findings->more |= other->more;
     findings->memory_failed |= other->memory_failed;
 }

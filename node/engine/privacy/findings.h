@@ -1,8 +1,8 @@
 /* findings: a citizen asks what the agency holds on them. The answer is gathered from the index, from all texts, from own records,
    from copies that a court keeps, from the agency's other nodes and from their ledgers.
 
-   This file: what has been found so far, and who got it. `comity ledger subject` fills it from its requests
-   (node/cmd/ledger/subject.c), and the engine for a console user (privacy_find.h). letter.h writes the answer from it. Pure.
+   This file: what has been found so far, and who got it. The engine fills it (privacy_find.h), and hands it to
+   `comity ledger subject` as it is. letter.h writes the answer from it. Pure.
 
    ledger/subject_rules.h says what counts, and nodes/subject_look.h answers the agency's other nodes. erase_order.h and
    erasure/erase.h erase it. */
@@ -14,6 +14,8 @@
 #include "node/engine/ledger/subject_rules.h"
 #include "node/formats/stix/particular_terms.h"
 #include "node/identity/trust_files.h"
+
+#define FINDINGS_MAX 10000 /* for a login; with more, the name is too common to mean one person */
 
 /* A stored object that concerns the subject, with the log entry of the block that carried it. */
 struct subject_object {
@@ -71,12 +73,22 @@ enum subject_match findings_in_row(const struct findings *findings, const struct
 /* Adds the recipients in a row `out` to the objects that it disclosed; with `of_subject`, also to `readers`. */
 void findings_readers(struct findings *findings, const struct disclosure_record *record, bool of_subject);
 
-/* Requests, alerts and tasks may be about the person without the name. Appends what to search for to find them: the ids and
+/* Records, objects and requests may be about the person without the name. Appends what to search for to find them: the ids and
    identifiers of the person's records, each with a zero byte behind it. Also counts what is `undated` as `named`. */
 void findings_links(struct findings *findings, struct buf *out);
-/* Moves over the requests, alerts and tasks that such a search has found. Files that are tied to a record become further
-   links, so `links` may move. */
+/* Moves over what such a search has found: all that has an identifier, and what is about a record. Files and accounts that are tied
+   to a record become further links, so `links` may move. */
 void findings_linked(struct findings *findings, struct findings *other, struct buf *links);
+
+/* Was it found by a link alone? */
+static inline bool finding_only_linked(const struct subject_object *held) {
+    return held->linked && held->match.closeness == PERSON_ABSENT;
+}
+
+/* The findings as documents, for a login: first their sum, then each. findings_read takes either, and adds to *texts_read. */
+void findings_sum_write(struct buf *out, const struct findings *findings, uint64_t texts_read);
+void finding_write(struct buf *out, const struct subject_object *held);
+void findings_read(struct findings *findings, struct bytes document, uint64_t *texts_read);
 
 /* Sorts the objects: those with personal data first, then the oldest first. */
 void findings_sort(struct findings *findings);

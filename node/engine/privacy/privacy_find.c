@@ -8,6 +8,7 @@
 #include "node/engine/nodes/subject_look.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/policy/secrecy_of.h"
+#include "node/engine/recall/holds/holds.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/document.h"
@@ -71,9 +72,10 @@ static enum err here_turn(struct privacy_search *search) {
     if (err != ERR_BUSY) return err;
     if (search->look->part != SUBJECT_ROWS) return OK;
     search->person.more |= search->look->more;
+    if (search->link_at == 0) search->texts_read = search->look->read;
     /* The ledger has this search already, and must not get the value a second time. */
     ledger_client_of(&search->look->client)->look.questions = 0;
-    err = search->link_at == 0 && search->scope == PRIVACY_WHOLE ? permissions_ask(search) : OK;
+    err = search->link_at == 0 && search->scope == PRIVACY_WHOLE && !search->login ? permissions_ask(search) : OK;
     subject_look_free(search->look);
     search->look = NULL;
     search->next = 0;
@@ -93,10 +95,24 @@ static void row_take(struct privacy_search *search, struct findings *findings, c
     findings_readers(findings, record, findings_in_row(findings, &row, record) == SUBJECT_EXACT && sees(search, secrecy));
 }
 
+static void row_keep(struct privacy_search *search, uint64_t number, const struct disclosure_record *record) {
+    struct disclosure_row row;
+    struct buf body = {0};
+    if (record->row_state != DISCLOSURE_GOOD || record->details_state != DISCLOSURE_GOOD) return;
+    if (disclosure_row_read(&row, bytes_of(record->row, sizeof record->row)) != OK) return;
+    if (findings_in_row(&search->person, &row, record) == SUBJECT_ABSENT &&
+        subject_in_reason(&search->person.meanings, bytes_of_buf(&record->details)) == SUBJECT_ABSENT)
+        return;
+    const struct told_ledger_row told = ledger_record_told(number, record);
+    search->frames.failed |= told_ledger_row_write(&body, &told) != OK;
+    privacy_keep(&search->frames, FRAME_ANSWER_LEDGER, bytes_of_buf(&body));
+    buf_free(&body);
+}
+
 static bool row_here(void *context, uint64_t number, const struct disclosure_record *record) {
     struct privacy_search *search = context;
-    (void)number;
     row_take(search, &search->person, record);
+    if (search->login) row_keep(search, number, record);
     return true;
 }
 
@@ -126,6 +142,8 @@ static void sibling_heard(struct client *client, const struct frame *frame) {
     struct told_ledger_row told;
     struct disclosure_record record = {0};
     if (!search) return;
+    if (search->login && search->link_at == 0 && (frame->type == FRAME_ANSWER_DOCUMENT || frame->type == FRAME_ANSWER_LEDGER))
+        privacy_keep(&search->frames_elsewhere, frame->type, frame->body);
     if (frame->type == FRAME_ANSWER_DONE) {
         current(search)->at[0] = 0;
         search->step = PRIVACY_NEXT;
@@ -146,7 +164,13 @@ static enum err siblings_ask(struct privacy_search *search) {
     const bool all_silent = search->link_at > 0 && search->silent.count == search->siblings;
     const bool asks = search->scope == PRIVACY_WHOLE && !all_silent;
     search->step = asks ? PRIVACY_SIBLINGS : PRIVACY_NEXT;
-    return asks ? nodes_subject_ask(search->engine, search->client, current(search)->value, sibling_heard) : OK;
+    if (!asks) return OK;
+    const struct findings *findings = current(search);
+    struct buf known = {0};
+    for (size_t i = 0; i < findings->count && i < QUESTION_KNOWN_MAX; i++) buf_put_u64(&known, findings->held[i].version);
+    const enum err err = nodes_subject_ask(search->engine, search->client, findings->value, bytes_of_buf(&known), sibling_heard);
+    buf_free(&known);
+    return err;
 }
 
 /* --- own records, which are the same at all nodes --- */
@@ -156,7 +180,6 @@ static enum err records_turn(struct privacy_search *search) {
     const struct case_sought sought = {current(search)->value, current(search)->meanings};
     struct own_record record;
     struct case_row row;
-    if (search->link_at > 0 && search->next == 0) search->next = CASE_TAGS_AFTER; /* only tags count through a link */
     for (size_t i = 0; i < TURN_RECORDS; i++) {
         if (!case_row_next_item(engine, NULL, &search->next, &row)) return siblings_ask(search);
         if (!own_record_of(engine, &row, &record)) continue;
@@ -174,22 +197,32 @@ static enum err records_turn(struct privacy_search *search) {
 
 /* --- the request --- */
 
+static void holds_note(struct privacy_search *search) {
+    struct item item;
+    struct hold hold;
+    uint64_t number;
+    for (struct subject_object *held = search->person.held; held < search->person.held + search->person.count; held++)
+        held->on_hold |=
+            item_decode(&item, bytes_of_buf(&held->encoded)) == OK && hold_find(search->engine, item.id, &hold, &number);
+}
+
 /* Begins the search for the next link; after the last one, the walk through this node's ledger. */
 static enum err next_turn(struct privacy_search *search) {
-    if (search->link_at == 0) findings_links(&search->person, &search->links);
+    if (search->link_at == 0 && !search->unlinked) findings_links(&search->person, &search->links);
     if (search->link_at > 0) findings_linked(&search->person, &search->linked, &search->links);
     findings_free(&search->linked);
     while (search->link_at < search->links.size) {
         const struct bytes link = bytes_of_text((const char *)search->links.data + search->link_at);
         search->link_at += link.size + 1;
         search->step = PRIVACY_HERE;
-        if (findings_begin(&search->linked, link, PRIVACY_FOUND_MAX)) return OK;
+        if (findings_begin(&search->linked, link, search->person.most)) return OK;
         findings_free(&search->linked);
     }
+    holds_note(search);
     store_wait(search->engine->store);
     search->next = 1;
     search->last = store_disclosure_last(search->engine->store, (uint8_t[HASH_BYTES]){0});
-    search->step = search->scope == PRIVACY_WHOLE && search->last > 0 ? PRIVACY_ROWS : PRIVACY_DONE;
+    search->step = (search->scope == PRIVACY_WHOLE || search->login) && search->last > 0 ? PRIVACY_ROWS : PRIVACY_DONE;
     return OK;
 }
 
@@ -200,7 +233,8 @@ void privacy_left(struct engine *engine, struct client *client) {
     subject_look_free(search->look);
     findings_free(&search->person);
     findings_free(&search->linked);
-    struct buf *const buffers[] = {&search->value, &search->links, &search->permissions, &search->silent.values};
+    struct buf *const buffers[] = {&search->value,         &search->links,  &search->permissions,
+                                   &search->silent.values, &search->frames, &search->frames_elsewhere};
     for (size_t i = 0; i < sizeof buffers / sizeof *buffers; i++) buf_free(buffers[i]);
     free(search);
     privacy_asked_of(client)->search = NULL;
@@ -229,18 +263,26 @@ enum err privacy_search_turn(struct privacy_search *search) {
 
 static enum err find_go_on(struct engine *engine, struct client *client) {
     struct privacy_search *search = privacy_asked_of(client)->search;
-    const bool done = search->step == PRIVACY_DONE;
-    if (search->step != PRIVACY_SIBLINGS) engine_wake_at(engine, 0);
-    const enum err err = done ? privacy_tell(search) : privacy_search_turn(search);
+    bool done = search->step == PRIVACY_DONE;
+    if (search->step != PRIVACY_SIBLINGS && client_has_room(client)) engine_wake_at(engine, 0);
+    const enum err err = !done ? privacy_search_turn(search) : search->login ? privacy_hand(search, &done) : privacy_tell(search);
     if (done || err != OK) privacy_left(engine, client);
     return err == OK ? OK : server_refuse_as(client, err, "person.search-incomplete", WITH(why, err_text(err)));
 }
 
 enum err privacy_ask_find(struct engine *engine, struct client *client, const struct frame *frame) {
-    const enum err err =
-        privacy_search_begin(engine, client, ((const struct ask_privacy_find *)frame->record)->name, PRIVACY_WHOLE);
+    const struct ask_privacy_find *ask = frame->record;
+    const bool login = client->principal.role == BY_LOGIN;
+    const enum err err = privacy_search_begin(engine, client, ask->name, login && ask->here ? PRIVACY_LOCAL : PRIVACY_WHOLE);
     if (err != OK) return err;
-    const struct subject_meanings *meanings = &privacy_asked_of(client)->search->person.meanings;
+    struct privacy_search *search = privacy_asked_of(client)->search;
+    const struct subject_meanings *meanings = &search->person.meanings;
+    if (login) {
+        search->login = true;
+        search->unlinked = ask->unlinked;
+        search->person.most = FINDINGS_MAX;
+        search->until_ms = UINT64_MAX;
+    }
     ledger_access(engine, client, "subject");
     for (size_t i = 0; i < meanings->count; i++)
         ledger_access_asked(engine, client, (uint8_t)meanings->list[i].kind, meanings->list[i].value);

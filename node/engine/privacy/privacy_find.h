@@ -1,8 +1,14 @@
-/* privacy_find: gathers a person's data for a console user (findings.h), in turns, and as far as the user may see. What the user
-   may not see is dropped as it is found, so that no list, count or sentence depends on it. */
+/* privacy_find: the one search for a person's data (findings.h), for the console, the command line and an erasure's check. It runs
+   in turns, and as far as the client may see. What a user may not see is dropped as it is found, so that no list, count or sentence
+   depends on it. Each node's part is nodes/subject_look.h.
+
+   A login gets the findings as they are: an ANSWER_HELD with findings_sum_write, and one with finding_write for each; an
+   ANSWER_LEDGER for each row of this node's ledger that concerns the person; then, for each of the agency's nodes, the documents
+   and ledger rows of its answer (nodes/questions.h). */
 #ifndef NODE_PRIVACY_FIND_H
 #define NODE_PRIVACY_FIND_H
 
+#include "node/control/frame.h"
 #include "node/engine/privacy/findings.h"
 #include "node/engine/runtime/state.h"
 #include "node/formats/json/document_map.h"
@@ -33,6 +39,12 @@ struct privacy_search {
     uint64_t siblings;           /* the agency's other nodes */
     struct document_rows silent; /* the ids of those that did not answer */
     uint64_t until_ms;           /* when the search is given up (monotonic) */
+
+    /* For a login. */
+    bool login, unlinked;
+    uint64_t texts_read;
+    struct buf frames, frames_elsewhere; /* that follow the findings (privacy_keep) */
+    size_t handed, sent;                 /* how many findings, with their sum, and bytes of `frames` it has got */
 };
 
 struct privacy_asked {
@@ -48,5 +60,8 @@ enum err privacy_search_turn(struct privacy_search *search) MUST_USE;
 
 /* privacy_tell.c: ends the request with the list and the letter. */
 enum err privacy_tell(struct privacy_search *search) MUST_USE;
+/* privacy_hand.c: sends a login the next part of the reply. */
+enum err privacy_hand(struct privacy_search *search, bool *ended) MUST_USE;
+void privacy_keep(struct buf *frames, enum frame_type type, struct bytes body);
 
 #endif

@@ -10,6 +10,9 @@
 #include "node/engine/publish/holding.h"
 #include "node/engine/runtime/records.h"
 #include "node/engine/runtime/runtime.h"
+#include "gossip/statements/inquiry.h"
+#include "node/formats/json/jsonpick.h"
+#include "node/formats/stix/request_object.h"
 #include "node/formats/affected/finding_part.h"
 #include "node/formats/derived.h"
 #include "node/formats/json/jsonpick.h"
@@ -30,6 +33,7 @@
 #include <string.h>
 
 #define MARKING_RULE "derived.marking"
+#define ANSWER_RULE  "derived.answer"
 #define SHOWN_BYTES  100 /* most bytes of a value that a refusal quotes */
 #define WHOLES_MAX   32  /* most values of an item among which a host's URL is looked for */
 
@@ -378,6 +382,23 @@ static void marking_judge(const struct look *look) {
                tlp_name(said), tlp_name(item->tlp));
 }
 
+/* A file or note that was made to answer a request tells what was asked. */
+static void answer_judge(const struct look *look) {
+    struct recalling recalling = {.walk = {.engine = look->engine, .depth = WALK_STORED}};
+    const struct item *item = look->item;
+    struct object_view view;
+    enum tlp asked = TLP_NONE;
+    if (!bytes_equal_text(item->type, "file") && !bytes_equal_text(item->type, OWN_NOTE_TYPE)) return;
+    if (jsonpick_exists(item->text, REQUEST_ANSWERED_KEY)) message_replied(item, on_replied, &recalling);
+    while (recalling.walk.among && walk_next(&recalling.walk, &view))
+        if (bytes_equal_text(view.item.type, INQUIRY_TYPE) && item_within(&view.item, look->user->labels, &look->user->scope))
+            asked = tlp_stricter(asked, view.item.tlp);
+    walk_leave(&recalling.walk);
+    if (asked > item->tlp)
+        refuse(look, ANSWER_RULE, "it answers a request under %s, and would go as %s: give it that label", tlp_name(asked),
+               tlp_name(item->tlp));
+}
+
 void stricter_judge(struct engine *engine, const struct stricter_question *question, struct stricter_answer *out) {
     struct look look = {.engine = engine, .question = question, .user = question->user, .item = question->item, .answer = out};
     const struct read_mark reads = store_read_mark(engine->store);
@@ -388,6 +409,7 @@ void stricter_judge(struct engine *engine, const struct stricter_question *quest
     if (look.user->fetches) look.ask.valued = 0; /* a fetched list is its own source */
     const bool object = !statement_is(look.item->type) && !waits(&look);
     if (!decided(&look)) marking_judge(&look);
+    if (!decided(&look)) answer_judge(&look);
     if (!decided(&look) && look.ask.valued != 0) text_judge(&look);
     if (!decided(&look) && object && look.ask.above != 0) references_judge(&look);
     const enum err named = !decided(&look) && message_is(look.item) ? message_names(look.item, on_message, &look) : OK;

@@ -4,10 +4,13 @@
 #include "node/formats/stix/comparison_keys.h"
 #include "node/formats/values/search_key.h"
 
+#include <ctype.h>
 #include <inttypes.h>
 #include <stdio.h>
 
-#define TERMS_MAX 2048 /* most index terms of one object; each of its names gives terms with each of its dates of birth */
+#define TERMS_MAX             2048 /* most index terms of one object; each name gives terms with each date of birth */
+#define NAME_WITH_BIRTH_BYTES 160
+#define MENTIONS_READ_MAX     16 /* of a name in one text, behind which a date of birth is looked for */
 
 /* --- terms --- */
 
@@ -125,8 +128,34 @@ bool particular_persons(const struct item *item, particular_visit *visit, void *
     return particulars_of_item(item, visit, context);
 }
 
+/* Is the wanted date written right behind the name, as in "Anna Example (born 4 March 1980)"? Another date says nothing, for it may
+   be that of a meeting. */
+static bool birth_follows(const struct person_wanted *wanted, struct bytes text) {
+    struct bytes words;
+    struct name name;
+    uint32_t born;
+    for (size_t size = 1; size <= text.size && size <= NAME_WITH_BIRTH_BYTES; size++) {
+        if (!isdigit(text.data[size - 1]) || (size < text.size && isdigit(text.data[size]))) continue;
+        if (name_split_birth(bytes_of(text.data, size), &words, &born) && born == wanted->born)
+            return name_read(&name, words) && name.count <= wanted->name_words;
+    }
+    return false;
+}
+
+static enum particular_birth birth_in_prose(const struct person_wanted *wanted, struct bytes text, struct person_match found) {
+    for (size_t i = 0; i < MENTIONS_READ_MAX && found.closeness == PERSON_SAME_WORDS && found.at; i++) {
+        const struct bytes rest = bytes_of(found.at, text.size - (size_t)(found.at - text.data));
+        if (birth_follows(wanted, rest)) return births_compare(wanted->born, wanted->born);
+        const uint8_t *next = memchr(rest.data, ' ', rest.size);
+        if (!next) break;
+        found = person_find(wanted, bytes_of(next, rest.size - (size_t)(next - rest.data)), bytes_of(NULL, 0));
+    }
+    return BIRTH_NOT_RECORDED;
+}
+
 struct particular_match particular_match_of(const struct person_wanted *wanted, const struct item *item, struct bytes words) {
-    const enum person_closeness in_text = person_find(wanted, words, item->type).closeness;
+    const struct person_match found = person_find(wanted, words, item->type);
+    const enum person_closeness in_text = found.closeness;
     struct matching matching = {.wanted = wanted};
     /* For a name alone, the item's persons are parsed only if its text matches, or if it is an identity, which may have the parts
        of the name in separate properties. */
@@ -137,6 +166,8 @@ struct particular_match particular_match_of(const struct person_wanted *wanted, 
     struct particular_match match = matching.best;
     if (match.closeness == PERSON_SAME_WORDS && match.birth == BIRTH_SAME) match.closeness = PERSON_EXACT;
     if (in_text > match.closeness) match.closeness = in_text;
-    if (wanted->born != 0 && !match.own_name) match.birth = BIRTH_NOT_RECORDED;
+    if (wanted->born == 0 || match.own_name) return match;
+    match.birth = birth_in_prose(wanted, words, found);
+    if (match.closeness == PERSON_SAME_WORDS && match.birth == BIRTH_SAME) match.closeness = PERSON_EXACT;
     return match;
 }

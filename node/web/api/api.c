@@ -10,7 +10,7 @@
 #define DESCRIPTIONS_A_SECOND 10 /* for one address */
 
 const struct api_subject *const api_subjects[] = {&api_reading,  &api_publishing,   &api_exchanges, &api_topics, &api_tags,
-                                                  &api_findings, &api_constituents, &api_node,      NULL};
+                                                  &api_findings, &api_constituents, &api_cases,     &api_node,   NULL};
 
 const char *api_label_word(uint64_t number) {
     return number >= TLP_CLEAR && number <= TLP_AMBER_STRICT ? tlp_name((enum tlp)number) : NULL;

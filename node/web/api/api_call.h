@@ -57,6 +57,8 @@ bool api_ask(struct api_call *call, const struct link_question *question);
 bool api_ask_documents(struct api_call *call, const struct link_question *question, struct json_out *told);
 /* The same for the request that the operation's row names. */
 bool api_ask_row(struct api_call *call, struct json_out *told);
+/* The same, but `part` gets the reply's frames. */
+bool api_ask_row_parts(struct api_call *call, link_part *part, void *context);
 /* Carries the operation out, at most once for its Idempotency-Key. */
 void api_run(struct api_call *call);
 

@@ -16,7 +16,7 @@ static bool linked_ask(struct api_call *call, struct link *link, const struct li
     return end.err == OK || api_failed(call, &end);
 }
 
-/* HTTP libraries send a header's text as UTF-8 or as Latin-1, and some take only ASCII. For those, RFC 8187 has percent-encoding. */
+/* HTTP libraries send a header's text as UTF-8 or as Latin-1, and some take only ASCII. For those there is RFC 8187. */
 static struct bytes header_text(struct buf *out, const char *header) {
     static const char mark[] = "UTF-8''";
     const bool encoded = strncasecmp(header, mark, strlen(mark)) == 0, latin = !encoded && !pack_utf8_valid(bytes_of_text(header));
@@ -72,7 +72,7 @@ bool api_ask_documents(struct api_call *call, const struct link_question *questi
     return api_ask(call, &asked);
 }
 
-bool api_ask_row(struct api_call *call, struct json_out *told) {
+bool api_ask_row_parts(struct api_call *call, link_part *part, void *context) {
     const struct api_operation *operation = call->operation;
     struct request_json made = {0};
     struct buf members = {0};
@@ -83,10 +83,14 @@ bool api_ask_row(struct api_call *call, struct json_out *told) {
     json_out_object_end(&json);
     const enum err err = good ? request_json_read(&made, bytes_of_text(operation->request), bytes_of_buf(&members)) : OK;
     if (err != OK) good = api_failed(call, &(struct link_end){.err = err, .why = "the members of this input do not go together"});
-    good = good && api_ask_documents(call, &(struct link_question){.type = made.type, .body = &made.body}, told);
+    good = good && api_ask(call, &(struct link_question){.type = made.type, .body = &made.body, .part = part, .context = context});
     buf_free(&made.body);
     buf_free(&members);
     return good;
+}
+
+bool api_ask_row(struct api_call *call, struct json_out *told) {
+    return api_ask_row_parts(call, document_take, &(struct documents){&call->document, told});
 }
 
 static void act(struct api_call *call) {

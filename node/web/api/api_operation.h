@@ -76,7 +76,7 @@ struct api_subject {
     const struct api_operation *operations;
 };
 extern const struct api_subject api_reading, api_publishing, api_exchanges, api_topics, api_tags, api_findings, api_constituents,
-    api_node;
+    api_cases, api_node;
 extern const struct api_subject *const api_subjects[]; /* ends with null */
 
 /* It stands beside the API, and its description does not have it: its path is not below API_ROOT, and its answer is CSV. */

@@ -148,6 +148,7 @@ static const struct {
     {"records", console_records, false},
     {"bundle", console_bundle, false},
     {"file", console_file_attach, false},
+    {"case-export", console_case_export, false},
     {"evidence", console_evidence, false},
     {"findings", console_findings, false},
     {"notify", console_notify, false},

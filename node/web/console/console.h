@@ -40,6 +40,7 @@ struct console_ask {
     bool logged_in; /* the browser sent a session cookie */
     struct web_proof proof;
     char cookies[CONSOLE_COOKIES][224]; /* the cookies to set in the response; "": this slot is unused */
+    const char *type;                   /* of the response; null: JSON */
     unsigned status;                    /* HTTP error status; 0: success */
 };
 /* console_fields.c: decodes the body in place; the fields point into it. Fields past CONSOLE_FIELDS_MAX are ignored. */
@@ -75,6 +76,7 @@ void console_refused(struct console_ask *ask, struct buf *out, enum err err, con
 
 /* An API handler. It writes its response to `out`. */
 typedef void console_answer(struct console_ask *ask, struct buf *out);
+console_answer console_case_export; /* console_case.c */
 /* --- console_login.c --- */
 console_answer console_front, console_login, console_welcome, console_passphrase, console_logout, console_enrol,
     console_own_passphrase, console_qr, console_sso_begin, console_sso_finish;

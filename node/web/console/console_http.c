@@ -12,7 +12,7 @@
     "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; form-action 'self'; base-uri 'none'; "           \
     "frame-ancestors 'none'; "
 static const char policy[] = POLICY "img-src 'self'; require-trusted-types-for 'script'";
-/* The manual's theme has icons in its style sheet, and writes the results of a search as HTML. No inline script runs there either. */
+/* The manual's theme has icons in its style sheet, and writes the results of a search as HTML. It runs no inline script either. */
 static const char manual_policy[] = POLICY "img-src 'self' data:";
 
 static const char *const headers[] = {
@@ -77,7 +77,8 @@ enum MHD_Result console_json_answer(struct console_ask *ask, struct buf *body) {
     ask->request->answer_bytes += size;
     atomic_fetch_add(&ask->web->answers_bytes, size);
     atomic_fetch_add(&ask->web->bytes_sent, size);
-    bool good = headers_add(response, policy) && MHD_add_response_header(response, "Content-Type", "application/json") == MHD_YES &&
+    bool good = headers_add(response, policy) &&
+                MHD_add_response_header(response, "Content-Type", ask->type ? ask->type : "application/json") == MHD_YES &&
                 MHD_add_response_header(response, "Cache-Control", "no-store") == MHD_YES;
     for (size_t i = 0; i < CONSOLE_COOKIES; i++)
         if (ask->cookies[i][0]) good = good && MHD_add_response_header(response, "Set-Cookie", ask->cookies[i]) == MHD_YES;

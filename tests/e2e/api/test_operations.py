@@ -216,6 +216,19 @@ def findings(a, b, plain):
         check("x-comity-findings" not in json.dumps(api.all("list_objects")), "and no token gets their objects")
 
 
+def cases(node):
+    api = Api(node, "court", "--may", "query,records,case-export", "--tlp-max", "amber", "--rate", "5000")
+    run(node, "case", "open", "K-3")
+    run(node, "case", "add", "K-3", "--value", "kept.example", "--value", "dropped.example")
+    check_equal(api.refusal("preview_case_export", case="K-3")[0], 404, "the right alone opens no case")
+    with open(os.path.join(node.dir, "policy.yaml"), "w", encoding="ascii") as file:
+        file.write("version: 1\nexits: {taxii: {own_records: yes}}\n")
+    run(node, "reload")
+    key, = [each["key"] for each in api.preview_case_export(case="K-3")["items"] if each["title"] == "dropped.example"]
+    archive = base64.b64decode(api.export_case(case="K-3", without=[key])["archive"])
+    check(b"kept.example" in archive and b"dropped.example" not in archive and b"SHA256SUMS.sig" in archive, "a case is exported")
+
+
 @story
 def every_operation(place):
     """Two agencies' programs do a week's work, and use each operation."""
@@ -264,6 +277,7 @@ def every_operation(place):
     status = ours.get_status()
     check_equal((status["agency"], status["partners_linked"], status["rights"]),
                 ("a", 1, ["query", "share", "requests", "decide", "tags", "ask"]), "status")
+    cases(a)
     check_equal(sorted(methods() - Api.succeeded), [], "no method of the Python client was left out")
     rows = [json.dumps(row) for row in run(a, "ledger", "show", "--json").values]
     for act in ("publish", "request send", "correct", "search"):

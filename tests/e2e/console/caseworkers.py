@@ -69,7 +69,8 @@ def exported(page, place, *ticked):
     folder = place.path("downloads-" + uuid.uuid4().hex)
     page.click("Export for the prosecutor")
     for name in ticked:
-        page.click(name, "dialog")
+        page.click("Person: " + name, "dialog")
+        must(lambda: not page.all(".exhibits[aria-busy]"), 20, "the list follows the tick")
     saved = page.saved(lambda: submit(page, "Export"))
     with zipfile.ZipFile(saved) as archive:
         archive.extractall(folder)

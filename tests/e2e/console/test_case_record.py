@@ -3,6 +3,7 @@
 import glob
 import json
 import os
+import re
 import subprocess
 import sys
 
@@ -63,13 +64,18 @@ def read(*path):
         return file.read()
 
 
+def verify(folder):
+    return subprocess.run(["/usr/bin/python3", "-B", VERIFY, folder], capture_output=True).returncode
+
+
 def export(page, place, node):
     folder = exported(page, place)
     check_equal(subprocess.run(["sha256sum", "--quiet", "-c", "SHA256SUMS"], cwd=folder).returncode, 0, "every file has its sum")
     check_equal(sorted(read(each) for each in glob.glob(folder + "/files/*")), [PDF, PDF + b"answer"], "both files are there")
     proofs = glob.glob(folder + "/evidence/*")
     verified = [subprocess.run(["/usr/bin/python3", "-B", VERIFY, each], capture_output=True, text=True) for each in proofs]
-    check_equal([each.returncode for each in verified], [0] * 6, "the report, two requests, an answer, its file and a match verify")
+    check_equal([each.returncode for each in verified], [0] * 4, "the report, two requests with an answer, and a match verify")
+    check_equal(verify(folder), 0, "and so does the index")
     said = "".join(each.stdout for each in verified)
     check('question: "Whose is it?' in said and 'answer: "It is ours.' in said, "with the words that were signed", said)
     check(b"Clara" not in read(folder, "index.html") + read(folder, "records.json"), "the victim is left out")
@@ -77,10 +83,19 @@ def export(page, place, node):
     check("case export" in node("ledger", "show").text, "the ledger has the export")
     page.driver.get("file://" + folder + "/index.html")
     page.sees("Case K-17", "that were not chosen: 1", "Lighthouse", "It is ours. " + HOSTILE[:8], "letter.pdf", "Changed by",
-              "The first words", "H1")
+              "Earlier texts of corrected records: 1", "H1", "Entered")
+    check("The first words" not in page.text(), "an earlier text does not go unasked")
     check("missing" not in page.text() and not page.all("script, img, button"), "the index is whole, and only text", page.text())
     check(all(os.path.exists(os.path.join(folder, each.get_dom_attribute("href"))) for each in page.all("a")), "its links lead on")
     page.picture("case-index")
+    with open(os.path.join(folder, "index.html"), "ab") as file:
+        file.write(b" ")
+    check_equal(verify(folder), 1, "a changed index is not proven")
+    sums = subprocess.run(["sha256sum", *(line[66:] for line in read(folder, "SHA256SUMS").decode().splitlines())], cwd=folder,
+                          capture_output=True).stdout
+    with open(os.path.join(folder, "SHA256SUMS"), "wb") as file:
+        file.write(sums)
+    check_equal(verify(folder), 1, "nor is it with new checksums")
 
 
 @story
@@ -129,6 +144,52 @@ def unpacked(folder):
     return b"".join(read(each) for each in glob.glob(folder + "/**", recursive=True) if os.path.isfile(each))
 
 
+def story_goes_on(page, node, partner, asked):
+    """A follow-up stays in its case, and a filed group brings its tasks."""
+    page.open(node, "#requests?id=" + asked)
+    page.click("Follow up")
+    check_equal(control(page, "Case").get_attribute("value"), "K-17", "the follow-up's form has the case")
+    page.fill("Question", "And since when?")
+    submit(page, "Send")
+    node("group", "task", "lantern", "--text", "Search the flat", "--for", partner.name, "--deadline", "2d")
+    task = must(lambda: re.search("x-comity-task--[0-9a-f-]{36}", json.dumps(partner.feed())), 20, "the task arrives")[0]
+    must(lambda: partner("group", "done", "lantern", task, "--text", "Nothing found").code == 0, 20, "the partner does the task")
+    page.open(node, CASE + "&tab=timeline")
+    page.click("File a request, publication or group here")
+    page.fill("What belongs to this case", "Group: lantern")
+    submit(page, "File it")
+    must(lambda: "Nothing found" in node("feed", "--json").text, 20, "its result arrives")
+
+
+def choice(page, place, node):
+    """The user sees each item with the reason, and may leave any out. What is entered meanwhile does not go unseen."""
+    page.open(node, CASE)
+    page.click("Export for the prosecutor")
+    page.sees("Protected: it stays out", "It names or is linked to Clara Example", "Clara paid twice.", "Bank account: AT6119")
+    page.judge("case-export")
+    page.driver.execute_script("""[...document.querySelectorAll(".exhibit")].find(
+        (each) => each.innerText.includes("A side remark")).querySelector("input").click()""")
+    must(lambda: not page.all(".exhibits[aria-busy]"), 20, "the list follows")
+    node("case", "add", "K-17", "--value", "late.example")
+    page.click("Export", "dialog .buttons")
+    page.sees("The case has changed since the preview", "late.example")
+    page.wrong()  # that refusal
+    with open(page.saved(lambda: submit(page, "Export")), "rb") as file:
+        saved = file.read()
+    check(b"late.example" in saved and b"side remark" not in saved, "the unticked note is left out")
+
+
+def group_ends(page, node):
+    page.open(node, "#groups?name=lantern")
+    page.click("Close the group")
+    page.sees("The case K-17 loses this group's tasks and results")
+    page.judge("group-close")
+    submit(page, "Close the group")
+    page.open(node, CASE + "&tab=timeline")
+    page.sees("A filed group has ended, and its tasks and results are gone. Its name was lantern.")
+    page.judge("case-group-ended")
+
+
 @story
 def victim(place):
     """Share shows that a victim goes out. What was shared or asked about her does not bring her into the export."""
@@ -140,9 +201,14 @@ def victim(place):
     node("case", "add", "K-17", "--value", "one.example")
     table = b"full_name,date_of_birth,iban,role\nClara Example,1971-02-11,AT611904300234573201,victim\n"
     node("case", "add", "K-17", place.path("persons.csv", table), "--personal")
+    node("case", "add", "K-17", "--value", "AT611904300234573201")
+    node("case", "add", "K-17", "--text", "Clara paid twice.")
+    node("case", "add", "K-17", "--text", "A side remark.")
+    node("group", "create", "lantern")
+    node("group", "add", "lantern", partner.name)
     page = Browser()
     try:
-        page.enter(node, "anna", "analyst", "--may", RIGHTS + ",evidence", "--groups", "*")
+        page.enter(node, "anna", "analyst", "--may", RIGHTS + ",evidence,groups", "--groups", "*")
         page.open(node, CASE)
         for value in ("one.example", "Clara Example"):
             must(lambda: page.all("input[aria-label^='Share %s']" % value), 20, value + " can be ticked", page.text)[0].click()
@@ -157,16 +223,21 @@ def victim(place):
         asked = ask(page, node, partner, None)
         partner("request", "answer", asked, "--text", "The money came from AT61 1904 3002 3457 3201.")
         must(lambda: "The money" in node("request", "list", "--json").text, 20, "the answer arrives")
-        page.open(node, CASE)
+        story_goes_on(page, node, partner, asked)
+        choice(page, place, node)
         folder = exported(page, place)
         without, ticked = unpacked(folder), unpacked(exported(page, place, "Clara Example"))
         for each in (b"Clara", b"1971-02-11", b"AT611904", b"AT61 1904"):
             check(each not in without and each.hex().encode() not in without, "no file has %s" % each)
             check(each in ticked, "unless she is ticked")
-        check(b"left out, because" not in ticked, "then nothing is withheld")
-        check(glob.glob(folder + "/evidence/*one.example*"), "the report's other part has evidence of its own")
+        check(b"What is not included" in ticked and b"such a person" not in ticked, "then nothing is withheld")
+        check(any(b"one.example" in read(each) for each in glob.glob(folder + "/evidence/*")), "the other part has evidence")
+        group_ends(page, node)
+        check_equal(page.wrong(), [], "the browser has nothing to complain about")
         page.driver.get("file://" + folder + "/index.html")
-        page.sees("Identity: left out", "its signed evidence is left out", "Words of the answer", "Whose is it?")
+        page.sees("that were not chosen: 2", "linked to such a person", "Whose is it?", "And since when?", "Search the flat",
+                  "Deadline", "State\ndone", "Result\nNothing found")
+        page.picture("case-index-victim")
     finally:
         page.close()
 

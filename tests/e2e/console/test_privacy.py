@@ -171,6 +171,27 @@ def german_letters(browser):
     speak("en", "Search")
 
 
+def numbers(browser, node):
+    """A person's account is listed with her, and can be searched for by itself. A date of birth behind her name counts."""
+    def searched(value):
+        browser.fill("Person", value)
+        browser.click("Search", "main")
+
+    done(node("case", "add", "K-17", "-", "--format", "csv", "--personal",
+              input=b"name,date_of_birth,iban\nEdda Vogt,1944-06-08,NL91ABNA0417164300\n"))
+    done(node("case", "add", "K-17", "--value", "NL91ABNA0417164300"))
+    done(node("case", "add", "K-17", "--text", "Edda Vogt (born 1944-06-08) was called."))
+    searched("NL91ABNA0417164300")
+    browser.sees("Held on this person (2)", "Draft the letter")
+    searched("Edda Vogt, 1944-06-08")
+    browser.sees("Held on this person (2)", "About the person's record or number (1)", "was called")
+    browser.click("Bank account")
+    browser.judge("privacy-numbers")
+    browser.click("Preview the erasure")
+    browser.sees("Ticked (3)")
+    browser.click("Cancel")
+
+
 def second_person(browser, operator, name):
     browser.wrong()  # the refusal before is in the browser's log
     browser.driver.delete_all_cookies()
@@ -213,6 +234,7 @@ def page(place):
     try:
         browser.enter(node, "dora", "officer", "--may", "privacy,records", "--max-label", "amber", "--groups", "*")
         browser.go("Data protection")
+        numbers(browser, node)
         search(browser)
         browser.sees("Searched: data labelled up to TLP:AMBER", "Held on this person (3)", "Similar names (1)", "K-17",
                      "Also names: " + SUSPECT + " · Telephone +436645550188")

@@ -278,12 +278,12 @@ static void export_keeps_to_its_guards(void **state) {
     world_must(world, A, "case add K-1 --value strict.example --tlp amber");
     world_must(world, A, "case add K-1 --value 'Anna Beispiel 1980-03-04' --role victim");
     assert_non_null(strstr(told(world, "anna", "case export", K1), "strict.example"));
-    says(asker_said(), "Beispiel", 0);
+    says(asker_said(), "protected", 1);
     assert_non_null(strstr(told(world, "gerd", "case export", K1), "open.example"));
     says(asker_said(), "strict.example", 0);
     world_must(world, A, "case find 'Anna Beispiel' --json");
-    snprintf(body, sizeof body, "{\"name\":\"K-1\",\"records\":[\"%s\"]}", police_string(world, "id"));
-    assert_non_null(strstr(told(world, "anna", "case export", body), "Beispiel"));
+    snprintf(body, sizeof body, "{\"name\":\"K-1\",\"form\":2,\"records\":[\"%s\"]}", police_string(world, "id"));
+    says(told(world, "anna", "case export", body), "protected", 0);
     world_run(world, SETTLE);
     assert_non_null(strstr(world_must(world, A, "ledger show"), "case export"));
     world_close(world);

@@ -365,6 +365,62 @@ class Wave(TypedDict):
     more_problems: bool
 
 
+class ConstituentPage(TypedDict):
+    """Constituents, in the order of their names."""
+    items: list[Constituent]
+    next: NotRequired[str]
+
+
+class Constituent(TypedDict):
+    """An organisation that this agency warns."""
+    id: str
+    name: str
+    networks: NotRequired[str]
+    asns: NotRequired[str]
+    domains: NotRequired[str]
+    sector: NotRequired[str]
+    contact: NotRequired[str]
+    language: NotRequired[str]
+    mailed: NotRequired[str]
+    mail_failed: bool
+
+
+class ConstituentChanged(TypedDict):
+    """The change is on disk."""
+    name: str
+
+
+class DisownedHostPage(TypedDict):
+    """The answers that wait at this node."""
+    items: list[DisownedHost]
+    total: int
+
+
+class DisownedHostDecided(TypedDict):
+    """The answer waits no longer."""
+    id: str
+
+
+class CasePreview(TypedDict):
+    """What an export would have."""
+    items: list[CaseItem]
+    count: int
+    left_out: int
+    mark: str
+    tlp: NotRequired[Literal["TLP:CLEAR", "TLP:GREEN", "TLP:AMBER", "TLP:AMBER+STRICT"]]
+    after: int
+
+
+class CaseExport(TypedDict):
+    """A case with a signed index."""
+    archive: str
+    file: str
+    count: int
+    left_out: int
+    mark: str
+    tlp: NotRequired[Literal["TLP:CLEAR", "TLP:GREEN", "TLP:AMBER", "TLP:AMBER+STRICT"]]
+
+
 class Status(TypedDict):
     """This node, as far as this token may know it."""
     agency: str
@@ -853,6 +909,27 @@ class WaveProblem(TypedDict):
     not_ours: int
 
 
+class DisownedHost(TypedDict):
+    """A host that a constituent calls not theirs."""
+    id: str
+    constituent: str
+    host: str
+    since: str
+
+
+class CaseItem(TypedDict):
+    """One thing that an export can have."""
+    key: str
+    kind: str
+    depth: int
+    title: NotRequired[str]
+    text: NotRequired[str]
+    tlp: NotRequired[Literal["TLP:CLEAR", "TLP:GREEN", "TLP:AMBER", "TLP:AMBER+STRICT"]]
+    goes: bool
+    reason: NotRequired[str]
+    unread: bool
+
+
 class News(TypedDict):
     """A partner's reaction: an answer, a comment, a false positive or a decision."""
     id: str
@@ -1292,6 +1369,80 @@ class Client(Connection):
     def get_wave(self, *, problem: str | None = None, reason: str | None = None) -> Wave:
         """Count the affected hosts by day, sector and problem."""
         answer: Wave = self._call("GET", "/findings/wave", "", {"problem": problem}, None, {"Comity-Reason": reason})
+        return answer
+
+    def list_constituents(self, *, search: str | None = None, cursor: str | None = None,
+            limit: int | None = None) -> ConstituentPage:
+        """List or search constituents."""
+        answer: ConstituentPage = self._call("GET", "/constituents", "", {"search": search, "cursor": cursor, "limit": limit},
+            None, {})
+        return answer
+
+    def iter_constituents(self, *, search: str | None = None, limit: int | None = None) -> Iterator[Constituent]:
+        """The items of all pages of list_constituents."""
+        return self._items("/constituents", "", {"search": search, "limit": limit}, {})
+
+    def add_constituent(self, *, name: str, networks: str | None = None, asns: str | None = None, domains: str | None = None,
+            sector: str | None = None, contact: str | None = None, language: str | None = None,
+            idempotency_key: str | None = None) -> Constituent:
+        """Add a constituent. A claim that another constituent has is refused."""
+        answer: Constituent = self._call("POST", "/constituents", "", {}, {"name": name, "networks": networks, "asns": asns,
+            "domains": domains, "sector": sector, "contact": contact, "language": language}, {"Idempotency-Key": idempotency_key})
+        return answer
+
+    def replace_constituent(self, id: str, *, networks: str | None = None, asns: str | None = None, domains: str | None = None,
+            sector: str | None = None, contact: str | None = None, language: str | None = None,
+            idempotency_key: str | None = None) -> Constituent:
+        """Replace all but a constituent's name. Another contact ends its links."""
+        answer: Constituent = self._call("POST", "/constituents/{}", id, {}, {"networks": networks, "asns": asns,
+            "domains": domains, "sector": sector, "contact": contact, "language": language}, {"Idempotency-Key": idempotency_key})
+        return answer
+
+    def remove_constituent(self, id: str, *, idempotency_key: str | None = None) -> ConstituentChanged:
+        """Remove a constituent."""
+        answer: ConstituentChanged = self._call("POST", "/constituents/{}/removal", id, {}, None,
+            {"Idempotency-Key": idempotency_key})
+        return answer
+
+    def end_constituent_links(self, id: str, *, idempotency_key: str | None = None) -> ConstituentChanged:
+        """End all links that a constituent was given."""
+        answer: ConstituentChanged = self._call("POST", "/constituents/{}/unlinking", id, {}, None,
+            {"Idempotency-Key": idempotency_key})
+        return answer
+
+    def list_disowned_hosts(self, *, reason: str | None = None) -> DisownedHostPage:
+        """List the hosts that constituents call not theirs. They wait at the node that serves the constituents' page."""
+        answer: DisownedHostPage = self._call("GET", "/disowned-hosts", "", {}, None, {"Comity-Reason": reason})
+        return answer
+
+    def confirm_disowned_host(self, id: str, *, idempotency_key: str | None = None,
+            reason: str | None = None) -> DisownedHostDecided:
+        """Tell the senders that the host is not this agency's."""
+        answer: DisownedHostDecided = self._call("POST", "/disowned-hosts/{}/confirmation", id, {}, None,
+            {"Idempotency-Key": idempotency_key, "Comity-Reason": reason})
+        return answer
+
+    def reject_disowned_host(self, id: str, *, idempotency_key: str | None = None) -> DisownedHostDecided:
+        """Show the host to the constituent again."""
+        answer: DisownedHostDecided = self._call("POST", "/disowned-hosts/{}/rejection", id, {}, None,
+            {"Idempotency-Key": idempotency_key})
+        return answer
+
+    def preview_case_export(self, *, case: str, include: list[str] | None = None, without: list[str] | None = None,
+            earlier: bool | None = None, after: int | None = None, reason: str | None = None) -> CasePreview:
+        """List what a case's export would have. It also needs the right `records`, and `own_records: yes` for the policy's exit
+        `taxii`."""
+        answer: CasePreview = self._call("POST", "/cases/previews", "", {}, {"case": case, "include": include, "without": without,
+            "earlier": earlier, "after": after}, {"Comity-Reason": reason})
+        return answer
+
+    def export_case(self, *, case: str, include: list[str] | None = None, without: list[str] | None = None,
+            earlier: bool | None = None, mark: str | None = None, language: str | None = None,
+            reason: str | None = None) -> CaseExport:
+        """Export a case. Witnesses, victims and minors, and all that names them, go only if `include` has them. The archive has
+        up to 32 MiB."""
+        answer: CaseExport = self._call("POST", "/cases/exports", "", {}, {"case": case, "include": include, "without": without,
+            "earlier": earlier, "mark": mark, "language": language}, {"Comity-Reason": reason})
         return answer
 
     def get_status(self) -> Status:

@@ -1,6 +1,7 @@
 #include "node/engine/recall/ends/belongings.h"
 
 #include "gossip/records/list_id.h"
+#include "gossip/statements/alert.h"
 #include "gossip/statements/inquiry.h"
 #include "node/engine/memory/memory.h"
 #include "node/engine/objects/stored.h"
@@ -14,6 +15,7 @@
 #include "node/formats/stix/file_object.h"
 #include "node/formats/stix/properties.h"
 #include "node/formats/stix/request_object.h"
+#include "node/formats/stix/task.h"
 #include "node/formats/text/person.h"
 #include "node/formats/values/stixid.h"
 #include "node/formats/values/own_list.h"
@@ -104,7 +106,8 @@ void belongings_erased(struct belongings *belongings, struct engine *engine, con
     const bool head = bytes_equal_text(whole->type, MISP_HEAD_TYPE);
     if (author_is_ours(engine, author)) twins_add(belongings, engine, whole);
     if (head && author_is_ours(engine, author)) name.author = engine->agency_id; /* for the archive and its twins alike */
-    if (request.size == 0 && !file && !head && !person_record_type(whole->type)) return;
+    if (request.size == 0 && !file && !head && !person_record_type(whole->type) && !bytes_equal_text(whole->type, TASK_TYPE))
+        return;
     if (belongings->wholes.size == 0) random_bytes(&engine->random, belongings->erased.key, sizeof belongings->erased.key);
     if (erased_add(belongings, inflight_mark_of(&belongings->erased, name.id))) pack_write_str(&belongings->wholes, name.id);
     erased_add(belongings, mark_of(&belongings->erased, name, file || head ? END_ALL : whole->modified_ms));
@@ -139,6 +142,9 @@ bool belongings_erase_takes(const struct belongings *belongings, struct engine *
     if (belongings_have(belongings, (struct object_name){author, item->id})) return true;
     if (belongings->wholes.size == 0) return false;
     if (event_is_erased(belongings, author_is_ours(engine, author) ? engine->agency_id : author, item)) return true;
+    struct task task;
+    if (task_read(&task, item))
+        return bytes_equal_text(stixid_type(bytes_of_text(task.of)), TASK_TYPE) && id_is_erased(belongings, bytes_of_text(task.of));
     const struct bytes about = about_request(item, (uint8_t[ITEM_VALUE_BYTES_MAX]){0});
     if (about.size > 0 && about.size <= sizeof room)
         return person_is_erased(belongings, engine, bytes_of(memcpy(room, about.data, about.size), about.size));

@@ -63,6 +63,7 @@ async function once(name, fields, signal) {
     if (error.name === "AbortError") throw error;
     throw new Refused(0, { error: "OFFLINE", text: "" });
   }
+  if (response.headers.get("Content-Type") === "application/zip") return /** @type {never} */ (await response.blob());
   const text = await response.text().catch(() => ""),
     answer = await new Response(text).json().catch(() => ({}));
   if (signal?.aborted) throw signal.reason;

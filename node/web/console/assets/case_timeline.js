@@ -4,6 +4,7 @@
 import { may, request, told } from "./act.js";
 import { file_line, recorded } from "./attached.js";
 import { button, choice, dialog, toast } from "./forms.js";
+import { hit_value } from "./hit_grid.js";
 import { markdown } from "./markdown.js";
 import { last_change, record_address } from "./record.js";
 import { answer_words, is_open, of_us, request_title, state_badge } from "./requests.js";
@@ -21,7 +22,7 @@ const WARNING_MS = 14 * 24 * 3600 * 1000; // FILED_WARNING_MS
 /** @param {PublicationRow} row */
 const publication_title = (row) => title_of({ title: row.heading, type: row.types[0]?.type ?? "report" });
 /** @param {Failure} error */
-export const gone = (error) => (error.code === "ERR_NOT_FOUND" ? null : Promise.reject(error));
+const gone = (error) => (error.code === "ERR_NOT_FOUND" ? null : Promise.reject(error));
 
 // --- filing ---
 
@@ -108,7 +109,7 @@ function correction_event(row, file) {
 }
 
 /** What has ended, and why. @param {CaseEnd} row */
-export function end_words({ ended, cause, agency }) {
+function end_words({ ended, cause, agency }) {
   const key = "case.end." + cause;
   return [t("case.ended." + ended), " ", sentence(has(key) ? key : "case.end.unknown", { agency: foreign(agency, 60) })];
 }
@@ -193,7 +194,8 @@ async function tie_events(tie, file, requests, page) {
   const only = (text) => [{ at: tie.entered, kind: tie.tie, content: el("p", { class: "quiet" }, text, take_out) }];
   if (tie.tie === "publication") {
     const row = await show("publication show", { id: tie.id, author: tie.author === page.user.agency ? "" : tie.author, limit: 1 });
-    return row ? [publication_event(row, take_out)] : only(t("case.tie.gone"));
+    // The line about its end stands for one of which nothing is left.
+    return row && row.parts > 0 ? [publication_event(row, take_out)] : tie.gone ? [] : only(t("case.tie.gone"));
   }
   if (page.user.role === "reader") return only(t("case.tie.role"));
   if (tie.tie === "request") {
@@ -215,7 +217,7 @@ async function tie_events(tie, file, requests, page) {
 const hit_event = (hit) => ({
   at: hit.found,
   kind: "hit",
-  content: el("p", {}, sentence("case.hit", { agency: foreign(hit.agency, 60), value: el("strong", {}, foreign(hit.value, 120)) })),
+  content: el("p", {}, sentence("case.hit", { agency: foreign(hit.agency, 60), value: el("strong", {}, hit_value(hit.value)) })),
 });
 
 /** @param {Meeting} row */

@@ -96,12 +96,8 @@ async function offer(file, offers, page) {
   if (await dialog(t("case.offer"), [el("p", {}, t("case.offer.note")), boxes], t("case.offer.go"), submit)) await page.reload();
 }
 
-/** @param {Case} file @param {Hits} hits @param {Page} page */
-async function exported(file, hits, page) {
-  const rows = file.record_count > file.records.length ? await all_records(file.name, page.signal) : file.records,
-    guarded = rows.filter((row) => row.role);
-  await (await import("./case_export.js")).case_export(file, guarded, hits, page);
-}
+/** @param {Case} file @param {Page} page */
+const exported = async (file, page) => (await import("./case_export.js")).case_export(file.name, page);
 
 /** @param {...Content} buttons */
 const toolbar = (...buttons) => el("div", { class: "buttons" }, buttons);
@@ -271,7 +267,7 @@ async function case_page(page) {
     ),
     tab("details", null, card(about, toolbar(buttons.details, terms_buttons(file, page)))),
   ];
-  const exporting = may("case-export") && toolbar(button(t("case.export"), () => exported(file, found, page)));
+  const exporting = may("case-export") && toolbar(button(t("case.export"), () => exported(file, page)));
   // Opening the case has marked its new matches as seen, so they come first.
   const first = page.fields.tab ?? (fresh ? "partners" : "records");
   put(

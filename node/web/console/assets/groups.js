@@ -1,5 +1,5 @@
 // Groups: joint operations of several agencies, with their members.
-import { may, request } from "./act.js";
+import { may, request, told } from "./act.js";
 import { day_end, explained, label_choice, labels, name_props } from "./agency.js";
 import { button, check, dialog, field, toast } from "./forms.js";
 import { filter_text } from "./newest.js";
@@ -25,7 +25,7 @@ import {
 } from "./show.js";
 import { group_plan } from "./tasks.js";
 import { group_topics } from "./topics.js";
-import { t, t_or } from "./words.js";
+import { sentence, t, t_or } from "./words.js";
 
 /** @template {string} Name @param {Name} name @param {Fields} body */
 const send = async (name, body) => (await explained("groups", request(name, body))).documents[0];
@@ -110,6 +110,13 @@ async function all_show({ main, signal, user }) {
 /** @param {Member} row */
 const by_name = (row) => !["no", "removed"].includes(row.pinned);
 
+/** @param {Group} group */
+async function cases_warning(group) {
+  const { cases } = may("records") ? await told("case having", { name: group.id }) : { cases: [] };
+  const link = (/** @type {string} */ name) => el("a", { href: address("cases", { name }) }, foreign(name, 64));
+  return cases.map(({ name }) => el("p", { class: "notice" }, sentence("groups.close.case", { name: link(name) })));
+}
+
 /** @param {Group} group @param {string} name @param {Page} page */
 function changes(group, name, { user, reload }) {
   const within = labels.includes(group.tlp_max) && labels.indexOf(group.tlp_max) <= labels.indexOf(user.label),
@@ -117,10 +124,10 @@ function changes(group, name, { user, reload }) {
   const after = (/** @type {() => unknown} */ work) => async () => (await work()) && reload();
   /** @param {string} verb @param {Fields} body */
   const confirmed = (verb, body, shown = group.name) =>
-    after(() =>
+    after(async () =>
       dialog(
         t(`groups.${verb}.title`, { name: plain(shown) }),
-        el("p", {}, t(`groups.${verb}.note`)),
+        [el("p", {}, t(`groups.${verb}.note`)), verb === "close" && (await cases_warning(group))],
         t("groups." + verb),
         () => send("group " + verb, body),
         { kind: "danger" },

@@ -7,7 +7,7 @@ import { mark_read } from "./unread.js";
 import { number, sentence, t, t_or } from "./words.js";
 
 const SHOWN = 6;
-const ENDING = ["request-ends", "publication-ends"]; // their value is the time of the end
+const ENDING = ["request-ends", "publication-ends", "filed-group-ends"]; // their value is the time of the end
 const NO_RECORD = "No record."; // INQUIRY_NO_RECORD
 
 /** A failure does not take the rest of the inbox with it. @param {AbortSignal} signal */

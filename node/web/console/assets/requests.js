@@ -367,7 +367,12 @@ export function state_badge(row) {
 function follow_button(row, page) {
   const { id: follows, agency, about, purpose, legal_basis, tlp: label } = row;
   const given = { follows, agency, about, purpose, legal_basis, tlp: label, kind: "more-information" };
-  return (!is_open(row) || !of_us(row)) && button(t("requests.follow"), () => begin(page, given));
+  // The node files it under the cases of the request that it follows, and the form says so.
+  const follow = async () => {
+    const { cases } = may("records") ? await told("case having", { name: follows }, page.signal) : { cases: [] };
+    await begin(page, { ...given, case: cases[0]?.name });
+  };
+  return (!is_open(row) || !of_us(row)) && button(t("requests.follow"), follow);
 }
 
 /** @param {Inquiry} row @param {Page} page */

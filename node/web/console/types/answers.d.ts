@@ -56,7 +56,7 @@ interface Requests {
   "agreement list": { agreements: AgreementRow[] };
   "agreement show": AgreementTerms;
   "backup show": Backup;
-  "case export": CaseRecord;
+  "case export": Exhibit | ExportSum | Working;
   "case having": { cases: { name: string }[] };
   "case list": { cases: CaseRow[] };
   "case open": Pick<CaseRow, "name" | "state">;

@@ -64,6 +64,7 @@ interface CaseTie {
   author: string;
   entered: string;
   until?: string;
+  gone?: boolean;
 }
 /** A partner's object that matches a record. */
 interface Meeting {

@@ -1,0 +1,32 @@
+/* protection: decides which exhibits go. Say a case has a victim with a telephone number, and the user does not tick her. Her
+   record stays out, and so does the note with her surname, the request about her number, its answer, and a file linked to her.
+
+   A *protected* exhibit has the role of a witness, victim or minor, and was not ticked. Its id, names and identifiers are looked
+   for in all other exhibits, in any spelling that a search would find, and in the content of files that are text. One word of a
+   name is enough, unless a person who is not protected has that word too. This leaves out too much rather than too little: the
+   user sees why, and can tick each exhibit. */
+#ifndef NODE_PROTECTION_H
+#define NODE_PROTECTION_H
+
+#include "node/engine/case_export/exhibit_finding.h"
+#include "node/engine/exchange/whole.h"
+
+/* Zero it, and set the first four members. */
+struct protection {
+    const struct exhibit_finding *finding;
+    struct whole_ids with, without; /* the keys that the user has ticked, and those that the user has left out */
+    bool earlier;
+
+    struct buf values;       /* struct sought */
+    struct multimap ids;     /* from the hash of an id to the protected exhibit that has it, or to which it is linked */
+    struct multimap words;   /* the same for the words of names */
+    struct multimap sharing; /* the words of other persons' names */
+    unsigned pass;
+    size_t at;
+};
+
+/* Does one turn. True: every exhibit has its `reason`. A lack of memory shows in the list. */
+bool protection_turn(struct protection *protection);
+void protection_free(struct protection *protection);
+
+#endif

@@ -1,0 +1,360 @@
+/* A case's export, its story, and a person's data: what the engine decides for every door. */
+#include "node/base/dir.h"
+#include "node/engine/cases/case_notes.h"
+#include "tests/world/helpers/askers.h"
+#include "tests/world/helpers/police.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#define POLICY "own: {police: yes}\nexits: {console: {own_records: yes}, taxii: {own_records: yes}}\n"
+#define SETTLE (15 * SECOND)
+#define K1     "{\"name\":\"K-1\"}"
+#define IBAN   "NL91ABNA0417164300"
+#define HER    "Greta Lindqvist, 1952-09-14"
+
+struct word {
+    char text[300];
+};
+
+static struct word word_of(const char *text) {
+    struct word word;
+    snprintf(word.text, sizeof word.text, "%s", text);
+    return word;
+}
+
+static void says(const char *text, const char *part, size_t count) {
+    size_t found = 0;
+    for (const char *at = text; (at = strstr(at, part)); at++) found++;
+    if (found != count) fail_msg("'%s' is %zu times, not %zu, in %s", part, found, count, text);
+}
+
+static void has(const char *text, const char *part) {
+    if (!strstr(text, part)) fail_msg("'%s' is not in %s", part, text);
+}
+
+static enum err anna_asks(struct world *world, const char *request, const char *body) {
+    struct asker user;
+    asker_of_user(&user, world, A, "anna");
+    const enum err err = asker_do(&user, request, "%s", body);
+    asker_close(&user);
+    return err;
+}
+
+static const char *told(struct world *world, const char *request, const char *body) {
+    assert_int_equal(anna_asks(world, request, body), OK);
+    return asker_said();
+}
+
+static void tie(struct world *world, enum case_tie_kind kind, const char *id) {
+    char body[400];
+    snprintf(body, sizeof body, "{\"name\":\"K-1\",\"kind\":%d,\"id\":\"%s\"}", kind, id);
+    told(world, "case tie", body);
+}
+
+static struct word asked(struct world *world, size_t node, const char *options) {
+    world_must(world, node, "request send --to %s --kind context --json %s", node == A ? "b" : "a", options);
+    const struct word id = word_of(police_string(world, "id"));
+    world_run(world, SETTLE);
+    return id;
+}
+
+/* The archive is not compressed, so it is searched as a text. Signed originals are in it as hexadecimal digits. */
+static const char *archive(struct world *world, const char *options) {
+    static struct buf text;
+    const struct word path = word_of(world_file(world, "case.zip", ""));
+    world_must(world, A, "case export K-1 %s %s", path.text, options);
+    buf_free(&text);
+    assert_int_equal(dir_read_path(&text, path.text, 1 << 24), OK);
+    for (size_t i = 0; i < text.size; i++) text.data[i] = text.data[i] ? text.data[i] : ' ';
+    buf_put_u8(&text, 0);
+    return (const char *)text.data;
+}
+
+static void lacks(const char *text, const char *part) {
+    char digits[200];
+    hex_encode(digits, bytes_of_text(part));
+    says(text, part, 0);
+    says(text, digits, 0);
+}
+
+static struct world *world_of_case(size_t agencies, uint64_t seed) {
+    struct world *world = world_open(agencies, seed);
+    police_policy(world, A, POLICY);
+    world_must(world, A, "case open K-1 --tlp green " GROUNDS);
+    world_must(world, A, "user add anna --role officer --groups * --may act,records,cases,case-export,privacy");
+    return world;
+}
+
+/* Returns her record's id. */
+static struct word victim_add(struct world *world) {
+    const char *table = "full_name,date_of_birth,phone,iban,role\nGreta Lindqvist,1952-09-14,+436645550171," IBAN ",victim\n";
+    world_must(world, A, "case add K-1 %s --personal", world_file(world, "persons.csv", table));
+    world_must(world, A, "case find Lindqvist --json");
+    const struct word id = word_of(police_string(world, "id"));
+    world_must(world, A, "case add K-1 --value 'Otto Brandner 1979-01-30' --value " IBAN " --value +436645550199");
+    return id;
+}
+
+static struct word task_id(struct world *world) {
+    world_run(world, SECOND);
+    struct word id = word_of(strstr(world_must(world, A, "feed --json"), "x-comity-task--"));
+    id.text[strcspn(id.text, "\"")] = 0;
+    return id;
+}
+
+/* --- the export --- */
+
+/* Whatever names the victim or is linked to her stays out, in the archive and in the bundle, until she or it is ticked. */
+static void victim_stays_out_with_all_hers(void **state) {
+    static const char *const hers[] = {"Lindqvist", "1952-09-14", IBAN, "555 0171", "the window", "a pensioner", "Her landlord"};
+    (void)state;
+    struct world *world = world_of_case(2, 21);
+    const struct word her = victim_add(world);
+    char option[400];
+    world_must(world, A, "case add K-1 --text 'Mrs Lindqvist was called twice.'");
+    world_must(world, A, "case add K-1 --text 'Brandner drove off.'");
+    world_must(world, A, "case add K-1 %s --file --linked-to %s", world_file(world, "one.txt", "I stood at the window."), her.text);
+    world_must(world, A, "case add K-1 %s --file", world_file(world, "two.txt", "Lindkvist, Greta is a pensioner."));
+    world_must(world, A, "case add K-1 %s --file", world_file(world, "order.txt", "The court orders a search."));
+    const struct word about_her = asked(world, A, "--text 'Who has +43 664 555 0171?'"),
+                      other = asked(world, A, "--text 'Whose van?'");
+    tie(world, CASE_TIE_REQUEST, about_her.text);
+    tie(world, CASE_TIE_REQUEST, other.text);
+    world_must(world, B, "request answer %s --text 'Her landlord.'", about_her.text);
+    world_must(world, B, "request answer %s --text 'It is a rented one.'", other.text);
+    world_run(world, SETTLE);
+
+    const char *text = archive(world, "");
+    for (size_t i = 0; i < sizeof hers / sizeof *hers; i++) lacks(text, hers[i]);
+    static const char *const rest[] = {"Otto Brandner",   "drove off",    "+436645550199",
+                                       "orders a search", "a rented one", "SHA256SUMS.sig"};
+    for (size_t i = 0; i < sizeof rest / sizeof *rest; i++) has(text, rest[i]);
+    has(world_blamed(world), her.text);
+    text = world_must(world, A, "case export K-1");
+    for (size_t i = 0; i < sizeof hers / sizeof *hers; i++) lacks(text, hers[i]);
+    has(text, "drove off");
+
+    snprintf(option, sizeof option, "--record %s", her.text);
+    text = archive(world, option);
+    for (size_t i = 0; i < sizeof hers / sizeof *hers; i++) has(text, hers[i]);
+    says(text, "iban:" IBAN "</h3>", 0);
+
+    world_must(world, A, "case find twice --json");
+    snprintf(option, sizeof option, "--record %s", police_string(world, "id"));
+    text = archive(world, option);
+    has(text, "called twice");
+    lacks(text, IBAN);
+    world_must(world, A, "case find 'drove off' --json");
+    snprintf(option, sizeof option, "--without %s", police_string(world, "id"));
+    lacks(archive(world, option), "drove off");
+    assert_int_not_equal(world_ask(world, A, "case export K-1 --without 0123456789abcdef"), 0);
+
+    /* A token that does not get her record does not get what names her either. */
+    struct asker token;
+    world_must(world, A, "token add court --may query,records,case-export --max-label amber --gets personal-data");
+    asker_of_api(&token, world, A, "court");
+    assert_int_equal(asker_do(&token, "case export", K1), OK);
+    says(asker_said(), "Greta Lindqvist", 0);
+    says(asker_said(), "protected", 0);
+    has(asker_said(), "names");
+    asker_close(&token);
+    world_close(world);
+}
+
+static void earlier_texts_go_when_chosen(void **state) {
+    (void)state;
+    struct world *world = world_of_case(1, 22);
+    char body[200];
+    world_must(world, A, "case add K-1 %s --personal --role witness",
+               police_person(world, PERSON_ID(1), "Nele Wimmer", "2013-02-02", ""));
+    world_must(world, A, "case add K-1 %s --personal",
+               police_person(world, PERSON_ID(2), "Jonas Falk", "1990-05-05", ",\"description\":\"An informer\""));
+    world_run(world, SECOND);
+    world_must(world, A, "case add K-1 %s --personal", police_person(world, PERSON_ID(1), "Otto Brandner", "1979-01-30", ""));
+    world_must(world, A, "case mark K-1 " PERSON_ID(1) " --role none");
+    world_must(world, A, "case add K-1 %s --personal", police_person(world, PERSON_ID(2), "Jonas Falk", "1990-05-05", ""));
+    world_must(world, A, "case add K-1 --text 'Nele Wimmer saw it.'");
+    const char *text = archive(world, "");
+    has(text, "Otto Brandner");
+    has(text, "Changed by");
+    lacks(text, "informer");
+    lacks(text, "Wimmer");
+    text = archive(world, "--earlier --language de");
+    has(text, "informer");
+    has(text, "Früherer Wortlaut");
+    lacks(text, "Wimmer");
+
+    /* What was entered after the preview does not go unseen. */
+    snprintf(body, sizeof body, "{\"name\":\"K-1\",\"form\":1,\"mark\":\"%032d\"}", 0);
+    assert_int_equal(anna_asks(world, "case export", body), ERR_EXISTS);
+    world_close(world);
+}
+
+/* --- the story --- */
+
+/* Tasks are exported whole. The closing says that they will go, and a line stays. */
+static void group_leaves_a_line(void **state) {
+    (void)state;
+    struct world *world = world_of_case(2, 23);
+    world_must(world, A, "group create kestrel");
+    world_must(world, A, "group add kestrel b");
+    world_run(world, SETTLE);
+    tie(world, CASE_TIE_GROUP, "kestrel");
+    world_must(world, A, "group task kestrel --text 'Search the garage' --for b --deadline %s --json", world_date(world, DAY));
+    const struct word task = task_id(world);
+    world_must(world, A, "group task kestrel --at %s --text 'All go in'", world_date(world, 2 * DAY));
+    world_run(world, SETTLE);
+    world_must(world, B, "group done kestrel %s --text 'Two laptops found'", task.text);
+    world_run(world, SETTLE);
+    const char *text = strstr(archive(world, ""), "<!DOCTYPE");
+    static const char *const parts[] = {"<dt>For</dt><dd>b<", "<dt>Deadline", "<dt>Time of action", "<dd>done<",
+                                        "Result</h3>\n<pre>Two laptops"};
+    for (size_t i = 0; i < sizeof parts / sizeof *parts; i++) has(text, parts[i]);
+    says(text, "<h3>Task", 2);
+
+    world_must(world, A, "group close kestrel --dry-run");
+    has(world_blamed(world), "the case K-1 loses");
+    world_must(world, A, "group close kestrel --yes");
+    world_run(world, MINUTE);
+    says(told(world, "case timeline", K1), "filed-group", 1);
+    has(archive(world, ""), "A filed group has ended");
+    says(world_must(world, A, "group show kestrel --json"), "\"ends\":null", 0);
+    world_close(world);
+}
+
+static void follow_up_stays_in_its_case(void **state) {
+    (void)state;
+    struct world *world = world_of_case(2, 24);
+    char option[400];
+    const struct word first = asked(world, A, "--text 'Whose van?'");
+    tie(world, CASE_TIE_REQUEST, first.text);
+    snprintf(option, sizeof option, "--text 'And the trailer?' --follows %s", first.text);
+    asked(world, A, option);
+    snprintf(option, sizeof option, "--text 'Which van?' --follows %s", first.text);
+    asked(world, B, option);
+    asked(world, B, "--text 'Something else'");
+    const char *text = archive(world, "");
+    has(text, "And the trailer?");
+    has(text, "Which van?");
+    lacks(text, "Something else");
+    world_close(world);
+}
+
+/* The command raises the label, and the engine refuses any other door that does not. */
+static void answer_has_its_questions_label(void **state) {
+    (void)state;
+    struct world *world = world_of_case(2, 25);
+    char note[600];
+    const struct word id = asked(world, B, "--text 'Whose van?' --tlp amber+strict");
+    world_must(world, A, "request answer %s %s --file --tlp green", id.text, world_file(world, "lease.txt", "Rented."));
+    world_run(world, SETTLE);
+    const char *feed = world_must(world, B, "feed --json");
+    has(feed, "lease.txt");
+    says(feed, "TLP:GREEN", 0);
+    snprintf(note, sizeof note,
+             "{\"type\":\"x-comity-note\",\"spec_version\":\"2.1\",\"id\":\"x-comity-note--5d0c1e7a-92b4-4c3e-8f61-000000000007\","
+             "\"created\":\"2025-01-01T00:00:00.000Z\",\"modified\":\"2025-01-01T00:00:00.000Z\",\"description\":\"More\","
+             "\"x_comity_answers\":\"%s\"}",
+             police_string(world, "x_comity_answers"));
+    assert_int_equal(world_ask(world, A, "publish %s --to b --tlp green", world_file(world, "note.json", note)), 3);
+    has(world_said(world), "derived.answer");
+    world_close(world);
+}
+
+static void value_has_who_entered_it(void **state) {
+    (void)state;
+    struct world *world = world_of_case(1, 26);
+    world_user(world, 1007);
+    world_must(world, A, "case add K-1 --value 'Otto Brandner 1979-01-30' --value van.example");
+    says(strstr(archive(world, ""), "<!DOCTYPE"), "1007", 2);
+    world_close(world);
+}
+
+/* --- a person's data --- */
+
+/* The command and the console find the same: also her account, and the request with her telephone. Only the ticked ones go. */
+static void numbers_are_found_and_erased(void **state) {
+    (void)state;
+    struct world *world = world_of_case(2, 27);
+    victim_add(world);
+    world_must(world, A, "case add K-1 --text 'The caller, Greta Lindqvist (born 14 September 1952), paid.'");
+    world_must(world, A, "case add K-1 --text 'Greta Lindqvist met Ulf Dahl, born 1952-09-14.'");
+    const char *table = "full_name,date_of_birth,phone\nSven Aaberg,1950-03-03,+436645550171\n";
+    world_must(world, A, "case add K-1 %s --personal", world_file(world, "persons.csv", table));
+    const struct word request = asked(world, A, "--text 'Who has +43 664 555 0171?'");
+    tie(world, CASE_TIE_REQUEST, request.text);
+    const char *text = told(world, "privacy find", "{\"name\":\"" HER "\"}");
+    says(text, "closeness=linked", 2);
+    says(text, "closeness=undated", 1);
+    text = strstr(world_must(world, A, "ledger subject '" HER "' --json"), "\"linked\":[");
+    says(text, "\"closeness\":\"linked\"", 2);
+    says(text, "+436645550199", 0);
+
+    has(world_must(world, A, "ledger erase '" HER "' --dry-run"), "--linked");
+    world_must(world, A, "ledger erase '" HER "' --linked --reason DS-4 --yes");
+    world_run(world, MINUTE);
+    text = archive(world, "");
+    lacks(text, IBAN);
+    lacks(text, "Who has");
+    lacks(text, "The caller");
+    has(text, "Sven Aaberg");
+    has(text, "met Ulf Dahl");
+    says(strstr(text, "<!DOCTYPE"), "A filed request is gone", 1);
+    says(told(world, "case timeline", K1), "request", 1);
+    world_close(world);
+}
+
+/* A hold keeps its copy of a number that is erased with its person. */
+static void hold_wins(void **state) {
+    (void)state;
+    struct world *world = world_of_case(1, 28);
+    world_must(world, A, "case add K-1 --value " IBAN);
+    world_must(world, A, "case find " IBAN " --json");
+    const struct word account = word_of(police_string(world, "id"));
+    victim_add(world);
+    world_must(world, A, "evidence hold %s --order 'court 9'", account.text);
+    world_must(world, A, "ledger erase '" HER "' --linked --reason DS-5 --yes");
+    world_run(world, MINUTE);
+    assert_false(police_says(world, A, "case find " IBAN, IBAN));
+    assert_int_equal(world_ask(world, A, "evidence export %s", account.text), 3); /* nobody has signed an own record */
+    has(world_said(world), IBAN);
+    world_close(world);
+}
+
+static void result_goes_with_its_task(void **state) {
+    (void)state;
+    struct world *world = world_of_case(2, 29);
+    world_must(world, A, "group create kestrel");
+    world_must(world, A, "group add kestrel b");
+    world_run(world, SETTLE);
+    world_must(world, A, "group task kestrel --text 'Visit Greta Lindqvist' --for b --json");
+    const struct word task = task_id(world);
+    world_run(world, SETTLE);
+    world_must(world, B, "group done kestrel %s --text 'She was at home'", task.text);
+    world_run(world, SETTLE);
+    assert_true(world_holds(world, A, "She was at home"));
+    world_must(world, A, "ledger erase 'Greta Lindqvist' --reason DS-6 --yes");
+    world_run(world, MINUTE);
+    assert_false(world_holds(world, A, "She was at home"));
+    says(told(world, "news list", "{}"), "at home", 0);
+    world_close(world);
+}
+
+int main(int count, char **words) {
+    const struct CMUnitTest tests[] = {world_test(victim_stays_out_with_all_hers),
+                                       world_test(earlier_texts_go_when_chosen),
+                                       world_test(group_leaves_a_line),
+                                       world_test(follow_up_stays_in_its_case),
+                                       world_test(answer_has_its_questions_label),
+                                       world_test(value_has_who_entered_it),
+                                       world_test(numbers_are_found_and_erased),
+                                       world_test(hold_wins),
+                                       world_test(result_goes_with_its_task)};
+    if (count > 1) cmocka_set_test_filter(words[1]);
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
