@@ -276,7 +276,7 @@ question() { # the step's number
     local value=locker.example
     say "" "$1. $A offers its archive to the group, and $B asks blindly who has seen $value"
     jq -n --arg value $value '{Event: {uuid: "3d6b1c90-52aa-4f07-9c31-7e0a8b5d2f11", info: "A locker", date: "2026-01-05",
-        published: true, distribution: "1", Attribute: [{uuid: "3d6b1c90-52aa-4f07-9c31-7e0a8b5d2f12", type: "domain",
+        published: true, distribution: "3", Attribute: [{uuid: "3d6b1c90-52aa-4f07-9c31-7e0a8b5d2f12", type: "domain",
         category: "Network activity", value: $value, to_ids: true}]}}' >"$work/archive.json"
     as $A publish "$work/archive.json" --to self --tlp amber >/dev/null || fail "the archive of $A"
     for node in $A $C; do as "$node" hit offer --to group:teams >/dev/null || fail "the offer of $node"; done

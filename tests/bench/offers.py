@@ -124,7 +124,8 @@ def measure(bench: Any, nodes: list[Node], values: int, large: int, runs: int, s
     bench.table.add("  more memory at the holder", "MB", [(holder.memory_bytes() - memory[0]) / MB])
     bench.table.add("  more memory at each member", "MB", [(asker.memory_bytes() - memory[1]) / MB])
     last = value(values - 2)[1]
-    bench.table.add("one question to %d members" % others, "s", [ask(asker, last, holder, True) for _ in range(runs + 2)], at_most=2)
+    bench.table.add("one question to %d members" % others, "s", [ask(asker, last, holder, True) for _ in range(runs + 2)],
+                    at_most=2)
     # A question makes the asker fetch what the hourly news would, and its answers are larger than those news.
     sent, after_recall = sent_bytes(holder, asker), []
     for hour in range(HOURS):

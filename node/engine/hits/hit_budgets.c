@@ -117,7 +117,7 @@ void hit_budgets_matters(struct engine *engine, const struct matter_visitor *vis
         matter_cause(&matter, "hit.guessing",
                      "%s has used up its budget of blind questions on %llu days running, and may be guessing what this agency "
                      "offers. Its supervisor can audit the questions",
-                     AGENCY(engine, spent->agency_id), (unsigned long long)(run.last - run.first + 1));
+                     AGENCY(engine, spent->agency_id), (unsigned long long)run.last - run.first + 1);
         matter_command(&matter, "comity hit heard %s", AGENCY(engine, spent->agency_id));
         visitor->visit(visitor->context, &matter);
     }

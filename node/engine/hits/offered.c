@@ -39,6 +39,7 @@ enum err offered_open(struct offered *out, const uint8_t group_id[static HASH_BY
 void offered_close(struct offered *offered) {
     selection_free(&offered->selection);
     buf_free(&offered->encoded);
+    buf_free(&offered->cleared);
     offered->terms = (struct offer_terms){0};
 }
 
@@ -118,13 +119,26 @@ static bool part_find(void *context, struct bytes id, struct item *out) {
     return found;
 }
 
-static enum offered_gap object_gap(const struct reading *reading, const struct item *item) {
+static enum offered_gap stored_gap(const struct engine *engine, struct offered *offered, const struct object_view *view) {
+    struct buf *cleared = &offered->cleared;
+    const size_t at = view->cursor / 8, lacking = at < cleared->size ? 0 : at + 1 - cleared->size;
+    const uint8_t bit = (uint8_t)(1u << view->cursor % 8);
+    if (lacking == 0 && (cleared->data[at] & bit)) return OMIT_NONE;
+    const enum offered_gap gap = item_gap(engine, offered, &view->item);
+    uint8_t *room = lacking > 0 ? buf_grow(cleared, lacking) : NULL;
+    if (room) memset(room, 0, lacking);
+    if (gap == OMIT_NONE && at < cleared->size) cleared->data[at] |= bit;
+    return gap;
+}
+
+static enum offered_gap object_gap(const struct reading *reading, const struct object_view *view) {
     const struct offered *offered = reading->offered;
-    enum offered_gap gap = item_gap(reading->engine, offered, item);
+    const struct item *item = &view->item;
+    enum offered_gap gap = stored_gap(reading->engine, reading->offered, view);
     if (gap == OMIT_LABEL && item->tlp == TLP_AMBER_STRICT && offered->tlp == TLP_AMBER &&
         misp_internal(item, part_find, reading->engine))
         gap = offered->terms.internal ? OMIT_NONE : OMIT_INTERNAL;
-    return gap == OMIT_NONE && personal_is(reading->engine, item) ? OMIT_PERSONAL : gap;
+    return gap == OMIT_NONE && personal_belongs(reading->engine, item, UNKNOWN_IS_PERSON) ? OMIT_PERSONAL : gap;
 }
 
 /* The label of an internal event does not stand against its own values. After an error nothing of the item was added. */
@@ -185,7 +199,7 @@ static enum err objects_read(struct reading *reading, uint64_t *after, bool *end
         if (!list_is_author(view.head.agency_id) && !agency_is_own(engine, view.head.agency_id)) walk_page_skip(&walk);
         if (view.via || !list_is_author(view.author) || !offered_candidate(engine, &view.item)) continue;
         if (versions_superseded(engine, &view) || !selection_matches(&reading->offered->selection, &sight, &view)) continue;
-        const enum offered_gap gap = object_gap(reading, &view.item);
+        const enum offered_gap gap = object_gap(reading, &view);
         reading->offered->left_out[gap]++;
         if (gap == OMIT_NONE) err = values_take(reading, &view.item);
         if (err != OK) walk_back(&walk);

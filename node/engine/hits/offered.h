@@ -34,6 +34,9 @@ struct offered {
     struct offer_terms terms; /* a view of `encoded` */
     enum tlp tlp;             /* the offer's label: that of the terms, or the group's if that is lower */
     struct selection selection;
+    /* A bit for each cursor whose item has passed the checks of its own text and marks, which cost most of a reading. The owner
+       empties it when the label, this agency's hosts or its identities change. */
+    struct buf cleared;
     uint64_t left_out[OMIT_END]; /* counts up with each reading */
 };
 

@@ -3,6 +3,7 @@
 #include "gossip/core/keep.h"
 #include "gossip/statements/offer.h"
 #include "node/access/access_files.h"
+#include "node/engine/blocking/neverblock.h"
 #include "node/engine/groups/group_change.h"
 #include "node/engine/hits/answerer.h"
 #include "node/engine/hits/filters.h"
@@ -169,8 +170,7 @@ static struct offer *offer_add(struct engine *engine) {
 
 static uint64_t basis_of(const struct engine *engine, const struct offered *offered) {
     const struct policy_names *own = &engine->policy.own_identities;
-    const uint64_t numbers[] = {offered->tlp, concerns_stamp(engine)};
-    uint64_t hash = fnv_add(fnv_add(FNV_START, bytes_of_buf(&offered->encoded)), bytes_of(numbers, sizeof numbers));
+    uint64_t hash = hashtable_hash(bytes_of_buf(&offered->encoded)) + concerns_stamp(engine) * (TLP_RED + 1) + offered->tlp;
     for (size_t i = 0; i < own->count; i++) hash = fnv_add(hash, bytes_of_text(own->names[i]));
     return hash;
 }
@@ -187,9 +187,12 @@ static void offer_follow(struct engine *engine, const struct group_known *known,
     }
     offer->used = true;
     offer->offered.tlp = community_label(engine, known, offer->offered.terms.label_max);
+    neverblock_fresh(engine);
     const uint64_t basis = basis_of(engine, &offer->offered);
-    if (basis != offer->basis) tag_list_lost(engine, offer->list, true);
-    if (basis != offer->basis) offer->review_ms = engine_monotonic_ms(engine) + HOUR_MS;
+    if (basis == offer->basis) return;
+    buf_free(&offer->offered.cleared);
+    tag_list_lost(engine, offer->list, true);
+    offer->review_ms = engine_monotonic_ms(engine) + HOUR_MS;
     offer->basis = basis;
 }
 

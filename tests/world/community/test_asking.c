@@ -129,7 +129,7 @@ static bool stores(struct world *world, size_t node, const char *text) {
 
 /* Twenty agencies that know each other only from the roster offer, ask, recall, erase and expel. The last only dials out. */
 static void test_twenty(void **state) {
-    enum { ASKER = 7, EXPELLED = 9, IDLE = 17, OFF = 18, DIALLER = 19 };
+    enum { ASKER = 7, EXPELLED = 9, OFF = 18, DIALLER = 19 };
     static const char *const asked[] = {"nobody-has.example", "held-twice.example", "45.77.1.9", HASH, "c2-host.example"};
     struct world *world = *state = members_founded(DIALLER, OFF, 5281);
     assert_int_equal(world_agency(world, "t", false), DIALLER);
@@ -142,14 +142,14 @@ static void test_twenty(void **state) {
     keep(world, E, (struct kept){1, "url", "https://c2-host.example/gate.php", NULL, NULL, NULL});
     tap_all(world);
     for (size_t node = A; node <= DIALLER; node++)
-        if (node != IDLE) assert_says(world, node, "hit offer --to group:net", "up to TLP:AMBER, to 19 members");
+        if (node <= E || node >= OFF) assert_says(world, node, "hit offer --to group:net", "up to TLP:AMBER, to 19 members");
     world_run(world, MINUTE);
     world_stop(world, OFF);
 
     /* The lists have come with the news, so the question fetches nothing. */
     const unsigned parts = tap.parts;
     assert_int_equal(ask(world, ASKER, asked[0]), UNANSWERED);
-    assert_said(world, "\"no\":17,");
+    assert_said(world, "\"no\":6,");
     assert_said(world, "\"agency\":\"s\",\"first\":0,\"kind\":\"domain\",\"reason\":\"offline\"");
     assert_said(world, "\"agency\":\"r\",\"first\":0,\"kind\":\"domain\",\"reason\":\"no-offer\"");
     assert_true(parts > 0 && tap.parts == parts);
@@ -166,13 +166,13 @@ static void test_twenty(void **state) {
     const uint64_t keys[] = {key_of(world, C), key_of(world, D)};
     recall(world, C, 1);
     assert_int_equal(ask(world, ASKER, asked[1]), YES);
-    assert_said(world, "\"no\":15,");
+    assert_said(world, "\"no\":4,");
     recall(world, C, 2);
     assert_int_equal(ask(world, ASKER, asked[1]), YES);
     assert_said(world, "\"yes\":[\"t\"]");
     world_must(world, D, "ledger erase %s --reason 'a court has ordered it'", asked[2]);
     assert_int_equal(ask(world, ASKER, asked[2]), UNANSWERED);
-    assert_said(world, "\"no\":17,");
+    assert_said(world, "\"no\":6,");
 
     assert_int_equal(ask(world, EXPELLED, asked[4]), YES);
     world_cut(world, A, EXPELLED);
@@ -249,6 +249,8 @@ static void test_what_is_offered(void **state) {
     assert_int_equal(ask(world, C, "amber.example"), UNANSWERED);
     assert_said(world, "not-admitted");
     assert_int_equal(ask(world, A, "amber.example"), YES);
+    world_must(world, B, "never-block add amber.example");
+    assert_int_equal(ask(world, A, "amber.example"), NO);
     world_must(world, B, "hit withdraw --to group:net");
     assert_int_equal(ask(world, A, "amber.example"), UNANSWERED);
     world_close(world);
