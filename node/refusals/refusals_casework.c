@@ -103,6 +103,8 @@ const struct refusal_row refusals_of_casework[] = {
     {"listing.hidden", "the case also has records that this user may not see: somebody who may has to list it", NULL},
     {"evidence.too-large", "this evidence is too large for the console: ask the node's operator to export it", NULL},
     {"evidence.changed", "the report or one of its parts has changed during the export: try again", NULL},
+    {"evidence.no-recall", "no recall of this object is known here", NULL},
+    {"evidence.unreadable", "the versions of the object cannot be read: {why}", NULL},
     {"record.value", "\"{value}\": {why}", NULL},
     {"record.personal", "this is personal data, and is not marked so; nothing was changed", NULL},
     {"records.too-many", "these records are too many or too large to be shared at once", NULL},
@@ -132,6 +134,8 @@ const struct refusal_row refusals_of_casework[] = {
     {"hold.standing-unknown", "no standing hold of that name is in force", ": `comity evidence list` shows them"},
     {"hold.untold", "the hold {hold} is set, but the requester is not told: {why}", NULL},
     {"hold.whole-release-later", "it cannot be released now: ask again", NULL},
+    {"hold.absent", "{id} is not on hold", NULL},
+    {"hold.release-later", "{id} cannot be released now: ask again", NULL},
     {"listing.partner", "refused for {agency}, so nothing was changed", ": {why}"},
     {0},
 };

@@ -2,6 +2,7 @@
 """refusals: no program reads English (node/refusals/refusal.h). Prints a line for each fault:
 - a refusal whose id, values, row and texts do not fit each other;
 - a sentence for any reader that names a command or an option;
+- a refusal that has only a sentence;
 - C or JavaScript that decides by the words of a message, or takes a matter's command apart."""
 import glob
 import json
@@ -14,6 +15,7 @@ ENGLISH = "node/web/console/languages/en.json"
 PAGES = "node/refusals/refusals_pages.c"
 STRING = r'"(?:[^"\\\n]|\\.)*"'
 LITERALS = r"(?:%s\s*)+" % STRING
+WITHOUT_ID = r'\bserver_(?:refuse|words|error)\(|\bconsole_refuse\([^;{]*?, +"[^"]*"\)'
 SHELL = re.compile(r"`comity |(?<![\w-])--[a-z]|\bCOMITY_[A-Z]")
 # What holds a sentence for people, and what would look into it.
 SENTENCE_C = r"(?:\w+(?:\.|->))*(?:why|reason|problem|refusal)|client->words|\w*matter(?:\.|->)(?:cause|command)\b"
@@ -113,6 +115,14 @@ def table_faults() -> Iterator[str]:
                 yield '%s: there is no refusal "%s"' % (path, name)
 
 
+def sentence_faults() -> Iterator[str]:
+    for path in files("node/**/*.c"):
+        source = read(path)
+        for call in [] if path == "node/engine/runtime/answer.c" else re.finditer(WITHOUT_ID, source):
+            line = source.count("\n", 0, call.start()) + 1
+            yield "%s:%d: this refusal has no id: add a row to node/refusals/, and use ...refuse_as" % (path, line)
+
+
 def reader_faults() -> Iterator[str]:
     for pattern, reads in (("node/**/*.c", READS_C), ("node/web/console/*/*.js", READS_JS)):
         for path in files(pattern):
@@ -122,5 +132,5 @@ def reader_faults() -> Iterator[str]:
 
 
 if __name__ == "__main__":
-    for fault in [*table_faults(), *reader_faults()]:
+    for fault in [*table_faults(), *sentence_faults(), *reader_faults()]:
         print(fault)

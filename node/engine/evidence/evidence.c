@@ -221,7 +221,7 @@ enum err evidence_versions_answer(struct engine *engine, struct client *client, 
     buf_free(&exporting.live);
     ledger_client_of(client)->look.shown += exporting.count;
     *count = exporting.count;
-    return err == OK ? OK : server_refuse(client, err, "the versions of the object cannot be read: %s", err_text(err));
+    return err == OK ? OK : server_refuse_as(client, err, "evidence.unreadable", WITH(why, err_text(err)));
 }
 
 enum err evidence_export_ask(struct engine *engine, struct client *client, const struct frame *frame) {
@@ -274,8 +274,7 @@ enum err evidence_lift_ask(struct engine *engine, struct client *client, const s
     if (hold_find(engine, id, &hold, &number)) hold_lift_told(engine, id);
     enum err err = holds_lift_here(engine, &id, 1);
     if (err == OK) return server_counts(client, frame->tag, (uint64_t[]){!hold_find(engine, id, &hold, &number)}, 1);
-    return server_refuse(client, err, "%.*s %s", (int)id.size, (const char *)id.data,
-                         err == ERR_NOT_FOUND ? "is not on hold" : "cannot be released now: ask again");
+    return server_refuse_as(client, err, err == ERR_NOT_FOUND ? "hold.absent" : "hold.release-later", WITH(id, id));
 }
 
 static void copy_count(void *context, uint64_t cursor, const struct evidence_copy *copy, uint64_t gone_ms,
@@ -329,8 +328,7 @@ enum err evidence_reason_ask(struct engine *engine, struct client *client, const
 enum err evidence_notice_ask(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_named *ask = frame->record;
     struct object_notice notice;
-    if (!notices_find(engine, ask->name, &notice))
-        return server_refuse(client, ERR_NOT_FOUND, "no recall of this object is known here");
+    if (!notices_find(engine, ask->name, &notice)) return server_refuse_as(client, ERR_NOT_FOUND, "evidence.no-recall");
     return reply(client, frame, KEY("by", engine_agency_name(engine, notice.agency_id)),
                  KEY("cause", notice.cause == RECALL_BY_ERASURE ? "erasure" : "recall"), KEY("reason", notice.reason),
                  KEY("withdrawn_ms", notice.time_ms));

@@ -85,7 +85,7 @@ export const request_link = (row) => [
 ];
 /** @param {KnownRow} row */
 export const party = (row) =>
-  sentence(row.direction === "asked of us" ? "known.from" : "known.to", { agency: foreign(row.agency, 60) });
+  sentence(row.incoming ? "known.from" : "known.to", { agency: foreign(row.agency, 60) });
 
 /** What an author has said about a correction. @param {string} author @param {Time} moment @param {string} [reason] */
 export const correction_words = (author, moment, reason) => [

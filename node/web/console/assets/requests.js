@@ -55,7 +55,7 @@ const TITLES_MAX = 10,
 const DAY_MS = 24 * 3600 * 1000;
 
 /** @param {Inquiry} row */
-export const of_us = (row) => row.direction === "asked of us";
+export const of_us = (row) => row.incoming;
 /** @param {Inquiry} row */
 export const is_open = (row) => OPEN.includes(row.state);
 

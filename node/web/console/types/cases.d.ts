@@ -129,7 +129,7 @@ interface KnownRow {
   kind: string;
   about?: string;
   answer?: boolean;
-  direction: string;
+  incoming: boolean;
   agency: string;
   state: string;
   asked: string;
