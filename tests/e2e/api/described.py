@@ -87,7 +87,7 @@ class Api:
         hold(operation, answer.status, answer.headers, answer.value)
         return answer
 
-    def refusal(self, name, *part, **members):
+    def refusal(self, name, /, *part, **members):
         answer = self.ask(name, *part, **members)
         return answer.status, answer.value.get("id") if answer.status != 200 else None
 

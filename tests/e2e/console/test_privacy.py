@@ -171,14 +171,14 @@ def german_letters(browser):
     speak("en", "Search")
 
 
-def numbers(browser, node):
+def numbers(browser, place, node):
     """A person's account is listed with her, and can be searched for by itself. A date of birth behind her name counts."""
     def searched(value):
         browser.fill("Person", value)
         browser.click("Search", "main")
 
-    done(node("case", "add", "K-17", "-", "--format", "csv", "--personal",
-              input=b"name,date_of_birth,iban\nEdda Vogt,1944-06-08,NL91ABNA0417164300\n"))
+    table = place.path("persons.csv", b"name,date_of_birth,iban\nEdda Vogt,1944-06-08,NL91ABNA0417164300\n")
+    done(node("case", "add", "K-17", table, "--personal"))
     done(node("case", "add", "K-17", "--value", "NL91ABNA0417164300"))
     done(node("case", "add", "K-17", "--text", "Edda Vogt (born 1944-06-08) was called."))
     searched("NL91ABNA0417164300")
@@ -234,7 +234,7 @@ def page(place):
     try:
         browser.enter(node, "dora", "officer", "--may", "privacy,records", "--max-label", "amber", "--groups", "*")
         browser.go("Data protection")
-        numbers(browser, node)
+        numbers(browser, place, node)
         search(browser)
         browser.sees("Searched: data labelled up to TLP:AMBER", "Held on this person (3)", "Similar names (1)", "K-17",
                      "Also names: " + SUSPECT + " · Telephone +436645550188")

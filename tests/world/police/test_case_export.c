@@ -271,6 +271,7 @@ static void value_has_who_entered_it(void **state) {
     struct world *world = world_of_case(1, 26);
     world_user(world, 1007);
     world_must(world, A, "case add K-1 --value 'Otto Brandner 1979-01-30' --value van.example");
+    world_user(world, 1008); /* the index also names who exports */
     says(strstr(archive(world, ""), "<!DOCTYPE"), "1007", 2);
     world_close(world);
 }
