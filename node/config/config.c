@@ -16,9 +16,7 @@
 #define SIZE_MOST        (UINT64_C(1) << 50)
 
 void config_defaults(struct config *out) {
-    *out = (struct config){.payload_quota_bytes = 1024 * 1024 * KIB,
-                           .allowance_disk_bytes = 16 * 1024 * KIB * KIB,
-                           .allowance_entry_bytes = 64 * 1024 * KIB,
+    *out = (struct config){.allowance_entry_bytes = 64 * 1024 * KIB,
                            .allowance_time_ms = 15 * 60 * 1000,
                            .scrub_every_ms = 7 * 24 * 3600 * 1000,
                            .cache_bytes = 64 * 1024 * KIB,
@@ -119,6 +117,19 @@ static void size_write(struct json_out *json, const void *member, bool yaml) {
     json_out_text(json, text);
 }
 
+/* A partner's share of the disk: a size, or 0 for "auto". */
+static bool share_read(struct yaml_tree *tree, const struct yaml_node *node, void *member) {
+    *(uint64_t *)member = 0;
+    return strcmp(node->text, "auto") == 0 || size_read(tree, node, member);
+}
+
+static void share_write(struct json_out *json, const void *member, bool yaml) {
+    if (*(const uint64_t *)member == 0)
+        json_out_text(json, "auto");
+    else
+        size_write(json, member, yaml);
+}
+
 /* --- the file --- */
 
 /* Checks the rules that span several settings of comity.yaml. If the setting `advertise` is missing, it gets the value of
@@ -151,8 +162,9 @@ YAML_TABLE(
                  .about = "Where partners' nodes connect to: tcp://HOST:PORT, or \"\" for a node that only dials out."),
         ENDPOINT("advertise", advertise, advertise_problem,
                  .about = "The endpoint that cards tell partners to dial; \"\" means the same as listen."),
-        OWN("payload_quota", payload_quota_bytes, .read = size_read, .write = size_write,
-            .about = "Disk quota for the sealed payloads of each other agency; new ones beyond it are refused."),
+        OWN("payload_quota", payload_quota_bytes, .read = share_read, .write = share_write,
+            .about = "Disk quota for the sealed payloads of each other agency; new ones beyond it are refused.\n"
+                     "# A size, or auto for a sixteenth of the disk."),
         OWN("cache", cache_bytes, .read = size_read, .write = size_write, .about = "Memory for the store's cache."),
         FLAG("sync", sync, "false", "true",
              .about = "Wait for the disk before anything is acknowledged. With false, a power cut loses what was acknowledged."),
@@ -187,9 +199,10 @@ YAML_TABLE(
              .about = "LOSSY and not encrypted: publishes as MISP's ZeroMQ plugin does, to any program of this machine. "
                       "127.0.0.1:PORT, or \"\";\n# disconnected clients miss objects, and recalls are not sent."),
         LABEL("live.pub_max_label", live_pub_label_max, .most = TLP_AMBER_STRICT),
-        OWN("allowance.disk", allowance_disk_bytes, .read = size_read, .write = size_write,
+        OWN("allowance.disk", allowance_disk_bytes, .read = share_read, .write = share_write,
             .about =
-                "Disk for all data of one other agency: entries, payloads, objects and index. New payloads beyond it are refused."),
+                "Disk for all data of one other agency: entries, payloads, objects and index. New payloads beyond it are refused.\n"
+                "# A size, or auto for a quarter of the disk."),
         OWN("allowance.entries", allowance_entry_bytes, .read = size_read, .write = size_write,
             .about = "New log entries of one other agency in a day. Beyond it, its objects and recalls arrive slowly."),
         DURATION("allowance.time", allowance_time_ms, 1000, 24 * 3600 * 1000,

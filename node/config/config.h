@@ -12,8 +12,8 @@ struct config {
     char agency_name[AGENCY_NAME_BYTES_MAX + 1];
     char listen[CONFIG_TEXT_MAX];          /* mesh listener "tcp://HOST:PORT"; empty: only dials out */
     char advertise[CONFIG_TEXT_MAX];       /* endpoint published in cards; defaults to listen */
-    uint64_t payload_quota_bytes;          /* per foreign agency, default 1 GiB */
-    uint64_t allowance_disk_bytes;         /* per foreign agency, all stored data; default 16 GiB */
+    uint64_t payload_quota_bytes;          /* per foreign agency; 0: it follows the disk */
+    uint64_t allowance_disk_bytes;         /* per foreign agency, all stored data; 0: it follows the disk */
     uint64_t allowance_entry_bytes;        /* per foreign agency and day; default 64 MiB */
     uint64_t scrub_every_ms;               /* default 7 days */
     uint64_t allowance_time_ms;            /* processor time per foreign agency and day; default 15 minutes */

@@ -5,6 +5,7 @@
 #include "node/engine/ownlog/node_levels.h"
 #include "node/engine/evidence/evidence.h"
 #include "node/engine/policy/accounts.h"
+#include "node/engine/runtime/disk_share.h"
 #include "node/engine/runtime/rows.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/delivery/forked.h"
@@ -123,6 +124,7 @@ out:
 static enum err core_open(struct engine *engine, const struct card *own) {
     struct gossip_options options = {.own_chain = own->chain};
     bool known = false;
+    disk_share_settle(engine);
     options.payload_quota_bytes = engine->settings.payload_quota_bytes;
     options.limits = (struct allowance_limits){.disk_bytes = engine->settings.allowance_disk_bytes,
                                                .entry_bytes = engine->settings.allowance_entry_bytes,

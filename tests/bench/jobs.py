@@ -27,7 +27,7 @@ def person(number: int) -> str:
 def room_make(node: Node) -> None:
     """Lifts the limits on what one partner may send."""
     with open(os.path.join(node.dir, "comity.yaml"), "r+", encoding="utf-8") as file:
-        text = file.read().replace("payload_quota: 1 GiB", "payload_quota: 64 GiB").replace("time: 15 minutes", "time: 10 hours")
+        text = file.read().replace("payload_quota: auto", "payload_quota: 64 GiB").replace("time: 15 minutes", "time: 10 hours")
         file.seek(0)
         file.write(text)
         file.truncate()

@@ -1,5 +1,6 @@
 /* Tests the limits on the disk and processor time that each partner may cost a node, through the operator's commands. */
 #include "node/engine/ownlog/prekeys.h"
+#include "node/engine/runtime/disk_share.h"
 #include "node/engine/runtime/runtime.h"
 #include "tests/sim/real.h"
 #include "tests/world/parts.h"
@@ -111,6 +112,19 @@ static void test_entries(void **state) {
     restart(world);
     assert_true(world_finds(world, B, "waits.example"));
     assert_false(named(world));
+    world_close(world);
+}
+
+/* By default a million findings a day, of 86 bytes for 30 days, pass an ordinary relay, and no sender fills even a small one. */
+static void test_share_follows_disk(void **state) {
+    struct world *world = *state = world_open(2, 14);
+    uint64_t free_bytes, size_bytes;
+    assert_true(disk_share_of(UINT64_C(40) << 30).payload_bytes > UINT64_C(1000000) * 86 * 30);
+    assert_int_equal(disk_share_of(UINT64_C(8) << 30).payload_bytes, 1 << 30);
+    assert_int_equal(disk_share_of(400 << 20).payload_bytes, 100 << 20);
+    assert_true(store_disk(world->nodes[B].engine->store, &free_bytes, &size_bytes));
+    assert_int_equal(world->nodes[B].engine->settings.allowance_disk_bytes, size_bytes / 4);
+    assert_int_equal(world->nodes[B].engine->settings.payload_quota_bytes, disk_share_of(size_bytes).payload_bytes);
     world_close(world);
 }
 
@@ -288,9 +302,10 @@ static void test_restored_says_so(void **state) {
 }
 
 int main(void) {
-    const struct CMUnitTest tests[] = {world_test(test_time),         world_test(test_removals),        world_test(test_entries),
-                                       world_test(test_disk),         world_test(test_warned),          world_test(test_recount),
-                                       world_test(test_once),         world_test(test_share_once),      world_test(test_prekeys_go),
-                                       world_test(test_erasures_end), world_test(test_restored_says_so)};
+    const struct CMUnitTest tests[] = {
+        world_test(test_time),       world_test(test_removals),     world_test(test_entries),
+        world_test(test_disk),       world_test(test_warned),       world_test(test_share_follows_disk),
+        world_test(test_recount),    world_test(test_once),         world_test(test_share_once),
+        world_test(test_prekeys_go), world_test(test_erasures_end), world_test(test_restored_says_so)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
