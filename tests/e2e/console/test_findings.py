@@ -6,6 +6,7 @@ import io
 import json
 import os
 import sys
+import time
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
 import web  # noqa: E402
@@ -150,6 +151,33 @@ def work_off(page, isp, sent):
     page.sees("45.10.1.50:443", "2026-04-02 03:04:09")
 
 
+def wave(page, isp):
+    """Two days of a scan, with a gap between them."""
+    days = [time.strftime("%Y-%m-%dT00:00:00Z", time.gmtime(time.time() - ago * 86400)) for ago in (0, 2, 2)]
+    isp("constituent", "add", "Harbour school", "--networks", "45.10.9.0/24", "--sector", "education")
+    scan = "timestamp,ip,port,cve\n" + "".join("%s,45.10.9.%d,443,CVE-2031-40117\n" % (day, at) for at, day in enumerate(days))
+    isp("notify", isp.place.path("scan.csv", scan.encode()), "--to", "self", "--type", "vulnerable-system")
+    must(lambda: isp("notify", "wave", "CVE-2031-40117").code == 0, 20, "the scan is stored")
+    page.driver.execute_script("localStorage.setItem('language', 'en')")
+    page.open(isp, "#notifications")
+    page.driver.refresh()
+    page.click("Waves", "main")
+    page.sees("By problem")
+    page.click("CVE-2031-40117", "main")
+    page.sees("Hosts: 3.", "education", "Harbour school")
+    check_equal([each.get_attribute("textContent").split(": ")[1] for each in page.all(".wave g > title")],
+                ["2 hosts", "no rows", "1 host"], "a day without rows is a gap")
+    printed = isp("notify", "wave", "CVE-2031-40117", "--by", "sector", "--csv").text
+    check_equal(list(csv.reader(io.StringIO(saved(page, "CSV by sector", "comity-wave-sector.csv")))),
+                list(csv.reader(io.StringIO(printed))), "the file is the command's")
+    page.judge("wave")
+    flaw = {"type": "vulnerability", "spec_version": "2.1", "id": "vulnerability--6f1d2c7e-52aa-4b0e-9d41-7c3e8a90b1f2",
+            "created": days[1], "modified": days[1], "name": "CVE-2031-40117"}
+    isp("publish", isp.place.path("flaw.json", json.dumps(flaw).encode()), "--tlp", "green", "--to", "self")
+    page.open(isp, "#dossier?id=" + flaw["id"])
+    page.sees("Hosts: 3.", "Show the whole wave")
+
+
 def reported(page, place, cert, isp):
     """Indicators about the member's hosts are news, here in German."""
     cert("publish", place.path("c2.txt", b"45.10.5.5\n45.10.5.6\n"), "--tlp", "amber", "--to", "group:teams")
@@ -211,6 +239,7 @@ def both_sides(place):
         page.driver.switch_to.window(second)
         must(lambda: page.driver.execute_script("dispatchEvent(new Event('focus'))") or not page.all(".findings tbody tr"), 20,
              "and leaves the member's open page", page.text)
+        wave(page, isp)
         wrong = [each for each in page.wrong() if "api/do - Failed to load" not in each["message"]]  # two filters
         check(wrong == [], "no page did anything wrong", wrong)
     finally:

@@ -343,6 +343,13 @@ function talk_of(dossier, page) {
   return comments(dossier.heads.map(acted_on), page, parts);
 }
 
+/** The hosts that have a vulnerability. @param {Dossier} dossier @param {Page} page */
+async function wave_of(dossier, page) {
+  const names = dossier.type === "vulnerability" ? [dossier.parts[0]?.code, dossier.title] : [],
+    cve = names.find((name) => /^CVE-\d{4}-\d{4,}$/i.test(name ?? ""));
+  return cve ? (await import("./wave.js")).wave_section(cve, page) : null;
+}
+
 /** @param {Page} page */
 export async function show(page) {
   const { main, fields, signal } = page;
@@ -373,6 +380,7 @@ export async function show(page) {
     top(dossier, talk),
     dossier.cut && el("p", { class: "notice" }, t("dossier.cut")),
     opening(dossier, statements),
+    await wave_of(dossier, page),
     attached,
     slots.reach?.(acted_on(first), page),
     contents(dossier, main.clientWidth - 84),

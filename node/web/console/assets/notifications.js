@@ -120,10 +120,11 @@ export async function show(page) {
     return put(page.main, head(t("page.notifications"), back), section(t("findings.title"), search, rows));
   }
   const routes = page.user.role !== "reader" && el("a", { href: "#routes" }, t("page.routes")),
+    waves = notifications.length > 0 && el("a", { href: "#wave" }, t("page.wave")),
     send = routes && may("share") && button(t("page.notify"), () => (location.hash = "#notify"), "main");
   put(
     page.main,
-    head(t("page.notifications"), el("div", { class: "buttons" }, routes, send)),
+    head(t("page.notifications"), el("div", { class: "buttons" }, waves, routes, send)),
     notifications.length === 0 && empty(t("notified.none"), t("notified.none.next")),
     (came.length > 0 || more) && search,
     listed(t("notified.came"), came),

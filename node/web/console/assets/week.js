@@ -1,12 +1,11 @@
 // The week: one page for a director, which prints on A4. The field `back` goes so many weeks into the past; `figure` and `agency`
 // open what stands behind a figure of that week.
 import { told } from "./act.js";
+import { bars } from "./bars.js";
 import { button, progress } from "./forms.js";
-import { address, el, empty, foreign, head, line, put, section, style, svg, table, tlp, when } from "./show.js";
+import { address, el, empty, foreign, head, line, put, section, table, tlp, when } from "./show.js";
 import { link_to, long_table, patiently } from "./terms.js";
 import { locale, number, t, t_or } from "./words.js";
-
-await style("week.css");
 
 /** @typedef {Inquiry & WeekSum & {hours: number}} Answered */
 
@@ -90,23 +89,15 @@ const text_of = (figure, value) => (value === null ? "–" : figure === "hours" 
 
 /** @param {string} figure @param {(number | null)[]} values @param {number} back */
 function chart(figure, values, back) {
-  const most = Math.max(...values.map(Number)) || 1;
-  /** @param {number | null} value @param {number} week */
-  const bar = (value, week) => {
-    const x = (WEEKS - 1 - week) * 40,
-      high = value ? Math.max(2, (36 * value) / most) : 0,
-      said = period(back + week) + ": " + text_of(figure, value);
-    return svg(
-      "a",
-      { href: address("week", { back: back + week, figure }), class: week === 0 ? "now" : null },
-      svg("title", {}, said),
-      svg("rect", { class: "target", x, y: 0, width: 40, height: 66 }),
-      svg("rect", { x: x + 7, y: 51 - high, width: 26, height: high, rx: 2 }),
-      svg("text", { x: x + 20, y: 47 - high }, text_of(figure, value)),
-      svg("text", { x: x + 20, y: 64 }, short.format(end_of(back + week) - 7200e3)),
-    );
-  };
-  return svg("svg", { viewBox: "0 0 240 66", role: "group" }, svg("path", { d: "M0 51.5H240" }), values.map(bar).reverse());
+  const weeks = values.map((value, week) => ({
+    value,
+    text: text_of(figure, value),
+    label: short.format(end_of(back + week) - 7200e3),
+    title: period(back + week) + ": " + text_of(figure, value),
+    href: address("week", { back: back + week, figure }),
+    now: week === 0,
+  }));
+  return bars(weeks.reverse());
 }
 
 /** @param {string} figure @param {WeekSum[]} sums @param {number} back */
