@@ -7,6 +7,7 @@
 #include "gossip/records/marks.h"
 #include "node/control/requests_ledger.h"
 #include "node/control/answer.h"
+#include "node/engine/constituents/contacts.h"
 #include "node/engine/ledger/ledger_details.h"
 #include "node/engine/ledger/ledger_scan.h"
 #include "node/engine/runtime/records.h"
@@ -166,7 +167,9 @@ static void held_text(struct buf *out, const struct subject *subject, const stru
                    : subject->data.meanings.wanted.named ? "SIMILAR NAME "
                                                          : "SIMILAR ",
                    (int)item.id.size, (const char *)item.id.data, tlp_name(item.tlp), moment, held->author);
-    if (held->own_record)
+    if (bytes_equal_text(item.type, CONTACT_TYPE))
+        buf_put_text(out, "a contact in the table of constituents\n");
+    else if (held->own_record)
         buf_put_format(out, "%sown record of the case %.*s\n", held->earlier ? "earlier text of an " : "", (int)case_of(&item).size,
                        (const char *)case_of(&item).data);
     else
@@ -340,7 +343,8 @@ static enum outcome erase_all(const struct invocation *invocation, const char *v
                        " rows removed from the status reports of clients' posts\n",
                        erased.own, erased.told.waited, erased.told.others, erased.told.rows, erased.told.statuses);
     if (outcome == OUTCOME_SUCCESS && !invocation->json && erased.told.records > 0)
-        buf_put_format(&out, "%" PRIu64 " own records erased from their cases\n", erased.told.records);
+        buf_put_format(&out, "%" PRIu64 " own records erased from their cases, or from the table of constituents\n",
+                       erased.told.records);
     if (outcome == OUTCOME_SUCCESS && !invocation->json && kept > 0)
         buf_put_format(&out, "%" PRIu64 " stay as evidence, by a court's order: `comity evidence list`\n", kept);
     if (outcome == OUTCOME_SUCCESS && !invocation->json && erased.told.rows < rows)

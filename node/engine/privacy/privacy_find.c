@@ -3,6 +3,7 @@
 #include "node/control/requests_privacy.h"
 #include "node/control/requests_sharing.h"
 #include "node/engine/cases/case_subject.h"
+#include "node/engine/constituents/contacts.h"
 #include "node/engine/ledger/ledger_details.h"
 #include "node/engine/nodes/questions.h"
 #include "node/engine/nodes/subject_look.h"
@@ -19,9 +20,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define TURN_RECORDS 2048
-#define TURN_ROWS    1024
-#define SEARCH_MS    (5 * MINUTE_MS)
+#define TURN_RECORDS    2048
+#define TURN_ROWS       1024
+#define CONTACT_CURSORS ((uint64_t)1 << 52)
+#define SEARCH_MS       (5 * MINUTE_MS)
 
 static struct findings *current(struct privacy_search *search) { return search->link_at > 0 ? &search->linked : &search->person; }
 
@@ -175,13 +177,30 @@ static enum err siblings_ask(struct privacy_search *search) {
 
 /* --- own records, which are the same at all nodes --- */
 
+/* A contact has no place in the store, and gets a number behind all cursors. */
+static bool contact_take(void *context, const struct item *item, struct bytes encoded) {
+    struct privacy_search *search = context;
+    struct findings *findings = current(search);
+    const struct told_held told = {
+        .cursor = CONTACT_CURSORS + findings->count, .author = bytes_of_text(search->engine->own_name), .encoded = encoded};
+    findings->scanning = false;
+    if (sees(search, secrecy_of_item(search->engine, item, search->engine->agency_id, NULL))) findings_stored(findings, &told);
+    return false;
+}
+
+static enum err contacts_find(struct privacy_search *search) {
+    const struct subject_meanings *meanings = &current(search)->meanings;
+    const enum err err = constituent_contacts_each(search->engine, meanings->list, meanings->count, NULL, contact_take, search);
+    return err == OK ? siblings_ask(search) : err;
+}
+
 static enum err records_turn(struct privacy_search *search) {
     struct engine *engine = search->engine;
     const struct case_sought sought = {current(search)->value, current(search)->meanings};
     struct own_record record;
     struct case_row row;
     for (size_t i = 0; i < TURN_RECORDS; i++) {
-        if (!case_row_next_item(engine, NULL, &search->next, &row)) return siblings_ask(search);
+        if (!case_row_next_item(engine, NULL, &search->next, &row)) return contacts_find(search);
         if (!own_record_of(engine, &row, &record)) continue;
         const enum subject_match match = case_sought_in(&sought, &record.item);
         struct buf encoded = {0};

@@ -1,4 +1,6 @@
 /* The table of constituents: how it is loaded and changed, whom it routes to, and what it keeps from being blocked. */
+#define _GNU_SOURCE /* memmem */
+#include "node/engine/runtime/runtime.h"
 #include "tests/world/helpers/askers.h"
 #include "tests/world/helpers/members.h"
 #include "tests/world/helpers/police.h"
@@ -160,10 +162,45 @@ static void test_the_table_needs_the_right_and_the_sight_of_all_findings(void **
     world_close(world);
 }
 
+static bool row_has_contact(void *found, const char *key, struct bytes value) {
+    if (strstr(key, "/erasure/")) return true; /* the order itself */
+    *(bool *)found |= value.size > 0 && memmem(value.data, value.size, "ops@water", 9);
+    return true;
+}
+
+static bool rows_have_contact(struct world *world, size_t node) {
+    bool found = false;
+    assert_int_equal(store_meta_each(world->nodes[node].engine->store, "", row_has_contact, &found), OK);
+    return found;
+}
+
+/* One constituent has the address, and another had it. */
+static void test_a_contact_is_found_and_erased(void **state) {
+    (void)state;
+    struct world *world = world_open(1, 6);
+    const size_t second = police_sibling(world, A);
+    assert_int_equal(load(world, HEADER WATER "pumps,,,pumps.example,,ops@water.example\n", ""), 0);
+    world_must(world, A, "constituent edit pumps --contact desk@pumps.example");
+    world_run(world, SETTLE);
+    assert_says(world, second, "ledger subject ops@water.example", "held: 2");
+    assert_true(rows_have_contact(world, A));
+    world_must(world, second, "ledger erase ops@water.example --reason asked");
+    world_run(world, MINUTE);
+    for (size_t node = A; node <= second; node += second) {
+        assert_false(rows_have_contact(world, node));
+        assert_says(world, node, "constituent show waterworks", "10.20.0.0/16");
+        assert_says(world, node, "constituent list", "desk@pumps.example");
+        assert_int_equal(world_ask(world, node, "ledger subject ops@water.example"), 1);
+    }
+    world_close(world);
+}
+
 int main(void) {
-    const struct CMUnitTest tests[] = {
-        world_test(test_a_spreadsheet_is_read_as_people_keep_it), world_test(test_a_load_applies_whole_or_not_at_all),
-        world_test(test_the_table_routes_own_rows), world_test(test_a_partners_word_does_not_block_a_constituent),
-        world_test(test_the_table_needs_the_right_and_the_sight_of_all_findings)};
+    const struct CMUnitTest tests[] = {world_test(test_a_spreadsheet_is_read_as_people_keep_it),
+                                       world_test(test_a_load_applies_whole_or_not_at_all),
+                                       world_test(test_the_table_routes_own_rows),
+                                       world_test(test_a_contact_is_found_and_erased),
+                                       world_test(test_a_partners_word_does_not_block_a_constituent),
+                                       world_test(test_the_table_needs_the_right_and_the_sight_of_all_findings)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
