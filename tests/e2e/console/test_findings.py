@@ -61,7 +61,8 @@ def review(page, cert, isp):
     page.fill("Entries that cover", "45.20.3.4")
     page.click("Filter")
     wanted = [["45.20.0.0/16", "uni.example", "Reviewed", "claim", "Remove"]]
-    must(lambda: [row.split() for row in page.texts("main tbody tr")] == wanted, 20, "the one entry that covers an address", page.text)
+    must(lambda: [row.split() for row in page.texts("main tbody tr")] == wanted, 20, "the one entry that covers an address",
+         page.text)
     isp("group", "profile", "teams", "--networks", "45.10.0.0/16,45.11.0.0/16")
     must(lambda: "new claims" in cert("matter", "list").text, 30, "a new claim is a matter")
     page.go("Inbox")

@@ -26,7 +26,7 @@ export const pages = {
   objections: { under: "inbox" },
   topics: { under: "inbox", beside: true },
   notifications: { under: "inbox", beside: true },
-  notify: { under: "notifications", may: analyst },
+  notify: { under: "notifications", stays: true, may: analyst },
   wave: { under: "notifications" },
   routes: { under: "notifications", may: analyst },
   constituents: { under: "inbox", beside: true, may: (user) => analyst(user) && holds("constituents")(user) },
