@@ -37,5 +37,5 @@ export const slots = {
     value_buttons(found, page),
     found.objects.length > 0 && tags_of(found.value, page),
   ],
-  values: (found, page) => [community_button([...found.known, ...found.unknown]), values_buttons(found, page)],
+  values: (found) => [community_button([...found.known, ...found.unknown]), values_buttons(found)],
 };
