@@ -78,9 +78,7 @@ enum err constituent_say(struct engine *engine, struct store_batch *batch, const
 /* --- for requests --- */
 
 enum err constituents_allowed(struct client *client) {
-    const struct principal *principal = &client->principal;
-    const bool all = (principal->labels >> TLP_AMBER & 1) != 0 && principal->scope.any && !principal->scope.only;
-    return principal->role == BY_LOGIN || all ? OK : server_refuse_as(client, ERR_DENIED, "constituent.label");
+    return constituents_shown(&client->principal) ? OK : server_refuse_as(client, ERR_DENIED, "constituent.label");
 }
 
 const struct constituent *constituent_asked(struct engine *engine, struct client *client, struct bytes name, enum err *err) {

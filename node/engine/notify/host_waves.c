@@ -76,6 +76,8 @@ static enum err begin(struct engine *engine, struct client *client, const struct
     const struct constituent *named = ask->constituent.size > 0 ? constituent_named(engine, ask->constituent) : NULL;
     enum err err = sight_take(&sight, engine, client);
     if (err != OK) return err;
+    if (ask->constituent.size > 0 && !constituents_shown(&client->principal))
+        return server_refuse_as(client, ERR_DENIED, "constituent.label");
     if (ask->constituent.size > 0 && !named) return server_refuse_as(client, ERR_NOT_FOUND, "notify.no-constituent");
     host_waves_left(engine, client);
     struct waving *waving = host_question_of(client)->waving = calloc(1, sizeof *waving);
@@ -215,7 +217,7 @@ static enum err wave_tell(struct engine *engine, struct client *client, const st
     struct document_rows days = {0}, sectors = {0}, problems = {0};
     struct buf document = {0};
     days_put(&days, waving);
-    sectors_put(&sectors, engine, waving);
+    if (constituents_shown(&client->principal)) sectors_put(&sectors, engine, waving);
     const enum err err = problems_put(&problems, sight, waving);
     if (err == OK)
         document_map(&document, KEY("problem", (const char *)waving->problem.text), KEY("complete", waving->complete),
@@ -266,7 +268,8 @@ static enum err host_put(struct document_rows *rows, const struct finding_sight 
     if (!host_problem_fits(waving->ask.problem, &row, &name)) return OK;
     if (waving->constituent != 0 && !constituent_owns(engine, waving->constituent, &row)) return OK;
     const uint64_t first = constituents_of_row(engine, &row, &owners) > 0 ? owners[0] : 0;
-    const struct constituent *owner = constituent_find(engine, waving->constituent != 0 ? waving->constituent : first);
+    const uint64_t whose = waving->constituent != 0 ? waving->constituent : first;
+    const struct constituent *owner = constituents_shown(sight->principal) ? constituent_find(engine, whose) : NULL;
     const struct notification *notification =
         hashtable_find(&notifications_of(engine)->table, finding_index_part(engine, pair->cursor)->notification);
     if (notification) register_id_text(id, notification->number);

@@ -1,9 +1,15 @@
 #include "node/engine/policy/constituents.h"
 
 #include "node/base/hashtable.h"
+#include "node/engine/runtime/principal.h"
 #include "node/formats/affected/finding_parties.h"
 
 #include <stdlib.h>
+
+bool constituents_shown(const struct principal *principal) {
+    const bool all = (principal->labels >> TLP_AMBER & 1) != 0 && principal->scope.any && !principal->scope.only;
+    return principal->role == BY_LOGIN || all;
+}
 
 static int id_order(const void *a, const void *b) {
     const uint64_t one = ((const struct constituent *)a)->id, other = ((const struct constituent *)b)->id;

@@ -24,6 +24,10 @@ struct constituents {
 };
 MODULE_STATE(constituents);
 
+/* The table is for those who see all groups and TLP:AMBER. */
+struct principal;
+bool constituents_shown(const struct principal *principal);
+
 /* Null: there is none. A name may also be an id. */
 const struct constituent *constituent_find(const struct engine *engine, uint64_t id);
 const struct constituent *constituent_named(const struct engine *engine, struct bytes name);

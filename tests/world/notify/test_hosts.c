@@ -298,8 +298,11 @@ static void test_a_wave_counts_what_its_reader_may_see(void **state) {
     asker_of_user(&user, world, B, "gil");
     assert_int_equal(asker_do(&user, "notify wave", "{\"problem\":\"" CVE "\"}"), OK);
     assert_non_null(strstr(asker_said(), "complete=true,hosts=1,open=1,"));
+    assert_null(strstr(asker_said(), "transport")); /* nor may the user see the table */
+    assert_int_equal(asker_do(&user, "notify hosts", "{\"constituent\":\"port\"}"), ERR_DENIED);
     assert_int_equal(asker_do(&user, "notify hosts", "{}"), OK);
     assert_int_equal(occurrences(asker_said(), "state=open"), 2);
+    assert_null(strstr(asker_said(), "=port,"));
     asker_close(&user);
     world_must(world, B, "trust suspend a");
     assert_int_equal(world_ask(world, B, "notify wave"), 1);
