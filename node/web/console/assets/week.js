@@ -45,7 +45,7 @@ async function answers(back, page) {
     .filter((row) => ["answered", "partly-answered"].includes(row.state))
     .map((row) => ({
       ...row,
-      figure: row.direction === "asked of us" ? "answered" : "answered-us",
+      figure: row.incoming ? "answered" : "answered-us",
       week: Math.floor((end_of(back) - 1 - Date.parse(row.changed)) / WEEK_MS),
       hours: Math.max(0, Date.parse(row.changed) - Date.parse(row.asked)) / 3600e3,
       count: 1,

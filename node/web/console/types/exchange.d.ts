@@ -152,7 +152,6 @@ interface Permission {
 
 /** A request for information. */
 interface Inquiry extends Omit<Api["InformationRequest"], "answer" | "no_record" | "about" | "attached"> {
-  direction: string;
   attached?: string[];
   about: string;
   reason?: string;
