@@ -1,4 +1,4 @@
-"""constituents: a national team's month. Its node has 5,000 constituents, and gets 300,000 rows about their hosts for each of 30 days.
+"""constituents: a national team's month. Its node has 5,000 constituents, and gets 300,000 rows for each of 30 days.
 Each day a twentieth of the hosts is replaced by others, and the rows come in no order. All days are sent at once, each with its
 own date. Measures what one constituent, the director and the operator then wait for, over HTTPS on one open connection.
 
@@ -40,8 +40,8 @@ def report_write(path: str, constituents: int, each: int, day: int, days: int) -
     seen = date(days - day)
     with open(path, "w", encoding="utf-8") as file:
         file.write("timestamp,ip,port,cve\n")
-        file.writelines("%sT%02d:%02d:%02dZ,%s.%d,443,%s\n" % (seen, row // 3600 % 24, row // 60 % 60, row % 60, network(constituent),
-                                                               host, FLAWS[host % len(FLAWS)])
+        file.writelines("%sT%02d:%02d:%02dZ,%s.%d,443,%s\n" % (seen, row // 3600 % 24, row // 60 % 60, row % 60,
+                                                               network(constituent), host, FLAWS[host % len(FLAWS)])
                         for row, (constituent, host) in enumerate(hosts))
 
 
@@ -67,7 +67,8 @@ def questions(bench: Any, node: Node, port: int, constituents: int, each: int, d
     timed(connection, desk, "/api/v1/status", bool)
     bench.table.add("constituents: the page of one, with %d hosts" % min(200, len(known)), "ms",
                     [1000 * timed(connection, desk, "/api/v1/findings/hosts?limit=200&constituent=c%d" % number,
-                                  lambda body: len(json.loads(body)["items"]) == min(200, len(known))) for number in asked], at_most=20)
+                                  lambda body: len(json.loads(body)["items"]) == min(200, len(known)))
+                     for number in asked], at_most=20)
     bench.table.add("constituents: the pull of one day's %d rows" % each, "ms",
                     [1000 * timed(connection, token, "/findings.csv?since=%sT00:00:00Z" % date(1),
                                   lambda body: body.count(b"\n") == each + 1) for token in tokens], at_most=20)
@@ -90,7 +91,8 @@ def crash_start(node: Node) -> float:
 
 
 def figure(bench: Any, quick: bool, say: Callable[[str], None]) -> None:
-    constituents, rows, days = map(int, os.environ.get("BENCH_CONSTITUENTS", "500,30000,3" if quick else "5000,300000,30").split(","))
+    sizes = os.environ.get("BENCH_CONSTITUENTS", "500,30000,3" if quick else "5000,300000,30")
+    constituents, rows, days = map(int, sizes.split(","))
     each = rows // constituents
     if not (0 < each <= HOSTS_MAX and days > 0):
         raise RuntimeError("BENCH_CONSTITUENTS needs a day at least, and 1 to %d rows a day for each constituent" % HOSTS_MAX)
@@ -100,7 +102,8 @@ def figure(bench: Any, quick: bool, say: Callable[[str], None]) -> None:
     node.must("config", "set", "web.listen", "127.0.0.1:%d" % port)
     with open(path, "w", encoding="utf-8") as file:
         file.write("name,networks,sector\n")
-        file.writelines("c%d,%s.0/24,%s\n" % (number, network(number), SECTORS[number % len(SECTORS)]) for number in range(constituents))
+        file.writelines("c%d,%s.0/24,%s\n" % (number, network(number), SECTORS[number % len(SECTORS)])
+                        for number in range(constituents))
     try:
         node.start()
         node.must("constituent", "load", path)
@@ -110,7 +113,8 @@ def figure(bench: Any, quick: bool, say: Callable[[str], None]) -> None:
             report_write(path, constituents, each, day, days)
             before = sum(node.cpu_s().values())
             node.must("notify", path, "--to", "self", "--type", "vulnerable-system", "--out", path + ".unsent")
-            if not wait_until(lambda: node.status()["outbox"] == 0 and node.run("notify", "wave", "spam").returncode == 1, 1800, 0.5):
+            if not wait_until(lambda: node.status()["outbox"] == 0 and node.run("notify", "wave", "spam").returncode == 1,
+                              1800, 0.5):
                 raise RuntimeError("the rows are not indexed: " + node.log_tail())
             used.append(sum(node.cpu_s().values()) - before)
         bench.table.add("constituents: the node's processor time for a day of %d rows" % (each * constituents), "s", used)

@@ -18,7 +18,12 @@ const short = new Intl.DateTimeFormat(locale, { day: "numeric", month: "numeric"
 const compact = new Intl.NumberFormat("en", { notation: "compact" });
 
 /** @type {Column<WaveCounts>[]} */
-const counts = COUNTS.map((key) => ({ head: t("wave." + key), class: "number", cell: (row) => number(row[key]), by: (row) => row[key] }));
+const counts = COUNTS.map((key) => ({
+  head: t("wave." + key),
+  class: "number",
+  cell: (row) => number(row[key]),
+  by: (row) => row[key],
+}));
 
 /** @param {WaveSector} row */
 const sector_name = (row) => row.sector || t(row.constituents ? "wave.sector.none" : "wave.sector.others");
@@ -66,7 +71,8 @@ function picture(wave) {
 /** @param {Wave} wave */
 function problems(wave) {
   /** @param {WaveProblem} row */
-  const link = (row) => el("a", { href: address("wave", { problem: row.problem || row.type }) }, row.problem || type_name(row.type));
+  const link = (row) =>
+    el("a", { href: address("wave", { problem: row.problem || row.type }) }, row.problem || type_name(row.type));
   /** @type {Columns<WaveProblem>} */
   const columns = [
     { head: t("wave.problem"), cell: link },
@@ -82,7 +88,8 @@ function problems(wave) {
 async function hosts_of(problem, page) {
   const { hosts, next } = await told("notify hosts", { problem, limit: HOSTS_SHOWN }, page.signal);
   /** @param {AffectedHost} row */
-  const host = (row) => el("a", { href: address("notifications", { id: row.notification, words: row.host }) }, foreign(row.host, 80));
+  const host = (row) =>
+    el("a", { href: address("notifications", { id: row.notification, words: row.host }) }, foreign(row.host, 80));
   /** @type {Columns<AffectedHost>} */
   const columns = [
     { head: t("findings.host"), cell: host, by: (row) => row.host },
@@ -119,6 +126,8 @@ export async function show(page) {
     el("p", {}, el("a", { href: "#notifications" }, t("notified.all"))),
     head(t("page.wave"), el("span", { class: "quiet" }, wave.problem), wave.hosts > 0 && files(wave)),
     choose,
-    wave.hosts > 0 ? [picture(wave), problems(wave), problem && (await hosts_of(problem, page))] : empty(t(wave.complete ? "wave.none" : "wave.incomplete")),
+    wave.hosts > 0
+      ? [picture(wave), problems(wave), problem && (await hosts_of(problem, page))]
+      : empty(t(wave.complete ? "wave.none" : "wave.incomplete")),
   );
 }
