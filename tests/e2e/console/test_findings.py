@@ -146,7 +146,7 @@ def work_off(page, isp, sent):
     page.go("Affected hosts")
     page.sees("Reported to us")
     page.judge("notifications")
-    page.fill("Text in any column", "HOST-249.")
+    page.fill("Text in any column", " 45.10.1.50:443 ")
     page.click("Filter")
     shows(page, 1)
     page.sees("45.10.1.50:443", "2026-04-02 03:04:09")

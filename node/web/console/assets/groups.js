@@ -198,7 +198,10 @@ function members({ directory: rows, community }, remove) {
       : row.admits_us && badge(t("groups.admits." + row.admits_us), { yes: "good", no: "bad" }[row.admits_us]);
   /** @type {Columns<DirectoryRow>} */
   const plain_columns = [
-    { head: t("state"), cell: (row) => [state(row).some(Boolean) ? state(row) : t("groups.member.member"), small(row.unreachable)] },
+    {
+      head: t("state"),
+      cell: (row) => [state(row).some(Boolean) ? state(row) : t("groups.member.member"), small(row.unreachable)],
+    },
     { head: t("groups.since"), cell: (row) => when(row.removed ?? row.since), class: "tight" },
   ];
   /** @type {Columns<DirectoryRow>} */
