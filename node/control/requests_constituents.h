@@ -36,7 +36,7 @@ VERB(ASK_CONSTITUENT, "serve", "constituent serve", TABLE(ask_verb), BY_LOGIN, C
 VERB(ASK_CONSTITUENT, "mail", "constituent mail", TABLE(ask_verb_number), BY_HOOK, SHOWS, constituents_ask_mail)
 VERB(ASK_CONSTITUENT, "mail failed", "constituent mail failed", TABLE(ask_verb_number), BY_HOOK, 0, constituents_ask_mail_failed)
 
-/* The two requests of the portal process. ERR_NOT_FOUND: the link is unknown or has ended. Reply: a document {host_key, problem_key,
+/* The portal process's two requests. ERR_NOT_FOUND: the link is unknown or has ended. Reply: a document {host_key, problem_key,
    host, port, seen_ms, class, type, problem, state} for each line, and then {agency, name, language, total, complete}. */
 VERB(ASK_CONSTITUENT, "page", "constituent page", TABLE(ask_portal_page), BY_PORTAL, SHOWS, portal_ask_page)
 /* Reply: {answered}. */
@@ -46,7 +46,7 @@ VERB(ASK_CONSTITUENT, "answer", "constituent answer", TABLE(ask_portal_answer), 
 /* The hosts that constituents call not theirs. Reply: {disowned: [{id, constituent, host, since_ms}...], total}. */
 VERB(ASK_CONSTITUENT, "disowned", "constituent disowned", TABLE(ask_verb), BY_LOGIN | BY_ANALYSTS | BY_API,
      SHOWS | NEEDS_TO_READ(CONSTITUENTS), disowned_ask_list)
-/* "confirm" tells the senders that the host is not this agency's; "reject" shows it to the constituent again. Reply to both: {id}. */
+/* "confirm" tells the senders that the host is not this agency's; "reject" shows it to the constituent again. Reply: {id}. */
 VERB(ASK_CONSTITUENT, "confirm", "constituent confirm", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS | BY_API,
      SHOWS | CHANGES | NAME | NEEDS(CONSTITUENTS) | DISCLOSES | IF_STOLEN(LISTED), disowned_ask_decide)
 VERB(ASK_CONSTITUENT, "reject", "constituent reject", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS | BY_API,
