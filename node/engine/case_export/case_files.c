@@ -13,6 +13,10 @@
 #include <unictype.h>
 #include <unistr.h>
 
+/* Folders of the archive. */
+#define FILES_FOLDER    "files"
+#define EVIDENCE_FOLDER "evidence"
+
 #define TURN_EXHIBITS 256 /* also the most in one file of evidence */
 #define TURN_BYTES    (1u << 20)
 #define PATH_BYTES    (CASE_FILE_NAME_BYTES + 48)
@@ -82,7 +86,7 @@ static enum err contents_turn(struct case_files *files) {
         err = exhibit_content(files->finding, exhibit, FILE_OBJECT_PARTS_MAX, &file);
         if (err == OK) {
             name_clean(name, exhibit->title, "file");
-            snprintf(path, sizeof path, "files/%03u-%s", ++files->numbered, name);
+            snprintf(path, sizeof path, "%s/%03u-%s", FILES_FOLDER, ++files->numbered, name);
             exhibit->file = exhibits_keep(exhibits, bytes_of_text(path));
             err = file_add(files, path, &file.content);
         } else if (err != ERR_MEMORY) {
@@ -108,7 +112,7 @@ static enum err proofs_turn(struct case_files *files) {
     if (!files->head.proves) files->rank = exhibits_ordered(exhibits);
     enum err err = evidence_file_init(&file);
     if (err != OK) return err;
-    snprintf(path, sizeof path, "evidence/%03u.evidence.json", files->numbered + 1);
+    snprintf(path, sizeof path, "%s/%03u.evidence.json", EVIDENCE_FOLDER, files->numbered + 1);
     prove_many_begin(engine);
     for (size_t place; err == OK && file.count < TURN_EXHIBITS && (exhibit = going_next(files, &place));) {
         if (exhibit->cursor == 0) continue;
