@@ -55,7 +55,7 @@ VERB(ASK_CASE, "show", "case show", TABLE(ask_named), BY_LOGIN | BY_USERS, SHOWS
    [records, `after` for the next step or 0 at the end]. */
 VERB(ASK_CASE, "records", "case records", TABLE(ask_case_records), BY_LOGIN | BY_USERS, SHOWS | NEEDS_TO_READ(RECORDS),
      case_ask_records)
-/* Exports the case (node/engine/case_export/case_export.h). Reply: empty documents while it works. For a preview, a document for each
+/* Exports the case (engine/case_export/case_export.h). Reply: empty documents while it works. For a preview, a document for each
    item, {by, depth, facts: [{name, value}...], goes, key, kind, names, reason, role, text, time_ms, title, tlp, type, unread}; for
    a file, such a document for each item that is left out, and the file in pieces (ANSWER_KEPT, struct told_bytes). Then a document
    {after: for the next preview, or 0 at the end; count; file: a name for it; left_out; mark; signs; tlp}. */
