@@ -37,7 +37,6 @@ REQUEST(220, ASK_WEEK, "week", TABLE(ask_week), BY_LOGIN | BY_USERS, SHOWS, week
 
 #define DOSSIER_ASKED_MAX    512
 #define DOSSIER_EXPORTED_MAX 1024
-#define DOSSIER_CLASSES_TEXT "the classes are report, actor, campaign, malware, technique and other"
 
 /* `before`: only objects below this cursor; 0: all. */
 struct ask_gather {

@@ -1,6 +1,6 @@
 /* refusal: why the node did not do what was asked, as a stable id with named values. Programs decide by the id. Each reader has
-   its own words: the command line and the API have the sentence of the id's row (refusal_rows.h), and the console has the text
-   refusal.ID of its catalogues.
+   its own words: the command line, the API and English pages have the sentence of the id's row (refusal_rows.h), and a
+   translation of the console has the text refusal.ID.
 
        return server_refuse_as(client, ERR_LIMIT, "login.too-many", WITH(seconds, wait_ms / 1000));
 
@@ -11,7 +11,7 @@
 
 #include "node/formats/json/document_map.h"
 
-#define REFUSAL_TEXT_BYTES   400  /* a longer value is cut, at a character's boundary */
+#define REFUSAL_TEXT_BYTES   400  /* a longer value but the last is cut, at a character's boundary */
 #define REFUSAL_VALUES_BYTES 1024 /* all values, with their names */
 #define REFUSAL_WORDS_BYTES  512
 

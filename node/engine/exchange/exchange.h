@@ -51,7 +51,7 @@ bool exchange_is_reader(const struct agency *agency, struct bytes nodes);
 
 bool exchange_among(const uint8_t (*ids)[AGENCY_ID_BYTES], size_t count, const uint8_t *agency_id); /* is the agency in the list? */
 
-/* Helpers that resolve the agencies and objects that a client names. An error sets a message for the client (server_refuse). */
+/* Helpers that resolve the agencies and objects that a client names. An error sets a message for the client (server_refuse_as). */
 /* Converts `name`, which is a pinned agency's name or any agency's id in hexadecimal, to an agency id in `out`. If `name` is
    neither, returns the error code that the caller passes as `unknown`. */
 enum err exchange_named(struct engine *engine, struct client *client, struct bytes name, enum err unknown,

@@ -117,14 +117,6 @@ void server_error(struct client *client, uint64_t tag, enum err err, const char 
                   &(struct told_error){.err = err, .text = bytes_of_text(text)});
 }
 
-void server_words(struct client *client, const char *format, ...) {
-    va_list arguments;
-    va_start(arguments, format);
-    vsnprintf(client->words, sizeof client->words, format, arguments);
-    va_end(arguments);
-    client->refusal.row = NULL;
-}
-
 void server_refusal(struct client *client, const char *id, const struct document_key *values) {
     refusal_make(&client->refusal, id, values);
     refusal_words(client->words, &client->refusal, REFUSAL_FOR_SHELL);

@@ -32,16 +32,13 @@ typedef enum err request_answer(struct engine *engine, struct client *client, co
    ERROR reply. */
 typedef enum err client_go_on(struct engine *engine, struct client *client) MUST_USE;
 /* Evaluates to `err`, and stores a refusal for the client: an id of node/refusals/refusal_rows.h and its values, each as
-   WITH(name, value). Use it for what the console or the API can meet. This is a macro so that compilers see the value. */
+   WITH(name, value). This is a macro so that compilers see the value. */
 #define server_refuse_as(client, err, ...) (SERVER_REFUSAL(client, __VA_ARGS__, {0}), (err))
 #define SERVER_REFUSAL(client, id, ...)    server_refusal(client, id, (const struct document_key[]){__VA_ARGS__})
 void server_refusal(struct client *client, const char *id, const struct document_key *values);
 /* The same for a refusal that is made already. Returns `err`. */
 enum err server_refuse_with(struct client *client, enum err err, const struct refusal *refusal);
-/* Like server_refuse_as, with a message and the general id of `err`. Without a message the client gets the error's default text. */
-#define server_refuse(client, err, ...) (server_words(client, __VA_ARGS__), (err))
-void server_words(struct client *client, const char *format, ...) __attribute__((format(printf, 2, 3)));
-/* Takes the result of a request handler. If it is an error, ends the request with the message that server_refuse stored. */
+/* Takes the result of a request handler. If it is an error, ends the request with the message that server_refuse_as stored. */
 void server_end(struct client *client, uint64_t tag, enum err err);
 /* Sends an ERROR at once. For code that answers a client outside a request_answer or client_go_on callback. */
 void server_error(struct client *client, uint64_t tag, enum err err, const char *format, ...) __attribute__((format(printf, 4, 5)));

@@ -32,7 +32,7 @@ struct client {
     bool later;
     uint64_t tag; /* tag of the request whose answer was deferred */
     client_go_on *go_on;
-    char words[CLIENT_WORDS_BYTES]; /* error message for the request (server_refuse); empty: the error's default text */
+    char words[CLIENT_WORDS_BYTES]; /* error message for the request (server_refuse_as); empty: the error's default text */
     struct refusal refusal;         /* the same as a value (server_refuse_as) */
     struct reply_reads reads;
     bool closing;

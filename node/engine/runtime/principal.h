@@ -78,7 +78,6 @@ struct principal_view {
     unsigned *labels;
     struct scope *scope;
 };
-#define PRINCIPAL_NOTHING "this client may see nothing by this exit"
 bool principal_narrow(const struct principal *principal, const struct principal_view *view) MUST_USE;
 
 #endif
