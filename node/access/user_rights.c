@@ -11,9 +11,10 @@
 
 /* --- rights --- */
 
-static const char *const names[] = {"records",  "share",   "requests", "decide",      "evidence", "groups", "pin",
-                                    "accounts", "confirm", "cases",    "hold",        "pass-on",  "join",   "amend",
-                                    "privacy",  "suspend", "policy",   "case-export", "tags",     "ask",    "constituents"};
+static const char *const names[] = {"records", "share",    "requests",     "decide",  "evidence", "groups",
+                                    "pin",     "accounts", "confirm",      "cases",   "hold",     "pass-on",
+                                    "join",    "amend",    "privacy",      "suspend", "policy",   "case-export",
+                                    "tags",    "ask",      "constituents", "routes",  "grounds"};
 #define NAME_COUNT (sizeof names / sizeof *names)
 _Static_assert(RIGHTS_ALL == (1u << NAME_COUNT) - 1, "each right has a name");
 

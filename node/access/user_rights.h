@@ -29,8 +29,10 @@ enum user_right {
     RIGHT_TAGS = 1 << 18,         /* read, filter by and write private tags */
     RIGHT_ASK = 1 << 19,          /* ask a community blindly whether it knows a value */
     RIGHT_CONSTITUENTS = 1 << 20, /* read and change the table of constituents, and decide on their answers */
-    RIGHT_QUERY = 1 << 21,        /* a token uses /api/v1. No user has it: every user may read */
-    RIGHT_FINDINGS = 1 << 22,     /* a token gets findings there. No user has it either */
+    RIGHT_ROUTES = 1 << 21,       /* accept members' claims for a routing table, and remove its entries */
+    RIGHT_GROUNDS = 1 << 22,      /* replace a case's grounds, and delete an empty case */
+    RIGHT_QUERY = 1 << 23,        /* a token uses /api/v1. No user has it: every user may read */
+    RIGHT_FINDINGS = 1 << 24,     /* a token gets findings there. No user has it either */
 };
 #define RIGHTS_ALL (RIGHT_QUERY - 1u)
 #define RIGHTS_ACT (RIGHT_SHARE | RIGHT_REQUESTS | RIGHT_DECIDE) /* the daily work; "act" in a list of rights */
@@ -43,7 +45,7 @@ enum user_right {
 #define USER_RIGHTS_FILE "web.rights"
 #define USER_RIGHTS_WORDS                                                                                                          \
     "act (share, requests and decide), records, cases, amend, case-export, hold, pass-on, evidence, privacy, groups, pin, join, "  \
-    "suspend, policy, tags, ask, constituents, accounts, confirm, or none"
+    "suspend, policy, tags, ask, constituents, routes, grounds, accounts, confirm, or none"
 #define USER_SET_UP_BY_BYTES 512
 
 const char *user_right_name(enum user_right right);

@@ -12,7 +12,7 @@ VERB(ASK_CASE, "close", "case close", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS,
      NEEDS(CASES) | CHANGES | NAME | OF_CASE | IF_STOLEN(LISTED), case_ask_close)
 /* The note is the reason. A console user erases only a case without records. */
 VERB(ASK_CASE, "erase", "case erase", TABLE(ask_noted), BY_LOGIN | BY_ANALYSTS,
-     NEEDS(AMEND) | CHANGES | NAMES | DESTROYS | OF_CASE | IF_STOLEN(LISTED), case_ask_erase,
+     NEEDS(GROUNDS) | CHANGES | NAMES | DESTROYS | OF_CASE | IF_STOLEN(LISTED), case_ask_erase,
      SECOND(when_erasing, shows_name, seen_as_any_case))
 /* Adds all of the records or none; a console user replaces none. Reply, once they are on disk: [added, known, the case's label]. */
 VERB(ASK_CASE, "add", "case add", TABLE(ask_case_add), BY_LOGIN | BY_ANALYSTS,

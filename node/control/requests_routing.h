@@ -10,10 +10,10 @@ VERB(ASK_ROUTES, "list", "notify routes", TABLE(ask_routes_list), BY_LOGIN | BY_
 VERB(ASK_ROUTES, "review", "notify review", TABLE(ask_routes), BY_LOGIN | BY_ANALYSTS, 0, routing_ask_review)
 /* The same reply. It is refused unless `code` is that of the same review now. */
 VERB(ASK_ROUTES, "accept", "notify accept", TABLE(ask_routes), BY_LOGIN | BY_ANALYSTS,
-     CHANGES | NAMES | NEEDS(GROUPS) | WIDENS | IF_STOLEN(UNDONE), routing_ask_review)
+     CHANGES | NAMES | NEEDS(ROUTES) | WIDENS | IF_STOLEN(UNDONE), routing_ask_review)
 /* Reply: {removed}. */
 VERB(ASK_ROUTES, "unroute", "notify unroute", TABLE(ask_routes), BY_LOGIN | BY_ANALYSTS,
-     CHANGES | NAMES | NEEDS(GROUPS) | IF_STOLEN(LISTED), routing_ask_unroute)
+     CHANGES | NAMES | NEEDS(ROUTES) | IF_STOLEN(LISTED), routing_ask_unroute)
 /* Some entries of the files. They wait at this connection for "load", with which they replace all entries from files, or for
    "compare", which changes nothing. Reply to both: {loaded, members: [{added, agency, entries, removed, source}...]}. */
 VERB(ASK_ROUTES, "put", "notify put", TABLE(ask_routes_put), BY_LOGIN, 0, routing_ask_put)

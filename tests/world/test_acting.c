@@ -55,14 +55,15 @@ static const struct {
     {RIGHT_DECIDE, ",permission grant,permission deny,permission withdraw,held release,held refuse,held undo,matter acknowledge,"
                    "fetch retry,whole grant,whole deny,whole withdraw,"},
     {RIGHT_EVIDENCE, ",evidence export,whole export,ledger sign,ledger part,"},
-    {RIGHT_GROUPS,
-     ",group create,group add,group remove,group join,group leave,group close,group confirm,notify accept,notify unroute,"},
+    {RIGHT_GROUPS, ",group create,group add,group remove,group join,group leave,group close,group confirm,"},
+    {RIGHT_ROUTES, ",notify accept,notify unroute,"},
     {RIGHT_PIN, ",invite,invite show,invite accept,invite end,introduced,trust accept,"},
     {RIGHT_ACCOUNTS, ",user add,user link,user reset,user change,user lock,user remove,user end,user list,token add,"
                      "token remove,token list,token reach,"},
     {RIGHT_CONFIRM, ",matter act,matter confirm,matter refuse,"},
     {RIGHT_CASES, ",case open,case close,case add,case assign,case tie,hit list,"},
-    {RIGHT_AMEND, ",case amend,case remove,case erase,"},
+    {RIGHT_AMEND, ",case amend,case remove,"},
+    {RIGHT_GROUNDS, ",case erase,"},
     {RIGHT_CASE_EXPORT, ",case export,"},
     {RIGHT_CONSTITUENTS, ",constituent list,constituent add,constituent edit,constituent remove,constituent unlink,"
                          "constituent disowned,constituent confirm,constituent reject,"},
@@ -140,7 +141,7 @@ static void test_second_factor(void **state) {
     user_enter(
         &user, world, A, "anna",
         "--may act,records,evidence,groups,pin,accounts,confirm,cases,hold,pass-on,privacy,join,amend,suspend,policy,case-export,"
-        "ask,tags,constituents");
+        "ask,tags,constituents,routes,grounds");
     world_sleep(world, 10 * MINUTE);
     for (unsigned needing = RIGHTS_FRESH, round = 0; round < 2; needing = RIGHTS_ALL, round++) {
         for (const struct request *request = requests; request->type != 0; request++) {

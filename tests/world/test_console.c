@@ -277,7 +277,7 @@ static void test_police_acts(void **state) {
 #define LARK     "{\"name\": \"lark\", "
 #define STANDING "{\"scope\": %d, \"what\": \"%s\", \"order\": \"order 8\"}"
 
-/* A user gives a case what it lacks. Replacing its grounds takes `amend`, and all its records in sight. A hold reaches no further
+/* A user gives a case what it lacks. Replacing its grounds takes `grounds`, and all its records in sight. A hold reaches no further
    than its user sees. */
 static void test_grounds_and_holds(void **state) {
     (void)state;
@@ -292,7 +292,7 @@ static void test_grounds_and_holds(void **state) {
     world_must(world, A, "case open lark --tlp green");
     world_must(world, A, "case open wren --tlp amber");
     world_must(world, A, "user add olga --role analyst --max-label green --may records,cases,hold");
-    world_must(world, A, "user add anna --role analyst --max-label green --may records,cases,amend");
+    world_must(world, A, "user add anna --role analyst --max-label green --may records,cases,amend,grounds");
     asker_of_user(&olga, world, A, "olga");
     asker_of_user(&anna, world, A, "anna");
     assert_int_equal(asker_do(&olga, "case open", LARK "\"purpose\": \"fraud\"}"), OK);

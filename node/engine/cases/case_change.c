@@ -67,7 +67,7 @@ static bool text_replaced(struct bytes held, struct bytes asked) {
 }
 
 /* A case's grounds bind all its records, so a console user has to see them all. Giving what the case lacks is part of opening it;
-   replacing something takes the right `amend`, as for a record. */
+   replacing something takes the right `grounds`. */
 static enum err grounds_check(struct engine *engine, struct client *client, const struct ask_case_open *ask,
                               const struct case_file *file) {
     const bool replaces =
@@ -78,7 +78,8 @@ static enum err grounds_check(struct engine *engine, struct client *client, cons
     const bool ends = file->retain_until_ms == 0 && ask->retain_until_ms != 0 &&
                       case_row_next(engine, file->id, CASE_ROW_RECORD, &(uint64_t){0}, &(struct case_row){0});
     if (ask->retain_until_ms == 0 && ask->text.size + ask->purpose.size + ask->legal_basis.size == 0) return OK;
-    if ((replaces || ends) && !(client->principal.rights & RIGHT_AMEND)) return server_refuse_as(client, ERR_DENIED, "case.amend");
+    if ((replaces || ends) && !(client->principal.rights & RIGHT_GROUNDS))
+        return server_refuse_as(client, ERR_DENIED, "case.amend");
     return records_all_shown(engine, client, file) ? OK : server_refuse_as(client, ERR_DENIED, "case.partly-seen");
 }
 

@@ -213,7 +213,7 @@ def both_sides(place):
     cert, isp, _ = community(place)
     page = Browser()
     try:
-        page.enter(cert, "anna", "analyst", "--may", "act,groups", "--max-label", "amber+strict")
+        page.enter(cert, "anna", "analyst", "--may", "act,groups,routes", "--max-label", "amber+strict")
         review(page, cert, isp)
         sent = upload(page, place, cert)
         must(lambda: "250 of 250" in isp("matter", "list").text, 30, "the rows arrive")

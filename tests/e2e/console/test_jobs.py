@@ -9,7 +9,7 @@ from browser import PASSPHRASE, Asker, Browser, Keys  # noqa: E402
 from caseworkers import PDF, RECORDS, control, day, downloaded, prepare, put, submit, tab  # noqa: E402
 from lib import ROOT, check, check_equal, main, must, story  # noqa: E402
 
-RIGHTS = "act,records,cases,amend,hold,suspend"
+RIGHTS = "act,records,cases,amend,grounds,hold,suspend"
 AGREEMENT = b"""agreement: Heron
 parties: [self, police.example]
 clauses: [{from: any, to: any, label_max: "TLP:AMBER+STRICT", reshare: with-permission}]

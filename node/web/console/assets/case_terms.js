@@ -97,5 +97,5 @@ export function hold_marks(name, page, id = "") {
 export const terms_buttons = (file, page) => [
   may("cases") && file.state === "open" && button(t("case.change"), async () => (await grounds_change(file)) && page.reload()),
   hold_button(file.name, "", page),
-  may("amend") && file.record_count === 0 && button(t("case.erase"), () => erase(file), "danger"),
+  may("grounds") && file.record_count === 0 && button(t("case.erase"), () => erase(file), "danger"),
 ];

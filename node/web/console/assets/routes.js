@@ -59,11 +59,11 @@ function waiting({ claims, too_wide, more, code }, group, member, page) {
   };
   const one = (/** @type {RouteReview["claims"][0]} */ row) =>
     row.overlap !== "wide" && button(t("routes.accept"), () => accept_one(row), "link");
-  if (may("groups")) columns.push(action(one));
+  if (may("routes")) columns.push(action(one));
   const all = button(t("routes.accept.all", { count: claims.length }), () => accept({ group, member }, code), "main");
   const note = claims.length > 0 && [
     el("p", { class: "below" }, t("routes.review"), more > 0 && [" ", t("routes.review.more", { count: more })]),
-    may("groups") ? el("div", { class: "buttons below" }, all) : el("p", { class: "quiet" }, t("routes.lacking")),
+    may("routes") ? el("div", { class: "buttons below" }, all) : el("p", { class: "quiet" }, t("routes.lacking")),
   ];
   return rows.length > 0 && section(t("routes.claims"), long_table(t("routes.claims"), columns, rows, rows.length), note);
 }
@@ -82,7 +82,7 @@ function entries(first, asked, page) {
     { head: t("routes.entry"), cell: (row) => el("span", { class: "value" }, foreign(row.entry)) },
     { head: t("notified.member"), cell: (row) => foreign(row.agency, 60) },
     { head: t("routes.source"), cell: (row) => t("routes." + row.source) },
-    may("groups") && action((row) => button(t("routes.remove"), () => remove(row, asked.group, page), "link")),
+    may("routes") && action((row) => button(t("routes.remove"), () => remove(row, asked.group, page), "link")),
   ];
   let { entries: rows, next } = first;
   const list = el("div", {});

@@ -16,13 +16,13 @@ const jobs = [
   {
     name: "casework",
     role: "analyst",
-    rights: ["share", "requests", "decide", "records", "cases", "amend", "pass-on", "evidence", "case-export", "tags", "ask"],
+    rights: "share requests decide records cases amend grounds pass-on evidence case-export tags ask".split(" "),
   },
   { name: "privacy", role: "officer", rights: ["records", "privacy"], label: "TLP:AMBER+STRICT" },
   {
     name: "node",
     role: "operator",
-    rights: ["decide", "groups", "pin", "join", "suspend", "policy", "accounts"],
+    rights: ["decide", "groups", "routes", "pin", "join", "suspend", "policy", "accounts"],
     label: "TLP:AMBER+STRICT",
   },
 ];
