@@ -16,8 +16,6 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/inquiries/inquiries.h"
 #include "node/formats/json/document_map.h"
-#include "node/formats/json/document_open.h"
-#include "node/formats/json/document_put.h"
 #include "node/engine/tools/post_store.h"
 #include "node/engine/publish/outbox.h"
 #include "node/engine/runtime/request_answers.h"
@@ -34,35 +32,13 @@
 #include "node/formats/text/uuid.h"
 #include "node/base/ids.h"
 #include "node/engine/erasure/erase_holds.h"
+#include "node/engine/erasure/erasing.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#define CANDIDATES_MAX 16
-#define ROWS_MAX       20000
-#define RETRY_MS       50
-
-struct erasing {
-    struct engine *engine;
-    struct client *client;
-    struct store_batch *batch, *rows_batch; /* null while an erasure is only tried */
-    struct observable candidates[CANDIDATES_MAX];
-    size_t candidate_count;
-    struct buf found; /* the cursors of the items that contain the value */
-    struct buf ended; /* struct ended */
-    struct buf rests; /* of the own findings that go (finding_rest.h) */
-    struct ask_erase asked;
-    struct buf ids;                         /* of objects that mention the value, each preceded by its size */
-    struct buf own_marks;                   /* the store_id_mark of each of this node's own items */
-    struct buf blocks;                      /* their blocks */
-    uint64_t own, others, waited, statuses; /* statuses: rows of status documents */
-    uint64_t records;                       /* own records */
-    struct belongings belongings;
-    struct buf replies;   /* with `takes`: the ids of the replies to the requests that go, as MessagePack strings */
-    erasure_takes *takes; /* null: all that is found */
-    void *context;
-    enum err err;
-};
+#define ROWS_MAX 20000
+#define RETRY_MS 50
 
 /* --- parsing the request --- */
 
@@ -457,41 +433,6 @@ static enum err contacts_erase(struct erasing *erasing) {
                                      erasing);
 }
 
-/* --- the ledger row --- */
-
-static void record(struct erasing *erasing) {
-    uint8_t salt[DISCLOSURE_SALT_BYTES], asked[DISCLOSURE_ASKED_BYTES];
-    const struct client *client = erasing->client;
-    bool held = false;
-    const enum err err =
-        erase_holds_keep(erasing->engine, erasing->candidates, erasing->candidate_count, bytes_of_buf(&erasing->ids), &held);
-    if (err != OK)
-        engine_notice(erasing->engine, "an erasure has left the ledger's searches: legal holds cannot be read: %s", err_text(err));
-    if (err != OK || held) erasing->asked.rows = (struct schema_list){0};
-    const struct schema_list numbers = erasing->asked.rows;
-    struct buf details = {0}, commitments = {0};
-    struct pack_reader rows = pack_reader_of(numbers.values);
-    random_bytes(&erasing->engine->random, salt, sizeof salt);
-    for (size_t i = 0; i < erasing->candidate_count; i++) {
-        disclosure_asked(asked, salt, (uint8_t)erasing->candidates[i].kind, erasing->candidates[i].value);
-        buf_put_raw(&commitments, asked, sizeof asked);
-    }
-    for (uint32_t i = 0; i < numbers.count; i++) store_batch_disclosure_unsalt(erasing->batch, pack_read_uint(&rows));
-    const size_t map = document_open(&details);
-    document_put_bins(&details, "asked", bytes_of_buf(&commitments), sizeof asked);
-    ledger_by_put(&details, &client->principal);
-    document_keys(&details, KEY("others", erasing->others), KEY("own", erasing->own), KEY("pid", client->pid),
-                  KEY("reason", erasing->asked.reason), KEY_IF(erasing->records > 0, KEY("records", erasing->records)),
-                  KEY("rows", numbers), KEY("statuses", erasing->statuses), KEY("uid", client->uid),
-                  KEY("waited", erasing->waited));
-    document_close(&details, map);
-    if (details.failed || commitments.failed) erasing->err = ERR_MEMORY;
-    store_batch_disclosure(erasing->batch, DISCLOSURE_ERASE, engine_wall_ms(erasing->engine), salt, bytes_of_buf(&details));
-    buf_free(&details), buf_free(&commitments);
-    log_event(LOG_ADMIN_ACT, LOG_FIELDS(LOG_TEXT("act", "erase"), LOG_NUMBER("uid", client->uid), LOG_NUMBER("pid", client->pid)),
-              "user %u: erase", (unsigned)client->uid);
-}
-
 /* --- the request --- */
 
 static enum err refuse(struct erasing *erasing) {
@@ -579,7 +520,7 @@ enum err ledger_erase_go_on(struct engine *engine, struct client *client) {
     if (erasing.err == OK) statuses_erase(&erasing);
     if (erasing.err == OK) records_erase(&erasing);
     if (erasing.err == OK) erasing.err = contacts_erase(&erasing);
-    if (erasing.err == OK) record(&erasing);
+    if (erasing.err == OK) erasing_record(&erasing);
     if (erasing.err == OK) {
         objects_end(&erasing);
         offers_erased(engine);

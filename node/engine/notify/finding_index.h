@@ -1,5 +1,5 @@
-/* finding_index: a node holds nine million rows, and a school asks for its sixty. The index says where they are. It covers the parts
-   that were sent to this agency, and holds keyed hashes, times and places, but no values.
+/* finding_index: a node holds nine million rows, and a school asks for its sixty. The index says where they are. It covers the
+   parts that were sent to this agency, and holds keyed hashes, times and places, but no values.
 
    A *posting* is one row of the store: the entries of one part under one term (finding_terms.h). Memory has a struct indexed_part
    for each part, and the store its *stamp*, which says what the postings were made from. A job (finding_indexer.c) works off each

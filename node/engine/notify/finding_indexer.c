@@ -343,7 +343,7 @@ static void turn_end(struct turn *turn) {
     free(turn);
 }
 
-/* False: there was nothing to do. A part that cannot be read is passed over for a while, and the index is not complete meanwhile. */
+/* False: there was nothing to do. A part that cannot be read is passed over for a while, which leaves the index incomplete. */
 static bool turn_run(struct engine *engine) {
     struct finding_index *index = finding_index_of(engine);
     struct indexed_part *part = work_find(engine);

@@ -2,7 +2,8 @@
    recalled or erased row must not return that way. So the node keeps a keyed hash of each row, beyond the notification's end.
 
    Equal rows have the same time. The hashes are filed under the day of that time, and an input loads only those of its own days.
-   The value of a ROW_NOTIFIED, like that of a ROW_FINDINGS_ANSWER or ROW_DISOWNED, begins with the time at which it is dropped (8 bytes). */
+   The value of a ROW_NOTIFIED, like that of a ROW_FINDINGS_ANSWER or ROW_DISOWNED, begins with the time at which it is
+   dropped (8 bytes). */
 #ifndef NODE_NOTIFIED_H
 #define NODE_NOTIFIED_H
 

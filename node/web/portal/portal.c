@@ -70,7 +70,10 @@ static int start(struct portal *portal, char why[static 256]) {
     snprintf(why, 256, "its settings are not understood");
     if (!settings_take(portal, &settings)) return PROC_EXIT_INTERNAL;
     log_open("portal", settings.log_level);
-    if (selftest_run(&what) != OK) return snprintf(why, 256, "the cryptographic self-test '%s' failed", what), PROC_EXIT_INTERNAL;
+    if (selftest_run(&what) != OK) {
+        snprintf(why, 256, "the cryptographic self-test '%s' failed", what);
+        return PROC_EXIT_INTERNAL;
+    }
     const int listener = web_listen(settings.listen);
     if (listener < 0) {
         snprintf(why, 256, "constituents.listen: cannot listen on %.150s: %s", settings.listen, strerror(errno));

@@ -237,7 +237,9 @@ static enum MHD_Result on_request(void *portal, struct MHD_Connection *connectio
 static void on_completed(void *context, struct MHD_Connection *connection, void **per_request,
                          enum MHD_RequestTerminationCode code) {
     struct visit *visit = *per_request;
-    (void)context, (void)connection, (void)code;
+    (void)context;
+    (void)connection;
+    (void)code;
     if (!visit) return;
     visit->portal->held -= visit->held;
     buf_free(&visit->body);

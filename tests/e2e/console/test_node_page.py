@@ -55,7 +55,8 @@ def add_user(page, node):
     page.sees("#welcome/", "The others wait for a second person")
     check('"user change ines"' in node("matter", "list").text, "the other rights wait", lambda: node("matter", "list"))
     ines, = [each for each in node("user", "list", "--json").value["users"] if each["name"] == "ines"]
-    check_equal((ines["role"], ines["rights"]), ("analyst", "records,share,requests,decide,cases"), "she has the rights that he may give")
+    check_equal((ines["role"], ines["rights"]), ("analyst", "records,share,requests,decide,cases"),
+                "she has the rights that he may give")
 
 
 def row_click(page, name, text):
