@@ -15,5 +15,4 @@ SCHEMA(told_held, UINT(cursor), STR(author), FIXED(agency_id), FIXED(node_id), U
 SCHEMA_SHORT(ask_erase, 3, NULL, RECORDS(values, observable), UINTS(rows), STR(reason, 1, 1000), UINTS(cursors),
              UINT(bound.before_ms), UINT(bound.own_end));
 SCHEMA(told_erased, UINT(others), UINT(rows), UINT(waited), UINT(statuses), UINT(records));
-SCHEMA(ask_nodes_subject, WORD("subject"), STR(value), BIN(known));
 SCHEMA(ask_erase_for_node, FIXED(id), FIXED(node_id), UINT(since_ms), STR(by), STR(value, 1, ITEM_VALUE_BYTES_MAX), STR(reason));

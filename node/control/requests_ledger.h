@@ -25,9 +25,6 @@ REQUEST(139, ASK_ERASE, "erase", TABLE(ask_erase), BY_LOGIN, DESTROYS | OWN_ROW 
 VERBS(154, ASK_NODES)
 /* Has each node of this agency check its ledger. Each returns a document with the result of its check (ledger_check_document). */
 VERB(ASK_NODES, "verify", "nodes verify", TABLE(ask_verb), BY_LOGIN | BY_OFFICERS, 0, nodes_ask_verify)
-/* Each node looks for data about a value, and returns its objects (ANSWER_HELD; ANSWER_KEPT if only a legal hold keeps them), its
-   ledger rows (ANSWER_LEDGER), and a document {more, texts_read}. */
-VERB(ASK_NODES, "subject", "nodes subject", TABLE(ask_nodes_subject), BY_LOGIN, SHOWS, nodes_ask_subject)
 /* Each node erases the data about a value, and returns a document {erased}. A node that is offline does so when it returns. */
 VERB(ASK_NODES, "erase", "nodes erase", TABLE(ask_noted), BY_LOGIN, DESTROYS | OWN_ROW | IF_STOLEN(LISTED), nodes_ask_erase,
      SECOND(when_erasing_elsewhere, shows_erasure_elsewhere, seen_without_limit))
@@ -130,14 +127,6 @@ struct told_erased {
     uint64_t records; /* the number of own records that were erased */
 };
 SCHEMA_FOR(told_erased);
-
-/* Asks another node of this agency for its data about `value`. `known` lists the object versions to leave out, each as its 8-byte
-   question_version_mark. */
-struct ask_nodes_subject {
-    struct bytes value;
-    struct bytes known;
-};
-SCHEMA_FOR(ask_nodes_subject);
 
 /* An erasure that another node of this agency requested. id, node_id: identify the request and that node. since_ms: objects
    published after this time are not erased. */

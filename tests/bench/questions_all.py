@@ -17,7 +17,7 @@ from questions_store import CASE, GROUP, ID, NETWORK, PARENT, PERSON, VALUE, WOR
 
 OK, LIMIT = 200, 100
 # The table does not mark these as changes, but they change what other requests find, never end, or wait for a partner.
-UNASKED = {"watch", "taken", "recalling", "verify", "nodes verify", "nodes subject", "nodes transfers", "reach probe", "scrub",
+UNASKED = {"watch", "taken", "recalling", "verify", "nodes verify", "nodes transfers", "reach probe", "scrub",
            "hook run", "evidence await", "news read", "matter act", "matter confirm", "matter refuse", "notify put", "parcel put",
            "observed start", "observed stop", "observed erase", "observed put", "publication continue", "group invite",
            "factor offer"}

@@ -430,12 +430,6 @@ enum err nodes_ask_verify(struct engine *engine, struct client *client, const st
     return own_check_go_on(engine, client);
 }
 
-enum err nodes_ask_subject(struct engine *engine, struct client *client, const struct frame *frame) {
-    const struct ask_nodes_subject *ask = frame->record;
-    const struct node_question told = {.what = QUESTION_SUBJECT, .value = ask->value, .known = ask->known};
-    return nodes_ask(engine, client, frame, told);
-}
-
 enum err nodes_ask_transfers(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_period *ask = frame->record;
     uint8_t period[16];

@@ -32,7 +32,7 @@ static const char UNASKED[] = "watch,held,hook attach,hook run,scrub,verify,node
                               "constituent mail,constituent mail failed,constituent put,hit offer,recalling,"
                               "publication continue,notify put,lint,edition,notify begin,key begin,key end,taken";
 /* The ledger keeps what was asked for and disclosed, and only officers and the login read it. */
-static const char AUDITS[] = "ledger,ledger newest,ledger part,ledger sign,nodes subject,subject";
+static const char AUDITS[] = "ledger,ledger newest,ledger part,ledger sign,subject";
 /* What a stolen node wrote is hidden, but not erased. These tell of all that a node holds. */
 static const char HOLDINGS[] = "privacy find,privacy preview,values";
 
