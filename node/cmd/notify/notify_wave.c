@@ -16,10 +16,10 @@ static struct bytes problem_of(const struct invocation *invocation) {
 
 enum outcome notify_wave(const struct invocation *invocation) {
     const struct ask_notify_wave ask = {problem_of(invocation)};
-    const char *by = command_value(invocation, "by");
+    const char *by = command_value(invocation, "per");
     const bool csv = command_has(invocation, "csv");
     struct buf answer = {0}, out = {0};
-    if (by && !wave_has_view(by)) return command_usage(invocation, "--by %s: give day, sector or problem", by);
+    if (by && !wave_has_view(by)) return command_usage(invocation, "--per %s: give day, sector or problem", by);
     if (csv && invocation->json) return command_usage(invocation, "give --csv or --json, not both");
     enum outcome outcome = client_fetch(invocation, QUESTION_OF(NOTIFY, ask_notify_wave, &ask), &answer);
     const struct bytes document = bytes_of_buf(&answer);

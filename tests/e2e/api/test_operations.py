@@ -397,7 +397,7 @@ def partners_values(a, b, api):
         elif name == "send_request":
             check_equal(api.refusal(name, part, **members), (403, "message.policy"), "and so is a request")
         else:
-            answer = getattr(api, name)(part, **members)
+            answer = api.publish(**members)
             check_equal((answer["refused"], answer["warned"]), (1, False), name + " refuses a partner's value")
     check_equal(api.send_alert(about="of-b-1.example", tlp=AMBER, own_source="a sensor", **alert)["refused"], 0,
                 "a source lets it go")

@@ -168,7 +168,7 @@ def wave(page, isp):
     page.sees("Hosts: 3.", "education", "Harbour school")
     check_equal([each.get_attribute("textContent").split(": ")[1] for each in page.all(".wave g > title")],
                 ["2 hosts", "no rows", "1 host"], "a day without rows is a gap")
-    printed = isp("notify", "wave", "CVE-2031-40117", "--by", "sector", "--csv").text
+    printed = isp("notify", "wave", "CVE-2031-40117", "--per", "sector", "--csv").text
     check_equal(list(csv.reader(io.StringIO(saved(page, "CSV by sector", "comity-wave-sector.csv")))),
                 list(csv.reader(io.StringIO(printed))), "the file is the command's")
     page.judge("wave")

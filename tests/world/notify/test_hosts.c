@@ -239,7 +239,7 @@ static void test_the_index_answers_and_is_made_for_an_old_store(void **state) {
 
     world_must(world, B, "constituent add crane --networks 10.6.0.0/28 --sector works");
     assert_hosts(world, "--constituent port", 135);
-    assert_says(world, B, "notify wave --by sector --csv", "\r\nworks,16,16,0,0,0,0\r\n(no constituent),152,");
+    assert_says(world, B, "notify wave --per sector --csv", "\r\nworks,16,16,0,0,0,0\r\n(no constituent),152,");
     days_pass(world, 31);
     world_run(world, 5 * MINUTE);
     for (size_t i = 0; i < sizeof INDEX / sizeof *INDEX; i++) assert_false(has_rows(world, ROW_RANGE_AS(INDEX[i])));
@@ -277,14 +277,14 @@ static void test_a_wave_counts_what_its_reader_may_see(void **state) {
     seen(world, A, MINUTE, "10.6.0.1,443,," CVE "\n10.9.0.2,443,,CVE-2031-40118", FLAWED " --tlp green");
     world_run(world, SETTLE);
     assert_says(world, B, "notify wave cve-2031-40117 --json", "\"hosts\":3,\"open\":2,\"back_again\":0,\"fixed\":1,");
-    assert_says(world, B, "notify wave " CVE " --by problem --csv", "\r\n" CVE ",vulnerable-system,443,3,2,0,1,0,0\r\n");
-    assert_says(world, B, "notify wave " CVE " --by sector", "(no constituent)");
+    assert_says(world, B, "notify wave " CVE " --per problem --csv", "\r\n" CVE ",vulnerable-system,443,3,2,0,1,0,0\r\n");
+    assert_says(world, B, "notify wave " CVE " --per sector", "(no constituent)");
     assert_int_equal(said(world, B, "notify wave " CVE " --csv", ",\r\n"), 1); /* yesterday is a gap */
     assert_non_null(strstr(world_said(world), ",3\r\n"));
     assert_says(world, B, "notify wave vulnerable --json", "\"hosts\":4,");
     assert_int_equal(world_ask(world, B, "notify wave CVE-2031-4011"), 1);
     assert_int_equal(world_ask(world, B, "notify wave '!'"), 1);
-    assert_int_equal(world_ask(world, B, "notify wave --by week"), 2);
+    assert_int_equal(world_ask(world, B, "notify wave --per week"), 2);
     world_must(
         world, B, "publish %s --tlp green --to a",
         world_file(world, "flaw.json",
