@@ -22,7 +22,7 @@ static struct bytes day_case_name(char out[static CASE_NAME_BYTES], uint64_t day
     return bytes_of_text(out);
 }
 
-/* Nobody knows the label of an asked value, so the case has the strictest. */
+/* Nobody knows the label of an asked value, so the case has the strictest, also if a user has opened it first. */
 static enum err day_case_open(struct engine *engine, uint8_t id[static CASE_ID_BYTES]) {
     const uint64_t day = engine_wall_ms(engine) / DAY_MS;
     char name[CASE_NAME_BYTES];
@@ -33,9 +33,11 @@ static enum err day_case_open(struct engine *engine, uint8_t id[static CASE_ID_B
                                    .opened_ms = engine_wall_ms(engine),
                                    .retain_until_ms = (day + 1) * DAY_MS + COMMUNITY_KEEP_MS};
     case_id_of(id, engine, file.name);
-    if (case_of_id(engine, id, &held)) return OK;
+    const bool there = case_of_id(engine, id, &held);
+    if (there && held.tlp == TLP_RED) return OK;
+    held.tlp = TLP_RED;
     struct store_batch *batch = store_batch_new(engine->store);
-    const enum err err = case_put(engine, batch, &file);
+    const enum err err = case_put(engine, batch, there ? &held : &file);
     store_commit(engine->store, batch, 0);
     return err;
 }

@@ -1,3 +1,4 @@
+#define _GNU_SOURCE /* memmem */
 #include "node/engine/hits/offered.h"
 
 #include "node/control/filter_refusal.h"
@@ -15,6 +16,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/misp/misp_internal.h"
 #include "node/formats/values/own_list.h"
+#include "node/formats/values/url_form.h"
 
 #define ITEMS_A_TURN 512
 #define ROWS_A_TURN  4096
@@ -66,8 +68,18 @@ void offered_keys(struct buf *keys, const struct item *item) {
         if (value_fits(item->observables[i])) value_keys(keys, item->observables[i]);
 }
 
+static bool in_archive(const struct engine *engine, const struct item *item) {
+    return item->marks.size > 0 && own_list_is(kept_list(item), engine->agency_id);
+}
+
 bool offered_candidate(const struct engine *engine, const struct item *item) {
-    return item->marks.size > 0 && values_any(item) && own_list_is(kept_list(item), engine->agency_id);
+    return values_any(item) && in_archive(engine, item);
+}
+
+/* A link can make a file a person's. An internal attribute keeps its label when its event gets a stricter tag. */
+bool offered_binds_others(const struct engine *engine, const struct offered *offered, const struct item *item) {
+    const bool link = bytes_equal_text(item->type, "relationship") && memmem(item->text.data, item->text.size, "file--", 6);
+    return (link || (offered->terms.internal && item->tlp > TLP_AMBER && !values_any(item))) && in_archive(engine, item);
 }
 
 /* --- what is left out --- */
@@ -141,15 +153,43 @@ static enum offered_gap object_gap(const struct reading *reading, const struct o
     return gap == OMIT_NONE && personal_belongs(reading->engine, item, UNKNOWN_IS_PERSON) ? OMIT_PERSONAL : gap;
 }
 
-/* The label of an internal event does not stand against its own values. After an error nothing of the item was added. */
+/* Clears *may if the stored objects stand against the value. The label of an internal event does not stand against its own. */
+static enum err value_judge(const struct reading *reading, const struct item *item, struct observable value,
+                            const struct observable *whole, bool *may) {
+    struct holding holding;
+    const enum err err = holding_of_value(&holding, &reading->holding, value, whole);
+    if (err == OK && holding.against.tlp != TLP_NONE && !(holding.against.own && holding.against.tlp <= item->tlp)) *may = false;
+    return err;
+}
+
+/* A URL also gives away its host, and a name the domains above it. */
+static enum err parts_judge(const struct reading *reading, const struct item *item, const struct observable *whole, bool *may) {
+    struct observable part = *whole;
+    struct url_comparable url;
+    enum err err = OK;
+    if (reading->holding.valued == 0) return OK;
+    if (whole->kind == OBSERVABLE_URL && url_comparable(&url, whole->value)) {
+        part = url.site;
+        err = value_judge(reading, item, part, whole, may);
+    }
+    while (err == OK && *may && part.kind == OBSERVABLE_DOMAIN) {
+        const uint8_t *dot = memchr(part.value.data, '.', part.value.size);
+        if (!dot) break;
+        part.value = bytes_of(dot + 1, part.value.size - (size_t)(dot + 1 - part.value.data));
+        if (memchr(part.value.data, '.', part.value.size)) err = value_judge(reading, item, part, whole, may);
+    }
+    return err;
+}
+
+/* After an error nothing of the item was added. */
 static enum err values_take(struct reading *reading, const struct item *item) {
     bool taken[ITEM_OBSERVABLES_MAX] = {false};
     for (size_t i = 0; i < item->observable_count; i++) {
-        struct holding holding;
         if (!value_fits(item->observables[i])) continue;
-        const enum err err = holding_of_value(&holding, &reading->holding, item->observables[i], NULL);
+        taken[i] = true;
+        enum err err = value_judge(reading, item, item->observables[i], NULL, &taken[i]);
+        if (err == OK && taken[i]) err = parts_judge(reading, item, &item->observables[i], &taken[i]);
         if (err != OK) return err;
-        taken[i] = holding.against.tlp == TLP_NONE || (holding.against.own && holding.against.tlp <= item->tlp);
         reading->offered->left_out[OMIT_RESTRICTED] += !taken[i];
     }
     for (size_t i = 0; i < item->observable_count; i++)

@@ -47,6 +47,8 @@ tag_source offered_read; /* its owner is a struct offered */
 
 /* Is the item in the list `own`, and has it a value of the offered kinds? */
 bool offered_candidate(const struct engine *engine, const struct item *item);
+/* Could the arrival of this item put other objects out of the offer? Reads no page. */
+bool offered_binds_others(const struct engine *engine, const struct offered *offered, const struct item *item);
 /* Could a candidate be left out for its label or marks? Reads no page. */
 bool offered_doubtful(const struct engine *engine, const struct offered *offered, const struct item *item);
 /* Appends the keys of all its values of the offered kinds. */

@@ -243,6 +243,8 @@ static bool is_erased(struct engine *engine, const struct withdrawn *object) {
 void offers_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object) {
     const struct offers *offers = offers_of(engine);
     (void)batch;
+    for (size_t i = 0; i < offers->count; i++)
+        offers->list[i]->narrowed |= offered_binds_others(engine, &offers->list[i]->offered, object->item);
     if (offers->count == 0 || !offered_candidate(engine, object->item)) return;
     for (size_t i = 0; i < offers->count; i++) {
         struct offer *offer = offers->list[i];

@@ -5,6 +5,7 @@
 #include "node/export/export_value.h"
 #include "node/formats/values/address.h"
 #include "node/formats/values/observable.h"
+#include "node/formats/values/url_form.h"
 #include "node/formats/values/valueset.h"
 #include "node/engine/blocking/neverblock.h"
 
@@ -46,6 +47,13 @@ static const char *host_list(const struct engine *engine, struct bytes host) {
     return own ? "this-node" : own_list(engine, (struct observable){OBSERVABLE_DOMAIN, host});
 }
 
+/* The host that a browser would reach counts, however the URL spells it. */
+static const char *url_list(const struct engine *engine, struct bytes text) {
+    struct url_comparable url;
+    if (!url_comparable(&url, text)) return host_list(engine, valueset_url_host(text));
+    return url.site.kind == OBSERVABLE_DOMAIN ? host_list(engine, url.site.value) : own_list(engine, url.site);
+}
+
 /* Returns the name of the list that marks the value as one of this agency's own names or networks, or null. Addresses that
    everybody uses, such as 127.0.0.1, never count as this agency's. */
 static const char *value_list(const struct engine *engine, struct observable value) {
@@ -57,7 +65,7 @@ static const char *value_list(const struct engine *engine, struct observable val
         return list && export_value_judge(value) == EXPORT_FITS ? list : NULL;
     }
     case OBSERVABLE_DOMAIN: return host_list(engine, value.value);
-    case OBSERVABLE_URL: return host_list(engine, valueset_url_host(value.value));
+    case OBSERVABLE_URL: return url_list(engine, value.value);
     case OBSERVABLE_EMAIL:
         at = memchr(value.value.data, '@', value.value.size);
         return at ? host_list(engine, bytes_of(at + 1, (size_t)(value.value.data + value.value.size - at - 1))) : NULL;

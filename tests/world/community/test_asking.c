@@ -5,6 +5,7 @@
 #include "tests/world/parts.h"
 
 #include "gossip/statements/offer.h"
+#include "node/base/moment.h"
 #include "node/engine/hits/hit_lists.h"
 #include "node/engine/hits/offers.h"
 #include "node/engine/modules.h"
@@ -35,18 +36,20 @@ struct kept {
     const char *tag, *distribution, *creator; /* null: tlp:amber, 1, this agency */
 };
 
-/* Each call makes a later state of the event. */
+/* Each call makes a later state of the event. The attribute of an internal one keeps its own time, as in MISP. */
 static void keep(struct world *world, size_t node, struct kept event) {
     char text[900];
+    const bool internal = event.distribution && event.distribution[0] == '0';
     world_run(world, SECOND);
     (void)snprintf(text, sizeof text,
                    "{\"Event\":{\"uuid\":\"00000000-0000-4000-8000-%06zu%06u\",\"info\":\"Event %u\",\"date\":\"2026-01-01\","
                    "\"timestamp\":\"%llu\",\"published\":true,\"distribution\":\"%s\",\"Orgc\":{\"name\":\"%s\"},"
                    "\"Tag\":[{\"name\":\"%s\"}],\"Attribute\":[{\"uuid\":\"00000001-0000-4000-8000-%06zu%06u\",\"type\":\"%s\","
-                   "\"category\":\"Network activity\",\"value\":\"%s\",\"to_ids\":true,\"distribution\":\"5\"}]}}",
+                   "\"category\":\"Network activity\",\"value\":\"%s\",\"to_ids\":true,\"distribution\":\"5\"%s}]}}",
                    node, event.number, event.number, (unsigned long long)world_now_ms(world) / 1000,
                    event.distribution ? event.distribution : "1", event.creator ? event.creator : world->nodes[node].name,
-                   event.tag ? event.tag : "tlp:amber", node, event.number, event.type, event.value);
+                   event.tag ? event.tag : "tlp:amber", node, event.number, event.type, event.value,
+                   internal ? ",\"timestamp\":\"1700000000\"" : "");
     world_must(world, node, "publish %s --to self --tlp green", world_file(world, "event.json", text));
 }
 
@@ -210,9 +213,13 @@ static void test_what_is_offered(void **state) {
         {9, "domain", "marked.example", "PAP:RED", "3", NULL},
         {10, "url", "https://shop.our-customer.example/x", NULL, NULL, NULL},
         {11, "domain", "told-in-confidence.example", NULL, NULL, NULL},
+        {13, "url", "https://told-in-confidence.example/x", NULL, NULL, NULL},
+        {14, "domain", "cdn.told-in-confidence.example", NULL, NULL, NULL},
+        {15, "url", "http://0x2d4d0109/x", NULL, NULL, NULL},
     };
     struct world *world = *state = members_founded(3, C, 5282);
     world_must(world, B, "never-block add our-customer.example");
+    world_must(world, B, "never-block add 45.77.1.0/24");
     world_publish(world, C, "told-in-confidence.example", "amber", "b");
     world_publish(world, C, "from-a-partner.example", "green", "b");
     world_publish(world, B, "in-another-list.example", "green", "self");
@@ -231,6 +238,7 @@ static void test_what_is_offered(void **state) {
         assert_int_equal(ask(world, A, "in-a-case.example"), wide ? YES : NO);
     }
     assert_int_equal(ask(world, A, "'shop.our-customer.example from-a-partner.example in-another-list.example mail.example'"), NO);
+    assert_int_equal(ask(world, A, "45.77.1.9"), NO);
     world_refused(world, A, "only domains", "search sender@mail.example --ask group:net");
     world_refused(world, A, "only domains", "search 45.77.1.0/24 --ask group:net");
     world_must(world, B, "case close lark");
@@ -253,6 +261,28 @@ static void test_what_is_offered(void **state) {
     assert_int_equal(ask(world, A, "amber.example"), NO);
     world_must(world, B, "hit withdraw --to group:net");
     assert_int_equal(ask(world, A, "amber.example"), UNANSWERED);
+    world_close(world);
+}
+
+/* An object that stays as it is leaves the offer when another one binds it. */
+static void test_bound_by_another(void **state) {
+#define ID(type, digit) "\"" type "--00000000-0000-4000-8000-00000000000" digit "\""
+    static const char file[] = "{\"type\":\"file\",\"spec_version\":\"2.1\",\"id\":" ID("file", "1") //
+        ",\"hashes\":{\"SHA-256\":\"" HASH "\"}}";
+    static const char link[] = "{\"type\":\"relationship\",\"spec_version\":\"2.1\",\"id\":" ID("relationship", "2") //
+        ",\"created\":\"2026-01-01T00:00:00.000Z\",\"modified\":\"2026-01-01T00:00:00.000Z\",\"relationship_type\":\"related-to\""
+        ",\"source_ref\":" ID("file", "1") ",\"target_ref\":" ID("identity", "3") "}";
+#undef ID
+    struct world *world = *state = members_founded(2, B, 5288);
+    world_must(world, B, "publish %s --to self --tlp green", world_file(world, "file.json", file));
+    keep(world, B, (struct kept){1, "domain", "internal.example", "tlp:green", "0", NULL});
+    world_must(world, B, "hit offer --to group:net --internal");
+    assert_int_equal(ask(world, A, HASH), YES);
+    world_must(world, B, "publish %s --to self --tlp green", world_file(world, "link.json", link));
+    assert_int_equal(ask(world, A, HASH), NO);
+    assert_int_equal(ask(world, A, "internal.example"), YES);
+    keep(world, B, (struct kept){1, "domain", "internal.example", "tlp:amber+strict", "0", NULL});
+    assert_int_equal(ask(world, A, "internal.example"), NO);
     world_close(world);
 }
 
@@ -325,11 +355,15 @@ static void test_rights(void **state) {
     char id[2 * HIT_GROUP_BYTES + 1];
     keep_domain(world, B, 1, "held.example");
     world_must(world, B, "hit offer --to group:net");
+    char date[MOMENT_TEXT_BYTES];
+    moment_text(date, world_now_ms(world));
+    world_must(world, A, "case open community-questions-%.10s --tlp green", date);
     assert_int_equal(ask(world, A, "held.example"), YES);
     (void)snprintf(id, sizeof id, "%s", strstr(world_said(world), "\"id\":\"") + strlen("\"id\":\""));
     world_must(world, A, "user add anna --role analyst --max-label amber --may act,records");
     asker_of_user(&user, world, A, "anna");
     assert_int_equal(asker_do(&user, "hit community", question), ERR_DENIED);
+    assert_int_equal(asker_do(&user, "hit show", "{\"name\": \"%s\"}", id), ERR_NOT_FOUND);
     asker_close(&user);
     for (size_t green = 0; green < 2; green++) {
         world_must(world, A, "user change anna --may ask --max-label %s", green ? "green" : "amber");
@@ -408,13 +442,10 @@ static void test_beside_an_agreement(void **state) {
 
 int main(void) {
     const struct CMUnitTest tests[] = {
-        world_test(test_twenty),
-        world_test(test_what_is_offered),
-        world_test(test_keys),
-        world_test(test_budget),
-        world_test(test_rights),
-        world_test(test_absent_members),
-        world_test(test_beside_an_agreement),
+        world_test(test_twenty),           world_test(test_what_is_offered),
+        world_test(test_bound_by_another), world_test(test_keys),
+        world_test(test_budget),           world_test(test_rights),
+        world_test(test_absent_members),   world_test(test_beside_an_agreement),
     };
     const int failed = cmocka_run_group_tests(tests, NULL, NULL);
     buf_free(&tap.heard);
