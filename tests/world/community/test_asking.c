@@ -57,6 +57,13 @@ static void keep_domain(struct world *world, size_t node, unsigned number, const
     keep(world, node, (struct kept){.number = number, .type = "domain", .value = name});
 }
 
+/* STIX reaches the archive only through a pipe. */
+static void keep_piped(struct world *world, size_t node, const char *text) {
+    char words[][8] = {"comity", "publish", "-", "--to", "self", "--tlp", "green", "--dir"};
+    char *argv[] = {words[0], words[1], words[2], words[3], words[4], words[5], words[6], words[7], world->nodes[node].dir, NULL};
+    if (world_command(world, 9, argv, bytes_of_text(text)) != 0) fail_msg("%s", world_blamed(world));
+}
+
 static void recall(struct world *world, size_t node, unsigned number) {
     world_must(world, node, "recall indicator--00000001-0000-4000-8000-%06zu%06u --reason wrong", node, number);
 }
@@ -274,11 +281,11 @@ static void test_bound_by_another(void **state) {
         ",\"source_ref\":" ID("file", "1") ",\"target_ref\":" ID("identity", "3") "}";
 #undef ID
     struct world *world = *state = members_founded(2, B, 5288);
-    world_must(world, B, "publish %s --to self --tlp green", world_file(world, "file.json", file));
+    keep_piped(world, B, file);
     keep(world, B, (struct kept){1, "domain", "internal.example", "tlp:green", "0", NULL});
     world_must(world, B, "hit offer --to group:net --internal");
     assert_int_equal(ask(world, A, HASH), YES);
-    world_must(world, B, "publish %s --to self --tlp green", world_file(world, "link.json", link));
+    keep_piped(world, B, link);
     assert_int_equal(ask(world, A, HASH), NO);
     assert_int_equal(ask(world, A, "internal.example"), YES);
     keep(world, B, (struct kept){1, "domain", "internal.example", "tlp:amber+strict", "0", NULL});
