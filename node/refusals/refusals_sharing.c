@@ -22,6 +22,7 @@ const struct refusal_row refusals_of_sharing[] = {
     {"notify.no-table", "the routing table of {group} has no entry in force; nothing was sent",
      ". Fill it with `comity notify review` or `comity notify load`"},
     {"notify.constituent", "a constituent's token gets its own rows, and cannot choose them by notification or agency", NULL},
+    {"notify.constituent-removed", "this token has ended, because its constituent was removed; ask the agency for a new one", NULL},
     {"notify.others", "these findings went to other agencies, and only those can mark them", NULL},
     {"notify.stopped", "the notification stopped: {why}. Send the input again; the rows that have gone are not repeated", NULL},
     {"notify.text", "the text may have {most} bytes", NULL},

@@ -94,24 +94,31 @@ static void keys_free(struct buf *keys) {
     buf_free(keys);
 }
 
+static const struct web_files WEB_FILES = {DIR_WEB_CERT, DIR_WEB_KEY, "the web process"};
+
 /* The old certificate goes first and the new one comes last: a certificate in DIR always has its key. */
+static enum err files_make(const char *dir, const struct web_files *files, const struct web_names *names) {
+    struct buf authority = {0}, keys = {0}, certificate = {0};
+    const uint64_t now_s = clock_wall_ms() / 1000;
+    enum err err = web_certificate_authority(&authority, &keys, names, now_s);
+    if (err == OK) err = web_certificate_renew(&certificate, bytes_of_buf(&authority), bytes_of_buf(&keys), names, now_s);
+    if (err == OK && (err = dir_remove(dir, files->certificate)) == ERR_NOT_FOUND) err = OK;
+    if (err == OK) err = dir_write(dir, files->keys, bytes_of_buf(&keys), 0600);
+    if (err == OK) err = dir_write(dir, files->certificate, bytes_of_buf(&certificate), 0644);
+    keys_free(&keys);
+    buf_free(&authority);
+    buf_free(&certificate);
+    return err;
+}
+
 enum err web_identity_make(const char *dir, const struct config *config, const struct agency *own, const struct web_names *more,
                            struct buf *told) {
     struct hosts hosts;
-    struct buf authority = {0}, keys = {0}, certificate = {0};
-    const uint64_t now_s = clock_wall_ms() / 1000;
     hosts_of(&hosts, config);
     for (size_t i = 0; i < more->count; i++) names_put(&hosts.names, more->list[i]);
     nodes_put(&hosts, own);
     for (size_t i = 0; i < hosts.names.count; i++) buf_put_format(told, "%s%s", i > 0 ? ", " : "", hosts.names.list[i]);
-    enum err err = web_certificate_authority(&authority, &keys, &hosts.names, now_s);
-    if (err == OK) err = web_certificate_renew(&certificate, bytes_of_buf(&authority), bytes_of_buf(&keys), &hosts.names, now_s);
-    if (err == OK && (err = dir_remove(dir, DIR_WEB_CERT)) == ERR_NOT_FOUND) err = OK;
-    if (err == OK) err = dir_write(dir, DIR_WEB_KEY, bytes_of_buf(&keys), 0600);
-    if (err == OK) err = dir_write(dir, DIR_WEB_CERT, bytes_of_buf(&certificate), 0644);
-    keys_free(&keys);
-    buf_free(&authority);
-    buf_free(&certificate);
+    const enum err err = files_make(dir, &WEB_FILES, &hosts.names);
     return err == OK ? buf_result(told) : err;
 }
 
@@ -160,12 +167,11 @@ void web_identity_host(char out[static CONFIG_TEXT_MAX], const char *dir, const 
     buf_free(&file);
 }
 
-static enum err own_problem(const char *dir, enum err err, char *problem) {
+static enum err own_problem(const char *dir, const struct web_files *files, enum err err, char *problem) {
     if (err != OK)
         snprintf(problem, WEB_IDENTITY_PROBLEM_MAX,
-                 "the web process's certificate cannot be made in %.300s: %s; remove " DIR_WEB_CERT " and " DIR_WEB_KEY
-                 " there if they do not belong together",
-                 dir, err_text(err));
+                 "%.30s's certificate cannot be made in %.300s: %s; remove %.20s and %.20s there if they do not belong together",
+                 files->server, dir, err_text(err), files->certificate, files->keys);
     return err;
 }
 
@@ -180,20 +186,19 @@ static enum err own_make(const char *dir, const struct config *config, const str
 }
 
 /* Renews the node's own certificate where that is due, and leaves only the server's key in `keys`. */
-static enum err own_renew(const char *dir, const struct config *config, struct buf *certificate, struct buf *keys) {
-    struct hosts hosts;
+static enum err own_renew(const char *dir, const struct web_files *files, const struct web_names *names, struct buf *certificate,
+                          struct buf *keys) {
     struct buf authority = {0};
     const uint64_t now_s = clock_wall_ms() / 1000;
     enum err err = OK;
-    hosts_of(&hosts, config);
-    const enum web_certificate found = web_certificate_check(bytes_of_buf(certificate), &hosts.names, now_s, &authority);
+    const enum web_certificate found = web_certificate_check(bytes_of_buf(certificate), names, now_s, &authority);
     if (found == WEB_CERTIFICATE_DUE) {
         buf_clear(certificate);
-        err = web_certificate_renew(certificate, bytes_of_buf(&authority), bytes_of_buf(keys), &hosts.names, now_s);
-        if (err == OK) err = dir_write(dir, DIR_WEB_CERT, bytes_of_buf(certificate), 0644);
+        err = web_certificate_renew(certificate, bytes_of_buf(&authority), bytes_of_buf(keys), names, now_s);
+        if (err == OK) err = dir_write(dir, files->certificate, bytes_of_buf(certificate), 0644);
         if (err == OK)
-            log_info("renewed the certificate of the web process: %s/" DIR_WEB_CERT "; clients keep using the one that they have",
-                     dir);
+            log_info("renewed the certificate of %s: %s/%s; clients keep using the one that they have", files->server, dir,
+                     files->certificate);
     }
     const size_t size = web_certificate_server_key(bytes_of_buf(keys)).size;
     if (size < keys->size) secret_wipe(keys->data + size, keys->size - size);
@@ -202,9 +207,25 @@ static enum err own_renew(const char *dir, const struct config *config, struct b
     return err;
 }
 
+enum err web_identity_keep(const char *dir, const struct web_files *files, const struct web_names *names, struct buf *certificate,
+                           struct buf *key, char problem[static WEB_IDENTITY_PROBLEM_MAX]) {
+    enum err err = dir_read(certificate, dir, files->certificate, WEB_PEM_BYTES_MAX);
+    if (err == ERR_NOT_FOUND || (err == OK && web_certificate_faults(bytes_of_buf(certificate), names).lacking)) {
+        buf_clear(certificate);
+        err = files_make(dir, files, names);
+        if (err == OK) log_info("made the certificate of %s: %s/%s", files->server, dir, files->certificate);
+        if (err == OK) err = dir_read(certificate, dir, files->certificate, WEB_PEM_BYTES_MAX);
+    }
+    if (err == OK && web_identity_term(bytes_of_buf(certificate)).ends_ms == 0) err = ERR_FORMAT;
+    if (err == OK) err = dir_read(key, dir, files->keys, WEB_PEM_BYTES_MAX);
+    if (err == OK) err = key->size > 0 ? own_renew(dir, files, names, certificate, key) : ERR_FORMAT;
+    return own_problem(dir, files, err, problem);
+}
+
 enum err web_identity_get(const char *dir, const struct config *config, const struct agency *agency, struct buf *certificate,
                           struct buf *key, char problem[static WEB_IDENTITY_PROBLEM_MAX]) {
     char paths[2][DIR_PATH_MAX], fingerprint[WEB_IDENTITY_FINGERPRINT_MAX];
+    struct hosts hosts;
     bool own = !config->web_certificate[0];
     const char *wrong = paths[0];
     enum err err = OK;
@@ -217,14 +238,16 @@ enum err web_identity_get(const char *dir, const struct config *config, const st
     }
     if (err == OK) err = dir_read_path(certificate, paths[0], WEB_PEM_BYTES_MAX);
     if (own && err == ERR_NOT_FOUND) {
-        if ((err = own_make(dir, config, agency)) != OK) return own_problem(dir, err, problem);
+        if ((err = own_make(dir, config, agency)) != OK) return own_problem(dir, &WEB_FILES, err, problem);
         err = dir_read_path(certificate, paths[0], WEB_PEM_BYTES_MAX);
     }
     if (err == OK) {
         wrong = paths[1];
         err = dir_read_path(key, paths[1], WEB_PEM_BYTES_MAX);
     }
-    if (own && err == OK && (err = own_renew(dir, config, certificate, key)) != OK) return own_problem(dir, err, problem);
+    hosts_of(&hosts, config);
+    if (own && err == OK && (err = own_renew(dir, &WEB_FILES, &hosts.names, certificate, key)) != OK)
+        return own_problem(dir, &WEB_FILES, err, problem);
     if (err == OK) {
         wrong = paths[0];
         err = web_identity_fingerprint(fingerprint, bytes_of_buf(certificate));

@@ -19,6 +19,16 @@ enum err web_identity_get(const char *dir, const struct config *config, const st
 enum err web_identity_make(const char *dir, const struct config *config, const struct agency *own, const struct web_names *more,
                            struct buf *told) MUST_USE;
 
+/* A server's own certificate and keys in DIR. */
+struct web_files {
+    const char *certificate, *keys;
+    const char *server; /* for the log */
+};
+/* Reads such files, and renews the certificate in time. It makes them anew if they are missing, or not for all of `names`. `key` gets
+   the server's key alone. */
+enum err web_identity_keep(const char *dir, const struct web_files *files, const struct web_names *names, struct buf *certificate,
+                           struct buf *key, char problem[static WEB_IDENTITY_PROBLEM_MAX]) MUST_USE;
+
 /* Is DIR's authority unlimited? `lacking` gets a name of this node that it may not certify, or stays empty. */
 bool web_identity_faults(const struct config *config, struct bytes certificate, char lacking[static CONFIG_TEXT_MAX]);
 

@@ -39,8 +39,11 @@ uint64_t web_sockaddr_key(const struct sockaddr *from, const char *purpose) {
     uint8_t hash[HASH_BYTES];
     struct bytes address = bytes_of(NULL, 0);
     if (from && from->sa_family == AF_INET) address = bytes_of(&((const struct sockaddr_in *)(const void *)from)->sin_addr, 4);
-    if (from && from->sa_family == AF_INET6)
-        address = bytes_of(&((const struct sockaddr_in6 *)(const void *)from)->sin6_addr, 8); /* a network of /64 */
+    if (from && from->sa_family == AF_INET6) {
+        const struct in6_addr *six = &((const struct sockaddr_in6 *)(const void *)from)->sin6_addr;
+        /* A network of /64; but a listener on [::] sees all IPv4 clients in one such network. */
+        address = IN6_IS_ADDR_V4MAPPED(six) ? bytes_of(six->s6_addr + 12, 4) : bytes_of(six->s6_addr, 8);
+    }
     hash_of(hash, purpose, address, bytes_of(NULL, 0));
     return get_be64(hash);
 }

@@ -302,7 +302,9 @@ def started_for_a_script(place):
     done = subprocess.run([COMITY, "run", "--background", "--json", "--dir", node.dir], stdout=subprocess.PIPE, check=True)
     told = json.loads(done.stdout)
     ready = node("status").code
+    mode = os.lstat("/proc/%d/fd/2" % told["pid"]).st_mode if os.access("/proc/%d/fd" % told["pid"], os.R_OK) else 0
     end(told["pid"])
+    check_equal(mode & 0o400, 0, "the log's descriptor, which all its processes inherit, cannot read")
     check_equal((ready, os.path.isfile(told["log"]), node("status").code), (0, True, 4), "it was this node's process", told)
 
 

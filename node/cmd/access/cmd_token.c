@@ -132,7 +132,7 @@ static void token_say(const struct invocation *invocation, const struct config *
 
 static void id_take(void *id, struct bytes row) { *(uint64_t *)id = constituent_id_read(document_string(row, "id")); }
 
-/* The token gets only the constituent's id, and so follows the table. */
+/* The request names the constituent's id, and the node binds the token to it. */
 static enum outcome constituent_take(const struct invocation *invocation, struct token *token,
                                      char about[static 1 + CONSTITUENT_ID_BYTES]) {
     const struct ask_constituents ask = {.name = asked_text(command_value(invocation, "constituent"))};
@@ -183,6 +183,7 @@ static enum outcome add(const struct invocation *invocation) {
 /* --- list, remove --- */
 
 static void token_json(struct json_out *json, const struct token *token) {
+    const struct bytes constituent = constituent_about_name(token->about);
     json_out_object(json);
     json_out_keys(json, KEY("name", token->name), KEY("max_label", tlp_name(token->label_max)), KEY("read", token->read),
                   KEY("write", token->write), KEY("misp_published", token->misp_published), KEY("sightings", token->sightings));
@@ -203,11 +204,13 @@ static void token_json(struct json_out *json, const struct token *token) {
     json_out_keys(json,
                   token->bound ? KEY_HEX("certificate", token->fingerprint, sizeof token->fingerprint) : KEY_NIL("certificate"),
                   KEY("publish_to", token->recipients), KEY("rate", token->rate), KEY_TIME("expires", token->expires_ms),
-                  KEY_IF(token->about.size > 0, KEY("about", token->about)));
+                  KEY_IF(constituent.size > 0, KEY("constituent", constituent)),
+                  KEY_IF(constituent.size == 0 && token->about.size > 0, KEY("about", token->about)));
     json_out_object_end(json);
 }
 
 static void token_line(struct buf *out, const struct token *token) {
+    const struct bytes constituent = constituent_about_name(token->about);
     char moment[MOMENT_TEXT_BYTES] = "never";
     if (token->expires_ms) moment_text(moment, token->expires_ms);
     buf_put(out, token->name);
@@ -216,8 +219,8 @@ static void token_line(struct buf *out, const struct token *token) {
     buf_put(out, token->scope);
     buf_put_text(out, "\tto ");
     buf_put(out, token->recipients);
-    if (token->about.size > 0) buf_put_text(out, "\tonly findings about ");
-    buf_put(out, token->about);
+    if (token->about.size > 0) buf_put_format(out, "\tonly findings about %s", constituent.size > 0 ? "the constituent " : "");
+    buf_put(out, constituent.size > 0 ? constituent : token->about);
     if (token->bound) buf_put_text(out, "\twith its certificate");
     if (token->sightings) buf_put_text(out, "\treports sightings");
     if (token->misp_published) buf_put_text(out, "\tMISP events published");

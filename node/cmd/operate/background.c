@@ -11,9 +11,12 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-static void log_print(int log, off_t from) {
+static void log_print(const char *path, off_t from) {
     char piece[4096];
+    const int log = open(path, O_RDONLY | O_CLOEXEC);
+    if (log < 0) return;
     for (ssize_t got; (got = pread(log, piece, sizeof piece, from)) > 0; from += got) fwrite(piece, 1, (size_t)got, stderr);
+    close(log);
 }
 
 static void started_print(const struct invocation *invocation, pid_t child) {
@@ -31,7 +34,7 @@ static void started_print(const struct invocation *invocation, pid_t child) {
     buf_free(&out);
 }
 
-static enum outcome child_await(const struct invocation *invocation, pid_t child, int ready, int log, off_t log_start) {
+static enum outcome child_await(const struct invocation *invocation, pid_t child, int ready, const char *log, off_t log_start) {
     char byte;
     int status = 0;
     ssize_t got;
@@ -50,8 +53,9 @@ static enum outcome child_await(const struct invocation *invocation, pid_t child
 enum outcome background_fork(const struct invocation *invocation, struct background *out) {
     char path[DIR_PATH_MAX];
     int ends[2];
+    /* Only for writing: every process inherits it, also those that face the network and may read no file. */
     int log =
-        dir_path(path, invocation->dir, BACKGROUND_LOG) == OK ? open(path, O_RDWR | O_CREAT | O_APPEND | O_CLOEXEC, 0600) : -1;
+        dir_path(path, invocation->dir, BACKGROUND_LOG) == OK ? open(path, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600) : -1;
     if (log < 0) return command_fail(invocation, OUTCOME_REFUSED, "%s/" BACKGROUND_LOG ": %s", invocation->dir, strerror(errno));
     if (pipe2(ends, O_CLOEXEC) != 0) {
         close(log);
@@ -66,7 +70,7 @@ enum outcome background_fork(const struct invocation *invocation, struct backgro
         return OUTCOME_SUCCESS;
     }
     close(ends[1]);
-    enum outcome outcome = child > 0 ? child_await(invocation, child, ends[0], log, log_start)
+    enum outcome outcome = child > 0 ? child_await(invocation, child, ends[0], path, log_start)
                                      : command_fail(invocation, OUTCOME_INTERNAL, "starting a process: %s", strerror(errno));
     close(ends[0]);
     close(log);

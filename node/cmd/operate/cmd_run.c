@@ -132,7 +132,7 @@ static enum outcome portal_settings_make(const struct invocation *invocation, co
     if (!config->portal_listen[0] || !config->portal_url[0]) return OUTCOME_SUCCESS;
     snprintf(text, sizeof text, "tcp://%s", config->portal_listen);
     enum outcome outcome = listen_resolve(invocation, "constituents.listen", text, portal.listen);
-    if (outcome == OUTCOME_SUCCESS && portal_identity(config, &certificate, &key, problem) != OK)
+    if (outcome == OUTCOME_SUCCESS && portal_identity(invocation->dir, config, &certificate, &key, problem) != OK)
         outcome = command_fail(invocation, OUTCOME_REFUSED, "%s", problem);
     portal.certificate = bytes_of_buf(&certificate);
     portal.key = bytes_of_buf(&key);

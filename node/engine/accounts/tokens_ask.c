@@ -5,6 +5,7 @@
 #include "node/control/requests_login.h"
 #include "node/engine/blocking/verdicts.h"
 #include "node/engine/policy/accounts.h"
+#include "node/engine/policy/constituents.h"
 #include "node/engine/policy/giving.h"
 #include "node/engine/policy/plain_pages.h"
 #include "node/engine/policy/principals.h"
@@ -56,9 +57,21 @@ static void added_send(struct client *client, const struct frame *frame, const s
     buf_free(&document);
 }
 
+/* Binds the token to the constituent that now has the id which the request names. `room` gets its new `about`. */
+static enum err constituent_bind(struct token *token, struct buf *room, const struct engine *engine, struct client *client) {
+    const uint64_t id = constituent_of_about(token->about);
+    if (id == 0) return OK;
+    const struct constituent *row = constituents_shown(&client->principal) ? constituent_find(engine, id) : NULL;
+    if (!row) return server_refuse_as(client, ERR_NOT_FOUND, "constituent.unknown", WITH(name, token->about));
+    constituent_about_put(room, row);
+    token->about = bytes_of_buf(room);
+    return buf_result(room);
+}
+
 enum err tokens_ask_add(struct engine *engine, struct client *client, const struct frame *frame) {
     char why[TOKEN_FILE_WHY_BYTES], text[TOKENS_TEXT_BYTES];
     struct token token;
+    struct buf about = {0};
     int lock = -1;
     const char *problem = ask_token_take(&token, frame->record);
     if (problem) return server_refuse_as(client, ERR_FORMAT, "token.invalid", WITH(why, problem));
@@ -66,13 +79,18 @@ enum err tokens_ask_add(struct engine *engine, struct client *client, const stru
         return server_refuse_as(client, ERR_RANGE, "token.end-past");
     problem = giving_token_beyond(engine, &client->principal, &token);
     if (problem) return server_refuse_as(client, ERR_DENIED, "token.would-exceed", WITH(beyond, problem));
-    enum err err = hold(engine, client, &lock);
-    if (err != OK) return err;
+    enum err err = constituent_bind(&token, &about, engine, client);
+    if (err == OK) err = hold(engine, client, &lock);
+    if (err != OK) {
+        buf_free(&about);
+        return err;
+    }
     token_issue(&token, text, &engine->random);
     err = token_file_add(engine->settings.dir, &token, why);
     access_let_go(&lock);
     if (err == OK) added_send(client, frame, &token, text);
     sodium_memzero(text, sizeof text);
+    buf_free(&about);
     return err == OK ? watch_tokens(engine, client, frame) : server_refuse_as(client, err, "token.file", WITH(why, why));
 }
 
@@ -118,10 +136,11 @@ enum err tokens_ask_list(struct engine *engine, struct client *client, const str
     for (size_t i = 0; err == OK && i < tokens.count; i++) {
         const struct token *token = &tokens.items[i];
         const bool known = giving_groups_known(engine, &client->principal, token);
+        const struct bytes name_of = constituent_about_name(token->about), about = name_of.size > 0 ? name_of : token->about;
         struct document_rows rights = {0};
         for (const char *name; (name = token_right_name(token, rights.count)); rights.count++)
             pack_write_str(&rights.values, bytes_of_text(name));
-        document_row(&rows, KEY_IF(token->about.size > 0, KEY("about", token->about)), KEY("certificate", token->bound),
+        document_row(&rows, KEY_IF(about.size > 0, KEY("about", about)), KEY("certificate", token->bound),
                      KEY_IF(known, KEY("collections", token->scope)), KEY_TIME("expires", token->expires_ms),
                      KEY("label", tlp_name(token->label_max)), KEY("name", token->name), KEY("publish_to", token->recipients),
                      KEY("read", token->read), KEY("rights", &rights), KEY("sightings", token->sightings),

@@ -41,11 +41,12 @@ void constituent_post_put(struct store_batch *batch, const struct constituent_po
 static bool post_follow(struct constituent_post *post, struct engine *engine, const struct constituent *row) {
     const uint64_t contact = store_id_mark(engine->store, row->contact);
     const uint64_t node = store_id_mark(engine->store, bytes_of(engine->node_id, NODE_ID_BYTES));
-    if (post->contact == contact && post->unlinked == row->unlinked && post->node == node) return false;
+    const uint64_t unlinked = row->serial + row->unlinked;
+    if (post->contact == contact && post->unlinked == unlinked && post->node == node) return false;
     *post = (struct constituent_post){.id = post->id,
                                       .stamp = random_u64(&engine->random),
                                       .contact = contact,
-                                      .unlinked = row->unlinked,
+                                      .unlinked = unlinked,
                                       .node = node,
                                       .mailed_ms = post->contact == contact ? post->mailed_ms : 0,
                                       .owed = 1};

@@ -19,7 +19,7 @@
 struct constituent_post {
     uint64_t id;
     uint64_t stamp;
-    uint64_t contact, unlinked, node; /* for which the stamp was drawn; the first and last are keyed hashes */
+    uint64_t contact, unlinked, node; /* for which the stamp was drawn: a keyed hash, a count from the serial on, a keyed hash */
     uint64_t mailed_ms;
     uint64_t owed;   /* 1: the last mail's link has ended */
     uint64_t failed; /* 1: the hook's program has refused the last mail */

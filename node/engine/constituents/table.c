@@ -6,6 +6,7 @@
 #include "node/engine/siblings/shared_access.h"
 
 #include <stdio.h>
+#include <sys/param.h>
 
 #define QUIET_MS 2000 /* a sibling's load arrives over several rounds */
 
@@ -62,12 +63,21 @@ const char *constituent_name_text(char out[static CONSTITUENT_NAME_BYTES_MAX + 1
     return out;
 }
 
+/* A sibling may hear of several changes at once, and sees only the last row. So the row itself shows that it was removed in
+   between, or had another contact. */
+static enum err row_write(struct buf *out, struct engine *engine, struct constituent row) {
+    const struct constituent *held = constituent_find(engine, row.id);
+    row.serial = held ? held->serial : random_u64(&engine->random) | 1;
+    if (held) row.unlinked = MAX(row.unlinked, held->unlinked + !bytes_equal(held->contact, row.contact));
+    return constituent_write(out, &row);
+}
+
 enum err constituent_say(struct engine *engine, struct store_batch *batch, const struct client *client, uint64_t id,
                          const struct constituent *row) {
     uint8_t key[CONSTITUENT_KEY_BYTES];
     struct buf text = {0};
     put_be64(key, id);
-    enum err err = row ? constituent_write(&text, row) : OK;
+    enum err err = row ? row_write(&text, engine, *row) : OK;
     origins_asked_by(engine, ACCESS_CONSTITUENT, client);
     if (err == OK) err = access_say_in(engine, batch, ACCESS_CONSTITUENT, bytes_of(key, sizeof key), bytes_of_buf(&text));
     origins_asked_end(engine, ACCESS_CONSTITUENT);

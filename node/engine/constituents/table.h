@@ -28,7 +28,7 @@ void constituents_free(struct engine *engine);
 
 /* The name as a C string, for the ledger. */
 const char *constituent_name_text(char out[static CONSTITUENT_NAME_BYTES_MAX + 1], const struct constituent *row);
-/* Stores the row with this id; null removes it. */
+/* Stores the row with this id; null removes it. It sets the serial, and never lowers `unlinked`. */
 enum err constituent_say(struct engine *engine, struct store_batch *batch, const struct client *client, uint64_t id,
                          const struct constituent *row) MUST_USE;
 

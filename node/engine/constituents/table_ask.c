@@ -117,7 +117,6 @@ enum err constituents_ask_set(struct engine *engine, struct client *client, cons
     if (err == OK) err = constituent_of_ask(&row, client, &ask, ask.name, &arena);
     if (err == OK && !held && constituent_find(engine, row.id))
         err = server_refuse_as(client, ERR_EXISTS, "constituent.exists", WITH(name, row.name));
-    row.unlinked = held ? held->unlinked : 0;
     if (err == OK) err = row_fits(constituents_of(engine), client, &row);
     if (err == OK) err = change_commit(engine, client, row.id, &row);
     if (err == OK) row_put(&document, engine, &row);

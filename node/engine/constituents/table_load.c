@@ -70,10 +70,8 @@ static enum err changes_each(struct loading *loading, const struct constituents 
     for (size_t i = 0; err == OK && i < table->count; i++)
         if (!constituents_row(wanted, table->rows[i].id)) err = change_take(loading, REMOVED, &table->rows[i]);
     for (size_t i = 0; err == OK && i < wanted->count; i++) {
-        struct constituent row = wanted->rows[i];
-        const struct constituent *held = constituents_row(table, row.id);
-        row.unlinked = held ? held->unlinked : 0;
-        err = change_take(loading, !held ? ADDED : is_same(held, &row) ? UNCHANGED : CHANGED, &row);
+        const struct constituent *row = &wanted->rows[i], *held = constituents_row(table, row->id);
+        err = change_take(loading, !held ? ADDED : is_same(held, row) ? UNCHANGED : CHANGED, row);
     }
     return err;
 }

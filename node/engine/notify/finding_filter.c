@@ -59,8 +59,10 @@ enum err finding_filter_open(struct finding_filter *out, struct client *client, 
 void finding_filter_limit(struct finding_filter *filter, const struct engine *engine, struct bytes about) {
     filter->limited = true;
     filter->engine = engine;
-    filter->constituent = constituent_of_about(about);
-    while (filter->constituent == 0 && about.size > 0 && filter->within_count < TOKENS_ABOUT_MAX)
+    const struct constituent *owner = constituent_of_token(engine, about);
+    filter->constituent = owner ? owner->id : 0;
+    if (constituent_of_about(about) != 0) return;
+    while (about.size > 0 && filter->within_count < TOKENS_ABOUT_MAX)
         filter->within_count += route_scope_read(&filter->within[filter->within_count], fields_split(&about, ','), &filter->arena);
 }
 

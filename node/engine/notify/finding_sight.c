@@ -2,6 +2,7 @@
 
 #include "node/engine/exchange/exchange.h"
 #include "node/engine/objects/register.h"
+#include "node/engine/policy/constituents.h"
 #include "node/engine/policy/group_names.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/policy/principals.h"
@@ -29,6 +30,8 @@ enum err finding_sight_open(struct finding_sight *out, struct engine *engine, st
     if (!tool || (client->principal.rights & RIGHT_QUERY)) return OK;
     out->about = about_of(engine, &client->principal);
     out->vouched = true;
+    if (constituent_of_about(out->about) != 0 && !constituent_of_token(engine, out->about))
+        return server_refuse_as(client, ERR_DENIED, "notify.constituent-removed");
     return whole || out->about.size == 0 ? server_refuse_as(client, ERR_DENIED, "notify.constituent") : OK;
 }
 

@@ -30,6 +30,14 @@ const struct constituent *constituent_named(const struct engine *engine, struct 
     return row ? row : constituent_find(engine, constituent_id_read(name));
 }
 
+const struct constituent *constituent_of_token(const struct engine *engine, struct bytes about) {
+    const struct constituents *table = constituents_of(engine);
+    const uint64_t serial = constituent_of_about(about);
+    for (size_t i = 0; serial != 0 && i < table->count; i++)
+        if (table->rows[i].serial == serial) return &table->rows[i];
+    return NULL;
+}
+
 const struct constituent *constituent_of_host(const struct engine *engine, const struct route_host *host) {
     const struct constituents *table = constituents_of(engine);
     if (table->claims.count == 0) return NULL;

@@ -31,6 +31,7 @@ bool constituents_shown(const struct principal *principal);
 /* Null: there is none. A name may also be an id. */
 const struct constituent *constituent_find(const struct engine *engine, uint64_t id);
 const struct constituent *constituent_named(const struct engine *engine, struct bytes name);
+const struct constituent *constituent_of_token(const struct engine *engine, struct bytes about);
 const struct constituent *constituent_of_host(const struct engine *engine, const struct route_host *host);
 
 /* The constituents that can act on a finding (formats/affected/finding_parties.h): mostly one, and two if the address is one's and

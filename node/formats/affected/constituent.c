@@ -18,9 +18,15 @@
 #define SEPARATORS SPACES ",;|"
 
 SCHEMA(constituent, IS(1), LINE(name, 1, CONSTITUENT_NAME_BYTES_MAX), LINE(sector, 0, CONSTITUENT_NAME_BYTES_MAX), STR(contact),
-       STR(language, 0, 2), STR(claims, 0, CONSTITUENT_CLAIMS_BYTES_MAX), UINT(unlinked));
+       STR(language, 0, 2), STR(claims, 0, CONSTITUENT_CLAIMS_BYTES_MAX), UINT(unlinked), UINT(serial));
 
-/* --- ids --- */
+/* --- names and ids --- */
+
+static bool name_good(struct bytes name) {
+    for (size_t i = 0; i < name.size; i++)
+        if (name.data[i] < 0x20 || name.data[i] == 0x7f) return false;
+    return name.size <= CONSTITUENT_NAME_BYTES_MAX && pack_utf8_valid(name);
+}
 
 uint64_t constituent_id(struct bytes name) {
     uint8_t lower[CONSTITUENT_NAME_BYTES_MAX + 1], hash[HASH_BYTES];
@@ -39,19 +45,26 @@ uint64_t constituent_id_read(struct bytes text) {
     return text.size == 2 * sizeof id && hex_decode(id, sizeof id, text) ? get_be64(id) : 0;
 }
 
+/* The name loses its commas, which would make a list of it. */
+void constituent_about_put(struct buf *out, const struct constituent *row) {
+    buf_put_format(out, "@%016" PRIx64 " ", row->serial);
+    for (struct bytes rest = row->name; rest.size > 0;) buf_put(out, fields_split(&rest, ','));
+}
+
 uint64_t constituent_of_about(struct bytes about) {
-    return bytes_begins(about, "@") ? constituent_id_read(bytes_of(about.data + 1, about.size - 1)) : 0;
+    const struct bytes word = fields_split(&about, ' ');
+    return bytes_begins(word, "@") && name_good(about) ? constituent_id_read(bytes_of(word.data + 1, word.size - 1)) : 0;
+}
+
+struct bytes constituent_about_name(struct bytes about) {
+    if (constituent_of_about(about) == 0) return bytes_of(NULL, 0);
+    (void)fields_split(&about, ' ');
+    return about;
 }
 
 /* --- fields --- */
 
 static bool is_one_of(uint8_t byte, const char *set) { return byte != 0 && strchr(set, byte); }
-
-static bool name_good(struct bytes name) {
-    for (size_t i = 0; i < name.size; i++)
-        if (name.data[i] < 0x20 || name.data[i] == 0x7f) return false;
-    return name.size <= CONSTITUENT_NAME_BYTES_MAX && pack_utf8_valid(name);
-}
 
 static bool has_only(struct bytes text, const char *others) {
     for (size_t i = 0; i < text.size; i++)

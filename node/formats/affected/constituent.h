@@ -19,7 +19,8 @@ struct constituent {
     struct bytes contact;  /* e-mail addresses in lower case, a line each; may be empty */
     struct bytes language; /* of its mail: "en", "de", or empty for both */
     struct bytes claims;   /* its networks, AS numbers and domains, a line each (values/route_scope.h) */
-    uint64_t unlinked;     /* how often a person has ended its links */
+    uint64_t unlinked;     /* how often its links were ended, by a person or a changed contact */
+    uint64_t serial;       /* drawn when it is added, so that a later one of its name inherits no token or link */
 };
 SCHEMA_FOR(constituent);
 
@@ -27,8 +28,11 @@ SCHEMA_FOR(constituent);
 uint64_t constituent_id(struct bytes name);
 void constituent_id_text(char out[static CONSTITUENT_ID_BYTES], uint64_t id);
 uint64_t constituent_id_read(struct bytes text); /* 0: it is none */
-/* A constituent's token (node/access/tokens.h) has "@" and the id in the place of its networks. 0: it has networks. */
-uint64_t constituent_of_about(struct bytes about);
+/* In the place of its networks, a constituent's token (node/access/tokens.h) has "@", the serial, a space and the name, which is
+   only there to be shown. The request for such a token has "@" and the id. */
+void constituent_about_put(struct buf *out, const struct constituent *row);
+uint64_t constituent_of_about(struct bytes about);       /* the number; 0: it has networks */
+struct bytes constituent_about_name(struct bytes about); /* empty: it has none */
 /* Decodes a stored row, and sets its id. False also if a field is not as constituent_make writes it. */
 bool constituent_decode(struct constituent *out, struct bytes encoded) MUST_USE;
 

@@ -16,36 +16,35 @@
 
 /* --- in the parent --- */
 
-static enum err identity_make(const struct config *config, struct buf *certificate, struct buf *key) {
+static enum err identity_own(const char *dir, const struct config *config, struct buf *certificate, struct buf *key,
+                             char problem[static WEB_IDENTITY_PROBLEM_MAX]) {
+    static const struct web_files files = {"constituents.crt", "constituents.key", "the portal process"};
+    const char *begin = config->portal_url + strlen("https://");
+    const bool ipv6 = *begin == '[';
     char host[CONFIG_TEXT_MAX];
-    struct buf authority = {0};
-    const uint64_t now_s = clock_wall_ms() / 1000;
-    snprintf(host, sizeof host, "%s", config->portal_url + strlen("https://"));
-    host[strcspn(host, ":/[")] = 0;
-    const struct web_names names = {{host[0] ? host : "localhost"}, 1};
-    enum err err = web_certificate_authority(&authority, key, &names, now_s);
-    if (err == OK) err = web_certificate_renew(certificate, bytes_of_buf(&authority), bytes_of_buf(key), &names, now_s);
-    if (err == OK) key->size = web_certificate_server_key(bytes_of_buf(key)).size;
+    snprintf(host, sizeof host, "%s", begin + ipv6);
+    host[strcspn(host, ipv6 ? "]" : ":/")] = 0;
+    const enum err err = web_identity_keep(dir, &files, &(struct web_names){{host}, 1}, certificate, key, problem);
     if (err == OK)
         log_info("constituents: the page has a self-signed certificate; browsers need constituents.certificate, or a proxy");
-    buf_free(&authority);
     return err;
 }
 
-enum err portal_identity(const struct config *config, struct buf *certificate, struct buf *key,
+enum err portal_identity(const char *dir, const struct config *config, struct buf *certificate, struct buf *key,
                          char problem[static WEB_IDENTITY_PROBLEM_MAX]) {
     const char *path = config->portal_certificate;
     if (!path[0] != !config->portal_key[0]) {
         snprintf(problem, WEB_IDENTITY_PROBLEM_MAX, "set both constituents.certificate and constituents.key, or neither");
         return ERR_FORMAT;
     }
-    enum err err = path[0] ? dir_read_path(certificate, path, WEB_PEM_BYTES_MAX) : identity_make(config, certificate, key);
+    if (!path[0]) return identity_own(dir, config, certificate, key, problem);
+    enum err err = dir_read_path(certificate, path, WEB_PEM_BYTES_MAX);
     if (err == OK && web_identity_term(bytes_of_buf(certificate)).ends_ms == 0) err = ERR_FORMAT;
-    if (err == OK && path[0]) err = dir_read_path(key, path = config->portal_key, WEB_PEM_BYTES_MAX);
+    if (err == OK) err = dir_read_path(key, path = config->portal_key, WEB_PEM_BYTES_MAX);
     if (err == OK && key->size == 0) err = ERR_FORMAT;
     if (err != OK)
         snprintf(problem, WEB_IDENTITY_PROBLEM_MAX, "%s: %s; the constituents' page needs its certificate and key as PEM files",
-                 path[0] ? path : "constituents.url", err_text(err));
+                 path, err_text(err));
     return err;
 }
 

@@ -26,9 +26,9 @@ struct portal {
 };
 
 int portal_main(int parent_fd);
-/* For the parent: reads the files that the configuration names. Without them it makes a self-signed certificate, which lasts until
-   the node stops. */
-enum err portal_identity(const struct config *config, struct buf *certificate, struct buf *key,
+/* For the parent: reads the files that the configuration names. Without them it keeps a self-signed certificate in DIR, apart
+   from the console's. */
+enum err portal_identity(const char *dir, const struct config *config, struct buf *certificate, struct buf *key,
                          char problem[static WEB_IDENTITY_PROBLEM_MAX]) MUST_USE;
 
 /* Null: the server does not start. */

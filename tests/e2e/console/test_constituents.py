@@ -6,6 +6,7 @@ import http.client
 import os
 import re
 import shutil
+import socket
 import ssl
 import sys
 import time
@@ -119,6 +120,28 @@ def bounds(cert, link):
     return unknown[0]
 
 
+def restarted(cert):
+    """A proxy can check the page's own certificate, and only a new name replaces it."""
+    def certificate():
+        context = ssl.create_default_context(cafile=os.path.join(cert.dir, "constituents.crt"))
+        with context.wrap_socket(socket.create_connection(("127.0.0.1", cert.portal_port)), server_hostname=host) as secured:
+            return secured.getpeercert(True)
+
+    host = "localhost"
+    first = certificate()
+    for host in ("localhost", "hosts.cert.example"):
+        cert.stop()
+        cert("config", "set", "constituents.url", "https://" + host)
+        cert.start()
+        check_equal(must(lambda: listens(cert.portal_port) and certificate(), 20, "the page is back") == first, host == "localhost",
+                    "the certificate lasts as long as the name")
+
+
+def listens(port):
+    with socket.socket() as probe:
+        return probe.connect_ex(("127.0.0.1", port)) == 0
+
+
 def tick(page, *hosts):
     for box in page.all("label"):
         if box.text.strip() in hosts:
@@ -177,6 +200,7 @@ def there_and_back(place):
         check(not cert.contains(secret.encode()) and secret not in cert.log_tail(1000), "no file or log has it")
         wrong = page.wrong()
         check(wrong == [], "no page did anything wrong", wrong)
+        restarted(cert)
     finally:
         relay.stop()
         if page:

@@ -191,6 +191,42 @@ static void test_a_link_ends_for_good(void **state) {
     world_close(world);
 }
 
+static enum err rows_ask(struct world *world, const char *token) {
+    struct asker script;
+    asker_of_api(&script, world, B, token);
+    const enum err err = asker_do(&script, "notify rows", "{}");
+    asker_close(&script);
+    return err;
+}
+
+/* The serving node is down meanwhile, and hears only of the last row, which looks like the first. */
+static void test_a_change_that_is_undone_revives_no_link_or_token(void **state) {
+    (void)state;
+    struct world *world = served(7);
+    const size_t second = police_sibling(world, B);
+    report(world, "10.2.0.5", "");
+    world_must(world, B, "token add old --constituent School");
+    assert_says(world, B, "token list", "about the constituent school");
+    assert_int_equal(world_ask(world, B, "token add stray --about @0123456789abcdef"), 1);
+    for (size_t removes = 0; removes < 2; removes++) {
+        const struct portal_link link = link_of(world, B, "school");
+        world_run(world, SETTLE);
+        world_stop(world, B);
+        world_must(world, second, "constituent %s", removes ? "remove school" : "edit school --contact other@school.example");
+        world_must(world, second, "constituent %s school --networks 10.2.0.0/24 --contact head@school.example",
+                   removes ? "add" : "edit");
+        world_start(world, B);
+        world_run(world, MINUTE);
+        assert_null(portal_shown(world, B, link));
+        assert_int_equal(rows_ask(world, "old"), removes ? ERR_DENIED : OK);
+    }
+    world_must(world, second, "token add new --constituent school");
+    world_run(world, SETTLE);
+    assert_int_equal(rows_ask(world, "new"), OK);
+    assert_has(asker_said(), "10.2.0.5");
+    world_close(world);
+}
+
 /* The thief names his own contact at the second node, and has a token made there name another at the first. */
 static void test_one_node_mails_and_a_theft_ends_the_thiefs_links(void **state) {
     (void)state;
@@ -241,6 +277,7 @@ int main(void) {
                                        world_test(test_the_page_shows_only_what_is_the_constituents),
                                        world_test(test_not_ours_waits_for_a_person),
                                        world_test(test_a_link_ends_for_good),
+                                       world_test(test_a_change_that_is_undone_revives_no_link_or_token),
                                        world_test(test_one_node_mails_and_a_theft_ends_the_thiefs_links)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

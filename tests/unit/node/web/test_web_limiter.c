@@ -1,6 +1,8 @@
 /* The door of the HTTPS server: strangers are few and have little time; who crowds pays; a token has its part. */
 #include "node/web/web_limiter.h"
+#include "node/web/web_socket.h"
 
+#include <arpa/inet.h>
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -128,12 +130,27 @@ static void full(void **state) {
     for (int i = 0; i < PLACES; i++) leave(i);
 }
 
+static uint64_t key_of(const char *text) {
+    struct sockaddr_in6 address = {.sin6_family = AF_INET6};
+    assert_int_equal(inet_pton(AF_INET6, text, &address.sin6_addr), 1);
+    return web_sockaddr_key((const struct sockaddr *)&address, "test");
+}
+
+/* As a listener on [::] sees them. */
+static void clients_are_told_apart(void **state) {
+    (void)state;
+    assert_true(key_of("2001:db8::1") == key_of("2001:db8::2"));
+    assert_true(key_of("2001:db8::1") != key_of("2001:db8:0:1::1"));
+    assert_true(key_of("::ffff:192.0.2.1") != key_of("::ffff:192.0.2.2"));
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(crowd, setup, teardown),
         cmocka_unit_test_setup_teardown(slow, setup, teardown),
         cmocka_unit_test_setup_teardown(part, setup, teardown),
         cmocka_unit_test_setup_teardown(full, setup, teardown),
+        cmocka_unit_test(clients_are_told_apart),
     };
     /* A login may open 1,024 files unless it asks for more, and each place takes two. */
     struct rlimit files;
