@@ -76,13 +76,17 @@ static bool is_named(const struct reading *reading, struct bytes name) {
     return name.size > 0 && inflight_has(&reading->named, remarks_mark(reading->engine, name));
 }
 
+/* Whoever opens what has ended learns nothing of its end, so that news stays until it is named itself. Only it has a type. */
+static bool is_opened(const struct reading *reading, const struct news *news) {
+    return news->type.size == 0 &&
+           (is_named(reading, news->about) || is_named(reading, news->comment) || is_named(reading, bytes_of_text(news->request)));
+}
+
 static void news_mark(void *context, const struct news *news, bool cut) {
     struct reading *reading = context;
     (void)cut;
     if (reading->err != OK) return;
-    if (!reading->all && !is_named(reading, id_of((char[ID_BYTES]){0}, news)) && !is_named(reading, news->about) &&
-        !is_named(reading, news->comment) && !is_named(reading, bytes_of_text(news->request)))
-        return;
+    if (!reading->all && !is_named(reading, id_of((char[ID_BYTES]){0}, news)) && !is_opened(reading, news)) return;
     reading->err = news_read_put(reading->engine, reading->principal, news->key, news->at_ms);
     reading->count++;
 }

@@ -163,7 +163,7 @@ def wave(page, isp):
     page.open(isp, "#notifications")
     page.driver.refresh()
     page.click("Waves", "main")
-    page.sees("By problem")
+    page.sees("By problem", "counts this agency's own hosts")
     page.click("CVE-2031-40117", "main")
     page.sees("Hosts: 3.", "education", "Harbour school")
     check_equal([each.get_attribute("textContent").split(": ")[1] for each in page.all(".wave g > title")],

@@ -274,6 +274,10 @@ def recall(page, place, node, police):
     quarantine(page, node)
     police("publication", "recall", report, "--reason", "The court has lifted its order.")
     must(lambda: "lifted" in node("news").text, 20, "the recall of a group's report is news")
+    page.open(node, "#dossier?id=" + report)
+    page.sees("This object is not here", "The court has lifted its order.")
+    # The page does this too, but nothing shows when it is done. The news has to outlast it.
+    page.driver.execute_async_script("import('./unread.js').then((it) => it.mark_read([arguments[0]])).then(arguments[1])", report)
     page.go("Inbox")
     page.sees("has recalled what it had sent", "The court has lifted its order.")
     page.judge("inbox-recall")

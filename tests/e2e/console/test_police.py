@@ -112,13 +112,15 @@ def person(page, place, node, police, ministry):
 
 
 def community(page, node, police):
-    """One button asks the group, and one drafts the request to the member that says yes."""
+    """One button asks the group, and one drafts the request to the member that says yes. Neither needs the right to cases."""
     node("group", "create", "certs")
     node("group", "add", "certs", police.name)
     police("case", "open", "wren")
     police("case", "add", "wren", "--value", "seen-there.example")
     must(lambda: police("hit", "offer", "--to", "group:certs", "--cases", "wren").code == 0, 20, "a member offers")
-    page.driver.execute_script("location.hash = 'search?value=seen-there.example'")
+    page.driver.get("about:blank")
+    node("user", "change", "anna", "--may", "requests,ask")
+    page.open(node, "#search?value=seen-there.example")
     page.click("Who has seen this?")
     page.sees("same value; TLP:AMBER")
     page.judge("community")

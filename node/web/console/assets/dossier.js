@@ -9,6 +9,7 @@ import { comments } from "./comments.js";
 import { button, toast } from "./forms.js";
 import { graph } from "./graph.js";
 import { markdown } from "./markdown.js";
+import { news_load, news_section } from "./news.js";
 import { person_of, stored_facts } from "./object.js";
 import { person_page } from "./person.js";
 import { CONTAINERS } from "./reach.js";
@@ -350,14 +351,23 @@ async function wave_of(dossier, page) {
   return cve ? (await import("./wave.js")).wave_section(cve, page) : null;
 }
 
+/** The user's news says who has ended it, and why. @param {string} id @param {Page} page */
+async function absent(id, page) {
+  const news = (await news_load(page.signal)).news.filter((each) => id && each.about === id);
+  put(
+    page.main,
+    head(t("dossier.unknown")),
+    news_section({ news, more: false }, page),
+    await slots.kept?.(id, page),
+    empty(t("dossier.gone"), el("a", { href: "#dossiers" }, t("dossier.gone.next"))),
+  );
+}
+
 /** @param {Page} page */
 export async function show(page) {
   const { main, fields, signal } = page;
   const dossier = await ask("dossier", { id: fields.id || "" }, signal);
-  if (dossier.heads.length === 0) {
-    const gone = empty(t("dossier.gone"), el("a", { href: "#dossiers" }, t("dossier.gone.next")));
-    return put(main, head(t("dossier.unknown")), await slots.kept?.(fields.id || "", page), gone);
-  }
+  if (dossier.heads.length === 0) return absent(fields.id || "", page);
   const talk = await talk_of(dossier, page),
     said = of(dossier, "remark").filter((each) => !talk.ids.has(each.id));
   const found = ["identity", "threat-actor"].includes(dossier.type) && (await ask("search", { value: fields.id }, signal)).objects;

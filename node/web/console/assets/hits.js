@@ -1,5 +1,5 @@
 // Hit/no-hit: asks partners whether they know a value or a person, without telling them which, and lists the hits so far. The field
-// `id` shows one question, `question` one to a community, and `value` and `case` fill in a new one.
+// `id` shows one question, and `value` and `case` fill in a new one.
 import { lacking, may, told } from "./act.js";
 import { area, button, check, choice, form, toast } from "./forms.js";
 import { hit_grid, hit_value } from "./hit_grid.js";
@@ -39,33 +39,31 @@ export function hits_table(hits, with_cases = true) {
   return table(t("hits.found"), columns, hits);
 }
 
-/** @param {HitQuestion} question */
-const answers = (question) => [
-  el(
-    "p",
-    { class: "quiet" },
-    question.group === undefined
-      ? [t("hits.case"), " ", case_link(question.case)]
-      : t("hits.community.asked", { group: plain(question.group, 64) }),
-    " · ",
-    when(question.asked),
-  ),
-  hit_grid(question, (hit) => may("requests") && button(t("hits.follow"), () => follow(hit), "link")),
-];
-
-/** @param {Page} page */
-async function one(page) {
-  const { id, question: asked } = page.fields,
-    place = el("div", { class: "column" });
+/**
+ * The answers to one question. They are drawn anew while a partner's is missing.
+ * @param {() => Promise<HitQuestion>} load @param {(question: HitQuestion) => Content} about @param {AbortSignal} signal
+ */
+export async function answers(load, about, signal) {
+  const place = el("div", { class: "column" });
   const look = async (/** @type {number} */ pause) => {
-    const question = await (asked ? told("hit answers", { id: asked }, page.signal) : told("hit show", { name: id }, page.signal));
-    put(place, answers(question));
-    const again = () => page.signal.aborted || look(1.5 * pause).catch((error) => place.append(problem(error)));
+    const question = await load();
+    put(
+      place,
+      el("p", { class: "quiet" }, about(question), " · ", when(question.asked)),
+      hit_grid(question, (hit) => may("requests") && button(t("hits.follow"), () => follow(hit), "link")),
+    );
+    const again = () => signal.aborted || look(1.5 * pause).catch((error) => place.append(problem(error)));
     if (question.waiting && pause < PAUSE_MS_MAX) setTimeout(again, pause);
   };
   await look(700);
-  const all = may("records") && el("a", { href: "#hits" }, t("hits.all"));
-  put(page.main, head(t("page.hits"), el("div", { class: "buttons" }, all)), place);
+  return place;
+}
+
+/** @param {Page} page */
+async function one({ main, fields, signal }) {
+  const load = () => told("hit show", { name: fields.id }, signal),
+    place = await answers(load, (question) => [t("hits.case"), " ", case_link(question.case)], signal);
+  put(main, head(t("page.hits"), el("div", { class: "buttons" }, el("a", { href: "#hits" }, t("hits.all")))), place);
 }
 
 /** @param {Page} page @param {{agency: string}[]} agencies whom the policy allows to be asked */
@@ -104,7 +102,6 @@ async function asking(page, agencies) {
 
 /** @param {Page} page */
 export async function show(page) {
-  if (page.fields.question) return one(page);
   if (!may("records")) return put(page.main, head(t("page.hits")), lacking());
   if (page.fields.id) return one(page);
   const { hits, more, partners } = await told("hit found", {}, page.signal);

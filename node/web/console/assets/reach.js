@@ -387,11 +387,11 @@ export function object_reach(object, page) {
 async function community_ask(group, values) {
   const { id, skipped } = await told("hit community", { group, values });
   if (skipped.length > 0) toast(t("hits.community.skipped", { count: skipped.length }));
-  location.hash = address("hits", { question: id });
+  location.hash = address("question", { id });
 }
 
 /**
- * "Who has seen this?"; hits.js shows the answers. In several groups, the button gives way to one for each.
+ * "Who has seen this?"; question.js shows the answers. In several groups, the button gives way to one for each.
  * @param {string[]} values
  */
 export function community_button(values) {

@@ -125,6 +125,7 @@ export async function show(page) {
     page.main,
     el("p", {}, el("a", { href: "#notifications" }, t("notified.all"))),
     head(t("page.wave"), el("span", { class: "quiet" }, wave.problem), wave.hosts > 0 && files(wave)),
+    el("p", { class: "quiet" }, t("wave.ours")),
     choose,
     wave.hosts > 0
       ? [picture(wave), problems(wave), problem && (await hosts_of(problem, page))]
