@@ -69,7 +69,7 @@ static const struct example examples[] = {
     {"See its records, and the partners' objects that meet them", "case show K-12"},
     {"Ask all partners whether they know a person, without telling them who", "hit ask K-12 'Anna Example 1980-03-04'"},
     {"List a case for a partner, and learn when it has a case on the same subject", "hit deconflict K-12 --to police.example"},
-    {"Let a community ask blindly about the own archive", "hit offer --to group:certs --filter 'age < 104w'"},
+    {"Let a community ask blindly about the own archive", "hit offer --to group:nightfall --filter 'age < 104w'"},
     {"See the hits, each with a drafted request", "hit found"},
     {"Begin a joint operation", "group create daybreak --tlp-max amber --until 90d"},
     {"Bring an agency in", "group add daybreak police.example"},

@@ -385,7 +385,7 @@ def failures(place):
         check_equal((elsewhere, row["failures"], row["next_s"] > 39000), ([], 11, True),
                     "no other server was asked, and this one not soon")
         told = node("status").text + node("fetch", "list").text + node("matter", "list").text + node.log()
-        check("could not be fetched 11 times" in told and "hidden" not in told, "a matter says so, without the address's key", told)
+        check("(failures in a row: 11)" in told and "hidden" not in told, "a matter says so, without the address's key", told)
         answers.append(lambda: (200, {}, b"n0.example\n"))
         code, row = fetch(node, "now", "bad", "--recall-missing")
         check_equal((code, row["error"], blocked(node)), (OK, "", names(1)), "the operator can accept a small edition")
