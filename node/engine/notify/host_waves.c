@@ -133,11 +133,13 @@ static bool pair_count(struct waving *waving, struct hashtable *hosts, const str
     return true;
 }
 
+/* Sectors are typed by hand, so they are compared as names are: "Health" is "health". The line has the spelling of the owner with
+   the highest id, whatever the order of the hosts. */
 static bool host_count(struct engine *engine, struct waving *waving, const struct host_line *host) {
     const struct constituent *owner = host->owner != 0 ? constituent_find(engine, host->owner) : NULL;
-    struct sector_line *sector = hashtable_put(&waving->sectors, sizeof *sector, owner ? hashtable_hash(owner->sector) | 2 : 1);
+    struct sector_line *sector = hashtable_put(&waving->sectors, sizeof *sector, owner ? constituent_id(owner->sector) | 2 : 1);
     if (!sector) return false;
-    sector->owner = owner ? owner->id : 0;
+    if (owner) sector->owner = MAX(sector->owner, owner->id);
     line_count(&sector->line, host->state);
     line_count(&waving->all, host->state);
     for (uint64_t days = host->days; days != 0; days &= days - 1) waving->days[__builtin_ctzll(days)]++;

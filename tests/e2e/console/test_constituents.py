@@ -173,9 +173,12 @@ def officer_decides(page, cert):
     page.click("Confirm", "dialog")
     must(lambda: "45.10.0.2" not in page.text(), 20, "the answer is decided", page.text)
     page.click("Harbour Clinic")
-    page.fill("Contact", "soc@clinic.example")
+    page.fill("Sector", "Government")
+    page.fill("Contact", "soc@clinic.example, on-call-at-night@clinic.example, head-of-operations@clinic.example")
     page.click("Save", "dialog")
     page.sees("soc@clinic.example")
+    lines = "return [...document.querySelectorAll('td.constituent .foreign')].map((each) => each.getClientRects().length)"
+    check_equal(set(page.driver.execute_script(lines)), {1}, "long claims and contacts do not break a name or sector")
 
 
 @story

@@ -240,6 +240,9 @@ static void test_the_index_answers_and_is_made_for_an_old_store(void **state) {
     world_must(world, B, "constituent add crane --networks 10.6.0.0/28 --sector works");
     assert_hosts(world, "--constituent port", 135);
     assert_says(world, B, "notify wave --per sector --csv", "\r\nworks,16,16,0,0,0,0\r\n(no constituent),152,");
+    world_must(world, B, "constituent add hoist --networks 10.6.0.0/30 --sector Works");
+    assert_hosts(world, "--constituent hoist", 4);
+    assert_says(world, B, "notify wave --per sector --csv", "orks,16,16,0,0,0,0\r\n(no constituent),152,");
     days_pass(world, 31);
     world_run(world, 5 * MINUTE);
     for (size_t i = 0; i < sizeof INDEX / sizeof *INDEX; i++) assert_false(has_rows(world, ROW_RANGE_AS(INDEX[i])));

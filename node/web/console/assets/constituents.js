@@ -30,13 +30,15 @@ function edit(row) {
  * A button that asks, and then makes the request.
  * @param {string} verb @param {string} id @param {string} name @param {Reload} reload
  */
-const deed = (verb, id, name, reload) =>
-  button(t("constituents." + verb), async () => {
+function deed(verb, id, name, reload) {
+  const press = async () => {
     const note = el("p", {}, t("constituents." + verb + ".note"));
     if (!(await dialog(foreign(name), note, t("constituents." + verb), () => told("constituent " + verb, { name: id })))) return;
     toast(t("constituents.done"));
     await reload();
-  });
+  };
+  return button(t("constituents." + verb), press, "link");
+}
 /** @param {string[]} verbs @param {string} id @param {string} name @param {Reload} reload */
 const deeds = (verbs, id, name, reload) => verbs.map((verb) => [deed(verb, id, name, reload), " "]);
 
@@ -47,7 +49,7 @@ function answers({ disowned }, reload) {
     { head: t("constituents.host"), cell: (row) => el("span", { class: "value" }, foreign(row.host)) },
     { head: t("constituents.name"), cell: (row) => foreign(row.constituent, 60) },
     { head: t("constituents.since"), cell: (row) => when(row.since) },
-    { head: t("constituents.deeds"), cell: (row) => deeds(["confirm", "reject"], row.id, row.host, reload) },
+    { head: t("constituents.deeds"), cell: (row) => deeds(["confirm", "reject"], row.id, row.host, reload), class: "tight" },
   ];
   return disowned.length > 0 && section(t("constituents.disowned"), long_table(t("constituents.disowned"), columns, disowned));
 }
@@ -61,12 +63,16 @@ const mailed = (row) => [when(row.mailed ?? undefined), row.mail_failed && [" ",
 function listing(first, asked, reload) {
   /** @type {Columns<Constituent>} */
   const columns = [
-    { head: t("constituents.name"), cell: (row) => button(foreign(row.name), async () => (await edit(row)) && reload(), "link") },
-    { head: t("constituents.sector"), cell: (row) => foreign(row.sector) },
+    {
+      head: t("constituents.name"),
+      cell: (row) => button(foreign(row.name), async () => (await edit(row)) && reload(), "link"),
+      class: "constituent",
+    },
+    { head: t("constituents.sector"), cell: (row) => foreign(row.sector), class: "constituent" },
     { head: t("constituents.claims"), cell: claims },
     { head: t("constituents.contact"), cell: (row) => foreign(row.contact, 80) },
     { head: t("constituents.mailed"), cell: mailed },
-    { head: t("constituents.deeds"), cell: (row) => deeds(["unlink", "remove"], row.id, row.name, reload) },
+    { head: t("constituents.deeds"), cell: (row) => deeds(["unlink", "remove"], row.id, row.name, reload), class: "tight" },
   ];
   let { constituents: rows, cursor } = first;
   const list = el("div", {});
@@ -75,8 +81,9 @@ function listing(first, asked, reload) {
     [rows, cursor] = [[...rows, ...next.constituents], next.cursor];
     draw();
   });
+  const none = asked.search ? t("constituents.none") : t("constituents.empty");
   function draw() {
-    put(list, rows.length > 0 ? table(t("page.constituents"), columns, rows, {}, false) : empty(t("constituents.none")));
+    put(list, rows.length > 0 ? table(t("page.constituents"), columns, rows, {}, false) : empty(none));
     more.hidden = cursor === 0;
   }
   draw();
@@ -100,7 +107,11 @@ export async function show({ main, fields, signal, reload }) {
     main,
     head(
       t("page.constituents"),
-      button(t("constituents.add"), async () => (await edit(null)) && reload(), "main"),
+      el(
+        "div",
+        { class: "buttons" },
+        button(t("constituents.add"), async () => (await edit(null)) && reload(), "main"),
+      ),
     ),
     first.mailer === "elsewhere" && el("p", { class: "quiet" }, t("constituents.elsewhere")),
     answers(waiting, reload),
