@@ -34,6 +34,7 @@ static void reason_cell(struct buf *out, struct bytes row, struct bytes document
     static const char *const words[][2] = {{"names", "names or is linked to a protected person"},
                                            {"parent", "belongs to an item that is left out"},
                                            {"earlier", "an earlier text"},
+                                           {"unread", "a file that cannot be searched for protected persons"},
                                            {"chosen", "--without"}};
     const struct bytes reason = document_string(row, "reason");
     (void)document;

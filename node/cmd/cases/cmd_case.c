@@ -194,7 +194,7 @@ const struct command cmd_case = {
         "until somebody runs `show`. The partner learns nothing. `comity request show` lists the records on a request's subject,\n"
         "and `comity request answer ID --record RECORD` sends one.\n"
         "`export` leaves out a witness, victim or minor, and all that names or is linked to one, unless --record names it.\n"
-        "Hit/no-hit never lists such a person.\n"
+        "It then also leaves out files that it cannot search. Hit/no-hit never lists such a person.\n"
         "`assign` makes a user of the console the case's owner; until then that is whoever opened it.\n"
         "A closed case keeps its records, takes no new ones and opens no matters. `open` changes a case, or opens it again.\n"
         "`erase` removes a case with all its records from every node. `comity help police` has the whole course of the work.",

@@ -197,7 +197,7 @@ static void answer_put_text(struct buf *out, const struct subject *subject) {
         buf_put_text(out, "held: none was found in what was searched\n");
     for (size_t i = 0; i < subject->data.count; i++)
         if (!is_apart(&subject->data.held[i])) held_text(out, subject, &subject->data.held[i]);
-    apart_text(out, subject, "linked by a telephone, an account or a record's id");
+    apart_text(out, subject, "linked by a telephone, an account, a record's id or part of the name");
     if (subject->data.more)
         buf_put_text(out, "  and more, which are not listed: ask for more of the name, or erase and ask again\n");
     buf_put_format(out, "searched: the index of values, and %" PRIu64 " texts of objects, alerts, requests and their answers\n",
@@ -392,7 +392,8 @@ static void outlook_text(struct buf *out, const struct subject *subject, bool si
     buf_put_text(out,
                  "with them go their earlier versions and attachments, what waits in the outbox with this value, and the value "
                  "in the ledger's searches\n");
-    apart_text(out, subject, "would stay, linked by a telephone, an account or a record's id (--linked erases them too)");
+    apart_text(out, subject,
+               "would stay, linked by a telephone, an account, a record's id or part of the name (--linked erases them too)");
     count += apart_count(subject);
     if (count < subject->data.count)
         buf_put_format(out, "would stay: %zu, similar or kept by a court's order (`comity ledger subject`)\n",

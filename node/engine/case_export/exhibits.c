@@ -18,7 +18,7 @@
 #define SHORT_TEXT_BYTES 16384
 
 const char *exhibit_reason_name(enum exhibit_reason reason) {
-    static const char *const names[REASON_END] = {"", "protected", "names", "parent", "earlier", "chosen"};
+    static const char *const names[REASON_END] = {"", "protected", "names", "parent", "earlier", "chosen", "unread"};
     return names[reason];
 }
 

@@ -40,6 +40,7 @@ enum exhibit_reason {
     REASON_PARENT,    /* what it belongs to is left out */
     REASON_EARLIER,
     REASON_CHOSEN,
+    REASON_UNREAD, /* it is a file that could not be searched for such a person */
     REASON_END
 };
 const char *exhibit_reason_name(enum exhibit_reason reason);

@@ -6,14 +6,14 @@
 #include "node/formats/stix/references.h"
 #include "node/formats/stix/value_kind.h"
 
-#include <unicase.h>
-#include <unictype.h>
-#include <unistr.h>
+#include <assert.h>
+#include <string.h>
 
-#define TURN_WORK        (4u << 20) /* bytes that are compared with one value */
-#define EXHIBIT_WORK     8192       /* of parsing one */
-#define WORD_LETTERS_MIN 3
-#define READ_PARTS_MAX   32 /* a longer file is not read */
+static_assert(NAME_OWNER_NONE == EXHIBIT_NONE, "a name's owner is an exhibit");
+
+#define TURN_WORK      (4u << 20) /* bytes that are compared with one value */
+#define EXHIBIT_WORK   8192       /* of parsing one */
+#define READ_PARTS_MAX 32         /* a longer file is not read */
 
 struct sought {
     struct person_wanted wanted;
@@ -25,8 +25,7 @@ void protection_free(struct protection *protection) {
     buf_free(&protection->without.list);
     buf_free(&protection->values);
     multimap_free(&protection->ids);
-    multimap_free(&protection->words);
-    multimap_free(&protection->sharing);
+    name_owners_free(&protection->names);
 }
 
 static struct exhibits *list_of(const struct protection *protection) { return protection->finding->exhibits; }
@@ -51,29 +50,6 @@ static void owner_note(struct protection *protection, struct multimap *map, uint
     if (owner_of(map, hash) == EXHIBIT_NONE) list_of(protection)->failed |= !multimap_add(map, hash, owner);
 }
 
-/* --- the words of names --- */
-
-/* Gets a hash of the next long word, whatever its case; with `capital`, of the next one that begins with a capital. */
-static bool word_next(struct bytes text, size_t *at, bool capital, uint64_t *out) {
-    ucs4_t word[32], letter;
-    size_t count = 0;
-    bool counts = false;
-    while (*at < text.size || count > 0) {
-        letter = ' ';
-        if (*at < text.size) *at += (size_t)u8_mbtouc(&letter, text.data + *at, text.size - *at);
-        if (uc_is_alpha(letter)) {
-            if (count == 0) counts = !capital || !uc_is_lower(letter);
-            if (count < sizeof word / sizeof *word) word[count++] = uc_tolower(letter);
-        } else if (counts && count >= WORD_LETTERS_MIN) {
-            *out = hashtable_hash(bytes_of(word, count * sizeof *word));
-            return true;
-        } else {
-            count = 0;
-        }
-    }
-    return false;
-}
-
 /* --- what is looked for --- */
 
 struct noting {
@@ -84,9 +60,7 @@ struct noting {
 
 static void sharing_note(void *context, const struct particular *particular) {
     struct protection *protection = context;
-    uint64_t hash;
-    for (size_t at = 0; particular->kind == PARTICULAR_PERSON && word_next(particular->name, &at, false, &hash);)
-        owner_note(protection, &protection->sharing, hash, 0);
+    if (particular->kind == PARTICULAR_PERSON) name_owners_note(&protection->names, 0, particular->name, NAME_OWNER_NONE);
 }
 
 static void value_note(void *context, const struct particular *particular) {
@@ -94,7 +68,6 @@ static void value_note(void *context, const struct particular *particular) {
     struct protection *protection = noting->protection;
     struct sought sought = {.owner = noting->owner};
     struct buf text = {0};
-    uint64_t hash;
     if (particular->kind == PARTICULAR_PERSON)
         buf_put(&text, particular->name);
     else
@@ -103,8 +76,7 @@ static void value_note(void *context, const struct particular *particular) {
     const bool stays =
         noting->kept && particular_match_of(&sought.wanted, noting->kept, noting->kept->text).closeness >= PERSON_SAME_WORDS;
     if (!stays && text.size > 0) buf_put_raw(&protection->values, &sought, sizeof sought);
-    for (size_t at = 0; !stays && particular->kind == PARTICULAR_PERSON && word_next(particular->name, &at, false, &hash);)
-        owner_note(protection, &protection->words, hash, noting->owner);
+    if (!stays && particular->kind == PARTICULAR_PERSON) name_owners_note(&protection->names, 0, particular->name, noting->owner);
     list_of(protection)->failed |= text.failed || protection->values.failed;
     buf_free(&text);
 }
@@ -181,22 +153,27 @@ static void id_look(void *context, struct bytes id, enum reference_kind kind) {
 static void text_look(struct looking *looking, struct bytes text, bool record) {
     const struct protection *protection = looking->protection;
     const struct sought *values = (const void *)protection->values.data;
-    uint64_t hash;
     for (size_t i = 0; text.size > 0 && looking->owner == EXHIBIT_NONE && i < protection->values.size / sizeof *values; i++) {
         const enum person_closeness closeness = person_find(&values[i].wanted, text, bytes_of(NULL, 0)).closeness;
         if (closeness >= (record && values[i].wanted.named ? PERSON_SAME_WORDS : PERSON_ABSENT + 1))
             looking->owner = values[i].owner;
         looking->work += text.size;
     }
-    for (size_t at = 0; !record && looking->owner == EXHIBIT_NONE && word_next(text, &at, true, &hash);)
-        if (owner_of(&protection->sharing, hash) == EXHIBIT_NONE) looking->owner = owner_of(&protection->words, hash);
+    if (!record && looking->owner == EXHIBIT_NONE) looking->owner = name_owners_find(&protection->names, 0, text);
+}
+
+/* UTF-16 and archives can be valid UTF-8, and so can a PDF, whose words are encoded. */
+static bool is_text(struct bytes content) {
+    const bool pdf = content.size >= 5 && memcmp(content.data, "%PDF-", 5) == 0;
+    return !pdf && (content.size == 0 || !memchr(content.data, 0, content.size)) && pack_utf8_valid(content);
 }
 
 static void content_look(struct looking *looking, struct exhibit *exhibit) {
     struct file_content file = {0};
     const enum err err = exhibit_content(looking->protection->finding, exhibit, READ_PARTS_MAX, &file);
-    const bool text = err == OK && pack_utf8_valid(bytes_of_buf(&file.content));
-    if (text) text_look(looking, bytes_of_buf(&file.content), false);
+    const struct bytes content = bytes_of_buf(&file.content);
+    const bool text = err == OK && is_text(content);
+    if (text) text_look(looking, content, false);
     exhibit->unread = !text && err != ERR_NOT_FOUND;
     looking->work += file.content.size;
     list_of(looking->protection)->failed |= err == ERR_MEMORY;
@@ -236,6 +213,7 @@ static size_t reasons_pass(struct protection *protection, size_t place) {
                       : exhibit->kind == EXHIBIT_EARLIER && !protection->earlier ? REASON_EARLIER
                       : whole_ids_has(&protection->without, exhibit->key)        ? REASON_CHOSEN
                       : !parent_goes(exhibits, exhibit)                          ? REASON_PARENT
+                      : exhibit->unread                                          ? REASON_UNREAD
                                                                                  : REASON_NONE;
     return looking.work;
 }
@@ -251,5 +229,6 @@ bool protection_turn(struct protection *protection) {
             protection->at = 0;
         }
     }
+    list_of(protection)->failed |= protection->names.failed;
     return protection->pass == count;
 }

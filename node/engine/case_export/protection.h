@@ -3,12 +3,13 @@
 
    A *protected* exhibit has the role of a witness, victim or minor, and was not ticked. Its id, names and identifiers are looked
    for in all other exhibits, in any spelling that a search would find, and in the content of files that are text. One word of a
-   name is enough, unless a person who is not protected has that word too. This leaves out too much rather than too little: the
-   user sees why, and can tick each exhibit. */
+   name is enough, unless a person who is not protected has that word too. Any other file may be her statement, and stays out.
+   This leaves out too much rather than too little: the user sees why, and can tick each exhibit. */
 #ifndef NODE_PROTECTION_H
 #define NODE_PROTECTION_H
 
 #include "node/engine/case_export/exhibit_finding.h"
+#include "node/engine/cases/name_owners.h"
 #include "node/engine/exchange/whole.h"
 
 /* Zero it, and set the first four members. */
@@ -17,10 +18,9 @@ struct protection {
     struct whole_ids with, without; /* the keys that the user has ticked, and those that the user has left out */
     bool earlier;
 
-    struct buf values;       /* struct sought */
-    struct multimap ids;     /* from the hash of an id to the protected exhibit that has it, or to which it is linked */
-    struct multimap words;   /* the same for the words of names */
-    struct multimap sharing; /* the words of other persons' names */
+    struct buf values;        /* struct sought */
+    struct multimap ids;      /* from the hash of an id to the protected exhibit that has it, or to which it is linked */
+    struct name_owners names; /* the same for the words of names */
     unsigned pass;
     size_t at;
 };

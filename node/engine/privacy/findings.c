@@ -312,6 +312,8 @@ static void linked_take(struct links *links, struct subject_object *found, struc
     struct findings *findings = links->findings;
     struct item item;
     bool passed_on;
+    /* People write a telephone number with its country or without, whatever the record has. */
+    found->named |= found->match.closeness == PERSON_NO_COUNTRY;
     if (!found->named || !finding_object(found, &item, &passed_on) || !link_counts(&item, link)) return;
     if (is_another(&item) && !bytes_equal(item.id, link)) return;
     for (struct subject_object *known = findings->held; known < findings->held + findings->count; known++) {

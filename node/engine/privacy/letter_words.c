@@ -107,7 +107,7 @@ static const char *const TEXTS[][2] = {
     {"letter.why.foreign", "another agency's: ask it first"},
     {"letter.why.gone", "the data's marks and onward recipients are no longer known"},
     {"letter.why.label", "its label restricts who may read it"},
-    {"letter.why.linked", "it names this person's record or number, and not the name: is it about this person?"},
+    {"letter.why.linked", "it has this person's record or number, or only part of the name: is it about this person?"},
     {"letter.why.operation", "it concerns an operation"},
     {"letter.why.police", "police data: could disclosure harm an investigation, a prosecution or somebody's safety?"},
     {"letter.why.purpose", "no purpose is recorded"},

@@ -1,10 +1,12 @@
 #include "node/engine/privacy/privacy_find.h"
 
+#include "node/base/hashtable.h"
 #include "node/control/requests_privacy.h"
 #include "node/control/requests_sharing.h"
 #include "node/engine/cases/case_subject.h"
 #include "node/engine/constituents/contacts.h"
 #include "node/engine/ledger/ledger_details.h"
+#include "node/engine/ledger/ledger_scan.h"
 #include "node/engine/nodes/questions.h"
 #include "node/engine/nodes/subject_look.h"
 #include "node/engine/objects/versions.h"
@@ -25,7 +27,9 @@
 #define CONTACT_CURSORS ((uint64_t)1 << 52)
 #define SEARCH_MS       (5 * MINUTE_MS)
 
-static struct findings *current(struct privacy_search *search) { return search->link_at > 0 ? &search->linked : &search->person; }
+static struct findings *current(struct privacy_search *search) {
+    return search->link_at > 0 || search->step == PRIVACY_WORDS ? &search->linked : &search->person;
+}
 
 static bool sees(const struct privacy_search *search, struct secrecy secrecy) {
     return search->scope == PRIVACY_UNLIMITED || secrecy_shown(search->engine, &search->client->principal, &secrecy);
@@ -194,6 +198,15 @@ static enum err contacts_find(struct privacy_search *search) {
     return err == OK ? siblings_ask(search) : err;
 }
 
+static void record_take(struct privacy_search *search, const struct case_row *row, const struct own_record *record, bool exact) {
+    struct buf encoded = {0};
+    search->person.memory_failed |= own_record_encode(&encoded, record) != OK;
+    const struct told_own_record told = {search->next, row->changed_ms, exact, bytes_of_buf(&encoded),
+                                         row->kind == CASE_ROW_EARLIER};
+    findings_record(current(search), &told, search->engine->own_name);
+    buf_free(&encoded);
+}
+
 static enum err records_turn(struct privacy_search *search) {
     struct engine *engine = search->engine;
     const struct case_sought sought = {current(search)->value, current(search)->meanings};
@@ -203,18 +216,11 @@ static enum err records_turn(struct privacy_search *search) {
         if (!case_row_next_item(engine, NULL, &search->next, &row)) return contacts_find(search);
         if (!own_record_of(engine, &row, &record)) continue;
         const enum subject_match match = case_sought_in(&sought, &record.item);
-        struct buf encoded = {0};
-        if (match == SUBJECT_ABSENT || !sees(search, own_record_secrecy(engine, &record))) continue;
-        search->person.memory_failed |= own_record_encode(&encoded, &record) != OK;
-        const struct told_own_record told = {search->next, row.changed_ms, match == SUBJECT_EXACT, bytes_of_buf(&encoded),
-                                             row.kind == CASE_ROW_EARLIER};
-        findings_record(current(search), &told, engine->own_name);
-        buf_free(&encoded);
+        if (match != SUBJECT_ABSENT && sees(search, own_record_secrecy(engine, &record)))
+            record_take(search, &row, &record, match == SUBJECT_EXACT);
     }
     return OK;
 }
-
-/* --- the request --- */
 
 static void holds_note(struct privacy_search *search) {
     struct item item;
@@ -225,9 +231,98 @@ static void holds_note(struct privacy_search *search) {
             item_decode(&item, bytes_of_buf(&held->encoded)) == OK && hold_find(search->engine, item.id, &hold, &number);
 }
 
-/* Begins the search for the next link; after the last one, the walk through this node's ledger. */
+static enum err rows_begin(struct privacy_search *search) {
+    holds_note(search);
+    store_wait(search->engine->store);
+    search->next = 1;
+    search->last = store_disclosure_last(search->engine->store, (uint8_t[HASH_BYTES]){0});
+    search->step = (search->scope == PRIVACY_WHOLE || search->login) && search->last > 0 ? PRIVACY_ROWS : PRIVACY_DONE;
+    return OK;
+}
+
+/* --- one word of the name, in the person's cases --- */
+
+static uint64_t case_hash(const struct case_row *row) { return hashtable_hash(bytes_of(row->case_id, CASE_ID_BYTES)); }
+
+static void cases_note(struct privacy_search *search) {
+    struct case_row row;
+    struct item item;
+    for (const struct subject_object *held = search->person.held; held < search->person.held + search->person.count; held++) {
+        if (!held->own_record || !held->named || !held->match.own_name || held->earlier) continue;
+        if (item_decode(&item, bytes_of_buf(&held->encoded)) != OK || !person_record_type(item.type)) continue;
+        if (case_row_at(search->engine, held->cursor & ~CASE_CURSOR, &row))
+            search->person.memory_failed |= !multimap_add(&search->cases, case_hash(&row), held->cursor & ~CASE_CURSOR);
+    }
+}
+
+struct name_noting {
+    struct name_owners *names;
+    uint64_t scope;
+    size_t owner;
+};
+
+static void name_note(void *context, const struct particular *particular) {
+    const struct name_noting *noting = context;
+    if (particular->kind == PARTICULAR_PERSON) name_owners_note(noting->names, noting->scope, particular->name, noting->owner);
+}
+
+static void names_note(struct privacy_search *search, uint64_t scope, const struct item *item) {
+    struct name_noting noting = {&search->names, scope, NAME_OWNER_NONE};
+    uint64_t number;
+    for (uint32_t at = 0; multimap_next(&search->cases, scope, &at, &number);)
+        if (number == search->next) noting.owner = 0;
+    search->person.memory_failed |= !particulars_of_item(item, name_note, &noting);
+}
+
+/* What has the whole name or a similar one is listed already, and may be a namesake's. */
+static bool has_only_word(struct privacy_search *search, uint64_t scope, const struct item *item) {
+    struct buf scratch = {0};
+    const bool has = name_owners_find(&search->names, scope, ledger_words(item, &scratch)) != NAME_OWNER_NONE;
+    search->person.memory_failed |= scratch.failed;
+    buf_free(&scratch);
+    return has && subject_in_kept(item, search->person.value) == SUBJECT_ABSENT;
+}
+
+static void words_look(struct privacy_search *search, const struct case_row *row) {
+    const uint64_t scope = case_hash(row);
+    struct own_record record;
+    if (!multimap_next(&search->cases, scope, &(uint32_t){0}, &(uint64_t){0})) return;
+    if (!own_record_of(search->engine, row, &record) || bytes_equal_text(record.item.type, "artifact")) return;
+    if (!sees(search, own_record_secrecy(search->engine, &record))) return;
+    const bool person = person_record_type(record.item.type);
+    if (!search->names_known && person && row->kind == CASE_ROW_RECORD) names_note(search, scope, &record.item);
+    if (search->names_known && !person && has_only_word(search, scope, &record.item)) record_take(search, row, &record, true);
+}
+
+static enum err words_end(struct privacy_search *search) {
+    search->person.memory_failed |= search->names.failed;
+    findings_linked(&search->person, &search->linked, &search->links);
+    return rows_begin(search);
+}
+
+static enum err words_turn(struct privacy_search *search) {
+    struct case_row row;
+    for (size_t i = 0; i < TURN_RECORDS; i++) {
+        if (case_row_next_item(search->engine, NULL, &search->next, &row)) {
+            words_look(search, &row);
+        } else if (search->names_known) {
+            return words_end(search);
+        } else {
+            search->names_known = true;
+            search->next = 0;
+        }
+    }
+    return OK;
+}
+
+/* --- the request --- */
+
+/* Begins the search for the next link; after the last one, that for single words, or the walk through this node's ledger. */
 static enum err next_turn(struct privacy_search *search) {
-    if (search->link_at == 0 && !search->unlinked) findings_links(&search->person, &search->links);
+    if (search->link_at == 0 && !search->unlinked) {
+        cases_note(search);
+        findings_links(&search->person, &search->links);
+    }
     if (search->link_at > 0) findings_linked(&search->person, &search->linked, &search->links);
     findings_free(&search->linked);
     while (search->link_at < search->links.size) {
@@ -237,12 +332,10 @@ static enum err next_turn(struct privacy_search *search) {
         if (findings_begin(&search->linked, link, search->person.most)) return OK;
         findings_free(&search->linked);
     }
-    holds_note(search);
-    store_wait(search->engine->store);
-    search->next = 1;
-    search->last = store_disclosure_last(search->engine->store, (uint8_t[HASH_BYTES]){0});
-    search->step = (search->scope == PRIVACY_WHOLE || search->login) && search->last > 0 ? PRIVACY_ROWS : PRIVACY_DONE;
-    return OK;
+    if (search->cases.count == 0) return rows_begin(search);
+    search->next = 0;
+    search->step = PRIVACY_WORDS;
+    return findings_begin(&search->linked, search->person.value, search->person.most) ? OK : ERR_MEMORY;
 }
 
 void privacy_left(struct engine *engine, struct client *client) {
@@ -252,6 +345,8 @@ void privacy_left(struct engine *engine, struct client *client) {
     subject_look_free(search->look);
     findings_free(&search->person);
     findings_free(&search->linked);
+    multimap_free(&search->cases);
+    name_owners_free(&search->names);
     struct buf *const buffers[] = {&search->value,         &search->links,  &search->permissions,
                                    &search->silent.values, &search->frames, &search->frames_elsewhere};
     for (size_t i = 0; i < sizeof buffers / sizeof *buffers; i++) buf_free(buffers[i]);
@@ -274,8 +369,11 @@ enum err privacy_search_begin(struct engine *engine, struct client *client, stru
 }
 
 enum err privacy_search_turn(struct privacy_search *search) {
-    static enum err (*const turns[])(struct privacy_search *) = {
-        [PRIVACY_HERE] = here_turn, [PRIVACY_RECORDS] = records_turn, [PRIVACY_NEXT] = next_turn, [PRIVACY_ROWS] = rows_turn};
+    static enum err (*const turns[])(struct privacy_search *) = {[PRIVACY_HERE] = here_turn,
+                                                                 [PRIVACY_RECORDS] = records_turn,
+                                                                 [PRIVACY_NEXT] = next_turn,
+                                                                 [PRIVACY_WORDS] = words_turn,
+                                                                 [PRIVACY_ROWS] = rows_turn};
     if (search->step == PRIVACY_SIBLINGS || search->step == PRIVACY_DONE) return OK;
     return engine_monotonic_ms(search->engine) < search->until_ms ? turns[search->step](search) : ERR_TIMEOUT;
 }

@@ -9,6 +9,7 @@
 #define NODE_PRIVACY_FIND_H
 
 #include "node/control/frame.h"
+#include "node/engine/cases/name_owners.h"
 #include "node/engine/privacy/findings.h"
 #include "node/engine/runtime/state.h"
 #include "node/formats/json/document_map.h"
@@ -26,13 +27,17 @@ struct privacy_search {
     struct engine *engine;
     struct client *client;
     enum privacy_scope scope;
-    enum { PRIVACY_HERE, PRIVACY_RECORDS, PRIVACY_SIBLINGS, PRIVACY_NEXT, PRIVACY_ROWS, PRIVACY_DONE } step;
+    enum { PRIVACY_HERE, PRIVACY_RECORDS, PRIVACY_SIBLINGS, PRIVACY_NEXT, PRIVACY_WORDS, PRIVACY_ROWS, PRIVACY_DONE } step;
     struct buf value;
     struct findings person;
     /* After the person, each link (findings_links) is searched for in the same steps. */
     struct buf links;
     size_t link_at; /* where the next one begins; 0: the person is searched for */
     struct findings linked;
+    /* Then the person's cases are read twice: for the names of their persons, and for texts with one word of this person's. */
+    struct multimap cases; /* from the hash of such a case's id to the person's records in it */
+    struct name_owners names;
+    bool names_known;
     struct subject_look *look;
     uint64_t next, last; /* of own records, or of ledger rows */
     struct buf permissions;

@@ -41,7 +41,7 @@ static bool is_wanted(const struct noting *noting, struct bytes run, size_t word
     struct bytes name;
     uint32_t born;
     return name_split_birth(noting->wanted->value, &name, &born) && words <= noting->wanted->name_words + 1 &&
-           person_exact_in(run, name);
+           (person_exact_in(run, name) || person_find(noting->wanted, run, bytes_of(NULL, 0)).closeness >= PERSON_SAME_WORDS);
 }
 
 static void on_particular(void *context, const struct particular *particular) {

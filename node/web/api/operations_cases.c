@@ -117,8 +117,8 @@ static const struct api_field item_fields[] = {
     LABEL("Its label.", OPTIONAL),
     FLAG("goes", "The export has it."),
     TEXT("reason",
-         "Why not: it is `protected`, `names` a protected person, its `parent` is left out, it is an `earlier` text, or that was "
-         "`chosen`.",
+         "Why not: it is `protected`, `names` a protected person, its `parent` is left out, it is an `earlier` text, it is an "
+         "`unread` file, or that was `chosen`.",
          "protected", OPTIONAL),
     FLAG("unread", "It is a file that was not searched for the names of protected persons."),
     {0},

@@ -64,12 +64,12 @@ def downloaded(page, name):
         return file.read()
 
 
-def exported(page, place, *ticked):
-    """Exports the case in sight, with these witnesses and victims. Returns the folder that the archive unpacks to."""
+def exported(page, place, *ticked, files=()):
+    """Exports the case in sight, with these protected persons and unsearched files. Returns the folder of the unpacked archive."""
     folder = place.path("downloads-" + uuid.uuid4().hex)
     page.click("Export for the prosecutor")
-    for name in ticked:
-        page.click("Person: " + name, "dialog")
+    for item in ["Person: " + name for name in ticked] + ["File: " + name for name in files]:
+        page.click(item, "dialog")
         must(lambda: not page.all(".exhibits[aria-busy]"), 20, "the list follows the tick")
     saved = page.saved(lambda: submit(page, "Export"))
     with zipfile.ZipFile(saved) as archive:

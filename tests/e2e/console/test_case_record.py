@@ -69,7 +69,7 @@ def verify(folder):
 
 
 def export(page, place, node):
-    folder = exported(page, place)
+    folder = exported(page, place, files=("order.pdf", "letter.pdf"))
     check_equal(subprocess.run(["sha256sum", "--quiet", "-c", "SHA256SUMS"], cwd=folder).returncode, 0, "every file has its sum")
     check_equal(sorted(read(each) for each in glob.glob(folder + "/files/*")), [PDF, PDF + b"answer"], "both files are there")
     proofs = glob.glob(folder + "/evidence/*")
@@ -149,6 +149,7 @@ def story_goes_on(page, node, partner, asked):
     page.open(node, "#requests?id=" + asked)
     page.click("Follow up")
     check_equal(control(page, "Case").get_attribute("value"), "K-17", "the follow-up's form has the case")
+    page.sees("If the earlier request was given a last day")
     page.fill("Question", "And since when?")
     submit(page, "Send")
     node("group", "task", "lantern", "--text", "Search the flat", "--for", partner.name, "--deadline", "2d")

@@ -351,7 +351,7 @@ def recall(desks, page):
 def export(desks, page):
     """24: the prosecutor gets the case, without what was erased."""
     desks.case("Export for the prosecutor")
-    folder = exported(page, desks.place, VICTIM)
+    folder = exported(page, desks.place, VICTIM, files=("holder.pdf", "order.pdf", "transfer.pdf"))
     files = []
     for path in glob.glob(folder + "/files/*"):
         with open(path, "rb") as file:

@@ -166,6 +166,30 @@ static void victim_stays_out_with_all_hers(void **state) {
     world_close(world);
 }
 
+/* Her statement may be in any file that is no text, and her name in any form. */
+static void unsearched_file_needs_its_tick(void **state) {
+    (void)state;
+    struct world *world = world_of_case(1, 30);
+    char option[400];
+    world_must(world, A, "case add K-1 %s --file", world_file(world, "old.txt", "Ich sch\xe4me mich, the shame."));
+    world_must(world, A, "case add K-1 %s --file", world_file(world, "scan.pdf", "%PDF-1.4 a scanned page"));
+    has(archive(world, ""), "the shame");
+    victim_add(world);
+    world_must(world, A, "case add K-1 --value 'Ida von Grünwald 2015-03-02' --role minor");
+    world_must(world, A, "case add K-1 --text 'Lindqvists Tochter rief an.'");
+    world_must(world, A, "case add K-1 --text 'GRUENWALD is at school.'");
+    world_must(world, A, "case add K-1 --text 'Von wegen: Brandners van is red.'");
+    const char *text = archive(world, "");
+    static const char *const hers[] = {"the shame", "scanned page", "Tochter", "at school"};
+    for (size_t i = 0; i < sizeof hers / sizeof *hers; i++) lacks(text, hers[i]);
+    has(text, "van is red");
+    has(text, "could not be searched for protected persons, and were not chosen: 2");
+    world_must(world, A, "case find scan.pdf --json");
+    snprintf(option, sizeof option, "--record %s", police_string(world, "id"));
+    has(archive(world, option), "scanned page");
+    world_close(world);
+}
+
 static void earlier_texts_go_when_chosen(void **state) {
     (void)state;
     struct world *world = world_of_case(1, 22);
@@ -310,6 +334,35 @@ static void numbers_are_found_and_erased(void **state) {
     world_close(world);
 }
 
+/* Notes in her case call her by one word, and write her number without its country. Those of another case are not hers. */
+static void notes_are_found_by_one_word(void **state) {
+    (void)state;
+    struct world *world = world_of_case(1, 31);
+    victim_add(world);
+    world_must(world, A, "case add K-1 --value 'Greta Holm 1990-01-01'");
+    world_must(world, A, "case add K-1 --text 'Mrs Lindqvist was ashamed.'");
+    world_must(world, A, "case add K-1 --text 'No answer at 0664 555 0171.'");
+    world_must(world, A, "case add K-1 --text 'Greta drove off.'");
+    world_must(world, A, "case add K-1 --text 'Then Gréta Lindqvist left.'");
+    world_must(world, A, "case add K-1 --text 'Lindqvist is an informer.' --tlp red");
+    world_must(world, A, "case open K-2 --tlp green " GROUNDS);
+    world_must(world, A, "case add K-2 --text 'Mr Lindqvist sells boats.'");
+    const char *text = told(world, "privacy find", "{\"name\":\"" HER "\"}");
+    says(text, "closeness=linked", 3);
+    has(text, "was ashamed");
+    has(text, "No answer");
+    says(text, "others=[Then", 0); /* her own name is not listed as another */
+    static const char *const others[] = {"drove off", "informer", "boats"};
+    for (size_t i = 0; i < sizeof others / sizeof *others; i++) says(text, others[i], 0);
+    world_must(world, A, "ledger erase '" HER "' --reason DS-8 --yes --linked");
+    world_run(world, MINUTE);
+    text = archive(world, "");
+    lacks(text, "was ashamed");
+    lacks(text, "No answer");
+    has(text, "drove off");
+    world_close(world);
+}
+
 /* A hold keeps its copy of a number that is erased with its person. */
 static void hold_wins(void **state) {
     (void)state;
@@ -347,14 +400,11 @@ static void result_goes_with_its_task(void **state) {
 }
 
 int main(int count, char **words) {
-    const struct CMUnitTest tests[] = {world_test(victim_stays_out_with_all_hers),
-                                       world_test(earlier_texts_go_when_chosen),
-                                       world_test(group_leaves_a_line),
-                                       world_test(follow_up_stays_in_its_case),
-                                       world_test(answer_has_its_questions_label),
-                                       world_test(value_has_who_entered_it),
-                                       world_test(numbers_are_found_and_erased),
-                                       world_test(hold_wins),
+    const struct CMUnitTest tests[] = {world_test(victim_stays_out_with_all_hers), world_test(unsearched_file_needs_its_tick),
+                                       world_test(earlier_texts_go_when_chosen),   world_test(group_leaves_a_line),
+                                       world_test(follow_up_stays_in_its_case),    world_test(answer_has_its_questions_label),
+                                       world_test(value_has_who_entered_it),       world_test(numbers_are_found_and_erased),
+                                       world_test(notes_are_found_by_one_word),    world_test(hold_wins),
                                        world_test(result_goes_with_its_task)};
     if (count > 1) cmocka_set_test_filter(words[1]);
     return cmocka_run_group_tests(tests, NULL, NULL);

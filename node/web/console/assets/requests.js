@@ -97,9 +97,12 @@ function cases_line(row, page) {
 
 // --- asking ---
 
-/** The request's last day. That of the chosen case is offered. @param {CaseRow[]} cases @param {HTMLElement | false} filing */
-function retention_field(cases, filing) {
-  const day = field(t("case.until"), { name: "until", type: "date" }, t("requests.until.note")),
+/**
+ * The request's last day. That of the chosen case is offered.
+ * @param {CaseRow[]} cases @param {HTMLElement | false} filing @param {string} note
+ */
+function retention_field(cases, filing, note) {
+  const day = field(t("case.until"), { name: "until", type: "date" }, note),
     list = filing && part_of(filing, "select"),
     offer = el("p", { class: "quiet" });
   const draw = () => {
@@ -152,7 +155,7 @@ export async function ask_partner(given) {
     due.node,
     label_choice(given.tlp),
     filing,
-    retention_field(cases, filing),
+    retention_field(cases, filing, t(given.follows ? "requests.until.follows" : "requests.until.note")),
     may("share") && files.node,
     source_fold(),
   ];

@@ -20,7 +20,7 @@ interface Exhibit {
   tlp: string;
   role: string;
   goes: boolean;
-  reason: "" | "protected" | "names" | "parent" | "earlier" | "chosen";
+  reason: "" | "protected" | "names" | "parent" | "earlier" | "chosen" | "unread";
   names: string;
   unread: boolean;
 }
