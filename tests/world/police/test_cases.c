@@ -238,9 +238,8 @@ static void test_console(void **state) {
         }
     }
     assert_int_not_equal(
-        world_ask(world, A, "policy check %s", world_file(world, "p.yaml", "version: 1\nexits:\n  taxii: {own_records: yes}\n")),
-        0);
-    assert_non_null(strstr(world_blamed(world), "only the exits console and hook"));
+        world_ask(world, A, "policy check %s", world_file(world, "p.yaml", "version: 1\nexits:\n  live: {own_records: yes}\n")), 0);
+    assert_non_null(strstr(world_blamed(world), "only the exits console, hook and taxii"));
     world_close(world);
 }
 
