@@ -41,7 +41,7 @@ static void test_trust_covers_alerts(void **state) {
     assert_true(police_says(world, A, "rule show sid:4 --json", "\"never_block\":\"198.51.100.1-198.51.100.99\""));
     assert_null(police_offer(world, A, "held"));
     world_must(world, A, "rule release --waiting --from b");
-    assert_non_null(strstr(world_blamed(world), "names never-block values: ministry.example"));
+    assert_non_null(strstr(world_blamed(world), "names values on the allowlist: ministry.example"));
     world_run(world, SECOND);
     assert_true(exported(world, A, "sid:3;"));
     assert_null(police_offer(world, A, "held"));

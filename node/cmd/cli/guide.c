@@ -178,7 +178,7 @@ static const struct step {
      "comity config show"},
     {"restart the node after a change of its settings: check them, then `systemctl restart comity`", "restart settings port listen",
      "comity check-config"},
-    {"put a changed policy, hooks or never-block list in force without a restart", "settings sighup apply", "comity reload"},
+    {"put a changed policy, hooks or allowlist in force without a restart", "settings sighup apply", "comity reload"},
     {"supply a closed network by files that go one way: `man comity-oneway`",
      "diode air gap airgap offline stick usb guard one-way", "comity parcel key inside --out inside.link"},
     {"dial partners through a SOCKS5 proxy: set it (`man comity-install`), and restart", "proxy socks outbound",

@@ -267,7 +267,7 @@ const struct command cmd_fetch = {
         "as they are. `show` tells what the last edition took, ended and left out. A redirect to another host is followed once\n"
         "`allow` has named it. `add`, `now` and `allow` wait for the fetch, and exit 3 if it failed. `remove` ends the values.\n"
         "With --notify and --to group:NAME, the file goes to `comity notify` instead. The rows of one day are one notification.\n"
-        "With --never-block, the file's names and addresses join the never-block list of this node.",
+        "With --never-block, the file's names and addresses join the allowlist of this node.",
     .prints_json = true,
     .options = options,
     .options_of_verbs = true,

@@ -59,8 +59,8 @@ void neverblock_warning_end(struct neverblock_warning *neverblock_warning, const
         if (hit->count > 1) snprintf(more, sizeof more, " and %llu more", (unsigned long long)(hit->count - 1));
         (void)command_fail(
             invocation, OUTCOME_SUCCESS,
-            "warning: %s%s: on the never-block list %s, so no blocking export will contain %s (`comity never-block`)", hit->value,
-            more, hit->list, hit->count > 1 ? "them" : "it");
+            "warning: %s%s: allowlisted (on the never-block list %s), so no blocking export will contain %s (`comity never-block`)",
+            hit->value, more, hit->list, hit->count > 1 ? "them" : "it");
     }
     lists_free(neverblock_warning->lists);
     free(neverblock_warning);

@@ -182,7 +182,7 @@ static void protected_warn(const struct choice *choice) {
         if (values.size > 0)
             command_fail(
                 choice->invocation, OUTCOME_SUCCESS,
-                "warning: %.*s does more than alert, and names never-block values: %.*s; `comity rule refuse` takes it back",
+                "warning: %.*s does more than alert, and names values on the allowlist: %.*s; `comity rule refuse` takes it back",
                 (int)id.size, (const char *)id.data, (int)values.size, (const char *)values.data);
     }
 }
@@ -238,7 +238,7 @@ const struct command cmd_rule = {
         "A partner's rule is code for your sensor. `comity export yara`, `sigma` and `suricata-rules` write it only once a person\n"
         "has released it, or if the policy names the partner under trust_rules. RULE is its name or its id. A decision holds at\n"
         "all nodes of the agency, for that text: a changed rule waits again. `refuse` also takes back a release, and overrides\n"
-        "trust. Trust does not cover Suricata rules that drop, reject or unset a flowbit; `list` and `show` name the never-block\n"
+        "trust. Trust does not cover Suricata rules that drop, reject or unset a flowbit; `list` and `show` name the allowlisted\n"
         "values in them. Rules that switch others off, include files or run scripts are never exported, whatever was decided.",
     .prints_json = true,
     .options = options,

@@ -333,7 +333,7 @@ static enum err none_refuse(const struct finder *finder, const struct list *othe
     char reason[INTAKE_REASON_BYTES], shown[EXCERPT_BYTES(SHOWN_BYTES)];
     if (finder->harmless)
         snprintf(reason, sizeof reason,
-                 "this is a warning list of MISP's, whose values are harmless: it belongs to the never-block lists");
+                 "this is a warning list of MISP's, whose values are harmless: it belongs to the allowlists");
     else if (other)
         snprintf(reason, sizeof reason,
                  ADVISED("this JSON has values under the key \"%s\"", ": if they are to be blocked, name that key with --rows"),

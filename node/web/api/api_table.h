@@ -44,9 +44,8 @@ const char *api_label_word(uint64_t number); /* TLP:CLEAR to TLP:AMBER+STRICT */
          "our own sensor", OPTIONAL, .most = 399, __VA_ARGS__)
 /* For the answer of each operation that takes OWN_SOURCE. The flag outlasts a repeat, and the text does not. */
 #define WARNING                                                                                                                    \
-    FLAG("warned", "It was done, and `warning` has a remark, such as that a value is on a never-block list.",                      \
-         .engine = "warning"),                                                                                                     \
-        TEXT("warning", "That remark, for people.", "example.com: on the never-block list popular-names", UNKEPT)
+    FLAG("warned", "It was done, and `warning` has a remark, such as that a value is on an allowlist.", .engine = "warning"),      \
+        TEXT("warning", "That remark, for people.", "example.com: allowlisted (on the never-block list popular-names)", UNKEPT)
 
 /* All lists page alike. */
 #define CURSOR(...) FIELD(API_CURSOR, "cursor", "The `next` of the page before.", .example = "\"MTIz\"", IN_QUERY, __VA_ARGS__)
