@@ -5,7 +5,7 @@
 
 /* FNV-1a: nobody gains by making two texts collide but silence about a second misdeed of his own. */
 static uint64_t kind_hash(const char *text) {
-    static const char *const numbered[] = {"entry ", "block ", "epoch "};
+    static const char *const numbered[] = {"entry ", "block ", "batch ", "epoch "};
     uint64_t hash = 0xcbf29ce484222325u;
     while (*text != 0) {
         size_t skip = 0;

@@ -225,7 +225,7 @@ def heard_late(place):
     finally:
         asking.set()
         asker.join()
-    must(lambda: "every reader has erased block" in a.log(), 30, "and A's operator reads of it", a.log_tail)
+    must(lambda: "every reader has erased batch" in a.log(), 30, "and A's operator reads of it", a.log_tail)
     last, values = indicators("last", 1)
     a.publish_good(last, "TLP:GREEN", [b])
     a.kill()

@@ -31,7 +31,7 @@ VARYING = [re.compile(each) for each in (
     r"\b\d{4}-\d\d-\d\d([T ]\d\d:\d\d(:[\d.]+)?Z?)?",           # a time
     r"\b\d+(\.\d+)? ?(ms|s|min|h|[KMG]iB)\b( \d+ (s|min)\b)?",  # a span or a size
     r"\b\d+\.\d+\.\d+\b(?!\.\d)",                               # the version
-    r"\bof \d+ blocks?\b",                                      # a block that a correction replaces is there twice for a moment
+    r"\bof \d+ batch(es)?\b",                                   # a batch that a correction replaces is there twice for a moment
 )]
 
 

@@ -190,13 +190,13 @@ groups:
         expr: comity_recalls_overdue > 0
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.instance }}: {{ $value }} recalled blocks are not erased by all readers after a day"
+          summary: "{{ $labels.instance }}: {{ $value }} recalled batches are not erased by all readers after a day"
       - alert: ComityErasureStuck
         expr: comity_blocks_erasing > 0
         for: 30m
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.instance }}: {{ $value }} recalled blocks are still in this node's files"
+          summary: "{{ $labels.instance }}: {{ $value }} recalled batches are still in this node's files"
       - alert: ComityRequestsOverdue
         expr: comity_requests_overdue > 0
         labels: {severity: ticket}

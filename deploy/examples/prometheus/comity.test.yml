@@ -45,7 +45,7 @@ tests:
         alertname: ComityRecallOverdue
         exp_alerts:
           - exp_labels: {severity: ticket, instance: soon}
-            exp_annotations: {summary: "soon: 2 recalled blocks are not erased by all readers after a day"}
+            exp_annotations: {summary: "soon: 2 recalled batches are not erased by all readers after a day"}
   - interval: 1m
     input_series:
       # One that hangs, one that is behind for a moment, and one that has nothing to do.

@@ -207,7 +207,7 @@ static void answer_put_text(struct buf *out, const struct subject *subject) {
     buf_put_text(out, "not searched: ");
     for (size_t i = 0; subject_not_searched(place, subject, i); i++) buf_put_format(out, "%s%s", i ? "; " : "", place);
     buf_put_text(out, "\n");
-    rows_text(out, subject, "blocks that carried it:", KINDS_BLOCK);
+    rows_text(out, subject, "batches that carried it:", KINDS_BLOCK);
     rows_text(out, subject, "who searched for it:", KINDS_LOOK);
     rows_text(out, subject, "erased before:", KINDS_ERASE);
     if (reasons_count(subject) > 0) rows_text(out, subject, "named in a reason; " REASONS_STAY ":", KINDS_REASON);

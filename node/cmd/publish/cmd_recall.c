@@ -150,8 +150,8 @@ static enum outcome filtered_confirm(struct recalling *recalling) {
 
 static void sums_tell(const uint64_t *sums, bool dry, struct bytes id) {
     struct buf out = {0};
-    buf_put_format(&out, "%" PRIu64 " object%s of %" PRIu64 " block%s ", sums[1], sums[1] == 1 ? "" : "s", sums[0],
-                   sums[0] == 1 ? "" : "s");
+    buf_put_format(&out, "%" PRIu64 " object%s of %" PRIu64 " batch%s ", sums[1], sums[1] == 1 ? "" : "s", sums[0],
+                   sums[0] == 1 ? "" : "es");
     if (dry)
         buf_put_text(&out, "would be recalled, in every version; nothing was done.\n");
     else

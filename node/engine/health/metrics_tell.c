@@ -253,18 +253,18 @@ static void publishing_put(const struct engine *engine, struct metrics *out) {
 static void recalls_put(const struct engine *engine, struct metrics *out) {
     const struct counters *counters = &engine->counters;
     struct recall_dues dues = recall_due_count(engine);
-    counter(out, "comity_recalls_made_total", "Blocks that this node recalled.", counters->recalls_made);
-    counter(out, "comity_recalls_heard_total", "Blocks that others recalled.", counters->recalls_heard);
-    counter(out, "comity_recalls_completed_total", "Own recalls of blocks that every reader has carried out.",
+    counter(out, "comity_recalls_made_total", "Batches that this node recalled.", counters->recalls_made);
+    counter(out, "comity_recalls_heard_total", "Batches that others recalled.", counters->recalls_heard);
+    counter(out, "comity_recalls_completed_total", "Own recalls of batches that every reader has carried out.",
             counters->recalls_completed);
-    counter(out, "comity_blocks_withdrawn_total", "Recalled blocks that this node no longer shows.", counters->blocks_withdrawn);
-    counter(out, "comity_objects_withdrawn_total", "Objects in withdrawn blocks.", counters->objects_withdrawn);
-    counter(out, "comity_blocks_erased_total", "Recalled blocks that are erased from all files of this node.",
+    counter(out, "comity_blocks_withdrawn_total", "Recalled batches that this node no longer shows.", counters->blocks_withdrawn);
+    counter(out, "comity_objects_withdrawn_total", "Objects in withdrawn batches.", counters->objects_withdrawn);
+    counter(out, "comity_blocks_erased_total", "Recalled batches that are erased from all files of this node.",
             counters->blocks_erased);
-    gauge(out, "comity_blocks_erasing", "Recalled blocks that are not yet erased from all files of this node.",
+    gauge(out, "comity_blocks_erasing", "Recalled batches that are not yet erased from all files of this node.",
           recalls_of(engine)->count);
-    gauge(out, "comity_recalls_waiting", "Own recalled blocks that some reader has not erased.", dues.waiting);
-    gauge(out, "comity_recalls_overdue", "Own recalled blocks that some reader has not erased after more than a day.",
+    gauge(out, "comity_recalls_waiting", "Own recalled batches that some reader has not erased.", dues.waiting);
+    gauge(out, "comity_recalls_overdue", "Own recalled batches that some reader has not erased after more than a day.",
           dues.overdue);
     gauge(out, "comity_receipts_pending", "Receipts for erasures that are missing.", dues.receipts);
     struct quarantine_sums held = quarantine_sums(engine);

@@ -105,7 +105,7 @@ static void recalls_overdue(struct engine *engine, const struct matter_visitor *
         if (recall_overdue(&recalls->due[i], visitor->now_ms)) count += matter_count(visitor, &matter, recalls->due[i].source, 1);
     if (count == 0) return;
     matter_id(&matter, MATTER_PROBLEM, "recalls");
-    matter_cause(&matter, "recall.unerased", "%llu recalled blocks are not erased by all readers after a day",
+    matter_cause(&matter, "recall.unerased", "%llu recalled batches are not erased by all readers after a day",
                  (unsigned long long)count);
     matter_command(&matter, "comity recall status");
     tell(visitor, &matter);

@@ -355,6 +355,6 @@ void prove_many_end(struct engine *engine) {
 const char *prove_failure(enum err err) {
     if (err == ERR_DENIED) return "it came by a one-way link, which carries no proofs";
     return err != ERR_NOT_FOUND ? err_text(err)
-                                : "other objects of its block have ended, and its proof with them. The proof returns when the "
-                                  "author's node has replaced the block, for a list within 40 days";
+                                : "other objects of its batch have ended, and its proof with them. The proof returns when the "
+                                  "author's node has replaced the batch, for a list within 40 days";
 }

@@ -147,7 +147,7 @@ static enum err reader_judge(struct sharing *sharing, struct engine *engine, con
         sharing->lacks =
             err == ERR_EXPIRED ? "its author's permission has ended"
             : outdated
-                ? "its author's permission is for an earlier version, or from before another object of its block was recalled"
+                ? "its author's permission is for an earlier version, or from before another object of its batch was recalled"
                 : "its author has given no permission";
     sharing->askable = !allowed || sharing->lacks;
     if (allowed && sharing->lacks) return refuse(sharing, ERR_DENIED, "reshare.permission", sharing->lacks);

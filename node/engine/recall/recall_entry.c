@@ -249,7 +249,7 @@ static bool row_drop(void *context, const struct stored_row *stored) {
 void recall_truncate(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq) {
     struct dropping dropping = {batch, seq};
     if (rows_each(engine->store, ROW_RANGE(ROW_RECALL, node_id), row_drop, &dropping) != OK)
-        engine_event(engine, LOG_STORE_DAMAGED, NULL, "the list of recalled blocks cannot be read");
+        engine_event(engine, LOG_STORE_DAMAGED, NULL, "the list of recalled batches cannot be read");
 }
 
 /* --- positions of items --- */

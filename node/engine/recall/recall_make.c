@@ -216,7 +216,7 @@ static void audience_again(struct making *making, struct audience *audience) {
     if (left_out > 0)
         engine_notice(
             engine,
-            "%zu reader%s of a recalled block cannot be sealed to now, or may no longer read it: its remaining objects do not "
+            "%zu reader%s of a recalled batch cannot be sealed to now, or may no longer read it: its remaining objects do not "
             "reach them",
             left_out, left_out == 1 ? "" : "s");
     audience_seal(audience);
@@ -492,7 +492,7 @@ void recall_task_go_on(struct engine *engine, struct recall_task *task) {
         enum err err = block_recall(engine, task, until);
         if (err == ERR_BUSY) return;
         if (err != OK) {
-            engine_event(engine, LOG_RECALL_FAILED, NULL, "block %llu cannot be recalled: %s",
+            engine_event(engine, LOG_RECALL_FAILED, NULL, "batch %llu cannot be recalled: %s",
                          (unsigned long long)task->items[task->at].holder, err_text(err));
             task->failed = true;
         }

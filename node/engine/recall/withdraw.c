@@ -363,7 +363,7 @@ static void withdraw(struct engine *engine, struct recall_waiting *waiting) {
     engine->counters.objects_withdrawn += row.count;
     log_event(LOG_RECALL_WITHDRAWN,
               LOG_FIELDS(LOG_TEXT("agency", who), LOG_NUMBER("block", copy.block), LOG_NUMBER("objects", row.count)),
-              "block %llu of %s was recalled: %llu objects are withdrawn", (unsigned long long)copy.block, who,
+              "batch %llu of %s was recalled: %llu objects are withdrawn", (unsigned long long)copy.block, who,
               (unsigned long long)row.count);
 }
 
@@ -432,8 +432,8 @@ static void round_finish(struct engine *engine) {
     }
     store_commit(engine->store, batch, 0);
     engine->counters.blocks_erased += gone;
-    log_event(LOG_RECALL_ERASED, LOG_FIELDS(LOG_NUMBER("blocks", gone)), "%llu recalled block%s erased from all files",
-              (unsigned long long)gone, gone == 1 ? " is" : "s are");
+    log_event(LOG_RECALL_ERASED, LOG_FIELDS(LOG_NUMBER("blocks", gone)), "%llu recalled batch%s erased from all files",
+              (unsigned long long)gone, gone == 1 ? " is" : "es are");
 }
 
 static void round_begin(struct engine *engine) {

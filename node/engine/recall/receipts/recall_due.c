@@ -133,7 +133,7 @@ static void overdue_say(struct engine *engine, struct recall_due *due, uint64_t 
     engine_event(engine, LOG_RECALL_OVERDUE,
                  LOG_FIELDS(LOG_NUMBER("block", due->block.seq), LOG_NUMBER("readers", due->waiting),
                             LOG_NUMBER("hours", (now_ms - due->noted_ms) / 3600000)),
-                 "%u reader%s not erased block %llu, recalled %llu hours ago: `comity recall status`", (unsigned)due->waiting,
+                 "%u reader%s not erased batch %llu, recalled %llu hours ago: `comity recall status`", (unsigned)due->waiting,
                  due->waiting == 1 ? " has" : "s have", (unsigned long long)due->block.seq,
                  (unsigned long long)((now_ms - due->noted_ms) / 3600000));
 }
@@ -163,7 +163,7 @@ static bool block_look(struct engine *engine, struct recall_due *due, uint64_t n
     if (due->before) return true;
     if (counting.silent > 0) {
         engine_notice(engine,
-                      "the recall of block %llu is unconfirmed: %u of its readers cannot answer, and may still have the objects. "
+                      "the recall of batch %llu is unconfirmed: %u of its readers cannot answer, and may still have the objects. "
                       "`comity recall status OBJECT-ID` names them",
                       (unsigned long long)due->block.seq, (unsigned)counting.silent);
         return true;
@@ -171,7 +171,7 @@ static bool block_look(struct engine *engine, struct recall_due *due, uint64_t n
     engine->counters.recalls_completed++;
     log_event(LOG_RECALL_COMPLETE,
               LOG_FIELDS(LOG_NUMBER("block", due->block.seq), LOG_NUMBER("seconds", (now_ms - due->noted_ms) / 1000)),
-              "every reader has erased block %llu, recalled %llu s ago, or keeps it by a court's order",
+              "every reader has erased batch %llu, recalled %llu s ago, or keeps it by a court's order",
               (unsigned long long)due->block.seq, (unsigned long long)((now_ms - due->noted_ms) / 1000));
     return true;
 }

@@ -286,5 +286,5 @@ void recall_receipts_again(struct engine *engine, struct store_batch *batch, con
                            const uint8_t heir[static NODE_ID_BYTES], uint64_t since_ms) {
     struct repeating repeating = {engine, batch, lost, heir, since_ms};
     if (rows_each(engine->store, ROW_RANGE(ROW_RECALL, lost), row_repeat, &repeating) != OK)
-        engine_event(engine, LOG_STORE_DAMAGED, NULL, "the list of recalled blocks cannot be read");
+        engine_event(engine, LOG_STORE_DAMAGED, NULL, "the list of recalled batches cannot be read");
 }
