@@ -209,7 +209,7 @@ static void test_a_name_in_a_reason(void **state) {
     world_ask(world, sibling, "search 198.51.100.8 --reason 'call from BEISPIEL, Zora'");
     world_ask(world, A, "search 198.51.100.9 --reason 'routine'");
     assert_true(
-        police_says(world, A, "ledger erase 'Zora Beispiel' --reason request", "1 rows of this ledger have it in a reason"));
+        police_says(world, A, "ledger erase 'Zora Beispiel' --reason request", "1 rows of this audit log have it in a reason"));
     assert_true(police_says(world, A, "ledger subject 'Zora Beispiel'", "stays on record"));
     assert_true(strstr(world_said(world), "complaint against") && strstr(world_said(world), "call from"));
     assert_null(strstr(world_said(world), "routine"));

@@ -157,7 +157,7 @@ const struct command cmd_user = {
     .summary = "create, list and remove the accounts of people who use the console in a browser",
     .details =
         "A reader sees objects. An analyst also sees open matters, the mesh, and why an agency may read an object. An officer\n"
-        "also sees the ledger. An operator sees the same as an officer.\n"
+        "also sees the audit log. An operator sees the same as an officer.\n"
         "A user only reads, unless --may gives rights: share (publish, correct, recall, sightings, alerts), requests (ask and\n"
         "answer), decide (permissions, quarantine, matters), act (these three), records (see own records), evidence, groups, pin\n"
         "(invite partners), accounts (users and tokens), confirm (as second person), cases (open them, add records, offer them),\n"

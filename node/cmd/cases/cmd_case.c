@@ -65,7 +65,7 @@ static enum outcome erase_foresee(const struct invocation *invocation, struct bu
 static enum outcome erase_run(const struct invocation *invocation) {
     const struct bytes reason = asked_text(command_value(invocation, "reason"));
     struct buf outlook = {0};
-    if (reason.size == 0) return command_usage(invocation, "give a reason: --reason TEXT; the ledger records it");
+    if (reason.size == 0) return command_usage(invocation, "give a reason: --reason TEXT; the audit log records it");
     enum outcome outcome = consent_wanted(invocation) ? erase_foresee(invocation, &outlook) : OUTCOME_SUCCESS;
     if (outcome == OUTCOME_SUCCESS) outcome = consent_ask(invocation, bytes_of_buf(&outlook), "Erase the case for good?");
     buf_free(&outlook);
@@ -176,7 +176,7 @@ static const struct command_option options[] = {
     ENCODING_OPTION("add"),
     TABLE_OPTIONS,
     MARKING_OPTIONS,
-    {"reason", "TEXT", "the reason, which the ledger records", "erase, list, show, find, export"},
+    {"reason", "TEXT", "the reason, which the audit log records", "erase, list, show, find, export"},
     CONSENT_OPTION("erase"),
     {"out", "FILE", "another way to name the FILE to write", "export"},
     {0},

@@ -151,7 +151,7 @@ static const struct step {
      "comity ledger subject NAME"},
     {"erase the data held about a person", "citizen delete right data protection subject gdpr",
      "comity ledger erase VALUE --reason \"court order\""},
-    {"show an auditor which data left, to whom and why: the ledger is the audit log", "audit inspection disclosure logs trail",
+    {"show an auditor which data left, to whom and why, from the audit log", "audit inspection disclosure logs trail",
      "comity ledger show --kind out"},
     {"list the objects that a partner got from us",
      "audit auditor officer data protection which object agency get disclosed received sent since",

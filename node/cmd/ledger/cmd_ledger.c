@@ -189,7 +189,7 @@ static const struct command_option options[] = {
     {"to", "NAME", "only disclosures to the agency pinned under this name; give the id if it is no longer pinned",
      "show, transfers"},
     {"objects", NULL, "disclosures with their objects; objects that are no longer stored are only counted", "show"},
-    {"reason", "TEXT", "the reason, which the ledger records", "erase, subject, show, transfers"},
+    {"reason", "TEXT", "the reason, which the audit log records", "erase, subject, show, transfers"},
     {"similar", NULL, "also objects that have the name only in another spelling, on this node; read them first", "erase"},
     {"linked", NULL, "also what is linked by a number, the record or part of the name; read it first", "erase"},
     {"dry-run", NULL, "list what would be erased at all nodes of this agency, and erase nothing", "erase"},
@@ -222,7 +222,7 @@ const struct command cmd_ledger = {
         "the chain. `verify` checks all of this; on failure it names the broken row and the failed check (exit 1). `verify`\n"
         "and `show` also work while the node is stopped.\n"
         "`show --objects` lists the disclosed objects, with --to for one agency. Objects that have since been recalled,\n"
-        "expired or erased are only counted. It needs a running node, which records the query in its ledger.\n"
+        "expired or erased are only counted. It needs a running node, which records the query in its audit log.\n"
         "`transfers` adds up the personal and police data that all nodes of this agency sent, by partner, month and legal\n"
         "basis. It exits with 3 if a node did not answer.\n"
         "`export` writes a signed file for an audit; verify_ledger.py (/usr/share/doc/comity/audit/) checks it without a\n"

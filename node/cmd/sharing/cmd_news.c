@@ -59,7 +59,7 @@ static const struct command_form forms[] = {
 
 static const struct command_option options[] = {
     {"all", NULL, "all that `list` shows", "read"},
-    {"reason", "TEXT", "why you look at the list; the ledger records it"},
+    {"reason", "TEXT", "why you look at the list; the audit log records it"},
     {0},
 };
 

@@ -103,7 +103,7 @@ void hearers_record(const struct hearers *hearers, struct engine *engine, const 
         buf_put_format(&about, "%s %s", at == 0 ? " for" : ",", AGENCY(engine, hearers->agencies.data + at));
     buf_put_u8(&about, 0);
     if (about.failed)
-        engine_fail(engine, "out of memory for the ledger");
+        engine_fail(engine, "out of memory for the audit log");
     else
         ledger_act(engine, NULL, client, "comment readers", (const char *)about.data);
     buf_free(&about);
