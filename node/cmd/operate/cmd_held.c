@@ -113,7 +113,7 @@ static enum err list_words(struct buf *out, struct bytes document) {
         return OK;
     }
     out->size = before;
-    buf_put_text(out, "Nothing is held back.\n");
+    buf_put_text(out, "Nothing is in quarantine.\n");
     return OK;
 }
 
@@ -203,14 +203,14 @@ static const struct command_form forms[] = {
 };
 
 static const struct command_option options_known[] = {
-    {"always", NULL, "also this source's future objects that are held back for the same reason", "release"},
+    {"always", NULL, "also this source's future objects that are in quarantine for the same reason", "release"},
     {0},
 };
 
 const struct command cmd_held = {
     .name = "held",
     .forms = forms,
-    .summary = "list the objects held back from blocking exports, and release or refuse them",
+    .summary = "list the objects in quarantine, and release or refuse them",
     .details =
         "Some data stays out of firewalls, resolvers and alarms until a person has reviewed it: objects of a partner that\n"
         "publishes far more than ever before, or many values that others know to be false; values that a list flags; and values\n"

@@ -211,10 +211,11 @@ static void decisions_tell(const struct matter_visitor *visitor, const struct th
     struct matter matter = urgent_matter(true);
     if (counted.suspended + counted.in_force == 0) return;
     matter_id(&matter, MATTER_TRUST, "decisions-%s-%s", theft->stolen, theft->here);
-    matter_cause(&matter, "theft.decisions",
-                 "releases of rules and of held values at the stolen node %s are suspended. Its other decisions, such as holds and "
-                 "recalls, and those without an origin, such as requests, are NOT: check them, then acknowledge this matter",
-                 theft->stolen);
+    matter_cause(
+        &matter, "theft.decisions",
+        "releases of rules and of values in quarantine at the stolen node %s are suspended. Its other decisions, such as holds and "
+        "recalls, and those without an origin, such as requests, are NOT: check them, then acknowledge this matter",
+        theft->stolen);
     matter_command(&matter, "comity grant list --node %s", theft->stolen);
     visitor->visit(visitor->context, &matter);
 }
