@@ -42,7 +42,7 @@ const struct refusal_row refusals_of_reading[] = {
     {"texts.too-many", "ask for at most {most} texts at a time", NULL},
     {"token.unconfirmed", "the web or live process has not confirmed the change", NULL},
     {"value.too-common", "this value is too common to name one object: give the object's id", NULL},
-    {"why.target", "'{name}' is neither a pinned agency nor an exit",
+    {"why.target", "'{name}' is neither a trusted agency nor an exit",
      " (local, search, feed, export-stix, export-list, export-blocking, taxii, live, hook, console, oneway, metrics)"},
     {0},
 };

@@ -44,7 +44,7 @@ def joined(place):
     result = c("join", *spoken.split(), "--yes")
     check_equal(result.code, OK, "the newcomer joins by what it heard", result, a.log_tail)
     check_equal((pinned(a), pinned(c)), (["agency.b", "agency.c"], ["agency.a"]),
-                "both have pinned each other, under their own names")
+                "both now trust each other, under their own names")
     place.link(a, c)
     first, _ = indicators("first", 2)
     a.publish_good(first, "TLP:GREEN", [b, c])
@@ -161,10 +161,10 @@ def typed(place):
     guest.types("y")
     host.sees(b.fingerprint())
     host.types("y")
-    host.sees("have pinned each other")
-    guest.sees("have pinned each other")
+    host.sees("now trust each other")
+    guest.sees("now trust each other")
     check_equal((host.ends(), guest.ends(), pinned(a), pinned(b)), (OK, OK, ["agency.b"], ["agency.a"]),
-                "both have pinned each other")
+                "both now trust each other")
 
 
 @story

@@ -155,7 +155,7 @@ static void test_objects_that_left(void **state) {
     assert_int_equal(left(world, "", "no longer stored"), 0);
     assert_true(rows(world, A, "command=ledger objects") > 0);
     assert_int_equal(world_ask(world, B, "ledger show --objects --to a"), 1); /* b sent nothing */
-    world_refused(world, A, "no agency is pinned as 'd'", "ledger show --to d");
+    world_refused(world, A, "no trusted agency is named 'd'", "ledger show --to d");
 
     world_must(world, A, "recall %s --reason mistake", world_id(world, A, "two.example"));
     world_sleep(world, HOUR);

@@ -191,7 +191,7 @@ static void test_same_answers(void **unused) {
     for (size_t i = 0; i < 4; i++) assert_int_equal(inside.seen[i] != 0, outside.seen[i] != 0);
     assert_true(inside.seen[0] && !inside.seen[1]);
     /* Authors and groups are names only: nothing can be sent to them, and what is said of their objects stays inside. */
-    world_refused(world, diode.inner, "pinned", "publish %s --tlp green --to a", world_file(world, "x.txt", "x.example\n"));
+    world_refused(world, diode.inner, "trusted", "publish %s --tlp green --to a", world_file(world, "x.txt", "x.example\n"));
     assert_int_not_equal(world_ask(world, diode.inner, "publish %s --tlp green --to group:nightfall", world->file), 0);
     assert_says(world, diode.inner, "group list --json", "\"membership\":\"reader\"");
     assert_says(world, diode.inner, "group show nightfall --json", "\"membership\":\"reader\"");
@@ -201,7 +201,7 @@ static void test_same_answers(void **unused) {
     world_crash(world, diode.inner);
     world_start(world, diode.inner);
     assert_same(&diode, "export list --filter 'group = nightfall'", "v3.example");
-    assert_silent(world, diode.inner, "status", "no partner is pinned");
+    assert_silent(world, diode.inner, "status", "no partner is trusted");
     world_stop(world, diode.inner);
     world_must(world, diode.inner, "rebuild");
     world_start(world, diode.inner);

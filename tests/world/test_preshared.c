@@ -112,7 +112,7 @@ static void test_bad_files(void **state) {
     for (size_t i = 0; i < sizeof bad / sizeof *bad; i++)
         world_refused(world, A, "not a pre-shared key", "trust psk b --file %s", world_file(world, "bad.key", bad[i]));
     assert_int_equal(world_ask(world, A, "trust psk nobody --create %s", key_path(world, "nobody.key")), 1);
-    assert_non_null(strstr(world_blamed(world), "nobody is not pinned here"));
+    assert_non_null(strstr(world_blamed(world), "nobody is not trusted here"));
     assert_int_not_equal(access(key_path(world, "nobody.key"), F_OK), 0);
     assert_int_equal(world_ask(world, A, "trust psk b --remove"), 1);
     world_must(world, A, "trust psk b --file %s",

@@ -424,7 +424,7 @@ static const struct command_option options[] = {
     {"constituent", "NAME", "a token that gets this constituent's findings, by the table, and nothing else", "add"},
     {"about", "NETWORK,...", "a constituent's token: it gets the findings about these networks and domains, and nothing else",
      "add, change"},
-    {"publish-to", "NAME[,NAME...]", "the pinned agencies that may read what it posts or sends; * for all", "add, change"},
+    {"publish-to", "NAME[,NAME...]", "the trusted agencies that may read what it posts or sends; * for all", "add, change"},
     {"misp-published", NULL,
      "the MISP feed marks events above TLP:CLEAR as published too, so that MISP's rule exports take them. First set the feed's "
      "distribution in MISP to \"Inherit from feed\", or MISP passes these events on to other servers",

@@ -68,10 +68,10 @@ static enum outcome rights_read(const struct invocation *invocation, struct toke
     if (token_sends(token) && !to && bytes_equal_text(token->recipients, "-") && !group)
         return command_usage(invocation,
                              "%s needs --publish-to NAME[,NAME...]: the recipients of posted objects (* for all "
-                             "pinned), or --collections group:NAME: to that group",
+                             "trusted agencies), or --collections group:NAME: to that group",
                              token->write ? "--write" : "--may");
     if (to && !token_recipients_good(token->recipients))
-        return command_usage(invocation, "--publish-to %s: give the names of at most %d pinned agencies with commas between, or *",
+        return command_usage(invocation, "--publish-to %s: give the names of at most %d trusted agencies with commas between, or *",
                              to, TOKENS_RECIPIENTS_MAX);
     return OUTCOME_SUCCESS;
 }
@@ -87,7 +87,7 @@ static void doubts_tell(const struct invocation *invocation, const struct token 
         snprintf(name, sizeof name, "%.*s", (int)one.size, (const char *)one.data);
         if (!bytes_equal_text(one, "*") && !trust_name_known(invocation->dir, name))
             (void)command_fail(invocation, OUTCOME_SUCCESS,
-                               "warning: no partner is pinned as %s: `comity trust list` has the names", name);
+                               "warning: no trusted partner is named %s: `comity trust list` has the names", name);
     }
 }
 

@@ -90,9 +90,9 @@ const struct command cmd_card = {
     .forms = forms,
     .summary = "write this agency's card to standard output, or show the contents of a card",
     .details =
-        "Partners pin an agency by its card: the agency's chain, its nodes and their prekeys, all signed. A card contains no\n"
-        "secret, but its fingerprint must be compared over another channel. --json prints facts about the card instead of the\n"
-        "card itself. FILE may be - for standard input. Without it, `show` gives this agency's own fingerprint.",
+        "Partners trust an agency by importing its card: the agency's chain, its nodes and their prekeys, all signed. A card\n"
+        "contains no secret, but its fingerprint must be compared over another channel. --json prints facts about the card\n"
+        "instead of the card itself. FILE may be - for standard input. Without it, `show` gives this agency's own fingerprint.",
     .prints_json = true,
     .options = options,
     .run = run,

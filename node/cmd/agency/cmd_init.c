@@ -126,7 +126,7 @@ static void told_text(struct buf *out, const struct invocation *invocation, cons
     buf_put_text(out, "  " DIR_OPS_KEY "      lets the running node renew its own certificate\n"
                       "  " DIR_ROOT_KEY "     adds and revokes this agency's nodes; keep it offline\n"
                       "  " DIR_ROOT_NEXT "  replaces root.key if that is stolen; store it in another place\n"
-                      "  " DIR_CARD "         the card that partners pin\n"
+                      "  " DIR_CARD "         the card for partners to trust\n"
                       "\n"
                       "Next:\n");
     if (strcmp(dir, DIR_SYSTEM) == 0)

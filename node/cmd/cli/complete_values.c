@@ -78,7 +78,7 @@ static bool directory(const struct complete *complete, char dir[static COMMAND_D
 static bool offer_pin(void *context, const char *name, enum err error, const struct card_file *file) {
     (void)error;
     (void)file;
-    complete_offer(context, bytes_of_text(name), "pinned agency");
+    complete_offer(context, bytes_of_text(name), "trusted agency");
     return true;
 }
 

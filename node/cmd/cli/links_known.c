@@ -170,7 +170,7 @@ void links_awaited_text(struct buf *out, const struct invocation *invocation, st
     if (trouble.cut_off[0]) buf_put_format(out, "warning: %s.\n", trouble.cut_off);
     if (!many) buf_put(out, bytes_of_buf(&awaited.lines));
     if (many && awaited.refusing.count > 0)
-        buf_put_format(out, "warning: this node is not admitted by %s. They get nothing until they pin it.\n",
+        buf_put_format(out, "warning: this node is not admitted by %s. They get nothing until they trust it.\n",
                        awaited.refusing.text);
     if (many && awaited.names.count > 0)
         buf_put_format(out, "Waiting for a link to %s: `comity peers` says why.\n", awaited.names.text);

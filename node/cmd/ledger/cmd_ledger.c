@@ -186,7 +186,7 @@ static const struct command_option options[] = {
     {"since", "TIME", "rows from this time on (7d, 2026-01-31, or 2026-01-31T12:00:00Z)", "show, transfers, export"},
     {"until", "TIME", "rows before this time", "show, transfers, export"},
     {"kind", "K", "rows of this kind only: begin, out, in, look, act, erase", "show"},
-    {"to", "NAME", "only disclosures to the agency pinned under this name; give the id if it is no longer pinned",
+    {"to", "NAME", "only disclosures to the trusted agency of this name; give the id if it is no longer trusted",
      "show, transfers"},
     {"objects", NULL, "disclosures with their objects; objects that are no longer stored are only counted", "show"},
     {"reason", "TEXT", "the reason, which the audit log records", "erase, subject, show, transfers"},

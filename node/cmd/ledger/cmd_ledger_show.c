@@ -198,10 +198,11 @@ static enum outcome to_read(struct showing *showing) {
     if (hex_decode(showing->agency_id, sizeof showing->agency_id, bytes_of_text(to))) return OUTCOME_SUCCESS;
     struct buf known = {0};
     trust_names(showing->invocation->dir, &known);
-    enum outcome outcome = command_fail(showing->invocation, OUTCOME_REFUSED,
-                                        "--to: no agency is pinned as '%s'; pinned agencies: %.*s\nFor an agency that is no longer "
-                                        "pinned, give its id from `comity ledger show --json`",
-                                        to, (int)known.size, (const char *)known.data);
+    enum outcome outcome =
+        command_fail(showing->invocation, OUTCOME_REFUSED,
+                     "--to: no trusted agency is named '%s'; trusted agencies: %.*s\nFor an agency that is no longer "
+                     "trusted, give its id from `comity ledger show --json`",
+                     to, (int)known.size, (const char *)known.data);
     buf_free(&known);
     return outcome;
 }

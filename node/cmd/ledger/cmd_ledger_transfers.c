@@ -169,7 +169,7 @@ static enum outcome to_check(const struct invocation *invocation, const struct r
     for (size_t i = 0; i < report->names.count && !known; i++) known = strcmp(report->names.list[i].name, report->to) == 0;
     return known ? OUTCOME_SUCCESS
                  : command_fail(invocation, OUTCOME_REFUSED,
-                                "--to: no agency is pinned as '%s'; for one that was removed, give its id", report->to);
+                                "--to: no trusted agency is named '%s'; for one that was removed, give its id", report->to);
 }
 
 enum outcome ledger_transfers(const struct invocation *invocation) {

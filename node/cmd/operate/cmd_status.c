@@ -173,7 +173,7 @@ const struct command cmd_peers = {
     .name = "peers",
     .forms = ONE_FORM("", "[--accounts]"),
     .options = peers_options,
-    .summary = "list the pinned agencies' nodes and the links to them",
+    .summary = "list the trusted agencies' nodes and the links to them",
     .details = "For a node without a link, the last column gives the reason. `--json` prints all\n"
                "counters of each link.",
     .prints_json = true,

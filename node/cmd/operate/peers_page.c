@@ -81,12 +81,12 @@ enum err peers_page(struct buf *out, struct bytes document) {
     buf_put_text(out, "nodes:\n");
     size_t nodes = print_table(out, document, "nodes", "agency, node 8, state, level, for, received, sent, why", cells);
     if (more > 0) buf_put_format(out, "and %llu more without a link: `comity peers --json`\n", (unsigned long long)more);
-    if (nodes < 2) buf_put_text(out, "\nNo partner is pinned here: `comity trust add CARD --as NAME`.\n");
+    if (nodes < 2) buf_put_text(out, "\nNo partner is trusted here: `comity trust add CARD --as NAME`.\n");
     if (refused > 0)
         buf_put_format(
             out,
-            "\nSince its start this node refused %llu connection%s of nodes that are not pinned here. If a partner has pinned\n"
-            "this node, pin its card, too: `comity trust add CARD --as NAME`.\n",
+            "\nSince its start this node refused %llu connection%s of nodes that are not trusted here. If a partner trusts\n"
+            "this node, add its card, too: `comity trust add CARD --as NAME`.\n",
             (unsigned long long)refused, refused == 1 ? "" : "s");
     if (document_count(document, "notices") > 0) buf_put_text(out, "\nlast notices\n");
     print_items(out, document, "notices");
@@ -123,7 +123,7 @@ enum err peers_accounts_page(struct buf *out, struct bytes document) {
     static const struct print_own shares[] = {
         {"disk", disk_cell}, {"payloads", payloads_cell}, {"entries", entries_cell}, {"time", time_cell}, {0}};
     if (print_table(out, document, "accounts", "agency, disk, payloads, entries, time, reached: limit_reached", shares) == 0)
-        buf_put_text(out, "No partner is pinned here: `comity trust add CARD --as NAME`.\n");
+        buf_put_text(out, "No partner is trusted here: `comity trust add CARD --as NAME`.\n");
     else
         buf_put_text(
             out, "\nEntries and time refill evenly over a day. The limits are payload_quota and allowance.* in `comity config`.\n");

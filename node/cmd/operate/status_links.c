@@ -87,7 +87,7 @@ static void links_say(struct saying *saying, struct bytes document) {
     document_each(document, "unlinked", link_say, saying);
     snprintf(text, sizeof text, "no link with %s: `comity peers` says why", saying->absent.text);
     if (saying->absent.count > 0) saying->wrong(saying->context, text);
-    snprintf(text, sizeof text, "this node is not admitted by %s: they get nothing until they pin this agency (`comity card`)",
+    snprintf(text, sizeof text, "this node is not admitted by %s: they get nothing until they trust this agency (`comity card`)",
              saying->refusing.text);
     if (saying->refusing.count > 0) saying->wrong(saying->context, text);
     document_each(document, "partners", indirect_add, saying);
@@ -109,8 +109,8 @@ void status_links(struct bytes document, status_say *wrong, void *context) {
     if (document_uint(&pinned, document, "agencies_pinned") && pinned == 0 && document_count(document, "oneway_in") == 0)
         wrong(context,
               document_number(document, "strangers_refused") > 0
-                  ? "no partner is pinned here, and connections were refused for that: `comity trust add CARD --as NAME` pins one"
-                  : "no partner is pinned here: `comity invite` creates a code for one, or `comity trust add CARD --as NAME` pins "
+                  ? "no partner is trusted here, and connections were refused for that: `comity trust add CARD --as NAME` adds one"
+                  : "no partner is trusted here: `comity invite` creates a code for one, or `comity trust add CARD --as NAME` adds "
                     "one");
     links_say(&saying, document);
     more_say(&saying, saying.links, "nodes without a link");

@@ -292,7 +292,7 @@ static void mesh_show(struct page *page) {
         buf_put_text(page->out, "; this node is up to date");
     buf_put_format(page->out, "\n%-12s %s\n", "partners", logs->partners.names.count > 0 ? logs->partners.names.text : "none");
     if (number(page, "agencies_pinned") > 0 && number(page, "strangers_refused") > 0)
-        buf_put_format(page->out, "%-12s connections refused, from nodes that are not pinned here: %llu; `comity peers`\n", "",
+        buf_put_format(page->out, "%-12s connections refused, from nodes that are not trusted here: %llu; `comity peers`\n", "",
                        (unsigned long long)number(page, "strangers_refused"));
     partners_show(page);
 }

@@ -40,7 +40,7 @@ static const struct command_option options[] = {
 const struct command cmd_introduce = {
     .name = "introduce",
     .forms = ONE_FORM("NAME", "--to NAME[,NAME...]|all [--note TEXT]"),
-    .summary = "introduce a partner to other partners, who may then pin it",
+    .summary = "introduce a partner to other partners, who may then trust it",
     .details =
         "The partners receive the introduced agency's card, and that agency receives theirs. The cards travel in this agency's\n"
         "log, signed and readable only by these agencies. An introduction pins nobody: at each agency either a person accepts it\n"

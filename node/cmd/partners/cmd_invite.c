@@ -87,12 +87,12 @@ static enum err words(struct buf *out, struct bytes document) {
     struct bytes name = document_string(document, "name"), problem = document_string(document, "problem"),
                  code = document_string(document, "code"), ends = document_string(document, "ends");
     if (document_flag(document, "used"))
-        buf_put_format(out, "%.*s and this agency have pinned each other.\n", (int)name.size, (const char *)name.data);
+        buf_put_format(out, "%.*s and this agency now trust each other.\n", (int)name.size, (const char *)name.data);
     else if (!document_flag(document, "open"))
         buf_put_format(out, "The invitation has ended: %.*s.\n", (int)problem.size, (const char *)problem.data);
     else if (name.size > 0)
         buf_put_format(out, "%.*s has used the code%s.\n", (int)name.size, (const char *)name.data,
-                       document_flag(document, "accepted") ? "; it is pinned as soon as it agrees, too"
+                       document_flag(document, "accepted") ? "; it is trusted as soon as it agrees, too"
                                                            : " and waits: `comity invite accept`");
     else
         buf_put_format(out, "%.*s\nopen until %.*s; nobody has used it yet.\n", (int)code.size, (const char *)code.data,
@@ -141,7 +141,7 @@ static const struct command_option options[] = {
     {"as", "NAME", "your name for the invited agency (default: the name that it gives itself)"},
     {"address", "HOST:PORT", "the address at which your partner reaches this node (default: `comity config get advertise`)"},
     {"introduce", "NAME[,NAME...]", "introduce the invited agency and these partners to each other; or all"},
-    {"yes", NULL, "pin any agency that uses the code, without asking"},
+    {"yes", NULL, "trust any agency that uses the code, without asking"},
     {0},
 };
 
@@ -156,13 +156,13 @@ static const struct command_form forms[] = {
 const struct command cmd_invite = {
     .name = "invite",
     .forms = forms,
-    .summary = "create a code with which a partner and this agency pin each other",
+    .summary = "create a code with which a partner and this agency trust each other",
     .details =
         "The code replaces the exchange of two cards and two fingerprints. Read it to your partner over the telephone; your\n"
-        "partner types `comity join CODE`. Each of you sees which agency is about to be pinned. The code contains this node's\n"
+        "partner types `comity join CODE`. Each of you sees which agency is about to be trusted. The code contains this node's\n"
         "address and 128 random bits, and is valid for one hour and one agency.\n"
         "On a terminal the command waits until your partner has used the code. Otherwise it only prints the code: `comity matter`\n"
-        "later shows the agency that used it, and `accept` pins that agency.",
+        "later shows the agency that used it, and `accept` trusts that agency.",
     .prints_json = true,
     .options = options,
     .run = run,

@@ -56,11 +56,11 @@ static enum outcome code_get(const struct invocation *invocation, struct invitat
 
 static enum outcome answer_bad(struct join *join, const struct invitation_message *message, enum err err) {
     if (err == OK && message->kind == INVITATION_REFUSED)
-        return command_fail(join->invocation, OUTCOME_REFUSED, "%s refused: %.*s.\nNothing was pinned here", join->line.code->host,
-                            (int)message->text.size, (const char *)message->text.data);
+        return command_fail(join->invocation, OUTCOME_REFUSED, "%s refused: %.*s.\nNo agency was trusted here",
+                            join->line.code->host, (int)message->text.size, (const char *)message->text.data);
     return command_fail(join->invocation, OUTCOME_REFUSED,
-                        "%s sent an invalid answer: %s.\nNothing was pinned here; try the same code again", join->line.code->host,
-                        err_text(err == OK ? ERR_FORMAT : err));
+                        "%s sent an invalid answer: %s.\nNo agency was trusted here; try the same code again",
+                        join->line.code->host, err_text(err == OK ? ERR_FORMAT : err));
 }
 
 /* Connects and exchanges the cards. */
@@ -94,7 +94,7 @@ static enum outcome others_take(struct join *join) {
 static void others_show(const struct join *join) {
     char fingerprint[AGENCY_FINGERPRINT_CHARS + 1], safe[AGENCY_NAME_BYTES_MAX * 4 + 1];
     if (join->guest.other_count == 0) return;
-    fprintf(stderr, "\n%s introduces %u of its partners; they will be pinned as well, but not with --alone:\n", join->guest.name,
+    fprintf(stderr, "\n%s introduces %u of its partners; they will be trusted as well, but not with --alone:\n", join->guest.name,
             (unsigned)join->guest.other_count);
     for (uint32_t i = 0; i < join->guest.other_count; i++) {
         agency_fingerprint(fingerprint, join->guest.others[i].file.card.agency.id);
@@ -126,15 +126,14 @@ static enum outcome judge(struct join *join) {
     const char *wanted = command_value(invocation, "as");
     const char *problem = join->admission.problem;
     const enum err err = guest_host_admit(&join->guest, wanted ? wanted : "", &join->admission);
-    if (err == ERR_EXISTS && !problem[0])
-        return command_usage(invocation, "--as %s: another agency is pinned under this name", wanted);
+    if (err == ERR_EXISTS && !problem[0]) return command_usage(invocation, "--as %s: another trusted agency has this name", wanted);
     if (join->admission.removed) newcomer_removed_note(invocation, join->guest.name);
     if (err == ERR_RANGE) return command_usage(invocation, "--as %s: %s", join->guest.name, problem);
     const bool unseen = !wanted && command_has(invocation, "yes") && join->admission.change == TRUST_NEW;
     if (err == OK && unseen && trust_name_in_policy(invocation->dir, join->guest.name))
         return command_fail(invocation, OUTCOME_REFUSED,
-                            "the agency whose code you gave calls itself %s, a name with rights in the policy file. Nothing was "
-                            "pinned: leave out --yes and compare its fingerprint, or give --as %s",
+                            "the agency whose code you gave calls itself %s, a name with rights in the policy file. No agency was "
+                            "trusted: leave out --yes and compare its fingerprint, or give --as %s",
                             join->guest.name, join->guest.name);
     if (err == OK) return OUTCOME_SUCCESS;
     return command_fail(invocation, OUTCOME_REFUSED, "%s", problem[0] ? problem : err_text(err));
@@ -154,7 +153,7 @@ static enum outcome agree(struct join *join) {
             if (err != ERR_TIMEOUT) break;
             if (clock_monotonic_ms() >= deadline_ms)
                 return command_fail(join->invocation, OUTCOME_REFUSED,
-                                    "the partner did not accept within an hour; nothing was pinned here");
+                                    "the partner did not accept within an hour; no agency was trusted here");
             if (!said)
                 fprintf(stderr,
                         "Waiting until your partner accepts, too: at the prompt of `comity invite`, or by `comity invite accept`.\n"
@@ -201,16 +200,16 @@ static void done_print(struct join *join) {
         json_out_object_end(&json);
         buf_put_text(&out, "\n");
     } else {
-        buf_put_format(&out, "%s and this agency have pinned each other%s.\n", join->guest.name,
+        buf_put_format(&out, "%s and this agency now trust each other%s.\n", join->guest.name,
                        join->running ? "" : "; the node applies it when it starts");
         if (!join->confirmed)
             buf_put_text(&out, "Its node has not confirmed that: `comity peers` shows whether the two are linked.\n");
         if (join->guest.other_count > 0)
-            buf_put_format(
-                &out,
-                "%u partner%s that it introduces %s pinned as well; whether they pin you is up to them: `comity peers` shows it.\n",
-                (unsigned)join->guest.other_count, join->guest.other_count == 1 ? "" : "s",
-                join->guest.other_count == 1 ? "is" : "are");
+            buf_put_format(&out,
+                           "%u partner%s that it introduces %s trusted as well; whether they trust you is up to them: `comity "
+                           "peers` shows it.\n",
+                           (unsigned)join->guest.other_count, join->guest.other_count == 1 ? "" : "s",
+                           join->guest.other_count == 1 ? "is" : "are");
     }
     command_print_buf(&out);
     buf_free(&out);
@@ -225,7 +224,7 @@ static enum outcome run(const struct invocation *invocation) {
     if (outcome == OUTCOME_SUCCESS) outcome = setup_own_card(invocation, &join.guest.own);
     if (outcome == OUTCOME_SUCCESS) outcome = setup_config(invocation, &config);
     if (outcome == OUTCOME_SUCCESS && !command_has(invocation, "yes") && !isatty(STDIN_FILENO))
-        outcome = command_usage(invocation, "there is no terminal to ask on: --yes pins without asking");
+        outcome = command_usage(invocation, "there is no terminal to ask on: --yes trusts without asking");
     if (outcome == OUTCOME_SUCCESS) {
         invitation_keys_make(&keys, code.secret);
         guest_link_start(&join.line, &code, &keys, &config);
@@ -247,19 +246,19 @@ static enum outcome run(const struct invocation *invocation) {
 
 static const struct command_option options[] = {
     {"as", "NAME", "your name for the inviting agency (default: the name that it gives itself)"},
-    {"alone", NULL, "pin only the inviting agency, not the partners that it introduces"},
-    {"yes", NULL, "pin without asking"},
+    {"alone", NULL, "trust only the inviting agency, not the partners that it introduces"},
+    {"yes", NULL, "trust without asking"},
     {0},
 };
 
 const struct command cmd_join = {
     .name = "join",
     .forms = ONE_FORM("[CODE]", "[--as NAME] [--alone] [--yes]", .most = 16),
-    .summary = "exchange cards with a partner who read you a code, and pin each other",
+    .summary = "exchange cards with a partner who read you a code, and trust each other",
     .details = "Your partner gets the code from `comity invite`. The code is valid for one hour and one agency. Without CODE, the\n"
                "command asks for it or reads it from standard input. Case, spaces and line breaks are ignored.\n"
                "Partners that the inviting agency introduces have the policy's label limit for introduced agencies, until\n"
-               "`comity trust accept NAME`. One that was removed here, or whose name the policy file mentions, is not pinned.\n"
+               "`comity trust accept NAME`. One that was removed here, or whose name the policy file mentions, is not trusted.\n"
                "If the command is interrupted, run it again with the same code to resume.",
     .prints_json = true,
     .options = options,

@@ -38,7 +38,7 @@ static enum outcome fingerprint_confirm(const struct invocation *invocation, con
     if (given && !agency_fingerprint_matches(given, card->agency.id))
         return command_fail(invocation, OUTCOME_REFUSED,
                             "the fingerprint differs from the card's: somebody may have changed the card in transit.\n"
-                            "Nothing was pinned");
+                            "No agency was trusted");
     if (given || command_has(invocation, "yes")) return OUTCOME_SUCCESS;
     if (!isatty(STDIN_FILENO))
         return command_usage(
@@ -51,7 +51,7 @@ static enum outcome fingerprint_confirm(const struct invocation *invocation, con
     if (terminal_ask(prompt, typed, sizeof typed) != OK)
         return command_usage(invocation, "there is no terminal to ask on: give --fingerprint");
     if (agency_fingerprint_matches(typed, card->agency.id)) return OUTCOME_SUCCESS;
-    return command_fail(invocation, OUTCOME_REFUSED, "this is not the card's fingerprint; nothing was pinned");
+    return command_fail(invocation, OUTCOME_REFUSED, "this is not the card's fingerprint; no agency was trusted");
 }
 
 /* `history`: how many objects it is given that were published before; null: none were asked for. */
@@ -397,7 +397,7 @@ static enum outcome list(const struct invocation *invocation) {
         if (!listing.only) json_out_array_end(&listing.json);
         json_out_line(&listing.json);
     } else if (err == OK && listing.count == 0) {
-        buf_put_text(&listing.out, "No agency is pinned: comity trust add FILE --as NAME\n");
+        buf_put_text(&listing.out, "No agency is trusted: comity trust add FILE --as NAME\n");
     } else if (listing.brief) {
         buf_put_text(&listing.out, "--verbose adds nodes, introducers and links; `comity status` names the partners in trouble.\n");
     } else if (listing.stale > 0) {
@@ -540,8 +540,8 @@ static const struct command_form forms[] = {
 static const struct command_option options[] = {
     {"as", "NAME", "your name for the agency: letters, digits, '.', '_', '-'", "add, accept"},
     {"fingerprint", "FP", "the fingerprint that your partner read to you; it must match the card", "add"},
-    {"yes", NULL, "pin without comparing fingerprints", "add"},
-    {"yes", NULL, "pin without asking", "accept"},
+    {"yes", NULL, "trust without comparing fingerprints", "add"},
+    {"yes", NULL, "trust without asking", "accept"},
     {"named", NULL, "all introduced agencies that wait only because the policy file mentions their name", "accept"},
     {"verbose", NULL, "all lines, also with many partners", "list"},
     {"create", "FILE", "create a pre-shared key for this partner, and write it to FILE", "psk"},
@@ -555,17 +555,17 @@ static const struct command_option options[] = {
 const struct command cmd_trust = {
     .name = "trust",
     .forms = forms,
-    .summary = "pin an agency's card, update it, list the pinned agencies, or remove one",
+    .summary = "trust an agency by its card, update the card, list trusted agencies, or remove one",
     .details =
-        "Pinning is the only way into the trust list: a node connects only to pinned agencies, and accepts, stores and relays\n"
-        "only their data. FILE may be - for standard input. A change takes effect in the running node at once; `remove` closes\n"
-        "the links to the agency.\n"
-        "`update` loads a newer card of a pinned agency or of this agency, for a revocation or a new node that the mesh cannot\n"
+        "Adding a card is the only way into the trust list: a node connects only to trusted agencies, and accepts, stores and\n"
+        "relays only their data. FILE may be - for standard input. A change takes effect in the running node at once;\n"
+        "`remove` closes the links to the agency.\n"
+        "`update` loads a newer card of a trusted agency or of this agency, for a revocation or a new node that the mesh cannot\n"
         "deliver.\n"
-        "`accept` pins agencies that partners have introduced (`comity introduce`); without a name it lists the candidates.\n"
-        "`confirm` approves the nodes that a pinned agency has since added. Ask the agency first; `comity matter` names the\n"
+        "`accept` trusts agencies that partners have introduced (`comity introduce`); without a name it lists the candidates.\n"
+        "`confirm` approves the nodes that a trusted agency has since added. Ask the agency first; `comity matter` names the\n"
         "nodes.\n"
-        "`card` prints a pinned agency's newest card known to the running node, for a partner that has lost all its nodes.\n"
+        "`card` prints a trusted agency's newest card known to the running node, for a partner that has lost all its nodes.\n"
         "`suspend` stops new objects, hits and answers for a partner at all nodes of this agency, until `resume`; it still gets\n"
         "recalls and revocations. A `third-country` gets personal data only under an agreement or with --exception; `member`,\n"
         "which every partner is at first, lifts that.\n"

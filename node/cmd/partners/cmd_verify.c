@@ -34,7 +34,7 @@ static enum outcome run(const struct invocation *invocation) {
 }
 
 static const struct command_option options[] = {
-    {"with", "NAME", "the pinned agency whose node to compare with; a link to it must be open"},
+    {"with", "NAME", "the trusted agency whose node to compare with; a link to it must be open"},
     {NULL, NULL, NULL},
 };
 
@@ -53,7 +53,7 @@ const struct command cmd_verify = {
         "\n"
         "With --json, 'missing' counts the payloads that this node lacks, has removed or cannot read, and\n"
         "'missing_there' counts the same for the peer. Exit 0 only when all logs are equal and nothing is known to be\n"
-        "missing, 1 when they are not or NAME is not pinned, 3 when the peer cannot be asked, 4 when no node is running.",
+        "missing, 1 when they are not or NAME is not trusted, 3 when the peer cannot be asked, 4 when no node is running.",
     .prints_json = true,
     .options = options,
     .run = run,

@@ -19,15 +19,15 @@ enum outcome newcomer_confirm(const struct invocation *invocation, const struct 
     buf_put_u8(&text, 0);
     if (!text.failed) fprintf(stderr, "\n%s\n", (const char *)text.data);
     buf_free(&text);
-    snprintf(prompt, sizeof prompt, "Pin this agency as %s? [y/N] ", name);
+    snprintf(prompt, sizeof prompt, "Trust this agency as %s? [y/N] ", name);
     if (terminal_ask(prompt, answer, sizeof answer) != OK)
-        return command_usage(invocation, "there is no terminal to ask on: --yes pins without asking");
+        return command_usage(invocation, "there is no terminal to ask on: --yes trusts without asking");
     if (answer[0] == 'y' || answer[0] == 'Y') return OUTCOME_SUCCESS;
-    return command_fail(invocation, OUTCOME_REFUSED, "nothing was pinned");
+    return command_fail(invocation, OUTCOME_REFUSED, "no agency was trusted");
 }
 
 void newcomer_removed_note(const struct invocation *invocation, const char *name) {
-    command_fail(invocation, OUTCOME_SUCCESS, "note: %s was pinned here before, and was removed", name);
+    command_fail(invocation, OUTCOME_SUCCESS, "note: %s was trusted here before, and was removed", name);
 }
 
 /* Each character shows two modules of the QR code. Dark modules are left blank, because most terminals have a dark background. */

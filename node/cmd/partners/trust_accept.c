@@ -83,7 +83,7 @@ static enum outcome confirm(const struct invocation *invocation, const char *nam
     if (err != OK) return command_fail(invocation, OUTCOME_INTERNAL, "%s/trust/%s.card: %s", invocation->dir, name, err_text(err));
     enum outcome outcome = client_trust_reload(invocation, name, &running);
     if (outcome != OUTCOME_SUCCESS) return outcome;
-    buf_put_format(&out, "%s was pinned on a partner's word; it is accepted by you now.\n", name);
+    buf_put_format(&out, "%s was trusted on a partner's word; it is accepted by you now.\n", name);
     command_print_buf(&out);
     buf_free(&out);
     return outcome;
@@ -154,7 +154,7 @@ static enum outcome one_accept(struct accepting *accepting, const char *which) {
                                which, wanted.fingerprint);
     else if (wanted.count == 0)
         outcome = command_fail(invocation, OUTCOME_NOT_FOUND,
-                               "nobody introduced %s, or it is pinned already; `comity trust accept` lists the candidates", which);
+                               "nobody introduced %s, or it is trusted already; `comity trust accept` lists the candidates", which);
     else if (wanted.count > 1)
         outcome =
             command_fail(invocation, OUTCOME_REFUSED,

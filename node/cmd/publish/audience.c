@@ -29,7 +29,7 @@ enum outcome audience_options(const struct invocation *invocation, struct audien
     if (!request->to && !request->to_all)
         return command_usage(
             invocation,
-            "no recipients: give --to NAME[,NAME...] or --to group:NAME, or --to-all for all agencies that are pinned now");
+            "no recipients: give --to NAME[,NAME...] or --to group:NAME, or --to-all for all agencies that are trusted now");
     return OUTCOME_SUCCESS;
 }
 
@@ -42,7 +42,7 @@ static enum outcome unknown_name(const struct invocation *invocation, struct byt
                             "partners get. Nothing was published");
     trust_names(invocation->dir, &known);
     enum outcome outcome = command_fail(
-        invocation, OUTCOME_REFUSED, "--to: no agency is pinned as '%.*s'; pinned agencies: %.*s\nNothing was published",
+        invocation, OUTCOME_REFUSED, "--to: no trusted agency is named '%.*s'; trusted agencies: %.*s\nNothing was published",
         (int)name.size, (const char *)name.data, (int)known.size, known.data ? (const char *)known.data : "");
     buf_free(&known);
     return outcome;
@@ -195,7 +195,7 @@ void audience_text(struct buf *out, struct bytes audience, const struct audience
     while (audience_rows_next(&rows, &sorted[count])) count++;
     if (count > LISTED_MAX) qsort(sorted, count, sizeof *sorted, rows_order);
     for (size_t i = 0; i < count; i++) summary_add(&summary, &sorted[i]);
-    buf_put_text(out, request->to_all ? "To all agencies that are pinned now:" : "To:");
+    buf_put_text(out, request->to_all ? "To all agencies that are trusted now:" : "To:");
     if (request->kept) buf_put_format(out, " this agency's own nodes alone, as the list %s", request->list);
     for (size_t i = 0; count <= LISTED_MAX && i < count; i++) {
         log_escape(safe, sizeof safe, sorted[i].name);

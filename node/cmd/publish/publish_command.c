@@ -149,8 +149,8 @@ static enum outcome run(const struct invocation *invocation) { return value_opti
 static const struct command_option options_known[] = {
     VALUE_OPTION,
     {"tlp", "LABEL", "TLP:CLEAR, GREEN, AMBER, AMBER+STRICT or RED; an object's own label applies if it is stricter"},
-    {"to", "EXPRESSION", "the recipients: NAME,NAME of pinned agencies, group:NAME, all, + - & and ( ); or self: no partner"},
-    {"to-all", NULL, "all agencies that are pinned now"},
+    {"to", "EXPRESSION", "the recipients: NAME,NAME of trusted agencies, group:NAME, all, + - & and ( ); or self: no partner"},
+    {"to-all", NULL, "all agencies that are trusted now"},
     EDITION_OPTIONS,
     {"again-to", "NAME", "no file: send the objects published for everybody earlier to this agency, and to no other"},
     {"again-forked", NULL, "no file: publish the objects after the fork in this node's earlier log again, under its new key"},

@@ -415,7 +415,7 @@ static const struct command_option options_known[] = {
     {"type", "TYPE", "only objects of this STIX type"},
     {"kind", "KIND[,KIND...]", "only values of these kinds: ipv4, ipv6, domain, url, email, md5, sha1, sha256, sha512, text"},
     {"tlp-max", "LABEL", "only objects with this label or a less restrictive one"},
-    {"from", "NAME", "only objects of the agency pinned under this name"},
+    {"from", "NAME", "only objects of the trusted agency of this name"},
     {"filter", "TEXT", "only objects that match, such as 'kind = domain and confidence >= 70'; see comity-filter(7)"},
     SINCE_OPTION,
     {"subscription", "NAME", "only objects that this subscription would receive; its position does not move"},

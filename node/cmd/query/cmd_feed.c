@@ -109,7 +109,7 @@ static const struct command_option feed_options[] = {
     REASON_OPTION,
     {"type", "TYPE", "only objects of this STIX type"},
     {"tlp-max", "LABEL", "only objects with this label or a less restrictive one"},
-    {"from", "NAME", "only objects of the agency pinned under this name"},
+    {"from", "NAME", "only objects of the trusted agency of this name"},
     {"filter", "TEXT", "only objects that match, such as 'kind = domain and confidence >= 70'; see comity-filter(7)"},
     {"subscription", "NAME", "objects and withdrawals that this subscription has not received yet; printing moves its position"},
     {"withdrawn", NULL, "also report earlier objects that have since been recalled, expired or erased"},
@@ -146,7 +146,7 @@ const struct command cmd_feed = {
 
 static const struct command_option get_options[] = {
     REASON_OPTION,
-    {"from", "NAME", "only the object of the agency pinned under this name"},
+    {"from", "NAME", "only the object of the trusted agency of this name"},
     {"out", "FILE", "for a file that was published with --file: write its content to FILE"},
     {0},
 };

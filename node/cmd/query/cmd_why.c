@@ -96,9 +96,9 @@ const struct command cmd_why = {
     .forms = ONE_FORM("OBJECT-ID NAME|EXIT", "", .marks = FORM_LOOKS),
     .summary = "show whether an object may go to an agency or leave by an exit, which rule decides, and whether it went there",
     .details =
-        "NAME is a pinned agency: own objects would be published to it, other agencies' objects re-shared. EXIT is local, search,\n"
-        "feed, export-stix, export-list, export-blocking, taxii, live, hook, console, oneway or metrics (write exit:NAME if an\n"
-        "agency has the same name).\n"
+        "NAME is a trusted agency: own objects would be published to it, other agencies' objects re-shared. EXIT is local,\n"
+        "search, feed, export-stix, export-list, export-blocking, taxii, live, hook, console, oneway or metrics (write\n"
+        "exit:NAME if an agency has the same name).\n"
         "Exit 0 when there is an answer, whether yes or no; 1 when no such object is stored here, or there is no such agency or\n"
         "exit.",
     .prints_json = true,

@@ -314,7 +314,7 @@ static const struct command_option options[] = {
     {"admins", "NAME[,NAME...]", "admins besides this agency; their order resolves conflicts between them", "create"},
     {"threshold", "M", "the number of admins that must sign a change; 1 by default", "create"},
     {"threshold", "M", "the number of admins that must sign from then on; unchanged by default", "admins"},
-    {"cards", "FOLDER", "pin and add the agencies whose files NAME.card are in this folder", "add"},
+    {"cards", "FOLDER", "trust and add the agencies whose files NAME.card are in this folder", "add"},
     {"fingerprints", "FILE", "the fingerprints that these agencies told you, one in a line", "add"},
     {"fingerprint", "FP", "the fingerprint of the group's file, as an admin told it to you", "join"},
     {"name", "TEXT", "the team's full name", "profile"},

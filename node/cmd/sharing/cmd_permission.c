@@ -173,7 +173,7 @@ static enum outcome share_run(const struct invocation *invocation) {
 }
 
 static const struct command_option share_options[] = {
-    {"to", "NAME[,NAME...]", "the pinned agencies that receive the object"},
+    {"to", "NAME[,NAME...]", "the trusted agencies that receive the object"},
     {"from", "NAME", "the object's author, if several agencies have an object with that id"},
     {"whole", NULL, WHOLE_HELP "; exit 3 if a part is left out"},
     {"texts", NULL, "of a kept MISP event, also the texts and reports"},

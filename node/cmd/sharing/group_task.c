@@ -29,7 +29,7 @@ static enum outcome agency_read(const struct invocation *invocation, struct new_
     if (err == OK) hex_encode(task->agency_id, bytes_of(card.card.agency.id, AGENCY_ID_BYTES));
     card_file_free(&card);
     return err == OK ? OUTCOME_SUCCESS
-                     : command_usage(invocation, "--for %s: no agency is pinned under that name; `comity trust list` shows them",
+                     : command_usage(invocation, "--for %s: no trusted agency has that name; `comity trust list` shows them",
                                      task->agency);
 }
 

@@ -153,7 +153,7 @@ static const struct api_field partner_fields[] = {
     FLAG("linked", "This node has a link to it now."),
     {0},
 };
-SHAPE(partner, "Partner", "An agency that is pinned here.");
+SHAPE(partner, "Partner", "An agency that is trusted here.");
 
 static const struct api_field partners_out_fields[] = {
     ITEMS(partner, .engine = "agencies"),
@@ -181,7 +181,7 @@ static const struct api_field group_in_fields[] = {
 PARAMETERS(group_in);
 
 static const struct api_field member_fields[] = {
-    TEXT("agency", "Its name, or its id if it is not pinned here.", "police.example"),
+    TEXT("agency", "Its name, or its id if it is not trusted here.", "police.example"),
     TEXT("state", "Such as `member`, `leaving` or `removed`.", "member", .slug = true),
     TIME("since", "When it was added.", OPTIONAL),
     TIME("removed", "When it was removed.", OPTIONAL),
@@ -235,7 +235,7 @@ static const struct api_field status_out_fields[] = {
     TEXT("agency", "This agency's name.", AN_AGENCY),
     TEXT("version", "The node's release.", "0.7.0"),
     TIME("time", "Its clock."),
-    NUMBER("partners", "Pinned agencies.", 12),
+    NUMBER("partners", "Trusted agencies.", 12),
     NUMBER("partners_linked", "Those with a link now.", 11),
     NUMBER("matters_open", "Open matters. Those about the node itself, such as a full disk, are TLP:AMBER+STRICT.", 2),
     NUMBER("matters_urgent", "The urgent ones.", 0),

@@ -72,7 +72,7 @@ SHAPE(publish_in, "PublishInput", "What to publish, and to whom. Give one of `va
 
 static const struct api_field addressee_fields[] = {
     TEXT("agency", "Its name.", AN_AGENCY, .engine = "name"),
-    NUMBER("nodes", "How many nodes it has. 0: a group's member that is not pinned here, and gets nothing.", 1),
+    NUMBER("nodes", "How many nodes it has. 0: a group's member that is not trusted here, and gets nothing.", 1),
     TEXT("away", "Why it gets the objects only later.", "no key of it is known yet", UNKEPT),
     {0},
 };

@@ -53,7 +53,7 @@ def a_firewall(place):
     check("still protected" not in removed.text, "and its removal does not claim that all within it stays protected", removed)
     must(lambda: len(pulled(firewall)) == 3, 20, "for it does not")
     useless = cert("token", "add", "odd", "--tlp-max", "green", "--collections", "amber", "--read", "--write", "--publish-to", "x")
-    check(b"reads nothing" in useless.err and b"pinned as x" in useless.err, "useless rights get warnings", useless)
+    check(b"reads nothing" in useless.err and b"is named x" in useless.err, "useless rights get warnings", useless)
     cert("token", "remove", "odd")
 
     before = cert("token", "list", "--json").value[0]

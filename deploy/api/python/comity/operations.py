@@ -946,7 +946,7 @@ class News(TypedDict):
 
 
 class Partner(TypedDict):
-    """An agency that is pinned here."""
+    """An agency that is trusted here."""
     agency: str
     linked: bool
 

@@ -73,7 +73,7 @@ static void test_peers(void **state) {
     assert_int_equal(peers_page(&out, bytes_of_buf(&document)), OK);
     buf_put_u8(&out, 0);
     assert_non_null(strstr((const char *)out.data, "police  bbbbbbbb  not linked  it has not pinned this agency\n"));
-    assert_non_null(strstr((const char *)out.data, "refused 1 connection of nodes that are not pinned here"));
+    assert_non_null(strstr((const char *)out.data, "refused 1 connection of nodes that are not trusted here"));
     assert_non_null(strstr((const char *)out.data, "comity trust add"));
     buf_free(&document);
     buf_free(&out);
