@@ -5,7 +5,7 @@ const struct refusal_row refusals_of_objects[] = {
     {"export.cursors", "cursors: give numbers", NULL},
     {"export.format", "format: give csv or stix", NULL},
     {"file.conditions", "the conditions of use cannot be read", NULL},
-    {"file.label", "choose a label for the file", NULL},
+    {"file.label", "choose a TLP label for the file", NULL},
     {"file.names-long", "a file's name has 1 to 255 bytes, and the name of the person in it at most 256", NULL},
     {"file.uuid", "uuid: give a random UUID", NULL},
     {"file.place", "name either a case or a recipient", NULL},

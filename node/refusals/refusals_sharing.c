@@ -96,7 +96,7 @@ const struct refusal_row refusals_of_sharing[] = {
     {"comment.not-closable", "that is no part of a publication that this agency has made to a group", NULL},
     {"topic.files", "a post has at most {most} files, each named by the id of its file object", NULL},
     {"topic.hidden-group", "a hidden group has no topics, because its members must not learn of each other", NULL},
-    {"topic.label", "a topic needs a label", NULL},
+    {"topic.label", "a topic needs a TLP label", NULL},
     {"topic.no-comment", "that is a topic: reply to it, or comment for your own agency only", NULL},
     {"topic.not-yours", "{why}; nothing was sent", NULL},
     {"topic.post-gone", "no post waits for this file; nothing was sent. Send the post again, with its files", NULL},

@@ -325,7 +325,7 @@ static const struct command_form forms[] = {
 };
 
 static const struct command_option options[] = {
-    {"tlp-max", "LABEL", "the most restrictive label that the client sees (default: TLP:AMBER); never TLP:RED", "add"},
+    {"tlp-max", "LABEL", "the most restrictive TLP label that the client sees (default: TLP:AMBER); never TLP:RED", "add"},
     {"subscription", "S[,S...]", "the client may follow only these subscriptions", "add"},
     GETS_OPTION,
     {"until", "TIME", "30d, 12h, or a date (default: the client has access until it is removed)", "add"},

@@ -407,7 +407,8 @@ static const struct command_form forms[] = {
 };
 
 static const struct command_option options[] = {
-    {"tlp-max", "LABEL", "the most restrictive label that the token shows (a new one: TLP:AMBER); never TLP:RED", "add, change"},
+    {"tlp-max", "LABEL", "the most restrictive TLP label that the token shows (a new one: TLP:AMBER); never TLP:RED",
+     "add, change"},
     {"collections", "C[,C...]",
      "only these of all, clear, green, amber, amber-strict, and group:NAME; the token then shows a group's objects only if that "
      "group is listed",

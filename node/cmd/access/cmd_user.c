@@ -144,7 +144,7 @@ static const struct command_form forms[] = {
 
 static const struct command_option options[] = {
     {"role", "ROLE", "reader, analyst, officer or operator; each role includes the ones before it", "add, change"},
-    {"tlp-max", "LABEL", "the most restrictive label that the user sees (default: TLP:AMBER); never TLP:RED", "add, change"},
+    {"tlp-max", "LABEL", "the most restrictive TLP label that the user sees (default: TLP:AMBER); never TLP:RED", "add, change"},
     {"groups", "NAME[,NAME...]", "the groups whose objects the user sees; * for all (the default), - for none", "add, change"},
     {"may", "RIGHT[,RIGHT...]", "all that the user may do besides reading (default: none); the rights are listed above",
      "add, change"},

@@ -154,8 +154,8 @@ static const struct command_form forms[] = {
 };
 
 static const struct command_option options[] = {
-    {"tlp", "LABEL", "the case's label, TLP:AMBER by default", "open"},
-    {"tlp", "LABEL", "a stricter label for these records", "add"},
+    {"tlp", "LABEL", "the case's TLP label, TLP:AMBER by default", "open"},
+    {"tlp", "LABEL", "a stricter TLP label for these records", "add"},
     {"text", "TEXT", "what the case is about", "open"},
     {"text", "TEXT", "a note, or with --value a description", "add"},
     {"value", "VALUE", "'Anna Example 1980-03-04', '+43 660 555 0123', an IBAN, 'plate:W 12345 X', a domain ...; may be repeated",

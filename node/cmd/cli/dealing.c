@@ -62,7 +62,7 @@ enum outcome dealing_label(const struct invocation *invocation, const char *opti
     const char *label = command_value(invocation, option);
     if (!label || tlp_parse(out, bytes_of_text(label))) return OUTCOME_SUCCESS;
     return command_usage(invocation,
-                         "--%s %s: unknown label; valid values: TLP:CLEAR, TLP:GREEN, TLP:AMBER, TLP:AMBER+STRICT and TLP:RED",
+                         "--%s %s: unknown TLP label; valid values: TLP:CLEAR, TLP:GREEN, TLP:AMBER, TLP:AMBER+STRICT and TLP:RED",
                          option, label);
 }
 

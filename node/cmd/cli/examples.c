@@ -28,7 +28,7 @@ static const struct example examples[] = {
     {"Check that a partner's node holds the same entries as this one", "verify --with police.example"},
     {"See who would get the objects of a file, and what would be refused",
      "publish bundle.json --tlp amber --to police.example,court.example --dry-run"},
-    {"Publish a STIX bundle to two agencies; objects without a label get TLP:AMBER",
+    {"Publish a STIX bundle to two agencies; objects without a TLP label get TLP:AMBER",
      "publish bundle.json --tlp amber --to police.example,court.example"},
     {"Publish values, one per line, to a group except one of its members",
      "publish - --tlp green --to 'group:nightfall - court.example' < values.txt"},

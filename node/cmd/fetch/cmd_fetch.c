@@ -212,7 +212,7 @@ static const struct command_form forms[] = {
 static const struct command_option options[] = {
     {"every", "SPAN", "how often, such as 30m or 1d; 1h by default", "add"},
     {"to", "RECIPIENTS", "self (the default), NAME,NAME of trusted agencies, or group:NAME", "add"},
-    {"tlp", "LABEL", "the label; a stricter one inside the data applies. TLP:GREEN for a public list that goes to self", "add"},
+    {"tlp", "LABEL", "the TLP label; a stricter one inside the data applies. TLP:GREEN for a public list that goes to self", "add"},
     {"format", "FORMAT",
      "a format of `comity publish`, misp-feed, misp-server or taxii; by default the address and the content decide", "add"},
     {"column", "NAME=KIND", "how to read a column of a table, as for `comity publish`; may be repeated", "add"},

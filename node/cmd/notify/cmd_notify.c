@@ -32,7 +32,7 @@ static const struct command_option options[] = {
     {"to", "NAME", "the rows that went to this member", "rows, export"},
     {"dry-run", NULL, "count each member's rows, and send nothing", "send"},
     {"dry-run", NULL, "show what would change", "load"},
-    {"tlp", "LABEL", "the label; TLP:AMBER by default, and never weaker than the file's own", "send"},
+    {"tlp", "LABEL", "the TLP label; TLP:AMBER by default, and never weaker than the file's own", "send"},
     {"valid-for", "SPAN", "how long the findings are kept; 30d by default", "send"},
     {"text", "TEXT", "your words to all recipients", "send"},
     {"source", "NAME", "a source that repeats: all that it gives on one day is one notification", "send"},

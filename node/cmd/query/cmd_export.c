@@ -414,7 +414,7 @@ static const struct command_option options_known[] = {
      "the output file, or folder for multi-file formats; replaced atomically when complete (default: standard output)"},
     {"type", "TYPE", "only objects of this STIX type"},
     {"kind", "KIND[,KIND...]", "only values of these kinds: ipv4, ipv6, domain, url, email, md5, sha1, sha256, sha512, text"},
-    {"tlp-max", "LABEL", "only objects with this label or a less restrictive one"},
+    {"tlp-max", "LABEL", "only objects with this TLP label or a less restrictive one"},
     {"from", "NAME", "only objects of the trusted agency of this name"},
     {"filter", "TEXT", "only objects that match, such as 'kind = domain and confidence >= 70'; see comity-filter(7)"},
     SINCE_OPTION,

@@ -108,7 +108,7 @@ static const struct command_option feed_options[] = {
     {"follow", NULL, "keep running, and print new objects as they arrive"},
     REASON_OPTION,
     {"type", "TYPE", "only objects of this STIX type"},
-    {"tlp-max", "LABEL", "only objects with this label or a less restrictive one"},
+    {"tlp-max", "LABEL", "only objects with this TLP label or a less restrictive one"},
     {"from", "NAME", "only objects of the trusted agency of this name"},
     {"filter", "TEXT", "only objects that match, such as 'kind = domain and confidence >= 70'; see comity-filter(7)"},
     {"subscription", "NAME", "objects and withdrawals that this subscription has not received yet; printing moves its position"},

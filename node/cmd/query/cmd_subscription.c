@@ -192,7 +192,7 @@ static const struct command_form forms[] = {
 
 static const struct command_option options[] = {
     {"filter", "TEXT", "the filter, such as 'kind = domain and confidence >= 70 and not label = benign'; '' for all", "add, test"},
-    {"tlp-max", "LABEL", "no object above this label", "add"},
+    {"tlp-max", "LABEL", "no object above this TLP label", "add"},
     {"exit", "EXIT", "the exit whose limits in the policy file apply: live, hook, taxii ...; local by default", "add"},
     {"from", "start|now", "start with the stored objects, or only with new ones; now by default", "add"},
     {"limit", "N", "print at most N objects", "test"},

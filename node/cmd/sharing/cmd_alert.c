@@ -80,7 +80,7 @@ static const struct command_option options[] = {
     {"kind", "KIND", "wanted, missing, identify, unidentified-remains, warning, imminent-threat, modus-operandi, assets", "send"},
     {"to", "NAME[,NAME...]", "the agencies that receive the alert", "send"},
     {"to-all", NULL, "all agencies that are trusted now", "send"},
-    {"tlp", "LABEL", "the alert's label", "send"},
+    {"tlp", "LABEL", "the alert's TLP label", "send"},
     {"text", "TEXT", "the alert's text; or name a FILE that contains it", "send"},
     {"about", "OBJECT-ID|VALUE", "the subject: best the id of a person's record, or else 'NAME DATE-OF-BIRTH' or a value", "send"},
     {"urgent", NULL, "recipients see the alert first; always the case for the kind imminent-threat", "send"},

@@ -303,8 +303,8 @@ static const struct command_form forms[] = {
 };
 
 static const struct command_option options[] = {
-    {"tlp-max", "LABEL", "objects above this label do not go to the group, TLP:RED by default", "create"},
-    {"tlp-max", "LABEL", "the highest label for the agencies that the roster pins", "follow, join"},
+    {"tlp-max", "LABEL", "objects above this TLP label do not go to the group, TLP:RED by default", "create"},
+    {"tlp-max", "LABEL", "the highest TLP label for the agencies that the roster pins", "follow, join"},
     {"hidden", NULL, "only the admins know the members; members contribute through the admins", "create"},
     {"starts", "TIME", "nothing goes to the group before this time: 2026-01-31T12:00:00Z; now by default", "create"},
     {"until", "TIME", "the group ends at this time, and its objects are recalled", "create"},
@@ -335,7 +335,7 @@ static const struct command_option options[] = {
     {"for", "AGENCY", "the agency that does the task; all members by default", "task"},
     {"deadline", "TIME", "the deadline: 2026-12-31, 2026-12-31T12:00:00Z, or 3d from now", "task"},
     {"at", "TIME", "the common time of action, for all members", "task"},
-    {"tlp", "LABEL", "the label; by default TLP:AMBER, or the highest that the group allows", "task, done"},
+    {"tlp", "LABEL", "the TLP label; by default TLP:AMBER, or the highest that the group allows", "task, done"},
     OWN_SOURCE_OPTION("create, profile, task, done"),
     {"legal-basis", "TEXT", "the legal basis", "task, done"},
     {"retain-until", "TIME", "no agency keeps it after this time; by default as long as the members' agreement allows",

@@ -134,7 +134,7 @@ static const struct command_form forms[] = {
 static const struct command_option options[] = {
     {"title", "TEXT", "what the topic is about, in one line", "start"},
     {"text", "TEXT", "your words", "start, reply"},
-    {"tlp", "LABEL", "the label of the topic and of all replies", "start"},
+    {"tlp", "LABEL", "the TLP label of the topic and of all replies", "start"},
     {"attach", "FILE", "a file that goes to the group with the post, and ends with it; may be repeated", "start, reply"},
     {"pap", "LABEL", "PAP:CLEAR, GREEN, AMBER or RED: which actions are permitted", "start"},
     {"purpose", "NAMES", "purposes, comma-separated; by default as the members' agreements demand", "start"},

@@ -80,7 +80,7 @@ enum outcome group_join_by_file(const struct invocation *invocation) {
     struct buf text = {0}, binary = {0};
     if (!fingerprint || !command_has(invocation, "tlp-max"))
         return command_usage(invocation, "with a group's file, give --fingerprint FP, as an admin told it to you, and --tlp-max "
-                                         "LABEL: the highest label for the agencies that the roster pins");
+                                         "LABEL: the highest TLP label for the agencies that the roster pins");
     enum outcome outcome = setup_input(invocation, path, &file.fd);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     if (textfile_read_all(&file, &text) != OK)
