@@ -240,7 +240,7 @@ struct world *story_unpinned_members(void) {
     members_admit(world, anew, anew);
     closes(world, B, "follow.refused");
     step(world, B, "group unfollow net");
-    waits(world, B, "follow.unlisted", "c ", "Follow the group again");
+    waits(world, B, "follow.unlisted", "\nc\t", "Follow the group again");
     step(world, B, "group follow net --tlp-max amber");
     return world;
 }

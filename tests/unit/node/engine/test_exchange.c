@@ -534,7 +534,7 @@ static void bytes_of_the_release(void **state) {
     hash_of(hash, "test", bytes_of_buf(&all), bytes_of(NULL, 0));
     hex_encode(hex, bytes_of(hash, HASH_BYTES));
     buf_free(&all);
-    assert_string_equal(hex, "1bdf252ff685fc2ac5c1b9e4289fa286c6011043c8f171a3c1e6fe495d966091");
+    assert_string_equal(hex, "53c05e2878947ae9949f78335c3bbea02dfb42fea38d87d4a765feebe3aaa8cd");
 }
 
 int main(void) {

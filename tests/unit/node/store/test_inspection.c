@@ -113,7 +113,7 @@ static void test_index_mended(void **state) {
 /* When one family is flushed, the others' changes stay in the log before the new one. The loss of that log shows, too. */
 static void test_earlier_log(void **state) {
     struct fixture *f = *state;
-    static uint8_t large[1536 * 1024]; /* more than meta keeps in memory */
+    static uint8_t large[4608 * 1024]; /* more than meta keeps in memory */
     struct file_numbers logs;
     char path[DIR_PATH_MAX], name[FILE_NAME_BYTES], why[256];
     fixture_fill(f, 2, 32);
