@@ -5,7 +5,9 @@
 #include "node/base/dir.h"
 #include "node/base/fields.h"
 #include "node/base/moment.h"
+#include "node/engine/hits/offers.h"
 #include "node/engine/memory/memory_sync.h"
+#include "node/engine/policy/constituents.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/siblings/shared_access.h"
 #include "node/identity/root_file.h"
@@ -165,6 +167,22 @@ static void access_tell(struct engine *engine, const struct matter_visitor *visi
     visitor->visit(visitor->context, &matter);
 }
 
+/* A contact that was replaced would get links again, and an offer that was withdrawn would answer. */
+static void sharing_tell(struct engine *engine, const struct matter_visitor *visitor) {
+    const size_t constituents = constituents_of(engine)->count, offers = offers_of(engine)->count;
+    struct matter matter = {.source = secrecy_unknown(), .once = true};
+    char hex[9];
+    if (constituents + offers == 0) return;
+    hex_encode(hex, bytes_of(engine->node_id, 4));
+    matter_id(&matter, MATTER_PROBLEM, "shared-again-%s", hex);
+    matter_cause(&matter, "restored.sharing",
+                 "the restored node has constituents (%zu) and offers to communities (%zu). If you have changed or removed one "
+                 "since the backup, do it again. Then acknowledge this",
+                 constituents, offers);
+    matter_command(&matter, offers > 0 ? "comity hit status" : "comity constituent list");
+    visitor->visit(visitor->context, &matter);
+}
+
 /* The own agency's nodes are named one by one, for one of them may have been lost earlier. */
 static void unheard_names(struct short_names *names, const struct engine *engine) {
     const struct agency *own = gossip_agency(engine->gossip, 0);
@@ -213,5 +231,6 @@ static void lost_tell(struct engine *engine, const struct matter_visitor *visito
 void restored_matters(struct engine *engine, const struct matter_visitor *visitor) {
     if (!restored_of(engine)->is) return;
     access_tell(engine, visitor);
+    sharing_tell(engine, visitor);
     lost_tell(engine, visitor);
 }

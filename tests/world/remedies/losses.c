@@ -209,7 +209,7 @@ struct world *story_theft(void) {
     remedy_fill("FILE", file_in(world, A, "../own-new.key"));
     shows(world, A, "theft.preshared.own", "Bring the file to a");
     shows(world, A, "theft.decisions", "rule");
-    waits(world, A, "theft.pinned", "c ", "comity trust accept");
+    waits(world, A, "theft.pinned", "\nc\t", "comity trust accept");
     step(world, A, "trust accept c");
     waits(world, A, "theft.sibling", name, "has not suspended the grants");
     world_start(world, absent);
@@ -218,6 +218,7 @@ struct world *story_theft(void) {
 
 struct world *story_restore(void) {
     struct world *world = world_open(3, 53);
+    step(world, B, "constituent add school --networks 10.2.0.0/24 --contact head@school.example");
     const char *backup = backed_up(world);
     world_publish(world, B, "away.example", "amber", "c");
     world_run(world, MINUTE);
@@ -225,6 +226,7 @@ struct world *story_restore(void) {
     const size_t heir = lost_since(world, backup, A);
     world_run(world, 10 * MINUTE);
     shows(world, heir, "restored.access", "partner");
+    shows(world, heir, "restored.sharing", "school");
     world_sleep(world, DAY);
     waits(world, heir, "restored.lost-node", "c ", "their readers are offline");
     remedy_exits(3);
