@@ -53,7 +53,7 @@ const char *policy_role_name(enum policy_role role);
 struct policy_exit_limits {
     bool closed;
     bool world;            /* whoever comes can read it: TLP:CLEAR only */
-    bool own_records;      /* the agency's own records, and matters about them, may pass; of the console and of hooks only */
+    bool own_records;      /* the agency's own records, and matters about them, may pass; of the console, hooks and tokens */
     bool own_records_said; /* the file has that setting */
     bool said;             /* the file names this exit; kept only of the one-way exit */
     enum tlp label_max;    /* the most restrictive label that passes */

@@ -54,7 +54,8 @@ const char *token_right_name(const struct token *token, size_t index) {
 
 const char *token_rights_fault(const struct token *token) {
     if (token->rights & ~(unsigned)RIGHTS_TOKEN)
-        return "a token may have the rights query, share, requests, decide, findings, tags, ask, records and case-export";
+        return "a token may have the rights query, share, requests, decide, findings, tags, ask, constituents, records and "
+               "case-export";
     if (token->rights != 0 && !(token->rights & RIGHT_QUERY)) return "each other right needs the right query";
     if (!(token->rights & RIGHT_RECORDS) != !(token->rights & RIGHT_CASE_EXPORT))
         return "a token has the rights records and case-export only together";
