@@ -66,10 +66,10 @@ enum err constituents_ask_list(struct engine *engine, struct client *client, con
     uint64_t count = 0, at = ask->from;
     if (!found) return ERR_MEMORY;
     for (size_t i = 0; i < table->count; i++) {
-        const struct constituent *row = &table->rows[i];
-        const bool fits = words.size == 0 || row == owner || contains(row->name, words) || contains(row->sector, words) ||
-                          contains(row->contact, words);
-        if (only ? row == only : fits) found[count++] = *row;
+        const struct constituent row = table->rows[i];
+        const bool fits = words.size == 0 || (owner && row.id == owner->id) || contains(row.name, words) ||
+                          contains(row.sector, words) || contains(row.contact, words);
+        if (only ? row.id == only->id : fits) found[count++] = row;
     }
     qsort(found, count, sizeof *found, name_order);
     for (; at < count && rows.count < (ask->limit != 0 ? ask->limit : CONSTITUENTS_PAGE_MAX) && rows.values.size < PAGE_BYTES;

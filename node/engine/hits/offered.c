@@ -78,8 +78,8 @@ bool offered_candidate(const struct engine *engine, const struct item *item) {
 
 /* A link can make a file a person's. An internal attribute keeps its label when its event gets a stricter tag. */
 bool offered_binds_others(const struct engine *engine, const struct offered *offered, const struct item *item) {
-    const bool link = bytes_equal_text(item->type, "relationship") && memmem(item->text.data, item->text.size, "file--", 6);
-    return (link || (offered->terms.internal && item->tlp > TLP_AMBER && !values_any(item))) && in_archive(engine, item);
+    const bool stricter = offered->terms.internal && item->tlp > TLP_AMBER && !values_any(item);
+    return in_archive(engine, item) && (stricter || personal_link_is(item));
 }
 
 /* --- what is left out --- */

@@ -82,10 +82,13 @@ const struct indexed_part *finding_index_marked(struct engine *engine, uint64_t 
     part->disowning = 0;
     if (count > 0 && !(part->marks = calloc(part->count, sizeof *marks))) engine_fail(engine, "out of memory for marks");
     for (size_t i = 0; part->marks && i < count && i < part->count; i++) {
-        const uint64_t said[] = {i, marks[i].state, marks[i].at_ms};
+        uint8_t said[24];
+        put_be64(said, i);
+        put_be64(said + 8, marks[i].state);
+        put_be64(said + 16, marks[i].at_ms);
         part->marks[i] = marks[i];
         if (marks[i].state == FINDING_NOT_OURS || marks[i].state == FINDING_OPEN)
-            part->disowning = fnv_add(part->disowning + FNV_START, bytes_of((const uint8_t *)said, sizeof said)) | 1;
+            part->disowning = fnv_add(part->disowning + FNV_START, bytes_of(said, sizeof said)) | 1;
     }
     if (part->disowning != part->stamp.disowning) work_from(engine, cursor);
     return part;

@@ -42,6 +42,11 @@ static bool link_read(struct link *out, const struct item *item) {
     return bytes_equal_text(stixid_type(out->other), "identity") || jsonpick_has(item->text, "relationship_type", "related-to");
 }
 
+bool personal_link_is(const struct item *item) {
+    struct link link;
+    return link_read(&link, item);
+}
+
 static void referrers_find(struct walk *walk, struct engine *engine, struct bytes id) {
     *walk = (struct walk){.engine = engine, .depth = WALK_CURRENT};
     walk_find(walk, (struct observable){OBSERVABLE_TEXT, id});

@@ -16,7 +16,8 @@ struct policy_facts;
 /* A link may name a record that has ended or has yet to arrive, so nobody knows whether it is a person's or an organisation's. */
 enum personal_doubt { UNKNOWN_IS_PERSON, UNKNOWN_IS_NOBODY };
 
-bool personal_may_belong(struct bytes type); /* false: no object of this type belongs to a person. Reads no page */
+bool personal_may_belong(struct bytes type);    /* false: no object of this type belongs to a person. Reads no page */
+bool personal_link_is(const struct item *item); /* could it make a file a person's? Reads no page */
 bool personal_belongs(struct engine *engine, const struct item *item, enum personal_doubt doubt);
 bool protected_belongs(struct engine *engine, const struct item *item); /* to a witness, a victim or a minor */
 static inline bool personal_is(struct engine *engine, const struct item *item) {

@@ -98,13 +98,13 @@ const char *portal_shown(struct world *world, size_t node, struct portal_link li
 }
 
 struct portal_key portal_key_of(const char *page, const char *host) {
-    struct portal_key key = {0};
+    uint8_t key[12] = {0};
     char cell[300];
     snprintf(cell, sizeof cell, "\"> %s</label>", host);
     const char *at = page ? strstr(page, cell) : NULL;
-    if (!at || sscanf(at - 24, "%16" SCNx64 "%8" SCNx64, &key.host, &key.problem) != 2)
+    if (!at || !hex_decode(key, sizeof key, bytes_of((const uint8_t *)at - 2 * sizeof key, 2 * sizeof key)))
         fail_msg("no %s in: %s", host, page ? page : "");
-    return key;
+    return (struct portal_key){.host = get_be64(key), .problem = get_be32(key + 8)};
 }
 
 int portal_answer(struct world *world, size_t node, struct portal_link link, struct portal_key key, bool disowns) {
