@@ -219,6 +219,7 @@ class Scene:
             check_equal(node("notify", "load", "nightfall", routes).code, 0, "%s has a routing table" % node.name)
         must(lambda: self.police("notify", self.place.path("scan.csv"), "--to", "group:nightfall").code == 0, 20, "one is sent")
         must(lambda: self.own("notify", "rows").code == 0, 20, "a notification arrives")
+        check_equal(self.own("constituent", "add", "school", "--networks", "203.0.113.0/28").code, 0, "it has a constituent")
 
     def receiver_start(self):
         class Receiver(http.server.BaseHTTPRequestHandler):
