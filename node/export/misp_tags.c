@@ -1,12 +1,16 @@
 #include "node/export/misp_tags.h"
 #include "node/formats/json/document_map.h"
 
+#include "node/base/texts.h"
 #include "node/formats/markings/conditions.h"
 #include "node/formats/markings/leveltag.h"
 #include "node/formats/markings/markrefs.h"
 
+#include <ctype.h>
 #include <string.h>
 #include <strings.h>
+
+#define ADMIRALTY "admiralty-scale:"
 
 void misp_tag(struct json_out *json, struct bytes name, enum misp_tag_form form) {
     if (form == MISP_TAG_OF_API)
@@ -32,6 +36,15 @@ bool misp_tag_labels(struct bytes tag, const char *space) {
     return tag.size > 4 && strncasecmp((const char *)tag.data, space, 4) == 0;
 }
 
+bool misp_tag_is_authors(struct bytes tag) {
+    char lower[sizeof ADMIRALTY] = "";
+    struct marks marks = {0};
+    for (size_t i = 0; i < tag.size && i < sizeof lower; i++) lower[i] = (char)tolower(tag.data[i]);
+    const struct bytes head = bytes_of(lower, sizeof lower);
+    return !misp_tag_labels(tag, "tlp:") && !misp_tag_labels(tag, "pap:") && !bytes_begins(head, ADMIRALTY) &&
+           !conditions_tag_is(head) && leveltag_read(tag, &marks) == LEVELTAG_OTHER;
+}
+
 struct tagging {
     struct json_out json;
     const struct misp_own_tags *own;
@@ -52,7 +65,7 @@ static bool admiralty_add(struct tagging *tagging, struct bytes text) {
     for (size_t i = 0; i < size; i++) {
         struct buf tag = {0};
         const bool source = text.data[i] > '9';
-        buf_put_format(&tag, "admiralty-scale:%s=\"%c\"", source ? "source-reliability" : "information-credibility",
+        buf_put_format(&tag, ADMIRALTY "%s=\"%c\"", source ? "source-reliability" : "information-credibility",
                        source ? text.data[i] | 0x20 : text.data[i]);
         tag_add(tagging, bytes_of_buf(&tag));
         buf_free(&tag);

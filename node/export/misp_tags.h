@@ -28,5 +28,7 @@ void misp_tags(struct json_out *json, const struct item *item, enum tlp tlp, con
 
 /* Is this MISP tag a label of the scheme whose prefix is `space`: "tlp:" or "pap:"? */
 bool misp_tag_labels(struct bytes tag, const char *space);
+/* Can only an author have given this tag, in whichever case? False: misp_tags may make it of a label or a condition. */
+bool misp_tag_is_authors(struct bytes tag);
 
 #endif

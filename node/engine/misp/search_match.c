@@ -3,6 +3,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/objects/versions.h"
 #include "node/export/export.h"
+#include "node/export/misp_tags.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -178,13 +179,25 @@ bool search_attribute(struct search *search, const struct misp_row *row) {
     return !misp_query_has(query, MISP_FILTER_TAGS) || attribute_tags_pass(search);
 }
 
+bool search_by_authors_tags(const struct misp_query *query) {
+    const struct misp_filter_terms *terms = &query->filters[MISP_FILTER_TAGS];
+    for (const struct misp_term *term = query->terms + terms->first; term < query->terms + terms->end; term++)
+        if (term->wildcard || !misp_tag_is_authors(term->text)) return false;
+    return terms->end > terms->first;
+}
+
 bool search_object(struct search *search) {
     struct offer *offer = search->offer;
+    const bool by_tags = search_by_authors_tags(search->query);
     if (!export_carries_values(offer->object.view.item.type)) return false;
     (void)offer_back_read(offer);
     for (size_t i = 0; i < offer_count(offer); i++) {
         search->attribute = offer_attribute(offer, i);
+        const struct misp_back *back = search->attribute.back;
         if (!text_passes(search, MISP_FILTER_TYPE, search->attribute.type)) continue;
+        if (by_tags &&
+            !misp_query_passes(search->query, MISP_FILTER_TAGS, back ? back->labels : NULL, back ? back->label_count : 0))
+            continue;
         if (!misp_query_has(search->query, MISP_FILTER_VALUE) || value_passes(search, i)) return true;
     }
     return false;

@@ -39,7 +39,9 @@ bool search_row(struct search *search, const struct misp_head *event, const stru
 /* Does the attribute's content match the query? The row must have passed search_row. A deleted attribute has no content, and
    matches unless the query asks for values. */
 bool search_attribute(struct search *search, const struct misp_row *row);
-/* Has the object that is loaded in `offer` an attribute with a wanted type and value, whoever may see it? */
+/* Does the query filter by tags, and only by such as stand in an object's own text? */
+bool search_by_authors_tags(const struct misp_query *query);
+/* Has the object that is loaded in `offer` an attribute with a wanted type, value and author's tags, whoever may see it? */
 bool search_object(struct search *search);
 /* Does the MISP query have any filter on attributes? If not, a search for events need not test attributes: every event that has at
    least one qualifies. */

@@ -15,8 +15,8 @@
 
 /* --- where an attribute may be --- */
 
-/* An attribute's type and value stand in its object's JSON, or the value is one of the item's. In JSON, some characters may be
-   escaped, so the index is asked for the runs between those. */
+/* An attribute's type, value and author's tags stand in its object's JSON, or the value is one of the item's. In JSON, some
+   characters may be escaped, so the index is asked for the runs between those. */
 static uint64_t text_where(struct key_index keys, struct bytes text, bool wildcard) {
     uint64_t slices = KEYS_EVERYWHERE;
     for (size_t at = 0, from = 0; at <= text.size && slices != 0; at++) {
@@ -42,6 +42,7 @@ static uint64_t term_where(struct key_index keys, const struct misp_term *term) 
 static bool filter_narrows(const struct misp_query *query, enum misp_filter filter) {
     const struct misp_filter_terms *terms = &query->filters[filter];
     bool wanted = false;
+    if (filter == MISP_FILTER_TAGS && !search_by_authors_tags(query)) return false;
     for (size_t i = terms->first; i < terms->end; i++) wanted |= query->terms[i].use != MISP_TERM_NOT;
     return wanted && terms->end - terms->first <= TERMS_MAX;
 }
@@ -70,16 +71,18 @@ static uint64_t types_where(struct key_index keys, const struct misp_query *quer
 }
 
 static uint64_t query_where(const void *query, struct key_index keys) {
-    const uint64_t slices = types_where(keys, query);
-    return slices == 0 ? 0 : slices & terms_where(keys, query, MISP_FILTER_VALUE);
+    uint64_t slices = types_where(keys, query);
+    if (slices != 0) slices &= terms_where(keys, query, MISP_FILTER_VALUE);
+    return slices == 0 ? 0 : slices & terms_where(keys, query, MISP_FILTER_TAGS);
 }
 
 /* --- the objects --- */
 
-/* A deleted attribute has no object, and passes every filter on types. */
+/* A deleted attribute has no object, and passes every filter on types and tags. */
 static bool may_plan(const struct misp_query *query) {
     if (!misp_query_has(query, MISP_FILTER_VALUE) && misp_accepts(query->deleted, true)) return false;
-    return filter_narrows(query, MISP_FILTER_VALUE) || filter_narrows(query, MISP_FILTER_TYPE);
+    return filter_narrows(query, MISP_FILTER_VALUE) || filter_narrows(query, MISP_FILTER_TYPE) ||
+           filter_narrows(query, MISP_FILTER_TAGS);
 }
 
 static bool cursor_add(struct search_terms *terms, uint64_t cursor) {

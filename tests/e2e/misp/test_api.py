@@ -93,6 +93,8 @@ def searches(place):
              ({"type": "domain", "enforceWarninglist": True}, ["amber.example", "listed.example", "seen.example"]),
              ({"tags": "campaign:%"}, event), ({"tags": ["tlp:amber"]}, ["amber.example"]),
              ({"tags": {"AND": ["stage:one", "tlp:green"]}}, [url]), ({"tags": ["!tlp:green"], "eventid": []}, ["amber.example"]),
+             ({"tags": "Stage:ONE"}, [url]), ({"tags": "stage"}, []), ({"tags": ["stage:one", "TLP:Amber"]}, ["amber.example", url]),
+             ({"tags": ["campaign:nightfall", "!stage:one"]}, sorted(set(event) - {url})),
              ({"eventinfo": "night%", "threat_level_id": 1, "org": "agency.b"}, event), ({"to": "2026-01-01"}, event),
              ({"last": "1h", "published": True}, everything), ({"published": 0}, []),
              ({"timestamp": [0, int(time.time()) - 3600]}, []), ({"request": {"value": "seen.example"}}, ["seen.example"]),
