@@ -252,7 +252,7 @@ static void test_same_answers(void **state) {
     assert_null(text_indexer_of(engine)->last.keys);
     (void)compare(world, 10);
     commands_put(&after, world);
-    assert_string_equal(before.data, after.data);
+    assert_string_equal((const char *)before.data, (const char *)after.data);
     world_run(world, 2 * MINUTE);
     assert_true(compare(world, 20) >= 5);
     buf_free(&before);

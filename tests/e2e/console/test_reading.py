@@ -240,6 +240,7 @@ def hostile(page, node):
     for address, text in (("#dossier?id=report--%s" % uuid.uuid4(), "is not here"), ("#nowhere", "no such page")):
         page.open(node, address)
         page.sees(text)
+    check_equal(page.texts("main h1"), ["Inbox"], "a dead link leads to the inbox")
 
 
 def case(page, node):

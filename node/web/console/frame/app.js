@@ -326,6 +326,12 @@ async function show(in_place = false) {
   const { name, fields } = where();
   if (name.startsWith("welcome/")) return start();
   if (!user) return;
+  // A dead link leads home, and says so.
+  if (!Object.keys(pages).includes(name)) {
+    history.replaceState(null, "", "#" + home);
+    await show();
+    return (await load("forms")).toast(t("page.unknown"));
+  }
   const main = step_aside(!in_place);
   if (name !== "search") sure(finder()).value = "";
   // The navigation leads to a page's latest draft.
