@@ -42,6 +42,7 @@ void offered_close(struct offered *offered) {
     selection_free(&offered->selection);
     buf_free(&offered->encoded);
     buf_free(&offered->cleared);
+    offered_doubt(offered);
     offered->terms = (struct offer_terms){0};
 }
 
@@ -80,6 +81,50 @@ bool offered_candidate(const struct engine *engine, const struct item *item) {
 bool offered_binds_others(const struct engine *engine, const struct offered *offered, const struct item *item) {
     const bool stricter = offered->terms.internal && item->tlp > TLP_AMBER && !values_any(item);
     return in_archive(engine, item) && (stricter || personal_link_is(item));
+}
+
+/* --- what earlier readings have found --- */
+
+static bool bit_has(const struct buf *bits, uint64_t cursor) {
+    return cursor / 8 < bits->size && (bits->data[cursor / 8] >> cursor % 8 & 1);
+}
+
+/* Without memory the bit stays clear. */
+static void bit_put(struct buf *bits, uint64_t cursor, bool set) {
+    const size_t at = cursor / 8, lacking = at < bits->size ? 0 : at + 1 - bits->size;
+    uint8_t *room = lacking > 0 ? buf_grow(bits, lacking) : NULL;
+    if (room) memset(room, 0, lacking);
+    if (at < bits->size) bits->data[at] = (uint8_t)((bits->data[at] & ~(1u << cursor % 8)) | (unsigned)set << cursor % 8);
+}
+
+void offered_doubt(struct offered *offered) {
+    buf_free(&offered->unopposed);
+    hashtable_free(&offered->ended);
+}
+
+void offered_ended(struct offered *offered, const struct item *candidate) {
+    struct buf keys = {0};
+    enum comparison_kind kind;
+    struct bytes key;
+    offered_keys(&keys, candidate);
+    for (struct bytes left = bytes_of_buf(&keys); !keys.failed && tag_keys_next(&left, &kind, &key);)
+        keys.failed = hashtable_note(&offered->ended, hashtable_hash(key)) == ERR_MEMORY;
+    if (keys.failed) offered_doubt(offered);
+    buf_free(&keys);
+}
+
+/* False: the object's values have to be judged, and nothing was added. */
+static bool unopposed_take(struct buf *keys, const struct offered *offered, const struct object_view *view) {
+    const size_t before = keys->size;
+    enum comparison_kind kind;
+    struct bytes key;
+    bool stands = bit_has(&offered->unopposed, view->cursor);
+    if (stands) offered_keys(keys, &view->item);
+    if (keys->failed || keys->size == before) return stands;
+    for (struct bytes left = bytes_of(keys->data + before, keys->size - before); stands && tag_keys_next(&left, &kind, &key);)
+        stands = !hashtable_find(&offered->ended, hashtable_hash(key));
+    if (!stands) keys->size = before;
+    return stands;
 }
 
 /* --- what is left out --- */
@@ -132,14 +177,9 @@ static bool part_find(void *context, struct bytes id, struct item *out) {
 }
 
 static enum offered_gap stored_gap(const struct engine *engine, struct offered *offered, const struct object_view *view) {
-    struct buf *cleared = &offered->cleared;
-    const size_t at = view->cursor / 8, lacking = at < cleared->size ? 0 : at + 1 - cleared->size;
-    const uint8_t bit = (uint8_t)(1u << view->cursor % 8);
-    if (lacking == 0 && (cleared->data[at] & bit)) return OMIT_NONE;
+    if (bit_has(&offered->cleared, view->cursor)) return OMIT_NONE;
     const enum offered_gap gap = item_gap(engine, offered, &view->item);
-    uint8_t *room = lacking > 0 ? buf_grow(cleared, lacking) : NULL;
-    if (room) memset(room, 0, lacking);
-    if (gap == OMIT_NONE && at < cleared->size) cleared->data[at] |= bit;
+    bit_put(&offered->cleared, view->cursor, gap == OMIT_NONE);
     return gap;
 }
 
@@ -197,6 +237,15 @@ static enum err values_take(struct reading *reading, const struct item *item) {
     return OK;
 }
 
+static enum err object_take(struct reading *reading, const struct object_view *view) {
+    struct offered *offered = reading->offered;
+    const uint64_t cursor = view->cursor, restricted = offered->left_out[OMIT_RESTRICTED];
+    if (unopposed_take(reading->keys, offered, view)) return OK;
+    const enum err err = values_take(reading, &view->item);
+    bit_put(&offered->unopposed, cursor, err == OK && offered->left_out[OMIT_RESTRICTED] == restricted);
+    return err;
+}
+
 /* --- reading --- */
 
 /* The offer names the case, so the case's name and retention keep nothing out. */
@@ -241,7 +290,7 @@ static enum err objects_read(struct reading *reading, uint64_t *after, bool *end
         if (versions_superseded(engine, &view) || !selection_matches(&reading->offered->selection, &sight, &view)) continue;
         const enum offered_gap gap = object_gap(reading, &view);
         reading->offered->left_out[gap]++;
-        if (gap == OMIT_NONE) err = values_take(reading, &view.item);
+        if (gap == OMIT_NONE) err = object_take(reading, &view);
         if (err != OK) walk_back(&walk);
     }
     const enum err walked = walk_end(&walk);

@@ -37,6 +37,10 @@ struct offered {
     /* A bit for each cursor whose item has passed the checks of its own text and marks, which cost most of a reading. The owner
        empties it when the label, this agency's hosts or its identities change. */
     struct buf cleared;
+    /* A bit for each cursor against whose values no stored object stood. Judging that takes a look-up for each value, so a pass after
+       a recall repeats it only for objects that share a key with one that has ended. */
+    struct buf unopposed;
+    struct hashtable ended;      /* the hashes of those keys */
     uint64_t left_out[OMIT_END]; /* counts up with each reading */
 };
 
@@ -44,6 +48,10 @@ struct offered {
 enum err offered_open(struct offered *out, const uint8_t group_id[static HASH_BYTES], struct bytes terms) MUST_USE;
 void offered_close(struct offered *offered);
 tag_source offered_read; /* its owner is a struct offered */
+
+/* Has the next reading judge every value again: hourly, and after a change that may have restricted some. */
+void offered_doubt(struct offered *offered);
+void offered_ended(struct offered *offered, const struct item *candidate);
 
 /* Is the item in the list `own`, and has it a value of the offered kinds? */
 bool offered_candidate(const struct engine *engine, const struct item *item);

@@ -191,6 +191,7 @@ static void offer_follow(struct engine *engine, const struct group_known *known,
     const uint64_t basis = basis_of(engine, &offer->offered);
     if (basis == offer->basis) return;
     buf_free(&offer->offered.cleared);
+    offered_doubt(&offer->offered);
     tag_list_lost(engine, offer->list, true);
     offer->review_ms = engine_monotonic_ms(engine) + HOUR_MS;
     offer->basis = basis;
@@ -263,6 +264,7 @@ void offers_withdrawn(struct engine *engine, struct store_batch *batch, const st
     if (offers->count == 0 || !offered_candidate(engine, object->item)) return;
     for (size_t i = 0; i < offers->count; i++) {
         struct offer *offer = offers->list[i];
+        offered_ended(&offer->offered, object->item);
         if (!offer->ended) offer->ended = may_be_listed(offer, object->item);
         if (!offer->erased) offer->erased = is_erased(engine, object);
     }
@@ -278,6 +280,7 @@ static void changes_follow(struct engine *engine, struct offer *offer) {
     /* A pass must find the store as the change has left it. */
     if (offer->ended || offer->narrowed) {
         engine_settle(engine);
+        if (offer->narrowed) offered_doubt(&offer->offered);
         tag_list_lost(engine, offer->list, offer->narrowed);
     }
     if (offer->erased) tag_list_forget(engine, offer->list);
@@ -289,6 +292,7 @@ static void changes_follow(struct engine *engine, struct offer *offer) {
     if (cases && offers->case_losses != cases_losses(engine)) tag_list_lost(engine, offer->list, true);
     if (cases && offers->case_changes != cases_changes(engine)) tag_list_added(engine, offer->list);
     if (engine_monotonic_ms(engine) < offer->review_ms) return;
+    offered_doubt(&offer->offered);
     tag_list_review(offer->list);
     offer->review_ms = engine_monotonic_ms(engine) + HOUR_MS;
 }

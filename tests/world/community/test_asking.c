@@ -290,6 +290,16 @@ static void test_bound_by_another(void **state) {
     assert_int_equal(ask(world, A, "internal.example"), YES);
     keep(world, B, (struct kept){1, "domain", "internal.example", "tlp:amber+strict", "0", NULL});
     assert_int_equal(ask(world, A, "internal.example"), NO);
+    /* A partner's TLP:AMBER binds the value once the agency's own earlier word is gone, and a later copy does not free it. */
+    keep_domain(world, B, 2, "first-here.example");
+    world_publish(world, A, "first-here.example", "amber", "b");
+    world_run(world, MINUTE);
+    keep_domain(world, B, 3, "first-here.example");
+    (void)ask(world, A, "first-here.example"); /* the asker finds its own object in any case */
+    assert_said(world, "\"yes\":[\"b\"]");
+    recall(world, B, 2);
+    (void)ask(world, A, "first-here.example");
+    assert_said(world, "\"no\":1,");
     world_close(world);
 }
 
