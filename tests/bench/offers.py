@@ -79,11 +79,11 @@ def listed(node: Node) -> float:
 
 
 def ask(node: Node, values: str, holder: Node, has: bool) -> float:
-    """Asks all members, again while a list is not ready. Checks the holder's answer, and returns the time that it took."""
+    """Asks all members, again while one has not answered. Checks the holder's answer, and returns the time that it took."""
     began = time.monotonic()
     while True:
         told = json.loads(node.run("search", values, "--ask", "group:net", "--json").stdout.splitlines()[-1])
-        if time.monotonic() > began + 300 or not any(each["reason"] == "not-ready" for each in told["unanswered"]):
+        if time.monotonic() > began + 300 or not told["unanswered"]:
             break
     if told["unanswered"] or any((holder.name in each["yes"]) != has for each in told["values"]):
         raise RuntimeError("wrong answers: %s; not answered: %s" % (told["values"], told["unanswered"][:3]))
