@@ -7,7 +7,10 @@
 
 void gossip_keep(struct gossip *gossip, const uint8_t node_id[static NODE_ID_BYTES], uint64_t span_ms) {
     struct peer *peer = peers_find(&gossip->peers, node_id);
-    if (peer) peer->kept_ms = gossip->monotonic_ms + span_ms;
+    if (!peer) return;
+    if (peer->kept_ms < gossip->monotonic_ms + span_ms) peer->kept_ms = gossip->monotonic_ms + span_ms;
+    peer->dial_next_ms = peer->dial_backoff_ms = 0;
+    if (peer->slot < 0) peer->wanted = gossip->wanted = true;
 }
 
 static bool kept(struct gossip *gossip, const struct link *link) {

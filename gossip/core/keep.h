@@ -6,7 +6,8 @@
 
 struct gossip;
 
-/* For so long, the link to this node is never closed as surplus, and the node is dialled whenever there is none. */
+/* For at least so long, the link to this node is never closed as surplus, and the node is dialled whenever there is none. Its
+   back-off starts anew. */
 void gossip_keep(struct gossip *gossip, const uint8_t node_id[static NODE_ID_BYTES], uint64_t span_ms);
 
 #endif

@@ -17,7 +17,8 @@
 
 /* most partners' answers that are looked up in one round of the loop; each look-up reads a whole filter */
 #define LOOK_UPS_A_ROUND 4
-#define DIALLING_MS      5000 /* after this time without a link, a member counts as offline */
+#define DIALLING_MS      5000  /* after this time without a link, a member counts as offline */
+#define LINKED_MS        20000 /* a large mesh closes surplus links, but not while a member may answer */
 
 SCHEMA_EITHER(hit_trace, 5, NULL, IS(1), FIXED(case_id), FIXED(digest), UINT(asked_ms), STR(by, 0, PRINCIPAL_TEXT_BYTES),
               BOOL(member));
@@ -157,6 +158,7 @@ static enum hit_outcome partner_ask(struct engine *engine, struct store_batch *b
         return why;
     why = hit_reach(engine, agency_id, flight->member);
     if (why != HIT_ANSWERED && why != HIT_OFFLINE) return why;
+    if (flight->member) hit_links_keep(engine, agency_id, LINKED_MS);
     memcpy(question.id, flight->id, HIT_ID_BYTES);
     struct offer_question wrapped = {.question = question};
     memcpy(wrapped.group_id, flight->group_id, HASH_BYTES);

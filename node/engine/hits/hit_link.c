@@ -1,6 +1,7 @@
 #include "node/engine/hits/hit_link.h"
 
 #include "crypto/units.h"
+#include "gossip/core/keep.h"
 #include "gossip/statements/offer.h"
 #include "node/engine/ownlog/node_levels.h"
 #include "node/engine/ownlog/say.h"
@@ -100,6 +101,12 @@ enum hit_outcome hit_reach(const struct engine *engine, const uint8_t agency_id[
         if (reach != HIT_OFFLINE) reach = say_unlinkable(engine, agency->nodes[i].id) ? HIT_UNLINKABLE : HIT_OFFLINE;
     }
     return reach;
+}
+
+void hit_links_keep(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], uint64_t span_ms) {
+    const struct agency *agency = engine_agency(engine, agency_id);
+    for (size_t i = 0; agency && i < agency->node_count; i++)
+        if (!agency->nodes[i].revoked) gossip_keep(engine->gossip, agency->nodes[i].id, span_ms);
 }
 
 enum err hit_send(struct engine *engine, struct store_batch *batch, const struct hit_address *to, const char *type,

@@ -37,8 +37,8 @@ struct offered {
     /* A bit for each cursor whose item has passed the checks of its own text and marks, which cost most of a reading. The owner
        empties it when the label, this agency's hosts or its identities change. */
     struct buf cleared;
-    /* A bit for each cursor against whose values no stored object stood. Judging that takes a look-up for each value, so a pass after
-       a recall repeats it only for objects that share a key with one that has ended. */
+    /* A bit for each cursor against whose values no stored object stood. Judging that takes a look-up for each value, so a pass
+       after a recall repeats it only for objects that share a key with one that has ended. */
     struct buf unopposed;
     struct hashtable ended;      /* the hashes of those keys */
     uint64_t left_out[OMIT_END]; /* counts up with each reading */

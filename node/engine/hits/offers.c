@@ -83,13 +83,6 @@ static bool listens(const struct engine *engine, const uint8_t *agency_id, const
     return node && node->endpoint_count > 0;
 }
 
-/* Nobody can dial a node that only dials out, so it keeps a link to each node that may ask. */
-static void links_keep(struct engine *engine, const uint8_t *agency_id) {
-    const struct agency *agency = engine_agency(engine, agency_id);
-    for (size_t i = 0; !listens(engine, engine->agency_id, engine->node_id) && i < agency->node_count; i++)
-        if (!agency->nodes[i].revoked) gossip_keep(engine->gossip, agency->nodes[i].id, KEEP_MS);
-}
-
 static void news_send(struct engine *engine, const struct offer *offer, struct schema_list filters) {
     const struct group_known *known = groups_find(engine, offer->offered.group_id);
     struct offer_news news = {.filters = filters};
@@ -100,8 +93,9 @@ static void news_send(struct engine *engine, const struct offer *offer, struct s
         const struct hit_address to = hit_address_of(id, NULL);
         if (!offer_allows(engine, offer, id)) continue;
         /* A member that misses the news fetches when it asks. */
-        if (hit_send(engine, batch, &to, OFFER_NEWS_TYPE, offer_news_schema(), &news) == OK && filters.count > 0)
-            links_keep(engine, id);
+        if (hit_send(engine, batch, &to, OFFER_NEWS_TYPE, offer_news_schema(), &news) != OK || filters.count == 0) continue;
+        /* Nobody can dial a node that only dials out, so it keeps a link to each node that may ask. */
+        if (!listens(engine, engine->agency_id, engine->node_id)) hit_links_keep(engine, id, KEEP_MS);
     }
     store_commit(engine->store, batch, 0);
 }

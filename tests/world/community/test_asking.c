@@ -400,6 +400,19 @@ static void test_rights(void **state) {
     world_close(world);
 }
 
+/* A mesh of this size keeps only some links, and waits before it dials one again that has ended. A question does not wait. */
+static void test_surplus_links(void **state) {
+    enum { COUNT = 24 };
+    struct world *world = *state = members_founded(COUNT, COUNT - 1, 5289);
+    for (size_t node = A; node < COUNT; node++) world_must(world, node, "hit offer --to group:net");
+    world_run(world, 2 * MINUTE);
+    for (unsigned i = 0; i < 20; i++) {
+        if (ask(world, B, "nobody-has.example") != NO) fail_msg("%u: %s", i, world_said(world));
+        world_run(world, (3 + i % 4) * SECOND);
+    }
+    world_close(world);
+}
+
 /* A member of release 0.6.0, and one that cannot be linked, are not answered for their true reasons. */
 static void test_absent_members(void **state) {
     struct world *world = *state = members_founded(2, B, 5286);
@@ -463,6 +476,7 @@ int main(void) {
         world_test(test_bound_by_another), world_test(test_keys),
         world_test(test_budget),           world_test(test_rights),
         world_test(test_absent_members),   world_test(test_beside_an_agreement),
+        world_test(test_surplus_links),
     };
     const int failed = cmocka_run_group_tests(tests, NULL, NULL);
     buf_free(&tap.heard);
