@@ -5,7 +5,6 @@
 #include "node/base/dir.h"
 #include "node/base/fields.h"
 #include "node/base/moment.h"
-#include "node/engine/hits/offers.h"
 #include "node/engine/memory/memory_sync.h"
 #include "node/engine/policy/constituents.h"
 #include "node/engine/runtime/runtime.h"
@@ -169,9 +168,12 @@ static void access_tell(struct engine *engine, const struct matter_visitor *visi
 
 /* A contact that was replaced would get links again, and an offer that was withdrawn would answer. */
 static void sharing_tell(struct engine *engine, const struct matter_visitor *visitor) {
-    const size_t constituents = constituents_of(engine)->count, offers = offers_of(engine)->count;
+    const size_t constituents = constituents_of(engine)->count;
+    struct access_line line;
+    size_t offers = 0;
     struct matter matter = {.source = secrecy_unknown(), .once = true};
     char hex[9];
+    for (size_t at = 0; access_each(engine, ACCESS_OFFER, &at, &line); at++) offers += line.text.size > 0;
     if (constituents + offers == 0) return;
     hex_encode(hex, bytes_of(engine->node_id, 4));
     matter_id(&matter, MATTER_PROBLEM, "shared-again-%s", hex);
