@@ -188,7 +188,7 @@ export async function ask_partner(given) {
       const error = /** @type {Failure} */ (thrown);
       for (const each of form.querySelectorAll("input, textarea, select"))
         each.toggleAttribute("disabled", !/^(case|file_)/.test(each.getAttribute("name") ?? ""));
-      throw new Error(t("requests.sent.but", { why: error.message }));
+      throw new Error(t("requests.sent.but", { why: error.message }), { cause: thrown });
     }
   });
   return (await warned(sent))?.id;
