@@ -10,7 +10,6 @@ endif
 MAKEFLAGS += --no-builtin-rules
 
 PREFIX  ?= /usr/local
-CC      ?= cc
 SAN     ?=
 # Line numbers, for traces and profiles. DEBUG_INFO=-g gives the same code with variables and types for a debugger, and takes longer to compile and link.
 DEBUG_INFO ?= -g1
@@ -21,8 +20,15 @@ CFLAGS  ?= $(if $(IN_TESTS),-O0,$(if $(SAN),$(if $(filter $(B)/node/% $(B)/tests
 # V=1 shows the commands.
 Q := $(if $(V),,@)
 
+# The code is C23, for GCC 16. Debian 12 and 13 have no such package, so where `cc` is older, their clang 22 builds it.
+CLANG = clang-22
+COMPILER = $(shell echo '__clang_major__ __GNUC__' | $(CC) -E -P - 2>/dev/null | awk '$$1 + 0 >= 22 { print "clang" } $$2 >= 16 { print "gcc" }')
+ifeq ($(origin CC),default)
+CC := $(if $(COMPILER),cc,$(CLANG))
+endif
+
 # Debian packages: what the program links, and what building and testing need. tests/README.md says why each.
-PACKAGES_BUILD = gcc make pkg-config libc6-dev libzmq3-dev libczmq-dev libsodium-dev libmsgpack-dev librocksdb-dev libzstd-dev \
+PACKAGES_BUILD = $(filter $(CLANG),$(CC)) binutils make pkg-config libc6-dev libzmq3-dev libczmq-dev libsodium-dev libmsgpack-dev librocksdb-dev libzstd-dev \
                  libyajl-dev libyaml-dev libidn2-dev libpsl-dev publicsuffix libgnutls28-dev libp11-kit-dev nettle-dev libmicrohttpd-dev zlib1g-dev libseccomp-dev libsystemd-dev libqrencode-dev libpcre2-dev libunistring-dev \
                  liblzma-dev libbz2-dev libxxhash-dev libminizip-dev libexpat1-dev libgmime-3.0-dev libssl-dev libcurl4-gnutls-dev \
                  libxml2-dev libyara-dev uuid-dev libmaxminddb-dev tzdata
@@ -35,7 +41,7 @@ PACKAGES_DEMO  = jq
 PACKAGES_DEB   = dpkg-dev mkdocs-material
 PACKAGES_IMAGE = mmdebstrap uidmap umoci
 PACKAGES_RELEASE = git openssh-client python3-setuptools python3-wheel
-PACKAGES_FUZZ  = clang libclang-rt-dev
+PACKAGES_FUZZ  = $(CLANG) libclang-rt-22-dev
 
 B := build$(if $(SAN),-san,$(if $(COVERAGE),-cov))
 MODULES = libsodium libzstd libczmq libzmq $(MSGPACK) yaml-0.1 libidn2 libpsl gnutls p11-kit-1 nettle libmicrohttpd zlib libseccomp libsystemd yajl libqrencode libpcre2-8 expat
@@ -67,23 +73,28 @@ $(error packages are missing, see above)
 endif
 export COMITY_PACKAGES_CHECKED := $(MAKECMDGOALS)
 endif
+COMPILER := $(COMPILER)
+ifeq ($(COMPILER),)
+$(error CC=$(CC) is not GCC 16 or later, nor clang 22 or later. Name such a compiler in CC, or leave CC out)
+endif
 # Its name since version 6, and before.
 MSGPACK := $(shell pkg-config --exists msgpack-c && echo msgpack-c || echo msgpack)
 PKG_CFLAGS := $(shell pkg-config --cflags $(MODULES))
 endif
 
-# Warnings are errors where the project is checked, with Debian 12's compiler and these CFLAGS; elsewhere they stop nobody. WERROR=1 and WERROR= decide.
+# Warnings are errors where the project is checked, with GCC 16 and these CFLAGS; elsewhere they stop nobody. WERROR=1 and WERROR= decide.
 ifeq ($(origin WERROR),undefined)
-WERROR := $(if $(and $(filter 12,$(shell $(CC) -dumpversion 2>/dev/null)),$(filter file,$(origin CFLAGS))),1)
+WERROR := $(if $(and $(filter 16 16.%,$(shell $(CC) -dumpversion 2>/dev/null)),$(filter file,$(origin CFLAGS))),1)
 endif
-WARNINGS = -Wall -Wextra $(WERROR:1=-Werror) -Wshadow -Wmissing-prototypes -Wstrict-prototypes -Wpointer-arith -Wcast-qual -Wwrite-strings \
-           -Wconversion -Wno-sign-conversion -Wundef -Wvla -Wformat=2 -Wold-style-definition -Wimplicit-fallthrough \
-           -Werror=format-security -Werror=implicit -Werror=incompatible-pointer-types -Werror=int-conversion
-# OpenSSF's Compiler Options Hardening Guide. The options in HARDEN_IF_KNOWN depend on the processor or on the compiler's version.
-HARDEN_IF_KNOWN := $(shell for flag in -fcf-protection=full -mbranch-protection=standard -ftrivial-auto-var-init=zero -fstrict-flex-arrays=3 \
-                     -fzero-init-padding-bits=all -Wtrampolines -Wbidi-chars=any; do $(CC) -Werror $$flag -E -x c /dev/null >/dev/null 2>&1 && echo $$flag; done)
+WARNINGS = -Wall -Wextra $(WERROR:1=-Werror) -Wshadow -Wmissing-prototypes -Wpointer-arith -Wcast-qual -Wwrite-strings \
+           -Wconversion -Wno-sign-conversion -Wundef -Wvla -Wformat=2 -Wimplicit-fallthrough -Werror=format-security
+# OpenSSF's Compiler Options Hardening Guide.
+PROCESSOR := $(firstword $(subst -, ,$(shell $(CC) -dumpmachine 2>/dev/null)))
+HARDEN_BRANCHES = $(if $(filter x86_64,$(PROCESSOR)),-fcf-protection=full)$(if $(filter aarch64,$(PROCESSOR)),-mbranch-protection=standard)
 HARDEN_CODE = -U_FORTIFY_SOURCE -D_FORTIFY_SOURCE=3 -fstack-clash-protection -fno-delete-null-pointer-checks -fno-strict-overflow -fno-strict-aliasing \
-              $(filter-out $(if $(IN_ENGINE),-ftrivial-auto-var-init=zero),$(HARDEN_IF_KNOWN))
+              $(HARDEN_BRANCHES) -fstrict-flex-arrays=3 $(if $(IN_ENGINE),,-ftrivial-auto-var-init=zero) $(if $(filter gcc,$(COMPILER)),-Wtrampolines -Wbidi-chars=any)
+# Without this option, GCC's `= {0}` zeroes neither a union past its first member nor padding. clang zeroes both. Every build has it, the tests' too.
+ZEROED = $(if $(filter gcc,$(COMPILER)),-fzero-init-padding-bits=all)
 # The engine decodes each object into 24 KB on the stack. Zeroing that first would cost it half as much processor time again.
 IN_ENGINE = $(filter $(B)/node/engine/% $(B)/node/store/%,$@)
 HARDEN_LINK = -Wl,-z,relro,-z,now,-z,noexecstack,-z,nodlopen -Wl,--as-needed,--no-copy-dt-needed-entries
@@ -101,7 +112,8 @@ UBSAN_TRAP ?= -fsanitize-undefined-trap-on-error
 SANFLAGS = $(if $(SAN),-fsanitize=address$(,)undefined $(UBSAN_TRAP) -fno-sanitize-recover=all -fno-omit-frame-pointer -fno-builtin-memcmp $(if $(IN_TESTS),,-w))
 , := ,
 # Without optimisation GCC does not know the range of a number, and warns wrongly that snprintf may cut it.
-ALL_CFLAGS  = -std=gnu11 -I. -Ibuild/generated -MMD -MP $(WARNINGS) $(if $(IN_TESTS),-Wno-format-truncation) $(HARDEN) $(SANFLAGS) $(PKG_CFLAGS) $(CFLAGS) \
+LANGUAGE_FLAGS = -std=gnu23 -I. -Ibuild/generated --embed-dir=. $(ZEROED)
+ALL_CFLAGS  = $(LANGUAGE_FLAGS) -MMD -MP $(WARNINGS) $(if $(IN_TESTS),-Wno-format-truncation) $(HARDEN) $(SANFLAGS) $(PKG_CFLAGS) $(CFLAGS) \
               $(if $(COVERAGE),$(if $(filter $(B)/tests/%,$@),,--coverage -O0 -w))
 SAN_OPTIONS = $(if $(SAN),$(B)/tests/sanitizers.o)
 ALL_LDFLAGS = $(if $(SAN),-no-pie $(SAN_OPTIONS),-pie) $(HARDEN_LINK) $(SANFLAGS) $(if $(COVERAGE),--coverage) $(LDFLAGS)
@@ -153,31 +165,31 @@ $(B)/%.o: %.c
 	@mkdir -p $(@D); echo "  CC   $(PROGRESS)$<"
 	$(Q)$(CC) $(ALL_CFLAGS) -c $< -o $@
 
-# The lists that are part of the program.
-$(B)/node/neverblock/shipped.o: $(wildcard node/neverblock/*.txt)
-$(B)/node/formats/affected/known.o: node/formats/affected/known_formats.txt
-$(B)/node/formats/json/phrasebook.o: node/web/console/languages/en.json node/web/console/languages/de.json
-$(B)/node/formats/text/latin.o: $(wildcard node/formats/text/*.txt)
+# Debian's ccache does not know #embed: unless it runs the preprocessor, it misses a change of the embedded file.
+$(call objects,$(shell grep -rl --include='*.c' '^.embed' node) node/web/console/assets.c): export CCACHE_NODIRECT = 1
 
 # The console's files, gzipped, and their list, which is replaced when it changes.
 LANGUAGES     := $(sort $(wildcard node/web/console/languages/*.json))
 CONSOLE_FILES := $(sort $(wildcard $(addprefix node/web/console/,frame/*.js frame/*.svg frame/*.html assets/*.js styles/*.css))) \
                  $(LANGUAGES) node/web/console/languages.json
 CONSOLE_LIST   = build/generated/node/web/console/files.h
-CONSOLE_MACRO  = FILES(X) $(foreach file,$(notdir $(CONSOLE_FILES)),X($(subst -,_,$(subst .,_,$(file))), "$(file)"))
-ifneq ($(shell cut -d ' ' -f 2- $(CONSOLE_LIST) 2>/dev/null),$(CONSOLE_MACRO))
+CONSOLE_GZIPPED = $(CONSOLE_FILES:%=build/generated/%.gz)
+console_symbol = $(subst -,_,$(subst .,_,$(notdir $(1))))
+CONSOLE_MACRO  = FILES(X) $(foreach file,$(CONSOLE_FILES),X($(call console_symbol,$(file)), "$(notdir $(file))"))
+ifneq ($(shell sed -n 's/^.define //p' $(CONSOLE_LIST) 2>/dev/null),$(CONSOLE_MACRO))
 .PHONY: $(CONSOLE_LIST)
 endif
-$(CONSOLE_LIST):
-	@mkdir -p $(@D); printf '\043define %s\n' '$(CONSOLE_MACRO)' >$@
-$(B)/node/web/console/assets.o: $(CONSOLE_FILES:%=$(B)/%.gz) $(CONSOLE_LIST)
-$(B)/node/web/console/assets.o: ALL_CFLAGS += $(foreach folder,styles frame assets languages .,-Wa,-I$(B)/node/web/console/$(folder))
+$(CONSOLE_LIST): $(CONSOLE_GZIPPED)
+	@printf 'static const uint8_t console_%s[] = {\n\043embed "build/generated/%s.gz"\n};\n' \
+	    $(foreach file,$(CONSOLE_FILES),$(call console_symbol,$(file)) $(file)) >$@
+	@printf '\043define %s\n' '$(CONSOLE_MACRO)' >>$@
+$(B)/node/web/console/assets.o: $(CONSOLE_LIST)
 # {"de": "Deutsch", ...}, from the catalogues themselves, so that a new language is one file.
-$(B)/node/web/console/languages.json.gz: $(LANGUAGES) $(CONSOLE_LIST)
+build/generated/node/web/console/languages.json.gz: $(LANGUAGES) node/web/console/languages
 	@mkdir -p $(@D)
 	$(Q)grep -Ho '"language\.name": *"[^"]*"' $(LANGUAGES) | sed 's,.*/\(.*\)\.json:"language\.name","\1",' | paste -s -d , | \
 	    sed 's/.*/{&}/' | gzip -9n >$@
-$(B)/%.gz: %
+build/generated/%.gz: %
 	@mkdir -p $(@D)
 	$(Q)gzip -9nc $< >$@
 
@@ -203,11 +215,11 @@ $(B)/commit.o: $(B)/commit.c
 
 # The program loads these libraries when it first calls them (node/base/late.h). Its twin in linked/ names them all, so that the package's
 # dependencies and its bill of materials are made from that.
-LATE := $(if $(SAN)$(COVERAGE),,$(if $(filter x86_64-%,$(shell $(CC) -dumpmachine)),rocksdb czmq zmq microhttpd gnutls p11-kit systemd maxminddb))
+LATE := $(if $(SAN)$(COVERAGE),,$(if $(filter x86_64,$(PROCESSOR)),rocksdb czmq zmq microhttpd gnutls p11-kit systemd maxminddb))
 $(B)/late_list.h: node/base/late_list.sh $(B)/node.a
 	$(Q)sh $^ $(foreach name,$(LATE),"$$($(CC) $(LDFLAGS) -print-file-name=lib$(name).so)") >$@
 $(B)/late_calls.o: node/base/late_calls.S $(B)/late_list.h
-	$(Q)$(CC) -I$(B) $(HARDEN_IF_KNOWN) -c $< -o $@
+	$(Q)$(CC) -I$(B) $(HARDEN_BRANCHES) -c $< -o $@
 
 $(B)/comity: $(B)/node/main.o $(B)/commit.o $(if $(LATE),$(B)/late_calls.o) $(ARCHIVES)
 	$(Q)$(CC) $(ALL_LDFLAGS) $^ $(filter-out $(LATE:%=-l%),$(LIBS_NODE)) $(LIBS_GOSSIP) $(LIBS_CRYPTO) -o $@

@@ -23,8 +23,8 @@
 #define AD_LABEL               "comity-block"
 #define AD_BYTES               (sizeof AD_LABEL - 1 + 4)
 
-_Static_assert(BLOCK_OVERHEAD_BYTES == NONCE_BYTES + TAG_BYTES, "what the AEAD adds");
-_Static_assert(BLOCK_PLAIN_BYTES_MAX == 1 << PLAIN_CLASS_MAX, "the largest class");
+static_assert(BLOCK_OVERHEAD_BYTES == NONCE_BYTES + TAG_BYTES, "what the AEAD adds");
+static_assert(BLOCK_PLAIN_BYTES_MAX == 1 << PLAIN_CLASS_MAX, "the largest class");
 
 struct frame_place {
     uint32_t packed_at, packed_bytes, plain_at, plain_bytes;

@@ -290,7 +290,7 @@ def main():
         raw = out.read_bytes()
     (here / "dictionary.c").write_text(
         "/* Made by crypto/dictionary_train.py: do not edit. */\n#include \"crypto/dictionary.h\"\n\n/* clang-format off */\n"
-        f"const uint8_t dictionary_bytes[{len(raw)}] =\n{literal(raw)};\n/* clang-format on */\n"
+        f"[[gnu::nonstring]] const uint8_t dictionary_bytes[{len(raw)}] =\n{literal(raw)};\n/* clang-format on */\n"
         "const size_t dictionary_size = sizeof dictionary_bytes;\n")
     print(f"{len(raw)} bytes from {SAMPLES} samples")
 

@@ -36,8 +36,8 @@
 
 enum keyfile_lock_kind { LOCK_NONE = 0, LOCK_ARGON2ID = 1, LOCK_RECOVERY = 2 };
 
-_Static_assert(HEADER_BYTES + PLAIN_BYTES + TAG_BYTES == KEYFILE_BYTES, "the layout above");
-_Static_assert(sizeof((struct keyfile_lock *)0)->header == HEADER_BYTES, "a lock keeps the header");
+static_assert(HEADER_BYTES + PLAIN_BYTES + TAG_BYTES == KEYFILE_BYTES, "the layout above");
+static_assert(sizeof((struct keyfile_lock *)0)->header == HEADER_BYTES, "a lock keeps the header");
 
 static void header_write(uint8_t out[static HEADER_BYTES], enum keyfile_kind kind, enum keyfile_lock_kind lock,
                          struct random *random) {

@@ -27,7 +27,7 @@ enum err pair_seal(struct buf *body, const struct epoch_author *author, const st
 
 /* Is a payload of this size ML-KEM ciphertexts? A sealed payload's size is a multiple of 32, and theirs never is. */
 static inline bool pair_sized(size_t bytes) { return bytes > PAIR_HEAD_BYTES && (bytes - PAIR_HEAD_BYTES) % PAIR_TEXT_BYTES == 0; }
-_Static_assert(PAIR_HEAD_BYTES % 8 != 0 && PAIR_TEXT_BYTES % 8 == 0, "ciphertexts and sealed payloads differ in size");
+static_assert(PAIR_HEAD_BYTES % 8 != 0 && PAIR_TEXT_BYTES % 8 == 0, "ciphertexts and sealed payloads differ in size");
 
 /* Checks the format of the body of a log entry with ML-KEM ciphertexts, without decrypting anything. */
 enum err pair_check(struct bytes body) MUST_USE;

@@ -25,8 +25,8 @@ static enum err key_check(const uint8_t key[static SIGN_PUBLIC_BYTES]) {
 #define GOOD_KEYS_MAX 16
 
 enum err verify_key_import(const uint8_t key[static SIGN_PUBLIC_BYTES]) {
-    static _Thread_local uint8_t good[GOOD_KEYS_MAX][SIGN_PUBLIC_BYTES];
-    static _Thread_local size_t good_count;
+    static thread_local uint8_t good[GOOD_KEYS_MAX][SIGN_PUBLIC_BYTES];
+    static thread_local size_t good_count;
     for (size_t i = 0; i < good_count && i < GOOD_KEYS_MAX; i++)
         if (memcmp(good[i], key, SIGN_PUBLIC_BYTES) == 0) return OK;
     enum err err = key_check(key);

@@ -9,8 +9,8 @@ has_header() { echo "#include <$1>" | ${CC:-cc} -E - >/dev/null 2>&1; }
 sign_of() {
     kind=module
     case $1 in
-    gcc) kind=command name=${CC:-cc} name=${name%% *} ;;
-    make | pkg-config | python3 | jq | curl | zstd | valgrind | clang | clang-format | git) kind=command name=$1 ;;
+    binutils) kind=command name=objdump ;;
+    make | pkg-config | python3 | jq | curl | zstd | valgrind | clang-22 | clang-format | git) kind=command name=$1 ;;
     mmdebstrap | umoci) kind=command name=$1 ;;
     mkdocs-material) kind=command name=mkdocs ;;
     dpkg-dev) kind=command name=dpkg-deb ;;
@@ -31,7 +31,7 @@ sign_of() {
     libssl-dev) name=libcrypto ;;
     libcurl4-gnutls-dev) name=libcurl ;;
     libyajl-dev | libyara-dev | libminizip-dev | libgmime-3.0-dev | libcmocka-dev) name=${1#lib} name=${name%-dev} ;;
-    libclang-rt-dev) return 1 ;;
+    libclang-rt-*) return 1 ;;
     *-dev) name=${1%-dev} ;;
     *) return 1 ;; # data, or a tool of a test, which says itself that it is missing
     esac

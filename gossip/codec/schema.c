@@ -289,7 +289,7 @@ static enum err value_read(uint8_t *at, const struct schema_field *field, struct
 
 /* Checks the values of a list one by one. They are not copied: the list points into the input. */
 static enum err list_read(uint8_t *at, const struct schema_field *field, uint32_t count, struct pack_reader *reader) {
-    _Alignas(max_align_t) uint8_t value[LISTED_BYTES_MAX];
+    alignas(max_align_t) uint8_t value[LISTED_BYTES_MAX];
     struct schema_list list = {.count = count};
     enum err err = OK;
     list.values.data = reader->cursor.at;

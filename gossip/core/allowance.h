@@ -5,7 +5,6 @@
 #ifndef GOSSIP_ALLOWANCE_H
 #define GOSSIP_ALLOWANCE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* The limits for each other agency, the same for all. 0: no limit. */

@@ -71,7 +71,7 @@ void emit_notice(struct gossip *gossip, enum notice_kind kind, const struct link
 }
 
 #define QUESTION_PLACES 16
-_Static_assert((LIMIT_TICKETS & (LIMIT_TICKETS - 1)) == 0 && LIMIT_TICKETS % QUESTION_PLACES == 0, "doubled, places end there");
+static_assert((LIMIT_TICKETS & (LIMIT_TICKETS - 1)) == 0 && LIMIT_TICKETS % QUESTION_PLACES == 0, "doubled, places end there");
 
 /* Twice as many places for questions; up to LIMIT_TICKETS, as there are never more under way. */
 static bool places_make(struct gossip *gossip) {

@@ -3,7 +3,6 @@
 #ifndef GOSSIP_LACKING_H
 #define GOSSIP_LACKING_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

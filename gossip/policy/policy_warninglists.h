@@ -3,7 +3,6 @@
 #ifndef GOSSIP_POLICY_WARNINGLISTS_H
 #define GOSSIP_POLICY_WARNINGLISTS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #define POLICY_WARNINGLISTS_MAX       256

@@ -6,7 +6,7 @@
 #include <assert.h>
 #include <string.h>
 
-_Static_assert(BLOCK_ITEMS_MAX == 1 << PROOF_PATH_MAX && PROOF_PATH_MAX <= HASH_MERKLE_PATH_MAX, "the longest path");
+static_assert(BLOCK_ITEMS_MAX == 1 << PROOF_PATH_MAX && PROOF_PATH_MAX <= HASH_MERKLE_PATH_MAX, "the longest path");
 
 static bool sound(const void *record) {
     const struct proof *proof = record;

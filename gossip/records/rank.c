@@ -7,7 +7,7 @@
 #define WRITTEN_AT (SEQ_AT + 8)
 #define NOTE_BYTES (WRITTEN_AT + 8)
 
-_Static_assert(NOTE_BYTES <= BLOCK_NOTE_BYTES_MAX, "a rank is a note");
+static_assert(NOTE_BYTES <= BLOCK_NOTE_BYTES_MAX, "a rank is a note");
 
 bool rank_same(const struct rank *a, const struct rank *b) {
     return a->seq == b->seq && a->written_ms == b->written_ms && memcmp(a->node_id, b->node_id, NODE_ID_BYTES) == 0;

@@ -3,8 +3,6 @@
 #ifndef GOSSIP_STRENGTH_H
 #define GOSSIP_STRENGTH_H
 
-#include <stdbool.h>
-
 /* Bits for the kinds of keys that protect an epoch's secret. They are stored on disk; do not renumber them. */
 #define STRENGTH_X25519 0u
 #define STRENGTH_ML_KEM 1u

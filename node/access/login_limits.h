@@ -4,7 +4,6 @@
 #ifndef NODE_LOGIN_LIMITS_H
 #define NODE_LOGIN_LIMITS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

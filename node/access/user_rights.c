@@ -16,7 +16,7 @@ static const char *const names[] = {"records", "share",    "requests",     "deci
                                     "join",    "amend",    "privacy",      "suspend", "policy",   "case-export",
                                     "tags",    "ask",      "constituents", "routes",  "grounds"};
 #define NAME_COUNT (sizeof names / sizeof *names)
-_Static_assert(RIGHTS_ALL == (1u << NAME_COUNT) - 1, "each right has a name");
+static_assert(RIGHTS_ALL == (1u << NAME_COUNT) - 1, "each right has a name");
 
 const char *user_right_name(enum user_right right) {
     if (right == RIGHT_QUERY) return "query";

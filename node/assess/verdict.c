@@ -2,7 +2,6 @@
 
 #include "node/formats/stix/blockable.h"
 
-#include <assert.h>
 #include <stdio.h>
 
 static const struct {

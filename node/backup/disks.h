@@ -2,8 +2,6 @@
 #ifndef NODE_DISKS_H
 #define NODE_DISKS_H
 
-#include <stdbool.h>
-
 /* Does the table (/etc/fstab) have a file system for the folder, or for one above it, that is not mounted? */
 bool disks_unmounted(const char *folder, const char *table);
 

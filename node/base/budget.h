@@ -6,7 +6,6 @@
 #ifndef NODE_BUDGET_H
 #define NODE_BUDGET_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define BUDGET_WHY_BYTES   120

@@ -18,7 +18,7 @@ extern char late_addresses_end[] __attribute__((weak));
 
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 
-static _Noreturn void give_up(const char *library, const char *why) {
+[[noreturn]] static void give_up(const char *library, const char *why) {
     fprintf(stderr, "comity: %s cannot be loaded (%s): install the package that has it\n", library, why);
     _exit(EXIT_LOADER);
 }

@@ -3,7 +3,6 @@
 #ifndef NODE_LOG_LIMIT_H
 #define NODE_LOG_LIMIT_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define LOG_LIMIT_KINDS   32 /* remembered; the one that began longest ago is forgotten */

@@ -2,7 +2,6 @@
 #ifndef NODE_PROGRESS_H
 #define NODE_PROGRESS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* On a terminal the line is drawn over and over; elsewhere a new one is written now and then. Zero-initialise and call

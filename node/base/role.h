@@ -2,8 +2,6 @@
 #ifndef NODE_ROLE_H
 #define NODE_ROLE_H
 
-#include <stdbool.h>
-
 /* Outer roles run only where they have settings, once the inner ones are ready, and meet the world. They ask the engine as clients of the control
    socket do, over connections that the parent makes: so the engine knows which role asks.
    ROLE_FETCH lives for one job, whose settings the engine gives.

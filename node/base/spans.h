@@ -4,7 +4,6 @@
 
 #include "crypto/err.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -3,7 +3,6 @@
 #define NODE_THREAD_WAIT_H
 
 #include <pthread.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 #define THREAD_WAIT_FOR_EVER UINT64_MAX

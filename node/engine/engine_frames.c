@@ -24,7 +24,7 @@
 
 /* Handles frames from the other processes: the parent, the network process and the key process. */
 
-_Static_assert(TOKEND_NEWS_TAG == (uint64_t)KEY_TAG_TOKEN << 56, "the key process hands it on");
+static_assert(TOKEND_NEWS_TAG == (uint64_t)KEY_TAG_TOKEN << 56, "the key process hands it on");
 
 /* Only the network process sees a peer's behaviour below the message layer, and only the core knows which peer it was. */
 static void link_cut(struct engine *engine, uint32_t number, struct bytes reason) {

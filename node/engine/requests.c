@@ -6,8 +6,6 @@
 #include "node/engine/approval/approval.h"
 #include "node/engine/runtime/request_answers.h"
 
-#include <assert.h>
-
 #define SHOWS   REQUEST_SHOWS
 #define CHANGES REQUEST_CHANGES
 #define NAME    REQUEST_NAME

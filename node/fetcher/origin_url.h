@@ -3,7 +3,6 @@
 #ifndef NODE_ORIGIN_URL_H
 #define NODE_ORIGIN_URL_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #define ORIGIN_URL_BYTES 280

@@ -42,7 +42,7 @@ struct launcher {
 
 /* --- the program's side, between fork and exec --- */
 
-__attribute__((noreturn)) static void give_up(const char *what, const char *why) {
+[[noreturn]] static void give_up(const char *what, const char *why) {
     dprintf(STDERR_FILENO, "not started: %s%s%s\n", what, why[0] ? ": " : "", why);
     _exit(NOT_STARTED);
 }
@@ -64,7 +64,7 @@ static void descriptors_set(const int *fds) {
     if (close_range(STDERR_FILENO + 1, ~0u, 0) != 0) _exit(NOT_STARTED);
 }
 
-__attribute__((noreturn)) static void program_exec(const struct hook *hook, unsigned attempt, uint64_t first_ms, const int *fds) {
+[[noreturn]] static void program_exec(const struct hook *hook, unsigned attempt, uint64_t first_ms, const int *fds) {
     static struct program_paths paths;
     static char texts[4][ENVIRONMENT_BYTES], path[] = "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
                                              language[] = "LANG=C.UTF-8";
@@ -177,7 +177,7 @@ static int late_end(struct launcher *launcher) {
     return (int)wait_ms;
 }
 
-__attribute__((noreturn)) static void launcher_run(struct launcher *launcher) {
+[[noreturn]] static void launcher_run(struct launcher *launcher) {
     sigset_t wanted;
     struct rlimit none = {0, 0};
     bool open = true;

@@ -4,7 +4,6 @@
 #define NODE_LIBCURL_H
 
 #include <curl/curl.h>
-#include <stdbool.h>
 
 #define LIBCURL_MISSING "libcurl cannot be loaded: install it; Debian calls it libcurl3-gnutls"
 /* What the C library reads to resolve a name; the sandbox has to allow it. */

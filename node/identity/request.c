@@ -34,7 +34,7 @@ enum err request_open(struct request *out, struct bytes chain) {
 /* --- the file: with a hash of it at the end --- */
 
 struct request_file {
-    uint8_t magic[8];
+    [[gnu::nonstring]] uint8_t magic[8];
     struct bytes chain, body, prekeys, signatures;
 };
 LAYOUT_OF(request_file, request_file, FIXED(magic), IS8(1), BIN32(chain), BIN16(body), BIN32(prekeys),

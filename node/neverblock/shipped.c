@@ -5,21 +5,19 @@
 #include <stdio.h>
 #include <string.h>
 
-/* Embeds the text files of this folder. The Makefile rebuilds this object when they change. */
-#define TEXT(name, file)                                                                                                           \
-    __asm__(".section .rodata\n.global " #name "_text, " #name "_end\n.hidden " #name "_text, " #name "_end\n" #name               \
-            "_text: .incbin \"node/neverblock/" file "\"\n" #name "_end: .byte 0\n.previous\n");                                   \
-    extern const uint8_t name##_text[], name##_end[]
-
-TEXT(shipped_well_known, "well-known.txt");
-TEXT(shipped_popular, "popular-names.txt");
+static const uint8_t shipped_well_known_text[] = {
+#embed "node/neverblock/well-known.txt" suffix(, 0)
+};
+static const uint8_t shipped_popular_text[] = {
+#embed "node/neverblock/popular-names.txt" suffix(, 0)
+};
 
 struct bytes shipped_popular(void) {
-    return bytes_of(shipped_popular_text, (size_t)(shipped_popular_end - shipped_popular_text));
+    return bytes_of(shipped_popular_text, sizeof shipped_popular_text - 1);
 }
 
 struct bytes shipped_well_known(void) {
-    return bytes_of(shipped_well_known_text, (size_t)(shipped_well_known_end - shipped_well_known_text));
+    return bytes_of(shipped_well_known_text, sizeof shipped_well_known_text - 1);
 }
 
 bool shipped_has(const char *name) {

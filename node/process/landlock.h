@@ -5,7 +5,6 @@
 
 #include "crypto/err.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* Access rights for a file, or for everything below a folder. */

@@ -3,7 +3,6 @@
 #ifndef NODE_PROC_EXITS_H
 #define NODE_PROC_EXITS_H
 
-#include <stdbool.h>
 #include <sys/types.h>
 
 #define PROC_LINGERING_MAX 16

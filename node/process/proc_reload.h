@@ -4,7 +4,6 @@
 #ifndef NODE_PROC_RELOAD_H
 #define NODE_PROC_RELOAD_H
 
-#include <stdbool.h>
 #include <sys/types.h>
 
 /* is set in the environment of a `comity reload` that the parent runs because of SIGHUP */

@@ -2,7 +2,6 @@
 
 #include "node/base/clock.h"
 
-#include <stdbool.h>
 #include <systemd/sd-daemon.h>
 
 void proc_watchdog_open(struct proc_watchdog *watchdog) {

@@ -10,7 +10,6 @@
 #ifndef NODE_PROGRAM_MARK_H
 #define NODE_PROGRAM_MARK_H
 
-#include <stdbool.h>
 #include <sys/types.h>
 
 #define PROGRAM_MARK_RESOURCE 10 /* RLIMIT_LOCKS, which not every C library names */

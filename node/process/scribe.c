@@ -60,7 +60,7 @@ static enum err order_obey(const char *dir, const struct scribe_file *file, cons
 }
 
 /* It keeps none of the engine's channels, and is confined like the hook process: to the files of one folder. */
-static _Noreturn void scribe_run(int fd, pid_t engine, const char *dir, const struct scribe_file *files) {
+[[noreturn]] static void scribe_run(int fd, pid_t engine, const char *dir, const struct scribe_file *files) {
     struct order order;
     char why[256];
     if (prctl(PR_SET_PDEATHSIG, SIGKILL) != 0 || getppid() != engine) _exit(PROC_EXIT_FAILED);

@@ -23,7 +23,7 @@ enum err scribe_start(const char *dir, const struct scribe_file *files) MUST_USE
 /* Between two changes this descriptor becomes readable only when the scribe has died; -1: there is no scribe. */
 int scribe_fd(void);
 /* Says so and ends the caller, whose parent starts it again. */
-_Noreturn void scribe_lost(void);
+[[noreturn]] void scribe_lost(void);
 /* Ends the scribe, if there is one, and waits for it. */
 void scribe_stop(void);
 

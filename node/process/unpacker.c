@@ -24,7 +24,7 @@ static int orders = -1; /* set once, before there are threads */
 struct order {
     uint8_t byte;
     struct iovec data;
-    _Alignas(struct cmsghdr) uint8_t control[CMSG_SPACE(2 * sizeof(int))];
+    alignas(struct cmsghdr) uint8_t control[CMSG_SPACE(2 * sizeof(int))];
     struct msghdr message;
 };
 
@@ -53,7 +53,7 @@ static void order_obey(const int fds[static 2], void (*confine)(int, int), void 
     while (pid > 0 && waitpid(pid, NULL, 0) < 0 && errno == EINTR) continue;
 }
 
-static _Noreturn void unpacker_run(int fd, pid_t web, void (*confine)(int, int), void (*job)(void)) {
+[[noreturn]] static void unpacker_run(int fd, pid_t web, void (*confine)(int, int), void (*job)(void)) {
     struct order order;
     int fds[2];
     if (prctl(PR_SET_PDEATHSIG, SIGKILL) != 0 || getppid() != web) _exit(EXIT_FAILURE);

@@ -39,7 +39,7 @@ static bool options_set(CURL *handle, const struct https_request *request, struc
 }
 
 bool https_ask(const struct https_request *request, struct buf *out, char why[static HTTPS_WHY_BYTES]) {
-    _Static_assert(HTTPS_WHY_BYTES >= CURL_ERROR_SIZE, "libcurl's message fits");
+    static_assert(HTTPS_WHY_BYTES >= CURL_ERROR_SIZE, "libcurl's message fits");
     struct body body = {out, request->bytes_max};
     CURL *handle = libcurl_handle("https", request->authorities, request->proxy, why);
     long status = 0;

@@ -4,7 +4,6 @@
 #ifndef NODE_IDSET_H
 #define NODE_IDSET_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -89,7 +89,7 @@ static inline struct row_part row_part_number(uint64_t number) { return (struct 
 #define ROW_SHAPE(prefix, a, b, c, ...) ((a) % ROW_PART_TYPES | (b) % ROW_PART_TYPES << 2 | (c) % ROW_PART_TYPES << 4)
 #define ROW_SHAPE_GIVEN(a, b, c, d)     (ROW_SHAPE(~, ROW_TYPE(a), ROW_TYPE(b), ROW_TYPE(c), ~) | ROW_TYPE(d) << 6)
 #define ROW_SHAPE_MASK(a, b)            ((ROW_TYPE(a) ? 3 : 0) | (ROW_TYPE(b) ? 3 << 2 : 0))
-#define ROW_DEMAND(fits) (void)sizeof(struct { _Static_assert(fits, "the parts do not fit the shape in keys.h"); char unused; })
+#define ROW_DEMAND(fits) (void)sizeof(struct { static_assert(fits, "the parts do not fit the shape in keys.h"); char unused; })
 #define ROW_KEY_OF(kind, a, b, c, d, ...) \
     (ROW_DEMAND(ROW_SHAPE_GIVEN(a, b, c, d) == kind##_SHAPE), row_key_make(ROW_ARGUMENTS(kind, a, b, c, ~)))
 #define ROW_RANGE_OF(kind, a, b, c, d, ...) \

@@ -2,8 +2,6 @@
 #ifndef NODE_TAXII_MEDIA_H
 #define NODE_TAXII_MEDIA_H
 
-#include <stdbool.h>
-
 #define TAXII_MEDIA         "application/taxii+json;version=2.1"
 #define TAXII_MEDIA_STIX    "application/stix+json;version=2.1"
 #define TAXII_MEDIA_STIX_20 "application/stix+json;version=2.0"

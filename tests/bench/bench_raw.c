@@ -7,7 +7,6 @@
 #include <inttypes.h>
 #include <rocksdb/c.h>
 #include <sodium.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>

@@ -11,8 +11,12 @@ import signal
 import socket
 import struct
 import subprocess
+import sys
 import threading
 import time
+
+sys.path.append(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
+from tools import makefile  # noqa: E402
 
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 SOURCE = os.path.join(ROOT, "tests", "e2e", "forkserver", "forkserver.c")
@@ -33,7 +37,7 @@ def _built():
         return True
     fresh = "%s.%d" % (LIBRARY, os.getpid())
     try:
-        subprocess.run(["cc", "-std=gnu11", "-O2", "-fPIC", "-shared", SOURCE, "-o", fresh], stdin=subprocess.DEVNULL, check=True)
+        subprocess.run(makefile.compiler() + ["-O2", "-fPIC", "-shared", SOURCE, "-o", fresh], stdin=subprocess.DEVNULL, check=True)
         os.rename(fresh, LIBRARY)
     except (OSError, subprocess.CalledProcessError):
         return False

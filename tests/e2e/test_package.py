@@ -193,9 +193,9 @@ def hardened(place):
     check(all(name in imported for name in ("__stack_chk_fail", "__memcpy_chk", "__snprintf_chk")), "stack protector and fortified calls", imported)
     with open(COMITY, "rb") as file:
         program = file.read()
-    units = set(re.findall(rb"GNU C11 [^\0]*", program))  # the options of each compiled file, from the debugging information
+    units = set(re.findall(rb"GNU C23 [^\0]*", program))  # the options of each compiled file, from the debugging information
     for flag in (b"-fstack-protector-strong", b"-fstack-clash-protection", b"-fcf-protection=full", b"-fno-strict-overflow", b"-fno-strict-aliasing",
-                 b"-fno-delete-null-pointer-checks"):
+                 b"-fno-delete-null-pointer-checks", b"-fstrict-flex-arrays=3", b"-fzero-init-padding-bits=all"):
         check(units and all(flag in each for each in units), "every file has %s" % flag.decode(), units)
     check(any(b"-ftrivial-auto-var-init=zero" in each for each in units), "local variables are zeroed outside the engine", units)
     check(bytes.fromhex("4881ec0010000048830c2400") in program, "large stack frames are probed page by page")

@@ -3,7 +3,7 @@
 
 FUZZ_B       = build-fuzz
 FUZZ_SOURCES = $(wildcard tests/fuzz/fuzz_*.c)
-FUZZ_FLAGS   = -std=gnu11 -I. -Ibuild/generated -O1 -g -fsanitize=address$(,)undefined -fno-sanitize-recover=all -fno-omit-frame-pointer $(PKG_CFLAGS)
+FUZZ_FLAGS   = $(filter-out $(ZEROED),$(LANGUAGE_FLAGS)) -O1 -g -fsanitize=address$(,)undefined -fno-sanitize-recover=all -fno-omit-frame-pointer $(PKG_CFLAGS)
 # The node adds 0 to the null pointer of an empty list. clang's check refuses that; GCC's, in `make check-all`, does not.
 FUZZ_FLAGS  += -fno-sanitize=pointer-overflow
 TARGETS     ?= $(notdir $(basename $(FUZZ_SOURCES))) fuzz_statements
@@ -11,7 +11,7 @@ SECONDS     ?= 600
 
 $(FUZZ_B)/%.o: %.c
 	@mkdir -p $(@D)
-	$(Q)clang $(FUZZ_FLAGS) -fsanitize=fuzzer-no-link -MMD -MP -c $< -o $@
+	$(Q)$(CLANG) $(FUZZ_FLAGS) -fsanitize=fuzzer-no-link -MMD -MP -c $< -o $@
 
 # The console's files are left out: no target serves them.
 $(FUZZ_B)/all.a: $(patsubst %.c,$(FUZZ_B)/%.o,$(CRYPTO_SOURCES) $(GOSSIP_SOURCES) $(filter-out %/console/assets.c,$(NODE_SOURCES)))
@@ -19,13 +19,13 @@ $(FUZZ_B)/all.a: $(patsubst %.c,$(FUZZ_B)/%.o,$(CRYPTO_SOURCES) $(GOSSIP_SOURCES
 	$(Q)$(AR) rcs $@ $^
 
 $(FUZZ_B)/fuzz_%: $(FUZZ_B)/tests/fuzz/fuzz_%.o $(FUZZ_B)/all.a
-	$(Q)clang $(FUZZ_FLAGS) -fsanitize=fuzzer $^ $(LIBS_NODE) $(LIBS_GOSSIP) $(LIBS_CRYPTO) -o $@
+	$(Q)$(CLANG) $(FUZZ_FLAGS) -fsanitize=fuzzer $^ $(LIBS_NODE) $(LIBS_GOSSIP) $(LIBS_CRYPTO) -o $@
 
 # This target needs running engines, so it is linked like a world test. tests/world/test_statements.c replays its seeds.
 $(FUZZ_B)/tests/world/harness/speak.o: FUZZ_FLAGS += -D__SANITIZE_ADDRESS__
 $(FUZZ_B)/fuzz_statements: $(B)/node/web/console/assets.o
 $(FUZZ_B)/fuzz_statements: $(patsubst $(B)/%,$(FUZZ_B)/%,$(B)/tests/world/fuzz/fuzz_statements.o $(WORLD_PARTS) $(B)/tests/sim/real.o) $(FUZZ_B)/all.a
-	$(Q)clang $(FUZZ_FLAGS) -fsanitize=fuzzer $(WORLD_WRAPS) $(SIM_KNOWN) $^ $(LIBS_NODE) $(LIBS_GOSSIP) $(LIBS_CRYPTO) -lcmocka -o $@
+	$(Q)$(CLANG) $(FUZZ_FLAGS) -fsanitize=fuzzer $(WORLD_WRAPS) $(SIM_KNOWN) $^ $(LIBS_NODE) $(LIBS_GOSSIP) $(LIBS_CRYPTO) -lcmocka -o $@
 
 # All other targets in one program, which `make check-all` runs on the inputs in tests/fuzz/corpus/.
 $(B)/tests/fuzz/fuzz_%.o: ALL_CFLAGS += -DLLVMFuzzerTestOneInput=$(basename $(@F)) -DLLVMFuzzerInitialize=$(basename $(@F))_start

@@ -5,7 +5,7 @@
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
-    static _Alignas(max_align_t) uint8_t record[SCHEMAS_STRUCT_MAX];
+    static alignas(max_align_t) uint8_t record[SCHEMAS_STRUCT_MAX];
     const struct schema *schema = size > 0 ? schema_listed(data[0] % SCHEMAS_COUNT) : NULL;
     struct buf text = {0}, again = {0};
     if (!schema || schema_read(record, schema, bytes_of(data + 1, size - 1)) != OK) return 0;

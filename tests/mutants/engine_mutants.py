@@ -13,12 +13,14 @@ import concurrent.futures
 import glob
 import os
 import re
-import shlex
 import subprocess
 import sys
 import tempfile
 
 import planting
+
+sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
+from tools import makefile  # noqa: E402
 
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 
@@ -412,12 +414,9 @@ def done(words):
 
 
 def flags(build):
-    """How the Makefile compiles and links, and what tests of tests/world are linked with besides."""
-    said = subprocess.run(["make", "-s", "--eval",
-                           "said: ; @echo '$(PKG_CFLAGS)'; echo '$(LIBS_NODE) $(LIBS_GOSSIP) $(LIBS_CRYPTO)'; "
-                           "echo '$(WORLD_PARTS) $(B)/tests/sim/real.o $(WORLD_WRAPS) $(SIM_KNOWN)'", "B=" + build, "said"],
-                          cwd=ROOT, stdout=subprocess.PIPE, check=True)
-    return [shlex.split(line) for line in said.stdout.decode().splitlines()[-3:]]
+    """The Makefile's compiler, its libraries, and what tests of tests/world are linked with besides."""
+    return (makefile.compiler(), makefile.words("$(LIBS_NODE) $(LIBS_GOSSIP) $(LIBS_CRYPTO)"),
+            makefile.words("$(WORLD_PARTS) $(B)/tests/sim/real.o $(WORLD_WRAPS) $(SIM_KNOWN)", build))
 
 
 def place(build, test):
@@ -439,7 +438,7 @@ def find(mutant, known):
         return None, "%s: %s" % (wrong, error)
 
 
-def run(mutant, known, build, folder, number, cflags, libs, world):
+def run(mutant, known, build, folder, number, compiler, libs, world):
     """Whether the named test fails, and a line for people."""
     test, wrong, _, _ = mutant
     planted, fault = find(mutant, known)
@@ -449,13 +448,13 @@ def run(mutant, known, build, folder, number, cflags, libs, world):
     base = os.path.join(folder, str(number))
     with open(base + ".c", "w", encoding="utf-8") as file:
         file.write(text)
-    compiled = done(["cc", "-std=gnu11", "-O1", "-w", "-I."] + cflags + ["-c", base + ".c", "-o", base + ".o"])
+    compiled = done(compiler + ["-O1", "-c", base + ".c", "-o", base + ".o"])
     archives = [os.path.join(build, name) for name in ("helpers.a", "node.a", "gossip.a", "crypto.a")]
     stand_in = [os.path.join(build, "tests/sim/fake_sign.o")] if test in ("test_thefts", "test_introducers") else []
     parts = [place(build, test) + ".o"] + stand_in + (world if "/" in test else [])
     with open(place(ROOT, test) + ".c", encoding="utf-8") as file:
         parts += ["-Wl,--wrap=" + name for name in set(re.findall(r"\b__wrap_(\w+)", file.read()))]
-    linked = compiled.returncode == 0 and done(["cc", base + ".o"] + parts + archives + libs + ["-lcmocka", "-o", base])
+    linked = compiled.returncode == 0 and done(compiler + [base + ".o"] + parts + archives + libs + ["-lcmocka", "-o", base])
     if not linked or linked.returncode != 0:
         return False, "%s: cannot be built: %s" % (wrong, (linked or compiled).stdout.decode()[-1500:])
     ended = ""
@@ -481,12 +480,12 @@ def main():
         for fault in faults:
             print(fault)
         return 1 if faults else 0
-    cflags, libs, world = flags(options.build)
+    compiler, libs, world = flags(options.build)
     for test in sorted({mutant[0] for mutant in wanted}):
         if done([place(options.build, test)]).returncode != 0:
             sys.exit(test + " fails without a bug: it would catch everything")
     with tempfile.TemporaryDirectory() as folder, concurrent.futures.ThreadPoolExecutor(options.jobs) as pool:
-        results = list(pool.map(lambda each: run(each[1], known, options.build, folder, each[0], cflags, libs, world),
+        results = list(pool.map(lambda each: run(each[1], known, options.build, folder, each[0], compiler, libs, world),
                                 enumerate(wanted)))
     for caught, text in results:
         print("%s %s" % ("caught    " if caught else "NOT CAUGHT", text))

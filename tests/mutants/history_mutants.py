@@ -70,16 +70,15 @@ def hunt(mutant, base, known, options):
     """Whether a seed finds the bug, and a line for people."""
     wrong, old, new, likely = mutant
     plain = os.path.join(options.build, "tests/world/test_histories")
-    cflags, libs, world = engine_mutants.flags(options.build)
+    compiler, libs, world = engine_mutants.flags(options.build)
     with open(base + ".c", "w", encoding="utf-8") as file:
         file.write(known.plant(old, new)[1])
     sources = glob.glob("tests/world/histories/*.c", root_dir=engine_mutants.ROOT)
     parts = [plain + ".o"] + [os.path.join(options.build, source[:-1] + "o") for source in sources]
     with open(os.path.join(engine_mutants.ROOT, "tests/world/histories/disk.c"), encoding="utf-8") as file:
-        world += ["-Wl,--wrap=" + name for name in re.findall(r"^enum err __wrap_(\w+)", file.read(), re.MULTILINE)]
+        world = world + ["-Wl,--wrap=" + name for name in re.findall(r"^enum err __wrap_(\w+)", file.read(), re.MULTILINE)]
     archives = [os.path.join(options.build, name) for name in ("node.a", "gossip.a", "crypto.a")]
-    compiler = ["cc", "-std=gnu11", "-O1", "-w", "-I.", "-Ibuild/generated"] + cflags
-    built = engine_mutants.done(compiler + [base + ".c"] + parts + world + archives + libs + ["-lcmocka", "-o", base])
+    built = engine_mutants.done(compiler + ["-O1", base + ".c"] + parts + world + archives + libs + ["-lcmocka", "-o", base])
     if built.returncode != 0:
         return False, "%s: cannot be built: %s" % (wrong, built.stdout.decode()[-1500:])
     steps = histories(plain, "1:%d" % options.seeds, HISTORY_LIST="1").splitlines()

@@ -15,6 +15,9 @@ import subprocess
 import sys
 import tempfile
 
+sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
+from tools import makefile  # noqa: E402
+
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 FILES = ["exit", "tlp", "time", "level", "codes", "iep", "purpose", "group", "agreement"]
 CHANGES = [(" <= ", " < "), (" < ", " <= "), (" >= ", " > "), (" > ", " >= "), (" && ", " || "), (" || ", " && "), (" == ", " != "),
@@ -55,11 +58,12 @@ def run(mutant, build, folder, number):
     base = os.path.join(folder, str(number))
     with open(base + ".c", "w") as file:
         file.write(source)
-    compiled = subprocess.run(["cc", "-std=gnu11", "-I.", "-w", "-c", base + ".c", "-o", base + ".o"], cwd=ROOT, capture_output=True, check=False)
+    compiled = subprocess.run(makefile.compiler() + ["-c", base + ".c", "-o", base + ".o"], cwd=ROOT, capture_output=True, check=False)
     if compiled.returncode:
         return None
-    linked = subprocess.run(["cc", base + ".o", build + "/tests/unit/gossip/test_golden_policy.o", build + "/helpers.a", build + "/gossip.a",
-                             build + "/crypto.a", "-lmsgpackc", "-lsodium", "-lzstd", "-lcmocka", "-o", base], cwd=ROOT, capture_output=True, check=False)
+    parts = [build + "/" + name for name in ("tests/unit/gossip/test_golden_policy.o", "helpers.a", "gossip.a", "crypto.a")]
+    linked = subprocess.run(makefile.compiler() + [base + ".o", *parts, *makefile.words("$(LIBS_GOSSIP) $(LIBS_CRYPTO)"), "-lcmocka", "-o", base],
+                            cwd=ROOT, capture_output=True, check=False)
     if linked.returncode:
         sys.exit("linking failed: " + linked.stderr.decode()[-2000:])
     try:

@@ -13,11 +13,13 @@ import concurrent.futures
 import glob
 import os
 import re
-import shlex
 import subprocess
 import sys
 
 import planting
+
+sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
+from tools import makefile  # noqa: E402
 
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 
@@ -219,13 +221,12 @@ def make(mutant, texts, build):
         with open(source, "w", encoding="utf-8") as file:
             file.write(text)
         compiled.append(source[:-2] + ".o")
-        subprocess.run(shlex.split(os.environ.get("CC", "cc")) + ["-std=gnu11", "-O2", "-w", "-I", ROOT, "-c", source, "-o", compiled[-1]],
-                       check=True, cwd=ROOT)
+        subprocess.run(makefile.compiler() + ["-O2", "-c", source, "-o", compiled[-1]], check=True, cwd=ROOT)
     program = os.path.join(folder, "simfast")
     wraps = ["-Wl,--wrap=" + name for name in ("malloc", "calloc", "realloc")]
-    subprocess.run(shlex.split(os.environ.get("CC", "cc")) + wraps + compiled + list(objects(build)) +
-                   [os.path.join(build, "gossip.a"), os.path.join(build, "crypto.a"), "-lmsgpackc", "-lsodium", "-lzstd", "-lcmocka",
-                    "-o", program], check=True, cwd=ROOT)
+    subprocess.run(makefile.compiler() + wraps + compiled + list(objects(build)) +
+                   [os.path.join(build, "gossip.a"), os.path.join(build, "crypto.a"), *makefile.words("$(LIBS_GOSSIP) $(LIBS_CRYPTO)"),
+                    "-lcmocka", "-o", program], check=True, cwd=ROOT)
     return program
 
 

@@ -1,6 +1,6 @@
-# For tests/rules/lint.sh. Left out: matters of taste, and checks that take the project's own idioms for mistakes. clang-tidy 14 knows va_start in the
-# first file of a run only (valist.Uninitialized). The analyzer's checkers for other languages and libraries are left out, too: they find nothing here,
-# and are asked at every step of every path.
+# For tests/rules/lint.sh. Left out: matters of taste, and checks that take the project's own idioms for mistakes. The analyzer does not see into other
+# files, so its checkers of bounds and descriptors take errors that a callee has reported for success. It knows va_start in the first file of a run only
+# (security.VAList). Its checkers for other languages and libraries find nothing here, and are asked at every step of every path.
 Checks: >
   -*,
   bugprone-*,
@@ -14,22 +14,41 @@ Checks: >
   readability-redundant-control-flow,
   -bugprone-assignment-in-if-condition,
   -bugprone-branch-clone,
+  -bugprone-casting-through-void,
+  -bugprone-command-processor,
   -bugprone-easily-swappable-parameters,
   -bugprone-implicit-widening-of-multiplication-result,
+  -bugprone-inc-dec-in-conditions,
+  -bugprone-invalid-enum-default-initialization,
+  -bugprone-multi-level-implicit-pointer-conversion,
   -bugprone-narrowing-conversions,
+  -bugprone-random-generator-seed,
   -bugprone-reserved-identifier,
   -bugprone-sizeof-expression,
+  -bugprone-switch-missing-default-case,
+  -bugprone-unchecked-string-to-number-conversion,
   -clang-analyzer-apiModeling.google*,
   -clang-analyzer-apiModeling.llvm*,
+  -clang-analyzer-core.NullPointerArithm,
   -clang-analyzer-cplusplus*,
   -clang-analyzer-fuchsia*,
   -clang-analyzer-nullability*,
+  -clang-analyzer-optin.core.EnumCastOutOfRange,
   -clang-analyzer-optin.cplusplus*,
   -clang-analyzer-optin.mpi*,
   -clang-analyzer-optin.osx*,
+  -clang-analyzer-optin.performance.Padding,
   -clang-analyzer-osx*,
+  -clang-analyzer-security.ArrayBound,
+  -clang-analyzer-security.PointerSub,
+  -clang-analyzer-security.VAList,
   -clang-analyzer-security.insecureAPI.DeprecatedOrUnsafeBufferHandling,
-  -clang-analyzer-valist.Uninitialized,
+  -clang-analyzer-unix.Errno,
+  -clang-analyzer-unix.StdCLibraryFunctions,
+  -clang-analyzer-unix.Stream,
   -clang-analyzer-webkit*,
   -performance-no-int-to-ptr
+CheckOptions:
+  bugprone-unused-return-value.AllowCastToVoid: true
+HeaderFilterRegex: ''
 WarningsAsErrors: '*'

@@ -28,8 +28,6 @@ lint() {
     number=$((number + 1))
     if ! command -v "$program" >/dev/null; then
         echo "ok $number - $name # SKIP $program is not installed"
-    elif [ "$program" = clang-tidy ] && ! clang-tidy --version | grep -q 'version 14\.'; then
-        echo "ok $number - $name # SKIP the list of checks is for version 14"
     elif [ -z "$files" ]; then
         echo "ok $number - $name: no new file"
     elif echo "$files" | "$@" >"$found" 2>&1; then
@@ -55,13 +53,16 @@ make -s build/generated/tests/unit/schemas_found.h build/generated/node/web/cons
 tidy() {
     # shellcheck disable=SC2086 # the flags are several words
     /usr/bin/python3 -B tests/rules/remembered.py --includes --settings tests/rules/clang-tidy.yaml -- \
-        clang-tidy --quiet --config-file=tests/rules/clang-tidy.yaml --checks="$2" '{}' -- -std=gnu11 -I. -Ibuild/generated $1
+        clang-tidy-22 --quiet --config-file=tests/rules/clang-tidy.yaml --checks="$2" '{}' -- \
+        -std=gnu23 -I. -Ibuild/generated --embed-dir=. $1
 }
 # The analyzer gives up on a function after this many steps, so a fault that only a longer search finds stays unseen. Its own
 # default, COMITY_LINT_STEPS=225000, takes about seven times as long.
 paths="-Xclang -analyzer-config -Xclang max-nodes=${COMITY_LINT_STEPS:-10000}"
-lint "clang-tidy" clang-tidy "$(added '*.c' | grep -v '^tests/')" tidy "$flags $paths" ""
-lint "clang-tidy, tests" clang-tidy "$(added 'tests/*.c')" tidy "$flags -DTARGETS=X(fuzz_any)" "-clang-analyzer-*"
+# A test that has no memory, or cannot rewind its file, fails anyway.
+ends=-bugprone-suspicious-realloc-usage,-bugprone-unsafe-functions
+lint "clang-tidy" clang-tidy-22 "$(added '*.c' | grep -v '^tests/')" tidy "$flags $paths" ""
+lint "clang-tidy, tests" clang-tidy-22 "$(added 'tests/*.c')" tidy "$flags -DTARGETS=X(fuzz_any)" "-clang-analyzer-*,$ends"
 lint "shellcheck" shellcheck "$(added '*.sh' '.ci/*')" xargs shellcheck
 lint "pyflakes" pyflakes3 "$(added '*.py')" xargs pyflakes3
 lint "mypy" mypy "$annotated" xargs -n 4 mypy --python-executable /usr/bin/python3 --no-error-summary --cache-dir /dev/null

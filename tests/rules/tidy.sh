@@ -211,8 +211,8 @@ verdict "lines end at column 132"
 # As clang-format lays code out, a function starts at the margin with a line that ends in "{" and ends with "}" at the margin.
 files '*.c' '*.h' | xargs -r awk '
     FNR == 1 { start = 0 }
-    /^[A-Za-z_].*[)] \{$/ { start = FNR; name = $0; next }
-    /^[A-Za-z_].*[(]/ && !/;$/ && !/\{$/ { start = FNR; name = $0; next }
+    /^[[A-Za-z_].*[)] \{$/ { start = FNR; name = $0; next }
+    /^[[A-Za-z_].*[(]/ && !/;$/ && !/\{$/ { start = FNR; name = $0; next }
     /^\}/ { if (start && FNR - start + 1 > 80) printf "%s:%d: %d lines: %s   (at most 80: branches above, pure leaves below)\n", FILENAME, start, FNR - start + 1, substr(name, 1, 60); start = 0 }
     /^[^ }\/#]/ && /;$/ { start = 0 }' >"$found"
 verdict "functions fit the screen (80 lines)"

@@ -11,7 +11,7 @@ struct mixer {
     uint8_t part[32]; /* of the next block */
     size_t part_size;
 };
-_Static_assert(sizeof(struct mixer) <= sizeof(crypto_generichash_state), "it stands in for the library's");
+static_assert(sizeof(struct mixer) <= sizeof(crypto_generichash_state), "it stands in for the library's");
 
 static uint64_t turned(uint64_t x, unsigned by) { return x << by | x >> (64 - by); }
 

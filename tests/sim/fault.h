@@ -2,7 +2,6 @@
 #ifndef TESTS_SIM_FAULT_H
 #define TESTS_SIM_FAULT_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define FAULTS(X)                                                                                                                  \

@@ -2,7 +2,6 @@
 #ifndef TESTS_SIM_MEMORY_H
 #define TESTS_SIM_MEMORY_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* From now on the allocation of that number fails, and all that follow it; 0: none does. */

@@ -1,7 +1,6 @@
 #include "tests/sim/queue.h"
 
 #include <assert.h>
-#include <stdbool.h>
 #include <stdlib.h>
 
 static bool before(const struct queue_row *a, const struct queue_row *b) {

@@ -2,7 +2,6 @@
 #ifndef TESTS_SIM_REAL_H
 #define TESTS_SIM_REAL_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 extern const bool sim_real_signatures;

@@ -3,7 +3,6 @@
 #ifndef TESTS_SIM_SCALE_PLAN_H
 #define TESTS_SIM_SCALE_PLAN_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -2,7 +2,6 @@
 #ifndef TESTS_SIM_SCALE_REPORT_H
 #define TESTS_SIM_SCALE_REPORT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #define REPORT_ROWS_MAX  64

@@ -1,7 +1,6 @@
 #include "tests/sim/scale_wheel.h"
 
 #include <assert.h>
-#include <stdbool.h>
 #include <stdlib.h>
 
 void wheel_open(struct wheel *wheel) {

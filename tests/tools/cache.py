@@ -28,7 +28,8 @@ def _machine() -> bytes:
     with open(os.path.join(ROOT, "Makefile"), encoding="utf-8") as file:
         product = re.search(r"^PACKAGES_BUILD\b(.*\\\n)*.*", file.read(), re.MULTILINE)
     packages = re.findall(r"\S+-dev\b", product.group(0) if product else "")
-    return subprocess.run(["dpkg-query", "-W", "-f", "${Package} ${Version} ${Architecture}\n", "gcc", *packages],
+    script = 'cc --version; dpkg-query -W -f "\\${Package} \\${Version} \\${Architecture}\\n" "$@"'
+    return subprocess.run(["sh", "-c", script, "sh", *packages],
                           stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, check=False).stdout
 
 

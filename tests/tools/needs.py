@@ -7,7 +7,6 @@ import functools
 import glob
 import os
 import re
-import shutil
 import subprocess
 import sys
 from typing import Iterable, NamedTuple
@@ -48,14 +47,13 @@ INSTALLED = {
     "softhsm2": r"softhsm2|fixture_token",
     "valgrind": r"\bvalgrind\b",
     "poppler-utils": r"pdftotext|\bdef pdf\b",
+    "gcc": r'\("cc",|\["cc",',
+    "clang-tidy-22": r"clang-tidy-22 -",
     "shellcheck pyflakes3 mypy": r"\bpyflakes3\b",
 }
-# The layout and the list of checks are those of LLVM 14. Later versions judge differently, so the rules skip them.
+# The layout is that of LLVM 14. Later versions lay code out differently, so the rule skips them.
 if unpack.release() == "bookworm":
-    INSTALLED.update({"clang-format": r"clang-format -", "clang-tidy": r"clang-tidy -"})
-# Debian's npm would replace a Node.js from elsewhere.
-if not shutil.which("npm"):
-    INSTALLED["npm"] = r"\bnpm ci\b"
+    INSTALLED["clang-format"] = r"clang-format -"
 
 # Other people's programs that judge what ours writes, and the browser. Their packages would bring services, so they are unpacked
 # below build/tools. Only stories use them, and skip without them.

@@ -31,7 +31,7 @@ static bool endless(const char *name, struct bytes body) {
 }
 
 static void body_make(struct schema_fixture *fixture, struct buf *body, const struct request *request) {
-    static _Alignas(max_align_t) uint8_t record[32768]; /* as in node/engine/runtime/request.c */
+    static alignas(max_align_t) uint8_t record[32768]; /* as in node/engine/runtime/request.c */
     const struct schema *table = request->table();
     const struct schema_field *first = table->fields;
     const struct bytes verb = bytes_of_text(request->verb ? request->verb : "");

@@ -160,7 +160,7 @@ static enum ending ending_of_cause(enum tombstone_cause cause) {
     return ENDINGS;
 }
 
-__attribute__((unused)) static enum ending ending_of_end(enum end_kind kind) {
+[[maybe_unused]] static enum ending ending_of_end(enum end_kind kind) {
     switch (kind) {
     case END_RECALLED:
     case END_DROPPED:

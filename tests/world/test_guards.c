@@ -419,7 +419,7 @@ static void test_ledger_rows_have_labels(void **state) {
 
 /* The reason in the last notice of a recall that any node has opened. No command shows that of an erasure. */
 static char reason_sealed[RECALL_REASON_BYTES_MAX + 1];
-__typeof__(ending_notice) __real_ending_notice, __wrap_ending_notice;
+typeof(ending_notice) __real_ending_notice, __wrap_ending_notice;
 void __wrap_ending_notice(struct engine *engine, struct store_batch *batch, const struct page_head *head,
                           const struct recall_notice *notice) {
     (void)snprintf(reason_sealed, sizeof reason_sealed, "%.*s", (int)notice->reason.size, (const char *)notice->reason.data);

@@ -18,18 +18,18 @@
 
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 #define DAMAGE       "Corruption: block checksum mismatch"
-#define REAL(name)   ((__typeof__(name) *)dlsym(RTLD_NEXT, #name))
+#define REAL(name)   ((typeof(name) *)dlsym(RTLD_NEXT, #name))
 
 /* --- the disk --- */
 
 /* The state is the test's thread's: the stores' own threads meet no harm. */
-static _Thread_local struct harm {
+static thread_local struct harm {
     const struct row_kind *kind; /* null: all can be read */
     size_t node;
     bool walks; /* walks fail, and single reads do not */
     unsigned failures;
 } harm;
-static _Thread_local const rocksdb_iterator_t *failed_walk;
+static thread_local const rocksdb_iterator_t *failed_walk;
 
 static bool fails(const char *key, size_t size, bool walk) {
     if (!harm.kind || walk != harm.walks || world_here->running != &world_here->nodes[harm.node]) return false;

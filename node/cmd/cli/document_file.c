@@ -58,7 +58,7 @@ bool document_file_begins(struct bytes head) {
 /* --- in the sandbox --- */
 
 /* The file is untrusted, so the program gets it on standard input and never sees its name. */
-static _Noreturn void poppler_run(const char *const *arguments) {
+[[noreturn]] static void poppler_run(const char *const *arguments) {
     char search[4096], locale[] = "LC_ALL=C.UTF-8", *const environment[] = {search, locale, NULL};
     snprintf(search, sizeof search, "PATH=%s", getenv("PATH") ? getenv("PATH") : "/usr/bin:/bin");
     execvpe(arguments[0], (char *const *)(uintptr_t)arguments, environment);
@@ -124,7 +124,7 @@ static const struct converter word = {"a Word document", "Comity", NULL, true, w
 static const struct converter excel = {"an Excel workbook", "Comity", NULL, false, excel_run};
 
 /* Runs in the forked child. */
-static _Noreturn void converter_run(const struct converter *converter, struct job *job, int output) {
+[[noreturn]] static void converter_run(const struct converter *converter, struct job *job, int output) {
     struct conversion out = {.purpose = job->purpose, .encoding = job->encoding, .text.size_max = DOCUMENT_FILE_BYTES_MAX};
     struct buf head = {0};
     confined_enter(job->file, output);

@@ -76,7 +76,7 @@ static void cache_open(const struct fetching *fetching, struct event_cache *cach
     cache->fd = open(fetching->cache_new, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
 }
 
-static _Noreturn void child_gather(struct fetching *fetching, pid_t parent, struct gathered *out) {
+[[noreturn]] static void child_gather(struct fetching *fetching, pid_t parent, struct gathered *out) {
     struct event_cache cache = {.key = fetching->job.key, .fd = -1};
     if (prctl(PR_SET_PDEATHSIG, SIGKILL) != 0 || getppid() != parent) _exit(PROC_EXIT_FAILED);
     close(fetching->link.channel.fd);

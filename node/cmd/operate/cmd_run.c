@@ -25,7 +25,6 @@
 #include "node/web/web_identity.h"
 #include "node/engine/runtime/settings.h"
 
-#include <assert.h>
 #include <netdb.h>
 #include <stdio.h>
 #include <stdlib.h>

@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-_Static_assert(VALUE_ID_BYTES >= GENERATE_ID_BYTES, "room for an id");
+static_assert(VALUE_ID_BYTES >= GENERATE_ID_BYTES, "room for an id");
 
 const char *value_id(char room[static VALUE_ID_BYTES], const struct invocation *invocation, const char *text) {
     struct observable values[OBSERVABLE_CANDIDATES_MAX];

@@ -48,7 +48,7 @@ static enum err child_run(void (*child)(const struct judging *judging, int outpu
 /* --- YARA --- */
 
 /* Writes an empty line when it is ready, and then one for each entry from judging->at on: its fault, or nothing. */
-static _Noreturn void each_child(const struct judging *judging, int output) {
+[[noreturn]] static void each_child(const struct judging *judging, int output) {
     yara_child_begin(output);
     for (size_t i = judging->at; i < judging->set->count; i++) {
         const struct ruleset one = {.language = RULE_YARA, .entries = &judging->set->entries[i], .count = 1};
@@ -58,7 +58,7 @@ static _Noreturn void each_child(const struct judging *judging, int output) {
 }
 
 /* The same with one line, for the file of the entries before judging->at. */
-static _Noreturn void joined_child(const struct judging *judging, int output) {
+[[noreturn]] static void joined_child(const struct judging *judging, int output) {
     yara_child_begin(output);
     yara_child_judge(&(struct ruleset){.language = RULE_YARA, .entries = judging->set->entries, .count = judging->at});
     _exit(EXIT_SUCCESS);
@@ -130,7 +130,7 @@ enum err rule_judge_yara(struct ruleset *set, char why[static RULE_WHY_BYTES]) {
 
 /* --- Suricata --- */
 
-static _Noreturn void suricata_child(const struct judging *judging, int output) {
+[[noreturn]] static void suricata_child(const struct judging *judging, int output) {
     if (dup2(judging->rules, 0) == 0 && dup2(output, 1) == 1 && dup2(output, 2) == 2)
         execlp("suricata", "suricata", "-T", "-c", judging->config, "-S", "/proc/self/fd/0", "-l", judging->folder, (char *)NULL);
     _exit(CONFINED_NOT_INSTALLED);

@@ -66,6 +66,7 @@ struct cancel *cancels_add(struct cancels *all, struct engine *engine, const str
 }
 
 static bool cancel_stands(struct cancel *cancel, const struct cancel_question *question) {
+    /* NOLINTNEXTLINE(clang-analyzer-core.NullDereference): where there is a link, there is a list */
     if (verdict_in_time(VERDICT_BENIGN, cancel->from_ms, cancel->until_ms, question->now_ms) != VERDICT_BENIGN) return false;
     if (cancel->serial != question->serial) cancel->stands = question->stands(question->context, cancel->cursor);
     cancel->serial = question->serial;

@@ -6,7 +6,6 @@
 #include "node/formats/stix/references.h"
 #include "node/formats/stix/value_kind.h"
 
-#include <assert.h>
 #include <string.h>
 
 static_assert(NAME_OWNER_NONE == EXHIBIT_NONE, "a name's owner is an exhibit");

@@ -69,7 +69,7 @@ static const struct wording {
      "Er braucht kein Passwort. Geben Sie ihn deshalb nur an die weiter, die diese Systeme betreuen.\r\nEr gilt 14 Tage."},
 };
 #define WORDING_COUNT (sizeof WORDINGS / sizeof *WORDINGS)
-_Static_assert(LINK_DAYS == 14, "the mail says it");
+static_assert(LINK_DAYS == 14, "the mail says it");
 
 static bool is_wanted(const struct constituent *row, const struct wording *wording) {
     return row->language.size == 0 || bytes_equal_text(row->language, wording->language);

@@ -8,7 +8,6 @@
 #include "crypto/err.h"
 #include "node/engine/runtime/state.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct old_copies {

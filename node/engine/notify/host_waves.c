@@ -170,7 +170,7 @@ static int largest_first(const void *a, const void *b) {
 /* Appends the table's rows, which begin with a line. */
 static void lines_sort(struct buf *out, const struct hashtable *table) {
     for (const struct line *line = NULL; (line = hashtable_each(table, line));) buf_put_raw(out, line, table->row_bytes);
-    if (table->count > 1 && !out->failed) qsort(out->data, table->count, table->row_bytes, largest_first);
+    if (out->data && !out->failed) qsort(out->data, table->count, table->row_bytes, largest_first);
 }
 
 static void days_put(struct document_rows *rows, const struct waving *waving) {

@@ -124,7 +124,7 @@ enum err statement_again_publish(struct engine *engine, struct store_batch *batc
 
 /* Writes the record, and reads it back as its readers will, because reading also checks the values in lists. */
 static enum err text_write(struct buf *out, const struct statement *statement) {
-    static _Alignas(max_align_t) uint8_t again[RECORD_BYTES_MAX];
+    static alignas(max_align_t) uint8_t again[RECORD_BYTES_MAX];
     assert(statement->schema->bytes <= sizeof again);
     enum err err = schema_write(out, statement->schema, statement->record);
     return err != OK ? err : schema_read(again, statement->schema, bytes_of_buf(out)) == OK ? OK : ERR_RANGE;

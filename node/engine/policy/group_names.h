@@ -7,7 +7,6 @@
 
 #include "crypto/hash.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #define GROUP_NAMES_MAX 65536 /* most name-to-group bindings; at this limit, a newly used name matches no group */

@@ -88,7 +88,7 @@ static bool is_from(const struct holder *holder, const uint8_t *agency_id) {
 }
 
 /* A group's id in place of an agency's stands for all who are or become its members (outgoing_to_group). */
-_Static_assert(HASH_BYTES == AGENCY_ID_BYTES, "a group's id fits among the readers");
+static_assert(HASH_BYTES == AGENCY_ID_BYTES, "a group's id fits among the readers");
 
 static bool in_audience(const struct engine *engine, const struct holder *holder, const uint8_t *agency_id) {
     const struct group_known *group = groups_find(engine, holder->group_id);

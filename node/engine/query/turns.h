@@ -6,7 +6,6 @@
 
 #include "node/engine/runtime/state.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #define TURNS_MS 4

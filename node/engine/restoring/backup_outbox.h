@@ -5,8 +5,6 @@
 #ifndef NODE_BACKUP_OUTBOX_H
 #define NODE_BACKUP_OUTBOX_H
 
-#include <stdbool.h>
-
 struct engine;
 
 /* Call before any peer's message arrives. What an earlier start has noted is kept. */

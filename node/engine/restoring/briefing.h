@@ -9,7 +9,6 @@
 
 #include "node/engine/runtime/state.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct matter_visitor;

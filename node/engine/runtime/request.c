@@ -9,7 +9,7 @@
 #define RECORD_BYTES_MAX 32768 /* upper limit on the size of any request's decoded struct */
 
 bool request_record(const struct request *request, struct frame *frame) {
-    static _Alignas(max_align_t) uint8_t record[RECORD_BYTES_MAX];
+    static alignas(max_align_t) uint8_t record[RECORD_BYTES_MAX];
     static const uint8_t empty = 0x90;
     struct bytes body = frame->body.size > 0 ? frame->body : bytes_of(&empty, 1);
     if (!request->table) return true;

@@ -4,7 +4,6 @@
 #ifndef NODE_ROOM_H
 #define NODE_ROOM_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* free disk space that is reserved for the database's write-ahead log and buffers, and for rewriting its files once */

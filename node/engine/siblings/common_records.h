@@ -16,8 +16,6 @@
 
 #include "node/engine/ownlog/statement.h"
 
-#include <stdbool.h>
-
 #define COMMON_RECORDS_MAX 100000
 /* Largest accepted increase of a record's generation, the counter that decides which change wins. Without a limit, a stolen node
    could set the highest possible generation, and no later change would win. */

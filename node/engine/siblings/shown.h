@@ -7,7 +7,6 @@
 
 #include "crypto/err.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* The most TAXII clients for which the node remembers which objects it has shown them. Beyond that, the least recently seen client

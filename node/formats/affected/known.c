@@ -11,10 +11,9 @@
 #define KNOWN_MAX 64
 #define LINES_MAX 4096
 
-/* The Makefile rebuilds this object when the file changes. */
-__asm__(".section .rodata\n.global known_text\n.hidden known_text\n"
-        "known_text: .incbin \"node/formats/affected/known_formats.txt\"\n.byte 0\n.previous\n");
-extern const char known_text[];
+static const uint8_t known_text[] = {
+#embed "node/formats/affected/known_formats.txt"
+};
 
 static struct known all[KNOWN_MAX];
 static struct known_line lines[LINES_MAX];
@@ -29,7 +28,7 @@ static const struct known *named(struct bytes name) {
 
 static void all_read(void) {
     struct known_line *end = lines;
-    for (struct bytes text = bytes_of_text(known_text); text.size > 0;) {
+    for (struct bytes text = bytes_of(known_text, sizeof known_text); text.size > 0;) {
         struct known_line own = {.rest = fields_split(&text, '\n')};
         own.verb = fields_split(&own.rest, ' ');
         if (own.verb.size == 0 || own.verb.data[0] == '#') continue;

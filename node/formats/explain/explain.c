@@ -140,7 +140,7 @@ static void value_put(struct buf *out, const struct schema_field *field, const u
    exactly that of the real decoder. */
 static bool field_explain(struct explain *explain, const struct schema *schema, const struct schema_field *field,
                           struct bytes text) {
-    _Alignas(max_align_t) static uint8_t record[RECORD_MAX];
+    alignas(max_align_t) static uint8_t record[RECORD_MAX];
     const bool layout = schema->form == SCHEMA_LAYOUT;
     const struct schema one = {schema->name, layout ? SCHEMA_LAYOUT : SCHEMA_ARRAY, sizeof record, 0, NULL, field, 1};
     const char *name = field->name ? field->name : "version";

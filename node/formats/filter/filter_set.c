@@ -7,7 +7,7 @@
 
 #define SUFFIX OBSERVABLE_KIND_COUNT /* the kind of the entry ".bad.example" */
 
-_Static_assert(FILTER_VALUES_MAX <= UINT16_MAX / OBSERVABLE_CANDIDATES_MAX, "a set's place fits its fields");
+static_assert(FILTER_VALUES_MAX <= UINT16_MAX / OBSERVABLE_CANDIDATES_MAX, "a set's place fits its fields");
 
 static bool is_address(struct observable value) { return value.kind == OBSERVABLE_IPV4 || value.kind == OBSERVABLE_IPV6; }
 

@@ -2,11 +2,12 @@
 
 #include <stdlib.h>
 
-/* The Makefile rebuilds this object when a file changes. */
-__asm__(".section .rodata\n.global phrasebook_en, phrasebook_de\n.hidden phrasebook_en, phrasebook_de\n"
-        "phrasebook_en: .incbin \"node/web/console/languages/en.json\"\n.byte 0\n"
-        "phrasebook_de: .incbin \"node/web/console/languages/de.json\"\n.byte 0\n.previous\n");
-extern const char phrasebook_en[], phrasebook_de[];
+static const uint8_t phrasebook_en[] = {
+#embed "node/web/console/languages/en.json"
+};
+static const uint8_t phrasebook_de[] = {
+#embed "node/web/console/languages/de.json"
+};
 
 struct entry {
     struct bytes id, text;
@@ -18,11 +19,13 @@ static int entry_compare(const void *one, const void *other) {
 
 enum err phrasebook_open(struct phrasebook *out, struct bytes language) {
     const bool german = bytes_equal_text(language, "de");
+    const struct bytes text =
+        german ? bytes_of(phrasebook_de, sizeof phrasebook_de) : bytes_of(phrasebook_en, sizeof phrasebook_en);
     struct jsonwalk_fault fault;
     uint32_t root = 0;
     *out = (struct phrasebook){.language = german ? "de" : "en"};
     enum err err = jsontree_init(&out->tree);
-    if (err == OK) err = jsontree_add(&out->tree, bytes_of_text(german ? phrasebook_de : phrasebook_en), &root, &fault);
+    if (err == OK) err = jsontree_add(&out->tree, text, &root, &fault);
     if (err != OK) return err;
     for (uint32_t at = jsontree_at(&out->tree, root)->child; at != 0; at = jsontree_at(&out->tree, at)->next) {
         const struct entry entry = {jsontree_at(&out->tree, at)->key, jsontree_at(&out->tree, at)->text};

@@ -6,7 +6,6 @@
 #include "node/base/library.h"
 
 #include <gmime/gmime.h>
-#include <stdbool.h>
 
 /* clang-format off */
 #define GMIME_FUNCTIONS(X) \

@@ -2,6 +2,7 @@
 
 #include "crypto/block.h"
 
+#include <stdckdint.h>
 #include <stdlib.h>
 
 /* Of one line, whose tree takes far more memory than its text. An item is smaller, even if its values are all commas. */
@@ -13,7 +14,7 @@
 static bool digits_take(uint64_t *out, struct bytes *text) {
     size_t at = 0;
     for (*out = 0; at < text->size && text->data[at] >= '0' && text->data[at] <= '9'; at++)
-        if (__builtin_mul_overflow(*out, 10, out) || __builtin_add_overflow(*out, text->data[at] - '0', out)) return false;
+        if (ckd_mul(out, *out, 10) || ckd_add(out, *out, text->data[at] - '0')) return false;
     if (at > 0) *text = bytes_of(text->data + at, text->size - at);
     return at > 0;
 }

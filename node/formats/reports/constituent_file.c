@@ -16,8 +16,8 @@ enum { PERSON = FIELD_COUNT, NONE, UNKNOWN };
 static const char *const KINDS[] = {"name", "networks", "asns", "domains", "sector", "contact", "language", NULL, "none"};
 static const char *const WORDS[] = {
     [FIELD_NAME] = "name constituent organisation organization org institution einrichtung",
-    [FIELD_NETWORKS] = "network networks net netblock netblocks prefix prefixes cidr cidrs range ranges subnet subnets ip ips ipv4 "
-                       "ipv6 netz netze netzwerk netzwerke",
+    [FIELD_NETWORKS] = ("network networks net netblock netblocks prefix prefixes cidr cidrs range ranges subnet subnets ip ips "
+                        "ipv4 ipv6 netz netze netzwerk netzwerke"),
     [FIELD_ASNS] = "as asn asns",
     [FIELD_DOMAINS] = "domain domains fqdn fqdns domäne domänen",
     [FIELD_SECTOR] = "sector industry sektor branche",

@@ -4,7 +4,6 @@
 #include "node/formats/values/observable.h"
 #include "node/formats/values/search_key.h"
 
-#include <assert.h>
 #include <stdio.h>
 
 static_assert(COMPARISON_KEYS_MAX == 2 * NAME_KEYS_MAX + 1, "each key of a name comes in two grades, and one is as written");

@@ -5,7 +5,6 @@
 #include "node/formats/stix/file_words.h"
 #include "node/formats/stix/request_object.h"
 
-#include <assert.h>
 #include <sodium.h>
 #include <stdio.h>
 #include <stdlib.h>

@@ -7,8 +7,6 @@
 #ifndef NODE_ADVICE_H
 #define NODE_ADVICE_H
 
-#include <stdbool.h>
-
 /* For the rest of this process's life. Call it before threads start. */
 void advice_omit(void);
 bool advice_wanted(void);

@@ -7,13 +7,12 @@
 
 #define LETTERS_MAX 0x32400 /* the end of the Chinese characters; no letter comes later */
 
-/* Embeds a table of this folder. The Makefile rebuilds this object when one changes. */
-#define TABLE(name)                                                                                                                \
-    __asm__(".section .rodata\n.global " #name "_text\n.hidden " #name "_text\n" #name "_text: .incbin \"node/formats/text/" #name \
-            ".txt\"\n.byte 0\n.previous\n");                                                                                       \
-    extern const char name##_text[]
-TABLE(letters);
-TABLE(letters_former);
+static const uint8_t letters_text[] = {
+#embed "node/formats/text/letters.txt" suffix(, 0)
+};
+static const uint8_t letters_former_text[] = {
+#embed "node/formats/text/letters_former.txt" suffix(, 0)
+};
 
 static struct latin today[LETTERS_MAX], former[LETTERS_MAX];
 static uint32_t lowers[LETTERS_MAX];       /* 0: the letter has no other lower-case form */
@@ -72,8 +71,8 @@ static void table_read(struct latin *table, const char *at) {
 }
 
 static void tables_read(void) {
-    table_read(today, letters_text);
-    table_read(former, letters_former_text);
+    table_read(today, (const char *)letters_text);
+    table_read(former, (const char *)letters_former_text);
 }
 
 /* Is the letter within the tables? Reads them at the first call. */

@@ -1,6 +1,6 @@
 /* assets: the console's files. The Makefile gzips all files of frame/ (what stands around the pages: navigation, login, drafts),
-   assets/ (the pages and their parts), styles/ and languages/, and lists them in files.h as X(symbol, name). The browser sees them
-   in one folder. */
+   assets/ (the pages and their parts), styles/ and languages/, and writes files.h, which embeds each as console_SYMBOL and lists
+   them as X(SYMBOL, name). The browser sees them in one folder. */
 #include "node/web/console/console.h"
 
 #include "node/web/console/files.h"
@@ -8,14 +8,7 @@
 #include <pthread.h>
 #include <stdio.h>
 
-#define TEXT(symbol, name)                                                                                                         \
-    __asm__(".section .rodata\n.global console_" #symbol "_text, console_" #symbol "_end\n.hidden console_" #symbol                \
-            "_text, console_" #symbol "_end\nconsole_" #symbol "_text: .incbin \"" name ".gz\"\nconsole_" #symbol                  \
-            "_end: .byte 0\n.previous\n");                                                                                         \
-    extern const uint8_t console_##symbol##_text[], console_##symbol##_end[];
-FILES(TEXT)
-
-#define ROW(symbol, file) {.name = (file), .gzipped = true},
+#define ROW(symbol, file) {.name = (file), .content = {console_##symbol, sizeof console_##symbol}, .gzipped = true},
 static struct console_file files[] = {FILES(ROW)};
 
 const char *console_file_type(const char *name) {
@@ -41,10 +34,6 @@ void console_file_describe(struct console_file *file) {
 }
 
 static void files_load(void) {
-    struct console_file *file = files;
-#define LOAD(symbol, name)                                                                                                         \
-    file++->content = bytes_of(console_##symbol##_text, (size_t)(console_##symbol##_end - console_##symbol##_text));
-    FILES(LOAD)
     for (size_t i = 0; i < sizeof files / sizeof *files; i++) console_file_describe(&files[i]);
 }
 

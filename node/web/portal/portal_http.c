@@ -28,7 +28,7 @@
 #define OF_LINK    4
 #define OF_TABLE   1
 
-_Static_assert(BODY_BYTES_MAX > PORTAL_PAGE_MAX * (2 * KEY_BYTES + 3) + 32, "a whole page can be ticked");
+static_assert(BODY_BYTES_MAX > PORTAL_PAGE_MAX * (2 * KEY_BYTES + 3) + 32, "a whole page can be ticked");
 
 struct visit {
     struct portal *portal;

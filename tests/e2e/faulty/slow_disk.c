@@ -1,7 +1,6 @@
 /* slow_disk: linked into a node of its own, whose disk takes its time: for so long what is given to it is neither written nor synced. Who
    takes what the store shows for all that there is, or memory for what the store shows, is found out. */
 #include <rocksdb/c.h>
-#include <stdbool.h>
 #include <time.h>
 
 /* What the linker makes of calls of these two, and the library's own (ld, --wrap). */

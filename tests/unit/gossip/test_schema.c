@@ -250,7 +250,7 @@ static void test_written(void **state) {
 
 /* --- every record of the product --- */
 
-static _Alignas(max_align_t) uint8_t record[SCHEMAS_STRUCT_MAX], again[SCHEMAS_STRUCT_MAX];
+static alignas(max_align_t) uint8_t record[SCHEMAS_STRUCT_MAX], again[SCHEMAS_STRUCT_MAX];
 static struct schema_fixture fixture;
 
 /* Returns the i-th schema to test. Random records never pass a check such as "rows are sorted and include the admins", so such a

@@ -113,7 +113,7 @@ static void rows_make(struct schema_fixture *fixture, const struct schema_field 
 
 /* Makes a list by encoding records of a single such field, without their headers. */
 static void list_make(struct schema_fixture *fixture, const struct schema_field *field, uint8_t *at) {
-    _Alignas(max_align_t) uint8_t value[512];
+    alignas(max_align_t) uint8_t value[512];
     struct schema_field one = *field;
     const struct schema schema = {.bytes = sizeof value, .fields = &one, .count = 1};
     struct schema_list list = {.count = (uint32_t)random_below(&fixture->random, LIST_MAX)};

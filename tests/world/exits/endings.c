@@ -7,7 +7,6 @@
 #include "tests/world/helpers/police.h"
 #include "tests/world/parts.h"
 
-#include <assert.h>
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdio.h>

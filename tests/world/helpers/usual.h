@@ -10,8 +10,8 @@
 
 /* Make it static: it is large, and keeps its lists' memory for the next record. */
 struct usual {
-    _Alignas(max_align_t) uint8_t record[32768]; /* as in node/engine/runtime/request.c */
-    struct buf lists[USUAL_FIELDS_MAX];          /* for each field, the values of a list */
+    alignas(max_align_t) uint8_t record[32768]; /* as in node/engine/runtime/request.c */
+    struct buf lists[USUAL_FIELDS_MAX];         /* for each field, the values of a list */
 };
 
 /* Fills the record of a request that has a table, for the node of this engine. Returns it. */

@@ -235,4 +235,4 @@ const struct known allowed_histories[] = {
 };
 /* clang-format on */
 const size_t allowed_count = sizeof allowed_histories / sizeof *allowed_histories;
-_Static_assert(sizeof allowed_histories / sizeof *allowed_histories <= KNOWN_MAX, "raise KNOWN_MAX");
+static_assert(sizeof allowed_histories / sizeof *allowed_histories <= KNOWN_MAX, "raise KNOWN_MAX");

@@ -582,7 +582,7 @@ const struct known known_histories[] = {
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
-_Static_assert(sizeof known_histories / sizeof *known_histories <= KNOWN_MAX, "raise KNOWN_MAX");
+static_assert(sizeof known_histories / sizeof *known_histories <= KNOWN_MAX, "raise KNOWN_MAX");
 
 /* A change of generator.c gives these seeds other histories. */
 const unsigned known_seeds[] = {200, 201, 202, 203, 205, 207, 210, 211, 212, 213, 215, 216, 217, 218, 219, 220, 221, 222, 224, 225};

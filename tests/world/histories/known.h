@@ -2,7 +2,6 @@
 #ifndef TESTS_HISTORIES_KNOWN_H
 #define TESTS_HISTORIES_KNOWN_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #define KNOWN_MAX 300 /* in each table */

@@ -13,4 +13,4 @@ const struct known file_histories[] = {
 };
 /* clang-format on */
 const size_t file_count = sizeof file_histories / sizeof *file_histories;
-_Static_assert(sizeof file_histories / sizeof *file_histories <= KNOWN_MAX, "raise KNOWN_MAX");
+static_assert(sizeof file_histories / sizeof *file_histories <= KNOWN_MAX, "raise KNOWN_MAX");

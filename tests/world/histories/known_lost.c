@@ -405,4 +405,4 @@ const struct known lost_histories[] = {
 };
 /* clang-format on */
 const size_t lost_count = sizeof lost_histories / sizeof *lost_histories;
-_Static_assert(sizeof lost_histories / sizeof *lost_histories <= KNOWN_MAX, "raise KNOWN_MAX");
+static_assert(sizeof lost_histories / sizeof *lost_histories <= KNOWN_MAX, "raise KNOWN_MAX");

@@ -40,7 +40,7 @@
 
 #define X(name, text) FAULT_##name,
 enum fault { FAULTS(X) FAULT_COUNT };
-_Static_assert(FAULT_COUNT <= 32, "sets of faults have 32 bits");
+static_assert(FAULT_COUNT <= 32, "sets of faults have 32 bits");
 #undef X
 
 struct outcome {

@@ -5,7 +5,6 @@
 #ifndef TESTS_HISTORIES_STEPS_H
 #define TESTS_HISTORIES_STEPS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <stdio.h>

@@ -100,7 +100,7 @@ static void list_rewrite(struct schema_list *list, const struct schema_field *fi
         if (i > 0) snprintf(index, sizeof index, "[%u]", i);
         const char *place = i > 0 ? path_of(path, index) : path;
         if (field->kind == SCHEMA_RECORD) {
-            _Alignas(max_align_t) uint8_t record[1024] = {0};
+            alignas(max_align_t) uint8_t record[1024] = {0};
             assert_true(field->of()->bytes <= sizeof record && (list->count == 0 || schema_next(record, field->of(), &reader)));
             record_rewrite(record, field->of(), place, 0);
             unfit |= (list->count > 0 || changes > before) && schema_write(&out, field->of(), record) != OK;

@@ -24,10 +24,10 @@ enum err __real_pages_from(struct pages *pages, uint64_t cursor, struct page *ou
 enum err __real_pages_head_from(struct pages *pages, uint64_t cursor, struct page_head *out);
 enum err __real_index_find(struct index *index, uint64_t hash, uint64_t *cursors, size_t max, size_t *count);
 enum err __real_index_find_observable(struct index *index, struct observable value, uint64_t *cursors, size_t max, size_t *count);
-__typeof__(__real_pages_from) __wrap_pages_from, __wrap_pages_at;
-__typeof__(__real_pages_head_from) __wrap_pages_head_from;
-__typeof__(__real_index_find) __wrap_index_find;
-__typeof__(__real_index_find_observable) __wrap_index_find_observable;
+typeof(__real_pages_from) __wrap_pages_from, __wrap_pages_at;
+typeof(__real_pages_head_from) __wrap_pages_head_from;
+typeof(__real_index_find) __wrap_index_find;
+typeof(__real_index_find_observable) __wrap_index_find_observable;
 
 enum err __wrap_pages_from(struct pages *pages, uint64_t cursor, struct page *out) {
     const enum err err = __real_pages_from(pages, cursor, out);
