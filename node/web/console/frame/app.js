@@ -483,5 +483,9 @@ function menu_close(event) {
 }
 for (const type of ["click", "keydown", "hashchange"]) addEventListener(type, menu_close);
 addEventListener("hashchange", () => show());
+// The link to the page in sight changes no address, so the browser would do nothing.
+addEventListener("click", ({ target }) => {
+  if (target instanceof Element && target.closest("nav.pages a")?.getAttribute("href") === location.hash) show();
+});
 document.documentElement.lang = language;
 start();
