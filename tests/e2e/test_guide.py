@@ -152,6 +152,7 @@ class Scene:
                 "bundle.json": bundle([indicator("ours.example")]), "findings.csv": "domain,comment\nfound.example,seen twice\n",
                 "report.txt": "The implant calls hxxp://implant[.]net/gate.\n", "proxy.log": "GET http://evil.example/\n",
                 "scan.csv": time.strftime("timestamp,ip,type\n%FT%TZ,203.0.113.9,infected-system\n", time.gmtime()),
+                "list.csv": "name,networks,contact\nCity clinic,192.0.2.0/26,it@clinic.example\n",
                 "statement.csv": "2031-01-30;evil.example;-49\n",
                 "hooks.yaml": "version: 1\nhooks:\n  resolver:\n    file: %s\n    format: rpz\n    max-label: TLP:GREEN\n"
                               % place.path("rpz/zone"),

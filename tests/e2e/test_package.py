@@ -194,6 +194,7 @@ def hardened(place):
     with open(COMITY, "rb") as file:
         program = file.read()
     units = set(re.findall(rb"GNU C23 [^\0]*", program))  # the options of each compiled file, from the debugging information
+    units = {each for each in units if b"-fbuilding-libgcc" not in each}  # the compiler's own helpers come compiled
     for flag in (b"-fstack-protector-strong", b"-fstack-clash-protection", b"-fcf-protection=full", b"-fno-strict-overflow", b"-fno-strict-aliasing",
                  b"-fno-delete-null-pointer-checks", b"-fstrict-flex-arrays=3", b"-fzero-init-padding-bits=all"):
         check(units and all(flag in each for each in units), "every file has %s" % flag.decode(), units)

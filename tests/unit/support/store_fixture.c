@@ -97,7 +97,7 @@ struct observable fixture_ipv4(uint32_t address, uint8_t length) {
 }
 
 void fixture_item_put(struct buf *plain, struct item *item, uint64_t number, struct observable observable) {
-    char text[400];
+    static char text[400]; /* the item points to it until the next call */
     item->type = bytes_of_text("indicator");
     item->id = fixture_id(number);
     item->modified_ms = 1700000000000 + number;
