@@ -88,6 +88,8 @@ WERROR := $(if $(and $(filter 16 16.%,$(shell $(CC) -dumpversion 2>/dev/null)),$
 endif
 WARNINGS = -Wall -Wextra $(WERROR:1=-Werror) -Wshadow -Wmissing-prototypes -Wpointer-arith -Wcast-qual -Wwrite-strings \
            -Wconversion -Wno-sign-conversion -Wundef -Wvla -Wformat=2 -Wimplicit-fallthrough -Werror=format-security
+# The warnings are GCC's. Under the same names clang means other things, and would fill a user's screen.
+WARNINGS += $(if $(filter clang,$(COMPILER)),-w)
 # OpenSSF's Compiler Options Hardening Guide.
 PROCESSOR := $(firstword $(subst -, ,$(shell $(CC) -dumpmachine 2>/dev/null)))
 HARDEN_BRANCHES = $(if $(filter x86_64,$(PROCESSOR)),-fcf-protection=full)$(if $(filter aarch64,$(PROCESSOR)),-mbranch-protection=standard)
