@@ -199,7 +199,7 @@ def hardened(place):
                  b"-fno-delete-null-pointer-checks", b"-fstrict-flex-arrays=3", b"-fzero-init-padding-bits=all"):
         check(units and all(flag in each for each in units), "every file has %s" % flag.decode(), units)
     check(any(b"-ftrivial-auto-var-init=zero" in each for each in units), "local variables are zeroed outside the engine", units)
-    check(bytes.fromhex("4881ec0010000048830c2400") in program, "large stack frames are probed page by page")
+    check(bytes.fromhex("4881ec00100000800c2400") in program, "large stack frames are probed page by page")  # sub, orb
     check("endbr64" in output("objdump", "--disassemble=main", COMITY), "functions begin with CET's landing mark")
     start_files = [output("cc", "-print-file-name=" + name).strip() for name in ("Scrt1.o", "crti.o", "crtn.o")]
     check_equal("SHSTK" in headers, all("SHSTK" in output("readelf", "-n", path) for path in start_files), "it is marked for CET if the system's start files are")

@@ -372,7 +372,7 @@ def single_events(place):
     tool, low = Tool(node, "soar"), Tool(node, "low", "--tlp-max", "green")
     for path in ("/tags", "/tags/index.json", "/misp/tags"):
         check_equal([each["name"] for each in low(path).value["Tag"]], ["tlp:clear", "tlp:green"], path + " has the token's labels")
-    event = tool.events(eventinfo="Nightfall")[0]
+    event = low.events(eventinfo="Nightfall")[0]  # other rights have other timestamps
     for name in (event["id"], event["uuid"], event["uuid"].upper() + ".json"):
         check_equal(low("/events/view/" + name).value, {"Event": event}, "an event comes whole as " + name)
     check_equal(low("/events/view/" + event["id"], method="HEAD").status, 200, "HEAD says that it exists")
