@@ -88,8 +88,8 @@ WERROR := $(if $(and $(filter 16 16.%,$(shell $(CC) -dumpversion 2>/dev/null)),$
 endif
 WARNINGS = -Wall -Wextra $(WERROR:1=-Werror) -Wshadow -Wmissing-prototypes -Wpointer-arith -Wcast-qual -Wwrite-strings \
            -Wconversion -Wno-sign-conversion -Wundef -Wvla -Wformat=2 -Wimplicit-fallthrough -Werror=format-security
-# The warnings are GCC's. Under the same names clang means other things, and would fill a user's screen.
-WARNINGS += $(if $(filter clang,$(COMPILER)),-w)
+# The warnings are GCC's: under the same names clang means other things, and would fill a user's screen. Debian 12's valgrind cannot read clang's DWARF 5.
+FOR_CLANG = $(if $(filter clang,$(COMPILER)),-w -fdebug-default-version=4)
 # OpenSSF's Compiler Options Hardening Guide.
 PROCESSOR := $(firstword $(subst -, ,$(shell $(CC) -dumpmachine 2>/dev/null)))
 HARDEN_BRANCHES = $(if $(filter x86_64,$(PROCESSOR)),-fcf-protection=full)$(if $(filter aarch64,$(PROCESSOR)),-mbranch-protection=standard)
@@ -115,7 +115,7 @@ SANFLAGS = $(if $(SAN),-fsanitize=address$(,)undefined $(UBSAN_TRAP) -fno-saniti
 , := ,
 # Without optimisation GCC does not know the range of a number, and warns wrongly that snprintf may cut it.
 LANGUAGE_FLAGS = -std=gnu23 -I. -Ibuild/generated --embed-dir=. $(ZEROED)
-ALL_CFLAGS  = $(LANGUAGE_FLAGS) -MMD -MP $(WARNINGS) $(if $(IN_TESTS),-Wno-format-truncation) $(HARDEN) $(SANFLAGS) $(PKG_CFLAGS) $(CFLAGS) \
+ALL_CFLAGS  = $(LANGUAGE_FLAGS) -MMD -MP $(WARNINGS) $(FOR_CLANG) $(if $(IN_TESTS),-Wno-format-truncation) $(HARDEN) $(SANFLAGS) $(PKG_CFLAGS) $(CFLAGS) \
               $(if $(COVERAGE),$(if $(filter $(B)/tests/%,$@),,--coverage -O0 -w))
 SAN_OPTIONS = $(if $(SAN),$(B)/tests/sanitizers.o)
 ALL_LDFLAGS = $(if $(SAN),-no-pie $(SAN_OPTIONS),-pie) $(HARDEN_LINK) $(SANFLAGS) $(if $(COVERAGE),--coverage) $(LDFLAGS)
