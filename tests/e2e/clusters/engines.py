@@ -121,6 +121,13 @@ class JetStream:
         end(self.servers[index])
         self.servers[index] = self.start(index)
 
+    def copies_current(self):
+        try:
+            others = self.ask("$JS.API.STREAM.INFO.COMITY").get("cluster", {}).get("replicas", [])
+        except OSError:
+            return False
+        return len(others) == len(self.servers) - 1 and all(each["current"] and not each.get("lag") for each in others)
+
     def ask(self, subject, body=None):
         with Nats(self.ports[0]) as nats:
             return nats.ask(subject, body)
@@ -261,6 +268,10 @@ class Index:
     def crash(self, _chance):
         end(self.server.process)
         self.server.start()
+
+    def copies_current(self):
+        """There is only one copy."""
+        return True
 
     def hits(self, query):
         """None while the index is missing."""

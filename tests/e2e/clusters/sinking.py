@@ -354,5 +354,5 @@ def endures(place, store):
     must(lambda: found() == changes.wanted, 60, "the cluster has exactly the newest versions of what is left", sink.said,
          lambda: "extra: %r" % sorted(found().items() - changes.wanted.items())[:10],
          lambda: "missing: %r" % sorted(changes.wanted.items() - found().items())[:10])
-    # Like the look above, verify reads from any of the servers, and the killed one may be behind the others.
-    must(lambda: sink("verify", "--json").code == OK, 60, "verify finds both sides equal", lambda: sink("verify", "--json"))
+    must(store.copies_current, 60, "the killed server has caught up")  # verify may read from any server
+    equal(sink)
