@@ -7,8 +7,7 @@
 SCHEMA(ask_case_open, WORD("open"), STR(name), UINT(tlp, 0, TLP_RED), STR(text), STR(purpose), STR(legal_basis),
        UINT(retain_until_ms));
 SCHEMA_SHORT(ask_case_add, 3, NULL, WORD("add"), STR(name), BINS(items), BOOL(exported));
-SCHEMA_SHORT(ask_case_records, 5, NULL, WORD("records"), STR(name), STR(value), UINT(after), BOOL(encoded), BOOL(one),
-             BOOL(earlier));
+SCHEMA(ask_case_records, WORD("records"), STR(name), STR(value), UINT(after), BOOL(encoded), BOOL(one));
 SCHEMA(ask_case_export, WORD("export"), STR(name), UINT(after), NAMES(records, 1, ITEM_ID_BYTES_MAX),
        NAMES(without, 1, ITEM_ID_BYTES_MAX), BOOL(earlier), UINT(form, CASE_EXPORT_PREVIEW, CASE_EXPORT_RECORDS), STR(mark, 0, 32),
        STR(language, 0, 35));

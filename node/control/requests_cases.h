@@ -111,8 +111,7 @@ struct ask_case_records {
     struct bytes name, value;
     uint64_t after;
     bool encoded;
-    bool one;     /* look at the first record after `after` only */
-    bool earlier; /* for a subject's search by a login: also the records' earlier texts */
+    bool one; /* look at the first record after `after` only */
 };
 SCHEMA_FOR(ask_case_records);
 

@@ -29,9 +29,7 @@ VERB(ASK_PRIVACY, "erase", "privacy erase", TABLE(ask_privacy), BY_OFFICERS,
 
 struct ask_privacy_find {
     struct bytes name;
-    /* These are for a login. */
-    bool here;     /* the agency's other nodes are not asked */
-    bool unlinked; /* what has only the person's telephones, accounts or ids is not searched for */
+    bool here; /* for a login: the agency's other nodes are not asked */
 };
 SCHEMA_FOR(ask_privacy_find);
 

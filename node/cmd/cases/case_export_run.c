@@ -31,11 +31,13 @@ static enum err part_take(void *context, const struct frame *frame) {
 }
 
 static void reason_cell(struct buf *out, struct bytes row, struct bytes document) {
-    static const char *const words[][2] = {{"names", "names or is linked to a protected person"},
-                                           {"parent", "belongs to an item that is left out"},
-                                           {"earlier", "an earlier text"},
-                                           {"unread", "a file that cannot be searched for protected persons"},
-                                           {"chosen", "--without"}};
+    static const char *const words[][2] = {
+        {"names", "names or is linked to a protected person"},
+        {"parent", "belongs to an item that is left out"},
+        {"earlier", "an earlier text"},
+        {"unread", "a file that cannot be searched for protected persons"},
+        {"number", "has a number that may be a protected person's, for no record that goes has it"},
+        {"chosen", "--without"}};
     const struct bytes reason = document_string(row, "reason");
     (void)document;
     if (bytes_equal_text(reason, "protected")) buf_put(out, document_string(row, "role"));

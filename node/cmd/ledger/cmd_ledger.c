@@ -191,7 +191,7 @@ static const struct command_option options[] = {
     {"objects", NULL, "disclosures with their objects; objects that are no longer stored are only counted", "show"},
     {"reason", "TEXT", "the reason, which the audit log records", "erase, subject, show, transfers"},
     {"similar", NULL, "also objects that have the name only in another spelling, on this node; read them first", "erase"},
-    {"linked", NULL, "also what is linked by a number, the record or part of the name; read it first", "erase"},
+    {"linked", NULL, "also what is linked by a number, the record, part of the name or a file's content; read it first", "erase"},
     {"dry-run", NULL, "list what would be erased at all nodes of this agency, and erase nothing", "erase"},
     CONSENT_OPTION("erase"),
     {"answer", "FILE", "write the answer to the person as HTML; passages that may have to be withheld are marked", "subject"},

@@ -7,6 +7,7 @@
 #include "gossip/records/marks.h"
 #include "node/control/requests_ledger.h"
 #include "node/control/answer.h"
+#include "node/engine/cases/cases.h"
 #include "node/engine/constituents/contacts.h"
 #include "node/engine/ledger/ledger_details.h"
 #include "node/engine/ledger/ledger_scan.h"
@@ -39,12 +40,20 @@ static size_t reasons_count(const struct subject *subject) {
     return count;
 }
 
-/* It has only the person's telephone, account or id, and stands apart from what is held under the name. */
-static bool is_apart(const struct subject_object *held) { return !held->named && finding_only_linked(held); }
+/* What has only the person's telephone, account or id stands apart from what is held under the name, and so do unread files. */
+enum list { LIST_HELD, LIST_LINKED, LIST_UNREAD };
+#define LINKED_BY "linked by a telephone, an account, a record's id, part of the name or a file's content"
+#define UNREAD    "files in the person's cases that could not be searched (read them; `comity ledger erase ID` erases one)"
 
-static size_t apart_count(const struct subject *subject) {
+static enum list list_of(const struct subject_object *held) {
+    return held->unread ? LIST_UNREAD : !held->named && finding_only_linked(held) ? LIST_LINKED : LIST_HELD;
+}
+
+static bool is_apart(const struct subject_object *held) { return list_of(held) != LIST_HELD; }
+
+static size_t list_count(const struct subject *subject, enum list list) {
     size_t count = 0;
-    for (size_t i = 0; i < subject->data.count; i++) count += is_apart(&subject->data.held[i]);
+    for (size_t i = 0; i < subject->data.count; i++) count += list_of(&subject->data.held[i]) == list;
     return count;
 }
 
@@ -87,8 +96,10 @@ static void held_json(struct json_out *json, const struct subject_object *held) 
     json_out_bool(json, held->kept);
     json_out_key(json, "similar"); /* a name like the value stands in it, not the value itself */
     json_out_bool(json, !held->named && !is_apart(held));
-    json_out_keys(json, KEY("closeness",
-                            is_apart(held) ? "linked" : person_closeness_name(held->named ? PERSON_EXACT : held->match.closeness)));
+    json_out_keys(json,
+                  KEY("closeness", held->unread     ? "unread"
+                                   : is_apart(held) ? "linked"
+                                                    : person_closeness_name(held->named ? PERSON_EXACT : held->match.closeness)));
     if (held->match.birth != BIRTH_NOT_ASKED) json_out_keys(json, KEY("born", particular_birth_name(held->match.birth)));
     if (held->at[0]) json_out_key(json, "at"), json_out_text(json, held->at);
     struct buf scratch = {0};
@@ -98,11 +109,11 @@ static void held_json(struct json_out *json, const struct subject_object *held) 
     json_out_object_end(json);
 }
 
-static void list_json(struct json_out *json, const struct subject *subject, bool apart) {
-    json_out_key(json, apart ? "linked" : "held");
+static void list_json(struct json_out *json, const struct subject *subject, enum list list) {
+    json_out_key(json, (const char *[]){"held", "linked", "unread"}[list]);
     json_out_array(json);
     for (size_t i = 0; i < subject->data.count; i++)
-        if (is_apart(&subject->data.held[i]) == apart) held_json(json, &subject->data.held[i]);
+        if (list_of(&subject->data.held[i]) == list) held_json(json, &subject->data.held[i]);
     json_out_array_end(json);
 }
 
@@ -115,8 +126,7 @@ static void answer_put_json(struct buf *out, const struct subject *subject) {
     struct json_out json = json_out_of(out);
     json_out_object(&json);
     json_out_keys(&json, KEY("value", subject->value));
-    list_json(&json, subject, false);
-    list_json(&json, subject, true);
+    for (enum list list = LIST_HELD; list <= LIST_UNREAD; list++) list_json(&json, subject, list);
     json_out_keys(&json, KEY("more", subject->data.more), KEY("texts_read", subject->read));
     if (person_caveat(&subject->data.meanings.wanted))
         json_out_keys(&json, KEY("note", person_caveat(&subject->data.meanings.wanted)));
@@ -169,6 +179,8 @@ static void held_text(struct buf *out, const struct subject *subject, const stru
                    (int)item.id.size, (const char *)item.id.data, tlp_name(item.tlp), moment, held->author);
     if (bytes_equal_text(item.type, CONTACT_TYPE))
         buf_put_text(out, "a contact in the table of constituents\n");
+    else if (bytes_equal_text(item.type, CASE_DESCRIPTION_TYPE))
+        buf_put_format(out, "the description of the case %.*s\n", (int)case_of(&item).size, (const char *)case_of(&item).data);
     else if (held->own_record)
         buf_put_format(out, "%sown record of the case %.*s\n", held->earlier ? "earlier text of an " : "", (int)case_of(&item).size,
                        (const char *)case_of(&item).data);
@@ -183,21 +195,27 @@ static void held_text(struct buf *out, const struct subject *subject, const stru
                        particular_birth_text(held->match.birth));
 }
 
-static void apart_text(struct buf *out, const struct subject *subject, const char *head) {
-    if (apart_count(subject) > 0) buf_put_format(out, "%s: %zu\n", head, apart_count(subject));
+static void list_text(struct buf *out, const struct subject *subject, enum list list, const char *head) {
+    if (list_count(subject, list) > 0) buf_put_format(out, "%s: %zu\n", head, list_count(subject, list));
     for (size_t i = 0; i < subject->data.count; i++)
-        if (is_apart(&subject->data.held[i])) held_text(out, subject, &subject->data.held[i]);
+        if (list_of(&subject->data.held[i]) == list) held_text(out, subject, &subject->data.held[i]);
+}
+
+static void staying_text(struct buf *out, const struct subject *subject, const char *verb) {
+    char head[200];
+    snprintf(head, sizeof head, "%s, " LINKED_BY " (--linked erases them too)", verb);
+    list_text(out, subject, LIST_LINKED, head);
+    snprintf(head, sizeof head, "%s, " UNREAD, verb);
+    list_text(out, subject, LIST_UNREAD, head);
 }
 
 static void answer_put_text(struct buf *out, const struct subject *subject) {
     char place[SUBJECT_PLACE_BYTES];
-    if (subject->data.count > 0)
-        buf_put_format(out, "held: %zu\n", subject->data.count - apart_count(subject));
-    else
-        buf_put_text(out, "held: none was found in what was searched\n");
-    for (size_t i = 0; i < subject->data.count; i++)
-        if (!is_apart(&subject->data.held[i])) held_text(out, subject, &subject->data.held[i]);
-    apart_text(out, subject, "linked by a telephone, an account, a record's id or part of the name");
+    if (list_count(subject, LIST_HELD) == 0)
+        buf_put_text(out, subject->data.count > 0 ? "held: 0\n" : "held: none was found in what was searched\n");
+    list_text(out, subject, LIST_HELD, "held");
+    list_text(out, subject, LIST_LINKED, LINKED_BY);
+    list_text(out, subject, LIST_UNREAD, UNREAD);
     if (subject->data.more)
         buf_put_text(out, "  and more, which are not listed: ask for more of the name, or erase and ask again\n");
     buf_put_format(out, "searched: the index of values, and %" PRIu64 " texts of objects, alerts, requests and their answers\n",
@@ -321,8 +339,8 @@ static enum outcome erase_all(const struct invocation *invocation, const char *v
     struct agency_nodes nodes = {0};
     const bool all = command_has(invocation, "similar");
     uint64_t rows = 0, kept = 0, similar = 0;
-    enum outcome outcome = subject_open(
-        &subject, invocation, value, SUBJECT_HERE | (command_has(invocation, "linked") ? SUBJECT_LINKED_COUNT : SUBJECT_UNLINKED));
+    enum outcome outcome =
+        subject_open(&subject, invocation, value, SUBJECT_HERE | (command_has(invocation, "linked") ? SUBJECT_LINKED_COUNT : 0));
     for (size_t i = 0; i < subject.found_count; i++) rows += row_erased(&subject.found[i], all);
     for (size_t i = 0; i < subject.data.count; i++) kept += subject.data.held[i].on_hold && subject.data.held[i].named;
     for (size_t i = 0; i < subject.data.count; i++)
@@ -355,7 +373,10 @@ static enum outcome erase_all(const struct invocation *invocation, const char *v
                        "%" PRIu64 " with a similar name stay: read them (`comity ledger subject`); if all are about this person, "
                        "--similar erases them, too\n",
                        similar);
-    if (outcome == OUTCOME_SUCCESS && invocation->json) buf_put_format(&out, "\"reasons\":%zu,", reasons_count(&subject));
+    if (outcome == OUTCOME_SUCCESS && invocation->json)
+        buf_put_format(&out, "\"linked\":%zu,\"unread\":%zu,\"reasons\":%zu,", list_count(&subject, LIST_LINKED),
+                       list_count(&subject, LIST_UNREAD), reasons_count(&subject));
+    if (outcome == OUTCOME_SUCCESS && !invocation->json) staying_text(&out, &subject, "not erased");
     if (outcome == OUTCOME_SUCCESS && !invocation->json && reasons_count(&subject) > 0)
         buf_put_format(&out, "%zu rows of this audit log have it in a reason (`comity ledger subject`); " REASONS_STAY "\n",
                        reasons_count(&subject));
@@ -376,7 +397,8 @@ static void outlook_json(struct buf *out, const struct subject *subject, bool si
     for (size_t i = 0; i < subject->data.count; i++)
         if (erase_outlook_takes(&subject->data.held[i], similar)) held_json(&json, &subject->data.held[i]);
     json_out_array_end(&json);
-    list_json(&json, subject, true);
+    list_json(&json, subject, LIST_LINKED);
+    list_json(&json, subject, LIST_UNREAD);
     agency_nodes_json(&json, &subject->nodes);
     json_out_object_end(&json);
     json_out_line(&json);
@@ -392,9 +414,8 @@ static void outlook_text(struct buf *out, const struct subject *subject, bool si
     buf_put_text(out,
                  "with them go their earlier versions and attachments, what waits in the outbox with this value, and the value "
                  "in the audit log's searches\n");
-    apart_text(out, subject,
-               "would stay, linked by a telephone, an account, a record's id or part of the name (--linked erases them too)");
-    count += apart_count(subject);
+    staying_text(out, subject, "would stay");
+    count += list_count(subject, LIST_LINKED) + list_count(subject, LIST_UNREAD);
     if (count < subject->data.count)
         buf_put_format(out, "would stay: %zu, similar or kept by a court's order (`comity ledger subject`)\n",
                        subject->data.count - count);

@@ -16,7 +16,7 @@ struct namesake {
 };
 
 bool erase_outlook_takes(const struct subject_object *held, bool similar) {
-    return !held->kept && (held->named || (similar && !held->at[0] && !finding_only_linked(held)));
+    return !held->kept && !held->unread && (held->named || (similar && !held->at[0] && !finding_only_linked(held)));
 }
 
 static void birth_take(void *context, const struct particular *particular) {

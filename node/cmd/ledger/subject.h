@@ -9,9 +9,8 @@
 
 enum subject_how {
     SUBJECT_HERE = 1,         /* the agency's other nodes are not asked */
-    SUBJECT_UNLINKED = 2,     /* what has only the person's telephones, accounts or ids is not searched for */
-    SUBJECT_LINKED_COUNT = 4, /* that counts as `named` */
-    SUBJECT_UNDATED_COUNT = 8 /* so does the name without the date of birth that was asked for */
+    SUBJECT_LINKED_COUNT = 2, /* what is `linked` counts as `named` */
+    SUBJECT_UNDATED_COUNT = 4 /* so does the name without the date of birth that was asked for */
 };
 
 /* A ledger row that concerns the value, as one line. */

@@ -83,7 +83,10 @@ static enum err contents_turn(struct case_files *files) {
     for (size_t i = 0, place;
          err == OK && i < TURN_EXHIBITS && files->out.size < TURN_BYTES && (exhibit = going_next(files, &place)); i++) {
         struct file_content file = {0};
-        err = exhibit_content(files->finding, exhibit, FILE_OBJECT_PARTS_MAX, &file);
+        const struct stored_file stored = exhibit_file(files->finding, exhibit);
+        struct item item;
+        err = exhibit->kind != EXHIBIT_EARLIER && exhibit_item(exhibit, &item) ? stored_file_read(&stored, &item, &file)
+                                                                               : ERR_NOT_FOUND;
         if (err == OK) {
             name_clean(name, exhibit->title, "file");
             snprintf(path, sizeof path, "%s/%03u-%s", FILES_FOLDER, ++files->numbered, name);
@@ -168,10 +171,10 @@ static enum err record_add(struct case_files *files, const struct exhibit *exhib
     if (!exhibit_item(exhibit, &item)) return ERR_CORRUPT;
     const uint32_t count = files->archive ? 0 : file_object_parts(&ids, &item);
     struct pack_reader reader = pack_reader_of(bytes_of_buf(&ids));
+    const struct stored_file stored = exhibit_file(files->finding, exhibit);
     enum err err = ids.failed ? ERR_MEMORY : bundle_add(files, &item, exhibit->time_ms);
     for (uint32_t i = 0; err == OK && i < count; i++)
-        if (exhibit_part(files->finding, exhibit, pack_read_str(&reader), &item, &room))
-            err = bundle_add(files, &item, exhibit->time_ms);
+        if (stored_file_part(&stored, pack_read_str(&reader), &item, &room)) err = bundle_add(files, &item, exhibit->time_ms);
     if (room.failed) err = ERR_MEMORY;
     buf_free(&ids);
     buf_free(&room);

@@ -43,15 +43,10 @@ enum seeing { UNSEEN, SEEN, WITHHELD };
 
 /* A token gets the records of persons only by name. Those that it does not get still protect their persons. */
 static enum seeing record_read(const struct exhibit_finding *finding, const struct case_row *row, struct own_record *out) {
-    struct engine *engine = finding->engine;
     struct principal principal = finding->client->principal;
-    if (!own_record_of(engine, row, out)) return UNSEEN;
-    if (principal.role == BY_LOGIN) return SEEN;
-    struct secrecy secrecy = own_record_secrecy(engine, out);
-    if (principal.scope.withheld != 0) secrecy_join(&secrecy, secrecy_of_item(engine, &out->item, engine->agency_id, NULL));
-    if (secrecy_shown(engine, &principal, &secrecy)) return SEEN;
+    if (own_record_read_by(finding->engine, &principal, row, out)) return SEEN;
     principal.scope.withheld = 0;
-    return secrecy_shown(engine, &principal, &secrecy) && roles_of(out->item.text) != 0 ? WITHHELD : UNSEEN;
+    return own_record_read_by(finding->engine, &principal, row, out) && roles_of(out->item.text) != 0 ? WITHHELD : UNSEEN;
 }
 
 static size_t record_add(struct exhibit_finding *finding, const struct own_record *record, struct exhibit exhibit) {
@@ -192,38 +187,7 @@ enum err exhibit_finding_turn(struct exhibit_finding *finding) {
     return err == OK && finding->exhibits->failed ? ERR_MEMORY : err;
 }
 
-/* --- the content of files --- */
-
-bool exhibit_part(const struct exhibit_finding *finding, const struct exhibit *exhibit, struct bytes id, struct item *out,
-                  struct buf *room) {
-    struct own_record record;
-    struct object_view view;
-    struct case_row row;
-    uint8_t key[CASE_KEY_BYTES];
-    if (exhibit->cursor != 0) {
-        if (object_view_newest_for(finding->engine, &view, id, exhibit->author, &finding->client->principal) != OK) return false;
-        *out = view.item;
-        return true;
-    }
-    own_record_key(key, id);
-    buf_clear(room);
-    return case_row_find(finding->engine, finding->case_id, CASE_ROW_RECORD, key, &row) &&
-           record_read(finding, &row, &record) == SEEN && own_record_encode(room, &record) == OK &&
-           item_decode(out, bytes_of_buf(room)) == OK;
-}
-
-enum err exhibit_content(const struct exhibit_finding *finding, const struct exhibit *exhibit, uint32_t parts_max,
-                         struct file_content *out) {
-    struct buf room = {0};
-    struct item item;
-    if (exhibit->kind == EXHIBIT_EARLIER || !exhibit_item(exhibit, &item) || !bytes_equal_text(item.type, "file"))
-        return ERR_NOT_FOUND;
-    enum err err = file_content_take(out, &item);
-    if (err == OK && (out->count == 0 || out->count > parts_max)) err = out->count == 0 ? ERR_NOT_FOUND : ERR_TOO_BIG;
-    struct pack_reader ids = pack_reader_of(bytes_of_buf(&out->ids));
-    for (uint32_t i = 0; err == OK && i < out->count; i++)
-        err = exhibit_part(finding, exhibit, pack_read_str(&ids), &item, &room) ? file_content_take(out, &item) : ERR_TRUNCATED;
-    if (room.failed) err = ERR_MEMORY;
-    buf_free(&room);
-    return err == OK && !file_content_whole(out) ? ERR_TRUNCATED : err;
+struct stored_file exhibit_file(const struct exhibit_finding *finding, const struct exhibit *exhibit) {
+    return (struct stored_file){finding->engine, &finding->client->principal, exhibit->cursor == 0 ? finding->case_id : NULL,
+                                exhibit->author};
 }

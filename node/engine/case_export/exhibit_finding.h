@@ -4,8 +4,8 @@
 
 #include "node/engine/case_export/exhibits.h"
 #include "node/engine/cases/cases.h"
+#include "node/engine/cases/stored_file.h"
 #include "node/engine/publications/sorting.h"
-#include "node/formats/stix/file_object.h"
 
 /* Zero it, and set the first four members. */
 struct exhibit_finding {
@@ -32,13 +32,8 @@ void exhibit_finding_begin(struct exhibit_finding *finding, const struct case_fi
 enum err exhibit_finding_turn(struct exhibit_finding *finding) MUST_USE;
 void exhibit_finding_free(struct exhibit_finding *finding);
 
-/* Gets one part of an exhibit's file. Reads pages; the item is valid until the next one is read. False: it is not here. */
-bool exhibit_part(const struct exhibit_finding *finding, const struct exhibit *exhibit, struct bytes id, struct item *out,
-                  struct buf *room);
-/* Puts an exhibit's file together, into a zeroed `out`. ERR_NOT_FOUND: it has no content. ERR_TOO_BIG: it has more parts than
-   `parts_max`. ERR_TRUNCATED: a part is missing or damaged. ERR_MEMORY. */
-enum err exhibit_content(const struct exhibit_finding *finding, const struct exhibit *exhibit, uint32_t parts_max,
-                         struct file_content *out) MUST_USE;
+/* Where the content of an exhibit's file is. */
+struct stored_file exhibit_file(const struct exhibit_finding *finding, const struct exhibit *exhibit);
 
 /* --- exhibit_filed.c, for exhibit_finding.c --- */
 /* Adds a stored object, and returns its place. */

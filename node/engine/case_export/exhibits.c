@@ -18,7 +18,7 @@
 #define SHORT_TEXT_BYTES 16384
 
 const char *exhibit_reason_name(enum exhibit_reason reason) {
-    static const char *const names[REASON_END] = {"", "protected", "names", "parent", "earlier", "chosen", "unread"};
+    static const char *const names[REASON_END] = {"", "protected", "names", "parent", "earlier", "chosen", "unread", "number"};
     return names[reason];
 }
 
@@ -103,18 +103,14 @@ void exhibits_conditions(struct exhibits *exhibits, const struct marks *marks) {
 
 /* --- what an item says --- */
 
-/* An identifier's title is "iban:DE89...". People read its kind as the heading. */
+/* People read an identifier's kind as the heading. */
 static void kind_split(struct exhibits *exhibits, struct exhibit *exhibit) {
-    const uint8_t *colon = exhibit->title.size > 0 ? memchr(exhibit->title.data, ':', exhibit->title.size) : NULL;
-    const size_t size = colon ? (size_t)(colon - exhibit->title.data) : 0;
-    struct identifier identifier;
-    if (!colon || !identifier_evident(&identifier, exhibit->title) ||
-        !bytes_equal_text(bytes_of(exhibit->title.data, size), identifier_kind_name(identifier.kind)))
-        return;
-    const struct bytes kind = exhibits_word(exhibits, "kind.", bytes_of(exhibit->title.data, size));
-    if (exhibit->kind == EXHIBIT_RECORD || exhibit->kind == EXHIBIT_OBJECT) exhibit->heading = kind;
-    buf_put(&exhibits->words, exhibit->title);
-    exhibit->title = bytes_of(colon + 1, exhibit->title.size - size - 1);
+    const struct bytes title = exhibit->title;
+    const char *kind = value_kind_of_title(&exhibit->title);
+    if (!kind[0]) return;
+    if (exhibit->kind == EXHIBIT_RECORD || exhibit->kind == EXHIBIT_OBJECT)
+        exhibit->heading = exhibits_word(exhibits, "kind.", bytes_of_text(kind));
+    buf_put(&exhibits->words, title);
 }
 
 static void particulars_add(struct exhibits *exhibits, const struct exhibit *exhibit, const struct item *item) {
@@ -318,6 +314,7 @@ void exhibit_put(struct buf *out, const struct exhibits *exhibits, size_t place,
                  KEY("goes", (bool)(exhibit->reason == REASON_NONE)), KEY("heading", exhibit->heading), KEY("id", exhibit->id),
                  KEY("key", exhibit->key), KEY("kind", kinds[exhibit->kind]),
                  KEY("names", short_text && named && !named->hidden ? named->title : bytes_of(NULL, 0)),
+                 KEY_IF(short_text && exhibit->number.size > 0, KEY("number", exhibit->number)),
                  KEY_IF(exhibit->proof.size > 0, KEY("proof", exhibit->proof)), KEY("reason", exhibit_reason_name(exhibit->reason)),
                  KEY("role", bytes_of_buf(&roles)), KEY("text", text), KEY("title", exhibit->title),
                  KEY("tlp", exhibit->tlp == TLP_NONE ? "" : tlp_name(exhibit->tlp)), KEY("unread", exhibit->unread));

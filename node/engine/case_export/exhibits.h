@@ -41,6 +41,7 @@ enum exhibit_reason {
     REASON_EARLIER,
     REASON_CHOSEN,
     REASON_UNREAD, /* it is a file that could not be searched for such a person */
+    REASON_NUMBER, /* it has a number that may be such a person's (stray_numbers.h) */
     REASON_END
 };
 const char *exhibit_reason_name(enum exhibit_reason reason);
@@ -64,6 +65,7 @@ struct exhibit {
 
     enum exhibit_reason reason; /* REASON_NONE: it goes */
     size_t names;               /* the protected exhibit that it names; EXHIBIT_NONE: none */
+    struct bytes number;        /* for REASON_NUMBER */
     bool unread;                /* it is a file whose content is no text, and was not searched for names */
     struct bytes file, proof;   /* the paths in the archive of its content and of its signature */
 };

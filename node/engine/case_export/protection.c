@@ -6,13 +6,10 @@
 #include "node/formats/stix/references.h"
 #include "node/formats/stix/value_kind.h"
 
-#include <string.h>
-
 static_assert(NAME_OWNER_NONE == EXHIBIT_NONE, "a name's owner is an exhibit");
 
-#define TURN_WORK      (4u << 20) /* bytes that are compared with one value */
-#define EXHIBIT_WORK   8192       /* of parsing one */
-#define READ_PARTS_MAX 32         /* a longer file is not read */
+#define TURN_WORK    (4u << 20) /* bytes that are compared with one value */
+#define EXHIBIT_WORK 8192       /* of parsing one */
 
 struct sought {
     struct person_wanted wanted;
@@ -25,6 +22,7 @@ void protection_free(struct protection *protection) {
     buf_free(&protection->values);
     multimap_free(&protection->ids);
     name_owners_free(&protection->names);
+    stray_numbers_free(&protection->numbers);
 }
 
 static struct exhibits *list_of(const struct protection *protection) { return protection->finding->exhibits; }
@@ -39,6 +37,8 @@ static bool is_protected(const struct protection *protection, const struct exhib
         exhibit->cursor != 0 && whole_ids_has(&protection->with, exhibit->id) && !whole_ids_has(&protection->without, exhibit->id);
     return exhibit->roles != 0 && !copy && !is_ticked(protection, exhibit);
 }
+
+static bool protects_anybody(const struct protection *protection) { return protection->ids.count + protection->values.size > 0; }
 
 static size_t owner_of(const struct multimap *map, uint64_t hash) {
     uint64_t owner;
@@ -158,24 +158,25 @@ static void text_look(struct looking *looking, struct bytes text, bool record) {
             looking->owner = values[i].owner;
         looking->work += text.size;
     }
-    if (!record && looking->owner == EXHIBIT_NONE) looking->owner = name_owners_find(&protection->names, 0, text);
+    if (!record && looking->owner == EXHIBIT_NONE) looking->owner = name_owners_find(&protection->names, 0, &text);
 }
 
-/* UTF-16 and archives can be valid UTF-8, and so can a PDF, whose words are encoded. */
-static bool is_text(struct bytes content) {
-    const bool pdf = content.size >= 5 && memcmp(content.data, "%PDF-", 5) == 0;
-    return !pdf && (content.size == 0 || !memchr(content.data, 0, content.size)) && pack_utf8_valid(content);
+/* ERR_NOT_FOUND: the exhibit is no file with content. */
+static enum err content_read(const struct protection *protection, const struct exhibit *exhibit, struct file_content *out) {
+    const struct stored_file stored = exhibit_file(protection->finding, exhibit);
+    struct item item;
+    if (exhibit->kind == EXHIBIT_EARLIER || !exhibit_item(exhibit, &item)) return ERR_NOT_FOUND;
+    const enum err err = stored_file_text(&stored, &item, out);
+    list_of(protection)->failed |= err == ERR_MEMORY;
+    return err;
 }
 
 static void content_look(struct looking *looking, struct exhibit *exhibit) {
     struct file_content file = {0};
-    const enum err err = exhibit_content(looking->protection->finding, exhibit, READ_PARTS_MAX, &file);
-    const struct bytes content = bytes_of_buf(&file.content);
-    const bool text = err == OK && is_text(content);
-    if (text) text_look(looking, content, false);
-    exhibit->unread = !text && err != ERR_NOT_FOUND;
+    const enum err err = content_read(looking->protection, exhibit, &file);
+    if (err == OK) text_look(looking, bytes_of_buf(&file.content), false);
+    exhibit->unread = err != OK && err != ERR_NOT_FOUND;
     looking->work += file.content.size;
-    list_of(looking->protection)->failed |= err == ERR_MEMORY;
     file_content_free(&file);
 }
 
@@ -203,7 +204,7 @@ static size_t reasons_pass(struct protection *protection, size_t place) {
     struct exhibit *exhibit = &exhibits->list[place];
     struct looking looking = {protection, EXHIBIT_NONE, 0};
     const bool marked = is_protected(protection, exhibit);
-    if (!marked && protection->ids.count + protection->values.size > 0) exhibit_look(&looking, exhibit);
+    if (!marked && protects_anybody(protection)) exhibit_look(&looking, exhibit);
     exhibit->names = looking.owner;
     /* The first that holds decides. */
     exhibit->reason = is_ticked(protection, exhibit)                             ? REASON_NONE
@@ -217,8 +218,40 @@ static size_t reasons_pass(struct protection *protection, size_t place) {
     return looking.work;
 }
 
+/* --- numbers that nothing explains --- */
+
+/* An answer explains nothing: it may repeat the number that was asked about. */
+static size_t explaining_pass(struct protection *protection, size_t place) {
+    const struct exhibits *exhibits = list_of(protection);
+    const struct exhibit *exhibit = &exhibits->list[place];
+    const enum exhibit_kind root = exhibits->list[exhibit_root(exhibits, place)].kind;
+    struct item item;
+    if (exhibit->reason != REASON_NONE || !protects_anybody(protection) || !exhibit_item(exhibit, &item)) return 0;
+    if (root == EXHIBIT_RECORD || root == EXHIBIT_PUBLICATION) stray_numbers_explain(&protection->numbers, &item);
+    return 0;
+}
+
+/* The title of a case or record is a file number, a file's name, or the record's own value. */
+static size_t numbers_pass(struct protection *protection, size_t place) {
+    struct exhibits *exhibits = list_of(protection);
+    struct exhibit *exhibit = &exhibits->list[place];
+    struct file_content file = {0};
+    if (exhibit->reason != REASON_NONE || !protects_anybody(protection) || is_ticked(protection, exhibit)) return 0;
+    struct bytes number = stray_numbers_find(&protection->numbers, exhibit->text);
+    if (number.size == 0 && exhibit->kind != EXHIBIT_NAME && exhibit->kind != EXHIBIT_RECORD)
+        number = stray_numbers_find(&protection->numbers, exhibit->title);
+    if (number.size == 0 && content_read(protection, exhibit, &file) == OK)
+        number = stray_numbers_find(&protection->numbers, bytes_of_buf(&file.content));
+    exhibit->number = exhibits_keep(exhibits, number);
+    exhibit->reason = number.size > 0 ? REASON_NUMBER : parent_goes(exhibits, exhibit) ? REASON_NONE : REASON_PARENT;
+    const size_t work = exhibit->text.size + 2 * file.content.size;
+    file_content_free(&file);
+    return work;
+}
+
 bool protection_turn(struct protection *protection) {
-    static size_t (*const passes[])(struct protection *, size_t) = {persons_pass, links_pass, reasons_pass};
+    static size_t (*const passes[])(struct protection *, size_t) = {persons_pass, links_pass, reasons_pass, explaining_pass,
+                                                                    numbers_pass};
     const size_t count = sizeof passes / sizeof *passes;
     for (size_t work = 0; work < TURN_WORK && protection->pass < count;) {
         if (protection->at < list_of(protection)->count) {
@@ -228,6 +261,6 @@ bool protection_turn(struct protection *protection) {
             protection->at = 0;
         }
     }
-    list_of(protection)->failed |= protection->names.failed;
+    list_of(protection)->failed |= protection->names.failed || protection->numbers.failed;
     return protection->pass == count;
 }

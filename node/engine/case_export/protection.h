@@ -4,11 +4,13 @@
    A *protected* exhibit has the role of a witness, victim or minor, and was not ticked. Its id, names and identifiers are looked
    for in all other exhibits, in any spelling that a search would find, and in the content of files that are text. One word of a
    name is enough, unless a person who is not protected has that word too. Any other file may be her statement, and stays out.
+   So does a text with a number that may be hers, because no record or published object that goes has it (stray_numbers.h).
    This leaves out too much rather than too little: the user sees why, and can tick each exhibit. */
 #ifndef NODE_PROTECTION_H
 #define NODE_PROTECTION_H
 
 #include "node/engine/case_export/exhibit_finding.h"
+#include "node/engine/case_export/stray_numbers.h"
 #include "node/engine/cases/name_owners.h"
 #include "node/engine/exchange/whole.h"
 
@@ -21,6 +23,7 @@ struct protection {
     struct buf values;        /* struct sought */
     struct multimap ids;      /* from the hash of an id to the protected exhibit that has it, or to which it is linked */
     struct name_owners names; /* the same for the words of names */
+    struct stray_numbers numbers;
     unsigned pass;
     size_t at;
 };

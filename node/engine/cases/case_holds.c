@@ -45,16 +45,28 @@ void case_holds_keep(struct engine *engine, struct store_batch *batch, const str
     struct item item;
     struct hold hold;
     uint64_t number;
-    if (row->kind != CASE_ROW_RECORD || row->body.size == 0 || standing->count + recalls_of(engine)->holds.count == 0) return;
+    const bool description = row->kind == CASE_ROW_CASE && cause == TOMBSTONE_ERASURE;
+    if ((row->kind != CASE_ROW_RECORD && !description) || row->body.size == 0 ||
+        standing->count + recalls_of(engine)->holds.count == 0)
+        return;
     if (copy_make(engine, row, &room, &item, &copy)) {
         for (size_t i = 0; i < standing->count; i++)
-            if (entry->number > standing->rows[i].records) record_look(engine, batch, &standing->rows[i], &item, row->changed_ms);
+            if (description || entry->number > standing->rows[i].records)
+                record_look(engine, batch, &standing->rows[i], &item, row->changed_ms);
         const enum err err = hold_find(engine, item.id, &hold, &number)
                                  ? hold_copy_put(engine, batch, number, CASE_CURSOR | entry->number, &copy, cause)
                                  : OK;
         if (err != OK) engine_fail(engine, "evidence cannot be kept: %s", err_text(err));
     }
     buf_free(&room);
+}
+
+void case_holds_replaced(struct engine *engine, struct store_batch *batch, const struct case_entry *entry,
+                         const struct case_row *row) {
+    struct case_file file;
+    const bool erased =
+        row->body.size == 0 || (row->kind == CASE_ROW_CASE && case_file_read(&file, row->body) && file.text.size == 0);
+    case_holds_keep(engine, batch, entry, erased ? TOMBSTONE_ERASURE : TOMBSTONE_NEWER);
 }
 
 size_t case_holds_copies(struct engine *engine, struct bytes id, hold_copy_visit *visit, void *context) {

@@ -11,6 +11,10 @@ struct client;
 /* Call before a row leaves, while its case is still there. */
 void case_holds_keep(struct engine *engine, struct store_batch *batch, const struct case_entry *entry, enum tombstone_cause cause);
 
+/* The same before `row` takes its place. A case's description is kept only when it is erased. */
+void case_holds_replaced(struct engine *engine, struct store_batch *batch, const struct case_entry *entry,
+                         const struct case_row *row);
+
 /* Visits a copy for a court of each own record with this id, as hold_copies does. Returns how many there are. */
 size_t case_holds_copies(struct engine *engine, struct bytes id, hold_copy_visit *visit, void *context);
 

@@ -9,11 +9,10 @@
 
 #include "node/engine/cases/case_subject.h"
 
-/* Set the first three members, and zero the rest. Valid until the next change of any row. */
+/* Set the first two members, and zero the rest. Valid until the next change of any row. */
 struct case_search {
     const struct case_sought *sought; /* null: every record */
     const uint8_t *case_id;           /* null: of any case */
-    bool earlier;                     /* also the records' earlier texts */
     size_t sieve_end;                 /* the entry behind the 64 that `entries` describes; 0: none */
     uint64_t entries;                 /* a bit for each that may match */
 };

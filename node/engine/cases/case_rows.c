@@ -102,12 +102,12 @@ bool case_row_at(const struct engine *engine, uint64_t number, struct case_row *
     return row_of(case_entry_at(engine, number), out);
 }
 
-static bool next_of(const struct engine *engine, const uint8_t *case_id, const uint64_t kinds[static 2], uint64_t *after,
+static bool next_of(const struct engine *engine, const uint8_t *case_id, const uint64_t kinds[static 3], uint64_t *after,
                     struct case_row *out) {
     const struct case_rows *rows = table_of(engine, kinds[0]);
     for (size_t i = *after < rows->next ? index_from(rows, *after + 1) : rows->count; i < rows->count; i++) {
         const struct case_entry *entry = &rows->entries[i];
-        if (entry->row.kind != kinds[0] && entry->row.kind != kinds[1]) continue;
+        if (entry->row.kind != kinds[0] && entry->row.kind != kinds[1] && entry->row.kind != kinds[2]) continue;
         if ((case_id && !of_case(&entry->row, case_id)) || !row_of(entry, out)) continue;
         *after = entry->number;
         return true;
@@ -117,12 +117,12 @@ static bool next_of(const struct engine *engine, const uint8_t *case_id, const u
 }
 
 bool case_row_next(const struct engine *engine, const uint8_t *case_id, uint64_t kind, uint64_t *after, struct case_row *out) {
-    return next_of(engine, case_id, (uint64_t[]){kind, kind}, after, out);
+    return next_of(engine, case_id, (uint64_t[]){kind, kind, kind}, after, out);
 }
 
 bool case_row_next_item(const struct engine *engine, const uint8_t *case_id, uint64_t *after, struct case_row *out) {
-    if (*after < CASE_TAGS_AFTER && next_of(engine, case_id, (uint64_t[]){CASE_ROW_RECORD, CASE_ROW_EARLIER}, after, out))
-        return true;
+    const uint64_t kinds[] = {CASE_ROW_RECORD, CASE_ROW_EARLIER, case_id ? CASE_ROW_RECORD : CASE_ROW_CASE};
+    if (*after < CASE_TAGS_AFTER && next_of(engine, case_id, kinds, after, out)) return true;
     return !case_id && case_row_next(engine, NULL, CASE_ROW_TAG, after, out);
 }
 
@@ -209,8 +209,7 @@ static enum err row_store(struct engine *engine, struct store_batch *batch, cons
     if (err == OK && ((!held && row->kind != CASE_ROW_ERASURE && rows->live >= CASE_ROWS_MAX) ||
                       (grows && rows->bytes + encoded.size > CASE_ROWS_BYTES_MAX)))
         err = ERR_FULL;
-    if (err == OK && held && row->kind != CASE_ROW_TAG)
-        case_holds_keep(engine, batch, held, row->body.size > 0 ? TOMBSTONE_NEWER : TOMBSTONE_ERASURE);
+    if (err == OK && held && row->kind != CASE_ROW_TAG) case_holds_replaced(engine, batch, held, row);
     const enum tlp label_before = held ? case_row_label(&held->row) : TLP_NONE;
     if (err == OK) err = entry_add(engine, number, bytes_of_buf(&encoded), from);
     if (err == OK) {

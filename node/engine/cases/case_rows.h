@@ -48,7 +48,7 @@ struct case_row {
 SCHEMA_FOR(case_row);
 /* Can it be read as an own record (cases.h)? */
 static inline bool case_row_has_item(const struct case_row *row) {
-    return row->kind == CASE_ROW_RECORD || row->kind == CASE_ROW_EARLIER || row->kind == CASE_ROW_TAG;
+    return row->kind == CASE_ROW_RECORD || row->kind == CASE_ROW_EARLIER || row->kind == CASE_ROW_TAG || row->kind == CASE_ROW_CASE;
 }
 
 struct case_entry {
@@ -100,7 +100,7 @@ bool case_row_at(const struct engine *engine, uint64_t number, struct case_row *
 /* Gets the first row of this kind, of one case or (null) of any, whose number is above *after, and sets *after to that number. If
    there is none, *after becomes the last number. Numbers only rise, so a later call gives the additions. */
 bool case_row_next(const struct engine *engine, const uint8_t *case_id, uint64_t kind, uint64_t *after, struct case_row *out);
-/* The same for the records, their earlier texts and, without a case, the tags: what a subject's search has to find. */
+/* The same for the records, their earlier texts and, without a case, the cases and tags: what a subject's search has to find. */
 bool case_row_next_item(const struct engine *engine, const uint8_t *case_id, uint64_t *after, struct case_row *out);
 /* Gets the next row that is about this record. *at is 0 at the start; a change ends the walk. */
 bool case_row_about(const struct engine *engine, const struct case_row *record, uint32_t *at, struct case_row *out);

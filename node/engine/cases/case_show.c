@@ -318,9 +318,7 @@ enum err case_ask_records(struct engine *engine, struct client *client, const st
     enum err err = ask->name.size > 0 ? case_asked(engine, client, ask->name, &file) : OK;
     if (err == OK && ask->value.size > 0 && !case_sought_of(&sought, ask->value))
         err = server_refuse_as(client, ERR_FORMAT, "value.long", WITH(most, ITEM_VALUE_BYTES_MAX));
-    struct case_search search = {.sought = ask->value.size > 0 ? &sought : NULL,
-                                 .case_id = ask->name.size > 0 ? file.id : NULL,
-                                 .earlier = ask->earlier && client->principal.role == BY_LOGIN};
+    struct case_search search = {.sought = ask->value.size > 0 ? &sought : NULL, .case_id = ask->name.size > 0 ? file.id : NULL};
     /* Only the records that the client may see count towards the limit of one request; otherwise a short reply would reveal that
        hidden records exist. */
     for (size_t looked = 0; err == OK && looked < (ask->one ? 1 : TURN_RECORDS) && bytes < TURN_BYTES;) {

@@ -57,7 +57,8 @@ static bool row_mentions(const struct engine *engine, const struct case_row *row
     struct item *item = &record.item;
     if (!case_row_has_item(row))
         *item = (struct item){.text = row->body};
-    else if (row->kind == CASE_ROW_TAG ? !own_record_of(engine, row, &record) : item_decode(item, row->body) != OK)
+    else if (row->kind == CASE_ROW_TAG || row->kind == CASE_ROW_CASE ? !own_record_of(engine, row, &record)
+                                                                     : item_decode(item, row->body) != OK)
         return false;
     for (uint32_t i = 0; i < values->count && ledger_asked_read(&value, &reader); i++) {
         if (ledger_asked_tells(item, value)) return true;

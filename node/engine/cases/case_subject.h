@@ -18,8 +18,8 @@ bool case_sought_of(struct case_sought *out, struct bytes value) MUST_USE;
 void case_sought_free(struct case_sought *sought);
 enum subject_match case_sought_in(const struct case_sought *sought, const struct item *item);
 
-/* Visits the own records and earlier texts that contain one of the erasure's values or that it names by number, and the notes that
-   contain such a value; a record perhaps twice. `visit` may remove the row. */
+/* Visits the own records, earlier texts and descriptions that contain one of the erasure's values or that it names by number, and
+   the notes that contain such a value; a record perhaps twice. `visit` may remove the row. */
 enum err case_subject_each(struct engine *engine, const struct ask_erase *asked,
                            enum err (*visit)(void *context, struct case_row row), void *context) MUST_USE;
 

@@ -8,6 +8,7 @@
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/runtime/acting.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/formats/text/uuid.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/markings/marking.h"
 #include "node/formats/stix/file_object.h"
@@ -175,12 +176,29 @@ static bool tag_record_of(const struct case_row *row, struct own_record *out) {
     return good;
 }
 
+static bool description_item_of(const struct case_row *row, struct own_record *out) {
+    struct buf text = {0};
+    struct json_out json = json_out_of(&text);
+    memcpy(out->id, CASE_DESCRIPTION_TYPE "--", sizeof CASE_DESCRIPTION_TYPE + 1);
+    uuid_text(out->id + sizeof CASE_DESCRIPTION_TYPE + 1, row->case_id);
+    json_out_map(&json, KEY("type", CASE_DESCRIPTION_TYPE), KEY("id", (const char *)out->id), KEY("description", out->file.text));
+    const bool good = out->file.text.size > 0 && !text.failed && text.size <= sizeof out->text;
+    if (good) memcpy(out->text, text.data, text.size);
+    out->item = (struct item){.type = bytes_of_text(CASE_DESCRIPTION_TYPE),
+                              .id = bytes_of_text(out->id),
+                              .modified_ms = row->changed_ms,
+                              .text = bytes_of(out->text, text.size)};
+    buf_free(&text);
+    return good;
+}
+
 bool own_record_of(const struct engine *engine, const struct case_row *row, struct own_record *out) {
     const struct case_file *file = &out->file;
     struct marks *marks = &out->marks;
     if (row->kind == CASE_ROW_TAG) return tag_record_of(row, out);
     out->tag = (struct tag){0};
-    if (!case_of_id(engine, row->case_id, &out->file) || item_decode(&out->item, row->body) != OK) return false;
+    if (!case_of_id(engine, row->case_id, &out->file)) return false;
+    if (row->kind == CASE_ROW_CASE ? !description_item_of(row, out) : item_decode(&out->item, row->body) != OK) return false;
     if (marks_decode(marks, out->item.marks) != OK) return false;
     if (row->kind == CASE_ROW_EARLIER) record_inherit(engine, row, out);
     out->item.tlp = MAX(out->item.tlp, file->tlp);
@@ -189,6 +207,15 @@ bool own_record_of(const struct engine *engine, const struct case_row *row, stru
     marks->case_ref = file->name;
     marks->retain_until_ms = earlier(marks->retain_until_ms, file->retain_until_ms);
     return true;
+}
+
+bool own_record_read_by(struct engine *engine, const struct principal *principal, const struct case_row *row,
+                        struct own_record *out) {
+    if (!own_record_of(engine, row, out)) return false;
+    if (!principal || principal->role == BY_LOGIN) return true;
+    struct secrecy secrecy = own_record_secrecy(engine, out);
+    if (principal->scope.withheld != 0) secrecy_join(&secrecy, secrecy_of_item(engine, &out->item, engine->agency_id, NULL));
+    return secrecy_shown(engine, principal, &secrecy);
 }
 
 enum err own_record_encode(struct buf *out, const struct own_record *record) {
@@ -201,7 +228,16 @@ enum err own_record_encode(struct buf *out, const struct own_record *record) {
     return err;
 }
 
+static enum err description_remove(struct engine *engine, struct store_batch *batch, const struct case_row *row) {
+    struct case_file file;
+    if (!case_of_id(engine, row->case_id, &file)) return ERR_NOT_FOUND;
+    file.text = bytes_of_text("");
+    const enum err err = acting_destroys(engine);
+    return err == OK ? case_put(engine, batch, &file) : err;
+}
+
 enum err own_record_remove(struct engine *engine, struct store_batch *batch, const struct case_row *row) {
+    if (row->kind == CASE_ROW_CASE) return description_remove(engine, batch, row);
     struct buf parts = {0};
     struct item item;
     uint8_t key[CASE_KEY_BYTES];

@@ -22,6 +22,7 @@
 #define CASES_MAX 10000
 
 struct matter_visitor;
+struct principal;
 struct request;
 
 enum case_state { CASE_OPEN = 1, CASE_CLOSED = 2 };
@@ -73,19 +74,23 @@ enum err case_row_relabelled(struct buf *out, const struct case_row *row, enum t
 
 /* An own record as it is shown: with the label, purpose, legal basis, reference and retention that it inherits from its case. An
    earlier text also inherits the label and marks that its record has now. A person's search and erasure read a private tag as a
-   record too, of a case that stands for all tags. */
+   record too, of a case that stands for all tags; and a case's row as a record with its description, if it has one. */
+#define CASE_DESCRIPTION_TYPE "x-comity-case"
 struct own_record {
     struct case_file file;
     struct item item;
-    struct marks marks;                                            /* the whole marks; item.marks has only the record's own */
-    struct tag tag;                                                /* all zeros unless it is one */
-    char id[sizeof TAG_TYPE + 2 + 2 * CASE_KEY_BYTES], text[2048]; /* of a tag's item */
+    struct marks marks;                         /* the whole marks; item.marks has only the record's own */
+    struct tag tag;                             /* all zeros unless it is one */
+    char id[64], text[8 * CASE_TEXT_BYTES_MAX]; /* of a tag's or a description's item */
 };
 bool own_record_of(const struct engine *engine, const struct case_row *row, struct own_record *out);
+/* The same if the principal (null: anybody) may see it. A token gets the records of persons only by name. */
+bool own_record_read_by(struct engine *engine, const struct principal *principal, const struct case_row *row,
+                        struct own_record *out);
 void own_record_key(uint8_t out[static CASE_KEY_BYTES], struct bytes id);
 /* Appends the record as an item with its whole marks. */
 enum err own_record_encode(struct buf *out, const struct own_record *record) MUST_USE;
-/* Removes a record; a file goes with its parts. */
+/* Removes a record, or a case's description; a file goes with its parts. */
 enum err own_record_remove(struct engine *engine, struct store_batch *batch, const struct case_row *row) MUST_USE;
 struct secrecy own_record_secrecy(struct engine *engine, const struct own_record *record);
 

@@ -21,9 +21,9 @@ void name_owners_note(struct name_owners *owners, uint64_t scope, struct bytes n
     }
 }
 
-size_t name_owners_find(const struct name_owners *owners, uint64_t scope, struct bytes text) {
+size_t name_owners_find(const struct name_owners *owners, uint64_t scope, struct bytes *text) {
     uint64_t owner;
-    for (struct name_part part; owners->sought.count > 0 && name_part_next(&part, &text);) {
+    for (struct name_part part; owners->sought.count > 0 && name_part_next(&part, text);) {
         if (part.small || has(&owners->others, scope ^ part.hash, &owner)) continue;
         if (has(&owners->sought, scope ^ part.hash, &owner)) return (size_t)owner;
         if (!has(&owners->others, scope ^ part.stem, &owner) && has(&owners->sought, scope ^ part.stem, &owner))

@@ -17,7 +17,7 @@ void name_owners_free(struct name_owners *owners);
 /* Notes a person's name. `owner` is the caller's number for a person who is looked for, and NAME_OWNER_NONE for any other. `scope`
    is a hash that keeps the names of several cases apart. */
 void name_owners_note(struct name_owners *owners, uint64_t scope, struct bytes name, size_t owner);
-/* The first owner whom a capitalised word of the text means, or NAME_OWNER_NONE. */
-size_t name_owners_find(const struct name_owners *owners, uint64_t scope, struct bytes text);
+/* The first owner whom a capitalised word of the text means, or NAME_OWNER_NONE. `text` is left behind that word. */
+size_t name_owners_find(const struct name_owners *owners, uint64_t scope, struct bytes *text);
 
 #endif

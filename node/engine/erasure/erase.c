@@ -406,9 +406,10 @@ static enum err row_erase(void *context, struct case_row row) {
     struct erasing *erasing = context;
     if (!row_goes(erasing, &row)) return OK;
     erasing->records += case_row_has_item(&row);
-    if (row.kind != CASE_ROW_RECORD) return case_row_remove(erasing->engine, erasing->rows_batch, row.case_id, row.kind, row.key);
-    struct item item;
-    if (item_decode(&item, row.body) == OK) ledger_id_add(&erasing->ids, item.id);
+    if (row.kind != CASE_ROW_RECORD && row.kind != CASE_ROW_CASE)
+        return case_row_remove(erasing->engine, erasing->rows_batch, row.case_id, row.kind, row.key);
+    struct own_record record;
+    if (own_record_of(erasing->engine, &row, &record)) ledger_id_add(&erasing->ids, record.item.id);
     return own_record_remove(erasing->engine, erasing->rows_batch, &row);
 }
 

@@ -16,19 +16,13 @@
 
 /* --- the choice --- */
 
-static bool was_found(const struct findings *findings, uint64_t cursor) {
-    for (const struct subject_object *held = findings->held; held < findings->held + findings->count; held++)
-        if (held->cursor == cursor && !held->kept) return true;
-    return false;
-}
-
 /* `kind`: CASE_CURSOR for own records, otherwise 0. */
 static struct schema_list found_among(struct buf *out, struct schema_list chosen, const struct findings *findings, uint64_t kind) {
     struct pack_reader numbers = pack_reader_of(chosen.values);
     uint32_t count = 0;
     for (uint32_t i = 0; i < chosen.count; i++) {
         const uint64_t number = pack_read_uint(&numbers) & ~CASE_CURSOR;
-        if (!was_found(findings, number | kind)) continue;
+        if (!findings_at(findings, number | kind)) continue;
         pack_write_uint(out, number);
         count++;
     }

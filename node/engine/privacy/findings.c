@@ -140,6 +140,12 @@ void findings_record(struct findings *findings, const struct told_own_record *to
     held->earlier = told->earlier;
 }
 
+const struct subject_object *findings_at(const struct findings *findings, uint64_t cursor) {
+    for (const struct subject_object *held = findings->held; held < findings->held + findings->count; held++)
+        if (held->cursor == cursor && !held->kept && !held->at[0]) return held;
+    return NULL;
+}
+
 static int held_compare(const void *a, const void *b) {
     const struct subject_object *x = a, *y = b;
     if (x->personal != y->personal) return x->personal ? -1 : 1;
@@ -164,7 +170,7 @@ void findings_sum_write(struct buf *out, const struct findings *findings, uint64
     document_close(out, map);
 }
 
-#define FINDING_FLAGS(X)    X(personal) X(by_text) X(named) X(on_hold) X(kept) X(undated) X(linked) X(own_record) X(earlier)
+#define FINDING_FLAGS(X)    X(personal) X(by_text) X(named) X(on_hold) X(kept) X(undated) X(linked) X(unread) X(own_record) X(earlier)
 #define FINDING_NUMBERS(X)  X(cursor) X(seq) X(arrived_ms) X(thing) X(version)
 #define MEMBER_PUT(member)  KEY(#member, held->member),
 #define FLAG_TAKE(member)   .member = document_flag(document, #member),
@@ -269,15 +275,25 @@ static void identifier_link(void *links, const struct particular *particular) {
 }
 
 /* Notes, files and answers seldom give a date of birth. */
-static void undated_take(struct findings *findings) {
+static void undated_take(const struct findings *findings, struct subject_object *held) {
     struct bytes name;
     struct item item;
     uint32_t born;
-    if (!name_split_birth(findings->value, &name, &born) || born == 0) return;
-    for (struct subject_object *held = findings->held; held < findings->held + findings->count; held++) {
-        if (held->named || held->match.birth == BIRTH_DIFFERS || item_decode(&item, bytes_of_buf(&held->encoded)) != OK) continue;
-        held->named = held->undated = subject_in_kept(&item, name) == SUBJECT_EXACT;
-    }
+    if (held->named || held->match.birth == BIRTH_DIFFERS || !name_split_birth(findings->value, &name, &born) || born == 0) return;
+    held->named = held->undated =
+        item_decode(&item, bytes_of_buf(&held->encoded)) == OK && subject_in_kept(&item, name) == SUBJECT_EXACT;
+}
+
+void findings_file(struct findings *findings, const struct told_held *told, enum file_finding how) {
+    struct subject_object *held = held_add(findings, told, true);
+    if (!held) return;
+    held->own_record = (told->cursor & CASE_CURSOR) != 0;
+    held->unread = how == FILE_UNREAD;
+    held->named = held->linked = how == FILE_HAS_LINK || (how == FILE_HAS_VALUE && held->named);
+    if (held->linked || held->unread)
+        held->match = (struct particular_match){0};
+    else
+        undated_take(findings, held);
 }
 
 void findings_links(struct findings *findings, struct buf *out) {
@@ -291,7 +307,7 @@ void findings_links(struct findings *findings, struct buf *out) {
         if (!held->earlier) link_add(&links, item.id);
         findings->memory_failed |= !particulars_of_item(&item, identifier_link, &links);
     }
-    undated_take(findings);
+    for (size_t i = 0; i < findings->count; i++) undated_take(findings, &findings->held[i]);
 }
 
 static void name_note(void *named, const struct particular *particular) { *(bool *)named |= particular->kind == PARTICULAR_PERSON; }
@@ -359,8 +375,8 @@ void findings_linked(struct findings *findings, struct findings *other, struct b
 }
 
 const char *findings_not_searched(const struct findings *findings, size_t index) {
-    static const char *const places[] = {"letter.missed.outbox", "letter.missed.titles",  "letter.missed.reasons",
-                                         "letter.missed.hits",   "letter.missed.exports", "letter.missed.partners",
-                                         "letter.missed.gone"};
+    static const char *const places[] = {"letter.missed.files",    "letter.missed.outbox", "letter.missed.titles",
+                                         "letter.missed.reasons",  "letter.missed.hits",   "letter.missed.exports",
+                                         "letter.missed.partners", "letter.missed.gone"};
     return index < sizeof places / sizeof *places - !findings->meanings.wanted.named ? places[index] : NULL;
 }

@@ -29,7 +29,8 @@ struct subject_object {
     bool on_hold;                  /* a court order will keep a copy even after an erasure */
     bool kept;                     /* no longer searchable, but kept under a court order */
     bool undated;                  /* it has the name, and no date of birth to compare with the one that was asked for */
-    bool linked;                   /* it was found by the id or an identifier of the person's record */
+    bool linked;                   /* it was found by the id or an identifier of the person's record, or by a file's content */
+    bool unread;                   /* it is a file in one of the person's cases, and its content could not be searched */
     uint64_t thing;                /* a hash of the object's id */
     uint64_t version;              /* question_version_mark */
     bool own_record;               /* it is kept under a case, and has no log entry */
@@ -66,6 +67,13 @@ void findings_kept(struct findings *findings, const struct told_held *told);
 /* Adds a version that the sibling `at` has, unless it is listed. */
 void findings_elsewhere(struct findings *findings, const struct told_held *told, bool kept);
 void findings_record(struct findings *findings, const struct told_own_record *told, const char *own_name);
+
+/* Adds a file for its content: a passage with the value, which `told` has; a link or one word of the name; or none that can be read.
+   A file may hold much else, so even the exact value makes it only `linked`. */
+enum file_finding { FILE_UNCONCERNED, FILE_HAS_VALUE, FILE_HAS_LINK, FILE_UNREAD };
+void findings_file(struct findings *findings, const struct told_held *told, enum file_finding how);
+/* What this node has at this cursor, if that is listed. */
+const struct subject_object *findings_at(const struct findings *findings, uint64_t cursor);
 
 /* How does a ledger row concern the subject: through its hashes, or by naming the block of an object that was found? */
 enum subject_match findings_in_row(const struct findings *findings, const struct disclosure_row *row,

@@ -16,6 +16,7 @@
 #include "node/engine/runtime/records.h"
 #include "gossip/statements/alert.h"
 #include "node/formats/stix/title.h"
+#include "node/formats/stix/value_kind.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -29,6 +30,7 @@ struct letter {
     const char *list;   /* it is a word of this fixed list, such as "alert.kind."; null: of none */
     bool earlier;       /* it belongs to an earlier version */
     bool fields;        /* the object has a person's fields one by one, so its contact details say nothing more */
+    bool number;        /* the object is a telephone number or the like, which its name only repeats */
     bool task;          /* the object is a task, whose state is in other objects */
     struct buf lines;   /* hashes of the lines that the object has so far */
     const char *reason; /* why the object's content may have to be withheld; null: no reason */
@@ -78,7 +80,7 @@ static void key_set(struct letter *letter, struct bytes key) {
                    : bytes_equal_text(key, "request_kind") ? "request.kind."
                    : bytes_equal_text(key, ROLES_KEY)      ? "person.role."
                                                            : NULL;
-    letter->passed_over |= letter->task && bytes_equal_text(key, "state");
+    letter->passed_over |= (letter->task && bytes_equal_text(key, "state")) || (letter->number && bytes_equal_text(key, "name"));
 }
 
 static void on_key(void *letter, struct bytes key) { key_set(letter, key); }
@@ -156,6 +158,7 @@ static void words_put(struct letter *letter, const struct item *item) {
 static const char *reason_of(const struct letter *letter, const struct subject_object *held, const struct item *item,
                              const struct marks *marks) {
     if (strcmp(held->author, letter->facts->own_name) != 0) return "{letter.why.foreign}";
+    if (held->unread) return "{letter.why.unread}";
     if (held->undated) return "{letter.why.undated}";
     if (held->linked) return "{letter.why.linked}";
     if (held->earlier) return "{letter.why.earlier}";
@@ -294,7 +297,10 @@ static void object_put(struct letter *letter, const struct subject_object *held,
     bool passed_on;
     if (!finding_object(held, &item, &passed_on) || marks_decode(&marks, item.marks) != OK) return;
     letter->reason = reason_of(letter, held, &item, &marks);
-    buf_put_format(&letter->out, "<h2>%u. {%s}</h2>\n<table>\n", number, plain_type(item.type));
+    struct bytes title = bytes_of_text(TITLE_OF(&item));
+    letter->number = bytes_equal_text(item.type, "identity") && value_kind_of_title(&title)[0];
+    buf_put_format(&letter->out, "<h2>%u. {%s}</h2>\n<table>\n", number,
+                   letter->number ? "letter.type.number" : plain_type(item.type));
     buf_clear(&letter->lines);
     words_put(letter, &item);
     earlier_put(letter, held);

@@ -31,8 +31,15 @@ static struct findings *current(struct privacy_search *search) {
     return search->link_at > 0 || search->step == PRIVACY_WORDS ? &search->linked : &search->person;
 }
 
-static bool sees(const struct privacy_search *search, struct secrecy secrecy) {
+bool privacy_sees(const struct privacy_search *search, struct secrecy secrecy) {
     return search->scope == PRIVACY_UNLIMITED || secrecy_shown(search->engine, &search->client->principal, &secrecy);
+}
+
+bool privacy_sees_object(const struct privacy_search *search, const struct item *item,
+                         const uint8_t author[static AGENCY_ID_BYTES]) {
+    struct secrecy secrecy = secrecy_of_item(search->engine, item, author, NULL);
+    secrecy.tlp = tlp_stricter(secrecy.tlp, versions_label(search->engine, item, author));
+    return privacy_sees(search, secrecy);
 }
 
 /* --- objects --- */
@@ -42,9 +49,7 @@ static void held_take(struct privacy_search *search, const struct frame *frame) 
     struct told_held told;
     struct item item;
     if (!told_held_read(&told, frame->body) || item_decode(&item, told.encoded) != OK) return;
-    struct secrecy secrecy = secrecy_of_item(search->engine, &item, told.agency_id, NULL);
-    secrecy.tlp = tlp_stricter(secrecy.tlp, versions_label(search->engine, &item, told.agency_id));
-    if (!sees(search, secrecy)) return;
+    if (!privacy_sees_object(search, &item, told.agency_id)) return;
     if (findings->at[0])
         findings_elsewhere(findings, &told, frame->type == FRAME_ANSWER_KEPT);
     else
@@ -98,7 +103,7 @@ static void row_take(struct privacy_search *search, struct findings *findings, c
     if (disclosure_row_read(&row, bytes_of(record->row, sizeof record->row)) != OK) return;
     if (row.kind != DISCLOSURE_OUT) return;
     const struct secrecy secrecy = {.tlp = ledger_details_label(bytes_of_buf(&record->details)), .any_group = true};
-    findings_readers(findings, record, findings_in_row(findings, &row, record) == SUBJECT_EXACT && sees(search, secrecy));
+    findings_readers(findings, record, findings_in_row(findings, &row, record) == SUBJECT_EXACT && privacy_sees(search, secrecy));
 }
 
 static void row_keep(struct privacy_search *search, uint64_t number, const struct disclosure_record *record) {
@@ -188,7 +193,8 @@ static bool contact_take(void *context, const struct item *item, struct bytes en
     const struct told_held told = {
         .cursor = CONTACT_CURSORS + findings->count, .author = bytes_of_text(search->engine->own_name), .encoded = encoded};
     findings->scanning = false;
-    if (sees(search, secrecy_of_item(search->engine, item, search->engine->agency_id, NULL))) findings_stored(findings, &told);
+    if (privacy_sees(search, secrecy_of_item(search->engine, item, search->engine->agency_id, NULL)))
+        findings_stored(findings, &told);
     return false;
 }
 
@@ -216,7 +222,7 @@ static enum err records_turn(struct privacy_search *search) {
         if (!case_row_next_item(engine, NULL, &search->next, &row)) return contacts_find(search);
         if (!own_record_of(engine, &row, &record)) continue;
         const enum subject_match match = case_sought_in(&sought, &record.item);
-        if (match != SUBJECT_ABSENT && sees(search, own_record_secrecy(engine, &record)))
+        if (match != SUBJECT_ABSENT && privacy_sees(search, own_record_secrecy(engine, &record)))
             record_take(search, &row, &record, match == SUBJECT_EXACT);
     }
     return OK;
@@ -242,7 +248,11 @@ static enum err rows_begin(struct privacy_search *search) {
 
 /* --- one word of the name, in the person's cases --- */
 
-static uint64_t case_hash(const struct case_row *row) { return hashtable_hash(bytes_of(row->case_id, CASE_ID_BYTES)); }
+static uint64_t case_hash(const uint8_t *case_id) { return hashtable_hash(bytes_of(case_id, CASE_ID_BYTES)) | 1; }
+
+uint64_t privacy_case_scope(const struct privacy_search *search, const uint8_t *case_id) {
+    return multimap_next(&search->cases, case_hash(case_id), &(uint32_t){0}, &(uint64_t){0}) ? case_hash(case_id) : 0;
+}
 
 static void cases_note(struct privacy_search *search) {
     struct case_row row;
@@ -251,7 +261,7 @@ static void cases_note(struct privacy_search *search) {
         if (!held->own_record || !held->named || !held->match.own_name || held->earlier) continue;
         if (item_decode(&item, bytes_of_buf(&held->encoded)) != OK || !person_record_type(item.type)) continue;
         if (case_row_at(search->engine, held->cursor & ~CASE_CURSOR, &row))
-            search->person.memory_failed |= !multimap_add(&search->cases, case_hash(&row), held->cursor & ~CASE_CURSOR);
+            search->person.memory_failed |= !multimap_add(&search->cases, case_hash(row.case_id), held->cursor & ~CASE_CURSOR);
     }
 }
 
@@ -277,27 +287,33 @@ static void names_note(struct privacy_search *search, uint64_t scope, const stru
 /* What has the whole name or a similar one is listed already, and may be a namesake's. */
 static bool has_only_word(struct privacy_search *search, uint64_t scope, const struct item *item) {
     struct buf scratch = {0};
-    const bool has = name_owners_find(&search->names, scope, ledger_words(item, &scratch)) != NAME_OWNER_NONE;
+    struct bytes words = ledger_words(item, &scratch);
+    const bool has = name_owners_find(&search->names, scope, &words) != NAME_OWNER_NONE;
     search->person.memory_failed |= scratch.failed;
     buf_free(&scratch);
     return has && subject_in_kept(item, search->person.value) == SUBJECT_ABSENT;
 }
 
 static void words_look(struct privacy_search *search, const struct case_row *row) {
-    const uint64_t scope = case_hash(row);
+    const uint64_t scope = privacy_case_scope(search, row->case_id);
     struct own_record record;
-    if (!multimap_next(&search->cases, scope, &(uint32_t){0}, &(uint64_t){0})) return;
-    if (!own_record_of(search->engine, row, &record) || bytes_equal_text(record.item.type, "artifact")) return;
-    if (!sees(search, own_record_secrecy(search->engine, &record))) return;
+    if (scope == 0 || !own_record_of(search->engine, row, &record) || bytes_equal_text(record.item.type, "artifact")) return;
+    if (!privacy_sees(search, own_record_secrecy(search->engine, &record))) return;
     const bool person = person_record_type(record.item.type);
     if (!search->names_known && person && row->kind == CASE_ROW_RECORD) names_note(search, scope, &record.item);
     if (search->names_known && !person && has_only_word(search, scope, &record.item)) record_take(search, row, &record, true);
 }
 
+static enum err files_begin(struct privacy_search *search) {
+    search->next = 0;
+    search->step = PRIVACY_CASE_FILES;
+    return OK;
+}
+
 static enum err words_end(struct privacy_search *search) {
     search->person.memory_failed |= search->names.failed;
     findings_linked(&search->person, &search->linked, &search->links);
-    return rows_begin(search);
+    return files_begin(search);
 }
 
 static enum err words_turn(struct privacy_search *search) {
@@ -317,9 +333,9 @@ static enum err words_turn(struct privacy_search *search) {
 
 /* --- the request --- */
 
-/* Begins the search for the next link; after the last one, that for single words, or the walk through this node's ledger. */
+/* Begins the search for the next link; after the last one, that for single words, or that in files. */
 static enum err next_turn(struct privacy_search *search) {
-    if (search->link_at == 0 && !search->unlinked) {
+    if (search->link_at == 0) {
         cases_note(search);
         findings_links(&search->person, &search->links);
     }
@@ -332,7 +348,7 @@ static enum err next_turn(struct privacy_search *search) {
         if (findings_begin(&search->linked, link, search->person.most)) return OK;
         findings_free(&search->linked);
     }
-    if (search->cases.count == 0) return rows_begin(search);
+    if (search->cases.count == 0) return files_begin(search);
     search->next = 0;
     search->step = PRIVACY_WORDS;
     return findings_begin(&search->linked, search->person.value, search->person.most) ? OK : ERR_MEMORY;
@@ -373,6 +389,9 @@ enum err privacy_search_turn(struct privacy_search *search) {
                                                                  [PRIVACY_RECORDS] = records_turn,
                                                                  [PRIVACY_NEXT] = next_turn,
                                                                  [PRIVACY_WORDS] = words_turn,
+                                                                 [PRIVACY_CASE_FILES] = privacy_case_files_turn,
+                                                                 [PRIVACY_STORED_FILES] = privacy_stored_files_turn,
+                                                                 [PRIVACY_FOUND] = rows_begin,
                                                                  [PRIVACY_ROWS] = rows_turn};
     if (search->step == PRIVACY_SIBLINGS || search->step == PRIVACY_DONE) return OK;
     return engine_monotonic_ms(search->engine) < search->until_ms ? turns[search->step](search) : ERR_TIMEOUT;
@@ -396,7 +415,6 @@ enum err privacy_ask_find(struct engine *engine, struct client *client, const st
     const struct subject_meanings *meanings = &search->person.meanings;
     if (login) {
         search->login = true;
-        search->unlinked = ask->unlinked;
         search->person.most = FINDINGS_MAX;
         search->until_ms = UINT64_MAX;
     }

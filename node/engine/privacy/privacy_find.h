@@ -9,6 +9,7 @@
 #define NODE_PRIVACY_FIND_H
 
 #include "node/control/frame.h"
+#include "node/control/secrecy.h"
 #include "node/engine/cases/name_owners.h"
 #include "node/engine/privacy/findings.h"
 #include "node/engine/runtime/state.h"
@@ -27,7 +28,18 @@ struct privacy_search {
     struct engine *engine;
     struct client *client;
     enum privacy_scope scope;
-    enum { PRIVACY_HERE, PRIVACY_RECORDS, PRIVACY_SIBLINGS, PRIVACY_NEXT, PRIVACY_WORDS, PRIVACY_ROWS, PRIVACY_DONE } step;
+    enum {
+        PRIVACY_HERE,
+        PRIVACY_RECORDS,
+        PRIVACY_SIBLINGS,
+        PRIVACY_NEXT,
+        PRIVACY_WORDS,
+        PRIVACY_CASE_FILES,
+        PRIVACY_STORED_FILES,
+        PRIVACY_FOUND,
+        PRIVACY_ROWS,
+        PRIVACY_DONE
+    } step;
     struct buf value;
     struct findings person;
     /* After the person, each link (findings_links) is searched for in the same steps. */
@@ -39,14 +51,14 @@ struct privacy_search {
     struct name_owners names;
     bool names_known;
     struct subject_look *look;
-    uint64_t next, last; /* of own records, or of ledger rows */
+    uint64_t next, last; /* of own records, of stored files, or of ledger rows */
     struct buf permissions;
     uint64_t siblings;           /* the agency's other nodes */
     struct document_rows silent; /* the ids of those that did not answer */
     uint64_t until_ms;           /* when the search is given up (monotonic) */
 
     /* For a login. */
-    bool login, unlinked;
+    bool login;
     uint64_t texts_read;
     struct buf frames, frames_elsewhere; /* that follow the findings (privacy_keep) */
     size_t handed, sent;                 /* how many findings, with their sum, and bytes of `frames` it has got */
@@ -63,6 +75,16 @@ enum err privacy_search_begin(struct engine *engine, struct client *client, stru
 /* Does one turn, until the step is PRIVACY_DONE. */
 enum err privacy_search_turn(struct privacy_search *search) MUST_USE;
 
+/* --- for the files of this folder --- */
+bool privacy_sees(const struct privacy_search *search, struct secrecy secrecy);
+bool privacy_sees_object(const struct privacy_search *search, const struct item *item,
+                         const uint8_t author[static AGENCY_ID_BYTES]);
+/* The hash under which `cases` and `names` know a case of the person; 0: it is another case. */
+uint64_t privacy_case_scope(const struct privacy_search *search, const uint8_t *case_id);
+
+/* privacy_files.c: the turns of PRIVACY_CASE_FILES and PRIVACY_STORED_FILES. */
+enum err privacy_case_files_turn(struct privacy_search *search) MUST_USE;
+enum err privacy_stored_files_turn(struct privacy_search *search) MUST_USE;
 /* privacy_tell.c: ends the request with the list and the letter. */
 enum err privacy_tell(struct privacy_search *search) MUST_USE;
 /* privacy_hand.c: sends a login the next part of the reply. */

@@ -69,9 +69,10 @@ static void row_put(struct document_rows *rows, const struct letter_facts *facts
         numbers->count++;
     }
     letter_readers(&readers, facts, held);
-    const char *closeness = held->undated  ? "undated"
-                            : held->linked ? "linked"
-                                           : person_closeness_name(held->named ? PERSON_EXACT : held->match.closeness);
+    const char *closeness = held->unread    ? "unread"
+                            : held->undated ? "undated"
+                            : held->linked  ? "linked"
+                                            : person_closeness_name(held->named ? PERSON_EXACT : held->match.closeness);
     rows->count++;
     const size_t map = document_open(&rows->values);
     document_keys(&rows->values, KEY("author", held->author), KEY("closeness", closeness), KEY("cursors", &cursors),
@@ -122,9 +123,9 @@ enum err privacy_tell(struct privacy_search *search) {
     if (!failed)
         reply(client, &(struct frame){.tag = client->tag}, KEY("all_groups", limits.all_groups), KEY("found", &rows),
               KEY("gone_to", bytes_of_buf(&gone)), KEY("label", limits.label == TLP_NONE ? "" : tlp_name(limits.label)),
-              KEY("letter", fits ? bytes_of_buf(&letter) : bytes_of_text("")), KEY("more", more),
-              KEY("neutral", bytes_of_buf(&neutral)), KEY("police", limits.police), KEY("records", limits.records),
-              KEY("siblings", search->siblings), KEY("silent", &search->silent));
+              KEY("letter", fits ? bytes_of_buf(&letter) : bytes_of_text("")), KEY("missed", bytes_of_buf(&missed)),
+              KEY("more", more), KEY("neutral", bytes_of_buf(&neutral)), KEY("police", limits.police),
+              KEY("records", limits.records), KEY("siblings", search->siblings), KEY("silent", &search->silent));
     for (size_t i = 0; i < sizeof buffers / sizeof *buffers; i++) buf_free(buffers[i]);
     return failed ? ERR_MEMORY : OK;
 }

@@ -48,3 +48,13 @@ const char *value_kind_of_item(const struct item *item) {
     if (kind[0] == 0) (void)!particulars_of_item(item, declared_find, (void *)&kind);
     return kind;
 }
+
+const char *value_kind_of_title(struct bytes *title) {
+    struct identifier identifier;
+    const uint8_t *colon = title->size > 0 ? memchr(title->data, ':', title->size) : NULL;
+    if (!colon || !identifier_evident(&identifier, *title)) return "";
+    const char *kind = identifier_kind_name(identifier.kind);
+    if (!bytes_equal_text(bytes_of(title->data, (size_t)(colon - title->data)), kind)) return "";
+    *title = bytes_of(colon + 1, title->size - strlen(kind) - 1);
+    return kind;
+}

@@ -19,6 +19,9 @@ const char *value_kind_read(char out[static IDENTIFIER_BYTES], struct bytes text
 const char *value_kind_of(struct observable value);
 const char *value_kind_of_item(const struct item *item);
 
+/* A record of an identifier is called "iban:DE89...". Of such a title, returns the kind and leaves the value. "": it is none. */
+const char *value_kind_of_title(struct bytes *title);
+
 /* The key of an answer that names such a kind. */
 #define VALUE_KIND_KEY(kind) KEY_IF((kind)[0] != 0, KEY("value_kind", (kind)))
 

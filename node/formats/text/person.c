@@ -184,7 +184,11 @@ bool person_mentioned(const struct person_wanted *wanted, struct bytes text) {
 struct bytes person_excerpt(const struct person_wanted *wanted, struct bytes text) {
     struct person_match match = person_find(wanted, text, bytes_of(NULL, 0));
     if (!match.at) match = person_find(wanted, text, bytes_of_text("identity"));
-    const uint8_t *at = match.at ? match.at : text.data, *end = text.data + text.size;
+    return person_passage(text, match.at);
+}
+
+struct bytes person_passage(struct bytes text, const uint8_t *match) {
+    const uint8_t *at = match ? match : text.data, *end = text.data + text.size;
     const uint8_t *from = at - text.data > EXCERPT_BYTES / 3 ? at - EXCERPT_BYTES / 3 : text.data;
     const uint8_t *until = end - from > EXCERPT_BYTES ? from + EXCERPT_BYTES : end;
     while (from < until && (*from & 0xc0) == 0x80) from++; /* do not start in the middle of a UTF-8 character */

@@ -84,6 +84,8 @@ bool person_exact_in(struct bytes text, struct bytes value);
 
 /* For a text that matches: the words around the match, for a person to judge. */
 struct bytes person_excerpt(const struct person_wanted *wanted, struct bytes text);
+/* The same for a match that is known; null: the text's beginning. */
+struct bytes person_passage(struct bytes text, const uint8_t *match);
 
 /* What the search for this value cannot find, as a sentence for the user; null: nothing needs saying. */
 const char *person_caveat(const struct person_wanted *wanted);

@@ -190,6 +190,42 @@ static void unsearched_file_needs_its_tick(void **state) {
     world_close(world);
 }
 
+/* Her second telephone is on no record, and nothing beside it names her. The suspect's numbers are on records, and go. */
+static void stray_number_needs_its_tick(void **state) {
+    static const char *const stray[] = {"Call back on 0664 555 0188.", "Reached at +34 612 345 678.", "Or at 612 345 679.",
+                                        "Refund to DE89 3704 0044 0532 0130 00.", "Writes from sunflower52@mail.example."};
+    static const char *const harmless[] = {"He rang from 0664/555 0199.", "He is paid on GB82 WEST 1234 5698 7654 32.",
+                                           "He writes as Boss@Fraud.example.",
+                                           "On 2026-03-04 and 05.03.2026, 203.0.113.145 took 1.250.000 EUR."};
+    (void)state;
+    struct world *world = world_of_case(2, 32);
+    char option[400];
+    for (size_t i = 0; i < sizeof stray / sizeof *stray; i++) world_must(world, A, "case add K-1 --text '%s'", stray[i]);
+    for (size_t i = 0; i < sizeof harmless / sizeof *harmless; i++) world_must(world, A, "case add K-1 --text '%s'", harmless[i]);
+    world_must(world, A, "case add K-1 --value GB82WEST12345698765432 --value boss@fraud.example");
+    world_must(world, A, "case add K-1 %s --file", world_file(world, "calls.txt", "Second line: 0664 555 0177"));
+    const struct word request = asked(world, A, "--text 'Whose is it?' --about +436645550188");
+    tie(world, CASE_TIE_REQUEST, request.text);
+    world_must(world, B, "request answer %s --text 'A widow in Graz.'", request.text);
+    world_run(world, SETTLE);
+    has(archive(world, ""), stray[0]); /* nobody is protected yet */
+
+    const struct word her = victim_add(world);
+    const char *text = archive(world, "");
+    for (size_t i = 0; i < sizeof stray / sizeof *stray; i++) lacks(text, stray[i]);
+    for (size_t i = 0; i < sizeof harmless / sizeof *harmless; i++) has(text, harmless[i]);
+    static const char *const more[] = {"5550188", "555 0177", "widow"};
+    for (size_t i = 0; i < sizeof more / sizeof *more; i++) lacks(text, more[i]);
+    has(told(world, "case export", K1), "number=0664 555 0188");
+
+    world_must(world, A, "case find 'Call back' --json");
+    snprintf(option, sizeof option, "--record %s", police_string(world, "id"));
+    has(archive(world, option), stray[0]);
+    snprintf(option, sizeof option, "--record %s", her.text);
+    has(archive(world, option), "widow");
+    world_close(world);
+}
+
 static void earlier_texts_go_when_chosen(void **state) {
     (void)state;
     struct world *world = world_of_case(1, 22);
@@ -363,6 +399,89 @@ static void notes_are_found_by_one_word(void **state) {
     world_close(world);
 }
 
+/* Files that have her name or number only inside are listed with that passage, and go when chosen. One that cannot be searched is
+   listed if it lies in her case, and no option erases it unread. */
+static void files_are_searched(void **state) {
+    (void)state;
+    struct world *world = world_of_case(2, 33);
+    const size_t sibling = police_sibling(world, A);
+    victim_add(world);
+    world_must(world, A, "case open K-2 --tlp green " GROUNDS);
+    world_must(world, A, "case add K-1 %s --file", world_file(world, "visit.txt", "Mrs Lindqvist opened the door."));
+    world_must(world, A, "case add K-1 %s --file", world_file(world, "scan.pdf", "%PDF-1.4 her statement"));
+    world_must(world, A, "case add K-1 %s --file --tlp red", world_file(world, "source.txt", "Greta Lindqvist informs us."));
+    world_must(world, A, "case add K-2 %s --file", world_file(world, "calls.txt", "9:15 0664 555 0171 four minutes"));
+    world_must(world, A, "case add K-2 %s --file", world_file(world, "boats.txt", "Mr Lindqvist sells boats."));
+    world_must(world, A, "case add K-2 %s --file", world_file(world, "plan.pdf", "%PDF-1.4 a floor plan"));
+    world_must(world, B, "publish %s --file --tlp green --to a",
+               world_file(world, "customers.txt", "Customer 17: Greta Lindqvist, born 1952-09-14, two parcels"));
+    world_run(world, SETTLE);
+    const char *text = told(world, "privacy find", "{\"name\":\"" HER "\"}");
+    says(text, "closeness=linked", 4); /* with her account */
+    says(text, "closeness=unread", 1);
+    static const char *const hers[] = {"text=Mrs Lindqvist opened", "four minutes", "two parcels", "scan.pdf",
+                                       "letter.missed.files"};
+    for (size_t i = 0; i < sizeof hers / sizeof *hers; i++) has(text, hers[i]);
+    static const char *const others[] = {"source.txt", "informs", "boats", "plan.pdf"};
+    for (size_t i = 0; i < sizeof others / sizeof *others; i++) says(text, others[i], 0);
+    has(world_must(world, A, "ledger subject '" HER "'"), "not searched: the content of files");
+
+    has(strstr(world_must(world, A, "ledger erase +436645550171 --dry-run"), "would stay, linked"), "calls.txt");
+    text = world_must(world, A, "ledger erase '" HER "' --linked --similar --reason DS-9 --yes");
+    has(strstr(text, "not erased, files in the person's cases"), "scan.pdf");
+    world_run(world, 2 * MINUTE);
+    for (size_t node = A, i = 0; i < 2; node = sibling, i++) {
+        text = world_must(world, node, "case show K-1 --json");
+        has(text, "scan.pdf");
+        says(text, "visit.txt", 0);
+        text = world_must(world, node, "case show K-2 --json");
+        has(text, "boats.txt");
+        says(text, "calls.txt", 0);
+        assert_false(world_holds(world, node, "customers.txt"));
+    }
+    world_close(world);
+}
+
+/* An erasure without --linked says what it leaves. */
+static void erasure_names_the_file_that_stays(void **state) {
+    (void)state;
+    struct world *world = world_of_case(1, 34);
+    world_must(world, A, "case add K-1 %s --file", world_file(world, "access.log", "GET / from 203.0.113.9\n"));
+    has(strstr(world_must(world, A, "ledger erase 203.0.113.9 --reason DS-10 --yes"), "not erased, linked"), "access.log");
+    assert_true(police_says(world, A, "case show K-1", "access.log"));
+    world_close(world);
+}
+
+/* The description goes at all nodes, and the case stays. A court that holds the case keeps a copy. */
+static void description_is_found_and_erased(void **state) {
+    (void)state;
+    struct world *world = world_of_case(1, 35);
+    const size_t sibling = police_sibling(world, A);
+    victim_add(world);
+    world_must(world, A, "case open K-1 --text 'The fraud on Mrs Lindqvist'");
+    world_must(world, A, "case open K-2 --tlp green --text 'Seen by Greta Lindqvist (born 1952-09-14)' " GROUNDS);
+    world_must(world, A, "case open K-3 --tlp red --text 'Greta Lindqvist, 1952-09-14, informs us' " GROUNDS);
+    world_must(world, A, "case open K-4 --tlp green --text 'Stolen boats' " GROUNDS);
+    world_must(world, A, "evidence hold --case K-2 --order 'court 11'");
+    world_run(world, SETTLE);
+    const char *text = told(world, "privacy find", "{\"name\":\"" HER "\"}");
+    says(text, "type=x-comity-case", 2);
+    has(text, "text=The fraud on");
+    says(text, "informs", 0);
+    world_must(world, A, "ledger erase '" HER "' --linked --reason DS-11 --yes");
+    world_run(world, 2 * MINUTE);
+    for (size_t node = A, i = 0; i < 2; node = sibling, i++) {
+        assert_false(police_says(world, node, "case list --json", "Lindqvist"));
+        assert_false(police_says(world, node, "case show K-2 --json", "Lindqvist"));
+        assert_true(police_says(world, node, "case show K-2 --json", "order 7"));
+        assert_true(police_says(world, node, "case show K-4 --json", "Stolen boats"));
+        text = world_must(world, node, "ledger subject '" HER "' --json");
+        says(text, "\"kept\":true", 1);
+        has(text, "Seen by");
+    }
+    world_close(world);
+}
+
 /* A hold keeps its copy of a number that is erased with its person. */
 static void hold_wins(void **state) {
     (void)state;
@@ -400,12 +519,21 @@ static void result_goes_with_its_task(void **state) {
 }
 
 int main(int count, char **words) {
-    const struct CMUnitTest tests[] = {world_test(victim_stays_out_with_all_hers), world_test(unsearched_file_needs_its_tick),
-                                       world_test(earlier_texts_go_when_chosen),   world_test(group_leaves_a_line),
-                                       world_test(follow_up_stays_in_its_case),    world_test(answer_has_its_questions_label),
-                                       world_test(value_has_who_entered_it),       world_test(numbers_are_found_and_erased),
-                                       world_test(notes_are_found_by_one_word),    world_test(hold_wins),
-                                       world_test(result_goes_with_its_task)};
+    const struct CMUnitTest tests[] = {world_test(victim_stays_out_with_all_hers),
+                                       world_test(unsearched_file_needs_its_tick),
+                                       world_test(earlier_texts_go_when_chosen),
+                                       world_test(group_leaves_a_line),
+                                       world_test(follow_up_stays_in_its_case),
+                                       world_test(answer_has_its_questions_label),
+                                       world_test(value_has_who_entered_it),
+                                       world_test(numbers_are_found_and_erased),
+                                       world_test(notes_are_found_by_one_word),
+                                       world_test(hold_wins),
+                                       world_test(result_goes_with_its_task),
+                                       world_test(stray_number_needs_its_tick),
+                                       world_test(files_are_searched),
+                                       world_test(erasure_names_the_file_that_stays),
+                                       world_test(description_is_found_and_erased)};
     if (count > 1) cmocka_set_test_filter(words[1]);
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

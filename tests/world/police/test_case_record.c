@@ -86,7 +86,7 @@ static void earlier_text_is_kept_apart(void **state) {
     assert_non_null(strstr(timeline, "Anna Beispiel saw"));
     assert_int_equal(world_ask(world, second, "case find 'Anna Beispiel'"), 1);
     says(world_must(world, second, "case export K-1"), "Beispiel", 0);
-    says(told(world, "anna", "case records", "{\"value\":\"Anna Beispiel\",\"earlier\":true}"), "Beispiel", 0);
+    says(told(world, "anna", "case records", "{\"value\":\"Anna Beispiel\"}"), "Beispiel", 0);
     says(world_must(world, second, "ledger subject 'Anna Beispiel' --json"), "\"earlier_text\":true", 1);
     world_must(world, A, "user add dora --role officer --may records,privacy");
     assert_non_null(strstr(told(world, "dora", "privacy find", "{\"name\":\"Anna Beispiel\"}"), "letter.why.earlier"));
