@@ -82,6 +82,29 @@ size_t threads_unread(const struct threads *threads, struct thread thread, struc
     return count;
 }
 
+static enum err earlier_read(const struct threads *threads, struct thread thread, struct engine *engine,
+                             const struct client *client, const struct inflight *keys) {
+    const struct thread_entry *each = thread.entries, *end = thread.entries + thread.count;
+    enum err err = OK;
+    while (each < end && (each->news == 0 || !inflight_has(keys, each->news))) each++;
+    for (size_t count = 0; err == OK && each < end && ++each < end && count < THREAD_UNREAD_MAX;) {
+        if (each->news == 0) continue;
+        if (inflight_has(&threads->read, each->news)) break;
+        err = news_read_put(engine, &client->principal, each->news, each->at_ms);
+        count++;
+    }
+    return err;
+}
+
+enum err threads_read(struct engine *engine, const struct client *client, const struct inflight *keys) {
+    struct threads threads;
+    enum err err = threads_find(&threads, engine, client);
+    for (struct thread thread = {0}; err == OK && threads_next(&threads, &thread);)
+        err = earlier_read(&threads, thread, engine, client, keys);
+    threads_free(&threads);
+    return err;
+}
+
 /* --- news --- */
 
 /* A lead's index holds that of the row, and how many are unread. */

@@ -40,6 +40,10 @@ bool threads_next(const struct threads *threads, struct thread *thread);
 size_t threads_unread(const struct threads *threads, struct thread thread, struct engine *engine, const struct client *client,
                       struct said *said, const struct thread_entry **newest);
 
+/* The client has read the news with these keys. Marks the earlier posts that it stood for, or they would be news again once the
+   newest is recalled. */
+enum err threads_read(struct engine *engine, const struct client *client, const struct inflight *keys) MUST_USE;
+
 void threads_news(struct news_desk *desk);
 
 #endif

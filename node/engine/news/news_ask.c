@@ -2,6 +2,7 @@
 #include "node/control/requests_comments.h"
 #include "node/engine/comments/news_read.h"
 #include "node/engine/comments/remarks.h"
+#include "node/engine/comments/threads.h"
 #include "node/engine/exchange/reply.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/news/news.h"
@@ -70,6 +71,7 @@ struct reading {
     struct inflight named;
     uint64_t count;
     enum err err;
+    struct inflight several; /* the keys of marked news that stand for further posts */
 };
 
 static bool is_named(const struct reading *reading, struct bytes name) {
@@ -89,6 +91,7 @@ static void news_mark(void *context, const struct news *news, bool cut) {
     if (!reading->all && !is_named(reading, id_of((char[ID_BYTES]){0}, news)) && !is_opened(reading, news)) return;
     reading->err = news_read_put(reading->engine, reading->principal, news->key, news->at_ms);
     reading->count++;
+    if (news->further > 0) (void)inflight_add(&reading->several, news->key);
 }
 
 enum err news_ask_read(struct engine *engine, struct client *client, const struct frame *frame) {
@@ -100,5 +103,7 @@ enum err news_ask_read(struct engine *engine, struct client *client, const struc
     enum err err = news_each(engine, client, news_mark, &reading, &more);
     inflight_free(&reading.named);
     if (err == OK) err = reading.err;
+    if (err == OK && reading.several.marks.count > 0) err = threads_read(engine, client, &reading.several);
+    inflight_free(&reading.several);
     return err == OK ? reply(client, frame, KEY("more", more), KEY("read", reading.count)) : err;
 }

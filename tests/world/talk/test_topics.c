@@ -88,6 +88,14 @@ static void replies_are_one_piece_of_news(void **state) {
     in_order(world_must(world, A, "topic list ring --json"), "Ports", "Meeting");
     in_order(world_must(world, A, "topic show %s", ports.text), "We do", "Thanks");
     talk_has(world_must(world, A, "news --json"), "\"news\":[]");
+    const struct talk_id hasty = start(world, B, "Cranes", "--text 'Whose?' --tlp amber");
+    world_must(world, C, "topic reply %s --text 'Ours' --json", hasty.text);
+    const struct talk_id last = talk_id_in(world_said(world), "id");
+    world_run(world, TALK_SETTLE);
+    talk_has(world_must(world, A, "topic show %s", hasty.text), "Ours");
+    world_must(world, C, "recall %s --reason hasty", last.text);
+    world_run(world, MINUTE);
+    talk_has(world_must(world, A, "news --json"), "\"news\":[]"); /* what was read stays so without the newest post */
     answer(world, C, ports, "--text 'One more'");
     talk_has(world_must(world, A, "topic list ring --json"), "\"unread\":1");
     talk_has(world_must(world, B, "publication list --json"), "\"publications\":[]");
