@@ -403,6 +403,7 @@ class Terminal:
 def status_and_top(place):
     """A screenful: what is wrong first. top prints once into a pipe, and lives on a terminal until q."""
     a, b = place.mesh("agency.a", "agency.b", start=False)
+    a("config", "set", "backup.other_means", "true")
     a.start()
     must(lambda: "PROBLEMS\n" in a("status").text, 20, "alone, something is wrong")
     text = a("status").text

@@ -276,6 +276,10 @@ static void root_keys(void **state) {
     (void)state;
     struct world *world = world_open(2, 9);
     struct buf reference = {0};
+    world_must(world, A, "config set backup.other_means true");
+    world_stop(world, A);
+    world_start(world, A);
+    world_run(world, MINUTE);
     assert_true(lists(world, A, "problem-root-keys"));
     assert_null(strstr(world_must(world, A, "status"), "All is well"));
     world_root_key_away(world, A);

@@ -3,6 +3,7 @@
 
 #include "node/cmd/cli/human.h"
 #include "node/formats/json/document.h"
+#include "node/base/clock.h"
 #include "node/base/moment.h"
 #include "node/base/log.h"
 #include "node/cmd/cli/terminal.h"
@@ -80,8 +81,6 @@ static void node_judge(struct page *page) {
     if (document_flag(page->document, "publishing") && !writes)
         wrong(page, "each publication waits in the outbox (%llu objects now): %s. The node sends them by itself afterwards",
               (unsigned long long)number(page, "outbox"), why);
-    if (document_flag(page->document, "policy_changed"))
-        wrong(page, "policy.yaml has changed, and this node still uses the previous contents: `comity reload`");
     if (document_flag(page->document, "revoked")) wrong(page, "this node was revoked by its agency: `comity node add`");
     if (!document_flag(page->document, "showing"))
         wrong(page,
@@ -138,6 +137,26 @@ static void mesh_judge(struct page *page) {
               "%llu batches of TLP:AMBER+STRICT or TLP:RED have waited more than an hour for a direct link to a recipient: `comity "
               "peers` says why",
               (unsigned long long)page->direct_late);
+}
+
+struct sought_matter {
+    struct bytes id;
+    bool open;
+};
+
+static void matter_compare(void *context, struct bytes matter) {
+    struct sought_matter *sought = context;
+    sought->open |= bytes_equal(document_string(matter, "id"), sought->id);
+}
+
+/* What only ends later is no problem yet, and a warning that has become a matter stands above. */
+static void warning_judge(void *context, struct bytes warning) {
+    struct page *page = context;
+    struct sought_matter sought = {document_string(warning, "id"), false};
+    char cause[SAFE_BYTES], command[SAFE_BYTES];
+    document_each(page->document, "matters", matter_compare, &sought);
+    if (sought.open || document_number(warning, "deadline_ms") > clock_wall_ms()) return;
+    wrong(page, "%s: `%s`", safe(cause, document_string(warning, "cause")), safe(command, document_string(warning, "command")));
 }
 
 static void rest_judge(struct page *page) {
@@ -417,6 +436,7 @@ size_t status_page(struct buf *out, struct bytes document, bool details) {
     node_judge(&page);
     mesh_judge(&page);
     rest_judge(&page);
+    document_each(document, "warnings", warning_judge, &page);
     buf_put_text(out, page.wrong ? "\n" : waits ? "" : "All is well.\n\n");
     mesh_show(&page);
     waiting_show(&page);

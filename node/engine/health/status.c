@@ -5,6 +5,7 @@
 #include "node/engine/policy/suspended.h"
 #include "node/engine/recall/ends/awaited.h"
 #include "node/engine/ownlog/node_levels.h"
+#include "node/engine/health/warnings.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/delivery/delivery.h"
 #include "node/engine/siblings/history.h"
@@ -280,7 +281,10 @@ enum err status_node(struct engine *engine, struct client *client, const struct 
                   KEY("uptime_s", (engine_monotonic_ms(engine) - engine->started_monotonic_ms) / 1000),
                   KEY("version", COMITY_VERSION));
     owed_status(engine, &body);
-    document_put_bool(&body, "web", web_watches(engine));
+    struct document_rows warnings = {0};
+    warnings_put(engine, &client->principal, &warnings);
+    document_keys(&body, KEY("warnings", &warnings), KEY("web", web_watches(engine)));
+    buf_free(&warnings.values);
     document_close(&body, map);
     return server_document(client, frame->tag, &body);
 }

@@ -52,7 +52,31 @@ static void partner_is_suspended(void **state) {
     world_close(world);
 }
 
+/* Neither is a matter yet. The command names both, as the page does. */
+static void status_has_the_pages_warnings(void **state) {
+    (void)state;
+    struct world *world = world_open(1, 3);
+    world_must(world, A, "fetch add drop https://lists.example/drop --tlp amber --every 1d --no-wait");
+    world_run(world, SECOND);
+    fetching_end(world, A, "no route");
+    assert_null(strstr(world_must(world, A, "matter --json"), "no route"));
+    const char *problems = strstr(world_must(world, A, "status"), "PROBLEMS\n");
+    assert_non_null(problems);
+    assert_non_null(strstr(problems, "  * this node has no backup"));
+    assert_non_null(strstr(problems, "no route"));
+    world_stop(world, A);
+    world_run(world, 8 * DAY);
+    world_start(world, A);
+    world_run(world, SECOND);
+    assert_non_null(strstr(world_must(world, A, "matter --json"), "no-backup"));
+    const char *once = strstr(world_must(world, A, "status"), "this node has no backup");
+    assert_non_null(once);
+    assert_null(strstr(once + 1, "this node has no backup"));
+    world_close(world);
+}
+
 int main(void) {
-    const struct CMUnitTest tests[] = {world_test(list_is_tried_again), world_test(partner_is_suspended)};
+    const struct CMUnitTest tests[] = {world_test(list_is_tried_again), world_test(partner_is_suspended),
+                                       world_test(status_has_the_pages_warnings)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
