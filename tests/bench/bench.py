@@ -3,7 +3,8 @@
 
   bench.py [--build build] [FIGURE...]     FIGURE: campaigns singles jobs publish latency bytes store search million export hooks recall
                                            expiry taxii subscriptions busy match logs related names console patterns observed hits sinks
-                                           editions notify constituents offers oneway api costs backups released versus questions archive; all without one.
+                                           editions notify constituents offers oneway api costs backups released versus questions archive persons;
+                                           all without one.
                                            Only if named: sizing community
 BENCH_API_OBJECTS=N sizes the store of `api`, and BENCH_QUESTION_OBJECTS=SMALL,LARGE those of `questions`.
 BENCH_QUICK=1 takes fewer and smaller runs. Everything stands in a temporary folder and is removed; `comity run` processes are ended
@@ -39,6 +40,7 @@ import nats
 import notify
 import offers
 import oneway
+import persons
 import questions
 import recalls
 import relations
@@ -480,6 +482,7 @@ FIGURES = {"campaigns": figure_campaigns, "singles": figure_singles, "jobs": fig
            "logs": figure_logs, "verdicts": figure_verdicts, "related": figure_related, "names": figure_names,
            "console": figure_console, "backups": figure_backups,
            "patterns": figure_patterns, "observed": figure_observed, "hits": figure_hits,
+           "persons": lambda bench: persons.figure(bench, [200, 2000] if QUICK else [2000, 20_000], say),
            "offers": lambda bench: offers.figure(bench, QUICK, RUNS, say),
            "sinks": lambda bench: sinks.figure(bench, 10_000 if QUICK else 50_000, RUNS),
            "editions": figure_editions, "costs": figure_costs, "released": figure_released, "sizing": figure_sizing,

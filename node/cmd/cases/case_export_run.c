@@ -10,7 +10,6 @@
 struct exporting {
     struct private_file file;
     struct document_rows items;
-    uint64_t after;
 };
 
 static enum err part_take(void *context, const struct frame *frame) {
@@ -23,7 +22,6 @@ static enum err part_take(void *context, const struct frame *frame) {
         return err;
     }
     if (frame->type != FRAME_ANSWER_DOCUMENT) return ERR_FORMAT;
-    exporting->after = document_number(frame->body, "after");
     if (document_string(frame->body, "key").size == 0) return OK;
     buf_put(&exporting->items.values, frame->body);
     exporting->items.count++;
@@ -93,7 +91,7 @@ enum outcome case_export_run(const struct invocation *invocation) {
     if (outcome == OUTCOME_SUCCESS) outcome = client_open(&client, invocation);
     if (outcome == OUTCOME_SUCCESS && (with.failed || without.failed)) outcome = client_lost(&client, ERR_MEMORY);
     if (outcome == OUTCOME_SUCCESS && !preview) outcome = private_file_open(&exporting.file, invocation, path);
-    for (bool more = true; outcome == OUTCOME_SUCCESS && more; more = (ask.after = exporting.after) != 0)
+    if (outcome == OUTCOME_SUCCESS)
         outcome = client_exchange(&client, QUESTION_OF(CASE, ask_case_export, &ask), part_take, &exporting, NULL);
     client_close(&client);
     buf_free(&with);

@@ -116,6 +116,7 @@ static enum err summing_step(struct case_export *work) {
 static enum err telling_step(struct case_export *work) {
     struct client *client = work->client;
     const bool preview = work->ask.form == CASE_EXPORT_PREVIEW;
+    const bool paged = preview && client->principal.role != BY_LOGIN; /* each page judges the whole case anew */
     const size_t count = exhibits_ordered(&work->exhibits);
     struct buf row = {0};
     ledger_access(work->engine, client, preview ? "case show" : "case export");
@@ -134,7 +135,7 @@ static enum err telling_step(struct case_export *work) {
         exhibit_put(&row, &work->exhibits, place, true);
         if (!row.failed) server_answer(client, FRAME_ANSWER_DOCUMENT, client->tag, bytes_of_buf(&row));
         work->told += row.size;
-        full = preview && (work->rank - work->ask.after >= PREVIEW_MAX || work->told > PREVIEW_BYTES);
+        full = paged && (work->rank - work->ask.after >= PREVIEW_MAX || work->told > PREVIEW_BYTES);
     }
     const enum err err = buf_result(&row);
     buf_free(&row);

@@ -121,8 +121,8 @@ static void sieve_fill(struct case_sieve *sieve, const struct case_entry entries
         for (size_t i = 0; i < ENTRIES; i++) {
             const struct case_row *row = &entries[i].row;
             const uint64_t entry = 1ull << i;
-            if (!entries[i].encoded || row->kind != CASE_ROW_RECORD || row->body.size == 0) continue;
-            const bool keyed = row->body.size <= TEXT_BYTES && item_decode(&item, row->body) == OK &&
+            if (!entries[i].encoded || !case_row_has_item(row) || row->body.size == 0) continue;
+            const bool keyed = row->kind != CASE_ROW_CASE && row->body.size <= TEXT_BYTES && item_decode(&item, row->body) == OK &&
                                !bytes_equal_text(item.type, SHARE_TYPE) && pieces_add(&making, &item, entry, pass == 0) &&
                                (pass == 0 || values_add(&making, &item, entry));
             if (!keyed) sieve->unkeyed |= entry;
@@ -189,12 +189,14 @@ bool case_search_next(const struct engine *engine, struct case_search *search, u
         if (entries == 0) at = search->sieve_end - 1;
         if (!(entries & 1)) continue;
         const struct case_entry *entry = &rows->entries[at];
-        if (!entry->encoded || entry->row.body.size == 0 || entry->row.kind != CASE_ROW_RECORD) continue;
+        if (!entry->encoded || entry->row.body.size == 0) continue;
+        if (search->all ? !case_row_has_item(&entry->row) : entry->row.kind != CASE_ROW_RECORD) continue;
         if (search->case_id && memcmp(entry->row.case_id, search->case_id, CASE_ID_BYTES) != 0) continue;
         *after = entry->number;
         *out = entry->row;
         return true;
     }
+    if (search->all && !search->case_id) return case_row_next(engine, NULL, CASE_ROW_TAG, after, out);
     *after = rows->next - 1;
     return false;
 }

@@ -9,12 +9,13 @@
 
 #include "node/engine/cases/case_subject.h"
 
-/* Set the first two members, and zero the rest. Valid until the next change of any row. */
+/* Set the first three members, and zero the rest. Valid until the next change of any row. */
 struct case_search {
     const struct case_sought *sought; /* null: every record */
     const uint8_t *case_id;           /* null: of any case */
-    size_t sieve_end;                 /* the entry behind the 64 that `entries` describes; 0: none */
-    uint64_t entries;                 /* a bit for each that may match */
+    bool all;         /* also earlier texts, descriptions of cases and, last, tags: what a person's search has to find */
+    size_t sieve_end; /* the entry behind the 64 that `entries` describes; 0: none */
+    uint64_t entries; /* a bit for each that may match */
 };
 /* Like case_row_next, for the records in which case_sought_in may find something. */
 bool case_search_next(const struct engine *engine, struct case_search *search, uint64_t *after, struct case_row *out);

@@ -6,6 +6,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/jsonpick.h"
 
+#include <assert.h>
 #include <stdio.h>
 
 #define SUMMARY_BYTES 160
@@ -22,7 +23,7 @@ void case_sought_free(struct case_sought *sought) { arena_free(&sought->meanings
 enum subject_match case_sought_in(const struct case_sought *sought, const struct item *item) {
     for (size_t i = 0; i < sought->meanings.count; i++)
         if (ledger_asked_tells(item, sought->meanings.list[i])) return SUBJECT_EXACT;
-    return subject_in_kept(item, sought->value);
+    return subject_in_item(item, &sought->meanings.wanted);
 }
 
 void item_summary(struct buf *out, const struct item *item) {
@@ -50,9 +51,20 @@ static bool namesakes_note(struct bytes note, struct bytes value) {
     return !memmem(note.data, note.size, year, 4);
 }
 
-static bool row_mentions(const struct engine *engine, const struct case_row *row, const struct schema_list *values) {
-    struct pack_reader reader = pack_reader_of(values->values);
-    struct observable value;
+struct erased_values {
+    struct observable list[ERASED_VALUES_MAX];
+    struct person_wanted wanted[ERASED_VALUES_MAX]; /* of those that are texts */
+    size_t count;
+};
+
+static void values_read(struct erased_values *out, struct schema_list values) {
+    struct pack_reader reader = pack_reader_of(values.values);
+    assert(values.count <= ERASED_VALUES_MAX);
+    for (out->count = 0; out->count < values.count && ledger_asked_read(&out->list[out->count], &reader); out->count++)
+        if (out->list[out->count].kind == OBSERVABLE_TEXT) person_wanted_of(&out->wanted[out->count], out->list[out->count].value);
+}
+
+static bool row_mentions(const struct engine *engine, const struct case_row *row, const struct erased_values *values) {
     struct own_record record;
     struct item *item = &record.item;
     if (!case_row_has_item(row))
@@ -60,9 +72,10 @@ static bool row_mentions(const struct engine *engine, const struct case_row *row
     else if (row->kind == CASE_ROW_TAG || row->kind == CASE_ROW_CASE ? !own_record_of(engine, row, &record)
                                                                      : item_decode(item, row->body) != OK)
         return false;
-    for (uint32_t i = 0; i < values->count && ledger_asked_read(&value, &reader); i++) {
+    for (size_t i = 0; i < values->count; i++) {
+        const struct observable value = values->list[i];
         if (ledger_asked_tells(item, value)) return true;
-        const enum subject_match match = value.kind == OBSERVABLE_TEXT ? subject_in_kept(item, value.value) : SUBJECT_ABSENT;
+        const enum subject_match match = value.kind == OBSERVABLE_TEXT ? subject_in_item(item, &values->wanted[i]) : SUBJECT_ABSENT;
         /* An own record is erased only on an exact match, because a person can review those with a similar name. Nobody reviews
            notes, so a similar name is enough to erase one. */
         if (match == SUBJECT_EXACT) return true;
@@ -82,7 +95,9 @@ enum err case_subject_each(struct engine *engine, const struct ask_erase *asked,
     struct pack_reader cursors = pack_reader_of(asked->cursors.values);
     const struct case_entry *entry;
     struct case_row row;
+    struct erased_values values;
     enum err err = OK;
+    values_read(&values, asked->values);
     for (uint32_t i = 0; i < asked->cursors.count && err == OK; i++) {
         const uint64_t cursor = pack_read_uint(&cursors);
         if ((cursor & CASE_CURSOR) && case_row_at(engine, cursor & ~CASE_CURSOR, &row) && case_row_has_item(&row))
@@ -94,7 +109,7 @@ enum err case_subject_each(struct engine *engine, const struct ask_erase *asked,
         if (row.body.size == 0 || (!case_row_has_item(&row) && row.kind < CASE_ROW_NOTE)) continue;
         if (row.kind == NOTE_SOURCE) continue; /* without it, a copy would outlive the erased object */
         if (asked->bound.before_ms != 0 && row.changed_ms > asked->bound.before_ms) continue;
-        if (row_mentions(engine, &row, &asked->values)) err = visit(context, row);
+        if (row_mentions(engine, &row, &values)) err = visit(context, row);
     }
     return err;
 }

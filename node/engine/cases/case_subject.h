@@ -5,6 +5,8 @@
 #include "node/engine/cases/cases.h"
 #include "node/engine/ledger/subject_rules.h"
 
+#define ERASED_VALUES_MAX 16 /* meanings of the value in one erasure */
+
 struct ask_erase;
 
 /* A typed value, name or object id, prepared for comparing with many items. */

@@ -2,17 +2,16 @@
 #ifndef NODE_ERASING_H
 #define NODE_ERASING_H
 
+#include "node/engine/cases/case_subject.h"
 #include "node/control/requests_ledger.h"
 #include "node/engine/erasure/erase.h"
 #include "node/engine/recall/ends/belongings.h"
-
-#define CANDIDATES_MAX 16
 
 struct erasing {
     struct engine *engine;
     struct client *client;
     struct store_batch *batch, *rows_batch; /* null while an erasure is only tried */
-    struct observable candidates[CANDIDATES_MAX];
+    struct observable candidates[ERASED_VALUES_MAX];
     size_t candidate_count;
     struct buf found; /* the cursors of the items that contain the value */
     struct buf ended; /* struct ended */

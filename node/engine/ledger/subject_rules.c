@@ -34,12 +34,16 @@ bool subject_meanings_guess(struct subject_meanings *out, struct bytes value) {
 }
 
 enum subject_match subject_in_kept(const struct item *item, struct bytes value) {
-    struct buf scratch = {0};
     struct person_wanted wanted;
     person_wanted_of(&wanted, value);
-    const enum person_closeness closeness = ledger_match(&wanted, item, &scratch).closeness;
+    return subject_in_item(item, &wanted);
+}
+
+enum subject_match subject_in_item(const struct item *item, const struct person_wanted *wanted) {
+    struct buf scratch = {0};
+    const enum person_closeness closeness = ledger_match(wanted, item, &scratch).closeness;
     buf_free(&scratch);
-    if (closeness == PERSON_EXACT || bytes_equal(item->id, value)) return SUBJECT_EXACT;
+    if (closeness == PERSON_EXACT || bytes_equal(item->id, wanted->value)) return SUBJECT_EXACT;
     return closeness == PERSON_ABSENT ? SUBJECT_ABSENT : SUBJECT_SIMILAR_NAME;
 }
 

@@ -29,6 +29,8 @@ bool subject_meanings_guess(struct subject_meanings *out, struct bytes value) MU
 enum subject_match { SUBJECT_ABSENT, SUBJECT_SIMILAR_NAME, SUBJECT_EXACT };
 /* Searches one item for `value`, as a scan of the store does. Only an exact match is erased without a person's judgement. */
 enum subject_match subject_in_kept(const struct item *item, struct bytes value);
+/* The same for many items: preparing a name takes longer than comparing it. */
+enum subject_match subject_in_item(const struct item *item, const struct person_wanted *wanted);
 
 /* The meanings of what is erased. The one without a kind is the term as it was typed. */
 struct subject_asked {

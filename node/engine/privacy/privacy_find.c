@@ -3,7 +3,7 @@
 #include "node/base/hashtable.h"
 #include "node/control/requests_privacy.h"
 #include "node/control/requests_sharing.h"
-#include "node/engine/cases/case_subject.h"
+#include "node/engine/cases/case_keys.h"
 #include "node/engine/constituents/contacts.h"
 #include "node/engine/ledger/ledger_details.h"
 #include "node/engine/ledger/ledger_scan.h"
@@ -216,10 +216,11 @@ static void record_take(struct privacy_search *search, const struct case_row *ro
 static enum err records_turn(struct privacy_search *search) {
     struct engine *engine = search->engine;
     const struct case_sought sought = {current(search)->value, current(search)->meanings};
+    struct case_search sieved = {.sought = &sought, .all = true};
     struct own_record record;
     struct case_row row;
     for (size_t i = 0; i < TURN_RECORDS; i++) {
-        if (!case_row_next_item(engine, NULL, &search->next, &row)) return contacts_find(search);
+        if (!case_search_next(engine, &sieved, &search->next, &row)) return contacts_find(search);
         if (!own_record_of(engine, &row, &record)) continue;
         const enum subject_match match = case_sought_in(&sought, &record.item);
         if (match != SUBJECT_ABSENT && privacy_sees(search, own_record_secrecy(engine, &record)))

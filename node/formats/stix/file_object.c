@@ -6,6 +6,7 @@
 #include "node/formats/values/stixid.h"
 
 #include <ctype.h>
+#include <nettle/base64.h>
 #include <sodium.h>
 #include <string.h>
 
@@ -31,14 +32,17 @@ uint32_t file_object_parts(struct buf *ids, const struct item *item) {
     return count;
 }
 
+/* libsodium's decoder takes constant time, which makes it several times slower than nettle's. */
 static void payload_take(struct file_content *file, struct bytes text) {
+    struct base64_decode_ctx decoder;
     size_t size = 0;
-    const size_t before = file->content.size, room = text.size / 4 * 3 + 3;
+    const size_t before = file->content.size, room = BASE64_DECODE_LENGTH(text.size);
     uint8_t *place = before + room <= FILE_PARTS_BYTES_MAX + FILE_PART_BYTES ? buf_grow(&file->content, room) : NULL;
-    if (!place ||
-        sodium_base642bin(place, room, (const char *)text.data, text.size, NULL, &size, NULL, sodium_base64_VARIANT_ORIGINAL) != 0)
-        file->damaged = true;
-    file->content.size = before + size;
+    base64_decode_init(&decoder);
+    const bool good =
+        place && base64_decode_update(&decoder, &size, place, text.size, (const char *)text.data) && base64_decode_final(&decoder);
+    file->damaged |= !good;
+    file->content.size = before + (good ? size : 0);
 }
 
 enum err file_content_take(struct file_content *file, const struct item *item) {
@@ -81,8 +85,10 @@ struct bytes file_object_words(const struct item *item, struct buf *scratch) {
     from += sizeof key - 1;
     while (from < end && (*from == ':' || isspace(*from))) from++;
     if (from == end || *from++ != '"') return item->text;
+    static const bool encoded[256] = {
+        ['0' ... '9'] = 1, ['A' ... 'Z'] = 1, ['a' ... 'z'] = 1, ['+'] = 1, ['/'] = 1, ['='] = 1, ['\\'] = 1};
     const uint8_t *until = from;
-    while (until < end && (isalnum(*until) || *until == '+' || *until == '/' || *until == '=' || *until == '\\')) until++;
+    while (until < end && encoded[*until]) until++;
     if (until == end || *until != '"' || until[-1] == '\\') return item->text;
     buf_clear(scratch);
     buf_put(scratch, bytes_of(text, (size_t)(from - text)));
