@@ -165,14 +165,11 @@ class Browser:
         finally:
             self.driver.quit()
             shutil.rmtree(self.profile, ignore_errors=True)
-        with open(os.path.join(ANSWERS, "known.txt"), encoding="utf-8") as file:
-            known = [line.strip() for line in file if not line.startswith("#")]
-        unknown = sorted(each for each in self.mismatches if not any(re.match(pattern, each) for pattern in known))
         if MISMATCHES:
             with open(MISMATCHES, "a", encoding="utf-8") as file:
-                file.writelines(each + "\n" for each in unknown)
+                file.writelines(each + "\n" for each in sorted(self.mismatches))
         elif not failed:
-            check(not unknown, "each answer fits its type in node/web/console/types", *unknown)
+            check(not self.mismatches, "each answer fits its type in node/web/console/types", *sorted(self.mismatches))
         if AXE:
             check_equal(self.serious, [], "axe-core has found nothing serious")
 

@@ -346,9 +346,10 @@ enum err group_ask_list(struct engine *engine, struct client *client, const stru
     for (size_t i = 0; i < groups_of(engine)->count; i++) {
         const struct group_known *each = groups_of(engine)->list[i];
         if (group_belongs(engine, each) && group_seen(client, each))
-            document_row(&groups, KEY_HEX("id", each->id, HASH_BYTES), KEY("membership", membership_name(engine, each)),
-                         KEY("name", group_name(each)), KEY("standing", standing_name(engine, each)),
-                         KEY("state", state_name(engine, each)), KEY("tlp_max", tlp_name(group_ceiling(each))));
+            document_row(&groups, KEY("hidden", group_hidden(each)), KEY_HEX("id", each->id, HASH_BYTES),
+                         KEY("membership", membership_name(engine, each)), KEY("name", group_name(each)),
+                         KEY("standing", standing_name(engine, each)), KEY("state", state_name(engine, each)),
+                         KEY("tlp_max", tlp_name(group_ceiling(each))));
     }
     reply(client, frame, KEY("groups", &groups));
     buf_free(&groups.values);

@@ -112,6 +112,13 @@ def refusals(page, node):
     check("No PDF" not in page.text(), "an error ends with its page")
 
 
+def hidden_group(page, node):
+    check_equal(node("group", "create", "shrike", "--hidden").code, 0, "the agency makes a hidden group")
+    read(page, node, "#notify")
+    check_equal(page.texts("select[name=group] option")[-1:], ["kestrel"], "which is not offered for notifications")
+    check("shrike" not in page.text(), "nor named there")
+
+
 def wrong_answers(page):
     """The check of answers, which every story has, finds each kind of mismatch in answers that are made up here."""
     page.wrong()
@@ -159,6 +166,7 @@ def pages(place):
                          "The node's administrator asked to preserve evidence: Malware Nightjar"):
             check(sentence in seen["#ledger"], "the ledger says: " + sentence, seen["#ledger"])
         refusals(page, node)
+        hidden_group(page, node)
         wrong_answers(page)
     finally:
         page.close()

@@ -88,11 +88,12 @@ export async function matters(signal, fields = {}) {
 }
 
 // Whose session is it? The first time this is asked as soon as this file is there, while the others come.
-/** @type {Promise<User> | null} */
+/** @type {Promise<User | Nobody> | null} */
 let early = ask("self");
 early.catch(() => {}); // whoever asks is told
-export function self() {
+export async function self() {
   const asked = early || ask("self");
   early = null;
-  return asked;
+  const user = await asked;
+  return user.name === undefined ? null : user;
 }

@@ -148,7 +148,7 @@ function list({ cases }) {
 // "case show" has the first records only.
 /** @param {string} name @param {AbortSignal} signal */
 async function all_records(name, signal) {
-  /** @type {CaseRecord[]} */
+  /** @type {RecordRow[]} */
   const rows = [];
   for (let after = 0, more = true; more; more = after !== 0) {
     const { documents, done } = await patiently(() => request("case records", { name, after }, signal));
@@ -173,7 +173,7 @@ function records_tab(file, adding, page) {
     put(share, t("case.share"), ticked.size > 0 && ` (${number(ticked.size)})`);
   };
   // A file goes with a request, where it gets its own label.
-  const box = (/** @type {CaseRecord} */ row) =>
+  const box = (/** @type {RecordRow} */ row) =>
     row.type !== "file" &&
     el("input", {
       "type": "checkbox",
@@ -181,8 +181,8 @@ function records_tab(file, adding, page) {
       "checked": ticked.has(row.id),
       "onchange": (event) => tick(row.id, event.target.checked),
     });
-  const link = (/** @type {CaseRecord} */ row) => el("a", { href: record_address(row) }, cut(title_of(row), 120));
-  /** @type {Columns<CaseRecord>} */
+  const link = (/** @type {RecordRow} */ row) => el("a", { href: record_address(row) }, cut(title_of(row), 120));
+  /** @type {Columns<RecordRow>} */
   const columns = [
     {
       head: t("case.ours"),
@@ -191,7 +191,7 @@ function records_tab(file, adding, page) {
     { head: t("kind"), cell: record_kind, class: "tight" },
     { head: t("modified"), cell: (row) => when(row.changed), class: "tight" },
   ];
-  /** @param {CaseRecord[]} rows @returns {void} */
+  /** @param {RecordRow[]} rows @returns {void} */
   const draw = (rows) =>
     put(
       list,

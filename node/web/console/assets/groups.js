@@ -42,11 +42,11 @@ const ticks = (legend, names) =>
 /** @param {HTMLFormElement} form */
 const ticked = (form) => new FormData(form).getAll("agency");
 
-/** @param {Group} group */
+/** @param {Group | GroupRow} group */
 const objects_link = (group) =>
   el("a", { href: address("feed", { filter: "group = " + filter_text(group.name) }) }, t("groups.objects"));
 
-/** @param {Group} group */
+/** @param {Group | GroupRow} group */
 function state_badge({ state, membership }) {
   if (state === "over") return badge(t("groups.state.over"));
   if (membership && membership !== "member") return badge(t("groups.state." + membership), membership === "invited" ? "warn" : "");
@@ -85,9 +85,9 @@ async function create() {
 async function all_show({ main, signal, user }) {
   const [{ groups }] = (await request("group list", {}, signal)).documents;
   const creates = may("groups") && user.collections === "*";
-  /** @param {Group} row */
+  /** @param {GroupRow} row */
   const link = (row) => el("a", { href: address("groups", { name: row.id.slice(0, 16) }) }, el("strong", {}, foreign(row.name)));
-  /** @type {Columns<Group>} */
+  /** @type {Columns<GroupRow>} */
   const columns = [
     { head: t("name"), cell: link, class: "name" },
     { head: t("state"), cell: state_badge },
@@ -107,7 +107,7 @@ async function all_show({ main, signal, user }) {
 // --- one group ---
 
 // Only a pinned member has a name that the node knows.
-/** @param {Member} row */
+/** @param {DirectoryRow} row */
 const by_name = (row) => !["no", "removed"].includes(row.pinned);
 
 /** @param {Group} group */
@@ -161,7 +161,7 @@ function changes(group, name, { user, reload }) {
       leads ? [button(t("groups.add"), add, "main"), button(t("groups.close"), confirmed("close", { name }))] : null,
       leaves ? button(t("groups.leave"), confirmed("leave", { name })) : null,
     ],
-    remove: (/** @type {Member} */ row) =>
+    remove: (/** @type {DirectoryRow} */ row) =>
       leads && row.state === "member" && row.pinned !== "self"
         ? button(
             t("groups.remove"),
@@ -173,7 +173,7 @@ function changes(group, name, { user, reload }) {
 }
 
 // Who is who. A community's members have profiles, and its page also says who is there.
-/** @param {Directory} directory @param {(row: Member) => Content} remove */
+/** @param {Directory} directory @param {(row: DirectoryRow) => Content} remove */
 function members({ directory: rows, community }, remove) {
   if (!rows) return empty(t("groups.members.hidden"));
   const small = (/** @type {string | undefined} */ text) => (text ? el("p", { class: "quiet" }, foreign(text, 128)) : null),

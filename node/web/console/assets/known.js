@@ -4,14 +4,16 @@ import { request } from "./act.js";
 import { ask } from "./ask.js";
 import { button } from "./forms.js";
 import { address, badge, el, foreign, plain, section, table, tlp, when } from "./show.js";
-import { cut, joined, kind_label, patiently, title_of } from "./terms.js";
+import { cut, joined, patiently, title_of } from "./terms.js";
 import { sentence, t, t_or } from "./words.js";
+
+/** @template Row @typedef {Row & {sought: number[]}} Sought a row with the places of its texts */
 
 /**
  * @typedef {object} Known
- * @property {KnownRow[]} cases each row's `sought` lists the places of its texts
- * @property {KnownRow[]} requests
- * @property {KnownRow[]} corrections
+ * @property {Sought<KnownCase | KnownRecord>[]} cases
+ * @property {Sought<KnownRequest>[]} requests
+ * @property {Sought<KnownCorrection>[]} corrections
  * @property {string[]} gaps what was not searched: the ends of the keys known.gap.*
  */
 
@@ -33,7 +35,7 @@ export const limits = async (signal) => (await patiently(() => unreasoned("known
  * @param {AbortSignal} signal
  */
 async function rows_of(kind, texts, asker, gaps, signal) {
-  /** @type {KnownRow[]} */
+  /** @type {Known[Kind][number][]} */
   const rows = [];
   for (let at = 0; at < texts.length; at += PIECE)
     for (let after = 0, first = true; first || after !== 0; first = false) {
@@ -55,8 +57,9 @@ export async function known(texts, signal, reasoned = false) {
   if (covered.cases !== "yes") gaps.add("cases." + covered.cases);
   if (!covered.requests) gaps.add("requests");
   if (covered.police_hidden) gaps.add("police");
-  const search = (/** @type {Kind} */ kind) =>
-    rows_of(kind, texts, reasoned ? request : unreasoned, gaps, signal).catch((error) => {
+  /** @template {Kind} Name @param {Name} kind */
+  const search = (kind) =>
+    /** @type {Promise<Known[Name]>} */ (rows_of(kind, texts, reasoned ? request : unreasoned, gaps, signal)).catch((error) => {
       if (error.name === "AbortError") throw error;
       gaps.add(!reasoned && error.id === "reason.needed" ? "reason" : "failed");
       return [];
@@ -68,22 +71,24 @@ export async function known(texts, signal, reasoned = false) {
 
 // --- showing it ---
 
-/** @param {KnownRow} row */
+/** @param {KnownCase | KnownRecord} row */
 export const case_link = (row) => el("a", { href: address("cases", { name: row.case }) }, foreign(row.case, 64));
-/** @param {KnownRow} row */
-export const record_name = (row) => [
-  cut(row.id ? title_of(row) : row.title, 120),
-  row.value_kind && [" ", el("small", {}, kind_label(row))],
-  row.role?.split(/, */).map((role) => [" ", badge(t_or("person.role." + role, plain(role, 20)), "info")]),
-  row.match === "similar-name" && [" ", badge(t("known.similar"), "warn")],
-];
-/** @param {KnownRow} row */
+/** @param {KnownCase | KnownRecord} row */
+export function record_name(row) {
+  if (row.id === undefined) return cut(row.title, 120);
+  return [
+    cut(title_of(row), 120),
+    row.role?.split(/, */).map((role) => [" ", badge(t_or("person.role." + role, plain(role, 20)), "info")]),
+    row.match === "similar-name" && [" ", badge(t("known.similar"), "warn")],
+  ];
+}
+/** @param {KnownRequest} row */
 export const request_link = (row) => [
   el("a", { href: address("requests", { id: row.id }) }, t_or("request.kind." + row.kind, plain(row.kind, 40))),
   row.about && [": ", cut(row.about, 80)],
   row.answer && [" ", badge(t("known.in.answer"), "info")],
 ];
-/** @param {KnownRow} row */
+/** @param {KnownRequest} row */
 export const party = (row) =>
   sentence(row.incoming ? "known.from" : "known.to", { agency: foreign(row.agency, 60) });
 
@@ -93,7 +98,7 @@ export const correction_words = (author, moment, reason) => [
   reason && [" ", sentence("known.reason", { reason: el("q", {}, foreign(reason, 512)) })],
 ];
 
-/** @param {KnownRow} row @param {string[]} texts */
+/** @param {Sought<KnownCorrection>} row @param {string[]} texts */
 const correction_note = (row, texts) =>
   el(
     "p",
@@ -111,11 +116,11 @@ export const gap_notes = (gaps, look) => gaps.map((gap) => el("p", { class: look
 
 /** The sections for Look up. @param {Known} found @param {string[]} texts @param {Page} page @returns {HTMLElement} */
 export function known_sections({ cases, requests, corrections, gaps }, texts, page) {
-  /** @type {Column<KnownRow> | false} */
+  /** @type {Column<{sought: number[]}> | false} */
   const sought = texts.length > 1 && { head: t("known.sought"), cell: (row) => joined(row.sought.map((at) => cut(texts[at], 60))) };
-  /** @type {Column<KnownRow>} */
+  /** @type {Column<{tlp?: string}>} */
   const label = { head: t("act.label"), cell: (row) => tlp(row.tlp ?? "TLP:AMBER"), class: "tight" };
-  /** @param {string} key @param {KnownRow[]} rows @param {Columns<KnownRow>} columns */
+  /** @template {Sought<{tlp?: string}>} Row @param {string} key @param {Row[]} rows @param {Columns<Row>} columns */
   const list = (key, rows, ...columns) => rows.length > 0 && section(t(key), table(t(key), [...columns, sought, label], rows));
   const again = async () => node.replaceWith(known_sections(await known(texts, page.signal, true), texts, page));
   /** @type {HTMLElement} */

@@ -59,10 +59,10 @@ const thing = (row, title, more = []) =>
 /** @param {Content} items */
 const things = (items) => el("ul", { class: "plain column tight-gap" }, items);
 
-/** All that an erasure takes, for whoever orders or confirms it. @param {Holding[]} rows of a preview */
+/** All that an erasure takes, for whoever orders or confirms it. @param {GoingHolding[]} rows */
 export function what_goes(rows) {
   const shown = rows.filter((row) => row.type !== "artifact" || row.chosen),
-    part = (/** @type {string} */ key, /** @type {Holding[]} */ some) =>
+    part = (/** @type {string} */ key, /** @type {GoingHolding[]} */ some) =>
       some.length > 0 && [el("h3", {}, t(key, { count: some.length })), things(some.map((row) => thing(row, heading(row))))];
   // A dialog scrolls to what has the focus, so the list's beginning takes it.
   return el(
@@ -86,7 +86,7 @@ export function what_goes(rows) {
 
 /**
  * Resolves to the sentence that says what has happened; to undefined if the user cancels.
- * @param {string} value @param {Holdings} found @param {Holding[]} chosen @param {AbortSignal} signal
+ * @param {string} value @param {Holdings} found @param {FoundHolding[]} chosen @param {AbortSignal} signal
  */
 async function erase(value, found, chosen, signal) {
   const choice = { value, cursors: chosen.flatMap((row) => row.cursors), records: chosen.flatMap((row) => row.records) };
@@ -122,7 +122,7 @@ const limits = (found) =>
     el("p", { class: "quiet" }, t("privacy.not.searched")),
   );
 
-/** @param {Holding} row @param {User} user @param {Map<HTMLInputElement, Holding>} boxes */
+/** @param {FoundHolding} row @param {User} user @param {Map<HTMLInputElement, FoundHolding>} boxes */
 function found_row(row, user, boxes) {
   const here = row.cursors.length + row.records.length > 0,
     title = here ? check(heading(row), { checked: row.closeness === "exact" }) : heading(row),
@@ -138,7 +138,7 @@ function found_row(row, user, boxes) {
 
 /** @param {string} value @param {Holdings} found @param {Page} page @param {(outcome: Content) => void} ended */
 function results(value, found, page, ended) {
-  /** @type {Map<HTMLInputElement, Holding>} */
+  /** @type {Map<HTMLInputElement, FoundHolding>} */
   const boxes = new Map();
   /** @param {string} key @param {(closeness: string) => boolean} wanted */
   const group = (key, wanted) => {

@@ -29,7 +29,7 @@ const field_name = (name) => t_or("person.field." + name, name);
 /** @param {{role?: string}} record */
 const roles_of = (record) => record.role?.split(", ") ?? [];
 
-/** Whether somebody is a witness, victim or minor. @param {CaseRecord} record */
+/** Whether somebody is a witness, victim or minor. @param {{role?: string}} record */
 export const role_badges = (record) => roles_of(record).map((role) => [" ", badge(t_or("person.role." + role, role), "warn")]);
 
 /** @param {{role?: string}} record */
@@ -37,7 +37,7 @@ export const role_words = (record) =>
   roles_of(record)
     .map((each) => t_or("person.role." + each, each))
     .join(", ");
-/** @param {CaseRecord} record */
+/** @param {RecordRow} record */
 export const record_kind = (record) => kind_label(record, t_or("record.kind." + record.type, type_name(record.type)));
 
 /** @param {{case: string, id: string}} record */

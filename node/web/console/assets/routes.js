@@ -8,7 +8,7 @@ import { number, sentence, t } from "./words.js";
 
 const PAGE = 200;
 
-/** How the groups that can have a table are named. Two groups may have one name. @param {Group[]} all */
+/** How the groups that can have a table are named. Two groups may have one name. @param {GroupRow[]} all */
 export function group_words(all) {
   const groups = all.filter((each) => each.state !== "over" && !each.hidden);
   return groups.map((each) => (groups.filter(({ name }) => name === each.name).length > 1 ? each.id : each.name));

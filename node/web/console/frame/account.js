@@ -3,7 +3,7 @@ import { groups_of } from "./agency.js";
 import { ask, self } from "./ask.js";
 import { credentials_change, enrol, normal, passphrase_field, passphrase_fields, passphrase_of } from "./factor.js";
 import { button, dialog, toast } from "./forms.js";
-import { badge, card, el, facts, foreign, head, put, section, table, tlp, when } from "./show.js";
+import { badge, card, el, facts, foreign, head, put, section, sure, table, tlp, when } from "./show.js";
 import { sentence, t, t_or } from "./words.js";
 
 /** @param {string[]} rights */
@@ -61,7 +61,7 @@ function sessions(user, reload) {
 
 /** @param {Page} page */
 export async function show({ main, reload }) {
-  const user = await self();
+  const user = sure(await self());
   const about = facts([
     [t("name"), foreign(user.name)],
     [t("agency.role"), t("role." + user.role)],

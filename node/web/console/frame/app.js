@@ -410,7 +410,7 @@ async function start() {
   } catch (error) {
     return alone(problem(error), el("button", { type: "button", onclick: start }, t("again")));
   }
-  if (!user.name) return enter();
+  if (!user) return enter();
   if (asker.user && asker.user.name !== user.name) return forget();
   const [before, now] = [asker.user, user];
   Object.assign(asker, { role: user.role, user });

@@ -86,7 +86,7 @@ async function provider_dialog(user) {
     return new Promise((done) => (channel.onmessage = () => done(true)));
   });
   channel.close();
-  if (!proved || (await self()).name === user.name) return proved;
+  if (!proved || (await self())?.name === user.name) return proved;
   location.reload(); // somebody else has logged in there, and must not inherit the action
   return false;
 }
@@ -97,7 +97,7 @@ let proving = null;
 /** Has the user show a second factor now, or set one up. False: the user cancelled. @returns {Promise<boolean>} */
 export function prove() {
   const by_kind = async () => {
-    const user = await self();
+    const user = sure(await self());
     if (user.factor === "none") return enrol(user);
     return Boolean(await (user.factor === "code" ? code_dialog(t("factor.fresh")) : provider_dialog(user)));
   };

@@ -133,7 +133,7 @@ export async function welcome(link, done) {
   const set = async (/** @type {Values} */ values) => {
     const passphrase = passphrase_of(values);
     await explained("welcome", patient("passphrase", { link, passphrase, code: values.code ?? "" }));
-    const user = await self();
+    const user = sure(await self());
     // Somebody who is to act will be asked for codes, and has the passphrase at hand now.
     if (user.factor === "none" && user.factor_needed && user.rights.length > 0) await enrol(user, passphrase);
     done();

@@ -22,6 +22,10 @@ interface User extends Account {
   session: number;
   sessions: Session[];
 }
+/** Nobody is logged in. */
+interface Nobody {
+  name?: undefined;
+}
 interface AccountRow extends Omit<Account, "rights"> {
   rights: string;
   sessions: number;
@@ -62,7 +66,7 @@ interface WaitingAct {
   reason?: string;
   text?: string;
   stale?: boolean;
-  goes?: Holding[];
+  goes?: GoingHolding[];
 }
 interface NewsRow extends Omit<Api["News"], "about" | "text"> {
   about: string;
@@ -229,9 +233,11 @@ interface OnewayLink {
 interface Member extends Pick<Api["GroupMember"], "agency" | "state" | "since" | "removed"> {
   id: string;
   standing: string;
-  pinned: string;
   agreed?: string;
   unreachable?: string;
+}
+interface GroupRow extends Pick<Api["GroupDetails"], "id" | "name" | "state" | "tlp_max" | "hidden"> {
+  membership: string;
 }
 interface Group extends Omit<Api["GroupDetails"], "members"> {
   own_id: string;
@@ -243,6 +249,7 @@ interface Group extends Omit<Api["GroupDetails"], "members"> {
 }
 interface DirectoryRow extends Member, Pick<Api["Contact"], "country" | "email" | "phone"> {
   name?: string;
+  pinned: string;
   admin: boolean;
   suspended: boolean;
   direct: boolean;

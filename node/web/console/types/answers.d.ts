@@ -36,7 +36,7 @@ interface Questions {
   "qr": string[];
   "records": Offers & { problem?: string; id?: string; added?: number; known?: number };
   "search": Search;
-  "self": User;
+  "self": User | Nobody;
   "share": Shared;
   "sso-begin": { url: string };
   "subjects": Subjects;
@@ -74,7 +74,7 @@ interface Requests {
   "fetch list": { lists: FetchedList[] };
   "group create": Group;
   "group directory": Directory;
-  "group list": { groups: Group[] };
+  "group list": { groups: GroupRow[] };
   "group show": Group;
   "group terms": { tlp_max: string; purpose: string; retain_until?: string };
   "held list": HeldEntry;
@@ -88,10 +88,10 @@ interface Requests {
   "introduced": { introductions: Introduction[] };
   "invite show": Invitation;
   "join show": Joining;
-  "known cases": KnownStep;
-  "known corrections": KnownStep;
+  "known cases": KnownStep<KnownCase | KnownRecord>;
+  "known corrections": KnownStep<KnownCorrection>;
   "known limits": { cases: string; requests: boolean; police_hidden: boolean };
-  "known requests": KnownStep;
+  "known requests": KnownStep<KnownRequest, number[]>;
   "ledger part": { text: string; next: number; rows: number };
   "matter act": WaitingAct;
   "news list": NewsList;
@@ -105,7 +105,7 @@ interface Requests {
   "person status": PersonStatus;
   "policy text": PolicyText;
   "privacy find": Holdings;
-  "privacy preview": { goes: Holding[]; label: number };
+  "privacy preview": { goes: GoingHolding[]; label: number };
   "publication list": Publications;
   "publication recall": { id: string; parts: number; kept: number; handed_to?: string };
   "publication show": Publication;

@@ -14,25 +14,28 @@ interface Case extends Omit<CaseRow, "records"> {
   legal_basis?: string;
   opened: string;
   by: string;
-  records: CaseRecord[];
+  records: RecordRow[];
   record_count: number;
   meetings: Meeting[];
   meeting_count: number;
 }
-interface CaseRecord extends Grounded {
+/** A record as its case lists it. */
+interface RecordRow {
   case: string;
   id: string;
   type: string;
   title: string;
   tlp: string;
-  text?: string;
   role?: string;
+  alerts?: InForce[];
+  changed: string;
+}
+interface CaseRecord extends RecordRow, Grounded {
+  text?: string;
   personal?: boolean;
   fields: Particular[];
-  alerts?: InForce[];
   by?: string;
   entered: string;
-  changed: string;
   changes: RecordChange[];
   change_count: number;
 }
@@ -116,29 +119,32 @@ interface HitQuestion {
   unanswered: { agency: string; first: number; values: number; reason: string }[];
 }
 
-/** A record, a request or a correction that has a text. `sought` has the places of the texts. */
-interface KnownRow {
-  value_kind?: string;
-  sought: number[];
+/** A case whose name or description has a sought text. */
+interface KnownCase {
+  id?: undefined;
+  case: string;
+  title: string;
+  tlp: string;
+}
+interface KnownRecord extends Omit<KnownCase, "id"> {
+  id: string;
+  match: string;
+  role?: string;
+}
+interface KnownRequest extends Pick<Inquiry, "id" | "kind" | "about" | "incoming" | "agency" | "state" | "asked" | "tlp"> {
+  /** Only the answer has the text. */
+  answer: boolean;
+}
+interface KnownCorrection {
   id: string;
   title: string;
-  tlp?: string;
-  case: string;
-  role?: string;
-  match?: string;
-  kind: string;
-  about?: string;
-  answer?: boolean;
-  incoming: boolean;
-  agency: string;
-  state: string;
-  asked: string;
   author: string;
   at: string;
   reason?: string;
 }
-interface KnownStep {
-  rows: KnownRow[];
+/** `sought` is the place of the row's text among those that were asked for. A request's row has the places of all its texts. */
+interface KnownStep<Row, Places = number> {
+  rows: (Row & { sought: Places })[];
   after: number;
 }
 
@@ -160,28 +166,34 @@ interface PersonStatus {
 
 /** One thing that the agency holds on a person. */
 interface Holding {
-  earlier?: boolean;
+  earlier: boolean;
   type: string;
   title: string;
   label: string;
-  text?: string;
-  author?: string;
-  case?: string;
+  text: string;
+  author: string;
+  case: string;
   particulars: string[];
   others: string[];
-  held?: boolean;
-  chosen?: boolean;
-  mark: string;
+  held: boolean;
+}
+/** As a search finds it. `cursors` and `records` have the versions that can be erased at this node. */
+interface FoundHolding extends Holding {
   closeness: string;
   cursors: number[];
-  records: string[];
-  given_to?: string;
+  records: number[];
+  given_to: string;
   since: string;
-  kept?: boolean;
-  node?: string;
+  kept: boolean;
+  node: string;
+}
+/** As an erasure would take it. */
+interface GoingHolding extends Holding {
+  chosen: boolean;
+  mark: string;
 }
 interface Holdings {
-  found: Holding[];
+  found: FoundHolding[];
   label?: string;
   records: boolean;
   police: boolean;

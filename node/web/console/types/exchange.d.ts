@@ -162,7 +162,8 @@ interface Inquiry extends Omit<Api["InformationRequest"], "answer" | "no_record"
 interface InquirySent extends Warned {
   id: string;
   asked: string;
-  marks: string;
+  /** Only of a request that names files, which are to follow under these marks. */
+  marks?: string;
 }
 /** What says under which conditions something may be used. */
 type Grounded = Pick<Inquiry, "purpose" | "legal_basis" | "conditions">;
