@@ -1,5 +1,6 @@
 /* roles: from the name on the command line to the role: what `--role NAME` runs. */
 #include "node/cmd/cli/confined.h"
+#include "node/formats/text/advice.h"
 #include "node/cmd/cli/unpack_job.h"
 #include "node/process/proc.h"
 #include "node/process/tokend.h"
@@ -11,7 +12,10 @@ int proc_role_main(const char *name) {
     case ROLE_NET: return net_main(PROC_PARENT_FD);
     case ROLE_ENGINE: return engine_main(PROC_PARENT_FD);
     case ROLE_KEY: return key_main(PROC_PARENT_FD);
-    case ROLE_WEB: unpacker_start(confined_enter, unpack_job); return web_main(PROC_PARENT_FD);
+    case ROLE_WEB:
+        advice_omit(); /* before the unpacker is forked, whose messages go to the same users */
+        unpacker_start(confined_enter, unpack_job);
+        return web_main(PROC_PARENT_FD);
     case ROLE_LIVE: return live_main(PROC_PARENT_FD);
     case ROLE_HOOK: return hook_main(PROC_PARENT_FD);
     case ROLE_SSO: return sso_main(PROC_PARENT_FD);

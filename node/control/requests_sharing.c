@@ -41,6 +41,6 @@ SCHEMA_SHORT(ask_request_send, 10, NULL, IS(VERB_REQUEST_SEND), STR(asked), UINT
              UINT(inquiry.period_ms, 0, INQUIRY_PERIOD_MS_MAX), STR(inquiry.follows), NAMES(inquiry.attached, 1, ITEM_ID_BYTES_MAX),
              STR(own_source), UINT(retain_until_ms));
 SCHEMA_SHORT(ask_request_tell, 5, NULL, IS(VERB_REQUEST_TELL), STR(id), UINT(state, INQUIRY_IN_WORK, INQUIRY_CANCEL_SENT),
-             STR(reason), STRS(objects), STR(own_source));
+             STR(reason), STRS(objects), STR(own_source), BOOL(no_record));
 SCHEMA_SHORT(ask_request_extend, 4, NULL, IS(VERB_REQUEST_EXTEND), STR(id), UINT(by_ms), STR(reason), STR(own_source));
 SCHEMA(ask_status, STR(id, 1, ITEM_ID_BYTES_MAX), STR(author));

@@ -264,6 +264,7 @@ struct ask_request_tell {
     struct bytes reason;
     struct schema_list objects;
     struct bytes own_source; /* as in struct ask_publish */
+    bool no_record;          /* the reason is INQUIRY_NO_RECORD */
 };
 SCHEMA_FOR(ask_request_tell);
 

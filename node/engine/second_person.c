@@ -5,6 +5,7 @@
 #include "node/engine/approval/approval.h"
 #include "node/engine/cases/cases.h"
 #include "node/engine/ledger/ledger.h"
+#include "node/engine/ledger/ledger_details.h"
 #include "node/engine/policy/accounts.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/requests.h"
@@ -152,7 +153,7 @@ enum err second_person_confirms(struct engine *engine, struct client *client, co
     struct store_batch *batch = store_batch_new(engine->store);
     rows_drop(batch, key);
     if (!refuses && request->approval->confirmed) request->approval->confirmed(engine, batch, client, out);
-    snprintf(row, sizeof row, "%s %s%sasked for by %s", out->name, out->about, out->about[0] ? ", " : "", out->by);
+    snprintf(row, sizeof row, "%s %s%s" LEDGER_ASKED_BY "%s", out->name, out->about, out->about[0] ? ", " : "", out->by);
     const struct secrecy label = cases_request_secrecy(engine, request, out->body);
     ledger_act_of(engine, batch, client, refuses ? "refuse as second person" : "confirm as second person", row, label);
     store_commit(engine->store, batch, 0);

@@ -138,20 +138,19 @@ enum err own_record_put(struct engine *engine, struct store_batch *batch, const 
 
 static void change_row(struct document_rows *out, const struct case_change *change, const struct item *item) {
     struct document_rows fields = {0};
-    struct buf roles = {0};
+    struct document_rows roles = {0};
     if (item) {
         amendment_fields(&fields, item);
-        roles_text(&roles, roles_of(item->text));
+        roles_rows(&roles, roles_of(item->text));
         document_row(out, KEY("at_ms", change->at_ms), KEY("by", change->by), KEY("confirmed_by", change->confirmed_by),
-                     KEY("fields", &fields), KEY_IF(roles.size > 0, KEY("role", bytes_of_buf(&roles))),
-                     KEY_IF(pack_utf8_valid(item->text), KEY("text", item->text)), KEY("title", TITLE_OF(item)),
-                     KEY("type", item->type));
+                     KEY("fields", &fields), KEY("roles", &roles), KEY_IF(pack_utf8_valid(item->text), KEY("text", item->text)),
+                     KEY("title", TITLE_OF(item)), KEY("type", item->type));
     } else {
         document_row(out, KEY("at_ms", change->at_ms), KEY("by", change->by), KEY("confirmed_by", change->confirmed_by));
     }
-    out->values.failed |= roles.failed;
+    out->values.failed |= roles.values.failed;
     buf_free(&fields.values);
-    buf_free(&roles);
+    buf_free(&roles.values);
 }
 
 uint64_t case_history_rows(struct document_rows *out, struct engine *engine, const struct client *client,

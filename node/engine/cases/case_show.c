@@ -13,6 +13,7 @@
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/document_map.h"
+#include "node/formats/json/document_open.h"
 #include "node/formats/json/document.h"
 #include "node/formats/markings/conditions.h"
 #include "node/formats/stix/amendment.h"
@@ -69,25 +70,29 @@ static void status_shown_free(struct status_shown *shown) {
    was no search. */
 static void record_put(struct buf *out, const struct sight *sight, const struct case_row *row, const struct own_record *record,
                        enum subject_match match, bool whole) {
-    struct buf summary = {0}, conditions = {0}, roles = {0};
+    struct buf summary = {0}, conditions = {0}, role = {0};
+    struct document_rows roles = {0};
     struct status_shown status = {0};
     const struct item *item = &record->item;
     status_show(&status, sight, item, sight->engine->agency_id);
     item_summary(&summary, item);
     conditions_line(&conditions, &record->marks);
-    roles_text(&roles, roles_of(item->text));
+    const unsigned role_bits = roles_of(item->text);
+    roles_text(&role, role_bits);
+    roles_rows(&roles, role_bits);
     const char *value_kind = value_kind_of_item(item);
-    document_map(out, STATUS_KEYS(&status), KEY("case", record->file.name), KEY("changed_ms", row->changed_ms),
-                 KEY("conditions", bytes_of_buf(&conditions)), KEY("id", item->id),
-                 KEY_IF(match != SUBJECT_ABSENT, KEY("match", match_name(match))),
-                 KEY_IF(roles.size > 0, KEY("role", bytes_of_buf(&roles))), KEY("summary", bytes_of_buf(&summary)),
-                 KEY_IF(whole && item->text.size <= TEXT_BYTES_MAX && pack_utf8_valid(item->text), KEY("text", item->text)),
-                 KEY("title", TITLE_OF(item)), KEY("tlp", tlp_name(item->tlp)), KEY("type", item->type),
-                 VALUE_KIND_KEY(value_kind));
+    document_map(
+        out, STATUS_KEYS(&status), KEY("case", record->file.name), KEY("changed_ms", row->changed_ms),
+        KEY("conditions", bytes_of_buf(&conditions)), KEY("id", item->id),
+        KEY_IF(match != SUBJECT_ABSENT, KEY("match", match_name(match))), KEY_IF(role.size > 0, KEY("role", bytes_of_buf(&role))),
+        KEY("roles", &roles), KEY("summary", bytes_of_buf(&summary)),
+        KEY_IF(whole && item->text.size <= TEXT_BYTES_MAX && pack_utf8_valid(item->text), KEY("text", item->text)),
+        KEY("title", TITLE_OF(item)), KEY("tlp", tlp_name(item->tlp)), KEY("type", item->type), VALUE_KIND_KEY(value_kind));
     out->failed |= summary.failed || conditions.failed;
     buf_free(&summary);
     buf_free(&conditions);
-    buf_free(&roles);
+    buf_free(&role);
+    buf_free(&roles.values);
     status_shown_free(&status);
 }
 
@@ -166,9 +171,12 @@ void own_record_whole_put(struct buf *out, struct engine *engine, const struct c
     amendment_fields(&fields, &record->item);
     const bool known = case_entered_of(engine, row, &entered);
     const uint64_t change_count = case_history_rows(&changes, engine, client, row);
-    document_map(&more, KEY_IF(known, KEY("by", entered.who)), KEY("change_count", change_count), KEY("changes", &changes),
-                 KEY("entered_ms", entered.at_ms), KEY("fields", &fields), KEY("personal", record->marks.personal),
-                 KEY_IF(pack_utf8_valid(record->item.text), KEY("text", record->item.text)));
+    const size_t map = document_open(&more);
+    conditions_terms_put(&more, &record->marks);
+    document_keys(&more, KEY_IF(known, KEY("by", entered.who)), KEY("change_count", change_count), KEY("changes", &changes),
+                  KEY("entered_ms", entered.at_ms), KEY("fields", &fields), KEY("personal", record->marks.personal),
+                  KEY_IF(pack_utf8_valid(record->item.text), KEY("text", record->item.text)));
+    document_close(&more, map);
     out->failed |= more.failed || document_merge(out, bytes_of_buf(&more)) != OK;
     buf_free(&more);
     buf_free(&fields.values);

@@ -195,7 +195,7 @@ enum err asking_send(struct engine *engine, struct store_batch *batch, struct qu
         memcpy(result->agency_id, plan->asked.partners.data + i * AGENCY_ID_BYTES, AGENCY_ID_BYTES);
         result->outcome = partner_ask(engine, batch, flight, result->agency_id);
         if (result->outcome == HIT_WAITING)
-            buf_put_format(&about, "%s %s", sent++ ? "," : " to", engine_agency_name(engine, result->agency_id));
+            buf_put_format(&about, "%s %s", sent++ ? "," : LEDGER_HIT_TO, engine_agency_name(engine, result->agency_id));
     }
     if (sent == 0) buf_put_text(&about, LEDGER_UNSENT);
     about_end(engine, batch, plan->client, "hit asked", &about);

@@ -10,6 +10,7 @@
 #include "node/engine/inquiries/inquiries.h"
 #include "node/engine/exchange/reply.h"
 #include "node/formats/markings/conditions.h"
+#include "node/formats/json/document_open.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/exchange/exchange.h"
 #include "node/engine/inquiries/unsent.h"
@@ -183,28 +184,29 @@ static void put(struct engine *engine, struct buf *out, const void *from) {
     struct marks marks;
     const bool marked = row->marks.size > 0 && marks_decode(&marks, row->marks) == OK;
     if (marked) conditions_line(&conditions, &marks);
-    document_map(out, KEY("about", inquiry->about_text), KEY("agency", AGENCY(engine, row->head.other)),
-                 KEY("asked_ms", inquiry->asked_ms), KEY_IF(inquiry->attached.count > 0, KEY("attached", inquiry->attached)),
-                 KEY("changed_ms", row->head.at_ms), KEY_IF(marked, KEY("conditions", bytes_of_buf(&conditions))),
-                 KEY("deadline_ms", due_ms), KEY_IF(row->delay.size > 0, KEY("delay", row->delay)),
-                 KEY("direction", row->head.of_us ? "asked of us" : "asked by us"), KEY("incoming", row->head.of_us),
-                 KEY_IF(row->head.state == INQUIRY_DRAFT && unsent == ERR_NOT_FOUND, KEY("dropped", (bool)true)),
-                 KEY_IF(inquiry->follows.size > 0, KEY_HEX("follows", inquiry->follows.data, inquiry->follows.size)),
-                 KEY_HEX("id", inquiry->id, INQUIRY_ID_BYTES), KEY("kind", inquiry_kind_name(inquiry->kind)), KEY("late", late),
-                 KEY("legal_basis", inquiry->legal_basis),
-                 KEY_IF(answered && row->objects.count == 0 && bytes_equal_text(row->reason, INQUIRY_NO_RECORD),
-                        KEY("no_record", (bool)true)),
-                 KEY("objects", row->objects), KEY("overdue", overdue),
-                 KEY_IF(inquiry->period_ms > 0, KEY("period_days", (inquiry->period_ms + DAY_MS - 1) / DAY_MS)),
-                 KEY_IF(preserved, KEY("preserved_until_ms", due_ms)), KEY("purpose", inquiry->purpose), KEY("reason", row->reason),
-                 KEY_IF(row->received_ms != 0, KEY("received_ms", row->received_ms)),
-                 KEY_IF(row->seen_ms != 0, KEY("seen_ms", row->seen_ms)),
-                 KEY_IF(standing, KEY("standing", standing ? standing : "")),
-                 KEY("state", overdue && !dialogue_open(&dialogue_inquiries, row, now_ms) ? "expired" : state->name),
-                 KEY("text", inquiry->text), KEY_IF(row->tlp != TLP_NONE, KEY("tlp", tlp_name(row->tlp))),
-                 KEY("urgency", inquiry_urgency_name(inquiry->urgency)), KEY_IF(unsent == OK, KEY("waiting", (bool)true)),
-                 KEY_IF(unsent != OK && unsent != ERR_NOT_FOUND, KEY("waiting_unknown", (bool)true)),
-                 KEY_IF(row->wished_ms > due_ms, KEY("wished_until_ms", row->wished_ms)));
+    const size_t map = document_open(out);
+    document_keys(out, KEY("about", inquiry->about_text), KEY("agency", AGENCY(engine, row->head.other)),
+                  KEY("asked_ms", inquiry->asked_ms), KEY_IF(inquiry->attached.count > 0, KEY("attached", inquiry->attached)),
+                  KEY("changed_ms", row->head.at_ms), KEY_IF(marked, KEY("conditions", bytes_of_buf(&conditions))),
+                  KEY("deadline_ms", due_ms), KEY_IF(row->delay.size > 0, KEY("delay", row->delay)),
+                  KEY("direction", row->head.of_us ? "asked of us" : "asked by us"), KEY("incoming", row->head.of_us),
+                  KEY_IF(row->head.state == INQUIRY_DRAFT && unsent == ERR_NOT_FOUND, KEY("dropped", (bool)true)),
+                  KEY_IF(inquiry->follows.size > 0, KEY_HEX("follows", inquiry->follows.data, inquiry->follows.size)),
+                  KEY_HEX("id", inquiry->id, INQUIRY_ID_BYTES), KEY("kind", inquiry_kind_name(inquiry->kind)), KEY("late", late),
+                  KEY("legal_basis", inquiry->legal_basis), KEY_IF(inquiry_row_no_record(row), KEY("no_record", (bool)true)),
+                  KEY("objects", row->objects), KEY("overdue", overdue),
+                  KEY_IF(inquiry->period_ms > 0, KEY("period_days", (inquiry->period_ms + DAY_MS - 1) / DAY_MS)),
+                  KEY_IF(preserved, KEY("preserved_until_ms", due_ms)), KEY("purpose", inquiry->purpose),
+                  KEY("reason", row->reason), KEY_IF(row->received_ms != 0, KEY("received_ms", row->received_ms)),
+                  KEY_IF(row->seen_ms != 0, KEY("seen_ms", row->seen_ms)),
+                  KEY_IF(standing, KEY("standing", standing ? standing : "")),
+                  KEY("state", overdue && !dialogue_open(&dialogue_inquiries, row, now_ms) ? "expired" : state->name),
+                  KEY("text", inquiry->text), KEY_IF(row->tlp != TLP_NONE, KEY("tlp", tlp_name(row->tlp))),
+                  KEY("urgency", inquiry_urgency_name(inquiry->urgency)), KEY_IF(unsent == OK, KEY("waiting", (bool)true)),
+                  KEY_IF(unsent != OK && unsent != ERR_NOT_FOUND, KEY("waiting_unknown", (bool)true)),
+                  KEY_IF(row->wished_ms > due_ms, KEY("wished_until_ms", row->wished_ms)));
+    if (marked) conditions_terms_put(out, &marks);
+    document_close(out, map);
     buf_free(&conditions);
 }
 
@@ -323,6 +325,7 @@ enum err inquiry_tell(struct engine *engine, struct client *client, const struct
     const struct ask_request_tell *ask = frame->record;
     const bool cancel = ask->state == INQUIRY_CANCEL_SENT;
     struct inquiry_news news = {.state = ask->state, .reason = ask->reason, .objects = ask->objects};
+    if (ask->no_record) news.reason = bytes_of_text(INQUIRY_NO_RECORD);
     struct inquiry_row row;
     size_t at;
     enum err err = asked_find(engine, client, ask->id, !cancel, &at, &row);

@@ -33,6 +33,11 @@ static inline uint64_t inquiry_row_due_ms(const struct inquiry_row *row) {
 static inline bool inquiry_row_preserved(const struct inquiry_row *row) {
     return row->inquiry.kind == INQUIRY_KIND_PRESERVATION && row->head.state == INQUIRY_IN_WORK;
 }
+/* Is it answered, and the whole answer is that the agency holds nothing on the subject? */
+static inline bool inquiry_row_no_record(const struct inquiry_row *row) {
+    const bool answered = row->head.state == INQUIRY_ANSWERED || row->head.state == INQUIRY_PARTLY_ANSWERED;
+    return answered && row->objects.count == 0 && bytes_equal_text(row->reason, INQUIRY_NO_RECORD);
+}
 enum tlp inquiry_row_tlp(const struct inquiry_row *row);
 /* The label to store in a request's row. The default, TLP:AMBER, becomes TLP_NONE, so that a request without newer fields is stored
    as in the first release. */

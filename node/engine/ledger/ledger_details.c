@@ -1,10 +1,12 @@
 #include "node/engine/ledger/ledger_details.h"
 
+#include "node/base/fields.h"
 #include "node/base/texts.h"
 #include "node/formats/json/document_open.h"
 #include "node/formats/json/json_out.h"
 #include "node/formats/json/document.h"
 #include "node/formats/json/document_map.h"
+#include "node/formats/markings/condition_table.h"
 #include "node/base/log.h"
 
 #include <string.h>
@@ -91,6 +93,49 @@ bool ledger_details_asked(struct bytes details, const uint8_t salt[static DISCLO
     for (uint32_t i = 0; i < count && !pack_failed(&reader); i++)
         if (bytes_equal(pack_read_bin(&reader), bytes_of(asked, sizeof asked))) return true;
     return false;
+}
+
+/* --- the facts in an act's text --- */
+
+/* Moves what follows the last `words` from *text to *behind, and drops the words. False: the text lacks them. */
+static bool tail_take(struct bytes *text, const char *words, struct bytes *behind) {
+    for (struct bytes head = *text; head.size > 0; head.size--) {
+        if (!bytes_ends(head, words)) continue;
+        *behind = bytes_of(text->data + head.size, text->size - head.size);
+        text->size = head.size - strlen(words);
+        return true;
+    }
+    return false;
+}
+
+static void grant_take(struct buf *out, struct bytes *about) {
+    struct document_rows makers = {0};
+    struct bytes origin, by = {0};
+    const bool here = tail_take(about, LEDGER_MADE_AT, &origin);
+    if (!here && !tail_take(about, LEDGER_MADE_FROM, &origin)) return;
+    (void)tail_take(&origin, LEDGER_MADE_BY, &by);
+    for (; by.size > 0; makers.count++) pack_write_str(&makers.values, condition_take(&by, LEDGER_MADE_OR));
+    const struct bytes kind = fields_split(about, ' ');
+    document_keys(out, KEY_IF(!here, KEY("from_node", origin)), KEY("grant", kind), KEY("made_by", &makers));
+    buf_free(&makers.values);
+}
+
+void ledger_details_facts(struct buf *out, struct bytes details) {
+    const struct bytes act = ledger_details_str(details, "act");
+    struct bytes about = ledger_details_str(details, "about"), rest = about;
+    uint64_t count;
+    if (bytes_begins(act, "grant")) {
+        grant_take(out, &about);
+    } else if (bytes_ends(act, " as second person") && tail_take(&about, LEDGER_ASKED_BY, &rest)) {
+        document_keys(out, KEY("asked_by", rest));
+        about = bytes_trimmed_of(about, ", ");
+    } else if (bytes_equal_text(act, "hit asked") || bytes_equal_text(act, "hit result")) {
+        (void)condition_take(&rest, bytes_equal_text(act, "hit asked") ? ":" LEDGER_HIT_TO " " : ": ");
+        if (rest.size > 0) about = rest;
+    } else if (bytes_equal_text(act, "publish") && fields_number(&count, fields_split(&rest, ' '), UINT64_MAX)) {
+        document_keys(out, KEY("count", count));
+    }
+    document_keys(out, KEY("subject", about));
 }
 
 /* --- a human-readable line --- */

@@ -18,6 +18,17 @@ struct bytes ledger_details_str(struct bytes details, const char *key);
 /* "unsent", "ended", or "". */
 const char *ledger_details_outcome(struct bytes details);
 
+/* For the same reason, the `about` of some acts has several facts, between these words. None of them may ever change. */
+#define LEDGER_ASKED_BY  "asked for by " /* "case erase K-17, asked for by user anna" */
+#define LEDGER_MADE_AT   ", at node "    /* "token soc, at node 1a2b3c4d by user anna or login 0" */
+#define LEDGER_MADE_FROM ", from node "
+#define LEDGER_MADE_BY   " by "
+#define LEDGER_MADE_OR   " or "
+#define LEDGER_HIT_TO    " to" /* "question 1f of case 2e, 32 points of the kind name: to agency.b" */
+/* Adds those facts to an open map: "asked_by"; "grant" (its kind), "made_by" and "from_node"; "count" of published objects. Each is
+   there only if the act has it. "subject" is what remains of `about`. */
+void ledger_details_facts(struct buf *out, struct bytes details);
+
 /* Did an own block go to this agency? */
 bool ledger_details_to(struct bytes details, struct bytes agency_id);
 

@@ -31,7 +31,9 @@ static void request_tell(struct news_desk *desk, const struct news_lead *lead, s
     /* Under this setting a user gives a reason before reading a request. */
     if (!engine->policy.reason_for_looking || desk->client->principal.role == BY_LOGIN) {
         news->title = row.inquiry.about_text.size > 0 ? row.inquiry.about_text : row.inquiry.text;
-        news->text = strcmp(news->kind, "extended") == 0 ? row.delay : row.reason;
+        const bool extended = strcmp(news->kind, "extended") == 0;
+        news->text = extended ? row.delay : row.reason;
+        news->no_record = !extended && inquiry_row_no_record(&row);
     }
     desk->show(desk, news);
 }

@@ -24,9 +24,10 @@ static struct bytes id_of(char room[static ID_BYTES], const struct news *news) {
 static void row_put(void *rows, const struct news *news, bool cut) {
     document_row((struct document_rows *)rows, KEY("about", news->about), KEY("agency", news->agency), KEY("case", news->case_name),
                  KEY("comment", news->comment), KEY("cut", cut), KEY("further", news->further), KEY("group", news->group),
-                 KEY("id", id_of((char[ID_BYTES]){0}, news)), KEY("kind", news->kind), KEY("request", news->request),
-                 KEY("text", news->text), KEY("time_ms", news->at_ms), KEY("title", news->title),
-                 KEY("tlp", tlp_name(news->secrecy.tlp)), KEY("type", news->type), KEY("value", news->value));
+                 KEY("id", id_of((char[ID_BYTES]){0}, news)), KEY("kind", news->kind),
+                 KEY_IF(news->no_record, KEY("no_record", (bool)true)), KEY("request", news->request), KEY("text", news->text),
+                 KEY("time_ms", news->at_ms), KEY("title", news->title), KEY("tlp", tlp_name(news->secrecy.tlp)),
+                 KEY("type", news->type), KEY("value", news->value));
 }
 
 static void bare_put(void *rows, const struct news *news, bool cut) {

@@ -16,6 +16,7 @@
 #include "node/identity/trust_files.h"
 #include "node/engine/objects/object.h"
 #include "node/engine/runtime/records.h"
+#include "node/formats/json/document_open.h"
 #include "node/formats/stix/references.h"
 #include "node/formats/stix/title.h"
 
@@ -156,11 +157,14 @@ static bool row_take(void *context, uint64_t number, const struct disclosure_rec
     struct buf text = {0};
     if (details.size > 0) ledger_details_line(&text, details, agency_named, reading->engine);
     if (details.size > 0) fields.count = ledger_details_fields(&fields.values, details, agency_named, reading->engine);
-    document_map(out, KEY("by", by), KEY("fields", &fields), KEY_IF(hidden, KEY("hidden", hidden)),
-                 KEY("kind", disclosure_kind_name(row.kind)), KEY("number", number), KEY("object", thing.id),
-                 KEY("outcome", details.size > 0 ? ledger_details_outcome(details) : ""),
-                 KEY("text", pack_utf8_valid(bytes_of_buf(&text)) ? bytes_of_buf(&text) : bytes_of(NULL, 0)),
-                 KEY("time_ms", row.time_ms), KEY("title", thing.title.text), KEY("type", thing.type));
+    const size_t map = document_open(out);
+    document_keys(out, KEY("by", by), KEY("fields", &fields), KEY_IF(hidden, KEY("hidden", hidden)),
+                  KEY("kind", disclosure_kind_name(row.kind)), KEY("number", number), KEY("object", thing.id),
+                  KEY("outcome", details.size > 0 ? ledger_details_outcome(details) : ""),
+                  KEY("text", pack_utf8_valid(bytes_of_buf(&text)) ? bytes_of_buf(&text) : bytes_of(NULL, 0)),
+                  KEY("time_ms", row.time_ms), KEY("title", thing.title.text), KEY("type", thing.type));
+    if (row.kind == DISCLOSURE_ACT && details.size > 0) ledger_details_facts(out, details);
+    document_close(out, map);
     buf_free(&fields.values);
     buf_free(&text);
     return true;

@@ -115,15 +115,14 @@ static void record_search(struct knowing *knowing, const struct own_record *reco
     const struct item *item = &record->item;
     for (struct sought_text *text = knowing->texts; text < knowing->texts + knowing->count; text++) {
         const enum subject_match match = case_sought_in(&text->sought, item);
-        struct buf roles = {0};
+        struct document_rows roles = {0};
         if (match == SUBJECT_ABSENT) continue;
         text->found = true;
-        roles_text(&roles, roles_of(item->text));
+        roles_rows(&roles, roles_of(item->text));
         document_row(&knowing->rows, KEY("case", record->file.name), KEY("id", item->id),
-                     KEY("match", match == SUBJECT_EXACT ? "exact" : "similar-name"),
-                     KEY_IF(roles.size > 0, KEY("role", bytes_of_buf(&roles))), KEY("sought", text->place),
-                     KEY("title", TITLE_OF(item)), KEY("tlp", tlp_name(item->tlp)));
-        buf_free(&roles);
+                     KEY("match", match == SUBJECT_EXACT ? "exact" : "similar-name"), KEY("roles", &roles),
+                     KEY("sought", text->place), KEY("title", TITLE_OF(item)), KEY("tlp", tlp_name(item->tlp)));
+        buf_free(&roles.values);
     }
     knowing->compared += knowing->count;
 }

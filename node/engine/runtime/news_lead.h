@@ -27,6 +27,7 @@ struct news {
     const char *request;  /* or "" */
     struct bytes comment; /* its id, if the news is one */
     struct bytes title, text;
+    bool no_record;                /* the text is a request's answer that says so */
     struct bytes value;            /* a proposed value, a node, or the agency that a permission is for */
     struct bytes group, case_name; /* where it happened, if the page to open is a group's or a case's */
     struct bytes type;             /* the STIX type of an object that has ended, and so has no title */

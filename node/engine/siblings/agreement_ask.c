@@ -51,7 +51,8 @@ static void clause_put(const struct engine *engine, struct document_rows *clause
     document_row(clauses, KEY("clause", clauses->count), PARTY("from", clause->from),
                  KEY("kinds", words_join(&kinds, clause->kinds, clause->kind_count)), KEY("label_max", tlp_name(clause->label_max)),
                  KEY("purposes", words_join(&purposes, clause->purposes, clause->purpose_count)),
-                 KEY("reshare", agreement_reshare_name(clause->reshare)), KEY("retention", retention), PARTY("to", clause->to));
+                 KEY("reshare", agreement_reshare_name(clause->reshare)), KEY("retention", retention),
+                 KEY("retention_hours", hours), PARTY("to", clause->to));
     buf_free(&kinds);
     buf_free(&purposes);
 }

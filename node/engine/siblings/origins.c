@@ -4,6 +4,7 @@
 #include "node/access/changed_by.h"
 #include "node/base/dir.h"
 #include "node/engine/ledger/ledger.h"
+#include "node/engine/ledger/ledger_details.h"
 #include "node/engine/runtime/acting.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/siblings/descent.h"
@@ -118,7 +119,7 @@ void origins_asked(struct engine *engine, uint64_t kind, const char *by) {
     const size_t size = strlen(known);
     /* If several principals make changes in one round of the loop, or while the node is stopped, it is unknown who made which, so
        record all their names: "A or B". */
-    if (strcmp(known, by) != 0) snprintf(known + size, PRINCIPAL_TEXT_BYTES - size, "%s%s", size > 0 ? " or " : "", by);
+    if (strcmp(known, by) != 0) snprintf(known + size, PRINCIPAL_TEXT_BYTES - size, "%s%s", size > 0 ? LEDGER_MADE_OR : "", by);
 }
 
 void origins_asked_by(struct engine *engine, uint64_t kind, const struct client *client) {
@@ -148,8 +149,8 @@ static void ledger_write(struct engine *engine, struct store_batch *batch, const
     char name[ORIGIN_NAME_BYTES], node[9], about[ORIGIN_NAME_BYTES + PRINCIPAL_TEXT_BYTES + 64];
     origin_grant_name(name, engine, change->kind, change->key);
     hex_encode(node, bytes_of(origin->node_id, 4));
-    snprintf(about, sizeof about, "%s %s, %s node %s%s%s", origin_kind_name(change->kind), name, origin->maker ? "at" : "from",
-             node, origin->by[0] ? " by " : "", origin->by);
+    snprintf(about, sizeof about, "%s %s%s%s%s%s", origin_kind_name(change->kind), name,
+             origin->maker ? LEDGER_MADE_AT : LEDGER_MADE_FROM, node, origin->by[0] ? LEDGER_MADE_BY : "", origin->by);
     ledger_act(engine, batch, NULL, act, about);
 }
 

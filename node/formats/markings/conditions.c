@@ -1,6 +1,7 @@
 #include "node/formats/markings/conditions.h"
 
 #include "node/formats/json/document_map.h"
+#include "node/formats/json/jsontree.h"
 #include "node/formats/markings/condition_table.h"
 #include "node/formats/markings/marking.h"
 
@@ -113,6 +114,44 @@ bool conditions_tag_read(struct marks *marks, struct bytes tag) {
 void conditions_json(struct json_out *json, const struct marks *marks) {
     for (const struct condition *row = condition_table; row < ROWS_END; row++)
         row->form->json(json, row->json_key, member_of(marks, row));
+}
+
+/* Conditions have no number and no null. */
+static void value_pack(struct buf *out, const struct jsontree *tree, const struct jsontree_node *value) {
+    uint32_t count = 0;
+    for (uint32_t at = value->child; at; at = jsontree_at(tree, at)->next) count++;
+    switch (value->kind) {
+    case JSONTREE_OBJECT: pack_write_map(out, count); break;
+    case JSONTREE_ARRAY: pack_write_array(out, count); break;
+    case JSONTREE_STRING: pack_write_str(out, value->text); break;
+    default: pack_write_bool(out, value->kind == JSONTREE_TRUE);
+    }
+    for (uint32_t at = value->child; at; at = jsontree_at(tree, at)->next) {
+        if (value->kind == JSONTREE_OBJECT) pack_write_str(out, jsontree_at(tree, at)->key);
+        value_pack(out, tree, jsontree_at(tree, at));
+    }
+}
+
+void conditions_terms_put(struct buf *out, const struct marks *marks) {
+    struct buf text = {0};
+    struct json_out json = json_out_of(&text);
+    struct jsonwalk_fault fault;
+    struct jsontree tree;
+    uint32_t root;
+    if (jsontree_init(&tree) != OK) {
+        out->failed = true;
+        return;
+    }
+    json_out_object(&json);
+    conditions_json(&json, marks);
+    json_out_object_end(&json);
+    pack_write_str(out, bytes_of_text("terms"));
+    if (!text.failed && jsontree_add(&tree, bytes_of_buf(&text), &root, &fault) == OK)
+        value_pack(out, &tree, jsontree_at(&tree, root));
+    else
+        out->failed = true;
+    jsontree_free(&tree);
+    buf_free(&text);
 }
 
 bool conditions_extension(struct buf *out, const struct marks *marks) {

@@ -34,6 +34,8 @@ bool conditions_tag_read(struct marks *marks, struct bytes tag) MUST_USE;
 
 /* Appends the keys "handling", "levels", "purposes" and so on to an open JSON object, each only if the marks have it. */
 void conditions_json(struct json_out *json, const struct marks *marks);
+/* Adds that object to an open map of a document, under the key "terms". */
+void conditions_terms_put(struct buf *out, const struct marks *marks);
 
 /* Appends the conditions as the JSON object of Comity's STIX extension (stixmarks.h). Labels and IEP are left out: they are
    markings. False: the object has no condition. */

@@ -10,7 +10,8 @@
 
 #include <stdio.h>
 
-#define SHOWN_BYTES 60
+#define SHOWN_BYTES   60
+#define COLUMN_CHOICE FOR_SHELL("--column", "column")
 
 /* The columns of any table that say what is wrong, by their keys. */
 static const char FLAW_KEYS[] =
@@ -34,11 +35,11 @@ bool cells_options_check(struct cells_reader *reader) {
     char *reason = reader->summary->reason, shown[EXCERPT_BYTES(SHOWN_BYTES)];
     struct bytes name;
     if (options->zone && !zone_words_usual(&reader->zone, bytes_of_text(options->zone)))
-        snprintf(reason, FINDINGS_REASON_BYTES, "--zone %s: write " ZONE_WORDS_FORMS,
+        snprintf(reason, FINDINGS_REASON_BYTES, "%s %s: write " ZONE_WORDS_FORMS, FOR_SHELL("--zone", "time zone"),
                  excerpt(shown, SHOWN_BYTES, bytes_of_text(options->zone)));
     for (size_t i = 0; i < options->column_count && !reason[0]; i++)
         if (cells_choice_read(options->columns[i], &name) == AFFECTED_NO_WORD)
-            snprintf(reason, FINDINGS_REASON_BYTES, "--column %s: write NAME=WORD, where WORD is " AFFECTED_WORDS,
+            snprintf(reason, FINDINGS_REASON_BYTES, "%s %s: write NAME=WORD, where WORD is " AFFECTED_WORDS, COLUMN_CHOICE,
                      excerpt(shown, SHOWN_BYTES, bytes_of_text(options->columns[i])));
     return !reason[0];
 }
@@ -109,7 +110,7 @@ static void part_choose(struct cells_plan *plan, size_t field, size_t word, unsi
     for (size_t other = 0; other < AFFECTED_PARTS; other++) field_remove(&parts[other], field);
     if (word >= AFFECTED_PARTS) return;
     if (credentials_named(plan->columns[field].name))
-        snprintf(plan->fault, sizeof plan->fault, "--column %s: a column of passwords is never sent",
+        snprintf(plan->fault, sizeof plan->fault, "%s %s: a column of passwords is never sent", COLUMN_CHOICE,
                  excerpt(shown, SHOWN_BYTES, plan->columns[field].name));
     if (!(*chosen >> word & 1)) parts[word].count = 0;
     if (parts[word].count < AFFECTED_FIELDS) parts[word].list[parts[word].count++] = field;
@@ -142,7 +143,7 @@ static bool choices_apply(struct cells_plan *plan, const struct cells_reader *re
         struct bytes name;
         const size_t word = cells_choice_read(options->columns[i], &name), field = column_named(plan, name);
         if (field == plan->count && whole)
-            snprintf(plan->fault, sizeof plan->fault, "--column %s: the table has no such column",
+            snprintf(plan->fault, sizeof plan->fault, "%s %s: the table has no such column", COLUMN_CHOICE,
                      excerpt(shown, SHOWN_BYTES, name));
         if (field == plan->count) continue;
         struct cells_column *column = &plan->columns[field];

@@ -57,6 +57,14 @@ void roles_text(struct buf *out, unsigned roles) {
         if (roles >> i & 1) buf_put_format(out, "%s%s", roles & ((1u << i) - 1) ? ", " : "", policy_role_name(i));
 }
 
+void roles_rows(struct document_rows *out, unsigned roles) {
+    for (unsigned i = 0; i < POLICY_ROLES; i++) {
+        if (!(roles >> i & 1)) continue;
+        pack_write_str(&out->values, bytes_of_text(policy_role_name(i)));
+        out->count++;
+    }
+}
+
 unsigned roles_of_words(struct bytes words, bool *only) {
     char folded[WORDS_BYTES], *rest;
     unsigned roles = 0;

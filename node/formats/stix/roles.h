@@ -4,7 +4,7 @@
 #define NODE_ROLES_H
 
 #include "gossip/policy/policy_facts.h"
-#include "node/formats/json/json_out.h"
+#include "node/formats/json/document_map.h"
 
 #define ROLES_KEY "x_comity_roles"
 
@@ -16,6 +16,8 @@ bool roles_set(struct buf *out, struct bytes text, unsigned roles) MUST_USE;
 void roles_member(struct json_out *json, unsigned roles);
 /* Appends "witness, minor". */
 void roles_text(struct buf *out, unsigned roles);
+/* The same as an array of a document. */
+void roles_rows(struct document_rows *out, unsigned roles);
 
 /* The roles among the words of a cell or an option, in the languages of tables. *only: it has no other words. */
 unsigned roles_of_words(struct bytes words, bool *only);

@@ -276,7 +276,7 @@ static const struct api_field answer_in_fields[] = {
     WORDS("text", "The answer in words.", "Two of our members.", OPTIONAL, .least = 1, .engine = "reason"),
     TEXT("objects", "The ids of objects that answer it. Publish them to the asker first.", AN_ID, OPTIONAL, MANY, .least = 1,
          .most = ITEM_ID_BYTES_MAX, .count_max = INQUIRY_OBJECTS_MAX),
-    FLAG("no_record", "This agency holds nothing on the subject.", OPTIONAL, OWN),
+    FLAG("no_record", "This agency holds nothing on the subject.", OPTIONAL),
     FLAG("partly", "More will follow.", OPTIONAL, OWN),
     OWN_SOURCE(),
     {0},
@@ -301,8 +301,7 @@ static bool send_more(struct api_call *call, struct json_out *json) {
 static bool answer_more(struct api_call *call, struct json_out *json) {
     const struct jsontree_node *objects = api_given(call, "objects");
     const bool none = api_flag(call, "no_record");
-    json_out_keys(json, KEY("state", (unsigned)(api_flag(call, "partly") ? INQUIRY_PARTLY_ANSWERED : INQUIRY_ANSWERED)),
-                  KEY_IF(none, KEY("reason", INQUIRY_NO_RECORD)));
+    json_out_keys(json, KEY("state", (unsigned)(api_flag(call, "partly") ? INQUIRY_PARTLY_ANSWERED : INQUIRY_ANSWERED)));
     return none != (api_given(call, "text") || (objects && objects->child != 0)) ||
            api_refuse(call, MHD_HTTP_UNPROCESSABLE_CONTENT, "api.member-choice", WITH(members, "no_record, and text or objects"));
 }

@@ -1,4 +1,3 @@
-#include "node/formats/text/advice.h"
 #include "node/web/web_state.h"
 
 #include "crypto/hash.h"
@@ -180,7 +179,6 @@ int web_main(int parent_fd) {
     struct web *web = calloc(1, sizeof *web);
     char why[256] = "";
     if (!web) return PROC_EXIT_INTERNAL;
-    advice_omit();
     mallopt(M_ARENA_MAX, ARENAS);
     /* A busy engine is waited for, and one that dies closes the links. A call that gave up could not say whether it took effect. */
     link_pool_init(&web->links, -1, LOG_WEB_LOST);

@@ -1,6 +1,8 @@
 #!/usr/bin/python3
 """People's words: no page shows a STIX pattern, an id as a name, a type of the program, a command or a flag."""
+import base64
 import glob
+import gzip
 import json
 import os
 import re
@@ -18,7 +20,12 @@ JARGON = re.compile(r"\[[\w-]+:[\w.'-]+ (?:=|IN|LIKE|MATCHES) |[0-9a-f]{8}(?:-[0
 ZONELESS = re.compile(r"\b\d\d:\d\d(?!\s(?:[AP]M\s)?(?:UTC|GMT|[A-Z]{2,4}T|ME))(?![:\d])")
 GROUNDS = ("--personal", "--purpose", "fraud", "--legal-basis", "Art. 3", "--retain-until", "90d")
 EBURY = os.path.join(ROOT, "..", "shared", "data", "misp", "eset-events", "windigo", "ebury.misp.json")
-RIGHTS = "act,records,cases,amend,hold,pass-on,evidence,privacy,groups,pin,join,accounts,confirm"
+AGREEMENT = b"""agreement: Heron
+parties: [self, police.example]
+clauses: [{from: self, to: any, label_max: "TLP:AMBER", retention: 36h},
+          {from: any, to: self, label_max: "TLP:AMBER", retention: 2d}]
+"""
+RIGHTS = "act,records,cases,amend,hold,pass-on,evidence,privacy,groups,pin,join,accounts,confirm,policy"
 
 
 def jargon(text):
@@ -38,12 +45,14 @@ def thing(kind, **more):
                 modified="2024-01-01T00:00:00.000Z", **more)
 
 
+def done(one, *words):
+    result = one(*words)
+    check_equal(result.code, 0, "comity " + " ".join(words[:2]), result)
+    return result
+
+
 def week(place, node, partner):
     """Objects without names, a case, a group with a task, a request, an alert, and a matter that needs an operator."""
-    def done(one, *words, **more):
-        result = one(*words, **more)
-        check_equal(result.code, 0, "comity " + " ".join(words[:2]), result)
-
     phone = thing("indicator", pattern="[x-misp-attribute:phone_number = '+31655501234']", pattern_type="stix",
                   valid_from="2024-01-01T00:00:00Z")
     old = indicator("old.example", **{key: "2020-01-01T00:00:00.000Z" for key in ("created", "modified", "valid_from")})
@@ -136,9 +145,7 @@ def wrong_answers(page):
                                 'request("policy text").text: number, but declared as string'], "a wrong answer would be found")
 
 
-@story
-def pages(place):
-    """A user with every right follows the links, up to four of each kind."""
+def agencies(place):
     node, partner = place.mesh("cert.example", "police.example", start=False)
     web.enable(node)
     web.configure(node, "web.second_factor", "optional")
@@ -146,6 +153,13 @@ def pages(place):
         file.write("version: 1\nexits: {console: {own_records: yes}}\n")
     place.start(node, partner)
     must(lambda: web.listens(node), 30, "the console listens", node.log_tail)
+    return node, partner
+
+
+@story
+def pages(place):
+    """A user with every right follows the links, up to four of each kind."""
+    node, partner = agencies(place)
     week(place, node, partner)
     page, seen, wrong = Browser(), {}, {}
     try:
@@ -168,6 +182,87 @@ def pages(place):
         refusals(page, node)
         hidden_group(page, node)
         wrong_answers(page)
+    finally:
+        page.close()
+
+
+def shows(page, node, address, *texts):
+    read(page, node, address)
+    page.sees(*texts)
+
+
+def requests(page, node, partner):
+    def ask(asker, asked, *options):
+        sent = done(asker, "request", "send", "--to", asked.name, "--kind", "context", "--deadline", "3d", "--json", *options)
+        settle([node, partner])
+        return sent.value["id"]
+
+    theirs = ask(partner, node, "--about", "a.example", "--handling", "H1", *GROUNDS)
+    shows(page, node, "#requests?id=" + theirs,
+          "H1: not as evidence without the provider's permission; personal data; only for fraud; legal basis: Art. 3; to be erased")
+    page.click("No record")
+    page.sees("That closes the request")
+    page.click("Send")
+    must(lambda: partner("request", "show", theirs, "--json").value.get("no_record"), 20, "the partner is told: no record")
+    empty, refused_one = ask(node, partner, "--about", "b.example"), ask(node, partner, "--about", "c.example")
+    done(partner, "request", "answer", empty, "--none")
+    done(partner, "request", "refuse", refused_one, "--reason", "No record.")
+    settle([node, partner])
+    check_equal([each.get("no_record") for each in sorted(node("news", "--json").value["news"], key=lambda each: each["title"])],
+                [True, None], "news tells that answer from a refusal in the same words")
+    for asked, words in ((empty, "No record"), (refused_one, "No record.")):
+        read(page, node, "#requests?id=" + asked)
+        check_equal(page.texts(".message .words")[-1], words, "and so does the request's page")
+
+
+def records(place, page, node):
+    done(node, "case", "open", "K-17", "--tlp", "amber", *GROUNDS[1:])
+    table = place.path("persons.csv", b"name,date of birth\nTimo Muster,2012-03-04\n")
+    done(node, "case", "add", "K-17", table, "--role", "witness,minor")
+    record = node("case", "show", "K-17", "--json").value["records"][0]
+    check_equal((record["role"], record["roles"]), ("witness, minor", ["witness", "minor"]), "a record's roles are a list too")
+    shows(page, node, "#cases?name=K-17&record=" + record["id"], "personal data; only for fraud; legal basis: Art. 3")
+    check_equal(page.texts("main .badge.warn")[:2], ["Witness", "Minor"], "each has its badge")
+    shows(page, node, "#search?value=Timo+Muster", "K-17")
+    check_equal(page.texts(".known .badge.info"), ["Witness", "Minor"], "in Look up too")
+
+
+def notified(page, table=b"ip,timestamp\n192.0.2.1,2024-01-01T00:00:00Z\n", **fields):
+    """Why a table of affected hosts is refused."""
+    content = base64.urlsafe_b64encode(table).decode()
+    return page.driver.execute_async_script("""const [fields, done] = arguments;
+        import("./ask.js").then(({ ask }) => ask("notify", fields)).then(done, (error) => done(error.message))""",
+                                            dict(fields, content=content.rstrip("="), group="kestrel", tlp="TLP:AMBER"))
+
+
+@story
+def members(place):
+    """Pages make their sentences of the members of answers, and take no sentence of the node apart."""
+    node, partner = agencies(place)
+    page = Browser()
+    try:
+        page.enter(node, "anna", "operator", "--may", RIGHTS, "--max-label", "amber+strict", "--groups", "*")
+        requests(page, node, partner)
+        records(place, page, node)
+        seen = [indicator("seen.example"), indicator("seen-too.example")]
+        node.publish_good(seen, "TLP:GREEN", [partner])
+        done(node, "comment", "add", seen[0]["id"], "--text", "Seen twice")
+        shows(page, node, "#dossier?id=" + seen[0]["id"], "Seen twice")
+        check(page.texts(".message strong")[0].startswith("The "), "a comment names its author in words", page.text())
+        ledger = read(page, node, "#ledger")[0]
+        check(re.search(r"The .* published 2 objects", ledger), "the ledger counts what was published", ledger)
+        check("the account of anna, by the " in ledger, "and says within a sentence who granted access", ledger)
+        done(node, "group", "create", "kestrel")
+        done(node, "notify", "load", "kestrel", place.path("routes.csv", b"192.0.2.0/24,cert.example\n"))
+        for fields, cause in (({"zone": "Mars"}, "time zone Mars: write"), ({"columns": "Target=ip"}, "column Target: the table")):
+            said = notified(page, **fields)
+            check(cause in said and not jargon(said), "a form's refusal names no option: " + cause, said)
+        said = notified(page, gzip.compress("ip,timestamp\n".encode("utf-16le") * 9))
+        check("UTF-16" in said and not jargon(said), "nor does the process that unpacks files", said)
+        done(node, "agreement", "propose", place.path("agreement.yaml", AGREEMENT))
+        read(page, node, "#node")
+        page.click("Heron")
+        page.sees("36 hours", "2 days")
     finally:
         page.close()
 

@@ -30,7 +30,9 @@ async function record_load({ fields, signal }) {
     { class: "holdings" },
     el("p", {}, el("strong", {}, foreign(title_of(record), 120)), " ", tlp(record.tlp), role_badges(record)),
     facts(particulars_of(record, (each) => foreign(each, 200))),
-    el("p", { class: record.role ? "problem" : "quiet" }, t(record.role ? "alerts.record.protected" : "alerts.record.note")),
+    record.roles.length > 0
+      ? el("p", { class: "problem" }, t("alerts.record.protected"))
+      : el("p", { class: "quiet" }, t("alerts.record.note")),
   );
   return { id: record.id, tlp: record.tlp, file, node };
 }

@@ -22,7 +22,7 @@ const fact_row = ({ name, value, word: id, time }) => [
 
 /** @param {Exhibit} item @param {(key: string, goes: boolean) => void} choose */
 function item_row(item, choose) {
-  const roles = item.role && role_badges(item),
+  const roles = item.role && role_badges({ roles: item.role.split(", ") }),
     title = [el("strong", {}, word(item.heading), item.title && [": ", foreign(item.title, 120)]), roles],
     why = item.names
       ? sentence("export.why.person", { name: foreign(item.names, 80) })

@@ -4,7 +4,7 @@ import { may, told } from "./act.js";
 import { area, button, choice, dialog, field, toast } from "./forms.js";
 import { answers, answers_to_all, objection, standing, stands } from "./objections.js";
 import { source_fold } from "./own_source.js";
-import { address, badge, card, el, empty, foreign, part_of, plain, problem, put, style, tlp, when } from "./show.js";
+import { address, badge, card, el, empty, foreign, part_of, person, plain, problem, put, style, tlp, when } from "./show.js";
 import { kind_label } from "./terms.js";
 import { mark_read, unread } from "./unread.js";
 import { number, sentence, t } from "./words.js";
@@ -157,7 +157,7 @@ function comment(each, { here, wish, answered }, page, refresh) {
     el(
       "p",
       { class: "quiet" },
-      el("strong", {}, foreign(each.by.replace(/^user /, "") || each.agency, 80)),
+      el("strong", {}, each.by ? person(each.by) : foreign(each.agency, 80)),
       each.own && each.to && each.readers !== "passed" && [" → ", foreign(each.to, 80)],
       [" · ", when(each.time), " ", tlp(each.tlp), " "],
       !each.to && badge(t("comments.inside")),

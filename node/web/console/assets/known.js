@@ -78,7 +78,7 @@ export function record_name(row) {
   if (row.id === undefined) return cut(row.title, 120);
   return [
     cut(title_of(row), 120),
-    row.role?.split(/, */).map((role) => [" ", badge(t_or("person.role." + role, plain(role, 20)), "info")]),
+    row.roles.map((role) => [" ", badge(t_or("person.role." + role, plain(role, 20)), "info")]),
     row.match === "similar-name" && [" ", badge(t("known.similar"), "warn")],
   ];
 }

@@ -18,9 +18,6 @@ const kinds = ["look", "out", "in", "act", "erase"];
 // --- a row as a sentence ---
 
 const OBJECT_ID = /([a-z][a-z0-9-]*--[0-9a-f-]{36})/;
-const GRANT = /^(\S+) (.*), (at|from) node (\w+)(?: by (.*))?$/s; // ledger_write in engine/siblings/origins.c
-const ASKED = /^(.*?),? asked for by (.+)$/s; // second_person_confirms in engine/second_person.c
-const HIT = /^question \w+ of case \w+, [^:]*: (?:to )?/;
 
 // The ledger keeps no content. The node adds the title of a row's first object while that is stored and the user may see it.
 /** @param {LedgerRow} row */
@@ -32,32 +29,36 @@ function thing(row) {
 /** @param {string} id @param {LedgerRow} row */
 const object_name = (id, row) => (id === row.object ? thing(row) : t("ledger.unnamed", { type: type_name(id.split("--")[0]) }));
 
+/** @param {LedgerRow} row */
+function grant_subject({ grant = "", subject: name, made_by = [], from_node }) {
+  const origin = [
+    made_by.length > 0 && sentence("ledger.grant.by", { who: joined(made_by.map(within), ` ${t("ledger.or")} `) }),
+    from_node && t("ledger.that.node", { name: from_node }),
+  ];
+  const named = strong(foreign(name, 80)),
+    what = has("ledger.grant." + grant) ? sentence("ledger.grant." + grant, { name: named }) : [foreign(grant), " ", named];
+  return joined([what, ...origin]);
+}
+
 // What an action was about, without the long ids. The row's details have the node's own text.
-/** @param {string} act @param {string} about @param {LedgerRow} row @returns {Content} */
-function subject(act, about, row) {
-  const [, kind, name, where, node, by] = (act.startsWith("grant") && GRANT.exec(about)) || [];
-  if (kind) {
-    const origin = [
-      by && sentence("ledger.grant.by", { who: joined(by.split(" or ").map(within), ` ${t("ledger.or")} `) }),
-      where === "from" && t("ledger.that.node", { name: node }),
-    ].filter(Boolean);
-    const named = strong(foreign(name, 80)),
-      what = has("ledger.grant." + kind) ? sentence("ledger.grant." + kind, { name: named }) : [foreign(kind), " ", named];
-    return [what, origin.map((each) => [", ", each])];
-  }
-  const pieces = (act.startsWith("hit ") ? about.replace(HIT, "") : about).split(OBJECT_ID);
+/** @param {LedgerRow} row */
+function subject(row) {
+  if (row.grant) return grant_subject(row);
+  const pieces = (row.subject ?? "").split(OBJECT_ID);
   const text = (/** @type {string} */ piece) => foreign(piece.replace(/\b([0-9a-f]{8})[0-9a-f]{24,}\b/g, "$1…"), 160);
-  const [, deed, asker] = ASKED.exec(about) ?? [];
-  if (asker) return [subject("", deed, row), ", ", sentence("ledger.asked.by", { who: within(asker) })];
-  return [pieces.slice(0, 7).map((piece, at) => (at % 2 === 1 ? object_name(piece, row) : text(piece))), pieces.length > 7 && "…"];
+  return [
+    pieces.slice(0, 7).map((piece, at) => (at % 2 === 1 ? object_name(piece, row) : text(piece))),
+    pieces.length > 7 && "…",
+    row.asked_by && [", ", sentence("ledger.asked.by", { who: within(row.asked_by) })],
+  ];
 }
 
 /** @param {Content} who @param {Details} details @param {LedgerRow} row */
 function act_sentence(who, { act: [act] = [""], about: [about] = [""] }, row) {
-  const values = { who, about: subject(act, about, row) };
+  const values = { who, about: subject(row) };
   if (row.outcome === "unsent") return sentence("ledger.act.hit unsent", values);
   if (act === "request send" && about) return sentence("ledger.act.request to", values);
-  if (act === "publish") return sentence("ledger.act.publish", { who, count: parseInt(about, 10) || 0 });
+  if (act === "publish") return sentence("ledger.act.publish", { who, count: row.count ?? 0 });
   if (has("ledger.act." + act)) return sentence("ledger.act." + act, values);
   const asked = has("ledger.asked." + act)
     ? sentence("ledger.asked", { who, deed: t("ledger.asked." + act) })

@@ -8,7 +8,6 @@ import { number, sentence, t, t_or } from "./words.js";
 
 const SHOWN = 6;
 const ENDING = ["request-ends", "publication-ends", "filed-group-ends"]; // their value is the time of the end
-const NO_RECORD = "No record."; // INQUIRY_NO_RECORD
 
 /** A failure does not take the rest of the inbox with it. @param {AbortSignal} signal */
 export const news_load = (signal) =>
@@ -59,7 +58,7 @@ function row(each, page) {
       ENDING.includes(each.kind) ? last_day(each.value ?? "") : foreign(each.value, 200),
     );
   const key = "news.kind." + each.kind + (each.kind === "dispute" && each.value ? ".value" : "");
-  const text = each.request && each.text === NO_RECORD ? t("requests.no.record") : each.text + (each.cut ? "…" : "");
+  const text = each.no_record ? t("requests.no.record") : each.text + (each.cut ? "…" : "");
   const filed = each.case && [
     " · ",
     t("case"),

@@ -8,8 +8,8 @@ import { t, t_or } from "./words.js";
 function clauses_of({ title, from, until, parties, clauses, hit_no_hit, equivalences }) {
   const party = (/** @type {string} */ name) => (name === "any" ? t("node.clause.any") : foreign(name, 80));
   const words = (/** @type {string} */ text) => (text === "all" ? t("node.clause.all") : foreign(text, 200));
-  const kept = (/** @type {Clause} */ { retention }) =>
-    retention ? t(retention.endsWith("days") ? "node.clause.days" : "node.clause.hours", { count: parseInt(retention) }) : "–";
+  const kept = (/** @type {Clause} */ { retention_hours: hours }) =>
+    hours % 24 > 0 ? t("node.clause.hours", { count: hours }) : hours > 0 ? t("node.clause.days", { count: hours / 24 }) : "–";
   /** @type {Columns<Clause>} */
   const columns = [
     { head: t("node.clause.way"), cell: (row) => [party(row.from), " → ", party(row.to)] },

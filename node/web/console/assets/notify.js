@@ -33,11 +33,6 @@ const TYPES = `infected-system vulnerable-system potentially-unwanted-accessible
   system-compromise application-compromise unprivileged-account-compromise data-leak c2-server malware-distribution phishing
   scanner brute-force spam other`.split(/\s+/);
 
-// The node's reader names the options of `comity notify`, which are fields here.
-/** @param {string} text */
-const in_fields = (text) =>
-  text.replace(/--(type|zone|seen|dates|column|encoding)\b/g, (_, name) => t("notify.field", { name: t("notify." + name) }));
-
 /** @param {string} title @param {...Content} fields */
 const fold = (title, ...fields) =>
   el("details", { class: "conditions" }, el("summary", {}, title), el("div", { class: "fields" }, fields));
@@ -89,7 +84,7 @@ function outcome(answer, name) {
     answer.unreadable > 0 && [
       t("notify.unreadable", { count: answer.unreadable, line: answer.unreadable_line }),
       " ",
-      foreign(in_fields(answer.unreadable_why), 400),
+      foreign(answer.unreadable_why, 400),
     ],
     answer.undetermined > 0 && t("notify.undetermined", { count: answer.undetermined }),
     cells > 0 && t("notify.cells", { count: cells }),
@@ -174,7 +169,7 @@ export async function show(page) {
     send.disabled = !approved;
   };
   const refused = (/** @type {Failure} */ error) => {
-    put(status, problem({ ...error, message: in_fields(error.message) }));
+    put(status, problem(error));
     reading.open ||= error.status === 400;
   };
   const changed = () => {

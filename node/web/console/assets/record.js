@@ -5,11 +5,10 @@ import { grounded, hold_button, hold_marks } from "./case_terms.js";
 import { area, button, check, dialog, field, toast } from "./forms.js";
 import { markdown } from "./markdown.js";
 import { status_badges } from "./object.js";
-import { grounds_of } from "./requests.js";
 import { new_object } from "./sending.js";
 import { address, badge, card, el, facts, foreign, head, person, problem, put, section, style, sure, tlp, when } from "./show.js";
 import { offered } from "./statement.js";
-import { joined, kind_label, title_of, type_name } from "./terms.js";
+import { conditions, kind_label, title_of, type_name } from "./terms.js";
 import { sentence, t, t_or } from "./words.js";
 
 await style("act.css");
@@ -26,17 +25,12 @@ const ENTERED_MS = 2000; // a record and the note of who entered it are stored w
 
 /** @param {string} name */
 const field_name = (name) => t_or("person.field." + name, name);
-/** @param {{role?: string}} record */
-const roles_of = (record) => record.role?.split(", ") ?? [];
 
-/** Whether somebody is a witness, victim or minor. @param {{role?: string}} record */
-export const role_badges = (record) => roles_of(record).map((role) => [" ", badge(t_or("person.role." + role, role), "warn")]);
+/** Whether somebody is a witness, victim or minor. @param {{roles: string[]}} record */
+export const role_badges = ({ roles }) => roles.map((role) => [" ", badge(t_or("person.role." + role, role), "warn")]);
 
-/** @param {{role?: string}} record */
-export const role_words = (record) =>
-  roles_of(record)
-    .map((each) => t_or("person.role." + each, each))
-    .join(", ");
+/** @param {{roles?: string[]}} record */
+export const role_words = ({ roles = [] }) => roles.map((each) => t_or("person.role." + each, each)).join(", ");
 /** @param {RecordRow} record */
 export const record_kind = (record) => kind_label(record, t_or("record.kind." + record.type, type_name(record.type)));
 
@@ -230,7 +224,7 @@ export function adding_buttons(file, page) {
 function correction_form(record, object, known) {
   const [name, values] = [...known][0] ?? [];
   if (record.type === NOTE) return note_form(object);
-  if (record.type === "identity" && NAMES.some((each) => known.has(each))) return person_form(known, roles_of(record));
+  if (record.type === "identity" && NAMES.some((each) => known.has(each))) return person_form(known, record.roles);
   return record.type !== "file" && known.size === 1 && values.length === 1 ? value_form(record, name, values[0]) : null;
 }
 
@@ -302,7 +296,7 @@ export async function record_page(page) {
       facts([
         [t("record.entered"), record.by && [when(record.entered), " · ", person(record.by)]],
         [t("modified"), when(record.changed)],
-        [t("conditions"), joined(grounds_of(record), " · ")],
+        [t("conditions"), conditions(record.terms)],
       ]),
       el(
         "div",

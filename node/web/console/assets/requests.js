@@ -28,7 +28,7 @@ import {
   tlp,
   when,
 } from "./show.js";
-import { joined } from "./terms.js";
+import { conditions, joined } from "./terms.js";
 import { sentence, t, t_or } from "./words.js";
 
 await style("act.css");
@@ -47,7 +47,6 @@ const OPEN = ["draft", "sent", "acknowledged", "in-work", "partly-answered"];
 const WORDS_BYTES_MAX = 512; // INQUIRY_WORD_BYTES_MAX
 const ANSWER_BYTES_MAX = 8192; // INQUIRY_TEXT_BYTES_MAX
 const NOTE = "x-comity-note";
-const NO_RECORD = "No record."; // INQUIRY_NO_RECORD
 const ATTACHED_MAX = 4; // INQUIRY_ATTACHED_MAX
 const TIE_REQUEST = 1; // enum case_tie_kind
 const TITLES_MAX = 10,
@@ -263,7 +262,7 @@ function request_buttons(row, page) {
   /** @param {string} reason @param {Values} values */
   const extend = (reason, { days: more, own_source }) =>
     told("request extend", { id, by_ms: Number(more) * DAY_MS, reason, own_source });
-  const none = () => no_record(row, page, () => tell(ANSWERED, NO_RECORD));
+  const none = () => no_record(row, page, () => told("request tell", { id, state: ANSWERED, no_record: true }));
   return [
     does(t("requests.answer"), () => answer_dialog(row, page), "main"),
     may("share") && does(t("requests.answer.file"), () => files_dialog(row, page)),
@@ -315,22 +314,13 @@ const message = (ours, who, moment, ...content) =>
     content,
   );
 
-// The node's line of conditions (condition_table.c) is English, and repeats purpose and legal basis in short.
-/** @param {Grounded} row */
-export function grounds_of(row) {
-  const clause = (/** @type {string} */ text) => {
-    const [, name, rest] = /^(data|purpose|basis|keep until) (.*)$/s.exec(text) ?? [];
-    if (name === "data") return joined(rest.split(", ").map((each) => t_or("condition." + each.split(" ")[0], each)));
-    if (name === "keep until") return [t("condition.retain_until"), " ", last_day(rest)];
-    if (name === "purpose") return rest !== row.purpose && [t("condition.purposes"), " ", foreign(rest)];
-    if (name === "basis") return !row.legal_basis?.startsWith(rest) && [t("condition.legal_basis"), " ", foreign(rest)];
-    return foreign(text);
-  };
-  return [
-    row.purpose && [t("condition.purposes"), " ", foreign(row.purpose)],
-    row.legal_basis && [t("condition.legal_basis"), " ", foreign(row.legal_basis)],
-    ...(row.conditions?.split("; ") ?? []).map(clause),
-  ].filter(Boolean);
+// The conditions of use repeat the request's purpose and legal basis, perhaps in short.
+/** @param {Inquiry} row */
+function grounds_of({ purpose, legal_basis: basis = "", terms = {} }) {
+  const purposes = [...new Set([purpose, ...(terms.purposes ?? [])])].filter(Boolean),
+    other = terms.legal_basis && !basis.startsWith(terms.legal_basis) && terms.legal_basis;
+  const legal_basis = [basis, other].filter(Boolean).join(", ");
+  return conditions({ ...terms, purposes: purposes.length > 0 ? purposes : undefined, legal_basis });
 }
 
 /** @param {Inquiry} row @param {Page} page */
@@ -344,7 +334,7 @@ function question(row, page) {
     row.asked,
     el("p", { class: "words" }, row.text ? foreign(row.text, 600) : t("requests.no.text")),
     row.attached?.map(attached),
-    grounds.length > 0 && el("p", {}, el("small", {}, joined(grounds, " · "))),
+    grounds.length > 0 && el("p", {}, el("small", {}, grounds)),
   );
 }
 
@@ -356,7 +346,7 @@ export const request_title = (row) => [
 
 /** @param {Inquiry} row of "request list" */
 export const answer_words = (row) =>
-  row.reason ? el("p", { class: "words" }, row.reason === NO_RECORD ? t("requests.no.record") : foreign(row.reason, 600)) : null;
+  row.reason ? el("p", { class: "words" }, row.no_record ? t("requests.no.record") : foreign(row.reason, 600)) : null;
 
 /** @param {Inquiry} row of "request list" */
 export function state_badge(row) {

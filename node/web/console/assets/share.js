@@ -224,7 +224,7 @@ async function never_block(rows, lists, toggle, signal) {
 
 /** @param {SharedRow[]} rows @param {Persons} persons */
 function protected_warning(rows, persons) {
-  const going = rows.flatMap((row) => (row.state !== "left" && persons.get(row.id)) || []).filter((each) => each.role),
+  const going = rows.flatMap((row) => (row.state !== "left" && persons.get(row.id)) || []).filter((each) => each.roles.length > 0),
     names = going.map((each) => plain(title_of(each), 80)).join(", ");
   return going.length > 0 && el("p", { class: "problem", role: "status" }, t("share.protected", { names }));
 }

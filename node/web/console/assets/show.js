@@ -1,5 +1,5 @@
 // show: pieces of a page. Everything becomes text nodes: nothing that another agency wrote is ever read as markup.
-import { has, locale, sentence, t, t_or } from "./words.js";
+import { has, language, locale, sentence, t, t_or } from "./words.js";
 
 /** A value that is there by construction. @template Some @param {Some | null | undefined} value */
 export function sure(value) {
@@ -153,7 +153,8 @@ export function foreign(given, most = 300) {
 export const line = (text) => el("bdi", { class: "foreign line", title: plain(text) }, pieces(String(text ?? "").slice(0, 400)));
 
 /**
- * Who acted, as the node records it: "user anna", "login 1000", "token soc", "node 1a2b3c4d login 1000".
+ * Who acted, by the id under which the node records it: "user anna", "login 1000", "token soc", "node 1a2b3c4d login 1000". The
+ * texts by.* are written as they stand within a sentence.
  * @param {string} by @returns {Content}
  */
 export function person(by, within = false) {
@@ -163,8 +164,7 @@ export function person(by, within = false) {
   if (asker) return sentence("by.there", { who: person(asker, within), name: foreign(node) });
   if (role === "user" || !has(key)) return foreign(role === "user" ? name : by);
   const [first, ...rest] = sentence(key, { name: foreign(name) });
-  // Within a sentence, an article loses its capital.
-  return [within ? String(first).replace(/^(An|The|This|Ein|Die|Das|Der|Dieser) /, (word) => word.toLowerCase()) : first, rest];
+  return [within ? first : String(first).replace(/^./u, (letter) => letter.toLocaleUpperCase(language)), rest];
 }
 
 // --- labels and times ---

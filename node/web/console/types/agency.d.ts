@@ -72,6 +72,7 @@ interface NewsRow extends Omit<Api["News"], "about" | "text"> {
   about: string;
   text: string;
   cut?: boolean;
+  no_record?: boolean;
   further: number;
   case: string;
   group: string;
@@ -116,7 +117,9 @@ interface AgreementRow {
   title: string;
   state: string;
 }
-type Clause = Record<"from" | "to" | "label_max" | "kinds" | "purposes" | "retention" | "reshare", string>;
+interface Clause extends Record<"from" | "to" | "label_max" | "kinds" | "purposes" | "reshare", string> {
+  retention_hours: number;
+}
 interface AgreementTerms extends AgreementRow {
   from?: string;
   until?: string;
@@ -275,6 +278,13 @@ interface LedgerRow {
   hidden?: boolean;
   outcome: "unsent" | "ended" | "";
   fields: { key: string; values: string[] }[];
+  /** These are an act's (ledger_details_facts). */
+  subject?: string;
+  asked_by?: string;
+  grant?: string;
+  made_by?: string[];
+  from_node?: string;
+  count?: number;
 }
 /** A node of the agency, or the result of the node before it. */
 type Verified = { node: string; here: boolean; answered: boolean; why?: string } | LedgerVerdict;

@@ -26,11 +26,12 @@ interface RecordRow {
   type: string;
   title: string;
   tlp: string;
-  role?: string;
+  roles: string[];
   alerts?: InForce[];
   changed: string;
 }
-interface CaseRecord extends RecordRow, Grounded {
+interface CaseRecord extends RecordRow {
+  terms: Marks;
   text?: string;
   personal?: boolean;
   fields: Particular[];
@@ -40,7 +41,7 @@ interface CaseRecord extends RecordRow, Grounded {
   change_count: number;
 }
 /** Without a title, the earlier text is not kept. */
-interface RecordChange extends Partial<Pick<CaseRecord, "title" | "text" | "role" | "fields">> {
+interface RecordChange extends Partial<Pick<CaseRecord, "title" | "text" | "roles" | "fields">> {
   at: string;
   by: string;
   confirmed_by: string;
@@ -129,7 +130,7 @@ interface KnownCase {
 interface KnownRecord extends Omit<KnownCase, "id"> {
   id: string;
   match: string;
-  role?: string;
+  roles: string[];
 }
 interface KnownRequest extends Pick<Inquiry, "id" | "kind" | "about" | "incoming" | "agency" | "state" | "asked" | "tlp"> {
   /** Only the answer has the text. */

@@ -151,12 +151,13 @@ interface Permission {
 }
 
 /** A request for information. */
-interface Inquiry extends Omit<Api["InformationRequest"], "answer" | "no_record" | "about" | "attached"> {
+interface Inquiry extends Omit<Api["InformationRequest"], "answer" | "about" | "attached"> {
   attached?: string[];
   about: string;
   reason?: string;
   delay?: string;
   follows?: string;
+  terms?: Marks;
   standing?: string;
 }
 interface InquirySent extends Warned {
@@ -165,8 +166,6 @@ interface InquirySent extends Warned {
   /** Only of a request that names files, which are to follow under these marks. */
   marks?: string;
 }
-/** What says under which conditions something may be used. */
-type Grounded = Pick<Inquiry, "purpose" | "legal_basis" | "conditions">;
 
 interface CommentRow extends Omit<Api["Comment"], "replies_to"> {
   replies_to?: string;

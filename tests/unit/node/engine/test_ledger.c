@@ -4,6 +4,8 @@
 #include "node/engine/ledger/ledger_check.h"
 #include "node/engine/ledger/ledger_details.h"
 #include "node/formats/json/document_map.h"
+#include "node/formats/json/document.h"
+#include "node/formats/json/document_open.h"
 #include "tests/unit/support/store_fixture.h"
 
 #include <setjmp.h>
@@ -318,6 +320,45 @@ static void test_outcomes_of_stored_rows(void **state) {
     }
 }
 
+/* The texts are those that stores have on disk. Apostrophes stand for quotation marks. */
+static void test_facts_of_stored_acts(void **state) {
+    (void)state;
+    static const char *const rows[][3] = {
+        {"grant", "token soc, at node 1a2b3c4d by user anna or login 0",
+         "{'grant':'token','made_by':['user anna','login 0'],'subject':'soc'}"},
+        {"grant removed", "user bert, from node 1a2b3c4d", "{'from_node':'1a2b3c4d','grant':'user','made_by':[],'subject':'bert'}"},
+        {"grant suspended", "user bert, from stolen node 1a2b3c4d", "{'subject':'user bert, from stolen node 1a2b3c4d'}"},
+        {"confirm as second person", "case erase K-17, asked for by user anna",
+         "{'asked_by':'user anna','subject':'case erase K-17'}"},
+        {"refuse as second person", "policy asked for by login 0", "{'asked_by':'login 0','subject':'policy'}"},
+        {"refuse as second person", "erase asked for by user eve, asked for by user anna",
+         "{'asked_by':'user anna','subject':'erase asked for by user eve'}"},
+        {"reason", "asked for by the court", "{'subject':'asked for by the court'}"},
+        {"hit asked", "question 1f of case 2e, 32 points of the kind name: to agency.b, agency.c",
+         "{'subject':'agency.b, agency.c'}"},
+        {"hit result", "question 1f of case 2e, 32 points of the kind name: agency.b hit", "{'subject':'agency.b hit'}"},
+        {"publish", "12 objects", "{'count':12,'subject':'12 objects'}"},
+        {"grant", "", "{'subject':''}"},
+    };
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        struct buf details = {0}, facts = {0}, text = {0};
+        struct json_out json = json_out_of(&text);
+        document_map(&details, KEY("about", rows[i][1]), KEY("act", rows[i][0]));
+        const size_t map = document_open(&facts);
+        ledger_details_facts(&facts, bytes_of_buf(&details));
+        document_close(&facts, map);
+        struct pack_reader reader = pack_reader_of(bytes_of_buf(&facts));
+        assert_int_equal(document_json(&json, &reader), OK);
+        for (size_t at = 0; at < text.size; at++)
+            if (text.data[at] == '"') text.data[at] = '\'';
+        buf_put_u8(&text, 0);
+        assert_string_equal((const char *)text.data, rows[i][2]);
+        buf_free(&details);
+        buf_free(&facts);
+        buf_free(&text);
+    }
+}
+
 int main(void) {
     agency_make();
 #define TEST(function) cmocka_unit_test_setup_teardown(function, fixture_test_setup, fixture_test_teardown)
@@ -335,6 +376,7 @@ int main(void) {
         TEST(test_erased_details_leave_the_chain_whole),
         TEST(test_details_do_not_go_without_a_record),
         cmocka_unit_test(test_outcomes_of_stored_rows),
+        cmocka_unit_test(test_facts_of_stored_acts),
     };
     int failed = cmocka_run_group_tests(tests, NULL, NULL);
     ledger_check_free(&check);
