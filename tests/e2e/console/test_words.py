@@ -2,7 +2,6 @@
 """People's words: no page shows a STIX pattern, an id as a name, a type of the program, a command or a flag."""
 import base64
 import glob
-import gzip
 import json
 import os
 import re
@@ -227,12 +226,12 @@ def records(place, page, node):
     check_equal(page.texts(".known .badge.info"), ["Witness", "Minor"], "in Look up too")
 
 
-def notified(page, table=b"ip,timestamp\n192.0.2.1,2024-01-01T00:00:00Z\n", **fields):
-    """Why a table of affected hosts is refused."""
-    content = base64.urlsafe_b64encode(table).decode()
-    return page.driver.execute_async_script("""const [fields, done] = arguments;
-        import("./ask.js").then(({ ask }) => ask("notify", fields)).then(done, (error) => done(error.message))""",
-                                            dict(fields, content=content.rstrip("="), group="kestrel", tlp="TLP:AMBER"))
+def uploaded(page, question, file, **fields):
+    """Why a form's file is refused."""
+    content = base64.urlsafe_b64encode(file).decode().rstrip("=")
+    return page.driver.execute_async_script("""const [question, fields, done] = arguments;
+        import("./ask.js").then(({ ask }) => ask(question, fields)).then(JSON.stringify, (error) => error.message).then(done)""",
+                                            question, dict(fields, content=content, tlp="TLP:AMBER"))
 
 
 @story
@@ -255,10 +254,11 @@ def members(place):
         done(node, "group", "create", "kestrel")
         done(node, "notify", "load", "kestrel", place.path("routes.csv", b"192.0.2.0/24,cert.example\n"))
         for fields, cause in (({"zone": "Mars"}, "time zone Mars: write"), ({"columns": "Target=ip"}, "column Target: the table")):
-            said = notified(page, **fields)
+            said = uploaded(page, "notify", b"ip,timestamp\n192.0.2.1,2024-01-01T00:00:00Z\n", group="kestrel", **fields)
             check(cause in said and not jargon(said), "a form's refusal names no option: " + cause, said)
-        said = notified(page, gzip.compress("ip,timestamp\n".encode("utf-16le") * 9))
-        check("UTF-16" in said and not jargon(said), "nor does the process that unpacks files", said)
+        said = uploaded(page, "share", b"<!doctype html><html><body><p>K\xf6ln: evil.example</p></body></html>", name="report.html",
+                        format="text", encoding="UTF-8", step="read")
+        check("not UTF-8" in said and not jargon(said), "nor does the process that unpacks files", said)
         done(node, "agreement", "propose", place.path("agreement.yaml", AGREEMENT))
         read(page, node, "#node")
         page.click("Heron")
