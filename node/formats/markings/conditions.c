@@ -1,6 +1,7 @@
 #include "node/formats/markings/conditions.h"
 
 #include "node/formats/json/document_map.h"
+#include "node/formats/json/document_open.h"
 #include "node/formats/json/jsontree.h"
 #include "node/formats/markings/condition_table.h"
 #include "node/formats/markings/marking.h"
@@ -118,10 +119,11 @@ void conditions_json(struct json_out *json, const struct marks *marks) {
 
 /* Conditions have no number and no null. */
 static void value_pack(struct buf *out, const struct jsontree *tree, const struct jsontree_node *value) {
+    size_t map = 0;
     uint32_t count = 0;
     for (uint32_t at = value->child; at; at = jsontree_at(tree, at)->next) count++;
     switch (value->kind) {
-    case JSONTREE_OBJECT: pack_write_map(out, count); break;
+    case JSONTREE_OBJECT: map = document_open(out); break;
     case JSONTREE_ARRAY: pack_write_array(out, count); break;
     case JSONTREE_STRING: pack_write_str(out, value->text); break;
     default: pack_write_bool(out, value->kind == JSONTREE_TRUE);
@@ -130,6 +132,7 @@ static void value_pack(struct buf *out, const struct jsontree *tree, const struc
         if (value->kind == JSONTREE_OBJECT) pack_write_str(out, jsontree_at(tree, at)->key);
         value_pack(out, tree, jsontree_at(tree, at));
     }
+    if (value->kind == JSONTREE_OBJECT) document_close(out, map);
 }
 
 void conditions_terms_put(struct buf *out, const struct marks *marks) {
