@@ -1,6 +1,7 @@
 """caseworkers: what the stories about cases share: nodes whose console shows own records, and the steps of a case's pages."""
 import base64
 import datetime
+import glob
 import os
 import uuid
 import zipfile
@@ -64,14 +65,24 @@ def downloaded(page, name):
         return file.read()
 
 
-def exported(page, place, *ticked, files=()):
+def exported(page, place, *ticked, files=(), earlier=False):
     """Exports the case in sight, with these protected persons and unsearched files. Returns the folder of the unpacked archive."""
     folder = place.path("downloads-" + uuid.uuid4().hex)
     page.click("Export for the prosecutor")
-    for item in ["Person: " + name for name in ticked] + ["File: " + name for name in files]:
+    for item in ["Person: " + name for name in ticked] + ["File: " + name for name in files] + ["Also the earlier"] * earlier:
         page.click(item, "dialog")
         must(lambda: not page.all(".exhibits[aria-busy]"), 20, "the list follows the tick")
     saved = page.saved(lambda: submit(page, "Export"))
     with zipfile.ZipFile(saved) as archive:
         archive.extractall(folder)
     return os.path.join(folder, os.path.basename(saved)[:-len(".zip")])
+
+
+def read(*path):
+    with open(os.path.join(*path), "rb") as file:
+        return file.read()
+
+
+def unpacked(folder):
+    """All files of an export, one after the other."""
+    return b"".join(read(each) for each in glob.glob(folder + "/**", recursive=True) if os.path.isfile(each))

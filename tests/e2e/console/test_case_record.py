@@ -11,7 +11,7 @@ sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", ".."))
 import web  # noqa: E402
 from browser import HOSTILE, Browser  # noqa: E402
-from caseworkers import GROUNDS, PDF, control, day, exported, prepare, put, submit, tab  # noqa: E402
+from caseworkers import GROUNDS, PDF, control, day, exported, prepare, put, read, submit, tab, unpacked  # noqa: E402
 from lib import ROOT, check, check_equal, main, must, story  # noqa: E402
 from selenium.webdriver.common.keys import Keys  # noqa: E402
 
@@ -59,11 +59,6 @@ def ask(page, node, partner, until):
     return asked["id"]
 
 
-def read(*path):
-    with open(os.path.join(*path), "rb") as file:
-        return file.read()
-
-
 def verify(folder):
     return subprocess.run(["/usr/bin/python3", "-B", VERIFY, folder], capture_output=True).returncode
 
@@ -96,6 +91,49 @@ def export(page, place, node):
     with open(os.path.join(folder, "SHA256SUMS"), "wb") as file:
         file.write(sums)
     check_equal(verify(folder), 1, "nor is it with new checksums")
+
+
+def entry(page, words):
+    """The innermost item of the index in sight that has these words."""
+    found = [each for each in page.texts("article") if words in each]
+    check(found, "the index has " + words, page.text)
+    return min(found, key=len)
+
+
+def entered(page, node):
+    """A person and a value say who entered them."""
+    page.open(node, CASE)
+    page.click("Add a person")
+    page.fill("Name", "Nele Sommer")
+    page.click("Witness")
+    submit(page, "Add")
+    page.sees("Nele Sommer")
+    page.click("Add values")
+    page.fill("Values", "four.example")
+    submit(page, "Add")
+    for title in ("four.example", "Nele Sommer"):
+        page.open(node, CASE)
+        page.click(title, "main tbody")
+        page.sees("Remove the record")
+        check(re.search("Entered.*\\s.* · anna", page.text()), title + " has who entered it", page.text)
+
+
+def earlier_texts(page, place, node):
+    """The witness in sight was a slip for the suspect. Earlier texts go when they are chosen, and hers needs its own tick."""
+    page.click("Correct", "main")
+    page.fill("Name", "Udo Winter")
+    page.click("Witness")
+    submit(page, "Save")
+    page.sees("Udo Winter", "Before, it said")
+    page.open(node, CASE)
+    folder = exported(page, place)
+    usual, chosen = unpacked(folder), unpacked(exported(page, place, earlier=True))
+    check_equal([[each in archive for each in (b"Udo Winter", b"The first words", b"Sommer")] for archive in (usual, chosen)],
+                [[True, False, False], [True, True, False]], "the note's earlier text goes when chosen, and the witness never")
+    page.driver.get("file://" + folder + "/index.html")
+    page.sees("Earlier texts of corrected records: ")
+    for title in ("four.example", "Udo Winter"):
+        check(re.search("Entered.*\\sanna", entry(page, title)), "with who entered it", page.text)
 
 
 @story
@@ -136,12 +174,10 @@ def record(place):
         page.judge("case-partners")
         check_equal(page.wrong(), [], "the browser has nothing to complain about")
         export(page, place, node)
+        entered(page, node)
+        earlier_texts(page, place, node)
     finally:
         page.close()
-
-
-def unpacked(folder):
-    return b"".join(read(each) for each in glob.glob(folder + "/**", recursive=True) if os.path.isfile(each))
 
 
 def story_goes_on(page, node, partner, asked):
@@ -155,11 +191,31 @@ def story_goes_on(page, node, partner, asked):
     node("group", "task", "lantern", "--text", "Search the flat", "--for", partner.name, "--deadline", "2d")
     task = must(lambda: re.search("x-comity-task--[0-9a-f-]{36}", json.dumps(partner.feed())), 20, "the task arrives")[0]
     must(lambda: partner("group", "done", "lantern", task, "--text", "Nothing found").code == 0, 20, "the partner does the task")
+    node("group", "task", "lantern", "--text", "All doors at once", "--at", "2098-05-06T04:30:00Z")
     page.open(node, CASE + "&tab=timeline")
     page.click("File a request, publication or group here")
     page.fill("What belongs to this case", "Group: lantern")
     submit(page, "File it")
     must(lambda: "Nothing found" in node("feed", "--json").text, 20, "its result arrives")
+
+
+def traces(page, place, node, partner):
+    """Without her name: her statement is linked to her, and her telephone is in a request and in the earlier text of a note."""
+    clara = node("case", "find", "Clara Example", "--json").value["records"][0]["id"]
+    node("case", "add", "K-17", place.path("statement.txt", b"I stood on the balcony."), "--file", "--linked-to", clara)
+    node("case", "add", "K-17", "--text", "The caller had +43 660 555 0142.")
+    page.open(node, CASE + "&tab=partners")
+    page.click("Ask a partner")
+    page.fill("Agency to ask", partner.name)
+    page.fill("Question", "Who rang +436605550142 in May?")
+    submit(page, "Send")
+    page.sees("We asked " + partner.name, "Who rang")
+    page.open(node, CASE)
+    page.click("The caller had", "main tbody")
+    page.click("Correct", "main")
+    page.fill("Note", "The caller hung up.")
+    submit(page, "Save")
+    page.sees("Before, it said")
 
 
 def choice(page, place, node):
@@ -180,15 +236,27 @@ def choice(page, place, node):
     check(b"late.example" in saved and b"side remark" not in saved, "the unticked note is left out")
 
 
-def group_ends(page, node):
+def group_ends(page, place, node):
     page.open(node, "#groups?name=lantern")
     page.click("Close the group")
     page.sees("The case K-17 loses this group's tasks and results")
     page.judge("group-close")
     submit(page, "Close the group")
+    must(lambda: "ended" in page.texts("main .head .badge"), 20, "the group has ended", page.text)
+    check("no end" not in page.text(), "and its page says when", page.text)
     page.open(node, CASE + "&tab=timeline")
     page.sees("A filed group has ended, and its tasks and results are gone. Its name was lantern.")
     page.judge("case-group-ended")
+    index = read(exported(page, place), "index.html")
+    check(b"A filed group has ended" in index and b"lantern" in index and b"Group: lantern" not in index,
+          "the export has that line, and no empty heading", index)
+
+
+def tasks_listed(page):
+    """In the index in sight."""
+    task, action = entry(page, "Search the flat"), entry(page, "All doors at once")
+    check(re.search("For\\spartner.example", task), "a task has its assignee", task)
+    check(re.search("Time of action\\s.*2098.*04:30", action), "and a time of action its moment", action)
 
 
 @story
@@ -200,7 +268,7 @@ def victim(place):
     must(lambda: web.listens(node), 30, "the console is there")
     node("case", "open", "K-17", "--tlp", "green", *GROUNDS)
     node("case", "add", "K-17", "--value", "one.example")
-    table = b"full_name,date_of_birth,iban,role\nClara Example,1971-02-11,AT611904300234573201,victim\n"
+    table = b"full_name,date_of_birth,phone,iban,role\nClara Example,1971-02-11,+436605550142,AT611904300234573201,victim\n"
     node("case", "add", "K-17", place.path("persons.csv", table), "--personal")
     node("case", "add", "K-17", "--value", "AT611904300234573201")
     node("case", "add", "K-17", "--text", "Clara paid twice.")
@@ -225,19 +293,21 @@ def victim(place):
         partner("request", "answer", asked, "--text", "The money came from AT61 1904 3002 3457 3201.")
         must(lambda: "The money" in node("request", "list", "--json").text, 20, "the answer arrives")
         story_goes_on(page, node, partner, asked)
+        traces(page, place, node, partner)
         choice(page, place, node)
-        folder = exported(page, place)
-        without, ticked = unpacked(folder), unpacked(exported(page, place, "Clara Example"))
-        for each in (b"Clara", b"1971-02-11", b"AT611904", b"AT61 1904"):
+        folder = exported(page, place, earlier=True)
+        without, ticked = unpacked(folder), unpacked(exported(page, place, "Clara Example", earlier=True))
+        for each in (b"Clara", b"1971-02-11", b"AT611904", b"AT61 1904", b"6605550142", b"555 0142", b"Who rang", b"the balcony"):
             check(each not in without and each.hex().encode() not in without, "no file has %s" % each)
             check(each in ticked, "unless she is ticked")
         check(b"What is not included" in ticked and b"such a person" not in ticked, "then nothing is withheld")
         check(any(b"one.example" in read(each) for each in glob.glob(folder + "/evidence/*")), "the other part has evidence")
-        group_ends(page, node)
+        group_ends(page, place, node)
         check_equal(page.wrong(), [], "the browser has nothing to complain about")
         page.driver.get("file://" + folder + "/index.html")
         page.sees("that were not chosen: 2", "linked to such a person", "Whose is it?", "And since when?", "Search the flat",
                   "Deadline", "State\ndone", "Result\nNothing found")
+        tasks_listed(page)
         page.picture("case-index-victim")
     finally:
         page.close()
