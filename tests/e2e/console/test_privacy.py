@@ -8,7 +8,7 @@ import sys
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
 import web  # noqa: E402
 from browser import HOSTILE, Asker, Browser  # noqa: E402
-from caseworkers import PDF, attach, submit  # noqa: E402
+from caseworkers import PDF, attach, exported, submit, tab, unpacked  # noqa: E402
 from lib import check, check_equal, main, must, note, settle, story  # noqa: E402
 from logins import at_another_login  # noqa: E402
 
@@ -264,6 +264,116 @@ def page(place):
         browser.sees("created or reset the accounts of both")
         check(record in [each["id"] for each in held(node)], "two accounts that one login has made are not two persons")
         confirmed(browser, node, partner)
+    finally:
+        browser.close()
+
+
+VICTIM, HER_BIRTH, HER_PHONE, HER_ACCOUNT = "Alma Reiter", "1938-11-23", "+436645550177", "AT483200000012345864"
+CASE = "#cases?name=K-17"
+
+
+def traces(browser, place, node, partner):
+    """The victim is in a case, a publication and a task. Her numbers are values, and in a request and an earlier text."""
+    table = "name,date_of_birth,phone,iban,role\n%s,%s,%s,%s,victim\n" % (VICTIM, HER_BIRTH, HER_PHONE, HER_ACCOUNT)
+    done(node("case", "open", "K-17", "--tlp", "amber", *GROUNDS[1:]))
+    done(node("case", "add", "K-17", place.path("persons.csv", table.encode()), "--personal"))
+    done(node("case", "add", "K-17", "--value", HER_PHONE, "--value", HER_ACCOUNT, "--value", "stays.example"))
+    done(node("case", "add", "K-17", "--text", "%s (born %s) came to the desk." % (VICTIM, HER_BIRTH)))
+    done(node("case", "add", "K-17", "--text", "The caller had %s." % HER_PHONE))
+    done(node("publish", place.path("persons.csv"), "--tlp", "amber", "--to", partner.name, *GROUNDS))
+    answered(node, partner, HER_PHONE, "A prepaid card.")
+    done(node("group", "create", "linden"))
+    done(node("group", "add", "linden", partner.name))
+    done(node("group", "task", "linden", "--text", "Visit " + VICTIM, "--for", partner.name))
+    task = must(lambda: re.search("x-comity-task--[0-9a-f-]{36}", json.dumps(partner.feed())), 20, "the task arrives")[0]
+    must(lambda: partner("group", "done", "linden", task, "--text", "She was in the garden.").code == 0, 20, "and is done")
+    settle([node, partner])
+    browser.open(node, CASE)
+    browser.click("The caller had", "main tbody")
+    browser.click("Correct", "main")
+    browser.fill("Note", "The caller hung up.")
+    submit(browser, "Save")
+    browser.sees("Before, it said")
+    browser.open(node, CASE + "&tab=timeline")
+    for kind, line in (("Request", "A prepaid card."), ("Publication", "to " + partner.name)):
+        browser.click("File a request, publication or group here")
+        browser.fill("What belongs", "%s: %s" % (kind, "%s, %s" % (node.name, VICTIM) if kind == "Publication" else partner.name))
+        submit(browser, "File it")
+        browser.sees(line)
+    browser.go("Inbox")
+    browser.sees("She was in the garden.")
+
+
+def is_entry(browser, number):
+    must(lambda: any(number in each for each in browser.texts("main .held .byline")), 20, number + " is an entry", browser.text)
+
+
+def number_searched(browser):
+    """A telephone or an account that a case holds as a value leads to its entry, a letter and the erasure."""
+    for number in (HER_PHONE, HER_ACCOUNT):
+        browser.fill("Person", number)
+        browser.click("Search", "main")
+        is_entry(browser, number)
+        check(number in saved(browser, "Draft the letter"), "the letter has it")
+        browser.click("Preview the erasure")
+        must(lambda: number in "".join(browser.texts("dialog .goes")), 20, "and so has the preview", browser.text)
+        browser.click("Cancel")
+
+
+def all_erased(browser):
+    browser.fill("Person", "%s, %s" % (VICTIM, HER_BIRTH))
+    browser.click("Search", "main")
+    browser.sees("About the person's record or number", "earlier text of a record", "Whose is it?")
+    for number in (HER_PHONE, HER_ACCOUNT):
+        is_entry(browser, number)
+    letter = saved(browser, "Draft the letter")
+    doubts = ["not the date of birth" in next(each for each in letter.split("<h2>") if words in each)
+              for words in ("came to the desk", "Visit " + VICTIM)]
+    check_equal(doubts, [False, True], "the letter doubts a bare name, and not one with her date of birth behind it", letter)
+    for box in browser.all(".held input:not(:checked)"):
+        browser.driver.execute_script("arguments[0].click()", box)
+    browser.click("Preview the erasure")
+    browser.fill("Reason", "DS-9")
+    submit(browser, "Erase these")
+    browser.sees("entries were erased at this node")
+
+
+def no_stale_line(browser, place, node):
+    gone = "A filed publication is gone.", "A filed request is gone"
+    browser.go("Inbox")
+    check("in the garden" not in browser.text(), "the result of her task has left the inbox", browser.text)
+    browser.open(node, CASE)
+    browser.sees("stays.example", "The caller hung up.")
+    check_equal([each for each in (VICTIM, HER_PHONE, HER_ACCOUNT) if each in browser.text()], [], "her records are gone")
+    tab(browser, "Timeline")
+    browser.sees(*gone)
+    kinds = browser.texts(".story > li > p > strong")
+    check_equal([each for each in kinds if each in ("Ended", "Publication", "Request", "Answer")], ["Ended"] * 2,
+                "the publication and the request have one line each, about their end", browser.text)
+    browser.judge("case-erased")
+    folder = exported(browser, place, earlier=True)
+    check_equal([each for each in (VICTIM, HER_PHONE, HER_ACCOUNT, "Whose is it?", "prepaid") if each.encode() in unpacked(folder)],
+                [], "the export has nothing of her, not even as an earlier text")
+    browser.driver.get("file://" + folder + "/index.html")
+    browser.sees("The caller hung up.")
+    check_equal([browser.text().count(each) for each in (*gone, "Sent to", "such a person")], [1, 1, 0, 0],
+                "it has the same two lines, and keeps nothing back", browser.text)
+
+
+@story
+def erased_whole(place):
+    """A victim is erased with her numbers, and no page or export shows what is gone."""
+    node, partner = agencies(place)
+    browser = Browser()
+    try:
+        browser.enter(node, "dora", "officer", "--may", "privacy,records,cases,amend,case-export", "--groups", "*")
+        traces(browser, place, node, partner)
+        browser.go("Data protection")
+        number_searched(browser)
+        all_erased(browser)
+        settle([node, partner])
+        no_stale_line(browser, place, node)
+        check_equal(browser.wrong(), [], "the browser has nothing to complain about")
     finally:
         browser.close()
 
