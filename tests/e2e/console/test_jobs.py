@@ -1,5 +1,6 @@
 #!/usr/bin/python3
 """Everyday jobs reach their end in Chromium, typed text stays, and an open page follows. All persons and values are invented."""
+import json
 import os
 import sys
 
@@ -182,6 +183,29 @@ def answers(page, place, cert, police):
     submit(page, "Send")
 
 
+def strict_answer(page, place, cert, police):
+    """A file that answers a request has at least the request's label, so the asker's colleague below it gets neither."""
+    asked = police("request", "send", "--to", cert.name, "--kind", "context", "--tlp", "amber+strict", "--text", "Whose boat?",
+                   "--json").value["id"]
+    must(lambda: asked in cert("request", "list", "--json").text, 20, "a stricter request arrives")
+    page.open(cert, "#requests?id=" + asked)
+    page.sees("Whose boat?", "All requests")
+    page.click("Answer with a file")
+    control(page, "Files").send_keys(place.path("mooring.txt", b"Berth nine is rented.\n"))
+    check_equal([each.split()[0] for each in page.texts("dialog [name=file_tlp] option")], ["–", "TLP:AMBER+STRICT"],
+                "no weaker label is offered")
+    page.fill("Label of the files", "TLP:")
+    submit(page, "Send")
+    must(lambda: "mooring.txt" in files(police), 20, "the answer arrives")
+    check_equal(files(police)["mooring.txt"]["tlp"], "TLP:AMBER+STRICT", "under the question's label")
+    page.enter(police, "paul", "analyst", "--tlp-max", "amber")
+    page.go("Feed")
+    page.sees("analysis.pdf")
+    check("mooring" not in page.text(), "a colleague who may not see the request does not get it", page.text)
+    page.open(cert, "#inbox")
+    page.ready()
+
+
 def topics(page, cert, police):
     cert("group", "create", "ports")
     cert("group", "add", "ports", police.name)
@@ -208,6 +232,30 @@ def topics(page, cert, police):
     page.fill("Your reply", "For Anna alone.")
 
 
+def listed(page, title):
+    """The topic's name in the list, with what is unread."""
+    page.go("Inbox")
+    page.go("Topics")
+    return next((each for each in page.texts("main td.name") if each.startswith(title)), None)
+
+
+def topic_read(page, title, words):
+    page.click(title, "main")
+    page.sees(words)
+    must(lambda: listed(page, title) == title, 20, "an opened topic is read", page.text)
+
+
+def colleague(page, cert):
+    """What another user of the same agency writes is unread too."""
+    carl = Asker(cert).enter("carl", "analyst", "--may", "act")
+    topic = {"group": "ports", "title": "Tugs", "tlp": 3, "text": "How many?"}
+    started = carl("do", request="topic start", body=json.dumps(topic))
+    must(lambda: listed(page, "Tugs") == "Tugs one unread", 20, "a colleague's topic is unread", started, page.text)
+    topic_read(page, "Tugs", "How many?")
+    carl("do", request="topic reply", body=json.dumps({"id": started[1]["documents"][0]["id"], "text": "I count four."}))
+    must(lambda: listed(page, "Tugs") == "Tugs one unread", 20, "and so is his reply", page.text)
+
+
 def suspension(page, cert, energy):
     page.go("Partners")
     page.judge("partners-suspend")
@@ -228,8 +276,12 @@ def log_in(page, name):
 def rights_and_logins(page, cert):
     Asker(cert).enter("bert", "analyst", "--may", "act")
     page.open(cert, "#ledger")
-    page.sees("Ledger")
+    must(lambda: page.all("main table.entries"), 20, "an officer reads the audit log", page.text)
     cert("user", "change", "anna", "--role", "reader", "--may", "none")
+    page.open(cert, "#ledger?kind=out")
+    # The page says that there is no such page if one of its regular requests has told it of the demotion first.
+    must(lambda: page.all(".toast .problem") or "no such page" in page.text(), 20, "it is refused from now on", page.text)
+    check("No row matches" not in page.text(), "and is not called empty", page.text)
     must(lambda: "Your rights have changed" in glance(page), 20, "the page learns of a demotion", page.text)
     check_equal(page.all("nav.pages [data-page=ledger], nav.pages [data-page=share]"), [], "and the menu changes")
     page.go("Inbox")
@@ -258,14 +310,16 @@ def jobs(place):
     must(lambda: police("agreement", "sign", agreement).code == 0 and web.listens(cert), 20, "an agreement is signed")
     page = Browser()
     try:
-        page.enter(cert, "anna", "officer", "--may", RIGHTS)
+        page.enter(cert, "anna", "officer", "--may", RIGHTS, "--tlp-max", "amber+strict")
         report_with_file(page, place, cert, police, energy)
         case_by_its_name(page, cert)
         holds(page, cert)
         alert_from_record(page, cert, police)
         follow_up(page, cert, police)
         answers(page, place, cert, police)
+        strict_answer(page, place, cert, police)
         topics(page, cert, police)
+        colleague(page, cert)
         suspension(page, cert, energy)
         rights_and_logins(page, cert)
         check_equal([each for each in page.wrong() if each["source"] != "network"], [], "no script has failed")
