@@ -10,7 +10,7 @@ import threading
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
 import web  # noqa: E402
 from browser import HOSTILE, Asker, Browser  # noqa: E402
-from lib import check, check_equal, main, must, note, story  # noqa: E402
+from lib import check, check_equal, main, must, note, settle, story  # noqa: E402
 from logins import at_another_login  # noqa: E402
 
 AGREEMENT = b"""agreement: Fraud desk
@@ -18,6 +18,16 @@ parties: [self, police.example]
 clauses: [{from: any, to: any, label_max: TLP:RED, reshare: with-permission}]
 hit_no_hit: {kinds: [domain]}
 """
+# The numbers in a table of lists that stand on more than one line.
+TORN = """const texts = document.createTreeWalker(document.querySelector("table:has(.origin)"), NodeFilter.SHOW_TEXT), torn = [];
+while (texts.nextNode())
+  for (const found of texts.currentNode.data.matchAll(/\\d[\\d.,]*\\d/g)) {
+    const range = new Range();
+    range.setStart(texts.currentNode, found.index);
+    range.setEnd(texts.currentNode, found.index + found[0].length);
+    if (new Set([...range.getClientRects()].map((box) => box.top)).size > 1) torn.push(found[0]);
+  }
+return torn;"""
 OPERATOR = "--max-label", "amber+strict", "--may", "act,records,cases,pin,accounts,policy,suspend"
 
 
@@ -147,11 +157,32 @@ def retry(page, place, node):
         page.sees("Try again", "This node has no backup", "The list drop could not be fetched", "%d/…" % server.server_port)
         check("No fault is known" not in page.text(), "the node is not called well")
         page.judge("node-new")
+        for width in (390, 900, 1280):
+            page.size(width)
+            check_equal(page.driver.execute_script(TORN), [], "at %d pixels no line ends inside a number" % width)
         place.path("drop.txt", b"one.example\ntwo.example\n")
         page.click("Try again")
         must(lambda: node("fetch", "list", "--json").value["lists"][0]["objects"] == 2, 40, "the button fetches it again")
         must(lambda: "current" in page.texts("main .badge"), 20, "and the page says so", page.text)
         server.shutdown()
+
+
+def only_partner(page, place, node):
+    """With one partner, there is nobody through whom it could be reached."""
+    def state():
+        page.go("Inbox")
+        page.go("Partners")
+        return page.texts(".partners .head .badge")
+
+    partner = place.node("police.example")
+    node.trust(partner)
+    check_equal(state(), ["no link yet"], "a new partner whose node is off has no link")
+    page.judge("partners-new")
+    partner.trust(node)
+    partner.start()
+    seen = []
+    must(lambda: seen.extend(state()) or "linked" in seen, 45, "then it is linked", page.text)
+    check("reached through others" not in seen, "and never reached through others", seen)
 
 
 @story
@@ -174,6 +205,7 @@ def first_day(place):
         stronger_user(page, node)
         retry(page, place, node)
         private_addresses(page, node)
+        only_partner(page, place, node)
         leaving(page, node)
         second_person(page, node)
         check_equal([each for each in page.wrong() if each["source"] != "network"], [], "the browser complains of refusals only")
@@ -205,6 +237,10 @@ def grid(page, place, node, police, ministry):
     check(b"send a request" in node("hit", "ask", "lark", "@nora_b", "--to", police.name).err, "nor is a typed handle")
     page.sees("invoice.bin the file's hash")
     page.judge("hit-grid")
+    node("case", "add", "lark", "--value", "later.example", "--value", "@later_one")
+    page.driver.refresh()
+    page.sees("One value has a hit")
+    check_equal([" ".join(each.split()) for each in page.texts(".hit-grid td")], cells, "later values do not join an old grid")
 
 
 def readers(page, place, node, police):
@@ -222,13 +258,33 @@ def readers(page, place, node, police):
     page.driver.back()
     page.click("To whom it went")
     page.sees("sent to %s: Indicator" % police.name, "second.example")
+    return second
+
+
+def officer_enters(page, node, name, *options):
+    page.driver.delete_all_cookies()
+    page.driver.get("about:blank")
+    page.enter(node, name, "officer", *options)
+
+
+def officer_asks(page, node, police, second):
+    """The audit log's own fields find the same, by the object or by its value. Rita has only followed a link to it."""
+    officer_enters(page, node, "ida", "--may", "evidence")
+    for label, text in (("Object", second), ("Value", "second.example")):
+        page.go("Inbox")
+        page.go("Ledger")
+        page.fill(label, text)
+        page.click("Filter")
+        page.sees("rita looked at dossiers")
+        page.fill("Kind", "sent")
+        page.click("Filter")
+        must(lambda: [("sent to " + police.name in each, "second.example" in each) for each in page.texts("main td > p")]
+             == [(True, True)], 20, "the field '%s' finds to whom it went" % label, page.text)
 
 
 def hidden_rows(page, node):
     """An officer who may not see cases is told that rows are hidden, and reads none in the node's own words."""
-    page.driver.delete_all_cookies()
-    page.driver.get("about:blank")
-    page.enter(node, "gerd", "officer", "--max-label", "green")
+    officer_enters(page, node, "gerd", "--max-label", "green")
     page.open(node, "#ledger?kind=act")
     page.sees("This row is about a case that you may not see")
     check_equal([each for each in ("were erased", "login 0", "asked for “") if each in page.text()], [], "each row reads plainly")
@@ -283,6 +339,48 @@ def recall(page, place, node, police):
     page.judge("inbox-recall")
 
 
+def recall_counted(page, place, node, police):
+    """Five values without a report, of which one was corrected, are one piece of news."""
+    values = ["net-%d.example" % number for number in range(5)]
+    police("publish", place.path("five.txt", "\n".join(values).encode()), "--tlp", "amber", "--to", node.name)
+    publication = police("publication", "list", "--json").value["publications"][0]["id"]
+    police("correct", values[1], "--set", "description=Checked", "--reason", "Seen again")
+    must(lambda: "Seen again" in node("news").text, 20, "one of five is corrected")
+    police("publication", "recall", publication, "--reason", "The wrong list.")
+    settle([node, police])
+    page.driver.refresh()
+    page.sees("The wrong list.")
+    rows = [each for each in page.texts(".unread li") if "The wrong list." in each or "Seen again" in each]
+    check(len(rows) == 1 and "Indicator and 4 more" in rows[0], "their recall has one row, which counts five", rows)
+
+
+def same_disk(page):
+    """On This node."""
+    page.sees("on the node's own disk")
+    row, = [each for each in page.texts(".remedies > li") if "would be lost with it" in each]
+    check("comity config set backup.folder PATH" in row, "a backup on the node's own disk has a remedy that moves it", row)
+
+
+def members(page, place, node, ministry, police):
+    """A roster has no names, so a member that was never trusted here goes by the beginning of its fingerprint."""
+    def row_is(name, state):
+        must(lambda: any(each.startswith(name + "\t" + state) for each in page.texts("main tbody tr")), 20,
+             "%s is %s" % (name, state), page.text)
+
+    stranger = place.node("customs.example")
+    police.trust(stranger)
+    police("group", "add", "brokers", stranger.name)
+    must(lambda: len(node("group", "show", "brokers", "--json").value["members"]) == 4, 20, "the group has a new member")
+    page.open(node, "#groups?name=brokers")
+    row_is(ministry.name, "suspended")
+    row_is(stranger.fingerprint()[:9], "not trusted")
+    page.judge("group-suspended")
+    removed = node("trust", "remove", ministry.name)
+    check_equal(removed.code, 0, "a partner is trusted no longer", removed)
+    page.driver.refresh()
+    row_is(ministry.name, "not trusted")
+
+
 @story
 def with_partners(place):
     """Hit/no-hit as a grid, the news of a recall, the terms, and a suspension."""
@@ -290,6 +388,8 @@ def with_partners(place):
     console(node)
     policy(node, ministry, police)
     policy(police, node)
+    os.mkdir(place.path("backups"))
+    node("config", "set", "backup.folder", place.path("backups"))
     place.start(*nodes)
     agree(place, node, police)
     must(lambda: web.listens(node), 20, "the web process listens")
@@ -302,8 +402,11 @@ def with_partners(place):
         page.enter(node, "otto", "operator", *OPERATOR)
         grid(page, place, node, police, ministry)
         recall(page, place, node, police)
-        readers(page, place, node, police)
+        recall_counted(page, place, node, police)
+        second = readers(page, place, node, police)
+        must(lambda: node.status()["backup_at"], 30, "the node has made a backup")
         tokens(page, node)
+        same_disk(page)
         page.sees("hit_no_hit: yes", HOSTILE[:40], "Remedy in the node's shell")
         page.click("Fraud desk")
         page.sees("with permission")
@@ -312,11 +415,10 @@ def with_partners(place):
         page.click("Suspend")
         page.sees("comity trust resume " + ministry.name)
         page.judge("node")
-        page.open(node, "#groups?name=brokers")
-        page.sees("Members", "suspended")
-        page.judge("group-suspended")
+        members(page, place, node, ministry, police)
         check("user otto" in node("ledger", "show").text, "the ledger names the user")
         check_equal(page.wrong(), [], "the browser has nothing to complain about")
+        officer_asks(page, node, police, second)
         hidden_rows(page, node)
     finally:
         page.close()
