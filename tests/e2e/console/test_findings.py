@@ -179,6 +179,32 @@ def wave(page, isp):
     page.sees("Hosts: 3.", "Show the whole wave")
 
 
+def any_column(page, cert, isp):
+    """The filter finds a row by what is no text in it, and whatever its capitals."""
+    scan = ("timestamp,ip,port,asn,geo,site\n2026-04-03T01:00:00Z,45.10.8.1,5901,64511,LU,Süd\n"
+            "2026-04-03T01:00:00Z,45.10.8.2,22,64496,MT,Nord\n")
+    cert("notify", cert.place.path("desks.csv", scan), "--to", "group:teams", "--type", "weak-crypto", "--column", "site=send")
+    must(lambda: "45.10.8.2" in isp("notify", "rows").text, 30, "two more rows arrive")
+    page.go("Affected hosts")
+    first, second = "45.10.8.1:5901", "45.10.8.2:22"
+    # Each result differs from the one before, so the old page cannot pass for the new one.
+    for words, wanted in (("5901", [first]), ("64496", [second]), ("lu", [first]), ("weak-crypto", [first, second]),
+                          ("SÜD", [first])):
+        page.fill("Text in any column", words)
+        page.click("Filter")
+        must(lambda hosts=wanted: sorted(page.texts("main:not([aria-busy]) .findings .host")) == hosts, 20,
+             "'%s' finds its rows" % words, page.text)
+
+
+def readers(page, isp):
+    """The audit log says in words that somebody read the rows."""
+    isp("user", "change", "ines", "--role", "officer")
+    page.open(isp, "#ledger?kind=look")
+    page.driver.refresh()
+    page.sees("ines read affected hosts")
+    check("asked for “notify" not in page.text(), "no such row has the name of a request", page.text)
+
+
 def reported(page, place, cert, isp):
     """Indicators about the member's hosts are news, here in German."""
     cert("publish", place.path("c2.txt", b"45.10.5.5\n45.10.5.6\n"), "--tlp", "amber", "--to", "group:teams")
@@ -241,6 +267,8 @@ def both_sides(place):
         must(lambda: page.driver.execute_script("dispatchEvent(new Event('focus'))") or not page.all(".findings tbody tr"), 20,
              "and leaves the member's open page", page.text)
         wave(page, isp)
+        any_column(page, cert, isp)
+        readers(page, isp)
         wrong = [each for each in page.wrong() if "api/do - Failed to load" not in each["message"]]  # two filters
         check(wrong == [], "no page did anything wrong", wrong)
     finally:
