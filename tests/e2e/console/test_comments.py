@@ -10,7 +10,7 @@ import threading
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
 import web  # noqa: E402
-from browser import HOSTILE, Asker, Browser  # noqa: E402
+from browser import HOSTILE, Asker, Browser, Keys  # noqa: E402
 from lib import ROOT, check, check_equal, indicator, main, must, note, settle, skip, story  # noqa: E402
 from reading import oasis  # noqa: E402
 
@@ -91,9 +91,13 @@ def dispute(page, author):
     page.click("Send")
     page.sees("Proposes to add harbour-cdn.example")
     page.click("Comment", ".comments")
+    page.fill("Your words", "Compare with case 17.")
+    page.type(Keys.ESCAPE)
+    must(lambda: not page.all("dialog[open]"), 20, "Escape closes the form", page.text)
+    page.click("Comment", ".comments")
     page.fill("Recipient", "Only our agency")
     page.sees("No partner learns of it")
-    page.fill("Your words", "Compare with case 17.")
+    check_equal(page.all("dialog textarea")[0].get_property("value"), "Compare with case 17.", "and the comment outlasts it")
     page.click("Send")
     page.sees("Compare with case 17.")
     stays_text(page)

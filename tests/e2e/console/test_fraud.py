@@ -19,6 +19,7 @@ MULE, IN_CYRILLIC, BORN, ACCOUNT = "Ivan Primerov", "Иван Примеров",
 SECOND_MULE, SECOND_ACCOUNT, BYSTANDER = "Timo Muster", "GB82WEST12345698765432", "Nora Irrtum"
 WALLET, PHONE, HANDLE, DOMAIN = "0x" + "1a2b" * 10, "+442079460123", "@goldfinch_joe", "goldfinch-invest.example"
 PROPOSED_DOMAIN, PROPOSED_ACCOUNT = "goldfinch-trade.example", "BG80BNBG96611020345678"
+KNOWN_ACCOUNT = "NL91ABNA0417164300"
 REASON = "The court has withdrawn the order."
 STATEMENT = """In March I found %s, and a man called me from +44 20 7946 0123. On Telegram he was @Goldfinch_Joe.
 I paid from my account DE89 3704 0044 0532 0130 00 to LT77 9999 9000 1000 1000, and later to the wallet %s.
@@ -220,6 +221,7 @@ def hit(desks, page):
     desks.open(desks.bg, "inbox")
     desks.case_open(THEIR_CASE)
     desks.person_add(IN_CYRILLIC, BORN)
+    desks.bg("case", "add", THEIR_CASE, "--value", KNOWN_ACCOUNT)
     tab(page, "Partners")
     page.click("Offer for hit/no-hit")
     page.click(desks.de.name)
@@ -227,15 +229,17 @@ def hit(desks, page):
 
     def hits():
         desks.open(desks.de, "hits?case=" + CASE, "Values or persons")
-        page.fill("Values or persons", "%s\n%s %s" % (ACCOUNT, MULE, BORN))
+        page.fill("Values or persons", "%s\n%s %s\n%s" % (ACCOUNT, MULE, BORN, KNOWN_ACCOUNT))
         page.click(desks.bg.name, "main")
         page.click("Ask", "main")
-        return desks.comes("Ask for more", "no hit")
+        return desks.comes("2 values have a hit", "Ask for more", "no hit")
 
     must(hits, 60, "the partner knows him", page.text)
     check(MULE in page.texts(".hit-grid td")[0], "the hit comes first", page.text)
     kinds_shown(page, ".hit-grid tr", {ACCOUNT: "Bank account"})
     page.judge("fraud-hits")
+    desks.case("knows " + KNOWN_ACCOUNT)
+    check("iban:" not in page.text(), "the timeline has an account as people write it", page.text)
 
 
 def ask(desks, page):
@@ -359,7 +363,8 @@ def export(desks, page):
     check_equal(sorted(files), [PDF + name for name in (b"holder.pdf", b"order.pdf", b"transfer.pdf")], "it has the three files")
     check(glob.glob(folder + "/evidence/*"), "and signed evidence")
     page.driver.get("file://" + folder + "/index.html")
-    page.sees(VICTIM, MULE, ACCOUNT, "48,000", "The bank's reply is attached.")
+    page.sees(VICTIM, MULE, ACCOUNT, "48,000", "The bank's reply is attached.", KNOWN_ACCOUNT)
+    check("iban:" not in page.text(), "accounts read as people write them", page.text)
     check(BYSTANDER not in page.text(), "the erased person is not in it")
 
 
