@@ -244,6 +244,7 @@ def group_ends(page, place, node):
     submit(page, "Close the group")
     must(lambda: "ended" in page.texts("main .head .badge"), 20, "the group has ended", page.text)
     check("no end" not in page.text(), "and its page says when", page.text)
+    page.judge("group-ended")
     page.open(node, CASE + "&tab=timeline")
     page.sees("A filed group has ended, and its tasks and results are gone. Its name was lantern.")
     page.judge("case-group-ended")

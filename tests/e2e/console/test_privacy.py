@@ -292,6 +292,7 @@ def traces(browser, place, node, partner):
     browser.click("The caller had", "main tbody")
     browser.click("Correct", "main")
     browser.fill("Note", "The caller hung up.")
+    browser.judge("note-correct")
     submit(browser, "Save")
     browser.sees("Before, it said")
     browser.open(node, CASE + "&tab=timeline")
@@ -340,6 +341,7 @@ def all_erased(browser):
 
 def no_stale_line(browser, place, node):
     gone = "A filed publication is gone.", "A filed request is gone"
+    browser.judge("privacy-erased")
     browser.go("Inbox")
     check("in the garden" not in browser.text(), "the result of her task has left the inbox", browser.text)
     browser.open(node, CASE)
