@@ -300,6 +300,18 @@ def rights_and_logins(page, cert):
         page.go("Topics")
 
 
+def stays_read(page, police):
+    """The newest post that the user has read is taken back."""
+    police("topic", "start", "ports", "--title", "Pilots", "--text", "Who is on call?", "--tlp", "amber")
+    topic, = [each["id"] for each in police("topic", "list", "ports", "--json").value["topics"] if each["title"] == "Pilots"]
+    post = police("topic", "reply", topic, "--text", "A second thought.", "--json").value["id"]
+    must(lambda: listed(page, "Pilots") == "Pilots 2 unread", 20, "a topic arrives with its reply", page.text)
+    topic_read(page, "Pilots", "A second thought.")
+    police("recall", post, "--reason", "a slip")
+    must(lambda: police("recall", "status", post, "--json").value["complete"], 30, "the reply is erased")
+    check_equal(listed(page, "Pilots"), "Pilots", "the first post is still read")
+
+
 @story
 def jobs(place):
     cert, police, energy = nodes = place.mesh("cert.example", "police.example", "energy.example", start=False)
@@ -322,6 +334,7 @@ def jobs(place):
         colleague(page, cert)
         suspension(page, cert, energy)
         rights_and_logins(page, cert)
+        stays_read(page, police)
         check_equal([each for each in page.wrong() if each["source"] != "network"], [], "no script has failed")
     finally:
         page.close()
