@@ -322,6 +322,7 @@ def number_searched(browser):
 
 
 def all_erased(browser):
+    """Returns the letter that was drafted before."""
     browser.fill("Person", "%s, %s" % (VICTIM, HER_BIRTH))
     browser.click("Search", "main")
     browser.sees("About the person's record or number", "earlier text of a record", "Whose is it?")
@@ -337,6 +338,7 @@ def all_erased(browser):
     browser.fill("Reason", "DS-9")
     submit(browser, "Erase these")
     browser.sees("entries were erased at this node")
+    return letter
 
 
 def no_stale_line(browser, place, node):
@@ -372,9 +374,10 @@ def erased_whole(place):
         traces(browser, place, node, partner)
         browser.go("Data protection")
         number_searched(browser)
-        all_erased(browser)
+        letter = all_erased(browser)
         settle([node, partner])
         no_stale_line(browser, place, node)
+        check_equal(re.findall("(?:iban|phone):[+A-Z0-9]+", letter), [], "her letter has the numbers as people write them")
         check_equal(browser.wrong(), [], "the browser has nothing to complain about")
     finally:
         browser.close()
