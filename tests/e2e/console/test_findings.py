@@ -202,7 +202,7 @@ def readers(page, isp):
     page.open(isp, "#ledger?kind=look")
     page.driver.refresh()
     page.sees("ines read affected hosts")
-    check("asked for “notify" not in page.text(), "no such row has the name of a request", page.text)
+    check_equal([each for each in page.texts("main td > p") if "asked for “" in each], [], "no row has the node's own words")
 
 
 def reported(page, place, cert, isp):
