@@ -255,7 +255,7 @@ class Browser:
 
     def judge(self, name):
         """The page in sight has no fault of accessibility, light or dark, and fits a telephone."""
-        for width, dark in ((390, True), (1280, False)) if not PICTURES else ((400, True), (1366, False)):
+        for width, dark in ((390, True), (1280, False)) + ((390, False), (1280, True)) * bool(PICTURES):
             self.size(width)
             self.dark(dark)
             check_equal(self.faults(), [], "%s has no faults at %d pixels, %s" % (name, width, "dark" if dark else "light"))
@@ -264,8 +264,9 @@ class Browser:
                 self.serious += [(name, width, *each) for each in self.axe()]
             if PICTURES:
                 self.size(width, min(2400, max(860, self.driver.execute_script("return document.documentElement.scrollHeight"))))
-                self.picture("%s-%d" % (name, width))
+                self.picture("%s-%d-%s" % (name, width, "dark" if dark else "light"))
         self.size(1280)
+        self.dark(False)
 
     def text(self):
         """What is in sight. WebDriver's own `text` takes seconds for a long table."""

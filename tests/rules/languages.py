@@ -86,7 +86,21 @@ def used():
         yield CONSOLE + "/assets/pages.js", "page." + name
 
 
+def looks():
+    """Yields the file and the name of each way of reading that the audit log records."""
+    exits = "gossip/policy/policy_exit.c"
+    for name in re.findall(r'\[POLICY_(?!PUBLISH|RESHARE|METRICS)\w+\] = "([^"]+)"', read(exits)):
+        yield exits, name
+    for path in sorted(glob.glob("node/engine/**/*.c", root_dir=ROOT, recursive=True)):
+        for arguments in re.findall(r"\b(?:ledger_access|accounts_look)\(([^;]*)\);", read(path)):
+            for name in re.findall(r'"([^"]+)"', arguments):
+                yield path, name
+
+
 def check_english(english):
+    for path, name in looks():
+        if not {"ledger.look." + name, "ledger.look." + name.split()[0]} & set(english):
+            print('%s: add the text "ledger.look.%s" to %s' % (path, name, ENGLISH))
     found = [(path, "cause." + name, count) for path, name, count in causes()]
     for path, key in list(used()) + [(path, key) for path, key, _ in found]:
         if key not in english:

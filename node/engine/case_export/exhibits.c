@@ -305,19 +305,22 @@ void exhibit_put(struct buf *out, const struct exhibits *exhibits, size_t place,
     const struct exhibit *named = exhibit->names == EXHIBIT_NONE ? NULL : &exhibits->list[exhibit->names];
     struct bytes text = exhibit->text;
     struct buf roles = {0};
+    struct document_rows listed = {0};
     unsigned depth = 0;
     for (size_t at = exhibit->parent; at != EXHIBIT_NONE; at = exhibits->list[at].parent) depth++;
     if (short_text && text.size > SHORT_TEXT_BYTES) text.size = SHORT_TEXT_BYTES;
     while (text.size < exhibit->text.size && (text.data[text.size] & 0xc0) == 0x80) text.size--;
     roles_text(&roles, exhibit->roles);
+    roles_rows(&listed, exhibit->roles);
     document_map(out, KEY("depth", depth), KEY("facts", exhibit->facts), KEY_IF(exhibit->file.size > 0, KEY("file", exhibit->file)),
                  KEY("goes", (bool)(exhibit->reason == REASON_NONE)), KEY("heading", exhibit->heading), KEY("id", exhibit->id),
                  KEY("key", exhibit->key), KEY("kind", kinds[exhibit->kind]),
                  KEY("names", short_text && named && !named->hidden ? named->title : bytes_of(NULL, 0)),
                  KEY_IF(short_text && exhibit->number.size > 0, KEY("number", exhibit->number)),
                  KEY_IF(exhibit->proof.size > 0, KEY("proof", exhibit->proof)), KEY("reason", exhibit_reason_name(exhibit->reason)),
-                 KEY("role", bytes_of_buf(&roles)), KEY("text", text), KEY("title", exhibit->title),
+                 KEY("role", bytes_of_buf(&roles)), KEY("roles", &listed), KEY("text", text), KEY("title", exhibit->title),
                  KEY("tlp", exhibit->tlp == TLP_NONE ? "" : tlp_name(exhibit->tlp)), KEY("unread", exhibit->unread));
     out->failed |= roles.failed;
     buf_free(&roles);
+    buf_free(&listed.values);
 }

@@ -217,7 +217,7 @@ def permit_and_recall(page, node, police, energy, press):
     page.sees(MARKUP)
     page.judge("permission")
     page.click("Grant", "main")
-    page.click("Grant")
+    page.click("Grant", "dialog")
     page.sees("granted")
     must(lambda: police("share", made, "--to", energy.name).code == 0 and energy.finds(VALUES[1]), 20,
          "and does, with the permission")

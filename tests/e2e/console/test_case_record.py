@@ -222,7 +222,8 @@ def choice(page, place, node):
     """The user sees each item with the reason, and may leave any out. What is entered meanwhile does not go unseen."""
     page.open(node, CASE)
     page.click("Export for the prosecutor")
-    page.sees("Protected: it stays out", "It names or is linked to Clara Example", "Clara paid twice.", "Bank account: AT6119")
+    page.sees("Protected: it stays out", "It names or is linked to Clara Example", "Clara paid twice.", "Bank account: AT6119",
+              "0660 555 0178 is on no record that goes")
     page.judge("case-export")
     page.driver.execute_script("""[...document.querySelectorAll(".exhibit")].find(
         (each) => each.innerText.includes("A side remark")).querySelector("input").click()""")
@@ -234,6 +235,7 @@ def choice(page, place, node):
     with open(page.saved(lambda: submit(page, "Export")), "rb") as file:
         saved = file.read()
     check(b"late.example" in saved and b"side remark" not in saved, "the unticked note is left out")
+    check(b"555 0178" not in saved, "and so is one with a number that may be hers")
 
 
 def group_ends(page, place, node):
@@ -274,6 +276,7 @@ def victim(place):
     node("case", "add", "K-17", "--value", "AT611904300234573201")
     node("case", "add", "K-17", "--text", "Clara paid twice.")
     node("case", "add", "K-17", "--text", "A side remark.")
+    node("case", "add", "K-17", "--text", "Call back on 0660 555 0178.")
     node("group", "create", "lantern")
     node("group", "add", "lantern", partner.name)
     page = Browser()

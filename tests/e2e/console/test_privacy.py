@@ -275,8 +275,10 @@ CASE = "#cases?name=K-17"
 def traces(browser, place, node, partner):
     """The victim is in a case, a publication and a task. Her numbers are values, and in a request and an earlier text."""
     table = "name,date_of_birth,phone,iban,role\n%s,%s,%s,%s,victim\n" % (VICTIM, HER_BIRTH, HER_PHONE, HER_ACCOUNT)
-    done(node("case", "open", "K-17", "--tlp", "amber", *GROUNDS[1:]))
+    done(node("case", "open", "K-17", "--tlp", "amber", "--text", "The fraud on Mrs Reiter", *GROUNDS[1:]))
     done(node("case", "add", "K-17", place.path("persons.csv", table.encode()), "--personal"))
+    done(node("case", "add", "K-17", place.path("calls.txt", b"9:15, 0664 555 0177, four minutes"), "--file"))
+    done(node("case", "add", "K-17", place.path("hearing.pdf", PDF), "--file"))
     done(node("case", "add", "K-17", "--value", HER_PHONE, "--value", HER_ACCOUNT, "--value", "stays.example"))
     done(node("case", "add", "K-17", "--text", "%s (born %s) came to the desk." % (VICTIM, HER_BIRTH)))
     done(node("case", "add", "K-17", "--text", "The caller had %s." % HER_PHONE))
@@ -328,7 +330,13 @@ def all_erased(browser):
     browser.sees("About the person's record or number", "earlier text of a record", "Whose is it?")
     for number in (HER_PHONE, HER_ACCOUNT):
         is_entry(browser, number)
+    browser.sees("Description of a case", "The fraud on Mrs Reiter", "four minutes", "Files that could not be searched (1)",
+                 "Not searched: ", "the content of files, except plain text")
+    check("Person: Telephone" not in browser.text(), "a number is not called a person", browser.text)
+    browser.judge("privacy-linked")
     letter = saved(browser, "Draft the letter")
+    check(letter.index("four minutes") < letter.index("Not part of the answer") < letter.index("hearing.pdf"),
+          "the letter has the passage of a text file, and leaves a PDF to the officer", letter)
     doubts = ["not the date of birth" in next(each for each in letter.split("<h2>") if words in each)
               for words in ("came to the desk", "Visit " + VICTIM)]
     check_equal(doubts, [False, True], "the letter doubts a bare name, and not one with her date of birth behind it", letter)
@@ -356,8 +364,8 @@ def no_stale_line(browser, place, node):
                 "the publication and the request have one line each, about their end", browser.text)
     browser.judge("case-erased")
     folder = exported(browser, place, earlier=True)
-    check_equal([each for each in (VICTIM, HER_PHONE, HER_ACCOUNT, "Whose is it?", "prepaid") if each.encode() in unpacked(folder)],
-                [], "the export has nothing of her, not even as an earlier text")
+    check_equal([each for each in (VICTIM, HER_PHONE, HER_ACCOUNT, "Whose is it?", "prepaid", "Reiter", "four minutes", "hearing")
+                 if each.encode() in unpacked(folder)], [], "the export has nothing of her, not even as an earlier text")
     browser.driver.get("file://" + folder + "/index.html")
     browser.sees("The caller hung up.")
     check_equal([browser.text().count(each) for each in (*gone, "Sent to", "such a person")], [1, 1, 0, 0],

@@ -22,18 +22,17 @@ const fact_row = ({ name, value, word: id, time }) => [
 
 /** @param {Exhibit} item @param {(key: string, goes: boolean) => void} choose */
 function item_row(item, choose) {
-  const roles = item.role && role_badges({ roles: item.role.split(", ") }),
-    title = [el("strong", {}, word(item.heading), item.title && [": ", foreign(item.title, 120)]), roles],
+  const title = [el("strong", {}, word(item.heading), item.title && [": ", foreign(item.title, 120)]), role_badges(item)],
     why = item.names
       ? sentence("export.why.person", { name: foreign(item.names, 80) })
-      : item.reason && t("export.why." + item.reason),
+      : item.reason && sentence("export.why." + item.reason, { number: foreign(item.number, 80) }),
     onchange = (/** @type {{target: HTMLInputElement}} */ event) => choose(item.key, event.target.checked);
   return el(
     "li",
     { class: "exhibit depth" + item.depth },
     el("div", { class: "byline" }, check(title, { value: item.key, checked: item.goes, onchange }), item.tlp && tlp(item.tlp)),
     item.text && el("p", { class: "words" }, foreign(item.text, 200)),
-    why && item.reason !== "chosen" && el("p", { class: item.goes || item.names || item.role ? "why" : "quiet" }, why),
+    why && item.reason !== "chosen" && el("p", { class: item.goes || item.names || item.number || item.roles.length > 0 ? "why" : "quiet" }, why),
     item.unread && item.goes && el("p", {}, badge(t("export.unread"), "warn")),
     item.facts.length > 0 && el("details", {}, el("summary", {}, t("export.details")), facts(item.facts.map(fact_row))),
   );

@@ -200,7 +200,7 @@ function members({ directory: rows, community }, remove) {
   const plain_columns = [
     {
       head: t("state"),
-      cell: (row) => [state(row).some(Boolean) ? state(row) : t("groups.member.member"), small(row.unreachable)],
+      cell: (row) => [state(row).some(Boolean) ? state(row) : t("groups.member.member"), by_name(row) && small(row.unreachable)],
     },
     { head: t("groups.since"), cell: (row) => when(row.removed ?? row.since), class: "tight" },
   ];

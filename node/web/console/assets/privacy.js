@@ -3,8 +3,9 @@ import { request } from "./act.js";
 import { download } from "./files.js";
 import { area, button, check, dialog, field, form, progress } from "./forms.js";
 import { filled, letter_of } from "./letter.js";
+import { record_address } from "./record.js";
 import { badge, card, el, empty, facts, foreign, head, part_of, put, section, style, sure, tlp, when } from "./show.js";
-import { joined, kind_label, title_of, type_name } from "./terms.js";
+import { joined, kind_label, title_of, type_name, value_kind_of } from "./terms.js";
 import { sentence, t } from "./words.js";
 
 await style("privacy.css");
@@ -30,6 +31,7 @@ const kind_of = (row) => (row.type === "identity" && row.particulars.length > 0 
 function heading(row) {
   const title = title_of(row),
     repeats = /^(x-)?comity-|^note$/.test(row.type) || title === type_name(row.type);
+  if (row.type === "identity" && value_kind_of(row)) return el("strong", {}, foreign(title, 120));
   return el("strong", {}, repeats ? kind_of(row) : [kind_of(row), ": ", foreign(title, 120)]);
 }
 
@@ -119,7 +121,7 @@ const limits = (found) =>
     !found.all_groups && notice(t("privacy.no.groups")),
     found.silent.map((node) => notice(t("privacy.silent", { name: node.slice(0, 8) }))),
     found.more && notice(t("privacy.more")),
-    el("p", { class: "quiet" }, t("privacy.not.searched")),
+    el("p", { class: "quiet" }, t("letter.missed"), " ", filled(found.missed), "."),
   );
 
 /** @param {FoundHolding} row @param {User} user @param {Map<HTMLInputElement, FoundHolding>} boxes */
@@ -130,6 +132,7 @@ function found_row(row, user, boxes) {
   if (here) boxes.set(part_of(title, "input"), row);
   const given = row.given_to ? names(row.given_to) : t(row.records.length > 0 ? "privacy.given.record" : "privacy.given.nobody");
   return thing(row, title, [
+    [t("type.file"), row.closeness === "unread" && el("a", { href: record_address(row), target: "_blank" }, t("privacy.read"))],
     [t("privacy.since"), when(row.since)],
     [t(ours ? "privacy.given" : "privacy.passed"), given],
     [t("privacy.where"), row.kept ? t("privacy.kept") : row.node && t("privacy.elsewhere", { name: row.node.slice(0, 8) })],
@@ -157,7 +160,8 @@ function results(value, found, page, ended) {
       (!found.found.some((row) => row.closeness === "undated") && empty(t("privacy.none"))),
     group("privacy.undated", (closeness) => closeness === "undated"),
     group("privacy.linked", (closeness) => closeness === "linked"),
-    group("privacy.similar", (closeness) => !["exact", "undated", "linked"].includes(closeness)),
+    group("privacy.unread", (closeness) => closeness === "unread"),
+    group("privacy.similar", (closeness) => !["exact", "undated", "linked", "unread"].includes(closeness)),
   ];
   const letter = (/** @type {string | undefined} */ text) => () => {
     if (!text) throw new Error(t("privacy.letter.long"));

@@ -167,6 +167,7 @@ interface PersonStatus {
 
 /** One thing that the agency holds on a person. */
 interface Holding {
+  id: string;
   earlier: boolean;
   type: string;
   title: string;
@@ -199,6 +200,8 @@ interface Holdings {
   records: boolean;
   police: boolean;
   all_groups: boolean;
+  /** A template, as the letter is. */
+  missed: string;
   silent: string[];
   siblings: number;
   more: boolean;

@@ -18,9 +18,10 @@ interface Exhibit {
   text: string;
   facts: ExhibitFact[];
   tlp: string;
-  role: string;
+  roles: string[];
   goes: boolean;
-  reason: "" | "protected" | "names" | "parent" | "earlier" | "chosen" | "unread";
+  reason: "" | "protected" | "names" | "parent" | "earlier" | "chosen" | "unread" | "number";
+  number?: string;
   names: string;
   unread: boolean;
 }
