@@ -32,7 +32,8 @@ def others_add(bench: Any, node: Node, first: int, end: int) -> None:
     node.must("case", "add", "others", written(bench, "others.csv", ("name,date_of_birth,phone\n" + "".join(rows)).encode()),
               "--personal")
     for _ in range(first, end, RECORDS_A_FILE):
-        text = " ".join(word(dice, 3) + (" %d.\n" % dice.randrange(10 ** 6)) * (dice.random() < 0.1) for _ in range(FILE_BYTES // 8))
+        text = " ".join(word(dice, 3) + (" %d.\n" % dice.randrange(10 ** 6)) * (dice.random() < 0.1)
+                        for _ in range(FILE_BYTES // 8))
         node.must("case", "add", "others", written(bench, "report.txt", text.encode()), "--file")
         node.must("case", "add", "others", written(bench, "scan.pdf", b"%PDF-1.4\n" + dice.randbytes(FILE_BYTES)), "--file")
 

@@ -59,7 +59,7 @@ static bool is_number(const struct identifier_found *found) {
     return digits[0] == '0' || (strlen(digits) <= NATIONAL_DIGITS_MAX && !memchr(found->text.data, '.', found->text.size));
 }
 
-/* The scan tells of each reading of a run of digits: by where it begins, and the shortest first. One that is explained is enough. */
+/* The scan gives each reading of a run of digits: by its beginning, and the shortest first. An explained one is enough. */
 static void identifier_look(void *context, const struct identifier_found *found) {
     struct finding *finding = context;
     if (finding->stray.size > 0 ? finding->stray.data != found->text.data : found->text.data < finding->explained_end) return;

@@ -8,6 +8,7 @@
 #include "node/engine/ledger/ledger_scan.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/policy/secrecy_of.h"
+#include "node/engine/privacy/privacy_find.h"
 #include "node/engine/recall/holds/holds.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/document_open.h"
@@ -36,14 +37,15 @@ struct previewing {
     bool over;      /* more would go than can be listed */
 };
 
-void erase_shown_describe(struct buf *out, const struct engine *engine, const struct person_wanted *wanted,
+void erase_shown_describe(struct buf *out, const struct engine *engine, struct client *client, const struct person_wanted *wanted,
                           const struct item *item) {
     struct mentions mentions;
     struct marks marks;
     struct hold hold;
     struct buf scratch = {0};
     uint64_t number;
-    mentions_of(&mentions, wanted, item, ledger_words(item, &scratch));
+    const struct privacy_search *search = privacy_asked_of(client)->search;
+    mentions_of(&mentions, wanted, search ? bytes_of_buf(&search->links) : bytes_of(NULL, 0), item, ledger_words(item, &scratch));
     if (marks_decode(&marks, item->marks) != OK) marks = (struct marks){0};
     const char *value_kind = value_kind_of_item(item);
     document_keys(out, KEY("case", marks.case_ref), KEY("held", hold_find(engine, item->id, &hold, &number)), KEY("id", item->id),
@@ -105,7 +107,7 @@ static void row_put(struct previewing *previewing, const struct erasure_thing *t
                   KEY("chosen", (bool)(thing->number != 0)),
                   KEY("earlier", (bool)(thing->row && thing->row->kind == CASE_ROW_EARLIER)),
                   KEY_HEX("mark", mark, ERASURE_MARK_BYTES), KEY("waits", thing->waits));
-    erase_shown_describe(&rows->values, engine, &previewing->sought.meanings.wanted, item);
+    erase_shown_describe(&rows->values, engine, previewing->client, &previewing->sought.meanings.wanted, item);
     document_close(&rows->values, map);
 }
 

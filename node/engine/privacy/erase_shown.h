@@ -17,8 +17,9 @@ struct client;
 struct engine;
 struct erasure_thing;
 
-/* Writes the keys that tell a person what the item is, and whom else it names, into an open map. */
-void erase_shown_describe(struct buf *out, const struct engine *engine, const struct person_wanted *wanted,
+/* Writes the keys that tell a person what the item is, and whom else it names, into an open map. The numbers that the client's
+   search has found are the person's own. */
+void erase_shown_describe(struct buf *out, const struct engine *engine, struct client *client, const struct person_wanted *wanted,
                           const struct item *item);
 
 /* For the second person: appends the preview's rows for this order. An error means that the client cannot confirm it, and says

@@ -170,7 +170,8 @@ void findings_sum_write(struct buf *out, const struct findings *findings, uint64
     document_close(out, map);
 }
 
-#define FINDING_FLAGS(X)    X(personal) X(by_text) X(named) X(on_hold) X(kept) X(undated) X(linked) X(unread) X(own_record) X(earlier)
+#define FINDING_FLAGS(X) X(personal) X(by_text) X(named) X(on_hold) X(kept) X(undated) X(linked) X(unread) X(own_record) X(earlier)
+
 #define FINDING_NUMBERS(X)  X(cursor) X(seq) X(arrived_ms) X(thing) X(version)
 #define MEMBER_PUT(member)  KEY(#member, held->member),
 #define FLAG_TAKE(member)   .member = document_flag(document, #member),

@@ -68,7 +68,7 @@ void findings_kept(struct findings *findings, const struct told_held *told);
 void findings_elsewhere(struct findings *findings, const struct told_held *told, bool kept);
 void findings_record(struct findings *findings, const struct told_own_record *told, const char *own_name);
 
-/* Adds a file for its content: a passage with the value, which `told` has; a link or one word of the name; or none that can be read.
+/* Adds a file for its content, which has the value; or a link or one word of the name; or cannot be read. `told` has the passage.
    A file may hold much else, so even the exact value makes it only `linked`. */
 enum file_finding { FILE_UNCONCERNED, FILE_HAS_VALUE, FILE_HAS_LINK, FILE_UNREAD };
 void findings_file(struct findings *findings, const struct told_held *told, enum file_finding how);

@@ -54,7 +54,8 @@ static const char *agency_named(void *engine, const uint8_t agency_id[static AGE
 
 /* A row stands for all versions of a thing, and for this agency's messages that passed it on. `cursors` and `records` have those
    that can be erased at this node. */
-static void row_put(struct document_rows *rows, const struct letter_facts *facts, const struct subject_object *held) {
+static void row_put(struct document_rows *rows, struct client *client, const struct letter_facts *facts,
+                    const struct subject_object *held) {
     const struct findings *findings = facts->findings;
     struct document_rows cursors = {0}, records = {0};
     struct buf readers = {0};
@@ -78,7 +79,7 @@ static void row_put(struct document_rows *rows, const struct letter_facts *facts
     document_keys(&rows->values, KEY("author", held->author), KEY("closeness", closeness), KEY("cursors", &cursors),
                   KEY("earlier", held->earlier), KEY("given_to", bytes_of_buf(&readers)), KEY("kept", held->kept),
                   KEY("node", held->at), KEY("records", &records), KEY("since_ms", held->arrived_ms));
-    erase_shown_describe(&rows->values, facts->names, &findings->meanings.wanted, &item);
+    erase_shown_describe(&rows->values, facts->names, client, &findings->meanings.wanted, &item);
     document_close(&rows->values, map);
     rows->values.failed |= readers.failed;
     buf_free(&cursors.values);
@@ -114,7 +115,7 @@ enum err privacy_tell(struct privacy_search *search) {
     bool more = findings->more, failed = findings->memory_failed;
     for (const struct subject_object *held = findings->held; held < findings->held + findings->count; held++) {
         more |= rows.values.size > LIST_BYTES_MAX;
-        if (rows.values.size <= LIST_BYTES_MAX && letter_lists(&facts, held)) row_put(&rows, &facts, held);
+        if (rows.values.size <= LIST_BYTES_MAX && letter_lists(&facts, held)) row_put(&rows, client, &facts, held);
     }
     for (size_t i = 0; i < sizeof buffers / sizeof *buffers; i++) failed |= buffers[i]->failed;
     ledger_access(engine, client, "subject ended");

@@ -17,6 +17,8 @@ struct noting {
     const struct person_wanted *wanted;
     struct mentions *out;
     bool own_record;
+    struct bytes numbers;
+    const uint8_t *number_end; /* the last groups of a number are no number of their own */
 };
 
 static bool listed(const struct document_rows *list, struct bytes text) {
@@ -31,7 +33,15 @@ static void list_add(struct document_rows *list, struct bytes text) {
     pack_write_str(&list->values, list->count++ == MENTIONS_LISTED_MAX ? bytes_of_text("…") : text);
 }
 
+static bool is_own_number(const struct noting *noting, struct bytes text) {
+    struct person_wanted number;
+    if (noting->numbers.size == 0 || term_kind_of(text) == TERM_NONE) return false;
+    person_wanted_of(&number, text);
+    return person_find(&number, noting->numbers, bytes_of(NULL, 0)).closeness >= PERSON_NO_COUNTRY;
+}
+
 static void other_add(const struct noting *noting, struct bytes text) {
+    if (noting->out->others.count > MENTIONS_LISTED_MAX || is_own_number(noting, text)) return;
     if (!person_exact_in(noting->wanted->value, text) && !listed(&noting->out->particulars, text))
         list_add(&noting->out->others, text);
 }
@@ -59,9 +69,12 @@ static void on_particular(void *context, const struct particular *particular) {
 
 static void on_identifier(void *context, const struct identifier_found *found) {
     const struct particular particular = {.kind = PARTICULAR_IDENTIFIER, .identifier = found->identifier};
+    struct noting *noting = context;
     struct buf text = {0};
+    if (found->guessed || found->cut || found->text.data < noting->number_end) return;
+    noting->number_end = found->text.data + found->text.size;
     particular_text(&text, &particular);
-    if (!found->guessed && !found->cut) other_add(context, bytes_of_buf(&text));
+    other_add(noting, bytes_of_buf(&text));
     buf_free(&text);
 }
 
@@ -133,9 +146,10 @@ static void prose_read(struct buf *out, struct bytes words) {
     jsontree_free(&tree);
 }
 
-void mentions_of(struct mentions *out, const struct person_wanted *wanted, const struct item *item, struct bytes words) {
+void mentions_of(struct mentions *out, const struct person_wanted *wanted, struct bytes numbers, const struct item *item,
+                 struct bytes words) {
     const struct particular_match match = particular_match_of(wanted, item, words);
-    struct noting noting = {wanted, out, person_record_type(item->type) && (match.own_name || !wanted->named)};
+    struct noting noting = {wanted, out, person_record_type(item->type) && (match.own_name || !wanted->named), .numbers = numbers};
     struct inquiry inquiry;
     *out = (struct mentions){0};
     if (bytes_equal_text(item->type, INQUIRY_TYPE) && inquiry_read(&inquiry, item->text)) {
@@ -147,6 +161,7 @@ void mentions_of(struct mentions *out, const struct person_wanted *wanted, const
     out->text.failed |= !particulars_of_item(item, on_particular, &noting);
     if (out->text.failed || out->text.size == 0) return;
     names_scan(&noting, bytes_of_buf(&out->text));
+    noting.number_end = out->text.data;
     identifier_scan(bytes_of_buf(&out->text), IDENTIFIERS_EVIDENT, on_identifier, &noting);
     if (out->text.size <= MENTIONS_TEXT_BYTES) return;
     out->text.size = MENTIONS_TEXT_BYTES;

@@ -19,8 +19,10 @@ struct mentions {
     struct document_rows others;      /* strings: all further names and identifiers */
 };
 
-/* `words`: the object's JSON, or the wording of a request or a reply. A lack of memory shows in the buffers. */
-void mentions_of(struct mentions *out, const struct person_wanted *wanted, const struct item *item, struct bytes words);
+/* `words`: the object's JSON, or the wording of a request or a reply. `numbers`: the person's own, as particular_text writes them,
+   each with a zero byte behind it. A lack of memory shows in the buffers. */
+void mentions_of(struct mentions *out, const struct person_wanted *wanted, struct bytes numbers, const struct item *item,
+                 struct bytes words);
 void mentions_free(struct mentions *mentions);
 
 /* May the running text of this object's JSON name somebody? Always if it is in a script without capitals, or cannot be read. */

@@ -65,11 +65,12 @@ def downloaded(page, name):
         return file.read()
 
 
-def exported(page, place, *ticked, files=(), earlier=False):
-    """Exports the case in sight, with these protected persons and unsearched files. Returns the folder of the unpacked archive."""
+def exported(page, place, *ticked, files=(), requests=(), earlier=False):
+    """Exports the case in sight, with these protected persons, unsearched files and requests. Returns the unpacked folder."""
     folder = place.path("downloads-" + uuid.uuid4().hex)
     page.click("Export for the prosecutor")
-    for item in ["Person: " + name for name in ticked] + ["File: " + name for name in files] + ["Also the earlier"] * earlier:
+    items = [kind + name for kind, names in (("Person: ", ticked), ("Request: ", requests), ("File: ", files)) for name in names]
+    for item in items + ["Also the earlier"] * earlier:
         page.click(item, "dialog")
         must(lambda: not page.all(".exhibits[aria-busy]"), 20, "the list follows the tick")
     saved = page.saved(lambda: submit(page, "Export"))

@@ -436,7 +436,7 @@ def matters(page, node):
     page.click("Confirm as second person")
     page.sees("Close the group nightfall")
     page.click("Confirm and carry out")
-    page.sees("created or reset the account of user anna")
+    page.sees("One of you two created or reset the account of the other")
     page.judge("second-person")
     page.click("Cancel")
 

@@ -185,7 +185,7 @@ def numbers(browser, place, node):
     browser.sees("Held on this person (2)", "Draft the letter")
     searched("Edda Vogt, 1944-06-08")
     browser.sees("Held on this person (2)", "About the person's record or number (1)", "was called")
-    browser.click("Bank account")
+    browser.click("IBAN NL91")
     browser.judge("privacy-numbers")
     browser.click("Preview the erasure")
     browser.sees("Ticked (3)")
@@ -330,9 +330,12 @@ def all_erased(browser):
     browser.sees("About the person's record or number", "earlier text of a record", "Whose is it?")
     for number in (HER_PHONE, HER_ACCOUNT):
         is_entry(browser, number)
+    browser.click("What is not searched")
     browser.sees("Description of a case", "The fraud on Mrs Reiter", "four minutes", "Files that could not be searched (1)",
-                 "Not searched: ", "the content of files, except plain text")
+                 "the content of files, except plain text")
     check("Person: Telephone" not in browser.text(), "a number is not called a person", browser.text)
+    check_equal([each for each in browser.texts(".held .notice") if re.search("Telephone|IBAN", each)], [],
+                "her own numbers are not taken for other persons' data")
     browser.judge("privacy-linked")
     letter = saved(browser, "Draft the letter")
     check(letter.index("four minutes") < letter.index("Not part of the answer") < letter.index("hearing.pdf"),

@@ -26,13 +26,14 @@ function item_row(item, choose) {
     why = item.names
       ? sentence("export.why.person", { name: foreign(item.names, 80) })
       : item.reason && sentence("export.why." + item.reason, { number: foreign(item.number, 80) }),
+    warns = item.goes || item.names || item.number || item.roles.length > 0,
     onchange = (/** @type {{target: HTMLInputElement}} */ event) => choose(item.key, event.target.checked);
   return el(
     "li",
     { class: "exhibit depth" + item.depth },
     el("div", { class: "byline" }, check(title, { value: item.key, checked: item.goes, onchange }), item.tlp && tlp(item.tlp)),
     item.text && el("p", { class: "words" }, foreign(item.text, 200)),
-    why && item.reason !== "chosen" && el("p", { class: item.goes || item.names || item.number || item.roles.length > 0 ? "why" : "quiet" }, why),
+    why && item.reason !== "chosen" && el("p", { class: warns ? "why" : "quiet" }, why),
     item.unread && item.goes && el("p", {}, badge(t("export.unread"), "warn")),
     item.facts.length > 0 && el("details", {}, el("summary", {}, t("export.details")), facts(item.facts.map(fact_row))),
   );

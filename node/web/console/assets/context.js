@@ -167,7 +167,7 @@ function thing_form(add, signal) {
 function link_form(everything, add) {
   const fields = el(
     "div",
-    { class: "pair ends" },
+    { class: "pair" },
     ["from", "to", "verb"].map((name) => choice(t("report.link." + name), name, [])),
   );
   const node = form(fields, t("report.link.add"), add, { kind: "" }),

@@ -31,7 +31,7 @@ const kind_of = (row) => (row.type === "identity" && row.particulars.length > 0 
 function heading(row) {
   const title = title_of(row),
     repeats = /^(x-)?comity-|^note$/.test(row.type) || title === type_name(row.type);
-  if (row.type === "identity" && value_kind_of(row)) return el("strong", {}, foreign(title, 120));
+  if (row.type === "identity" && value_kind_of(row)) return el("strong", {}, foreign(title, 120)); // it says its kind
   return el("strong", {}, repeats ? kind_of(row) : [kind_of(row), ": ", foreign(title, 120)]);
 }
 
@@ -121,7 +121,7 @@ const limits = (found) =>
     !found.all_groups && notice(t("privacy.no.groups")),
     found.silent.map((node) => notice(t("privacy.silent", { name: node.slice(0, 8) }))),
     found.more && notice(t("privacy.more")),
-    el("p", { class: "quiet" }, t("letter.missed"), " ", filled(found.missed), "."),
+    el("details", {}, el("summary", {}, t("privacy.missed")), el("p", { class: "quiet" }, filled(found.missed))),
   );
 
 /** @param {FoundHolding} row @param {User} user @param {Map<HTMLInputElement, FoundHolding>} boxes */

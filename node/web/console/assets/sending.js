@@ -6,6 +6,7 @@ import { source_field } from "./own_source.js";
 import { patch } from "./patch.js";
 import { planned_rows, reach_picture, redraw } from "./reach.js";
 import { el, empty, foreign, part_of, plain, problem, put, sure, tlp } from "./show.js";
+import { type_name } from "./terms.js";
 import { ruled, t } from "./words.js";
 
 const PAUSE_MS = 300; // after the last change, before the node is asked
@@ -199,12 +200,15 @@ export async function sending(plan) {
 const acts = (answer) => !answer.torn && answer.accepted + answer.known + answer.withdrawn > 0;
 
 // What an agency has already, and would lose.
+/** An object without a value is named by its id. @param {string} name */
+const without_id = (name) => name.replace(/^([a-z0-9-]+)--[0-9a-f-]{36}$/, (_, type) => type_name(type));
+
 /** @param {Api["Forecast"]} each */
 const losses = (each) =>
   /** @type {const} */ (["replaced", "recalled"])
     .filter((fate) => each[fate] > 0)
     .map((fate) => {
-      const names = each[`${fate}_named`] ?? [],
+      const names = (each[`${fate}_named`] ?? []).map(without_id),
         text = t("sending." + fate, { count: each[fate], agency: plain(each.agency, 80) });
       return el("p", { class: "notice" }, text, " ", foreign(names.join(", "), 400), each[fate] > names.length && " …");
     });

@@ -148,7 +148,9 @@ function review(rows, view = {}) {
     const text = record ? [el("strong", {}, foreign(title_of(record), 120)), role_badges(record)] : value;
     const onchange = (/** @type {FieldEvent} */ event) => toggle?.(row.number, event.target.checked);
     return [
-      toggle && optional(row) ? check(text, { checked: row.state !== "left", onchange }) : text,
+      toggle && optional(row)
+        ? check(text, { checked: row.state !== "left", onchange })
+        : [toggle && el("span", { class: "ticking" }), text],
       record && facts(particulars_of(record, (each) => foreign(each, 200))),
       row.list ? el("small", {}, badge(t("share.never"), "warn"), " ", foreign(row.list, 60)) : null,
       row.state === "refused" && refusal(row),

@@ -138,7 +138,8 @@ export const svg_text = (props, text, most = 24) =>
 export function foreign(given, most = 300) {
   const text = String(given ?? "");
   const letters = text.length > most ? Array.from(text) : null;
-  if (!letters || letters.length <= most) return el("bdi", { class: "foreign" }, pieces(text));
+  if (!letters || letters.length <= most)
+    return el("bdi", { class: text.length <= 20 ? "foreign short" : "foreign" }, pieces(text));
   const rest = el("button", { type: "button", class: "more" }, t("more", { count: letters.length - most }));
   const node = el("bdi", { class: "foreign" }, pieces(letters.slice(0, most).join("")), "… ", rest);
   rest.addEventListener("click", (event) => {
@@ -370,8 +371,13 @@ export function table(caption, offered, rows, props = {}, sort = undefined) {
 /** @template Row @param {Columns<Row>} columns @param {Row[]} rows */
 export function table_rows(columns, rows) {
   /** @param {Column<Row>} column @param {Row} row */
-  const cell = (column, row) =>
-    el("td", { class: column.class, "data-head": typeof column.head === "string" ? column.head : null }, column.cell(row));
+  const cell = (column, row) => {
+    const head = typeof column.head === "string" ? column.head : null,
+      node = el("td", { class: column.class, "data-head": head }, column.cell(row));
+    // A narrow page leaves out an empty cell, with its heading.
+    for (const text of node.querySelectorAll(":scope > .foreign:empty")) text.remove();
+    return node;
+  };
   const shown = columns.filter(Boolean);
   return rows.map((row) =>
     el(

@@ -90,18 +90,12 @@ function job_fields(me) {
     const props = { type: "radio", name: "job", value: job.name, checked: job === jobs[0], onchange: () => take(job) };
     return check([t("users.job." + job.name), el("small", {}, t("users.duties." + job.name))], props);
   };
+  const offered = jobs.filter((job) => roles_of(me).includes(job.role)).map(option),
+    list = el("fieldset", { class: "ticks jobs" }, el("legend", {}, t("users.job")), offered);
+  // With another role or other rights, it is none of these jobs.
+  single.addEventListener("change", () => list.querySelectorAll("input").forEach((each) => (each.checked = false)));
   take(jobs[0]);
-  return [
-    el(
-      "fieldset",
-      { class: "ticks jobs" },
-      el("legend", {}, t("users.job")),
-      jobs.filter((job) => roles_of(me).includes(job.role)).map(option),
-    ),
-    lacking,
-    sight,
-    el("details", {}, el("summary", {}, t("users.more")), single),
-  ];
+  return [list, lacking, sight, el("details", {}, el("summary", {}, t("users.more")), single)];
 }
 
 // The node does what the user may give at once. All the ticked rights are then asked for by themselves, for a second person.

@@ -40,7 +40,7 @@ function chart(wave) {
       now: true,
     };
   });
-  return el("div", { class: "card figure wave" }, bars(days, 16), el("small", {}, t("wave.days.note")));
+  return el("div", { class: "card figure wave", tabindex: "0" }, bars(days, 16), el("small", {}, t("wave.days.note")));
 }
 
 /** @param {string} by @param {(string | number)[][]} rows */
