@@ -29,7 +29,8 @@ VERB(ASK_PRIVACY, "erase", "privacy erase", TABLE(ask_privacy), BY_OFFICERS,
 
 struct ask_privacy_find {
     struct bytes name;
-    bool here; /* for a login: the agency's other nodes are not asked */
+    bool here;    /* for a login: the agency's other nodes are not asked */
+    bool erasing; /* for a login: what every erasure of the value takes along is listed like what has the value */
 };
 SCHEMA_FOR(ask_privacy_find);
 

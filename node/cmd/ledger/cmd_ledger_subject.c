@@ -332,19 +332,22 @@ static void erased_nodes_json(struct buf *out, const struct agency_nodes *nodes)
     buf_put_text(out, "}\n");
 }
 
+static unsigned erasure_how(const struct invocation *invocation) {
+    return SUBJECT_ERASING | (command_has(invocation, "linked") ? SUBJECT_LINKED_COUNT : 0);
+}
+
 static enum outcome erase_all(const struct invocation *invocation, const char *value, const char *reason) {
     struct subject subject;
     struct buf out = {0};
     struct erased erased = {0};
     struct agency_nodes nodes = {0};
     const bool all = command_has(invocation, "similar");
-    uint64_t rows = 0, kept = 0, similar = 0;
-    enum outcome outcome =
-        subject_open(&subject, invocation, value, SUBJECT_HERE | (command_has(invocation, "linked") ? SUBJECT_LINKED_COUNT : 0));
+    uint64_t rows = 0, kept = 0, similar = 0, files = 0;
+    enum outcome outcome = subject_open(&subject, invocation, value, SUBJECT_HERE | erasure_how(invocation));
     for (size_t i = 0; i < subject.found_count; i++) rows += row_erased(&subject.found[i], all);
     for (size_t i = 0; i < subject.data.count; i++) kept += subject.data.held[i].on_hold && subject.data.held[i].named;
-    for (size_t i = 0; i < subject.data.count; i++)
-        similar += !subject.data.held[i].named && !subject.data.held[i].kept && !is_apart(&subject.data.held[i]);
+    for (const struct subject_object *held = subject.data.held; held < subject.data.held + subject.data.count; held++)
+        *(held->by_content ? &files : &similar) += !held->named && !held->kept && !is_apart(held);
     if (outcome == OUTCOME_SUCCESS && subject.data.count > 0) client_recall_note(&subject.source.client);
     if (outcome == OUTCOME_SUCCESS) outcome = erase_ask(&subject, reason, all, &erased);
     if (outcome == OUTCOME_SUCCESS) outcome = erase_elsewhere(&subject, reason, &nodes);
@@ -353,7 +356,7 @@ static enum outcome erase_all(const struct invocation *invocation, const char *v
                        "{\"own\":%" PRIu64 ",\"others\":%" PRIu64 ",\"rows\":%" PRIu64 ",\"statuses\":%" PRIu64
                        ",\"waited\":%" PRIu64 ",\"kept\":%" PRIu64 ",\"records\":%" PRIu64 ",\"similar\":%" PRIu64 ",",
                        erased.own, erased.told.others, erased.told.rows, erased.told.statuses, erased.told.waited, kept,
-                       erased.told.records, all ? 0 : similar);
+                       erased.told.records, files + (all ? 0 : similar));
     else if (outcome == OUTCOME_SUCCESS)
         buf_put_format(&out,
                        "%" PRIu64 " own objects recalled, %" PRIu64 " taken out of the outbox, %" PRIu64
@@ -373,6 +376,11 @@ static enum outcome erase_all(const struct invocation *invocation, const char *v
                        "%" PRIu64 " with a similar name stay: read them (`comity ledger subject`); if all are about this person, "
                        "--similar erases them, too\n",
                        similar);
+    if (outcome == OUTCOME_SUCCESS && !invocation->json && files > 0)
+        buf_put_format(&out,
+                       "%" PRIu64 " files with a similar name in their content stay: read them (`comity ledger subject`); "
+                       "`comity ledger erase ID` erases one\n",
+                       files);
     if (outcome == OUTCOME_SUCCESS && invocation->json)
         buf_put_format(&out, "\"linked\":%zu,\"unread\":%zu,\"reasons\":%zu,", list_count(&subject, LIST_LINKED),
                        list_count(&subject, LIST_UNREAD), reasons_count(&subject));
@@ -435,7 +443,7 @@ static enum outcome erase_foresee(const struct invocation *invocation, const cha
     struct buf out = {0};
     person_wanted_of(&wanted, bytes_of_text(value));
     if (!wanted.named && !dry && !consent_wanted(invocation)) return OUTCOME_SUCCESS;
-    enum outcome outcome = subject_open(&subject, invocation, value, command_has(invocation, "linked") ? SUBJECT_LINKED_COUNT : 0);
+    enum outcome outcome = subject_open(&subject, invocation, value, erasure_how(invocation));
     if (outcome == OUTCOME_SUCCESS && wanted.named) outcome = erase_outlook_one_person(&subject, similar);
     if (outcome == OUTCOME_SUCCESS) (invocation->json ? outlook_json : outlook_text)(&out, &subject, similar);
     subject_close(&subject);

@@ -16,7 +16,8 @@ struct namesake {
 };
 
 bool erase_outlook_takes(const struct subject_object *held, bool similar) {
-    return !held->kept && !held->unread && (held->named || (similar && !held->at[0] && !finding_only_linked(held)));
+    if (held->kept || held->unread) return false;
+    return held->named || (similar && !held->at[0] && !held->by_content && !finding_only_linked(held));
 }
 
 static void birth_take(void *context, const struct particular *particular) {

@@ -97,7 +97,7 @@ enum outcome subject_open(struct subject *subject, const struct invocation *invo
     *subject =
         (struct subject){.invocation = invocation, .value = value, .how = how, .nodes = {.part = row_take, .context = subject}};
     subject->source.lock = subject->source.client.link.channel.fd = -1;
-    const struct ask_privacy_find ask = {asked_text(value), how & SUBJECT_HERE};
+    const struct ask_privacy_find ask = {asked_text(value), how & SUBJECT_HERE, how & SUBJECT_ERASING};
     if (!findings_begin(&subject->data, ask.name, FINDINGS_MAX))
         return command_usage(invocation, "invalid value: it is empty, not UTF-8, or longer than %d bytes", ITEM_VALUE_BYTES_MAX);
     enum outcome outcome = ledger_source_open(&subject->source, invocation, true);

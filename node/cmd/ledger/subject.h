@@ -8,9 +8,10 @@
 #include "node/engine/privacy/findings.h"
 
 enum subject_how {
-    SUBJECT_HERE = 1,         /* the agency's other nodes are not asked */
-    SUBJECT_LINKED_COUNT = 2, /* what is `linked` counts as `named` */
-    SUBJECT_UNDATED_COUNT = 4 /* so does the name without the date of birth that was asked for */
+    SUBJECT_HERE = 1,          /* the agency's other nodes are not asked */
+    SUBJECT_LINKED_COUNT = 2,  /* what is `linked` counts as `named` */
+    SUBJECT_UNDATED_COUNT = 4, /* so does the name without the date of birth that was asked for */
+    SUBJECT_ERASING = 8        /* so does what every erasure of the value takes along */
 };
 
 /* A ledger row that concerns the value, as one line. */

@@ -2,6 +2,7 @@
 
 #include "node/base/hashtable.h"
 #include "node/formats/json/jsonpick.h"
+#include "node/formats/stix/mentions.h"
 #include "node/formats/stix/particular_terms.h"
 #include "node/formats/stix/references.h"
 #include "node/formats/stix/value_kind.h"
@@ -221,31 +222,44 @@ static size_t reasons_pass(struct protection *protection, size_t place) {
 /* --- numbers that nothing explains --- */
 
 /* An answer explains nothing: it may repeat the number that was asked about. */
-static size_t explaining_pass(struct protection *protection, size_t place) {
-    const struct exhibits *exhibits = list_of(protection);
-    const struct exhibit *exhibit = &exhibits->list[place];
+static bool may_explain(const struct exhibits *exhibits, size_t place) {
     const enum exhibit_kind root = exhibits->list[exhibit_root(exhibits, place)].kind;
+    return root == EXHIBIT_RECORD || root == EXHIBIT_PUBLICATION;
+}
+
+static size_t explaining_pass(struct protection *protection, size_t place) {
+    const struct exhibit *exhibit = &list_of(protection)->list[place];
     struct item item;
     if (exhibit->reason != REASON_NONE || !protects_anybody(protection) || !exhibit_item(exhibit, &item)) return 0;
-    if (root == EXHIBIT_RECORD || root == EXHIBIT_PUBLICATION) stray_numbers_explain(&protection->numbers, &item);
+    if (may_explain(list_of(protection), place)) stray_numbers_explain(&protection->numbers, &item);
     return 0;
 }
 
-/* The title of a case or record is a file number, a file's name, or the record's own value. */
+/* The title of a case is a file number, and a file's name may have a long date. */
 static size_t numbers_pass(struct protection *protection, size_t place) {
     struct exhibits *exhibits = list_of(protection);
     struct exhibit *exhibit = &exhibits->list[place];
     struct file_content file = {0};
+    struct buf prose = {0};
+    struct item item = {0};
     if (exhibit->reason != REASON_NONE || !protects_anybody(protection) || is_ticked(protection, exhibit)) return 0;
+    const bool has_item = exhibit_item(exhibit, &item);
+    if (has_item) mentions_prose(&prose, item.text);
     struct bytes number = stray_numbers_find(&protection->numbers, exhibit->text);
-    if (number.size == 0 && exhibit->kind != EXHIBIT_NAME && exhibit->kind != EXHIBIT_RECORD)
+    if (number.size == 0 && !bytes_equal(bytes_of_buf(&prose), exhibit->text))
+        number = stray_numbers_find(&protection->numbers, bytes_of_buf(&prose));
+    if (number.size == 0 && exhibit->kind != EXHIBIT_NAME &&
+        !(exhibit->kind == EXHIBIT_RECORD && bytes_equal_text(item.type, "file")))
         number = stray_numbers_find(&protection->numbers, exhibit->title);
     if (number.size == 0 && content_read(protection, exhibit, &file) == OK)
         number = stray_numbers_find(&protection->numbers, bytes_of_buf(&file.content));
     exhibit->number = exhibits_keep(exhibits, number);
     exhibit->reason = number.size > 0 ? REASON_NUMBER : parent_goes(exhibits, exhibit) ? REASON_NONE : REASON_PARENT;
+    protection->again |= exhibit->reason != REASON_NONE && has_item && may_explain(exhibits, place) && stray_numbers_any(&item);
     const size_t work = exhibit->text.size + 2 * file.content.size;
+    exhibits->failed |= prose.failed;
     file_content_free(&file);
+    buf_free(&prose);
     return work;
 }
 
@@ -257,8 +271,10 @@ bool protection_turn(struct protection *protection) {
         if (protection->at < list_of(protection)->count) {
             work += EXHIBIT_WORK + passes[protection->pass](protection, protection->at++);
         } else {
-            protection->pass++;
+            protection->pass = protection->again ? count - 2 : protection->pass + 1;
             protection->at = 0;
+            if (protection->again) stray_numbers_free(&protection->numbers);
+            protection->again = false;
         }
     }
     list_of(protection)->failed |= protection->names.failed || protection->numbers.failed;

@@ -24,6 +24,7 @@ struct protection {
     struct multimap ids;      /* from the hash of an id to the protected exhibit that has it, or to which it is linked */
     struct name_owners names; /* the same for the words of names */
     struct stray_numbers numbers;
+    bool again; /* a record that explained numbers stays out, so the numbers are judged anew */
     unsigned pass;
     size_t at;
 };

@@ -43,6 +43,14 @@ void stray_numbers_explain(struct stray_numbers *numbers, const struct item *ite
     numbers->failed |= !particulars_of_item(item, particular_explain, numbers);
 }
 
+bool stray_numbers_any(const struct item *item) {
+    struct stray_numbers own = {0};
+    stray_numbers_explain(&own, item);
+    const bool any = own.failed || own.explained.count > 0;
+    stray_numbers_free(&own);
+    return any;
+}
+
 /* --- finding --- */
 
 struct finding {

@@ -16,6 +16,8 @@ void stray_numbers_free(struct stray_numbers *numbers);
 
 /* The item's values and identifiers are explained from now on; those in its prose are not. */
 void stray_numbers_explain(struct stray_numbers *numbers, const struct item *item);
+/* Would it explain any? */
+bool stray_numbers_any(const struct item *item);
 /* A number in the text that is not explained, as it is written there. Empty: there is none. */
 struct bytes stray_numbers_find(const struct stray_numbers *numbers, struct bytes text);
 

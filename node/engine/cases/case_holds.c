@@ -6,6 +6,7 @@
 #include "node/engine/recall/holds/standing_holds.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/filter/filter.h"
+#include "node/formats/values/stixid.h"
 
 #define TURN_RECORDS 512
 
@@ -45,7 +46,7 @@ void case_holds_keep(struct engine *engine, struct store_batch *batch, const str
     struct item item;
     struct hold hold;
     uint64_t number;
-    const bool description = row->kind == CASE_ROW_CASE && cause == TOMBSTONE_ERASURE;
+    const bool description = row->kind == CASE_ROW_CASE;
     if ((row->kind != CASE_ROW_RECORD && !description) || row->body.size == 0 ||
         standing->count + recalls_of(engine)->holds.count == 0)
         return;
@@ -63,10 +64,24 @@ void case_holds_keep(struct engine *engine, struct store_batch *batch, const str
 
 void case_holds_replaced(struct engine *engine, struct store_batch *batch, const struct case_entry *entry,
                          const struct case_row *row) {
-    struct case_file file;
-    const bool erased =
-        row->body.size == 0 || (row->kind == CASE_ROW_CASE && case_file_read(&file, row->body) && file.text.size == 0);
+    struct case_file before, after;
+    bool erased = row->body.size == 0;
+    if (row->kind == CASE_ROW_CASE && case_file_read(&before, entry->row.body) && case_file_read(&after, row->body)) {
+        if (bytes_equal(before.text, after.text)) return;
+        erased = after.text.size == 0;
+    }
     case_holds_keep(engine, batch, entry, erased ? TOMBSTONE_ERASURE : TOMBSTONE_NEWER);
+}
+
+/* The case's record with this id and key, or its description. Null: there is none. */
+static const struct case_entry *entry_of_id(struct engine *engine, const struct case_row *file, struct bytes id,
+                                            const uint8_t key[static CASE_KEY_BYTES]) {
+    struct own_record record;
+    const bool description = bytes_equal_text(stixid_type(id), CASE_DESCRIPTION_TYPE);
+    if (description && !(own_record_of(engine, file, &record) && bytes_equal(record.item.id, id))) return NULL;
+    const struct case_entry *entry =
+        case_entry_find(engine, file->case_id, description ? CASE_ROW_CASE : CASE_ROW_RECORD, description ? NULL : key);
+    return entry && entry->row.body.size > 0 ? entry : NULL;
 }
 
 size_t case_holds_copies(struct engine *engine, struct bytes id, hold_copy_visit *visit, void *context) {
@@ -78,8 +93,8 @@ size_t case_holds_copies(struct engine *engine, struct bytes id, hold_copy_visit
     size_t count = 0;
     own_record_key(key, id);
     for (uint32_t at = 0; case_row_of_cases(engine, &at, &file);) {
-        const struct case_entry *entry = case_entry_find(engine, file.case_id, CASE_ROW_RECORD, key);
-        if (!entry || entry->row.body.size == 0) continue;
+        const struct case_entry *entry = entry_of_id(engine, &file, id, key);
+        if (!entry) continue;
         if (visit && copy_make(engine, &entry->row, &room, &item, &copy))
             visit(context, CASE_CURSOR | entry->number, &copy, 0, TOMBSTONE_RECALL);
         count++;
@@ -90,12 +105,13 @@ size_t case_holds_copies(struct engine *engine, struct bytes id, hold_copy_visit
 
 bool case_holds_record_shown(struct engine *engine, const struct client *client, struct bytes id) {
     struct own_record record;
-    struct case_row file, row;
+    struct case_row file;
     uint8_t key[CASE_KEY_BYTES];
     own_record_key(key, id);
-    for (uint32_t at = 0; case_row_of_cases(engine, &at, &file);)
-        if (case_row_find(engine, file.case_id, CASE_ROW_RECORD, key, &row) && own_record_shown(engine, client, &row, &record))
-            return true;
+    for (uint32_t at = 0; case_row_of_cases(engine, &at, &file);) {
+        const struct case_entry *entry = entry_of_id(engine, &file, id, key);
+        if (entry && own_record_shown(engine, client, &entry->row, &record)) return true;
+    }
     return false;
 }
 
@@ -104,12 +120,16 @@ void case_holds_work(struct engine *engine) {
     for (struct standing_row *hold = standing->rows; hold < standing->rows + standing->count; hold++) {
         struct store_batch *batch = case_entry_after(engine, hold->records) ? store_batch_new(engine->store) : NULL;
         struct evidence_copy copy;
-        struct case_row row;
+        const struct case_entry *entry;
         struct buf room = {0};
         struct item item;
         if (!batch) continue;
-        for (size_t i = 0; i < TURN_RECORDS && case_row_next(engine, NULL, CASE_ROW_RECORD, &hold->records, &row); i++)
-            if (copy_make(engine, &row, &room, &item, &copy)) record_look(engine, batch, hold, &item, row.changed_ms);
+        for (size_t i = 0; i < TURN_RECORDS && (entry = case_entry_after(engine, hold->records)); i++) {
+            const struct case_row *row = &entry->row;
+            hold->records = entry->number;
+            if (row->kind <= CASE_ROW_RECORD && row->body.size > 0 && copy_make(engine, row, &room, &item, &copy))
+                record_look(engine, batch, hold, &item, row->changed_ms);
+        }
         standing_hold_place_keep(batch, hold);
         store_commit(engine->store, batch, 0);
         buf_free(&room);

@@ -304,6 +304,13 @@ enum err case_row_put(struct engine *engine, struct store_batch *batch, const st
     return has_case(engine, row) ? row_take(engine, batch, dated, 0) : ERR_NOT_FOUND;
 }
 
+enum err case_row_amend(struct engine *engine, struct store_batch *batch, const struct case_row *held, struct bytes body) {
+    struct case_row row = *held;
+    row.changed_ms++;
+    row.body = body;
+    return row_take(engine, batch, row, 0);
+}
+
 enum err case_row_remove(struct engine *engine, struct store_batch *batch, const uint8_t case_id[static CASE_ID_BYTES],
                          uint64_t kind, const uint8_t key[static CASE_KEY_BYTES]) {
     struct case_row row;

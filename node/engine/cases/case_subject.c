@@ -90,6 +90,12 @@ static const struct case_entry *entry_after(const struct engine *engine, uint64_
     return entry || after >= CASE_TAGS_AFTER ? entry : case_entry_after(engine, CASE_TAGS_AFTER);
 }
 
+/* Whoever changes a case here before the order has come writes its old description again. */
+static bool is_covered(struct erasure_bound bound, const struct case_entry *entry) {
+    if (bound.before_ms == 0 || entry->row.changed_ms <= bound.before_ms) return true;
+    return entry->row.kind == CASE_ROW_CASE && bound.own_end == ERASURE_FIRST && entry->from == 0;
+}
+
 enum err case_subject_each(struct engine *engine, const struct ask_erase *asked,
                            enum err (*visit)(void *context, struct case_row row), void *context) {
     struct pack_reader cursors = pack_reader_of(asked->cursors.values);
@@ -108,7 +114,7 @@ enum err case_subject_each(struct engine *engine, const struct ask_erase *asked,
         after = entry->number;
         if (row.body.size == 0 || (!case_row_has_item(&row) && row.kind < CASE_ROW_NOTE)) continue;
         if (row.kind == NOTE_SOURCE) continue; /* without it, a copy would outlive the erased object */
-        if (asked->bound.before_ms != 0 && row.changed_ms > asked->bound.before_ms) continue;
+        if (!is_covered(asked->bound, entry)) continue;
         if (row_mentions(engine, &row, &values)) err = visit(context, row);
     }
     return err;

@@ -228,16 +228,19 @@ enum err own_record_encode(struct buf *out, const struct own_record *record) {
     return err;
 }
 
-static enum err description_remove(struct engine *engine, struct store_batch *batch, const struct case_row *row) {
+enum err case_description_remove(struct engine *engine, struct store_batch *batch, const struct case_row *row, bool late) {
     struct case_file file;
-    if (!case_of_id(engine, row->case_id, &file)) return ERR_NOT_FOUND;
+    struct buf body = {0};
+    if (!file_of(row, &file)) return ERR_NOT_FOUND;
     file.text = bytes_of_text("");
-    const enum err err = acting_destroys(engine);
-    return err == OK ? case_put(engine, batch, &file) : err;
+    enum err err = acting_destroys(engine);
+    if (err == OK) err = late ? case_file_write(&body, &file) : case_put(engine, batch, &file);
+    if (err == OK && late) err = case_row_amend(engine, batch, row, bytes_of_buf(&body));
+    buf_free(&body);
+    return err;
 }
 
 enum err own_record_remove(struct engine *engine, struct store_batch *batch, const struct case_row *row) {
-    if (row->kind == CASE_ROW_CASE) return description_remove(engine, batch, row);
     struct buf parts = {0};
     struct item item;
     uint8_t key[CASE_KEY_BYTES];

@@ -90,7 +90,9 @@ bool own_record_read_by(struct engine *engine, const struct principal *principal
 void own_record_key(uint8_t out[static CASE_KEY_BYTES], struct bytes id);
 /* Appends the record as an item with its whole marks. */
 enum err own_record_encode(struct buf *out, const struct own_record *record) MUST_USE;
-/* Removes a record, or a case's description; a file goes with its parts. */
+/* `late`: by a sibling's order. This node's copy of the case may be out of date, and must not undo what has changed since. */
+enum err case_description_remove(struct engine *engine, struct store_batch *batch, const struct case_row *row, bool late) MUST_USE;
+/* Removes a record; a file goes with its parts. */
 enum err own_record_remove(struct engine *engine, struct store_batch *batch, const struct case_row *row) MUST_USE;
 struct secrecy own_record_secrecy(struct engine *engine, const struct own_record *record);
 

@@ -6,7 +6,7 @@
 
 #include <string.h>
 
-#define TEXT_PARTS_MAX (4 * 1024 * 1024 / FILE_PART_BYTES)
+#define TEXT_BYTES_MAX (4u << 20)
 
 bool stored_file_part(const struct stored_file *place, struct bytes id, struct item *out, struct buf *room) {
     struct own_record record;
@@ -36,10 +36,11 @@ static enum err parts_join(const struct stored_file *place, const struct item *f
     struct item part;
     enum err err = bytes_equal_text(file->type, "file") ? file_content_take(out, file) : OK;
     if (err == OK && out->count == 0) err = ERR_NOT_FOUND;
-    if (err == OK && text && out->count > TEXT_PARTS_MAX) err = ERR_FORMAT;
+    if (err == OK && text && out->count > TEXT_BYTES_MAX / FILE_PART_BYTES) err = ERR_FORMAT;
     struct pack_reader ids = pack_reader_of(bytes_of_buf(&out->ids));
     for (uint32_t i = 0; err == OK && i < out->count; i++) {
         err = stored_file_part(place, pack_read_str(&ids), &part, &room) ? file_content_take(out, &part) : ERR_TRUNCATED;
+        if (err == OK && text && out->content.size > TEXT_BYTES_MAX) err = ERR_FORMAT; /* a partner's parts may be larger */
         if (err == OK && text && (i == 0 || i + 1 == out->count) && !may_be_text(bytes_of_buf(&out->content))) err = ERR_FORMAT;
     }
     if (room.failed) err = ERR_MEMORY;

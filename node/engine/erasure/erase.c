@@ -410,7 +410,8 @@ static enum err row_erase(void *context, struct case_row row) {
         return case_row_remove(erasing->engine, erasing->rows_batch, row.case_id, row.kind, row.key);
     struct own_record record;
     if (own_record_of(erasing->engine, &row, &record)) ledger_id_add(&erasing->ids, record.item.id);
-    return own_record_remove(erasing->engine, erasing->rows_batch, &row);
+    if (row.kind == CASE_ROW_RECORD) return own_record_remove(erasing->engine, erasing->rows_batch, &row);
+    return case_description_remove(erasing->engine, erasing->rows_batch, &row, erasing->asked.bound.before_ms != 0);
 }
 
 /* They leave the table in memory at once, so their batch is committed whatever follows. */

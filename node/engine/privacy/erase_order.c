@@ -44,19 +44,59 @@ static enum err choice_narrow(struct erase_ordered *order, struct ask_privacy as
 
 /* --- what stays --- */
 
-/* A finding counts as erased once its `named` is cleared. An object takes its earlier versions with it. */
+/* An object takes its earlier versions with it. */
+static bool goes_with(const struct engine *engine, const struct subject_object *held, const struct erasure_thing *thing) {
+    struct item item;
+    if (held->kept || held->own_record != (thing->row != NULL)) return false;
+    if (thing->row) return held->cursor == (CASE_CURSOR | thing->number);
+    return strcmp(held->author, engine_agency_name(engine, thing->author)) == 0 &&
+           item_decode(&item, bytes_of_buf(&held->encoded)) == OK && bytes_equal(item.id, thing->item->id) &&
+           item.modified_ms <= thing->item->modified_ms;
+}
+
+/* A finding counts as erased once its `named` is cleared. */
 static void finding_strike(void *context, const struct erasure_thing *thing) {
     struct privacy_search *search = context;
     struct findings *findings = &search->person;
-    struct item item;
+    for (struct subject_object *held = findings->held; held < findings->held + findings->count; held++)
+        if (held->named && goes_with(search->engine, held, thing)) held->named = false;
+}
+
+static bool is_doubtful(const struct subject_object *held) {
+    return held->linked || held->undated || held->unread || held->by_content;
+}
+
+static bool doubt_end(void *context, const struct erasure_thing *thing) {
+    struct privacy_search *search = context;
+    struct findings *findings = &search->person;
     for (struct subject_object *held = findings->held; held < findings->held + findings->count; held++) {
-        if (!held->named || held->kept || held->own_record != (thing->row != NULL)) continue;
-        if (thing->row)
-            held->named = held->cursor != (CASE_CURSOR | thing->number);
-        else if (strcmp(held->author, engine_agency_name(search->engine, thing->author)) == 0 &&
-                 item_decode(&item, bytes_of_buf(&held->encoded)) == OK && bytes_equal(item.id, thing->item->id))
-            held->named = item.modified_ms > thing->item->modified_ms;
+        if (!is_doubtful(held) || !goes_with(search->engine, held, thing)) continue;
+        held->named = true;
+        held->linked = held->undated = held->unread = held->by_content = false;
     }
+    return true;
+}
+
+enum err erase_order_foresee(struct privacy_search *search) {
+    const struct findings *findings = &search->person;
+    struct buf values = {0}, request = {0};
+    struct document_rows cursors = {0};
+    bool doubts = false;
+    for (const struct subject_object *held = findings->held; held < findings->held + findings->count; held++) {
+        doubts |= is_doubtful(held) && !held->own_record; /* no own record belongs to something else */
+        if (!held->named || !held->by_text || held->at[0] || is_doubtful(held)) continue;
+        pack_write_uint(&cursors.values, held->cursor);
+        cursors.count++;
+    }
+    const struct ask_erase erase = {.values = observables_list(&values, findings->meanings.list, findings->meanings.count),
+                                    .reason = bytes_of_text("preview"),
+                                    .cursors = {cursors.count, bytes_of_buf(&cursors.values)}};
+    enum err err = values.failed || cursors.values.failed ? ERR_MEMORY : ask_erase_write(&request, &erase);
+    if (err == OK && doubts) err = ledger_erase_try(search->engine, bytes_of_buf(&request), doubt_end, search);
+    buf_free(&values);
+    buf_free(&request);
+    buf_free(&cursors.values);
+    return err;
 }
 
 static bool something_stays(const struct findings *findings) {

@@ -170,7 +170,8 @@ void findings_sum_write(struct buf *out, const struct findings *findings, uint64
     document_close(out, map);
 }
 
-#define FINDING_FLAGS(X) X(personal) X(by_text) X(named) X(on_hold) X(kept) X(undated) X(linked) X(unread) X(own_record) X(earlier)
+#define FINDING_FLAGS(X)                                                                                                           \
+    X(personal) X(by_text) X(named) X(on_hold) X(kept) X(undated) X(linked) X(by_content) X(unread) X(own_record) X(earlier)
 
 #define FINDING_NUMBERS(X)  X(cursor) X(seq) X(arrived_ms) X(thing) X(version)
 #define MEMBER_PUT(member)  KEY(#member, held->member),
@@ -290,7 +291,10 @@ void findings_file(struct findings *findings, const struct told_held *told, enum
     if (!held) return;
     held->own_record = (told->cursor & CASE_CURSOR) != 0;
     held->unread = how == FILE_UNREAD;
-    held->named = held->linked = how == FILE_HAS_LINK || (how == FILE_HAS_VALUE && held->named);
+    held->by_content = how == FILE_HAS_VALUE;
+    const bool same = held->match.closeness == PERSON_NO_COUNTRY ||
+                      (held->match.closeness == PERSON_SAME_WORDS && held->match.birth == BIRTH_NOT_ASKED);
+    held->named = held->linked = how == FILE_HAS_LINK || (how == FILE_HAS_VALUE && (held->named || same));
     if (held->linked || held->unread)
         held->match = (struct particular_match){0};
     else

@@ -1,8 +1,10 @@
 /* privacy_files: the step of a person's search that reads the content of files: those of all cases, then those in the store. */
 #include "node/engine/privacy/privacy_find.h"
 
-#include "node/engine/cases/cases.h"
+#include "node/base/hashtable.h"
+#include "node/engine/cases/case_notes.h"
 #include "node/engine/cases/stored_file.h"
+#include "node/engine/inquiries/unsent.h"
 #include "node/engine/query/plan.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/document_map.h"
@@ -30,7 +32,8 @@ static bool passage_find(struct reading *reading, const struct person_wanted *wa
 static enum file_finding text_judge(struct reading *reading, uint64_t scope, struct bytes text, struct bytes *passage) {
     struct privacy_search *search = reading->search;
     struct person_wanted wanted;
-    if (passage_find(reading, &search->person.meanings.wanted, PERSON_SAME_WORDS, text, passage)) return FILE_HAS_VALUE;
+    if (passage_find(reading, &search->person.meanings.wanted, PERSON_SAME_WORDS, text, passage))
+        return scope != 0 ? FILE_HAS_LINK : FILE_HAS_VALUE; /* in the person's case, it needs no date of birth */
     for (size_t at = 0; at < search->links.size; at += strlen((const char *)search->links.data + at) + 1) {
         const struct bytes link = bytes_of_text((const char *)search->links.data + at);
         if (references_is_id(link)) continue;
@@ -67,11 +70,12 @@ static void file_list(struct findings *findings, struct told_held told, struct b
 static void file_look(struct reading *reading, struct stored_file place, const struct told_held *told) {
     struct privacy_search *search = reading->search;
     const struct subject_object *listed = findings_at(&search->person, told->cursor);
-    const uint64_t scope = place.case_id ? privacy_case_scope(search, place.case_id) : 0;
+    uint64_t scope = place.case_id ? privacy_case_scope(search, place.case_id) : 0;
     struct file_content file = {0};
     struct bytes passage = {0};
     struct item item;
     if ((listed && listed->named) || item_decode(&item, told->encoded) != OK) return;
+    if (!place.case_id) (void)multimap_next(&search->filed, hashtable_hash(item.id), &(uint32_t){0}, &scope);
     place.engine = search->engine;
     place.principal = search->scope == PRIVACY_UNLIMITED ? NULL : &search->client->principal;
     const enum err err = stored_file_text(&place, &item, &file);
@@ -84,6 +88,28 @@ static void file_look(struct reading *reading, struct stored_file place, const s
     file_content_free(&file);
 }
 
+/* --- the attachments of requests in the person's cases --- */
+
+static void attachments_note(struct privacy_search *search, struct schema_list ids, uint64_t scope) {
+    struct pack_reader reader = pack_reader_of(ids.values);
+    for (uint32_t i = 0; i < ids.count; i++)
+        search->person.memory_failed |= !multimap_add(&search->filed, hashtable_hash(pack_read_str(&reader)), scope);
+}
+
+static void filed_note(struct privacy_search *search) {
+    struct inquiry_row wanted = {0}, request;
+    struct case_tie tie;
+    struct case_row row;
+    for (uint64_t after = 0; search->cases.count > 0 && case_row_next(search->engine, NULL, NOTE_TIE, &after, &row);) {
+        const uint64_t scope = privacy_case_scope(search, row.case_id);
+        if (scope == 0 || !case_tie_read(&tie, row.body) || tie.kind != CASE_TIE_REQUEST) continue;
+        if (!privacy_sees(search, tie.secrecy) || !hex_decode(wanted.inquiry.id, INQUIRY_ID_BYTES, tie.id)) continue;
+        if (dialogue_find(search->engine, &dialogue_inquiries, &wanted, &request) == SIZE_MAX) continue;
+        attachments_note(search, request.inquiry.attached, scope);
+        attachments_note(search, request.objects, scope);
+    }
+}
+
 /* --- the turns --- */
 
 enum err privacy_case_files_turn(struct privacy_search *search) {
@@ -93,6 +119,7 @@ enum err privacy_case_files_turn(struct privacy_search *search) {
     struct case_row row;
     for (; reading.work < TURN_WORK; reading.work += ITEM_WORK) {
         if (!case_row_next(search->engine, NULL, CASE_ROW_RECORD, &search->next, &row)) {
+            filed_note(search);
             search->step = PRIVACY_STORED_FILES;
             search->next = 0;
             break;

@@ -244,7 +244,7 @@ static enum err rows_begin(struct privacy_search *search) {
     search->next = 1;
     search->last = store_disclosure_last(search->engine->store, (uint8_t[HASH_BYTES]){0});
     search->step = (search->scope == PRIVACY_WHOLE || search->login) && search->last > 0 ? PRIVACY_ROWS : PRIVACY_DONE;
-    return OK;
+    return search->erasing ? erase_order_foresee(search) : OK;
 }
 
 /* --- one word of the name, in the person's cases --- */
@@ -363,6 +363,7 @@ void privacy_left(struct engine *engine, struct client *client) {
     findings_free(&search->person);
     findings_free(&search->linked);
     multimap_free(&search->cases);
+    multimap_free(&search->filed);
     name_owners_free(&search->names);
     struct buf *const buffers[] = {&search->value,         &search->links,  &search->permissions,
                                    &search->silent.values, &search->frames, &search->frames_elsewhere};
@@ -416,6 +417,7 @@ enum err privacy_ask_find(struct engine *engine, struct client *client, const st
     const struct subject_meanings *meanings = &search->person.meanings;
     if (login) {
         search->login = true;
+        search->erasing = ask->erasing;
         search->person.most = FINDINGS_MAX;
         search->until_ms = UINT64_MAX;
     }

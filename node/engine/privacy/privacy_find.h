@@ -48,6 +48,7 @@ struct privacy_search {
     struct findings linked;
     /* Then the person's cases are read twice: for the names of their persons, and for texts with one word of this person's. */
     struct multimap cases; /* from the hash of such a case's id to the person's records in it */
+    struct multimap filed; /* from the hash of the id of an attachment of a request in such a case to the case's hash */
     struct name_owners names;
     bool names_known;
     struct subject_look *look;
@@ -58,7 +59,7 @@ struct privacy_search {
     uint64_t until_ms;           /* when the search is given up (monotonic) */
 
     /* For a login. */
-    bool login;
+    bool login, erasing;
     uint64_t texts_read;
     struct buf frames, frames_elsewhere; /* that follow the findings (privacy_keep) */
     size_t handed, sent;                 /* how many findings, with their sum, and bytes of `frames` it has got */
@@ -85,6 +86,8 @@ uint64_t privacy_case_scope(const struct privacy_search *search, const uint8_t *
 /* privacy_files.c: the turns of PRIVACY_CASE_FILES and PRIVACY_STORED_FILES. */
 enum err privacy_case_files_turn(struct privacy_search *search) MUST_USE;
 enum err privacy_stored_files_turn(struct privacy_search *search) MUST_USE;
+/* erase_order.c: makes plain findings of those that every erasure of the value takes along, such as a request's attachments. */
+enum err erase_order_foresee(struct privacy_search *search) MUST_USE;
 /* privacy_tell.c: ends the request with the list and the letter. */
 enum err privacy_tell(struct privacy_search *search) MUST_USE;
 /* privacy_hand.c: sends a login the next part of the reply. */

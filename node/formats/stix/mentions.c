@@ -131,7 +131,7 @@ static void prose_add(struct buf *out, struct bytes text) {
     buf_put(out, text);
 }
 
-static void prose_read(struct buf *out, struct bytes words) {
+void mentions_prose(struct buf *out, struct bytes words) {
     static const char *const keys[] = {"about",   "x_comity_about", "abstract",      "description",
                                        "content", "explanation",    "x_misp_comment"};
     struct jsonwalk_fault fault;
@@ -156,7 +156,7 @@ void mentions_of(struct mentions *out, const struct person_wanted *wanted, struc
         prose_add(&out->text, inquiry.about_text);
         prose_add(&out->text, inquiry.text);
     } else {
-        prose_read(&out->text, words);
+        mentions_prose(&out->text, words);
     }
     out->text.failed |= !particulars_of_item(item, on_particular, &noting);
     if (out->text.failed || out->text.size == 0) return;
@@ -182,7 +182,7 @@ bool mentions_anybody(struct bytes json) {
     struct buf prose = {0};
     struct bytes name;
     size_t at = 0;
-    prose_read(&prose, json);
+    mentions_prose(&prose, json);
     const struct bytes text = bytes_of_buf(&prose);
     const bool names = prose.failed || (text.size > 0 && (name_next(text, &at, &name) > 0 || has_caseless_letter(text)));
     buf_free(&prose);

@@ -226,6 +226,24 @@ static void stray_number_needs_its_tick(void **state) {
     world_close(world);
 }
 
+static void record_that_stays_out_explains_nothing(void **state) {
+    (void)state;
+    struct world *world = world_of_case(1, 40);
+    victim_add(world);
+    world_must(world, A, "case add K-1 --text 'He rang from 0664 555 0166.'");
+    world_must(world, A, "case add K-1 %s --personal",
+               police_person(world, PERSON_ID(1), "Jonas Falk", "1990-05-05",
+                             ",\"contact_information\":\"+436645550166\",\"description\":\"Calls 0664 555 0188\""));
+    world_must(world, A, "case add K-1 %s --personal",
+               police_person(world, PERSON_ID(2), "Nele Wimmer", "1991-02-02",
+                             ",\"description\":\"A driver\",\"abstract\":\"Calls 0664 555 0155\""));
+    const char *text = archive(world, "");
+    static const char *const numbers[] = {"555 0166", "555 0188", "555 0155"};
+    for (size_t i = 0; i < sizeof numbers / sizeof *numbers; i++) lacks(text, numbers[i]);
+    has(archive(world, "--record " PERSON_ID(1)), "He rang from");
+    world_close(world);
+}
+
 static void earlier_texts_go_when_chosen(void **state) {
     (void)state;
     struct world *world = world_of_case(1, 22);
@@ -482,6 +500,77 @@ static void description_is_found_and_erased(void **state) {
     world_close(world);
 }
 
+/* A node that hears late of the erasure neither brings a description back nor undoes what has changed meanwhile. */
+static void late_sibling_keeps_the_newer_case(void **state) {
+    (void)state;
+    struct world *world = world_of_case(1, 36);
+    const size_t sibling = police_sibling(world, A);
+    world_must(world, A, "case open K-1 --text 'Seen by Greta Lindqvist'");
+    world_must(world, A, "case open K-2 --tlp green --text 'Told by Greta Lindqvist' " GROUNDS);
+    world_run(world, SETTLE);
+    world_cut(world, A, sibling);
+    world_must(world, A, "case open K-1 --legal-basis 'order 88'");
+    (void)world_ask(world, A, "ledger erase 'Greta Lindqvist' --reason DS-12 --yes");
+    world_run(world, MINUTE);
+    world_must(world, sibling, "case close K-2");
+    world_stop(world, A);
+    world_start(world, A);
+    world_heal(world, A, sibling);
+    world_run(world, 15 * MINUTE);
+    for (size_t node = A, i = 0; i < 2; node = sibling, i++) {
+        assert_false(police_says(world, node, "case show K-1 --json", "Lindqvist"));
+        assert_false(police_says(world, node, "case show K-2 --json", "Lindqvist"));
+        assert_true(police_says(world, node, "case show K-1 --json", "order 88"));
+        assert_true(police_says(world, node, "case show K-2 --json", "closed"));
+    }
+    world_close(world);
+}
+
+static void held_description_is_said_to_stay(void **state) {
+    (void)state;
+    struct world *world = world_of_case(1, 37);
+    world_must(world, A, "case open K-1 --text 'Seen by Greta Lindqvist'");
+    world_must(world, A, "evidence hold --case K-1 --order 'court 12'");
+    world_run(world, SETTLE);
+    has(world_must(world, A, "ledger erase 'Greta Lindqvist' --reason DS-13 --yes"), "1 stay as evidence");
+    world_close(world);
+}
+
+/* The name in another order is the name. A similar one in a file's content never erases the file. */
+static void similar_erases_no_file(void **state) {
+    (void)state;
+    struct world *world = world_of_case(1, 38);
+    world_must(world, A, "case add K-1 %s --file",
+               world_file(world, "victims.txt", "17;Lindqvist, Greta;Graz\n18;Falk, Jonas;Linz\n"));
+    world_must(world, A, "case add K-1 %s --file", world_file(world, "buyers.txt", "Greta Lindqvest bought a boat."));
+    const char *text = world_must(world, A, "ledger erase 'Greta Lindqvist' --similar --reason DS-14 --yes");
+    has(strstr(text, "not erased, linked"), "victims.txt");
+    has(text, "1 files with a similar name");
+    assert_true(police_says(world, A, "case show K-1", "victims.txt"));
+    world_must(world, A, "ledger erase 'Greta Lindqvist' --similar --linked --reason DS-14 --yes");
+    assert_false(police_says(world, A, "case show K-1", "victims.txt"));
+    assert_true(police_says(world, A, "case show K-1", "buyers.txt"));
+    world_close(world);
+}
+
+/* The files of a request in her case are hers to read about. Those of a request that goes are not said to stay. */
+static void attachments_are_listed_by_their_fate(void **state) {
+    (void)state;
+    struct world *world = world_of_case(2, 39);
+    victim_add(world);
+    const struct word about_her = asked(world, A, "--text 'Where is " HER "?'"), other = asked(world, A, "--text 'Whose van?'");
+    tie(world, CASE_TIE_REQUEST, other.text);
+    world_must(world, B, "request answer %s %s --file", about_her.text, world_file(world, "address.txt", HER " moved."));
+    world_must(world, B, "request answer %s %s --file", other.text, world_file(world, "lease.pdf", "%PDF-1.4 a lease"));
+    world_run(world, SETTLE);
+    const char *text = world_must(world, A, "ledger erase '" HER "' --reason DS-15 --yes");
+    has(strstr(text, "not erased, files in the person's cases"), "lease.pdf");
+    says(text, "address.txt", 0);
+    world_run(world, MINUTE);
+    assert_false(world_holds(world, A, "address.txt"));
+    world_close(world);
+}
+
 /* A hold keeps its copy of a number that is erased with its person. */
 static void hold_wins(void **state) {
     (void)state;
@@ -533,7 +622,12 @@ int main(int count, char **words) {
                                        world_test(stray_number_needs_its_tick),
                                        world_test(files_are_searched),
                                        world_test(erasure_names_the_file_that_stays),
-                                       world_test(description_is_found_and_erased)};
+                                       world_test(description_is_found_and_erased),
+                                       world_test(late_sibling_keeps_the_newer_case),
+                                       world_test(held_description_is_said_to_stay),
+                                       world_test(similar_erases_no_file),
+                                       world_test(attachments_are_listed_by_their_fate),
+                                       world_test(record_that_stays_out_explains_nothing)};
     if (count > 1) cmocka_set_test_filter(words[1]);
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
