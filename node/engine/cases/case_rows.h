@@ -79,8 +79,8 @@ enum err case_rows_load(struct engine *engine) MUST_USE;
 void case_rows_free(struct engine *engine);
 void case_rows_work(struct engine *engine);
 
-/* case_row_put, case_row_remove and case_rows_erase ask acting_destroys (node/engine/runtime/acting.h) before a record or a case is lost, and return its
-   error. */
+/* case_row_put, case_row_remove and case_rows_erase ask acting_destroys (node/engine/runtime/acting.h) before a record or a case is
+   lost, and return its error. */
 /* Stores and dates a row made here; a tag after its `changed_ms`. ERR_NOT_FOUND: no such case. ERR_FULL, ERR_RANGE, ERR_MEMORY. */
 enum err case_row_put(struct engine *engine, struct store_batch *batch, const struct case_row *row) MUST_USE;
 /* Replaces a row's body as of its own time, so that any change that this node has yet to hear of wins. */
