@@ -123,7 +123,7 @@ def community(page, node, police):
     page.open(node, "#search?value=seen-there.example")
     page.click("Who has seen this?")
     page.sees("same value; TLP:AMBER")
-    page.judge("community")
+    page.judge("question")
     page.click("Ask for more")
     page.click("Send")
     must(lambda: "seen-there.example" in [each["about"] for each in police("request", "list", "--json").value["requests"]], 20,
