@@ -487,7 +487,7 @@ static void a_flood(void **state) {
 /* --- compatibility with the released version --- */
 
 /* One exchange of each kind. The stored rows, the messages and the clients' documents must equal those of the released version
-   between full partners. */
+   between full partners, but for new members of the documents. */
 static void bytes_of_the_release(void **state) {
     static const char *const kept[] = {"secret/permission/", "secret/sighting/", "secret/inquiry/", "secret/agreement/"};
     struct buf all = {0};
@@ -534,7 +534,7 @@ static void bytes_of_the_release(void **state) {
     hash_of(hash, "test", bytes_of_buf(&all), bytes_of(NULL, 0));
     hex_encode(hex, bytes_of(hash, HASH_BYTES));
     buf_free(&all);
-    assert_string_equal(hex, "53c05e2878947ae9949f78335c3bbea02dfb42fea38d87d4a765feebe3aaa8cd");
+    assert_string_equal(hex, "f3c1287a1a441b70848980f69e3112128c9d8c5d3a6552a64fa74fc70d0a0e84");
 }
 
 int main(void) {
