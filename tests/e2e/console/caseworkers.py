@@ -65,11 +65,11 @@ def downloaded(page, name):
         return file.read()
 
 
-def exported(page, place, *ticked, files=(), requests=(), earlier=False):
-    """Exports the case in sight, with these protected persons, unsearched files and requests. Returns the unpacked folder."""
+def exported(page, place, *ticked, files=(), others=(), earlier=False):
+    """Exports the case in sight, with these protected persons, unsearched files and other items. Returns the unpacked folder."""
     folder = place.path("downloads-" + uuid.uuid4().hex)
     page.click("Export for the prosecutor")
-    items = [kind + name for kind, names in (("Person: ", ticked), ("Request: ", requests), ("File: ", files)) for name in names]
+    items = [kind + name for kind, names in (("Person: ", ticked), ("", others), ("File: ", files)) for name in names]
     for item in items + ["Also the earlier"] * earlier:
         page.click(item, "dialog")
         must(lambda: not page.all(".exhibits[aria-busy]"), 20, "the list follows the tick")

@@ -355,8 +355,9 @@ def recall(desks, page):
 def export(desks, page):
     """24: the prosecutor gets the case, without what was erased."""
     desks.case("Export for the prosecutor")
-    # A mule stays protected, and no record has the account that was asked about.
-    folder = exported(page, desks.place, VICTIM, requests=[PROPOSED_ACCOUNT], files=("holder.pdf", "order.pdf", "transfer.pdf"))
+    # A mule stays protected, and no record has the accounts that were asked about.
+    folder = exported(page, desks.place, VICTIM, others=("Request: " + PROPOSED_ACCOUNT, "Hit: " + KNOWN_ACCOUNT),
+                      files=("holder.pdf", "order.pdf", "transfer.pdf"))
     files = []
     for path in glob.glob(folder + "/files/*"):
         with open(path, "rb") as file:
