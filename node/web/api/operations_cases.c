@@ -118,8 +118,11 @@ static const struct api_field item_fields[] = {
     FLAG("goes", "The export has it."),
     TEXT("reason",
          "Why not: it is `protected`, `names` a protected person, its `parent` is left out, it is an `earlier` text, it is an "
-         "`unread` file, or that was `chosen`.",
+         "`unread` file, it has a `number` that may be a protected person's, or that was `chosen`.",
          "protected", OPTIONAL),
+    TEXT("number",
+         "For the reason `number`: a telephone number, account, wallet or e-mail address that no record in the export has.",
+         "0664 555 0188", OPTIONAL),
     FLAG("unread", "It is a file that was not searched for the names of protected persons."),
     {0},
 };

@@ -218,7 +218,7 @@ def findings(a, b, plain):
 
 def cases(node):
     api = Api(node, "court", "--may", "query,records,case-export", "--tlp-max", "amber", "--rate", "5000")
-    run(node, "case", "open", "K-3")
+    run(node, "case", "open", "K-3", "--purpose", "investigation", "--legal-basis", "order 7", "--retain-until", "365d")
     run(node, "case", "add", "K-3", "--value", "kept.example", "--value", "dropped.example")
     check_equal(api.refusal("preview_case_export", case="K-3")[0], 404, "the right alone opens no case")
     with open(os.path.join(node.dir, "policy.yaml"), "w", encoding="ascii") as file:
@@ -227,6 +227,10 @@ def cases(node):
     key, = [each["key"] for each in api.preview_case_export(case="K-3")["items"] if each["title"] == "dropped.example"]
     archive = base64.b64decode(api.export_case(case="K-3", without=[key])["archive"])
     check(b"kept.example" in archive and b"dropped.example" not in archive and b"SHA256SUMS.sig" in archive, "a case is exported")
+    run(node, "case", "add", "K-3", "--value", "Ilse Kranich 1970-01-02", "--role", "witness")
+    run(node, "case", "add", "K-3", "--text", "Call back on 0664 555 0188.")
+    check_equal([each["number"] for each in api.preview_case_export(case="K-3")["items"] if each.get("reason") == "number"],
+                ["0664 555 0188"], "a preview names the number that keeps a note out")
 
 
 @story

@@ -927,6 +927,7 @@ class CaseItem(TypedDict):
     tlp: NotRequired[Literal["TLP:CLEAR", "TLP:GREEN", "TLP:AMBER", "TLP:AMBER+STRICT"]]
     goes: bool
     reason: NotRequired[str]
+    number: NotRequired[str]
     unread: bool
 
 
