@@ -8,7 +8,7 @@ import tempfile
 from tools import cache
 
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
-RELEASE = "6cbdee31"
+RELEASE = "7afbbab8"
 KEPT = 4  # programs that stay in the cache
 PLAIN = "-O0 -U_FORTIFY_SOURCE -w"  # compiled in a third of the time: for stories, never for figures
 

@@ -31,9 +31,7 @@
 #define CACHE_BYTES_MIN (8ULL * 1024 * 1024)
 /* The first byte of the identity record. Raise it when earlier programs would misread the node's directory: every release refuses
    a number above its own. The first two releases both wrote 2. */
-#define FORMAT 4
-/* Only of a store that takes parcels. 0.4.0 would show their objects for ever, whatever was recalled. */
-#define FORMAT_CARRIED 5
+#define FORMAT         6
 #define REPLAY_TOLD_MS 5000 /* between two lines on the progress of a long start */
 #define FORMAT_OLDEST  2
 #define COUNTS_BYTES   48
@@ -161,15 +159,6 @@ static enum err identity_write(struct store *store, char *why) {
     return rocks_err(error, why);
 }
 
-void store_batch_format_carried(struct store_batch *batch) {
-    uint8_t record[STORE_IDENTITY_BYTES];
-    store_identity_put(record, batch->store->instance, batch->store->vault);
-    record[0] = FORMAT_CARRIED;
-    rocksdb_writebatch_put_cf(batch->commit.batch, batch->store->rocks.families[ROCKS_META], META_IDENTITY,
-                              sizeof META_IDENTITY - 1, (const char *)record, sizeof record);
-    batch->bytes += sizeof record;
-}
-
 /* The record stands before the new format in the write-ahead log, so no crash leaves a converted store without it. */
 static enum err format_convert(struct store *store, unsigned from, uint64_t now_ms, char *why) {
     uint8_t record[3 * 8] = {0};
@@ -190,11 +179,11 @@ static enum err identity_make(struct store *store, const uint8_t *store_key, cha
 
 /* A later format may have a record of another size. */
 static bool identity_is_newer(struct bytes record, char *why) {
-    if (record.size == 0 || record.data[0] <= FORMAT_CARRIED) return false;
+    if (record.size == 0 || record.data[0] <= FORMAT) return false;
     snprintf(why, ROCKS_WHY_BYTES,
              "the store has format %u, and this program reads formats up to %d. Use the newer comity that wrote it, or restore a "
              "backup from before the upgrade",
-             record.data[0], FORMAT_CARRIED);
+             record.data[0], FORMAT);
     return true;
 }
 

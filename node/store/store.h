@@ -115,8 +115,6 @@ struct page_head {
 static inline bool store_carried(const uint8_t node_id[static NODE_ID_BYTES]) {
     return memcmp(node_id, STORE_CARRIED_PREFIX, sizeof STORE_CARRIED_PREFIX - 1) == 0;
 }
-/* Marks the store with a format that releases without such pages refuse. */
-void store_batch_format_carried(struct store_batch *batch);
 
 /* Adds a page: seals `packed` (a block frame, not compressed again). Its items' terms follow through store_batch_terms, in the same
    batch. head->cursor is store_cursor_next, or a little more. ERR_RANGE: a cursor that was given before, no items or too many. */

@@ -232,7 +232,7 @@ def later_releases(place):
     network namespace."""
     if SPACE not in os.environ:
         skip("the shared folder is not beside this checkout, or no network namespace can be made here")
-    for commit in ("178df0a8", "0db2cf9d", "ebf1ab01", "6cbdee31"):
+    for commit in ("178df0a8", "0db2cf9d", "ebf1ab01", "6cbdee31", "7afbbab8"):
         script = os.path.join(os.path.dirname(ARCHIVE), "check-" + commit)
         done = subprocess.run(["unshare", "-n", "sh", "-c", 'ip link set lo up && exec "$0"', script], cwd=place.dir, text=True,
                               env=dict(os.environ, COMITY=COMITY), stdin=subprocess.DEVNULL, capture_output=True, check=False)

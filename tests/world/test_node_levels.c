@@ -220,7 +220,7 @@ static void basic_sibling_gets_endings_and_catches_up(void **state) {
 static void sibling_of_the_last_release_gets_all_and_is_named(void **state) {
     struct world *world = *state = world_open(2, 8);
     const size_t second = police_sibling(world, A);
-    world_announce(world, second, WORLD_FULL);
+    world_announce(world, second, WORLD_LEVEL_0);
     world_publish(world, A, "later.example", "amber", "b");
     world_run(world, TALK_SETTLE);
     assert_true(world_finds(world, second, "later.example"));

@@ -328,7 +328,7 @@ static const char *node_state(const struct gossip_peer_view *view, uint64_t now_
 static const char *node_level(const struct engine *engine, const struct gossip_peer_view *view) {
     if (view->self) return "full";
     if (node_is_basic(engine, view->node_id)) return "basic";
-    return node_is_behind(engine, view->node_id) ? "earlier" : node_level_known(engine, view->node_id) ? "full" : "unknown";
+    return node_has_level(engine, view->node_id) ? "full" : node_level_known(engine, view->node_id) ? "earlier" : "unknown";
 }
 
 /* A node of a pinned agency: its link state, and its misbehaviour that no network fault explains. */

@@ -36,7 +36,7 @@ void siblings_matters(struct engine *engine, const struct matter_visitor *visito
         struct matter matter = {.source = secrecy_of_agency(), .urgent = true};
         const uint8_t *node_id = sibling_at(engine, i);
         char hex[9];
-        if (!node_id || !node_is_behind(engine, node_id)) continue;
+        if (!node_id || !node_level_known(engine, node_id) || node_has_level(engine, node_id)) continue;
         hex_encode(hex, bytes_of(node_id, 4));
         matter_id(&matter, MATTER_DELIVERY, "release-%s", hex);
         matter_cause(&matter, "sibling.release",

@@ -47,7 +47,6 @@ void inward_keep(struct engine *engine, struct store_batch *batch, const struct 
     value.failed |= seen.failed || link->names.failed || link->former_names.failed;
     buf_free(&seen);
     oneway_row_put(engine, batch, ROW_KEY(ROW_INWARD, link->row.key.name), &value);
-    store_batch_format_carried(batch); /* each time, for a repair writes the usual format */
     if (!sets) return;
     oneway_set_write(&value, &link->inventory);
     oneway_set_write(&value, &link->former);

@@ -93,7 +93,7 @@ bool node_levels_state(struct engine *engine) {
     struct node_levels *levels = node_levels_of(engine);
     const struct level_row *own = find(engine, engine->node_id);
     const uint32_t features = gossip_features(engine->gossip);
-    uint8_t body[FEATURES_BYTES];
+    uint8_t body[FEATURES_BYTES + 1] = {[FEATURES_BYTES] = LEVEL_HERE};
     if (levels->stating || (own && own->features == features)) return true;
     put_be32(body, features);
     levels->stating = publisher_entry(engine, ENTRY_LEVEL, bytes_of(body, sizeof body)) == OK;
@@ -118,7 +118,12 @@ bool node_is_basic(const struct engine *engine, const uint8_t node_id[static NOD
 
 bool node_is_behind(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]) {
     const struct level_row *row = find(engine, node_id);
-    return row && (FEATURES_HERE & ~row->features) != 0;
+    return row && (!features_full(row->features) || !(row->features & FEATURE_0_7_0));
+}
+
+bool node_has_level(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]) {
+    const struct level_row *row = find(engine, node_id);
+    return memcmp(node_id, engine->node_id, NODE_ID_BYTES) == 0 || (row && (FEATURES_HERE & ~row->features) == 0);
 }
 
 bool agency_is_basic(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {

@@ -375,20 +375,20 @@ static void test_formats(void **state) {
     struct fixture *f = *state;
     char why[256] = "";
     fixture_fill(f, 1, 10);
-    assert_int_equal(format_of(f), 4);
+    assert_int_equal(format_of(f), 6);
     format_set(f, 2);
     assert_int_equal(fixture_try_open(f, why, sizeof why), OK);
     assert_int_equal(format_of(f), 2);
     f->options.upgrade = true;
     fixture_open(f);
     fixture_expect_all(f);
-    assert_int_equal(format_of(f), 4);
+    assert_int_equal(format_of(f), 6);
     assert_false(store_is_newer(f->options.path, why));
-    format_set(f, 6);
+    format_set(f, 7);
     assert_true(store_is_newer(f->options.path, why));
     assert_int_equal(fixture_try_open(f, why, sizeof why), ERR_VERSION);
-    assert_non_null(strstr(why, "format 6"));
-    assert_int_equal(format_of(f), 6);
+    assert_non_null(strstr(why, "format 7"));
+    assert_int_equal(format_of(f), 7);
 }
 
 /* The index of an earlier release lacks the terms of identifiers. Here it lacks everything, and its mark says that it is whole. */
@@ -418,9 +418,9 @@ static void test_format_with_another_family(void **state) {
         rocksdb_create_column_family(f->store->rocks.db, f->store->rocks.options, "later", &error);
     assert_null(error);
     rocksdb_column_family_handle_destroy(later);
-    format_set(f, 6);
+    format_set(f, 7);
     assert_int_equal(fixture_try_open(f, why, sizeof why), ERR_VERSION);
-    assert_non_null(strstr(why, "format 6"));
+    assert_non_null(strstr(why, "format 7"));
 }
 
 /* Dropping the index and making it again finds the same. */
