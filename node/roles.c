@@ -1,5 +1,5 @@
 /* roles: from the name on the command line to the role: what `--role NAME` runs. */
-#include "node/cmd/cli/confined.h"
+#include "node/process/confined.h"
 #include "node/formats/text/advice.h"
 #include "node/cmd/cli/unpack_job.h"
 #include "node/process/proc.h"

@@ -64,12 +64,14 @@ if [ "$product" = comity ]; then
     printf '    {"type": "data", "bom-ref": "popular-names", "name": "The Majestic Million, first 1,000 names", '
     printf '"description": "compiled in", '
     printf '"licenses": [{"license": {"id": "CC-BY-3.0"}}]}'
-    printf ',\n    {"type": "library", "bom-ref": "libgmime-3.0.so.0", "name": "libgmime-3.0-0", "scope": "optional", '
+    printf ',\n    {"type": "library", "bom-ref": "libgmime-3.0.so.0", "name": "libgmime-3.0-0", '
     printf '"description": "loaded only to read a mail", "version": "%s"}' "$(pkg-config --modversion gmime-3.0)"
     printf ',\n    {"type": "library", "bom-ref": "libxml2.so.2", "name": "libxml2", '
     printf '"description": "loaded only to read HTML", "version": "%s"}' "$(pkg-config --modversion libxml-2.0)"
+    printf ',\n    {"type": "library", "bom-ref": "libarchive.so.13", "name": "libarchive13", '
+    printf '"description": "loaded only to read an archive", "version": "%s"}' "$(pkg-config --modversion libarchive)"
     components_json
-    compiled='"msgpack", "popular-names", "libgmime-3.0.so.0", "libxml2.so.2"'
+    compiled='"msgpack", "popular-names", "libgmime-3.0.so.0", "libxml2.so.2", "libarchive.so.13"'
 else
     components_json | sed 1d
     compiled='"msgpack"'

@@ -25,6 +25,7 @@
 
 void publish_send_free(struct publish_send *send) {
     publish_batches_free(&send->batches);
+    publish_files_free(&send->files);
     derived_free(&send->derived);
     survey_free(&send->survey);
     cover_free(&send->cover);
@@ -158,9 +159,14 @@ static bool valid_enough(struct publish_send *send, const struct item *item, con
     return !send->strict;
 }
 
-static enum err item_take(struct publish_send *send, const struct item *item, const struct intake_place *place) {
+void publish_send_item_refuse(struct publish_send *send, const struct item *item, const struct intake_place *place,
+                              const char *rule, const char *reason) {
+    send->refused_here++;
+    refusal_tell(send, place, item->id, rule, reason);
+}
+
+enum err publish_send_item(struct publish_send *send, const struct item *item, const struct intake_place *place) {
     const uint64_t valid_for_ms = send->options.valid_for_ms;
-    if (!valid_enough(send, item, place)) return OK;
     if (send->covers) cover_add(&send->cover, item);
     if (send->unsent) return OK;
     if (send->answers.failed) return ERR_MEMORY;
@@ -171,6 +177,13 @@ static enum err item_take(struct publish_send *send, const struct item *item, co
     struct item ending = *item;
     ending.valid_until_ms = send->options.now_ms + valid_for_ms;
     return item_add(send, &ending, place, bytes_of_buf(&send->answers));
+}
+
+static enum err item_take(struct publish_send *send, const struct item *item, const struct intake_place *place) {
+    bool taken;
+    if (!valid_enough(send, item, place)) return OK;
+    const enum err err = publish_files_offer(send, item, place, &taken);
+    return err != OK || taken ? err : publish_send_item(send, item, place);
 }
 
 /* --- what the readers of formats say --- */
@@ -247,11 +260,11 @@ static bool verb_ask(struct publish_send *send, const char *verb, link_part *par
 }
 
 /* As the engine has decided (node/engine/publish/listing.h): a partner that is pinned as `self` is among the recipients. */
-static bool is_for_own_list(const struct publish_send *send, const struct ask_publish *ask) {
+static bool is_for_self(const struct publish_send *send, const struct ask_publish *ask) {
     struct pack_reader names = pack_reader_of(ask->recipients.values);
     struct audience_rows rows = audience_rows_of(bytes_of_buf(&send->audience));
     struct audience_row row;
-    bool own = ask->list.size == 0 && ask->recipients.count == 1 && bytes_equal_text(pack_read_str(&names), LIST_SELF);
+    bool own = ask->recipients.count == 1 && bytes_equal_text(pack_read_str(&names), LIST_SELF);
     while (own && audience_rows_next(&rows, &row)) own = !bytes_equal_text(row.name, LIST_SELF);
     return own;
 }
@@ -274,7 +287,8 @@ bool publish_send_open(struct publish_send *send, const struct ask_publish *ask)
     options->containers = on_containers;
     publish_events_open(send);
     if (!publish_batches_ask(&send->batches, &question, NULL, 0)) return false;
-    if (is_for_own_list(send, ask)) options->list = own_list(options->agency_id);
+    send->stays = is_for_self(send, ask);
+    if (send->stays && ask->list.size == 0) options->list = own_list(options->agency_id);
     return !publish_send_whole(send) || verb_ask(send, "whole", NULL, NULL);
 }
 
@@ -303,6 +317,7 @@ enum err publish_send_read(struct publish_send *send) {
         at += (uint64_t)got;
         if (send->door->progress) send->door->progress(send, (size_t)got);
     }
+    if (err == OK) err = publish_files_end(send);
     if (intake) send->format = intake_format(intake);
     intake_free(intake);
     free(chunk);
@@ -341,6 +356,7 @@ static void whole_end(struct publish_send *send) {
 }
 
 bool publish_send_end(struct publish_send *send) {
+    send->cut |= !send->cut && publish_files_end(send) != OK;
     if (publish_send_whole(send)) whole_end(send);
     send->committed = publish_send_drain(send) && publish_batches_commit(&send->batches);
     send->counts = send->batches.counts;
@@ -382,6 +398,11 @@ void publish_send_remarks(const struct publish_send *send, publish_remark *remar
                  "%" PRIu64 " attributes that these events have lost are not recalled: they went to an agency that is not among "
                  "this token's recipients.",
                  losses->barred);
+        remark(context, text);
+    }
+    if (send->files.opaque + send->files.unread > 0) {
+        snprintf(text, sizeof text, "Of %" PRIu64 " files in it, not all could be read: only names and plain strings were checked.",
+                 send->files.opaque + send->files.unread);
         remark(context, text);
     }
     if (send->invalid > 0) {

@@ -14,6 +14,7 @@
 #define NODE_PUBLISH_SEND_H
 
 #include "node/client/publish_batches.h"
+#include "node/client/publish_files.h"
 #include "node/formats/account.h"
 #include "node/formats/cover.h"
 #include "node/formats/derived.h"
@@ -86,15 +87,16 @@ struct publish_send {
     struct intake_options options;
     struct cover_words words; /* a title adds a report, and makes a whole */
     bool dry;
-    bool unsent;  /* a dry run that only reads: the engine gets no object */
-    bool whole;   /* there is no title, but the input is a whole */
-    bool covers;  /* there is no title, but `cover` is to note the objects */
-    bool strict;  /* objects that are no valid STIX are refused */
-    bool edition; /* the input is all that a list has: sound entries are only left out, and the list ends the rest */
-    bool certain; /* what is missing from MISP events is recalled, however much it is */
-    bool drafts;  /* a person says that MISP events go although they are not published, as in a vendor's file */
-    bool named;   /* the publication's id is wanted */
-    bool stream;  /* the input is a part of a stream, so each line is judged by itself */
+    bool unsent;     /* a dry run that only reads: the engine gets no object */
+    bool whole;      /* there is no title, but the input is a whole */
+    bool covers;     /* there is no title, but `cover` is to note the objects */
+    bool strict;     /* objects that are no valid STIX are refused */
+    bool edition;    /* the input is all that a list has: sound entries are only left out, and the list ends the rest */
+    bool certain;    /* what is missing from MISP events is recalled, however much it is */
+    bool drafts;     /* a person says that MISP events go although they are not published, as in a vendor's file */
+    bool unread_too; /* a person says that files go although they cannot be read (publish_files.h) */
+    bool named;      /* the publication's id is wanted */
+    bool stream;     /* the input is a part of a stream, so each line is judged by itself */
     struct list_section *section; /* as for intake_continue */
     uint64_t feed;                /* a number for the MISP feed that the events are of; 0: none */
 
@@ -118,6 +120,8 @@ struct publish_send {
     /* --- internal --- */
     struct intake_input input;
     struct derived derived;
+    struct publish_files files;
+    bool stays; /* the objects are kept, and go to no partner */
     struct stixcheck *check;
     struct buf early;      /* items that the engine wants again (CONTROL_RULE_EARLY): for each its place, then its row */
     struct buf references; /* of the item that is being added */
@@ -157,7 +161,7 @@ bool publish_send_end(struct publish_send *send);
 /* After a dry run, appends a document for each agency, as "publication rehearsal" gives them. */
 bool publish_send_rehearsal(struct publish_send *send, struct buf *documents);
 
-/* Remarks on the whole publication, in words for every door: invalid STIX, and attributes that are not recalled. */
+/* Remarks on the whole publication, in words for every door: invalid STIX, unchecked files, and attributes that are not recalled. */
 typedef void publish_remark(void *context, const char *text);
 void publish_send_remarks(const struct publish_send *send, publish_remark *remark, void *context);
 

@@ -28,6 +28,7 @@
 #include "node/engine/publish/outdated.h"
 #include "node/engine/publish/omitted.h"
 #include "node/engine/exchange/reply.h"
+#include "node/formats/stix/file_words.h"
 #include "node/formats/values/observable.h"
 
 #include <stdio.h>
@@ -304,7 +305,12 @@ static enum err part_take(struct engine *engine, struct client *client, struct b
         *verdict = ITEMS_RECALLED;
         return OK;
     }
-    const enum err err = item_take(engine, client, encoded, flags & ~(unsigned)CONTROL_ITEM_FIRST, verdict);
+    struct publication *publication = &publishing_of(client)->publication;
+    const enum err taken = file_words_take(&encoded, &publication->wordless, &publication->words);
+    if (taken != OK)
+        *verdict = (struct item_verdict){.err = taken, .rule = "item.form", .reason = "what its file names cannot be read"};
+    const enum err err = taken == OK ? item_take(engine, client, encoded, flags & ~(unsigned)CONTROL_ITEM_FIRST, verdict) : OK;
+    buf_clear(&publication->words);
     if (good && err == OK) parts_note(engine, client, &item, flags, verdict);
     if (good && err == OK) raising_note(engine, client, &item, flags, verdict);
     return err;

@@ -1,7 +1,6 @@
 #include "node/formats/file_text.h"
 
 #include "node/formats/intake.h"
-#include "node/formats/stix/file_words.h"
 #include "node/formats/stix/prescan.h"
 
 #include <stdio.h>
@@ -43,7 +42,7 @@ void file_text_objects_label(struct textlabel *label, struct bytes text) {
         if (prescan.labels >> tlp & 1) label->tlp = tlp_stricter(label->tlp, tlp);
 }
 
-void file_text_read(struct outer_label *label, struct buf *words, struct bytes name, struct bytes text, bool document) {
+void file_text_label(struct outer_label *label, struct bytes name, struct bytes text, bool document) {
     struct textlabel said = {0};
     if (textlabel_read(&said, text) && textlabel_legend(&said)) {
         said = (struct textlabel){0};
@@ -53,5 +52,4 @@ void file_text_read(struct outer_label *label, struct buf *words, struct bytes n
     if (!document) said = (struct textlabel){.tlp = said.tlp, .marks.pap = said.marks.pap};
     file_text_objects_label(&said, text);
     outer_label_add(label, &said, "the text of", name);
-    file_words_find(words, text);
 }

@@ -7,8 +7,8 @@
 /* If the text is STIX, a MISP event or other JSON that could be published, adds the strictest markings of its objects. */
 void file_text_objects_label(struct textlabel *label, struct bytes text);
 
-/* Adds the markings in the text of the file `name` to `label`, and appends its values to `words` (stix/file_words.h). `document`:
-   the text is not the file's own bytes, so file_label_read has not seen its beginning. */
-void file_text_read(struct outer_label *label, struct buf *words, struct bytes name, struct bytes text, bool document);
+/* Adds the markings in the text of the file `name` to `label`. `document`: the text is not the file's own bytes, so file_label_read
+   has not seen its beginning. */
+void file_text_label(struct outer_label *label, struct bytes name, struct bytes text, bool document);
 
 #endif

@@ -15,10 +15,11 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#define PIECE_BYTES      65536
-#define ANSWER_BYTES_MAX (UNPACKER_TEXT_BYTES_MAX + PIECE_BYTES)
+#define PIECE_BYTES (1 << 20)
 
-static int orders = -1; /* set once, before there are threads */
+/* Set once, before there are threads. */
+static int orders = -1;
+static bool started;
 
 /* An order is one byte, which bears the child's two descriptors. */
 struct order {
@@ -37,13 +38,17 @@ static struct msghdr *order_init(struct order *order) {
 
 /* --- the unpacker --- */
 
+void unpacker_child_limit(void) {
+    prctl(PR_SET_PDEATHSIG, SIGKILL);
+    /* The limit also binds the converters that the child starts, and the alarm does not. */
+    (void)setrlimit(RLIMIT_CPU, &(struct rlimit){UNPACKER_SECONDS, UNPACKER_SECONDS});
+    alarm(UNPACKER_SECONDS);
+}
+
 static void order_obey(const int fds[static 2], void (*confine)(int, int), void (*job)(void)) {
     const pid_t pid = fork();
     if (pid == 0) {
-        prctl(PR_SET_PDEATHSIG, SIGKILL);
-        /* The limit also binds the converters that the child starts, and the alarm does not. */
-        (void)setrlimit(RLIMIT_CPU, &(struct rlimit){UNPACKER_SECONDS, UNPACKER_SECONDS});
-        alarm(UNPACKER_SECONDS);
+        unpacker_child_limit();
         confine(fds[0], fds[1]);
         job();
         _exit(EXIT_SUCCESS);
@@ -53,10 +58,10 @@ static void order_obey(const int fds[static 2], void (*confine)(int, int), void 
     while (pid > 0 && waitpid(pid, NULL, 0) < 0 && errno == EINTR) continue;
 }
 
-[[noreturn]] static void unpacker_run(int fd, pid_t web, void (*confine)(int, int), void (*job)(void)) {
+[[noreturn]] static void unpacker_run(int fd, pid_t parent, void (*confine)(int, int), void (*job)(void)) {
     struct order order;
     int fds[2];
-    if (prctl(PR_SET_PDEATHSIG, SIGKILL) != 0 || getppid() != web) _exit(EXIT_FAILURE);
+    if (prctl(PR_SET_PDEATHSIG, SIGKILL) != 0 || getppid() != parent) _exit(EXIT_FAILURE);
     prctl(PR_SET_NAME, "comity-unpack");
     confine(fd, fd);
     while (recvmsg(STDIN_FILENO, order_init(&order), 0) == 1) {
@@ -71,13 +76,16 @@ static void order_obey(const int fds[static 2], void (*confine)(int, int), void 
 void unpacker_start(void (*confine)(int input, int output), void (*job)(void)) {
     const pid_t self = getpid();
     int ends[2];
+    started = true;
     if (socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, ends) != 0) return;
     if (fork() == 0) unpacker_run(ends[1], self, confine, job);
     close(ends[1]);
     orders = ends[0];
 }
 
-/* --- the web process's side --- */
+bool unpacker_started(void) { return started; }
+
+/* --- the side of the process that it serves --- */
 
 static enum err order_give(const int fds[static 2]) {
     struct order order;
@@ -88,47 +96,53 @@ static enum err order_give(const int fds[static 2]) {
     return sendmsg(orders, &order.message, MSG_NOSIGNAL | MSG_DONTWAIT) == 1 ? OK : ERR_IO;
 }
 
-static enum err ready(int fd, short events, uint64_t until_ms) {
-    for (uint64_t now_ms; (now_ms = clock_monotonic_ms()) < until_ms;)
-        if (poll(&(struct pollfd){.fd = fd, .events = events}, 1, (int)(until_ms - now_ms)) > 0) return OK;
-    return ERR_TIMEOUT;
+enum err unpacker_begin(struct unpacking *out, const struct unpacker_wish *wish, struct bytes file) {
+    int in[2] = {-1, -1}, answers[2] = {-1, -1};
+    const bool piped = pipe2(in, O_CLOEXEC) == 0 && pipe2(answers, O_CLOEXEC) == 0 && fcntl(in[1], F_SETFL, O_NONBLOCK) == 0 &&
+                       fcntl(answers[0], F_SETFL, O_NONBLOCK) == 0;
+    *out = (struct unpacking){
+        in[1], answers[0], {bytes_of(wish, sizeof *wish), file}, clock_monotonic_ms() + UNPACKER_SECONDS * UINT64_C(1000)};
+    /* Smaller pipes only need more steps. */
+    if (piped && file.size > PIECE_BYTES) (void)fcntl(in[1], F_SETPIPE_SZ, PIECE_BYTES);
+    if (piped && file.size > PIECE_BYTES) (void)fcntl(answers[0], F_SETPIPE_SZ, PIECE_BYTES);
+    const enum err err = piped ? order_give((const int[]){in[0], answers[1]}) : ERR_IO;
+    if (in[0] >= 0) close(in[0]);
+    if (answers[1] >= 0) close(answers[1]);
+    return err;
 }
 
-static enum err all_write(int fd, struct bytes rest, uint64_t until_ms) {
-    enum err err = OK;
-    while (rest.size > 0 && (err = ready(fd, POLLOUT, until_ms)) == OK) {
-        const ssize_t put = write(fd, rest.data, rest.size);
+enum err unpacker_go_on(struct unpacking *unpacking, struct buf *answer) {
+    const enum err later = clock_monotonic_ms() < unpacking->until_ms ? ERR_BUSY : ERR_TIMEOUT;
+    for (struct bytes *rest = unpacking->unsent; rest < unpacking->unsent + 2; rest++) {
+        const ssize_t put = rest->size > 0 ? write(unpacking->in, rest->data, rest->size) : 0;
         if (put < 0 && errno != EAGAIN && errno != EINTR) return ERR_IO;
-        if (put > 0) rest = bytes_of(rest.data + put, rest.size - (size_t)put);
+        if (put > 0) *rest = bytes_of(rest->data + put, rest->size - (size_t)put);
+        if (rest->size > 0) return later;
     }
-    return err;
+    if (unpacking->in >= 0) close(unpacking->in);
+    unpacking->in = -1;
+    while (answer->size <= UNPACKER_ANSWER_BYTES_MAX) {
+        if (!buf_reserve(answer, PIECE_BYTES)) return ERR_MEMORY;
+        const ssize_t got = read(unpacking->out, answer->data + answer->size, PIECE_BYTES);
+        if (got <= 0) return got == 0 ? OK : errno == EAGAIN || errno == EINTR ? later : ERR_IO;
+        answer->size += (size_t)got;
+    }
+    return ERR_TOO_BIG;
 }
 
-static enum err all_read(int fd, struct buf *out, uint64_t until_ms) {
-    enum err err;
-    while ((err = ready(fd, POLLIN, until_ms)) == OK) {
-        if (!buf_reserve(out, PIECE_BYTES)) return ERR_MEMORY;
-        const ssize_t got = read(fd, out->data + out->size, PIECE_BYTES);
-        if (got <= 0) return got == 0 ? OK : ERR_IO;
-        out->size += (size_t)got;
-        if (out->size > ANSWER_BYTES_MAX) return ERR_TOO_BIG;
-    }
-    return err;
+void unpacker_end(struct unpacking *unpacking) {
+    if (unpacking->in >= 0) close(unpacking->in);
+    if (unpacking->out >= 0) close(unpacking->out);
+    unpacking->in = unpacking->out = -1;
 }
 
 enum err unpacker_ask(const struct unpacker_wish *wish, struct bytes file, struct buf *answer) {
-    const uint64_t until_ms = clock_monotonic_ms() + UNPACKER_SECONDS * UINT64_C(1000);
-    int in[2], out[2];
-    if (pipe2(in, O_CLOEXEC) != 0) return ERR_IO;
-    enum err err = fcntl(in[1], F_SETFL, O_NONBLOCK) == 0 && pipe2(out, O_CLOEXEC) == 0 ? OK : ERR_IO;
-    const bool piped = err == OK;
-    if (piped) err = order_give((const int[]){in[0], out[1]});
-    close(in[0]);
-    if (piped) close(out[1]);
-    if (err == OK) err = all_write(in[1], bytes_of(wish, sizeof *wish), until_ms);
-    if (err == OK) err = all_write(in[1], file, until_ms);
-    close(in[1]);
-    if (err == OK) err = all_read(out[0], answer, until_ms);
-    if (piped) close(out[0]);
+    struct unpacking unpacking;
+    enum err err = unpacker_begin(&unpacking, wish, file);
+    if (err == OK)
+        while ((err = unpacker_go_on(&unpacking, answer)) == ERR_BUSY)
+            (void)poll(unpacking.in >= 0 ? &(struct pollfd){unpacking.in, POLLOUT, 0} : &(struct pollfd){unpacking.out, POLLIN, 0},
+                       1, 1000);
+    unpacker_end(&unpacking);
     return err;
 }

@@ -387,6 +387,10 @@ ROW_KIND(ROW_INWARD_REPAIRED, "inward-repaired") /* a repair has lost pages of l
 /* per serial number: a case, an own record or a note that lies with a case. The name sorts just before
    ROW_LINK_STATEMENT, so that one short range of files is rewritten when a row is erased from both */
 ROW_KIND(ROW_CASE_ROW, "secret/row-of-case/", PER_NUMBER)
+/* per cursor of a file, or number of its own record: how it was read; its text; a filter of its words. They sort into that range */
+ROW_KIND(ROW_FILE_READ, "secret/row-of-file/", PER_NUMBER)
+ROW_KIND(ROW_FILE_TEXT, "secret/row-of-file-text/", PER_NUMBER)
+ROW_KIND(ROW_FILE_WORDS, "secret/row-of-file-words/", PER_NUMBER)
 ROW_KIND(ROW_TAG, "secret/row-of-tag/", PER_NUMBER) /* per serial number: a private tag. It sorts into that range too */
 /* per serial number: what a partner's correction leaves to be done: to read it, or to pass it on */
 ROW_KIND(ROW_CORRECTION, "secret/correction/", PER_NUMBER)

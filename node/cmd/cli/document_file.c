@@ -1,9 +1,9 @@
-#define _GNU_SOURCE /* needed for pipe2 and execvpe */
+#define _GNU_SOURCE /* needed for pipe2 */
 #include "node/cmd/cli/document_file.h"
 
 #include "node/base/fields.h"
 #include "node/base/texts.h"
-#include "node/cmd/cli/confined.h"
+#include "node/process/confined.h"
 #include "node/formats/mail/mail.h"
 #include "node/formats/office/paragraphs.h"
 #include "node/formats/office/pdf_words.h"
@@ -57,24 +57,16 @@ bool document_file_begins(struct bytes head) {
 
 /* --- in the sandbox --- */
 
-/* The file is untrusted, so the program gets it on standard input and never sees its name. */
-[[noreturn]] static void poppler_run(const char *const *arguments) {
-    char search[4096], locale[] = "LC_ALL=C.UTF-8", *const environment[] = {search, locale, NULL};
-    snprintf(search, sizeof search, "PATH=%s", getenv("PATH") ? getenv("PATH") : "/usr/bin:/bin");
-    execvpe(arguments[0], (char *const *)(uintptr_t)arguments, environment);
-    _exit(CONFINED_NOT_INSTALLED);
-}
-
 static enum err pdf_run(struct conversion *out, struct job *job) {
     (void)out;
     (void)job;
-    poppler_run((const char *const[]){"pdftotext", "-q", "-tsv", "-enc", "UTF-8", "-", "-", NULL});
+    confined_run((const char *const[]){"pdftotext", "-q", "-tsv", "-enc", "UTF-8", "-", "-", NULL});
 }
 
 static enum err pdf_links_run(struct conversion *out, struct job *job) {
     (void)out;
     (void)job;
-    poppler_run((const char *const[]){"pdfinfo", "-url", "-", NULL});
+    confined_run((const char *const[]){"pdfinfo", "-url", "-", NULL});
 }
 
 static enum err word_run(struct conversion *out, struct job *job) { return paragraphs_word(out, &job->package); }
@@ -84,7 +76,8 @@ static enum err mail_run(struct conversion *out, struct job *job) {
     const enum err err = mail_read(out, job->data);
     if (err == ERR_NOT_FOUND) _exit(CONFINED_NOT_INSTALLED);
     if (err == ERR_UTF8) return package_fail(&job->package, err, ENCODING_REFUSAL);
-    return err == ERR_CORRUPT ? package_fail(&job->package, err, "this mail is damaged, or its parts are nested too deeply") : err;
+    if (err != ERR_CORRUPT && err != ERR_LIMIT) return err;
+    return package_fail(&job->package, ERR_CORRUPT, "this mail is damaged, or its parts are nested too deeply");
 }
 
 /* Writes the mail's label and a zero byte in front. */

@@ -1,8 +1,8 @@
-#define _GNU_SOURCE /* memfd_create */
 #include "node/cmd/cli/file_parts.h"
 
 #include "gossip/records/proof.h"
 #include "node/base/clock.h"
+#include "node/cmd/cli/consent.h"
 #include "node/cmd/cli/dealing.h"
 #include "node/cmd/cli/own_records.h"
 #include "node/cmd/cli/private_file.h"
@@ -11,20 +11,18 @@
 #include "node/identity/trust_files.h"
 #include "node/control/answer.h"
 #include "node/control/requests_objects.h"
-#include "node/formats/file_text.h"
+#include "node/formats/values/own_list.h"
 #include "node/formats/values/stixid.h"
 #include "node/formats/json/document.h"
 #include "node/control/requests_publications.h"
+#include "node/reader/file_reading.h"
 
 #include <errno.h>
 #include <fcntl.h>
 #include <sodium.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/mman.h>
 #include <unistd.h>
-
-#define TEXT_BYTES_MAX (256u * 1024 * 1024)
 
 /* --- splitting a file into objects --- */
 
@@ -33,38 +31,41 @@ static struct bytes name_of(const char *path) {
     return bytes_of_text(slash ? slash + 1 : path);
 }
 
-/* Appends the text, as far as the file has one. True: it is packed, or a document. */
-static bool text_put(struct buf *text, struct outer_label *label, int fd, enum conversion_purpose purpose) {
-    struct archive_wish archive = {0};
-    struct textfile file = {.fd = fd, .purpose = purpose, .archive = &archive};
-    text->failed |= lseek(fd, 0, SEEK_SET) != 0 || textfile_read_all(&file, text) == ERR_MEMORY;
-    outer_label_add(label, &archive.label.label, "the archive", bytes_of(NULL, 0));
-    buf_put_u8(text, '\n');
-    const bool document = file.packed || file.unwrapped;
-    textfile_close(&file);
-    return document;
+/* A file that is only kept never waits. */
+static enum outcome unread_ask(const struct invocation *invocation, const char *path, const struct file_reading *reading) {
+    char why[FILE_FAULT_WORDS_BYTES];
+    if (bytes_equal_text(dealing_value(invocation, "to"), LIST_SELF)) return OUTCOME_SUCCESS;
+    if (reading->fault == FILE_READ && reading->opaque)
+        return command_fail(
+            invocation, OUTCOME_SUCCESS,
+            "note: %s is or holds a picture, a sample or a capture: of that, only the name and plain strings are checked", path);
+    if (reading->fault == FILE_READ) return OUTCOME_SUCCESS;
+    const bool allowed = command_has(invocation, "unread"), asks = !allowed && consent_wanted(invocation);
+    const enum outcome outcome =
+        command_fail(invocation, allowed || asks ? OUTCOME_SUCCESS : OUTCOME_REFUSED,
+                     "%s%s cannot be checked for markings and restricted values, since %s%s", allowed ? "note: " : "", path,
+                     file_fault_words(why, reading), allowed || asks ? "" : ". Read it yourself; if it may go, give --unread");
+    return asks ? consent_ask(invocation, bytes_of(NULL, 0), "Have you read it, and may it go?") : outcome;
 }
 
 /* Reads the very bytes that will be sent, whatever becomes of the file meanwhile. */
-static void content_read(struct outer_label *label, struct buf *words, const char *path, struct bytes content) {
-    struct buf text = {.size_max = TEXT_BYTES_MAX};
-    const int fd = memfd_create("file", MFD_CLOEXEC);
+static enum outcome content_read(const struct invocation *invocation, struct outer_label *label, struct buf *words,
+                                 const char *path, struct bytes content) {
+    struct file_reading reading = {};
+    file_read(&reading, UNPACKER_JUDGE, name_of(path), content);
     textfile_path_label(label, path);
-    file_label_read(label, name_of(path), content);
-    words->failed |= fd < 0 || write(fd, content.data, content.size) != (ssize_t)content.size;
-    const bool document = !words->failed && text_put(&text, label, fd, CONVERSION_REPORT);
-    if (document) (void)text_put(&text, label, fd, CONVERSION_SEARCH); /* what is hidden leaves too */
-    words->failed |= text.failed;
-    if (!words->failed) file_text_read(label, words, name_of(path), bytes_of_buf(&text), document);
-    if (fd >= 0) close(fd);
-    buf_free(&text);
+    file_reading_judged(&reading, name_of(path), content, label, words);
+    const enum outcome outcome = unread_ask(invocation, path, &reading);
+    file_reading_free(&reading);
+    return outcome;
 }
 
 static void bundle_put(const struct invocation *invocation, struct buf *out, const char *path, const char *answers,
-                       struct bytes content, struct bytes words, char id[static FILE_ID_BYTES]) {
+                       struct bytes content, const struct buf *words, char id[static FILE_ID_BYTES]) {
     struct file_bundle file = {.name = name_of(path),
                                .content = content,
-                               .words = words,
+                               .read = words != NULL,
+                               .words = words ? bytes_of_buf(words) : bytes_of(NULL, 0),
                                .about = dealing_value(invocation, "about"),
                                .answers = bytes_of_text(answers ? answers : ""),
                                .now_ms = clock_wall_ms()};
@@ -91,11 +92,9 @@ enum outcome file_parts_read(const struct invocation *invocation, const char *pa
                                FILE_PARTS_BYTES_MAX >> 20);
     else if (content.size == 0)
         outcome = command_fail(invocation, OUTCOME_REFUSED, "%s is empty", path);
-    if (outcome == OUTCOME_SUCCESS && label) content_read(label, &words, path, bytes_of_buf(&content));
-    if (outcome == OUTCOME_SUCCESS && words.failed)
-        outcome = command_fail(invocation, OUTCOME_REFUSED, "the text of %s is too long to be checked: send it in pieces", path);
-    if (outcome == OUTCOME_SUCCESS) bundle_put(invocation, out, path, answers, bytes_of_buf(&content), bytes_of_buf(&words), id);
-    if (outcome == OUTCOME_SUCCESS && (out->failed || content.failed))
+    if (outcome == OUTCOME_SUCCESS && label) outcome = content_read(invocation, label, &words, path, bytes_of_buf(&content));
+    if (outcome == OUTCOME_SUCCESS) bundle_put(invocation, out, path, answers, bytes_of_buf(&content), label ? &words : NULL, id);
+    if (outcome == OUTCOME_SUCCESS && (out->failed || content.failed || words.failed))
         outcome = command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
     if (fd > STDIN_FILENO) close(fd);
     buf_free(&content);

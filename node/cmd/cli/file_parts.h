@@ -16,13 +16,17 @@
         "linked-to", "STIX-ID", when "the object, such as a person, that the file belongs to; may be repeated", verbs              \
     }
 
+#define FILE_UNREAD_OPTION(verbs)                                                                                                  \
+    { "unread", NULL, "also send a file that cannot be checked, such as a scan: you have read it", verbs }
+
 /* Where a file's objects are looked for. Evidence includes the stored objects. */
 enum file_source { FILE_STORED, FILE_EVIDENCE, FILE_OWN_RECORD };
 
 /* Checks the values of --about and --linked-to. */
 enum outcome file_parts_links_check(const struct invocation *invocation) MUST_USE;
 /* Appends a STIX bundle with the objects that represent the file at `path`, and gives the id of the one that names it. Adds
-   the file's marking to `label`. That is null only for a file that stays in this agency, whose text is not read. */
+   the file's marking to `label`. That is null only for a file that stays in this agency, whose text is not read. A file
+   that cannot be read needs a person's yes, or --unread. */
 enum outcome file_parts_read(const struct invocation *invocation, const char *path, const char *answers, struct buf *out,
                              char id[static FILE_ID_BYTES], struct outer_label *label) MUST_USE;
 /* Refuses a file whose marking is stricter than `tlp`. Otherwise adds its other markings to `marks`. */

@@ -1,10 +1,10 @@
 #define _GNU_SOURCE /* memfd_create */
 #include "node/cmd/cli/unpack_job.h"
 
-#include "node/cmd/cli/confined.h"
+#include "node/process/confined.h"
 #include "node/cmd/cli/textfile.h"
 #include "node/formats/json/document_map.h"
-#include "node/process/unpacker.h"
+#include "node/reader/file_reading.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -48,10 +48,11 @@ void unpack_job(void) {
     struct unpacker_wish wish;
     struct buf input = {0};
     const int fd = memfd_create("upload", MFD_CLOEXEC);
-    if (fd < 0 || confined_read(&input, STDIN_FILENO, UNPACKER_TEXT_BYTES_MAX) != OK || input.size < sizeof wish)
+    if (fd < 0 || confined_read(&input, STDIN_FILENO, sizeof wish + UNPACKER_TEXT_BYTES_MAX) != OK || input.size < sizeof wish)
         _exit(EXIT_FAILURE);
     memcpy(&wish, input.data, sizeof wish);
-    wish.encoding[sizeof wish.encoding - 1] = 0;
+    wish.encoding[sizeof wish.encoding - 1] = wish.name[sizeof wish.name - 1] = 0;
+    if (wish.purpose != UNPACKER_INPUT) file_reading_answer(&wish, bytes_of(input.data + sizeof wish, input.size - sizeof wish));
     if (write(fd, input.data + sizeof wish, input.size - sizeof wish) != (ssize_t)(input.size - sizeof wish)) _exit(EXIT_FAILURE);
     enum err err = text_read(&reading, fd, &wish, wish.prose ? CONVERSION_REPORT : CONVERSION_TABLES);
     if (err != OK && reading.archive.prose && wish.documents) err = text_read(&reading, fd, &wish, CONVERSION_REPORT);

@@ -101,6 +101,7 @@ enum outcome audience_begin(struct client *client, const struct audience_request
                                     .recalled_too = request->recalled_too};
     send->link = &client->link;
     send->dry = request->lint;
+    send->unread_too = command_has(client->invocation, "unread");
     if (outcome == OUTCOME_SUCCESS && !publish_send_open(send, &ask))
         outcome = client_ended(client, send->batches.lost, &send->batches.end);
     if (outcome == OUTCOME_SUCCESS && request->to_all) left_out_tell(client->invocation, &send->audience);

@@ -207,7 +207,7 @@ const struct command cmd_extract = {
     .forms = ONE_FORM("FILE|-", "[--all] [--out FILE]"),
     .summary = "list a report's indicators with their sentences, as a table to review and publish; exit 1 when there are none",
     .details =
-        "FILE is text, HTML, a mail or mailbox, .docx, .xlsx or PDF (with the package poppler-utils), and may be packed.\n"
+        "FILE is text, HTML, a mail or mailbox, .docx, .xlsx or PDF, and may be packed.\n"
         "The table omits values on the allowlist, addresses of private networks, references, links, file names, pieces of\n"
         "code, and fingerprints that are not file hashes (certificates, JA3); the last line counts them. If the report\n"
         "defangs some addresses or names (evil[.]example), the table also omits the plain ones in its sentences, and plain URLs.\n"

@@ -159,6 +159,7 @@ static const struct command_option options_known[] = {
     {"summary", "TEXT", "with --title, the report's description"},
     {"source", "TEXT", "with --title, where the report comes from: a name or a URL, which readers see"},
     {"file", NULL, "FILE is a photograph, a warrant or similar, up to 32 MiB; `comity get ID --out FILE` retrieves it"},
+    FILE_UNREAD_OPTION(NULL),
     FOLLOW_OPTION,
     FILE_LINK_OPTIONS("with --file, ", NULL),
     TABLE_OPTIONS,

@@ -1,7 +1,7 @@
 #define _GNU_SOURCE /* needed for pipe2, memfd_create and memmem */
 #include "node/cmd/query/rule_judges.h"
 
-#include "node/cmd/cli/confined.h"
+#include "node/process/confined.h"
 #include "node/cmd/query/yara_child.h"
 
 #include <errno.h>

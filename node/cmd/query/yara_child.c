@@ -2,7 +2,7 @@
 #include "node/cmd/query/yara_child.h"
 
 #include "node/base/library.h"
-#include "node/cmd/cli/confined.h"
+#include "node/process/confined.h"
 
 #include <ctype.h>
 #include <fcntl.h>

@@ -266,6 +266,7 @@ static const struct command_option options[] = {
     {"record", "RECORD[,RECORD...]", "send these own records, by the ids that `show` lists", "answer"},
     {"file", NULL, "FILE is a letter, a photograph or similar, and is sent as it is", "answer"},
     FILE_LINK_OPTIONS("", "answer"),
+    FILE_UNREAD_OPTION("send, answer"),
     {"copy", "NAME[,NAME...]", "agencies that receive a copy to read, such as this agency's own contact point", "send"},
     {"reason", "TEXT", "the reason, for the other side", "take, extend, answer, refuse, cancel"},
     {"reason", "TEXT", "the reason, for the audit log", "list, show"},

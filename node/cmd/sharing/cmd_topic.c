@@ -1,4 +1,5 @@
 /* comity topic: a group's threads that are about no object. */
+#include "node/cmd/cli/file_parts.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/dealing.h"
 #include "node/cmd/cli/print.h"
@@ -136,6 +137,7 @@ static const struct command_option options[] = {
     {"text", "TEXT", "your words", "start, reply"},
     {"tlp", "LABEL", "the TLP label of the topic and of all replies", "start"},
     {"attach", "FILE", "a file that goes to the group with the post, and ends with it; may be repeated", "start, reply"},
+    FILE_UNREAD_OPTION("start, reply"),
     {"pap", "LABEL", "PAP:CLEAR, GREEN, AMBER or RED: which actions are permitted", "start"},
     {"purpose", "NAMES", "purposes, comma-separated; by default as the members' agreements demand", "start"},
     {"legal-basis", "TEXT", "the legal basis", "start"},

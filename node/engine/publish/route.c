@@ -1,6 +1,5 @@
 #include "node/engine/publish/route.h"
 
-#include "node/formats/stix/file_words.h"
 #include "node/control/items_body.h"
 #include "node/engine/ownlog/slots.h"
 #include "node/engine/publish/outbox.h"
@@ -123,11 +122,7 @@ enum err route_hold(struct engine *engine, struct client *client, struct bytes e
     struct publication *publication = &publishing_of(client)->publication;
     struct route *route = &publishing_of(client)->route;
     struct item item;
-    /* A file always goes whole, or its other parts would leave without the one that is refused. */
-    const enum err taken = file_words_take(&encoded, &publication->wordless, &publication->words);
-    *verdict = (struct item_verdict){.err = taken, .rule = "item.form", .reason = "what its file names cannot be read"};
-    if (taken == OK) items_lint(engine, publication, encoded, flags, verdict);
-    buf_clear(&publication->words);
+    items_lint(engine, publication, encoded, flags, verdict);
     if (verdict->err == OK && !verdict->ends && item_decode(&item, encoded) == OK &&
         !inflight_add(&route->held, inflight_mark(&publisher_of(engine)->inflight, &item, flags, one_audience)))
         *verdict = ITEMS_KNOWN;

@@ -1,6 +1,7 @@
 #include "node/formats/mail/mail.h"
 
 #include "gossip/codec/pack.h"
+#include "node/base/texts.h"
 #include "node/formats/mail/gmime.h"
 #include "node/formats/mail/mail_sides.h"
 #include "node/formats/text/encoding.h"
@@ -137,6 +138,7 @@ static void content_read(struct reading *reading, GMimeObject *object, struct by
         return;
     }
     if (!body && foreign_mail(content, &more)) {
+        if (name && reading->out->attached) reading->out->attached(reading->out->context, bytes_of_text(name), bytes_of(NULL, 0));
         messages_read(reading, content);
         return;
     }
@@ -148,6 +150,9 @@ static void content_read(struct reading *reading, GMimeObject *object, struct by
         has_type(reading, object, "application", "pkcs7-mime") || has_type(reading, object, "application", "x-pkcs7-mime");
     const bool wrapping = signature || picture || sealed || (!name && has_type(reading, object, "message", "*"));
     if (!body && (!wrapping || searches(reading))) hashes_put(reading, name, content);
+    reading->out->encrypted |= sealed;
+    if (reading->out->attached && !signature && (!body || bytes_begins(content, "{\\rtf")))
+        reading->out->attached(reading->out->context, bytes_of_text(name ? name : ""), content);
     struct encoding encoding = {0};
     /* A browser goes by the bytes, whatever the part's type and charset say. */
     content = encoding_whole(&encoding, content);
@@ -181,7 +186,7 @@ static void leaf_read(struct reading *reading, GMimeObject *object) {
 
 static void part_read(struct reading *reading, GMimeObject *part) {
     const struct gmime *g = reading->g;
-    if (reading->depth == DEPTH_MAX) reading->err = ERR_CORRUPT;
+    if (reading->depth == DEPTH_MAX) reading->err = ERR_LIMIT;
     if (!part || reading->err != OK) return;
     const char *outer = reading->base, *base = g->g_mime_object_get_header(part, "Content-Base");
     if (!base) base = g->g_mime_object_get_header(part, "Content-Location");
@@ -189,6 +194,7 @@ static void part_read(struct reading *reading, GMimeObject *part) {
     reading->depth++;
     if (has_type(reading, part, "multipart", "encrypted")) {
         left_out_add(&reading->out->left, "encrypted parts", 1);
+        reading->out->encrypted = true;
     } else if (is_a(reading, part, g->g_mime_multipart_get_type())) {
         const int count = g->g_mime_multipart_get_count((GMimeMultipart *)part);
         const char *prologue = g->g_mime_multipart_get_prologue((GMimeMultipart *)part);
@@ -196,6 +202,8 @@ static void part_read(struct reading *reading, GMimeObject *part) {
         if (count == 0 && prologue) left_out_add(&reading->out->left, "damaged bodies, whose parts cannot be told apart", 1);
         if (prologue && searches(reading)) body_put(reading, part, bytes_of_text(prologue));
         for (int i = 0; i < count; i++) part_read(reading, g->g_mime_multipart_get_part((GMimeMultipart *)part, i));
+        const char *epilogue = g->g_mime_multipart_get_epilogue((GMimeMultipart *)part);
+        if (epilogue && searches(reading)) body_put(reading, part, bytes_of_text(epilogue));
     } else if (is_a(reading, part, g->g_mime_message_part_get_type())) {
         message_read(reading, g->g_mime_message_part_get_message((GMimeMessagePart *)part));
     } else if (is_a(reading, part, g->g_mime_part_get_type())) {

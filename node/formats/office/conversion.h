@@ -17,6 +17,10 @@ struct conversion {
     struct buf text;        /* UTF-8 */
     struct textlabel label; /* that the document names outside `text`; the reader adds it at last */
     struct left_out left;
+    /* For a search in a mail: gets each attached file. May be null. */
+    void (*attached)(void *context, struct bytes name, struct bytes content);
+    void *context;
+    bool encrypted; /* a part of the mail is */
 };
 
 /* Appends the label to a report's text. */

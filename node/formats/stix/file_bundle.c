@@ -31,7 +31,7 @@ static const char *id_of(char out[static FILE_ID_BYTES], const struct file_bundl
 static void object_begin(struct json_out *json, const struct file_bundle *file, const char *type, size_t index) {
     char id[FILE_ID_BYTES];
     json_out_object(json);
-    if (strcmp(type, "artifact") == 0)
+    if (file->read && strcmp(type, "artifact") == 0)
         file_words_put(json, file->words, index, (file->content.size + FILE_PART_BYTES - 1) / FILE_PART_BYTES);
     json_out_keys(json, KEY("type", type), KEY("spec_version", "2.1"), KEY("id", id_of(id, file, type, index)));
 }

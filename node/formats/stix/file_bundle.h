@@ -14,6 +14,7 @@ struct file_bundle {
     uint8_t uuid[UUID_BYTES]; /* random; it is the file object's, and the other objects' are derived from it */
     struct bytes name;
     struct bytes content;                /* 1 to FILE_PARTS_BYTES_MAX bytes */
+    bool read;                           /* for leaving, and so `words` count */
     struct bytes words;                  /* that its text names (file_words.h) */
     struct bytes about;                  /* the person in the file */
     struct bytes answers;                /* the value of REQUEST_ANSWERED_KEY */

@@ -1,5 +1,5 @@
 /* html: the text of a web page or of a mail in HTML, and where its links lead. libxml2 parses it, and so html_text belongs in a
-   confined child (node/cmd/cli/confined.h). */
+   confined child (node/process/confined.h). */
 #ifndef NODE_HTML_H
 #define NODE_HTML_H
 

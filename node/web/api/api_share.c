@@ -78,6 +78,7 @@ static bool terms_take(struct api_call *call, struct calling *calling, struct by
     for (enum intake_format each = INTAKE_AUTO; each <= INTAKE_FORMAT_LAST; each++)
         if (bytes_equal_text(format, intake_format_name(each))) send->options.format = each;
     send->dry = api_flag(call, "dry_run");
+    send->unread_too = api_flag(call, "unread");
     send->drafts = api_flag(call, "drafts");
     send->named = true;
     share->prose = bytes_equal_text(format, "text");

@@ -54,6 +54,8 @@ static const struct api_field publish_in_fields[] = {
          "Asia. "
          "Without it, other bytes that would be stored refuse the input.",
          "windows-1250", OPTIONAL, .most = ENCODING_NAME_BYTES - 1),
+    FLAG("unread", "Also send files inside the input, such as artifacts, that cannot be checked: a person has read them.",
+         OPTIONAL),
     FLAG("drafts", "Also send MISP events whose `published` is false, as in many vendors' files.", OPTIONAL),
     TEXT("name", "The file's name. A label in it covers all of the file, and it may decide among layouts.", "iocs_TLP-AMBER.xlsx",
          OPTIONAL, .most = 255),

@@ -1,9 +1,11 @@
 /* console_file: attaches any file to a case, or sends it to one partner, as `comity case add --file` and `comity publish --file`
-   do. The user gives its label; a stricter marking in its name or text refuses it (file_text.h).
+   do. The user gives its label; a stricter marking in its name or text refuses it, and a file
+   that cannot be read waits for the user's yes (node/reader/file_reading.h).
 
    Fields: name; content (base64url, without padding); tlp; uuid (random, for the file object's id); about (the person in the file);
-   personal. Then either `case`; or `to`, marks (encoded, in hexadecimal), answers (the id of a request's copy) and own_source.
-   Response: {id}. A partner gets the whole file or nothing. */
+   personal. Then either `case`; or `to`, marks (encoded, in hexadecimal), answers (the id of a request's copy) own_source and
+   unread (the names of unread files that may go, one a line; or "true"). Response: {id, checked}, which is "text", "strings" for a picture or
+   sample, "unread", or "" for a case. A partner gets the whole file or nothing. */
 #include "node/web/console/console_act.h"
 
 #include "node/base/clock.h"
@@ -12,19 +14,15 @@
 #include "node/control/fetch_wire.h"
 #include "node/control/requests_cases.h"
 #include "node/control/requests_publish.h"
-#include "node/formats/file_text.h"
-#include "node/formats/office/paragraphs.h"
-#include "node/formats/office/workbook.h"
-#include "node/formats/text/foreign.h"
 #include "node/formats/intake.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/markings/file_label.h"
 #include "node/formats/stix/file_bundle.h"
+#include "node/reader/file_reading.h"
 
 #include <stdio.h>
 
 #define NAME_BYTES_MAX 255
-#define TEXT_BYTES_MAX (64u * 1024 * 1024)
 #define FILES_MAX      20   /* of a report or alert */
 #define STAND_IN       "AA" /* one byte, for a file whose content has stayed in the browser */
 #define FRAME_BYTES    (768 * 1024)
@@ -39,6 +37,7 @@ struct attaching {
     uint8_t encoded[MARKS_BYTES_MAX]; /* holds the texts of `marks` */
     struct buf frame, item;
     uint32_t frame_count;
+    const char *checked;
     char refusal[600]; /* the first reason for which an object was refused */
 };
 
@@ -81,41 +80,33 @@ static bool form_take(struct attaching *attaching, struct file_bundle *file) {
     return marks_take(attaching, file->about.size > 0 || console_field(ask, "personal").size > 0);
 }
 
-/* Appends the text of a Word or Excel file. This process can start no program, so it reads no other documents. */
-static void office_read(struct buf *text, struct bytes content, enum conversion_purpose purpose) {
-    struct conversion conversion = {.purpose = purpose, .text.size_max = TEXT_BYTES_MAX};
-    struct package package = {0};
-    enum err err = package_open(&package, content);
-    if (err == OK) err = (package_find(&package, WORKBOOK_PART) ? workbook_read : paragraphs_word)(&conversion, &package);
-    buf_put(text, bytes_of_buf(&conversion.text));
-    buf_put_u8(text, '\n');
-    text->failed |= err == ERR_MEMORY || err == ERR_TOO_BIG;
-    buf_free(&conversion.text);
-    package_close(&package);
+static bool unread_goes(struct attaching *attaching, struct bytes name) {
+    struct link_end end = {.err = ERR_DENIED};
+    struct bytes allowed = console_field(attaching->ask, "unread");
+    if (bytes_equal_text(allowed, "true")) return true;
+    while (allowed.size > 0)
+        if (bytes_equal(fields_split(&allowed, '\n'), name)) return true;
+    refusal_set(&end.refusal, "file.unread", WITH(name, name));
+    console_refused(attaching->ask, attaching->out, end.err, &end);
+    return false;
 }
 
-static void text_read(struct outer_label *label, struct buf *words, const struct file_bundle *file) {
-    const struct bytes head = bytes_of(file->content.data, file->content.size < 4096 ? file->content.size : 4096);
-    struct buf text = {0};
-    if (head.size > 4 && memcmp(head.data, "PK\x03\x04", 4) == 0) {
-        office_read(&text, file->content, CONVERSION_REPORT);
-        office_read(&text, file->content, CONVERSION_SEARCH);
-        file_text_read(label, words, file->name, bytes_of_buf(&text), true);
-    } else if (!foreign_binary(head)) {
-        file_text_read(label, words, file->name, file->content, false);
-    }
-    words->failed |= text.failed;
-    buf_free(&text);
-}
-
-static bool label_bind(struct attaching *attaching, const struct file_bundle *file, struct buf *words) {
+static bool label_bind(struct attaching *attaching, struct file_bundle *file, struct buf *words) {
     struct outer_label label = {0};
+    struct file_reading reading = {};
     char reason[INTAKE_REASON_BYTES];
-    file_label_read(&label, file->name, file->content);
-    if (attaching->case_name.size == 0) text_read(&label, words, file);
-    if (words->failed) return refuse_as(attaching, ERR_RANGE, "file.text-long");
+    file->read = attaching->case_name.size == 0;
+    if (file->read && !bytes_equal_text(attaching->content, STAND_IN))
+        file_read(&reading, UNPACKER_JUDGE, file->name, file->content);
+    if (!file->read) file_label_read(&label, file->name, file->content);
+    file_reading_judged(&reading, file->name, file->content, &label, words);
+    const bool unread = reading.fault != FILE_READ;
+    attaching->checked = !file->read ? "" : unread ? "unread" : reading.opaque ? "strings" : "text";
+    file_reading_free(&reading);
+    if (words->failed) return refuse(attaching, ERR_MEMORY, err_text(ERR_MEMORY));
     if (!file_label_bind(&label, attaching->send.options.tlp, &attaching->marks, reason))
         return refuse(attaching, ERR_DENIED, reason);
+    if (unread && !unread_goes(attaching, file->name)) return false;
     if (!marks_empty(&attaching->marks)) attaching->send.options.marks = &attaching->marks;
     return true;
 }
@@ -283,7 +274,7 @@ void console_file_attach(struct console_ask *ask, struct buf *out) {
     if (attaching.refusal[0]) refuse(&attaching, ERR_DENIED, attaching.refusal);
     if (ask->status == 0) {
         struct json_out json = json_out_of(out);
-        json_out_map(&json, KEY("id", (const char *)id));
+        json_out_map(&json, KEY("checked", attaching.checked), KEY("id", (const char *)id));
     }
     console_link_give(ask, attaching.send.link, out);
     publish_send_free(&attaching.send);

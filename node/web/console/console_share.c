@@ -157,6 +157,7 @@ static bool form_take(struct sharing *sharing) {
     if (!input_take(sharing) || !marks_take(sharing)) return false;
     send->dry = !bytes_equal_text(step, "send");
     send->unsent = send->dry && !bytes_equal_text(step, "check");
+    send->unread_too = bytes_equal_text(console_field(ask, "unread"), "true");
     send->drafts = console_field(ask, "drafts").size > 0;
     send->options.layout = on_layout;
     if (console_field(ask, "context").size > 0) send->words = (struct cover_words){0};

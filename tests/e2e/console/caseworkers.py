@@ -8,10 +8,12 @@ import zipfile
 
 import web
 from lib import check_equal, must
+from papers import pdf
 
 RECORDS = "version: 1\nown: {police: yes}\nexits: {console: {own_records: yes}}\n"
 GROUNDS = ("--purpose", "investigation", "--legal-basis", "Art. 3", "--retain-until", "90d")
-PDF = b"%PDF-1.4\n\xe2\xe3\xcf\xd3\0<script>document.title='taken'</script>\n" + bytes(range(256)) * 1200  # three parts
+# It has three parts. Its cover is a picture, so it leaves without a question, but is not searched whole.
+PDF = pdf(None, "One", "Two", "Three", padding=b"\0<script>document.title='taken'</script>\n" + bytes(range(256)) * 1200)
 
 
 def prepare(node, policy=RECORDS, second_factor="optional"):

@@ -160,7 +160,7 @@ def left_out(place):
         topic_start(page, place, "the others get it: energy.example")
         page.fill("Your reply", "The list.")
         page.click("Attach files")
-        page.sees("no PDF, mail or archive")
+        page.sees("also in mails and archives")
         page.all("main input[type=file]")[0].send_keys(place.path("list.txt", "TLP:RED\nred.example\n".encode("utf-16")))
         page.click("Send to the group")
         page.sees("TLP:RED stands in the first lines of")

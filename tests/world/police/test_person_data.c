@@ -206,7 +206,7 @@ static void attachments_are_listed_by_their_fate(void **state) {
     const struct word about_her = asked(world, A, "--text 'Where is " HER "?'"), other = asked(world, A, "--text 'Whose van?'");
     tie(world, CASE_TIE_REQUEST, other.text);
     world_must(world, B, "request answer %s %s --file", about_her.text, world_file(world, "address.txt", HER " moved."));
-    world_must(world, B, "request answer %s %s --file", other.text, world_file(world, "lease.pdf", "%PDF-1.4 a lease"));
+    world_must(world, B, "request answer %s %s --file --unread", other.text, world_file(world, "lease.pdf", "%PDF-1.4 a lease"));
     world_run(world, SETTLE);
     const char *text = world_must(world, A, "ledger erase '" HER "' --reason DS-15 --yes");
     has(strstr(text, "not erased, files in the person's cases"), "lease.pdf");

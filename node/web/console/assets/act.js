@@ -1,7 +1,7 @@
 // act: requests in which the user acts. They are the command line's own, and the engine checks right and second factor.
 import { ask, asker, Refused } from "./ask.js";
 import { choice, dialog, field } from "./forms.js";
-import { empty, sure } from "./show.js";
+import { el, empty, plain, sure } from "./show.js";
 import { t } from "./words.js";
 
 /** Does the user have this right? The answer only decides which buttons are offered. @param {string} right */
@@ -21,7 +21,7 @@ function explained(error) {
 }
 
 /**
- * Like ask, but asks the user for a reason if the policy wants one.
+ * Like ask, but asks the user for a reason if the policy wants one, and for a yes if a file cannot be checked.
  * @template {string} Name
  * @param {Name} name @param {Fields} fields @param {AbortSignal} [signal] @returns {Promise<AnswerTo<Name>>}
  */
@@ -30,6 +30,12 @@ export async function reasoned(name, fields, signal = undefined) {
     return await ask(name, fields, signal);
   } catch (thrown) {
     const error = /** @type {Failure} */ (thrown);
+    if (error.id === "file.unread") {
+      const file = String(error.values?.name),
+        note = el("p", {}, t("file.unchecked.note", { name: plain(file, 80) }));
+      if (!(await dialog(t("file.unchecked"), note, t("file.unchecked.go"), () => true))) throw explained(error);
+      return reasoned(name, { ...fields, unread: (fields.unread ?? "") + "\n" + file }, signal);
+    }
     if (fields.reason || error.id !== "reason.needed") throw explained(error);
   }
   const input = field(t("act.reason"), { name: "reason", required: true, maxlength: 150 }, t("act.reason.note"));

@@ -1,9 +1,9 @@
-// attached: any file as it is, such as a PDF. The node reads little of it, so the user chooses its label. A file that is stored
+// attached: any file as it is, such as a PDF. The user chooses its label, and the node checks its text. A file that is stored
 // here is only ever saved to the user's disk: no page shows it.
 import { labels, reasoned, told } from "./act.js";
 import { ask, asker } from "./ask.js";
 import { download } from "./files.js";
-import { button, choice, field } from "./forms.js";
+import { button, choice, field, toast } from "./forms.js";
 import { card, el, foreign, part_of, plain, put, section, sure, tlp } from "./show.js";
 import { patiently } from "./terms.js";
 import { locale, t } from "./words.js";
@@ -87,7 +87,8 @@ export function file_fields({ required = true, most = 20, least = labels[0], wit
       terms = { tlp: label.value, about: part_of(naming, "input").value.trim(), own_source: picker.form?.own_source?.value ?? "" };
     for (const each of files.filter((one) => anew || !one.sent)) {
       const { file, uuid } = each;
-      await reasoned("file", { ...where, ...terms, name: file.name, uuid, content: await base64url(file) });
+      const { checked } = await reasoned("file", { ...where, ...terms, name: file.name, uuid, content: await base64url(file) });
+      if (checked === "strings") toast(t("file.strings", { name: plain(file.name, 80) }));
       each.sent = true;
     }
     return all;

@@ -24,6 +24,7 @@ interface Questions {
   "bundle": { file: string; written: number };
   "evidence": { file: string; versions: number; objects: number; unproved: number; cut: boolean };
   "export": Exported;
+  "file": { id: string; checked: "" | "text" | "strings" | "unread" };
   "glance": User & { ended: string[]; mark: number; more: boolean };
   "front": Front;
   "ledger": { rows: LedgerRow[]; before: number };

@@ -1,10 +1,11 @@
-#define _GNU_SOURCE /* needed for closefrom */
-#include "node/cmd/cli/confined.h"
+#define _GNU_SOURCE /* closefrom, execvpe */
+#include "node/process/confined.h"
 
 #include "node/process/sandbox_program.h"
 
 #include <errno.h>
 #include <fcntl.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <sys/resource.h>
 #include <unistd.h>
@@ -13,13 +14,24 @@
 #define CONFINED_SECONDS      600 /* of processor time */
 #define CONFINED_MEMORY_BYTES (UINT64_C(4) << 30)
 
-/* The limit is on top of what the command has mapped already. */
-static rlim_t memory_limit(void) {
+static rlim_t mapped; /* when the sandbox was entered; a limit is on top of that */
+
+static rlim_t memory_mapped(void) {
     char pages[64] = "";
     const int fd = open("/proc/self/statm", O_RDONLY | O_CLOEXEC);
     const bool known = fd >= 0 && read(fd, pages, sizeof pages - 1) > 0;
     if (fd >= 0) close(fd);
-    return CONFINED_MEMORY_BYTES + (known ? strtoull(pages, NULL, 10) * (rlim_t)getpagesize() : 0);
+    return known ? strtoull(pages, NULL, 10) * (rlim_t)getpagesize() : 0;
+}
+
+/* A failure is harmless: it means that the limit is lower already. */
+void confined_memory_limit(uint64_t bytes) { (void)setrlimit(RLIMIT_AS, &(struct rlimit){mapped + bytes, mapped + bytes}); }
+
+void confined_run(const char *const *arguments) {
+    char search[4096], locale[] = "LC_ALL=C.UTF-8", *const environment[] = {search, locale, NULL};
+    snprintf(search, sizeof search, "PATH=%s", getenv("PATH") ? getenv("PATH") : "/usr/bin:/bin");
+    execvpe(arguments[0], (char *const *)(uintptr_t)arguments, environment);
+    _exit(CONFINED_NOT_INSTALLED);
 }
 
 void confined_write(struct bytes text) {
@@ -39,16 +51,15 @@ void confined_enter(int input, int output) {
     };
     const struct sandbox_program wish = {paths, sizeof paths / sizeof *paths, .network = false, .cpu_seconds = CONFINED_SECONDS};
     static bool entered; /* by this process, or by one that forked it */
-    const rlim_t memory = memory_limit();
     char why[256];
+    if (!entered) mapped = memory_mapped();
     const int nowhere = open("/dev/null", O_WRONLY | O_CLOEXEC);
     if (dup2(input, 0) != 0 || dup2(output, 1) != 1 || dup2(nowhere, 2) != 2 || chdir("/") != 0) _exit(CONFINED_NO_SANDBOX);
     closefrom(3);
     if (entered) return;
     entered = true;
     if (sandbox_program_enter(&wish, why) != OK) _exit(CONFINED_NO_SANDBOX);
-    /* a failure is harmless: it means that the memory limit is lower already */
-    (void)setrlimit(RLIMIT_AS, &(struct rlimit){memory, memory});
+    confined_memory_limit(CONFINED_MEMORY_BYTES);
 }
 
 enum err confined_read(struct buf *out, int fd, size_t bytes_max) {

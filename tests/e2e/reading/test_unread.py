@@ -1,0 +1,149 @@
+#!/usr/bin/python3
+"""The one reader of files, at each door: what it finds, what waits for a person, and what it refuses to unpack."""
+import base64
+import gzip
+import json
+import os
+import resource
+import subprocess
+import sys
+import uuid
+
+sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
+from api.described import ALL, Api  # noqa: E402
+from browser import Asker  # noqa: E402
+from lib import COMITY, OK, REFUSED, bundle, check, check_equal, main, must, story  # noqa: E402
+from papers import locked, mail, open_document, pdf, rich, slides, tarred, word, workbook, zipped  # noqa: E402
+from web import configure, enable, start  # noqa: E402
+
+SECRET, ADDRESS = "night-ferry.example.net", "198.51.100.93"
+PHOTOGRAPH = b"\xff\xd8\xff\xe0" + bytes(range(256)) * 4
+GROUNDS = ("--purpose", "fraud", "--legal-basis", "Art. 3", "--retain-until", "90d")
+
+
+def wrappings(text):
+    plain = text.encode()
+    return {"a.pdf": pdf(text), "b.pdf": pdf("See the notes.", attached=plain), "c.docx": word(text), "d.pptx": slides(text),
+            "e.odt": open_document(text), "f.xlsx": workbook(text), "g.rtf": rich(text), "h.eml": mail(text),
+            "i.eml": mail("See there.", attached={"a.zip": zipped({"x.txt": "Agenda", "y.docx": word(text)})}),
+            "j.html": "<html><body><pre>%s</pre>" % "".join("&#%d;" % ord(each) for each in text),
+            "k.tar.xz": tarred({"in/a.pdf": pdf(text), "b.txt": b"Agenda"}, "xz"), "l.txt": text.encode("utf-16-le"),
+            "m.txt": b"As pasted:\n" + base64.encodebytes(plain), "n.txt": "".join("=%02X" % byte for byte in plain),
+            "o.docx": word("See the table.", **{"word/embeddings/table.xlsx": workbook(text)})}
+
+
+def unreadable():
+    deep = b"Agenda"
+    for _ in range(9):
+        deep = zipped({"a.zip" if deep[:2] == b"PK" else "a.txt": deep})
+    return {"scan.pdf": (pdf(None), "scan"), "annex.pdf": (pdf("Letter", None, "End"), "scan"),
+            "torn.pdf": (b"%PDF-1.4 torn", "damaged"), "torn.docx": (word("Minutes")[:90], "damaged"),
+            "old.doc": (b"\xd0\xcf\x11\xe0" + bytes(600), "format"), "deep.zip": (deep, "too deeply"),
+            "scan.docx": (word("", **{"word/media/a.jpg": PHOTOGRAPH}), "scan"),
+            "in.zip": (zipped({"a.txt": "Agenda", "scan.pdf": pdf(None)}), '"scan.pdf" in it'),
+            "pgp.eml": (mail("-----BEGIN PGP MESSAGE-----\n\nhQEMA\n"), "encrypted")}
+
+
+def agencies(place):
+    """The first has the second's restricted values, and sends to the third."""
+    nodes = place.mesh("a", "b", "c", start=False)
+    for node in nodes:
+        enable(node)
+    configure(nodes[0], "web.second_factor", "optional")
+    start(place, *nodes)
+    nodes[1]("publish", "--value", SECRET, "--value", ADDRESS, "--tlp", "amber", "--to", "a")
+    must(lambda: nodes[0].finds(SECRET) and nodes[0].finds(ADDRESS), 20, "the restricted values arrive")
+    return nodes
+
+
+def command_door(place, node):
+    def send(name, content, *more):
+        return node("publish", place.path(name, content), "--file", "--tlp", "green", "--to", "c", *more)
+
+    for text, why in (("TLP:RED\nWe go in at dawn.\n", "TLP:RED stands in"), ("It calls %s at night.\n" % SECRET, "derived.")):
+        results = {name: send(name, content, "--unread") for name, content in wrappings(text).items()}
+        check_equal([name for name, each in results.items() if each.code != REFUSED or why not in str(each)], [], why)
+    for name, content in (("scan_%s.txt" % ADDRESS, "Open"), ("a.zip", zipped({"dump-198-51-100-93_b.bin": "x"})),
+                          ("b.zip", locked("TLP-RED_notes.txt")), ("c.zip", zipped({"a.txt": "x"}, b"TLP:RED")),
+                          ("d.pdf", pdf("It calls night-fer-\nry.example.net")), ("e.txt", "It is TLP:\nRED"),
+                          ("f.gz", gzip.compress(b"\x7fELF\0\1\2" + SECRET.encode("utf-16-le")))):
+        check_equal(send(name, content).code, REFUSED, name + " is refused")
+    results = {name: (send(name, content), why) for name, (content, why) in unreadable().items()}
+    check_equal([str(each) for each, why in results.values() if each.code != REFUSED or why not in str(each) or
+                 "--unread" not in str(each)], [], "what cannot be read waits, and the refusal says why")
+    check_equal(node.feed("--type", "file"), [], "nothing has left")
+    results = [send(name, content) for name, content in wrappings("We meet at ten in room four.\n").items()]
+    check_equal([str(each) for each in results if each.code != OK or "checked" in str(each)], [], "clean files go")
+    for name, content in (("a.jpg", PHOTOGRAPH), ("sample.zip", locked("a.exe")), ("cover.pdf", pdf(None, "A", "B", "C"))):
+        result = send(name, content)
+        check(result.code == OK and "only the name and plain strings" in str(result), name + " goes, with a note", result)
+    check_equal(send("scan.pdf", pdf(None), "--unread").code, OK, "--unread is a person's yes")
+    check_equal(node("publish", place.path("mine.pdf", pdf(None)), "--file", "--tlp", "green", "--to", "self").code, OK,
+                "keeping never waits")
+    asked = node("request", "send", "--to", "c", "--kind", "context", "--text", "Who?", "--attach", place.path("scan.pdf"))
+    check(asked.code == REFUSED and "--unread" in str(asked), "an attachment waits too", asked)
+
+
+def console_door(node):
+    anna = Asker(node).enter("anna", "analyst", "--may", "share", "--max-label", "amber")
+
+    def send(name, content, **more):
+        status, answer = anna("file", name=name, uuid=str(uuid.uuid4()), tlp="TLP:GREEN", to="c",
+                              content=base64.urlsafe_b64encode(content).rstrip(b"="), **more)
+        return answer["checked"] if status == 200 else answer["id"] + answer["text"]
+
+    check("TLP:RED stands in" in send("a.pdf", pdf("TLP:RED")), "the console reads a PDF")
+    check("file.unread" not in (said := send("a.eml", mail("It calls " + SECRET))) and len(said) > 20, "and a mail", said)
+    check(send("a.pdf", pdf(None), unread="b.pdf").startswith("file.unread"), "a scan waits for its own yes")
+    check_equal([send("a.pdf", pdf(None), unread="a.pdf"), send("a.jpg", PHOTOGRAPH), send("a.pdf", pdf("Agenda"))],
+                ["unread", "strings", "text"], "the answer says what was checked")
+
+
+def api_door(node):
+    api = Api(node, "soar", *ALL)
+
+    def accepted(content, **more):
+        parts = [{"type": "artifact", "spec_version": "2.1", "id": "artifact--%s" % uuid.uuid4(),
+                  "payload_bin": base64.b64encode(content[at:at + (128 << 10)]).decode()} for at in range(0, len(content), 128 << 10)]
+        before = len(node.feed("--type", "artifact"))
+        text = bundle(parts)
+        api.ask("publish", content=text if isinstance(text, str) else text.decode(), tlp="TLP:GREEN", to=["c"], **more)
+        return len(node.feed("--type", "artifact")) - before
+
+    long = os.urandom(200_000)
+    check_equal([accepted(pdf("TLP:RED")), accepted(word(SECRET)), accepted(pdf(SECRET, padding=long)), accepted(pdf(None))], [0] * 4,
+                "an artifact is read, also in several parts")
+    check_equal([accepted(pdf(None), unread=True), accepted(pdf("Agenda at www.example.org", padding=long)), accepted(PHOTOGRAPH)],
+                [1, 2, 1], "what may go, goes")
+    check("x_comity_words" not in json.dumps(node.feed()), "as it was given")
+
+
+@story
+def doors(place):
+    """A marking or a partner's restricted value is found in each wrapping, and what cannot be read waits for a yes."""
+    node, _, _ = agencies(place)
+    command_door(place, node)
+    console_door(node)
+    api_door(node)
+
+
+@story
+def bombs(place):
+    """They are refused quickly, and by their own fault, although the command may map only 600 MB."""
+    node, _ = place.mesh("a", "b")
+    zeros = gzip.compress(bytes(1 << 20)) * 4000
+    nested = b"From: a@example.org\nMIME-Version: 1.0\n" + b"Content-Type: message/rfc822\n\n" * 100_000 + b"\nHello\n"
+    parts = b"From: a@example.org\n" + b"".join(b"Content-Type: multipart/mixed; boundary=%d\n\n--%d\n" % (n, n) for n in range(50_000))
+    sanitized = "build-san" in COMITY  # the sanitizers map terabytes
+    for name, content, why in (("a.gz", gzip.compress(zeros), "unpacks to more"), ("a.docx", word("", big=bytes(40 << 20)), "unpacks"),
+                               ("a.zip", zipped({str(n): zeros[:40_000] for n in range(200)}), "unpacks to more"),
+                               ("a.eml", nested, "too deeply"), ("b.eml", parts, "too deeply")):
+        before = sum(os.times()[2:4])
+        result = subprocess.run([COMITY, "publish", place.path(name, content), "--file", "--tlp", "green", "--to", "b", "--dir", node.dir],
+                                capture_output=True, text=True, check=False, stdin=subprocess.DEVNULL,
+                                preexec_fn=None if sanitized else lambda: resource.setrlimit(resource.RLIMIT_AS, (600 << 20,) * 2))
+        used = sum(os.times()[2:4]) - before
+        check(result.returncode == REFUSED and why in result.stderr and (used < 5 or sanitized), name + " is refused", result, used)
+
+
+main()
