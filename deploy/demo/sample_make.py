@@ -149,6 +149,8 @@ def build():
         valid_from = malware[family]["first_seen"] if family else "2010-01-01T00:00:00.000Z"
         fields = {"name": value, "description": text, "pattern": PATTERNS[kind] % value, "pattern_type": "stix", "valid_from": valid_from,
                   "indicator_types": ["malicious-activity" if family else "anomalous-activity"]}
+        if not kind.startswith(("md5", "sha")):  # without an end date, the sample would stop blocking as it grows old
+            fields.update(valid_until="2100-01-01T00:00:00.000Z", modified="2026-11-25T00:00:00.000Z")
         # Some carry a label of their own; the rest get theirs when they are published.
         if number % 5 == 0:
             fields["object_marking_refs"] = [GREEN if number % 10 == 0 else CLEAR]

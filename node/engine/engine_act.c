@@ -16,6 +16,7 @@
 #include "node/engine/recall/recalls.h"
 #include "node/engine/trust/dials.h"
 #include "node/engine/memory/copied.h"
+#include "node/engine/sources/renewals.h"
 #include "node/engine/recall/lost_recall.h"
 #include "node/engine/runtime/chains.h"
 #include "node/engine/runtime/health.h"
@@ -62,6 +63,7 @@ static void own_entry_store(struct engine *engine, const struct action *action) 
     if (!draft || entry_parse(&entry, action->store_entries.entries) != OK) return;
     if (draft->type == ENTRY_BLOCK) address_keep(engine, batch, draft);
     if (draft->type == ENTRY_BLOCK) copied_keep(engine, batch, draft);
+    if (draft->type == ENTRY_BLOCK) renewals_copied(engine, draft);
     if (draft->type == ENTRY_BLOCK) list_block_keep(engine, batch, engine->node_id, draft->seq, draft->list);
     if (draft->type != ENTRY_RECALL) return;
     recall_entry(engine, batch, &entry, draft->ticket);

@@ -89,7 +89,7 @@ const struct module modules_blocking[] = {
      .free = sources_free,
      .work = sources_work,
      .withdrawn = sources_withdrawn},
-    {.name = "renewals", LATE_STATE(renewals), .load = renewals_load, .free = renewals_free},
+    {.name = "renewals", LATE_STATE(renewals), .load = renewals_load, .free = renewals_free, .work = renewals_work},
     {.name = "observed values",
      LATE_STATE(retro),
      .load = retro_load,

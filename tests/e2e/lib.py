@@ -747,11 +747,17 @@ MARKINGS = {
 }
 
 
+# Old values are not blocked, so what stories publish was seen yesterday. In seconds, as MISP writes it, and as STIX does.
+LATELY = (int(time.time()) // 86400 - 1) * 86400
+SEEN_LATELY = time.strftime("%Y-%m-%dT00:00:00Z", time.gmtime(LATELY))
+
+
 def indicator(value, key=None, **fields):
     """An indicator for a domain, with an id that depends on the value."""
     made = {"type": "indicator", "spec_version": "2.1", "id": "indicator--%s" % uuid.uuid5(uuid.NAMESPACE_URL, key or value),
             "created": "2026-01-01T00:00:00.000Z", "modified": "2026-01-01T00:00:00.000Z", "name": "about " + value,
-            "pattern": "[domain-name:value = '%s']" % value, "pattern_type": "stix", "valid_from": "2026-01-01T00:00:00Z"}
+            "pattern": "[domain-name:value = '%s']" % value, "pattern_type": "stix", "valid_from": "2026-01-01T00:00:00Z",
+            "last_seen": SEEN_LATELY}
     made.update(fields)
     return made
 

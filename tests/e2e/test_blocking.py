@@ -12,7 +12,7 @@ import time
 import uuid
 
 import capture
-from lib import OK, PATIENCE, check, check_equal, indicator, main, must, must_hold, skip, story
+from lib import LATELY, OK, PATIENCE, check, check_equal, indicator, main, must, must_hold, skip, story
 from web import Web, enable, listens, token
 
 REASONS = {
@@ -263,9 +263,9 @@ def pairs(place):
             ("hostname|port", "port.example|8080"), ("domain|ip", "here.example|" + capture.SERVER),
             ("domain|ip", "there.example|2001:db8::7"), ("domain|ip", "inner.example|10.0.0.1"),
             ("hostname|port", "youtube.com|80")]
-    event = {"uuid": str(uuid.uuid4()), "info": "servers", "date": "2026-01-01", "timestamp": "1767225600", "distribution": "3",
+    event = {"uuid": str(uuid.uuid4()), "info": "servers", "date": "2026-01-01", "timestamp": str(LATELY), "distribution": "3",
              "Attribute": [{"uuid": str(uuid.uuid4()), "type": kind, "category": "Network activity", "value": value, "to_ids": True,
-                            "timestamp": "1767225600"} for kind, value in told]}
+                            "timestamp": str(LATELY)} for kind, value in told]}
     result = a.publish(json.dumps({"Event": event}).encode(), "TLP:GREEN", [b])
     check_equal(result.code, OK, "the event is published", result)
     read = lambda: open(path, "rb").read() if os.path.exists(path) else b""

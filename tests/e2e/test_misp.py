@@ -11,7 +11,7 @@ import re
 import time
 import uuid
 
-from lib import NOT_FOUND, OK, REFUSED, ROOT, USAGE, check, check_equal, feed_text, main, must, must_hold, note, skip, story
+from lib import LATELY, NOT_FOUND, OK, REFUSED, ROOT, USAGE, check, check_equal, feed_text, main, must, must_hold, note, skip, story
 
 SHARED = os.environ.get("COMITY_SHARED", os.path.join(ROOT, "../shared"))
 DATA = os.path.join(SHARED, "data/misp")
@@ -51,12 +51,12 @@ def tags_of(thing):
 
 
 def event(*attributes, **more):
-    return dict({"uuid": EVENT, "info": "a test", "date": "2026-01-01", "timestamp": "1767225600", "threat_level_id": "2", "analysis": "1",
+    return dict({"uuid": EVENT, "info": "a test", "date": "2026-01-01", "timestamp": str(LATELY), "threat_level_id": "2", "analysis": "1",
                  "distribution": "3", "Attribute": list(attributes)}, **more)
 
 
 def attribute(kind, value, key=None, to_ids=True, **more):
-    return dict({"uuid": key or str(uuid.uuid4()), "type": kind, "category": "Other", "to_ids": to_ids, "value": value, "timestamp": "1767225600",
+    return dict({"uuid": key or str(uuid.uuid4()), "type": kind, "category": "Other", "to_ids": to_ids, "value": value, "timestamp": str(LATELY),
                  "comment": ""}, **more)
 
 
@@ -177,8 +177,8 @@ def versions(place):
     must(lambda: b.finds("flip.example") and b.finds("seen.example"), 30, "B has them", b.log_tail)
     lines = read(export(b, "list")[0]).split()
     check_equal(sorted(lines), ["9.8.9.9", "flip.example", "keep.example"], "without to_ids it is in no list that blocks")
-    second = event(attribute("domain", "keep.example", keep, timestamp="1767229200", comment="again"),
-                   attribute("ip-dst", "9.8.9.9", gone, deleted=True), attribute("domain", "flip.example", flip, to_ids=False, timestamp="1767229200"),
+    second = event(attribute("domain", "keep.example", keep, timestamp=str(LATELY + 3600), comment="again"),
+                   attribute("ip-dst", "9.8.9.9", gone, deleted=True), attribute("domain", "flip.example", flip, to_ids=False, timestamp=str(LATELY + 3600)),
                    attribute("domain", "seen.example", seen, to_ids=False), Tag=[{"name": "tlp:green"}])
     report = publish(a, second).value
     check_equal((report["accepted"], report["known"], report["withdrawn"]), (2, 1, 2), "two versions, one known, two withdrawn", report)
@@ -192,11 +192,11 @@ def versions(place):
     result = publish(a, dict(second, distribution="0"))
     check_equal((result.code, result.value["accepted"], result.value["withdrawn"]), (REFUSED, 0, 0), "a copy for nobody else takes nothing back", result)
     check(b"the published objects stay" in result.err, "and says so", result)
-    result = publish(a, dict(second, distribution="0", timestamp="1767229300"))
+    result = publish(a, dict(second, distribution="0", timestamp=str(LATELY + 3700)))
     check_equal((result.code, result.value["accepted"], result.value["withdrawn"]), (REFUSED, 0, 3), "an event that became private is withdrawn", result)
     must(lambda: not b.finds("keep.example"), 30, "and gone at B", b.log_tail)
     check_equal(publish(a, first).value["accepted"], 0, "an old export brings nothing back")
-    check_equal(publish(a, dict(first, timestamp="1767229400")).value["accepted"], 4, "what its event has again comes back")
+    check_equal(publish(a, dict(first, timestamp=str(LATELY + 3800))).value["accepted"], 4, "what its event has again comes back")
     must(lambda: b.finds("9.8.9.9") and b.finds("keep.example"), 30, "at B, too", b.log_tail)
 
 
@@ -205,7 +205,7 @@ def retold(place):
     """What its event says stands in each attribute's object: another word of it is another version; another time alone is none."""
     a, b = place.mesh("agency.a", "agency.b")
     keys = [str(uuid.uuid4()) for _ in range(3)]
-    now = 1767225600
+    now = LATELY
 
     def tell(**more):
         return publish(a, event(attribute("domain", "one.example", keys[0]), attribute("ip-dst", "9.8.9.9", keys[1], to_ids=False),
@@ -237,7 +237,7 @@ def retold(place):
     check_equal(report["accepted"], 3, "what changes without another time is published all the same", report)
     must(lambda: [extension(text)["event"]["info"] for text in texts()] == ["without another time"] * 3, 30, "and the last word holds", texts)
     (back,) = events_of(read(export(b, "misp")[0]))
-    check_equal(({each["timestamp"] for each, _ in attributes_of(back)}, back["timestamp"]), ({"1767225600"}, str(now)), "B writes the event again, each time where it was")
+    check_equal(({each["timestamp"] for each, _ in attributes_of(back)}, back["timestamp"]), ({str(LATELY)}, str(now)), "B writes the event again, each time where it was")
     report = publish(a, dict(back, distribution="1", info="without another time", Tag=[{"name": "tlp:green"}])).value
     check_equal(report["refused"], 0, "which A can read", report)
 
@@ -361,11 +361,11 @@ def feeds(place):
         result = b("publish", small, "--misp-feed", "--to", "agency.a", "--json")
         return result.code, result.value["withdrawn"], result.value["missing_kept"]
 
-    first = event(kept, wrong, Tag=[{"name": "tlp:green"}], timestamp="1767225600")
-    second = event(other, Tag=[{"name": "tlp:green"}], timestamp="1767225600", uuid=str(uuid.uuid4()))
+    first = event(kept, wrong, Tag=[{"name": "tlp:green"}], timestamp=str(LATELY))
+    second = event(other, Tag=[{"name": "tlp:green"}], timestamp=str(LATELY), uuid=str(uuid.uuid4()))
     check_equal(feed_of(first, second), (OK, 0, 0), "a feed of two events")
     must(lambda: a.finds("wrong.example.net") and a.finds("other.example.net"), 30, "they are at A", a.log_tail)
-    first = event(kept, Tag=[{"name": "tlp:green"}], timestamp="1767225601")
+    first = event(kept, Tag=[{"name": "tlp:green"}], timestamp=str(LATELY + 1))
     check_equal(feed_of(first), (OK, 2, 0), "an attribute and an event that are gone from it are recalled")
     must(lambda: not a.finds("wrong.example.net") and not a.finds("other.example.net"), 30, "also at A", a.log_tail)
     check_equal(feed_of(), (REFUSED, 0, 1), "an empty feed recalls nothing without a word")
@@ -382,7 +382,7 @@ def not_recalled(place):
     private = [attribute("domain", "own%d.example" % at, distribution="0") for at in range(8)]
     green = [{"name": "tlp:green"}]
     check_equal(publish(a, event(*good, *private, Tag=green)).value["accepted"], 13, "13 of 21 are published")
-    empty = event(Tag=green, timestamp="1767225601")
+    empty = event(Tag=green, timestamp=str(LATELY + 1))
     result = a("publish", "-", "--to", "agency.b", input=json.dumps({"Event": empty}).encode())
     check(result.code == REFUSED and b"NOT recalled: 13 attributes" in result.out + result.err, "an empty event leaves 13", result)
     check_equal(publish(a, event(good[0], Tag=green)).value["missing_kept"], 12, "a partial export leaves 12")

@@ -367,13 +367,13 @@ static void test_the_matter_of_an_old_share_ends_with_the_new_one(void **state) 
 static void test_an_old_event_brings_nothing_back(void **state) {
     struct world *world = *state = world_open(2, 9);
     const char *old =
-        EVENT(1710000000,
+        EVENT(1789000000,
               ATTRIBUTE(1, "stays.example", "") "," ATTRIBUTE(2, "private.example", "") "," ATTRIBUTE(3, "missing.example", ""));
     publish(world, A, TO_B, old);
     assert_true(blocks(world, B, "private.example") && blocks(world, B, "missing.example"));
     (void)world_ask(world, A, "publish %s " TO_B,
                     world_file(world, "input",
-                               EVENT(1710000100, ATTRIBUTE(1, "stays.example", "") "," ATTRIBUTE(2, "private.example",
+                               EVENT(1789000100, ATTRIBUTE(1, "stays.example", "") "," ATTRIBUTE(2, "private.example",
                                                                                                  ",\"distribution\":\"0\""))));
     for (int round = 0; round < 2; round++) {
         assert_non_null(strstr(publish(world, A, TO_B, old), "published in a later state"));
@@ -388,7 +388,7 @@ static void test_an_old_event_brings_nothing_back(void **state) {
 static void test_an_event_from_the_future_bars_nothing(void **state) {
     struct world *world = *state = world_open(2, 11);
     publish(world, A, TO_B, EVENT(4000000000, ATTRIBUTE(1, "stays.example", "") "," ATTRIBUTE(2, "missing.example", "")));
-    publish(world, A, TO_B, EVENT(1710000000, ATTRIBUTE(1, "stays.example", "") "," ATTRIBUTE(3, "new.example", "")));
+    publish(world, A, TO_B, EVENT(1789000000, ATTRIBUTE(1, "stays.example", "") "," ATTRIBUTE(3, "new.example", "")));
     assert_true(blocks(world, B, "new.example"));
     world_close(world);
 }
@@ -397,11 +397,11 @@ static void test_an_old_event_of_a_feed_can_be_asked_for(void **state) {
     struct world *world = *state = world_open(2, 12);
     const char *manifest = "{\"0b6f7c1e-52d4-4c3a-8f69-1d2e3c4b5a61\":{\"timestamp\":1710000000}}";
     char folder[2 * WORLD_DIR_BYTES];
-    publish(world, A, TO_B, EVENT(1710000100, ATTRIBUTE(1, "stays.example", "")));
+    publish(world, A, TO_B, EVENT(1789000100, ATTRIBUTE(1, "stays.example", "")));
     (void)snprintf(folder, sizeof folder, "%s-feed", world_dir(world, A));
     assert_int_equal(dir_make(folder), OK);
     assert_int_equal(dir_write(folder, "manifest.json", bytes_of_text(manifest), 0600), OK);
-    const char *old = EVENT(1710000000, ATTRIBUTE(1, "stays.example", "") "," ATTRIBUTE(2, "old.example", ""));
+    const char *old = EVENT(1789000000, ATTRIBUTE(1, "stays.example", "") "," ATTRIBUTE(2, "old.example", ""));
     assert_int_equal(dir_write(folder, "0b6f7c1e-52d4-4c3a-8f69-1d2e3c4b5a61.json", bytes_of_text(old), 0600), OK);
     assert_non_null(strstr(world_must(world, A, "publish %s --misp-feed " TO_B, folder), "in a later state"));
     assert_false(world_finds(world, A, "old.example"));

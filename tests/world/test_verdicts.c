@@ -375,7 +375,7 @@ static void related_values(void **unused) {
     struct scene scene = {.world = world, .node = A};
     const char *const pair =
         "{\"type\":\"indicator\",\"spec_version\":\"2.1\",\"id\":\"indicator--6b1d7c30-52e4-4a9f-8d17-000000000009\","
-        "\"created\":\"2020-01-01T00:00:00.000Z\",\"modified\":\"2020-01-01T00:00:00.000Z\",\"valid_from\":\"2020-01-01T00:00:"
+        "\"created\":\"2020-01-01T00:00:00.000Z\",\"modified\":\"2026-09-01T00:00:00.000Z\",\"valid_from\":\"2020-01-01T00:00:"
         "00Z\","
         "\"pattern_type\":\"stix\",\"pattern\":\"[domain-name:value IN ('start.example', 'next.example')]\"}";
     world_must(world, B, "publish %s --tlp green --to a", world_file(world, "pair.json", pair));
@@ -397,7 +397,7 @@ static void common_values(void **unused) {
         buf_put_format(
             &file,
             "{\"type\":\"indicator\",\"spec_version\":\"2.1\",\"id\":\"%s\",\"created\":\"2020-01-01T00:00:00.000Z\","
-            "\"modified\":\"2020-01-01T00:00:00.000Z\",\"valid_from\":\"2020-01-01T00:00:00Z\",\"pattern_type\":\"stix\","
+            "\"modified\":\"2026-09-01T00:00:00.000Z\",\"valid_from\":\"2020-01-01T00:00:00Z\",\"pattern_type\":\"stix\","
             "\"pattern\":\"[domain-name:value = 'common%u.example']\"}\n",
             said_id(1000 + i), i % VALUES);
     buf_put_u8(&file, 0);

@@ -5,13 +5,13 @@
 #include "node/engine/objects/versions.h"
 #include "node/engine/objects/walk.h"
 #include "node/engine/owed/owed.h"
-#include "node/engine/policy/kept.h"
-#include "node/formats/misp/misp_archive.h"
 #include "node/engine/recall/recalls.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/formats/stix/properties.h"
 #include "node/formats/stix/web_facts.h"
 
 #include <string.h>
+#include <sys/param.h>
 
 /* size limit of the summary of the indicators in one span of store positions; a larger span gets no stored summary and is read from
    its pages in parts */
@@ -37,12 +37,19 @@ static uint8_t value_says(const struct blockable *blockable, enum verdict_reason
     }
 }
 
+uint64_t claim_dated_least_ms(const struct item *item) { return property_dates_possible(item->text) ? 0 : item->modified_ms; }
+
+static uint64_t dated_ms(const struct item *item, uint64_t from_ms) {
+    const struct property_dates dates = property_dates(item->text);
+    return dates.last_seen_ms ? dates.last_seen_ms : MAX(dates.attribute_ms ? dates.attribute_ms : item->modified_ms, from_ms);
+}
+
 void claim_read(struct claim *out, const struct item *item) {
     static struct web_facts_reader *reader; /* the parser of indicators' JSON; created on first use, and never freed */
     struct web_facts facts;
     out->from_ms = 0;
     out->until_ms = 0;
-    out->dated_ms = list_set(kept_list(item)) && misp_archive_has(item) ? misp_archive_date_ms(item) : 0;
+    out->dated_ms = 0;
     out->text = claim_possible(item) ? VERDICT_UNSOUND : VERDICT_MENTIONED;
     if (!reader) reader = web_facts_new();
     if (!claim_possible(item) || !reader || web_facts_read(reader, item, &facts) != OK) {
@@ -52,6 +59,7 @@ void claim_read(struct claim *out, const struct item *item) {
     out->text = verdict_of_text(&facts.blockable);
     out->from_ms = facts.blockable.from_ms;
     out->until_ms = facts.blockable.until_ms;
+    out->dated_ms = dated_ms(item, out->from_ms);
     for (size_t i = 0; i < item->observable_count; i++) out->says[i] = value_says(&facts.blockable, out->text, i);
 }
 

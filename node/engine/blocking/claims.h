@@ -11,7 +11,7 @@
 
 /* version of the stored summaries of indicators; summaries of another version are rebuilt, so raise it when the results of
    claim_read change */
-#define CLAIMS_VERSION 4
+#define CLAIMS_VERSION 5
 /* flag in claim.says: the indicator calls the value benign or revokes it, which may cancel other reports of that value */
 #define CLAIM_OVERRULES 0x80
 
@@ -20,7 +20,9 @@ struct claim {
        (verdict_of_text) */
     enum verdict_reason text;
     uint64_t from_ms, until_ms; /* the period in which the indicator is valid; until_ms 0: it has no end */
-    uint64_t dated_ms;          /* the own date of a kept attribute of a MISP archive; 0: it is none */
+    /* When its values were last known to be in use, by its own word: its `last_seen`, or else the later of `valid_from` and its
+       last change. That of a MISP attribute is its own timestamp, and not its event's. 0: it has no date. */
+    uint64_t dated_ms;
     /* what the indicator says about each of its values: an enum verdict_reason, possibly with the flag CLAIM_OVERRULES */
     uint8_t says[ITEM_OBSERVABLES_MAX];
 };
@@ -37,6 +39,8 @@ static inline bool claim_overrules(const struct claim *claim, size_t index, bool
 /* Reads what an object says about each of its values. Only an indicator's JSON is parsed; the values of any other object count as
    merely mentioned. */
 void claim_read(struct claim *out, const struct item *item);
+/* A time that is not after the item's claim.dated_ms, and is found without parsing its JSON; 0: only claim_read can tell. */
+uint64_t claim_dated_least_ms(const struct item *item);
 
 /* One row of a stored summary of indicators: the fields of one indicator that verdicts need, without its JSON text. */
 struct claim_row {

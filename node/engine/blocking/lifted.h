@@ -1,6 +1,7 @@
-/* lifted: a store of 0.6.0 or before has blocked values that today's rules do not. After the upgrade this module has the quarantine
-   look at all stored objects, counts the values that have left the block lists for each cause, and says so in one notice.
-   ROW_LIFTED: that is done, or the store is new. */
+/* lifted: an earlier release has blocked values that today's rules do not, and the reverse. After the upgrade this module counts
+   the values that have left and entered the block lists for each cause, and says so in one notice. For a store of 0.6.0 or before,
+   it first has the quarantine look at all stored objects.
+   ROW_LIFTED: the number of the rules for which that is done, or under which the store was made. */
 #ifndef NODE_LIFTED_H
 #define NODE_LIFTED_H
 
@@ -16,11 +17,15 @@ enum lifted_cause {
     LIFTED_REMOVED,
     LIFTED_STALE,
     LIFTED_FRONT_END,
+    LIFTED_DATED,
+    ENTERED_SIGHTED, /* this and the following put values on the lists */
+    ENTERED_OBJECTED,
     LIFTED_CAUSES
 };
 
 struct lifted {
     bool due, begun;
+    bool earliest;           /* the store is of 0.6.0 or before */
     uint64_t at, end;        /* the indicators between these cursors are yet to be weighed */
     uint64_t retry_ms;       /* monotonic, after a failed read */
     struct hashtable values; /* those that were counted */

@@ -180,6 +180,7 @@ bool quarantine_confirmed(struct engine *engine, const uint8_t author[static AGE
 void quarantine_unconfirmed(struct engine *engine, const struct item *item);
 /* Resets the consumers of blocking exports if min_sources, the agencies' weights or the terms of stale.h have changed. */
 enum err quarantine_terms(struct engine *engine) MUST_USE;
+enum err quarantine_terms_tell(struct engine *engine) MUST_USE; /* likewise, but nothing is counted anew */
 void quarantine_survey(struct engine *engine, uint64_t now_ms);
 
 /* --- quarantine_errors.c --- */

@@ -73,21 +73,30 @@ static enum err survey_reset(struct engine *engine) {
     return OK;
 }
 
-enum err quarantine_terms(struct engine *engine) {
+/* The row has the terms, and behind them the day on which a report goes stale. */
+enum err quarantine_terms_tell(struct engine *engine) {
     struct buf told = {0}, now = {0};
     enum err err = rows_get(engine->store, ROW_KEY(ROW_QUARANTINE_TERMS), &told, NULL);
     terms_put(&now, &engine->policy);
     stale_terms_put(&now, engine);
     buf_put(&now, follows_unblocking(engine));
+    const bool same = !now.failed && told.size == now.size + 8 && memcmp(told.data, now.data, now.size) == 0;
+    const bool due = stale_due(engine, same ? get_be64(told.data + now.size) : 0);
+    buf_put_u64(&now, stale_of(engine)->due_day);
     if (now.failed) err = ERR_MEMORY;
     if (err == OK && !bytes_equal(bytes_of_buf(&told), bytes_of_buf(&now))) {
         struct store_batch *batch = store_batch_new(engine->store);
         rows_put(batch, ROW_KEY(ROW_QUARANTINE_TERMS), bytes_of_buf(&now));
         store_commit(engine->store, batch, 0);
-        quarantine_of(engine)->fence = true;
     }
+    if (err == OK && (due || !same)) quarantine_of(engine)->fence = true;
     buf_free(&told);
     buf_free(&now);
+    return err;
+}
+
+enum err quarantine_terms(struct engine *engine) {
+    const enum err err = quarantine_terms_tell(engine);
     return err == OK ? survey_reset(engine) : err;
 }
 

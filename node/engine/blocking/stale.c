@@ -1,13 +1,13 @@
 #include "node/engine/blocking/stale.h"
 
 #include "crypto/units.h"
+#include "node/engine/blocking/claims.h"
 #include "node/engine/blocking/quarantine.h"
-#include "node/engine/memory/list_facts.h"
 #include "node/engine/objects/list_note.h"
-#include "node/engine/policy/kept.h"
-#include "node/engine/runtime/carried.h"
+#include "node/engine/objects/stored.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/formats/values/own_list.h"
+
+#include <sys/param.h>
 
 unsigned stale_days(const struct policy_settings *policy, enum observable_kind kind) {
     static const unsigned defaults[OBSERVABLE_KIND_COUNT] = {
@@ -26,53 +26,124 @@ static unsigned days_least(const struct engine *engine) {
 }
 
 static uint64_t today(const struct engine *engine) { return engine_wall_ms(engine) / DAY_MS; }
-static bool over(const struct engine *engine, uint64_t since_ms, unsigned days) { return since_ms / DAY_MS + days < today(engine); }
+/* The first day on which a report of that time is stale. */
+static uint64_t end_day(uint64_t since_ms, unsigned days) { return since_ms / DAY_MS + days + 1; }
 
-bool stale_is(struct engine *engine, const struct object_view *view, uint64_t dated_ms, enum observable_kind kind) {
-    const unsigned days = stale_days(&engine->policy, kind);
-    if (days == 0) return false;
-    /* An archive arrives on one day, and is as old as its own dates say. */
-    if (dated_ms != 0 && own_list_is(kept_list(&view->item), engine->agency_id)) return over(engine, dated_ms, days);
-    if (!over(engine, view->head.arrived_ms, days)) return false;
-    if (!engine->policy.stale.given && list_note_in_edition(engine, &view->head)) return false;
-    return !stale_of(engine)->renewed_ms || over(engine, stale_of(engine)->renewed_ms(engine, view), days);
+/* --- one report --- */
+
+bool stale_by_date(const struct policy_settings *policy, const struct item *item, uint64_t now_ms) {
+    struct claim claim;
+    bool read = false;
+    for (size_t i = 0; claim_possible(item) && item->valid_until_ms == 0 && i < item->observable_count; i++) {
+        const unsigned days = stale_days(policy, item->observables[i].kind);
+        if (days == 0 || (!read && end_day(claim_dated_least_ms(item), days) > now_ms / DAY_MS)) continue;
+        if (!read) claim_read(&claim, item);
+        read = true;
+        if (claim.until_ms != 0 || claim.dated_ms == 0) return false;
+        if (claim_says(&claim, i) == VERDICT_REPORTED && end_day(claim.dated_ms, days) <= now_ms / DAY_MS) return true;
+    }
+    return false;
 }
 
-void stale_renewed(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq, uint64_t before_ms) {
+/* Does the report still block today? Then consumers must hear of the day on which it stops. */
+static bool lasts_until(struct engine *engine, uint64_t day) {
+    struct stale *stale = stale_of(engine);
+    if (day <= today(engine)) return false;
+    if (stale->due_day == 0 || day < stale->due_day) {
+        stale->due_day = day;
+        engine_wake_at(engine, 0);
+    }
+    return true;
+}
+
+/* A sighting may be recalled, and a renewal's row may give way, so they are relied on for a day at a time. */
+static bool is_confirmed(struct engine *engine, const struct object_view *view, unsigned days) {
+    const struct stale *stale = stale_of(engine);
+    return ((stale->renewed_ms && end_day(stale->renewed_ms(engine, view), days) > today(engine)) ||
+            (stale->sighted_ms && end_day(stale->sighted_ms(engine, view), days) > today(engine))) &&
+           lasts_until(engine, today(engine) + 1);
+}
+
+bool stale_is(struct engine *engine, const struct object_view *view, const struct claim *claim, enum observable_kind kind) {
+    const struct page_head *head = &view->head;
+    const unsigned days = stale_days(&engine->policy, kind);
+    struct claim read;
+    if (days == 0 || view->item.valid_until_ms != 0) return false;
+    if (list_note_in_edition(engine, head)) {
+        if (!engine->policy.stale.given || lasts_until(engine, end_day(head->arrived_ms, days))) return false;
+    } else if (!claim && lasts_until(engine, end_day(MIN(claim_dated_least_ms(&view->item), head->arrived_ms), days))) {
+        return false;
+    }
+    if (!claim) claim_read(&read, &view->item);
+    if (!claim) claim = &read;
+    const uint64_t dated_ms = claim->dated_ms ? claim->dated_ms : head->rank.seq != 0 ? head->rank.written_ms : head->arrived_ms;
+    if (claim->until_ms != 0 || lasts_until(engine, end_day(MIN(dated_ms, head->arrived_ms), days))) return false;
+    return !is_confirmed(engine, view, days);
+}
+
+/* --- a report that blocks again --- */
+
+/* Is a value of the object stale, that would not be if it was in use at `used_ms`? */
+static bool revives(struct engine *engine, uint64_t cursor, uint64_t used_ms) {
+    struct object_view view;
+    struct buf copy = {0};
+    bool found = false;
+    const bool stored = object_copy_at(engine, &view, &copy, cursor) == OK && claim_possible(&view.item);
+    for (size_t i = 0; stored && !found && i < view.item.observable_count; i++) {
+        const enum observable_kind kind = view.item.observables[i].kind;
+        if (i > 0 && kind == view.item.observables[i - 1].kind) continue;
+        found = end_day(used_ms, stale_days(&engine->policy, kind)) > today(engine) && stale_is(engine, &view, NULL, kind);
+    }
+    buf_free(&copy);
+    return found;
+}
+
+void stale_renewed(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq, uint32_t index,
+                   uint64_t before_ms) {
+    struct stale *stale = stale_of(engine);
     const unsigned days = days_least(engine);
-    struct page_head head;
     uint64_t cursor;
     uint32_t items;
-    if (days == 0 || !over(engine, before_ms, days)) return;
-    const bool known =
-        store_block(engine->store, node_id, seq, &cursor, &items) && store_page_head(engine->store, cursor, &head) == OK;
-    stale_of(engine)->revived |= !known || over(engine, head.arrived_ms, days);
+    if (days == 0 || stale->revived || end_day(before_ms, days) > today(engine)) return;
+    const struct read_mark mark = store_read_mark(engine->store);
+    stale->revived = !store_block(engine->store, node_id, seq, &cursor, &items) ||
+                     (index < items && revives(engine, cursor + index, engine_wall_ms(engine)));
+    store_read_excuse(engine->store, mark);
 }
 
-/* May any stored report be stale today? What a one-way link carries is as old as it was at the outer node. */
-static bool any_possible(const struct engine *engine) {
-    const unsigned days = days_least(engine);
-    struct page_head first;
-    if (days == 0) return false;
-    if (list_row_find(engine, own_list(engine->agency_id))) return true;
-    const enum err err = store_page_head(engine->store, 1, &first);
-    return err != ERR_NOT_FOUND && (err != OK || carried_of(engine)->author_count > 0 || over(engine, first.arrived_ms, days));
+bool stale_revived_by(struct engine *engine, struct bytes id, uint64_t seen_ms) {
+    for (size_t i = stored_versions(engine, id).count; i-- > 0;) {
+        const struct stored_versions stored = stored_versions(engine, id);
+        if (i < stored.count && revives(engine, stored.list[i].cursor, seen_ms)) return true;
+    }
+    return false;
 }
+
+/* --- telling consumers --- */
 
 void stale_terms_put(struct buf *out, const struct engine *engine) {
-    if (!any_possible(engine)) return;
-    buf_put_u64(out, today(engine));
+    buf_put_u8(out, engine->policy.stale.given);
     for (size_t kind = 0; kind < OBSERVABLE_KIND_COUNT; kind++)
         buf_put_u32(out, stale_days(&engine->policy, (enum observable_kind)kind));
+}
+
+bool stale_due(struct engine *engine, uint64_t stored_day) {
+    struct stale *stale = stale_of(engine);
+    if (stored_day != 0 && (stale->due_day == 0 || stored_day < stale->due_day)) stale->due_day = stored_day;
+    const bool come = stale->due_day != 0 && stale->due_day <= today(engine);
+    if (come) stale->due_day = 0;
+    stale->stored_day = stale->due_day;
+    return come;
 }
 
 void stale_work(struct engine *engine) {
     struct stale *stale = stale_of(engine);
     const uint64_t now_ms = engine_monotonic_ms(engine);
     if (days_least(engine) == 0) return;
-    if (stale->day != today(engine)) {
+    if (stale->day != today(engine) || stale->due_day != stale->stored_day) {
+        const bool same_day = stale->day == today(engine);
         stale->day = today(engine);
-        const enum err err = quarantine_terms(engine);
+        const enum err err = same_day ? quarantine_terms_tell(engine) : quarantine_terms(engine);
         if (err != OK) engine_fail(engine, "the day on which reports go stale cannot be stored: %s", err_text(err));
         engine_wake_at(engine, 0);
     }

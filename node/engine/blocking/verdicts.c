@@ -139,6 +139,8 @@ struct report {
     /* the name of the never-block list, policy rule or quarantine reason that caused the most recent verdict of weigh() on a value
        of this object; may be null */
     const char *detail;
+    enum observable_kind aged_kind; /* the kind of value that `stale` is about; 0: none yet */
+    bool stale;
     bool held_known; /* the quarantine has been checked for this object, so `held`, `held_values` and `free` are set */
     enum quarantine_reason held;
     size_t held_values; /* how many of the object's values are in quarantine; 0 if the object is in quarantine as a whole */
@@ -150,6 +152,7 @@ static void report_begin(struct report *report, const struct object_view *view) 
     report->claim = NULL;
     report->rule = NULL;
     report->detail = NULL;
+    report->aged_kind = 0;
     report->held_known = false;
 }
 
@@ -199,16 +202,10 @@ static enum verdict_reason rule_reason(const char *rule) {
     return strncmp(rule, "handling.", 9) == 0 || strncmp(rule, "iep.", 4) == 0 ? VERDICT_HANDLING : VERDICT_POLICY;
 }
 
-static bool is_stale(struct verdict_reader *reader, const struct report *report, struct observable value) {
-    struct claim read;
-    const struct item *item = &report->view->item;
-    const bool reads = !report->claim && list_is_author(report->view->author); /* only a kept object has a date of its own */
-    if (item->valid_until_ms != 0) return false;
-    if (reads) claim_read(&read, item);
-    const uint64_t dated_ms = report->claim ? report->claim->dated_ms : reads ? read.dated_ms : 0;
-    if (!stale_is(reader->engine, report->view, dated_ms, value.kind)) return false;
-    if (!report->claim && !reads) claim_read(&read, item);
-    return (report->claim ? report->claim->until_ms : read.until_ms) == 0;
+static bool is_stale(struct verdict_reader *reader, struct report *report, enum observable_kind kind) {
+    if (report->aged_kind != kind) report->stale = stale_is(reader->engine, report->view, report->claim, kind);
+    report->aged_kind = kind;
+    return report->stale;
 }
 
 /* Decides what one object justifies for one of its values, and returns the reason; VERDICT_REPORTED means "block". `said` is what
@@ -222,7 +219,7 @@ static enum verdict_reason weigh(struct verdict_reader *reader, struct report *r
     if (reason == VERDICT_UNREPORTED) reason = value_obstacle(reader, report, value);
     if (reason != VERDICT_REPORTED) return reason;
     if (said != VERDICT_REPORTED) return said;
-    report->detail = report->rule ? report->rule : is_stale(reader, report, value) ? STALE_RULE : NULL;
+    report->detail = report->rule ? report->rule : is_stale(reader, report, value.kind) ? STALE_RULE : NULL;
     if (report->detail) return rule_reason(report->detail);
     return quarantined(reader, report, value) ? VERDICT_QUARANTINE : VERDICT_REPORTED;
 }

@@ -338,8 +338,10 @@ static void judge(struct engine *engine, struct publication *publication, struct
     if (err != OK) refuse(verdict, err, RULE_UNREADABLE, "the stored objects that it must be compared with cannot be read");
     known = known && err == OK;
     /* Items converted from MISP are not renewed: a MISP event describes its own day, so fetching it again does not say that its
-       values are still in use. */
-    verdict->repeats = known && bytes_equal_text(item->type, "indicator") && !item->revoked && !(flags & CONTROL_ITEM_CONVERTED);
+       values are still in use. A list's row has no date but that of its publication, so it is renewed for further readers too. */
+    const bool listed = (flags & CONTROL_ITEM_GENERATED) && verdict->err == OK && publication->lacks.size > 0;
+    verdict->repeats =
+        (known || listed) && bytes_equal_text(item->type, "indicator") && !item->revoked && !(flags & CONTROL_ITEM_CONVERTED);
     if (verdict->err != OK) buf_clear(&publication->lacks);
     if (verdict->err != OK && !known) publication->unmarked = false;
     verdict->lifts = verdict->err == OK && ended;

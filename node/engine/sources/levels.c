@@ -44,7 +44,7 @@ bool levels_take_over(struct levels *levels, struct handover *handover) {
     }
     /* After one failure all reads fail, so the last tells of all. */
     struct reaction *reactions = handover_get_array(handover, counts.reactions, sizeof *reactions);
-    levels->reactions = (struct reactions){reactions, counts.reactions, counts.reactions};
+    levels->reactions = (struct reactions){.list = reactions, .count = counts.reactions, .capacity = counts.reactions};
     if (!reactions) levels_free(levels);
     return reactions != NULL;
 }

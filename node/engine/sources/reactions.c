@@ -1,7 +1,12 @@
 #include "node/engine/sources/reactions.h"
 
 #include "crypto/bisect.h"
+#include "crypto/units.h"
+#include "node/engine/blocking/stale.h"
+#include "node/engine/inquiries/sighting_published.h"
+#include "node/engine/objects/sighting_row.h"
 #include "node/engine/objects/versions.h"
+#include "node/engine/runtime/records.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/jsonpick.h"
 #include "node/formats/stix/properties.h"
@@ -29,6 +34,8 @@ static void on_reference(void *context, struct bytes id, enum reference_kind kin
     reactions->list = grown;
     hearing->reaction.mark = store_id_mark(hearing->engine->store, id);
     reactions->list[reactions->count++] = hearing->reaction;
+    const uint64_t seen_ms = hearing->reaction.seen_ms;
+    if (!reactions->revive && seen_ms != 0) reactions->revive = stale_revived_by(hearing->engine, id, seen_ms);
 }
 
 void reactions_hear(struct engine *engine, struct reactions *reactions, const struct object_view *view, unsigned level) {
@@ -40,6 +47,20 @@ void reactions_hear(struct engine *engine, struct reactions *reactions, const st
     if ((!doubts && hearing.reaction.seen_ms == 0) || item->revoked || versions_superseded(engine, view)) return;
     memcpy(hearing.reaction.agency_id, view->author, AGENCY_ID_BYTES);
     if (!references_indexed(item, on_reference, &hearing)) engine_notice(engine, "out of memory for a sighting or an opinion");
+}
+
+void reactions_hear_told(struct engine *engine, struct reactions *reactions) {
+    const struct records *rows = sighting_rows_of(engine);
+    struct sighting_told row;
+    for (size_t i = 0; i < rows->count; i++) {
+        if (!sighting_row_read(&row, records_at(rows, i)) || sighting_is_published(&row)) continue;
+        const struct sighting *sighting = &row.sighting;
+        if (sighting->kind != SIGHTING_SEEN || sighting->total == 0 || sighting->last_ms == 0) continue;
+        if (sighting->last_ms > engine_wall_ms(engine) + DAY_MS) continue; /* its arrival is not known, and was before that */
+        struct hearing hearing = {engine, reactions, {.seen_ms = sighting->last_ms, .told = true}};
+        memcpy(hearing.reaction.agency_id, row.agency_id, AGENCY_ID_BYTES);
+        on_reference(&hearing, sighting->object_id, REFERENCE_PROPERTY);
+    }
 }
 
 static int compare(const void *a, const void *b) {
@@ -59,6 +80,18 @@ const struct reaction *reactions_find(const struct engine *engine, const struct 
     const size_t low = BISECT(i, 0, reactions->count, reactions->list[i].mark < mark);
     while (low + *count < reactions->count && reactions->list[low + *count].mark == mark) ++*count;
     return reactions->list + low;
+}
+
+uint64_t reactions_sighted_ms(const struct engine *engine, const struct reactions *reactions, const struct object_view *view) {
+    size_t count;
+    uint64_t ms = 0;
+    const struct reaction *found = reactions_find(engine, reactions, view->item.id, &count);
+    for (size_t i = 0; i < count; i++) {
+        /* A stricter sighting would show in the block lists of those who may not read it. Its author may renew anyway. */
+        const bool open = found[i].level <= view->item.tlp || memcmp(found[i].agency_id, view->author, AGENCY_ID_BYTES) == 0;
+        if (open && found[i].seen_ms > ms) ms = found[i].seen_ms;
+    }
+    return ms;
 }
 
 void reactions_free(struct reactions *reactions) {

@@ -4,6 +4,7 @@
 #include "gossip/codec/schema_table.h"
 #include "gossip/statements/renewal.h"
 #include "node/engine/blocking/stale.h"
+#include "node/engine/memory/copied.h"
 #include "node/engine/memory/sent.h"
 #include "node/engine/ownlog/recipients.h"
 #include "node/engine/runtime/commonplace.h"
@@ -14,6 +15,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 /* an item that was published within this time is not announced to its readers as still current (renewed) when it is published
    again */
@@ -36,6 +38,13 @@ struct note {
     struct buf items; /* bitmap of the block's items that were renewed (published again unchanged), as in struct renewal */
 };
 
+/* The items of a block of copies whose originals were last renewed on one day. */
+struct copy_renewal {
+    uint64_t seq, minute;
+    size_t agency_count;
+    uint8_t items[BLOCK_ITEMS_MAX / 8];
+};
+
 struct renewals {
     struct records rows;
     struct note notes[NOTES_MAX];
@@ -46,6 +55,7 @@ struct renewals {
            which that renewal was sent */
         uint64_t hash, at_ms;
     } sent[SENT_SLOTS];
+    struct buf copies; /* renewals that blocks of copies wait for: each a struct copy_renewal, then its agencies' ids */
 };
 
 static void zeros_append(struct buf *buf, size_t size) {
@@ -97,6 +107,27 @@ static enum err readers_find(struct engine *engine, const struct renewals *renew
     return err == OK ? buf_result(out) : err;
 }
 
+static enum err renewal_say(struct engine *engine, const struct renewal *renewal, struct bytes readers) {
+    const struct statement statement = {.type = RENEWAL_TYPE,
+                                        .schema = renewal_schema(),
+                                        .record = renewal,
+                                        .agencies = readers.data,
+                                        .agency_count = readers.size / AGENCY_ID_BYTES,
+                                        .tlp = TLP_AMBER_STRICT,
+                                        .carriage = CARRIAGE_DIRECT,
+                                        .valid_until_ms = engine_wall_ms(engine) + KEPT_MS};
+    return recipients_say(engine, NULL, &statement);
+}
+
+static void bits_raise(struct engine *engine, struct store_batch *batch, const uint8_t *agency_id, const uint8_t *node_id,
+                       const struct renewal *renewal, uint32_t minute) {
+    struct buf minutes = {0};
+    for (size_t i = 0; i < 8 * renewal->items.size; i++)
+        buf_put_u32(&minutes, renewal->items.data[i / 8] >> i % 8 & 1 ? minute : 0);
+    renewals_raise(engine, batch, agency_id, node_id, renewal->seq, &minutes);
+    buf_free(&minutes);
+}
+
 static enum err note_send(struct engine *engine, struct renewals *renewals, const struct note *note) {
     uint8_t hash[HASH_BYTES];
     struct buf readers = {0};
@@ -107,16 +138,12 @@ static enum err note_send(struct engine *engine, struct renewals *renewals, cons
     const struct sent now = {get_be64(hash) ^ note->seq, now_ms};
     struct sent *before = &renewals->sent[now.hash % SENT_SLOTS];
     if (err == OK && (before->hash != now.hash || now_ms - before->at_ms >= REPEAT_MS)) {
-        const struct statement statement = {.type = RENEWAL_TYPE,
-                                            .schema = renewal_schema(),
-                                            .record = &renewal,
-                                            .agencies = readers.data,
-                                            .agency_count = readers.size / AGENCY_ID_BYTES,
-                                            .tlp = TLP_AMBER_STRICT,
-                                            .carriage = CARRIAGE_DIRECT,
-                                            .valid_until_ms = now_ms + KEPT_MS};
-        err = recipients_say(engine, NULL, &statement);
+        err = renewal_say(engine, &renewal, bytes_of_buf(&readers));
         if (err == OK) *before = now;
+        /* The publication's copies may be made before the statement is read back. */
+        struct store_batch *batch = store_batch_new(engine->store);
+        bits_raise(engine, batch, engine->agency_id, engine->node_id, &renewal, (uint32_t)(now_ms / MINUTE_MS));
+        store_commit(engine->store, batch, 0);
     }
     buf_free(&readers);
     return err;
@@ -151,19 +178,19 @@ void renewals_raise(struct engine *engine, struct store_batch *batch, const uint
     struct records *rows = &renewals_of(engine)->rows;
     struct renewal_row row;
     struct buf minutes = {.failed = later->failed};
-    uint32_t oldest = UINT32_MAX; /* of the times that are replaced */
+    bool raised = false;
     const size_t at = row_find(rows, node_id, seq, &row);
     if (at != SIZE_MAX) buf_put(&minutes, row.minutes);
     zeros_append(&minutes, later->size);
     for (size_t i = 0; i < later->size && !minutes.failed; i += TIME_BYTES) {
         const uint32_t before = get_be32(minutes.data + i), minute = get_be32(later->data + i);
         if (before >= minute) continue;
-        if (before < oldest) oldest = before;
+        stale_renewed(engine, node_id, seq, (uint32_t)(i / TIME_BYTES), before * MINUTE_MS);
+        raised = true;
         put_be32(minutes.data + i, minute);
     }
     enum err err = minutes.failed ? ERR_MEMORY : OK;
-    if (err == OK && oldest != UINT32_MAX) {
-        stale_renewed(engine, node_id, seq, oldest * MINUTE_MS);
+    if (err == OK && raised) {
         row = (struct renewal_row){.seq = seq, .minutes = bytes_of_buf(&minutes)};
         memcpy(row.node_id, node_id, NODE_ID_BYTES);
         const struct records_cause cause = {agency_id, records_any_may_go, NULL};
@@ -176,14 +203,11 @@ void renewals_raise(struct engine *engine, struct store_batch *batch, const uint
 
 void renewal_take(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
     struct renewal renewal;
-    struct buf minutes = {0};
     uint64_t first;
     uint32_t items;
     if (!renewal_read(&renewal, seen->item->text) || renewal.seq >= seen->seq) return;
     const uint32_t minute = (uint32_t)((renewal.listed_ms < seen->arrived_ms ? renewal.listed_ms : seen->arrived_ms) / MINUTE_MS);
-    for (size_t i = 0; i < 8 * renewal.items.size; i++) buf_put_u32(&minutes, renewal.items.data[i / 8] >> i % 8 & 1 ? minute : 0);
-    renewals_raise(engine, batch, seen->agency_id, seen->node_id, renewal.seq, &minutes);
-    buf_free(&minutes);
+    bits_raise(engine, batch, seen->agency_id, seen->node_id, &renewal, minute);
     if (carried_of(engine)->renewed && store_block(engine->store, seen->node_id, renewal.seq, &first, &items))
         carried_of(engine)->renewed(engine, (struct span){first, first + items}, renewal.items, minute * MINUTE_MS);
 }
@@ -194,6 +218,61 @@ uint64_t renewals_last_ms(const struct engine *engine, const struct object_view 
     struct renewal_row row;
     if (!renewals || view->via || row_find(&renewals->rows, view->head.node_id, view->head.seq, &row) == SIZE_MAX) return 0;
     return at + TIME_BYTES <= row.minutes.size ? get_be32(row.minutes.data + at) * MINUTE_MS : 0;
+}
+
+/* --- copies --- */
+
+/* Writes when each original of the draft's items was last renewed; 0: never. Returns how many items it has. */
+static size_t originals_read(const struct renewals *renewals, const struct draft *draft, uint32_t minutes[static BLOCK_ITEMS_MAX]) {
+    const struct item_place *places = (const void *)draft->originals.data;
+    const size_t count = MIN(draft->originals.size / sizeof *places, BLOCK_ITEMS_MAX);
+    struct renewal_row row = {0};
+    for (size_t i = 0; i < count; i++) {
+        const struct item_place *place = &places[i];
+        const bool other = i == 0 || place->seq != place[-1].seq || memcmp(place->node_id, place[-1].node_id, NODE_ID_BYTES) != 0;
+        if (other && row_find(&renewals->rows, place->node_id, place->seq, &row) == SIZE_MAX) row.minutes.size = 0;
+        const size_t at = (size_t)place->index * TIME_BYTES;
+        minutes[i] = at + TIME_BYTES <= row.minutes.size ? get_be32(row.minutes.data + at) : 0;
+    }
+    return count;
+}
+
+void renewals_copied(struct engine *engine, const struct draft *draft) {
+    struct renewals *renewals = renewals_of(engine);
+    uint32_t minutes[BLOCK_ITEMS_MAX];
+    const size_t count = renewals ? originals_read(renewals, draft, minutes) : 0;
+    /* A partner cannot tell that a copy stands in a list's current edition (objects/list_note.h). */
+    for (size_t i = 0; list_set(draft->list) && draft->recipients.size > 0 && i < count; i++)
+        minutes[i] = (uint32_t)(engine_wall_ms(engine) / MINUTE_MS);
+    for (size_t first = 0; first < count; first++) {
+        if (minutes[first] == 0) continue;
+        struct copy_renewal copy = {draft->seq, minutes[first], draft->recipients.size / AGENCY_ID_BYTES, {0}};
+        for (size_t i = first; i < count; i++) {
+            if (minutes[i] * MINUTE_MS / DAY_MS != copy.minute * MINUTE_MS / DAY_MS) continue;
+            copy.items[i / 8] |= (uint8_t)(1u << i % 8);
+            minutes[i] = 0;
+        }
+        buf_put_raw(&renewals->copies, &copy, sizeof copy);
+        buf_put(&renewals->copies, bytes_of_buf(&draft->recipients));
+        engine_wake_at(engine, 0);
+    }
+}
+
+void renewals_work(struct engine *engine) {
+    struct renewals *renewals = renewals_of(engine);
+    if (!renewals || (renewals->copies.size == 0 && !renewals->copies.failed)) return;
+    struct buf copies = renewals->copies;
+    struct copy_renewal copy;
+    enum err err = buf_result(&copies);
+    renewals->copies = (struct buf){0};
+    for (struct cursor rest = cursor_of(bytes_of_buf(&copies)); err == OK && rest.left > 0;) {
+        memcpy(&copy, cursor_take(&rest, sizeof copy).data, sizeof copy);
+        struct renewal renewal = {copy.seq, copy.minute * MINUTE_MS, bytes_of(copy.items, sizeof copy.items)};
+        while (copy.items[renewal.items.size - 1] == 0) renewal.items.size--;
+        err = renewal_say(engine, &renewal, cursor_take(&rest, copy.agency_count * AGENCY_ID_BYTES));
+    }
+    buf_free(&copies);
+    if (err != OK) engine_notice(engine, "values that went to a further reader could not be renewed: %s", err_text(err));
 }
 
 /* --- the module --- */
@@ -217,6 +296,7 @@ void renewals_free(struct engine *engine) {
     for (size_t i = 0; i < renewals->note_count; i++) buf_free(&renewals->notes[i].items);
     records_free(&renewals->rows);
     buf_free(&renewals->agencies);
+    buf_free(&renewals->copies);
     free(renewals);
     renewals_set(engine, NULL);
 }

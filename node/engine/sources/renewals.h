@@ -1,6 +1,6 @@
 /* renewals: when an author publishes an indicator again, unchanged, this shows that the indicator is still current. The node then
-   does not resend it, but sends its readers a short statement with one bit per indicator (gossip/statements/renewal.h). In their
-   scores, the indicator's age then counts from that time. The object itself, its validity and its retention stay as they are. */
+   does not resend it, but sends its readers a short statement with one bit per indicator (gossip/statements/renewal.h). For their
+   scores and block lists, its age then counts from that time. The object itself, its validity and its retention stay as they are. */
 #ifndef NODE_RENEWALS_H
 #define NODE_RENEWALS_H
 
@@ -8,6 +8,7 @@
 #include "node/engine/runtime/module.h"
 #include "node/engine/runtime/state.h"
 
+struct draft;
 struct publication;
 
 /* When the items of one block were last renewed. */
@@ -26,6 +27,9 @@ void renewals_note(struct engine *engine, const struct publication *publication)
 /* Tells the readers of objects that were published again unchanged that these objects are still current. renewals_note has
    collected the objects. */
 void renewals_send(struct engine *engine);
+/* Call when an own block is stored. A copy has the dates of its original, so its readers get the original's renewals too. */
+void renewals_copied(struct engine *engine, const struct draft *draft);
+void renewals_work(struct engine *engine);
 statement_handler renewal_take;
 /* Takes the times in `later`, which are as in struct renewal_row, where they are later than those known of that block. */
 void renewals_raise(struct engine *engine, struct store_batch *batch, const uint8_t *agency_id, const uint8_t *node_id,

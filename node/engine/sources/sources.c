@@ -3,6 +3,7 @@
 #include "gossip/codec/pack.h"
 #include "node/base/hashtable.h"
 #include "node/engine/blocking/quarantine.h"
+#include "node/engine/blocking/stale.h"
 #include "node/engine/objects/follow.h"
 #include "node/engine/recall/withdrawals/tombstones.h"
 #include "node/formats/stix/comment.h"
@@ -131,6 +132,10 @@ static bool passed_on(const struct engine *engine, const struct object_view *vie
     return passed_on_at(engine, view, SOURCES_ALL);
 }
 
+static uint64_t sighted_ms(const struct engine *engine, const struct object_view *view) {
+    return sources_of(engine) ? reactions_sighted_ms(engine, &sources_of(engine)->last.reactions, view) : 0;
+}
+
 void sources_evidence(struct engine *engine, const struct object_view *view, unsigned level, struct evidence_told *out,
                       struct buf *names) {
     const struct sources *sources = sources_of(engine);
@@ -143,7 +148,7 @@ void sources_evidence(struct engine *engine, const struct object_view *view, uns
     const struct reaction *reactions = reactions_find(engine, &sources->last.reactions, view->item.id, &count), *named = NULL;
     for (size_t i = 0; i < count; i++) {
         const struct reaction *reaction = &reactions[i];
-        if (reaction->level > level) continue;
+        if (reaction->level > level || reaction->told) continue;
         if (reaction->seen_ms > out->sighted_ms) out->sighted_ms = reaction->seen_ms;
         if (reaction->seen_ms > 0 || (named && memcmp(named->agency_id, reaction->agency_id, AGENCY_ID_BYTES) == 0)) continue;
         named = reaction;
@@ -281,6 +286,7 @@ static void walk_begin(struct engine *engine, struct sources *sources, uint64_t 
         uint64_t mark = sighting_rows_of(engine)->rows[i].mark % SIGHTED_BITS;
         sources->sighted[mark / 8] |= (uint8_t)(1u << mark % 8);
     }
+    reactions_hear_told(engine, &sources->next.reactions);
     worth_begin(engine, &sources->worth);
     misreports_begin(engine, sources->misreports);
     if (tombstones_each(engine, 0, recall_hear, sources) != OK) engine_notice(engine, "the withdrawal list cannot be read");
@@ -437,6 +443,9 @@ static uint64_t copies_stamp(const struct sources *sources) {
 static void estimate_take(struct engine *engine, struct sources *sources) {
     const uint64_t before = copies_stamp(sources);
     estimate_end(sources);
+    stale_of(engine)->revived |= sources->last.reactions.revive;
+    stale_of(engine)->sightings_known = true;
+    sources->last.reactions.revive = false;
     misreports_tell(engine, sources->misreports, (const uint8_t(*)[AGENCY_ID_BYTES])sources->agencies);
     if (quarantine_min_sources(engine) < 2 || copies_stamp(sources) == before) return;
     quarantine_of(engine)->fence = true;
@@ -450,6 +459,7 @@ enum err sources_load(struct engine *engine) {
     if (!sources) return ERR_MEMORY;
     sources_set(engine, sources);
     quarantine_of(engine)->passed_on = passed_on;
+    stale_of(engine)->sighted_ms = sighted_ms;
     sources->key = random_u64(&engine->random);
     sources->words = malloc(VOTES_MAX * sizeof *sources->words);
     sources->votes = malloc(VOTES_MAX * sizeof *sources->votes);
@@ -518,6 +528,7 @@ bool sources_take_over(struct engine *engine, struct handover *handover) {
     struct sources *sources = sources_of(engine);
     bool current;
     if (!handover_get(handover, &current, sizeof current) || !levels_take_over(&sources->last, handover)) return false;
+    stale_of(engine)->sightings_known = current;
     sources->seen_cursor = current ? last_cursor(engine) : UINT64_MAX;
     sources->seen_sightings = sighting_rows_of(engine)->next + worth_stamp(engine);
     return true;

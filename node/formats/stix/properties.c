@@ -1,5 +1,7 @@
+#define _GNU_SOURCE /* memmem */
 #include "node/formats/stix/properties.h"
 
+#include "node/base/fields.h"
 #include "node/formats/json/jsonpick.h"
 #include "node/formats/text/date.h"
 #include "node/formats/text/input.h"
@@ -50,6 +52,22 @@ uint64_t property_moment_ms(struct bytes text, const char *path) {
 uint64_t property_last_seen_ms(struct bytes text) {
     const uint64_t ms = property_moment_ms(text, "last_seen");
     return ms > 0 ? ms : property_moment_ms(text, ATTRIBUTE ".last_seen");
+}
+
+static bool has_word(struct bytes text, const char *word) {
+    return text.size > 0 && memmem(text.data, text.size, word, strlen(word));
+}
+
+bool property_dates_possible(struct bytes text) { return has_word(text, "\"last_seen\"") || has_word(text, "\"updated\""); }
+
+struct property_dates property_dates(struct bytes text) {
+    uint8_t room[24];
+    uint64_t seconds;
+    struct property_dates dates = {.last_seen_ms = has_word(text, "\"last_seen\"") ? property_last_seen_ms(text) : 0};
+    if (has_word(text, "\"updated\"") &&
+        fields_number(&seconds, jsonpick_string(text, ATTRIBUTE ".updated", room, sizeof room), UINT64_MAX / 1000))
+        dates.attribute_ms = 1000 * seconds;
+    return dates;
 }
 
 bool property_uncorrelated(struct bytes text) { return jsonpick_true(text, ATTRIBUTE ".disable_correlation"); }

@@ -25,6 +25,13 @@ struct bytes property_withdrawn_event(struct bytes text, uint8_t room[static UUI
 uint64_t property_moment_ms(struct bytes text, const char *path);
 /* When the object's author last saw its values: `last_seen` of the object or of its MISP attribute; 0: it does not say. */
 uint64_t property_last_seen_ms(struct bytes text);
+/* The dates that may be earlier than an object's `modified`: that time, and its MISP attribute's timestamp; 0: it has none. */
+struct property_dates {
+    uint64_t last_seen_ms, attribute_ms;
+};
+struct property_dates property_dates(struct bytes text);
+/* False: it has neither. Parses nothing. */
+bool property_dates_possible(struct bytes text);
 /* Is the object a MISP attribute with `disable_correlation`? */
 bool property_uncorrelated(struct bytes text);
 

@@ -8,11 +8,13 @@ static bool is_free(const struct table_column *column) {
     return column->column.use == COLUMN_LEFT_OUT && column->by != TABLE_BY_OPERATOR && !column->nested;
 }
 
-static bool names_an_end(struct bytes name) {
+static bool names_sighting(struct bytes name, const char *which) {
     char folded[32];
-    return fold(folded, sizeof folded, name, true) && (fold_find(folded, "first") || fold_find(folded, "last")) &&
+    return fold(folded, sizeof folded, name, true) && fold_find(folded, which) &&
            (fold_find(folded, "seen") || fold_find(folded, "observed"));
 }
+
+static bool names_an_end(struct bytes name) { return names_sighting(name, "first") || names_sighting(name, "last"); }
 
 void csvseen_settle(struct table *table, const struct tablecells *cells) {
     const struct affected_fields *others = &table->fit.parts[AFFECTED_SEEN];
@@ -26,6 +28,10 @@ void csvseen_settle(struct table *table, const struct tablecells *cells) {
         struct table_column *column = &table->columns[others->list[i]];
         found = column->seen = is_free(column) && cells->columns[others->list[i]].dates > 0;
     }
+    for (size_t i = 0; !observes && i < table->count; i++) {
+        struct table_column *column = &table->columns[i];
+        column->seen = is_free(column) && cells->columns[i].dates > 0 && names_sighting(column->name, "last");
+    }
     for (size_t i = 0; i < table->count && table->dates == DATE_ORDER_UNKNOWN; i++) {
         const unsigned *orders = cells->columns[i].orders;
         if (table->columns[i].seen && (orders[DATE_DAY_FIRST] > 0) != (orders[DATE_MONTH_FIRST] > 0))
@@ -34,9 +40,10 @@ void csvseen_settle(struct table *table, const struct tablecells *cells) {
 }
 
 size_t csvseen_read(const struct table *table, const struct csvrow *row, struct generate_source *source) {
-    for (size_t i = 0; source->told && i < table->count; i++) {
+    for (size_t i = 0; i < table->count; i++) {
         const struct bytes cell = csvrow_field(row, i);
         if (!table->columns[i].seen || tablecells_empty(cell)) continue;
+        if (!source->told && !names_sighting(table->columns[i].name, "last")) continue;
         const struct affected_fields *clocks = &table->fit.parts[AFFECTED_CLOCK];
         const size_t clock = clocks->count > 0 && !names_an_end(table->columns[i].name) ? clocks->list[0] : i;
         const struct bytes time =
@@ -45,7 +52,10 @@ size_t csvseen_read(const struct table *table, const struct csvrow *row, struct 
         struct date_told told;
         bool joined;
         if (!zone.known && time.size > 0) zone = zone_words_heading(table->columns[clock].name);
-        if (date_cells_read(&told, &joined, cell, time, table->dates, &zone) != DATE_GOOD) return joined ? clock : i;
+        if (date_cells_read(&told, &joined, cell, time, table->dates, &zone) != DATE_GOOD) {
+            if (source->told) return joined ? clock : i;
+            continue; /* an indicator needs no date */
+        }
         const uint64_t ms = told.ms;
         if (source->first_seen_ms == 0 || ms < source->first_seen_ms) source->first_seen_ms = ms;
         if (ms > source->last_seen_ms) source->last_seen_ms = ms;

@@ -1,5 +1,6 @@
 #include "node/formats/table/generate.h"
 
+#include "crypto/units.h"
 #include "node/formats/markings/markline.h"
 #include "node/base/fields.h"
 #include "node/formats/table/survey.h"
@@ -14,10 +15,12 @@
 #include "node/formats/json/jsonpick.h"
 #include "node/formats/text/advice.h"
 #include "node/formats/values/cve.h"
+#include "node/formats/values/own_list.h"
 
 #include <stdio.h>
 #include <string.h>
 
+#define RECENT_MS     (7 * DAY_MS)
 #define NAMESAKES_MAX 64 /* rows of one input with the same name and date of birth, and different details */
 
 void generate_space(uint8_t out[static UUID_BYTES], const uint8_t agency_id[static INTAKE_AGENCY_BYTES]) {
@@ -228,6 +231,15 @@ static uint64_t until_of(const struct generate *generate, const struct generate_
                                                                      : source->valid_until_ms;
 }
 
+/* Must readers know when the row's value was last seen, so as not to block it for too long? A recent date is not stated: it moves
+   every day, and each move would be a new version. An end date or an edition says itself how long a value is blocked. */
+static bool is_old(const struct generate *generate, const struct generate_source *source) {
+    const struct intake_options *options = generate->options;
+    if (until_of(generate, source) != 0 || (list_set(options->list) && !own_list_is(options->list, options->agency_id)))
+        return false;
+    return source->last_seen_ms != 0 && source->last_seen_ms + RECENT_MS < options->now_ms;
+}
+
 /* Writes the properties specific to an indicator: the value is to be detected from now on. */
 static void put_indicator(struct generate *generate, const struct generate_source *source) {
     struct buf *text = &generate->text;
@@ -237,6 +249,10 @@ static void put_indicator(struct generate *generate, const struct generate_sourc
     buf_put_text(text, "\",\"pattern_type\":\"stix\",\"valid_from\":\"");
     buf_put_text(text, generate->now);
     buf_put_text(text, "\"");
+    if (is_old(generate, source)) {
+        moment_text(until, source->last_seen_ms);
+        buf_put_format(text, ",\"last_seen\":\"%s\"", until);
+    }
     if (until_of(generate, source) == 0) return;
     moment_text(until, until_of(generate, source));
     buf_put_format(text, ",\"valid_until\":\"%s\"", until);

@@ -8,12 +8,13 @@ import time
 import uuid
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
-from lib import OK, USAGE, check, check_equal, indicator, indicators, main, must, must_hold, story  # noqa: E402
+from lib import LATELY, OK, USAGE, check, check_equal, indicator, indicators, main, must, must_hold, story  # noqa: E402
 from misp.subscriber import Subscriber, folder_reader  # noqa: E402
 from web import Web, token, web_mesh  # noqa: E402
 from world import now, virtual  # noqa: E402
 
-THEN, DAY = 1767225600, 86400
+DAY = 86400
+THEN = LATELY - 30 * DAY
 
 
 def moment(seconds):

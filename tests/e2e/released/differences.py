@@ -1,5 +1,10 @@
 """differences: which stories of the last release run against today's program, which upgrade steps they take first, and which of
 their checks may fail."""
+import os
+import sys
+
+sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
+from lib import LATELY, SEEN_LATELY  # noqa: E402
 
 # The files below tests/e2e of that commit that concern scripts and tools, the longest first, with the stories that are left out.
 # Those take long, and are about size, time, failures or the sandbox. Today's stories of the same names run them.
@@ -29,6 +34,11 @@ FILES: dict[str, list[str]] = {
 
 # The changelog's "What you must do", as a script's owner would do it: a file below tests/e2e, a text in it, and its replacement.
 STEPS: list[tuple[str, str, str]] = [
+    # Old values are not blocked: a source says when it has last seen them.
+    ("lib.py", '"valid_from": "2026-01-01T00:00:00Z"}', '"valid_from": "2026-01-01T00:00:00Z", "last_seen": "%s"}' % SEEN_LATELY),
+    ("test_blocking.py", '"1767225600"', '"%d"' % LATELY),
+    ("misp/test_feed.py", "1767225600", "%d" % (LATELY - 30 * 86400)),
+    ("test_misp.py", "17672", "%d" % (LATELY // 100000 - 1)),
 ]
 
 # File, story and the whole text of one check: why it fails today. A row whose check passes is an error.

@@ -148,10 +148,10 @@ static void test_what_a_source_is_worth(void **state) {
 static void test_kept_leaves_published_alone(void **state) {
     (void)state;
     struct world *world = world_open(2, 3);
-    world_must(world, A, "publish %s --tlp green --to b", world_file(world, "own", indicator("ours.example", "2024-03-01", "")));
-    edition(world, A, "feed", "--tlp amber --to self", indicator("theirs.example", "2024-04-01", ""));
+    world_must(world, A, "publish %s --tlp green --to b", world_file(world, "own", indicator("ours.example", "2026-03-01", "")));
+    edition(world, A, "feed", "--tlp amber --to self", indicator("theirs.example", "2026-04-01", ""));
     assert_true(blocks(world, A, "ours.example") && world_finds(world, A, "theirs.example"));
-    edition(world, A, "feed", "--tlp amber --to self", indicator("ours.example", "2024-05-01", ",\"revoked\":true"));
+    edition(world, A, "feed", "--tlp amber --to self", indicator("ours.example", "2026-05-01", ",\"revoked\":true"));
     edition(world, A, "feed", "--tlp amber --to self", "else.example\n");
     world_run(world, 10 * MINUTE);
     assert_true(blocks(world, A, "ours.example") && blocks(world, B, "ours.example"));

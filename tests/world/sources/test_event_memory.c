@@ -17,7 +17,7 @@
 
 #define EVENT     "7c2f4e80-3b5a-4d69-8e17-00000000000%d"
 #define ATTRIBUTE "1d2f4e80-3b5a-4d69-8e17-%012d"
-#define THEN      1700000000
+#define THEN      1789000000
 
 /* Its attributes are numbered from `first` to `last`, and the value of number 1 is v1.example. */
 struct event {

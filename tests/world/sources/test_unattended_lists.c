@@ -15,8 +15,8 @@
 static void indicator_put(struct buf *out, char letter, unsigned day) {
     buf_put_format(out,
                    "{\"type\":\"indicator\",\"spec_version\":\"2.1\",\"id\":\"indicator--3f9a6c10-77d2-4b58-8e41-0000000000%02x\","
-                   "\"created\":\"2025-05-01T00:00:00.000Z\",\"modified\":\"2025-05-%02uT00:00:00.000Z\",\"pattern_type\":\"stix\","
-                   "\"valid_from\":\"2025-05-01T00:00:00.000Z\",\"pattern\":\"[domain-name:value = 'host-%c.example']\"}\n",
+                   "\"created\":\"2026-05-01T00:00:00.000Z\",\"modified\":\"2026-05-%02uT00:00:00.000Z\",\"pattern_type\":\"stix\","
+                   "\"valid_from\":\"2026-05-01T00:00:00.000Z\",\"pattern\":\"[domain-name:value = 'host-%c.example']\"}\n",
                    (unsigned)letter, day, letter);
 }
 
@@ -93,7 +93,7 @@ static void test_a_list_goes_on_after_a_restore(void **state) {
         const size_t node = restore(world);
         fetching_serve(world, node, "feed", text_of("jklmnopstz", 2 * stix));
         assert_string_equal(blocked(world, B), "jklmnopstyz");
-        assert_null(strstr(world_must(world, B, "search host-z.example --json"), "2025-05-02"));
+        assert_null(strstr(world_must(world, B, "search host-z.example --json"), "2026-05-02"));
         fetching_serve(world, node, "feed", text_of("mnopstu", 2 * stix));
         assert_string_equal(blocked(world, B), "mnopstuyz");
         assert_string_equal(blocked(world, node), "mnopstuyz");
