@@ -22,6 +22,7 @@
 #include "node/engine/owed/owed.h"
 #include "node/engine/ownlog/slots.h"
 #include "node/engine/passing/passing.h"
+#include "node/engine/passing/permission_carry.h"
 #include "node/engine/policy/agreements.h"
 #include "node/engine/policy/follows.h"
 #include "node/engine/policy/groups.h"
@@ -101,6 +102,11 @@ const struct module modules_sharing[] = {
      .withdrawn = inquiry_withdrawn,
      .recalled = reshare_recalled,
      .matters = exchange_matters},
+    {.name = "permissions after a recall",
+     STATE(permission_carry),
+     .free = permission_carry_free,
+     .work = permission_carry_work,
+     .recalled = permission_carry_recalled},
     {.name = "derived rows",
      STATE(traces),
      .load = traces_load,

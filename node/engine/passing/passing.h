@@ -25,6 +25,8 @@ enum err permission_proof(struct engine *engine, struct buf *out, const uint8_t 
 enum err permissions_withdraw_of(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]) MUST_USE;
 struct permission_row;
 struct sharing;
+/* Has this node of the agency made the statement that grants the permission? Reads pages. */
+bool permission_granted_at(struct engine *engine, const struct permission_row *row, const uint8_t *node_id);
 /* Asks the author of an opened object for permission to pass it on to `reader`. */
 enum err permission_ask_say(struct engine *engine, struct store_batch *batch, const struct sharing *sharing,
                             const uint8_t reader[static AGENCY_ID_BYTES], struct bytes reason) MUST_USE;

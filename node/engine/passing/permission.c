@@ -169,8 +169,7 @@ enum err permission_proof(struct engine *engine, struct buf *out, const uint8_t 
     return ERR_BUSY;
 }
 
-/* Has this node of the agency made the statement that grants the permission? */
-static bool granted_at(struct engine *engine, const struct permission_row *row, const uint8_t *node_id) {
+bool permission_granted_at(struct engine *engine, const struct permission_row *row, const uint8_t *node_id) {
     uint64_t cursors[4];
     struct page_head head;
     struct item item;
@@ -189,7 +188,7 @@ enum err permissions_withdraw_of(struct engine *engine, const uint8_t node_id[st
     size_t count = 0;
     enum err err = OK;
     for (size_t i = 0; err == OK && (i = dialogue_next(engine, &dialogue_permissions, i, NULL, 0, &row)) != SIZE_MAX; i++) {
-        if (!row.head.of_us || row.head.state != PERMISSION_GRANTED || !granted_at(engine, &row, node_id)) continue;
+        if (!row.head.of_us || row.head.state != PERMISSION_GRANTED || !permission_granted_at(engine, &row, node_id)) continue;
         if (!batch) batch = store_batch_new(engine->store);
         memcpy(row.permit.grantee, row.head.other, AGENCY_ID_BYTES);
         row.permit.reason = bytes_of_text("it was granted at a node that was stolen");

@@ -144,11 +144,10 @@ static enum err reader_judge(struct sharing *sharing, struct engine *engine, con
     const bool allowed = leaving_allowed(engine, &sharing->leaving, reader, &sharing->verdict, &sharing->cause);
     /* A reader takes nothing above TLP:GREEN without the author's permission, also if it is this agency's client. */
     if (err != OK && share_needs_permission(sharing->item.tlp, &sharing->marks))
-        sharing->lacks =
-            err == ERR_EXPIRED ? "its author's permission has ended"
-            : outdated
-                ? "its author's permission is for an earlier version, or from before another object of its batch was recalled"
-                : "its author has given no permission";
+        sharing->lacks = err == ERR_EXPIRED ? "its author's permission has ended"
+                         : outdated
+                             ? "its author's permission is for an earlier version, or has not come anew since a recall in its batch"
+                             : "its author has given no permission";
     sharing->askable = !allowed || sharing->lacks;
     if (allowed && sharing->lacks) return refuse(sharing, ERR_DENIED, "reshare.permission", sharing->lacks);
     return !allowed ? ERR_DENIED : sent ? ERR_EXISTS : OK;
