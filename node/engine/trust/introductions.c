@@ -240,6 +240,32 @@ static bool is_followed(const struct engine *engine, const struct newcomer *newc
     return tie.label_max != TLP_NONE || tie.expelled || is_proposed(engine, newcomer->agency_id);
 }
 
+/* Has `by` signed a roster that lists the agency, and that is neither in force nor waits for signatures? */
+static bool listed_in_vain(const struct engine *engine, const uint8_t *by, const uint8_t *agency_id) {
+    struct roster roster;
+    for (size_t i = 0; i < groups_of(engine)->count; i++) {
+        const struct group *group = groups_of(engine)->list[i]->group;
+        for (size_t k = 0; group && k < group->version_count && group_place(group, agency_id) != ROSTER_MEMBER; k++) {
+            const struct group_version *version = group->versions[k];
+            if (!version->in_force && !group_version_waits(group, version) && group_version_signed(version, by) &&
+                roster_decode(&roster, bytes_of_buf(&version->bytes)) == OK && roster_place(&roster, agency_id) == ROSTER_MEMBER)
+                return true;
+        }
+    }
+    return false;
+}
+
+/* An expelled admin's node goes on to introduce the "members" of its own fork. Does anybody else vouch for the newcomer? */
+static bool is_vouched_for(const struct engine *engine, const struct newcomer *newcomer) {
+    const struct records *rows = &introductions_of(engine)->rows;
+    for (size_t i = 0; i < rows->count; i++) {
+        const uint8_t *by = introducer_at(engine, i);
+        if (rows->rows[i].mark != mark_of(newcomer->agency_id) || own_at(engine, i) || !engine_agency(engine, by)) continue;
+        if (!follows_tie(engine, by).expelled && !listed_in_vain(engine, by, newcomer->agency_id)) return true;
+    }
+    return false;
+}
+
 void introductions_matters(struct engine *engine, const struct matter_visitor *visitor) {
     char other[TRUST_NAME_BYTES_MAX + 1];
     char fingerprint[AGENCY_FINGERPRINT_CHARS + 1];
@@ -269,7 +295,8 @@ void introductions_matters(struct engine *engine, const struct matter_visitor *v
                 newcomer.names, newcomer.name, fingerprint, other);
         matter_command(&matter, "comity trust accept %s", fingerprint);
         /* Keys that a person has replaced by others are not offered again. */
-        if (!is_followed(engine, &newcomer) && !(namesake && newcomer.removed)) visitor->visit(visitor->context, &matter);
+        if (!is_followed(engine, &newcomer) && !(namesake && newcomer.removed) && is_vouched_for(engine, &newcomer))
+            visitor->visit(visitor->context, &matter);
         newcomer_free(&newcomer);
     }
 }
