@@ -84,7 +84,10 @@ static enum err sent_words(struct buf *out, struct bytes document) {
     return buf_result(out);
 }
 
+/* A follow-up may have got a stricter label than was asked for. */
 static enum outcome files_send(const struct invocation *invocation, struct attachments *files, enum tlp tlp, struct bytes sent) {
+    enum tlp given;
+    if (tlp_parse(&given, document_string(sent, "tlp"))) tlp = tlp_stricter(tlp, given);
     const enum outcome outcome = attachments_send(invocation, files, command_value(invocation, "to"), tlp, sent);
     if (outcome == OUTCOME_SUCCESS) return outcome;
     return command_fail(invocation, outcome, "the request was sent, but not all of its attachments");

@@ -272,7 +272,7 @@ enum err inquiry_answer(const struct engine *engine, const struct dialogue_perso
     return reply(person->client, frame, KEY(row.head.of_us ? "asker" : "asked", AGENCY(engine, row.head.other)),
                  KEY_HEX("id", row.inquiry.id, INQUIRY_ID_BYTES),
                  KEY_IF(attaches, KEY_HEX("marks", row.marks.data, row.marks.size)), KEY("state", states[row.head.state].name),
-                 KEY_IF(warning[0], KEY("warning", warning)));
+                 KEY_IF(attaches, KEY("tlp", tlp_name(inquiry_row_tlp(&row)))), KEY_IF(warning[0], KEY("warning", warning)));
 }
 
 /* Finds the request for information whose id begins with the typed digits, as lists print them. Returns its index; SIZE_MAX if no

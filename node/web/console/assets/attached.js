@@ -79,12 +79,13 @@ export function file_fields({ required = true, most = 20, least = labels[0], wit
   };
   /**
    * The source that the user names in the form holds for its files too.
-   * @param {Values} where the further fields of api/file
+   * @param {Values} where the further fields of api/file; its label counts if it is stricter than the chosen one
    * @param {boolean} anew the node has dropped the files of an earlier try, so all are sent
    */
   const send = async (where, anew = false) => {
     const all = ids(),
-      terms = { tlp: label.value, about: part_of(naming, "input").value.trim(), own_source: picker.form?.own_source?.value ?? "" };
+      tlp = labels.indexOf(where.tlp) > labels.indexOf(label.value) ? where.tlp : label.value,
+      terms = { tlp, about: part_of(naming, "input").value.trim(), own_source: picker.form?.own_source?.value ?? "" };
     for (const each of files.filter((one) => anew || !one.sent)) {
       const { file, uuid } = each;
       const { checked } = await reasoned("file", { ...where, ...terms, name: file.name, uuid, content: await base64url(file) });

@@ -182,7 +182,7 @@ export async function ask_partner(given) {
     sent ??= await send(values);
     try {
       if (values.case) await file_under(values.case, sent.id);
-      await files.send({ to: sent.asked, marks: sent.marks ?? "" });
+      await files.send({ to: sent.asked, marks: sent.marks ?? "", tlp: sent.tlp ?? values.tlp });
     } catch (thrown) {
       const error = /** @type {Failure} */ (thrown);
       for (const each of form.querySelectorAll("input, textarea, select"))
