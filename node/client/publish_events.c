@@ -2,6 +2,7 @@
 
 #include "node/control/requests_publications.h"
 #include "node/formats/json/document.h"
+#include "node/formats/misp/misp_distribution.h"
 #include "node/formats/misp/misp_draft.h"
 #include "node/formats/misp/misp_manifest.h"
 #include "node/formats/text/advice.h"
@@ -86,6 +87,8 @@ static bool on_judge(void *context, const struct misp_event *event, char reason[
         return false;
     }
     send->losses.drafts += draft;
+    send->losses.internal += misp_distribution_keeps_back(misp_distribution_bar(event->distribution, &(enum tlp){TLP_NONE})) &&
+                             !list_kept(send->options.list);
     send->events.draft = !draft ? CONTROL_DRAFT_NONE : send->events.repeated ? CONTROL_DRAFT_REPEATED : CONTROL_DRAFT_CHANGED;
     return true;
 }
@@ -105,6 +108,7 @@ static bool gone_tell(struct publish_send *send) {
 static void on_withdraw(void *context, const struct intake_place *place, const char *id) {
     struct publish_send *send = context;
     (void)place;
+    send->events.took_back = true;
     if (send->unsent || send->edition) return;
     pack_write_str(&send->events.gone, bytes_of_text(id));
     if (++send->events.gone_count == GONE_IDS_MAX) (void)gone_tell(send);

@@ -2,6 +2,7 @@
 
 #include "node/client/first_pass.h"
 #include "node/client/publish_events.h"
+#include "node/control/item_remarks.h"
 #include "node/control/requests_publications.h"
 #include "node/control/readers/audience_rows.h"
 #include "node/formats/values/own_list.h"
@@ -65,15 +66,36 @@ static void early_keep(struct buf *early, const struct items_row *row, const str
     buf_put(early, row->answers);
 }
 
+/* False: it is a verdict. */
+static bool remark_take(struct publish_send *send, const struct told_item *told, const struct item *item,
+                        const struct intake_place *place) {
+    enum tlp tlp;
+    if (bytes_equal_text(told->rule, CONTROL_REMARK_STALE)) {
+        send->stale++;
+    } else if (bytes_equal_text(told->rule, CONTROL_REMARK_LABEL) && tlp_parse(&tlp, told->reason)) {
+        send->labels[item->tlp]--;
+        send->labels[tlp]++;
+    } else if (bytes_equal_text(told->rule, CONTROL_REMARK_CORRECTED)) {
+        if (send->door->corrected) send->door->corrected(send, place, item, told->reason);
+    } else {
+        return false;
+    }
+    return true;
+}
+
 static void on_told(void *context, const struct told_item *told, const struct items_row *row, const struct intake_place *place) {
     struct publish_send *send = context;
     struct publish_verdict verdict = {.state = state_of(told), .place = place, .rule = told->rule, .reason = told->reason};
     struct item item;
+    if (item_decode(&item, row->encoded) == OK) {
+        if (remark_take(send, told, &item, place)) return;
+        verdict.id = item.id;
+        send->labels[item.tlp] -= told->err != OK;
+    }
     if (bytes_equal_text(told->rule, CONTROL_RULE_EARLY)) {
         early_keep(&send->early, row, place);
         return;
     }
-    if (item_decode(&item, row->encoded) == OK) verdict.id = item.id;
     if (verdict.state == PUBLISH_LEFT_OUT) left_out_add(&send->account.left, DRAFTS, 1);
     send->recalled += verdict.state == PUBLISH_RECALLED;
     const char *sound = verdict.state == PUBLISH_REFUSED ? account_reason_of(told->rule) : NULL;
@@ -111,6 +133,7 @@ static enum err item_add(struct publish_send *send, const struct item *item, con
     enum err err = buf_result(&send->references);
     if (err == OK) err = publish_batches_add(&send->batches, flags, item, place, bytes_of_buf(&send->references), answers);
     if (err == OK) send->further = false;
+    if (err == OK) send->labels[item->tlp]++;
     if (err == OK || err == ERR_CLOSED || err == ERR_MEMORY) return err;
     send->unread++;
     refusal_tell(send, place, item->id, "", items_body_why(err));
@@ -376,9 +399,31 @@ bool publish_send_rehearsal(struct publish_send *send, struct buf *documents) {
 
 /* --- remarks --- */
 
+const char *publish_send_idle(const struct publish_send *send) {
+    const struct publish_losses *losses = &send->losses;
+    if (!send->committed || send->unsent || send->stream) return NULL;
+    if (send->counts.accepted + send->counts.known + losses->withdrawn + losses->events_gone + losses->twins > 0) return NULL;
+    if (losses->internal > 0 && losses->internal >= losses->drafts)
+        return ADVISED("its events are for their own organisation or for a sharing group (distribution 0 or 4)",
+                       ". If you may pass them on, keep them with --to self, release them with `comity correct EVENT --set "
+                       "distribution=1`, and send them with `comity share`");
+    if (losses->drafts > 0)
+        return ADVISED("its events say \"published\": false, as vendors' files often do", ". --drafts sends them");
+    /* An older state of an event, and one that only takes back, have nothing left to do. An edition has its own rules. */
+    if (losses->outdated > 0 || send->events.took_back || send->edition || send->counts.refused + send->unread > 0) return NULL;
+    return send->account.left.count > 0 ? "all of its entries are left out" : NULL;
+}
+
 void publish_send_remarks(const struct publish_send *send, publish_remark *remark, void *context) {
     const struct publish_losses *losses = &send->losses;
     char text[sizeof send->invalid_example + 256];
+    if (send->stale > 0 && !send->torn) {
+        snprintf(text, sizeof text,
+                 "%" PRIu64 " %s too old to be blocked (stale_after). Searches find %s, and a recent sighting makes %s block.",
+                 send->stale, send->stale == 1 ? "indicator is" : "indicators are", send->stale == 1 ? "it" : "them",
+                 send->stale == 1 ? "it" : "them");
+        remark(context, text);
+    }
     if (losses->parts > 0) {
         snprintf(text, sizeof text,
                  "%" PRIu64 " attributes that were published of these events are not in this file, and stay: the events' times did "

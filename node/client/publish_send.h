@@ -62,6 +62,8 @@ struct publish_door {
     void (*answered)(struct publish_send *send, const struct answer *answer, struct bytes source);
     /* Is this object to be published although it was recalled? */
     bool (*again)(struct publish_send *send, struct bytes id);
+    /* Before the verdict on a row whose value was corrected: `right` goes in its place. `again` would send the row itself. */
+    void (*corrected)(struct publish_send *send, const struct intake_place *place, const struct item *row, struct bytes right);
     /* As intake_options.misp_judge. */
     bool (*event)(struct publish_send *send, const struct misp_event *event, char reason[static INTAKE_REASON_BYTES]);
     void (*progress)(struct publish_send *send, size_t bytes); /* so many more are read */
@@ -74,6 +76,7 @@ struct publish_losses {
     uint64_t parts;               /* those that stay because their event's timestamp has not risen */
     uint64_t barred;              /* those that stay because they went to others than the token's recipients */
     uint64_t outdated, drafts;    /* events that were left out */
+    uint64_t internal;            /* events that were refused for their distribution */
     char example[UUID_CHARS + 1]; /* one of the kept events */
 };
 
@@ -105,6 +108,8 @@ struct publish_send {
     struct publish_counts counts;   /* `refused`: objects */
     uint64_t unread;                /* further refusals: entries that became no object which could be sent */
     uint64_t recalled;              /* of the known objects */
+    uint64_t labels[TLP_RED + 1];   /* the accepted objects, by the label under which they went */
+    uint64_t stale;                 /* of them, indicators that are too old to be blocked */
     bool cut;                       /* an input was not read to its end; a door may say so too */
     bool committed, torn;
     enum intake_format format;
@@ -132,6 +137,7 @@ struct publish_send {
     struct {
         struct buf gone; /* packed ids that the engine has not been told yet */
         uint32_t gone_count;
+        bool took_back;             /* an event marks attributes as gone */
         bool told;                  /* the engine has something to settle */
         bool repeated;              /* the event under way has the timestamp with which it was published last */
         unsigned draft, draft_told; /* enum control_draft: of the event under way, and as the engine has it */
@@ -161,7 +167,11 @@ bool publish_send_end(struct publish_send *send);
 /* After a dry run, appends a document for each agency, as "publication rehearsal" gives them. */
 bool publish_send_rehearsal(struct publish_send *send, struct buf *documents);
 
-/* Remarks on the whole publication, in words for every door: invalid STIX, unchecked files, and attributes that are not recalled. */
+/* After the end: why all of the input was left out, and the way on. Null: something went, was known or has ended, or each
+   entry has its own refusal. A door reports it as a refusal. */
+const char *publish_send_idle(const struct publish_send *send);
+
+/* Remarks on the whole publication, in words for every door: old values, invalid STIX, unchecked files, and what is not recalled. */
 typedef void publish_remark(void *context, const char *text);
 void publish_send_remarks(const struct publish_send *send, publish_remark *remark, void *context);
 

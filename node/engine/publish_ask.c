@@ -2,6 +2,9 @@
 #include "node/base/texts.h"
 #include "node/control/items_body.h"
 #include "node/control/requests_publications.h"
+#include "node/control/item_remarks.h"
+#include "node/engine/blocking/stale.h"
+#include "node/formats/values/own_list.h"
 #include "node/engine/blocking/neverblock.h"
 #include "node/engine/editions/edition.h"
 #include "node/engine/policy/follows.h"
@@ -323,21 +326,57 @@ static bool was_erased(struct engine *engine, struct bytes id) {
     return ends.err != OK;
 }
 
-/* Takes an entry of the client's input. If it is passed over for its correction, that takes its place under the entry's terms. */
+static void remark_tell(struct client *client, const char *remark, const char *text) {
+    item_told(client, &(struct item_verdict){.rule = remark, .reason = text});
+}
+
+/* An entry that was passed over: its correction takes its place, under the entry's terms. */
+static enum err stand_in_take(struct engine *engine, struct client *client, const struct item *item, struct bytes encoded,
+                              unsigned flags, struct item_verdict *verdict) {
+    const struct publishing *publishing = publishing_of(client);
+    struct buf carried = {0};
+    struct item taken;
+    enum err err = OK;
+    if (outdated_carry(engine, &publishing->publication, item, flags, &carried)) {
+        encoded = bytes_of_buf(&carried);
+        err = part_take(engine, client, encoded, flags, verdict);
+    }
+    if (err == OK && publishing->recalled_too && verdict->err == ERR_EXISTS && strcmp(verdict->rule, CONTROL_RULE_RECALLED) == 0 &&
+        !list_set(publishing->publication.list) && !was_erased(engine, item->id))
+        err = part_take(engine, client, encoded, flags | CONTROL_ITEM_AGAIN, verdict);
+    if (err == OK && verdict->err == OK && item_decode(&taken, encoded) == OK && taken.tlp != item->tlp)
+        remark_tell(client, CONTROL_REMARK_LABEL, tlp_name(taken.tlp));
+    buf_free(&carried);
+    return err;
+}
+
+static bool is_passed_over(const struct item_verdict *verdict) {
+    return verdict->err == ERR_EXISTS && strcmp(verdict->rule, ITEMS_KNOWN.rule) != 0;
+}
+
+/* Takes an entry of the client's input. */
 static enum err entry_take(struct engine *engine, struct client *client, struct bytes encoded, unsigned flags,
                            struct item_verdict *verdict) {
+    const struct publication *publication = &publishing_of(client)->publication;
+    const bool insists = flags & CONTROL_ITEM_AGAIN;
     struct item item;
-    struct buf carried = {0};
-    enum err err = part_take(engine, client, encoded, flags, verdict);
-    if (err != OK || verdict->err != ERR_EXISTS || strcmp(verdict->rule, ITEMS_KNOWN.rule) == 0) return err;
-    const struct publishing *publishing = publishing_of(client);
-    if (item_decode(&item, encoded) != OK) return OK;
-    if (outdated_carry(engine, &publishing->publication, &item, flags, &carried))
-        err = part_take(engine, client, bytes_of_buf(&carried), flags, verdict);
-    if (err == OK && publishing->recalled_too && verdict->err == ERR_EXISTS && strcmp(verdict->rule, CONTROL_RULE_RECALLED) == 0 &&
-        !list_set(publishing->publication.list) && !was_erased(engine, item.id))
-        err = part_take(engine, client, carried.size > 0 ? bytes_of_buf(&carried) : encoded, flags | CONTROL_ITEM_AGAIN, verdict);
-    buf_free(&carried);
+    struct buf right = {0}, anew = {0};
+    enum err err = insists ? OK : part_take(engine, client, encoded, flags, verdict);
+    if (!insists && (err != OK || !is_passed_over(verdict))) return err;
+    const bool good = item_decode(&item, encoded) == OK;
+    const bool corrected = good && outdated_value(engine, &publication->user, &item, flags, &right);
+    if (corrected && outdated_anew(engine, publication, &item, flags, &anew)) {
+        err = entry_take(engine, client, bytes_of_buf(&anew), flags, verdict);
+    } else {
+        if (insists) err = part_take(engine, client, encoded, flags, verdict);
+        const bool passed_over = err == OK && good && is_passed_over(verdict);
+        if (passed_over) err = stand_in_take(engine, client, &item, encoded, flags, verdict);
+        buf_put_u8(&right, 0);
+        if (passed_over && corrected && err == OK && !right.failed)
+            remark_tell(client, CONTROL_REMARK_CORRECTED, (const char *)right.data);
+    }
+    buf_free(&right);
+    buf_free(&anew);
     return err;
 }
 
@@ -366,8 +405,15 @@ static bool unblocked_told(const struct engine *engine, struct client *client, s
     return false;
 }
 
+static bool is_stale(const struct engine *engine, const struct publication *publication, struct bytes encoded) {
+    struct item item;
+    if (list_set(publication->list) && !own_list_is(publication->list, engine->agency_id)) return false; /* an edition */
+    return item_decode(&item, encoded) == OK && stale_by_date(&engine->policy, &item, engine_wall_ms(engine));
+}
+
 static void accepted_tell(struct engine *engine, struct client *client, struct bytes encoded, const struct item_verdict *verdict) {
     struct publishing *publishing = publishing_of(client);
+    if (is_stale(engine, &publishing->publication, encoded)) remark_tell(client, CONTROL_REMARK_STALE, "");
     marking_answers_boxed(engine, client);
     publishing->frame_accepted++;
     if (verdict->replaces)

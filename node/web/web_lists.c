@@ -2,6 +2,7 @@
    url, ... or all. FORMAT is txt for the values to block, jsonl for the changes to them, or the name of an export format that
    carries values. Supports ETag, so that a client with the current list gets no body, and gzip for clients that accept it.
    A parameter that a list cannot obey is refused: a firewall with little room must not get everything instead. */
+#include "node/formats/text/suggestion.h"
 #include "node/web/web_blocklist.h"
 #include "node/web/web_list_make.h"
 
@@ -184,6 +185,18 @@ static const char *wish_read(const struct web_request *request, struct web_list_
     return parts_read(request, wish, changes);
 }
 
+/* Firewalls add parameters of their own, as against caches, so only one that is nearly ours is taken for a mistake. */
+static enum MHD_Result on_parameter(void *context, enum MHD_ValueKind kind, const char *name, const char *value) {
+    static const char *const ours[] = {"filter", "subscription", "limit", "offset", "merge", "zone", "after"};
+    struct suggestion *near = context;
+    (void)kind, (void)value;
+    *near = (struct suggestion){.typed = bytes_of_text(name + (strncmp(name, "amp;", 4) == 0 ? 4 : 0))};
+    for (size_t i = 0; i < sizeof ours / sizeof *ours; i++) suggestion_offer(near, "", ours[i]);
+    if (near->best && strcmp(near->best, name) == 0) near->best = NULL;
+    near->typed = bytes_of_text(name);
+    return near->best ? MHD_NO : MHD_YES;
+}
+
 static enum MHD_Result changes_send(struct web_request *request, const struct web_list_wish *wish) {
     struct web_blocklist reply = {0};
     struct web_list_made made = {0};
@@ -202,6 +215,11 @@ static enum MHD_Result list_answer(struct web_request *request, const char *name
     enum MHD_Result result;
     bool changes;
     if (!name_read(name, wish, &changes)) return name_refuse(request, name);
+    struct suggestion near = {0};
+    MHD_get_connection_values(request->connection, MHD_GET_ARGUMENT_KIND, on_parameter, &near);
+    if (near.best)
+        return web_error(request, MHD_HTTP_BAD_REQUEST, "A list has no parameter %.*s%s", (int)near.typed.size,
+                         (const char *)near.typed.data, near.text);
     const char *refusal = wish_read(request, wish, changes);
     if (refusal) return web_error(request, MHD_HTTP_BAD_REQUEST, "%s", refusal);
     if (changes) return changes_send(request, wish);

@@ -1,3 +1,4 @@
+#define _GNU_SOURCE /* memmem */
 #include "node/web/web_share.h"
 
 #include "node/base/clock.h"
@@ -165,7 +166,25 @@ static void on_told(struct publish_send *send, const struct publish_verdict *ver
     row->reason = kept(share, verdict->reason, 600);
 }
 
-static const struct publish_door door = {.offer = on_offer, .heeds = on_heeds, .told = on_told};
+static void on_corrected(struct publish_send *send, const struct intake_place *place, const struct item *item, struct bytes right) {
+    struct web_sharing *share = share_of(send);
+    struct web_share_row *row = &share->rows[place->source];
+    char text[2 * INTAKE_REASON_BYTES];
+    (void)item;
+    row->wrong = row->value;
+    row->value = kept(share, right, INTAKE_REASON_BYTES);
+    snprintf(text, sizeof text, "%.*s is NOT sent: it was corrected to %.*s, which stands for it", (int)MIN(row->wrong.size, 200),
+             (const char *)row->wrong.data, (int)MIN(row->value.size, 200), (const char *)row->value.data);
+    on_note(share, place, text);
+}
+
+static bool on_again(struct publish_send *send, struct bytes id) {
+    const struct bytes ids = share_of(send)->again;
+    return ids.size > 0 && memmem(ids.data, ids.size, id.data, id.size);
+}
+
+static const struct publish_door door = {
+    .offer = on_offer, .heeds = on_heeds, .told = on_told, .corrected = on_corrected, .again = on_again};
 
 /* --- the input --- */
 
@@ -332,6 +351,8 @@ static void failure_take(struct web_sharing *share) {
 
 static void remarks_note(struct web_sharing *share) {
     const struct publish_losses *losses = &share->send.losses;
+    const char *idle = publish_send_idle(&share->send);
+    if (idle) buf_put_format(&share->notes, "Nothing goes: %s.%c", idle, 0);
     publish_send_remarks(&share->send, on_remark, share);
     if (losses->kept_events == 0) return;
     buf_put_format(&share->notes,
@@ -390,9 +411,10 @@ static void rows_put(struct json_out *json, const struct web_sharing *share) {
             json, KEY("number", (size_t)(row - share->rows)), KEY("line", row->line), KEY("id", row->id), KEY("type", row->type),
             KEY("value", row->value), KEY("values", row->values), KEY_IF(row->kind, KEY("kind", row->kind ? row->kind : "")),
             VALUE_KIND_KEY(row->value_kind ? row->value_kind : ""), KEY_IF(row->tlp != TLP_NONE, KEY("tlp", tlp_name(row->tlp))),
-            KEY("state", states[row->state]), KEY_IF(row->sound, KEY("left_out", row->sound)),
-            KEY_IF(row->attached, KEY("attached", row->attached)), KEY_IF(row->unmatched, KEY("unmatched", row->unmatched)),
-            KEY_IF(row->reason.size > 0, KEY("rule", row->rule)), KEY_IF(row->reason.size > 0, KEY("reason", row->reason)));
+            KEY("state", states[row->state]), KEY_IF(row->wrong.size > 0, KEY("instead_of", row->wrong)),
+            KEY_IF(row->sound, KEY("left_out", row->sound)), KEY_IF(row->attached, KEY("attached", row->attached)),
+            KEY_IF(row->unmatched, KEY("unmatched", row->unmatched)), KEY_IF(row->reason.size > 0, KEY("rule", row->rule)),
+            KEY_IF(row->reason.size > 0, KEY("reason", row->reason)));
     }
     json_out_array_end(json);
     json_out_keys(json, KEY("accepted", share->send.torn ? 0 : accepted), KEY("known", web_share_count(share, SHARE_KNOWN)),
@@ -447,7 +469,7 @@ void web_share_json(struct json_out *json, struct web_sharing *share) {
     rows_put(json, share);
     report_put(json, share);
     json_out_keys(json, KEY("format", intake_format_name(send->format)), KEY("withdrawn", send->losses.withdrawn),
-                  KEY("drafts", send->losses.drafts),
+                  KEY("drafts", send->losses.drafts), KEY("stale", send->torn ? 0 : send->stale),
                   KEY("missing_kept", send->losses.kept + send->losses.parts + send->losses.barred),
                   KEY_IF(send->id[0] != 0, KEY("publication", (const char *)send->id)));
     json_out_key(json, "kinds");

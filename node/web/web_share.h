@@ -24,9 +24,10 @@ struct web_share_row {
     enum tlp tlp;
     enum web_share_state state;
     const char *kind, *value_kind;
-    bool sound;     /* it is refused, but the account has it as left out */
-    bool attached;  /* it is a file or its content, and cannot be left out by its number */
-    bool unmatched; /* it is an alert about a name by which no record is found */
+    struct bytes wrong; /* the input's value, if `value` is its correction */
+    bool sound;         /* it is refused, but the account has it as left out */
+    bool attached;      /* it is a file or its content, and cannot be left out by its number */
+    bool unmatched;     /* it is an alert about a name by which no record is found */
 };
 
 /* Why nothing more was done. */
@@ -39,6 +40,7 @@ struct web_sharing {
     struct bytes to;        /* a set expression */
     struct bytes text;
     struct bytes name;     /* of its file, which may have a label, and decides among layouts */
+    struct bytes again;    /* the ids of corrected rows whose own values are to go, with commas between */
     struct bytes encoding; /* of a file that is not UTF-8 */
     bool file;             /* the text is a file's content, and may be packed, a workbook or a document */
     bool prose;            /* only the indicators are taken out of it: its sentences may say more than the user wants to share */

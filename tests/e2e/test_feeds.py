@@ -212,6 +212,8 @@ def lists(place):
     check_equal(web("/lists/domain.txt" + chosen, If_None_Match=answer.headers["etag"]).status, 200, "which is another list")
     check_equal([web("/lists/" + each).status for each in ("all.txt?filter=%28", "all.csv?limit=1", "all.jsonl" + chosen)],
                 [400] * 3, "what cannot be obeyed is refused")
+    check_equal([web("/lists/all.txt?" + each).status for each in ("limt=1", "fitler=x", "Limit=1", "limit=1&amp;offset=1", "_=17")],
+                [400] * 4 + [200], "so is a parameter that is nearly one of ours, but not a client's own")
 
     # A MISP subscribes: it asks for the manifest, and for the events whose time rose.
     keys = [str(uuid.uuid4()) for _ in range(3)]

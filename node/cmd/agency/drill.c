@@ -132,7 +132,7 @@ static void told(const struct drill *drill) {
                        drill->adding.passphrase.text ? " and this passphrase" : "");
     }
     command_print_buf(&out);
-    command_flush();
+    command_show();
     buf_free(&out);
 }
 
@@ -168,7 +168,7 @@ enum outcome drill_run(const struct invocation *invocation) {
     if (dir_path(temporary, base, "comity-drill-XXXXXX") != OK || !mkdtemp(temporary))
         return command_fail(invocation, OUTCOME_REFUSED, "no folder can be made in %s: set TMPDIR to one with room for the store",
                             base);
-    command_flush();
+    command_show();
     child = fork();
     if (child == 0) _exit((int)drill_do(invocation, invocation->argument_count > 0 ? invocation->arguments[0] : path, temporary));
     for (size_t i = 0; child > 0 && i < sizeof signals / sizeof *signals; i++) (void)signal(signals[i], signal_pass);

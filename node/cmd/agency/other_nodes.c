@@ -19,7 +19,7 @@ void other_nodes_tell(const struct invocation *invocation, const uint8_t *self, 
             (void)snprintf(list + strlen(list), sizeof list - strlen(list), "%s%s%s", list[0] ? ", " : "", hex,
                            node->revoked ? " (revoked)" : "");
         }
-        command_flush();
+        command_show();
         (void)fprintf(stderr,
                       "comity %s: these are only the %s of this node and of a backup that it was restored from. "
                       "Ask at this agency's other nodes too: %s\n",

@@ -343,7 +343,7 @@ enum outcome command_main(const struct command *const *table, int argc, char **a
     error_line_begin(invocation.json);
     terminal_begin(invocation.json);
     outcome = arguments_run(&invocation);
-    command_flush();
+    command_show();
     return outcome;
 }
 
@@ -378,6 +378,8 @@ static void say(const struct invocation *invocation, char *text) {
 }
 
 static char failure[COMMAND_MESSAGE_BYTES];
+static enum outcome failed; /* of the last failure */
+static bool output_closed;
 
 const char *command_failure(void) { return failure; }
 
@@ -388,6 +390,7 @@ enum outcome command_fail(const struct invocation *invocation, enum outcome outc
     vsnprintf(text, sizeof text, format, arguments);
     va_end(arguments);
     memcpy(failure, text, sizeof failure);
+    if (outcome != OUTCOME_SUCCESS) failed = outcome;
     error_line_note(outcome, text);
     say(invocation, text);
     return outcome;
@@ -428,14 +431,16 @@ enum outcome command_outcome(enum err error) {
     }
 }
 
+/* Whoever has closed the pipe wants no more output. The command goes on, for its exit code must say how it has ended. */
 static void output_failed(void) {
-    if (errno == EPIPE) _Exit(OUTCOME_SUCCESS);
+    output_closed = errno == EPIPE;
+    if (output_closed) return;
     fprintf(stderr, "comity: cannot write to standard output: %s\n", strerror(errno));
     _Exit(OUTCOME_INTERNAL);
 }
 
 void command_print(struct bytes text) {
-    if (text.size > 0 && fwrite(text.data, 1, text.size, stdout) != text.size) output_failed();
+    if (text.size > 0 && !output_closed && fwrite(text.data, 1, text.size, stdout) != text.size) output_failed();
 }
 
 void command_print_buf(struct buf *text) {
@@ -447,10 +452,13 @@ void command_print_buf(struct buf *text) {
     bool revealed = log_reveal(&shown, bytes_of_buf(text));
     const struct bytes lines = bytes_of_buf(revealed ? &shown : text);
     const bool tabled = terminal_rows(&rows, &remarks, lines);
-    if (shown.failed || rows.failed || remarks.failed) output_failed();
+    if (shown.failed || rows.failed || remarks.failed) {
+        errno = ENOMEM;
+        output_failed();
+    }
     command_print(tabled ? bytes_of_buf(&rows) : lines);
     if (remarks.size > 0) {
-        command_flush();
+        command_show();
         (void)fwrite(remarks.data, 1, remarks.size, stderr);
     }
     buf_free(&remarks);
@@ -459,6 +467,11 @@ void command_print_buf(struct buf *text) {
     buf_clear(text);
 }
 
+void command_show(void) {
+    if (!output_closed && fflush(stdout) != 0) output_failed();
+}
+
 void command_flush(void) {
-    if (fflush(stdout) != 0) output_failed();
+    command_show();
+    if (output_closed) _Exit(failed);
 }

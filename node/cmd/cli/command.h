@@ -120,11 +120,14 @@ enum outcome command_not_listed(const struct invocation *invocation);
 /* The exit code that fits an error which the command has no better word for. */
 enum outcome command_outcome(enum err error);
 
-/* Writes to standard output. A reader that went away ends the program quietly with success, any other failure with 5. */
+/* Writes to standard output. If its reader has gone, the rest is dropped; any other failure ends the program with 5. */
 void command_print(struct bytes text); /* byte for byte: files */
 /* Prints what people read, or JSON, and clears it: of foreign text in it nothing hides or turns (log_reveal). A buffer that failed for want of memory
    ends the program with 5. */
 void command_print_buf(struct buf *text);
+void command_show(void); /* writes out what was printed */
+/* Likewise, for a command that must not go on unread, such as a feed: if the reader has gone, the program ends quietly, with
+   success unless it has reported a failure. */
 void command_flush(void);
 
 #endif

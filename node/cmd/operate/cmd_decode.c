@@ -73,7 +73,7 @@ static enum outcome run(const struct invocation *invocation) {
         buf_free(&lines);
     }
     command_print_buf(&out);
-    command_flush();
+    command_show();
     buf_free(&file);
     buf_free(&out);
     return good ? OUTCOME_SUCCESS

@@ -139,7 +139,7 @@ static void rows_write(const struct invocation *invocation, const struct report 
     else
         report_table(&out, report, true);
     command_print_buf(&out);
-    command_flush();
+    command_show();
     buf_free(&out);
     buf_free(&marking);
     const uint64_t *aside = report->aside;

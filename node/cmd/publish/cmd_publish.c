@@ -163,6 +163,7 @@ static const struct publish_door door = {.offer = on_offer,
                                          .unsure = on_unsure,
                                          .answered = on_answered,
                                          .again = on_again,
+                                         .corrected = publish_report_corrected,
                                          .event = on_event,
                                          .progress = on_progress};
 
@@ -291,7 +292,12 @@ static enum outcome publish(struct work *work, int fd) {
     progress_start(&work->progress, command_has(work->invocation, "quiet"));
     if (!command_has(work->invocation, "quiet")) work->neverblock_warning = neverblock_warning_new(work->invocation->dir);
     outcome = finish(work, work->folder ? folder_read(work) : input_read(work, fd));
-    const bool short_of = send->cut || send->torn || send->counts.refused + send->unread + send->losses.kept_events > 0;
+    /* A fetch has its own account, and a feed's other events have gone before. */
+    const bool more = client_is_given() || (work->folder && misp_folder_unchanged(work->folder) > 0);
+    work->idle = outcome == OUTCOME_SUCCESS && !more && !told_before(work) ? publish_send_idle(send) : NULL;
+    if (task->unpublished) *task->unpublished = work->idle && send->losses.drafts > send->losses.internal ? send->losses.drafts : 0;
+    const bool short_of =
+        work->idle || send->cut || send->torn || send->counts.refused + send->unread + send->losses.kept_events > 0;
     if (outcome != OUTCOME_USAGE && (short_of || !task->silent)) publish_report(work, outcome);
     neverblock_warning_end(work->neverblock_warning, work->invocation);
     if (task->talk && !told_before(work)) task->talk->others = send->counts.refused + send->unread - task->talk->objects;
@@ -396,6 +402,7 @@ enum outcome publish_run(const struct invocation *invocation, const struct publi
     publish_send_free(&work->send);
     buf_free(&work->refusals);
     buf_free(&work->notes);
+    buf_free(&work->corrected);
     buf_free(&work->layout);
     buf_free(&work->omitted);
     buf_free(&work->unsent);

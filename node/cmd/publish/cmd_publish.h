@@ -48,14 +48,15 @@ struct publish_task {
     struct cover_words cover;       /* of the report that is made of the input; no title: none */
     /* The id of the publication that the input continues, or ""; afterwards, that of its own. Null: a publication of its own. */
     char *continues;
-    bool whole;          /* `data` is a file and its content, which go together or not at all */
-    bool silent;         /* it is reported only if something is refused */
-    bool closed;         /* comments on it are not passed on to its other readers */
-    bool strict;         /* objects that are no valid STIX are refused */
-    bool drafts;         /* MISP events go although they are not published */
-    bool recall_missing; /* of MISP events and feeds: however much is gone from them */
-    uint64_t *recalled;  /* how many objects stay recalled; null: likewise */
-    uint64_t *missing;   /* how many attributes were kept, because too much was gone; null: likewise */
+    bool whole;            /* `data` is a file and its content, which go together or not at all */
+    bool silent;           /* it is reported only if something is refused */
+    bool closed;           /* comments on it are not passed on to its other readers */
+    bool strict;           /* objects that are no valid STIX are refused */
+    bool drafts;           /* MISP events go although they are not published */
+    bool recall_missing;   /* of MISP events and feeds: however much is gone from them */
+    uint64_t *recalled;    /* how many objects stay recalled; null: likewise */
+    uint64_t *unpublished; /* how many MISP events need `drafts`, if nothing else went; null: likewise */
+    uint64_t *missing;     /* how many attributes were kept, because too much was gone; null: likewise */
 };
 
 /* Publishes as `comity publish` does, and reports it. The options format (for a file), verbose and quiet must stand in the invocation's

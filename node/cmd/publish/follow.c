@@ -127,7 +127,7 @@ static enum outcome waiting_publish(struct follow *follow) {
         if (outcome != OUTCOME_SUCCESS) return outcome;
         if (done) stream_lines_take(lines, &part);
         if (!done) singly_until = lines->lines_before + part.lines;
-        command_flush();
+        command_show();
     }
     return OUTCOME_SUCCESS;
 }
@@ -172,7 +172,7 @@ static enum outcome recipients_check(const struct invocation *invocation, const 
     const enum outcome outcome = audience_check(invocation, request, &audience);
     if (outcome == OUTCOME_SUCCESS && !invocation->json) audience_text(&out, bytes_of_buf(&audience), request);
     command_print_buf(&out);
-    command_flush();
+    command_show();
     buf_free(&audience);
     buf_free(&out);
     return outcome;

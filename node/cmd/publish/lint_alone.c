@@ -233,7 +233,7 @@ enum outcome lint_alone(const struct invocation *invocation) {
         else
             report_text(&reading, format);
         command_print_buf(&reading.out);
-        command_flush();
+        command_show();
         const enum outcome saved =
             command_has(invocation, "save-layout") ? layout_saving_end(&reading.saving, invocation) : outcome;
         if (saved != OUTCOME_SUCCESS) outcome = saved;

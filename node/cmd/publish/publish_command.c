@@ -75,6 +75,29 @@ static enum outcome run_anew(const struct invocation *invocation, const struct p
     return publish_run(invocation, task);
 }
 
+/* Publishes, and again after each question that a person answers with yes. `request` is the task's. */
+static enum outcome run_asking(const struct invocation *invocation, struct audience_request *request, struct publish_task task) {
+    static char source[AUDIENCE_SOURCE_BYTES + 1];
+    enum outcome outcome = publish_run(invocation, &task);
+    if (outcome == OUTCOME_REFUSED && publish_drafts_asked(invocation, &task)) {
+        task.drafts = true;
+        outcome = run_anew(invocation, &task);
+    }
+    if (outcome == OUTCOME_REFUSED && publish_source_asked(invocation, &task, source)) {
+        request->own_source = source;
+        outcome = run_anew(invocation, &task);
+    }
+    if (outcome == OUTCOME_REFUSED && publish_missing_asked(invocation, &task)) {
+        task.recall_missing = true;
+        outcome = run_anew(invocation, &task);
+    }
+    if ((outcome == OUTCOME_SUCCESS || outcome == OUTCOME_REFUSED) && publish_recalled_asked(invocation, &task)) {
+        request->recalled_too = true;
+        outcome = run_anew(invocation, &task);
+    }
+    return publish_markings_settle(invocation, &task, outcome);
+}
+
 static enum outcome run_file(const struct invocation *invocation) {
     struct audience_request request;
     struct marking_talk talk;
@@ -93,8 +116,7 @@ static enum outcome run_file(const struct invocation *invocation) {
     marks.personal = outcome == OUTCOME_SUCCESS && (marks.personal || command_has(invocation, "about"));
     if (outcome == OUTCOME_SUCCESS && policy) return lint_policy(invocation, &request, &marks);
     request.lint = rehearses(invocation);
-    uint64_t sourceless = 0, missing = 0, recalled = 0;
-    char source[AUDIENCE_SOURCE_BYTES + 1];
+    uint64_t sourceless = 0, missing = 0, recalled = 0, unpublished = 0;
     char publication[PUBLISH_ID_BYTES] = ""; /* the parts of a stream, and the runs after a question, are one */
     struct publish_task task = {.request = &request,
                                 .continues = publication,
@@ -110,6 +132,7 @@ static enum outcome run_file(const struct invocation *invocation) {
                                 .drafts = command_has(invocation, "drafts"),
                                 .recall_missing = command_has(invocation, "recall-missing"),
                                 .recalled = &recalled,
+                                .unpublished = &unpublished,
                                 .missing = &missing};
     if (outcome == OUTCOME_SUCCESS) outcome = cover_check(invocation, &task.cover);
     if (outcome == OUTCOME_SUCCESS && command_has(invocation, "follow")) return follow_run(invocation, &task);
@@ -123,22 +146,7 @@ static enum outcome run_file(const struct invocation *invocation) {
     task.data = bytes_of_buf(&file);
     task.whole = file.size > 0;
     outcome = marking_talk_open(&talk, invocation);
-    if (outcome == OUTCOME_SUCCESS) {
-        outcome = publish_run(invocation, &task);
-        if (outcome == OUTCOME_REFUSED && publish_source_asked(invocation, &task, source)) {
-            request.own_source = source;
-            outcome = run_anew(invocation, &task);
-        }
-        if (outcome == OUTCOME_REFUSED && publish_missing_asked(invocation, &task)) {
-            task.recall_missing = true;
-            outcome = run_anew(invocation, &task);
-        }
-        if ((outcome == OUTCOME_SUCCESS || outcome == OUTCOME_REFUSED) && publish_recalled_asked(invocation, &task)) {
-            request.recalled_too = true;
-            outcome = run_anew(invocation, &task);
-        }
-        outcome = publish_markings_settle(invocation, &task, outcome);
-    }
+    if (outcome == OUTCOME_SUCCESS) outcome = run_asking(invocation, &request, task);
     marking_talk_close(&talk);
     buf_free(&file);
     return outcome;
@@ -210,7 +218,7 @@ const struct command cmd_publish = {
         "An object may have 1,000 KiB, and must fit into 256 KiB when compressed: a report may list about 12,000 objects.\n"
         "Attributes that a MISP event marks as deleted, or no longer contains, are recalled. A recalled object stays recalled\n"
         "when its file is published again, unless --again names it or its author has changed it since. The command lists and\n"
-        "counts the objects that stay recalled. Exit 3 when anything was refused.\n"
+        "counts the objects that stay recalled. Exit 3 when anything was refused, or the whole file is left out.\n"
         "With --to self the objects stay with this agency's nodes, and count as reports of their list, not of the agency.\n"
         "With --edition the file replaces the list's last edition. A value that has left it ends for this list only, and may\n"
         "return. An edition that is empty, broken or less than half the last changes nothing, and opens a matter.\n"

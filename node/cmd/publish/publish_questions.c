@@ -31,6 +31,12 @@ static bool yes_read(void) {
     return fgets(answer, sizeof answer, stdin) && (answer[0] == 'y' || answer[0] == 'Y');
 }
 
+bool publish_drafts_asked(const struct invocation *invocation, const struct publish_task *task) {
+    if (*task->unpublished == 0 || !person_there(invocation, task)) return false;
+    fprintf(stderr, "Send %s although not published in MISP? [y/N] ", *task->unpublished == 1 ? "this event" : "these events");
+    return yes_read();
+}
+
 bool publish_missing_asked(const struct invocation *invocation, const struct publish_task *task) {
     if (*task->missing == 0 || !person_there(invocation, task)) return false;
     fprintf(stderr, "Recall these %" PRIu64 " attributes at all readers? [y/N] ", *task->missing);

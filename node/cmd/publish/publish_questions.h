@@ -18,5 +18,7 @@ bool publish_recalled_asked(const struct invocation *invocation, const struct pu
    of the first pass. */
 enum outcome publish_markings_settle(const struct invocation *invocation, const struct publish_task *task,
                                      enum outcome outcome) MUST_USE;
+/* After a run that has left a whole input out, because its MISP events are drafts: shall they go? */
+bool publish_drafts_asked(const struct invocation *invocation, const struct publish_task *task);
 
 #endif

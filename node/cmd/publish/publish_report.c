@@ -8,6 +8,7 @@
 #include "node/cmd/cli/links_known.h"
 #include "node/formats/table/list.h"
 #include "node/formats/json/document.h"
+#include "node/formats/values/observable.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -69,6 +70,63 @@ void publish_report_remark(struct work *work, const struct publish_verdict *verd
     }
 }
 
+void publish_report_corrected(struct publish_send *send, const struct intake_place *place, const struct item *row,
+                              struct bytes right) {
+    struct work *work = (struct work *)send;
+    struct json_out json = json_out_of(&work->corrected);
+    struct buf wrong = {0};
+    char safe[2][256];
+    if (work->corrected_count++ >= (work->invocation->json ? STILL_RECALLED_NAMED_MAX : STILL_LISTED_MAX)) return;
+    observable_text(&wrong, row->observables[0]);
+    log_escape(safe[0], sizeof safe[0], bytes_of_buf(&wrong));
+    log_escape(safe[1], sizeof safe[1], right);
+    json.comma = work->corrected.size > 0;
+    if (work->invocation->json)
+        json_out_map(&json, KEY("line", place->line), KEY("id", row->id), KEY("value", bytes_of_buf(&wrong)),
+                     KEY("corrected_to", right));
+    else
+        buf_put_format(&work->corrected, "NOT sent: %s was corrected to %s, which stands for it. `--again %.*s` sends it.\n",
+                       safe[0], safe[1], (int)row->id.size, (const char *)row->id.data);
+    buf_free(&wrong);
+}
+
+static void corrected_text(const struct work *work, struct buf *out) {
+    buf_put(out, bytes_of_buf(&work->corrected));
+    if (work->corrected_count > STILL_LISTED_MAX)
+        buf_put_format(out, "... and %" PRIu64 " more that were corrected; --json lists them\n",
+                       work->corrected_count - STILL_LISTED_MAX);
+}
+
+static void labels_text(const struct publish_send *send, struct buf *out) {
+    size_t count = 0, told = 0;
+    for (enum tlp tlp = TLP_CLEAR; tlp <= TLP_RED; tlp++) count += send->labels[tlp] > 0;
+    if (count == 0 || send->torn || !send->committed) return;
+    buf_put_text(out, count == 1 ? "Label:" : "Labels:");
+    for (enum tlp tlp = TLP_CLEAR; tlp <= TLP_RED; tlp++) {
+        if (send->labels[tlp] == 0) continue;
+        buf_put_format(out, "%s %s", told++ > 0 ? "," : "", tlp_name(tlp));
+        if (count > 1) buf_put_format(out, " (%" PRIu64 ")", send->labels[tlp]);
+    }
+    buf_put_text(out, "\n");
+}
+
+/* What went, where that is not what the counts suggest. */
+static void effects_json(const struct work *work, struct json_out *json) {
+    const struct publish_send *send = &work->send;
+    json_out_key(json, "labels");
+    json_out_object(json);
+    for (enum tlp tlp = TLP_CLEAR; tlp <= TLP_RED && send->committed && !send->torn; tlp++)
+        if (send->labels[tlp] > 0) json_out_keys(json, KEY(tlp_name(tlp), send->labels[tlp]));
+    json_out_object_end(json);
+    json_out_keys(json, KEY("stale", send->torn ? 0 : send->stale),
+                  KEY_IF(work->idle, KEY("nothing_published", work->idle ? work->idle : "")));
+    if (work->corrected.size == 0) return;
+    json_out_key(json, "corrected");
+    json_out_array(json);
+    json_out_raw(json, bytes_of_buf(&work->corrected));
+    json_out_array_end(json);
+}
+
 static void older_text(const struct work *work, struct buf *out) {
     if (work->older == 0) return;
     buf_put_format(
@@ -125,6 +183,7 @@ static void report_json(const struct work *work) {
         json_out_keys(&json, KEY("durable_line", part->lines_before + part->lines),
                       KEY("resume_line", publish_part_resume_line(part)));
     counts_json(work, &json);
+    effects_json(work, &json);
     json_out_keys(&json, KEY("complete", (bool)!send->cut), KEY("format", intake_format_name(send->format)));
     if (send->format == INTAKE_MISP || send->account.left.count + send->account.refused.count > 0)
         account_json(&json, &send->account);
@@ -202,7 +261,7 @@ static void losses_text(const struct publish_send *send, struct buf *out) {
 }
 
 static void replaced_text(const struct work *work, struct buf *out) {
-    if (work->replaced == 0) return;
+    if (work->replaced <= work->corrected_count) return;
     buf_put_format(
         out,
         "note: a later version has replaced %" PRIu64
@@ -238,7 +297,7 @@ static void end_text(const struct work *work, struct buf *out) {
     if (part) publish_part_text(out, part->lines_before + part->lines, publish_part_resume_line(part));
     if (send->committed && send->torn)
         buf_put_text(out, torn_words(send));
-    else if (send->committed && !part && taken == 0 && refused > 0)
+    else if (send->committed && !part && taken == 0 && (refused > 0 || work->idle))
         buf_put_text(out, " Nothing was published.\n");
     else if (send->committed && !part)
         buf_put_format(out, " On disk; cursor %" PRIu64 ".\n", send->counts.cursor);
@@ -271,13 +330,17 @@ static void report_text(const struct work *work) {
     if (work->folder && misp_folder_unchanged(work->folder) > 0)
         buf_put_format(&out, "%" PRIu64 " events of the feed did not change since they were published last.\n",
                        misp_folder_unchanged(work->folder));
+    if (!part) labels_text(send, &out);
     if (!part) audience_text(&out, bytes_of_buf(&send->audience), work->task->request);
     document_each(bytes_of_buf(&work->omitted), "left_out", omitted_text, &out);
     if (none && !work->victims && send->unread > 0) input_format_prose(&out, send->format);
     still_recalled_text(&work->recalled, &out);
     older_text(work, &out);
+    corrected_text(work, &out);
     replaced_text(work, &out);
-    if (none && !work->folder && send->unread + send->losses.outdated + send->losses.drafts == 0)
+    if (work->idle)
+        buf_put_format(&out, "Nothing of %s goes: %s.\n", work->path, work->idle);
+    else if (none && !work->folder && send->unread + send->losses.outdated + send->losses.drafts == 0)
         buf_put_format(&out, "%s contains nothing to publish: is it the right file, and complete?\n", work->path);
     (send->dry ? dry_end_text : end_text)(work, &out);
     command_print_buf(&out);

@@ -43,6 +43,9 @@ struct work {
     struct layouts layouts;
     struct buf layout; /* the report, for `comity lint`, on how each column of a table is read */
     struct still_recalled recalled;
+    struct buf corrected; /* rows whose corrections go in their place: lines, or with --json comma-separated objects */
+    uint64_t corrected_count;
+    const char *idle;  /* as publish_send_idle says, where the input is all that there is to do */
     uint64_t replaced; /* known objects that go to no further recipient, because they have a later version */
     uint64_t older;    /* accepted objects that do not count, because they have a later version */
     char older_example[2 * ITEM_ID_BYTES_MAX];
@@ -58,6 +61,10 @@ void publish_report_progress(struct work *work); /* call while the input is bein
 void publish_report_layout(void *context, const struct table *table);
 /* Notes an object that goes, if its rule is CONTROL_RULE_OLDER or CONTROL_RULE_DISPLACES. */
 void publish_report_remark(struct work *work, const struct publish_verdict *verdict);
+
+/* The door's `corrected`. */
+void publish_report_corrected(struct publish_send *send, const struct intake_place *place, const struct item *row,
+                              struct bytes right);
 
 /* publish_refusals.c */
 /* The file in which a place is: answers come later than their objects were read. */

@@ -10,7 +10,10 @@
 #define STILL_RECALLED_NAMED_MAX 1000 /* the most ids listed in the report; further ones are only counted */
 
 #define STILL_RECALLED_OPTION                                                                                                      \
-    { "again", "ID[,ID...]", "publish this object although it was recalled, or replaces an unrelated rule; may be repeated" }
+    {                                                                                                                              \
+        "again", "ID[,ID...]",                                                                                                     \
+            "publish this object although it was recalled or corrected, or replaces an unrelated rule; may be repeated"            \
+    }
 
 /* The objects in a publication's input that were recalled earlier: those to skip, and those that --again allows to be published.
    Zero-initialise. */

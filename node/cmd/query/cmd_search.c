@@ -152,6 +152,7 @@ static enum outcome search_one(struct search *search, const char *value) {
     struct told_verdict told;
     struct observable candidates[OBSERVABLE_CANDIDATES_MAX];
     bool explain = command_has(invocation, "explain");
+    if (within_mistyped(bytes_of_text(value))) return command_usage(invocation, "invalid search: " WITHIN_MISTYPED);
     if (!search_pack(search, bytes_of_text(value)))
         return command_usage(invocation, "invalid search: the value is empty, or longer than %d bytes", ITEM_VALUE_BYTES_MAX);
     /* The first one is what the text looks like. */

@@ -98,7 +98,7 @@ static enum outcome file_write(struct work *work) {
     if (err == OK) err = outfile_place(&file);
     outfile_drop(&file);
     buf_free(&text);
-    command_flush();
+    command_show();
     if (err == OK) return OUTCOME_SUCCESS;
     return command_fail(work->invocation, command_outcome(err), "%s: %s; the old file is unchanged",
                         path ? path : "standard output", err_text(err));

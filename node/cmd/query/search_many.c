@@ -252,6 +252,8 @@ static enum outcome lookup_ask(struct many *many, struct bytes text, size_t part
     if (count == 0 && parts == 0 && text.size > ITEM_VALUE_BYTES_MAX)
         return command_usage(many->client->invocation, "line %" PRIu64 " is longer than %d bytes", many->line,
                              ITEM_VALUE_BYTES_MAX);
+    if (parts == 0 && within_mistyped(text))
+        return command_usage(many->client->invocation, "line %" PRIu64 ": " WITHIN_MISTYPED, many->line);
     buf_put(&many->texts, text);
     buf_put_raw(&many->lookups, &lookup, sizeof lookup);
     if (many->texts.failed || many->lookups.failed) return no_memory(many);

@@ -1,3 +1,4 @@
+#define _GNU_SOURCE /* memmem */
 #include "node/engine/publish/outdated.h"
 
 #include "node/engine/objects/stored.h"
@@ -13,7 +14,12 @@
 #include "node/engine/ownlog/novelty.h"
 #include "node/engine/objects/later.h"
 #include "node/engine/recall/ends/relatives.h"
+#include "node/engine/objects/versions.h"
+#include "node/formats/text/uuid.h"
+#include "node/formats/values/observable.h"
+#include "node/formats/values/stixid.h"
 
+#include <stdio.h>
 #include <string.h>
 #include <sys/param.h>
 
@@ -124,6 +130,41 @@ static const struct stored_version *current_find(struct engine *engine, const st
     kept_author(author, engine, item);
     *stored = stored_versions(engine, item->id);
     return stored_current(*stored, author);
+}
+
+bool outdated_value(struct engine *engine, const struct sender *sender, const struct item *item, unsigned flags,
+                    struct buf *right) {
+    uint8_t author[AGENCY_ID_BYTES];
+    struct item stored;
+    if (!(flags & CONTROL_ITEM_GENERATED) || versions_none(engine, item->id) || correction_made_ms(item->text) != 0) return false;
+    kept_author(author, engine, item);
+    const struct stored_version *current = stored_current(stored_versions(engine, item->id), author);
+    if (!current || !item_at(engine, current->cursor, &stored) || !value_corrected(item, &stored)) return false;
+    if (sender_replaces(sender, &stored)) observable_text(right, stored.observables[0]);
+    return right->size > 0 && !right->failed;
+}
+
+bool outdated_anew(struct engine *engine, const struct publication *publication, const struct item *row, unsigned flags,
+                   struct buf *out) {
+    uint8_t space[UUID_BYTES], uuid[UUID_BYTES];
+    char id[ITEM_ID_BYTES_MAX + 1], uuid_chars[UUID_CHARS + 1];
+    const uint8_t *at = memmem(row->text.data, row->text.size, row->id.data, row->id.size);
+    /* An edition ends every id that its input lacks. */
+    if (list_set(publication->list) || !at || !uuid_parse(space, stixid_uuid(row->id))) return false;
+    uuid_v5(uuid, space, bytes_of_text("anew"));
+    uuid_text(uuid_chars, uuid);
+    snprintf(id, sizeof id, "%.*s%s", (int)(row->id.size - UUID_CHARS), (const char *)row->id.data, uuid_chars);
+    struct item anew = *row;
+    anew.id = bytes_of_text(id);
+    if (!(flags & CONTROL_ITEM_AGAIN) && !stored_current(stored_versions(engine, anew.id), engine->agency_id)) return false;
+    struct buf text = {0};
+    buf_put(&text, row->text);
+    if (!text.failed) memcpy(text.data + (at - row->text.data), id, anew.id.size);
+    anew.text = bytes_of_buf(&text);
+    const bool made = !text.failed && item_encode(out, &anew) == OK;
+    if (text.failed || out->failed) engine_fail(engine, "out of memory for a publication");
+    buf_free(&text);
+    return made;
 }
 
 void outdated_note(struct engine *engine, const struct item *item, unsigned flags) {

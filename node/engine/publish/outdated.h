@@ -21,6 +21,14 @@ bool outdated_ended(struct engine *engine, const struct publication *publication
 bool outdated_carry(struct engine *engine, const struct publication *publication, const struct item *input, unsigned flags,
                     struct buf *out);
 
+/* Is the item a row whose value this agency has corrected to another? Then appends that value, if the sender may see it. Views
+   end. */
+bool outdated_value(struct engine *engine, const struct sender *sender, const struct item *item, unsigned flags, struct buf *right);
+/* The correction has kept such a row's id, so the old value needs another one to go as well. Appends the row under that id, if the
+   sender insists or has done so before. Views end. */
+bool outdated_anew(struct engine *engine, const struct publication *publication, const struct item *row, unsigned flags,
+                   struct buf *out);
+
 /* Call for an accepted item, after its judging: records for later nodes what it overrules (overruled.h). Views end. */
 void outdated_note(struct engine *engine, const struct item *item, unsigned flags);
 

@@ -194,6 +194,7 @@ static bool value_read(struct filter_value *out, enum filter_sign sign, struct b
         return true;
     }
     if (!quoted && text.size > 0 && memchr(text.data, '*', text.size)) return false;
+    if (!quoted && within_mistyped(text)) return false;
     struct bytes copy = arena_copy(arena, text); /* the observables found are views into this copy */
     out->observable_count = observable_guess_named(out->observables, copy, arena);
     return out->observable_count > 0;

@@ -1,5 +1,8 @@
 #include "node/formats/values/within.h"
 
+#include "node/base/fields.h"
+#include "node/base/texts.h"
+#include "node/formats/values/address.h"
 #include "node/formats/values/address.h"
 #include "node/formats/values/observable.h"
 #include "node/formats/values/valueset.h"
@@ -17,6 +20,17 @@ bool within_read(struct observable *out, struct bytes text, struct arena *arena)
     if (text.size > 2 && memcmp(text.data, "*.", 2) == 0)
         return observable_normalise(out, OBSERVABLE_DOMAIN, bytes_of(text.data + 2, text.size - 2), arena, &why) == OK;
     return observable_of_list(out, text, arena, &why) == OK && within_network(*out);
+}
+
+bool within_mistyped(struct bytes text) {
+    uint8_t address[17];
+    uint64_t bits;
+    text = bytes_trimmed(text);
+    const uint8_t *slash = text.size > 0 ? memchr(text.data, '/', text.size) : NULL;
+    if (!slash) return false;
+    const struct bytes host = bytes_of(text.data, (size_t)(slash - text.data));
+    if (!fields_number(&bits, bytes_of(slash + 1, text.size - host.size - 1), 999)) return false;
+    return (bits > 32 && address_ipv4(address, host)) || (bits > 128 && address_ipv6(address, host));
 }
 
 static bool below(struct observable value, struct bytes domain) {

@@ -8,6 +8,11 @@
 /* Does the text ask for all that is inside something: a network, or "*.name" for the domain `name`? Every door reads it so. */
 bool within_read(struct observable *out, struct bytes text, struct arena *arena) MUST_USE;
 
+/* Is the text an address with a prefix length that does not exist, as in 192.0.2.0/33? To find nothing would look like an answer,
+   so every door refuses it, with these words. */
+bool within_mistyped(struct bytes text);
+#define WITHIN_MISTYPED "a network has a prefix of at most 32 bits, or 128 in IPv6; for a URL, begin with http://"
+
 /* True if the value is a network of more than one address. */
 bool within_network(struct observable value);
 

@@ -106,7 +106,7 @@ static bool took_effect(const struct web_sharing *share) {
     const struct publish_losses *losses = &share->send.losses;
     if (share->send.torn) return false;
     if (web_share_count(share, SHARE_GOES) + web_share_count(share, SHARE_KNOWN) + losses->withdrawn > 0) return true;
-    return web_share_count(share, SHARE_REFUSED) + losses->kept_events == 0 && losses->outdated + losses->drafts > 0;
+    return web_share_count(share, SHARE_REFUSED) + losses->kept_events == 0 && losses->outdated > 0 && losses->drafts == 0;
 }
 
 static void nothing_refuse(struct api_call *call, const struct web_sharing *share, struct web_share_row refused) {
@@ -115,6 +115,9 @@ static void nothing_refuse(struct api_call *call, const struct web_sharing *shar
         buf_put_format(&reason, "a report goes whole, and %.*s cannot: ", (int)refused.value.size,
                        (const char *)refused.value.data);
     buf_put(&reason, refused.reason);
+    if (reason.size == 0 && share->send.losses.drafts > 0)
+        buf_put_text(&reason, "its events say \"published\": false, as vendors' files often do. \"drafts\": true sends them");
+    if (reason.size == 0 && publish_send_idle(&share->send)) buf_put_text(&reason, publish_send_idle(&share->send));
     if (reason.size == 0)
         buf_put_text(&reason, share->send.losses.kept_events > 0 ? "so little is left of the event that the export may be broken"
                                                                  : "the input has no object");

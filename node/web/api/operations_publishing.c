@@ -125,6 +125,7 @@ static const struct api_field publish_out_fields[] = {
     NUMBER("known", "Objects that were published before.", 0),
     NUMBER("refused", "Entries that were refused. Without a title, the others still go.", 0),
     NUMBER("withdrawn", "Objects that were recalled, because their MISP events have deleted them or no longer have them.", 0),
+    NUMBER("stale", "Accepted indicators that are too old to be blocked.", 0, OPTIONAL),
     NUMBER("missing_kept", "Attributes that their events no longer have, and that stay published; `notes` says why.", 0),
     NUMBER("set_aside", "Values in prose that were not taken, such as its sources.", 0, .engine = "aside_count"),
     WARNING,

@@ -131,6 +131,11 @@ static void community_put(struct api_call *call, struct json_out *json) {
 static void look_up(struct api_call *call) {
     struct buf told = {0}, texts = {0};
     struct json_out json = json_out_of(&told);
+    for (uint32_t each = api_given(call, "values")->child; each != 0; each = jsontree_at(&call->input, each)->next)
+        if (within_mistyped(jsontree_at(&call->input, each)->text)) {
+            (void)api_failed(call, &(struct link_end){.err = ERR_FORMAT, .why = WITHIN_MISTYPED});
+            return;
+        }
     json_out_object(&json);
     json_out_key(&json, "items");
     json_out_array(&json);
@@ -180,7 +185,9 @@ static void search(struct api_call *call) {
     const size_t count = observable_guess(values, api_text(call, "value"), &arena);
     struct observable outer;
     if (!within_read(&outer, api_text(call, "value"), &arena)) outer = (struct observable){0};
-    if (count > 0)
+    if (within_mistyped(api_text(call, "value")))
+        (void)api_failed(call, &(struct link_end){.err = ERR_FORMAT, .why = WITHIN_MISTYPED});
+    else if (count > 0)
         api_objects_with(call, values, count, outer);
     else
         (void)api_failed(call, &(struct link_end){.err = ERR_FORMAT, .why = "this is no value that can be searched for"});

@@ -96,7 +96,7 @@ static bool question(struct console_ask *ask, struct buf *list, struct ask_look 
     struct arena arena = {0};
     size_t count = 1;
     candidates[0].value = text;
-    if (!is_id(text)) count = observable_guess(candidates, text, &arena);
+    if (!is_id(text)) count = within_mistyped(text) ? 0 : observable_guess(candidates, text, &arena);
     *look = (struct ask_look){bytes_of_text("value"), observables_list(list, candidates, count)};
     arena_free(&arena);
     return count > 0;

@@ -5,7 +5,7 @@
    rows to leave out, with commas between); title, summary and source (of a report, which is the last row); drafts (MISP events go
    although they are not published); own_source; marks (encoded, in hexadecimal), pap, purpose, legal_basis, retain_until_ms,
    personal; files and linked (console_act.h), which make it a whole.
-   earlier ("recall" or "keep") and recalled_too are as in struct ask_publish.
+   earlier ("recall" or "keep") and recalled_too are as in struct ask_publish, and again as in struct web_sharing.
 
    Response: {rows: [{number, line, id, type, value, values, tlp, state, rule, reason}...], kinds: [{tlp, type, marks, objects}...],
    recipients: [{name, nodes, away}...], forecast (of a dry run: what happens at each agency), format, accepted, known, refused,
@@ -159,6 +159,7 @@ static bool form_take(struct sharing *sharing) {
     send->unsent = send->dry && !bytes_equal_text(step, "check");
     send->unread_too = bytes_equal_text(console_field(ask, "unread"), "true");
     send->drafts = console_field(ask, "drafts").size > 0;
+    share->again = console_field(ask, "again");
     send->options.layout = on_layout;
     if (console_field(ask, "context").size > 0) send->words = (struct cover_words){0};
     if (console_field(ask, "context").size + console_field(ask, "files").size > 0) {

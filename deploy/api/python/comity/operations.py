@@ -61,6 +61,7 @@ class Published(TypedDict):
     known: int
     refused: int
     withdrawn: int
+    stale: NotRequired[int]
     missing_kept: int
     set_aside: int
     warned: bool

@@ -284,7 +284,8 @@ function reading(label, first, report, files, changed) {
   const lists = new Map();
   const reviewed = el("div", { class: "column" });
   let prose = /** @type {boolean | null} */ (null); // null: not decided for this text
-  let drafts = false;
+  let drafts = false,
+    again = /** @type {string[]} */ ([]);
   const anew = (/** @type {boolean | null} */ as_prose) => {
     left.clear();
     prose = as_prose;
@@ -294,6 +295,7 @@ function reading(label, first, report, files, changed) {
   const input = source(label, first, files.add, () => {
     columns.clear();
     drafts = false;
+    again = [];
     anew(null);
   });
   /** @param {number} number @param {boolean} taken */
@@ -332,10 +334,16 @@ function reading(label, first, report, files, changed) {
       drafts = event.target.checked;
       changed();
     };
+    const corrected = rows.filter((row) => row.instead_of).map((row) => row.id),
+      insist = (/** @type {FieldEvent} */ event) => {
+        again = event.target.checked ? corrected : [];
+        changed();
+      };
     const parts = answer &&
       (input.text().trim() || files.any()) && [
         running_text && (prose !== null || unread > 0) && check(t("share.prose"), { checked: prose, onchange }),
         (drafts || answer.drafts > 0) && check(t("share.drafts"), { checked: drafts, onchange: vouch }),
+        again.length + corrected.length > 0 && check(t("share.corrected"), { checked: again.length > 0, onchange: insist }),
         answer.withdrawn > 0 && el("p", { class: "notice" }, t("share.withdrawn", { count: answer.withdrawn })),
         text_notes(
           answer,
@@ -357,6 +365,7 @@ function reading(label, first, report, files, changed) {
     ...columns.fields(),
     prose: prose ? "yes" : "",
     drafts: drafts ? "yes" : "",
+    again: again.join(","),
     leave: [...left].join(","),
   });
   return { input, nodes: [input.node, columns.node], reviewed, checked, fields, persons: view.persons };

@@ -26,6 +26,8 @@ interface SharedRow extends Pick<Api["PublishedEntry"], "line" | "state" | "rule
   left_out?: boolean;
   attached?: boolean;
   unmatched?: boolean;
+  /** The value of the input, if `value` is its correction. */
+  instead_of?: string;
   /** The never-block list that has the value; the page adds it. */
   list?: string;
 }
@@ -49,6 +51,7 @@ interface Shared extends Offers, Pick<Api["Published"], "format" | "accepted" | 
   forecast?: Api["Forecast"][];
   torn: boolean;
   drafts: number;
+  stale: number;
   prose: boolean;
   victims: boolean;
   kinds?: { tlp: string; type: string; marks: string }[];
@@ -163,8 +166,9 @@ interface Inquiry extends Omit<Api["InformationRequest"], "answer" | "about" | "
 interface InquirySent extends Warned {
   id: string;
   asked: string;
-  /** Only of a request that names files, which are to follow under these marks. */
+  /** Only of a request that names files, which are to follow under these marks and at least this label. */
   marks?: string;
+  tlp?: string;
 }
 
 interface CommentRow extends Omit<Api["Comment"], "replies_to"> {
