@@ -9,6 +9,8 @@
 #include "node/engine/editions/edition.h"
 #include "node/engine/policy/follows.h"
 #include "node/engine/policy/kept.h"
+#include "node/engine/publish/kept_parts.h"
+#include "node/formats/misp/misp_archive.h"
 #include "node/engine/publish/listing.h"
 #include "node/engine/publish/marking_answers.h"
 #include "node/engine/policy/principals.h"
@@ -192,6 +194,10 @@ static void item_counted(struct engine *engine, struct client *client, const str
         snprintf(publication->refused_rule, sizeof publication->refused_rule, "%s", verdict->rule ? verdict->rule : "");
 }
 
+#define KEPT_CLOSED                                                                                                                \
+    "it would be kept as TLP:AMBER+STRICT, above your label, as drafts, distributions 0 and 4, local tags and galaxies are. "      \
+    "For a draft, choose to take drafts too; otherwise ask the operator to load the file"
+
 /* Refuses an item that the user or the token's owner may not publish, even if the web process let it through. */
 static bool item_barred(const struct engine *engine, const struct client *client, struct bytes encoded,
                         struct item_verdict *verdict) {
@@ -201,6 +207,8 @@ static bool item_barred(const struct engine *engine, const struct client *client
     const bool user = (client->principal.role & BY_USERS) != 0;
     if (!why && (client->principal.role & BY_ENTITLED) && item.tlp != TLP_NONE && !principal_sees(&client->principal, &item))
         why = user ? "it is outside this user's labels and groups" : "it is outside this token's labels and groups";
+    if (why && item.tlp == TLP_AMBER_STRICT && misp_archive_has(&item) && !principal_sees(&client->principal, &item))
+        why = KEPT_CLOSED;
     if (why) *verdict = (struct item_verdict){.err = ERR_DENIED, .rule = user ? "user" : "token", .reason = why};
     return why != NULL;
 }
@@ -380,6 +388,15 @@ static enum err entry_take(struct engine *engine, struct client *client, struct 
     return err;
 }
 
+static enum err input_take(struct engine *engine, struct client *client, struct bytes encoded, unsigned flags,
+                           struct item_verdict *verdict) {
+    struct buf whole = {0};
+    if (list_kept(publishing_of(client)->publication.list) && !kept_part_takes(engine, encoded, flags, &whole, verdict)) return OK;
+    const enum err err = entry_take(engine, client, whole.size > 0 ? bytes_of_buf(&whole) : encoded, flags, verdict);
+    buf_free(&whole);
+    return err;
+}
+
 /* A draft's attribute goes to nobody. An edition keeps it if it was published before. */
 static void draft_take(struct engine *engine, struct client *client, struct bytes encoded) {
     const struct item_verdict verdict = {.err = ERR_EXISTS, .rule = CONTROL_RULE_DRAFT, .reason = "its event is a draft"};
@@ -461,7 +478,7 @@ static enum err items_take(struct engine *engine, struct client *client) {
         }
         enum err err = raising_judge(engine, client, before, &verdict);
         const bool barred = err == ERR_DENIED || (err == OK && item_barred(engine, client, encoded, &verdict));
-        if (barred || err == OK) err = barred ? OK : entry_take(engine, client, encoded, row.flags, &verdict);
+        if (barred || err == OK) err = barred ? OK : input_take(engine, client, encoded, row.flags, &verdict);
         const char *why = err == ERR_BUSY ? publisher_barred(engine) : NULL;
         if (err == ERR_BUSY && !why) {
             publishing->items = before;

@@ -1,6 +1,7 @@
 #include "node/export/export.h"
 
 #include "node/export/export_value.h"
+#include "node/formats/misp/misp_back.h"
 #include "node/formats/markings/conditions.h"
 #include "node/formats/json/jsonpick.h"
 #include "node/formats/text/input.h"
@@ -249,6 +250,9 @@ static enum export_reason object_judge(const struct export_format *format, const
     if (answer->item.revoked) return EXPORT_REVOKED;
     if (format->persons && bytes_equal_text(answer->item.type, "identity") &&
         jsonpick_exists(answer->item.text, "extensions." PERSON_EXTENSION))
+        return EXPORT_FITS;
+    /* MISP's formats also write an event's texts, reports and files. */
+    if (format->values && !format->row && (misp_back_context(answer->item.type) || bytes_equal_text(answer->item.type, "artifact")))
         return EXPORT_FITS;
     if (!export_carries_values(answer->item.type)) return EXPORT_OTHER_TYPE;
     if (export_pair_in(format, &answer->blockable).size > 0) return EXPORT_FITS;

@@ -1,6 +1,7 @@
 /* MISP core format (draft-dulaunoy-misp-core-format), as one response with what the node holds now. An object made from a MISP
    attribute becomes the same attribute again, in its event, with its UUIDs, tags and MISP object. Other objects are grouped into
-   one event per author and label. A feed has to tell what changed, so the engine makes it (node/engine/misp/catalogue.h). */
+   one event per author and label. With --archive, kept events have all their members as MISP wrote them (misp_kept.h), also those
+   that are for the agency's own MISP or its next node alone. A feed has to tell what changed, so the engine makes it (node/engine/misp/catalogue.h). */
 #include "node/export/export_misp.h"
 
 #include "node/export/misp_events.h"
@@ -8,8 +9,11 @@
 #include "node/export/misp_write.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
+#include "node/formats/json/jsonpick.h"
 #include "node/base/moment.h"
+#include "node/formats/misp/misp_archive.h"
 #include "node/formats/misp/misp_person.h"
+#include "node/formats/stix/properties.h"
 #include "node/formats/stix/person_record.h"
 
 #include <stdlib.h>
@@ -88,7 +92,8 @@ static void values_put(struct export *work, struct misp_events *state, const str
 /* --- attributes that were some before --- */
 
 /* In an event that had to get another UUID, everything gets one. */
-static void uuid_again(char out[static UUID_CHARS + 1], const struct misp_made *event, struct bytes uuid) {
+static void uuid_again(const void *context, struct bytes uuid, char out[static UUID_CHARS + 1]) {
+    const struct misp_made *event = context;
     if (event->derived) {
         misp_made_uuid(out, "within the event of another author", event->author, uuid);
     } else {
@@ -97,25 +102,83 @@ static void uuid_again(char out[static UUID_CHARS + 1], const struct misp_made *
     }
 }
 
-static bool part_add(struct export *work, struct misp_made *event, const struct misp_back *back, struct bytes attribute) {
-    struct buf head = {0};
-    struct json_out json = json_out_of(&head);
-    char uuid[UUID_CHARS + 1];
+/* Adds the JSON of an object's members, or of one of its attributes, or both. */
+static bool part_add(struct export *work, struct misp_made *event, struct bytes object, struct bytes head, struct bytes attribute) {
     struct misp_part *grown = array_room(event->parts, event->part_count, &event->part_room, sizeof *grown);
     if (!grown) return false;
     event->parts = grown;
-    uuid_again(uuid, event, back->object_uuid);
-    json_out_keys(&json, KEY("uuid", uuid));
-    misp_write_object(&json, back);
     struct misp_part *part = &event->parts[event->part_count];
-    *part = (struct misp_part){.object = export_keep(work, back->object_uuid),
-                               .head = export_keep(work, bytes_of_buf(&head)),
-                               .attribute = export_keep(work, attribute),
-                               .index = event->part_count};
-    bool kept = !head.failed && part->head.size == head.size && part->attribute.size == attribute.size;
-    buf_free(&head);
+    *part = (struct misp_part){export_keep(work, object), export_keep(work, head), export_keep(work, attribute), event->part_count};
+    const bool kept = part->head.size == head.size && part->attribute.size == attribute.size;
     event->part_count += kept;
     return kept;
+}
+
+static bool list_add(struct buf *list, struct bytes value) {
+    if (list->size > 0) buf_put_u8(list, ',');
+    buf_put(list, value);
+    return !list->failed;
+}
+
+/* Writes an attribute or report, and puts it where `back` says. */
+static bool written_add(struct export *work, struct misp_made *event, const struct misp_back *back, struct misp_written *written) {
+    struct buf text = {0}, head = {0};
+    struct json_out json = json_out_of(&head);
+    char uuid[UUID_CHARS + 1];
+    attribute_write(work, &text, written);
+    if (back->object_uuid.size > 0) {
+        uuid_again(event, back->object_uuid, uuid);
+        json_out_keys(&json, KEY("uuid", uuid));
+        misp_write_object(&json, back);
+        misp_write_references(&json, back, written->time_s, uuid_again, event);
+    }
+    const bool put = !text.failed && !head.failed &&
+                     (head.size > 0 ? part_add(work, event, back->object_uuid, bytes_of_buf(&head), bytes_of_buf(&text))
+                                    : list_add(back->report ? &event->reports : &event->attributes, bytes_of_buf(&text)));
+    buf_free(&text);
+    buf_free(&head);
+    return put;
+}
+
+static bool original_add(struct export *work, struct misp_made *event, struct misp_written written) {
+    const struct bytes id = written.item->id;
+    char uuid[UUID_CHARS + 1];
+    uuid_again(event, bytes_of(id.data + id.size - UUID_CHARS, UUID_CHARS), uuid);
+    written.uuid = uuid;
+    misp_written_value(&written, 0, NULL);
+    return written_add(work, event, written.back, &written);
+}
+
+static bool waiting_add(struct export *work, struct misp_events *state, const struct misp_made *event,
+                        struct misp_written written) {
+    struct misp_waiting *grown = array_room(state->waiting, state->waiting_count, &state->waiting_room, sizeof *grown);
+    struct buf encoded = {0};
+    struct item item = *written.item;
+    item.tlp = written.tlp;
+    if (grown) state->waiting = grown;
+    const bool made = grown && item_encode(&encoded, &item) == OK;
+    if (made)
+        grown[state->waiting_count++] = (struct misp_waiting){
+            (size_t)(event - state->events), export_keep(work, bytes_of_buf(&encoded)), written.to_ids, written.time_s};
+    buf_free(&encoded);
+    return made;
+}
+
+static bool waiting_put(struct export *work, struct misp_events *state, const struct misp_waiting *waiting) {
+    struct misp_made *event = &state->events[waiting->event];
+    struct file_content file = {0};
+    struct item item;
+    const struct misp_back *back = item_decode(&item, waiting->encoded) == OK ? misp_back_read(state->reader, &item) : NULL;
+    state->kept.author = event->author;
+    const bool put = back && original_add(work, event,
+                                          (struct misp_written){.item = &item,
+                                                                .tlp = item.tlp,
+                                                                .back = back,
+                                                                .file = misp_kept_file(work, &state->kept, back->file, &file),
+                                                                .to_ids = waiting->to_ids,
+                                                                .time_s = waiting->time_s});
+    file_content_free(&file);
+    return put;
 }
 
 /* A MISP overwrites and unpublishes its own event when a feed offers that UUID as newer. The event's next publication would then
@@ -129,34 +192,18 @@ static void source_note(const struct export *work, struct misp_events *state, co
 static bool attribute_put(struct export *work, struct misp_events *state, const struct answer *answer,
                           const struct misp_back *back) {
     struct misp_made *event = misp_made_of(work, state, answer, back);
-    struct bytes id = answer->item.id;
-    struct buf text = {0};
-    char uuid[UUID_CHARS + 1];
     /* The object's own time is also that of what its event said last. */
     uint64_t updated_ms = misp_seconds(back->updated) * 1000;
-    if (!event || id.size <= UUID_CHARS) return false;
+    if (!event || answer->item.id.size <= UUID_CHARS) return false;
     event_learn(work, event, back);
     source_note(work, state, event);
     if (moment_of(answer) > event->newest_ms) event->newest_ms = moment_of(answer);
-    uuid_again(uuid, event, bytes_of(id.data + id.size - UUID_CHARS, UUID_CHARS));
-    struct misp_written attribute = {.uuid = uuid,
-                                     .item = &answer->item,
-                                     .tlp = answer->tlp,
-                                     .back = back,
-                                     .to_ids = misp_keeps_to_ids(answer->verdict.own),
-                                     .time_s = (updated_ms ? updated_ms : moment_of(answer)) / 1000};
-    misp_written_value(&attribute, 0, NULL);
-    attribute_write(work, &text, &attribute);
-    bool put = !text.failed;
-    if (put && back->object_uuid.size > 0) {
-        put = part_add(work, event, back, bytes_of_buf(&text));
-    } else if (put) {
-        if (event->attributes.size > 0) buf_put_u8(&event->attributes, ',');
-        buf_put(&event->attributes, bytes_of_buf(&text));
-        put = !event->attributes.failed;
-    }
-    buf_free(&text);
-    return put;
+    const struct misp_written written = {.item = &answer->item,
+                                         .tlp = answer->tlp,
+                                         .back = back,
+                                         .to_ids = misp_keeps_to_ids(answer->verdict.own),
+                                         .time_s = (updated_ms ? updated_ms : moment_of(answer)) / 1000};
+    return back->file.size > 0 ? waiting_add(work, state, event, written) : original_add(work, event, written);
 }
 
 /* --- persons --- */
@@ -164,7 +211,6 @@ static bool attribute_put(struct export *work, struct misp_events *state, const 
 static bool person_put(struct export *work, struct misp_events *state, const struct answer *answer,
                        const struct person_record *record) {
     struct misp_made *event = misp_made_of(work, state, answer, NULL);
-    struct buf text = {0};
     char object[UUID_CHARS + 1], uuid[UUID_CHARS + 1];
     if (!event) return false;
     misp_made_uuid(object, "person", answer->author, answer->item.id);
@@ -187,11 +233,8 @@ static bool person_put(struct export *work, struct misp_events *state, const str
                                          .relation = person_field_relation(value->field),
                                          .time_s = moment_of(answer) / 1000};
         misp_made_uuid(uuid, attribute.relation, head.object_uuid, value->text);
-        buf_clear(&text);
-        attribute_write(work, &text, &attribute);
-        put = !text.failed && part_add(work, event, &head, bytes_of_buf(&text));
+        put = written_add(work, event, &head, &attribute);
     }
-    buf_free(&text);
     return put;
 }
 
@@ -216,16 +259,36 @@ static bool kind_wanted(const struct export *work, const struct item *item) {
     return !wanted;
 }
 
+static bool is_content(const struct item *item) {
+    return bytes_equal_text(item->type, "artifact") ||
+           (bytes_equal_text(item->type, "file") && jsonpick_exists(item->text, FILE_OBJECT_PARTS_KEY));
+}
+
 static void object_put(struct export *work, const struct answer *answer) {
     struct misp_events *state = misp_events_of(work);
     if (!state) return;
+    if (is_content(&answer->item)) misp_kept_add(work, &state->kept, answer, bytes_of(NULL, 0));
     const struct misp_back *back = misp_back_read(state->reader, &answer->item);
     if (bytes_equal_text(answer->item.type, "identity"))
         identity_put(work, state, answer);
+    else if (!back && !export_carries_values(answer->item.type))
+        export_leave_out(work, EXPORT_OTHER_TYPE, answer->item.id);
     else if (!back)
         values_put(work, state, answer);
     else if (kind_wanted(work, &answer->item) && !attribute_put(work, state, answer, back))
         export_out(work)->failed = true;
+}
+
+/* A sighting or a person also stands in its attribute. */
+static void kept_put(struct export *work, const struct answer *answer) {
+    const struct item *item = &answer->item;
+    struct misp_events *state = misp_events_of(work);
+    const struct bytes event = property_event(item->text, (uint8_t[UUID_CHARS]){0});
+    if (!state || (event.size > 0 && bytes_equal_text(item->type, "identity"))) return;
+    if (is_content(item) || (event.size > 0 && misp_archive_has(item)))
+        misp_kept_add(work, &state->kept, answer, event);
+    else if (!bytes_equal_text(item->type, "sighting") && !bytes_equal_text(item->type, "opinion"))
+        export_leave_out(work, EXPORT_OTHER_TYPE, item->id);
 }
 
 /* --- what was withdrawn --- */
@@ -282,8 +345,8 @@ static int part_compare(const void *a, const void *b) {
 }
 
 static void objects_out(struct json_out *json, struct misp_made *event) {
-    if (event->part_count == 0) return;
-    qsort(event->parts, event->part_count, sizeof *event->parts, part_compare);
+    if (event->part_count == 0 && event->members.size == 0) return;
+    if (event->part_count > 1) qsort(event->parts, event->part_count, sizeof *event->parts, part_compare);
     json_out_key(json, "Object");
     json_out_array(json);
     for (size_t i = 0; i < event->part_count; i++) {
@@ -292,12 +355,12 @@ static void objects_out(struct json_out *json, struct misp_made *event) {
         if (first) {
             json_out_object(json);
             json_out_raw(json, event->parts[i].head);
-            json_out_keys(json, KEY("distribution", "5"));
-            seconds_out(json, "timestamp", event->newest_ms);
+            if (event->members.size == 0) json_out_keys(json, KEY("distribution", "5"));
+            if (event->members.size == 0) seconds_out(json, "timestamp", event->newest_ms);
             json_out_key(json, "Attribute");
             json_out_array(json);
         }
-        json_out_raw(json, event->parts[i].attribute);
+        if (event->parts[i].attribute.size > 0) json_out_raw(json, event->parts[i].attribute);
         if (!last) continue;
         json_out_array_end(json);
         json_out_object_end(json);
@@ -305,37 +368,97 @@ static void objects_out(struct json_out *json, struct misp_made *event) {
     json_out_array_end(json);
 }
 
-static void event_put(struct export *work, struct misp_made *event) {
+static void list_out(struct export *work, struct json_out *json, const char *key, const struct buf *list) {
+    json_out_key(json, key);
+    json_out_array(json);
+    export_put_long(work, bytes_of_buf(list));
+    json_out_array_end(json);
+}
+
+static void event_put(struct export *work, struct misp_made *event, bool *comma) {
     struct json_out json = json_out_of(export_out(work));
     char distribution[2] = {(char)('0' + misp_distribution(event->tlp, export_options_of(work)->distribution)), 0};
+    json.comma = *comma;
+    *comma = true;
     json_out_object(&json);
     json_out_key(&json, "Event");
     json_out_object(&json);
-    json_out_keys(&json, KEY("uuid", event->uuid));
-    json_out_key(&json, "distribution");
-    json_out_text(&json, distribution); /* 0 unless asked for: nothing spreads further by itself */
-    json_out_keys(&json, KEY("published", (bool)false));
-    if (event->extends.size > 0) json_out_keys(&json, KEY("extends_uuid", event->extends));
-    event_facts(&json, event);
-    json_out_key(&json, "Attribute");
-    json_out_array(&json);
-    export_put_long(work, bytes_of_buf(&event->attributes));
-    json_out_array_end(&json);
+    if (event->members.size > 0) {
+        json_out_raw(&json, bytes_of_buf(&event->members));
+    } else {
+        /* Distribution 0 unless asked for: nothing spreads further by itself. */
+        json_out_keys(&json, KEY("uuid", event->uuid), KEY("distribution", distribution), KEY("published", (bool)false),
+                      KEY_IF(event->extends.size > 0, KEY("extends_uuid", event->extends)));
+        event_facts(&json, event);
+    }
+    list_out(work, &json, "Attribute", &event->attributes);
     objects_out(&json, event);
+    if (event->reports.size > 0 || event->members.size > 0) list_out(work, &json, "EventReport", &event->reports);
     json_out_object_end(&json);
     json_out_object_end(&json);
     json_out_line(&json);
 }
 
-static void answer_tail(struct export *work) {
-    struct misp_events *state = export_state(work, sizeof *state);
-    buf_put_text(export_out(work), "{\"response\":[");
-    for (size_t i = 0; state && i < state->count; i++) {
-        if (i > 0) buf_put_u8(export_out(work), ',');
-        event_put(work, &state->events[i]);
+/* Puts a kept event together from the parts that begin at `first`. Returns the part after its last. */
+static const struct misp_held *kept_gather(struct export *work, struct misp_kept *kept, const struct misp_held *first,
+                                           struct misp_made *event) {
+    struct json_out json = json_out_of(&event->members);
+    struct hashtable objects = {0};
+    struct buf text = {0};
+    const struct misp_held *part = first;
+    misp_kept_head(work, kept, first, &json);
+    bool good = !event->members.failed;
+    for (; part < kept->list + kept->count && bytes_equal(part->event, first->event) && bytes_equal(part->author, first->author);
+         part++) {
+        const bool object = bytes_equal_text(part->type, "x-misp-object");
+        if (bytes_equal_text(part->type, MISP_HEAD_TYPE) || bytes_equal_text(part->type, MISP_REST_TYPE)) continue;
+        buf_clear(&text);
+        json = json_out_of(&text);
+        if (!object) json_out_object(&json);
+        const struct bytes uuid = misp_kept_members(work, kept, part, &json), none = bytes_of(NULL, 0);
+        if (!object) json_out_object_end(&json);
+        const struct bytes made = bytes_of_buf(&text);
+        if (object)
+            good &= hashtable_note(&objects, hashtable_hash(uuid)) != ERR_MEMORY && part_add(work, event, uuid, made, none);
+        else if (hashtable_find(&objects, hashtable_hash(uuid)))
+            good &= part_add(work, event, uuid, none, made);
+        else
+            good &= list_add(bytes_equal_text(part->type, "x-misp-report") ? &event->reports : &event->attributes, made);
+        good &= !text.failed;
     }
-    buf_put_text(export_out(work), "]}\n");
+    export_out(work)->failed |= !good;
+    hashtable_free(&objects);
+    buf_free(&text);
+    return part;
 }
+
+static void answer_tail(struct export *work) {
+    struct misp_events *state = misp_events_of(work);
+    struct buf *out = export_out(work);
+    bool comma = false;
+    out->failed |= !state || !misp_kept_close(&state->kept);
+    if (out->failed) return;
+    for (size_t i = 0; i < state->waiting_count; i++) out->failed |= !waiting_put(work, state, &state->waiting[i]);
+    buf_put_text(out, "{\"response\":[");
+    for (size_t i = 0; i < state->count; i++) event_put(work, &state->events[i], &comma);
+    for (size_t at = 0; at < state->kept.count && !out->failed;) {
+        struct misp_made event = {0};
+        const struct misp_held *first = &state->kept.list[at++];
+        if (first->event.size == 0) continue;
+        at = (size_t)(kept_gather(work, &state->kept, first, &event) - state->kept.list);
+        event_put(work, &event, &comma);
+        misp_made_free(&event);
+    }
+    buf_put_text(out, "]}\n");
+}
+
+const struct export_format export_misp_archive = {
+    .name = "misp",
+    .summary = "the kept MISP events, whole",
+    .object = kept_put,
+    .tail = answer_tail,
+    .release = misp_events_release,
+};
 
 const struct export_format export_misp = {
     .name = "misp",
@@ -357,7 +480,8 @@ static void object_count(struct export *work, const struct answer *answer) {
         if (kind_wanted(work, &answer->item)) export_written(work);
         return;
     }
-    for (size_t i = 0; i < answer->item.observable_count; i++)
+    if (!export_carries_values(answer->item.type)) export_leave_out(work, EXPORT_OTHER_TYPE, answer->item.id);
+    for (size_t i = 0; export_carries_values(answer->item.type) && i < answer->item.observable_count; i++)
         if (!wanted || (wanted & EXPORT_KIND(answer->item.observables[i].kind))) export_written(work);
 }
 

@@ -92,12 +92,18 @@ struct misp_made *misp_made_of(struct export *work, struct misp_events *state, c
     return event;
 }
 
+void misp_made_free(struct misp_made *event) {
+    buf_free(&event->members);
+    buf_free(&event->attributes);
+    buf_free(&event->reports);
+    free(event->parts);
+}
+
 void misp_events_release(void *memory) {
     struct misp_events *state = memory;
-    for (size_t i = 0; i < state->count; i++) {
-        buf_free(&state->events[i].attributes);
-        free(state->events[i].parts);
-    }
+    for (size_t i = 0; i < state->count; i++) misp_made_free(&state->events[i]);
+    misp_kept_free(&state->kept);
+    free(state->waiting);
     free(state->events);
     hashtable_free(&state->by_key);
     misp_back_free(state->reader);

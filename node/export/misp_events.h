@@ -4,7 +4,7 @@
 #define NODE_MISP_EVENTS_H
 
 #include "node/base/hashtable.h"
-#include "node/export/export.h"
+#include "node/export/misp_kept.h"
 #include "node/formats/misp/misp_back.h"
 #include "node/formats/misp/misp_uuid.h"
 
@@ -28,7 +28,8 @@ struct misp_made {
     uint64_t gone_ms;                                         /* when something of it was withdrawn last; 0: nothing was */
     size_t keeper;     /* index of the event that has the UUID of `origin`: this one, unless it is derived */
     uint64_t source_s; /* the time of this UUID's event in this agency's own MISP, as far as it was published; 0: it is not there */
-    struct buf attributes; /* JSON, commas between */
+    struct buf members;             /* JSON: all that the event says of itself, if it is written as it was kept */
+    struct buf attributes, reports; /* JSON, commas between */
     struct misp_part *parts;
     size_t part_count, part_room;
 };
@@ -38,10 +39,20 @@ struct misp_events {
     size_t count, room;
     struct hashtable by_key; /* an index of `events` */
     struct misp_back_reader *reader;
+    struct misp_kept kept;
+    /* The attributes and reports that wait for their files. */
+    struct misp_waiting {
+        size_t event;
+        struct bytes encoded; /* the item */
+        bool to_ids;
+        uint64_t time_s;
+    } * waiting;
+    size_t waiting_count, waiting_room;
 };
 
 /* Of this export. Null without memory, which the export then hears. */
 struct misp_events *misp_events_of(struct export *work);
+void misp_made_free(struct misp_made *event);
 void misp_events_release(void *events);
 /* The event that an object belongs to, created if necessary. `back`: the attribute that the object was made from, or null if there
    is none. Returns null when out of memory. */

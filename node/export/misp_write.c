@@ -62,14 +62,31 @@ static void text_write(struct json_out *json, const char *key, struct bytes text
     if (text.size > 0) json_out_keys(json, KEY(key, text));
 }
 
+void misp_write_data(struct json_out *json, struct bytes content) {
+    const size_t size = sodium_base64_ENCODED_LEN(content.size, sodium_base64_VARIANT_ORIGINAL);
+    if (content.size == 0) return;
+    json_out_key(json, "data");
+    json_out_raw(json, bytes_of_text("\""));
+    char *room = (char *)buf_grow(json->out, size);
+    if (!room) return;
+    sodium_bin2base64(room, size, content.data, content.size, sodium_base64_VARIANT_ORIGINAL);
+    room[size - 1] = '"';
+}
+
 void misp_write_attribute(struct json_out *json, const struct misp_written *attribute) {
     const struct misp_back *back = attribute->back;
     const enum misp_tag_form form = attribute->tags == MISP_TAGS_FEED ? MISP_TAG_OF_FILE : MISP_TAG_OF_API;
     const unsigned own = misp_distribution(attribute->tlp, attribute->distribution);
     const struct bytes comment = !back ? attribute->item->id : back->description.size > 0 ? back->description : back->comment;
-    json_out_keys(json, KEY("uuid", attribute->uuid), KEY("type", attribute->type), KEY("category", attribute->category),
-                  KEY("to_ids", attribute->to_ids), KEY("value", attribute->value), KEY("comment", comment),
-                  KEY("deleted", (bool)false));
+    if (back && back->report) {
+        json_out_keys(json, KEY("uuid", attribute->uuid), KEY("name", back->name),
+                      KEY("content", back->content.size > 0 ? back->content : attribute->file));
+    } else {
+        json_out_keys(json, KEY("uuid", attribute->uuid), KEY("type", attribute->type), KEY("category", attribute->category),
+                      KEY("to_ids", attribute->to_ids), KEY("value", attribute->value), KEY("comment", comment));
+        misp_write_data(json, attribute->file);
+    }
+    json_out_keys(json, KEY("deleted", (bool)false));
     json_out_key(json, "distribution");
     json_out_digits(json, own == attribute->distribution ? 5 : own); /* MISP's distribution 5 means "inherit from the event" */
     json_out_key(json, "timestamp");
@@ -92,6 +109,13 @@ void misp_write_deleted(struct json_out *json, const char *uuid, bool in_object,
     json_out_keys(json, KEY("uuid", uuid), KEY("type", "comment"), KEY("category", "Other"), KEY("to_ids", (bool)false),
                   KEY("value", "deleted"), KEY("comment", ""), KEY("deleted", (bool)true), KEY("distribution", "5"));
     if (in_object) json_out_keys(json, KEY("object_relation", "deleted"));
+    json_out_key(json, "timestamp");
+    json_out_digits(json, time_s);
+}
+
+void misp_write_deleted_report(struct json_out *json, const char *uuid, uint64_t time_s) {
+    json_out_keys(json, KEY("uuid", uuid), KEY("name", "deleted"), KEY("content", "deleted"), KEY("deleted", (bool)true),
+                  KEY("distribution", "5"));
     json_out_key(json, "timestamp");
     json_out_digits(json, time_s);
 }
@@ -125,6 +149,28 @@ void misp_write_object(struct json_out *json, const struct misp_back *back) {
     text_write(json, "template_uuid", back->template_uuid);
     text_write(json, "template_version", back->template_version);
     text_write(json, "comment", back->object_comment);
+}
+
+void misp_write_references(struct json_out *json, const struct misp_back *back, uint64_t time_s, misp_rename *rename,
+                           const void *context) {
+    char object[UUID_CHARS + 1], ends[2 * UUID_CHARS + 1], uuid[UUID_CHARS + 1];
+    if (back->reference_count == 0) return;
+    rename(context, back->object_uuid, object);
+    memcpy(ends, object, UUID_CHARS);
+    json_out_key(json, "ObjectReference");
+    json_out_array(json);
+    for (const struct misp_back_reference *each = back->references; each < back->references + back->reference_count; each++) {
+        if (!uuid_valid(each->target)) continue;
+        rename(context, each->target, ends + UUID_CHARS);
+        misp_made_uuid(uuid, "reference", bytes_of_text(ends), each->type);
+        json_out_object(json);
+        json_out_keys(json, KEY("uuid", uuid), KEY("object_uuid", object), KEY("referenced_uuid", (const char *)ends + UUID_CHARS),
+                      KEY("relationship_type", each->type), KEY("comment", ""));
+        json_out_key(json, "timestamp");
+        json_out_digits(json, time_s);
+        json_out_object_end(json);
+    }
+    json_out_array_end(json);
 }
 
 void misp_write_creator(struct json_out *json, struct bytes author) {

@@ -24,6 +24,7 @@ struct misp_written {
     enum tlp tlp;
     const struct misp_back *back; /* the original MISP attribute from which the item was converted; null: none */
     struct bytes type, category, value;
+    struct bytes file; /* the content of back->file; empty: it is not written */
     /* the attribute's object_relation, if this export puts it into a MISP object of its own making; null: none */
     const char *relation;
     bool to_ids;
@@ -40,15 +41,23 @@ struct misp_written {
 void misp_written_value(struct misp_written *attribute, size_t index, struct buf *room);
 /* is the MISP attribute's value made of two parts separated by '|'? */
 bool misp_written_composite(const struct misp_written *attribute);
+/* Writes the members of an attribute, or of an event report if that is what the item was made from. */
 void misp_write_attribute(struct json_out *json, const struct misp_written *attribute);
 /* Writes the JSON members of a deleted MISP attribute. Its value is the placeholder "deleted", which overwrites the real value in a
    MISP server that subscribes to the feed. */
 void misp_write_deleted(struct json_out *json, const char *uuid, bool in_object, uint64_t time_s);
+void misp_write_deleted_report(struct json_out *json, const char *uuid, uint64_t time_s);
+/* Writes an attachment as the member `data`, unless it is empty. */
+void misp_write_data(struct json_out *json, struct bytes content);
 /* The lines of hashes.csv for an attribute: one for each part of a composite value, as MISP writes them. */
 void misp_write_hashes(struct buf *out, const struct misp_written *attribute, const char *event_uuid);
 
 /* Writes the name, template and comment of the MISP object that contained the original attribute. */
 void misp_write_object(struct json_out *json, const struct misp_back *back);
+/* Writes that object's references, if it has any. `rename` gives the UUID that a part of the original has in this event. */
+typedef void misp_rename(const void *context, struct bytes given, char out[static UUID_CHARS + 1]);
+void misp_write_references(struct json_out *json, const struct misp_back *back, uint64_t time_s, misp_rename *rename,
+                           const void *context);
 /* Writes a MISP event's member Orgc, its creator organisation. This is the agency whose node signed the objects, whichever creator
    the original event named. */
 void misp_write_creator(struct json_out *json, struct bytes author);

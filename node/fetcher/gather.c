@@ -67,6 +67,8 @@ void gather(const struct fetcher_job *job, int fd, struct event_cache *cache, st
     bool stale = false;
     work.since_s = age_ms > 0 && age_ms < now_ms ? (now_ms - age_ms) / 1000 : 0;
     crypto_generichash_init(&work.digest, NULL, 0, HASH_BYTES);
+    /* Events that were read by an earlier mapping count as changed, and are published once more. */
+    if (kind == FETCHER_MISP_FEED || kind == FETCHER_MISP_SERVER) crypto_generichash_update(&work.digest, (const uint8_t *)"2", 1);
     if (work.download && !origin_url_read(&work.address, job->wish.url) && sandbox_enter_gathering(&job->wish, out->error) &&
         event_cache_open(cache))
         out->whole = kind == FETCHER_TAXII         ? gather_taxii(&work)

@@ -5,6 +5,7 @@
    An event ends only when the server has said of that very event that it is gone or no longer selected. So the edition needs no
    further guard, and a recall never waits for a person because it leaves the list small. */
 #include "crypto/units.h"
+#include "gossip/records/list_id.h"
 #include "node/base/clock.h"
 #include "node/base/fields.h"
 #include "node/fetcher/gathering.h"
@@ -22,7 +23,7 @@
 #define AGAIN_MIN  100 /* one fetch reads again a day's share of the events, or so many */
 /* These bits of a version in the cache say when the event was read. They wrap in seven years. */
 #define HOUR_MASK   UINT64_C(0xffff)
-#define VIEW_PARTS  "includeAttachments:0/includeEventCorrelations:0/includeFeedCorrelations:0/includeWarninglistHits:0"
+#define VIEW_PARTS  "includeEventCorrelations:0/includeFeedCorrelations:0/includeWarninglistHits:0"
 #define UNPUBLISHED "events that are not published; what they take back applies"
 
 struct listed {
@@ -41,6 +42,7 @@ struct server {
     size_t count, capacity;
     size_t deleted;
     uint64_t now_h; /* the wall clock, in hours */
+    bool kept;      /* the events stay with this agency, which wants them whole */
 };
 
 static const char *const reasons[] = {[MISP_FROM_MESH] = "events that came into this MISP from a node's feed",
@@ -72,6 +74,7 @@ static bool row_take(struct server *server, uint32_t row) {
     events[server->count] = (struct listed){.version = misp_select_version(tree, row) & ~HOUR_MASK,
                                             .timestamp = misp_select_number(tree, row, "timestamp"),
                                             .published = misp_select_number(tree, row, "published") != 0};
+    if (server->kept) events[server->count].version ^= ~HOUR_MASK; /* what was cached without attachments is out of date */
     events[server->count].strictness = misp_select_strictness(tree, row);
     memcpy(events[server->count++].uuid, name, sizeof name);
     return true;
@@ -170,8 +173,8 @@ static uint32_t page_read(struct server *server, const char *uuid) {
 /* 0: out->error says why not. */
 static uint32_t event_get(struct server *server, const struct listed *listed) {
     struct gathering *work = server->work;
-    char path[sizeof "events/view//" VIEW_PARTS + UUID_CHARS];
-    snprintf(path, sizeof path, "events/view/%s/" VIEW_PARTS, listed->uuid);
+    char path[sizeof "events/view//includeAttachments:0/" VIEW_PARTS + UUID_CHARS];
+    snprintf(path, sizeof path, "events/view/%s/includeAttachments:%d/" VIEW_PARTS, listed->uuid, server->kept);
     gathering_url(work, "/events/index", path);
     jsontree_clear(&server->tree);
     if (!gathering_get(work, (struct download_request){.accept = JSON_MEDIA})) return 0;
@@ -278,6 +281,7 @@ bool gather_misp(struct gathering *work) {
     const struct fetcher_wish *wish = &work->job->wish;
     struct server server = {
         .work = work, .select = {wish->tags, wish->organisations, work->since_s}, .now_h = clock_wall_ms() / (60 * MINUTE_MS)};
+    server.kept = strcmp(work->job->to, LIST_SELF) == 0;
     const bool listed = jsontree_init(&server.tree) == OK && index_read(&server), good = listed && events_gather(&server);
     if (!good) event_cache_keep_rest(work->cache);
     work->out->cached = listed;

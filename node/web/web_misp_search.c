@@ -59,6 +59,7 @@ enum err web_search_begin(struct web_search *search, struct web_request *request
     if (search->ask.skip > 0) bookmark_use(search);
     search->event = (struct ask_misp_feed){.file = MISP_FEED_EVENT, .others = true, .published = true, .api = MISP_API};
     if (query->metadata) search->event.api |= MISP_API_METADATA;
+    if (query->attachments) search->event.api |= MISP_API_ATTACHMENTS;
     if (query->warninglist) search->event.api |= MISP_API_WARNINGLIST;
     if (!misp_accepts(query->to_ids, false)) search->event.api |= MISP_API_WITH_IDS;
     if (!misp_accepts(query->to_ids, true)) search->event.api |= MISP_API_NO_IDS;

@@ -435,6 +435,7 @@ OTHERWISE = {
     "suricata": "as yara",
     # These are left out, and counted.
     "attachment": "a file's content is not shared",
+    "email-dst": "a recipient stays home",
     "http-method": "says nothing alone",
     "link": "a reference for people",
     "port": "says nothing alone",

@@ -18,6 +18,7 @@ static void gap_put(void *out, struct bytes row) {
         {"other-creator", "of other creators, under TLP:AMBER or stricter (the policy's own_identities names yours)"},
         {"marked", "with markings, such as PAP or a purpose"},
         {"personal", "with personal data"},
+        {"role", "about victims, recipients, internal references or credentials"},
         {"revoked", "revoked"},
         {"own-host", "about your own or your constituents' hosts"},
         {"restricted", "whose value you may not publish to this group"},

@@ -142,6 +142,8 @@ static bool on_misp_judge(void *context, const struct misp_event *event, char re
 static enum err input_count(struct counting *counting, const struct intake_options *given, const struct source *source) {
     const struct intake_options options = {.format = given->format,
                                            .now_ms = given->now_ms,
+                                           .list = given->list,
+                                           .misp_drafts = given->misp_drafts,
                                            .since_ms = given->since_ms,
                                            .tlp = given->tlp,
                                            .marks = given->marks,

@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define MEMORY_HEAD      "comity misp feed 2\n"
+#define MEMORY_HEAD      "comity misp feed 3\n"
 #define MEMORY_BYTES_MAX (64 * 1024 * 1024)
 
 struct misp_folder {

@@ -13,6 +13,7 @@
 #include "node/cmd/query/misp_sweep.h"
 #include "node/cmd/query/rule_export.h"
 #include "node/cmd/query/write_behind.h"
+#include "node/engine/runtime/list_rows.h"
 #include "node/export/export.h"
 #include "node/export/export_misp.h"
 #include "node/export/misp_feed.h"
@@ -137,9 +138,12 @@ static enum outcome distribution_read(const struct work *work, unsigned *out) {
 }
 
 static enum outcome archive_choose(struct work *work) {
-    if (work->format != &export_misp || command_has(work->invocation, "from") || command_has(work->invocation, "distribution"))
-        return command_usage(work->invocation, "--archive is for misp, and takes neither --from nor --distribution: it writes the "
-                                               "events of the list own as they were");
+    const char *from = command_value(work->invocation, "from");
+    if (work->format != &export_misp || command_has(work->invocation, "distribution") ||
+        (from && !bytes_begins(bytes_of_text(from), LIST_AUTHOR_PREFIX)))
+        return command_usage(work->invocation,
+                             "--archive is for misp, takes no --distribution, and --from only with a list, such as " OWN_LIST_AUTHOR
+                             ": it writes the kept events as they were");
     work->format = &export_misp_archive;
     return OUTCOME_SUCCESS;
 }
@@ -165,7 +169,8 @@ static enum outcome format_read(struct work *work) {
 static enum outcome options_read(struct work *work, struct export_options *options, struct ask_feed *ask) {
     const struct invocation *invocation = work->invocation;
     const char *type = command_value(invocation, "type");
-    const char *from = command_has(invocation, "archive") ? OWN_LIST_AUTHOR : command_value(invocation, "from");
+    const char *from = command_value(invocation, "from");
+    const bool archive = command_has(invocation, "archive");
     struct bytes filter;
     const char *subscription = command_value(invocation, "subscription");
     enum tlp tlp = TLP_NONE;
@@ -197,8 +202,8 @@ static enum outcome options_read(struct work *work, struct export_options *optio
     options->sink = (struct export_sink){.context = work, .open = sink_open, .write = sink_write};
     *ask = (struct ask_feed){.type = asked_text(type),
                              .tlp_max = tlp,
-                             .author = asked_text(from),
-                             .exit = export_exit(work->format),
+                             .author = asked_text(archive && !from ? LIST_AUTHOR_PREFIX : from),
+                             .exit = archive ? POLICY_LOCAL : export_exit(work->format),
                              .filter = filter,
                              .subscription = bytes_of_text(subscription ? subscription : "")};
     return OUTCOME_SUCCESS;
@@ -359,8 +364,29 @@ static enum outcome feed_write(struct work *work, struct client *client, const s
                         err == ERR_LIMIT ? MISP_FEED_TOO_LARGE : err_text(err));
 }
 
+/* An archive is whole, or is not written. */
+static enum outcome archive_check(const struct work *work) {
+    const struct export_counts *counts = export_counted(work->export);
+    char safe[512];
+    if (work->format != &export_misp_archive || work->withheld + counts->left_out[EXPORT_UNSOUND] == 0) return OUTCOME_SUCCESS;
+    if (work->withheld > 0)
+        return command_fail(work->invocation, OUTCOME_REFUSED,
+                            "the policy withholds %" PRIu64
+                            " kept objects from you, so the archive would not be whole; `comity why ID "
+                            "local` shows why. Choose what you may read with --from, --tlp-max or --filter",
+                            work->withheld);
+    log_escape(safe, sizeof safe, counts->example[EXPORT_UNSOUND]);
+    return command_fail(work->invocation, OUTCOME_REFUSED,
+                        "%" PRIu64
+                        " parts or files are damaged, such as %s, so the archive is not whole: load their events again, or "
+                        "recall them",
+                        counts->left_out[EXPORT_UNSOUND], safe);
+}
+
 static enum outcome finish(struct work *work) {
-    enum err err = export_finish(work->export);
+    enum err err = work->format == &export_misp_archive && work->withheld > 0 ? OK : export_finish(work->export);
+    const enum outcome whole = archive_check(work);
+    if (whole != OUTCOME_SUCCESS) return whole;
     if (err == OK && work->path) err = file_place(work);
     if (err != OK)
         return command_fail(work->invocation, command_outcome(err), "%s: %s", work->path ? work->path : "standard output",
@@ -421,7 +447,7 @@ static const struct command_option options_known[] = {
     {"subscription", "NAME", "only objects that this subscription would receive; its position does not move"},
     {"zone", "NAME", "for rpz: the zone's name (default rpz.comity)"},
     {"distribution", "N", "for misp: the widest distribution that an event may get in the MISP that loads it (default 0)"},
-    {"archive", NULL, "for misp: the events that this agency keeps for itself, whole, with creators, distributions and local tags"},
+    {"archive", NULL, "for misp: the events of all kept lists, whole, with creators, distributions and local tags; or it fails"},
     {"event", "UUID", "with --archive: only this event"},
     {"for-source", NULL, "for the MISP in which this agency writes its events: those keep their time, so that it overwrites none"},
     {"for-others", NULL, NULL},

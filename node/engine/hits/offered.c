@@ -14,7 +14,7 @@
 #include "node/engine/publish/sender.h"
 #include "node/engine/runtime/commonplace.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/formats/misp/misp_internal.h"
+#include "node/formats/misp/misp_out.h"
 #include "node/formats/values/own_list.h"
 #include "node/formats/values/url_form.h"
 
@@ -156,7 +156,7 @@ static enum offered_gap item_gap(const struct engine *engine, const struct offer
 }
 
 bool offered_doubtful(const struct engine *engine, const struct offered *offered, const struct item *item) {
-    return item_gap(engine, offered, item) != OMIT_NONE;
+    return item_gap(engine, offered, item) != OMIT_NONE || misp_out_has_role(item);
 }
 
 struct reading {
@@ -164,6 +164,7 @@ struct reading {
     struct offered *offered;
     struct buf *keys;
     struct holding_ask holding;
+    struct misp_out *out;
 };
 
 static bool part_find(void *context, struct bytes id, struct item *out) {
@@ -176,21 +177,31 @@ static bool part_find(void *context, struct bytes id, struct item *out) {
     return found;
 }
 
-static enum offered_gap stored_gap(const struct engine *engine, struct offered *offered, const struct object_view *view) {
-    if (bit_has(&offered->cleared, view->cursor)) return OMIT_NONE;
-    const enum offered_gap gap = item_gap(engine, offered, &view->item);
-    bit_put(&offered->cleared, view->cursor, gap == OMIT_NONE);
-    return gap;
+/* A value is offered only if `share` could send it, on request or as an internal one. */
+static enum err leaving_gap(const struct reading *reading, const struct item *item, enum offered_gap *gap) {
+    const struct offered *offered = reading->offered;
+    struct misp_outgoing outgoing;
+    const enum err err = misp_out_judge(reading->out, item, &outgoing);
+    if (outgoing.stay >= MISP_VICTIM && outgoing.stay <= MISP_CREDENTIAL)
+        *gap = OMIT_ROLE;
+    else if (outgoing.stay == MISP_GOES && outgoing.internal && outgoing.tlp <= offered->tlp && *gap == OMIT_LABEL)
+        *gap = offered->terms.internal ? OMIT_NONE : OMIT_INTERNAL;
+    else if (outgoing.stay != MISP_NO_PART && outgoing.stay != MISP_EXPIRED &&
+             (outgoing.stay != MISP_GOES || outgoing.tlp > offered->tlp))
+        *gap = outgoing.stay == MISP_PERSON ? OMIT_PERSONAL : OMIT_LABEL;
+    return err;
 }
 
-static enum offered_gap object_gap(const struct reading *reading, const struct object_view *view) {
-    const struct offered *offered = reading->offered;
+static enum err object_gap(const struct reading *reading, const struct object_view *view, enum offered_gap *gap) {
+    struct offered *offered = reading->offered;
     const struct item *item = &view->item;
-    enum offered_gap gap = stored_gap(reading->engine, reading->offered, view);
-    if (gap == OMIT_LABEL && item->tlp == TLP_AMBER_STRICT && offered->tlp == TLP_AMBER &&
-        misp_internal(item, part_find, reading->engine))
-        gap = offered->terms.internal ? OMIT_NONE : OMIT_INTERNAL;
-    return gap == OMIT_NONE && personal_belongs(reading->engine, item, UNKNOWN_IS_PERSON) ? OMIT_PERSONAL : gap;
+    const bool cleared = bit_has(&offered->cleared, view->cursor);
+    const enum offered_gap own = *gap = cleared ? OMIT_NONE : item_gap(reading->engine, offered, item);
+    const bool internal = own == OMIT_LABEL && item->tlp == TLP_AMBER_STRICT && offered->tlp == TLP_AMBER;
+    const enum err err = !cleared && (own == OMIT_NONE || internal) ? leaving_gap(reading, item, gap) : OK;
+    bit_put(&offered->cleared, view->cursor, err == OK && own == OMIT_NONE && *gap == OMIT_NONE);
+    if (*gap == OMIT_NONE && personal_belongs(reading->engine, item, UNKNOWN_IS_PERSON)) *gap = OMIT_PERSONAL;
+    return err;
 }
 
 /* Clears *may if the stored objects stand against the value. The label of an internal event does not stand against its own. */
@@ -282,18 +293,25 @@ static enum err objects_read(struct reading *reading, uint64_t *after, bool *end
     struct walk walk = {.engine = engine, .depth = WALK_OBJECTS, .after = *after, .items_max = ITEMS_A_TURN};
     struct object_view view;
     struct sight sight;
-    enum err err = OK;
+    reading->out = misp_out_new(
+        &(struct misp_out_ask){.wanted = {.context = true, .texts = true, .files = true, .drafts = true, .internal = true},
+                               .now_ms = engine_wall_ms(engine),
+                               .context = engine,
+                               .find = part_find});
+    enum err err = reading->out ? OK : ERR_MEMORY;
     sight_open(&sight, engine, POLICY_LOCAL, SIGHT_ALL_LABELS, NULL);
     while (err == OK && walk_next(&walk, &view)) {
         if (!list_is_author(view.head.agency_id) && !agency_is_own(engine, view.head.agency_id)) walk_page_skip(&walk);
         if (view.via || !list_is_author(view.author) || !offered_candidate(engine, &view.item)) continue;
         if (versions_superseded(engine, &view) || !selection_matches(&reading->offered->selection, &sight, &view)) continue;
-        const enum offered_gap gap = object_gap(reading, &view);
-        reading->offered->left_out[gap]++;
-        if (gap == OMIT_NONE) err = object_take(reading, &view);
+        enum offered_gap gap;
+        err = object_gap(reading, &view, &gap);
+        reading->offered->left_out[gap] += err == OK;
+        if (err == OK && gap == OMIT_NONE) err = object_take(reading, &view);
         if (err != OK) walk_back(&walk);
     }
     const enum err walked = walk_end(&walk);
+    misp_out_free(reading->out);
     *after = walk.after;
     *ended = walk.done;
     return err != OK ? err : walked;

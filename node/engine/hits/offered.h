@@ -15,6 +15,7 @@
     X(CREATOR, "other-creator") /* somebody else made it, and it is TLP:AMBER */                                                   \
     X(MARKED, "marked")                                                                                                            \
     X(PERSONAL, "personal")                                                                                                        \
+    X(ROLE, "role") /* its role keeps it home, as a victim's does (node/formats/misp/misp_leaving.h) */                            \
     X(REVOKED, "revoked")                                                                                                          \
     X(OURS, "own-host")         /* it names this agency or a constituent */                                                        \
     X(RESTRICTED, "restricted") /* a value that may not be published to the group (publish/holding.h) */

@@ -58,7 +58,7 @@ const struct misp_overview *catalogue_overview(struct misp_catalogue *catalogue)
     for (size_t i = 0; i < catalogue->count; i++) {
         const struct misp_head *event = catalogue->heads[i];
         overview->due_s = MIN(overview->due_s, catalogue_event_due_s(event));
-        if (overview->spans) overview->spans[i] = (struct misp_span){event->cursor_low, event->cursor_high};
+        if (overview->spans) overview->spans[i] = (struct misp_cursors){event->cursor_low, event->cursor_high};
     }
     return overview;
 }

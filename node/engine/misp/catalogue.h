@@ -148,7 +148,7 @@ SCHEMA_FOR(misp_catalogue_state);
 struct misp_overview {
     bool known;     /* false: an event has changed since the overview was made */
     uint64_t due_s; /* the earliest catalogue_event_due_s */
-    struct misp_span {
+    struct misp_cursors {
         uint64_t low, high;
     } * spans; /* the lowest and highest cursor of each event's rows, in the order of `heads`; null without memory */
 };

@@ -7,6 +7,7 @@
 #include "node/export/misp_tags.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/jsonpick.h"
+#include "node/formats/misp/misp_query.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -167,6 +168,8 @@ static int row_order(const void *one, const void *other) {
 enum err event_read_begin(struct event_reading *reading, struct engine *engine, const struct misp_catalogue *catalogue,
                           const struct misp_head *event) {
     event_read_end(reading);
+    reading->naming = (struct misp_head){.part = event->part, .renamed = event->renamed};
+    memcpy(reading->naming.uuid, event->uuid, UUID_BYTES);
     const enum err err = catalogue_rows_read(engine, catalogue, event, NULL, &reading->rows);
     if (err == OK && reading->rows.count > 1) qsort(reading->rows.list, reading->rows.count, sizeof *reading->rows.list, row_order);
     return err;
@@ -174,6 +177,7 @@ enum err event_read_begin(struct event_reading *reading, struct engine *engine, 
 
 void event_read_end(struct event_reading *reading) {
     free(reading->rows.list);
+    buf_free(&reading->pending);
     *reading = (struct event_reading){0};
 }
 
@@ -189,9 +193,21 @@ bool event_read_attribute(struct offer *offer, const struct misp_row *row, char 
     return true;
 }
 
+struct naming {
+    const struct offer *offer;
+    const struct misp_head *event;
+};
+
+static void part_rename(const void *context, struct bytes given, char out[static UUID_CHARS + 1]) {
+    const struct naming *naming = context;
+    uint8_t uuid[UUID_BYTES];
+    offer_original_name(naming->offer, naming->event, given, uuid);
+    uuid_text(out, uuid);
+}
+
 /* Begins the JSON of a MISP object. MISP reads an object's attributes only if the object's timestamp rose. `back`: the original
    MISP data of one of its attributes; null if all of them are deleted. */
-static void object_open(struct event_writing *writing, const struct misp_back *back, struct buf *out) {
+static void object_open(struct event_writing *writing, const struct offer *offer, const struct misp_back *back, struct buf *out) {
     const struct misp_rows *rows = &writing->reading.rows;
     const struct misp_row *row = &rows->list[writing->reading.at];
     char uuid[UUID_CHARS + 1];
@@ -217,6 +233,7 @@ static void object_open(struct event_writing *writing, const struct misp_back *b
     if (!back || back->meta_category.size == 0) json_out_keys(&json, KEY("meta-category", "misc"));
     json_out_key(&json, "timestamp");
     json_out_digits(&json, time_s);
+    if (back) misp_write_references(&json, back, time_s, part_rename, &(struct naming){offer, &writing->reading.naming});
     json_out_key(&json, "Attribute");
     json_out_array(&json);
     memcpy(writing->object, row->object, UUID_BYTES);
@@ -224,19 +241,32 @@ static void object_open(struct event_writing *writing, const struct misp_back *b
     writing->comma = false;
 }
 
+static void attributes_close(const struct event_writing *writing, struct buf *out) {
+    buf_put_text(out, writing->in_objects ? "]}]" : writing->api ? "],\"Object\":[]" : "]");
+}
+
+static void reports_open(struct event_writing *writing, struct buf *out) {
+    attributes_close(writing, out);
+    buf_put_text(out, ",\"EventReport\":[");
+    memcpy(writing->object, OFFER_OF_REPORTS, UUID_BYTES);
+    writing->comma = false;
+}
+
 void event_row_write(struct json_out *json, const struct misp_row *row, const struct misp_written *attribute, uint64_t event_id) {
     const bool in_object = memcmp(row->object, none, UUID_BYTES) != 0;
     char uuid[UUID_CHARS + 1];
-    if (attribute) {
+    if (!attribute) uuid_text(uuid, row->uuid);
+    if (attribute)
         misp_write_attribute(json, attribute);
-    } else {
-        uuid_text(uuid, row->uuid);
+    else if (offer_row_is_report(row))
+        misp_write_deleted_report(json, uuid, row->changed_s);
+    else
         misp_write_deleted(json, uuid, in_object, row->changed_s);
-    }
     if (event_id == 0) return;
     misp_write_id(json, "id", row->uuid);
     json_out_key(json, "event_id");
     json_out_digits(json, event_id);
+    if (offer_row_is_report(row)) return;
     json_out_key(json, "object_id");
     json_out_digits(json, in_object ? misp_decimal_id(row->object) : 0);
     json_out_keys(json, KEY("sharing_group_id", "0"), KEY("disable_correlation", (bool)false));
@@ -249,7 +279,9 @@ static void row_write(struct event_writing *writing, struct offer *offer, struct
     const struct misp_row *row = &writing->reading.rows.list[writing->reading.at];
     struct misp_written attribute = {0};
     char uuid[UUID_CHARS + 1];
-    if (!row->deleted && (writing->api & (row->to_ids ? MISP_API_NO_IDS : MISP_API_WITH_IDS))) return;
+    struct file_content file = {0};
+    const bool report = offer_row_is_report(row);
+    if (!row->deleted && !report && (writing->api & (row->to_ids ? MISP_API_NO_IDS : MISP_API_WITH_IDS))) return;
     if (!row->deleted && !event_read_attribute(offer, row, uuid, &attribute)) return;
     if (row->deleted ? writing->api && !(writing->api & MISP_API_DELETED)
                      : (writing->api & MISP_API_WARNINGLIST) && offer_never_blocked(offer, row->index))
@@ -258,25 +290,53 @@ static void row_write(struct event_writing *writing, struct offer *offer, struct
         attribute.labels_before = 0;
         attribute.tags = MISP_TAGS_OWN;
     }
-    if (memcmp(row->object, writing->object, UUID_BYTES) != 0) object_open(writing, attribute.back, out);
+    if (!row->deleted && (report || !writing->api || (writing->api & MISP_API_ATTACHMENTS)))
+        attribute.file = offer_file(offer, &file);
+    if (memcmp(row->object, writing->object, UUID_BYTES) != 0) {
+        if (report)
+            reports_open(writing, out);
+        else
+            object_open(writing, offer, attribute.back, out);
+    }
     struct json_out json = json_out_of(out);
     json.comma = writing->comma;
     json_out_object(&json);
     attribute.distribution = writing->distribution;
     event_row_write(&json, row, row->deleted ? NULL : &attribute, writing->event_id);
+    file_content_free(&file);
     writing->shown += !row->deleted;
     json_out_object_end(&json);
     writing->comma = true;
+}
+
+/* An attachment is larger than a turn. What is beyond waits, and goes out before the next row. True: something still waits. */
+static bool excess_move(struct event_reading *reading, struct buf *out) {
+    struct buf *pending = &reading->pending;
+    if (pending->size == 0 && out->size > 2 * TURN_BYTES) {
+        buf_put_raw(pending, out->data + TURN_BYTES, out->size - TURN_BYTES);
+        out->size = TURN_BYTES;
+        out->failed |= pending->failed;
+    } else if (pending->size > 0) {
+        const size_t left = pending->size - reading->sent, size = left < TURN_BYTES ? left : TURN_BYTES;
+        buf_put_raw(out, pending->data + reading->sent, size);
+        reading->sent = size == left ? 0 : reading->sent + size;
+        if (size == left) buf_free(pending);
+    }
+    return pending->size > 0;
 }
 
 bool event_write_some(struct event_writing *writing, struct offer *offer, struct buf *out) {
     struct event_reading *reading = &writing->reading;
     if (!writing->begun) buf_put_text(out, "\"Attribute\":[");
     writing->begun = true;
+    if (reading->pending.size > 0 && excess_move(reading, out)) return false;
     for (size_t i = 0; i < TURN_ROWS && out->size < TURN_BYTES && reading->at < reading->rows.count; i++, reading->at++)
         row_write(writing, offer, out);
-    if (reading->at < reading->rows.count) return false;
-    buf_put_text(out, writing->in_objects ? "]}]" : writing->api ? "],\"Object\":[]" : "]");
+    if (excess_move(reading, out) || reading->at < reading->rows.count) return false;
+    if (memcmp(writing->object, OFFER_OF_REPORTS, UUID_BYTES) == 0)
+        buf_put_u8(out, ']');
+    else
+        attributes_close(writing, out);
     return true;
 }
 
@@ -286,7 +346,7 @@ bool event_hashes_some(struct event_writing *writing, struct offer *offer, const
         const struct misp_row *row = &reading->rows.list[reading->at];
         struct misp_written attribute;
         char uuid[UUID_CHARS + 1];
-        if (row->deleted || !event_read_attribute(offer, row, uuid, &attribute)) continue;
+        if (row->deleted || offer_row_is_report(row) || !event_read_attribute(offer, row, uuid, &attribute)) continue;
         misp_write_hashes(out, &attribute, event_uuid);
         writing->shown++;
     }

@@ -45,6 +45,9 @@ void event_members(struct json_out *json, struct offer *offer, struct misp_head 
 struct event_reading {
     /* the event's attribute rows: first those outside MISP objects, then those of each MISP object; within each set, deleted ones
        come last */
+    struct misp_head naming; /* of the event, only what decides the UUIDs of its parts */
+    struct buf pending;      /* text that did not fit into its turn, */
+    size_t sent;             /* and how much of that has gone since */
     struct misp_rows rows;
     size_t at;
 };

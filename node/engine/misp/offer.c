@@ -6,6 +6,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/export/export.h"
 #include "node/export/misp_tags.h"
+#include "node/formats/misp/misp_stored.h"
 #include "node/formats/misp/misp_uuid.h"
 #include "node/formats/values/observable.h"
 #include "node/formats/values/stixid.h"
@@ -94,10 +95,12 @@ bool offer_shown(struct offer *offer) {
     const struct misp_view *view = offer->view;
     const struct object_view *object = &offer->object.view;
     struct web_facts facts;
-    if (object->item.revoked || !export_carries_values(object->item.type)) return false;
+    const bool valued = export_carries_values(object->item.type);
+    if (object->item.revoked || (!valued && !misp_back_context(object->item.type))) return false;
     offer->timed = offer->timed || object_timed(view, object);
     if (!sight_allows(&offer->sight, object) || !selection_matches(&view->selection, &offer->sight, object)) return false;
     /* The text must be a JSON object with the item's id and type. The first reading can tell that, and spares a second one. */
+    if (!valued) return offer_back_read(offer) && offer->back;
     return offer_back_read(offer) || web_facts_read(offer->facts_reader, &object->item, &facts) == OK;
 }
 
@@ -132,6 +135,20 @@ struct misp_written offer_attribute(struct offer *offer, size_t index) {
     misp_written_value(&attribute, index, &offer->value);
     if (offer->value.failed) engine_fail(offer->engine, "out of memory for a value of the MISP feed");
     return attribute;
+}
+
+static bool content_find(void *context, struct bytes id, struct item *out) {
+    struct offer *offer = context;
+    struct object_view view;
+    if (object_view_newest(offer->engine, &view, id, offer->object.view.author) != OK || !sight_allows(&offer->sight, &view))
+        return false;
+    *out = view.item;
+    return true;
+}
+
+struct bytes offer_file(struct offer *offer, struct file_content *file) {
+    const bool whole = offer->back && offer->back->file.size > 0 && misp_stored_file(content_find, offer, offer->back->file, file);
+    return whole ? bytes_of_buf(&file->content) : bytes_of(NULL, 0);
 }
 
 uint64_t offer_judge(struct offer *offer) {
@@ -311,7 +328,13 @@ bool offer_place_next(struct offer *offer, struct offer_place *place) {
     return true;
 }
 
-static void original_name(const struct offer *offer, const struct misp_head *part, struct bytes given, uint8_t *out) {
+const uint8_t OFFER_OF_REPORTS[UUID_BYTES] = {0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff,
+                                              0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff};
+
+bool offer_row_is_report(const struct misp_row *row) { return memcmp(row->object, OFFER_OF_REPORTS, UUID_BYTES) == 0; }
+
+void offer_original_name(const struct offer *offer, const struct misp_head *part, struct bytes given,
+                         uint8_t out[static UUID_BYTES]) {
     if (part->renamed || part->part > 0)
         misp_made_bytes(out, part->renamed ? MISP_UUID_AGAIN : MISP_UUID_LATER, author_name(offer), given);
     else
@@ -323,8 +346,9 @@ void offer_name(const struct offer *offer, const struct misp_written *attribute,
                 struct misp_row *row) {
     const struct item *item = &offer->object.view.item;
     if (offer->back) {
-        original_name(offer, part, stixid_uuid(item->id), row->uuid);
-        if (offer->back->object_uuid.size > 0) original_name(offer, part, offer->back->object_uuid, row->object);
+        if (offer->back->report) memcpy(row->object, OFFER_OF_REPORTS, UUID_BYTES);
+        offer_original_name(offer, part, stixid_uuid(item->id), row->uuid);
+        if (offer->back->object_uuid.size > 0) offer_original_name(offer, part, offer->back->object_uuid, row->object);
         return;
     }
     misp_made_bytes(row->uuid, misp_made_type(item->observables[row->index].kind), item->id, attribute->value);

@@ -15,6 +15,7 @@
 #include "node/engine/misp/catalogue.h"
 #include "node/engine/objects/walk.h"
 #include "node/export/misp_write.h"
+#include "node/formats/stix/file_object.h"
 #include "node/formats/stix/web_facts.h"
 
 /* when an event's JSON reaches this size (about 10,000 attributes), further attributes go into a new part of the event */
@@ -120,6 +121,15 @@ bool offer_place_next(struct offer *offer, struct offer_place *place);
 /* Finds the MISP event in which the MISP feed of Comity 0.2 listed the loaded object (offer->object). Do not call it for objects
    that were converted from MISP attributes. */
 void offer_place_released(const struct offer *offer, struct misp_head *out);
+/* The UUID that a part of the loaded object's original event has in `part`. */
+void offer_original_name(const struct offer *offer, const struct misp_head *part, struct bytes given,
+                         uint8_t out[static UUID_BYTES]);
+/* Reads the file of the loaded object, if it has one that the reader may see; the caller frees it. */
+struct bytes offer_file(struct offer *offer, struct file_content *file);
+
+/* An event report's row has this in place of an object's UUID, so it comes after all attributes. */
+extern const uint8_t OFFER_OF_REPORTS[UUID_BYTES];
+bool offer_row_is_report(const struct misp_row *row);
 /* Sets the attribute UUID and the MISP object UUID in `row`, for an attribute that is placed in `part`, one part of a MISP event
    that may be split. */
 void offer_name(const struct offer *offer, const struct misp_written *attribute, const struct misp_head *part,

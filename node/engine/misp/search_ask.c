@@ -121,7 +121,7 @@ static enum err batch_gather(struct piece *piece) {
     const struct search_terms *terms = piece->terms;
     piece->count = 0;
     piece->bounded = false;
-    const struct misp_span *spans = terms->indexed ? catalogue_overview(piece->catalogue)->spans : NULL;
+    const struct misp_cursors *spans = terms->indexed ? catalogue_overview(piece->catalogue)->spans : NULL;
     for (; at < catalogue->count && err == OK; at++) {
         if (spans && !search_terms_between(terms, spans[at].low, spans[at].high)) continue;
         struct misp_head *event = catalogue->heads[at];

@@ -120,6 +120,7 @@ bool search_event(struct search *search, struct misp_head *event) {
 
 bool search_row(struct search *search, const struct misp_head *event, const struct misp_row *row) {
     const struct misp_query *query = search->query;
+    if (offer_row_is_report(row)) return false;
     /* In a search for events, the parameter `deleted` only adds deleted attributes to the events; it never excludes live ones. */
     const bool wanted = misp_accepts(query->deleted, row->deleted) || (query->kind == MISP_QUERY_EVENTS && !row->deleted);
     if (!wanted || (search->terms->indexed && !search_terms_between(search->terms, row->cursor, row->cursor))) return false;
@@ -189,7 +190,7 @@ bool search_by_authors_tags(const struct misp_query *query) {
 bool search_object(struct search *search) {
     struct offer *offer = search->offer;
     const bool by_tags = search_by_authors_tags(search->query);
-    if (!export_carries_values(offer->object.view.item.type)) return false;
+    if (!export_carries_values(offer->object.view.item.type) && !misp_back_context(offer->object.view.item.type)) return false;
     (void)offer_back_read(offer);
     for (size_t i = 0; i < offer_count(offer); i++) {
         search->attribute = offer_attribute(offer, i);

@@ -6,6 +6,7 @@
 #include "node/engine/query/selection_flaws.h"
 #include "node/engine/query/value_score.h"
 #include "node/engine/runtime/carried.h"
+#include "node/engine/runtime/list_rows.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/policy/groups.h"
 
@@ -29,7 +30,10 @@ static enum err asked_read(struct filter **out, const struct engine *engine, con
     /* A filter ignores case, and two authors' names may differ in nothing else. */
     const bool known = selector->author.data && carried_author_of_name(engine, selector->author, id);
     if (known) hex_encode(digits, bytes_of(id, sizeof id));
-    filter_and(&text, "author", "=", known ? bytes_of_text(digits) : selector->author);
+    if (bytes_equal_text(selector->author, LIST_AUTHOR_PREFIX)) /* without a name: all kept lists */
+        filter_and(&text, "author", "~", bytes_of_text(LIST_AUTHOR_PREFIX "*"));
+    else
+        filter_and(&text, "author", "=", known ? bytes_of_text(digits) : selector->author);
     filter_free(*out);
     *out = NULL;
     err = text.failed ? ERR_MEMORY : filter_read(out, bytes_of_buf(&text), why);

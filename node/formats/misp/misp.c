@@ -7,16 +7,14 @@
 #include "node/formats/stix/stix.h"
 #include "node/formats/misp/misp_person.h"
 #include "node/formats/text/advice.h"
-#include "node/formats/values/own_list.h"
 #include "node/formats/json/jsonpick.h"
-#include "node/formats/misp/misp_archive.h"
-#include "node/formats/values/cve.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #define ABOUT_PEOPLE    FOR_SHELL("about people: published only with --personal", "about people: published only as personal data")
+#define NEED_TERMS      "attributes about people, which are kept only as personal data"
 #define WITHDRAWN       ": withdrawn, if they were published"
 #define NO_OBSERVABLE   "without to_ids it is not an indicator, and STIX has no observable for it"
 #define REASON_BYTES    256
@@ -59,10 +57,8 @@ void misp_withdraw(struct misp *misp, enum misp_form form, struct bytes uuid) {
 }
 
 static void withdraw_all(struct misp *misp, struct bytes uuid) {
-    for (int form = 0; form < MISP_OTHER + misp->archive.on; form++) misp_withdraw(misp, (enum misp_form)form, uuid);
+    for (int form = 0; form < MISP_OTHER + misp_keeps(misp); form++) misp_withdraw(misp, (enum misp_form)form, uuid);
 }
-
-static bool yes(struct bytes text) { return bytes_equal_text(text, "1") || bytes_equal_text(text, "true"); }
 
 /* MISP raises an event's time when a distribution changes. */
 static bool repeated(struct misp *misp) {
@@ -147,80 +143,51 @@ static void value_refuse(struct misp *misp, const struct misp_attribute *attribu
     misp_refuse(misp, attribute->uuid, reason);
 }
 
-static bool expired(const struct misp *misp, const struct misp_put *put) {
-    return put->until_ms > 0 && put->until_ms <= misp->options->now_ms;
-}
-
-/* Why an attribute of this type is left out. */
+/* Why an attribute that has nothing to match is left out. */
 static const char *unused_reason(const struct misp *misp, const struct misp_put *put) {
     const enum person_field field = misp_person_field(put->attribute->type, put->attribute->relation);
     if (!put->type) return "it is not known here";
+    if (put->identifies && !intake_personal(misp->options)) return ABOUT_PEOPLE;
+    if (misp_type_use(put->type) <= MISP_USE_RULE) return NO_OBSERVABLE;
     if (field != PERSON_FIELD_NONE && (misp_type_use(put->type) == MISP_USE_PRIVATE || put->object))
         return intake_personal(misp->options) ? "it is published only in a `person` object that has a name" : ABOUT_PEOPLE;
     return misp_type_use(put->type) == MISP_USE_PRIVATE ? "data of persons and victims are not taken from events"
                                                         : "nothing to match or search by";
 }
 
-/* The archive keeps an attribute that has nothing to match; otherwise it is left out. */
-static enum misp_form unmatched(struct misp *misp, const struct misp_put *put, const char *why) {
-    if (misp->archive.event && (!put->personal || intake_personal(misp->options))) return MISP_OTHER;
-    leave_out(misp, 1, put->attribute->type, why);
-    return MISP_FORM_COUNT;
+/* Does an attribute go that is not kept with its event? If not, why was told. The engine judges drafts, since they still take back
+   what they lack; distributions were judged before. */
+static bool attribute_leaves(struct misp *misp, const struct misp_put *put, const char *invalid) {
+    const struct misp_wanted wanted = {.persons = intake_personal(misp->options), .drafts = true};
+    const enum misp_stay stay = misp_leaving(put, &wanted, misp->options->now_ms, &(enum misp_form){put->form});
+    if (stay == MISP_GOES || misp_stay_release(stay)) return true;
+    if (stay >= MISP_VICTIM)
+        leave_out(misp, 1, bytes_of(NULL, 0), misp_stay_text(stay));
+    else if (invalid && (!put->identifies || wanted.persons))
+        value_refuse(misp, put->attribute, invalid);
+    else
+        leave_out(misp, 1, put->attribute->type, unused_reason(misp, put));
+    return false;
 }
 
-/* Sets put->form to the object that it becomes; MISP_FORM_COUNT: none, and why was told. */
-static enum err form_find(struct misp *misp, struct misp_put *put) {
-    const struct misp_attribute *attribute = put->attribute;
-    const enum person_field field = misp_person_field(attribute->type, attribute->relation);
-    const char *why = NULL;
-    struct buf probe = {0};
-    struct identifier identifier;
-    /* STIX has no observables for identifiers, so they are indicators with or without to_ids. */
-    const bool unused = put->type && (misp_type_use(put->type) > MISP_USE_RULE || !put->to_ids);
-    const struct misp_type *identifies = unused ? misp_type_identifier(attribute->type, attribute->relation) : NULL;
-    const bool blocks = (put->to_ids || identifies) && !misp->archive.draft && !expired(misp, put);
-    put->personal |=
-        identifies || (put->type && misp_type_use(put->type) == MISP_USE_PRIVATE) || (field != PERSON_FIELD_NONE && put->object);
-    if (bytes_equal_text(attribute->type, "vulnerability"))
-        put->name = arena_copy(&misp->arena, cve_read((uint8_t[CVE_BYTES_MAX]){0}, bytes_trimmed(attribute->value)));
-    put->form = put->name.size > 0 ? MISP_VULNERABILITY : MISP_FORM_COUNT;
-    if (put->form == MISP_VULNERABILITY) return OK;
-    put->name = misp_archive_title(attribute->value);
-    if (identifies && !intake_personal(misp->options)) {
-        leave_out(misp, 1, attribute->type, ABOUT_PEOPLE);
-        return OK;
-    }
-    if (identifies) put->type = identifies;
-    if (!put->type || misp_type_use(put->type) >= MISP_USE_RULE) {
-        const bool rule = put->type && misp_type_use(put->type) == MISP_USE_RULE;
-        put->form = rule && blocks ? MISP_INDICATOR : unmatched(misp, put, rule ? NO_OBSERVABLE : unused_reason(misp, put));
-        return OK;
-    }
-    enum err err = misp_type_value(&put->value, put->type, attribute->value, &misp->arena, &why);
-    if (err == ERR_MEMORY) return err;
-    if (err == OK && identifies && (why = identifier_read(&identifier, person_field_identifier(field), attribute->value)) != NULL)
-        err = ERR_SYNTAX;
-    if (err != OK && !misp->archive.event)
-        value_refuse(misp, attribute, why);
-    else if (err != OK)
-        put->form = unmatched(misp, put, why);
-    else if (blocks)
-        put->form = MISP_INDICATOR;
-    else
-        put->form = misp_type_observables(&probe, put->type, &put->value) ? MISP_OBSERVED : unmatched(misp, put, NO_OBSERVABLE);
-    buf_free(&probe);
-    return OK;
+static bool attribute_is_kept(struct misp *misp, const struct misp_put *put) {
+    const bool kept = !misp_put_needs_terms(put) || intake_personal(misp->options);
+    if (kept && put->to_ids && misp_role(put->attribute, put->object) != MISP_GOES)
+        leave_out(misp, 1, bytes_of(NULL, 0),
+                  "IDS flags of victims, recipients, internal references and credentials: these are kept, and block nothing");
+    misp->persons += !kept;
+    return kept;
 }
 
 /* Handles an attribute that its author withdrew, or that may no longer be kept here. */
 static bool gone(struct misp *misp, const struct misp_put *put, const char *bar) {
     const struct misp_attribute *attribute = put->attribute;
-    if (yes(attribute->deleted) || (put->object && yes(put->object->deleted))) {
+    if (misp_yes(attribute->deleted) || (put->object && misp_yes(put->object->deleted))) {
         left_out_add(&misp->withdrawn, "attributes deleted in MISP" WITHDRAWN, 1);
     } else if (bar) {
         misp_refuse(misp, attribute->uuid, bar);
         if (repeated(misp)) return true;
-    } else if (expired(misp, put) && !misp->archive.event) {
+    } else if (misp_put_expired(put, misp->options->now_ms) && !misp->archive.event) {
         left_out_add(&misp->withdrawn, "attributes that a sighting says have expired" WITHDRAWN, 1);
     } else {
         return false;
@@ -231,7 +198,7 @@ static bool gone(struct misp *misp, const struct misp_put *put, const char *bar)
 
 static void place_set(struct misp *misp, const struct misp_attribute *attribute) {
     misp->index++;
-    if (attribute->offset > 0 && !misp->archive.relabels) misp->place = json_locate(misp->json, attribute->offset);
+    if (attribute->offset > 0) misp->place = json_locate(misp->json, attribute->offset);
     misp->place.index = misp->index;
     misp->place.converted = true;
     arena_reset(&misp->arena);
@@ -239,8 +206,9 @@ static void place_set(struct misp *misp, const struct misp_attribute *attribute)
 
 static enum err attribute_take(struct misp *misp, const struct misp_event *event, const struct misp_attribute *attribute,
                                bool of_person) {
-    struct misp_put put = {.event = event, .attribute = attribute, .to_ids = yes(attribute->to_ids), .personal = of_person};
-    put.uncorrelated = yes(attribute->uncorrelated) || yes(event->uncorrelated);
+    struct misp_put put = {.event = event, .attribute = attribute, .personal = of_person};
+    const uint64_t now_ms = misp->options->now_ms;
+    const char *invalid;
     place_set(misp, attribute);
     if (attribute->object > 0) put.object = &event->objects[attribute->object - 1];
     if (!uuid_valid(attribute->uuid)) {
@@ -251,19 +219,20 @@ static enum err attribute_take(struct misp *misp, const struct misp_event *event
                 : "uuid: the attribute has none, so its later versions could not be identified");
         return OK;
     }
-    put.type = misp_type_find(attribute->type);
     const char *bar = misp_label_find(misp, &put);
-    misp_put_times(&put, misp->options->now_ms);
-    put.confidence = misp_confidence(event, attribute->tags);
-    if (put.confidence < 0) put.confidence = misp_confidence(event, event->tags);
+    misp_put_begin(&put, now_ms);
     if (gone(misp, &put, bar)) return OK;
-    enum err err = form_find(misp, &put);
-    if (err != OK || put.form == MISP_FORM_COUNT) {
-        if (put.type && misp_type_use(put.type) <= MISP_USE_RULE) withdraw_all(misp, attribute->uuid);
-        return err;
+    const bool may_block = !misp->archive.draft && !misp_put_expired(&put, now_ms) && misp_role(attribute, put.object) == MISP_GOES;
+    enum err err = misp_form_find(&put, may_block, &misp->arena, &invalid);
+    if (err != OK) return err;
+    if (misp->archive.event && !attribute_is_kept(misp, &put)) return OK;
+    if (!misp->archive.event && !attribute_leaves(misp, &put, invalid)) {
+        const bool had_form = put.form < MISP_OTHER || (put.type && misp_type_use(put.type) <= MISP_USE_RULE);
+        if (had_form && (!put.identifies || intake_personal(misp->options))) withdraw_all(misp, attribute->uuid);
+        return OK;
     }
     /* Its earlier form. An attribute that was a CVE number is too rare to ask about each time. */
-    for (enum misp_form form = MISP_INDICATOR; form <= (misp->archive.on ? MISP_OTHER : MISP_OBSERVED); form++)
+    for (enum misp_form form = MISP_INDICATOR; form <= (misp_keeps(misp) ? MISP_OTHER : MISP_OBSERVED); form++)
         if (form != put.form && form != MISP_VULNERABILITY) misp_withdraw(misp, form, attribute->uuid);
     misp->refused = false;
     if (!misp_marks_find(misp, &put)) return OK;
@@ -284,7 +253,9 @@ static void person_withdraw(struct misp *misp, const struct misp_event *event, c
 /* May the attribute be part of its person's record? If so, `whole` gets its label. */
 static bool part_stays(struct misp *misp, struct misp_put *whole, const struct misp_attribute *attribute) {
     struct misp_put put = {.event = whole->event, .attribute = attribute, .object = whole->object};
-    const bool stays = !misp_label_find(misp, &put) && !yes(attribute->deleted) && !(put.object && yes(put.object->deleted));
+    const bool stays = !misp_label_find(misp, &put) && !misp_yes(attribute->deleted) &&
+                       !(put.object && misp_yes(put.object->deleted)) &&
+                       (misp->archive.event || misp_role(attribute, put.object) == MISP_GOES);
     if (stays) whole->tlp = tlp_stricter(whole->tlp, put.tlp);
     return stays;
 }
@@ -296,18 +267,19 @@ static enum err attributes_take(struct misp *misp, const struct misp_event *even
     struct misp_put put = {
         .event = event, .attribute = &whole, .object = first->object ? &event->objects[first->object - 1] : NULL};
     struct person_record record;
-    bool named = false;
+    bool named = false, real = false;
     enum err err = OK;
     for (const struct misp_attribute *each = first; whole.uuid.size > 0 && each < end; each++) {
         const enum person_field field = misp_person_part(each);
-        named |= field != PERSON_FIELD_NONE && part_stays(misp, &put, each) && each->value.size > 0 &&
-                 (person_field_names(field) || field == PERSON_ALIAS);
+        const bool said = field != PERSON_FIELD_NONE && part_stays(misp, &put, each) && each->value.size > 0;
+        real |= said && person_field_names(field);
+        named |= real || (said && field == PERSON_ALIAS);
     }
     if (whole.uuid.size > 0 && !named && !repeated(misp)) person_withdraw(misp, event, first);
     named = named && intake_personal(misp->options);
     for (const struct misp_attribute *each = first; each < end && err == OK; each++)
         if (!named || misp_person_part(each) == PERSON_FIELD_NONE || !part_stays(misp, &put, each) || misp->archive.event)
-            err = attribute_take(misp, event, each, named && misp->archive.event);
+            err = attribute_take(misp, event, each, (named || real) && misp->archive.event);
     if (!named || err != OK) return err;
     place_set(misp, first);
     record.count = 0;
@@ -364,12 +336,21 @@ static void extras_leave(struct misp *misp, const struct misp_event *event) {
         if (event->extras[i] > 0) leave_out(misp, event->extras[i], bytes_of(NULL, 0), reasons[i]);
 }
 
+static void persons_refuse(struct misp *misp, const struct misp_event *event, struct intake_place place) {
+    char reason[REASON_BYTES];
+    place.sound = "events with " NEED_TERMS "; their other parts are kept";
+    snprintf(reason, sizeof reason,
+             ADVISED("the event %.*s is kept without %llu " NEED_TERMS, ": load it again with --personal and its terms"),
+             UUID_CHARS, (const char *)event->uuid.data, (unsigned long long)misp->persons);
+    misp->options->refuse(misp->options->context, &place, NULL, reason);
+}
+
 /* True: the event can be accepted. Attributes that may no longer be kept here are withdrawn; a damaged event withdraws nothing. */
 static bool event_judge(struct misp *misp, const struct misp_event *event) {
     char reason[INTAKE_REASON_BYTES] = "";
     enum tlp least = TLP_NONE;
     const char *bar = NULL, *narrow = misp_distribution_bar(event->distribution, &least);
-    if (misp->archive.on && misp_distribution_keeps_back(narrow)) narrow = NULL;
+    if (misp_keeps(misp) && misp_distribution_keeps_back(narrow)) narrow = NULL;
     if (event->event_count > 1)
         bar = "several events in one object; write them as a list";
     else if ((!uuid_valid(event->uuid) || (event->event_count == 0 && event->info.size == 0)) && event->attribute_count == 0)
@@ -412,10 +393,10 @@ static enum err on_value(void *context, struct bytes text, const struct intake_p
         misp_refuse(misp, bytes_of(NULL, 0), fault.reason);
         return fault.malformed ? err : OK;
     }
-    if (misp->archive.on && (err = misp_archive_open(misp, text)) != OK) return err;
+    if (misp_keeps(misp) && (err = misp_archive_open(misp, text)) != OK) return err;
     struct misp_event whole = *misp_reader_event(misp->reader), *event = &whole;
     whole.reports = bytes_of_buf(&misp->archive.reports);
-    misp->left.count = misp->withdrawn.count = 0;
+    misp->left.count = misp->withdrawn.count = misp->persons = 0;
     misp->event_tlp = misp_tags_tlp(event, event->tags);
     misp->unclear.source = misp->inner.source = event->creator.size > 0 ? event->creator : misp->options->source;
     bool answer = searched(event);
@@ -429,6 +410,7 @@ static enum err on_value(void *context, struct bytes text, const struct intake_p
     }
     if (err == OK && misp->archive.event) err = misp_archive_event(misp, event);
     if (!misp->archive.event) extras_leave(misp, event);
+    if (misp->persons > 0) persons_refuse(misp, event, *place);
     left_tell(misp, place);
     return err;
 }
@@ -463,9 +445,8 @@ struct misp *misp_new(const struct intake_options *options, uint64_t offset_firs
     misp->inner.answered = options->answered ? on_inner_answered : NULL;
     misp->inner.containers = on_inner_containers;
     misp->unclear.options = options;
-    misp->archive.on = own_list_is(options->list, options->agency_id);
     buf_init(&misp->text, ITEM_TEXT_BYTES_MAX);
-    misp->json = json_new(&handlers, MISP_EVENT_BYTES_MAX, offset_first);
+    misp->json = json_new(&handlers, misp_keeps(misp) ? MISP_KEPT_BYTES_MAX : MISP_EVENT_BYTES_MAX, offset_first);
     misp->stix = stix_new(&misp->inner, 0);
     misp->reader = misp_reader_new();
     if (misp->json && misp->stix && misp->reader) return misp;

@@ -8,6 +8,7 @@
 #include "node/formats/misp/misp_event.h"
 
 #define MISP_EVENT_BYTES_MAX (32 * 1024 * 1024)
+#define MISP_KEPT_BYTES_MAX  (128 * 1024 * 1024) /* of an event for a kept list, with its attachments */
 
 struct misp;
 

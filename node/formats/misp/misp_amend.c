@@ -7,6 +7,7 @@
 #include "node/formats/json/jsontree_out.h"
 #include "node/formats/misp/misp_archive.h"
 #include "node/formats/misp/misp_distribution.h"
+#include "node/formats/misp/misp_stored.h"
 #include "node/formats/misp/misp_type.h"
 #include "node/formats/text/input.h"
 #include "node/formats/values/cve.h"
@@ -121,15 +122,18 @@ static const char *change_make(struct amending *work, struct bytes key, struct b
     return NULL;
 }
 
-/* A label leaves the archive as a tag. */
+/* A label leaves the archive as a tag, which takes the place of those that are not stricter. */
 static void label_add(struct amending *work, enum tlp tlp) {
     struct json_out json = json_out_of(&work->json);
     uint8_t room[32];
-    const struct bytes name = bytes_lowered(room, bytes_of_text(tlp_name(tlp)));
+    bool outdone = false;
     json_out_array(&json);
-    JSONTREE_EACH (tag, &work->tree, jsontree_member(&work->tree, work->rest, bytes_of_text("Tag")))
-        if (!bytes_equal(jsontree_string(&work->tree, tag, "name"), name)) jsontree_out(&json, &work->tree, tag);
-    json_out_map(&json, KEY("name", name));
+    JSONTREE_EACH (tag, &work->tree, jsontree_member(&work->tree, work->rest, bytes_of_text("Tag"))) {
+        const enum tlp said = misp_tag_tlp(jsontree_string(&work->tree, tag, "name"));
+        if (said == TLP_NONE || said > tlp) jsontree_out(&json, &work->tree, tag);
+        outdone |= said > tlp;
+    }
+    if (!outdone) json_out_map(&json, KEY("name", bytes_lowered(room, bytes_of_text(tlp_name(tlp)))));
     json_out_array_end(&json);
     member_set(work, work->rest, "Tag");
 }

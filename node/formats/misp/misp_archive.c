@@ -4,21 +4,25 @@
 #include "crypto/hash.h"
 #include "gossip/codec/pack.h"
 #include "node/base/texts.h"
-#include "node/formats/json/document_map.h"
 #include "node/formats/json/jsonpick.h"
 #include "node/formats/json/jsontree_out.h"
 #include "node/formats/misp/misp_draft.h"
 #include "node/formats/misp/misp_private.h"
+#include "node/formats/misp/misp_stored.h"
 #include "node/formats/stix/file_bundle.h"
 #include "node/formats/stix/stix.h"
 #include "node/formats/markings/marklabel.h"
 
 #include <sodium.h>
+#include <stdlib.h>
 #include <string.h>
+#include <zlib.h>
 
-#define EXTENSION      "extensions." MISP_EXTENSION
-#define NAME_BYTES_MAX 256
-#define REST_BYTES_MAX (ITEM_TEXT_BYTES_MAX / 2)
+#define EXTENSION        "extensions." MISP_EXTENSION
+#define NAME_BYTES_MAX   256
+#define PACKED_BYTES_MAX (160 * 1024)                  /* leaves room in a block for the rest of a part */
+#define TEXT_BYTES_MAX   (ITEM_TEXT_BYTES_MAX * 2 / 5) /* a rule stands twice in its part */
+#define NO_CONTENT       "the content of attachments and samples, which this export lacks: ask MISP with withAttachments"
 
 /* Lists of keys; each has a space at both ends. */
 static const char DROPPED[] = " id event_id object_id attribute_id referenced_id tag_id galaxy_id galaxy_cluster_id user_id old_id "
@@ -37,18 +41,19 @@ static bool among(const char *keys, struct bytes key) {
     return false;
 }
 
-static uint32_t member(const struct jsontree *tree, uint32_t object, const char *key) {
-    return object && jsontree_at(tree, object)->kind == JSONTREE_OBJECT ? jsontree_member(tree, object, bytes_of_text(key)) : 0;
-}
-
-static struct bytes scalar(const struct jsontree *tree, uint32_t object, const char *key) {
-    const uint32_t node = member(tree, object, key);
-    return node ? jsontree_at(tree, node)->text : bytes_of(NULL, 0);
+/* Does the text fit into an object, and that into a block? */
+static bool fits(struct bytes text) {
+    if (text.size <= PACKED_BYTES_MAX || text.size > TEXT_BYTES_MAX) return text.size <= PACKED_BYTES_MAX;
+    uLongf size = PACKED_BYTES_MAX;
+    uint8_t *room = malloc(size);
+    const bool packed = room && compress2(room, &size, text.data, text.size, Z_BEST_SPEED) == Z_OK;
+    free(room);
+    return packed;
 }
 
 /* Is the member there, and does it say this? MISP writes true, 1 or "1". */
 static bool says(const struct jsontree *tree, uint32_t object, const char *key, bool yes) {
-    const uint32_t node = member(tree, object, key);
+    const uint32_t node = misp_member(tree, object, key);
     return node && (jsontree_at(tree, node)->kind == (yes ? JSONTREE_TRUE : JSONTREE_FALSE) ||
                     bytes_equal_text(jsontree_at(tree, node)->text, yes ? "1" : "0"));
 }
@@ -62,8 +67,9 @@ struct place {
 
 static enum err nodes_note(struct misp_archive *archive, uint32_t holder, const char *key) {
     enum err err = OK;
-    JSONTREE_EACH (node, &archive->tree, member(&archive->tree, holder, key)) {
-        struct place *place = hashtable_put(&archive->nodes, sizeof *place, hashtable_hash(scalar(&archive->tree, node, "uuid")));
+    JSONTREE_EACH (node, &archive->tree, misp_member(&archive->tree, holder, key)) {
+        struct place *place =
+            hashtable_put(&archive->nodes, sizeof *place, hashtable_hash(misp_scalar(&archive->tree, node, "uuid")));
         if (!place) return ERR_MEMORY;
         place->node = node;
         if (err == OK && holder == archive->event) err = nodes_note(archive, node, "Attribute");
@@ -83,59 +89,46 @@ static enum err tree_read(struct misp_archive *archive, struct bytes text) {
     hashtable_clear(&archive->nodes);
     enum err err = jsontree_add(&archive->tree, text, &root, &fault);
     if (err != OK) return err;
-    if (member(&archive->tree, root, "response")) root = member(&archive->tree, root, "response");
-    if (member(&archive->tree, root, "Event")) root = member(&archive->tree, root, "Event");
-    archive->event = uuid_valid(scalar(&archive->tree, root, "uuid")) ? root : 0;
+    if (misp_member(&archive->tree, root, "response")) root = misp_member(&archive->tree, root, "response");
+    if (misp_member(&archive->tree, root, "Event")) root = misp_member(&archive->tree, root, "Event");
+    archive->event = uuid_valid(misp_scalar(&archive->tree, root, "uuid")) ? root : 0;
     buf_clear(&archive->reports);
-    JSONTREE_EACH (report, &archive->tree, member(&archive->tree, archive->event, "EventReport"))
-        if (uuid_valid(scalar(&archive->tree, report, "uuid"))) buf_put(&archive->reports, scalar(&archive->tree, report, "uuid"));
+    JSONTREE_EACH (report, &archive->tree, misp_member(&archive->tree, archive->event, "EventReport"))
+        if (uuid_valid(misp_scalar(&archive->tree, report, "uuid")))
+            buf_put(&archive->reports, misp_scalar(&archive->tree, report, "uuid"));
     err = archive->reports.failed ? ERR_MEMORY : nodes_note(archive, archive->event, "Attribute");
     return err == OK ? nodes_note(archive, archive->event, "Object") : err;
 }
 
-/* The event with one more tag, so that the label that the user gave also leaves with the export. */
-static void relabelled_put(struct misp_archive *archive, enum tlp tlp) {
-    const struct jsontree *tree = &archive->tree;
-    const uint32_t tags = member(tree, archive->event, "Tag");
-    struct json_out json = json_out_of(&archive->text);
-    char tag[32];
-    buf_clear(&archive->text);
-    json_out_object(&json);
-    json_out_key(&json, "Event");
-    json_out_object(&json);
-    JSONTREE_EACH (node, tree, archive->event)
-        if (node != tags) jsontree_member_out(&json, tree, node);
-    json_out_key(&json, "Tag");
-    json_out_array(&json);
-    JSONTREE_EACH (node, tree, tags) jsontree_out(&json, tree, node);
-    json_out_map(&json, KEY("name", bytes_lowered((uint8_t *)tag, bytes_of_text(tlp_name(tlp)))));
-    json_out_array_end(&json);
-    json_out_object_end(&json);
-    json_out_object_end(&json);
+/* Does an earlier event of this input have a part with this UUID? Then that was told. */
+static bool is_taken(struct misp *misp, const struct misp_put *put) {
+    struct owner {
+        uint64_t key, event;
+    };
+    uint8_t room[UUID_CHARS];
+    const uint64_t event = hashtable_hash(bytes_lowered(room, put->event->uuid));
+    struct owner *owner =
+        hashtable_put(&misp->archive.taken, sizeof *owner, hashtable_hash(bytes_lowered(room, put->attribute->uuid)));
+    misp->text.failed |= !owner;
+    if (owner && owner->event == 0) owner->event = event;
+    if (!owner || owner->event == event) return false;
+    misp_refuse(misp, put->attribute->uuid, MISP_UUID_TAKEN);
+    misp->refused = true;
+    return true;
 }
 
 enum err misp_archive_open(struct misp *misp, struct bytes text) {
     struct misp_archive *archive = &misp->archive;
-    const struct misp_event *event = misp_reader_event(misp->reader);
-    const enum tlp tagged = misp_tags_tlp(event, event->tags);
-    struct jsonwalk_fault fault;
-    archive->draft = misp_draft_is(event) && !misp->options->misp_drafts;
-    enum err err = archive->tree.walk ? OK : jsontree_init(&archive->tree);
-    if (err == OK) err = tree_read(archive, text);
-    archive->relabels =
-        err == OK && archive->event && event->event_count <= 1 && tlp_stricter(tagged, misp->options->tlp) != tagged;
-    if (!archive->relabels) return err;
-    relabelled_put(archive, misp->options->tlp);
-    err = buf_result(&archive->text);
-    if (err == OK) err = misp_reader_run(misp->reader, bytes_of_buf(&archive->text), &fault);
-    return err == OK ? tree_read(archive, bytes_of_buf(&archive->text)) : err;
+    archive->draft = misp_draft_is(misp_reader_event(misp->reader)) && !misp->options->misp_drafts;
+    const enum err err = archive->tree.walk ? OK : jsontree_init(&archive->tree);
+    return err == OK ? tree_read(archive, text) : err;
 }
 
 void misp_archive_free(struct misp_archive *archive) {
     if (archive->tree.walk) jsontree_free(&archive->tree);
     hashtable_free(&archive->nodes);
-    struct buf *const all[] = {&archive->text,  &archive->open, &archive->closed,
-                               &archive->parts, &archive->file, &archive->reports};
+    hashtable_free(&archive->taken);
+    struct buf *const all[] = {&archive->open, &archive->closed, &archive->parts, &archive->file, &archive->reports};
     for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) buf_free(all[i]);
 }
 
@@ -150,7 +143,7 @@ static void kept_put(struct json_out *json, const struct jsontree *tree, uint32_
         return;
     }
     /* A cluster that MISP ships goes everywhere. MISP writes a distribution for it all the same, and PyMISP refuses that. */
-    const uint32_t idle = says(tree, node, "default", true) ? member(tree, node, "distribution") : 0;
+    const uint32_t idle = says(tree, node, "default", true) ? misp_member(tree, node, "distribution") : 0;
     (object ? json_out_object : json_out_array)(json);
     JSONTREE_EACH (child, tree, node) {
         if (object && (among(DROPPED, jsontree_at(tree, child)->key) || child == idle)) continue;
@@ -162,6 +155,7 @@ static void kept_put(struct json_out *json, const struct jsontree *tree, uint32_
 
 static bool is_open(const struct jsontree *tree, uint32_t node) {
     const struct jsontree_node *value = jsontree_at(tree, node);
+    if (!fits(value->text)) return false;
     if (among(OPEN, value->key) || (!value->child && value->text.size == 0)) return true;
     if (!bytes_equal_text(value->key, "Tag")) return false;
     JSONTREE_EACH (tag, tree, node)
@@ -179,7 +173,7 @@ static void member_put(struct json_out *open, struct json_out *closed, const str
    so that a second round gives the same text. */
 static void members_split(struct misp_archive *archive, uint32_t thing, const char *elsewhere) {
     const struct jsontree *tree = &archive->tree;
-    const uint32_t tags = member(tree, thing, "Tag");
+    const uint32_t tags = misp_member(tree, thing, "Tag");
     struct json_out open = json_out_of(&archive->open), closed = json_out_of(&archive->closed);
     buf_clear(&archive->open);
     buf_clear(&archive->closed);
@@ -217,16 +211,17 @@ static void file_make(struct misp_archive *archive, const struct misp_put *put, 
     part_list(archive, id);
 }
 
-/* False: it is not base64. */
-static bool attachment_make(struct misp_archive *archive, const struct misp_put *put, struct bytes data) {
+/* Makes the file of an attachment or sample. Returns why there is none; null: there is. */
+static const char *attachment_make(struct misp_archive *archive, const struct misp_put *put, struct bytes data) {
     struct buf content = {0};
     size_t size = 0;
     uint8_t *room = buf_grow(&content, data.size);
     const bool read = room && sodium_base642bin(room, data.size, (const char *)data.data, data.size, " \r\n", &size, NULL,
                                                 sodium_base64_VARIANT_ORIGINAL) == 0;
-    if (read && size > 0) file_make(archive, put, put->attribute->value, bytes_of(room, size));
+    if (read && size > 0 && size <= FILE_PARTS_BYTES_MAX) file_make(archive, put, put->attribute->value, bytes_of(room, size));
     buf_free(&content);
-    return read;
+    if (!read) return "data: the attachment is not valid base64; export the event again";
+    return size > FILE_PARTS_BYTES_MAX ? "data: the attachment is larger than 32 MiB, and only its attribute is kept" : NULL;
 }
 
 static enum err file_deliver(struct misp *misp, enum tlp tlp) {
@@ -246,7 +241,9 @@ static enum err part_deliver(struct misp *misp, struct misp_put *put, struct byt
     misp_put_part(&misp->text, put, uuid);
     const enum err err = misp_deliver(misp);
     buf_clear(&archive->parts);
-    if (err == OK && !misp->refused && archive->file.size > 0) return file_deliver(misp, put->tlp);
+    /* A file does not say whose it is, so only its label can keep it home. */
+    const enum tlp least = misp_role(put->attribute, put->object) != MISP_GOES ? TLP_AMBER_STRICT : TLP_NONE;
+    if (err == OK && !misp->refused && archive->file.size > 0) return file_deliver(misp, tlp_stricter(put->tlp, least));
     buf_clear(&archive->file);
     return err;
 }
@@ -255,26 +252,45 @@ static enum err part_deliver(struct misp *misp, struct misp_put *put, struct byt
 static enum err rest_deliver(struct misp *misp, const struct misp_put *owner, struct bytes uuid) {
     struct misp_put rest = *owner;
     rest.form = MISP_REST;
+    rest.given = TLP_NONE;
     rest.name = bytes_of(NULL, 0);
     rest.rest = bytes_of_buf(&misp->archive.closed);
     if (owner->tlp != TLP_NONE || misp->options->tlp != TLP_NONE) rest.tlp = tlp_stricter(owner->tlp, TLP_AMBER_STRICT);
-    if (rest.rest.size > REST_BYTES_MAX) {
+    if (rest.rest.size > FILE_PARTS_BYTES_MAX) {
+        misp_refuse(misp, owner->attribute->uuid, "its galaxies, notes and other further members are larger than 32 MiB");
+        return OK;
+    }
+    if (!fits(rest.rest)) {
         file_make(&misp->archive, &rest, bytes_of_text("misp-members.txt"), rest.rest);
         rest.rest = bytes_of(NULL, 0);
     }
     return part_deliver(misp, &rest, uuid);
 }
 
+/* Makes the part's file, if it has one. Returns the keys of the members that do not stand in its `rest`. */
+static const char *content_make(struct misp *misp, const struct misp_put *put, uint32_t node) {
+    struct misp_archive *archive = &misp->archive;
+    const struct bytes type = put->attribute->type,
+                       data = misp_scalar(&archive->tree, node, put->form <= MISP_OTHER ? "data" : "content");
+    if (put->form == MISP_REPORT && !fits(data) && data.size <= FILE_PARTS_BYTES_MAX) {
+        file_make(archive, put, bytes_of_text("report.md"), data);
+        return " content ";
+    }
+    if (put->form > MISP_OTHER) return " ";
+    const char *why = data.size > 0 ? attachment_make(archive, put, data) : NULL;
+    if (why) misp_refuse(misp, put->attribute->uuid, why);
+    if (data.size == 0 && (bytes_equal_text(type, "attachment") || bytes_equal_text(type, "malware-sample")))
+        left_out_add(&misp->left, NO_CONTENT, 1);
+    return fits(misp_scalar(&archive->tree, node, "value")) ? " value comment data " : " comment data ";
+}
+
 /* Hands on the part of this node, its file and its closed members. archive->parts may list further parts already. */
 static enum err thing_deliver(struct misp *misp, struct misp_put *put, uint32_t node) {
     struct misp_archive *archive = &misp->archive;
-    const bool attribute = put->form <= MISP_OTHER;
-    const struct bytes data = attribute ? scalar(&archive->tree, node, "data") : bytes_of(NULL, 0);
     uint8_t uuid[UUID_BYTES];
     char text[UUID_CHARS + 1], id[MISP_ID_BYTES];
-    if (data.size > 0 && !attachment_make(archive, put, data))
-        misp_refuse(misp, put->attribute->uuid, "data: the attachment is not valid base64; export the event again");
-    members_split(archive, node, attribute ? " value comment data " : " ");
+    if (put->form != MISP_HEAD && is_taken(misp, put)) return OK;
+    members_split(archive, node, content_make(misp, put, node));
     uuid_derive(uuid, put, bytes_of(NULL, 0));
     uuid_text(text, uuid);
     misp_id(id, MISP_REST, bytes_of_text(text));
@@ -288,7 +304,14 @@ static enum err thing_deliver(struct misp *misp, struct misp_put *put, uint32_t 
 }
 
 enum err misp_archive_attribute(struct misp *misp, struct misp_put *put) {
-    return thing_deliver(misp, put, node_of(&misp->archive, put->attribute->uuid));
+    struct misp_attribute attribute = *put->attribute;
+    struct misp_put part = *put;
+    part.attribute = &attribute;
+    if (!fits(attribute.value)) { /* then it stands among the closed members */
+        attribute.value = misp_archive_title(attribute.value);
+        put->form = part.form = MISP_OTHER;
+    }
+    return thing_deliver(misp, &part, node_of(&misp->archive, attribute.uuid));
 }
 
 struct bytes misp_archive_person(struct misp *misp, const struct misp_attribute *first, size_t count) {
@@ -306,14 +329,15 @@ struct bytes misp_archive_person(struct misp *misp, const struct misp_attribute 
 static enum err other_deliver(struct misp *misp, const struct misp_event *event, const struct misp_object *object, uint32_t node,
                               enum misp_form form) {
     const struct jsontree *tree = &misp->archive.tree;
-    const struct misp_attribute whole = {.uuid = scalar(tree, node, "uuid"),
-                                         .timestamp = scalar(tree, node, "timestamp"),
-                                         .distribution = scalar(tree, node, "distribution")};
+    const struct misp_attribute whole = {.uuid = misp_scalar(tree, node, "uuid"),
+                                         .timestamp = misp_scalar(tree, node, "timestamp"),
+                                         .distribution = misp_scalar(tree, node, "distribution")};
     struct misp_put put = {.event = event, .attribute = &whole, .object = object, .form = form};
-    put.name = scalar(tree, node, form == MISP_HEAD ? "info" : "name");
+    put.name = misp_scalar(tree, node, form == MISP_HEAD ? "info" : "name");
+    if (form == MISP_HEAD && misp->options->tlp > misp->event_tlp) put.given = misp->options->tlp;
     enum tlp tagged = TLP_NONE; /* the reader knows no report's tags */
-    JSONTREE_EACH (tag, tree, member(tree, node, "Tag"))
-        (void)!marklabel_read(scalar(tree, tag, "name"), &(struct marks){0}, &tagged);
+    JSONTREE_EACH (tag, tree, misp_member(tree, node, "Tag"))
+        (void)!marklabel_read(misp_scalar(tree, tag, "name"), &(struct marks){0}, &tagged);
     if (says(tree, node, "deleted", true) && uuid_valid(whole.uuid)) misp_withdraw(misp, form, whole.uuid);
     if (says(tree, node, "deleted", true)) return OK;
     const char *bar = uuid_valid(whole.uuid) ? misp_label_find(misp, &put) : "uuid: an object or report has none that is valid";
@@ -325,7 +349,7 @@ static enum err other_deliver(struct misp *misp, const struct misp_event *event,
 
 enum err misp_archive_event(struct misp *misp, const struct misp_event *event) {
     struct misp_archive *archive = &misp->archive;
-    const uint32_t reports = member(&archive->tree, archive->event, "EventReport");
+    const uint32_t reports = misp_member(&archive->tree, archive->event, "EventReport");
     char id[MISP_ID_BYTES];
     enum err err = OK;
     for (const struct misp_object *each = event->objects; err == OK && each < event->objects + event->object_count; each++)
@@ -333,7 +357,7 @@ enum err misp_archive_event(struct misp *misp, const struct misp_event *event) {
     JSONTREE_EACH (report, &archive->tree, reports)
         if (err == OK) err = other_deliver(misp, event, NULL, report, MISP_REPORT);
     JSONTREE_EACH (report, &archive->tree, reports) {
-        const struct bytes uuid = scalar(&archive->tree, report, "uuid");
+        const struct bytes uuid = misp_scalar(&archive->tree, report, "uuid");
         misp_id(id, MISP_REPORT, uuid);
         if (uuid_valid(uuid)) part_list(archive, id);
     }
@@ -368,12 +392,36 @@ uint32_t misp_archive_parts(struct buf *ids, const struct item *item) {
         return 0;
     }
     ids->failed |= jsontree_add(&tree, item->text, &root, &fault) != OK;
-    JSONTREE_EACH (part, &tree, member(&tree, member(&tree, member(&tree, root, "extensions"), MISP_EXTENSION), "parts")) {
+    JSONTREE_EACH (part, &tree,
+                   misp_member(&tree, misp_member(&tree, misp_member(&tree, root, "extensions"), MISP_EXTENSION), "parts")) {
         pack_write_str(ids, jsontree_at(&tree, part)->text);
         count++;
     }
     jsontree_free(&tree);
     return count;
+}
+
+bool misp_archive_file_keep(struct buf *out, struct bytes text, struct bytes before) {
+    struct misp_stored stored = {0};
+    struct json_out json = json_out_of(out);
+    if (jsontree_init(&stored.tree) != OK) return false;
+    const struct jsontree *tree = &stored.tree;
+    const struct misp_thing now = misp_stored_part(&stored, text), old = misp_stored_part(&stored, before);
+    const uint32_t said = misp_member(tree, now.extension, "attribute"), parts = misp_member(tree, now.extension, "parts");
+    const bool keeps =
+        said && now.open && now.file.size == 0 && old.file.size > 0 &&
+        bytes_equal(misp_scalar(tree, said, "value"), misp_scalar(tree, misp_member(tree, old.extension, "attribute"), "value"));
+    const uint32_t list = keeps ? misp_stored_parse(&stored, bytes_of_text("[\"\"]")) : 0;
+    if (list) { /* the file comes first, and `parts` last, as the reader writes them */
+        struct jsontree_node *nodes = stored.tree.nodes;
+        nodes[nodes[list].child].text = old.file;
+        nodes[nodes[list].child].next = parts ? nodes[parts].child : 0;
+        nodes[list].key = bytes_of_text("parts");
+        nodes[now.open].next = list;
+        jsontree_out(&json, tree, now.root);
+    }
+    jsontree_free(&stored.tree);
+    return list != 0;
 }
 
 uint64_t misp_archive_date_ms(const struct item *item) {

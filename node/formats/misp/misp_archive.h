@@ -1,4 +1,4 @@
-/* misp_archive: how the list `own` keeps a MISP event whole. An event can be larger than any object, and a copy of its file would
+/* misp_archive: how a kept list holds a MISP event whole. An event can be larger than any object, and a copy of its file would
    keep what was recalled. So each fact stands in one *part*:
 
        the event                            x-misp-event--UUID, its head
@@ -6,7 +6,7 @@
        any other attribute                  x-misp-attribute--UUID, which blocks nothing
        an object, with its references       x-misp-object--UUID
        an event report                      x-misp-report--UUID
-       an attachment or a sample            a file (file_bundle.h), which is never unpacked
+       an attachment, a sample, a long text a file (file_bundle.h), which is never unpacked
 
    Each part names its event in the extension. There, `rest` has its members as MISP wrote them, without the server's numbers and
    without what stands elsewhere in the part. Members that MISP shows to fewer people, such as local tags, proposals, notes and
@@ -19,13 +19,18 @@
 
 #define MISP_HEAD_TYPE "x-misp-event"
 #define MISP_REST_TYPE "x-misp-rest"
+#define MISP_UUID_TAKEN                                                                                                            \
+    "another kept event has a part with this UUID: give this one a new UUID, or load that event without it first"
 
-/* Is the item such a part, and not its shared twin (misp_twin.h)? */
+/* Is the item such a part, and not its copy (misp_out.h)? */
 bool misp_archive_has(const struct item *item);
 /* As much of a text as serves as the name of its part. */
 struct bytes misp_archive_title(struct bytes value);
 /* Appends the ids in the item's `parts` as MessagePack strings, and returns their number. */
 uint32_t misp_archive_parts(struct buf *ids, const struct item *item);
+/* An export without attachments deletes none. If an attribute's new `text` lacks the file that the same value had `before`, appends
+   it with that file, and returns true. */
+bool misp_archive_file_keep(struct buf *out, struct bytes text, struct bytes before) MUST_USE;
 /* When was the attribute last seen, or else last changed? 0: the item is no attribute, or does not say. */
 uint64_t misp_archive_date_ms(const struct item *item);
 

@@ -1,6 +1,7 @@
 #define _GNU_SOURCE /* memmem */
 #include "node/formats/misp/misp_back.h"
 
+#include "node/base/texts.h"
 #include "node/formats/misp/misp.h"
 #include "node/formats/text/uuid.h"
 
@@ -8,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum where { TOP, LABELS, EXTENSIONS, EXTENSION, EVENT, ATTRIBUTE, OBJECT, ELSEWHERE };
+enum where { TOP, LABELS, EXTENSIONS, EXTENSION, EVENT, ATTRIBUTE, OBJECT, REST, PARTS, REFERENCES, REFERENCE, ELSEWHERE };
 #define LEVELS_MAX (JSON_DEPTH_MAX + 1)
 
 struct misp_back_reader {
@@ -30,8 +31,15 @@ static const struct {
     struct bytes key;
     enum where then;
 } containers[] = {
-    {TOP, NAME("labels"), LABELS},     {TOP, NAME("extensions"), EXTENSIONS},     {EXTENSIONS, NAME(MISP_EXTENSION), EXTENSION},
-    {EXTENSION, NAME("event"), EVENT}, {EXTENSION, NAME("attribute"), ATTRIBUTE}, {EXTENSION, NAME("object"), OBJECT},
+    {TOP, NAME("labels"), LABELS},
+    {TOP, NAME("extensions"), EXTENSIONS},
+    {EXTENSIONS, NAME(MISP_EXTENSION), EXTENSION},
+    {EXTENSION, NAME("event"), EVENT},
+    {EXTENSION, NAME("attribute"), ATTRIBUTE},
+    {EXTENSION, NAME("object"), OBJECT},
+    {EXTENSION, NAME("rest"), REST},
+    {EXTENSION, NAME("parts"), PARTS},
+    {EXTENSION, NAME("object_references"), REFERENCES},
 };
 
 #define FIELD(where, key, field)                                                                                                   \
@@ -45,6 +53,8 @@ static const struct {
     FIELD(TOP, "type", stix_type),
     FIELD(TOP, "description", description),
     FIELD(TOP, "pattern", pattern),
+    FIELD(TOP, "name", name),
+    FIELD(REST, "content", content),
     FIELD(EVENT, "uuid", event_uuid),
     FIELD(EVENT, "info", event_info),
     FIELD(EVENT, "date", event_date),
@@ -88,6 +98,10 @@ static void on_key(void *context, struct bytes key) {
     for (size_t i = 0; i < sizeof scalars / sizeof *scalars && !reader->target; i++)
         if (scalars[i].in == where && bytes_equal(key, scalars[i].key))
             reader->target = (struct bytes *)(void *)((char *)&reader->back + scalars[i].offset);
+    if (where == REFERENCE) {
+        struct misp_back_reference *reference = &reader->back.references[reader->back.reference_count - 1];
+        reader->target = bytes_equal_text(key, "relationship_type") ? &reference->type : &reference->target;
+    }
     reader->to_ids_next = where == ATTRIBUTE && bytes_equal_text(key, "to_ids");
     reader->tags_next = where == EVENT && bytes_equal_text(key, "tags");
 }
@@ -95,7 +109,9 @@ static void on_key(void *context, struct bytes key) {
 static void on_open(void *context, bool object) {
     struct misp_back_reader *reader = context;
     enum where then = reader->depth == 0 ? TOP : reader->next;
-    if ((then == LABELS) == object) then = ELSEWHERE;
+    if (here(reader) == REFERENCES && reader->back.reference_count < MISP_OBJECT_REFERENCES_MAX) then = REFERENCE;
+    if ((then == LABELS || then == PARTS || then == REFERENCES) == object) then = ELSEWHERE;
+    reader->back.reference_count += then == REFERENCE;
     if (then == EXTENSION) reader->back.known = true;
     forget(reader);
     reader->where[reader->depth++] = then;
@@ -124,6 +140,7 @@ static void on_string(void *context, struct bytes value) {
         else
             back->labels[back->label_count++] = keep(reader, value);
     }
+    if (here(reader) == PARTS && bytes_begins(value, "file--")) back->file = keep(reader, value);
     if (reader->target) *reader->target = keep(reader, value);
     forget(reader);
 }
@@ -172,6 +189,11 @@ static bool among(const struct item *item, enum observable_kind kind, struct byt
     return item_has(item, wanted) || (observable_written(&written, kind, text, arena, &reason) == OK && item_has(item, written));
 }
 
+bool misp_back_context(struct bytes type) {
+    return bytes_equal_text(type, "x-misp-attribute") || bytes_equal_text(type, "x-misp-report") ||
+           bytes_equal_text(type, "vulnerability");
+}
+
 /* The value that stands in the extension must be what the object says: by its pattern if it is a rule, by what was indexed else. */
 static bool agrees(struct misp_back_reader *reader, const struct item *item) {
     const struct misp_back *back = &reader->back;
@@ -180,13 +202,17 @@ static bool agrees(struct misp_back_reader *reader, const struct item *item) {
     struct misp_value value;
     struct buf pattern = {0};
     const char *reason;
-    if (!type || !uuid_valid(back->event_uuid) || (back->object_uuid.size > 0 && !uuid_valid(back->object_uuid))) return false;
+    if (!uuid_valid(back->event_uuid) || (back->object_uuid.size > 0 && !uuid_valid(back->object_uuid))) return false;
+    if (misp_back_context(item->type))
+        return back->report ? back->object_uuid.size == 0 : back->type.size > 0 && back->value.size > 0;
+    if (!type) return false;
     /* STIX has no observables for identifiers, so they are indicators with or without to_ids. */
     if (indicator && (!back->to_ids || misp_type_use(type) > MISP_USE_RULE))
         identifier = misp_type_identifier(back->type, back->relation);
     if (identifier) type = identifier;
-    if (!identifier && indicator != back->to_ids) return false;
-    if (misp_type_use(type) == MISP_USE_RULE) return back->to_ids && bytes_equal(back->value, back->pattern);
+    /* A kept draft or victim has to_ids, and is an observation all the same. */
+    if (!identifier && indicator && !back->to_ids) return false;
+    if (misp_type_use(type) == MISP_USE_RULE) return indicator && bytes_equal(back->value, back->pattern);
     if (misp_type_use(type) != MISP_USE_VALUE) return false;
     if (misp_type_value(&value, type, back->value, &reader->arena, &reason) != OK) return false;
     if (indicator) {
@@ -211,6 +237,8 @@ const struct misp_back *misp_back_read(struct misp_back_reader *reader, const st
     reader->memory_short = false;
     forget(reader);
     if (jsonwalk_run(reader->walk, item->text, reader, &fault) != OK || reader->memory_short) return NULL;
+    back->report = bytes_equal_text(item->type, "x-misp-report");
+    if (back->content.size == 0) back->content = back->description;
     if (!back->known || back->labels_full || back->event_labels > back->label_count || !agrees(reader, item)) return NULL;
     return back;
 }

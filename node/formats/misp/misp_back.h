@@ -1,4 +1,4 @@
-/* misp_back: the MISP attribute that a STIX object was made of (misp_put.h), found again in the object's text. The text is its author's:
+/* misp_back: the MISP attribute or event report that a STIX object was made of (misp_put.h), found again in the object's text. The text is its author's:
    only what agrees with the facts that were indexed beside it is believed. Pure. */
 #ifndef NODE_MISP_BACK_H
 #define NODE_MISP_BACK_H
@@ -6,6 +6,7 @@
 #include "gossip/records/item.h"
 #include "node/formats/text/arena.h"
 #include "node/formats/json/jsonwalk.h"
+#include "node/formats/misp/misp_context.h"
 #include "node/formats/misp/misp_type.h"
 
 #define MISP_BACK_LABELS_MAX 256
@@ -16,7 +17,13 @@ struct misp_back {
     struct bytes type, category, value, comment, first_seen, last_seen, updated;
     struct bytes object_uuid, object_name, meta_category, template_uuid, template_version, object_comment, relation;
     struct bytes stix_id, stix_type, description, pattern;
-    bool to_ids;
+    struct bytes name, content; /* of a report */
+    struct bytes file;          /* the id of its attachment, or of a report's large text */
+    bool to_ids, report;
+    struct misp_back_reference {
+        struct bytes type, target;
+    } references[MISP_OBJECT_REFERENCES_MAX]; /* of its object */
+    size_t reference_count;
     struct bytes labels[MISP_BACK_LABELS_MAX]; /* the attribute's tags, then the event's */
     size_t label_count, event_labels;
     bool labels_full, known; /* known: the extension is there */
@@ -26,7 +33,10 @@ struct misp_back_reader;
 struct misp_back_reader *misp_back_new(void); /* null without memory */
 void misp_back_free(struct misp_back_reader *reader);
 
-/* Null: it was not made of an attribute, or does not agree with itself. Lives until the next call. */
+/* Is this the type of a part that has no value to match: a text, a link, an attachment, a CVE number or a report? */
+bool misp_back_context(struct bytes stix_type);
+
+/* Null: it was not made of an attribute or report, or does not agree with itself. Lives until the next call. */
 const struct misp_back *misp_back_read(struct misp_back_reader *reader, const struct item *item) MUST_USE;
 
 #endif

@@ -3,7 +3,7 @@
 #include "node/base/hashtable.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/markings/marklabel.h"
-#include "node/formats/misp/misp_type.h"
+#include "node/formats/misp/misp_leaving.h"
 #include "node/formats/stix/subject.h"
 
 #include <stdlib.h>
@@ -12,8 +12,6 @@
 #define WORD_BYTES_MAX 64 /* of a tactic or a relationship's type */
 #define NAME_BYTES_MAX 200
 #define TACTICS_MAX    16
-
-static bool yes(struct bytes word) { return bytes_equal_text(word, "1") || bytes_equal_text(word, "true"); }
 
 /* Does a part with this distribution go wherever its event goes? */
 static bool goes_along(const struct misp_event *event, struct bytes distribution) {
@@ -46,7 +44,7 @@ static bool clusters_settle(struct misp_event *event) {
     for (size_t i = 0; i < event->cluster_count && good; i++) {
         const struct misp_cluster *cluster = &event->clusters[i];
         /* The clusters that come with MISP are public, whatever distribution an old release writes for them. */
-        if (cluster->tag_name.size > 0 && (yes(cluster->shipped) || goes_along(event, cluster->distribution)))
+        if (cluster->tag_name.size > 0 && (misp_yes(cluster->shipped) || goes_along(event, cluster->distribution)))
             good = place_note(&places, cluster->tag_name, i);
     }
     for (size_t i = 0; i < event->tag_count && places.count > 0; i++)
@@ -114,15 +112,16 @@ static enum tlp tags_read(const struct misp_event *event, struct misp_span tags,
 /* Does the attribute become an object? */
 static bool is_taken(const struct misp_event *event, const struct misp_attribute *attribute) {
     const struct misp_type *type = misp_type_find(attribute->type);
-    if (!type || yes(attribute->deleted) || (attribute->object > 0 && yes(event->objects[attribute->object - 1].deleted)))
+    if (!type || misp_yes(attribute->deleted) || (attribute->object > 0 && misp_yes(event->objects[attribute->object - 1].deleted)))
         return false;
-    return misp_type_use(type) == MISP_USE_VALUE || (misp_type_use(type) == MISP_USE_RULE && yes(attribute->to_ids));
+    return misp_type_use(type) == MISP_USE_VALUE || (misp_type_use(type) == MISP_USE_RULE && misp_yes(attribute->to_ids));
 }
 
 /* May every reader of the event know of the attribute? */
 static bool is_open(const struct misp_event *event, const struct misp_attribute *attribute, enum tlp event_tlp) {
     const struct misp_object *object = attribute->object > 0 ? &event->objects[attribute->object - 1] : NULL;
     bool marked = false;
+    if (misp_role(attribute, object) != MISP_GOES) return false;
     if (!goes_along(event, attribute->distribution) || (object && !goes_along(event, object->distribution))) return false;
     if (object && tags_read(event, object->tags, &marked) > event_tlp) return false;
     return tags_read(event, attribute->tags, &marked) <= event_tlp && !marked;
@@ -143,7 +142,7 @@ static bool references_settle(struct misp_event *event) {
     for (const struct misp_object *object = event->objects; object < event->objects + event->object_count; object++)
         for (size_t i = 0, carried = 0; object->taken && i < object->references.count; i++) {
             struct misp_reference *reference = &event->references[object->references.first + i];
-            if (yes(reference->deleted) || !uuid_valid(reference->target) || reference->type.size > WORD_BYTES_MAX) continue;
+            if (misp_yes(reference->deleted) || !uuid_valid(reference->target) || reference->type.size > WORD_BYTES_MAX) continue;
             reference->to_object = place_of(&objects, reference->target) != 0;
             reference->carried =
                 carried < MISP_OBJECT_REFERENCES_MAX && (reference->to_object || place_of(&attributes, reference->target) != 0);

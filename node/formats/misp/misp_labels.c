@@ -14,25 +14,33 @@ enum tlp misp_tags_tlp(const struct misp_event *event, struct misp_span tags) {
 }
 
 /* The label comes from the tags. If there is a label at all, it is at least as strict as the distribution. Tokens read by label,
-   so the own archive keeps what MISP shows to few under a label that few may read. */
-const char *misp_label_find(const struct misp *misp, struct misp_put *put) {
+   so a kept list has what MISP shows to few under a label that few may read. */
+const char *misp_label_of(struct misp_put *put, enum tlp event_tlp, enum tlp given, bool *closed) {
     const struct misp_event *event = put->event;
     enum tlp least = TLP_NONE;
-    bool closed = misp->archive.draft;
+    const char *first = NULL;
     const struct bytes values[] = {event->distribution, put->object ? put->object->distribution : bytes_of(NULL, 0),
                                    put->attribute->distribution};
     for (size_t i = 0; i < sizeof values / sizeof *values; i++) {
         enum tlp one = TLP_NONE;
         const char *bar = misp_distribution_bar(values[i], &one);
-        if (bar && !(misp->archive.on && misp_distribution_keeps_back(bar))) return bar;
-        closed |= bar != NULL;
+        if (bar && !misp_distribution_keeps_back(bar)) return bar;
+        if (!first) first = bar;
         least = tlp_stricter(least, one);
     }
-    put->tlp = tlp_stricter(misp->event_tlp, misp_tags_tlp(event, put->attribute->tags));
+    *closed = first != NULL;
+    put->tlp = tlp_stricter(event_tlp, misp_tags_tlp(event, put->attribute->tags));
     if (put->object) put->tlp = tlp_stricter(put->tlp, misp_tags_tlp(event, put->object->tags));
-    if (closed) put->tlp = tlp_stricter(put->tlp, TLP_AMBER_STRICT);
-    if (put->tlp != TLP_NONE || misp->options->tlp != TLP_NONE) put->tlp = tlp_stricter(put->tlp, least);
-    return NULL;
+    if (*closed) put->tlp = tlp_stricter(put->tlp, TLP_AMBER_STRICT);
+    if (put->tlp != TLP_NONE || given != TLP_NONE) put->tlp = tlp_stricter(put->tlp, least);
+    return first;
+}
+
+const char *misp_label_find(const struct misp *misp, struct misp_put *put) {
+    bool closed = false;
+    const enum tlp least = misp->archive.draft ? TLP_AMBER_STRICT : TLP_NONE;
+    const char *bar = misp_label_of(put, tlp_stricter(misp->event_tlp, least), misp->options->tlp, &closed);
+    return closed && misp_keeps(misp) ? NULL : bar;
 }
 
 static void marks_own(struct misp *misp) {
@@ -47,10 +55,12 @@ bool misp_marks_find(struct misp *misp, struct misp_put *put) {
     misp->inner.marks = misp->options->marks;
     misp->unclear.count = 0;
     /* The terms of personal data bind the persons alone, or their retention would erase the whole archive. */
-    if (misp->archive.on && intake_personal(misp->options) && !misp->options->marks->police && !put->personal) {
+    if (misp_keeps(misp) && intake_personal(misp->options) && !misp->options->marks->police && !put->personal) {
         marks_own(misp);
         misp->marks.personal = false;
         misp->marks.retain_until_ms = 0;
+        misp->marks.purposes.count = 0;
+        misp->marks.legal_basis = bytes_of(NULL, 0);
     }
     for (size_t k = 0; k < sizeof spans / sizeof *spans; k++)
         for (size_t i = spans[k].first; i < spans[k].first + spans[k].count; i++) {

@@ -1,4 +1,4 @@
-/* misp_private: what misp.c shares with misp_archive.c. */
+/* misp_private: what misp.c shares with misp_archive.c and misp_out.c. */
 #ifndef NODE_MISP_PRIVATE_H
 #define NODE_MISP_PRIVATE_H
 
@@ -6,18 +6,16 @@
 #include "node/formats/json/jsontree.h"
 #include "node/formats/markings/unknown_markings.h"
 #include "node/formats/misp/misp.h"
-#include "node/formats/misp/misp_put.h"
+#include "node/formats/misp/misp_leaving.h"
 #include "node/formats/text/left_out.h"
 
-/* The event under way as a tree, if it goes to the own archive (misp_archive.h). */
+/* The event under way as a tree, if it goes to a kept list (misp_archive.h). */
 struct misp_archive {
-    bool on;       /* the input goes there */
-    bool draft;    /* the event is not published, and nobody has said that it counts all the same */
-    bool relabels; /* the event is read from `text` */
+    bool draft; /* the event is not published, and nobody has said that it counts all the same */
     struct jsontree tree;
     uint32_t event;         /* 0: the input is no whole event */
     struct hashtable nodes; /* of its attributes and objects, by their UUIDs */
-    struct buf text;        /* the event with the tag of the label that the user gave */
+    struct hashtable taken; /* the events of all parts of this input, by the parts' UUIDs */
     struct buf reports;     /* the UUIDs of its reports, as text */
     struct buf open, closed, parts, file;
 };
@@ -38,8 +36,11 @@ struct misp {
     struct marks marks; /* the options', and what tags say that may not leave: `inner` adds them to the object */
     struct unknown_markings unclear;
     struct left_out left, withdrawn; /* of the event under way */
+    uint64_t persons;                /* its attributes that are not kept for lack of terms */
     struct misp_archive archive;
 };
+
+static inline bool misp_keeps(const struct misp *misp) { return list_kept(misp->options->list); }
 
 /* --- misp.c --- */
 void misp_refuse(struct misp *misp, struct bytes uuid, const char *reason);
@@ -49,7 +50,10 @@ enum err misp_deliver(struct misp *misp) MUST_USE;
 
 /* --- misp_labels.c --- */
 enum tlp misp_tags_tlp(const struct misp_event *event, struct misp_span tags);
-/* Sets put->tlp. Returns why its distribution bars it; null: it does not. */
+/* Sets put->tlp by its tags and distributions. `given` is a label that it gets in any case. Returns why a distribution bars it, and
+   sets *closed, with TLP:AMBER+STRICT, if that is only because MISP keeps it back. */
+const char *misp_label_of(struct misp_put *put, enum tlp event_tlp, enum tlp given, bool *closed);
+/* The same for this input. Returns why its distribution bars it; null: it does not. */
 const char *misp_label_find(const struct misp *misp, struct misp_put *put);
 /* Sets the marks of the next object. False: it has a tag that is not understood, and that was told. */
 bool misp_marks_find(struct misp *misp, struct misp_put *put) MUST_USE;
@@ -58,7 +62,7 @@ bool misp_marks_find(struct misp *misp, struct misp_put *put) MUST_USE;
 enum err misp_galaxy_take(struct misp *misp, struct bytes text) MUST_USE;
 
 /* --- misp_archive.c --- */
-/* Call with each event's text, once the reader has read it. It may let the reader read another text. */
+/* Call with each event's text, once the reader has read it. */
 enum err misp_archive_open(struct misp *misp, struct bytes text) MUST_USE;
 /* Hands the attribute on as put->form, with all that MISP says about it. */
 enum err misp_archive_attribute(struct misp *misp, struct misp_put *put) MUST_USE;

@@ -142,13 +142,22 @@ static const struct {
     {"estimative-language:confidence-in-analytic-judgment=\"low\"", 0},
 };
 
-int misp_confidence(const struct misp_event *event, struct misp_span tags) {
+/* 0 to 100; -1: the tags do not say. */
+static int confidence_of(const struct misp_event *event, struct misp_span tags) {
     for (size_t i = 0; i < tags.count; i++)
         for (size_t k = 0; k < sizeof confidences / sizeof *confidences; k++)
             if (bytes_equal_text(event->all_tags[tags.first + i].name, confidences[k].tag) &&
                 event->all_tags[tags.first + i].leaves)
                 return confidences[k].confidence;
     return -1;
+}
+
+void misp_put_begin(struct misp_put *put, uint64_t now_ms) {
+    put->to_ids = misp_yes(put->attribute->to_ids);
+    put->uncorrelated = misp_yes(put->attribute->uncorrelated) || misp_yes(put->event->uncorrelated);
+    put->confidence = confidence_of(put->event, put->attribute->tags);
+    if (put->confidence < 0) put->confidence = confidence_of(put->event, put->event->tags);
+    misp_put_times(put, now_ms);
 }
 
 /* --- the extension --- */
@@ -198,10 +207,12 @@ static void extension_attribute(struct json_out *json, const struct misp_put *pu
     if (put->uncorrelated) json_out_keys(json, KEY("disable_correlation", put->uncorrelated));
     json_out_object_end(json);
     if (put->object) extension_object(json, put);
+    if (put->clusters.size > 0) json_out_raw(json, put->clusters);
     misp_context_put(json, put->event, attribute, put->object);
 }
 
 static void extension_archive(struct json_out *json, const struct misp_put *put) {
+    if (put->given != TLP_NONE) json_out_keys(json, KEY("given", tlp_name(put->given)));
     if (put->rest.size > 0) {
         json_out_key(json, "rest");
         json_out_object(json);
@@ -287,7 +298,7 @@ void misp_put_part(struct buf *out, const struct misp_put *put, struct bytes uui
     char id[MISP_ID_BYTES];
     misp_id(id, form, uuid);
     start(&json, types[form], id, put->created_ms, put->modified_ms);
-    if (form <= MISP_OTHER && form != MISP_OBSERVED) text_out(&json, "description", put->attribute->comment);
+    if (form != MISP_OBSERVED) text_out(&json, "description", put->attribute->comment);
     if (form == MISP_INDICATOR) pattern_out(&json, put);
     if (form == MISP_OBSERVED) observed_out(&json, put);
     if (form == MISP_VULNERABILITY) vulnerability_out(&json, put->name);

@@ -8,7 +8,7 @@
 #include "node/formats/text/uuid.h"
 #include "node/formats/stix/person_record.h"
 
-/* Only the own archive has the forms from MISP_OTHER on (misp_archive.h). Those up to it are an attribute's. */
+/* What a part of an event is (misp_archive.h). The forms up to MISP_OTHER are an attribute's. */
 enum misp_form {
     MISP_INDICATOR,
     MISP_OBSERVED,
@@ -46,11 +46,22 @@ struct misp_put {
     uint64_t until_ms;                                /* expires then; 0: never */
     int confidence;                                   /* -1: not said */
     struct bytes edited;                              /* of a person: the latest timestamp of its object and attributes */
-    /* In the own archive: */
-    bool personal;
+    bool identifies;                                  /* it is read as an identifier, such as a telephone number or a wallet */
+    bool personal;                                    /* it is about a real person */
+    enum tlp given;           /* of a kept head: the label that the import asked for, where the tags say less */
     struct bytes name;        /* of a vulnerability, and of the forms after it */
     struct bytes rest, parts; /* JSON, without the brackets */
+    struct bytes clusters;    /* the member `galaxy_clusters` as JSON, if the event has none to make it of */
 };
+
+static inline bool misp_yes(struct bytes word) { return bytes_equal_text(word, "1") || bytes_equal_text(word, "true"); }
+static inline bool misp_put_expired(const struct misp_put *put, uint64_t now_ms) {
+    return put->until_ms > 0 && put->until_ms <= now_ms;
+}
+/* A value to match, such as an e-mail address, needs none even if it stands beside a person's name. */
+static inline bool misp_put_needs_terms(const struct misp_put *put) {
+    return put->personal && (put->identifies || put->form == MISP_OTHER);
+}
 
 /* From MISP's seconds, and from its "2020-10-01T08:00:00.000000+00:00". 0: it is none. */
 uint64_t misp_timestamp_ms(struct bytes text);
@@ -58,13 +69,13 @@ uint64_t misp_moment_ms(struct bytes text);
 /* Sets all times of `put`. */
 void misp_put_times(struct misp_put *put, uint64_t now_ms);
 
+/* Sets an attribute's flags, times and confidence. */
+void misp_put_begin(struct misp_put *put, uint64_t now_ms);
+
 /* Writes the object of put->form. */
 void misp_put_part(struct buf *out, const struct misp_put *put, struct bytes uuid);
 /* Writes a person. put->attribute stands for all its attributes (misp_person_whole). */
 void misp_put_person(struct buf *out, const struct misp_put *put, const struct person_record *record);
 void misp_put_sighting(struct buf *out, const struct misp_put *put, const struct misp_sighting *sighting, uint64_t moment_ms);
-
-/* The confidence from the tags (misp:confidence-level, estimative-language), 0 to 100; -1: none. */
-int misp_confidence(const struct misp_event *event, struct misp_span tags);
 
 #endif

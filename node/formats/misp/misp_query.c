@@ -40,6 +40,7 @@ enum role {
     ROLE_ORDER,
     ROLE_EVENT_TAGS,
     ROLE_WARNINGLIST,
+    ROLE_ATTACHMENTS,
     ROLE_METADATA,
     ROLE_FORMAT,
     ROLE_SIGHTING_TYPE,
@@ -82,7 +83,7 @@ static const struct parameter of_searches[] = {{"value", ROLE_TEXTS, MISP_FILTER
                                                {"enforceWarninglist", ROLE_WARNINGLIST, 0},
                                                {"metadata", ROLE_METADATA, 0},
                                                {"returnFormat", ROLE_FORMAT, 0},
-                                               {"withAttachments", ROLE_NOTHING, 0},
+                                               {"withAttachments", ROLE_ATTACHMENTS, 0},
                                                {"excludeDecayed", ROLE_NOTHING, 0},
                                                {"excludeLocalTags", ROLE_NOTHING, 0},
                                                {"excludeGalaxy", ROLE_NOTHING, 0},
@@ -374,6 +375,7 @@ static enum err parameter_read(const struct reading *reading, const struct jsont
     case ROLE_LIMIT: return number_read(reading, node, &query->limit);
     case ROLE_ORDER: return order_read(reading, node);
     case ROLE_EVENT_TAGS: return flag_read(reading, node, &query->event_tags);
+    case ROLE_ATTACHMENTS: return flag_read(reading, node, &query->attachments);
     case ROLE_WARNINGLIST: return flag_read(reading, node, &query->warninglist);
     case ROLE_METADATA: return flag_read(reading, node, &query->metadata);
     case ROLE_FORMAT: return format_read(reading, node);

@@ -53,6 +53,9 @@ struct misp_period {
 /* Which states of a yes/no flag, such as to_ids or published, a search result may have. */
 enum misp_accepts { MISP_ACCEPTS_NO = 1, MISP_ACCEPTS_YES = 2, MISP_ACCEPTS_BOTH = 3 };
 
+/* A further bit beside enum misp_api_bits: write the content of attachments and samples. */
+#define MISP_API_ATTACHMENTS 64
+
 struct misp_query {
     enum misp_query_kind kind;
     struct misp_term *terms;
@@ -64,7 +67,7 @@ struct misp_query {
     bool by_time;         /* the order is by timestamp, oldest first */
     /* What terms for values ask for the inside of: *.name, and networks, as a flag for IPv4 and IPv6 and each prefix length. */
     bool starred, prefixes[2][128];
-    bool event_tags, warninglist, metadata;
+    bool event_tags, warninglist, metadata, attachments;
     bool as_text;         /* the answer is a list of values, one a line */
     uint64_t fingerprint; /* a hash of a query with a limit, equal for queries that differ only in `page` */
     char why[MISP_QUERY_WHY_BYTES];

@@ -5,11 +5,13 @@ import contextlib
 import glob
 import json
 import os
+import random
 import sys
 import uuid
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
 from lib import OK, REFUSED, ROOT, check, check_equal, indicator, main, must, settle, short, skip, story  # noqa: E402
+from misp.subscriber import folder_reader  # noqa: E402
 from web import Web, token, web_mesh  # noqa: E402
 from world import now, virtual  # noqa: E402
 
@@ -18,6 +20,7 @@ DATA = os.path.join(os.environ.get("COMITY_SHARED", os.path.join(ROOT, "../share
 DROPPED = {"id", "event_id", "object_id", "attribute_id", "referenced_id", "tag_id", "galaxy_id", "galaxy_cluster_id", "user_id",
            "old_id", "event_tag_id", "attribute_tag_id", "event_creator_email", "email", "RelatedEvent", "RelatedAttribute",
            "Attribute", "Object", "EventReport"}
+CONTEXT = ("運転員の報告", "CVE-2030-4711", "dump.bin", "https://advisory.example/4711")
 
 
 def named(name):
@@ -143,15 +146,16 @@ def careful(place):
     one = a("export", "misp", "--archive", "--event", named("old").upper(), "--quiet").value["response"]
     check_equal([each["Event"]["info"] for each in one], ["old"], "one event can be taken out")
     keep(a, event("bare", [attribute("domain", "bare.example")], Tag=[]), "--tlp", "amber")
-    check_equal(things(archive(a)["response"])[named("bare")]["Tag"], [{"name": "tlp:amber"}],
-                "a label that was given leaves with it")
-    victim = event("victim", [attribute("target-user", "j.hartog", False), attribute("domain", "beside.example")])
-    keep(a, victim)
-    check(named("j.hartog") not in things(archive(a)["response"]), "a victim's account is left out")
-    keep(a, victim, "--personal", "--purpose", "inquiry", "--legal-basis", "a law", "--retain-until", "2d")
+    check_equal(things(archive(a)["response"])[named("bare")]["Tag"], [], "a label that was given adds no tag")
+    people = event("people", [attribute("full-name", "Jorinde Example", False), attribute("target-user", "j.example", False),
+                              attribute("btc", "1BoatSLRHtKNngkdXEeobR76b53LETtpyT", False), attribute("domain", "beside.example")])
+    result = keep(a, people, code=REFUSED)
+    check_equal([named(each["value"]) in things(archive(a)["response"]) for each in people["Event"]["Attribute"]],
+                [False, True, True, True], "only a real person needs terms", result)
+    keep(a, people, "--personal", "--purpose", "inquiry", "--legal-basis", "a law", "--retain-until", "2d")
     tags = {key: json.dumps(each.get("Tag")) for key, each in things(archive(a)["response"]).items()}
-    check("personal" in tags[named("j.hartog")] and "personal" not in tags[named("beside.example")], "or it alone is personal",
-          tags)
+    check_equal([key for key, text in tags.items() if "personal" in text or "inquiry" in text], [named("Jorinde Example")],
+                "and they bind nothing else")
     result = a("sighting", "lasting.example", "--seen", "--count", "3", "--json")
     check_equal((result.code, result.value.get("to")), (OK, "nobody"), "a kept value is sighted", result)
     check_equal(a("search", "lasting.example", "--json").value["sightings"]["seen"], 3, "and shows it")
@@ -161,6 +165,43 @@ def careful(place):
     settle([a, b])
     check_equal([each["object"].get("name") for each in b.feed()], ["CVE-2030-0815"],
                 "the partner gets a CVE number, and no more", result)
+
+
+@story
+@virtual
+def lossless(place):
+    """What is large, secret or loaded again without its files comes back, or the command fails."""
+    a = place.alone("agency.a")
+    noise = lambda size: base64.b64encode(random.Random(size).randbytes(size)).decode()  # noqa: E731
+    note = attribute("attachment", "note.txt", False, data=noise(99), Tag=[{"name": "read-first", "local": True}])
+    made = event("large", [note, dict(attribute("text", "dump", False), value=noise(300000))], Tag=[{"name": "tlp:red"}],
+                 EventReport=[{"uuid": named("pictures"), "name": "Pictures", "content": noise(300001)}])
+    keep(a, made)
+    whole = things([made])
+    check_equal(differences(whole, things(archive(a)["response"])), [], "a TLP:RED event comes back, with its long texts")
+    del note["data"]
+    result = keep(a, made)
+    check(result.value["accepted"] == 0 and "withAttachments" in result.text, "an export without files is named as such", result)
+    note["comment"] = whole[note["uuid"]]["comment"] = "read at last"
+    keep(a, made)
+    check_equal(differences(whole, things(archive(a)["response"])), [], "and deletes none, also when the attribute changes")
+    result = keep(a, event("namesake", [note]), code=REFUSED)
+    check("UUID" in result.text and things(archive(a)["response"])[note["uuid"]]["within"] == named("large"),
+          "another event does not take a part away", result)
+    shift = attribute("domain", "twice.example")
+    keep(a, [event("first", [shift]), event("second", [shift])], code=REFUSED)
+    keep(a, event("vendor", [attribute("domain", "bought.example"), attribute("text", "Seen in May", False)], published=False),
+         "--edition", "vendor")
+    check("bought.example" in blocked(a) and named("Seen in May") in things(archive(a)["response"]),
+          "an edition has its events whole too, and blocks as before")
+    a("correct", "x-misp-event--" + named("first"), "--tlp", "amber", "--reason", "an operation")
+    check_equal(things(archive(a)["response"])[named("first")]["Tag"], [{"name": "tlp:amber"}], "a raised label replaces the tag")
+    with open(os.path.join(a.dir, "policy.yaml"), "w", encoding="utf-8") as file:
+        file.write("version: 1\nexits:\n  local: {label_max: TLP:AMBER}\n")
+    check_equal(a("reload").code, OK, "the policy hides TLP:RED")
+    path = place.path("archive.json")
+    result = a("export", "misp", "--archive", "--out", path)
+    check(result.code == REFUSED and not os.path.exists(path), "then no archive is written", result)
 
 
 def held(a, b):
@@ -219,6 +260,15 @@ def shared(place):
     check("pump.example" not in blocked(a), "the old file undoes nothing")
     result = a("share", head, "--to", b.name, "--texts", "--files")
     check("運転員" in theirs() and "payload_bin" in theirs() and "Valve" not in theirs(), "texts and files go on request", result)
+    sent = things([made])
+    for name, whole in (("feed", folder_reader(b)), ("export", lambda _: b("export", "misp", "--quiet").value["response"][0])):
+        whole("manifest.json")
+        got = things([whole(made["Event"]["uuid"] + ".json")])
+        check_equal([(got[named(value)]["value"], got[named(value)].get("data")) for value in CONTEXT],
+                    [(value, sent[named(value)].get("data")) for value in CONTEXT], "the partner's %s has each kind of part" % name)
+        check_equal([(each["object_uuid"], each["referenced_uuid"], each["relationship_type"])
+                     for each in got[named("port")]["ObjectReference"]], [(named("port"), named("pump.example"), "calls")],
+                    "and the object's reference")
     a("recall", "indicator--" + named("198.51.100.3"), "--reason", "wrong")
     must(lambda: named("198.51.100.3") not in held(a, b), 20, "a recall reaches the twin in its other form")
     check_equal(a("recall", head, "--reason", "wrong event").code, OK, "the head is recalled")
@@ -391,10 +441,12 @@ def real(place):
     out = archive(a)
     ours, theirs = things(events), things(out["response"])
     for key, each in theirs.items():
+        if "comity:data" not in json.dumps(each.get("Tag")):
+            continue
         added = [tag for tag in each.get("Tag", []) if tag in ours[key].get("Tag", [])]
         each.update({"Tag": added} if "Tag" in ours[key] else {"Tag": None})
     check(len(ours) > 1000, "%d events have %d parts" % (len(events), len(ours)))
-    check_equal(differences(ours, theirs), [], "each comes back, with markings added")
+    check_equal(differences(ours, theirs), [], "each comes back; only persons have their terms added")
 
 
 main()

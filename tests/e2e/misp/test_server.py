@@ -59,7 +59,7 @@ class Misp:
         self.asked.append(request.path)
         if REAL:
             self.tape.setdefault(self.name, {})[asked] = real(request.path, body)
-        status, answer = self.tape[self.name][asked]
+        status, answer = self.tape[self.name][asked.replace("includeAttachments:1", "includeAttachments:0")]  # they have none
         return status, {"Content-Type": "application/json"}, json.dumps(answer).encode()
 
     def keep(self):
@@ -166,6 +166,7 @@ def own_events_are_not_overwritten(place):
                             ("draft", ["now", "misp"]), ("published", ["now", "misp"])):
             misp.step(step)
             check_equal(fetch(node, *words)[0], OK, "the fetch works")
+            check(any("includeAttachments:1" in path for path in misp.asked), "and asks for attachments", misp.asked)
             (index,) = [answer for asked, (_, answer) in misp.tape[step].items() if asked.startswith("/events/index")]
             offered = misp.feed("manifest.json")
             check(int(offered[FIRST]["timestamp"]) <= int(index[0]["timestamp"]), "the event is offered as no newer", offered,

@@ -43,4 +43,5 @@ STEPS: list[tuple[str, str, str]] = [
 
 # File, story and the whole text of one check: why it fails today. A row whose check passes is an error.
 ACCEPTED: dict[tuple[str, str, str], str] = {
+    ("test_misp", "conversion_pairs", "every disagreement has its reason"): "email-dst is a mail's recipient, and stays home",
 }

@@ -89,7 +89,6 @@ static void test_types(void **state) {
         {"url", "hxxp://Evil.example/A", "[url:value = 'http://evil.example/A']", "url:http://evil.example/A"},
         {"url", "evil.example/A", "[url:value = 'evil.example/A']", "text:evil.example/A"},
         {"email-src", "m@evil.example", "[email-message:from_ref.value = 'm@evil.example']", "email:m@evil.example"},
-        {"email-dst", "m@evil.example", "[email-message:to_refs[*].value = 'm@evil.example']", "email:m@evil.example"},
         {"email-subject", "it's \\\\ \\\"now\\\"", "[email-message:subject = 'it\\\\'s \\\\\\\\ \\\"now\\\"']",
          "text:it's \\ \"now\""},
         {"md5", "D41D8CD98F00B204E9800998ECF8427E", "[file:hashes.MD5 = 'd41d8cd98f00b204e9800998ecf8427e']",

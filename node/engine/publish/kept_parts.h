@@ -1,0 +1,13 @@
+/* kept_parts: a part of a kept MISP event (node/formats/misp/misp_archive.h) is compared with what its list has under its id, so
+   that an import loses nothing in silence. */
+#ifndef NODE_KEPT_PARTS_H
+#define NODE_KEPT_PARTS_H
+
+#include "node/engine/publish/items.h"
+
+/* False: another event of the list has the part's UUID, as the verdict says. If the part lacks the file that its stored version has,
+   `out` gets the item with that file, which takes its place. */
+bool kept_part_takes(struct engine *engine, struct bytes encoded, unsigned flags, struct buf *out,
+                     struct item_verdict *verdict) MUST_USE;
+
+#endif
