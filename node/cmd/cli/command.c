@@ -106,7 +106,8 @@ static enum outcome command_manual(const struct command *const *table, int count
 
 /* --- reading the line --- */
 
-enum { OPTION_DIR = 1000, OPTION_JSON, OPTION_HELP };
+/* A command's own options count from OPTION_FIRST, above the characters by which getopt_long reports errors. */
+enum { OPTION_FIRST = 256, OPTION_DIR = 1000, OPTION_JSON, OPTION_HELP };
 
 static size_t options_fill(struct option *out, const struct command *command) {
     size_t count = 0;
@@ -114,8 +115,8 @@ static size_t options_fill(struct option *out, const struct command *command) {
         const int index = (int)(option - command->options), argument = option->argument ? required_argument : no_argument;
         const char *earlier = spelling_earlier(command, option);
         assert(index < COMMAND_OPTIONS_MAX);
-        out[count++] = (struct option){option->name, argument, NULL, index};
-        if (earlier) out[count++] = (struct option){earlier, argument, NULL, index};
+        out[count++] = (struct option){option->name, argument, NULL, OPTION_FIRST + index};
+        if (earlier) out[count++] = (struct option){earlier, argument, NULL, OPTION_FIRST + index};
     }
     out[count++] = (struct option){"dir", required_argument, NULL, OPTION_DIR};
     if (command->prints_json) out[count++] = (struct option){"json", no_argument, NULL, OPTION_JSON};
@@ -169,6 +170,7 @@ static enum outcome options_read(struct invocation *invocation, int argc, char *
         const char *given = optind > 0 ? argv[optind - 1] : "";
         if (found == '?') return option_unknown(invocation, options, in_cluster(argc, argv) ? argv[optind] : given, first);
         if (found == ':') return command_usage(invocation, "option '%s' needs a value", given);
+        if (found < OPTION_DIR) found -= OPTION_FIRST;
         if (found == OPTION_HELP) {
             help_first(stdout, invocation->command, first);
             return OUTCOME_SUCCESS;
