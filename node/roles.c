@@ -10,7 +10,7 @@
 int proc_role_main(const char *name) {
     switch (role_of(name)) {
     case ROLE_NET: return net_main(PROC_PARENT_FD);
-    case ROLE_ENGINE: return engine_main(PROC_PARENT_FD);
+    case ROLE_ENGINE: unpacker_start(confined_enter, unpack_job); return engine_main(PROC_PARENT_FD);
     case ROLE_KEY: return key_main(PROC_PARENT_FD);
     case ROLE_WEB:
         advice_omit(); /* before the unpacker is forked, whose messages go to the same users */

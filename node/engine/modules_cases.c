@@ -9,6 +9,7 @@
 #include "node/engine/cases/cases.h"
 #include "node/engine/cases/meetings.h"
 #include "node/engine/cases/tags.h"
+#include "node/engine/files/file_texts.h"
 #include "node/engine/hits/answerer.h"
 #include "node/engine/hits/answering.h"
 #include "node/engine/hits/asking.h"
@@ -33,6 +34,14 @@ const struct module modules_cases[] = {
     {.name = "retention of cases", STATE(case_expiry), .work = cases_expire, .matters = cases_expiry_matters},
     {.name = "rows of tags", STATE(tag_rows)},
     {.name = "cases", STATE(case_rows), .load = case_rows_load, .free = case_rows_free, .work = case_rows_work},
+    {.name = "texts of files",
+     STATE(file_texts),
+     .load = file_texts_load,
+     .free = file_texts_free,
+     .work = file_texts_work,
+     .arrived = file_texts_arrived,
+     .withdrawn = file_texts_withdrawn,
+     .hidden = file_texts_withdrawn},
     {.name = "holds on own records", .work = case_holds_work, .busy = case_holds_busy},
     {.name = "copies in cases",
      STATE(case_copies),

@@ -260,7 +260,7 @@ static void text_read(struct opening *opening, struct bytes name, struct bytes c
 static void file_open(struct opening *opening, struct bytes name, struct bytes content) {
     const struct bytes head = bytes_of(content.data, MIN(content.size, PDF_SIGN_BYTES));
     const bool program = name_ends(name, programs);
-    opening_name(opening, name);
+    if (content.size == 0) opening_name(opening, name);
     if (content.size == 0) return;
     opening->programs += program;
     if (open_archive_is(content)) {
@@ -273,6 +273,7 @@ static void file_open(struct opening *opening, struct bytes name, struct bytes c
         text_read(opening, name, content);
     }
     opening->programs -= program;
+    opening_name(opening, name); /* last, so that a passage is shown from the text if that has one */
 }
 
 void opening_member(struct opening *opening, struct bytes name, struct bytes content) {

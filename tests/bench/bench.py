@@ -3,7 +3,7 @@
 
   bench.py [--build build] [FIGURE...]     FIGURE: campaigns singles jobs publish latency bytes store search million export hooks recall
                                            expiry taxii subscriptions busy match logs related names console patterns observed hits sinks
-                                           editions notify constituents offers oneway api costs backups released versus questions archive persons;
+                                           editions notify constituents offers oneway api costs backups released versus questions archive persons files;
                                            all without one.
                                            Only if named: sizing community
 BENCH_API_OBJECTS=N sizes the store of `api`, and BENCH_QUESTION_OBJECTS=SMALL,LARGE those of `questions`.
@@ -30,6 +30,7 @@ import constituents
 import costs
 import editions
 import exports
+import files
 import hits
 import hookfiles
 import jobs
@@ -482,6 +483,7 @@ FIGURES = {"campaigns": figure_campaigns, "singles": figure_singles, "jobs": fig
            "logs": figure_logs, "verdicts": figure_verdicts, "related": figure_related, "names": figure_names,
            "console": figure_console, "backups": figure_backups,
            "patterns": figure_patterns, "observed": figure_observed, "hits": figure_hits,
+           "files": lambda bench: files.figure(bench, say),
            "persons": lambda bench: persons.figure(bench, [200, 2000] if QUICK else [2000, 20_000], say),
            "offers": lambda bench: offers.figure(bench, QUICK, RUNS, say),
            "sinks": lambda bench: sinks.figure(bench, 10_000 if QUICK else 50_000, RUNS),

@@ -43,7 +43,7 @@ static size_t reasons_count(const struct subject *subject) {
 /* What has only the person's telephone, account or id stands apart from what is held under the name, and so do unread files. */
 enum list { LIST_HELD, LIST_LINKED, LIST_UNREAD };
 #define LINKED_BY "linked by a telephone, an account, a record's id, part of the name or a file's content"
-#define UNREAD    "files in the person's cases that could not be searched (read them; `comity ledger erase ID` erases one)"
+#define UNREAD    "files that could not be searched (read them; `comity ledger erase ID` erases one)"
 
 static enum list list_of(const struct subject_object *held) {
     return held->unread ? LIST_UNREAD : !held->named && finding_only_linked(held) ? LIST_LINKED : LIST_HELD;

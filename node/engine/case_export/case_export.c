@@ -212,7 +212,7 @@ static enum err export_go_on(struct engine *engine, struct client *client) {
     enum err err = server_missed(client);
     if (err == OK) err = steps[work->step](work);
     if (err == OK && work->exhibits.failed) err = ERR_MEMORY;
-    engine_wake_at(engine, work->step == SIGNING ? work->alive_ms : 0);
+    engine_wake_at(engine, work->step == SIGNING ? work->alive_ms : work->protection.wake_ms);
     if (err != OK || work->step == ENDED) case_export_left(engine, client);
     return err;
 }

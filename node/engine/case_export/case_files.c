@@ -155,10 +155,12 @@ static enum err bundle_write(void *text, struct bytes more) {
     return buf_result(text);
 }
 
-static enum err bundle_add(struct case_files *files, const struct item *item, uint64_t time_ms) {
+static enum err bundle_add(struct case_files *files, const struct item *item, const struct exhibit *exhibit) {
+    const struct bytes basis = bytes_of_text(exhibit->basis_withheld ? EXHIBIT_WITHHELD : "");
+    const uint64_t time_ms = exhibit->time_ms;
     struct buf encoded = {0};
     const bool named = files->finding->exhibits->list[0].reason == REASON_NONE;
-    enum err err = named ? item_encode(&encoded, item) : without_case(&encoded, item, bytes_of(NULL, 0));
+    enum err err = named && basis.size == 0 ? item_encode(&encoded, item) : without_case(&encoded, item, basis);
     if (err == OK) err = answer_of_item(&files->reader, files->rank, bytes_of(NULL, 0), item->tlp, time_ms, bytes_of_buf(&encoded));
     if (err == OK) err = export_add(files->bundle, &files->reader.answer);
     buf_free(&encoded);
@@ -172,9 +174,9 @@ static enum err record_add(struct case_files *files, const struct exhibit *exhib
     const uint32_t count = files->archive ? 0 : file_object_parts(&ids, &item);
     struct pack_reader reader = pack_reader_of(bytes_of_buf(&ids));
     const struct stored_file stored = exhibit_file(files->finding, exhibit);
-    enum err err = ids.failed ? ERR_MEMORY : bundle_add(files, &item, exhibit->time_ms);
+    enum err err = ids.failed ? ERR_MEMORY : bundle_add(files, &item, exhibit);
     for (uint32_t i = 0; err == OK && i < count; i++)
-        if (stored_file_part(&stored, pack_read_str(&reader), &item, &room)) err = bundle_add(files, &item, exhibit->time_ms);
+        if (stored_file_part(&stored, pack_read_str(&reader), &item, &room)) err = bundle_add(files, &item, exhibit);
     if (room.failed) err = ERR_MEMORY;
     buf_free(&ids);
     buf_free(&room);

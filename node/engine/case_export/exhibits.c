@@ -1,7 +1,10 @@
 #include "node/engine/case_export/exhibits.h"
 
 #include "crypto/hash.h"
+#include "node/base/fields.h"
 #include "node/base/hashtable.h"
+#include "node/formats/json/document.h"
+#include "node/formats/markings/without_case.h"
 #include "node/formats/json/document.h"
 #include "node/formats/json/jsontree.h"
 #include "node/formats/markings/conditions.h"
@@ -248,6 +251,34 @@ void exhibits_facts_add(struct exhibits *exhibits, size_t place) {
     *facts =
         (struct schema_list){facts->count + exhibits->facts.count, exhibits_keep(exhibits, bytes_of_buf(&exhibits->facts.values))};
     facts_clear(exhibits);
+}
+
+void exhibits_basis_withhold(struct exhibits *exhibits, size_t place, const struct item *item, struct bytes basis) {
+    struct exhibit *exhibit = &exhibits->list[place];
+    struct bytes rest = exhibit->facts.values;
+    struct buf encoded = {0};
+    for (uint32_t i = 0; i < exhibit->facts.count; i++) {
+        const struct bytes fact = document_value(rest);
+        rest = bytes_of(rest.data + fact.size, rest.size - fact.size);
+        if (bytes_equal_text(document_string(fact, "name"), "case.basis")) {
+            FACT(exhibits, "case.basis", .word = bytes_of_text("export.basis.withheld"));
+        } else {
+            buf_put(&exhibits->facts.values, fact);
+            exhibits->facts.count++;
+        }
+    }
+    for (rest = exhibit->words; rest.size > 0;) {
+        const struct bytes line = fields_split(&rest, '\n');
+        if (!bytes_equal(line, basis)) buf_put(&exhibits->words, line);
+        buf_put_u8(&exhibits->words, '\n');
+    }
+    exhibits->failed |= without_case(&encoded, item, bytes_of_text(EXHIBIT_WITHHELD)) != OK;
+    exhibit->encoded = exhibits_keep(exhibits, bytes_of_buf(&encoded));
+    exhibit->facts = (struct schema_list){exhibits->facts.count, exhibits_keep(exhibits, bytes_of_buf(&exhibits->facts.values))};
+    exhibit->words = exhibits_keep(exhibits, bytes_of_buf(&exhibits->words));
+    exhibit->basis_withheld = true;
+    facts_clear(exhibits);
+    buf_free(&encoded);
 }
 
 size_t exhibit_root(const struct exhibits *exhibits, size_t place) {

@@ -10,7 +10,8 @@
 #include "node/formats/json/document_map.h"
 #include "node/formats/text/arena.h"
 
-#define EXHIBIT_NONE SIZE_MAX
+#define EXHIBIT_NONE     SIZE_MAX
+#define EXHIBIT_WITHHELD "withheld" /* in place of a legal basis */
 
 struct engine;
 
@@ -66,7 +67,8 @@ struct exhibit {
     enum exhibit_reason reason; /* REASON_NONE: it goes */
     size_t names;               /* the protected exhibit that it names; EXHIBIT_NONE: none */
     struct bytes number;        /* for REASON_NUMBER */
-    bool unread;                /* it is a file whose content is no text, and was not searched for names */
+    bool unread;                /* it is a file whose content could not all be searched for names */
+    bool basis_withheld;        /* its legal basis names a protected person, and was taken out */
     struct bytes file, proof;   /* the paths in the archive of its content and of its signature */
 };
 
@@ -104,6 +106,8 @@ void exhibits_conditions(struct exhibits *exhibits, const struct marks *marks);
 size_t exhibits_add(struct exhibits *exhibits, struct exhibit exhibit);
 /* Gives the facts so far to an exhibit that is listed. */
 void exhibits_facts_add(struct exhibits *exhibits, size_t place);
+/* Takes the legal basis out of an own record, which is `item`, and out of its facts. */
+void exhibits_basis_withhold(struct exhibits *exhibits, size_t place, const struct item *item, struct bytes basis);
 /* Gets the next exhibit with this key or id. *at is 0 at the start. */
 bool exhibits_named(const struct exhibits *exhibits, struct bytes name, uint32_t *at, size_t *place);
 bool exhibit_item(const struct exhibit *exhibit, struct item *out) MUST_USE;

@@ -1,13 +1,19 @@
 #include "node/engine/case_export/protection.h"
 
 #include "node/base/hashtable.h"
+#include "node/engine/files/file_texts.h"
+#include "node/engine/runtime/runtime.h"
 #include "node/formats/json/jsonpick.h"
 #include "node/formats/stix/mentions.h"
 #include "node/formats/stix/particular_terms.h"
 #include "node/formats/stix/references.h"
+#include "node/formats/stix/roles.h"
 #include "node/formats/stix/value_kind.h"
+#include "node/formats/text/word_filter.h"
 
-static_assert(NAME_OWNER_NONE == EXHIBIT_NONE, "a name's owner is an exhibit");
+static_assert(NAME_OWNER_NONE == EXHIBIT_NONE && TELLTALES_NONE == EXHIBIT_NONE, "an owner is an exhibit");
+
+#define OWNER_FOREIGN (EXHIBIT_NONE - 1) /* a protected person of another case */
 
 #define TURN_WORK    (4u << 20) /* bytes that are compared with one value */
 #define EXHIBIT_WORK 8192       /* of parsing one */
@@ -24,6 +30,7 @@ void protection_free(struct protection *protection) {
     multimap_free(&protection->ids);
     name_owners_free(&protection->names);
     stray_numbers_free(&protection->numbers);
+    telltales_free(&protection->telltales);
 }
 
 static struct exhibits *list_of(const struct protection *protection) { return protection->finding->exhibits; }
@@ -60,7 +67,33 @@ struct noting {
 
 static void sharing_note(void *context, const struct particular *particular) {
     struct protection *protection = context;
-    if (particular->kind == PARTICULAR_PERSON) name_owners_note(&protection->names, 0, particular->name, NAME_OWNER_NONE);
+    if (particular->kind != PARTICULAR_PERSON) return;
+    name_owners_note(&protection->names, 0, particular->name, NAME_OWNER_NONE);
+    telltales_birth(&protection->telltales, particular->born, TELLTALES_NONE);
+    telltales_name(&protection->telltales, particular->name, false);
+}
+
+static void foreign_note(void *telltales, const struct particular *particular) {
+    if (particular->kind == PARTICULAR_PERSON) telltales_name(telltales, particular->name, true);
+}
+
+/* Only those whom the user may see: what stays out would tell of the others. */
+static void foreign_turn(struct protection *protection) {
+    const struct exhibit_finding *finding = protection->finding;
+    struct principal principal = finding->client->principal;
+    struct own_record record;
+    struct case_row row;
+    principal.scope.withheld = 0;
+    for (size_t work = 0; work < TURN_WORK; work += EXHIBIT_WORK / 16) {
+        if (!case_row_next(finding->engine, NULL, CASE_ROW_RECORD, &protection->row, &row)) {
+            protection->row = UINT64_MAX;
+            return;
+        }
+        if (memcmp(row.case_id, finding->case_id, CASE_ID_BYTES) == 0 || item_decode(&record.item, row.body) != OK) continue;
+        if (!person_record_type(record.item.type) || !jsonpick_exists(record.item.text, ROLES_KEY)) continue;
+        if (roles_of(record.item.text) != 0 && own_record_read_by(finding->engine, &principal, &row, &record))
+            list_of(protection)->failed |= !particulars_of_item(&record.item, foreign_note, &protection->telltales);
+    }
 }
 
 static void value_note(void *context, const struct particular *particular) {
@@ -77,11 +110,17 @@ static void value_note(void *context, const struct particular *particular) {
         noting->kept && particular_match_of(&sought.wanted, noting->kept, noting->kept->text).closeness >= PERSON_SAME_WORDS;
     if (!stays && text.size > 0) buf_put_raw(&protection->values, &sought, sizeof sought);
     if (!stays && particular->kind == PARTICULAR_PERSON) name_owners_note(&protection->names, 0, particular->name, noting->owner);
+    if (!stays && particular->kind == PARTICULAR_PERSON) telltales_birth(&protection->telltales, particular->born, noting->owner);
     list_of(protection)->failed |= text.failed || protection->values.failed;
     buf_free(&text);
 }
 
 static void item_note(struct protection *protection, const struct item *item, size_t owner) {
+    uint8_t room[ITEM_VALUE_BYTES_MAX];
+    struct sought street = {.owner = owner};
+    const struct bytes address = jsonpick_string(item->text, "street_address", room, sizeof room);
+    if (address.size > 0) person_wanted_of(&street.wanted, exhibits_keep(list_of(protection), address));
+    if (address.size > 0) buf_put_raw(&protection->values, &street, sizeof street);
     owner_note(protection, &protection->ids, hashtable_hash(item->id), owner);
     list_of(protection)->failed |= !particular_persons(item, value_note, &(struct noting){protection, owner, NULL});
 }
@@ -141,6 +180,7 @@ struct looking {
     const struct protection *protection;
     size_t owner; /* of what was found first */
     size_t work;
+    struct bytes filter; /* of the text under way, if it is a file's */
 };
 
 static void id_look(void *context, struct bytes id, enum reference_kind kind) {
@@ -154,31 +194,51 @@ static void text_look(struct looking *looking, struct bytes text, bool record) {
     const struct protection *protection = looking->protection;
     const struct sought *values = (const void *)protection->values.data;
     for (size_t i = 0; text.size > 0 && looking->owner == EXHIBIT_NONE && i < protection->values.size / sizeof *values; i++) {
+        if (!word_filter_may(looking->filter, &values[i].wanted)) continue;
         const enum person_closeness closeness = person_find(&values[i].wanted, text, bytes_of(NULL, 0)).closeness;
         if (closeness >= (record && values[i].wanted.named ? PERSON_SAME_WORDS : PERSON_ABSENT + 1))
             looking->owner = values[i].owner;
         looking->work += text.size;
     }
-    if (!record && looking->owner == EXHIBIT_NONE) looking->owner = name_owners_find(&protection->names, 0, &text);
+    if (record || looking->owner != EXHIBIT_NONE) return;
+    looking->work += text.size;
+    looking->owner = name_owners_find(&protection->names, 0, &(struct bytes){text.data, text.size});
+    if (looking->owner == EXHIBIT_NONE) looking->owner = telltales_birth_in(&protection->telltales, text);
+    if (looking->owner == EXHIBIT_NONE && telltales_name_in(&protection->telltales, text)) looking->owner = OWNER_FOREIGN;
 }
 
-/* ERR_NOT_FOUND: the exhibit is no file with content. */
-static enum err content_read(const struct protection *protection, const struct exhibit *exhibit, struct file_content *out) {
+/* Leaves `out` as it is if the exhibit is no file with content. */
+static void content_read(const struct protection *protection, const struct exhibit *exhibit, bool text, struct file_text *out) {
     const struct stored_file stored = exhibit_file(protection->finding, exhibit);
     struct item item;
-    if (exhibit->kind == EXHIBIT_EARLIER || !exhibit_item(exhibit, &item)) return ERR_NOT_FOUND;
-    const enum err err = stored_file_text(&stored, &item, out);
-    list_of(protection)->failed |= err == ERR_MEMORY;
-    return err;
+    if (exhibit->kind == EXHIBIT_EARLIER || !exhibit_item(exhibit, &item)) return;
+    if (file_text_find(out, &stored, &item, exhibit->cursor) && text) file_text_load(out, &stored, &item);
+}
+
+static bool looks_for_anybody(const struct protection *protection) {
+    return protects_anybody(protection) || protection->telltales.names.count > 0;
+}
+
+/* Stays at a file that is about to be read. */
+static size_t waiting_pass(struct protection *protection, size_t place) {
+    const uint64_t now_ms = engine_monotonic_ms(protection->finding->engine);
+    struct file_text file = {};
+    if (looks_for_anybody(protection)) content_read(protection, &list_of(protection)->list[place], false, &file);
+    if (file.waits && protection->patience_ms == 0) protection->patience_ms = now_ms + FILE_TEXTS_PATIENCE_MS;
+    const bool waits = file.waits && now_ms < protection->patience_ms;
+    protection->wake_ms = waits ? now_ms + FILE_TEXTS_STEP_MS : 0;
+    protection->at -= waits;
+    file_text_free(&file);
+    return waits ? TURN_WORK : 0;
 }
 
 static void content_look(struct looking *looking, struct exhibit *exhibit) {
-    struct file_content file = {0};
-    const enum err err = content_read(looking->protection, exhibit, &file);
-    if (err == OK) text_look(looking, bytes_of_buf(&file.content), false);
-    exhibit->unread = err != OK && err != ERR_NOT_FOUND;
-    looking->work += file.content.size;
-    file_content_free(&file);
+    struct file_text file = {};
+    content_read(looking->protection, exhibit, true, &file);
+    looking->filter = bytes_of_buf(&file.filter);
+    text_look(looking, bytes_of_buf(&file.text), false);
+    exhibit->unread = (file.unread || file.opaque) && protects_anybody(looking->protection);
+    file_text_free(&file);
 }
 
 static void exhibit_look(struct looking *looking, struct exhibit *exhibit) {
@@ -193,6 +253,18 @@ static void exhibit_look(struct looking *looking, struct exhibit *exhibit) {
     if (looking->owner == EXHIBIT_NONE) content_look(looking, exhibit);
 }
 
+/* Each record repeats its case's legal basis, such as "complaint of Anna Berg". It goes without that text, also if it is ticked. A
+   signed original cannot be changed, and stays out instead. */
+static void basis_look(struct protection *protection, size_t place) {
+    const struct exhibit *exhibit = &list_of(protection)->list[place];
+    struct looking looking = {.protection = protection, .owner = EXHIBIT_NONE};
+    struct marks marks;
+    struct item item;
+    if (exhibit->cursor != 0 || !exhibit_item(exhibit, &item) || marks_decode(&marks, item.marks) != OK) return;
+    text_look(&looking, marks.legal_basis, false);
+    if (looking.owner != EXHIBIT_NONE) exhibits_basis_withhold(list_of(protection), place, &item, marks.legal_basis);
+}
+
 /* The parts of a publication and the tasks of a group stand for themselves. */
 static bool parent_goes(const struct exhibits *exhibits, const struct exhibit *exhibit) {
     const struct exhibit *parent = exhibit->parent == EXHIBIT_NONE ? NULL : &exhibits->list[exhibit->parent];
@@ -203,10 +275,11 @@ static bool parent_goes(const struct exhibits *exhibits, const struct exhibit *e
 static size_t reasons_pass(struct protection *protection, size_t place) {
     struct exhibits *exhibits = list_of(protection);
     struct exhibit *exhibit = &exhibits->list[place];
-    struct looking looking = {protection, EXHIBIT_NONE, 0};
+    struct looking looking = {.protection = protection, .owner = EXHIBIT_NONE};
     const bool marked = is_protected(protection, exhibit);
-    if (!marked && protects_anybody(protection)) exhibit_look(&looking, exhibit);
-    exhibit->names = looking.owner;
+    if (!marked && looks_for_anybody(protection)) basis_look(protection, place);
+    if (!marked && looks_for_anybody(protection)) exhibit_look(&looking, exhibit);
+    exhibit->names = looking.owner == OWNER_FOREIGN ? EXHIBIT_NONE : looking.owner;
     /* The first that holds decides. */
     exhibit->reason = is_ticked(protection, exhibit)                             ? REASON_NONE
                       : marked                                                   ? REASON_PROTECTED
@@ -239,7 +312,7 @@ static size_t explaining_pass(struct protection *protection, size_t place) {
 static size_t numbers_pass(struct protection *protection, size_t place) {
     struct exhibits *exhibits = list_of(protection);
     struct exhibit *exhibit = &exhibits->list[place];
-    struct file_content file = {0};
+    struct file_text file = {};
     struct buf prose = {0};
     struct item item = {0};
     if (exhibit->reason != REASON_NONE || !protects_anybody(protection) || is_ticked(protection, exhibit)) return 0;
@@ -251,23 +324,24 @@ static size_t numbers_pass(struct protection *protection, size_t place) {
     if (number.size == 0 && exhibit->kind != EXHIBIT_NAME &&
         !(exhibit->kind == EXHIBIT_RECORD && bytes_equal_text(item.type, "file")))
         number = stray_numbers_find(&protection->numbers, exhibit->title);
-    if (number.size == 0 && content_read(protection, exhibit, &file) == OK)
-        number = stray_numbers_find(&protection->numbers, bytes_of_buf(&file.content));
+    if (number.size == 0) content_read(protection, exhibit, true, &file);
+    if (file.text.size > 0) number = stray_numbers_find(&protection->numbers, bytes_of_buf(&file.text));
     exhibit->number = exhibits_keep(exhibits, number);
     exhibit->reason = number.size > 0 ? REASON_NUMBER : parent_goes(exhibits, exhibit) ? REASON_NONE : REASON_PARENT;
     protection->again |= exhibit->reason != REASON_NONE && has_item && may_explain(exhibits, place) && stray_numbers_any(&item);
-    const size_t work = exhibit->text.size + 2 * file.content.size;
+    const size_t work = exhibit->text.size + 2 * file.text.size;
     exhibits->failed |= prose.failed;
-    file_content_free(&file);
+    file_text_free(&file);
     buf_free(&prose);
     return work;
 }
 
 bool protection_turn(struct protection *protection) {
-    static size_t (*const passes[])(struct protection *, size_t) = {persons_pass, links_pass, reasons_pass, explaining_pass,
-                                                                    numbers_pass};
-    const size_t count = sizeof passes / sizeof *passes;
-    for (size_t work = 0; work < TURN_WORK && protection->pass < count;) {
+    static size_t (*const passes[])(struct protection *, size_t) = {persons_pass, links_pass,      waiting_pass,
+                                                                    reasons_pass, explaining_pass, numbers_pass};
+    const unsigned count = sizeof passes / sizeof *passes;
+    if (protection->row != UINT64_MAX) foreign_turn(protection);
+    for (size_t work = 0; protection->row == UINT64_MAX && work < TURN_WORK && protection->pass < count;) {
         if (protection->at < list_of(protection)->count) {
             work += EXHIBIT_WORK + passes[protection->pass](protection, protection->at++);
         } else {
@@ -277,6 +351,6 @@ bool protection_turn(struct protection *protection) {
             protection->again = false;
         }
     }
-    list_of(protection)->failed |= protection->names.failed || protection->numbers.failed;
+    list_of(protection)->failed |= protection->names.failed || protection->numbers.failed || protection->telltales.failed;
     return protection->pass == count;
 }

@@ -168,7 +168,7 @@ static enum err order_turn(struct engine *engine, struct client *client, bool *e
 
 static enum err order_go_on(struct engine *engine, struct client *client) {
     bool ended = false;
-    engine_wake_at(engine, 0);
+    engine_wake_at(engine, privacy_asked_of(client)->search->wake_ms);
     const enum err err = order_turn(engine, client, &ended);
     if (err == OK && !ended) return OK;
     erase_order_left(engine, client);

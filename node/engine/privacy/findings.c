@@ -220,7 +220,8 @@ enum subject_match findings_in_row(const struct findings *findings, const struct
     enum subject_match match = subject_in_row(&findings->meanings, details, record->salt);
     if (!subject_row_block(row, details, node_id, &seq)) return match;
     for (size_t i = 0; i < findings->count && match != SUBJECT_EXACT; i++)
-        if (findings->held[i].seq == seq && memcmp(findings->held[i].node_id, node_id, NODE_ID_BYTES) == 0)
+        if (!findings->held[i].unread && findings->held[i].seq == seq &&
+            memcmp(findings->held[i].node_id, node_id, NODE_ID_BYTES) == 0)
             match = findings->held[i].named ? SUBJECT_EXACT : SUBJECT_SIMILAR_NAME;
     return match;
 }

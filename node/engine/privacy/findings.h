@@ -31,7 +31,7 @@ struct subject_object {
     bool undated;                  /* it has the name, and no date of birth to compare with the one that was asked for */
     bool linked;                   /* it was found by the id or an identifier of the person's record, or by a file's content */
     bool by_content;               /* it is a file, and the match is in its content */
-    bool unread;                   /* it is a file in one of the person's cases, and its content could not be searched */
+    bool unread;                   /* it is a file whose content could not be searched */
     uint64_t thing;                /* a hash of the object's id */
     uint64_t version;              /* question_version_mark */
     bool own_record;               /* it is kept under a case, and has no log entry */

@@ -45,7 +45,7 @@ static const char *const TEXTS[][2] = {
     {"letter.line.until", "held until"},
     {"letter.missed", "Not searched:"},
     {"letter.missed.exports", "files that were exported, and backups"},
-    {"letter.missed.files", "the content of files, except plain text of up to 4 MiB at this node"},
+    {"letter.missed.files", "the content of files that are pictures or unread, or that only other nodes have"},
     {"letter.missed.gone", "objects that are gone, if they were sent before version 0.3.0 or named the person only in prose"},
     {"letter.missed.hidden", "what you may not see, or the policy keeps from the console"},
     {"letter.missed.hits", "values typed into blind questions (the audit of hit/no-hit lists them, and an erasure removes them)"},
@@ -74,7 +74,7 @@ static const char *const TEXTS[][2] = {
     {"letter.searched.records", "not the agency's own case records"},
     {"letter.similar", "Not part of the answer"},
     {"letter.similar.none", "None."},
-    {"letter.similar.note", "These have a name like the one asked about, or are files in the person's cases that could not be "
+    {"letter.similar.note", "These have a name like the one asked about, or are files that could not be "
                             "searched. If one is about this person, it belongs above."},
     {"letter.title", "Answer to a request for access"},
     {"letter.type.account", "An account"},

@@ -366,7 +366,8 @@ void privacy_left(struct engine *engine, struct client *client) {
     multimap_free(&search->filed);
     name_owners_free(&search->names);
     struct buf *const buffers[] = {&search->value,         &search->links,  &search->permissions,
-                                   &search->silent.values, &search->frames, &search->frames_elsewhere};
+                                   &search->silent.values, &search->frames, &search->frames_elsewhere,
+                                   &search->unread};
     for (size_t i = 0; i < sizeof buffers / sizeof *buffers; i++) buf_free(buffers[i]);
     free(search);
     privacy_asked_of(client)->search = NULL;
@@ -402,7 +403,7 @@ enum err privacy_search_turn(struct privacy_search *search) {
 static enum err find_go_on(struct engine *engine, struct client *client) {
     struct privacy_search *search = privacy_asked_of(client)->search;
     bool done = search->step == PRIVACY_DONE;
-    if (search->step != PRIVACY_SIBLINGS && client_has_room(client)) engine_wake_at(engine, 0);
+    if (search->step != PRIVACY_SIBLINGS && client_has_room(client)) engine_wake_at(engine, search->wake_ms);
     const enum err err = !done ? privacy_search_turn(search) : search->login ? privacy_hand(search, &done) : privacy_tell(search);
     if (done || err != OK) privacy_left(engine, client);
     return err == OK ? OK : server_refuse_as(client, err, "person.search-incomplete", WITH(why, err_text(err)));

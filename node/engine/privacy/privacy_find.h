@@ -51,6 +51,9 @@ struct privacy_search {
     struct multimap filed; /* from the hash of the id of an attachment of a request in such a case to the case's hash */
     struct name_owners names;
     bool names_known;
+    struct buf unread; /* files, each a struct told_held */
+    size_t unread_count;
+    uint64_t patience_ms, wake_ms; /* monotonic: until when it waits for files to be read; of its next turn */
     struct subject_look *look;
     uint64_t next, last; /* of own records, of stored files, or of ledger rows */
     struct buf permissions;

@@ -1,9 +1,10 @@
+#define _GNU_SOURCE /* memmem */
 #include "node/formats/mail/mail.h"
 
 #include "gossip/codec/pack.h"
 #include "node/base/texts.h"
 #include "node/formats/mail/gmime.h"
-#include "node/formats/mail/mail_sides.h"
+#include "node/formats/mail/mail_forward.h"
 #include "node/formats/text/encoding.h"
 #include "node/formats/text/foreign.h"
 #include "node/formats/text/html.h"
@@ -21,9 +22,10 @@ struct reading {
     struct conversion *out;
     struct buf text; /* of the mail under way, with those attached to it */
     struct mail_sides sides;
-    const char *base; /* of the part under way, for its relative links; null: it has none */
+    struct mail_forwarding fields; /* of the mail under way */
+    const char *base;              /* of the part under way, for its relative links; null: it has none */
     size_t depth, enclosures;
-    uint64_t mails, tables; /* begun so far; attached */
+    uint64_t mails, tables; /* begun so far, with those forwarded inline; attached */
     enum err err;
 };
 
@@ -56,16 +58,16 @@ static bool is_page(const char *name) {
     return false;
 }
 
-static void body_put(struct reading *reading, GMimeObject *part, struct bytes body) {
-    struct encoding encoding = {.name = reading->out->encoding};
-    struct buf *text = &reading->text;
+/* True: it is a page. */
+static bool words_put(struct reading *reading, struct buf *text, GMimeObject *part, struct bytes body) {
     const size_t start = text->size;
-    if (!pack_utf8_valid(body)) body = encoding_whole(&encoding, body);
     /* RFC 3676: the space before a line's end was put in to break a long word, such as a link. */
     const bool broken = has_parameter(reading, part, "format", "flowed") && has_parameter(reading, part, "delsp", "yes");
     const bool page =
         is_a(reading, part, reading->g->g_mime_part_get_type()) && is_page(reading->g->g_mime_part_get_filename((GMimePart *)part));
-    if (page || has_type(reading, part, "text", "html") || (!has_type(reading, part, "text", "plain") && html_likely(body))) {
+    const bool html =
+        page || has_type(reading, part, "text", "html") || (!has_type(reading, part, "text", "plain") && html_likely(body));
+    if (html) {
         const char *base = reading->base ? reading->base : "";
         const enum err err =
             html_text(text, body, (struct html_reading){true, searches(reading), bytes_of_text(base), &reading->out->left, NULL});
@@ -82,7 +84,43 @@ static void body_put(struct reading *reading, GMimeObject *part, struct bytes bo
     for (size_t at = start; at < text->size; at++)
         if (text->data[at] == '\v') text->data[at] = ' '; /* no mail can end its enclosure */
     buf_put_text(text, "\n\n");
-    text->failed |= encoding.text.failed;
+    return html;
+}
+
+/* Replaces the text of a body, from `start` on, if it forwards a mail. A page's links follow its text, so the page is read again
+   without the forwarder's note. */
+static void forward_read(struct reading *reading, size_t start, GMimeObject *part, struct bytes page) {
+    struct buf *text = &reading->text, again = {.size_max = text->size_max}, made = {.size_max = text->size_max};
+    struct mail_forward forward;
+    if (text->failed || !mail_forward_find(&forward, bytes_of(text->data + start, text->size - start), &reading->fields)) return;
+    reading->mails++;
+    mail_sides_recipients(&reading->sides, reading->fields.from);
+    mail_sides_person(&reading->sides, reading->fields.from);
+    (void)textlabel_read(&reading->out->label, forward.note);
+    left_out_add(&reading->out->left, "lines that the forwarder has written, and not defanged",
+                 mail_forward_note_put(&made, forward.note));
+    const uint8_t *at =
+        page.size > 0 && forward.sender.size > 0 ? memmem(page.data, page.size, forward.sender.data, forward.sender.size) : NULL;
+    while (at && at > page.data && *at != '<') at--;
+    if (at) buf_put_text(&again, "From: ");
+    if (at) (void)words_put(reading, &again, part, bytes_of(at, page.size - (size_t)(at - page.data)));
+    if (reading->enclosures == 0) buf_put_text(&made, "\n" EXTRACT_ENCLOSED_BEGIN "\n\n");
+    mail_forward_put(&made, &reading->sides, at ? bytes_of_buf(&again) : forward.rest);
+    if (reading->enclosures == 0) buf_put_text(&made, "\n" EXTRACT_ENCLOSED_END "\n\n");
+    text->size = start;
+    buf_put(text, bytes_of_buf(&made));
+    text->failed |= made.failed || again.failed;
+    buf_free(&again);
+    buf_free(&made);
+}
+
+static void body_put(struct reading *reading, GMimeObject *part, struct bytes body) {
+    struct encoding encoding = {.name = reading->out->encoding};
+    const size_t start = reading->text.size;
+    if (!pack_utf8_valid(body)) body = encoding_whole(&encoding, body);
+    const bool page = words_put(reading, &reading->text, part, body);
+    if (reading->out->purpose == CONVERSION_REPORT) forward_read(reading, start, part, page ? body : bytes_of(NULL, 0));
+    reading->text.failed |= encoding.text.failed;
     encoding_free(&encoding);
 }
 
@@ -254,6 +292,9 @@ static void header_read(struct reading *reading, GMimeMessage *message) {
     for (int i = 0; (field = field_at(reading, message, i)).name; i++) {
         const char *last = strcasecmp(field.name, "Received") == 0 ? strstr(field.value, "for ") : NULL;
         if (named(field, recipients) || last) mail_sides_recipients(&reading->sides, bytes_of_text(last ? last : field.value));
+        if (strcasecmp(field.name, "From") == 0) reading->fields.from = bytes_of_text(field.value);
+        if (strcasecmp(field.name, "To") == 0) reading->fields.to = bytes_of_text(field.value);
+        if (strcasecmp(field.name, "Subject") == 0) reading->fields.subject = bytes_of_text(field.value);
         const size_t start = reading->text.size;
         buf_put_format(&reading->text, "%s: %s\n", field.name, field.value);
         if (reading->text.failed) return;
@@ -276,7 +317,7 @@ static void senders_read(struct reading *reading, GMimeMessage *message, bool fo
         if (!forwards && strcasecmp(field.name, "Return-Path") == 0 && !strchr(field.value, '='))
             buf_put_format(&reading->text, "Return-Path: %s\n\n", field.value);
     }
-    left_out_add(&reading->out->left, "senders of mails that forward another as an attachment", forwards);
+    left_out_add(&reading->out->left, "senders of mails that forward another", forwards);
     if (forwards) return;
     for (size_t i = 0; i < sizeof types / sizeof *types; i++)
         addresses_put(reading, reading->g->g_mime_message_get_addresses(message, types[i]), false);
@@ -290,9 +331,12 @@ static void message_read(struct reading *reading, GMimeMessage *message) {
     const uint64_t number = ++reading->mails;
     const bool enclosed = reading->depth > 0 && !searches(reading) && reading->enclosures++ == 0;
     if (enclosed) buf_put_text(&reading->text, "\n" EXTRACT_ENCLOSED_BEGIN "\n\n");
+    const struct mail_forwarding outer = reading->fields;
+    reading->fields = (struct mail_forwarding){0};
     header_read(reading, message);
     part_read(reading, reading->g->g_mime_message_get_mime_part(message));
-    /* Who attaches a mail reports it. */
+    reading->fields = outer;
+    /* Who forwards a mail reports it. */
     if (!searches(reading)) senders_read(reading, message, reading->mails > number);
     if (enclosed) buf_put_text(&reading->text, "\n" EXTRACT_ENCLOSED_END "\n\n");
     if (enclosed) reading->enclosures = 0;

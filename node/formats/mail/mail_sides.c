@@ -1,15 +1,20 @@
 #define _GNU_SOURCE /* memmem, memrchr */
 #include "node/formats/mail/mail_sides.h"
 
+#include "node/base/fields.h"
 #include "node/base/texts.h"
 #include "node/formats/values/valuescan.h"
 
 #include <ctype.h>
 
-#define NAME_BYTES 320
+#define NAME_BYTES        320
+#define PERSONS_BYTES_MAX 1024
 
 void mail_sides_init(struct mail_sides *sides) { sides->failed = !valueset_init(&sides->names, 1); }
-void mail_sides_free(struct mail_sides *sides) { valueset_free(&sides->names); }
+void mail_sides_free(struct mail_sides *sides) {
+    valueset_free(&sides->names);
+    buf_free(&sides->persons);
+}
 
 static const uint8_t *end_of(struct bytes text) { return text.data + text.size; }
 static struct bytes from(struct bytes text, const uint8_t *at) { return bytes_of(at, (size_t)(end_of(text) - at)); }
@@ -45,6 +50,16 @@ static void recipient_add(void *context, const struct valuescan_token *token) {
 }
 
 void mail_sides_recipients(struct mail_sides *sides, struct bytes text) { valuescan_text(text, recipient_add, sides); }
+
+/* A single word may be any word. */
+void mail_sides_person(struct mail_sides *sides, struct bytes field) {
+    const struct bytes name = bytes_trimmed_of(fields_split(&field, '<'), " \t\"'");
+    if (field.size == 0 || name.size == 0 || !memchr(name.data, ' ', name.size)) return;
+    if (sides->persons.size + name.size >= PERSONS_BYTES_MAX) return;
+    buf_put(&sides->persons, name);
+    buf_put_u8(&sides->persons, '\n');
+    sides->failed |= sides->persons.failed;
+}
 
 /* --- Received: from HOST (HOST [ADDRESS]) by HOST (ADDRESS) ... for <RECIPIENT> --- */
 
@@ -116,10 +131,28 @@ static void token_hide(void *context, const struct valuescan_token *token) {
     hiding->count++;
 }
 
+/* Changes the text from `start` on. */
+static void person_hide(struct buf *text, size_t start, struct bytes name) {
+    struct buf hidden = {0};
+    struct bytes rest = bytes_of(text->data + start, text->size - start);
+    for (const uint8_t *at; (at = memmem(rest.data, rest.size, name.data, name.size)) != NULL; rest = from(rest, at + name.size)) {
+        buf_put_raw(&hidden, rest.data, (size_t)(at - rest.data));
+        buf_put_text(&hidden, "(recipient)");
+    }
+    buf_put(&hidden, rest);
+    text->size = start;
+    buf_put(text, bytes_of_buf(&hidden));
+    text->failed |= hidden.failed;
+    buf_free(&hidden);
+}
+
 uint64_t mail_sides_hide(const struct mail_sides *sides, struct buf *out, struct bytes text) {
     struct hiding hiding = {sides, out, text.data, text.data, 0};
+    const size_t start = out->size;
     if (text.size == 0) return 0;
     valuescan_text(text, token_hide, &hiding);
     buf_put(out, from(text, hiding.written));
+    for (struct bytes rest = bytes_of_buf(&sides->persons); rest.size > 0 && !out->failed;)
+        person_hide(out, start, fields_split(&rest, '\n'));
     return hiding.count;
 }

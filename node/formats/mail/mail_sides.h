@@ -8,6 +8,7 @@
 /* The receiving side of one mail and those attached to it. Begin with mail_sides_init. */
 struct mail_sides {
     struct valueset names; /* e-mail addresses, domains and IP addresses, as lower-case texts */
+    struct buf persons;    /* their names, one a line */
     bool failed;           /* memory ran out */
 };
 
@@ -16,6 +17,9 @@ void mail_sides_free(struct mail_sides *sides);
 
 /* Adds all e-mail addresses of a text, with their domains. */
 void mail_sides_recipients(struct mail_sides *sides, struct bytes text);
+
+/* Adds the name in front of an address, as in "Anna Example <anna@example.org>". */
+void mail_sides_person(struct mail_sides *sides, struct bytes field);
 
 /* Reads a Received field; call it from the first to the last, after all recipients are known. If the field shows a hop from
    outside, sets *origin to that server's address in the field, so that the earliest such hop remains. */

@@ -128,6 +128,23 @@ def doors(place):
 
 
 @story
+def kept(place):
+    """The engine's own unpacker reads what is added to a case, and the search finds her in each wrapping."""
+    node = place.alone("a")
+    node("case", "open", "K-1", *GROUNDS)
+    files = {**wrappings("Statement of Jürgen Öster-\nmann.\n"), "scan.pdf": pdf(None), "p.jpg": PHOTOGRAPH, "q.docx": word("Agenda")}
+    for name, content in files.items():
+        check_equal(node("case", "add", "K-1", place.path(name, content), "--file").code, OK, name + " is kept without a question")
+
+    def listed():
+        found = node("ledger", "subject", "Jürgen Östermann", "--json").value
+        return [[name for name in files if name in json.dumps(found[part])] for part in ("linked", "unread")]
+
+    must(lambda: listed()[1] == ["scan.pdf"], 30, "only the scan stays unread", listed)
+    check_equal(listed()[0], list(files)[:-3], "the others that name him are found")
+
+
+@story
 def bombs(place):
     """They are refused quickly, and by their own fault, although the command may map only 600 MB."""
     node, _ = place.mesh("a", "b")

@@ -60,12 +60,12 @@ static void victim_stays_out_with_all_hers(void **state) {
     world_close(world);
 }
 
-/* Her statement may be in any file that is no text, and her name in any form. */
+/* Her statement may be in any file that cannot be read, and her name in any form. */
 static void unsearched_file_needs_its_tick(void **state) {
     (void)state;
     struct world *world = world_of_case(1, 30);
     char option[400];
-    world_must(world, A, "case add K-1 %s --file", world_file(world, "old.txt", "Ich sch\xe4me mich, the shame."));
+    world_must(world, A, "case add K-1 %s --file", world_file(world, "old.txt", "Ich, Ida Gr\xfcnwald, feel the shame."));
     world_must(world, A, "case add K-1 %s --file", world_file(world, "scan.pdf", "%PDF-1.4 a scanned page"));
     has(archive(world, ""), "the shame");
     victim_add(world);
@@ -77,7 +77,7 @@ static void unsearched_file_needs_its_tick(void **state) {
     static const char *const hers[] = {"the shame", "scanned page", "Tochter", "at school"};
     for (size_t i = 0; i < sizeof hers / sizeof *hers; i++) lacks(text, hers[i]);
     has(text, "van is red");
-    has(text, "could not be searched for protected persons, and were not chosen: 2");
+    has(text, "could not be searched for protected persons, and were not chosen: 1");
     world_must(world, A, "case find scan.pdf --json");
     snprintf(option, sizeof option, "--record %s", police_string(world, "id"));
     has(archive(world, option), "scanned page");

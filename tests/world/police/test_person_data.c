@@ -63,7 +63,7 @@ static void notes_are_found_by_one_word(void **state) {
 }
 
 /* Files that have her name or number only inside are listed with that passage, and go when chosen. One that cannot be searched is
-   listed if it lies in her case, and no option erases it unread. */
+   listed wherever it lies, and no option erases it unread. */
 static void files_are_searched(void **state) {
     (void)state;
     struct world *world = world_of_case(2, 33);
@@ -81,17 +81,17 @@ static void files_are_searched(void **state) {
     world_run(world, SETTLE);
     const char *text = told(world, "privacy find", "{\"name\":\"" HER "\"}");
     says(text, "closeness=linked", 4); /* with her account */
-    says(text, "closeness=unread", 1);
-    static const char *const hers[] = {"text=Mrs Lindqvist opened", "four minutes", "two parcels", "scan.pdf",
-                                       "letter.missed.files"};
+    says(text, "closeness=unread", 2);
+    static const char *const hers[] = {"plan.pdf", "text=Mrs Lindqvist opened", "four minutes", "two parcels",
+                                       "scan.pdf", "letter.missed.files"};
     for (size_t i = 0; i < sizeof hers / sizeof *hers; i++) has(text, hers[i]);
-    static const char *const others[] = {"source.txt", "informs", "boats", "plan.pdf"};
+    static const char *const others[] = {"source.txt", "informs", "boats"};
     for (size_t i = 0; i < sizeof others / sizeof *others; i++) says(text, others[i], 0);
     has(world_must(world, A, "ledger subject '" HER "'"), "not searched: the content of files");
 
     has(strstr(world_must(world, A, "ledger erase +436645550171 --dry-run"), "would stay, linked"), "calls.txt");
     text = world_must(world, A, "ledger erase '" HER "' --linked --similar --reason DS-9 --yes");
-    has(strstr(text, "not erased, files in the person's cases"), "scan.pdf");
+    has(strstr(text, "not erased, files that could not"), "scan.pdf");
     world_run(world, 2 * MINUTE);
     for (size_t node = A, i = 0; i < 2; node = sibling, i++) {
         text = world_must(world, node, "case show K-1 --json");
@@ -209,7 +209,7 @@ static void attachments_are_listed_by_their_fate(void **state) {
     world_must(world, B, "request answer %s %s --file --unread", other.text, world_file(world, "lease.pdf", "%PDF-1.4 a lease"));
     world_run(world, SETTLE);
     const char *text = world_must(world, A, "ledger erase '" HER "' --reason DS-15 --yes");
-    has(strstr(text, "not erased, files in the person's cases"), "lease.pdf");
+    has(strstr(text, "not erased, files that could not"), "lease.pdf");
     says(text, "address.txt", 0);
     world_run(world, MINUTE);
     assert_false(world_holds(world, A, "address.txt"));

@@ -1068,21 +1068,22 @@ class Client(Connection):
         return answer
 
     def publish(self, *, values: list[str] | None = None, content: str | None = None, content_base64: str | None = None,
-            encoding: str | None = None, drafts: bool | None = None, name: str | None = None, columns: list[str] | None = None,
-            rows: str | None = None, layout: str | None = None, dates: str | None = None, format: str | None = None,
-            tlp: str | None = None, title: str | None = None, summary: str | None = None, source: str | None = None,
-            to: list[str] | None = None, to_all: bool | None = None, pap: str | None = None, purposes: list[str] | None = None,
-            legal_basis: str | None = None, retain_until: str | datetime | None = None, personal: bool | None = None,
-            own_source: str | None = None, dry_run: bool | None = None, idempotency_key: str | None = None) -> Published:
+            encoding: str | None = None, unread: bool | None = None, drafts: bool | None = None, name: str | None = None,
+            columns: list[str] | None = None, rows: str | None = None, layout: str | None = None, dates: str | None = None,
+            format: str | None = None, tlp: str | None = None, title: str | None = None, summary: str | None = None,
+            source: str | None = None, to: list[str] | None = None, to_all: bool | None = None, pap: str | None = None,
+            purposes: list[str] | None = None, legal_basis: str | None = None, retain_until: str | datetime | None = None,
+            personal: bool | None = None, own_source: str | None = None, dry_run: bool | None = None,
+            idempotency_key: str | None = None) -> Published:
         """Publish values or a file. Entries that are refused do not stop the others, so look at `refused`. If all are refused, or
         one part of a report, the answer is 422. A long list that stops midway gets `publish.midway`; the same request, also with
         the same Idempotency-Key, completes it."""
         answer: Published = self._call("POST", "/publications", "", {}, {"values": values, "content": content,
-            "content_base64": content_base64, "encoding": encoding, "drafts": drafts, "name": name, "columns": columns,
-            "rows": rows, "layout": layout, "dates": dates, "format": format, "tlp": tlp, "title": title, "summary": summary,
-            "source": source, "to": to, "to_all": to_all, "pap": pap, "purposes": purposes, "legal_basis": legal_basis,
-            "retain_until": retain_until, "personal": personal, "own_source": own_source, "dry_run": dry_run},
-            {"Idempotency-Key": idempotency_key})
+            "content_base64": content_base64, "encoding": encoding, "unread": unread, "drafts": drafts, "name": name,
+            "columns": columns, "rows": rows, "layout": layout, "dates": dates, "format": format, "tlp": tlp, "title": title,
+            "summary": summary, "source": source, "to": to, "to_all": to_all, "pap": pap, "purposes": purposes,
+            "legal_basis": legal_basis, "retain_until": retain_until, "personal": personal, "own_source": own_source,
+            "dry_run": dry_run}, {"Idempotency-Key": idempotency_key})
         return answer
 
     def list_publications(self, *, side: str | None = None, words: str | None = None, cursor: str | None = None,

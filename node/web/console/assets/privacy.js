@@ -4,7 +4,7 @@ import { download } from "./files.js";
 import { area, button, check, dialog, field, form, progress } from "./forms.js";
 import { filled, letter_of } from "./letter.js";
 import { record_address } from "./record.js";
-import { badge, card, el, empty, facts, foreign, head, part_of, put, section, style, sure, tlp, when } from "./show.js";
+import { address, badge, card, el, empty, facts, foreign, head, part_of, put, section, style, sure, tlp, when } from "./show.js";
 import { joined, kind_label, title_of, type_name, value_kind_of } from "./terms.js";
 import { sentence, t } from "./words.js";
 
@@ -12,6 +12,8 @@ await style("privacy.css");
 
 /** @param {string} text */
 const notice = (text) => el("p", { class: "notice" }, text);
+/** @param {Holding} row */
+const file_address = (row) => (row.case ? record_address(row) : address("search", { value: row.id }));
 /** @param {string} agencies */
 const names = (agencies) => foreign(filled(agencies));
 /** @param {string[]} texts */
@@ -132,7 +134,7 @@ function found_row(row, user, boxes) {
   if (here) boxes.set(part_of(title, "input"), row);
   const given = row.given_to ? names(row.given_to) : t(row.records.length > 0 ? "privacy.given.record" : "privacy.given.nobody");
   return thing(row, title, [
-    [t("type.file"), row.closeness === "unread" && el("a", { href: record_address(row), target: "_blank" }, t("privacy.read"))],
+    [t("type.file"), row.closeness === "unread" && el("a", { href: file_address(row), target: "_blank" }, t("privacy.read"))],
     [t("privacy.since"), when(row.since)],
     [t(ours ? "privacy.given" : "privacy.passed"), given],
     [t("privacy.where"), row.kept ? t("privacy.kept") : row.node && t("privacy.elsewhere", { name: row.node.slice(0, 8) })],

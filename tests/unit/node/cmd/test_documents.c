@@ -305,12 +305,41 @@ static void test_wrapped_links(void **state) {
     }
 }
 
+#define CITIZEN   "From: Ulla Probe <ulla@inbox.example>\nTo: cert@land.example\nMIME-Version: 1.0\n"
+#define FORWARDED "Von: Bank <help@bank-check.example>\nAn: Ulla Probe <ulla@inbox.example>\n\n"
+
+/* Who forwards a mail inline reports it. Who only quotes one in a reply is still the sender. */
+static void test_forwarded_mail(void **state) {
+    static const char *const mails[] = {
+        CITIZEN "Subject: Is it real?\n\nRegards\nhttps://www.probe-shop.example/\n\n" FORWARDED
+                "Dear Ulla Probe, ulla@inbox.example is locked: https://bank-check.example/in\n",
+        CITIZEN
+        "Subject: WG: Locked\nContent-Type: text/html\n\n<a href='https://www.probe-shop.example/'>My shop</a><div><b>Von:</b> "
+        "Bank &lt;help@bank-check.example&gt;<br><b>An:</b> ulla@inbox.example</div>"
+        "<p>Dear Ulla Probe, <a href='https://bank-check.example/in'>log in</a>"};
+    (void)state;
+    for (size_t i = 0; i < sizeof mails / sizeof *mails; i++) {
+        assert_int_equal(file_read(bytes_of_text(mails[i]), CONVERSION_REPORT), OK);
+        for (const char *const *hers = (const char *const[]){"robe", "ulla", "inbox", NULL}; *hers; hers++)
+            assert_null(memmem(text.data, text.size, *hers, strlen(*hers)));
+        assert_non_null(strstr(extracted(), "help@bank-check.example"));
+        assert_non_null(strstr(extracted(), "https://bank-check.example/in"));
+    }
+    assert_int_equal(
+        file_read(bytes_of_text("From: lure@bad.example\nTo: help@bank-check.example\nMIME-Version: 1.0\nSubject: Fw: Pay\n\n"
+                                "See https://bad.example/a\n\n" FORWARDED),
+                  CONVERSION_REPORT),
+        OK);
+    assert_non_null(strstr(extracted(), "lure@bad.example"));
+    assert_non_null(strstr(extracted(), "https://bad.example/a"));
+}
+
 int main(void) {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(test_sheets),    cmocka_unit_test(test_workbook_labels),
-                                       cmocka_unit_test(test_hidden),    cmocka_unit_test(test_veiled),
-                                       cmocka_unit_test(test_numbers),   cmocka_unit_test(test_word),
-                                       cmocka_unit_test(test_pdf_words), cmocka_unit_test(test_refusals),
-                                       cmocka_unit_test(test_mail),      cmocka_unit_test(test_wrapped_links)};
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(test_sheets),        cmocka_unit_test(test_workbook_labels), cmocka_unit_test(test_hidden),
+        cmocka_unit_test(test_veiled),        cmocka_unit_test(test_numbers),         cmocka_unit_test(test_word),
+        cmocka_unit_test(test_pdf_words),     cmocka_unit_test(test_refusals),        cmocka_unit_test(test_mail),
+        cmocka_unit_test(test_wrapped_links), cmocka_unit_test(test_forwarded_mail)};
     taking_init(&taking);
     const int failed = cmocka_run_group_tests_name("documents", tests, NULL, NULL);
     taking_free(&taking);
