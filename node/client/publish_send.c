@@ -2,7 +2,7 @@
 
 #include "node/client/first_pass.h"
 #include "node/client/publish_events.h"
-#include "node/control/item_remarks.h"
+#include "node/control/readers/item_remarks.h"
 #include "node/control/requests_publications.h"
 #include "node/control/readers/audience_rows.h"
 #include "node/formats/values/own_list.h"

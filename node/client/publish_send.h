@@ -171,7 +171,7 @@ bool publish_send_rehearsal(struct publish_send *send, struct buf *documents);
    entry has its own refusal. A door reports it as a refusal. */
 const char *publish_send_idle(const struct publish_send *send);
 
-/* Remarks on the whole publication, in words for every door: old values, invalid STIX, unchecked files, and what is not recalled. */
+/* Remarks on the publication, in words for every door: old values, invalid STIX, unchecked files, and what is not recalled. */
 typedef void publish_remark(void *context, const char *text);
 void publish_send_remarks(const struct publish_send *send, publish_remark *remark, void *context);
 

@@ -1,5 +1,5 @@
 /* permission_carry: a permission names its version by a hash that belongs to one block. Say A permits B to pass x on, and then
-   recalls y of the same block. The rest of the block is sealed again, so x has another hash, and B could prove no permission for it.
+   recalls y of the same block. The rest of the block is sealed again, so x has a hash that no permission names.
 
    So the node that gave a permission gives it again for the new hash, with the same terms. The old one stays, for the shares that
    were made under it. PROTOCOL.md 5.10 */

@@ -1,6 +1,6 @@
 /* renewals: when an author publishes an indicator again, unchanged, this shows that the indicator is still current. The node then
    does not resend it, but sends its readers a short statement with one bit per indicator (gossip/statements/renewal.h). For their
-   scores and block lists, its age then counts from that time. The object itself, its validity and its retention stay as they are. */
+   scores and block lists, its age then counts from that time. The object, its validity and its retention stay as they are. */
 #ifndef NODE_RENEWALS_H
 #define NODE_RENEWALS_H
 

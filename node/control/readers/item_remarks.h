@@ -1,4 +1,4 @@
-/* item_remarks: what the engine says of an item beside its verdict. A remark is a told_item without an error, and counts nothing. */
+/* item_remarks: what the engine says of an item beside its verdict, as a told_item without an error. It counts nothing. */
 #ifndef NODE_ITEM_REMARKS_H
 #define NODE_ITEM_REMARKS_H
 
