@@ -170,7 +170,7 @@ tries="**Things to try in this demo**
 - Share two values with a title, then recall them under Sent
 - Add Anna Example, born 1980-03-04, to the case Nightfall, and ask hit/no-hit
 - Print The week"
-act $C alert send --kind warning --urgent --tlp green --to "$A,$B" --text "$tries"
+act $C alert send --kind warning --no-person --urgent --tlp green --to "$A,$B" --text "$tries"
 soon "$A has the tour" has_matter $A alert
 soon "$B has the tour" has_matter $B alert
 act $B alert send --kind wanted --urgent --about "$(id_of $B +436605550123)" --tlp amber --to $A --personal "${grounds[@]}" \

@@ -40,7 +40,8 @@ enum verdict_reason {
     VERDICT_REASON_END
 };
 
-#define VERDICT_DETAIL_BYTES 72
+#define VERDICT_DETAIL_BYTES  72
+#define VERDICT_LACKING_BYTES 160
 
 /* The verdict on a value. All zero: nothing is known. */
 struct value_verdict {
@@ -48,6 +49,8 @@ struct value_verdict {
     /* the reasons of all reports of the value: bit n is set if some report yields enum verdict_reason n */
     uint32_t reasons;
     char detail[VERDICT_DETAIL_BYTES]; /* the never-block list, policy rule or kind of quarantine behind `reason`; may be empty */
+    /* Of "block", for people: the tokens whose block lists lack the value, and why (node/engine/tools/shortfall.h); may be empty. */
+    char lacking[VERDICT_LACKING_BYTES];
 };
 
 /* The verdict that the engine sends along with an indicator; all zero for other objects. If the indicator has several values, this

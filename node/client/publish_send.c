@@ -1,5 +1,6 @@
 #include "node/client/publish_send.h"
 
+#include "node/base/fields.h"
 #include "node/client/first_pass.h"
 #include "node/client/publish_events.h"
 #include "node/control/readers/item_remarks.h"
@@ -83,6 +84,16 @@ static bool remark_take(struct publish_send *send, const struct told_item *told,
     return true;
 }
 
+/* The reason has a line for each value that the sender's own source frees. */
+static void freed_note(struct publish_send *send, const struct intake_place *place, struct bytes lines) {
+    char text[2 * INTAKE_REASON_BYTES];
+    while (lines.size > 0 && send->door->freed) {
+        const struct bytes value = fields_split(&lines, '\n');
+        snprintf(text, sizeof text, "your own source frees %.*s", (int)value.size, (const char *)value.data);
+        send->door->freed(send, place, text);
+    }
+}
+
 static void on_told(void *context, const struct told_item *told, const struct items_row *row, const struct intake_place *place) {
     struct publish_send *send = context;
     struct publish_verdict verdict = {.state = state_of(told), .place = place, .rule = told->rule, .reason = told->reason};
@@ -95,6 +106,10 @@ static void on_told(void *context, const struct told_item *told, const struct it
     if (bytes_equal_text(told->rule, CONTROL_RULE_EARLY)) {
         early_keep(&send->early, row, place);
         return;
+    }
+    if (bytes_equal_text(told->rule, DERIVED_OWN_SOURCE)) {
+        freed_note(send, place, told->reason);
+        verdict.reason = bytes_of_text("it goes by your own source");
     }
     if (verdict.state == PUBLISH_LEFT_OUT) left_out_add(&send->account.left, DRAFTS, 1);
     send->recalled += verdict.state == PUBLISH_RECALLED;

@@ -59,6 +59,8 @@ struct publish_door {
     /* Takes an object with markings that are not understood, in place of `heeds` and `told`. It counts as refused. */
     void (*unsure)(struct publish_send *send, const struct intake_place *place, struct bytes id, const struct intake_unsure *unsure,
                    size_t count);
+    /* A note for each restricted value that goes only because the sender has named a source of its own. */
+    void (*freed)(struct publish_send *send, const struct intake_place *place, const char *text);
     void (*answered)(struct publish_send *send, const struct answer *answer, struct bytes source);
     /* Is this object to be published although it was recalled? */
     bool (*again)(struct publish_send *send, struct bytes id);

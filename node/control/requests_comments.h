@@ -25,7 +25,8 @@ VERB(ASK_COMMENT, "list", "comment list", TABLE(ask_comments), BY_LOGIN | BY_USE
 VERB(ASK_COMMENT, "plan", "comment plan", TABLE(ask_comment), BY_LOGIN | BY_ANALYSTS, SHOWS | NEEDS_TO_READ(SHARE),
      comment_ask_plan)
 /* Reply, once it is on disk: {id, tlp, to}. With `readers` also {readers: [names], unpinned: how many members are left out} and, if
-   it went to the author alone, {alone_rule, alone_reason, alone_agency}. If it stops a blocking here, {unblocked: id}. */
+   it went to the author alone, {alone_rule, alone_reason, alone_agency}. Of an indicator's dispute: {harmless: as in the
+   comment, still_reported: the number of its other values}, and {unblocked: id} if it calls any harmless. */
 VERB(ASK_COMMENT, "add", "comment add", TABLE(ask_comment), BY_LOGIN | BY_ANALYSTS | BY_API,
      SHOWS | CHANGES | NAME | NEEDS(SHARE) | DISCLOSES | IF_STOLEN(LISTED), comment_ask_add)
 /* No further comment on the own publications that have this object is passed on. Reply: {closed: the object's id}. */
@@ -74,7 +75,9 @@ struct ask_comment {
     bool disputes;           /* the object is wrong, and `value` is to replace its value */
     bool inside;             /* it stays within this agency */
     bool readers;            /* it is for the object's other readers too */
-    bool unblock;            /* has no effect: every dispute stops this agency's blocking */
+    bool unblock;            /* the dispute calls the indicator's values harmless: all, unless `harmless` is one of several */
+    struct bytes harmless;   /* the one value that it calls harmless, as it was typed; may be empty */
+    bool keeps;              /* it calls nothing harmless, although `value` replaces the indicator's */
 };
 SCHEMA_FOR(ask_comment);
 

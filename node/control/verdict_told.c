@@ -7,7 +7,7 @@
 
 /* A node of 0.2.0 sends the count alone. That must not be read as "nobody reports it", so all fields are needed. */
 SCHEMA(told_verdict, UINT(count), UINT(verdict.reason, 0, VERDICT_REASON_END - 1), UINT(verdict.reasons), CHARS(verdict.detail),
-       UINT(score, 0, 100));
+       UINT(score, 0, 100), CHARS(verdict.lacking));
 
 void verdict_json(struct json_out *json, enum verdict_reason reason) {
     if (reason == VERDICT_UNREPORTED) return;
@@ -24,6 +24,7 @@ void value_verdict_json(struct json_out *json, const struct value_verdict *verdi
         if (verdict->reasons >> reason & 1) json_out_text(json, verdict_reason_name((enum verdict_reason)reason));
     json_out_array_end(json);
     if (verdict->detail[0]) json_out_keys(json, KEY("verdict_detail", bytes_of_text(verdict->detail)));
+    if (verdict->lacking[0]) json_out_keys(json, KEY("verdict_lacking", bytes_of_text(verdict->lacking)));
 }
 
 void value_verdict_why(struct buf *out, const struct value_verdict *verdict) {

@@ -20,7 +20,7 @@ SCHEMA_FOR(told_verdict);
 /* Writes the members "verdict" and "verdict_reason" into an open JSON object; nothing for VERDICT_UNREPORTED. */
 void verdict_json(struct json_out *json, enum verdict_reason reason);
 /* Writes the verdict and its deciding reason into an open JSON object, like verdict_json. Adds "verdict_reasons" (the reasons of
-   all reports of the value) and, if there is a detail, "verdict_detail". */
+   all reports of the value) and, if there are such, "verdict_detail" and "verdict_lacking". */
 void value_verdict_json(struct json_out *json, const struct value_verdict *verdict);
 /* Appends the reason that decided the verdict, as readable text that is safe to print on a terminal: "it is on the never-block list
    popular-names". */

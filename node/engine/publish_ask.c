@@ -20,6 +20,7 @@
 #include "node/engine/publish/items.h"
 #include "node/engine/runtime/acting.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/formats/derived.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/ownlog/recipients.h"
 #include "node/engine/publish/outbox.h"
@@ -347,11 +348,13 @@ static void accepted_tell(struct engine *engine, struct client *client, struct b
     if (is_stale(engine, &publishing->publication, encoded)) remark_tell(client, CONTROL_REMARK_STALE, "");
     marking_answers_boxed(engine, client);
     publishing->frame_accepted++;
+    const bool freed = verdict->rule && strcmp(verdict->rule, DERIVED_OWN_SOURCE) == 0;
+    if (freed) item_told(client, verdict);
     if (verdict->replaces)
         item_told(client, &(struct item_verdict){.err = OK, .rule = CONTROL_RULE_DISPLACES, .reason = verdict->replaces});
     else if (verdict->older)
         item_told(client, &ITEMS_OLDER);
-    else if (!unblocked_told(engine, client, encoded) && publishing->publication.lint)
+    else if (!unblocked_told(engine, client, encoded) && publishing->publication.lint && !freed)
         item_told(client, verdict);
 }
 

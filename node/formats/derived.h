@@ -15,6 +15,7 @@
 /* id of the rule that refuses an item that reveals something stored under a stricter label. Only the engine checks it. The user can
    override it by declaring (--own-source) that the information also came from another source. */
 #define DERIVED_HELD         "derived.held"
+#define DERIVED_OWN_SOURCE   "derived.own-source" /* no refusal: the item goes only because its sender has named a source */
 #define DERIVED_REASON_BYTES 400
 
 struct derived {

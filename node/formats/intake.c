@@ -391,6 +391,32 @@ static enum err object_stop(void *context, const struct item *item, const struct
     return ERR_CLOSED;
 }
 
+static enum err person_note(void *rows, const struct item *item, const struct intake_place *place) {
+    (void)place;
+    personal_rows_note_object(rows, item);
+    return OK;
+}
+
+static void person_missed(void *rows, const struct intake_place *place, const char *id, const char *reason) {
+    (void)place;
+    (void)id;
+    (void)reason;
+    ((struct personal_rows *)rows)->failed = true;
+}
+
+/* STIX is surveyed only for its persons, and only if the operator says that it has some. */
+static void persons_survey(struct personal_rows *rows, const struct intake_options *options, struct intake_input input) {
+    const struct intake_options first = {.format = INTAKE_STIX,
+                                         .now_ms = options->now_ms,
+                                         .tlp = TLP_CLEAR,
+                                         .context = rows,
+                                         .accept = person_note,
+                                         .refuse = person_missed};
+    if (!intake_personal(options) || options->own_records) return;
+    rows->failed |= intake_read(&first, input, NULL) != OK;
+    personal_rows_end(rows);
+}
+
 enum err intake_survey(struct survey *survey, struct intake_options *options, struct intake_input input) {
     const struct intake_options first = {.format = options->format,
                                          .now_ms = options->now_ms,
@@ -402,6 +428,7 @@ enum err intake_survey(struct survey *survey, struct intake_options *options, st
                                          .refuse = intake_refusal_pass};
     survey_free(survey);
     options->survey = survey;
+    if (options->format == INTAKE_STIX) persons_survey(&survey->persons, options, input);
     if (options->format != INTAKE_AUTO && !text_format(options->format)) return OK;
     survey->running = true;
     enum intake_format format = INTAKE_AUTO;
@@ -414,6 +441,7 @@ enum err intake_survey(struct survey *survey, struct intake_options *options, st
         *survey = (struct survey){.late = late, .again = true, .running = true};
         err = intake_read(&first, input, &format);
     }
+    if (format == INTAKE_STIX) persons_survey(&survey->persons, options, input);
     if (text_format(format)) survey->format = format;
     if (text_format(format) && err == OK) err = intake_announced(survey, input);
     survey_end(survey);

@@ -1,5 +1,7 @@
 #include "node/neverblock/shipped.h"
 
+#include "crypto/units.h"
+#include "node/base/texts.h"
 #include "node/neverblock/textlist.h"
 
 #include <stdio.h>
@@ -10,6 +12,9 @@ static const uint8_t shipped_well_known_text[] = {
 };
 static const uint8_t shipped_popular_text[] = {
 #embed "node/neverblock/popular-names.txt" suffix(, 0)
+};
+static const char shipped_services_text[] = {
+#embed "node/neverblock/shared-services.txt" suffix(, 0)
 };
 
 struct bytes shipped_popular(void) {
@@ -24,6 +29,14 @@ bool shipped_has(const char *name) {
     char line[LISTS_NAME_BYTES_MAX + 16];
     snprintf(line, sizeof line, "\n# list: %s\n", name);
     return strstr((const char *)shipped_well_known_text, line) || strstr((const char *)shipped_popular_text, line);
+}
+
+bool shipped_service(struct bytes name) {
+    char line[DOMAIN_BYTES_MAX + sizeof "\n\n"];
+    if (bytes_begins(name, "www.")) name = bytes_of(name.data + 4, name.size - 4);
+    if (name.size == 0 || name.size > DOMAIN_BYTES_MAX) return false;
+    snprintf(line, sizeof line, "\n%.*s\n", (int)name.size, (const char *)name.data);
+    return strstr(shipped_services_text, line) != NULL;
 }
 
 void shipped_write(struct lists_writer *writer, bool popular) {

@@ -1,4 +1,5 @@
-/* shipped: the lists that are part of the program: node/neverblock/well-known.txt and popular-names.txt. */
+/* shipped: the lists that are part of the program: node/neverblock/well-known.txt, popular-names.txt and
+   shared-services.txt. */
 #ifndef NODE_NEVERBLOCK_SHIPPED_H
 #define NODE_NEVERBLOCK_SHIPPED_H
 
@@ -12,5 +13,8 @@ struct bytes shipped_popular(void);
 bool shipped_has(const char *name); /* is one of the built-in lists called so? */
 /* Writes the built-in never-block lists. Set `popular` to include the popular names, if no newer list of them exists. */
 void shipped_write(struct lists_writer *writer, bool popular);
+
+/* Is this the name of a service on which anybody can put a page or a file? Such a name may still be blocked. */
+bool shipped_service(struct bytes name);
 
 #endif

@@ -134,6 +134,7 @@ const struct refusal_row refusals_of_casework[] = {
     {"hold.standing-unknown", "no standing hold of that name is in force", ": `comity evidence list` shows them"},
     {"hold.untold", "the hold {hold} is set, but the requester is not told: {why}", NULL},
     {"hold.whole-release-later", "it cannot be released now: ask again", NULL},
+    {"hold.several-cases", "{id} is on hold in several cases: name one, as ID@CASE", ". `comity evidence list` shows them"},
     {"hold.absent", "{id} is not on hold", NULL},
     {"hold.release-later", "{id} cannot be released now: ask again", NULL},
     {"listing.partner", "refused for {agency}, so nothing was changed", ": {why}"},

@@ -87,6 +87,7 @@ const struct refusal_row refusals_of_sharing[] = {
     {"proposal.mistyped", "the proposed value seems mistyped: {why}", NULL},
     {"proposal.on-request", "a request takes no proposal: answer it instead", NULL},
     {"proposal.no-single-value", "this is no indicator with a single value: say in words what is wrong", NULL},
+    {"objection.other-value", "{value} is none of this indicator's values", NULL},
     {"proposal.known", "its author has published this value there already", NULL},
     {"proposal.refused", "{why}", NULL},
     {"node.starting", "the node is still reading its store: try again in a moment", NULL},

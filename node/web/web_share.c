@@ -166,6 +166,8 @@ static void on_told(struct publish_send *send, const struct publish_verdict *ver
     row->reason = kept(share, verdict->reason, 600);
 }
 
+static void on_freed(struct publish_send *send, const struct intake_place *place, const char *text) { on_note(send, place, text); }
+
 static void on_corrected(struct publish_send *send, const struct intake_place *place, const struct item *item, struct bytes right) {
     struct web_sharing *share = share_of(send);
     struct web_share_row *row = &share->rows[place->source];
@@ -184,7 +186,7 @@ static bool on_again(struct publish_send *send, struct bytes id) {
 }
 
 static const struct publish_door door = {
-    .offer = on_offer, .heeds = on_heeds, .told = on_told, .corrected = on_corrected, .again = on_again};
+    .offer = on_offer, .heeds = on_heeds, .told = on_told, .corrected = on_corrected, .again = on_again, .freed = on_freed};
 
 /* --- the input --- */
 

@@ -480,6 +480,7 @@ def alert(place):
     result = a("alert", "send", "--kind", "imminent-threat", "--text", text, "--tlp", "TLP:AMBER", "--to", "agency.b", "--json")
     check_equal((result.code, result.value["accepted"]), (0, 1), "A sends one", result)
     result = a("alert", "send", place.path("words.txt", "gone soon"), "--kind", "missing", "--tlp", "TLP:AMBER", "--to", "agency.b",
+               "--purpose", "search", "--legal-basis", "order 7",
                "--until", "3s", "--json")
     check_equal(result.code, 0, "and one from a file that ends", result)
     seen = lambda node: [(each["author"], each["object"]["alert_kind"], each["object"]["description"])

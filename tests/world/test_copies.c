@@ -38,7 +38,7 @@ static void a_dispute_follows_its_subject(void **state) {
     publish(world, A, ID(1), "gate.example", "green");
     publish(world, A, ID(2), "mended.example", "green");
     world_must(world, B, "objection add " ID(2) " --text Ours --unblock");
-    world_must(world, B, "objection add " ID(1) " --text OurGate");
+    world_must(world, B, "objection add " ID(1) " --text OurGate --unblock");
     world_run(world, SETTLE);
     assert_says(world, B, "export stix --from b --tlp-max green", "OurGate");
     assert_silent(world, B, "export stix --from b --type indicator", "Plover");

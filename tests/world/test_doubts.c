@@ -22,7 +22,7 @@ static bool blocks(struct world *world, size_t node, const char *value) {
 static void own_word_holds_at_every_node(void **state) {
     (void)state;
     static const char *const said[][2] = {{"--false-positive", "--false-positive --take-back"},
-                                          {"--opinion disagree", "--opinion neutral"}};
+                                          {"--false-positive", "--opinion agree"}};
     struct world *world = world_open(3, 1);
     const size_t sibling = police_sibling(world, A);
     world_publish(world, B, "supplier.example\nevil.example", "green", "a");
@@ -40,7 +40,7 @@ static void own_word_holds_at_every_node(void **state) {
         world_must(world, A, "sighting %s %s", wrong.text, said[i][1]);
     }
     assert_true(blocks(world, sibling, "supplier.example"));
-    world_must(world, sibling, "objection add %s --text Ours --internal", wrong.text);
+    world_must(world, sibling, "objection add %s --text Ours --internal --unblock", wrong.text);
     assert_false(blocks(world, A, "supplier.example"));
     world_close(world);
 }

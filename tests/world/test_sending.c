@@ -81,9 +81,9 @@ static void every_message_needs_a_source_for_a_stricter_value(void **state) {
     world_run(world, SETTLE);
     assert_false(world_holds(world, C, "quiet-relay"));
     for (size_t i = 0; i < DOORS; i++) {
-        world_must(world, A, "%s --own-source 'our tap'", line_of(i, request));
+        world_must(world, A, "%s --own-source 'our tap saw " SECRET "'", line_of(i, request));
         world_run(world, SETTLE);
-        assert_int_equal(ledger_rows(world, "\"about\":\"our tap\""), i + 1);
+        assert_int_equal(ledger_rows(world, "\"about\":\"our tap saw"), i + 1);
     }
     assert_true(world_holds(world, C, SECRET));
     world_close(world);
@@ -109,7 +109,7 @@ static void the_reason_of_a_correction_is_checked(void **state) {
                   "correct decoy.example --set confidence=10 --reason 'it fronts " SECRET "'");
     world_run(world, SETTLE);
     assert_false(world_holds(world, C, SECRET));
-    world_must(world, A, "correct decoy.example --set confidence=10 --reason 'it fronts " SECRET "' --own-source 'our tap'");
+    world_must(world, A, "correct decoy.example --set confidence=10 --reason 'it fronts " SECRET "' --own-source 'our tap saw " SECRET "'");
     world_run(world, SETTLE);
     assert_true(world_holds(world, C, SECRET));
     world_close(world);

@@ -65,8 +65,8 @@ static struct world *all_sent(uint64_t seed) {
                world_file(world, "minutes.txt", "attachedword"));
     world_must(world, B, "group task ring --text taskword --for a");
     world_must(world, B, "alert send --to a --kind modus-operandi --text alertword --tlp green");
-    world_must(world, B, "alert send --to a --kind warning --text waveword --tlp green");
-    world_must(world, B, "alert send --to a --kind warning --text hostword --about wave.example --tlp green");
+    world_must(world, B, "alert send --to a --kind warning --no-person --text 'waveword: Patch Microsoft Exchange' --tlp green");
+    world_must(world, B, "alert send --to a --kind warning --no-person --text hostword --about wave.example --tlp green");
     world_must(world, B,
                "alert send --to a --kind warning --text 'It is run by Eva van Prosename.' --about run.example --tlp green");
     world_must(world, B, "alert send --to a --kind warning --text 'scriptword: \u0639\u0644\u064a' --tlp green");

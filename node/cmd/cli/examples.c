@@ -81,7 +81,7 @@ static const struct example examples[] = {
     {"Ask an agency what it knows about a value",
      "request send --to police.example --kind context --about evil.example --deadline 3d"},
     {"Answer a request, by the id that `comity matter` lists", "request answer request-1 values.txt --tlp amber"},
-    {"Warn an agency", "alert send --kind warning --tlp amber --to police.example --text 'Phishing from evil.example' --until 3d"},
+    {"Warn an agency", "alert send --kind warning --no-person --tlp amber --to police.example --text 'Phishing from evil.example' --until 3d"},
     {"Put right whatever else has a wrong date of birth",
      "correct rest 'Anna Example 1980-03-04' --right 'Anna Example 1987-02-11' --reason 'a namesake'"},
     {"Keep all objects of an operation, also later ones", "evidence hold --group nightfall --order 'court of Lyon, 12/2026'"},

@@ -159,11 +159,12 @@ void file_parts_inherit(struct marks *marks, const struct marks *whole) {
     marks->police = marks->police || whole->police;
 }
 
-enum outcome file_parts_conditions(const struct invocation *invocation, struct marks *marks, uint8_t room[static MARKS_BYTES_MAX]) {
+enum outcome file_parts_conditions(const struct invocation *invocation, const char *option, struct marks *marks,
+                                      uint8_t room[static MARKS_BYTES_MAX]) {
     struct buf ids = {0}, document = {0};
     struct ask_linked ask = {0};
     struct marks persons = {0};
-    for (const char *id; (id = command_value_at(invocation, "linked-to", ask.ids.count)) != NULL; ask.ids.count++)
+    for (const char *id; (id = command_value_at(invocation, option, ask.ids.count)) != NULL; ask.ids.count++)
         pack_write_str(&ids, bytes_of_text(id));
     if (ask.ids.count == 0) return OUTCOME_SUCCESS;
     ask.ids.values = bytes_of_buf(&ids);

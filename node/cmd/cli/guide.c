@@ -80,7 +80,7 @@ static const struct step {
     {"say how reliable a source and its information are", "grading grade admiralty 4x4 3x5x2 assessment",
      "comity publish FILE --tlp amber --to police.example --grading europol-4x4:B2"},
     {"search for a wanted or missing person among partners", "alert warrant manhunt",
-     "comity alert send --kind wanted --tlp amber --to police.example --about NAME --text \"armed\""},
+     "comity alert send --kind wanted --tlp amber --to police.example --about RECORD-ID --text \"armed\""},
     {"warn others at once", "alert urgent danger threat bomb",
      "comity alert send --kind imminent-threat --tlp amber --to police.example --text \"He is armed\""},
     {"read an alert", "wanted warning", "comity alert show ALERT-ID"},

@@ -320,6 +320,14 @@ static enum outcome options_resolve(struct invocation *whole, struct replaced *r
     return outcome;
 }
 
+static char **typed_arguments; /* of the command that runs */
+
+const char *ids_value_typed(const struct invocation *invocation, size_t index) {
+    const char *typed = typed_arguments && index < invocation->argument_count ? typed_arguments[index] : NULL;
+    if (!typed || typed == invocation->arguments[index] || is_matter(typed)) return NULL;
+    return may_begin_id(typed) ? NULL : typed;
+}
+
 enum outcome ids_run(const struct invocation *invocation, enum outcome (*run)(const struct invocation *invocation)) {
     if (!ids_help(invocation->command)) return run(invocation);
     const size_t count = invocation->argument_count;
@@ -333,7 +341,9 @@ enum outcome ids_run(const struct invocation *invocation, enum outcome (*run)(co
         for (size_t i = 0; outcome == OUTCOME_SUCCESS && i < count; i++)
             outcome = text_resolve(invocation, invocation->command->name, placeholder_at(invocation, i), invocation->arguments[i],
                                    &replaced, &whole.arguments[i]);
+        typed_arguments = invocation->arguments;
         if (outcome == OUTCOME_SUCCESS) outcome = run(&whole);
+        typed_arguments = NULL;
     } else {
         command_fail(invocation, outcome, "%s", err_text(ERR_MEMORY));
     }

@@ -15,6 +15,9 @@
    verbs. */
 enum outcome ids_run(const struct invocation *invocation, enum outcome (*run)(const struct invocation *invocation));
 
+/* During `run`: the value that was typed for this argument, and that its id has replaced. Null: it was named in another way. */
+const char *ids_value_typed(const struct invocation *invocation, size_t index);
+
 /* A paragraph for the command's help about the ways to name a thing; null if the command takes no id. */
 const char *ids_help(const struct command *command);
 

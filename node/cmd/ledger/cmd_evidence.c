@@ -252,7 +252,7 @@ static enum err list_words(struct buf *out, struct bytes document) {
                     NULL) > 0)
         buf_put_text(out, "\n");
     const enum err err = print_list(
-        out, document, "holds", "OBJECT: object, SINCE: since_ms, VERSIONS: versions, WITHDRAWN: withdrawn, ORDER: order, BY: by",
+        out, document, "holds", "OBJECT: object, CASE: case, SINCE: since_ms, VERSIONS: versions, WITHDRAWN: withdrawn, ORDER: order, BY: by",
         NULL, "Nothing is kept as evidence.\n");
     const uint64_t more = document_number(document, "count") - document_count(document, "holds");
     if (more > 0) buf_put_format(out, "and %" PRIu64 " more\n", more);
@@ -303,7 +303,7 @@ const struct command cmd_evidence = {
         "`hold` keeps a sealed copy until `release`. If the author recalls the object, if it expires, if its group ends or if it\n"
         "is erased here, nobody can find it any more, but `export` still writes it. The author is notified that the object is\n"
         "kept under a court order. Anyone who may use this node's commands may set and release holds; the audit log records each\n"
-        "such action. An own record can be held like an object.\n"
+        "such action. An own record can be held like an object; if several cases have it, ID@CASE names one.\n"
         "A hold with --filter, --group, --case or --about is standing: it also covers what comes later. `release` takes the same\n"
         "option, or the hold's name from `list`.",
     .prints_json = true,

@@ -73,7 +73,7 @@ static enum outcome tools_add(const struct invocation *invocation, struct buf *d
     for (int left = patient ? COUNT_STEPS_PATIENT : COUNT_STEPS; left > 0; left--) {
         buf_clear(&tools);
         if (link_once(invocation->dir, &question, &end) != OK || end.err != OK) buf_clear(&tools);
-        if (!counting(&tools, "blocked_state") && !counting(&tools, "faded_state")) break;
+        if (!counting(&tools, "blocked_state") && !counting(&tools, "faded_state") && !counting(&tools, "lacking_state")) break;
     }
     const enum outcome outcome = document_add(invocation, document, bytes_of_buf(&tools));
     buf_free(&tools);

@@ -43,7 +43,7 @@ void audience_json(struct json_out *json, struct bytes audience);
 void audience_text(struct buf *out, struct bytes audience, const struct audience_request *request);
 
 #define OWN_SOURCE_OPTION(verbs)                                                                                                   \
-    { "own-source", "TEXT", "your own source for a value that this node stores under a stricter label", verbs }
+    { "own-source", "TEXT", "your own source for restricted values; it frees a TLP:RED value only if TEXT names it", verbs }
 /* Reads that option; *out is null without it. */
 enum outcome audience_source_option(const struct invocation *invocation, const char **out) MUST_USE;
 

@@ -134,6 +134,10 @@ static void on_note(void *send, const struct intake_place *place, const char *te
     if (!told_before(work)) publish_note(work, &here, text);
 }
 
+static void on_freed(struct publish_send *send, const struct intake_place *place, const char *text) {
+    publish_note(work_of(send), place, text);
+}
+
 static bool on_event(struct publish_send *send, const struct misp_event *event, char reason[static INTAKE_REASON_BYTES]) {
     return !work_of(send)->folder || misp_folder_judge(work_of(send)->folder, event, reason);
 }
@@ -161,6 +165,7 @@ static const struct publish_door door = {.offer = on_offer,
                                          .heeds = on_heeds,
                                          .told = on_told,
                                          .unsure = on_unsure,
+                                         .freed = on_freed,
                                          .answered = on_answered,
                                          .again = on_again,
                                          .corrected = publish_report_corrected,

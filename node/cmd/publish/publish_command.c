@@ -17,6 +17,9 @@
 #include "node/cmd/publish/table_options.h"
 #include "node/cmd/publish/value_option.h"
 
+#include <stdio.h>
+#include <string.h>
+
 /* Is nothing to be published? */
 static bool rehearses(const struct invocation *invocation) {
     return invocation->command == &cmd_lint || command_has(invocation, "dry-run");
@@ -51,7 +54,7 @@ static enum outcome file_take(const struct invocation *invocation, struct audien
     const char *path = invocation->arguments[0];
     struct outer_label label = {0};
     enum outcome outcome = file_parts_option(invocation, path, NULL, file, &label);
-    if (outcome == OUTCOME_SUCCESS) outcome = file_parts_conditions(invocation, marks, room);
+    if (outcome == OUTCOME_SUCCESS) outcome = file_parts_conditions(invocation, "linked-to", marks, room);
     if (outcome != OUTCOME_SUCCESS || file->size == 0) return outcome;
     if (request->tlp == TLP_NONE) request->tlp = label.label.tlp;
     return file_parts_bind_at(invocation, path, &label, request->tlp, marks);
@@ -67,6 +70,14 @@ static enum outcome answers_take(const struct invocation *invocation, struct aud
         return command_usage(invocation, "--earlier-readers %s: give recall or keep", earlier);
     request->earlier = !earlier ? EARLIER_UNSAID : earlier[0] == 'r' ? EARLIER_RECALL : EARLIER_KEEP;
     return OUTCOME_SUCCESS;
+}
+
+/* A source that is given for one typed value is given for that value, so it need not repeat it. */
+static void value_source_name(const struct invocation *invocation, struct audience_request *request,
+                              char room[static AUDIENCE_SOURCE_BYTES + 1]) {
+    const char *value = command_value(invocation, "value"), *source = command_value(invocation, "own-source");
+    if (!value || !source || command_value_at(invocation, "value", 1) || strstr(source, value)) return;
+    if (snprintf(room, AUDIENCE_SOURCE_BYTES + 1, "%s, for %s", source, value) <= AUDIENCE_SOURCE_BYTES) request->own_source = room;
 }
 
 static enum outcome run_anew(const struct invocation *invocation, const struct publish_task *task) {
@@ -117,6 +128,8 @@ static enum outcome run_file(const struct invocation *invocation) {
     if (outcome == OUTCOME_SUCCESS && policy) return lint_policy(invocation, &request, &marks);
     request.lint = rehearses(invocation);
     uint64_t sourceless = 0, missing = 0, recalled = 0, unpublished = 0;
+    char named[AUDIENCE_SOURCE_BYTES + 1];
+    value_source_name(invocation, &request, named);
     char publication[PUBLISH_ID_BYTES] = ""; /* the parts of a stream, and the runs after a question, are one */
     struct publish_task task = {.request = &request,
                                 .continues = publication,
@@ -181,7 +194,7 @@ static const struct command_option options_known[] = {
     {"misp-feed", NULL, "FILE is a MISP feed's folder: manifest.json, hashes.csv, events; changed events are published"},
     {"recall-missing", NULL, "end all that is now missing from an edition, MISP events or a feed, even if little is left"},
     {"drafts", NULL, "also send MISP events that say \"published\": false, as vendors' files often do"},
-    {"own-source", "TEXT", "your own source for values that this node holds as restricted; applies to the whole file"},
+    {"own-source", "TEXT", "your own source for the file's restricted values; it frees a TLP:RED value only if TEXT names it"},
     {"private-comments", NULL, "pass no reader's comment on to the group's other readers"},
     MARKING_OPTIONS,
     EXCEPTION_OPTION,

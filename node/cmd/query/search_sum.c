@@ -88,6 +88,7 @@ static void verdict_put(const struct value_verdict *verdict, bool explain, struc
     buf_put_format(out, "%-13s%s: ", "may block", word == VERDICT_BLOCK ? "yes" : "no");
     value_verdict_why(out, verdict);
     buf_put_format(out, "\n%-13s%s\n", "verdict", verdict_word_text(word));
+    if (verdict->lacking[0]) buf_put_format(out, "%-13snot in every firewall's list: %s\n", "but", verdict->lacking);
     /* The verdict gives only the strongest reason. Also list the weaker reasons that other reports of the value yield: all of them
        with --explain, and otherwise only those that call the value harmless. */
     for (int other = (int)verdict->reason - 1; other > VERDICT_MENTIONED; other--) {

@@ -11,6 +11,11 @@
 #include "node/cmd/publish/own_object.h"
 #include "node/cmd/cli/setup.h"
 #include "node/base/dir.h"
+#include "node/cmd/cli/file_parts.h"
+#include "node/formats/stix/about.h"
+#include "node/formats/stix/references.h"
+
+#include <string.h>
 
 /* From --text, or the file that is named. */
 static enum outcome text_take(const struct invocation *invocation, struct buf *out) {
@@ -30,6 +35,28 @@ static enum outcome text_take(const struct invocation *invocation, struct buf *o
     return OUTCOME_SUCCESS;
 }
 
+static bool says_person(const struct invocation *invocation) {
+    return command_has(invocation, "personal") || command_has(invocation, "police-data");
+}
+
+/* An alert about a person is personal data. It takes the conditions of the record that it names, and is kept until it expires,
+   unless the options say otherwise. `room` holds texts of `marks`. */
+static enum outcome person_mark(const struct invocation *invocation, struct bytes text, uint64_t until_ms, struct marks *marks,
+                                uint8_t room[static MARKS_BYTES_MAX]) {
+    const struct item alert = {.type = bytes_of_text(ALERT_TYPE), .text = text};
+    const bool person = about_alert_says_person(&alert);
+    if (command_has(invocation, "no-person") && (person || says_person(invocation)))
+        return command_usage(invocation, "--no-person contradicts this alert's kind, its subject or its mark as personal data");
+    const bool of_record = about_alert_of_person(&alert) && references_is_id(asked_text(command_value(invocation, "about")));
+    const enum outcome outcome = of_record ? file_parts_conditions(invocation, "about", marks, room) : OUTCOME_SUCCESS;
+    marks->personal |= person;
+    if (marks->personal && marks->retain_until_ms == 0) marks->retain_until_ms = until_ms;
+    if (!marks->personal && about_person(alert.type, text) && !command_has(invocation, "quiet"))
+        command_fail(invocation, OUTCOME_SUCCESS,
+                     "note: only tools that get personal-data will have this alert. If it is about nobody, say --no-person");
+    return outcome;
+}
+
 static void object_write(const struct invocation *invocation, struct buf *out, const char *kind, const char *id, struct bytes text,
                          uint64_t now_ms, uint64_t until_ms) {
     struct json_out json = json_out_of(out);
@@ -39,6 +66,8 @@ static void object_write(const struct invocation *invocation, struct buf *out, c
     if (command_has(invocation, "urgent")) {
         json_out_keys(&json, KEY("urgent", (bool)true));
     }
+    if (strcmp(kind, "warning") == 0 && (says_person(invocation) || command_has(invocation, "no-person")))
+        json_out_keys(&json, KEY(ABOUT_PERSON_KEY, says_person(invocation)));
     own_object_text(&json, "about", command_value(invocation, "about"));
     json_out_keys(&json, KEY("description", text));
     json_out_object_end(&json);
@@ -49,6 +78,7 @@ static enum outcome send_run(const struct invocation *invocation) {
     struct marks marks;
     struct buf text = {0}, object = {0};
     char id[UUID_CHARS + 1];
+    uint8_t inherited[MARKS_BYTES_MAX];
     uint64_t now_ms = clock_wall_ms(), until_ms = 0, kind = 0;
     enum outcome outcome = dealing_word(invocation, "kind", alert_kind_name, &kind);
     if (outcome == OUTCOME_SUCCESS) outcome = text_take(invocation, &text);
@@ -59,11 +89,15 @@ static enum outcome send_run(const struct invocation *invocation) {
     if (outcome == OUTCOME_SUCCESS) outcome = own_object_id(invocation, bytes_of_buf(&text), now_ms, id);
     if (outcome == OUTCOME_SUCCESS) {
         object_write(invocation, &object, alert_kind_name(kind), id, bytes_of_buf(&text), now_ms, until_ms);
+        outcome = person_mark(invocation, bytes_of_buf(&object), until_ms, &marks, inherited);
+    }
+    if (outcome == OUTCOME_SUCCESS) {
         /* Its id serves `comity recall` and `comity request send --about`. */
         outcome = own_object_publish(invocation, (struct publish_task){.request = &request, .marks = &marks, .path = "the alert"},
                                      &object, command_has(invocation, "quiet") ? NULL : "Alert " ALERT_TYPE, id);
     }
     buf_free(&text);
+    buf_free(&object);
     return outcome;
 }
 
@@ -83,6 +117,7 @@ static const struct command_option options[] = {
     {"tlp", "LABEL", "the alert's TLP label", "send"},
     {"text", "TEXT", "the alert's text; or name a FILE that contains it", "send"},
     {"about", "OBJECT-ID|VALUE", "the subject: best the id of a person's record, or else 'NAME DATE-OF-BIRTH' or a value", "send"},
+    {"no-person", NULL, "a warning is about nobody, so tools get it without personal-data; --personal says the opposite", "send"},
     {"urgent", NULL, "recipients see the alert first; always the case for the kind imminent-threat", "send"},
     {"until", "TIME", "when the alert expires (2026-12-31T12:00:00Z, or 3d from now)", "send"},
     OWN_SOURCE_OPTION("send"),
@@ -101,6 +136,8 @@ const struct command cmd_alert = {
     .details =
         "An alert is an object like any other: `comity recall` recalls it, `comity search` and `comity feed` show it. The kinds\n"
         "serve the same purposes as INTERPOL's notices, but an alert is not such a notice. FILE may be - for standard input.\n"
+        "An alert about a person is personal data, and needs --purpose, --legal-basis, and --retain-until or --until. With\n"
+        "--about RECORD-ID it takes these from the record. A warning says whether it is about a person: --personal or --no-person.\n"
         "`show` prints an alert and notifies its author that a person has seen it. `status` shows the author which agencies have\n"
         "received an alert and which have seen it.\n"
         "`search`, `match` and `case show` show a person's alerts. One that names the record by its id is certain, and follows\n"

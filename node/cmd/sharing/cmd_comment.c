@@ -3,6 +3,7 @@
 
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/dealing.h"
+#include "node/cmd/cli/ids.h"
 #include "node/cmd/cli/print.h"
 #include "node/cmd/publish/audience.h"
 #include "node/control/requests_comments.h"
@@ -33,10 +34,15 @@ static void recipient_words(struct buf *out, struct bytes document) {
 
 static enum err sent_words(struct buf *out, struct bytes document) {
     const struct bytes unblocked = document_string(document, "unblocked");
+    const bool others = document_number(document, "still_reported") > 0;
     recipient_words(out, document);
-    if (unblocked.size > 0)
-        buf_put_format(out, "This agency no longer blocks it. To take the objection back: comity recall %.*s\n",
-                       (int)unblocked.size, (const char *)unblocked.data);
+    if (unblocked.size > 0) {
+        print_facts(out, document, "called harmless: harmless");
+        buf_put_format(out, "This agency no longer blocks it%s. To take the objection back: comity recall %.*s\n",
+                       others ? ", but still the indicator's other values" : "", (int)unblocked.size, (const char *)unblocked.data);
+    } else if (others) {
+        buf_put_text(out, "This lifts no block here. To call a value harmless, object with --harmless VALUE.\n");
+    }
     return buf_result(out);
 }
 
@@ -54,7 +60,8 @@ static enum outcome plan_print(const struct invocation *invocation, struct bytes
 }
 
 enum outcome comment_write_run(const struct invocation *invocation, bool disputes) {
-    const bool plans = command_has(invocation, "dry-run");
+    const bool plans = command_has(invocation, "dry-run"), keeps = command_has(invocation, "keep-blocking");
+    const char *harmless = command_value(invocation, "harmless"), *typed = disputes ? ids_value_typed(invocation, 1) : NULL;
     const struct ask_comment ask = {.verb = asked_text(plans ? "plan" : "add"),
                                     .id = asked_text(invocation->arguments[1]),
                                     .author = asked_text(command_value(invocation, "from")),
@@ -63,8 +70,13 @@ enum outcome comment_write_run(const struct invocation *invocation, bool dispute
                                     .own_source = asked_text(command_value(invocation, "own-source")),
                                     .disputes = disputes,
                                     .inside = command_has(invocation, "internal"),
-                                    .readers = command_has(invocation, "readers")};
+                                    .readers = command_has(invocation, "readers"),
+                                    .unblock = command_has(invocation, "unblock") || (typed && !harmless),
+                                    .harmless = asked_text(harmless ? harmless : typed),
+                                    .keeps = keeps};
     struct buf document = {0};
+    if (keeps && (harmless || command_has(invocation, "unblock")))
+        return command_usage(invocation, "--keep-blocking contradicts --harmless and --unblock");
     if (!plans && (ask.text.size == 0 || !pack_utf8_valid(ask.text)))
         return command_usage(invocation, "give the comment with --text TEXT, in UTF-8");
     if (strcmp(invocation->arguments[0], "propose") == 0 && ask.value.size == 0)
@@ -72,6 +84,21 @@ enum outcome comment_write_run(const struct invocation *invocation, bool dispute
     if (!plans) return client_print(invocation, QUESTION_OF(COMMENT, ask_comment, &ask), sent_words);
     enum outcome outcome = client_fetch(invocation, QUESTION_OF(COMMENT, ask_comment, &ask), &document);
     if (outcome == OUTCOME_SUCCESS) outcome = plan_print(invocation, bytes_of_buf(&document));
+    buf_free(&document);
+    return outcome;
+}
+
+enum outcome comment_harmless_keep(const struct invocation *invocation, const char *value) {
+    const struct ask_comment ask = {.verb = asked_text("add"),
+                                    .id = asked_text(invocation->arguments[0]),
+                                    .author = asked_text(command_value(invocation, "from")),
+                                    .text = asked_text("A false positive."),
+                                    .harmless = asked_text(value),
+                                    .disputes = true,
+                                    .inside = true};
+    struct buf document = {0};
+    enum outcome outcome = client_fetch(invocation, QUESTION_OF(COMMENT, ask_comment, &ask), &document);
+    if (outcome == OUTCOME_SUCCESS && !invocation->json) outcome = client_document_print(invocation, bytes_of_buf(&document), sent_words);
     buf_free(&document);
     return outcome;
 }
@@ -159,7 +186,7 @@ static const struct command_option options[] = {
     {"text", "TEXT", "your words", "add, propose, dispute"},
     {"value", "VALUE", "the value to add, or the right one", "propose, dispute"},
     {"readers", NULL, "also for the other readers of a group's object, who learn this agency's name", "add, propose, dispute"},
-    {"unblock", NULL, NULL, "dispute"},
+    HARMLESS_OPTIONS("dispute"),
     {"internal", NULL, "keep it within this agency", "add, propose, dispute"},
     {"dry-run", NULL, "only say who would get it", "add, propose, dispute"},
     OWN_SOURCE_OPTION("add, propose, dispute, accept"),
@@ -177,7 +204,7 @@ const struct command cmd_comment = {
         "A comment goes to the object's author alone, who learns from it that this agency has read the object. To reply to a\n"
         "comment, give its id. It has the label and restrictions of its object, and this node recalls it when the object ends.\n"
         "`propose` offers a further value for a report or publication. `dispute` says that an object is wrong, and may give the\n"
-        "right value; this agency then stops blocking the wrong one. Neither blocks anything. `accept` takes the comment's id,\n"
+        "right value; `comity objection --help` says what that unblocks. Neither blocks anything. `accept` takes the comment's id,\n"
         "and sends the value to all the object's recipients, who do not learn who proposed it.\n"
         "`list` of a report includes the comments on its parts.\n"
         "With --readers the author's node passes the comment on to the members that have the object, unless this agency's policy\n"

@@ -17,7 +17,7 @@ static void row_words(void *out, struct bytes row) {
     const struct bytes id = document_string(row, "id");
     print_facts(out, row,
                 "objection: id, kind, time (UTC): time_ms, from: agency, its profile claims: claims, about: title, object: about, "
-                "author, label: tlp, proposes: value, text");
+                "author, label: tlp, proposes: value, calls harmless: harmless, text");
     if (document_flag(row, "former_member")) buf_put_text(out, "This agency is no longer a member of the group.\n");
     if (!bytes_equal_text(document_string(row, "state"), "unknown")) print_facts(out, row, "state, because: answer");
     if (bytes_equal_text(document_string(row, "state"), "open")) {
@@ -98,7 +98,7 @@ static enum outcome answer_run(const struct invocation *invocation) {
 
 static const struct command_form forms[] = {
     {"list", "[WHICH]", "", list_run, .marks = FORM_LOOKS, .means = "show"},
-    {"add", "OBJECT-ID", "--text TEXT [--value VALUE] [--readers]", add_run},
+    {"add", "OBJECT-ID", "--text TEXT [--harmless VALUE|--keep-blocking] [--value VALUE] [--readers]", add_run},
     {"accept", "WHICH...", "[--proposals] [--reason TEXT]", answer_run, .marks = FORM_WEIGHTY},
     {"decline", "WHICH...", "--reason TEXT [--proposals]", answer_run},
     {0},
@@ -108,7 +108,7 @@ static const struct command_option options[] = {
     {"text", "TEXT", "what is wrong", "add"},
     {"value", "VALUE", "the right value", "add"},
     {"readers", NULL, "also for the object's other readers in its group, who learn this agency's name", "add"},
-    {"unblock", NULL, NULL, "add"},
+    HARMLESS_OPTIONS("add"),
     {"internal", NULL, "tell only your colleagues, and not the author", "add"},
     {"dry-run", NULL, "only say who would get it", "add"},
     {"from", "NAME", "the author, if several agencies have an object with that id", "add"},
@@ -131,7 +131,8 @@ const struct command cmd_objection = {
         "publication, or a value; all but the first two mean each open objection to it. `accept` recalls the object, or corrects\n"
         "it if the objection gives the right value, and publishes proposed values as parts of their publication. The recipients\n"
         "do not learn who objected. Either answer is news for the objector.\n"
-        "An agency does not block the values of an indicator to which it has objected, until it takes that back.",
+        "An agency does not block a value that its objection calls harmless, until it takes that back. `add VALUE` calls that\n"
+        "value harmless, unless you give --keep-blocking. `add OBJECT-ID` does so only with --harmless, --unblock or --value.",
     .prints_json = true,
     .options = options,
     .options_of_verbs = true,

@@ -2,7 +2,10 @@
 #include "node/base/fields.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/dealing.h"
+#include "node/cmd/cli/ids.h"
+#include "node/cmd/sharing/cmd_comment.h"
 #include "node/control/answer.h"
+#include "node/formats/json/document.h"
 #include "node/control/requests_objections.h"
 #include "node/control/requests_objects.h"
 #include "node/control/requests_publish.h"
@@ -55,6 +58,18 @@ static enum outcome report_accept(const struct invocation *invocation) {
 
 /* --- reporting --- */
 
+static enum outcome report_send(const struct invocation *invocation, const struct ask_sighting *ask) {
+    struct buf document = {0};
+    enum outcome outcome = client_fetch(invocation, QUESTION_OF(SIGHTING, ask_sighting, ask), &document);
+    if (outcome == OUTCOME_SUCCESS) outcome = client_document_print(invocation, bytes_of_buf(&document), NULL);
+    const bool several = outcome == OUTCOME_SUCCESS && document_number(bytes_of_buf(&document), "still_reported") > 0;
+    buf_free(&document);
+    if (!several) return outcome;
+    if (ids_value_typed(invocation, 0)) return comment_harmless_keep(invocation, ids_value_typed(invocation, 0));
+    return command_fail(invocation, OUTCOME_SUCCESS,
+                        "note: the indicator has several values, so this lifts no block here. Name the harmless value in its place");
+}
+
 static enum outcome run(const struct invocation *invocation) {
     const char *count_text = command_value(invocation, "count"), *opinion_text = command_value(invocation, "opinion");
     struct ask_sighting ask = {
@@ -74,7 +89,7 @@ static enum outcome run(const struct invocation *invocation) {
     if (count_text && (!fields_number(&ask.count, bytes_of_text(count_text), SIGHTING_COUNT_MAX / 2) || ask.count == 0))
         return command_usage(invocation, "--count %s: give a number from 1 to %llu", count_text, SIGHTING_COUNT_MAX / 2);
     if (command_has(invocation, "take-back")) ask.count = 0;
-    return client_print(invocation, QUESTION_OF(SIGHTING, ask_sighting, &ask), NULL);
+    return report_send(invocation, &ask);
 }
 
 static const struct command_option options[] = {
@@ -104,8 +119,8 @@ const struct command cmd_sighting = {
         "The counts add up to a running total for this node, which is sent to the author. If the object was published with\n"
         "`comity publish --sightings audience`, the author forwards the totals, by agency, to all its recipients. The output\n"
         "shows who receives the report (\"to\"). `comity get` shows that in advance, and also shows the totals.\n"
-        "After --false-positive or a disagreement no node of this agency blocks the indicator's values, whoever reports them.\n"
-        "--take-back at the same node ends that, and so does `--opinion agree` at any.\n"
+        "After --false-positive no node of this agency blocks the indicator's value, whoever reports it. --take-back at the same\n"
+        "node ends that, and so does `--opinion agree` at any. Of several values, name the harmless one in place of the id.\n"
         "With --accept the readers learn that the object was a false positive, but not who reported it.",
     .prints_json = true,
     .options = options,

@@ -131,7 +131,7 @@ enum outcome request_answer_make(const struct invocation *invocation, struct req
     struct marks of_file = marks;
     uint8_t linked[MARKS_BYTES_MAX];
     if (!command_has(invocation, "retain-until")) of_file.retain_until_ms = 0;
-    if (outcome == OUTCOME_SUCCESS) outcome = file_parts_conditions(invocation, &of_file, linked);
+    if (outcome == OUTCOME_SUCCESS) outcome = file_parts_conditions(invocation, "linked-to", &of_file, linked);
     /* An answer is kept no longer than its request. */
     if (of_file.retain_until_ms == 0 || (marks.retain_until_ms != 0 && marks.retain_until_ms < of_file.retain_until_ms))
         of_file.retain_until_ms = marks.retain_until_ms;

@@ -7,14 +7,18 @@
 #include "node/engine/recall/recalls.h"
 #include "node/engine/runtime/rows.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/formats/stix/comment.h"
 #include "node/formats/stix/correction.h"
+#include "node/formats/values/observable.h"
 #include "node/formats/values/search_key.h"
 
 #include <sys/param.h>
 
 struct objected {
     uint64_t key, at_ms, listing;
-    uint64_t read_ms; /* the `at_ms` for which `keys` were read; 0: they have to be read */
+    struct buf said;  /* what each objection calls harmless, 8 bytes each */
+    uint64_t stamp;   /* a digest of `at_ms` and `said`; never 0 */
+    uint64_t read;    /* the `stamp` for which `keys` were read; 0: they have to be read */
     struct buf name;  /* the author, then the id */
     struct buf keys;  /* of its values, 8 bytes each */
 };
@@ -43,25 +47,43 @@ uint64_t own_word_ms(const struct engine *engine, const struct object_view *repo
 
 /* --- the objections --- */
 
+size_t indicator_values(const struct item *item) {
+    size_t count = 0;
+    for (size_t i = 0; i < item->observable_count; i++) count += !observable_doubles(item, i);
+    return bytes_equal_text(item->type, "indicator") ? count : 0;
+}
+
+uint64_t own_word_harmless(const struct engine *engine, struct bytes said) {
+    if (said.size == 0) return HARMLESS_ONLY;
+    if (bytes_equal_text(said, COMMENT_HARMLESS_NONE)) return HARMLESS_NONE;
+    return bytes_equal_text(said, COMMENT_HARMLESS_ALL) ? HARMLESS_ALL : store_id_mark(engine->store, said) | UINT64_C(1) << 63;
+}
+
 void own_word_begin(struct engine *engine) { own_word_of(engine)->listing++; }
 
-void own_word_objection(struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES], struct bytes id, uint64_t at_ms) {
+void own_word_objection(struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES], struct bytes id, uint64_t at_ms,
+                        uint64_t harmless) {
     struct own_word *word = own_word_of(engine);
+    if (harmless == HARMLESS_NONE) return;
     struct objected *object = hashtable_put(&word->objects, sizeof *object, object_key(engine, author, id));
     if (object && object->name.size == 0) {
         buf_put_raw(&object->name, author, AGENCY_ID_BYTES);
         buf_put(&object->name, id);
     }
-    if (!object || object->name.failed) {
+    if (object && object->listing != word->listing) buf_clear(&object->said);
+    if (object) buf_put_u64(&object->said, harmless);
+    if (!object || object->name.failed || object->said.failed) {
         engine_fail(engine, "out of memory for this agency's objections");
         return;
     }
     object->at_ms = MAX(at_ms, object->listing == word->listing ? object->at_ms : 1);
+    object->stamp = fnv_add(object->at_ms, bytes_of_buf(&object->said)) | 1;
     object->listing = word->listing;
 }
 
 static void objected_free(struct objected *object) {
     buf_free(&object->name);
+    buf_free(&object->said);
     buf_free(&object->keys);
 }
 
@@ -70,7 +92,7 @@ void own_word_end(struct engine *engine) {
     word->due |= word->listing == 1;
     for (size_t slot = 0; slot < word->objects.capacity;) {
         struct objected *object = hashtable_at(&word->objects, slot);
-        word->due |= object && (object->listing != word->listing || object->read_ms != object->at_ms);
+        word->due |= object && (object->listing != word->listing || object->read != object->stamp);
         if (object && object->listing != word->listing) {
             objected_free(object);
             hashtable_remove(&word->objects, object);
@@ -84,7 +106,7 @@ static void object_touch(struct engine *engine, const uint8_t *author, struct by
     struct own_word *word = own_word_of(engine);
     struct objected *object = hashtable_find(&word->objects, object_key(engine, author, id));
     if (!object) return;
-    object->read_ms = 0;
+    object->read = 0;
     word->due = true;
     word->due_cursor = MAX(word->due_cursor, cursor);
 }
@@ -103,13 +125,30 @@ void own_word_withdrawn(struct engine *engine, struct store_batch *batch, const 
 
 /* --- their values --- */
 
-/* Returns how many of its values the indicator asks to block, with their keys in `out`. */
-static size_t keys_read(struct engine *engine, const struct item *item, uint64_t out[static ITEM_OBSERVABLES_MAX]) {
+static bool is_called_harmless(struct engine *engine, struct bytes said, struct observable value, bool only) {
+    struct buf text = {0};
+    observable_text(&text, value);
+    if (text.failed) engine_fail(engine, "out of memory for this agency's objections");
+    const uint64_t named = own_word_harmless(engine, bytes_of_buf(&text));
+    buf_free(&text);
+    for (size_t at = 0; at < said.size; at += 8) {
+        const uint64_t each = get_be64(said.data + at);
+        if (each == HARMLESS_ALL || (each == HARMLESS_ONLY ? only : each == named)) return true;
+    }
+    return false;
+}
+
+/* Returns how many of its values the indicator asks to block, with their keys in `out`: all, or those that `said` calls harmless. */
+static size_t keys_read(struct engine *engine, const struct item *item, const struct buf *said,
+                        uint64_t out[static ITEM_OBSERVABLES_MAX]) {
     struct claim claim;
+    const bool only = indicator_values(item) == 1;
     size_t count = 0;
     claim_read(&claim, item);
     for (size_t i = 0; i < item->observable_count; i++)
-        if (claim_says(&claim, i) == VERDICT_REPORTED) out[count++] = value_key(engine, item->observables[i]);
+        if (claim_says(&claim, i) == VERDICT_REPORTED &&
+            (!said || is_called_harmless(engine, bytes_of_buf(said), item->observables[i], only)))
+            out[count++] = value_key(engine, item->observables[i]);
     return count;
 }
 
@@ -132,8 +171,8 @@ static enum err objected_read(struct engine *engine, struct objected *object) {
     if (current == 0 || object_view_at(engine, &view, seen ? seen : first) != OK) return OK;
     const bool known = seen != 0 || view.head.arrived_ms <= object->at_ms;
     if (!known && correction_changed(view.item.text, "pattern")) return OK;
-    const size_t then_count = keys_read(engine, &view.item, then);
-    const size_t now_count = object_view_at(engine, &view, current) == OK ? keys_read(engine, &view.item, now) : 0;
+    const size_t then_count = keys_read(engine, &view.item, &object->said, then);
+    const size_t now_count = object_view_at(engine, &view, current) == OK ? keys_read(engine, &view.item, NULL, now) : 0;
     for (size_t i = 0; i < then_count; i++)
         for (size_t k = 0; k < now_count; k++)
             if (then[i] == now[k]) buf_put_u64(&object->keys, known ? now[k] : now[k] ^ object->key);
@@ -147,9 +186,9 @@ static uint64_t values_make(struct engine *engine) {
     hashtable_clear(&word->values);
     for (struct objected *object = NULL; (object = hashtable_each(&word->objects, object)) != NULL;) {
         const struct read_mark mark = store_read_mark(engine->store);
-        const enum err err = object->read_ms == object->at_ms ? OK : objected_read(engine, object);
+        const enum err err = object->read == object->stamp ? OK : objected_read(engine, object);
         const bool read = err == OK && store_read_since(engine->store, mark) == OK;
-        object->read_ms = read ? object->at_ms : 0;
+        object->read = read ? object->stamp : 0;
         word->due |= !read;
         for (size_t at = 0; at + 8 <= object->keys.size; at += 8) {
             struct objected_value *value = hashtable_put(&word->values, sizeof *value, get_be64(object->keys.data + at));

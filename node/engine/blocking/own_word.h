@@ -1,7 +1,8 @@
-/* own_word: an agency does not block what it has called wrong. Say B and C report a supplier's domain, and an analyst of A objects
-   to B's indicator. From then on no node of A blocks that domain, for any tool and whoever reports it.
+/* own_word: an agency does not block what it calls harmless. Say B and C report a supplier's domain, and an analyst of A objects
+   to B's indicator, and calls the domain harmless. From then on no node of A blocks that domain, for any tool and whoever reports
+   it. The indicator's other values stay blocked, and so does a value of which an objection says only that it is misdescribed.
 
-   This file: the values of the indicators to which this agency has an objection in force. Nothing is stored for that: every node
+   This file: the values that this agency's objections in force call harmless. Nothing is stored for that: every node
    derives it from the objections (node/engine/objections/own_objections.c), so it ends when one is taken back, or its indicator
    ends or no longer has the value. An objection to a network frees that network, and not the addresses that others report within
    it. */
@@ -23,9 +24,21 @@ struct own_word {
 };
 MODULE_STATE(own_word);
 
+/* What an objection calls harmless: one of these, or own_word_harmless of one value. The numbers are stored. */
+enum : uint64_t {
+    HARMLESS_ONLY, /* the indicator's value, if it has only one */
+    HARMLESS_NONE,
+    HARMLESS_ALL
+};
+/* The number of an indicator's values, each counted in one spelling; 0 for any other object. */
+size_t indicator_values(const struct item *item);
+/* `said`: as in struct comment. */
+uint64_t own_word_harmless(const struct engine *engine, struct bytes said);
+
 /* Replaces the objections in force: call own_word_objection for each of them between the other two. */
 void own_word_begin(struct engine *engine);
-void own_word_objection(struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES], struct bytes id, uint64_t at_ms);
+void own_word_objection(struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES], struct bytes id, uint64_t at_ms,
+                        uint64_t harmless);
 void own_word_end(struct engine *engine);
 
 /* When this agency last objected to this value of the report; 0: it has not. Reads no page. */

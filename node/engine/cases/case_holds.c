@@ -8,6 +8,8 @@
 #include "node/formats/filter/filter.h"
 #include "node/formats/values/stixid.h"
 
+#include <string.h>
+
 #define TURN_RECORDS 512
 
 /* Makes the copy of a record, with the marks that it inherits. `item` and the copy point into `room`. */
@@ -38,6 +40,15 @@ static void record_look(struct engine *engine, struct store_batch *batch, struct
     standing_hold_look(engine, batch, hold, &subject, 0);
 }
 
+/* Does a hold of this name reach into the case? */
+static bool is_meant(const struct engine *engine, struct bytes name, const uint8_t case_id[static CASE_ID_BYTES]) {
+    uint8_t meant[CASE_ID_BYTES];
+    struct bytes case_name;
+    (void)hold_object(name, &case_name);
+    if (case_name.size > 0) case_id_of(meant, engine, case_name);
+    return case_name.size == 0 || memcmp(meant, case_id, CASE_ID_BYTES) == 0;
+}
+
 void case_holds_keep(struct engine *engine, struct store_batch *batch, const struct case_entry *entry, enum tombstone_cause cause) {
     const struct standing_holds *standing = standing_holds_of(engine);
     const struct case_row *row = &entry->row;
@@ -54,9 +65,10 @@ void case_holds_keep(struct engine *engine, struct store_batch *batch, const str
         for (size_t i = 0; i < standing->count; i++)
             if (description || entry->number > standing->rows[i].records)
                 record_look(engine, batch, &standing->rows[i], &item, row->changed_ms);
-        const enum err err = hold_find(engine, item.id, &hold, &number)
-                                 ? hold_copy_put(engine, batch, number, CASE_CURSOR | entry->number, &copy, cause)
-                                 : OK;
+        enum err err = OK;
+        for (uint32_t at = 0; err == OK && hold_next(engine, item.id, &at, &hold, &number);)
+            if (is_meant(engine, hold.id, row->case_id))
+                err = hold_copy_put(engine, batch, number, CASE_CURSOR | entry->number, &copy, cause);
         if (err != OK) engine_fail(engine, "evidence cannot be kept: %s", err_text(err));
     }
     buf_free(&room);
@@ -84,7 +96,8 @@ static const struct case_entry *entry_of_id(struct engine *engine, const struct 
     return entry && entry->row.body.size > 0 ? entry : NULL;
 }
 
-size_t case_holds_copies(struct engine *engine, struct bytes id, hold_copy_visit *visit, void *context) {
+size_t case_holds_copies(struct engine *engine, struct bytes name, hold_copy_visit *visit, void *context) {
+    const struct bytes id = hold_object(name, NULL);
     struct evidence_copy copy;
     struct case_row file;
     struct buf room = {0};
@@ -94,7 +107,7 @@ size_t case_holds_copies(struct engine *engine, struct bytes id, hold_copy_visit
     own_record_key(key, id);
     for (uint32_t at = 0; case_row_of_cases(engine, &at, &file);) {
         const struct case_entry *entry = entry_of_id(engine, &file, id, key);
-        if (!entry) continue;
+        if (!entry || !is_meant(engine, name, file.case_id)) continue;
         if (visit && copy_make(engine, &entry->row, &room, &item, &copy))
             visit(context, CASE_CURSOR | entry->number, &copy, 0, TOMBSTONE_RECALL);
         count++;
@@ -103,16 +116,23 @@ size_t case_holds_copies(struct engine *engine, struct bytes id, hold_copy_visit
     return count;
 }
 
-bool case_holds_record_shown(struct engine *engine, const struct client *client, struct bytes id) {
+struct record_cases case_holds_cases(struct engine *engine, const struct client *client, struct bytes name) {
+    const struct bytes id = hold_object(name, NULL);
+    struct record_cases cases = {0};
     struct own_record record;
     struct case_row file;
     uint8_t key[CASE_KEY_BYTES];
     own_record_key(key, id);
     for (uint32_t at = 0; case_row_of_cases(engine, &at, &file);) {
         const struct case_entry *entry = entry_of_id(engine, &file, id, key);
-        if (entry && own_record_shown(engine, client, &entry->row, &record)) return true;
+        if (!entry || !is_meant(engine, name, file.case_id)) continue;
+        if (!own_record_shown(engine, client, &entry->row, &record)) {
+            cases.hidden++;
+        } else if (cases.shown++ == 0) {
+            memcpy(cases.first, file.case_id, CASE_ID_BYTES);
+        }
     }
-    return false;
+    return cases;
 }
 
 void case_holds_work(struct engine *engine) {

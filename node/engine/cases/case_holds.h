@@ -15,11 +15,15 @@ void case_holds_keep(struct engine *engine, struct store_batch *batch, const str
 void case_holds_replaced(struct engine *engine, struct store_batch *batch, const struct case_entry *entry,
                          const struct case_row *row);
 
-/* Visits a copy for a court of each own record with this id, as hold_copies does. Returns how many there are. */
-size_t case_holds_copies(struct engine *engine, struct bytes id, hold_copy_visit *visit, void *context);
+/* Visits a copy for a court of each own record that a hold of this name would keep, as hold_copies does. Returns how many there are. */
+size_t case_holds_copies(struct engine *engine, struct bytes name, hold_copy_visit *visit, void *context);
 
-/* Does a case have a record with this id that the client may see? */
-bool case_holds_record_shown(struct engine *engine, const struct client *client, struct bytes id);
+/* The cases with a record that a hold of this name would keep, by whether the client may see the record. */
+struct record_cases {
+    size_t shown, hidden;
+    uint8_t first[CASE_ID_BYTES]; /* of those that are shown */
+};
+struct record_cases case_holds_cases(struct engine *engine, const struct client *client, struct bytes name);
 
 /* Standing holds look at the records that were added. */
 void case_holds_work(struct engine *engine);

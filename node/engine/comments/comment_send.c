@@ -1,5 +1,7 @@
 /* "comment plan" and "comment add". A comment goes to its object's author, for only that knows the other readers (hearers.h). */
+#include "node/assess/verdict.h"
 #include "node/control/requests_comments.h"
+#include "node/engine/blocking/own_word.h"
 #include "node/engine/comments/draft.h"
 #include "node/engine/comments/hearers.h"
 #include "node/engine/comments/onward.h"
@@ -15,6 +17,8 @@
 #include "node/engine/runtime/commonplace.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/formats/text/identifier.h"
+#include "node/formats/values/observable.h"
+#include "node/formats/values/search_key.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -25,7 +29,7 @@ struct sending {
     char id[sizeof "opinion--" + UUID_CHARS];
     struct draft_terms terms;
     struct publication publication;
-    struct buf encoded, proposed;
+    struct buf encoded, proposed, harmless;
     struct item item, indicator;
     bool for_readers; /* that was asked for */
     struct hearers hearers;
@@ -36,6 +40,7 @@ static void sending_free(struct engine *engine, struct sending *sending) {
     publisher_drop(engine, &sending->publication);
     buf_free(&sending->encoded);
     buf_free(&sending->proposed);
+    buf_free(&sending->harmless);
     hearers_free(&sending->hearers);
     said_free(sending->said);
     free(sending);
@@ -113,6 +118,33 @@ static enum err value_take(struct engine *engine, struct client *client, struct 
     return OK;
 }
 
+/* Appends the indicator's value that the text means. False: it has none such. */
+static bool value_meant(struct buf *out, const struct item *item, struct bytes typed) {
+    struct observable meanings[OBSERVABLE_CANDIDATES_MAX];
+    struct arena arena = {0};
+    const size_t count = observable_guess_named(meanings, typed, &arena);
+    for (size_t i = 0; i < item->observable_count && out->size == 0; i++)
+        for (size_t k = 0; k < count && out->size == 0; k++)
+            if (search_key_equal(item->observables[i], meanings[k]) || verdict_covers(item->observables[i], meanings[k]))
+                observable_text(out, item->observables[i]);
+    arena_free(&arena);
+    return out->size > 0;
+}
+
+/* What a dispute of an indicator calls harmless. A value that another is to replace is harmless too. */
+static enum err harmless_take(struct client *client, const struct ask_comment *ask, struct sending *sending) {
+    const struct comment_subject *subject = &sending->said->subject;
+    const size_t values = indicator_values(&subject->item);
+    if (!ask->disputes || values == 0) return OK;
+    const bool named = ask->harmless.size > 0 && value_meant(&sending->harmless, &subject->item, ask->harmless);
+    if (!named && ask->harmless.size > 0 && !(ask->unblock && values == 1))
+        return server_refuse_as(client, ERR_RANGE, "objection.other-value", WITH(value, ask->harmless));
+    const bool all = ask->unblock || ask->value.size > 0;
+    sending->comment.harmless = named && !ask->keeps ? bytes_of_buf(&sending->harmless)
+                                                     : bytes_of_text(all && !ask->keeps ? COMMENT_HARMLESS_ALL : COMMENT_HARMLESS_NONE);
+    return buf_result(&sending->harmless);
+}
+
 static enum err item_make(struct engine *engine, struct client *client, struct sending *sending) {
     struct comment *comment = &sending->comment;
     uint8_t random[UUID_BYTES];
@@ -151,6 +183,7 @@ static enum err readers_take(struct engine *engine, struct client *client, struc
 static enum err comment_make(struct engine *engine, struct client *client, const struct ask_comment *ask, struct sending *sending) {
     enum err err = sender_of_client(&sending->publication.user, client, ask->own_source);
     if (err == OK && ask->value.size > 0) err = value_take(engine, client, ask->value, sending);
+    if (err == OK) err = harmless_take(client, ask, sending);
     if (err == OK && sending->for_readers) err = readers_take(engine, client, sending);
     if (err == OK) err = publication_open(engine, client, sending);
     return err == OK ? item_make(engine, client, sending) : err;
@@ -217,10 +250,12 @@ static enum err comment_send(struct engine *engine, struct client *client, const
     if (!comment->addressed) /* it is news to colleagues only */
         (void)!news_read_put(engine, &client->principal, news_key("comment", engine->agency_id, sending->item.id, 0),
                              engine_wall_ms(engine));
-    const struct item *subject = &sending->said->subject.item;
-    const bool unblocks = comment->disputes && bytes_equal_text(subject->type, "indicator") && subject->observable_count > 0;
+    const size_t values = comment->disputes ? indicator_values(&sending->said->subject.item) : 0;
+    const bool unblocks = values > 0 && !bytes_equal_text(comment->harmless, COMMENT_HARMLESS_NONE);
+    const size_t freed = !unblocks ? 0 : bytes_equal_text(comment->harmless, COMMENT_HARMLESS_ALL) ? values : 1;
     const struct schema_list names = readers_names(engine, sending, &room);
-    document_map(&document, READERS_KEYS(sending, names), KEY("id", sending->id), KEY("tlp", tlp_name(sending->terms.tlp)),
+    document_map(&document, READERS_KEYS(sending, names), KEY_IF(values > 0, KEY("harmless", comment->harmless)),
+                 KEY("id", sending->id), KEY_IF(values > 0, KEY("still_reported", values - freed)), KEY("tlp", tlp_name(sending->terms.tlp)),
                  KEY("to", comment->addressed ? AGENCY(engine, comment->to) : ""), KEY_IF(unblocks, KEY("unblocked", sending->id)));
     buf_free(&room);
     return draft_answer(engine, client, frame->tag, &document);

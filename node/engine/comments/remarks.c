@@ -2,6 +2,7 @@
 
 #include "crypto/bisect.h"
 #include "gossip/codec/schema_table.h"
+#include "node/engine/blocking/own_word.h"
 #include "node/engine/comments/following.h"
 #include "node/engine/exchange/exchange.h"
 #include "node/engine/objects/stored.h"
@@ -19,7 +20,8 @@
 
 SCHEMA_WITH(remark, 12, NULL, IS(1), UINT(kind, REMARK_COMMENT, REMARK_CORRECTION), STR(id, 1, ITEM_ID_BYTES_MAX),
             STR(about, 1, ITEM_ID_BYTES_MAX), FIXED(agency_id), FIXED(about_author), UINT(at_ms), UINT(version_ms), BOOL(inside),
-            BOOL(met), UINT(accepted_ms), RECORD(least, secrecy), BOOL(for_readers), UINT(fate, 0, COMMENT_HELD), BOOL(in_topic));
+            BOOL(met), UINT(accepted_ms), RECORD(least, secrecy), BOOL(for_readers), UINT(fate, 0, COMMENT_HELD), BOOL(in_topic),
+            UINT(harmless));
 
 uint64_t remarks_mark(const struct engine *engine, struct bytes id) { return inflight_mark_of(&remarks_of(engine)->watched, id); }
 
@@ -128,7 +130,8 @@ static void comment_note(struct engine *engine, struct store_batch *batch, const
                              .met = memcmp(head->node_id, engine->node_id, NODE_ID_BYTES) == 0,
                              .least = least_of(engine, item, writer_id),
                              .for_readers = comment.readers.size > 0,
-                             .in_topic = comment.in_topic};
+                             .in_topic = comment.in_topic,
+                             .harmless = own_word_harmless(engine, comment.harmless)};
         if (row.in_topic && item->modified_ms < row.at_ms) row.at_ms = item->modified_ms; /* history comes in any order */
         memcpy(row.agency_id, writer_id, AGENCY_ID_BYTES);
         memcpy(row.about_author, comment.author, AGENCY_ID_BYTES);

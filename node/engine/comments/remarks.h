@@ -32,6 +32,7 @@ struct remark {
     bool for_readers;          /* it is meant for the object's other readers too */
     enum fate_of_comment fate; /* of such a comment, at its writer and at the object's author */
     bool in_topic;
+    uint64_t harmless; /* of this agency's dispute: what it calls harmless (blocking/own_word.h) */
 };
 SCHEMA_FOR(remark);
 

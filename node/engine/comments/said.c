@@ -1,5 +1,6 @@
 #include "node/engine/comments/said.h"
 
+#include "node/engine/blocking/own_word.h"
 #include "node/engine/exchange/exchange.h"
 #include "node/engine/inquiries/inquiry_row.h"
 #include "node/engine/objects/holders.h"
@@ -120,10 +121,7 @@ bool comment_subject_shown(const struct comment_subject *subject, struct engine 
 }
 
 bool comment_subject_has_one_value(const struct comment_subject *subject) {
-    const struct item *item = &subject->item;
-    size_t count = 0;
-    for (size_t i = 0; i < item->observable_count; i++) count += !observable_doubles(item, i);
-    return count == 1 && bytes_equal_text(item->type, "indicator") && jsonpick_has(item->text, "pattern_type", "stix");
+    return indicator_values(&subject->item) == 1 && jsonpick_has(subject->item.text, "pattern_type", "stix");
 }
 
 /* --- comments --- */

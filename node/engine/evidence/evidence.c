@@ -2,6 +2,7 @@
 #include "node/control/readers/evidence_file.h"
 #include "node/control/requests_cases.h"
 #include "node/engine/cases/case_holds.h"
+#include "node/engine/cases/cases.h"
 #include "node/engine/evidence/evidence.h"
 
 #include "node/engine/blocking/sight.h"
@@ -216,7 +217,8 @@ enum err evidence_versions_answer(struct engine *engine, struct client *client, 
     ledger_access_asked(engine, client, 0, id);
     enum err err = (evidence_of_request(id) ? statement_answer : live_answer)(&exporting, id);
     if (err == OK && exporting.count == 0) (void)case_holds_copies(engine, id, kept_answer, &exporting);
-    if (err == OK && hold_find(engine, id, &hold, &number)) err = hold_copies(engine, number, kept_answer, &exporting);
+    for (uint32_t at = 0; err == OK && hold_next(engine, id, &at, &hold, &number);)
+        err = hold_copies(engine, number, kept_answer, &exporting);
     if (err == OK) err = exporting.err;
     buf_free(&exporting.live);
     ledger_client_of(client)->look.shown += exporting.count;
@@ -245,14 +247,19 @@ enum err evidence_hold_ask(struct engine *engine, struct client *client, const s
     engine_settle(engine);
     struct found found = {0};
     enum err err = found_add(&found, engine, found_id(id));
-    bool shown = (client->principal.role == BY_LOGIN && found.count > 0) || case_holds_record_shown(engine, client, id);
+    bool shown = client->principal.role == BY_LOGIN && found.count > 0;
     struct object_view view;
     struct sight sight;
     sight_of_person(&sight, engine, &client->principal);
     for (size_t i = 0; !shown && i < found.count; i++)
         shown =
             object_view_at(engine, &view, found.cursors[i]) == OK && bytes_equal(view.item.id, id) && sight_allows(&sight, &view);
-    if (err == OK && !shown) err = ERR_NOT_FOUND;
+    const struct record_cases cases = case_holds_cases(engine, client, id);
+    char name[ITEM_ID_BYTES_MAX + 1];
+    struct case_file file;
+    /* Whoever sees the id only as one case's record means that record. */
+    if (!shown && cases.shown == 1 && case_of_id(engine, cases.first, &file)) hold.id = hold_name(name, hold_object(id, NULL), file.name);
+    if (err == OK && !shown && cases.shown == 0) err = ERR_NOT_FOUND;
     found_free(&found);
     if (err == OK) err = hold_set_here(engine, &hold);
     if (err != OK)
@@ -265,15 +272,42 @@ enum err evidence_hold_ask(struct engine *engine, struct client *client, const s
     return server_counts(client, frame->tag, (uint64_t[]){1}, 1);
 }
 
-enum err evidence_lift_ask(struct engine *engine, struct client *client, const struct frame *frame) {
-    const struct bytes id = ((const struct ask_noted *)frame->record)->name;
+static bool is_under_standing(const struct engine *engine, struct bytes name) {
     struct hold hold;
     uint64_t number;
+    for (uint32_t at = 0; hold_next(engine, hold_object(name, NULL), &at, &hold, &number);)
+        if (hold.derived) return true;
+    return false;
+}
+
+/* A bare id stands for its only hold in a case, unless it has a hold of its own. False: several cases have one. */
+static bool ordered_name(const struct engine *engine, struct bytes *id, char room[static ITEM_ID_BYTES_MAX + 1]) {
+    const struct bytes bare = *id;
+    struct bytes found = bare, case_name;
+    struct hold hold;
+    uint64_t number;
+    size_t ordered = 0;
+    if (hold_ordered(engine, bare)) return true;
+    for (uint32_t at = 0; hold_next(engine, bare, &at, &hold, &number);) {
+        (void)hold_object(hold.id, &case_name);
+        if (!hold.derived || ordered == 0) found = hold_name(room, bare, case_name);
+        ordered += !hold.derived;
+    }
+    if (ordered <= 1) *id = found;
+    return ordered <= 1;
+}
+
+enum err evidence_lift_ask(struct engine *engine, struct client *client, const struct frame *frame) {
+    struct bytes id = ((const struct ask_noted *)frame->record)->name;
+    char name[ITEM_ID_BYTES_MAX + 1];
+    struct hold hold;
+    uint64_t number;
+    if (!ordered_name(engine, &id, name)) return server_refuse_as(client, ERR_DENIED, "hold.several-cases", WITH(id, id));
     /* The other nodes hear of the end of a hold only if they were told of it. */
     if (hold_find(engine, id, &hold, &number) && hold.derived) hold_told(engine, &hold);
     if (hold_find(engine, id, &hold, &number)) hold_lift_told(engine, id);
     enum err err = holds_lift_here(engine, &id, 1);
-    if (err == OK) return server_counts(client, frame->tag, (uint64_t[]){!hold_find(engine, id, &hold, &number)}, 1);
+    if (err == OK) return server_counts(client, frame->tag, (uint64_t[]){!is_under_standing(engine, id)}, 1);
     return server_refuse_as(client, err, err == ERR_NOT_FOUND ? "hold.absent" : "hold.release-later", WITH(id, id));
 }
 
@@ -306,8 +340,10 @@ enum err evidence_list_ask(struct engine *engine, struct client *client, const s
             hold.order = standing->hold.order;
         }
         if (copies[0] == 0) copies[0] = case_holds_copies(engine, hold.id, NULL, NULL);
-        document_map(&rows, KEY("by", hold.by), KEY_IF(standing != NULL, KEY("hold", standing_hold_name(name, hold.under.data))),
-                     KEY("object", hold.id), KEY("order", hold.order), KEY("since_ms", hold.since_ms), KEY("versions", copies[0]),
+        struct bytes case_name;
+        const struct bytes object = hold_object(hold.id, &case_name);
+        document_map(&rows, KEY("by", hold.by), KEY("case", case_name), KEY_IF(standing != NULL, KEY("hold", standing_hold_name(name, hold.under.data))),
+                     KEY("object", object), KEY("order", hold.order), KEY("since_ms", hold.since_ms), KEY("versions", copies[0]),
                      KEY("withdrawn", copies[1]));
         count++;
     }

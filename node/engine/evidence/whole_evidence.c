@@ -158,6 +158,7 @@ static enum err case_holds_put(struct engine *engine, struct client *client, con
     const struct standing_holds *standing = standing_holds_of(engine);
     const bool entitled = is_entitled(&client->principal);
     struct pack_reader ids = pack_reader_of(ask->objects.values);
+    char room[ITEM_ID_BYTES_MAX + 1];
     struct case_file file;
     struct hold hold;
     uint64_t number;
@@ -170,8 +171,13 @@ static enum err case_holds_put(struct engine *engine, struct client *client, con
     }
     for (uint32_t i = 0; i < ask->objects.count; i++) {
         const struct bytes id = pack_read_str(&ids);
-        if (hold_find(engine, id, &hold, &number) && (entitled || !hold.derived) && case_holds_record_shown(engine, client, id))
-            single_put(rows, &hold, entitled && !hold.derived);
+        const struct bytes name = hold_name(room, id, file.name);
+        if (!(hold_find(engine, name, &hold, &number) && (!hold.derived || !hold_ordered(engine, id))) && !hold_find(engine, id, &hold, &number))
+            continue;
+        /* A hold on the bare id may have been placed in any of the cases that have the record. */
+        const struct record_cases cases = case_holds_cases(engine, client, hold.id);
+        hold.id = id;
+        if (cases.shown > 0 && (entitled || !hold.derived)) single_put(rows, &hold, entitled && !hold.derived && cases.hidden == 0);
     }
     return OK;
 }

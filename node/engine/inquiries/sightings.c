@@ -1,4 +1,5 @@
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/blocking/own_word.h"
 
 #include "gossip/records/list_id.h"
 #include "node/control/answer.h"
@@ -345,12 +346,13 @@ enum err sighting_ask(struct engine *engine, struct client *client, const struct
     if (err != OK) return err;
     if (ask->count == 0) return take_back(engine, client, frame, &view);
     const enum sightings_to to = marks_decode(&marks, view.item.marks) == OK ? marks.sightings : SIGHTINGS_TO_AUTHOR;
+    const size_t values = ask->kind == SIGHTING_FALSE_POSITIVE ? indicator_values(&view.item) : 0;
     err = count_say(engine, &view, ask->kind, ask->count, &total, &(struct dialogue_person){.client = client});
     err = dialogue_done(engine, client, NULL, err,
                         err == ERR_RANGE ? "the count would be too large" : "the sighting was not recorded");
     if (err != OK) return err;
     return reply(client, frame, KEY("author", AGENCY(engine, view.author)),
                  KEY("kind", opinion ? "opinion" : sighting_kind_name(ask->kind)), KEY("object", ask->object),
-                 KEY("to", carried_only(engine, view.author) || list_is_author(view.author) ? "nobody" : sightings_to_name(to)),
+                 KEY_IF(values > 1, KEY("still_reported", values)), KEY("to", carried_only(engine, view.author) || list_is_author(view.author) ? "nobody" : sightings_to_name(to)),
                  opinion ? KEY("opinion", opinion_name(total)) : KEY("total", total));
 }

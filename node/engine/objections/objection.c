@@ -15,6 +15,7 @@
 #include "node/formats/json/jsonpick.h"
 #include "node/formats/stix/correction.h"
 #include "node/formats/stix/references.h"
+#include "node/engine/blocking/own_word.h"
 #include "node/formats/values/observable.h"
 #include "node/formats/values/stixid.h"
 
@@ -229,6 +230,7 @@ static enum objection_effect effect_of(const struct engine *engine, const struct
     if (objection->value.size > 0 && objection->secrecy.tlp > subject->item.tlp) return EFFECT_BY_HAND;
     if (objection->kind == OBJECTION_PROPOSAL) return EFFECT_ADDS;
     if (objection->value.size > 0) return comment_subject_has_one_value(subject) ? EFFECT_CORRECTS : EFFECT_BY_HAND;
+    if (objection->harmless.size > 0) return EFFECT_BY_HAND; /* a recall would take the other values too */
     /* The recall of a report alone would leave its indicators blocked. */
     return whole_lists(subject->item.id) ? EFFECT_BY_HAND : EFFECT_RECALLS;
 }
@@ -295,6 +297,8 @@ static void comment_tell(struct finding_state *state, const struct lead *lead) {
     objection.comment = said->item.id;
     objection.text = said->comment.text;
     objection.value = bytes_of_buf(&said->value_text);
+    if (indicator_values(&said->subject.item) > 1 && own_word_harmless(engine, said->comment.harmless) > HARMLESS_ALL)
+        objection.harmless = said->comment.harmless;
     objection.secrecy = said->secrecy;
     memcpy(objection.agency_id, row.agency_id, AGENCY_ID_BYTES);
     id_make(&objection, bytes_of(row.agency_id, AGENCY_ID_BYTES), row.id);

@@ -40,6 +40,7 @@ struct objection {
     uint64_t at_ms;
     struct bytes comment;     /* its id; empty: it is a sighting */
     struct bytes text, value; /* may be empty */
+    struct bytes harmless;    /* the one of several values that it calls harmless; may be empty */
     struct bytes answer;      /* the reason why it was declined */
     struct secrecy secrecy;   /* with that of its subject */
     const struct comment_subject *subject;

@@ -36,7 +36,7 @@ static void row_put(void *context, const struct objection *objection) {
     document_row(&listing->rows, KEY("about", subject->item.id), KEY("agency", objection_agency(engine, objection, hex)),
                  KEY("answer", said_cut(objection->answer, TEXT_BYTES)), KEY("author", AGENCY(engine, subject->author)),
                  KEY("claims", claim.text), KEY("comment", objection->comment), KEY("effect", effects[objection->effect]),
-                 KEY("former_member", objection->former), KEY("id", objection->id), KEY("kind", kinds[objection->kind]),
+                 KEY("former_member", objection->former), KEY("harmless", said_cut(objection->harmless, TEXT_BYTES)), KEY("id", objection->id), KEY("kind", kinds[objection->kind]),
                  KEY("own", agency_is_own(engine, objection->agency_id)), KEY("publication", publication),
                  KEY("state", states[objection->state]), KEY("text", said_cut(objection->text, TEXT_BYTES)),
                  KEY("time_ms", objection->at_ms), KEY("title", subject->title.text), KEY("tlp", tlp_name(objection->secrecy.tlp)),

@@ -52,11 +52,12 @@ static void opinions_gather(struct engine *engine, struct hashtable *opinions) {
     }
 }
 
-/* `least`: the weakest later opinion that takes the objection back. */
+/* A later agreement takes the objection back. */
 static void objection_tell(struct engine *engine, const struct hashtable *opinions, struct object_name name, uint64_t at_ms,
-                           enum opinion least) {
+                           uint64_t harmless) {
     const struct opinion_row *latest = hashtable_find(opinions, key_of(name.author, name.id));
-    if (!latest || latest->at_ms < at_ms || latest->opinion < least) own_word_objection(engine, name.author, name.id, at_ms);
+    if (!latest || latest->at_ms < at_ms || latest->opinion < OPINION_AGREE)
+        own_word_objection(engine, name.author, name.id, at_ms, harmless);
 }
 
 static void objections_tell(struct engine *engine) {
@@ -70,13 +71,11 @@ static void objections_tell(struct engine *engine) {
         const struct sighting *said = &row.sighting;
         if (!own_sighting_at(engine, i, &row)) continue;
         const struct object_name name = {said->author, said->object_id};
-        if (said->kind == SIGHTING_FALSE_POSITIVE) objection_tell(engine, &opinions, name, said->last_ms, OPINION_AGREE);
-        if (said->kind == SIGHTING_OPINION && said->total < OPINION_NEUTRAL)
-            objection_tell(engine, &opinions, name, said->last_ms, OPINION_NEUTRAL);
+        if (said->kind == SIGHTING_FALSE_POSITIVE) objection_tell(engine, &opinions, name, said->last_ms, HARMLESS_ONLY);
     }
     for (size_t i = 0; i < remarks->count; i++)
         if (remarks_at(engine, i, &remark) && is_own_dispute(engine, &remark))
-            objection_tell(engine, &opinions, (struct object_name){remark.about_author, remark.about}, remark.at_ms, OPINION_AGREE);
+            objection_tell(engine, &opinions, (struct object_name){remark.about_author, remark.about}, remark.at_ms, remark.harmless);
     own_word_end(engine);
     hashtable_free(&opinions);
 }

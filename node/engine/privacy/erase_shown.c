@@ -41,14 +41,12 @@ void erase_shown_describe(struct buf *out, const struct engine *engine, struct c
                           const struct item *item) {
     struct mentions mentions;
     struct marks marks;
-    struct hold hold;
     struct buf scratch = {0};
-    uint64_t number;
     const struct privacy_search *search = privacy_asked_of(client)->search;
     mentions_of(&mentions, wanted, search ? bytes_of_buf(&search->links) : bytes_of(NULL, 0), item, ledger_words(item, &scratch));
     if (marks_decode(&marks, item->marks) != OK) marks = (struct marks){0};
     const char *value_kind = value_kind_of_item(item);
-    document_keys(out, KEY("case", marks.case_ref), KEY("held", hold_find(engine, item->id, &hold, &number)), KEY("id", item->id),
+    document_keys(out, KEY("case", marks.case_ref), KEY("held", hold_keeps(engine, item)), KEY("id", item->id),
                   KEY("label", tlp_name(item->tlp)), KEY("others", &mentions.others), KEY("particulars", &mentions.particulars),
                   KEY("text", bytes_of_buf(&mentions.text)), KEY("title", TITLE_OF(item)), KEY("type", item->type),
                   VALUE_KIND_KEY(value_kind));

@@ -17,6 +17,7 @@
 #include "node/engine/runtime/commonplace.h"
 #include "node/engine/runtime/list_rows.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/export/export_value.h"
 #include "node/formats/affected/finding_part.h"
 #include "node/formats/stix/about.h"
 #include "node/formats/strictest.h"
@@ -26,6 +27,7 @@
 #include "node/formats/values/url_form.h"
 #include "node/formats/misp/misp_archive.h"
 #include "node/formats/values/stixid.h"
+#include "node/neverblock/shipped.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -307,6 +309,8 @@ static bool is_everybodys(const struct engine *engine, struct observable value) 
     }
     for (size_t i = 0; value.kind == OBSERVABLE_DOMAIN && i < engine->name_count; i++)
         if (bytes_equal_text(value.value, engine_agency_name(engine, engine->names[i].agency_id))) return true;
+    if ((value.kind == OBSERVABLE_IPV4 || value.kind == OBSERVABLE_IPV6) && export_value_judge(value) == EXPORT_LOCAL) return true;
+    if (value.kind == OBSERVABLE_DOMAIN && shipped_service(value.value)) return true;
     return neverblock_explain(engine, value).word == LISTS_STOPPED;
 }
 
@@ -322,6 +326,7 @@ enum err holding_of_value(struct holding *out, const struct holding_ask *ask, st
     struct notified_host sent = {0}, got = {0};
     enum err err = findings ? notified_host_find(engine, value, false, &sent) : OK;
     if (err == OK && findings) err = notified_host_find(engine, value, true, &got);
+    if (err == OK && findings && sent.cursor == 0) err = notified_domain_find(engine, value, &sent);
     if (err != OK) return err;
     const struct notified_host *host = sent.cursor != 0 ? &sent : NULL, *received = got.cursor != 0 ? &got : NULL;
     const unsigned labels = holding_known(engine) ? value_labels_lookup(value_labels_of(engine), value) : ~0u;

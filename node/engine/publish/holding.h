@@ -3,8 +3,9 @@
    A partner's object *restricts* its values if its label is stricter, or if it is TLP:AMBER or stricter and a reader is outside
    its *audience*: its author, the agency that passed it on, its group, and those for whom its author has given a permission. A
    host that this agency has notified restricts likewise, and its audience is the member that was told. So do the values in a
-   partner's findings, and those of objects that only an older node of this agency has (restrictions.h). A partner's URL under
-   TLP:AMBER or stricter also restricts its host, unless that is everybody's, as a cloud drive is.
+   partner's findings, and those of objects that only an older node of this agency has (restrictions.h). A constituent with
+   findings has its domains restricted like its hosts. A partner's URL under TLP:AMBER or stricter also restricts its host, unless
+   that is everybody's: a shared service (node/neverblock/shipped.h), an allowlisted name or a private address.
 
    One partner's object that does not restrict the value frees it. So does an own object, but only if it shows that this agency
    has the value from elsewhere: it is the older one, it is from a fetched list, or it went where it needed an own source.

@@ -7,6 +7,7 @@
 #include "node/engine/publish/stricter.h"
 #include "node/engine/ownlog/exclusion.h"
 #include "node/formats/affected/finding_part.h"
+#include "node/formats/derived.h"
 #include "node/formats/stix/about.h"
 #include "node/formats/text/person.h"
 
@@ -19,11 +20,12 @@ static void deny(struct item_verdict *verdict, const char *rule, const char *rea
     *verdict = (struct item_verdict){.err = ERR_DENIED, .rule = rule, .reason = reason};
 }
 
-/* A record with a name and a date of birth is personal data, whether or not its author has said so. */
+/* A record with a name and a date of birth is personal data, whether or not its author has said so. So is a search for a person. */
 static bool is_unmarked_person(const struct publication *publication, const struct item *item) {
     struct marks marks;
-    return publication->agencies.size > AGENCY_ID_BYTES && person_record_type(item->type) &&
-           (marks_decode(&marks, item->marks) != OK || !(marks.personal || marks.police)) && about_person(item->type, item->text);
+    if (publication->agencies.size <= AGENCY_ID_BYTES || !about_type_may_be_person(item->type)) return false;
+    if (marks_decode(&marks, item->marks) == OK && (marks.personal || marks.police)) return false;
+    return person_record_type(item->type) ? about_person(item->type, item->text) : about_alert_says_person(item);
 }
 
 static void kind_judge(const struct publication *publication, const struct item *item, struct item_verdict *verdict) {
@@ -70,12 +72,13 @@ void items_look(struct engine *engine, struct publication *publication, const st
         deny(verdict, answer.rule, answer.reason);
     else if (answer.err != OK)
         *verdict = (struct item_verdict){.err = answer.err, .rule = "item.form", .reason = "what it names cannot be read"};
-    if (answer.relies) verdict->rule = STRICTER_OWN_SOURCE;
+    if (answer.relies) verdict->rule = DERIVED_OWN_SOURCE;
+    if (answer.relies) verdict->reason = answer.freed;
 }
 
 void items_answer(const struct publication *publication, const struct item_verdict *verdict, struct ledger_basis *cause) {
     char answer[SENDER_SOURCE_BYTES + 16];
-    if (!verdict->rule || strcmp(verdict->rule, STRICTER_OWN_SOURCE) != 0 || !publication->user.relied) return;
+    if (!verdict->rule || strcmp(verdict->rule, DERIVED_OWN_SOURCE) != 0 || !publication->user.relied) return;
     snprintf(answer, sizeof answer, "own source: %s", publication->user.relied);
     ledger_basis_answer(cause, bytes_of_text(answer));
 }

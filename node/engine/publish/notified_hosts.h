@@ -30,5 +30,7 @@ MODULE_STATE(notified_hosts);
 uint64_t notified_host_key(const struct engine *engine, struct observable value, bool received);
 struct row_key notified_host_row(uint64_t key, uint64_t cursor);
 enum err notified_host_find(struct engine *engine, struct observable value, bool received, struct notified_host *out) MUST_USE;
+/* If a constituent claims exactly this domain: parts with findings about that constituent, whichever hosts they name. */
+enum err notified_domain_find(struct engine *engine, struct observable value, struct notified_host *out) MUST_USE;
 
 #endif

@@ -34,6 +34,7 @@
 
 #define MARKING_RULE "derived.marking"
 #define ANSWER_RULE  "derived.answer"
+#define FREED_MORE   "further values of this object"
 #define SHOWN_BYTES  100 /* most bytes of a value that a refusal quotes */
 #define WHOLES_MAX   32  /* most values of an item among which a host's URL is looked for */
 
@@ -92,10 +93,10 @@ static const char *policy_source(const struct policy_settings *settings, struct 
     return NULL;
 }
 
-/* Has someone declared that the item's values came from a source other than the stored objects with a stricter label? The
-   declaration is made on the command line or, for this token or the item's creator, in the policy file. */
-static bool source_said(const struct look *look) {
-    struct sender *user = look->user;
+/* The declaration that the item's values came from a source other than the stored objects with a stricter label; null: none. It
+   is made on the command line or, for this token or the item's creator, in the policy file. */
+static const char *source_of(const struct look *look) {
+    const struct sender *user = look->user;
     const struct policy_settings *settings = &look->engine->policy;
     const char *text = user->own_source[0] ? user->own_source : policy_source(settings, bytes_of_text(user->who));
     uint8_t room[UUID_CHARS];
@@ -105,7 +106,12 @@ static bool source_said(const struct look *look) {
         snprintf(creator, sizeof creator, "identity--%.*s", (int)uuid.size, (const char *)uuid.data);
         text = policy_source(settings, bytes_of_text(creator));
     }
-    if (text) user->relied = text;
+    return text;
+}
+
+static bool source_said(const struct look *look) {
+    const char *text = source_of(look);
+    if (text) look->user->relied = text;
     look->answer->relies |= text != NULL;
     return text != NULL;
 }
@@ -136,7 +142,47 @@ static const char *shown(char out[static SHOWN_BYTES + 1], struct observable nam
     return out;
 }
 
-static void value_refuse(const struct look *look, struct observable name, const struct holder *holder) {
+struct seeking {
+    struct observable name;
+    const struct observable *whole;
+    bool found;
+};
+
+static void on_source_value(void *context, struct observable named) {
+    struct seeking *seeking = context;
+    char id[SCOID_BYTES_MAX];
+    if (named.kind == 0)
+        seeking->found |= bytes_equal(named.value, seeking->name.value);
+    else if (seeking->name.kind == 0)
+        seeking->found |= scoid_of(id, named) && bytes_equal_text(seeking->name.value, id);
+    else
+        seeking->found |= search_key_equal(named, seeking->name) || (seeking->whole && search_key_equal(named, *seeking->whole));
+}
+
+/* `text`: as a refusal shows the value, which must be enough. */
+static bool source_names(const char *source, struct seeking seeking, const char *text) {
+    struct naming naming = {.visit = on_source_value, .context = &seeking};
+    named_in_text(&naming, bytes_of_text(source));
+    const bool verbatim = seeking.name.kind == OBSERVABLE_TEXT || strlen(text) + 4 > SHOWN_BYTES;
+    return (naming_end(&naming) == OK && seeking.found) || (verbatim && strstr(source, text));
+}
+
+static void freed_note(const struct look *look, const char *text, const struct holder *holder) {
+    char *freed = look->answer->freed, line[STRICTER_REASON_BYTES];
+    const size_t used = strlen(freed);
+    snprintf(line, sizeof line, "%s (%s %s %s)\n", text, tlp_name(holder->tlp), holder->notified ? "to" : "of",
+             engine_agency_name(look->engine, holder->author));
+    for (const char *at = freed; (at = strstr(at, line)) != NULL; at++)
+        if (at == freed || at[-1] == '\n') return;
+    if (used + strlen(line) + sizeof FREED_MORE <= STRICTER_FREED_BYTES)
+        strcpy(freed + used, line);
+    else if (freed[used - 1] == '\n')
+        strcpy(freed + used, FREED_MORE);
+}
+
+/* `whole`: the item's own value of which this one is a part; may be null. */
+static void value_refuse(const struct look *look, struct observable name, const struct observable *whole,
+                         const struct holder *holder) {
     const enum policy_exit exit = look->user->exit;
     const char *agency = engine_agency_name(look->engine, holder->author), *label = tlp_name(holder->tlp);
     const char *remedy = exit == POLICY_LOCAL     ? "if you have it from a source of your own, name it with --own-source TEXT"
@@ -144,8 +190,16 @@ static void value_refuse(const struct look *look, struct observable name, const 
                                                   : "if it comes from a source of its own, the node's operator names that under "
                                                     "own_sources in policy.yaml; at the API, give own_source";
     char text[SHOWN_BYTES + 1];
-    if (source_said(look)) return;
+    const char *source = source_of(look);
     (void)shown(text, name);
+    if (source && (holder->tlp < TLP_RED || source_names(source, (struct seeking){name, whole, false}, text))) {
+        (void)source_said(look);
+        freed_note(look, text, holder);
+        return;
+    }
+    if (holder->tlp == TLP_RED)
+        remedy = exit == POLICY_LOCAL ? "if you have it from a source of your own, name both in --own-source 'SOURCE saw VALUE'"
+                                      : "if you have it from a source of your own, write the value into the name of that source";
     if (holder->notified)
         refuse(look, DERIVED_HELD, "%s is a victim, of which this agency has notified %s under %s: %s", text, agency, label,
                remedy);
@@ -190,7 +244,7 @@ static void value_judge(const struct look *look, struct observable value, const 
     if (err != OK) look->answer->err = err;
     if (holding.against.tlp == TLP_NONE) return;
     const bool indexed = whole && !about_is_notice(look->item->type) && holding.against.tlp > look->item->tlp;
-    if (indexed || !reader_knows(look, value, &holding)) value_refuse(look, value, &holding.against);
+    if (indexed || !reader_knows(look, value, &holding)) value_refuse(look, value, whole, &holding.against);
 }
 
 /* A page is the same page under another scheme. */
@@ -269,10 +323,12 @@ static void reference_judge(const struct look *look, struct bytes id, enum place
     } else if (!references_ties_file(look->item) && reader_knows(look, found_id(id), &holding)) {
         return;
     } else if (value) {
-        value_refuse(look, found_id(id), strict);
+        value_refuse(look, found_id(id), NULL, strict);
     } else if (strict->own && place == ELSEWHERE && (look->question->flags & CONTROL_ITEM_EARLY)) {
         refuse(look, CONTROL_RULE_EARLY, "send it again when the whole input is read");
-    } else if (!strict->own || (place != IN_INPUT && !source_said(look))) {
+    } else if (strict->own && place != IN_INPUT && source_said(look)) {
+        freed_note(look, strict->id, strict);
+    } else if (!strict->own || place != IN_INPUT) {
         /* An own object that is in the same input gets the label that is given there. */
         refuse(look, strict->own ? DERIVED_HELD : DERIVED_REFERENCE, "it refers to %s of %s, which is stored here under %s: %s",
                strict->id, engine_agency_name(look->engine, strict->author), tlp_name(strict->tlp),
@@ -402,6 +458,7 @@ static void answer_judge(const struct look *look) {
 void stricter_judge(struct engine *engine, const struct stricter_question *question, struct stricter_answer *out) {
     struct look look = {.engine = engine, .question = question, .user = question->user, .item = question->item, .answer = out};
     const struct read_mark reads = store_read_mark(engine->store);
+    out->freed[0] = 0;
     out->err = OK;
     out->rule = NULL;
     out->relies = false;

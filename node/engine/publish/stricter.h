@@ -6,6 +6,9 @@
    unless B has permitted that or the user names an own source. A message to B alone passes under any label, for B knows it. A
    TLP:GREEN indicator to B alone does not: this agency's own tools and lists would get it under the weaker label.
 
+   An own source frees a TLP:RED value only if its text names that value. It was given for another value, perhaps, and the user
+   does not know that this one is in the file.
+
    Objects that the user may not read are ignored (sender.h): the result is the same as if they were not stored, and the user cannot
    have derived anything from them.
 
@@ -21,9 +24,7 @@ struct sender;
 struct store_batch;
 
 #define STRICTER_REASON_BYTES 512
-/* The rule that the ledger records when an item is allowed although its values are stored here under a stricter label, because the
-   user declared that the values also came from another source. */
-#define STRICTER_OWN_SOURCE "derived.own-source"
+#define STRICTER_FREED_BYTES  8192
 
 /* The type of an item that has no text, and only gives `words` their label. */
 #define STRICTER_WORDS_TYPE "comity-words"
@@ -47,6 +48,7 @@ struct stricter_answer {
     const char *rule;
     bool relies;                        /* it passes only by the user's own source, which sender.relied then names */
     char reason[STRICTER_REASON_BYTES]; /* of the refusal */
+    char freed[STRICTER_FREED_BYTES];   /* if it `relies`: a line for each value that the source frees, with label and author */
 };
 
 void stricter_judge(struct engine *engine, const struct stricter_question *question, struct stricter_answer *out);

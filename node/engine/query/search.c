@@ -9,6 +9,7 @@
 #include "node/engine/query/turns.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/tools/shortfall.h"
 #include "node/engine/runtime/carried.h"
 
 #include <string.h>
@@ -97,6 +98,8 @@ static void verdict_make(struct verdict_reader *reader, struct client *client, s
     struct search_reply *reply = search_reply_of(client);
     if (reply->found.count > 0) verdict_of_readings(reader, terms->list, terms->count, &reply->verdict);
     verdict_of_covers(reader, terms->list[0], &reply->verdict, cover);
+    for (size_t i = 0; i < terms->count && !reply->verdict.lacking[0]; i++)
+        shortfall_of_value(reader->engine, &client->principal, cover->value.kind ? cover->value : terms->list[i], &reply->verdict);
     if (cover->value.kind == 0 || terms->count == 1 || terms->count == LEDGER_MEANINGS_MAX) return;
     terms->list[terms->count++] = cover->value;
     (void)!found_add(&reply->found, reader->engine, cover->value); /* the reply ends in a read that has failed */

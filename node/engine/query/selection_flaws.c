@@ -7,6 +7,7 @@
 #include "node/engine/blocking/sight.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/policy/principals.h"
+#include "node/engine/policy/secrecy_of.h"
 #include "node/engine/query/plan.h"
 #include "node/engine/query/selection.h"
 #include "node/engine/runtime/carried.h"
@@ -36,7 +37,7 @@ static void name_add(struct scene *scene, struct filter_name name) {
     buf_put_raw(&scene->names, &name, sizeof name);
 }
 
-/* Partners' names are suggested only to people who can list them. A group outside the principal's scope is not known to it. */
+/* Partners' names are suggested only to people who can list them. A group that the principal may not see is not known to it. */
 static void names_gather(struct scene *scene) {
     struct engine *engine = scene->engine;
     const bool told = scene->principal->role & (BY_LOGIN | BY_ANALYSTS);
@@ -61,7 +62,9 @@ static void names_gather(struct scene *scene) {
         if (!engine_agency(engine, pin.agency_id)) name_add(scene, (struct filter_name){pin.name, pin.agency_id, .former = true});
     for (size_t i = 0; i < groups_of(engine)->count; i++) {
         const struct group_known *known = groups_of(engine)->list[i];
-        if (scope_takes(&scene->principal->scope, bytes_of(known->id, HASH_BYTES)))
+        const struct scope *scope = &scene->principal->scope;
+        const struct bytes group = bytes_of(known->id, HASH_BYTES);
+        if (scope_takes(scope, group) && !(scope->withheld & secrecy_group_kinds(engine, group)))
             name_add(scene, (struct filter_name){bytes_of_text(group_name(known)), .group = true, .told = told});
     }
     scene->filter.names = scene->names.failed ? NULL : (const struct filter_name *)(const void *)scene->names.data;

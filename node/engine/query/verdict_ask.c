@@ -8,6 +8,7 @@
 #include "node/engine/query/value_score.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/tools/shortfall.h"
 #include "node/formats/values/observable.h"
 #include "node/formats/values/url_form.h"
 
@@ -112,6 +113,7 @@ enum err verdict_ask(struct engine *engine, struct client *client, const struct 
         told.verdict.reasons |= one.reasons;
         if (one.reason <= told.verdict.reason) continue;
         verdict_add(&told.verdict, one.reason, one.detail);
+        shortfall_of_value(engine, &client->principal, cover.value.kind ? cover.value : values[i], &told.verdict);
         told.score = value_score(&reader.sight, cover.value.kind ? cover.value : values[i]);
     }
     ledger_client_of(client)->look.shown += told.count;

@@ -4,6 +4,7 @@
 #include "node/control/bodies.h"
 #include "node/engine/tools/faded.h"
 #include "node/engine/tools/hooks.h"
+#include "node/engine/tools/shortfall.h"
 #include "node/engine/blocking/blocklists.h"
 #include "node/engine/blocking/neverblock.h"
 #include "node/engine/exchange/reply.h"
@@ -15,11 +16,14 @@
 
 /* To count, the node builds a blocklist and keeps it in memory. A health check must not cause that in a large store. */
 #define COUNTED_CURSORS_MAX 100000
+#define TOKENS_COUNTED      16 /* each may need a blocklist of its own */
 #define SUBSCRIPTIONS_TOLD  1000
 
 struct tools {
     struct document_rows rows;
     uint64_t now_ms;
+    const struct blocklist *all; /* of every value that may be blocked; null: it is not up to date */
+    bool counting;               /* a token's list is not yet */
 };
 
 static uint64_t ago_s(const struct tools *tools, uint64_t ms) { return tools->now_ms > ms ? (tools->now_ms - ms) / 1000 : 0; }
@@ -28,12 +32,20 @@ static void tokens_put(struct engine *engine, struct tools *tools) {
     char why[TOKEN_FILE_WHY_BYTES];
     struct tokens tokens;
     const bool read = token_file_read(&tokens, NULL, engine->settings.dir, why) == OK;
-    for (size_t i = 0; read && i < tokens.count; i++) {
+    for (size_t i = 0, counted = 0; read && i < tokens.count; i++) {
         const struct token *token = &tokens.items[i];
         const struct token_use use = token_use_of(engine, token);
         const uint64_t overdue_ms = token_use_overdue_ms(&use);
+        struct shortfall lacking = {0};
+        const bool counts = tools->all && !tools->counting && counted < TOKENS_COUNTED;
+        const enum err err =
+            counts ? shortfall_count(engine, tools->all, token, claims_end(engine) <= COUNTED_CURSORS_MAX, &lacking) : ERR_NOT_FOUND;
+        counted += err != ERR_NOT_FOUND;
+        tools->counting |= err == ERR_BUSY;
         document_row(&tools->rows, KEY_IF(use.last_ms != 0, KEY("ago_s", ago_s(tools, use.last_ms))),
                      KEY("expired", (bool)(token->expires_ms != 0 && token->expires_ms <= tools->now_ms)), KEY("kind", "token"),
+                     KEY_IF(lacking.values > 0, KEY("lacking_values", lacking.values)),
+                     KEY_IF(lacking.values > 0, KEY("lacking_why", (const char *)lacking.why)),
                      KEY("name", token->name), KEY("stopped", (bool)(overdue_ms != 0 && overdue_ms <= tools->now_ms)));
     }
     tokens_free(&tokens);
@@ -90,13 +102,16 @@ enum err tools_ask(struct engine *engine, struct client *client, const struct fr
                                                  : blocked_count(engine, client, patient, &blocked);
     const char *state = wanted ? state_name(counted) : "not asked";
     const size_t subscriptions = subscriptions_of(engine)->count;
+    struct blocklist *all = NULL;
+    if (counted == OK && blocklist_enter(engine, &client->principal, &all) == OK) tools.all = all;
     tokens_put(engine, &tools);
+    if (all) blocklist_leave(engine, all);
     document_each(bytes_of_buf(&hook_desk_of(engine)->document), "hooks", hook_put, &tools);
     subscriptions_put(engine, &tools);
     const enum err err =
         reply(client, frame, KEY("blocked_state", state), KEY_IF(counted == OK, KEY("blocked_values", blocked.values)),
               KEY_IF(counted == OK, KEY("faded_state", state_name(blocked.faded_err))),
-              KEY_IF(counted == OK, KEY("faded_values", blocked.faded)), KEY("tools", &tools.rows),
+              KEY_IF(counted == OK, KEY("faded_values", blocked.faded)), KEY_IF(tools.counting, KEY("lacking_state", "counting")), KEY("tools", &tools.rows),
               KEY("tools_left_out", subscriptions > SUBSCRIPTIONS_TOLD ? subscriptions - SUBSCRIPTIONS_TOLD : 0));
     buf_free(&tools.rows.values);
     return err;

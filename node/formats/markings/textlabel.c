@@ -2,6 +2,7 @@
 
 #include "crypto/bytes.h"
 #include "node/base/texts.h"
+#include "node/formats/markings/legend.h"
 #include "node/formats/markings/levelwords.h"
 #include "node/formats/markings/markline.h"
 #include "node/formats/markings/unknown_markings.h"
@@ -70,7 +71,43 @@ static bool within_value(struct bytes line, size_t at) {
     return !file && prose_valued(bytes_of(line.data + from, to - from));
 }
 
-static bool tags_read(struct textlabel *label, struct bytes line) {
+/* A line of a text, whose TLP labels count only if they are no part of a legend. */
+struct line {
+    struct legend *legend;
+    size_t offset, size; /* in the text; the line that is read may be a decoded copy */
+    bool first;          /* no words stand above it */
+};
+
+static enum legend_place place_of(struct bytes text, size_t at, bool first) {
+    struct bytes before = bytes_of(text.data, at), rest = bytes_of(text.data + at, text.size - at);
+    bool begins = true;
+    if (text.size > PHRASE_BYTES) return at == 0 ? LEGEND_BEGINS : LEGEND_WITHIN;
+    for (size_t i = 0; i < at; i++) begins &= !isalpha(text.data[i]);
+    const bool alone = !textlabel_possible(before) && !textlabel_possible(bytes_of(rest.data + 1, rest.size - 1));
+    const bool stop = rest.data[rest.size - 1] == '.';
+    rest.size -= stop;
+    struct marks marks = {0};
+    enum tlp tlp = TLP_NONE;
+    const bool ends = (stop || text.size <= TAG_BYTES) && scheme_tag(markline_of(rest), &marks, &tlp) == SCHEME_GOOD;
+    return alone && (ends || (first && begins)) ? LEGEND_STATEMENT : begins ? LEGEND_BEGINS : LEGEND_WITHIN;
+}
+
+static bool tag_take(struct textlabel *label, struct bytes text, size_t at, const struct line *line) {
+    const enum tlp tlp = label->tlp;
+    const unsigned colours = label->colours;
+    const struct bytes rest = bytes_of(text.data + at, text.size - at);
+    if (!line) return tag_read(label, rest);
+    label->tlp = TLP_NONE;
+    const bool good = tag_read(label, rest);
+    if (label->tlp != TLP_NONE)
+        legend_note(line->legend, line->offset + (at < line->size ? at : line->size), label->tlp, place_of(text, at, line->first));
+    label->tlp = tlp;
+    label->colours = colours;
+    return good;
+}
+
+/* `whole` may be null: then every label counts. */
+static bool tags_read(struct textlabel *label, struct bytes line, const struct line *whole) {
     bool said = false;
     for (size_t at = 0; at + 3 < line.size; at++) {
         const uint8_t first = line.data[at] | 0x20;
@@ -82,7 +119,7 @@ static bool tags_read(struct textlabel *label, struct bytes line) {
             continue;
         if (rest.data[3] == '.' || (at > 0 && line.data[at - 1] == '/' && among(rest.data[3], "-_/"))) continue;
         if (within_value(line, at)) continue;
-        if (tag_read(label, rest)) {
+        if (tag_take(label, line, at, whole)) {
             said = true;
         } else if (strange_size(rest) > 0) {
             unknown_note(label, bytes_of(rest.data, strange_size(rest)));
@@ -121,7 +158,7 @@ static bool levels_read(struct textlabel *label, struct bytes line, bool banner)
 static size_t markings_count(struct bytes line, void *context) {
     struct textlabel label = {0};
     (void)context;
-    (void)tags_read(&label, line);
+    (void)tags_read(&label, line, NULL);
     (void)levels_read(&label, line, true);
     return 2 * (label.marks.level_count + label.tlp + label.marks.pap) + (label.unknown[0] != 0);
 }
@@ -132,15 +169,21 @@ struct bytes textlabel_legible(struct buf *room, struct bytes line) {
 
 static bool lines_read(struct textlabel *label, struct bytes text, bool banner) {
     struct buf room = {0};
-    bool said = false;
+    struct legend legend = {.text = text};
+    bool said = false, first = true;
     for (size_t at = 0, size; at < text.size; at += size + 1) {
         const uint8_t *newline = memchr(text.data + at, '\n', text.size - at);
         size = newline ? (size_t)(newline - text.data) - at : text.size - at;
         struct bytes line = textlabel_legible(&room, bytes_of(text.data + at, size));
         while (line.size > 0 && line.data[line.size - 1] <= ' ') line.size--;
-        said |= tags_read(label, line);
+        said |= tags_read(label, line, &(struct line){&legend, at, size, first});
         said |= levels_read(label, line, banner);
+        first &= line.size == 0;
     }
+    const unsigned colours = legend_end(&legend);
+    label->colours |= colours;
+    for (enum tlp tlp = TLP_CLEAR; tlp <= TLP_RED; tlp++)
+        if (colours >> tlp & 1) label->tlp = tlp_stricter(label->tlp, tlp);
     buf_free(&room);
     return said;
 }
@@ -239,11 +282,23 @@ static void colour_name_read(struct textlabel *label, const char *words) {
     }
 }
 
-/* A colour in capitals at the beginning, set off from other words: "AMBER_iocs.csv". "RED-TEAM" and "RED_HAT" are names. */
+/* Is the word a part of a name that begins with a colour: in capitals as that is, and no word for what a file holds? */
+static bool continues_name(struct bytes rest) {
+    char word[16];
+    size_t size = 0;
+    while (size < rest.size && isalpha(rest.data[size])) size++;
+    if (size < 3 || !capitals(bytes_of(rest.data, size)) || !fold(word, sizeof word, bytes_of(rest.data, size), false)) return false;
+    return !fold_find("strict ioc iocs indicator indicators list liste blocklist feed report bericht advisory alert warning "
+                      "notes data export domains hashes ips urls hosts case apt cve only internal secret draft final",
+                      word);
+}
+
+/* A colour in capitals at the beginning, set off from other words: "AMBER_iocs.csv". "RED_DELTA" and "RED-team" are names. */
 static void front_colour_read(struct textlabel *label, struct bytes name, const char *words) {
     const bool amber = bytes_begins(name, "AMBER"), red = bytes_begins(name, "RED");
     const size_t size = strlen(amber ? "AMBER" : "RED");
     if (!(amber || red) || name.size <= size || !strchr("_-+ ", name.data[size]) || strlen(words) <= size) return;
+    if (continues_name(bytes_of(name.data + size + 1, name.size - size - 1))) return;
     if (red && (fold_find(words, "red team") || fold_find(words, "red hat") || fold_find(words, "red flags"))) return;
     label->tlp = tlp_stricter(label->tlp, red ? TLP_RED : fold_find(words, "amber strict") ? TLP_AMBER_STRICT : TLP_AMBER);
 }
@@ -313,7 +368,7 @@ static void part_read(struct textlabel *label, enum scheme_name scheme, struct b
     if (said != SCHEME_UNKNOWN) return;
     /* "TLP:RED - for us alone" is a marking with a remark, and "TLP: see below" is a remark. */
     if (scheme == SCHEME_NAME_NONE && memchr(marking.data, ' ', marking.size))
-        (void)tags_read(label, marking);
+        (void)tags_read(label, marking, NULL);
     else
         unknown_value_note(label, strict ? name : bytes_of(NULL, 0), part);
 }

@@ -1,5 +1,5 @@
 /* textlabel: the label that a text gives itself, wherever in it that stands: in a banner, a subject, a footer or a sentence. Of
-   several labels the strictest counts. Pure. */
+   several labels the strictest counts, but not those of a legend (legend.h). Pure. */
 #ifndef NODE_TEXTLABEL_H
 #define NODE_TEXTLABEL_H
 

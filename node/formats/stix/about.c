@@ -58,6 +58,30 @@ bool about_alert_of_person(const struct item *item) {
     return false;
 }
 
+static void born_note(void *found, const struct particular *particular) {
+    *(bool *)found |= particular->kind == PARTICULAR_PERSON && particular->born != 0;
+}
+
+/* The kind "warning" serves for dangerous persons and for waves of attacks alike. */
+static bool is_warning(const struct item *item) { return jsonpick_has(item->text, "alert_kind", "warning"); }
+
+bool about_alert_says_person(const struct item *item) {
+    bool born = false;
+    if (!about_alert_of_person(item)) return false;
+    if (!is_warning(item) || jsonpick_true(item->text, ABOUT_PERSON_KEY)) return true;
+    about_particulars(item, born_note, &born);
+    return born;
+}
+
+/* A warning that does not say counts as one about a person, and so does one whose subject is a person's record. */
+static bool may_mean_person(const struct item *item) {
+    uint8_t room[ITEM_VALUE_BYTES_MAX];
+    if (!about_alert_of_person(item)) return false;
+    if (!jsonpick_exists(item->text, ABOUT_PERSON_KEY) || about_alert_says_person(item)) return true;
+    const struct bytes about = about_text(item, room);
+    return references_is_id(about) && person_record_type(stixid_type(about));
+}
+
 static void any_note(void *found, const struct particular *particular) {
     (void)particular;
     *(bool *)found = true;
@@ -66,7 +90,7 @@ static void any_note(void *found, const struct particular *particular) {
 bool about_matches_nobody(const struct item *item) {
     uint8_t room[ITEM_VALUE_BYTES_MAX];
     bool found = false;
-    if (!about_alert_of_person(item)) return false;
+    if (!may_mean_person(item)) return false;
     const struct bytes about = about_text(item, room);
     about_particulars(item, any_note, &found);
     return !found && about.size > 0 && memchr(about.data, ' ', about.size);
@@ -93,14 +117,10 @@ uint32_t about_alert_files(struct buf *ids, const struct item *item) {
 
 bool about_type_may_be_person(struct bytes type) { return about_is_notice(type) || person_record_type(type); }
 
-static void born_note(void *found, const struct particular *particular) {
-    *(bool *)found |= particular->kind == PARTICULAR_PERSON && particular->born != 0;
-}
-
 bool about_person(struct bytes type, struct bytes text) {
     if (!about_type_may_be_person(type)) return false;
     const struct item item = {.type = type, .text = text};
-    bool found = about_alert_of_person(&item);
+    bool found = may_mean_person(&item);
     about_particulars(&item, born_note, &found);
     /* Without the memory to read it, it counts as one. */
     return (person_record_type(type) && !particulars_of_item(&item, born_note, &found)) || found;

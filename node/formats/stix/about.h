@@ -22,12 +22,17 @@ struct bytes about_request(const struct item *item, uint8_t room[static ITEM_VAL
 void about_particulars(const struct item *item, particular_visit *visit, void *context);
 /* Is it an alert of a kind that concerns a person? Any of its words may then be the name. */
 bool about_alert_of_person(const struct item *item);
+/* The member by which a warning says whether it is about a person: true or false. */
+#define ABOUT_PERSON_KEY "about_person"
+/* Does the alert say that it is about a person: by its kind, by that member, or by a name with a date of birth? */
+bool about_alert_says_person(const struct item *item);
 /* Is it such an alert whose subject reads like a name, but has no date of birth, so that no record is found by it? */
 bool about_matches_nobody(const struct item *item);
 /* Appends the ids in an alert's `file_refs` as MessagePack strings, and returns their number; 0 for any other object. */
 uint32_t about_alert_files(struct buf *ids, const struct item *item);
 bool about_type_may_be_person(struct bytes type);
-/* Is the object evidently about a person: such an alert, or a record, alert or task that gives a name with a date of birth? */
+/* Is the object to be treated as about a person: such an alert, unless it is a warning that says no, or a record, alert or task
+   that gives a name with a date of birth? */
 bool about_person(struct bytes type, struct bytes text);
 
 /* Visits the terms under which an alert, a task or a request is indexed. */

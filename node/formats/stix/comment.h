@@ -11,6 +11,8 @@
 #define COMMENT_KEY            "x_comity_comment"
 #define COMMENT_FILES_MAX      4
 #define COMMENT_TEXT_BYTES_MAX 8192
+#define COMMENT_HARMLESS_ALL   "all"
+#define COMMENT_HARMLESS_NONE  "none"
 
 struct comment {
     struct bytes about;              /* an object's id */
@@ -20,6 +22,9 @@ struct comment {
     struct bytes replies_to; /* a comment's id; may be empty */
     struct bytes text;
     struct bytes value;    /* to be added to the object's publication or, in a dispute, to replace its value; may be empty */
+    /* What a dispute of an indicator calls harmless: one value, COMMENT_HARMLESS_ALL or COMMENT_HARMLESS_NONE. Empty: it does not
+       say, as those of earlier releases do not. */
+    struct bytes harmless;
     struct bytes declines; /* the ids of the objections and proposals that the object's author declines, with spaces between */
     struct bytes by;       /* the person; only in a comment that stays */
     struct bytes created;  /* as comment_read found it */

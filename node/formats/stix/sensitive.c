@@ -6,13 +6,10 @@
 #include "node/formats/json/jsonpick.h"
 #include "node/formats/stix/about.h"
 #include "node/formats/stix/comment.h"
-#include "node/formats/stix/mentions.h"
 #include "node/formats/stix/message.h"
-#include "node/formats/stix/references.h"
 #include "node/formats/stix/request_object.h"
 #include "node/formats/stix/roles.h"
 #include "node/formats/text/person.h"
-#include "node/formats/values/observable.h"
 #include "node/formats/values/stixid.h"
 
 static bool is_a(const struct item *item, const char *type) { return bytes_equal_text(item->type, type); }
@@ -40,27 +37,6 @@ unsigned sensitive_type(struct bytes type) {
     return bytes_equal_text(type, REQUEST_OBJECT_TYPE) || bytes_equal_text(type, INQUIRY_TYPE) ? GETS_REQUESTS : 0;
 }
 
-/* An address, a name in the DNS, a URL or a hash. */
-static bool technical_value(struct bytes text) {
-    struct arena arena = {0};
-    struct observable value;
-    const char *reason;
-    const bool found = observable_of_list(&value, text, &arena, &reason) == OK && value.kind != OBSERVABLE_EMAIL;
-    arena_free(&arena);
-    return found;
-}
-
-/* The kind "warning" serves for dangerous persons and for waves of attacks alike. A tool that was given alerts must not miss the
-   latter, so here the marks, the subject and a name in the text tell. */
-static bool warns_of_no_person(const struct item *item) {
-    uint8_t room[ITEM_VALUE_BYTES_MAX];
-    if (!is_a(item, ALERT_TYPE) || !jsonpick_has(item->text, "alert_kind", "warning") || marked_personal(item)) return false;
-    if (mentions_anybody(item->text)) return false;
-    if (!jsonpick_exists(item->text, "about")) return true;
-    const struct bytes about = about_text(item, room);
-    return references_is_id(about) ? !person_record_type(stixid_type(about)) : technical_value(about);
-}
-
 unsigned sensitive_itself(const struct item *item) {
     uint8_t room[ITEM_ID_BYTES_MAX];
     unsigned kinds = sensitive_type(item->type);
@@ -72,5 +48,5 @@ unsigned sensitive_itself(const struct item *item) {
     if ((is_a(item, "file") || is_a(item, OWN_NOTE_TYPE)) && jsonpick_exists(item->text, REQUEST_ANSWERED_KEY))
         kinds |= GETS_REQUESTS;
     if (protected_itself(item)) return kinds | GETS_PERSONAL | GETS_PROTECTED;
-    return personal_itself(item) && !warns_of_no_person(item) ? kinds | GETS_PERSONAL : kinds;
+    return personal_itself(item) ? kinds | GETS_PERSONAL : kinds;
 }

@@ -339,7 +339,7 @@ void generate_comment(struct generate *generate, struct bytes text) {
     const struct bytes marking = memchr(text.data, '\n', text.size) ? bytes_of(NULL, 0) : markline_of(text);
     if (marking.size > 0) text = marking;
     struct textlabel label = {0}, named = {0};
-    if (textlabel_possible(text) && (textlabel_read(&named, text) ? textlabel_legend(&named) : only_in_values(text))) return;
+    if (textlabel_possible(text) && (textlabel_read(&named, text) ? !textlabel_said(&named) || textlabel_legend(&named) : only_in_values(text))) return;
     enum scheme_said said = scheme_tag(text, &label.marks, &label.tlp);
     /* "This list is TLP:GREEN" */
     if (said == SCHEME_OTHER && scheme_statement(text, &label.marks, &label.tlp) == SCHEME_GOOD) said = SCHEME_GOOD;
@@ -355,8 +355,19 @@ void generate_heading(struct generate *generate, const struct textlabel *label) 
     survey_heading(generate->options->survey, label);
 }
 
+/* Is the row about nobody, in an input with personal data? */
+static bool is_spared(struct generate *generate, const struct generate_source *source, const struct intake_place *place) {
+    const struct intake_options *options = generate->options;
+    struct bytes texts[1 + GENERATE_LABELS_MAX] = {source->description};
+    if (source->person || !personal_rows_apply(options)) return false;
+    memcpy(texts + 1, source->labels, source->label_count * sizeof *texts);
+    if (!personal_rows_spare(&options->survey->persons, place, source->observable, texts, 1 + source->label_count)) return false;
+    if (!generate->spared_told && options->note) options->note(options->context, place, PERSONAL_ROWS_NOTE);
+    return generate->spared_told = true;
+}
+
 /* The options' marks, and what the row says. */
-static enum err put_marks(struct generate *generate, const struct generate_source *source) {
+static enum err put_marks(struct generate *generate, const struct generate_source *source, const struct intake_place *place) {
     struct marks marks = {0}, label;
     struct item *item = &generate->item;
     struct unknown_markings *unclear = &generate->unclear;
@@ -365,6 +376,7 @@ static enum err put_marks(struct generate *generate, const struct generate_sourc
     if (!generate->options->marks && source->label_count == 0 && !source->marks && source->unknown_count == 0 && !generate->marked)
         return OK;
     if (generate->options->marks) marks = *generate->options->marks;
+    if (marks.personal && is_spared(generate, source, place)) marks.personal = false;
     if (source->marks) unknown_markings_merge(&marks, source->marks);
     if (generate->marked) unknown_markings_merge(&marks, &generate->heading.marks);
     item->tlp = tlp_stricter(item->tlp, generate->heading.tlp);
@@ -425,7 +437,7 @@ enum err generate_indicator(struct generate *generate, const struct generate_sou
     if (survey && survey->running) return OK;
     uint64_t random = put_id(generate, id, source);
     item->tlp = tlp_stricter(source->tlp, generate->options->tlp);
-    enum err err = put_marks(generate, source);
+    enum err err = put_marks(generate, source, &place);
     if (err != OK) return err;
     if (generate->unclear.count > 0) {
         buf_clear(text);
@@ -516,6 +528,7 @@ const char *generate_handle(struct generate *generate, const struct generate_sou
     struct generate_source own = *source;
     *err = OK;
     if (!intake_personal(generate->options)) return only_personal();
+    survey_person(generate->options, &place, bytes_of(NULL, 0));
     own.observable = (struct observable){OBSERVABLE_TEXT, bytes_of_text(handle)};
     *err = generate_indicator(generate, &own, place);
     return NULL;
@@ -545,6 +558,7 @@ enum err generate_person(struct generate *generate, const struct generate_source
     buf_clear(&generate->scratch);
     person_record_name(&generate->scratch, record);
     if (generate->scratch.size > 0) {
+        survey_person(generate->options, &place, bytes_of_buf(&generate->scratch));
         own.person = record;
         own.valid_until_ms = 0;
         generate->namesake = 0;
@@ -554,6 +568,7 @@ enum err generate_person(struct generate *generate, const struct generate_source
         own.field = record->values[i].field;
         own.observable = (struct observable){OBSERVABLE_TEXT, record->values[i].text};
         if (person_field_identifier(own.field) == IDENTIFIER_NONE) continue;
+        if (person_field_identifier(own.field) != IDENTIFIER_WALLET) survey_person(generate->options, &place, bytes_of(NULL, 0));
         identifiers++;
         err = generate_indicator(generate, &own, place);
     }

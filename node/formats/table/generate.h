@@ -53,6 +53,7 @@ struct generate {
     struct repeats repeats;
     struct buf disowned;             /* of generate_disown: for each value its key in `repeats`, and its UUID as text */
     unsigned namesake;               /* how many earlier persons of the input have the id of the one under way */
+    bool spared_told;                /* the operator knows that some rows go without the mark "personal" */
     bool national_told;              /* the operator knows that a telephone number lacks its country */
     struct unknown_markings unclear; /* of the value under way */
     struct arena texts;              /* of the heading's marks */

@@ -1,6 +1,7 @@
 #include "node/formats/table/persontable.h"
 
 #include "node/formats/stix/roles.h"
+#include "node/formats/table/survey.h"
 #include "node/formats/table/tablecells.h"
 #include "node/formats/text/blanks.h"
 #include "node/formats/text/excerpt.h"
@@ -45,22 +46,14 @@ static void records_settle(struct table *table, const struct intake_options *opt
     }
 }
 
-/* That somebody is a witness is itself a disclosure, so a publication has it only if the operator says so. */
-static void roles_settle(struct table *table, const struct intake_options *options, const struct intake_place *place) {
+/* Without their role, a witness, a victim and a minor would lose their protection. */
+static void roles_settle(struct table *table) {
     for (struct table_column *column = table->columns; column < table->columns + table->count; column++) {
         bool only;
         if (column->column.use != COLUMN_LEFT_OUT || column->by == TABLE_BY_OPERATOR || column->nested) continue;
         if (!roles_column(column->name) && !(roles_of_words(column->name, &only) && only)) continue;
-        if (options->own_records) {
-            column->column = (struct column){.use = COLUMN_PERSON, .field = PERSON_ROLE};
-            column->doubt = NULL;
-        } else {
-            column->doubt =
-                FOR_SHELL("a column that says who is a witness, victim or minor is published only with --column NAME=role",
-                          "a column that says who is a witness, victim or minor is left out");
-            column->told = true;
-            if (options->note) options->note(options->context, place, column->doubt);
-        }
+        column->column = (struct column){.use = COLUMN_PERSON, .field = PERSON_ROLE};
+        column->doubt = NULL;
     }
 }
 
@@ -109,7 +102,7 @@ bool persontable_settle(struct table *table, const struct intake_options *option
     const bool persons = named(table);
     bool emails = false;
     if (intake_personal(options) && persons) records_settle(table, options, place);
-    if (intake_personal(options) && persons) roles_settle(table, options, place);
+    if (intake_personal(options) && persons) roles_settle(table);
     if (intake_personal(options)) return persons || !names_lost(table, options, place);
     impersonal_settle(table, names, sizeof names);
     if (!names[0]) return true;
@@ -147,12 +140,12 @@ static bool nothing(struct bytes cell, enum person_field field) {
            !(person_field_names(field) && cell.size >= 2 && cell.size <= 3 && cell.data[0] == 'N' && cell.data[1] >= 'a');
 }
 
-/* A column of roles has them in its cells, or has one as its name and says yes. In a case, any cell that is only roles counts. */
-static unsigned cell_roles(const struct csvsource *reader, const struct table_column *column, struct bytes cell) {
+/* A column of roles has them in its cells, or has one as its name and says yes. Any other cell that is only roles counts too. */
+static unsigned cell_roles(const struct table_column *column, struct bytes cell) {
     char folded[16];
     bool only;
     const bool of_roles = column->column.use == COLUMN_PERSON && column->column.field == PERSON_ROLE;
-    if (!of_roles && (!reader->options->own_records || column->column.use == COLUMN_PERSON || column->by == TABLE_BY_OPERATOR))
+    if (!of_roles && (column->column.use == COLUMN_PERSON || column->by == TABLE_BY_OPERATOR))
         return 0;
     const unsigned roles = roles_of_words(cell, &only);
     if (!of_roles) return only ? roles : 0;
@@ -170,8 +163,9 @@ enum err persontable_row(struct generate *generate, struct csvsource *reader, co
     for (size_t i = 0; i < table->count; i++) {
         const enum person_field field = table->columns[i].column.field;
         struct bytes cell = csvrow_field(row, i);
-        roles |= cell_roles(reader, &table->columns[i], cell);
+        roles |= cell_roles(&table->columns[i], cell);
         if (table->columns[i].column.use != COLUMN_PERSON || field == PERSON_ROLE || nothing(cell, field)) continue;
+        if (person_field_identifier(field) != IDENTIFIER_WALLET) survey_person(reader->options, &place, bytes_of(NULL, 0));
         for (*any = true; cell.size > 0;) {
             const struct bytes part = part_next(&cell, field);
             const char *fault = person_record_add(&record, field, part, table->dates, &reader->arena);

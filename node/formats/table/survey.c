@@ -13,6 +13,7 @@ static bool runs(const struct survey *survey) { return survey && survey->running
 void survey_free(struct survey *survey) {
     if (survey->cancels) valueset_free(&survey->cancelled);
     buf_free(&survey->late);
+    personal_rows_free(&survey->persons);
     *survey = (struct survey){0};
 }
 
@@ -61,6 +62,10 @@ void survey_undecoded(const struct intake_options *options, const struct intake_
     options->refuse(options->context, place, NULL, ENCODING_REFUSAL);
 }
 
+void survey_person(const struct intake_options *options, const struct intake_place *place, struct bytes name) {
+    if (runs(options->survey) && intake_personal(options)) personal_rows_note(&options->survey->persons, place, name);
+}
+
 void survey_cancel(struct survey *survey, struct observable value) {
     if (!runs(survey)) return;
     survey->cancels = survey->cancels || valueset_init(&survey->cancelled, 1);
@@ -88,6 +93,7 @@ void survey_end(struct survey *survey) {
     const uint64_t *shapes = survey->shapes;
     enum foreign_shape most = FOREIGN_SETTING;
     survey_sheet_end(survey);
+    personal_rows_end(&survey->persons);
     survey->running = false;
     for (enum foreign_shape shape = FOREIGN_SETTING; shape < FOREIGN_WORDS; shape++)
         if (shapes[shape] > shapes[most]) most = shape;

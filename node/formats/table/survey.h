@@ -5,6 +5,7 @@
 
 #include "node/formats/markings/textlabel.h"
 #include "node/formats/table/announced.h"
+#include "node/formats/table/personal_rows.h"
 #include "node/formats/text/foreign.h"
 #include "node/formats/text/input.h"
 #include "node/formats/values/valueset.h"
@@ -18,6 +19,7 @@ struct survey {
     struct valueset cancelled;         /* names that an ad blocker's list allows again, if `cancels` */
     bool cancels;
     struct announced announced;
+    struct personal_rows persons; /* only of an input that the operator calls personal data */
     struct intake_place undecoded; /* of the first bytes that are not UTF-8 and would be stored; line 0: there are none */
 
     /* The rows of JSON that bring columns which its first rows lack (jsonrows.c). If there are any, the survey is made `again`. */
@@ -44,6 +46,8 @@ void survey_sentence(struct survey *survey, struct bytes text); /* a text outsid
 void survey_unreadable(struct survey *survey, struct bytes line);
 void survey_cancel(struct survey *survey, struct observable value);
 void survey_sheet_end(struct survey *survey);
+/* A row is about a person, whose name may be empty. */
+void survey_person(const struct intake_options *options, const struct intake_place *place, struct bytes name);
 
 /* Refuses a line whose bytes are not UTF-8. After a survey, that refuses the whole input. */
 void survey_undecoded(const struct intake_options *options, const struct intake_place *place);

@@ -25,6 +25,8 @@ static const struct api_field sighting_out_fields[] = {
     TEXT("kind", "As it was sent.", "seen"),
     NUMBER("total", "All that this node has reported of this kind.", 3),
     TEXT("to", "Who learns of it, as the author has chosen: `author`, `audience` or `nobody`.", "author", OPTIONAL),
+    NUMBER("still_reported", "A false positive lifts no block if the indicator has several values: their number. Dispute one.", 3,
+           OPTIONAL),
     {0},
 };
 SHAPE(sighting_out, "Sighting", "The sighting is on disk.");
@@ -75,7 +77,9 @@ static const struct api_field comment_in_fields[] = {
     TEXT("value", "A value to propose to the author.", "evil.example", OPTIONAL, .most = ITEM_VALUE_BYTES_MAX),
     FLAG("disputes", "The object is wrong, and `value`, if given, is right.", OPTIONAL),
     FLAG("readers", "Of a group's object: it is for the other readers too, who learn this agency's name with it.", OPTIONAL),
-    FLAG("unblock", "Has no effect: every dispute stops this agency's blocking of the indicator's values.", OPTIONAL),
+    TEXT("harmless", "With `disputes`: this value of the indicator is harmless, so this agency stops blocking it.", "portal.example",
+         OPTIONAL, .most = ITEM_VALUE_BYTES_MAX),
+    FLAG("unblock", "With `disputes`: all values of the indicator are harmless. So is the one that `value` replaces.", OPTIONAL),
     OWN_SOURCE(),
     {0},
 };
@@ -86,6 +90,7 @@ static const struct api_field comment_out_fields[] = {
     LABEL("Its label: that of the object."),
     ADDRESSEE(),
     TEXT("readers", "The members that may get it, if they have the object.", AN_AGENCY, MANY, UNKEPT),
+    NUMBER("still_reported", "Of a disputed indicator: how many of its values the dispute does not call harmless.", 2, OPTIONAL),
     TEXT("alone_rule", "It was meant for all readers, but goes to the author alone because of this rule.", "reader.label",
          OPTIONAL),
     TEXT("alone_agency", "The member for which that rule refuses it.", AN_AGENCY, OPTIONAL),
@@ -130,6 +135,7 @@ static const struct api_field objection_fields[] = {
     TEXT("claims", "The domain or network by which its profile claims the object's value.", "gov.example", OPTIONAL),
     TEXT("text", "Its words.", "This is our portal.", OPTIONAL),
     TEXT("value", "The value that it proposes.", "evil.example", OPTIONAL),
+    TEXT("harmless", "The one of the indicator's several values that it calls harmless.", "portal.example", OPTIONAL),
     TEXT("comment", "The id of its comment.", A_COMMENT, OPTIONAL),
     TEXT("effect", "What accepting does here: `recall`, `correct`, `add`, or `by-hand` if it is refused.", "recall", OPTIONAL),
     TEXT("answer", "Why it was declined.", "We have checked it again.", OPTIONAL),

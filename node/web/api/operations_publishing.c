@@ -1,5 +1,6 @@
 /* The API's operations that publish, correct and recall, and say who has what. */
 #include "gossip/statements/alert.h"
+#include "node/formats/stix/about.h"
 #include "node/base/clock.h"
 #include "node/engine/objects/recall_text.h"
 #include "node/formats/cover.h"
@@ -417,6 +418,7 @@ static const struct api_field alert_in_fields[] = {
     LABEL("Its label."),
     TEXT("about", "The id of an object, a value, or a person's name and date of birth.", AN_ID, OPTIONAL,
          .most = ITEM_VALUE_BYTES_MAX),
+    FLAG("no_person", "A warning is about nobody, so tools get it without `personal-data`. `personal` says the opposite.", OPTIONAL),
     FLAG("urgent", "Recipients see it first.", OPTIONAL),
     TIME("valid_until", "When it expires.", OPTIONAL),
     TERMS,
@@ -444,12 +446,15 @@ static void alert_send(struct api_call *call) {
     char id[sizeof ALERT_TYPE "--" + UUID_CHARS] = ALERT_TYPE "--";
     struct buf text = {0};
     struct json_out json = json_out_of(&text);
+    const bool says =
+        bytes_equal_text(api_text(call, "kind"), "warning") && (api_flag(call, "personal") || api_flag(call, "no_person"));
     randombytes_buf(random, sizeof random);
     uuid_v5(uuid, call->request->web->settings.agency_id, bytes_of(random, sizeof random));
     uuid_text(id + sizeof ALERT_TYPE "--" - 1, uuid);
     json_out_map(&json, KEY("type", ALERT_TYPE), KEY("spec_version", "2.1"), KEY("id", id), KEY_MOMENT("created", now_ms),
                  KEY_MOMENT("modified", now_ms), KEY("alert_kind", api_text(call, "kind")),
                  KEY_IF(until_ms != 0, KEY_MOMENT("valid_until", until_ms)),
+                 KEY_IF(says, KEY(ABOUT_PERSON_KEY, api_flag(call, "personal"))),
                  KEY_IF(api_flag(call, "urgent"), KEY("urgent", (bool)true)),
                  KEY_IF(api_text(call, "about").size > 0, KEY("about", api_text(call, "about"))),
                  KEY("description", api_text(call, "text")));

@@ -299,13 +299,13 @@ static void test_an_account_is_personal_data(void **state) {
 static void test_labels_hold(void **state) {
     struct world *world = *state = founded(3, 6);
     struct asker user;
-    world_publish(world, C, "10.1.0.1", "amber", "a");
+    world_publish(world, C, "10.1.0.1\n45.80.1.1", "amber", "a");
     world_must(world, B, "user add gina --role analyst --max-label green --may share");
     world_run(world, SETTLE);
     assert_int_equal(notify(world, A, many(3), "--tlp green --dry-run"), 0);
     assert_said(world, "\"sent\":3,"); /* a report is its own source for its hosts */
-    assert_int_equal(notify(world, A, many(1), "--tlp green --dry-run --text 'Like 10.1.0.1'"), 3);
-    assert_said(world, "10.1.0.1 is stored here under TLP:AMBER");
+    assert_int_equal(notify(world, A, many(1), "--tlp green --dry-run --text 'Like 45.80.1.1'"), 3);
+    assert_said(world, "45.80.1.1 is stored here under TLP:AMBER");
     assert_int_equal(notify(world, A, "timestamp,ip,tlp\n" SEEN ",10.1.7.7,amber\n", "--tlp green"), 0);
     assert_said(world, "\"tlp\":\"TLP:AMBER\"");
     assert_int_equal(notify(world, A, many(1), "--tlp red"), 3);

@@ -109,7 +109,7 @@ static void test_alert_without_a_record(void **state) {
     assert_false(passenger_shows(world, B, "7C," NAME ",1979-06-21\n", "7C"));
 
     alert_send(world, "Probemann, Jonas", TO_B);
-    alert_send(world, RECORD, "--tlp amber --to b");
+    alert_send(world, RECORD, TO_B);
     assert_true(police_says(world, A, "matter", "is not published, or has ended"));
     record_publish(world, TO_B);
     assert_false(police_says(world, A, "matter", "is not published"));

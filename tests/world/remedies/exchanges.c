@@ -22,7 +22,7 @@ struct world *story_alerts(void) {
     closes(world, B, "alert.unseen");
     step(world, A, "alert send --kind warning --urgent --tlp amber --to b --text 'Now'");
     closes(world, B, "alert.urgent");
-    step(world, A, "alert send --kind wanted --about " ANNA " --text 'Has left' --tlp amber --to b");
+    step(world, A, "alert send --kind wanted --about " ANNA " --text 'Has left' " PERSONAL);
     waits(world, A, "alert.without-record", "Has left", "publish the record");
     step(world, A, "publish %s " PERSONAL, anna(world));
     step(world, A, "request send --to b --kind context --about asked.example");

@@ -74,7 +74,7 @@ static void one_matter_two_answers(void **state) {
     assert_int_equal(matter_count(world), 1);
     world_run(world, MINUTE);
     for (size_t node = B; node <= D; node++) {
-        assert_true(!blocks(world, node, "sound.example") && blocks(world, node, "typo.example") == (node != C));
+        assert_true(!blocks(world, node, "sound.example") && blocks(world, node, "typo.example"));
         assert_int_equal(count_in(world_must(world, node, "news --json"), "\"kind\":\"heeded\""), node != D);
     }
     step(world, A, "sighting apart.example --accept");
@@ -120,7 +120,7 @@ static void the_objector_unblocks_only_itself(void **state) {
     assert_null(strstr(world_must(world, B, "objection add %s --text 'All wrong' --json", report.text), "unblocked"));
     const struct talk_id disputed = talk_id_of(world, B, "sound.example");
     const struct talk_id objection =
-        talk_id_in(world_must(world, B, "objection add %s --text Ours --readers --json", disputed.text), "unblocked");
+        talk_id_in(world_must(world, B, "objection add %s --text Ours --unblock --readers --json", disputed.text), "unblocked");
     world_run(world, TALK_SETTLE);
     assert_false(blocks(world, B, "sound.example"));
     assert_true(blocks(world, B, "typo.example") && blocks(world, C, "sound.example"));

@@ -155,6 +155,7 @@ class Sighting(TypedDict):
     kind: str
     total: int
     to: NotRequired[str]
+    still_reported: NotRequired[int]
 
 
 class CommentPage(TypedDict):
@@ -169,6 +170,7 @@ class CommentSent(TypedDict):
     tlp: Literal["TLP:CLEAR", "TLP:GREEN", "TLP:AMBER", "TLP:AMBER+STRICT"]
     to: str
     readers: NotRequired[list[str]]
+    still_reported: NotRequired[int]
     alone_rule: NotRequired[str]
     alone_agency: NotRequired[str]
     warned: bool
@@ -755,6 +757,7 @@ class Objection(TypedDict):
     claims: NotRequired[str]
     text: NotRequired[str]
     value: NotRequired[str]
+    harmless: NotRequired[str]
     comment: NotRequired[str]
     effect: NotRequired[str]
     answer: NotRequired[str]
@@ -1151,16 +1154,16 @@ class Client(Connection):
         """The items of all pages of list_alerts."""
         return self._items("/alerts", "", {"limit": limit}, {})
 
-    def send_alert(self, *, kind: str, text: str, tlp: str, about: str | None = None, urgent: bool | None = None,
-            valid_until: str | datetime | None = None, to: list[str] | None = None, to_all: bool | None = None,
-            pap: str | None = None, purposes: list[str] | None = None, legal_basis: str | None = None,
+    def send_alert(self, *, kind: str, text: str, tlp: str, about: str | None = None, no_person: bool | None = None,
+            urgent: bool | None = None, valid_until: str | datetime | None = None, to: list[str] | None = None,
+            to_all: bool | None = None, pap: str | None = None, purposes: list[str] | None = None, legal_basis: str | None = None,
             retain_until: str | datetime | None = None, personal: bool | None = None, own_source: str | None = None,
             dry_run: bool | None = None, idempotency_key: str | None = None) -> AlertSent:
         """Send an alert."""
         answer: AlertSent = self._call("POST", "/alerts", "", {}, {"kind": kind, "text": text, "tlp": tlp, "about": about,
-            "urgent": urgent, "valid_until": valid_until, "to": to, "to_all": to_all, "pap": pap, "purposes": purposes,
-            "legal_basis": legal_basis, "retain_until": retain_until, "personal": personal, "own_source": own_source,
-            "dry_run": dry_run}, {"Idempotency-Key": idempotency_key})
+            "no_person": no_person, "urgent": urgent, "valid_until": valid_until, "to": to, "to_all": to_all, "pap": pap,
+            "purposes": purposes, "legal_basis": legal_basis, "retain_until": retain_until, "personal": personal,
+            "own_source": own_source, "dry_run": dry_run}, {"Idempotency-Key": idempotency_key})
         return answer
 
     def report_sighting(self, id: str, *, kind: str | None = None, count: int | None = None, author: str | None = None,
@@ -1177,12 +1180,12 @@ class Client(Connection):
         return answer
 
     def add_comment(self, id: str, *, text: str, value: str | None = None, disputes: bool | None = None,
-            readers: bool | None = None, unblock: bool | None = None, own_source: str | None = None, author: str | None = None,
-            idempotency_key: str | None = None, reason: str | None = None) -> CommentSent:
+            readers: bool | None = None, harmless: str | None = None, unblock: bool | None = None, own_source: str | None = None,
+            author: str | None = None, idempotency_key: str | None = None, reason: str | None = None) -> CommentSent:
         """Comment on a partner's object, or reply to a comment. It goes to one agency: the object's author, or that of the
         comment. With `readers` the author's node passes it on."""
         answer: CommentSent = self._call("POST", "/objects/{}/comments", id, {"author": author}, {"text": text, "value": value,
-            "disputes": disputes, "readers": readers, "unblock": unblock, "own_source": own_source},
+            "disputes": disputes, "readers": readers, "harmless": harmless, "unblock": unblock, "own_source": own_source},
             {"Idempotency-Key": idempotency_key, "Comity-Reason": reason})
         return answer
 

@@ -9,7 +9,12 @@
 #include "node/engine/recall/ends/ending.h"
 #include "node/engine/recall/ends/secondhand.h"
 #include "node/engine/runtime/list_rows.h"
+#include "gossip/statements/alert.h"
+#include "node/engine/objects/walk.h"
+#include "node/engine/policy/lifetime.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/formats/stix/about.h"
+#include "node/formats/stix/file_object.h"
 #include "node/formats/json/jsonpick.h"
 #include "node/formats/table/generate.h"
 
@@ -144,6 +149,43 @@ static void version_leaves(struct engine *engine, struct store_batch *batch, con
         older_withdraw(engine, batch, name, &last, cause);
 }
 
+/* Does an alert that is still in force have the file too? */
+static bool is_wanted(struct engine *engine, struct object_name file) {
+    struct walk walk = {.engine = engine, .depth = WALK_CURRENT};
+    struct object_view view;
+    bool wanted = false;
+    walk_find(&walk, (struct observable){OBSERVABLE_TEXT, file.id});
+    while (!wanted && walk_next(&walk, &view))
+        wanted = bytes_equal_text(view.item.type, ALERT_TYPE) && memcmp(view.author, file.author, AGENCY_ID_BYTES) == 0 &&
+                 !lifetime_over_here(engine, &view.head, &view.item, engine_wall_ms(engine));
+    walk_leave(&walk);
+    return wanted;
+}
+
+static void part_expire(struct engine *engine, struct store_batch *batch, struct object_name name) {
+    const struct end end = ending_upto(engine, name, END_EXPIRED, END_ALL);
+    ending_put(engine, batch, name, &end, ending_because("its alert has expired"));
+}
+
+/* An alert's photographs have no date of their own. Each node ends them when the alert expires there. */
+static void files_expire(struct engine *engine, struct store_batch *batch, const uint8_t *author, const struct item *alert) {
+    struct buf files = {0}, parts = {0};
+    struct object_view view;
+    uint32_t count = about_alert_files(&files, alert);
+    for (struct pack_reader ids = pack_reader_of(bytes_of_buf(&files)); count > 0 && !files.failed; count--) {
+        const struct object_name file = {author, pack_read_str(&ids)};
+        if (is_wanted(engine, file) || object_view_newest(engine, &view, file.id, author) != OK) continue;
+        buf_clear(&parts);
+        uint32_t left = file_object_parts(&parts, &view.item);
+        for (struct pack_reader each = pack_reader_of(bytes_of_buf(&parts)); left > 0 && !parts.failed; left--)
+            part_expire(engine, batch, (struct object_name){author, pack_read_str(&each)});
+        part_expire(engine, batch, file);
+    }
+    if (files.failed || parts.failed) engine_fail(engine, "out of memory for an alert's files");
+    buf_free(&files);
+    buf_free(&parts);
+}
+
 void ending_follows(struct engine *engine, struct store_batch *batch, const struct arrived *object, enum tombstone_cause cause) {
     const struct ending *ending = ending_of(engine);
     const bool passed_on = bytes_equal_text(object->item->type, SHARE_TYPE);
@@ -157,6 +199,8 @@ void ending_follows(struct engine *engine, struct store_batch *batch, const stru
     if (cause == TOMBSTONE_RECALL && ending->recall_written_ms == 0 && !store_carried(object->head->node_id)) return;
     const struct item *item = passed_on ? &inside : object->item;
     if (!statement_is(item->type)) version_leaves(engine, batch, object, item, passed_on ? &share : NULL, cause);
+    if (!passed_on && (cause == TOMBSTONE_EXPIRY || cause == TOMBSTONE_RETENTION))
+        files_expire(engine, batch, object->head->agency_id, item);
 }
 
 /* Say B has version 1 from A, and version 2 as C passed it on. A recalls version 2. Version 1 ends too, unless A has published it

@@ -5,6 +5,7 @@
 #include "node/engine/objects/prove.h"
 #include "node/engine/recall/holds/standing_holds.h"
 #include "node/engine/runtime/rows.h"
+#include "node/base/fields.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/recall/recalls.h"
 
@@ -84,7 +85,7 @@ void hold_index_free(struct engine *engine) { multimap_free(&hold_index_of(engin
 static enum err row_index(struct engine *engine, size_t at) {
     struct hold hold;
     if (!hold_read(&hold, records_at(holds(engine), at))) return OK;
-    const uint64_t mark = store_id_mark(engine->store, hold.id);
+    const uint64_t mark = store_id_mark(engine->store, hold_object(hold.id, NULL));
     return multimap_add(&hold_index_of(engine)->numbers, mark, holds(engine)->rows[at].number) ? OK : ERR_MEMORY;
 }
 
@@ -106,16 +107,52 @@ static int number_compare(const void *number, const void *other) {
     return (one > its) - (one < its);
 }
 
-static size_t hold_index(const struct engine *engine, struct bytes id, struct hold *out) {
+struct bytes hold_name(char room[static ITEM_ID_BYTES_MAX + 1], struct bytes id, struct bytes case_name) {
+    if (case_name.size == 0 || id.size + 1 + case_name.size > ITEM_ID_BYTES_MAX) return id;
+    memcpy(room, id.data, id.size);
+    room[id.size] = '@';
+    memcpy(room + id.size + 1, case_name.data, case_name.size);
+    return bytes_of(room, id.size + 1 + case_name.size);
+}
+
+struct bytes hold_object(struct bytes name, struct bytes *case_name) {
+    const struct bytes id = fields_split(&name, '@');
+    if (case_name) *case_name = name;
+    return id;
+}
+
+static size_t index_next(const struct engine *engine, struct bytes id, uint32_t *at, struct hold *out) {
     const struct records *records = holds(engine);
     const uint64_t mark = records->count > 0 ? store_id_mark(engine->store, id) : 0;
     uint64_t number;
     static_assert(offsetof(struct records_row, number) == 0, "rows are compared as numbers");
-    for (uint32_t at = 0; records->count > 0 && multimap_next(&hold_index_of(engine)->numbers, mark, &at, &number);) {
+    while (records->count > 0 && multimap_next(&hold_index_of(engine)->numbers, mark, at, &number)) {
         const struct records_row *row = bsearch(&number, records->rows, records->count, sizeof *row, number_compare);
-        if (row && hold_read(out, bytes_of_buf(&row->value)) && bytes_equal(out->id, id)) return (size_t)(row - records->rows);
+        if (row && hold_read(out, bytes_of_buf(&row->value)) && bytes_equal(hold_object(out->id, NULL), id))
+            return (size_t)(row - records->rows);
     }
     return SIZE_MAX;
+}
+
+static size_t hold_index(const struct engine *engine, struct bytes name, struct hold *out) {
+    size_t index;
+    for (uint32_t at = 0; (index = index_next(engine, hold_object(name, NULL), &at, out)) != SIZE_MAX && !bytes_equal(out->id, name);)
+        continue;
+    return index;
+}
+
+bool hold_next(const struct engine *engine, struct bytes id, uint32_t *at, struct hold *out, uint64_t *number) {
+    const size_t index = index_next(engine, id, at, out);
+    if (index != SIZE_MAX) *number = holds(engine)->rows[index].number;
+    return index != SIZE_MAX;
+}
+
+bool hold_keeps(const struct engine *engine, const struct item *item) {
+    char room[ITEM_ID_BYTES_MAX + 1];
+    struct marks marks;
+    struct hold hold;
+    if (hold_index(engine, item->id, &hold) != SIZE_MAX) return true;
+    return marks_decode(&marks, item->marks) == OK && hold_index(engine, hold_name(room, item->id, marks.case_ref), &hold) != SIZE_MAX;
 }
 
 static enum err row_keep(struct engine *engine, struct store_batch *batch, size_t at, const struct hold *hold) {

@@ -64,6 +64,13 @@ enum err holds_load(struct engine *engine) MUST_USE;
 
 /* Finds the legal hold on this object; false: there is none. The pointers in `out` are valid until a hold is set or lifted. */
 bool hold_find(const struct engine *engine, struct bytes id, struct hold *out, uint64_t *number);
+/* Two cases may have a record of one person, under one id. So a hold that was placed in a case stands under the name ID@CASE, and
+   keeps only that case's record. The name is the bare id if there is no case, or no room for it. */
+struct bytes hold_name(char room[static ITEM_ID_BYTES_MAX + 1], struct bytes id, struct bytes case_name);
+struct bytes hold_object(struct bytes name, struct bytes *case_name); /* the two parts of such a name */
+/* The next hold on this id, of any case or of none. *at begins as 0. */
+bool hold_next(const struct engine *engine, struct bytes id, uint32_t *at, struct hold *out, uint64_t *number);
+bool hold_keeps(const struct engine *engine, const struct item *item); /* by its id, or in the case that its marks name */
 bool hold_ordered(const struct engine *engine, struct bytes id); /* has somebody put this object on hold by itself? */
 /* Sets a legal hold, which keeps every stored and future version of the object. ERR_EXISTS: it is already on hold. ERR_FULL,
    ERR_MEMORY. */

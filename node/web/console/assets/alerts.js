@@ -19,6 +19,7 @@ import { t, t_or } from "./words.js";
 
 const TYPE = "x-comity-alert";
 const FILES_MAX = 20;
+const OF_PERSONS = ["wanted", "missing", "identify", "unidentified-remains"];
 const KINDS = ["warning", "imminent-threat", "modus-operandi", "wanted", "missing", "identify", "unidentified-remains", "assets"];
 
 /** A person's record of a case, which goes with the alert. @param {Page} page */
@@ -44,11 +45,14 @@ async function compose(page) {
     begun = new_object(TYPE),
     record = fields.record ? await record_load(page) : null,
     files = file_fields({ required: false, within: true }),
+    answers = ["", "yes", "no"].map((word) => [word, word ? t("alerts.person." + word) : "–"]),
+    person = choice(t("alerts.person"), "person", answers, "", t("alerts.person.note")),
     unmatched = el("p", { class: "notice", role: "status", hidden: true }, t("alerts.unmatched"));
   const what = el(
     "form",
     { class: "fields", onsubmit: (event) => event.preventDefault(), oninput: () => form.changed() },
     choice(t("kind"), "kind", kinds, record ? "wanted" : fields.kind),
+    person,
     area(t("alerts.text"), { name: "text", rows: 7, required: true, maxlength: 16000 }),
     record?.node ?? field(t("alerts.about"), { name: "about", value: fields.about ?? "", class: "value" }, t("alerts.about.note")),
     unmatched,
@@ -58,11 +62,14 @@ async function compose(page) {
   );
   /** @returns {Values | null} */
   const content = () => {
-    const { kind, text, about, until, urgent } = values_of(what);
+    const { kind, text, about, until, urgent, person: said } = values_of(what);
+    person.hidden = kind !== "warning" || Boolean(record);
+    const personal = OF_PERSONS.includes(kind) || (!person.hidden && said === "yes");
     const alert = JSON.stringify({
       ...begun,
       alert_kind: kind,
       valid_until: until ? new Date(until).toISOString() : undefined,
+      about_person: !person.hidden && said ? personal : undefined,
       urgent: urgent ? true : undefined,
       about: record?.id ?? (about.trim() || undefined),
       description: text,
@@ -70,7 +77,8 @@ async function compose(page) {
     });
     // As the context of a record, the alert gets that record's label and conditions (node/web/console/console_report.h).
     if (!text.trim()) return null;
-    return record ? { text: record.file, linked: record.id, context: alert } : { text: alert };
+    if (record) return { text: record.file, linked: record.id, context: alert };
+    return personal ? { text: alert, personal: "on" } : { text: alert };
   };
   const checked = (/** @type {Shared | null} */ answer) => void (unmatched.hidden = !answer?.rows.some((row) => row.unmatched));
   const sent = async (/** @type {Shared} */ answer) => {

@@ -66,7 +66,7 @@ async function erase(file) {
 export function hold_button(name, id, page) {
   const submit = (/** @type {Values} */ { order }) =>
     id
-      ? request("evidence hold", { name: id, note: order })
+      ? request("evidence hold", { name: `${id}@${name}`, note: order })
       : request("evidence hold standing", { scope: HOLD_CASE, what: name, order });
   const place = async () => {
     const fields = [

@@ -54,9 +54,9 @@ const quoted = (each) => el("blockquote", {}, foreign(each.agency, 80), ": ", fo
 /**
  * Resolves to the node's answer, or to undefined.
  * @param {"comment" | "reply" | "propose" | "dispute"} kind @param {Subject[]} subjects to choose from @param {Page} page
- * @param {CommentRow} [answered] by a reply
+ * @param {CommentRow} [answered] by a reply @param {string} looked_up the value that a dispute is about
  */
-async function write(kind, subjects, page, answered) {
+async function write(kind, subjects, page, answered, looked_up = "") {
   const several = new Set(subjects.map((each) => each.author)).size > 1,
     name = (/** @type {Subject} */ each) => (several ? plain(each.author, 40) + ": " : "") + plain(each.title, 100);
   const options = subjects.map((each, at) => [String(at), name(each)]),
@@ -95,20 +95,24 @@ async function write(kind, subjects, page, answered) {
     each.addEventListener("change", () => plan().catch((error) => put(outcome, problem(error))));
   await plan();
   const value = { name: "value", class: "value", required: kind === "propose", autocapitalize: "none", spellcheck: "false" };
+  const verdicts = ["", "yes", "no"].map((word) => [word, word ? t("objection.harmless." + word) : "–"]),
+    harmless = choice(t("objection.harmless"), "harmless", verdicts, "", t("objection.unblocks"));
+  part_of(harmless, "select").required = true;
   const fields = [
     answered && quoted(answered),
     which || (subjects[0].title && el("p", {}, el("strong", {}, foreign(subjects[0].title, 160)))),
     ["propose", "dispute"].includes(kind) && field(t("comments.value." + kind), value, t("comments.value.note")),
     area(t("comments.text"), { name: "text", required: true, maxlength: TEXT_MAX }),
     whom,
-    kind === "dispute" && el("p", {}, t("objection.unblocks")),
+    kind === "dispute" && harmless,
     source_fold(),
     outcome,
   ].filter(Boolean);
   const submit = (/** @type {Values} */ values) => {
     if (planned !== JSON.stringify(body())) throw new Error(t("comments.wait"));
     const words = { text: values.text.replaceAll("\r\n", "\n"), value: (values.value ?? "").trim() };
-    return told("comment add", { ...body(), ...words, own_source: values.own_source });
+    const said = values.harmless === "yes" ? { unblock: true, harmless: looked_up } : { keeps: true };
+    return told("comment add", { ...body(), ...words, ...said, own_source: values.own_source });
   };
   const done = await dialog(t("comments." + kind), fields, t("comments.send"), submit);
   if (done?.alone_rule) toast(new Error(alone_words(done)));
@@ -125,9 +129,9 @@ export function comment_button(object, page) {
   return may("share") && !location.hash.startsWith("#dossier") && button(t("comments.comment"), press);
 }
 
-/** For a value's page. @param {Subject[]} indicators of partners @param {Page} page */
-export const dispute_button = (indicators, page) =>
-  button(t("comments.dispute"), async () => (await write("dispute", indicators, page)) && page.reload());
+/** For a value's page. @param {Subject[]} indicators of partners @param {string} value @param {Page} page */
+export const dispute_button = (indicators, value, page) =>
+  button(t("comments.dispute"), async () => (await write("dispute", indicators, page, undefined, value)) && page.reload());
 
 // --- reading ---
 

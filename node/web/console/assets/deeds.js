@@ -157,7 +157,7 @@ export async function correct(object, page) {
 // --- sightings ---
 
 /** @param {Shown[]} objects that report the same thing @param {Page} page */
-export async function sight(objects, page) {
+export async function sight(objects, page, value = "") {
   /** @param {Shown} object @param {number} at */
   const box = (object, at) =>
     check([foreign(object.author, 60), ": ", foreign(object.title, 80)], { name: "object" + at, checked: true });
@@ -174,13 +174,16 @@ export async function sight(objects, page) {
     const chosen = objects.filter((object, at) => values["object" + at]);
     if (chosen.length === 0) throw new Error(t("sight.choose"));
     for (const object of chosen.filter((each) => !reported.has(each))) {
-      await request("sighting", {
+      const { still_reported } = await told("sighting", {
         object: object.id,
         author: object.author,
         kind: Number(values.kind),
         count: Number(values.count),
       });
       reported.add(object);
+      // The report names no value, so an internal dispute says which of several is harmless.
+      const said = { id: object.id, author: object.author, disputes: true, inside: true, text: t("sight.false_positive") };
+      if (still_reported && value) await told("comment add", { ...said, harmless: value });
     }
   };
   if (!(await dialog(t("deed.sight"), fields, t("sight.send"), submit))) return;
@@ -220,7 +223,7 @@ export function value_buttons({ value, objects }, page) {
   const indicators = objects.filter((object) => object.type === "indicator" && !object.own).slice(0, 20);
   return [
     may("share") &&
-      indicators.length > 0 && [button(t("deed.sight"), () => sight(indicators, page)), dispute_button(indicators, page)],
+      indicators.length > 0 && [button(t("deed.sight"), () => sight(indicators, page, value)), dispute_button(indicators, value, page)],
     may("share") && leads(t("page.share"), "share", { value }),
     may("requests") && leads(t("deed.ask"), "requests", { about: value }),
     may("requests") && may("records") && leads(t("deed.hit"), "hits", { value }),

@@ -69,6 +69,7 @@ export function verdict(told, search) {
         detail && [" (", foreign(detail, 80), ")"],
         ".",
       ),
+      search?.verdict_lacking && el("p", {}, el("strong", {}, t("verdict.lacking")), " ", foreign(search.verdict_lacking, 160)),
       search && scored_apart(told, never),
       others.length > 0 && el("p", {}, t("verdict.others"), " ", others.map((each) => reason_words(each, told)).join("; "), "."),
       search && el("p", {}, t("value.sources"), ": ", sources(told.authors.map((each) => each.agency))),

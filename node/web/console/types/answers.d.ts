@@ -77,6 +77,7 @@ interface Requests {
   "group directory": Directory;
   "group list": { groups: GroupRow[] };
   "group show": Group;
+  "sighting": Api["Sighting"];
   "group terms": { tlp_max: string; purpose: string; retain_until?: string };
   "held list": HeldEntry;
   "held values": { objects: { values: string[] }[]; cursor: number };

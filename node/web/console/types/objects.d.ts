@@ -111,6 +111,7 @@ interface Search {
   outer?: string;
   score?: ScoreTerms;
   verdict_reasons?: string[];
+  verdict_lacking?: string;
 }
 interface Judged extends Verdict {
   value: string;

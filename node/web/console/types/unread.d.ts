@@ -18,7 +18,6 @@ type UnreadRequest =
   | "reach probe"
   | "recall"
   | "request show"
-  | "sighting"
   | "tag remove"
   | "token remove"
   | `trust ${"accept" | "suspend"}`
