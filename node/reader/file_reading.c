@@ -5,7 +5,6 @@
 #include "node/formats/json/document.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/markings/file_label.h"
-#include "node/formats/stix/file_words.h"
 #include "node/formats/text/excerpt.h"
 #include "node/formats/text/word_filter.h"
 #include "node/process/confined.h"
@@ -130,7 +129,6 @@ void file_reading_judged(const struct file_reading *reading, struct bytes name, 
                          struct buf *words) {
     file_label_read(label, name, reading->fault == FILE_STOPPED ? content : bytes_of(NULL, 0));
     outer_label_add(label, &reading->label.label, reading->label.where, bytes_of(NULL, 0));
-    if (reading->fault == FILE_STOPPED) file_words_of_name(words, name);
     buf_put(words, reading->words);
 }
 

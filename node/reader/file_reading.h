@@ -49,7 +49,7 @@ void file_read(struct file_reading *out, enum unpacker_purpose purpose, struct b
 /* For a caller that asks the unpacker itself: the wish, and then the result from `answer` and the unpacker's error. */
 struct unpacker_wish file_reading_wish(enum unpacker_purpose purpose, struct bytes name);
 void file_reading_take(struct file_reading *reading, enum err err);
-/* Adds the markings and values of a file that leaves. Those of its name and first lines do not depend on the child. */
+/* Adds the markings and values of a file that leaves. The markings in its name and first lines do not depend on the child. */
 void file_reading_judged(const struct file_reading *reading, struct bytes name, struct bytes content, struct outer_label *label,
                          struct buf *words);
 /* Appends the text that a reading's `text` holds. ERR_CORRUPT, ERR_MEMORY. */

@@ -2,6 +2,7 @@
 #include "node/reader/opening.h"
 
 #include "gossip/codec/pack.h"
+#include "node/base/fields.h"
 #include "node/base/texts.h"
 #include "node/formats/file_text.h"
 #include "node/formats/mail/mail.h"
@@ -91,15 +92,28 @@ static void found_put(struct opening *opening, struct buf *text) {
     buf_free(text);
 }
 
+/* Reads "TLP:" at a line's end with its colour. A seam would show too little to tell a marking from a legend of all labels. */
+static void label_read(struct opening *opening, struct bytes name, struct bytes text, bool document) {
+    struct buf joined = {};
+    const bool cut = holds(text, "TLP:\n") || holds(text, "PAP:\n");
+    while (cut && text.size > 0) {
+        const struct bytes line = fields_split(&text, '\n');
+        buf_put(&joined, line);
+        const bool goes_on =
+            (bytes_ends(line, "TLP:") || bytes_ends(line, "PAP:")) && !bytes_begins(text, "TLP") && !bytes_begins(text, "PAP");
+        if (!goes_on) buf_put_u8(&joined, '\n');
+    }
+    file_text_label(&opening->label, name, cut ? bytes_of_buf(&joined) : text, document);
+    if (joined.failed) opening_fault(opening, name, FILE_LARGE);
+    buf_free(&joined);
+}
+
 /* Takes and frees a text, with the words that its lines' ends cut. */
 static void plain_put(struct opening *opening, struct bytes name, struct buf *plain, bool document) {
     const struct bytes text = bytes_of_buf(plain);
     struct buf seams = {};
-    if (text.size > 0) file_text_label(&opening->label, name, text, document);
+    if (text.size > 0) label_read(opening, name, text, document);
     if (document || text.size <= PROSE_BYTES_MAX) wrapped_seams(&seams, text);
-    /* A seam shows too little to tell a marking from a legend of all labels. */
-    if (seams.size > 0 && textlabel_possible(bytes_of_buf(&seams)) && !textlabel_read(&(struct textlabel){}, text))
-        file_text_label(&opening->label, name, bytes_of_buf(&seams), false);
     found_put(opening, plain);
     found_put(opening, &seams);
 }
@@ -204,7 +218,7 @@ static void markup_read(struct opening *opening, struct bytes name, struct bytes
     struct buf shown = {};
     if (!page && (text.size > PROSE_BYTES_MAX || !(holds(text, "</") || has_entity(text)))) return;
     const enum err err = html_text(&shown, text, (struct html_reading){.struck = true, .title = &shown});
-    if (err != ERR_UTF8) opening_fault(opening, name, opening_fault_of(err));
+    if (err == ERR_NOT_FOUND || (page && err != ERR_UTF8)) opening_fault(opening, name, opening_fault_of(err));
     opening_text(opening, name, bytes_of_buf(&shown), page);
     buf_free(&shown);
 }

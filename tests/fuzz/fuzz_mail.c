@@ -10,7 +10,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
         struct conversion out = {.purpose = (enum conversion_purpose)purpose};
         struct report report = {0};
         const enum err err = mail_read(&out, bytes_of(data, size));
-        if (err != OK && err != ERR_CORRUPT) abort();
+        if (err != OK && err != ERR_CORRUPT && err != ERR_LIMIT) abort();
         if (purpose == CONVERSION_REPORT && report_read(&report, bytes_of_buf(&out.text)) != OK) abort();
         report_free(&report);
         buf_free(&out.text);

@@ -46,7 +46,7 @@ INSTALLED = {
     "mkdocs-material": r'dpkg-shlibdeps|"make", "html"',
     "softhsm2": r"softhsm2|fixture_token",
     "valgrind": r"\bvalgrind\b",
-    "poppler-utils": r"pdftotext|\bdef pdf\b|" + imported("papers"),
+    "poppler-utils": r"pdftotext|\bdef pdf\b|" + imported("reading.papers"),
     "gcc": r'\("cc",|\["cc",',
     "clang-tidy-22": r"clang-tidy-22 -",
     "shellcheck pyflakes3 mypy": r"\bpyflakes3\b",

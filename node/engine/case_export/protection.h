@@ -2,11 +2,11 @@
    record stays out, and so does the note with her surname, the request about her number, its answer, and a file linked to her.
 
    A *protected* exhibit has the role of a witness, victim or minor, and was not ticked. Its id, names and identifiers are looked
-   for in all other exhibits, in any spelling that a search would find, and in the texts of files (files/file_texts.h). One word of a
-   name is enough, unless a person who is not protected has that word too. A photograph or an unread file may be her statement, and stays out.
-   So does a text with a number that may be hers, because no record or published object that goes has it (stray_numbers.h).
-   Her date of birth counts too, and so does the name of a protected person of another case (telltales.h).
-   This leaves out too much rather than too little: the user sees why, and can tick each exhibit. */
+   for in all other exhibits, in any spelling that a search would find, and in the texts of files (files/file_texts.h). One word of
+   a name is enough, unless a person who is not protected has that word too. A photograph or an unread file may be her statement,
+   and stays out. So does a text with a number that may be hers, because no record or published object that goes has it
+   (stray_numbers.h). Her date of birth counts too, and so does the name of a protected person of another case (telltales.h). This
+   leaves out too much rather than too little: the user sees why, and can tick each exhibit. */
 #ifndef NODE_PROTECTION_H
 #define NODE_PROTECTION_H
 

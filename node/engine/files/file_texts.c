@@ -1,4 +1,3 @@
-#define _GNU_SOURCE /* memmem */
 #include "node/engine/files/file_texts.h"
 
 #include "crypto/units.h"
@@ -37,7 +36,7 @@ static_assert(CASE_ID_BYTES <= AGENCY_ID_BYTES);
 
 static bool has_content(const struct item *item) {
     return bytes_equal_text(item->type, "file") &&
-           memmem(item->text.data, item->text.size, FILE_OBJECT_PARTS_KEY, strlen(FILE_OBJECT_PARTS_KEY));
+           jsonpick_exists(item->text, FILE_OBJECT_PARTS_KEY);
 }
 
 /* --- the table --- */

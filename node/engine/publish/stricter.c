@@ -12,6 +12,8 @@
 #include "node/engine/runtime/runtime.h"
 #include "gossip/statements/inquiry.h"
 #include "node/formats/json/jsonpick.h"
+#include "node/formats/stix/file_object.h"
+#include "node/formats/stix/file_words.h"
 #include "node/formats/stix/request_object.h"
 #include "node/formats/affected/finding_part.h"
 #include "node/formats/derived.h"
@@ -380,6 +382,11 @@ static void on_packed(void *naming, struct bytes text) { named_in_text(naming, t
 static void file_name_judge(struct naming *naming, const struct item *file) {
     uint8_t room[ITEM_VALUE_BYTES_MAX];
     const struct bytes name = jsonpick_string(file->text, "name", room, sizeof room);
+    struct buf words = {0};
+    if (jsonpick_exists(file->text, FILE_OBJECT_PARTS_KEY)) file_words_of_name(&words, name); /* too slow for a list of hashes */
+    named_in_text(naming, bytes_of_buf(&words));
+    naming->failed |= words.failed;
+    buf_free(&words);
     for (size_t end = name.size, cut = 0; end-- > 0 && cut < 2;)
         if (name.data[end] == '.') {
             named_in_text(naming, bytes_of(name.data, end));

@@ -1,6 +1,6 @@
 /* file_words: the engine judges the text of each file that leaves, but it opens no document and gets a file in parts. So the
-   client, which has the file read (node/reader/file_reading.h), puts the values that it names into the parts, as their first member.
-   The engine takes that member out again before anything is stored or sent. Pure. */
+   client, which has the file read (node/reader/file_reading.h), puts the values that it names into the parts, as their first
+   member. The engine takes that member out again before anything is stored or sent. Pure. */
 #ifndef NODE_FILE_WORDS_H
 #define NODE_FILE_WORDS_H
 

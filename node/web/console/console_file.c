@@ -4,8 +4,8 @@
 
    Fields: name; content (base64url, without padding); tlp; uuid (random, for the file object's id); about (the person in the file);
    personal. Then either `case`; or `to`, marks (encoded, in hexadecimal), answers (the id of a request's copy) own_source and
-   unread (the names of unread files that may go, one a line; or "true"). Response: {id, checked}, which is "text", "strings" for a picture or
-   sample, "unread", or "" for a case. A partner gets the whole file or nothing. */
+   unread (the names of unread files that may go, one a line; or "true"). Response: {id, checked}, which is "text", "strings" for a
+   picture or sample, "unread", or "" for a case. A partner gets the whole file or nothing. */
 #include "node/web/console/console_act.h"
 
 #include "node/base/clock.h"

@@ -8,7 +8,7 @@ import zipfile
 
 import web
 from lib import check_equal, must
-from papers import pdf
+from reading.papers import pdf
 
 RECORDS = "version: 1\nown: {police: yes}\nexits: {console: {own_records: yes}}\n"
 GROUNDS = ("--purpose", "investigation", "--legal-basis", "Art. 3", "--retain-until", "90d")

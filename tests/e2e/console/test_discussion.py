@@ -165,6 +165,13 @@ def left_out(place):
         page.click("Send to the group")
         page.sees("TLP:RED stands in the first lines of")
         check("list.txt" not in cert("feed", "--type", "file").text, "the marked file is not published")
+        page.click("Remove the files")
+        page.all("main input[type=file]")[0].send_keys(place.path("torn.pdf", b"%PDF-1.4 torn"))
+        page.click("Send to the group")
+        page.sees("The node cannot read all of torn.pdf")
+        check("torn.pdf" not in cert("feed", "--type", "file").text, "an unread file waits")
+        page.click("I have read it", "dialog")
+        must(lambda: "torn.pdf" in cert("feed", "--type", "file").text, 20, "it goes after the yes")
     finally:
         page.close()
 

@@ -12,8 +12,8 @@ import uuid
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
 from api.described import ALL, Api  # noqa: E402
 from browser import Asker  # noqa: E402
-from lib import COMITY, OK, REFUSED, bundle, check, check_equal, main, must, story  # noqa: E402
-from papers import locked, mail, open_document, pdf, rich, slides, tarred, word, workbook, zipped  # noqa: E402
+from lib import COMITY, OK, REFUSED, check, check_equal, main, must, story  # noqa: E402
+from reading.papers import locked, mail, open_document, pdf, rich, slides, tarred, word, workbook, zipped  # noqa: E402
 from web import configure, enable, start  # noqa: E402
 
 SECRET, ADDRESS = "night-ferry.example.net", "198.51.100.93"
@@ -72,6 +72,8 @@ def command_door(place, node):
     check_equal([str(each) for each, why in results.values() if each.code != REFUSED or why not in str(each) or
                  "--unread" not in str(each)], [], "what cannot be read waits, and the refusal says why")
     check_equal(node.feed("--type", "file"), [], "nothing has left")
+    legend = "TLP:CLEAR\n" + "Patch the server today.\n" * 40 + "The labels are TLP:\nRED, TLP:AMBER, TLP:GREEN and TLP:CLEAR.\n"
+    check_equal(send("legend.pdf", pdf(legend)).code, OK, "a legend that a line's end cuts is no marking")
     results = [send(name, content) for name, content in wrappings("We meet at ten in room four.\n").items()]
     check_equal([str(each) for each in results if each.code != OK or "checked" in str(each)], [], "clean files go")
     for name, content in (("a.jpg", PHOTOGRAPH), ("sample.zip", locked("a.exe")), ("cover.pdf", pdf(None, "A", "B", "C"))):
@@ -104,15 +106,15 @@ def api_door(node):
 
     def accepted(content, **more):
         parts = [{"type": "artifact", "spec_version": "2.1", "id": "artifact--%s" % uuid.uuid4(),
-                  "payload_bin": base64.b64encode(content[at:at + (128 << 10)]).decode()} for at in range(0, len(content), 128 << 10)]
+                  "payload_bin": base64.b64encode(content[at:at + (128 << 10)]).decode()}
+                 for at in range(0, len(content), 128 << 10)]
         before = len(node.feed("--type", "artifact"))
-        text = bundle(parts)
-        api.ask("publish", content=text if isinstance(text, str) else text.decode(), tlp="TLP:GREEN", to=["c"], **more)
+        api.ask("publish", content=json.dumps({"type": "bundle", "objects": parts}), tlp="TLP:GREEN", to=["c"], **more)
         return len(node.feed("--type", "artifact")) - before
 
     long = os.urandom(200_000)
-    check_equal([accepted(pdf("TLP:RED")), accepted(word(SECRET)), accepted(pdf(SECRET, padding=long)), accepted(pdf(None))], [0] * 4,
-                "an artifact is read, also in several parts")
+    check_equal([accepted(pdf("TLP:RED")), accepted(word(SECRET)), accepted(pdf(SECRET, padding=long)), accepted(pdf(None))],
+                [0] * 4, "an artifact is read, also in several parts")
     check_equal([accepted(pdf(None), unread=True), accepted(pdf("Agenda at www.example.org", padding=long)), accepted(PHOTOGRAPH)],
                 [1, 2, 1], "what may go, goes")
     check("x_comity_words" not in json.dumps(node.feed()), "as it was given")
@@ -132,7 +134,8 @@ def kept(place):
     """The engine's own unpacker reads what is added to a case, and the search finds her in each wrapping."""
     node = place.alone("a")
     node("case", "open", "K-1", *GROUNDS)
-    files = {**wrappings("Statement of Jürgen Öster-\nmann.\n"), "scan.pdf": pdf(None), "p.jpg": PHOTOGRAPH, "q.docx": word("Agenda")}
+    files = {**wrappings("Statement of Jürgen Öster-\nmann.\n"), "scan.pdf": pdf(None), "p.jpg": PHOTOGRAPH,
+             "q.docx": word("Agenda")}
     for name, content in files.items():
         check_equal(node("case", "add", "K-1", place.path(name, content), "--file").code, OK, name + " is kept without a question")
 
@@ -150,14 +153,16 @@ def bombs(place):
     node, _ = place.mesh("a", "b")
     zeros = gzip.compress(bytes(1 << 20)) * 4000
     nested = b"From: a@example.org\nMIME-Version: 1.0\n" + b"Content-Type: message/rfc822\n\n" * 100_000 + b"\nHello\n"
-    parts = b"From: a@example.org\n" + b"".join(b"Content-Type: multipart/mixed; boundary=%d\n\n--%d\n" % (n, n) for n in range(50_000))
+    parts = b"From: a@example.org\n" + b"".join(b"Content-Type: multipart/mixed; boundary=%d\n\n--%d\n" % (n, n)
+                                                for n in range(50_000))
     sanitized = "build-san" in COMITY  # the sanitizers map terabytes
-    for name, content, why in (("a.gz", gzip.compress(zeros), "unpacks to more"), ("a.docx", word("", big=bytes(40 << 20)), "unpacks"),
+    for name, content, why in (("a.gz", gzip.compress(zeros), "unpacks to more"),
+                               ("a.docx", word("", big=bytes(40 << 20)), "unpacks"),
                                ("a.zip", zipped({str(n): zeros[:40_000] for n in range(200)}), "unpacks to more"),
                                ("a.eml", nested, "too deeply"), ("b.eml", parts, "too deeply")):
         before = sum(os.times()[2:4])
-        result = subprocess.run([COMITY, "publish", place.path(name, content), "--file", "--tlp", "green", "--to", "b", "--dir", node.dir],
-                                capture_output=True, text=True, check=False, stdin=subprocess.DEVNULL,
+        words = ["publish", place.path(name, content), "--file", "--tlp", "green", "--to", "b", "--dir", node.dir]
+        result = subprocess.run([COMITY, *words], capture_output=True, text=True, check=False, stdin=subprocess.DEVNULL,
                                 preexec_fn=None if sanitized else lambda: resource.setrlimit(resource.RLIMIT_AS, (600 << 20,) * 2))
         used = sum(os.times()[2:4]) - before
         check(result.returncode == REFUSED and why in result.stderr and (used < 5 or sanitized), name + " is refused", result, used)
