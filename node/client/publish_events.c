@@ -118,8 +118,7 @@ void publish_events_open(struct publish_send *send) {
     send->options.misp_judge = on_judge;
     send->options.misp_repeated = on_repeated;
     send->options.withdraw = on_withdraw;
-    /* Vendors and feeds often leave `published` false, and their lists are meant to block. */
-    send->options.misp_drafts = send->drafts || send->edition;
+    send->options.misp_drafts = send->drafts;
 }
 
 bool publish_events_draft(struct publish_send *send) {

@@ -10,7 +10,6 @@
 #include "node/engine/policy/follows.h"
 #include "node/engine/policy/kept.h"
 #include "node/engine/publish/kept_parts.h"
-#include "node/formats/misp/misp_archive.h"
 #include "node/engine/publish/listing.h"
 #include "node/engine/publish/marking_answers.h"
 #include "node/engine/policy/principals.h"
@@ -109,10 +108,6 @@ static void item_counted(struct engine *engine, struct client *client, const str
         snprintf(publication->refused_rule, sizeof publication->refused_rule, "%s", verdict->rule ? verdict->rule : "");
 }
 
-#define KEPT_CLOSED                                                                                                                \
-    "it would be kept as TLP:AMBER+STRICT, above your label, as drafts, distributions 0 and 4, local tags and galaxies are. "      \
-    "For a draft, choose to take drafts too; otherwise ask the operator to load the file"
-
 /* Refuses an item that the user or the token's owner may not publish, even if the web process let it through. */
 static bool item_barred(const struct engine *engine, const struct client *client, struct bytes encoded,
                         struct item_verdict *verdict) {
@@ -122,8 +117,7 @@ static bool item_barred(const struct engine *engine, const struct client *client
     const bool user = (client->principal.role & BY_USERS) != 0;
     if (!why && (client->principal.role & BY_ENTITLED) && item.tlp != TLP_NONE && !principal_sees(&client->principal, &item))
         why = user ? "it is outside this user's labels and groups" : "it is outside this token's labels and groups";
-    if (why && item.tlp == TLP_AMBER_STRICT && misp_archive_has(&item) && !principal_sees(&client->principal, &item))
-        why = KEPT_CLOSED;
+    if (why && !principal_sees(&client->principal, &item)) why = kept_part_why(&item, why);
     if (why) *verdict = (struct item_verdict){.err = ERR_DENIED, .rule = user ? "user" : "token", .reason = why};
     return why != NULL;
 }

@@ -252,7 +252,7 @@ static enum export_reason object_judge(const struct export_format *format, const
         jsonpick_exists(answer->item.text, "extensions." PERSON_EXTENSION))
         return EXPORT_FITS;
     /* MISP's formats also write an event's texts, reports and files. */
-    if (format->values && !format->row && (misp_back_context(answer->item.type) || bytes_equal_text(answer->item.type, "artifact")))
+    if (format->values && !format->row && (misp_back_context(answer->item.type) || misp_back_carried(answer->item.type)))
         return EXPORT_FITS;
     if (!export_carries_values(answer->item.type)) return EXPORT_OTHER_TYPE;
     if (export_pair_in(format, &answer->blockable).size > 0) return EXPORT_FITS;

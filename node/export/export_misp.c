@@ -268,6 +268,7 @@ static void object_put(struct export *work, const struct answer *answer) {
     struct misp_events *state = misp_events_of(work);
     if (!state) return;
     if (is_content(&answer->item)) misp_kept_add(work, &state->kept, answer, bytes_of(NULL, 0));
+    if (misp_back_carried(answer->item.type)) return;
     const struct misp_back *back = misp_back_read(state->reader, &answer->item);
     if (bytes_equal_text(answer->item.type, "identity"))
         identity_put(work, state, answer);
@@ -476,6 +477,7 @@ const struct export_format export_misp = {
 static void object_count(struct export *work, const struct answer *answer) {
     const unsigned wanted = export_options_of(work)->kinds_wanted;
     struct misp_events *state = misp_events_of(work);
+    if (misp_back_carried(answer->item.type)) return;
     if (state && misp_back_read(state->reader, &answer->item)) {
         if (kind_wanted(work, &answer->item)) export_written(work);
         return;

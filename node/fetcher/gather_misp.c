@@ -1,5 +1,6 @@
 /* A MISP server, by its REST API. Its index lists the events with what shows a change, and only changed ones are downloaded. The
-   cache has each event as it counts: as it was last published, without what later drafts took back (misp_draft.h). A
+   cache has each event as it counts: as it was last published, without what later drafts took back (misp_draft.h). A kept
+   list also has the events that were never published, as drafts. A
    sighting or an attribute's local tag shows nowhere in the index, so each event is also read again once a week.
 
    An event ends only when the server has said of that very event that it is gone or no longer selected. So the edition needs no
@@ -9,6 +10,7 @@
 #include "node/base/clock.h"
 #include "node/base/fields.h"
 #include "node/fetcher/gathering.h"
+#include "node/formats/json/jsontree_out.h"
 #include "node/formats/misp/misp_draft.h"
 #include "node/formats/misp/misp_select.h"
 
@@ -25,6 +27,7 @@
 #define HOUR_MASK   UINT64_C(0xffff)
 #define VIEW_PARTS  "includeEventCorrelations:0/includeFeedCorrelations:0/includeWarninglistHits:0"
 #define UNPUBLISHED "events that are not published; what they take back applies"
+#define UNPUBLISHED_KEPT "new values of drafts, from the block lists; an event that was published before stays as it was, less what its draft takes back"
 
 struct listed {
     char uuid[UUID_CHARS + 1];
@@ -185,6 +188,10 @@ static uint32_t event_get(struct server *server, const struct listed *listed) {
     return stale ? 0 : event;
 }
 
+static void unpublished_count(struct server *server) {
+    gathering_left_out(server->work, 1, server->kept ? UNPUBLISHED_KEPT : UNPUBLISHED);
+}
+
 /* `event` is in the tree, and its text in work->page. */
 static bool event_take(struct server *server, const struct listed *listed, uint32_t event) {
     struct gathering *work = server->work;
@@ -196,11 +203,19 @@ static bool event_take(struct server *server, const struct listed *listed, uint3
     if (selected != MISP_SELECTED) return true;
     if (!misp_select_number(&server->tree, event, "published")) {
         const uint32_t taken = event_cache_read(work->cache, entry, &work->page) ? page_read(server, listed->uuid) : 0;
-        gathering_left_out(work, 1, UNPUBLISHED);
+        struct json_out json = json_out_of(&work->page);
+        unpublished_count(server);
         buf_clear(&work->page);
-        if (!taken) return true;
-        if (misp_draft_apply(&work->page, &server->tree, taken, event) != OK)
-            return GATHERING_FAIL(work, "%s", err_text(ERR_MEMORY));
+        if (server->kept && !misp_select_number(&server->tree, taken, "published")) {
+            json_out_object(&json);
+            jsontree_member_out(&json, &server->tree, event);
+            json_out_object_end(&json);
+        } else if (!taken) {
+            return true;
+        } else {
+            work->page.failed |= misp_draft_apply(&work->page, &server->tree, taken, event) != OK;
+        }
+        if (work->page.failed) return GATHERING_FAIL(work, "%s", err_text(ERR_MEMORY));
     }
     event_cache_put(work->cache, listed->uuid, listed->version | (server->now_h & HOUR_MASK), bytes_of_buf(&work->page));
     return gathering_event(work);
@@ -230,8 +245,8 @@ static bool listed_gather(struct server *server, const struct listed *listed) {
     const bool current = entry && (entry->version & ~HOUR_MASK) == listed->version && listed->due_h == 0 &&
                          (listed->published || !work->job->afresh);
     if (current && !gathering_event_cached(work, entry, &had)) return false;
-    if (had || (!entry && !listed->published)) {
-        gathering_left_out(work, !listed->published, UNPUBLISHED);
+    if (had || (!entry && !listed->published && !server->kept)) {
+        if (!listed->published) unpublished_count(server);
         return true;
     }
     const uint32_t event = event_get(server, listed);

@@ -185,6 +185,7 @@ static void command_run(struct fetching *fetching) {
     if (!notifies) arguments[count++] = "--quiet";
     if (!notifies && fetching->certain) arguments[count++] = "--recall-missing";
     if (fetching->partial) edition_partial();
+    if (job->wish.kind == FETCHER_MISP_SERVER) edition_of_misp_server();
     bool named = false;
     for (uint32_t i = 0; i < job->wish.words.count && i < FETCHER_WORDS_MAX; i++) {
         const struct bytes word = pack_read_str(&reader);

@@ -372,7 +372,7 @@ static void task_take(struct work *work, const uint8_t agency_id[static AGENCY_I
     send->whole = task->whole;
     send->strict = task->strict;
     send->edition = is_edition(work);
-    send->drafts = task->drafts;
+    send->drafts = task->drafts || (send->edition && request->kept && edition_trusts_drafts());
     send->certain = work->edition.found.certain = task->recall_missing;
     send->named = !request->edition && !work->folder;
     send->stream = task->part != NULL;

@@ -76,9 +76,11 @@ enum outcome edition_options(const struct invocation *invocation, const char *pa
 
 /* --- the first reading --- */
 
-static bool partial;
+static bool partial, of_misp_server;
 
 void edition_partial(void) { partial = true; }
+void edition_of_misp_server(void) { of_misp_server = true; }
+bool edition_trusts_drafts(void) { return !of_misp_server; }
 
 struct counting {
     struct edition_run *run;

@@ -29,6 +29,9 @@ void edition_run_free(struct edition_run *run);
 
 /* Says that the input of this process lacks entries which may still be in the list. */
 void edition_partial(void);
+/* Vendors and feeds often leave `published` false, and their lists are meant to block. Only a MISP server means a draft by it. */
+void edition_of_misp_server(void);
+bool edition_trusts_drafts(void);
 
 /* Reads a file, or all events of a feed, without sending anything, and asks the engine whether it takes the edition. */
 enum outcome edition_begin_file(struct edition_run *run, struct client *client, const struct intake_options *options,

@@ -1,3 +1,4 @@
+#define _GNU_SOURCE /* memmem */
 #include "node/engine/publish/kept_parts.h"
 
 #include "node/base/texts.h"
@@ -6,23 +7,50 @@
 #include "node/engine/policy/kept.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/misp/misp_archive.h"
+#include "node/formats/misp/misp_put.h"
 #include "node/formats/stix/properties.h"
 #include "node/formats/values/own_list.h"
+#include "node/formats/values/stixid.h"
+
+#include <string.h>
+
+#define SAMPLE "\"malware-sample\""
 
 static struct bytes event_of(const struct item *item, uint8_t room[static UUID_CHARS]) {
     return bytes_lowered(room, property_event(item->text, room));
 }
 
+/* A sample changes its form with its IDS flag, or when its draft is published. Views end. */
+static bool stored_find(struct engine *engine, const struct item *item, struct object_view *out) {
+    uint8_t author[AGENCY_ID_BYTES];
+    char id[MISP_ID_BYTES];
+    kept_author(author, engine, item);
+    if (!versions_none(engine, item->id) && object_view_newest(engine, out, item->id, author) == OK) return true;
+    if (!memmem(item->text.data, item->text.size, SAMPLE, strlen(SAMPLE))) return false;
+    misp_id(id, bytes_equal_text(item->type, "indicator") ? MISP_OBSERVED : MISP_INDICATOR, stixid_uuid(item->id));
+    return object_view_newest(engine, out, bytes_of_text(id), author) == OK;
+}
+
+void kept_part_files(struct belongings *staying, struct engine *engine, struct bytes id) {
+    uint8_t author[AGENCY_ID_BYTES];
+    char other[MISP_ID_BYTES];
+    struct object_view view;
+    list_author(author, own_list(engine->agency_id));
+    const bool indicator = bytes_equal_text(stixid_type(id), "indicator");
+    misp_id(other, indicator ? MISP_OBSERVED : MISP_INDICATOR, stixid_uuid(id));
+    if ((indicator || bytes_equal_text(stixid_type(id), "observed-data")) && !versions_none(engine, bytes_of_text(other)) &&
+        object_view_newest(engine, &view, bytes_of_text(other), author) == OK)
+        belongings_add(staying, engine, engine->agency_id, &view.item);
+}
+
 bool kept_part_takes(struct engine *engine, struct bytes encoded, unsigned flags, struct buf *out, struct item_verdict *verdict) {
-    uint8_t author[AGENCY_ID_BYTES], rooms[2][UUID_CHARS];
+    uint8_t rooms[2][UUID_CHARS];
     struct object_view stored;
     struct item item;
     struct buf text = {0};
-    if (!(flags & CONTROL_ITEM_CONVERTED) || item_decode(&item, encoded) != OK || versions_none(engine, item.id)) return true;
-    kept_author(author, engine, &item);
+    if (!(flags & CONTROL_ITEM_CONVERTED) || item_decode(&item, encoded) != OK) return true;
     /* An edition is all of its list: there the part has moved, or lost its file. */
-    if (!own_list_is(kept_list(&item), engine->agency_id) || object_view_newest(engine, &stored, item.id, author) != OK)
-        return true;
+    if (!own_list_is(kept_list(&item), engine->agency_id) || !stored_find(engine, &item, &stored)) return true;
     if (bytes_equal(item.text, stored.item.text) || !misp_archive_has(&item) || !misp_archive_has(&stored.item)) return true;
     if (!bytes_equal(event_of(&item, rooms[0]), event_of(&stored.item, rooms[1]))) {
         *verdict = (struct item_verdict){.err = ERR_DENIED, .rule = "id.taken", .reason = MISP_UUID_TAKEN};
@@ -33,4 +61,10 @@ bool kept_part_takes(struct engine *engine, struct bytes encoded, unsigned flags
     if (keeps && (text.failed || item_encode(out, &item) != OK)) engine_fail(engine, "out of memory for a publication");
     buf_free(&text);
     return true;
+}
+
+const char *kept_part_why(const struct item *item, const char *why) {
+    if (item->tlp != TLP_AMBER_STRICT || !misp_archive_has(item)) return why;
+    return "it would be kept as TLP:AMBER+STRICT, above your label, as drafts, distributions 0 and 4, local tags and galaxies are. "
+           "For a draft, choose to take drafts too; otherwise ask the operator to load the file";
 }

@@ -11,6 +11,7 @@
 #include "node/engine/policy/kept.h"
 #include "node/engine/policy/principals.h"
 #include "node/engine/policy/secrecy_of.h"
+#include "node/engine/publish/kept_parts.h"
 #include "node/engine/publish/outbox.h"
 #include "node/engine/recall/ends/left.h"
 #include "node/engine/recall/lost_recall.h"
@@ -404,7 +405,10 @@ static enum err targets_find(struct recalling *recalling) {
     if (err != OK) return server_refuse_as(recalling->client, err, "recall.outbox-unreadable", WITH(why, err_text(err)));
     for (uint32_t i = 0; err == OK && i < recalling->ask->ids.count; i++) {
         recalling->part = i >= recalling->asked_count;
-        err = object_add(recalling, pack_read_str(&ids));
+        const struct bytes id = pack_read_str(&ids);
+        if (recalling->ask->kept.size > 0 && (recalling->ask->cause & CONTROL_RECALL_BY_SOURCE))
+            kept_part_files(&recalling->staying, recalling->engine, id);
+        err = object_add(recalling, id);
     }
     if (err == OK) err = buf_result(&recalling->staying.ids);
     return err == OK ? buf_result(&recalling->targets) : err;

@@ -82,6 +82,7 @@ enum err misp_deliver(struct misp *misp) {
 static enum err on_item(void *context, const struct item *item, const struct intake_place *place) {
     struct misp *misp = context;
     struct intake_place listed = misp->place;
+    listed.converted = true;
     listed.references = place->references;
     listed.listed = place->listed;
     return misp->options->accept(misp->options->context, item, &listed);
@@ -200,7 +201,6 @@ static void place_set(struct misp *misp, const struct misp_attribute *attribute)
     misp->index++;
     if (attribute->offset > 0) misp->place = json_locate(misp->json, attribute->offset);
     misp->place.index = misp->index;
-    misp->place.converted = true;
     arena_reset(&misp->arena);
 }
 

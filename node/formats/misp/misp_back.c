@@ -194,6 +194,10 @@ bool misp_back_context(struct bytes type) {
            bytes_equal_text(type, "vulnerability");
 }
 
+bool misp_back_carried(struct bytes type) {
+    return bytes_equal_text(type, "x-misp-event") || bytes_equal_text(type, "x-misp-object") || bytes_equal_text(type, "artifact");
+}
+
 /* The value that stands in the extension must be what the object says: by its pattern if it is a rule, by what was indexed else. */
 static bool agrees(struct misp_back_reader *reader, const struct item *item) {
     const struct misp_back *back = &reader->back;

@@ -35,6 +35,8 @@ void misp_back_free(struct misp_back_reader *reader);
 
 /* Is this the type of a part that has no value to match: a text, a link, an attachment, a CVE number or a report? */
 bool misp_back_context(struct bytes stix_type);
+/* Is it that of a head, an object or a piece of a file, which is written with its attributes? */
+bool misp_back_carried(struct bytes stix_type);
 
 /* Null: it was not made of an attribute or report, or does not agree with itself. Lives until the next call. */
 const struct misp_back *misp_back_read(struct misp_back_reader *reader, const struct item *item) MUST_USE;

@@ -72,7 +72,6 @@ static enum err clusters_take(struct misp *misp, const struct jsontree *tree, ui
     const bool known = subject_of_tag(bytes_of_buf(&tag), &name, &code) != SUBJECT_NONE;
     if (!known) misp_refuse(misp, bytes_of(NULL, 0), "type: only galaxies of actors, malware, tools and techniques are taken");
     misp->inner.marks = misp->options->marks;
-    misp->place.converted = true;
     JSONTREE_EACH (cluster, tree, known ? member(tree, root, "values", JSONTREE_ARRAY) : 0) {
         const char *why = cluster_put(misp, tree, galaxy, cluster, &tag);
         misp->place.index = ++misp->index;

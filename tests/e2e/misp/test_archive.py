@@ -188,6 +188,11 @@ def lossless(place):
     result = keep(a, event("namesake", [note]), code=REFUSED)
     check("UUID" in result.text and things(archive(a)["response"])[note["uuid"]]["within"] == named("large"),
           "another event does not take a part away", result)
+    sample = attribute("malware-sample", "a.exe|" + "2e" * 16, data=noise(77))
+    keep(a, event("sample", [sample], published=False))
+    keep(a, event("sample", [{key: value for key, value in sample.items() if key != "data"}], later=9))
+    must(lambda: "observed-data--" + sample["uuid"] not in a("export", "stix", "--quiet").text, 20, "a draft is published")
+    check_equal(things(archive(a)["response"])[sample["uuid"]].get("data"), sample["data"], "and its sample keeps its file")
     shift = attribute("domain", "twice.example")
     keep(a, [event("first", [shift]), event("second", [shift])], code=REFUSED)
     keep(a, event("vendor", [attribute("domain", "bought.example"), attribute("text", "Seen in May", False)], published=False),
@@ -420,6 +425,9 @@ def tools(place):
     listed = firewall("/lists/ipv4.txt").body.decode()
     check("80.92.65.8" in listed and "80.92.65.7" not in listed, "a firewall's list has no old value of the archive", listed)
     check_equal(firewall("/lists/ipv4.txt", {"filter": "private = reviewed"}).status, 403, "and selects by no private tag")
+    draft = event("draft", [attribute("domain", "unfinished.example")], published=False)
+    result = post(content=json.dumps(draft), dry_run=True)
+    check(b"as drafts" in result.body, "a writer hears why a draft is above its label", result.body)
     check_equal(post(values=["wider.example"], to=[b.name]).status, 403, "the token reaches no partner")
 
 

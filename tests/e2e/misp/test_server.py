@@ -171,6 +171,14 @@ def own_events_are_not_overwritten(place):
             offered = misp.feed("manifest.json")
             check(int(offered[FIRST]["timestamp"]) <= int(index[0]["timestamp"]), "the event is offered as no newer", offered,
                   index[0])
+        misp.step("draft")
+        misp.tape["draft"] = misp.tape["first"] | misp.tape["draft"]
+        check_equal(fetch(node, "add", "late", url, "--credentials", place.path("key", KEY), "--tlp", "green", "--tag", "share")[0], OK,
+                    "a list begins while the event is a draft")
+        held = [each for each in node.feed("--from", "list:late") if FIRST in json.dumps(each["object"])]
+        check_equal(({each["tlp"] for each in held}, "indicator" in {each["object"]["type"] for each in held}),
+                    ({"TLP:AMBER+STRICT"}, False), "it keeps the draft closed, and blocks nothing of it")
+        check_equal(node("fetch", "remove", "late").code, OK, "and is removed")
         misp.step("raised")
         misp.tape["raised"].update({asked: [500, {}] for asked in misp.tape["raised"] if SECOND in asked})
         check_equal((fetch(node, "now", "misp")[0], "second.example" in blocked(node), "first.example" in blocked(node)),
