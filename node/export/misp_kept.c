@@ -89,7 +89,8 @@ static uint64_t tag_hash(const struct jsontree *tree, uint32_t tag) {
 
 static bool is_label(const struct jsontree *tree, uint32_t tag) { return misp_tag_tlp(misp_scalar(tree, tag, "name")) != TLP_NONE; }
 
-/* The tags that came in. A correction's label stands among the open ones and replaces the others, unless it only repeats the head's. */
+/* The tags that came in. A correction's label stands among the open ones and replaces the others, unless it only repeats the
+   head's. */
 static void tags_given(struct misp_kept *kept, const struct misp_held *part, const struct misp_thing *thing, struct json_out *json,
                        struct hashtable *known) {
     const struct jsontree *tree = &kept->stored.tree;
@@ -104,7 +105,8 @@ static void tags_given(struct misp_kept *kept, const struct misp_held *part, con
         }
 }
 
-/* Those, and one for each condition of use that no tag states. The stored label is the node's own affair, unless no head says one. */
+/* Those, and one for each condition of use that no tag states. The stored label is the node's own affair, unless no
+   head says one. */
 static void tags_put(struct misp_kept *kept, const struct misp_held *part, const struct misp_thing *thing, struct json_out *out) {
     const struct jsontree *tree = &kept->stored.tree;
     struct buf text = {0}, list = {0};

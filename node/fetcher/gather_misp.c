@@ -27,7 +27,9 @@
 #define HOUR_MASK   UINT64_C(0xffff)
 #define VIEW_PARTS  "includeEventCorrelations:0/includeFeedCorrelations:0/includeWarninglistHits:0"
 #define UNPUBLISHED "events that are not published; what they take back applies"
-#define UNPUBLISHED_KEPT "new values of drafts, from the block lists; an event that was published before stays as it was, less what its draft takes back"
+#define UNPUBLISHED_KEPT                                                                                                           \
+    "new values of drafts, from the block lists; an event that was published before stays as it was, less what its draft takes "   \
+    "back"
 
 struct listed {
     char uuid[UUID_CHARS + 1];

@@ -6,8 +6,8 @@
 #include "node/engine/publish/items.h"
 #include "node/engine/recall/ends/belongings.h"
 
-/* False: another event of the list has the part's UUID, as the verdict says. If the part lacks the file that its stored version has,
-   `out` gets the item with that file, which takes its place. */
+/* False: another event of the list has the part's UUID, as the verdict says. If the part lacks the file that its stored version
+   has, `out` gets the item with that file, which takes its place. */
 bool kept_part_takes(struct engine *engine, struct bytes encoded, unsigned flags, struct buf *out,
                      struct item_verdict *verdict) MUST_USE;
 

@@ -23,8 +23,8 @@ enum misp_stay {
     /* It cannot go: */
     MISP_EXPIRED,
     MISP_UNSOUND, /* its distribution is not known, or its head or object is missing */
-    /* Nothing to tell a user. An object travels in its attributes, with its references; a file goes along with its attribute; closed
-       members and sightings stay. */
+    /* Nothing to tell a user. An object travels in its attributes, with its references; a file goes along with its attribute;
+       closed members and sightings stay. */
     MISP_NO_COPY,
     MISP_NO_PART, /* it belongs to no MISP event */
     MISP_STAY_COUNT
