@@ -45,7 +45,17 @@ enum err lifted_load(struct engine *engine) {
 
 void lifted_free(struct engine *engine) {
     hashtable_free(&lifted_of(engine)->values);
+    hashtable_free(&lifted_of(engine)->objected);
     claims_free(&lifted_of(engine)->claims);
+}
+
+static uint64_t object_key(const struct engine *engine, const uint8_t *author, struct bytes id) {
+    return store_id_mark(engine->store, id) ^ get_be64(author);
+}
+
+void lifted_objected(struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES], struct bytes id) {
+    struct lifted *lifted = lifted_of(engine);
+    if (lifted->due) (void)!hashtable_note(&lifted->objected, object_key(engine, author, id));
 }
 
 /* LIFTED_CAUSES: the value's verdict is as it was. */
@@ -84,6 +94,7 @@ static enum lifted_cause change_of(struct engine *engine, const struct lifted *l
     if (reason == VERDICT_POLICY)
         return !stale && stale_is(engine, &claims->view, &claims->claim, value.kind) ? LIFTED_DATED : LIFTED_CAUSES;
     if (reason != VERDICT_REPORTED || lifted->earliest) return LIFTED_CAUSES;
+    if (hashtable_find(&lifted->objected, object_key(engine, claims->view.author, claims->view.item.id))) return ENTERED_OBJECTED;
     return stale ? ENTERED_SIGHTED : LIFTED_CAUSES;
 }
 
@@ -163,5 +174,6 @@ void lifted_work(struct engine *engine) {
     counts_tell(engine, lifted->counts, ENTERED_SIGHTED, LIFTED_CAUSES, "entered");
     done_put(engine);
     hashtable_free(&lifted->values);
+    hashtable_free(&lifted->objected);
     lifted->due = false;
 }

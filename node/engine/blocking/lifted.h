@@ -25,16 +25,19 @@ enum lifted_cause {
 
 struct lifted {
     bool due, begun;
-    bool earliest;           /* the store is of 0.6.0 or before */
-    uint64_t at, end;        /* the indicators between these cursors are yet to be weighed */
-    uint64_t retry_ms;       /* monotonic, after a failed read */
-    struct hashtable values; /* those that were counted */
+    bool earliest;             /* the store is of 0.6.0 or before */
+    uint64_t at, end;          /* the indicators between these cursors are yet to be weighed */
+    uint64_t retry_ms;         /* monotonic, after a failed read */
+    struct hashtable values;   /* those that were counted */
+    struct hashtable objected; /* the indicators that this agency has objected to */
     uint64_t counts[LIFTED_CAUSES];
     struct claims claims;
 };
 MODULE_STATE(lifted);
 
 enum err lifted_load(struct engine *engine) MUST_USE;
+/* This agency has objected to the indicator, or disagrees with it. In 0.7.0 that freed all its values. */
+void lifted_objected(struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES], struct bytes id);
 void lifted_work(struct engine *engine);
 void lifted_free(struct engine *engine);
 

@@ -1,5 +1,6 @@
 #include "node/engine/objections/own_objections.h"
 
+#include "node/engine/blocking/lifted.h"
 #include "node/engine/blocking/own_word.h"
 #include "node/engine/comments/remarks.h"
 #include "node/engine/objects/ends.h"
@@ -56,8 +57,9 @@ static void opinions_gather(struct engine *engine, struct hashtable *opinions) {
 static void objection_tell(struct engine *engine, const struct hashtable *opinions, struct object_name name, uint64_t at_ms,
                            uint64_t harmless) {
     const struct opinion_row *latest = hashtable_find(opinions, key_of(name.author, name.id));
-    if (!latest || latest->at_ms < at_ms || latest->opinion < OPINION_AGREE)
-        own_word_objection(engine, name.author, name.id, at_ms, harmless);
+    if (latest && latest->at_ms >= at_ms && latest->opinion >= OPINION_AGREE) return;
+    own_word_objection(engine, name.author, name.id, at_ms, harmless);
+    lifted_objected(engine, name.author, name.id);
 }
 
 static void objections_tell(struct engine *engine) {
@@ -72,10 +74,13 @@ static void objections_tell(struct engine *engine) {
         if (!own_sighting_at(engine, i, &row)) continue;
         const struct object_name name = {said->author, said->object_id};
         if (said->kind == SIGHTING_FALSE_POSITIVE) objection_tell(engine, &opinions, name, said->last_ms, HARMLESS_ONLY);
+        if (said->kind == SIGHTING_OPINION && said->total < OPINION_NEUTRAL)
+            objection_tell(engine, &opinions, name, said->last_ms, HARMLESS_NONE);
     }
     for (size_t i = 0; i < remarks->count; i++)
         if (remarks_at(engine, i, &remark) && is_own_dispute(engine, &remark))
-            objection_tell(engine, &opinions, (struct object_name){remark.about_author, remark.about}, remark.at_ms, remark.harmless);
+            objection_tell(engine, &opinions, (struct object_name){remark.about_author, remark.about}, remark.at_ms,
+                           remark.harmless);
     own_word_end(engine);
     hashtable_free(&opinions);
 }

@@ -24,19 +24,27 @@ def upgrade(place):
     then = dict.fromkeys(("created", "modified", "valid_from", "last_seen"), "2016-03-01T00:00:00.000Z")
     reports = [indicator(name + ".example", **then) for name in ("old", "twice", "sighted")]
     reports += [indicator("twice.example", "again"), indicator("evil.example")]
+    several = indicator("several", pattern="[domain-name:value IN ('one.example', 'two.example')]")
+    doubted, wrong = indicator("doubted.example"), indicator("wrong.example")
+    reports += [several, doubted, wrong]
     partner.publish_good(reports, "TLP:GREEN", [ours])
     staying = {"twice.example", "sighted.example", "evil.example"}
-    must(lambda: blocked(ours) == staying | {"old.example"}, 30, "the release blocks it all", lambda: blocked(ours))
+    returning = {"one.example", "two.example", "doubted.example"}
+    must(lambda: len(blocked(ours)) == 8, 30, "the release blocks it all", lambda: blocked(ours))
+    for report, *words in ((several, "--false-positive"), (wrong, "--false-positive"), (doubted, "--opinion", "disagree")):
+        check_equal(ours("sighting", report["id"], *words).code, OK, "an analyst objects")
+    must(lambda: blocked(ours) == staying | {"old.example"}, 30, "which frees those values", lambda: blocked(ours))
     check_equal(ours("sighting", reports[2]["id"], "--seen").code, OK, "an analyst sees one of the old values")
 
     ours.upgrade()
     must(lambda: NOTICE in ours("status").text, 30, "status says what has changed", lambda: ours("status"))
     said = " ".join(ours("status").text.split())
     check("left the block lists: 1 too old by their own dates" in said, "one value is too old", said)
-    check_equal(blocked(ours), staying, "the rest still blocks")
+    check("entered the block lists: 3 that our objections do not call harmless" in said, "three are back", said)
+    check_equal(blocked(ours), staying | returning, "the rest still blocks")
     told = ours.log().count(NOTICE)
     ours.upgrade()
-    check_equal(blocked(ours), staying, "also after a restart")
+    check_equal(blocked(ours), staying | returning, "also after a restart")
     check_equal(ours.log().count(NOTICE), told, "which does not say it again")
 
 
