@@ -332,7 +332,7 @@ def all_erased(browser):
         is_entry(browser, number)
     browser.click("What is not searched")
     browser.sees("Description of a case", "The fraud on Mrs Reiter", "four minutes", "Files that could not be searched (1)",
-                 "the content of files, except plain text")
+                 "the content of files that are pictures or unread")
     check("Person: Telephone" not in browser.text(), "a number is not called a person", browser.text)
     check_equal([each for each in browser.texts(".held .notice") if re.search("Telephone|IBAN", each)], [],
                 "her own numbers are not taken for other persons' data")
