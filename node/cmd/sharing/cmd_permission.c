@@ -1,4 +1,5 @@
 /* comity permission, comity share: asking an author whether its object may be passed on, answering such questions, and passing it on. */
+#include "node/cmd/cli/file_parts.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/shown_rows.h"
 #include "node/cmd/cli/dealing.h"
@@ -178,6 +179,7 @@ static const struct command_option share_options[] = {
     {"whole", NULL, WHOLE_HELP "; exit 3 if a part is left out"},
     {"texts", NULL, "of a kept MISP event, also the texts and reports"},
     {"files", NULL, "of a kept MISP event, also the attachments and samples"},
+    FILE_UNREAD_OPTION(NULL),
     OWN_SOURCE_OPTION(NULL),
     REASON_OPTION,
     {"verbose", NULL, "of what is kept, list all refusals, not just 20"},
