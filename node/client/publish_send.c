@@ -1,6 +1,7 @@
 #include "node/client/publish_send.h"
 
 #include "node/base/fields.h"
+#include "node/base/log.h"
 #include "node/client/first_pass.h"
 #include "node/client/publish_events.h"
 #include "node/control/readers/item_remarks.h"
@@ -12,6 +13,7 @@
 #include "node/formats/markings/answers_file.h"
 #include "node/formats/stix/references.h"
 #include "node/formats/text/advice.h"
+#include "node/formats/values/observable.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -20,8 +22,9 @@
 #include <string.h>
 #include <sys/param.h>
 
-#define CHUNK_BYTES (256 * 1024)
-#define SHOWN_BYTES 100 /* of a marking, and of its source */
+#define CHUNK_BYTES  (256 * 1024)
+#define SHOWN_BYTES  100 /* of a marking, and of its source */
+#define EXAMPLES_MAX 3
 #define DRAFTS                                                                                                                     \
     ADVISED("attributes of events that are not published in MISP; what such a draft takes back applies", ". --drafts sends them")
 
@@ -67,13 +70,30 @@ static void early_keep(struct buf *early, const struct items_row *row, const str
     buf_put(early, row->answers);
 }
 
+static void raised_note(struct publish_send *send, const struct item *item, enum tlp tlp) {
+    struct buf name = {0};
+    const size_t size = strlen(send->raised_examples);
+    if (send->raised++ >= EXAMPLES_MAX) return;
+    if (item->observable_count == 1)
+        observable_text(&name, item->observables[0]);
+    else
+        buf_put(&name, item->id);
+    char shown[SHOWN_BYTES + 1];
+    log_escape(shown, sizeof shown, bytes_of_buf(&name));
+    snprintf(send->raised_examples + size, sizeof send->raised_examples - size, "%s%s as %s", size > 0 ? ", " : "", shown,
+             tlp_name(tlp));
+    buf_free(&name);
+}
+
 /* False: it is a verdict. */
 static bool remark_take(struct publish_send *send, const struct told_item *told, const struct item *item,
                         const struct intake_place *place) {
+    const bool kept = bytes_equal_text(told->rule, CONTROL_REMARK_KEPT);
     enum tlp tlp;
     if (bytes_equal_text(told->rule, CONTROL_REMARK_STALE)) {
         send->stale++;
-    } else if (bytes_equal_text(told->rule, CONTROL_REMARK_LABEL) && tlp_parse(&tlp, told->reason)) {
+    } else if ((kept || bytes_equal_text(told->rule, CONTROL_REMARK_LABEL)) && tlp_parse(&tlp, told->reason)) {
+        if (kept) raised_note(send, item, tlp);
         send->labels[item->tlp]--;
         send->labels[tlp]++;
     } else if (bytes_equal_text(told->rule, CONTROL_REMARK_CORRECTED)) {
@@ -431,12 +451,21 @@ const char *publish_send_idle(const struct publish_send *send) {
 
 void publish_send_remarks(const struct publish_send *send, publish_remark *remark, void *context) {
     const struct publish_losses *losses = &send->losses;
-    char text[sizeof send->invalid_example + 256];
+    char text[sizeof send->invalid_example + sizeof send->raised_examples + 256];
     if (send->stale > 0 && !send->torn) {
         snprintf(text, sizeof text,
                  "%" PRIu64 " %s too old to be blocked (stale_after). Searches find %s, and a recent sighting makes %s block.",
                  send->stale, send->stale == 1 ? "indicator is" : "indicators are", send->stale == 1 ? "it" : "them",
                  send->stale == 1 ? "it" : "them");
+        remark(context, text);
+    }
+    if (send->raised > 0) {
+        snprintf(text, sizeof text,
+                 "%" PRIu64
+                 " %s kept under the stricter label that this node already holds for the value: %s%s. If you have it from "
+                 "a source of your own, name that%s; for TLP:RED, name the value too.",
+                 send->raised, send->raised == 1 ? "object is" : "objects are", send->raised_examples,
+                 send->raised > EXAMPLES_MAX ? ", and others" : "", FOR_SHELL(" with --own-source TEXT", ""));
         remark(context, text);
     }
     if (losses->parts > 0) {

@@ -120,6 +120,8 @@ struct publish_send {
     struct survey survey;
     struct cover cover;
     struct publish_losses losses;
+    uint64_t raised; /* objects that are kept under a stricter label than they came with */
+    char raised_examples[400];
     uint64_t invalid; /* objects that are no valid STIX, and go unchanged */
     char invalid_example[ITEM_ID_BYTES_MAX + STIXCHECK_REASON_BYTES];
     char id[PUBLISH_ID_BYTES]; /* "": nothing went out, or it was not wanted */

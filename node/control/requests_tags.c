@@ -4,4 +4,5 @@
 #include "gossip/codec/schema_table.h"
 
 SCHEMA(ask_tags, WORD("show"), STR(subject), STR(author));
-SCHEMA(ask_tag, STR(verb), STRS(tags), STRS(subjects), STR(author), UINTS(cursors), STR(filter), UINT(after));
+SCHEMA_SHORT(ask_tag, 7, NULL, STR(verb), STRS(tags), STRS(subjects), STR(author), UINTS(cursors), STR(filter), UINT(after),
+             UINT(tlp, 0, TLP_RED));

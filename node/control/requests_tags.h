@@ -8,7 +8,8 @@ VERB(ASK_TAG, "show", "tag show", TABLE(ask_tags), BY_LOGIN | BY_USERS | BY_API,
 /* Some of all tags, the oldest first, from behind `number`. Reply: as for "show", with the next `number` as `cursor`, or 0. */
 VERB(ASK_TAG, "list", "tag list", TABLE(ask_verb_number), BY_LOGIN, SHOWS, tags_ask_list)
 /* Reply, once it is on disk: a document {changed: tags, cursor: `after` for the next step of a filter, or 0; subjects: how many
-   were found, unknown: [{subject}...]}. "remove" takes away what "show" lists. */
+   were found in objects, unknown: [{subject}...] the others}. `values` of those take tags all the same, and `changed_unknown`
+   counts these tags. "remove" takes away what "show" lists. */
 VERB(ASK_TAG, "add", "tag add", TABLE(ask_tag), BY_LOGIN | BY_ANALYSTS | BY_API, SHOWS | CHANGES | NEEDS(TAGS) | IF_STOLEN(LISTED),
      tags_ask_change)
 VERB(ASK_TAG, "remove", "tag remove", TABLE(ask_tag), BY_LOGIN | BY_ANALYSTS | BY_API,
@@ -17,6 +18,7 @@ VERB(ASK_TAG, "remove", "tag remove", TABLE(ask_tag), BY_LOGIN | BY_ANALYSTS | B
 #elif !defined NODE_REQUESTS_TAGS_H
 #define NODE_REQUESTS_TAGS_H
 
+#include "gossip/records/label.h"
 #include "node/control/bodies.h"
 
 #define TAG_BYTES_MAX    200
@@ -37,6 +39,7 @@ struct ask_tag {
     struct schema_list cursors;
     struct bytes filter;
     uint64_t after;
+    enum tlp tlp; /* of a tag on a value that no object has; TLP_NONE: TLP:AMBER+STRICT, or the strictest that the writer reads */
 };
 SCHEMA_FOR(ask_tag);
 

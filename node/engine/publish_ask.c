@@ -10,6 +10,7 @@
 #include "node/engine/policy/follows.h"
 #include "node/engine/policy/kept.h"
 #include "node/engine/publish/kept_parts.h"
+#include "node/engine/publish/keeping.h"
 #include "node/engine/publish/listing.h"
 #include "node/engine/publish/marking_answers.h"
 #include "node/engine/policy/principals.h"
@@ -229,7 +230,8 @@ static enum err part_take(struct engine *engine, struct client *client, struct b
     const enum err taken = file_words_take(&encoded, &publication->wordless, &publication->words);
     if (taken != OK)
         *verdict = (struct item_verdict){.err = taken, .rule = "item.form", .reason = "what its file names cannot be read"};
-    const enum err err = taken == OK ? item_take(engine, client, encoded, flags & ~(unsigned)CONTROL_ITEM_FIRST, verdict) : OK;
+    const enum err err =
+        taken == OK ? keeping_take(item_take, engine, client, encoded, flags & ~(unsigned)CONTROL_ITEM_FIRST, verdict) : OK;
     buf_clear(&publication->words);
     if (good && err == OK) parts_note(engine, client, &item, flags, verdict);
     if (good && err == OK) raising_note(engine, client, &item, flags, verdict);
@@ -340,6 +342,7 @@ static bool is_stale(const struct engine *engine, const struct publication *publ
 static void accepted_tell(struct engine *engine, struct client *client, struct bytes encoded, const struct item_verdict *verdict) {
     struct publishing *publishing = publishing_of(client);
     if (is_stale(engine, &publishing->publication, encoded)) remark_tell(client, CONTROL_REMARK_STALE, "");
+    if (verdict->raised != TLP_NONE) remark_tell(client, CONTROL_REMARK_KEPT, tlp_name(verdict->raised));
     marking_answers_boxed(engine, client);
     publishing->frame_accepted++;
     const bool freed = verdict->rule && strcmp(verdict->rule, DERIVED_OWN_SOURCE) == 0;

@@ -297,6 +297,9 @@ ROW_KIND(ROW_QUARANTINE_TERMS, "held-sources")
 ROW_KIND(ROW_OVERRULED_AT, "overruled-at")
 ROW_KIND(ROW_OWN_WORD, "own-word") /* a digest of the values that this agency objected to when consumers were last reset */
 ROW_KIND(ROW_LIFTED, "lifted")     /* a flag that the blocks which an upgrade from 0.6.0 has lifted were counted */
+/* how far the kept objects of 0.7.0 were checked for their labels, and how many were raised */
+ROW_KIND(ROW_KEPT_LABELS, "kept-labels")
+ROW_KIND(ROW_LEFT_WEAK, "secret/left-weak/", PER_NUMBER) /* per cursor: an object that 0.7.0 sent under too weak a label */
 ROW_KIND(ROW_PARTNER_LIST, "partner-list/", PER_NUMBER) /* per keyed hash of a partner's block: it is part of a list's edition */
 ROW_KIND(ROW_PARTNER_ADDRESSES, "neverblock-partners") /* partners' addresses, which no export may block */
 

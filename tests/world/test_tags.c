@@ -63,11 +63,111 @@ static void tags_are_written_selected_and_removed(void **state) {
     assert_int_not_equal(world_ask(world, B, "recall --filter 'not private = keep' --reason tidy --yes"), 0);
     assert_non_null(strstr(world_blamed(world), "private"));
 
-    world_must(world, A, "tag crane.example watch");
-    assert_true(lists(world, A, "crane.example", "TLP:AMBER+STRICT") && selects(world, "private = watch", "observed-data"));
-    assert_null(strstr(world_must(world, A, "export list"), "crane"));
     world_run(world, REST);
-    assert_true(stored(world, B) == 0 && !world_finds(world, B, "crane.example"));
+    assert_int_equal(stored(world, B), 0);
+    world_close(world);
+}
+
+static void a_tag_needs_no_object_and_restricts_nothing(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 7);
+    const size_t second = police_sibling(world, A);
+    struct asker low;
+    world_must(world, A, "tag crane[.]example watch 'caller=Odile Marchetti'");
+    world_must(world, A, "tag ibis.example open --tlp green");
+    world_run(world, REST);
+    assert_true(lists(world, second, "crane.example", "TLP:AMBER+STRICT") && lists(world, second, "", "ibis.example"));
+    assert_false(world_finds(world, A, "crane.example") || world_holds(world, A, "crane.example"));
+    world_must(world, A, "user add low --role analyst --max-label green --may tags");
+    asker_of_user(&low, world, A, "low");
+    assert_int_equal(asker_do(&low, "tag show", "{\"subject\":\"crane.example\"}"), ERR_NOT_FOUND);
+    assert_int_equal(asker_do(&low, "tag add", "{\"subjects\":[\"ibis.example\"],\"tags\":[\"owner=low\"]}"), OK);
+    assert_int_equal(asker_do(&low, "tag show", "{\"subject\":\"ibis.example\"}"), OK);
+    assert_true(strstr(asker_said(), "owner=low") && strstr(asker_said(), "open"));
+    asker_close(&low);
+
+    world_publish(world, A, "crane.example", "green", "b");
+    world_run(world, REST);
+    assert_true(world_finds(world, B, "crane.example") && selects(world, "private = watch", "crane"));
+    world_must(world, A, "recall crane.example --reason mistaken");
+    world_run(world, 2 * MINUTE);
+    assert_true(lists(world, second, "crane.example", "watch"));
+    world_must(world, A, "ledger erase 'Odile Marchetti' --reason order");
+    world_must(world, A, "tag ibis.example open owner --remove");
+    world_run(world, REST);
+    assert_true(stored(world, second) == 1 && lists(world, second, "crane.example", "watch"));
+    assert_int_equal(world_ask(world, A, "tag ibis.example open --remove"), 1);
+    world_close(world);
+}
+
+static void a_replaced_value_is_new(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 8);
+    char id[ITEM_ID_BYTES_MAX + 1];
+    world_publish(world, B, "heron.example", "green", "a");
+    world_run(world, REST);
+    snprintf(id, sizeof id, "%s", world_id(world, A, "heron.example"));
+    world_must(world, A, "tag %s reviewed", id);
+    world_must(world, B, "correct %s --set description=wader --reason clearer", id);
+    world_run(world, REST);
+    assert_true(selects(world, "private = reviewed", "wader"));
+    world_must(world, B, "correct %s --set pattern=[domain-name:value='egret.example'] --reason mistyped", id);
+    world_run(world, REST);
+    assert_true(selects(world, "not private = reviewed", "egret") && !lists(world, A, "egret.example", "reviewed"));
+    world_must(world, A, "tag %s reviewed", id);
+    assert_true(selects(world, "private = reviewed", "egret"));
+    world_close(world);
+}
+
+#define EVENT "7d1c5e0a-3b5f-4c58-9d55-0a6f1e2b3c40"
+
+static void an_event_takes_its_tag_itself(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 9);
+    const char *text = "{\"Event\":{\"uuid\":\"" EVENT "\",\"info\":\"Waders\",\"timestamp\":\"1700000000\",\"published\":true,"
+                       "\"distribution\":\"1\",\"Attribute\":[{\"uuid\":\"7d1c5e0a-3b5f-4c58-9d55-0a6f1e2b3c41\","
+                       "\"type\":\"domain\",\"value\":\"heron.example\",\"to_ids\":true}]}}";
+    world_must(world, B, "publish %s --tlp green --to a", world_file(world, "event.json", text));
+    world_run(world, REST);
+    world_must(world, A, "tag x-misp-event--" EVENT " owner=anna");
+    assert_true(lists(world, A, "x-misp-event--" EVENT, "owner=anna") && !lists(world, A, "heron.example", "owner=anna"));
+    assert_non_null(strstr(world_must(world, A, "show x-misp-event--" EVENT), "owner=anna"));
+    world_must(world, B, "recall heron.example --reason mistaken");
+    world_run(world, REST);
+    assert_int_equal(stored(world, A), 0);
+    world_close(world);
+}
+
+static bool low_reads(struct asker *low, const char *tag) {
+    assert_int_equal(asker_do(low, "tag show", "{\"subject\":\"heron.example\"}"), OK);
+    return strstr(asker_said(), tag) != NULL;
+}
+
+/* C's report lets the analyst see the value all the time. */
+static void a_tag_follows_its_object_to_a_stricter_label(void **state) {
+    (void)state;
+    struct world *world = world_open(3, 10);
+    char id[ITEM_ID_BYTES_MAX + 1];
+    struct asker low;
+    world_publish(world, B, "heron.example", "green", "a");
+    world_run(world, REST);
+    snprintf(id, sizeof id, "%s", world_id(world, A, "heron.example"));
+    world_must(world, A, "tag heron.example source=informant");
+    world_publish(world, C, "heron.example", "green", "a");
+    world_must(world, A, "user add low --role analyst --max-label green --may tags");
+    world_run(world, REST);
+    asker_of_user(&low, world, A, "low");
+    assert_true(low_reads(&low, "informant"));
+    world_must(world, B, "correct %s --tlp red --reason sensitive", id);
+    world_run(world, REST);
+    assert_false(low_reads(&low, "informant"));
+    assert_int_equal(asker_do(&low, "tag add", "{\"subjects\":[\"heron.example\"],\"tags\":[\"source=press\"]}"), OK);
+    world_must(world, B, "recall %s --reason over", id);
+    world_run(world, REST);
+    assert_true(low_reads(&low, "press") && !low_reads(&low, "informant") && lists(world, A, "", "informant"));
+    assert_int_equal(asker_do(&low, "tag remove", "{\"subjects\":[\"heron.example\"],\"tags\":[\"source\"]}"), OK);
+    assert_true(!low_reads(&low, "informant") && lists(world, A, "heron.example", "TLP:RED"));
+    asker_close(&low);
     world_close(world);
 }
 
@@ -184,9 +284,16 @@ static void a_filter_reads_only_where_the_tag_is(void **state) {
 
 int main(void) {
     const struct CMUnitTest tests[] = {
-        world_test(tags_are_written_selected_and_removed),          world_test(nobody_notices_or_overwrites_a_stricter_tag),
-        world_test(siblings_share_tags_until_the_last_object_ends), world_test(a_tag_that_arrives_after_the_recall_ends),
-        world_test(a_persons_search_and_erasure_find_tags),         world_test(a_filter_reads_only_where_the_tag_is),
+        world_test(tags_are_written_selected_and_removed),
+        world_test(nobody_notices_or_overwrites_a_stricter_tag),
+        world_test(siblings_share_tags_until_the_last_object_ends),
+        world_test(a_tag_that_arrives_after_the_recall_ends),
+        world_test(a_tag_needs_no_object_and_restricts_nothing),
+        world_test(a_replaced_value_is_new),
+        world_test(an_event_takes_its_tag_itself),
+        world_test(a_tag_follows_its_object_to_a_stricter_label),
+        world_test(a_persons_search_and_erasure_find_tags),
+        world_test(a_filter_reads_only_where_the_tag_is),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

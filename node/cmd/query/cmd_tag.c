@@ -1,18 +1,11 @@
 /* comity tag: private tags on values and objects. */
-#include "node/base/clock.h"
 #include "node/base/log.h"
-#include "node/client/publish_send.h"
+#include "node/cmd/cli/client.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/dealing.h"
-#include "node/cmd/cli/setup.h"
-#include "node/cmd/publish/audience.h"
 #include "node/cmd/query/tag_words.h"
 #include "node/control/requests_tags.h"
 #include "node/formats/json/document.h"
-#include "node/formats/table/generate.h"
-#include "node/formats/values/observable.h"
-
-#include <stdlib.h>
 
 /* --- listing --- */
 
@@ -57,61 +50,10 @@ static enum outcome list(struct client *client) {
     return client_rows_print(invocation, outcome, "tags", &rows, tag_words);
 }
 
-/* --- a value that no object has --- */
-
-struct observing {
-    struct publish_send send;
-    struct generate generate;
-    const struct invocation *invocation;
-};
-
-static void on_told(struct publish_send *send, const struct publish_verdict *verdict) {
-    if (verdict->reason.size > 0)
-        (void)command_fail(((struct observing *)send)->invocation, OUTCOME_REFUSED, "%.*s", (int)verdict->reason.size,
-                           (const char *)verdict->reason.data);
-}
-
-static enum outcome observation_store(struct client *client, struct observing *observing, struct observable value) {
-    static const struct publish_door door = {.told = on_told};
-    struct audience_request request = {.tlp = TLP_AMBER_STRICT, .to = LIST_SELF, .kept = true, .own = true};
-    const struct generate_source source = {
-        .observable = value, .to_ids_known = true, .told = true, .confidence = GENERATE_NO_CONFIDENCE};
-    struct publish_send *send = &observing->send;
-    enum outcome outcome = dealing_label(client->invocation, "tlp", &request.tlp);
-    send->door = &door;
-    send->options = (struct intake_options){.tlp = request.tlp, .now_ms = clock_wall_ms()};
-    if (outcome == OUTCOME_SUCCESS) outcome = setup_own_id(client->invocation, send->options.agency_id);
-    if (outcome == OUTCOME_SUCCESS) outcome = audience_begin(client, &request, send);
-    if (outcome != OUTCOME_SUCCESS) return outcome;
-    generate_init(&observing->generate, &send->options);
-    send->cut = generate_indicator(&observing->generate, &source, (struct intake_place){.line = 1}) != OK;
-    generate_free(&observing->generate);
-    return publish_send_end(send) ? OUTCOME_SUCCESS : client_ended(client, send->batches.lost, &send->batches.end);
-}
-
-/* Stores the text as an observation in the list `own`. */
-static enum outcome observe(struct client *client, struct bytes text) {
-    struct observing *observing = calloc(1, sizeof *observing);
-    struct observable value;
-    struct arena arena = {0};
-    const char *why;
-    if (!observing) return command_fail(client->invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
-    observing->invocation = client->invocation;
-    const enum outcome outcome =
-        observable_of_list(&value, text, &arena, &why) == OK
-            ? observation_store(client, observing, value)
-            : command_fail(client->invocation, OUTCOME_NOT_FOUND,
-                           "no object here has this value or id, and it is no address, name, URL or hash that could be stored");
-    publish_send_free(&observing->send);
-    free(observing);
-    arena_free(&arena);
-    return outcome;
-}
-
 /* --- changing --- */
 
 struct changes {
-    uint64_t subjects, changed;
+    uint64_t subjects, values, changed;
 };
 
 static enum outcome steps_ask(struct client *client, struct ask_tag ask, struct changes *sum) {
@@ -121,7 +63,9 @@ static enum outcome steps_ask(struct client *client, struct ask_tag ask, struct 
         buf_clear(&document);
         outcome = client_document(client, QUESTION_OF(TAG, ask_tag, &ask), &document);
         sum->subjects += document_number(bytes_of_buf(&document), "subjects");
+        sum->values += document_number(bytes_of_buf(&document), "values");
         sum->changed += document_number(bytes_of_buf(&document), "changed");
+        sum->changed += document_number(bytes_of_buf(&document), "changed_unknown");
         ask.after = document_number(bytes_of_buf(&document), "cursor");
     } while (outcome == OUTCOME_SUCCESS && ask.after != 0);
     buf_free(&document);
@@ -135,24 +79,19 @@ static enum outcome change(struct client *client, const char *filter) {
     struct changes sum = {0};
     for (size_t i = 0; i < invocation->argument_count; i++)
         pack_write_str(i == 0 && !filter ? &subject : &tags, asked_text(invocation->arguments[i]));
-    const struct ask_tag ask = {.verb = asked_text(removes ? "remove" : "add"),
-                                .tags = {(uint32_t)invocation->argument_count - !filter, bytes_of_buf(&tags)},
-                                .subjects = {!filter, bytes_of_buf(&subject)},
-                                .author = asked_text(command_value(invocation, "from")),
-                                .filter = asked_text(filter)};
-    enum outcome outcome = steps_ask(client, ask, &sum);
-    if (outcome == OUTCOME_SUCCESS && sum.subjects == 0 && !filter && !removes && ask.author.size == 0) {
-        outcome = observe(client, asked_text(invocation->arguments[0]));
-        if (outcome == OUTCOME_SUCCESS) outcome = steps_ask(client, ask, &sum);
-        if (outcome == OUTCOME_SUCCESS && sum.subjects == 0)
-            outcome = command_fail(invocation, OUTCOME_REFUSED,
-                                   "not tagged: the value's observation is not stored yet. If `comity status` shows it in the "
-                                   "outbox, repeat the command once the node has a link");
-    }
-    if (outcome == OUTCOME_SUCCESS && sum.subjects == 0)
+    struct ask_tag ask = {.verb = asked_text(removes ? "remove" : "add"),
+                          .tags = {(uint32_t)invocation->argument_count - !filter, bytes_of_buf(&tags)},
+                          .subjects = {!filter, bytes_of_buf(&subject)},
+                          .author = asked_text(command_value(invocation, "from")),
+                          .filter = asked_text(filter)};
+    enum outcome outcome = dealing_label(invocation, "tlp", &ask.tlp);
+    if (outcome == OUTCOME_SUCCESS) outcome = steps_ask(client, ask, &sum);
+    if (outcome == OUTCOME_SUCCESS && sum.subjects == 0 && (sum.values == 0 || (removes && sum.changed == 0)))
         outcome = command_fail(invocation, OUTCOME_NOT_FOUND, "no object here %s; no tag was changed",
-                               filter ? "matches the filter" : "has this value or id");
-    document_map(&told, KEY("changed", sum.changed), KEY("subjects", sum.subjects));
+                               filter                           ? "matches the filter"
+                               : removes || ask.author.size > 0 ? "has this value or id"
+                                                                : "has this value or id, and it is no address, name, URL or hash");
+    document_map(&told, KEY("changed", sum.changed), KEY("subjects", sum.subjects + sum.values));
     if (outcome == OUTCOME_SUCCESS) outcome = client_document_print(invocation, bytes_of_buf(&told), NULL);
     buf_free(&tags);
     buf_free(&subject);
@@ -176,7 +115,7 @@ static const struct command_option options[] = {
     {"remove", NULL, "remove the tags; a name removes its tag whatever the value is"},
     {"filter", "EXPRESSION", "tag all objects that this filter selects"},
     {"from", "NAME", "count only the objects of this author"},
-    {"tlp", "LABEL", "for the observation of an unknown value; amber+strict by default"},
+    {"tlp", "LABEL", "who may read a tag on a value that no object has; amber+strict by default"},
     REASON_OPTION,
     {0},
 };
@@ -192,10 +131,11 @@ const struct command cmd_tag = {
     .name = "tag",
     .forms = forms,
     .summary = "write, remove and list private tags on values and objects, such as reviewed or owner=anna",
-    .details = "A tag is NAME or NAME=VALUE; a later value replaces the earlier one. Tags reach this agency's other nodes, and\n"
-               "nobody else. They block nothing, and end with the last object that has their subject. A value that no object has\n"
-               "is first stored as an observation in the list `own`. Without a tag, the command lists those of the subject, and\n"
-               "without a subject all. The filter field `private` selects by them: `comity feed --filter 'private = reviewed'`.",
+    .details =
+        "A tag is NAME or NAME=VALUE; a later value replaces the earlier one. Tags reach this agency's other nodes, and\n"
+        "nobody else. They block nothing, restrict nothing, and end with the last object that has their subject. A tag on a\n"
+        "value that no object has stays until it is removed. Without a tag, the command lists those of the subject, and\n"
+        "without a subject all. The filter field `private` selects by them: `comity feed --filter 'private = reviewed'`.",
     .prints_json = true,
     .options = options,
     .run = run,

@@ -1,22 +1,31 @@
+#define _GNU_SOURCE /* memmem */
 #include "node/engine/cases/tags.h"
 
 #include "gossip/codec/schema_table.h"
+#include "node/base/texts.h"
 #include "node/control/requests_tags.h"
+#include "node/engine/objects/stored.h"
 #include "node/engine/objects/walk.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/recall/recalls.h"
 #include "node/engine/recall/withdrawals/tombstones.h"
 #include "node/engine/runtime/module.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/formats/stix/properties.h"
+#include "node/formats/stix/references.h"
+#include "node/formats/values/own_list.h"
 #include "node/formats/values/search_key.h"
+#include "node/formats/values/stixid.h"
 
 #include <ctype.h>
+#include <stdio.h>
 #include <string.h>
 #include <strings.h>
 
 #define TURN         1024
 #define DOUBT_MS     3000 /* a version with a stricter label may follow the recall of its forerunner */
 #define SEARCH_MS    MINUTE_MS
+#define PIN_BYTES    8
 #define REMOVAL_DAYS 90 /* a sibling that is away for longer brings a removed tag back */
 
 SCHEMA(tag, IS(1), LINE(text, 1, TAG_BYTES_MAX), UINT(value.kind, 0, OBSERVABLE_KIND_COUNT - 1),
@@ -53,7 +62,7 @@ bool tag_fits(struct bytes asked, struct bytes text) {
 }
 
 static struct tag_subject hashed(const char *purpose, struct bytes first, struct bytes second) {
-    struct tag_subject subject;
+    struct tag_subject subject = {0};
     uint8_t hash[HASH_BYTES];
     hash_of(hash, purpose, first, second);
     memcpy(subject.id, hash, sizeof subject.id);
@@ -70,8 +79,76 @@ struct tag_subject tag_subject_of_object(const uint8_t author[static AGENCY_ID_B
     return hashed("comity-tag-object", bytes_of(author, AGENCY_ID_BYTES), id);
 }
 
+static bool has_pin(struct bytes id) { return bytes_begins(id, "indicator--") || bytes_begins(id, "observed-data--"); }
+
+static uint64_t pin_of(const struct item *item) {
+    uint8_t hash[HASH_BYTES] = {0}, before[HASH_BYTES];
+    if (!has_pin(item->id)) return 0;
+    for (size_t i = 0; i < item->observable_count; i++) {
+        memcpy(before, hash, HASH_BYTES);
+        hash_of(hash, "comity-tag-pin", bytes_of(before, HASH_BYTES), item->observables[i].value);
+    }
+    return get_be64(hash) | 1;
+}
+
+struct tag_subject tag_subject_of_version(const struct object_view *view) {
+    struct tag_subject subject = tag_subject_of_object(view->author, view->item.id);
+    subject.pin = pin_of(&view->item);
+    return subject;
+}
+
+struct tag tag_bare(struct observable value, enum tlp tlp) {
+    return (struct tag){.value = value, .id = bytes_of_text(TAG_TYPE), .secrecy.tlp = tlp};
+}
+
+bool tag_is_bare(const struct tag *tag) { return memcmp(tag->author, (uint8_t[AGENCY_ID_BYTES]){0}, AGENCY_ID_BYTES) == 0; }
+
+/* What a tag's row has in the place of a case's id, and the reverse. A node of release 0.7.0 removes all rows under a subject with
+   the subject's last object, so bare ones stand under its complement. That node still finds them for a person's erasure. */
+static struct tag_subject place_of(const uint8_t id[static CASE_ID_BYTES], const struct tag *tag) {
+    struct tag_subject place = {0};
+    const uint8_t mask = tag_is_bare(tag) ? 0xff : 0;
+    for (size_t i = 0; i < CASE_ID_BYTES; i++) place.id[i] = id[i] ^ mask;
+    return place;
+}
+
 static struct tag_subject subject_of(const struct tag *tag) {
     return tag->value.kind != 0 ? tag_subject_of_value(tag->value) : tag_subject_of_object(tag->author, tag->id);
+}
+
+/* --- the witness --- */
+
+struct secrecy tag_secrecy(struct engine *engine, const struct tag *tag) {
+    struct secrecy secrecy = tag->secrecy;
+    if (tag_is_bare(tag)) return secrecy;
+    store_read_aside(engine->store, true);
+    const struct stored_versions stored = stored_versions(engine, tag->id);
+    const struct stored_version *current = stored_current(stored, tag->author);
+    store_read_aside(engine->store, false);
+    if (current) secrecy.tlp = tlp_stricter(secrecy.tlp, current->version.tlp);
+    return stored.err == OK ? secrecy : secrecy_unknown();
+}
+
+/* 0: it holds for all versions. Release 0.7.0 wrote no pins, so its tags have that of the version which was here at their time. */
+static uint64_t pin_read(struct engine *engine, const struct tag *tag, uint64_t written_ms) {
+    if (tag->value.kind != 0 || !has_pin(tag->id)) return 0;
+    if (tag->value.value.size == PIN_BYTES) return get_be64(tag->value.value.data);
+    struct object_view view;
+    uint64_t pin = 0;
+    store_read_aside(engine->store, true);
+    const struct stored_versions stored = stored_rivals(engine, tag->id);
+    for (size_t i = stored.count; pin == 0 && i-- > 0;)
+        if (stored_shown_of(&stored.list[i], tag->author) && object_view_at(engine, &view, stored.list[i].cursor) == OK &&
+            view.head.arrived_ms <= written_ms)
+            pin = pin_of(&view.item);
+    store_read_aside(engine->store, false);
+    return pin;
+}
+
+static bool is_shown(struct engine *engine, const struct principal *principal, const struct tag *tag) {
+    if (!principal || principal->role == BY_LOGIN) return true;
+    const struct secrecy secrecy = tag_secrecy(engine, tag);
+    return secrecy_shown(engine, principal, &secrecy);
 }
 
 /* --- the index --- */
@@ -90,7 +167,8 @@ static void index_follow(struct engine *engine) {
     if (tags->indexed + 1 == tag_rows_of(engine)->next) return;
     while (case_row_next(engine, NULL, CASE_ROW_TAG, &tags->indexed, &row)) {
         if (!tag_read(&tag, row.body)) continue;
-        const uint64_t keys[] = {key_of(BY_SUBJECT, bytes_of(row.case_id, CASE_ID_BYTES)), key_of(BY_WITNESS, tag.id),
+        const struct tag_subject subject = place_of(row.case_id, &tag);
+        const uint64_t keys[] = {key_of(BY_SUBJECT, bytes_of(subject.id, CASE_ID_BYTES)), key_of(BY_WITNESS, tag.id),
                                  key_of(BY_TEXT, name_of(tag.text)), key_of(BY_TEXT, tag.text)};
         for (size_t i = 0; i < 4; i++)
             if ((i < 3 || keys[3] != keys[2]) && !multimap_add(&tags->index, keys[i], tags->indexed))
@@ -113,10 +191,11 @@ static const struct case_entry *found_next(struct engine *engine, uint64_t key, 
 static const struct case_entry *subject_next(struct engine *engine, const struct principal *principal,
                                              const struct tag_subject *subject, uint32_t *at, struct tag *out) {
     const uint64_t key = key_of(BY_SUBJECT, bytes_of(subject->id, CASE_ID_BYTES));
-    for (const struct case_entry *entry; (entry = found_next(engine, key, at, out));)
-        if (memcmp(entry->row.case_id, subject->id, CASE_ID_BYTES) == 0 &&
-            (!principal || secrecy_shown(engine, principal, &out->secrecy)))
-            return entry;
+    for (const struct case_entry *entry; (entry = found_next(engine, key, at, out));) {
+        if (memcmp(place_of(entry->row.case_id, out).id, subject->id, CASE_ID_BYTES) != 0) continue;
+        const uint64_t pin = subject->pin != 0 ? pin_read(engine, out, entry->row.changed_ms) : 0;
+        if ((pin == 0 || pin == subject->pin) && is_shown(engine, principal, out)) return entry;
+    }
     return NULL;
 }
 
@@ -149,7 +228,7 @@ static void line_put(void *out, const struct case_entry *entry, const struct tag
 
 void tags_lines(struct buf *out, struct engine *engine, const struct principal *principal, const struct object_view *view) {
     if (tag_rows_of(engine)->live == 0) return;
-    tags_each(engine, principal, tag_subject_of_object(view->author, view->item.id), line_put, out);
+    tags_each(engine, principal, tag_subject_of_version(view), line_put, out);
     for (size_t i = 0; i < view->item.observable_count; i++)
         tags_each(engine, principal, tag_subject_of_value(view->item.observables[i]), line_put, out);
 }
@@ -164,41 +243,76 @@ bool tags_fitting(struct engine *engine, struct bytes asked, size_t most, tag_vi
     return true;
 }
 
+static bool has_subject(const struct object_view *view, const struct tag *tag, const struct tag_subject *subject) {
+    for (size_t i = 0; tag->value.kind != 0 && i < view->item.observable_count; i++)
+        if (memcmp(tag_subject_of_value(view->item.observables[i]).id, subject->id, CASE_ID_BYTES) == 0) return true;
+    if (tag->value.kind != 0 || memcmp(view->author, tag->author, AGENCY_ID_BYTES) != 0) return false;
+    if (bytes_equal(view->item.id, tag->id))
+        return tag->value.value.size != PIN_BYTES || get_be64(tag->value.value.data) == pin_of(&view->item);
+    return bytes_begins(tag->id, REFERENCES_EVENT) &&
+           bytes_equal(property_event(view->item.text, (uint8_t[UUID_CHARS]){0}), stixid_uuid(tag->id));
+}
+
 enum err tag_stands(struct engine *engine, const struct tag *tag, bool *stands) {
     const struct tag_subject subject = subject_of(tag);
     struct walk walk = {.engine = engine, .depth = WALK_OBJECTS};
     struct object_view view;
-    *stands = false;
+    *stands = tag_is_bare(tag);
+    if (*stands) return OK;
     walk_find(&walk, tag_term(tag));
-    while (!*stands && walk_next(&walk, &view)) {
-        *stands =
-            tag->value.kind == 0 && bytes_equal(view.item.id, tag->id) && memcmp(view.author, tag->author, AGENCY_ID_BYTES) == 0;
-        for (size_t i = 0; tag->value.kind != 0 && i < view.item.observable_count && !*stands; i++)
-            *stands = memcmp(tag_subject_of_value(view.item.observables[i]).id, subject.id, CASE_ID_BYTES) == 0;
-    }
+    if (tag->value.kind == 0 && bytes_begins(tag->id, REFERENCES_EVENT))
+        walk_find(&walk, (struct observable){OBSERVABLE_TEXT, tag->id});
+    while (!*stands && walk_next(&walk, &view)) *stands = has_subject(&view, tag, &subject);
     return walk_end(&walk);
+}
+
+/* Only the command made them: without a comment, a confidence or labels. */
+bool tag_made(struct engine *engine, const struct object_view *view) {
+    static const char form[] = "\"attribute\":{\"to_ids\":false}}},\"object_marking_refs\"";
+    uint8_t own[AGENCY_ID_BYTES];
+    struct tag tag;
+    if (tag_rows_of(engine)->live == 0 || !bytes_equal_text(view->item.type, "observed-data")) return false;
+    list_author(own, own_list(engine->agency_id));
+    if (memcmp(view->author, own, sizeof own) != 0 || !memmem(view->item.text.data, view->item.text.size, form, sizeof form - 1))
+        return false;
+    for (uint32_t at = 0; found_next(engine, key_of(BY_WITNESS, view->item.id), &at, &tag);)
+        if (tag.value.kind != 0 && memcmp(tag.author, own, sizeof own) == 0 && bytes_begins(tag.by, principal_role_name(BY_LOGIN)))
+            return true;
+    return false;
 }
 
 /* --- writing --- */
 
-enum err tag_put(struct engine *engine, struct store_batch *batch, const struct principal *principal, struct tag tag,
-                 uint64_t *changed) {
-    const struct tag_subject subject = subject_of(&tag);
+/* A row whose witness has become stricter keeps its key. A writer who no longer sees it takes another. */
+static void key_choose(struct engine *engine, const struct principal *principal, struct case_row *row, struct bytes secrecy,
+                       struct bytes name) {
+    struct case_row held;
+    struct tag tag;
+    memcpy(row->key, hashed("comity-tag", secrecy, name).id, CASE_KEY_BYTES);
+    while (case_row_find(engine, row->case_id, CASE_ROW_TAG, row->key, &held) && tag_read(&tag, held.body) &&
+           !is_shown(engine, principal, &tag))
+        memcpy(row->key, hashed("comity-tag", bytes_of(held.key, CASE_KEY_BYTES), name).id, CASE_KEY_BYTES);
+}
+
+enum err tag_put(struct engine *engine, struct store_batch *batch, const struct principal *principal, struct tag_subject subject,
+                 struct tag tag, uint64_t *changed) {
     struct case_row row = {.kind = CASE_ROW_TAG};
     struct buf secrecy = {0}, body = {0};
     struct tag held;
-    uint8_t text[TAG_BYTES_MAX];
+    uint8_t text[TAG_BYTES_MAX], pin[PIN_BYTES];
     const struct bytes name = small(text, name_of(tag.text));
     memcpy(text + name.size, tag.text.data + name.size, tag.text.size - name.size);
     tag.text.data = text;
+    put_be64(pin, subject.pin);
+    if (subject.pin != 0) tag.value.value = bytes_of(pin, sizeof pin);
     const struct case_entry *before = latest(engine, principal, &subject, name);
     if (before && tag_read(&held, before->row.body) && bytes_equal(held.text, tag.text) &&
         secrecy_equal(&held.secrecy, &tag.secrecy))
         return OK;
     enum err err = secrecy_write(&secrecy, &tag.secrecy);
     if (err == OK) err = tag_write(&body, &tag);
-    memcpy(row.case_id, subject.id, CASE_ID_BYTES);
-    memcpy(row.key, hashed("comity-tag", bytes_of_buf(&secrecy), name).id, CASE_KEY_BYTES);
+    memcpy(row.case_id, place_of(subject.id, &tag).id, CASE_ID_BYTES);
+    key_choose(engine, principal, &row, bytes_of_buf(&secrecy), name);
     row.changed_ms = before ? before->row.changed_ms : 0;
     row.body = bytes_of_buf(&body);
     if (err == OK) err = case_row_put(engine, batch, &row);
@@ -208,14 +322,19 @@ enum err tag_put(struct engine *engine, struct store_batch *batch, const struct 
     return err;
 }
 
+static enum err row_remove(struct engine *engine, struct store_batch *batch, struct case_row row) {
+    return case_row_remove(engine, batch, row.case_id, CASE_ROW_TAG, row.key);
+}
+
 enum err tags_remove(struct engine *engine, struct store_batch *batch, const struct principal *principal,
                      struct tag_subject subject, struct bytes asked, uint64_t *changed) {
     const struct case_entry *entry;
     struct tag tag;
     enum err err = OK;
+    subject.pin = 0;
     for (uint32_t at = 0; err == OK && (entry = subject_next(engine, principal, &subject, &at, &tag));) {
-        if (principal && !tag_fits(asked, tag.text)) continue;
-        err = case_row_remove(engine, batch, subject.id, CASE_ROW_TAG, entry->row.key);
+        if (!tag_fits(asked, tag.text)) continue;
+        err = row_remove(engine, batch, entry->row);
         *changed += err == OK;
     }
     return err;
@@ -234,29 +353,57 @@ static void doubt(struct engine *engine, struct tag_subject subject) {
     if (subject_next(engine, NULL, &subject, &(uint32_t){0}, &tag)) buf_put_raw(&tags_of(engine)->doubted, &doubt, sizeof doubt);
 }
 
+/* A tag on a value outlasts its witness if another object has the value. It keeps the label that the witness had come to. */
+static void labels_keep(struct engine *engine, struct store_batch *batch, const struct withdrawn *object) {
+    const struct case_entry *entry;
+    struct tag tag;
+    for (uint32_t at = 0; (entry = found_next(engine, key_of(BY_WITNESS, object->item->id), &at, &tag));) {
+        struct buf body = {0};
+        if (tag.secrecy.tlp >= object->item->tlp || memcmp(tag.author, object->author, AGENCY_ID_BYTES) != 0) continue;
+        if (!bytes_equal(tag.id, object->item->id) || object->head->arrived_ms < entry->row.changed_ms) continue;
+        tag.secrecy.tlp = object->item->tlp;
+        if (tag_write(&body, &tag) != OK || case_row_amend(engine, batch, &entry->row, bytes_of_buf(&body)) != OK)
+            engine_notice(engine, "a private tag cannot take the stricter label of its object, which has ended");
+        buf_free(&body);
+    }
+}
+
 void tags_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object) {
-    (void)batch;
+    char event[sizeof REFERENCES_EVENT + UUID_CHARS];
     if (tag_rows_of(engine)->live == 0) return;
+    labels_keep(engine, batch, object);
     doubt(engine, tag_subject_of_object(object->author, object->item->id));
+    const struct bytes uuid = property_event(object->item->text, (uint8_t[UUID_CHARS]){0});
+    if (uuid.size > 0) {
+        snprintf(event, sizeof event, REFERENCES_EVENT "%.*s", (int)uuid.size, (const char *)uuid.data);
+        doubt(engine, tag_subject_of_object(object->author, bytes_of_text(event)));
+    }
     for (size_t i = 0; i < object->item->observable_count; i++) doubt(engine, tag_subject_of_value(object->item->observables[i]));
     engine_wake_at(engine, engine_monotonic_ms(engine) + DOUBT_MS);
+}
+
+static enum err subject_sweep(struct engine *engine, struct store_batch **batch, const struct tag_subject *subject) {
+    const struct case_entry *entry;
+    struct tag tag;
+    enum err err = OK;
+    bool stands;
+    for (uint32_t at = 0; err == OK && (entry = subject_next(engine, NULL, subject, &at, &tag));) {
+        err = tag_stands(engine, &tag, &stands);
+        if (err != OK || stands) continue;
+        if (!*batch) *batch = store_batch_new(engine->store);
+        err = row_remove(engine, *batch, entry->row);
+    }
+    return err;
 }
 
 /* What cannot be read or changed now is found again by the tombstones. */
 static void doubts_settle(struct engine *engine, struct store_batch **batch) {
     struct tags *tags = tags_of(engine);
     struct doubt doubt = {0};
-    struct tag tag;
-    uint64_t changed = 0;
-    bool stands;
     for (size_t i = 0; i < TURN && tags->doubted_at < tags->doubted.size; i++, tags->doubted_at += sizeof doubt) {
         memcpy(&doubt, tags->doubted.data + tags->doubted_at, sizeof doubt);
         if (doubt.due_ms > engine_monotonic_ms(engine)) break;
-        if (!subject_next(engine, NULL, &doubt.subject, &(uint32_t){0}, &tag)) continue;
-        enum err err = tag_stands(engine, &tag, &stands);
-        if (err == OK && !stands && !*batch) *batch = store_batch_new(engine->store);
-        if (err == OK && !stands) err = tags_remove(engine, *batch, NULL, doubt.subject, bytes_of(NULL, 0), &changed);
-        tags->orphans |= err != OK;
+        tags->orphans |= subject_sweep(engine, batch, &doubt.subject) != OK;
     }
     if (tags->doubted_at < tags->doubted.size) {
         engine_wake_at(engine, doubt.due_ms);
@@ -309,7 +456,7 @@ static void rows_check(struct engine *engine, struct store_batch **batch) {
     tags->day = day;
     for (size_t i = 0; i < TURN && (entry = case_entry_after(engine, tags->checked)); i++) {
         tags->checked = entry->number;
-        if (entry->from != 0 && !tags->orphans && tag_read(&tag, entry->row.body))
+        if (entry->from != 0 && !tags->orphans && tag_read(&tag, entry->row.body) && !tag_is_bare(&tag))
             tags->orphans = store_find_id(engine->store, tag.id, &cursor, 1) == 0;
         if (entry->row.body.size > 0 || entry->row.changed_ms / DAY_MS + REMOVAL_DAYS >= day) continue;
         if (!*batch) *batch = store_batch_new(engine->store);

@@ -2,12 +2,14 @@
 
 #include "node/control/items_body.h"
 #include "node/engine/blocking/neverblock.h"
+#include "node/engine/cases/tags.h"
 #include "node/engine/ledger/text_index.h"
 #include "node/engine/memory/list_facts.h"
 #include "node/engine/objects/holders.h"
 #include "node/engine/objects/value_labels.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/objects/walk.h"
+#include "node/engine/policy/fetched_lists.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/policy/suspended.h"
 #include "node/engine/publish/notified_hosts.h"
@@ -20,6 +22,7 @@
 #include "node/export/export_value.h"
 #include "node/formats/affected/finding_part.h"
 #include "node/formats/stix/about.h"
+#include "node/formats/stix/properties.h"
 #include "node/formats/strictest.h"
 #include "node/formats/values/item_keys.h"
 #include "node/formats/values/observable.h"
@@ -67,8 +70,8 @@ struct tally {
     uint64_t foreign_first, own_first; /* cursors: of the first that restricts, and the first own one */
     struct holder own_stricter;
     bool own_weaker;
-    bool sourced;                      /* an own one is of a fetched list */
-    uint64_t own_cursors[HOLDING_MAX]; /* of the latest ones */
+    unsigned sourced;                  /* bits of enum tlp: the labels against which a fetched list is a source */
+    uint64_t own_cursors[HOLDING_MAX]; /* of the latest ones that were published */
     size_t own_count;
 };
 
@@ -124,14 +127,19 @@ static bool is_original(const struct holding_ask *ask, const struct object_view 
            misp_archive_has(&view->item);
 }
 
-static bool is_fetched(struct engine *engine, const struct object_view *view) {
+/* From which label on does the object free a partner's value, as part of a fetched list? TLP_NONE: it frees none. What comes
+   from a MISP server is only kept (keeping.h). Only the fetching node knows which list that is, and it has raised those parts. So
+   at the other nodes, a part of an event is a source against stricter labels only. */
+static enum tlp fetched_frees_from(struct engine *engine, const struct object_view *view) {
     const struct list_row *row = list_row_find(engine, list_of_block(engine, view->head.node_id, view->head.seq));
-    return row && row->fetched;
+    if (!row || !row->fetched || fetched_list_is_misp(engine, view->author)) return TLP_NONE;
+    if (!list_is_author(view->author) || property_event(view->item.text, (uint8_t[UUID_CHARS]){0}).size == 0) return TLP_CLEAR;
+    return view->item.tlp < TLP_RED ? view->item.tlp + 1 : TLP_NONE;
 }
 
 static bool counts(const struct holding_ask *ask, const struct object_view *view) {
     return sender_reads(ask->engine, ask->question->user, view) && !origin_catalogue(ask->engine, &view->item) &&
-           !partner_suspended_at(ask->engine, view->head.agency_id, view->head.arrived_ms);
+           !tag_made(ask->engine, view) && !partner_suspended_at(ask->engine, view->head.agency_id, view->head.arrived_ms);
 }
 
 static void own_note(struct tally *tally, const struct object_view *view, const struct holder *holder, bool part) {
@@ -140,12 +148,14 @@ static void own_note(struct tally *tally, const struct object_view *view, const 
     const bool found = !about_is_notice(view->item.type), itself = is_itself(tally->ask, view);
     const bool stricter = holder->tlp > tally->ask->question->item->tlp && !is_original(tally->ask, view);
     tally->out->own = true;
-    tally->sourced |= is_fetched(engine, view);
+    const enum tlp frees = fetched_frees_from(engine, view);
+    if (frees != TLP_NONE) tally->sourced |= ~0u << frees;
     if (found) tally->own_first = MIN(tally->own_first, view->cursor);
     if (versions_superseded(engine, view)) return;
     if (stricter && !itself && !part && tally->own_stricter.tlp == TLP_NONE) tally->own_stricter = *holder;
     tally->own_weaker |= found && !stricter;
-    if (found && tally->own_count < HOLDING_MAX) tally->own_cursors[tally->own_count++] = view->cursor;
+    if (found && !list_is_author(view->author) && tally->own_count < HOLDING_MAX)
+        tally->own_cursors[tally->own_count++] = view->cursor;
 }
 
 /* `part`: the object has the whole value of which the judged one is a part, so it can only free that. */
@@ -294,10 +304,13 @@ static bool needed_source(const struct tally *tally, uint64_t cursor) {
 
 static struct holder tally_against(const struct tally *tally) {
     if (tally->freed) return (struct holder){0};
-    bool sourced = tally->restricting_count == 0 || tally->sourced || tally->own_first < tally->foreign_first;
-    for (size_t i = 0; !sourced && i < tally->own_count; i++) sourced = needed_source(tally, tally->own_cursors[i]);
+    const struct stricter_question *question = tally->ask->question;
+    bool sourced = tally->restricting_count == 0 || (tally->sourced >> tally->restricting[0].tlp & 1) ||
+                   tally->own_first < tally->foreign_first;
+    for (size_t i = 0; !sourced && !question->unsourced && i < tally->own_count; i++)
+        sourced = needed_source(tally, tally->own_cursors[i]);
     if (!sourced) return tally->restricting[0];
-    return tally->own_weaker ? (struct holder){0} : tally->own_stricter;
+    return tally->own_weaker || question->own_free ? (struct holder){0} : tally->own_stricter;
 }
 
 /* Whoever marks one of these could stop all that mentions it. */
@@ -376,7 +389,7 @@ void holding_of_id(struct holding *out, const struct holding_ask *ask, struct by
         out->own |= holder.own;
         out->readers_own |= ask->reader && is_from(&holder, ask->reader);
         if (out->against.tlp == TLP_NONE && (ask->above >> holder.tlp & 1) && !is_itself(ask, &view) &&
-            !versions_superseded(ask->engine, &view))
+            !(holder.own && ask->question->own_free) && !versions_superseded(ask->engine, &view))
             out->against = holder;
     }
 }

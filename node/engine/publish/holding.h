@@ -8,8 +8,8 @@
    that is everybody's: a shared service (node/neverblock/shipped.h), an allowlisted name or a private address.
 
    One partner's object that does not restrict the value frees it. So does an own object, but only if it shows that this agency
-   has the value from elsewhere: it is the older one, it is from a fetched list, or it went where it needed an own source.
-   Otherwise a value could be sent back to its author first, and then anywhere. */
+   has the value from elsewhere: it is the older one, it is from a fetched list, or it was sent where it needed an own source.
+   Otherwise a value could be kept (keeping.h) or sent back to its author first, and then go anywhere. */
 #ifndef NODE_HOLDING_H
 #define NODE_HOLDING_H
 

@@ -20,6 +20,8 @@ struct item_verdict {
     const char *replaces; /* if it is accepted, what the user has to hear about the version that it replaces; null: nothing */
     bool ends;            /* it is accepted, but not sent: it only ends its object, whose earlier versions are recalled instead */
     uint64_t ends_ms;     /* if it `ends`: the `modified` of the last version that ends */
+    enum tlp needs;       /* it is refused, but what stands against it would not under this label; TLP_NONE: no label helps */
+    enum tlp raised;      /* it is kept under this label, which is stricter than its own; TLP_NONE: it is not */
     bool lifts;           /* it is accepted although it was recalled, which takes that bar away */
 };
 #define ITEMS_RULE_PERSON "personal.unmarked"

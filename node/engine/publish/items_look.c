@@ -1,5 +1,6 @@
 #include "node/engine/publish/items.h"
 #include "node/engine/publish/addressing.h"
+#include "node/engine/publish/keeping.h"
 #include "node/engine/publish/rule_identity.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/publish/origin.h"
@@ -56,6 +57,7 @@ void items_look(struct engine *engine, struct publication *publication, const st
         return;
     }
     const bool named = publication->withheld.size > 0 && publication->withheld.data[0] == EXCLUSION_BUT_TO;
+    const bool operator_keeps = keeping_is(publication) && publication->user.exit == POLICY_LOCAL;
     const struct stricter_question question = {.user = &publication->user,
                                                .item = item,
                                                .readers = bytes_of_buf(&publication->agencies),
@@ -63,13 +65,14 @@ void items_look(struct engine *engine, struct publication *publication, const st
                                                .flags = flags,
                                                .words = bytes_of_buf(&publication->words),
                                                .affected = publication->user.notifies,
+                                               .own_free = operator_keeps,
                                                .references =
                                                    flags & CONTROL_ITEM_GENERATED ? bytes_of(NULL, 0) : publication->references};
     stricter_judge(engine, &question, &answer);
     if (answer.err == ERR_BUSY)
         *verdict = (struct item_verdict){.err = ERR_BUSY};
     else if (answer.err == ERR_DENIED)
-        deny(verdict, answer.rule, answer.reason);
+        *verdict = (struct item_verdict){.err = ERR_DENIED, .rule = answer.rule, .reason = answer.reason, .needs = answer.needs};
     else if (answer.err != OK)
         *verdict = (struct item_verdict){.err = answer.err, .rule = "item.form", .reason = "what it names cannot be read"};
     if (answer.relies) verdict->rule = DERIVED_OWN_SOURCE;

@@ -2,6 +2,7 @@
 
 #include "node/engine/memory/list_facts.h"
 #include "node/engine/policy/fetched_lists.h"
+#include "node/engine/publish/keeping.h"
 #include "node/engine/publish/publishing.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/values/own_list.h"
@@ -29,14 +30,10 @@ enum err listing_take(struct engine *engine, struct client *client, const struct
     const bool limited = client->principal.role & (BY_TOKEN | BY_ENTITLED);
     if (ask->list.size > 0 && limited) return server_refuse_as(client, ERR_DENIED, "edition.operator");
     if (pinned) return server_refuse_as(client, ERR_DENIED, "edition.self", WITH(name, LIST_SELF));
-    const struct bytes name = name_of(ask);
-    publication->list = ask->list.size > 0 ? list_id_of(engine->agency_id, name, kept) : own_list(engine->agency_id);
+    publication->list = ask->list.size > 0 ? list_id_of(engine->agency_id, ask->list, kept) : own_list(engine->agency_id);
     if (ask->list.size > 0 && !list_row_find(engine, publication->list) && list_rows_of(engine)->count >= LIST_ROWS_MAX)
         return server_refuse_as(client, ERR_LIMIT, "edition.too-many", WITH(most, LIST_ROWS_MAX));
-    /* That a partner has told the same value in confidence does not keep it out of the operator's feed or archive. A user or a
-       token could give it a weaker label in this way, and so show it to others. */
-    if (kept && !limited && !user->own_source[0])
-        snprintf(user->own_source, sizeof user->own_source, "the list %.*s", (int)name.size, (const char *)name.data);
+    keeping_open(engine, publication);
     return OK;
 }
 

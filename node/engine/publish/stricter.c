@@ -202,6 +202,7 @@ static void value_refuse(const struct look *look, struct observable name, const 
     if (holder->tlp == TLP_RED)
         remedy = exit == POLICY_LOCAL ? "if you have it from a source of your own, name both in --own-source 'SOURCE saw VALUE'"
                                       : "if you have it from a source of your own, write the value into the name of that source";
+    if (holder->tlp > look->item->tlp) look->answer->needs = holder->tlp;
     if (holder->notified)
         refuse(look, DERIVED_HELD, "%s is a victim, of which this agency has notified %s under %s: %s", text, agency, label,
                remedy);
@@ -332,6 +333,7 @@ static void reference_judge(const struct look *look, struct bytes id, enum place
         freed_note(look, strict->id, strict);
     } else if (!strict->own || place != IN_INPUT) {
         /* An own object that is in the same input gets the label that is given there. */
+        look->answer->needs = strict->tlp;
         refuse(look, strict->own ? DERIVED_HELD : DERIVED_REFERENCE, "it refers to %s of %s, which is stored here under %s: %s",
                strict->id, engine_agency_name(look->engine, strict->author), tlp_name(strict->tlp),
                !strict->own ? "give it that label, or leave the reference out"
@@ -468,9 +470,9 @@ void stricter_judge(struct engine *engine, const struct stricter_question *quest
     out->freed[0] = 0;
     out->err = OK;
     out->rule = NULL;
+    out->needs = TLP_NONE;
     out->relies = false;
     holding_ask_open(&look.ask, engine, question);
-    if (look.user->fetches) look.ask.valued = 0; /* a fetched list is its own source */
     const bool object = !statement_is(look.item->type) && !waits(&look);
     if (!decided(&look)) marking_judge(&look);
     if (!decided(&look)) answer_judge(&look);

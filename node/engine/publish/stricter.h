@@ -39,6 +39,8 @@ struct stricter_question {
     struct bytes words;      /* judged with the item, although they are not in it: the text of its file */
     /* It is for a constituent, whom a partner's TLP:AMBER may reach. The item's values are its hosts, and need no source. */
     bool affected;
+    bool own_free;  /* this agency's own objects restrict nothing: their author keeps a value under any label (keeping.h) */
+    bool unsourced; /* that a value has gone out before shows no source of its own */
 };
 
 struct stricter_answer {
@@ -46,6 +48,7 @@ struct stricter_answer {
        error: the question is open, so nothing may be sent. */
     enum err err;
     const char *rule;
+    enum tlp needs;                     /* the stricter label of the object that stands against it; TLP_NONE: none does */
     bool relies;                        /* it passes only by the user's own source, which sender.relied then names */
     char reason[STRICTER_REASON_BYTES]; /* of the refusal */
     char freed[STRICTER_FREED_BYTES];   /* if it `relies`: a line for each value that the source frees, with label and author */

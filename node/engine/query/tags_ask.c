@@ -1,16 +1,20 @@
 #include "node/engine/query/tags_ask.h"
 
+#include "node/base/texts.h"
 #include "node/control/requests_tags.h"
 #include "node/engine/blocking/claims.h"
 #include "node/engine/blocking/sight.h"
 #include "node/engine/cases/tags.h"
 #include "node/engine/exchange/reply.h"
 #include "node/engine/ledger/ledger.h"
+#include "node/engine/policy/secrecy_of.h"
 #include "node/engine/publish/outbox.h"
 #include "node/engine/query/plan.h"
 #include "node/engine/query/selection.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/formats/stix/properties.h"
+#include "node/formats/stix/references.h"
 #include "node/formats/values/observable.h"
 #include "node/formats/values/stixid.h"
 
@@ -19,6 +23,7 @@
 #define LOOKED_MAX 2048 /* items in one step of a filter */
 #define SCORED_MAX 128  /* the same if it tests scores */
 #define LISTED_MAX 512
+#define AUTHORS_MAX 16   /* of one MISP event */
 #define WAIT_MS    5000 /* for the outbox */
 
 struct tagging {
@@ -30,6 +35,7 @@ struct tagging {
     const struct ask_tag *ask;
     struct store_batch *batch;
     uint64_t subjects, changed;
+    uint64_t values, changed_values; /* those that were named, and that no object has; their changed tags */
     struct document_rows rows;
     struct hashtable listed; /* the numbers of the rows */
     enum err err;
@@ -51,7 +57,7 @@ static struct tag witnessed(const struct tagging *tagging, const struct object_v
 static void object_act(struct tagging *tagging, const struct object_view *view) {
     const struct tag tag = witnessed(tagging, view);
     tagging->subjects++;
-    tagging->act(tagging, tag_subject_of_object(view->author, view->item.id), tag, true);
+    tagging->act(tagging, tag_subject_of_version(view), tag, true);
     for (size_t i = 0; i < view->item.observable_count; i++)
         tagging->act(tagging, tag_subject_of_value(view->item.observables[i]), tag, false);
 }
@@ -66,18 +72,49 @@ static void walk_finish(struct tagging *tagging, struct walk *walk) {
     if (tagging->err == OK) tagging->err = err;
 }
 
-static void id_act(struct tagging *tagging, struct bytes id, struct bytes author) {
-    struct walk walk = {.engine = tagging->engine, .depth = WALK_OBJECTS};
-    struct object_view view;
-    walk_find(&walk, found_id(id));
-    while (walk_next(&walk, &view))
-        if (bytes_equal(view.item.id, id) && is_meant(tagging, &view, author)) object_act(tagging, &view);
-    walk_finish(tagging, &walk);
-}
-
 /* With the same label, an object of a group or with conditions is the stricter one. */
 static unsigned strictness(struct secrecy secrecy) {
     return 4 * (unsigned)secrecy.tlp + (secrecy.any_group || secrecy_group(&secrecy).size > 0 ? 2u : 0u) + (secrecy.closed != 0);
+}
+
+/* The authors of one MISP event, each with its strictest part. */
+struct event_authors {
+    struct tag witnesses[AUTHORS_MAX];
+    bool headed[AUTHORS_MAX]; /* the event itself is an object of this author */
+    size_t count;
+};
+
+static void author_note(struct event_authors *authors, struct tag witness, bool head) {
+    size_t at = 0;
+    while (at < authors->count && memcmp(authors->witnesses[at].author, witness.author, AGENCY_ID_BYTES) != 0) at++;
+    if (at == AUTHORS_MAX) return;
+    if (at == authors->count || strictness(witness.secrecy) > strictness(authors->witnesses[at].secrecy))
+        authors->witnesses[at] = witness;
+    authors->headed[at] |= head;
+    authors->count += at == authors->count;
+}
+
+static void id_act(struct tagging *tagging, struct bytes id, struct bytes author) {
+    const bool event = bytes_begins(id, REFERENCES_EVENT);
+    struct walk walk = {.engine = tagging->engine, .depth = WALK_OBJECTS};
+    struct event_authors authors = {0};
+    struct object_view view;
+    walk_find(&walk, found_id(id));
+    if (event) walk_find(&walk, (struct observable){OBSERVABLE_TEXT, id});
+    while (walk_next(&walk, &view)) {
+        const bool itself = bytes_equal(view.item.id, id);
+        if (!itself && !(event && bytes_equal(property_event(view.item.text, (uint8_t[UUID_CHARS]){0}), stixid_uuid(id)))) continue;
+        if (!is_meant(tagging, &view, author)) continue;
+        if (itself) object_act(tagging, &view);
+        if (event) author_note(&authors, witnessed(tagging, &view), itself);
+    }
+    walk_finish(tagging, &walk);
+    for (size_t i = 0; i < authors.count; i++) {
+        if (authors.headed[i]) continue;
+        authors.witnesses[i].id = id;
+        tagging->subjects++;
+        tagging->act(tagging, tag_subject_of_object(authors.witnesses[i].author, id), authors.witnesses[i], true);
+    }
 }
 
 static void value_act(struct tagging *tagging, struct observable value, struct bytes author) {
@@ -93,7 +130,7 @@ static void value_act(struct tagging *tagging, struct observable value, struct b
             has = memcmp(tag_subject_of_value(view.item.observables[i]).id, subject.id, sizeof subject.id) == 0;
         if (!has || !is_meant(tagging, &view, author)) continue;
         const struct tag tag = witnessed(tagging, &view);
-        tagging->act(tagging, tag_subject_of_object(view.author, view.item.id), tag, false);
+        tagging->act(tagging, tag_subject_of_version(&view), tag, false);
         if (strictest.id.size > 0 && strictness(tag.secrecy) <= strictness(strictest.secrecy)) continue;
         strictest = tag;
         strictest.id.data = memcpy(id, tag.id.data, tag.id.size);
@@ -103,6 +140,22 @@ static void value_act(struct tagging *tagging, struct observable value, struct b
     strictest.value = value;
     tagging->subjects++;
     tagging->act(tagging, subject, strictest, true);
+}
+
+/* The label of a bare tag is one that its writer reads. TLP_NONE: the writer reads only within groups. */
+static enum tlp bare_label(const struct tagging *tagging) {
+    enum tlp tlp = tagging->ask && tagging->ask->tlp != TLP_NONE ? tagging->ask->tlp : TLP_AMBER_STRICT;
+    while (tlp > TLP_NONE && !secrecy_shown(tagging->engine, tagging->principal, &(struct secrecy){.tlp = tlp})) tlp--;
+    return tlp;
+}
+
+static void bare_act(struct tagging *tagging, struct bytes text, struct arena *arena) {
+    struct observable value;
+    const char *why;
+    const enum tlp tlp = bare_label(tagging);
+    if (tlp == TLP_NONE || observable_of_list(&value, text, arena, &why) != OK) return;
+    tagging->values++;
+    tagging->act(tagging, tag_subject_of_value(value), tag_bare(value, tlp), true);
 }
 
 /* A text means the first of its readings that an object has. False: the principal sees none. */
@@ -119,6 +172,7 @@ static bool named_act(struct tagging *tagging, struct client *client, struct byt
         ledger_access_asked(tagging->engine, client, (uint8_t)values[i].kind, values[i].value);
         value_act(tagging, values[i], author);
     }
+    if (!is_id && tagging->subjects == before && author.size == 0) bare_act(tagging, text, &arena);
     arena_free(&arena);
     return tagging->subjects > before;
 }
@@ -133,14 +187,31 @@ static void row_put(void *context, const struct case_entry *entry, const struct 
     if (tag->value.kind != 0) observable_text(&subject, tag->value);
     tagging->rows.values.failed |= err != OK || subject.failed;
     document_row(&tagging->rows, KEY("by", tag->by), KEY("subject", tag->value.kind != 0 ? bytes_of_buf(&subject) : tag->id),
-                 KEY("tag", tag->text), KEY("time_ms", entry->row.changed_ms), KEY("tlp", tlp_name(tag->secrecy.tlp)));
+                 KEY("tag", tag->text), KEY("time_ms", entry->row.changed_ms),
+                 KEY("tlp", tlp_name(tag_secrecy(tagging->engine, tag).tlp)));
     buf_free(&subject);
 }
 
+static void bare_put(void *tagging, const struct case_entry *entry, const struct tag *tag) {
+    if (tag_is_bare(tag)) row_put(tagging, entry, tag);
+}
+
 static void subject_list(struct tagging *tagging, struct tag_subject subject, struct tag tag, bool named) {
-    (void)tag;
     (void)named;
-    tags_each(tagging->engine, tagging->principal, subject, row_put, tagging);
+    tags_each(tagging->engine, tagging->principal, subject, tag_is_bare(&tag) ? bare_put : row_put, tagging);
+}
+
+enum err tags_of_value(struct document_rows *out, struct engine *engine, const struct client *client, struct observable value) {
+    struct tagging tagging;
+    if (tag_rows_of(engine)->live == 0) return OK;
+    tagging_open(&tagging, engine, client);
+    tagging.act = subject_list;
+    tagging.rows = *out;
+    value_act(&tagging, value, bytes_of(NULL, 0));
+    if (tagging.subjects == 0) subject_list(&tagging, tag_subject_of_value(value), tag_bare(value, TLP_NONE), true);
+    *out = tagging.rows;
+    hashtable_free(&tagging.listed);
+    return tagging.err;
 }
 
 static enum err rows_reply(struct tagging *tagging, struct client *client, const struct frame *frame, uint64_t cursor) {
@@ -157,7 +228,7 @@ enum err tags_ask_show(struct engine *engine, struct client *client, const struc
     struct tagging tagging;
     tagging_open(&tagging, engine, client);
     tagging.act = subject_list;
-    if (!named_act(&tagging, client, ask->subject, ask->author) && tagging.err == OK)
+    if (!named_act(&tagging, client, ask->subject, ask->author) && tagging.err == OK && tagging.rows.count == 0)
         tagging.err = server_refuse_as(client, ERR_NOT_FOUND, "tag.unknown");
     return rows_reply(&tagging, client, frame, 0);
 }
@@ -184,12 +255,13 @@ static void change(struct tagging *tagging, struct tag_subject subject, struct t
     char by[PRINCIPAL_TEXT_BYTES];
     principal_text(by, tagging->principal);
     tag.by = bytes_of_text(by);
+    uint64_t *changed = tag_is_bare(&tag) ? &tagging->changed_values : &tagging->changed;
     for (uint32_t i = 0; i < tagging->ask->tags.count && tagging->err == OK; i++) {
         tag.text = pack_read_str(&texts);
         if (bytes_equal_text(tagging->ask->verb, "remove"))
-            tagging->err = tags_remove(tagging->engine, tagging->batch, tagging->principal, subject, tag.text, &tagging->changed);
+            tagging->err = tags_remove(tagging->engine, tagging->batch, tagging->principal, subject, tag.text, changed);
         else if (named)
-            tagging->err = tag_put(tagging->engine, tagging->batch, tagging->principal, tag, &tagging->changed);
+            tagging->err = tag_put(tagging->engine, tagging->batch, tagging->principal, subject, tag, changed);
     }
 }
 
@@ -256,7 +328,7 @@ static enum err change_answer(struct engine *engine, struct client *client, cons
     err = tagging.err == ERR_FULL ? server_refuse_as(client, ERR_FULL, "tags.full", WITH(most, CASE_ROWS_MAX)) : tagging.err;
     if (err == OK)
         err = reply(client, frame, KEY("changed", tagging.changed), KEY("cursor", cursor), KEY("subjects", tagging.subjects),
-                    KEY("unknown", &tagging.rows));
+                    KEY("unknown", &tagging.rows), KEY("values", tagging.values), KEY("changed_unknown", tagging.changed_values));
     buf_free(&tagging.rows.values);
     selection_free(&selection);
     return err;

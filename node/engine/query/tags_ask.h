@@ -3,7 +3,8 @@
 #ifndef NODE_TAGS_ASK_H
 #define NODE_TAGS_ASK_H
 
-#include "crypto/bytes.h"
+#include "gossip/records/item.h"
+#include "node/formats/json/document_map.h"
 #include "node/engine/runtime/state.h"
 
 struct tags_asked {
@@ -13,5 +14,8 @@ struct tags_asked {
 CLIENT_STATE(tags_asked);
 
 void tags_ask_left(struct engine *engine, struct client *client);
+/* Adds the rows of "tag show" for one value, as far as the client's label and groups reach. The caller has checked its right. */
+enum err tags_of_value(struct document_rows *out, struct engine *engine, const struct client *client,
+                       struct observable value) MUST_USE;
 
 #endif

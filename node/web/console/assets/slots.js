@@ -29,13 +29,13 @@ export const slots = {
     hold_mark(object, page),
     comment_button(object, page),
     object_buttons(object, page),
-    tags_of(object.id, page, object.author),
+    tags_of(object.whole ?? object.id, page, object.author),
   ],
   reach: object_reach,
   value: (found, page) => [
     community_button([found.value]),
     value_buttons(found, page),
-    found.objects.length > 0 && tags_of(found.value, page),
+    tags_of(found.value, page),
   ],
   values: (found) => [community_button([...found.known, ...found.unknown]), values_buttons(found)],
 };

@@ -40,7 +40,9 @@ export function tags_of(subject, page, author = "") {
     if (remove) remove.ariaLabel = t("tags.remove", { tag: plain(tag, 80) });
     return badge([el("a", { href: address("feed", { filter: fitting(tag) }) }, foreign(tag)), remove]);
   };
-  const load = async () => put(list, (await told("tag show", { subject, author }, page.signal)).tags.map(chip));
+  /** A value without objects and tags is unknown to the node. @param {Failure} error */
+  const untagged = (error) => (error.id === "tag.unknown" ? { tags: [] } : Promise.reject(error));
+  const load = async () => put(list, (await told("tag show", { subject, author }, page.signal).catch(untagged)).tags.map(chip));
   const node = el("span", { class: "tags" }, writes() && button(t("tags.add"), () => asked((tag) => change("add", tag))), list);
   const watcher = new IntersectionObserver((entries) => {
     if (!entries.some((each) => each.isIntersecting)) return;

@@ -1,0 +1,42 @@
+#include "node/engine/publish/keeping.h"
+
+#include "node/engine/policy/fetched_lists.h"
+#include "node/engine/publish/publishing.h"
+#include "node/engine/runtime/runtime.h"
+
+void keeping_open(const struct engine *engine, struct publication *publication) {
+    struct sender *user = &publication->user;
+    uint8_t author[AGENCY_ID_BYTES];
+    if (!user->fetches || !keeping_is(publication)) return;
+    list_author(author, publication->list);
+    if (!fetched_list_is_misp(engine, author)) return;
+    /* Any other fetch process has no labels, so nothing that the node holds stands against its values. */
+    user->labels = (2u << TLP_RED) - 1;
+    user->scope = (struct scope){.any = true};
+}
+
+bool keeping_is(const struct publication *publication) { return list_kept(publication->list) && !publication->user.notifies; }
+
+static enum err relabel(struct buf *out, struct bytes encoded, enum tlp tlp) {
+    struct item item;
+    const enum err err = item_decode(&item, encoded);
+    item.tlp = tlp;
+    buf_clear(out);
+    return err == OK ? item_encode(out, &item) : err;
+}
+
+enum err keeping_take(keeping_taker *take, struct engine *engine, struct client *client, struct bytes encoded, unsigned flags,
+                      struct item_verdict *verdict) {
+    const struct publication *publication = &publishing_of(client)->publication;
+    struct buf raised = {0};
+    enum tlp tlp = TLP_NONE;
+    enum err err = take(engine, client, encoded, flags, verdict);
+    while (err == OK && verdict->err == ERR_DENIED && verdict->needs > tlp && keeping_is(publication)) {
+        tlp = verdict->needs;
+        err = relabel(&raised, encoded, tlp);
+        if (err == OK) err = take(engine, client, bytes_of_buf(&raised), flags, verdict);
+    }
+    if (err == OK && verdict->err == OK && !publication->user.fetches) verdict->raised = tlp;
+    buf_free(&raised);
+    return err;
+}
