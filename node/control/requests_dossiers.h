@@ -20,7 +20,7 @@ VERB(ASK_DOSSIER, "objects", "dossier objects", TABLE(ask_listed), BY_LOGIN | BY
 VERB(ASK_DOSSIER, "export", "dossier export", TABLE(ask_export), BY_LOGIN | BY_USERS, SHOWS, dossiers_ask_export)
 /* Looks up to DOSSIER_ASKED_MAX texts up as values. Reply: for each a document {authors: [{agency}...], dossiers: [{id, title,
    type}...], found, kind, matched: the rows of node/engine/dossiers/matched.h, never_block: the list that has it, score, value,
-   verdict, verdict_detail, verdict_reason, verdict_reasons}. */
+   verdict, verdict_detail, verdict_reason, verdict_reasons}, and the keys of node/engine/dossiers/value_facts.h. */
 VERB(ASK_DOSSIER, "values", "dossier values", TABLE(ask_texts), BY_LOGIN | BY_USERS | BY_API, SHOWS, dossiers_ask_values)
 /* One value in full. Reply: a document as for "values", with normal: its normal form, events: [{agency, at_ms, count, until_ms,
    what}...] and scores: [{at_ms, points}...], the score from the last event on if nothing else happens. */

@@ -8,3 +8,4 @@ SCHEMA(ask_whole, STR(verb), STR(id, 0, ITEM_ID_BYTES_MAX), STR(note), STRS(read
        UINT(codes, 0, PERMIT_CODES_MAX), UINT(after));
 SCHEMA(told_whole_export, UINT(after), UINT(count), UINT(objects), UINT(missing));
 SCHEMA(ask_known, STR(verb), STRS(texts), UINT(after));
+SCHEMA(ask_known_value, WORD("value"), STR(text));

@@ -48,6 +48,8 @@ VERB(ASK_KNOWN, "cases", "known cases", TABLE(ask_known), BY_LOGIN | BY_USERS, S
 VERB(ASK_KNOWN, "requests", "known requests", TABLE(ask_known), BY_LOGIN | BY_ANALYSTS, SHOWS | OF_PERSONS, known_ask_requests)
 /* The objects that had the value until their author corrected it. Rows: {at_ms, author, id, reason, title}. */
 VERB(ASK_KNOWN, "corrections", "known corrections", TABLE(ask_known), BY_LOGIN | BY_USERS, SHOWS, known_ask_corrections)
+/* What the node knows of one value beside its objects. Reply: a document with the keys of node/engine/dossiers/value_facts.h. */
+VERB(ASK_KNOWN, "value", "known value", TABLE(ask_known_value), BY_LOGIN, SHOWS, value_facts_ask)
 
 #elif !defined NODE_REQUESTS_WHOLES_H
 #define NODE_REQUESTS_WHOLES_H
@@ -81,5 +83,10 @@ struct ask_known {
     uint64_t after;
 };
 SCHEMA_FOR(ask_known);
+
+struct ask_known_value {
+    struct bytes text;
+};
+SCHEMA_FOR(ask_known_value);
 
 #endif

@@ -359,6 +359,7 @@ const struct command cmd_search = {
         "an alert about a person or in the name of an identity, threat actor or account.\n"
         "Other matches in texts are shown, and give exit 0 only with --texts.\n"
         "With --ask, a member's yes gives exit 0 too. Without any find, exit 3 says that a member has not answered.\n"
+        "The value's constituent, findings, own records and private tags are listed too. They are no objects, and give no exit 0.\n"
         "One line says which data was not searched. --json prints one object per line.\n"
         "If part of the store cannot be read, what was found is printed and the exit code is 5; --stdin prints ? in place of 0.",
     .prints_json = true,

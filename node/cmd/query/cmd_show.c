@@ -2,6 +2,8 @@
 #include "node/base/log.h"
 #include "node/cmd/cli/client.h"
 #include "node/cmd/cli/cmd.h"
+#include "node/cmd/cli/print.h"
+#include "node/cmd/query/fact_words.h"
 #include "node/cmd/query/tag_words.h"
 #include "node/cmd/query/wave_words.h"
 #include "node/control/requests_dossiers.h"
@@ -104,6 +106,18 @@ static void author_text(void *out, struct bytes row) {
     cell_put(out, row, "agency", "");
 }
 
+static enum err facts_words(struct buf *out, struct bytes document) {
+    if (fact_count(document) + document_count(document, "cases") > 0) buf_put_u8(out, '\n');
+    fact_words(out, document);
+    print_table(out, document, "cases", "own record: id, case, about: title, tlp", NULL);
+    return OK;
+}
+
+static enum err unreported_words(struct buf *out, struct bytes document) {
+    cell_put(out, document, "value", ": no object has it\n");
+    return facts_words(out, document);
+}
+
 static enum err value_words(struct buf *out, struct bytes document) {
     const struct bytes name = document_string(document, "verdict_reason");
     enum verdict_reason reason = VERDICT_REASON_END - 1;
@@ -114,7 +128,7 @@ static enum err value_words(struct buf *out, struct bytes document) {
     document_each(document, "authors", author_text, out);
     buf_put_text(out, document_count(document, "dossiers") > 0 ? "\n\nDossiers\n" : "\n\nIt belongs to no dossier.\n");
     document_each(document, "dossiers", row_text, out);
-    return OK;
+    return facts_words(out, document);
 }
 
 static enum err subjects_words(struct buf *out, struct bytes document) {
@@ -167,7 +181,8 @@ static enum outcome named_print(struct showing *showing, struct bytes name, stru
         before = document_number(bytes_of_buf(&showing->document), "cursor");
         document_each(bytes_of_buf(&showing->document), "subjects", choose, &choice);
     }
-    if (choice.first.size == 0 && value.size > 0) return client_document_print(invocation, value, value_words);
+    if (choice.first.size == 0 && value.size > 0)
+        return client_document_print(invocation, value, document_number(value, "found") > 0 ? value_words : unreported_words);
     if (choice.first.size == 0)
         return command_fail(invocation, OUTCOME_NOT_FOUND,
                             "no dossier here has this name, and no object this value; `comity search` also looks into texts");
@@ -200,10 +215,11 @@ static enum outcome show(struct showing *showing, struct bytes text) {
     if (outcome != OUTCOME_SUCCESS) return outcome;
     const struct bytes value = bytes_of_buf(&showing->value);
     place_print(showing->client.invocation, text);
-    if (document_number(value, "found") == 0) return named_print(showing, text, bytes_of(NULL, 0));
-    /* The typed word is a stored text value, such as a file's name, but may also name a dossier, which is then preferred. */
-    if (bytes_equal_text(document_string(value, "kind"), "text")) return named_print(showing, text, value);
-    return tags_print(showing, text, client_document_print(showing->client.invocation, value, value_words));
+    const bool found = document_number(value, "found") > 0, known = found || fact_count(value) + document_count(value, "cases") > 0;
+    /* A stored text value, such as a file's name, may also name a dossier, which is then preferred. */
+    if (!found || bytes_equal_text(document_string(value, "kind"), "text"))
+        return named_print(showing, text, known ? value : bytes_of(NULL, 0));
+    return client_document_print(showing->client.invocation, value, value_words);
 }
 
 static enum outcome run(const struct invocation *invocation) {
@@ -233,8 +249,8 @@ const struct command cmd_show = {
     .details =
         "A dossier has the texts, indicators with their verdicts, techniques and relationships of all agencies, each with its\n"
         "source. A name may be an alias, a number in ATT&CK, or whole words of a title; case and punctuation do not count.\n"
-        "If several dossiers fit, they are listed with their ids. For a value, the command prints the verdict and the\n"
-        "dossiers that the value belongs to.",
+        "If several dossiers fit, they are listed with their ids. For a value, the command prints the verdict, the\n"
+        "dossiers that the value belongs to, its constituent, findings, private tags and own records.",
     .prints_json = true,
     .options = options,
     .run = run,

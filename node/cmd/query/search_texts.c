@@ -2,6 +2,7 @@
 
 #include "node/cmd/cli/own_records.h"
 #include "node/cmd/cli/print.h"
+#include "node/cmd/query/fact_words.h"
 #include "node/control/requests_wholes.h"
 #include "node/engine/ledger/ledger_scan.h"
 #include "node/formats/values/observable.h"
@@ -205,6 +206,24 @@ static enum outcome records_ask(struct search_texts *search) {
     return outcome;
 }
 
+/* --- the constituent, findings and tags --- */
+
+/* A victim is no attacker, so these too change neither the count nor the exit code. */
+static enum outcome facts_ask(struct search_texts *search) {
+    struct buf document = {0};
+    const enum outcome outcome =
+        client_document(search->client, QUESTION(KNOWN, ask_known_value, asked_text(search->value)), &document);
+    if (outcome == OUTCOME_SUCCESS && !search->client->invocation->json) {
+        fact_words(&search->out, bytes_of_buf(&document));
+        command_print_buf(&search->out);
+    } else if (outcome == OUTCOME_SUCCESS && fact_count(bytes_of_buf(&document)) > 0) {
+        command_fail(search->client->invocation, outcome,
+                     "note: it also has findings, a constituent or tags: `comity show VALUE --json`");
+    }
+    buf_free(&document);
+    return outcome;
+}
+
 /* --- searching both objects and requests --- */
 
 static void words_put(struct search_texts *search) {
@@ -221,6 +240,7 @@ enum outcome search_texts_run(struct search_texts *search) {
     enum outcome outcome = search->read_objects ? objects_ask(search) : OUTCOME_SUCCESS;
     if (outcome == OUTCOME_SUCCESS) outcome = requests_ask(search);
     if (outcome == OUTCOME_SUCCESS) outcome = records_ask(search);
+    if (outcome == OUTCOME_SUCCESS && !search->client->incomplete) outcome = facts_ask(search);
     if (outcome == OUTCOME_SUCCESS && search->more)
         command_fail(search->client->invocation, outcome, "note: more than %d objects have these words; add others", SHOWN_MAX);
     if (outcome == OUTCOME_SUCCESS && search->requests > 0 && search->client->invocation->json)

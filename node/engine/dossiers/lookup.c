@@ -3,6 +3,7 @@
 #include "node/engine/dossiers/leads.h"
 #include "node/engine/dossiers/matched.h"
 #include "node/engine/dossiers/timeline.h"
+#include "node/engine/dossiers/value_facts.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/query/query.h"
 #include "node/engine/query/value_score.h"
@@ -20,7 +21,8 @@
 #define AUTHORS_MAX 16
 #define LEADS_BRIEF 3 /* when many values are looked up at once: most dossiers that are listed for each */
 /* when many values are looked up at once: for how many of each value's objects the dossiers are looked for */
-#define LED_BRIEF 16
+#define LED_BRIEF   16
+#define FACTS_BRIEF 16
 
 struct lookup {
     struct reading *reading;
@@ -112,6 +114,11 @@ static void value_send(struct lookup *lookup, uint64_t tag, struct bytes text) {
     if (count > 0 && values[0].kind != OBSERVABLE_TEXT) observable_text(&lookup->document, values[0]);
     matched_find(&lookup->matched, reading, lookup->document.size > 0 ? bytes_of_buf(&lookup->document) : text, values, count);
     buf_clear(&lookup->document);
+    struct value_facts facts = {0};
+    const enum err err =
+        value_facts_find(&facts, engine, reading->client, text, values[meant], lookup->full ? VALUE_FACTS_MOST : FACTS_BRIEF);
+    if (err != OK) reading->err = err;
+    ledger_client_of(reading->client)->look.shown += value_facts_shown(&facts);
     struct document_rows reasons = reasons_of(&verdict);
     const char *value_kind = count > 0 ? value_kind_of(values[meant]) : "";
     document_map(&lookup->document, KEY("authors", &lookup->authors), KEY("dossiers", &lookup->leads.rows),
@@ -125,7 +132,9 @@ static void value_send(struct lookup *lookup, uint64_t tag, struct bytes text) {
                  KEY("score", judged ? value_score(&verdicts->sight, cover.value.kind ? cover.value : values[meant]) : 0),
                  KEY_IF(lookup->full, KEY("scores", &lookup->scores)), KEY("value", text), VALUE_KIND_KEY(value_kind),
                  KEY("verdict", verdict_word_name(verdict_word_of(verdict.reason))), KEY("verdict_detail", verdict.detail),
-                 KEY("verdict_reason", judged ? verdict_reason_name(verdict.reason) : ""), KEY("verdict_reasons", &reasons));
+                 KEY("verdict_reason", judged ? verdict_reason_name(verdict.reason) : ""), KEY("verdict_reasons", &reasons),
+                 VALUE_FACTS_KEYS(&facts));
+    value_facts_free(&facts);
     buf_free(&reasons.values);
     if (lookup->document.failed) reading->err = ERR_MEMORY;
     if (reading->err == OK) server_answer(reading->client, FRAME_ANSWER_DOCUMENT, tag, bytes_of_buf(&lookup->document));

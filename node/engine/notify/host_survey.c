@@ -32,6 +32,10 @@ void host_survey_free(struct host_survey *survey) {
 
 static void term_add(struct host_survey *survey, struct term term) { buf_put_raw(&survey->terms, &term, sizeof term); }
 
+void host_survey_of_host(struct host_survey *survey, const struct engine *engine, struct observable host) {
+    term_add(survey, (struct term){finding_term_host(engine, host), TERM_BY});
+}
+
 void host_survey_of_constituent(struct host_survey *survey, const struct engine *engine, uint64_t constituent) {
     term_add(survey, (struct term){finding_term_owner(engine, constituent), TERM_BY});
 }

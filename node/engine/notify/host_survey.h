@@ -39,6 +39,7 @@ struct host_survey {
 };
 void host_survey_free(struct host_survey *survey);
 
+void host_survey_of_host(struct host_survey *survey, const struct engine *engine, struct observable host);
 void host_survey_of_constituent(struct host_survey *survey, const struct engine *engine, uint64_t constituent);
 /* `problem`: a class or type of the taxonomy, a CVE number or a malware's name; empty: all. Returns its normal form. */
 struct problem_name host_survey_of_problem(struct host_survey *survey, const struct engine *engine, struct bytes problem);

@@ -11,5 +11,6 @@ extern const struct api_shape api_object_page;
 void api_objects_newest(struct api_call *call, struct bytes filter);
 void api_objects_with(struct api_call *call, const struct observable *values, size_t count,
                       struct observable outer); /* and those inside `outer`, unless its kind is 0 */
+extern const struct api_shape api_tag;          /* operations_tags.c */
 
 #endif

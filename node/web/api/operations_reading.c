@@ -46,6 +46,37 @@ static const struct api_field match_fields[] = {
 };
 SHAPE(match, "Match", "Another reported value that the given one contains, such as a domain above a link's host.");
 
+static const struct api_field value_finding_fields[] = {
+    TEXT("type", "Its type in the taxonomy.", "infected-system"),
+    TEXT("problem", "A CVE number or a malware's name.", "avalanche", OPTIONAL),
+    NUMBER("port", "Of a vulnerable service.", 443, OPTIONAL),
+    TEXT("state", "`open`, `back-again`, `no-longer-seen`, `fixed` or `not-ours`.", "open"),
+    TIME("seen", "When it was last seen."),
+    TEXT("agency", "The agency that sent it.", AN_AGENCY),
+    TEXT("to", "The agency that got it.", AN_AGENCY),
+    TEXT("notification", "The id of its notification.", "5f0c2a9e41d7b386"),
+    LABEL("Its label."),
+    {0},
+};
+SHAPE(value_finding, "LookupFinding", "A problem of the host, name or account. It is a victim, and not to be blocked for that.");
+
+static const struct api_field owner_fields[] = {
+    TEXT("name", "Its name.", "City clinic"),
+    TEXT("sector", "Its sector.", "health", OPTIONAL),
+    TEXT("contact", "Its e-mail addresses, a line each.", "it@clinic.example", OPTIONAL),
+    {0},
+};
+SHAPE(owner, "LookupConstituent", "The constituent with the narrowest claim on the value.");
+
+static const struct api_field value_record_fields[] = {
+    TEXT("case", "The case's name.", "K-17"),
+    TEXT("id", "The record's id.", AN_ID),
+    TEXT("title", "What it is called.", "evil.example", OPTIONAL),
+    LABEL("Its label."),
+    {0},
+};
+SHAPE(value_record, "LookupRecord", "An own record of a case that has the value.");
+
 static const struct api_field value_fields[] = {
     TEXT("value", "The value as it was sent.", "evil.example"),
     KIND(OPTIONAL),
@@ -61,6 +92,12 @@ static const struct api_field value_fields[] = {
     RECORD("dossiers", "Up to three.", lead, MANY),
     RECORD("matches", "Up to 16.", match, MANY, .engine = "matched"),
     FLAG("matches_incomplete", "The search for matches stopped early.", OPTIONAL, .engine = "matched_cut"),
+    RECORD("findings", "Up to 16, with the right `findings`.", value_finding, MANY, OPTIONAL),
+    RECORD("constituents", "One or none, with the right `constituents`.", owner, MANY, OPTIONAL),
+    RECORD("cases", "Up to 16, with the right `records`. Absent if the policy wants a reason for looking.", value_record, MANY,
+           OPTIONAL),
+    RECORD("tags", "With the right `tags`. Absent if the policy wants a reason for looking.", api_tag, MANY, OPTIONAL),
+    FLAG("facts_incomplete", "There may be more findings or records.", OPTIONAL, .engine = "facts_cut"),
     {0},
 };
 SHAPE(value, "Lookup", "What this node knows about one value.");
@@ -312,7 +349,8 @@ static void dossier_get(struct api_call *call) {
 static const struct api_operation operations[] = {
     {"look_up", "POST", "/lookups", "Look up as many as 1,000 values",
      "Gives each value's verdict, score and reasons. An address in a reported network has that network's verdict, and a name or "
-     "URL that of a reported domain above it.",
+     "URL that of a reported domain above it. Findings, the constituent, cases and tags come with their rights, and change no "
+     "verdict.",
      .in = &lookup_in, .out = &lookup_out, .example = "{\"values\":[\"evil.example\",\"198.51.100.7\"]}", .make = look_up},
     {"get_question", "GET", "/questions/{id}", "Get a community's answers to a look-up",
      "Only the token that has asked gets them. Call it until `waiting` is false. To ask a member for more, send a request.",

@@ -1,5 +1,6 @@
 /* The API's operations for private tags. */
 #include "node/control/requests_tags.h"
+#include "node/web/api/api_objects.h"
 #include "node/web/api/api_table.h"
 
 #define A_VALUE "evil.example"
@@ -16,13 +17,13 @@ static const struct api_field tag_fields[] = {
     TEXT("subject", "The value, or the id of the object, that has it.", A_VALUE),
     TEXT("by", "Who wrote it.", "user anna"),
     TIME("time", "When it was written."),
-    LABEL("That of the strictest object with its subject that the writer saw."),
+    LABEL("That of the strictest object with its subject that the writer saw, or stricter if that object is by now."),
     {0},
 };
-SHAPE(tag, "Tag", "A private tag.");
+const struct api_shape api_tag = {"Tag", "A private tag.", tag_fields};
 
 static const struct api_field show_out_fields[] = {
-    ITEMS(tag, .engine = "tags"),
+    ITEMS(api_tag, .engine = "tags"),
     {0},
 };
 SHAPE(show_out, "TagPage", "The tags of a value and its objects, or of an object and its values.");
@@ -37,9 +38,10 @@ static const struct api_field change_in_fields[] = {
 SHAPE(change_in, "TagInput", "Tags, and what they are about.");
 
 static const struct api_field change_out_fields[] = {
-    NUMBER("changed", "How many tags were written or removed.", 1),
-    NUMBER("found", "How many values and objects were found.", 1, .engine = "subjects"),
-    TEXT("unknown", "The subjects that no object has, as far as this token may know.", A_VALUE, MANY, UNKEPT, .pick = "subject"),
+    NUMBER("changed", "How many tags were written or removed on the subjects that were found.", 1),
+    NUMBER("found", "How many of the subjects are objects, or values of objects.", 1, .engine = "subjects"),
+    TEXT("unknown", "The subjects that no object has, as far as this token may know. Values among them are tagged too.", A_VALUE,
+         MANY, UNKEPT, .pick = "subject"),
     {0},
 };
 SHAPE(change_out, "TagsChanged", "The change is on disk.");
@@ -49,7 +51,8 @@ SHAPE(change_out, "TagsChanged", "The change is on disk.");
     .example = "{\"tags\":[\"lockbit\",\"" A_TAG "\"],\"subjects\":[\"" A_VALUE "\"]}"
 
 static const struct api_operation operations[] = {
-    {"add_tags", "POST", "/tags", "Tag values and objects", "To tag an unknown value, publish it for `self` first.", CHANGE,
+    {"add_tags", "POST", "/tags", "Tag values and objects",
+     "A value needs no object. Without one, its tag is TLP:AMBER+STRICT, or as strict as the token reads.", CHANGE,
      .request = "tag add"},
     {"find_tags", "POST", "/tags/searches", "Get the tags of a value or an object",
      "To find objects by a tag, list them with a filter such as `private = lockbit`.", .right = RIGHT_TAGS, .reasoned = true,

@@ -127,6 +127,44 @@ static void test_a_busy_day_makes_one_matter_and_news_open_it_again(void **state
     world_close(world);
 }
 
+static const char *value_told(struct world *world, const char *token) {
+    struct asker asker;
+    asker_of_api(&asker, world, B, token);
+    assert_int_equal(asker_do(&asker, "dossier values", "{\"texts\":[\"10.4.0.7\"]}"), OK);
+    asker_close(&asker);
+    return asker_said();
+}
+
+static void test_one_question_gives_all_that_is_known_of_a_host(void **state) {
+    static const char *const parts[] = {"grey-moth", "mill", "K-17", "owner=anna"};
+    static const char *const names[] = {"soc", "desk", "court", "notes"};
+    static const char *const rights[] = {"findings", "constituents", "records,case-export", "tags"};
+    struct world *world = *state = founded(2, 39);
+    police_policy(world, B, "exits: {taxii: {own_records: yes}}\n");
+    deliver(world, "10.4.0.7,,pc.quay.b.example,grey-moth\n10.4.0.8,,,wasp", BOTS);
+    world_must(world, B, "case open K-17 --tlp amber");
+    world_must(world, B, "case add K-17 --value 10.4.0.7");
+    world_must(world, B, "tag 10.4.0.7 owner=anna --tlp amber");
+    for (int show = 0; show < 2; show++) {
+        assert_int_equal(world_ask(world, B, "%s 10.4.0.7", show ? "show" : "search"), !show); /* no script takes it for hostile */
+        for (size_t i = 0; i < 4; i++) assert_non_null(strstr(world_said(world), parts[i]));
+        assert_null(strstr(world_said(world), "wasp"));
+    }
+    assert_int_equal(said(world, B, "search 10.4.0.7 --json", "{"), 0);
+    assert_int_equal(said(world, B, "search pc.quay.b.example", "grey-moth"), 1);
+    assert_int_equal(said(world, A, "search 10.4.0.7", "grey-moth"), 1);
+    assert_int_equal(world_ask(world, B, "show 10.9.9.9"), 1);
+    for (size_t i = 0; i < 4; i++) {
+        world_must(world, B, "token add %s --may query,%s --tlp-max amber", names[i], rights[i]);
+        const char *told = value_told(world, names[i]);
+        for (size_t k = 0; k < 4; k++) assert_int_equal(strstr(told, parts[k]) != NULL, k == i);
+    }
+    world_must(world, B, "token add low --may query,findings,records,case-export,tags --tlp-max green");
+    const char *told = value_told(world, "low");
+    for (size_t i = 0; i < 4; i++) assert_null(strstr(told, parts[i]));
+    world_close(world);
+}
+
 static void test_not_ours_stops_the_sender(void **state) {
     struct world *world = *state = founded(3, 33);
     world_must(world, A, "notify load net %s", world_file(world, "routes.csv", "10.4.0.0/24,b\n10.0.0.0/8,c\n"));
@@ -376,6 +414,7 @@ int main(void) {
         world_test(test_a_host_and_its_problem_have_one_state),
         world_test(test_a_busy_day_makes_one_matter_and_news_open_it_again),
         world_test(test_not_ours_stops_the_sender),
+        world_test(test_one_question_gives_all_that_is_known_of_a_host),
         world_test(test_a_repeat_shows_once_while_its_original_does),
         world_test(test_the_index_answers_and_is_made_for_an_old_store),
         world_test(test_a_survey_keeps_to_its_memory),

@@ -529,6 +529,11 @@ class Lookup(TypedDict):
     dossiers: list[Lead]
     matches: list[Match]
     matches_incomplete: NotRequired[bool]
+    findings: NotRequired[list[LookupFinding]]
+    constituents: NotRequired[list[LookupConstituent]]
+    cases: NotRequired[list[LookupRecord]]
+    tags: NotRequired[list[Tag]]
+    facts_incomplete: NotRequired[bool]
 
 
 class AskedValue(TypedDict):
@@ -1002,6 +1007,34 @@ class Match(TypedDict):
     authors: list[str]
 
 
+class LookupFinding(TypedDict):
+    """A problem of the host, name or account. It is a victim, and not to be blocked for that."""
+    type: str
+    problem: NotRequired[str]
+    port: NotRequired[int]
+    state: str
+    seen: str
+    agency: str
+    to: str
+    notification: str
+    tlp: Literal["TLP:CLEAR", "TLP:GREEN", "TLP:AMBER", "TLP:AMBER+STRICT"]
+
+
+class LookupConstituent(TypedDict):
+    """The constituent with the narrowest claim on the value."""
+    name: str
+    sector: NotRequired[str]
+    contact: NotRequired[str]
+
+
+class LookupRecord(TypedDict):
+    """An own record of a case that has the value."""
+    case: str
+    id: str
+    title: NotRequired[str]
+    tlp: Literal["TLP:CLEAR", "TLP:GREEN", "TLP:AMBER", "TLP:AMBER+STRICT"]
+
+
 class SightingCounts(TypedDict):
     """What the object's readers have reported."""
     seen: int
@@ -1021,7 +1054,8 @@ class Client(Connection):
 
     def look_up(self, *, values: list[str], ask: str | None = None) -> LookupPage:
         """Look up as many as 1,000 values. Gives each value's verdict, score and reasons. An address in a reported network has
-        that network's verdict, and a name or URL that of a reported domain above it."""
+        that network's verdict, and a name or URL that of a reported domain above it. Findings, the constituent, cases and tags
+        come with their rights, and change no verdict."""
         answer: LookupPage = self._call("POST", "/lookups", "", {}, {"values": values, "ask": ask}, {})
         return answer
 
@@ -1286,7 +1320,8 @@ class Client(Connection):
 
     def add_tags(self, *, tags: list[str], subjects: list[str], idempotency_key: str | None = None,
             reason: str | None = None) -> TagsChanged:
-        """Tag values and objects. To tag an unknown value, publish it for `self` first."""
+        """Tag values and objects. A value needs no object. Without one, its tag is TLP:AMBER+STRICT, or as strict as the token
+        reads."""
         answer: TagsChanged = self._call("POST", "/tags", "", {}, {"tags": tags, "subjects": subjects},
             {"Idempotency-Key": idempotency_key, "Comity-Reason": reason})
         return answer

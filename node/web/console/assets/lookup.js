@@ -113,6 +113,9 @@ function lines_sort(rows, values, lines) {
 // Notes in each row where else than in an object the agency has its text. Returns the sections that show it.
 /** @param {string[]} texts @param {ValueRow[]} rows @param {Page} page */
 async function own_note(texts, rows, page) {
+  for (const row of rows)
+    for (const kind of /** @type {const} */ (["findings", "constituents", "tags"]))
+      if (row[kind]?.length) (row.own ??= new Set()).add(kind);
   const found = await own_search(texts.slice(0, rows.length), page.signal);
   for (const kind of /** @type {const} */ (["cases", "requests", "corrections"]))
     for (const at of found[kind].flatMap((each) => each.sought)) (rows[at].own ??= new Set()).add(kind);

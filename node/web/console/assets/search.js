@@ -9,7 +9,7 @@ import { address, card, el, empty, foreign, head, part_of, problem, put, section
 import { slots } from "./slots.js";
 import { subject_list, subjects } from "./subjects.js";
 import { kind_label, search_address, searched, sources } from "./terms.js";
-import { claimants, value_page, verdict } from "./value.js";
+import { affected, claimants, value_page, verdict } from "./value.js";
 import { t } from "./words.js";
 
 const VALUE_LONGEST = 2000;
@@ -100,11 +100,12 @@ function unknown(told, named, own, page) {
     told.value_kind && el("p", { class: "eyebrow" }, kind_label(told)),
     head(el("span", { class: valued ? "value" : null }, foreign(told.value, 200)), el("div", { class: "buttons" }, buttons)),
     told.never_block && verdict(told, null),
+    affected(told),
     own,
     told.matched.length > 0 && el("p", { class: "notice" }, t("search.matched.note")),
     named.subjects.length + told.matched.length === 0 &&
       told.kind !== "text" && // then the scan below tells
-      (own.querySelector("section")
+      (own.querySelector("section") || told.findings?.length || told.constituents?.length || told.tags?.length
         ? none_shared()
         : empty(t(valued ? "search.unknown" : "search.unnamed"), t(valued ? "search.unknown.next" : "search.unnamed.next"))),
   ];

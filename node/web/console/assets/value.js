@@ -2,7 +2,7 @@
 import { told as answer_to } from "./act.js";
 import { object, quoted, shown } from "./object.js";
 import { objections_to } from "./objections.js";
-import { address, distance, el, foreign, head, section, style, sure } from "./show.js";
+import { address, distance, el, foreign, head, section, style, sure, table, tlp, when } from "./show.js";
 import { slots } from "./slots.js";
 import { cut, joined, kind_label, link_to, reason_words, sources, type_name, verdict_tones } from "./terms.js";
 import { timeline } from "./timeline.js";
@@ -115,6 +115,45 @@ export function claimants(value, page) {
   return place;
 }
 
+// Whose the value is, and what is wrong with it. A victim is not hostile, so this stands apart from the verdict.
+/** @param {Value} told */
+export function affected({ constituents = [], findings = [], facts_cut }) {
+  const owner = (/** @type {Api["LookupConstituent"]} */ each) =>
+    el(
+      "p",
+      {},
+      joined(
+        [each.name, each.sector, ...(each.contact ?? "").split("\n")].map((text) => text && foreign(text, 128)),
+        " · ",
+      ),
+    );
+  /** @type {Columns<Api["LookupFinding"]>} */
+  const columns = [
+    {
+      head: t("value.problem"),
+      cell: (each) =>
+        el(
+          "a",
+          { href: address("notifications", { id: each.notification, from: each.agency }) },
+          joined([foreign(each.type, 60), each.problem && foreign(each.problem, 60), each.port && String(each.port)], " · "),
+        ),
+    },
+    { head: t("state"), cell: (each) => t_or("wave." + each.state.replaceAll("-", "_"), each.state), class: "tight" },
+    { head: t("time"), cell: (each) => when(each.seen), class: "tight" },
+    { head: t("source"), cell: (each) => foreign(each.agency, 60), class: "name" },
+    { head: t("act.label"), cell: (each) => tlp(each.tlp), class: "tight" },
+  ];
+  return [
+    constituents.length > 0 && section(t("value.constituent"), constituents.map(owner)),
+    findings.length > 0 &&
+      section(
+        t("value.findings"),
+        table(t("value.findings"), columns, findings),
+        facts_cut && el("p", { class: "quiet" }, t("value.findings.more")),
+      ),
+  ];
+}
+
 /**
  * @param {Value} told the answer of api/value
  * @param {Search} search the answer of api/search
@@ -140,6 +179,7 @@ export function value_page(told, search, matches, page) {
       head(el("span", { class: "value" }, foreign(told.normal || told.value, 200)), buttons),
     ),
     verdict(told, search),
+    affected(told),
     objections_to(told.normal || told.value, page),
     claimants(told.normal || told.value, page),
     matches,

@@ -138,6 +138,11 @@ interface Value extends Judged {
   events: { what: string; at: string; until?: string; agency: string; count: number }[];
   events_cut?: boolean;
   scores: { at: string; points: number }[];
+  findings?: Api["LookupFinding"][];
+  constituents?: Api["LookupConstituent"][];
+  cases?: Api["LookupRecord"][];
+  tags?: Api["Tag"][];
+  facts_cut?: boolean;
 }
 /** With what the page Look up adds. */
 interface ValueRow extends Omit<Value, "events" | "scores"> {
