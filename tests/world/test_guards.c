@@ -221,7 +221,8 @@ static void test_third_country_and_no_mark(void **state) {
     struct world *world = *state = world_open(3, 487);
     char bundle[1500];
     world_must(world, A, "trust third-country b");
-    world_refused(world, A, "third country", "alert send --kind wanted --about 'Berta Muster' --text Armed --tlp amber --to b " GROUNDS);
+    world_refused(world, A, "third country",
+                  "alert send --kind wanted --about 'Berta Muster' --text Armed --tlp amber --to b " GROUNDS);
     world_refused(world, A, "--personal",
                   "alert send --kind assets --about 'Berta Muster 1979-05-06' --text Yacht --tlp amber --to b");
     world_must(world, A, "alert send --kind modus-operandi --text 'Forged invoices' --tlp amber --to b");

@@ -57,7 +57,8 @@ static void only_rows_about_persons_are_personal(void **state) {
             INDICATOR(1, NAME("relay.example")) INDICATOR(2, NAME("home.example"))
                 STIX("identity", 3, "\"name\":\"Ole Reiher\",\"identity_class\":\"individual\"")
                     STIX("relationship", 4,
-                         "\"relationship_type\":\"related-to\",\"source_ref\":\"indicator" UUID "2\",\"target_ref\":\"identity" UUID "3\""),
+                         "\"relationship_type\":\"related-to\",\"source_ref\":\"indicator" UUID "2\",\"target_ref\":\"identity" UUID
+                         "3\""),
             PERSONAL);
     static const char *const open[] = {"till.example", "45.80.3.3", "45.80.5.5", "relay.example"};
     static const char *const closed[] = {"clerk@mail.example", "45.80.4.4", "45.80.6.6", "45.80.7.7", "home.example"};
@@ -107,7 +108,8 @@ static void an_objection_frees_the_value_that_it_calls_harmless(void **state) {
     world_publish(world, B, "single.example", "green", "a");
     world_run(world, SETTLE);
     world_must(world, A, "objection add single.example --text 'Not that actor' --keep-blocking");
-    talk_has(world_must(world, A, "objection add %s --text 'Not that actor'", world_id(world, A, "single.example")), "lifts no block");
+    talk_has(world_must(world, A, "objection add %s --text 'Not that actor'", world_id(world, A, "single.example")),
+             "lifts no block");
     world_must(world, A, "sighting single.example --opinion disagree");
     world_must(world, A, "sighting indicator" UUID "1 --false-positive");
     world_refused(world, A, "none of", "objection add indicator" UUID "1 --text Ours --harmless else.example");
@@ -129,8 +131,10 @@ static void shared_services_and_private_addresses_are_no_secrets(void **state) {
     world_publish(world, B, "https://www.rentry.co/k3x9\nhttp://10.0.0.0/gate\nhttps://lair.example/a\nhttps://mask.github.io/a",
                   "amber", "a");
     world_run(world, SETTLE);
-    publish(world, A, "ours.txt", "https://www.rentry.co/other\nhttp://10.0.0.0/ours\nhttps://else.github.io/a\n", "--tlp green --to c");
-    static const char *const guarded[] = {"https://www.rentry.co/k3x9", "http://10.0.0.0/gate", "https://lair.example/b", "mask.github.io"};
+    publish(world, A, "ours.txt", "https://www.rentry.co/other\nhttp://10.0.0.0/ours\nhttps://else.github.io/a\n",
+            "--tlp green --to c");
+    static const char *const guarded[] = {"https://www.rentry.co/k3x9", "http://10.0.0.0/gate", "https://lair.example/b",
+                                          "mask.github.io"};
     for (size_t i = 0; i < sizeof guarded / sizeof *guarded; i++)
         world_refused(world, A, "derived.held", "publish --value %s --tlp green --to c", guarded[i]);
 }
@@ -152,7 +156,8 @@ static void an_own_source_names_what_it_frees(void **state) {
 
 static void a_witness_keeps_her_role(void **state) {
     struct world *world = *state = world_open(2, 6);
-    publish(world, B, "persons.csv", "name,date of birth,role\nIda Kranich,1971-02-03,suspect\nOla Reiher,1988-04-05,witness\n", PERSONAL);
+    publish(world, B, "persons.csv", "name,date of birth,role\nIda Kranich,1971-02-03,suspect\nOla Reiher,1988-04-05,witness\n",
+            PERSONAL);
     talk_has(world_must(world, A, "search 'Ola Reiher' --json"), "\"x_comity_roles\":[\"witness\"]");
     talk_lacks(world_must(world, A, "search 'Ida Kranich' --json"), "x_comity_roles");
 }
@@ -160,8 +165,9 @@ static void a_witness_keeps_her_role(void **state) {
 static void a_search_for_a_person_is_personal_data(void **state) {
     struct world *world = *state = world_open(2, 7);
     world_refused(world, B, "purpose", "alert send --kind wanted --about 'Ida Kranich' --text Armed --tlp amber --to a");
-    world_refused(world, B, "--personal", "publish %s --tlp amber --to a",
-                  world_file(world, "alert.json", STIX("x-comity-alert", 1, "\"alert_kind\":\"missing\",\"description\":\"Gone\"")));
+    world_refused(
+        world, B, "--personal", "publish %s --tlp amber --to a",
+        world_file(world, "alert.json", STIX("x-comity-alert", 1, "\"alert_kind\":\"missing\",\"description\":\"Gone\"")));
     assert_int_equal(world_ask(world, B, "alert send --kind wanted --no-person --text Armed --tlp amber --to a"), 2);
     world_must(world, B, "publish %s " PERSONAL, police_person(world, PERSON_ID(1), "Ida Kranich", "1971-02-03", ""));
     world_must(world, B, "alert send --kind wanted --about " PERSON_ID(1) " --text Armed --tlp amber --to a");
@@ -174,7 +180,8 @@ static void alert_with_file(struct world *world, char digit, const char *file, u
     char until[MOMENT_TEXT_BYTES], text[600];
     moment_text(until, world_now_ms(world) + lasts_ms);
     snprintf(text, sizeof text,
-             STIX("x-comity-alert", %c, "\"alert_kind\":\"assets\",\"description\":\"Seen?\",\"valid_until\":\"%s\",\"file_refs\":[\"%s\"]"),
+             STIX("x-comity-alert", % c,
+                  "\"alert_kind\":\"assets\",\"description\":\"Seen?\",\"valid_until\":\"%s\",\"file_refs\":[\"%s\"]"),
              digit, until, file);
     publish(world, B, "alert.json", text, "--tlp green --to a");
 }
@@ -221,7 +228,8 @@ static void a_hold_belongs_to_its_case(void **state) {
     world_must(world, A, "case open K-1 --tlp amber " GROUNDS);
     world_must(world, A, "case open K-2 --tlp green " GROUNDS);
     for (int i = 1; i <= 2; i++)
-        world_must(world, A, "case add K-%d %s", i, police_person(world, PERSON_ID(1), i == 1 ? "Ida Kranich" : "Ida Reiher", "1971-02-03", ""));
+        world_must(world, A, "case add K-%d %s", i,
+                   police_person(world, PERSON_ID(1), i == 1 ? "Ida Kranich" : "Ida Reiher", "1971-02-03", ""));
     asker_of_user(&high, world, A, "high");
     asker_of_user(&low, world, A, "low");
     assert_int_equal(asker_do(&high, "evidence hold", "{\"name\":\"" PERSON_ID(1) "@K-1\",\"note\":\"sealed order\"}"), OK);

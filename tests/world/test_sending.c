@@ -109,7 +109,8 @@ static void the_reason_of_a_correction_is_checked(void **state) {
                   "correct decoy.example --set confidence=10 --reason 'it fronts " SECRET "'");
     world_run(world, SETTLE);
     assert_false(world_holds(world, C, SECRET));
-    world_must(world, A, "correct decoy.example --set confidence=10 --reason 'it fronts " SECRET "' --own-source 'our tap saw " SECRET "'");
+    world_must(world, A,
+               "correct decoy.example --set confidence=10 --reason 'it fronts " SECRET "' --own-source 'our tap saw " SECRET "'");
     world_run(world, SETTLE);
     assert_true(world_holds(world, C, SECRET));
     world_close(world);

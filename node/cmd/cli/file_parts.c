@@ -160,7 +160,7 @@ void file_parts_inherit(struct marks *marks, const struct marks *whole) {
 }
 
 enum outcome file_parts_conditions(const struct invocation *invocation, const char *option, struct marks *marks,
-                                      uint8_t room[static MARKS_BYTES_MAX]) {
+                                   uint8_t room[static MARKS_BYTES_MAX]) {
     struct buf ids = {0}, document = {0};
     struct ask_linked ask = {0};
     struct marks persons = {0};

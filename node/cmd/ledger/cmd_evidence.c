@@ -251,9 +251,10 @@ static enum err list_words(struct buf *out, struct bytes document) {
                     "STANDING HOLD: hold, ON: scope, WHAT: what, OBJECTS: objects, SINCE: since_ms, ORDER: order, BY: by",
                     NULL) > 0)
         buf_put_text(out, "\n");
-    const enum err err = print_list(
-        out, document, "holds", "OBJECT: object, CASE: case, SINCE: since_ms, VERSIONS: versions, WITHDRAWN: withdrawn, ORDER: order, BY: by",
-        NULL, "Nothing is kept as evidence.\n");
+    const enum err err =
+        print_list(out, document, "holds",
+                   "OBJECT: object, CASE: case, SINCE: since_ms, VERSIONS: versions, WITHDRAWN: withdrawn, ORDER: order, BY: by",
+                   NULL, "Nothing is kept as evidence.\n");
     const uint64_t more = document_number(document, "count") - document_count(document, "holds");
     if (more > 0) buf_put_format(out, "and %" PRIu64 " more\n", more);
     return err;

@@ -69,7 +69,8 @@ static void tool_show(void *context, struct bytes tool) {
     if (!document_uint(&number, tool, "lacking_values")) return;
     human_count(figure, number);
     log_escape(name, sizeof name, document_string(tool, "lacking_why"));
-    buf_put_format(showing->out, "%-12s   its block lists lack %s of the blocked values%s%s\n", "", figure, name[0] ? ": it " : "", name);
+    buf_put_format(showing->out, "%-12s   its block lists lack %s of the blocked values%s%s\n", "", figure, name[0] ? ": it " : "",
+                   name);
 }
 
 static void fetched_show(void *context, struct bytes list) {

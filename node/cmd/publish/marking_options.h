@@ -19,7 +19,7 @@
         {"retain-until", "TIME", "no agency keeps the data after this time: 2027-01-31T00:00:00Z"},                                \
         {"sightings", "WHOM", "the recipients of readers' sightings and opinions: author (the default) or audience"},              \
         {"personal", NULL,                                                                                                         \
-         "contains personal data, so rows about people are published too, and marked so; purpose, legal basis and retention "     \
+         "contains personal data, so rows about people are published too, and marked so; purpose, legal basis and retention "      \
          "are required"},                                                                                                          \
     {                                                                                                                              \
         "police-data", NULL, "contains police data: the same is required, and only police may receive it"                          \

@@ -98,7 +98,8 @@ enum outcome comment_harmless_keep(const struct invocation *invocation, const ch
                                     .inside = true};
     struct buf document = {0};
     enum outcome outcome = client_fetch(invocation, QUESTION_OF(COMMENT, ask_comment, &ask), &document);
-    if (outcome == OUTCOME_SUCCESS && !invocation->json) outcome = client_document_print(invocation, bytes_of_buf(&document), sent_words);
+    if (outcome == OUTCOME_SUCCESS && !invocation->json)
+        outcome = client_document_print(invocation, bytes_of_buf(&document), sent_words);
     buf_free(&document);
     return outcome;
 }
@@ -204,7 +205,8 @@ const struct command cmd_comment = {
         "A comment goes to the object's author alone, who learns from it that this agency has read the object. To reply to a\n"
         "comment, give its id. It has the label and restrictions of its object, and this node recalls it when the object ends.\n"
         "`propose` offers a further value for a report or publication. `dispute` says that an object is wrong, and may give the\n"
-        "right value; `comity objection --help` says what that unblocks. Neither blocks anything. `accept` takes the comment's id,\n"
+        "right value; `comity objection --help` says what that unblocks. Neither blocks anything. `accept` takes the comment's "
+        "id,\n"
         "and sends the value to all the object's recipients, who do not learn who proposed it.\n"
         "`list` of a report includes the comments on its parts.\n"
         "With --readers the author's node passes the comment on to the members that have the object, unless this agency's policy\n"

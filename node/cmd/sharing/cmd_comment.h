@@ -9,9 +9,10 @@ enum outcome comment_write_run(const struct invocation *invocation, bool dispute
 /* A false-positive report names no value. So an internal dispute says which of the several values of arguments[0] is harmless. */
 enum outcome comment_harmless_keep(const struct invocation *invocation, const char *value);
 
-#define HARMLESS_OPTIONS(verbs) \
-    {"harmless", "VALUE", "this value of the indicator is harmless: stop blocking it here", verbs}, \
-    {"unblock", NULL, "all values of the indicator are harmless", verbs}, \
-    {"keep-blocking", NULL, "the value that you name is malicious, and something else is wrong", verbs}
+#define HARMLESS_OPTIONS(verbs)                                                                                                    \
+    {"harmless", "VALUE", "this value of the indicator is harmless: stop blocking it here", verbs},                                \
+        {"unblock", NULL, "all values of the indicator are harmless", verbs}, {                                                    \
+        "keep-blocking", NULL, "the value that you name is malicious, and something else is wrong", verbs                          \
+    }
 
 #endif

@@ -66,8 +66,9 @@ static enum outcome report_send(const struct invocation *invocation, const struc
     buf_free(&document);
     if (!several) return outcome;
     if (ids_value_typed(invocation, 0)) return comment_harmless_keep(invocation, ids_value_typed(invocation, 0));
-    return command_fail(invocation, OUTCOME_SUCCESS,
-                        "note: the indicator has several values, so this lifts no block here. Name the harmless value in its place");
+    return command_fail(
+        invocation, OUTCOME_SUCCESS,
+        "note: the indicator has several values, so this lifts no block here. Name the harmless value in its place");
 }
 
 static enum outcome run(const struct invocation *invocation) {

@@ -16,11 +16,11 @@
 
 struct objected {
     uint64_t key, at_ms, listing;
-    struct buf said;  /* what each objection calls harmless, 8 bytes each */
-    uint64_t stamp;   /* a digest of `at_ms` and `said`; never 0 */
-    uint64_t read;    /* the `stamp` for which `keys` were read; 0: they have to be read */
-    struct buf name;  /* the author, then the id */
-    struct buf keys;  /* of its values, 8 bytes each */
+    struct buf said; /* what each objection calls harmless, 8 bytes each */
+    uint64_t stamp;  /* a digest of `at_ms` and `said`; never 0 */
+    uint64_t read;   /* the `stamp` for which `keys` were read; 0: they have to be read */
+    struct buf name; /* the author, then the id */
+    struct buf keys; /* of its values, 8 bytes each */
 };
 
 struct objected_value {

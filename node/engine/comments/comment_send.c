@@ -140,8 +140,9 @@ static enum err harmless_take(struct client *client, const struct ask_comment *a
     if (!named && ask->harmless.size > 0 && !(ask->unblock && values == 1))
         return server_refuse_as(client, ERR_RANGE, "objection.other-value", WITH(value, ask->harmless));
     const bool all = ask->unblock || ask->value.size > 0;
-    sending->comment.harmless = named && !ask->keeps ? bytes_of_buf(&sending->harmless)
-                                                     : bytes_of_text(all && !ask->keeps ? COMMENT_HARMLESS_ALL : COMMENT_HARMLESS_NONE);
+    sending->comment.harmless = named && !ask->keeps
+                                    ? bytes_of_buf(&sending->harmless)
+                                    : bytes_of_text(all && !ask->keeps ? COMMENT_HARMLESS_ALL : COMMENT_HARMLESS_NONE);
     return buf_result(&sending->harmless);
 }
 
@@ -255,8 +256,9 @@ static enum err comment_send(struct engine *engine, struct client *client, const
     const size_t freed = !unblocks ? 0 : bytes_equal_text(comment->harmless, COMMENT_HARMLESS_ALL) ? values : 1;
     const struct schema_list names = readers_names(engine, sending, &room);
     document_map(&document, READERS_KEYS(sending, names), KEY_IF(values > 0, KEY("harmless", comment->harmless)),
-                 KEY("id", sending->id), KEY_IF(values > 0, KEY("still_reported", values - freed)), KEY("tlp", tlp_name(sending->terms.tlp)),
-                 KEY("to", comment->addressed ? AGENCY(engine, comment->to) : ""), KEY_IF(unblocks, KEY("unblocked", sending->id)));
+                 KEY("id", sending->id), KEY_IF(values > 0, KEY("still_reported", values - freed)),
+                 KEY("tlp", tlp_name(sending->terms.tlp)), KEY("to", comment->addressed ? AGENCY(engine, comment->to) : ""),
+                 KEY_IF(unblocks, KEY("unblocked", sending->id)));
     buf_free(&room);
     return draft_answer(engine, client, frame->tag, &document);
 }

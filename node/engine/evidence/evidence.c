@@ -258,7 +258,8 @@ enum err evidence_hold_ask(struct engine *engine, struct client *client, const s
     char name[ITEM_ID_BYTES_MAX + 1];
     struct case_file file;
     /* Whoever sees the id only as one case's record means that record. */
-    if (!shown && cases.shown == 1 && case_of_id(engine, cases.first, &file)) hold.id = hold_name(name, hold_object(id, NULL), file.name);
+    if (!shown && cases.shown == 1 && case_of_id(engine, cases.first, &file))
+        hold.id = hold_name(name, hold_object(id, NULL), file.name);
     if (err == OK && !shown && cases.shown == 0) err = ERR_NOT_FOUND;
     found_free(&found);
     if (err == OK) err = hold_set_here(engine, &hold);
@@ -342,8 +343,9 @@ enum err evidence_list_ask(struct engine *engine, struct client *client, const s
         if (copies[0] == 0) copies[0] = case_holds_copies(engine, hold.id, NULL, NULL);
         struct bytes case_name;
         const struct bytes object = hold_object(hold.id, &case_name);
-        document_map(&rows, KEY("by", hold.by), KEY("case", case_name), KEY_IF(standing != NULL, KEY("hold", standing_hold_name(name, hold.under.data))),
-                     KEY("object", object), KEY("order", hold.order), KEY("since_ms", hold.since_ms), KEY("versions", copies[0]),
+        document_map(&rows, KEY("by", hold.by), KEY("case", case_name),
+                     KEY_IF(standing != NULL, KEY("hold", standing_hold_name(name, hold.under.data))), KEY("object", object),
+                     KEY("order", hold.order), KEY("since_ms", hold.since_ms), KEY("versions", copies[0]),
                      KEY("withdrawn", copies[1]));
         count++;
     }

@@ -172,7 +172,8 @@ static enum err case_holds_put(struct engine *engine, struct client *client, con
     for (uint32_t i = 0; i < ask->objects.count; i++) {
         const struct bytes id = pack_read_str(&ids);
         const struct bytes name = hold_name(room, id, file.name);
-        if (!(hold_find(engine, name, &hold, &number) && (!hold.derived || !hold_ordered(engine, id))) && !hold_find(engine, id, &hold, &number))
+        if (!(hold_find(engine, name, &hold, &number) && (!hold.derived || !hold_ordered(engine, id))) &&
+            !hold_find(engine, id, &hold, &number))
             continue;
         /* A hold on the bare id may have been placed in any of the cases that have the record. */
         const struct record_cases cases = case_holds_cases(engine, client, hold.id);

@@ -353,6 +353,7 @@ enum err sighting_ask(struct engine *engine, struct client *client, const struct
     if (err != OK) return err;
     return reply(client, frame, KEY("author", AGENCY(engine, view.author)),
                  KEY("kind", opinion ? "opinion" : sighting_kind_name(ask->kind)), KEY("object", ask->object),
-                 KEY_IF(values > 1, KEY("still_reported", values)), KEY("to", carried_only(engine, view.author) || list_is_author(view.author) ? "nobody" : sightings_to_name(to)),
+                 KEY_IF(values > 1, KEY("still_reported", values)),
+                 KEY("to", carried_only(engine, view.author) || list_is_author(view.author) ? "nobody" : sightings_to_name(to)),
                  opinion ? KEY("opinion", opinion_name(total)) : KEY("total", total));
 }

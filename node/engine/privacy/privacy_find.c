@@ -232,8 +232,7 @@ static enum err records_turn(struct privacy_search *search) {
 static void holds_note(struct privacy_search *search) {
     struct item item;
     for (struct subject_object *held = search->person.held; held < search->person.held + search->person.count; held++)
-        held->on_hold |=
-            item_decode(&item, bytes_of_buf(&held->encoded)) == OK && hold_keeps(search->engine, &item);
+        held->on_hold |= item_decode(&item, bytes_of_buf(&held->encoded)) == OK && hold_keeps(search->engine, &item);
 }
 
 static enum err rows_begin(struct privacy_search *search) {

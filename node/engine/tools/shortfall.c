@@ -93,7 +93,8 @@ static size_t pullers_sift(struct verdict_reader *reader, struct observable valu
     return reports > 0 && reports <= REPORTS_MAX ? count : 0;
 }
 
-void shortfall_of_value(struct engine *engine, const struct principal *asker, struct observable value, struct value_verdict *verdict) {
+void shortfall_of_value(struct engine *engine, const struct principal *asker, struct observable value,
+                        struct value_verdict *verdict) {
     const struct tokens *tokens = principals_token_list(engine);
     if (verdict->reason != VERDICT_REPORTED || !(asker->role & (BY_LOGIN | BY_USERS)) || !tokens || tokens->count == 0) return;
     struct puller *pullers = calloc(tokens->count, sizeof *pullers);
@@ -132,7 +133,7 @@ static unsigned sample_causes(struct engine *engine, const struct blocklist *all
 }
 
 enum err shortfall_count(struct engine *engine, const struct blocklist *all, const struct token *token, bool small,
-                       struct shortfall *out) {
+                         struct shortfall *out) {
     struct principal rights;
     struct blocklist *list;
     *out = (struct shortfall){0};

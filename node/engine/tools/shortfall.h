@@ -9,7 +9,8 @@
 #include "node/engine/blocking/blocklists.h"
 
 /* Sets verdict->lacking, if a person asks. Only operators learn the tokens' names. Views end. */
-void shortfall_of_value(struct engine *engine, const struct principal *asker, struct observable value, struct value_verdict *verdict);
+void shortfall_of_value(struct engine *engine, const struct principal *asker, struct observable value,
+                        struct value_verdict *verdict);
 
 struct shortfall {
     uint64_t values;
@@ -18,6 +19,6 @@ struct shortfall {
 /* Counts the values of `all` that the token's list lacks. ERR_BUSY: ask again. ERR_NOT_FOUND: the token pulls no list, or the
    node would have to build a large one that no firewall needs. */
 enum err shortfall_count(struct engine *engine, const struct blocklist *all, const struct token *token, bool small,
-                       struct shortfall *out) MUST_USE;
+                         struct shortfall *out) MUST_USE;
 
 #endif

@@ -38,15 +38,16 @@ static void tokens_put(struct engine *engine, struct tools *tools) {
         const uint64_t overdue_ms = token_use_overdue_ms(&use);
         struct shortfall lacking = {0};
         const bool counts = tools->all && !tools->counting && counted < TOKENS_COUNTED;
-        const enum err err =
-            counts ? shortfall_count(engine, tools->all, token, claims_end(engine) <= COUNTED_CURSORS_MAX, &lacking) : ERR_NOT_FOUND;
+        const enum err err = counts
+                                 ? shortfall_count(engine, tools->all, token, claims_end(engine) <= COUNTED_CURSORS_MAX, &lacking)
+                                 : ERR_NOT_FOUND;
         counted += err != ERR_NOT_FOUND;
         tools->counting |= err == ERR_BUSY;
         document_row(&tools->rows, KEY_IF(use.last_ms != 0, KEY("ago_s", ago_s(tools, use.last_ms))),
                      KEY("expired", (bool)(token->expires_ms != 0 && token->expires_ms <= tools->now_ms)), KEY("kind", "token"),
                      KEY_IF(lacking.values > 0, KEY("lacking_values", lacking.values)),
-                     KEY_IF(lacking.values > 0, KEY("lacking_why", (const char *)lacking.why)),
-                     KEY("name", token->name), KEY("stopped", (bool)(overdue_ms != 0 && overdue_ms <= tools->now_ms)));
+                     KEY_IF(lacking.values > 0, KEY("lacking_why", (const char *)lacking.why)), KEY("name", token->name),
+                     KEY("stopped", (bool)(overdue_ms != 0 && overdue_ms <= tools->now_ms)));
     }
     tokens_free(&tokens);
 }
@@ -111,7 +112,8 @@ enum err tools_ask(struct engine *engine, struct client *client, const struct fr
     const enum err err =
         reply(client, frame, KEY("blocked_state", state), KEY_IF(counted == OK, KEY("blocked_values", blocked.values)),
               KEY_IF(counted == OK, KEY("faded_state", state_name(blocked.faded_err))),
-              KEY_IF(counted == OK, KEY("faded_values", blocked.faded)), KEY_IF(tools.counting, KEY("lacking_state", "counting")), KEY("tools", &tools.rows),
+              KEY_IF(counted == OK, KEY("faded_values", blocked.faded)), KEY_IF(tools.counting, KEY("lacking_state", "counting")),
+              KEY("tools", &tools.rows),
               KEY("tools_left_out", subscriptions > SUBSCRIPTIONS_TOLD ? subscriptions - SUBSCRIPTIONS_TOLD : 0));
     buf_free(&tools.rows.values);
     return err;

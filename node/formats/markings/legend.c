@@ -18,8 +18,9 @@ static void passage_end(struct legend *legend, struct passage *passage) {
     }
     const int colours = __builtin_popcount(named & ~(1u << TLP_AMBER_STRICT));
     const bool defines = __builtin_popcount(repeated) >= 3; /* as FIRST's own text does, with each colour in several sentences */
-    const bool whole = colours == 4 && (!defines || (sentences && !often && !passage->mixed &&
-                                                     passage->last - passage->first >= (size_t)total * EXPLAINS_MIN));
+    const bool whole =
+        colours == 4 &&
+        (!defines || (sentences && !often && !passage->mixed && passage->last - passage->first >= (size_t)total * EXPLAINS_MIN));
     if (whole || (colours == 3 && sentences && !passage->paragraphs && repeated == 0)) {
         if (!whole || !sentences || defines) legend->doubted |= named;
         if (!defines) legend->own |= repeated;
@@ -33,7 +34,8 @@ static void passage_end(struct legend *legend, struct passage *passage) {
 
 static bool has_empty_line(struct bytes text) {
     size_t breaks = 0;
-    for (size_t i = 0; i < text.size && breaks < 2; i++) breaks = text.data[i] == '\n' ? breaks + 1 : text.data[i] > ' ' ? 0 : breaks;
+    for (size_t i = 0; i < text.size && breaks < 2; i++)
+        breaks = text.data[i] == '\n' ? breaks + 1 : text.data[i] > ' ' ? 0 : breaks;
     return breaks == 2;
 }
 

@@ -287,7 +287,8 @@ static bool continues_name(struct bytes rest) {
     char word[16];
     size_t size = 0;
     while (size < rest.size && isalpha(rest.data[size])) size++;
-    if (size < 3 || !capitals(bytes_of(rest.data, size)) || !fold(word, sizeof word, bytes_of(rest.data, size), false)) return false;
+    if (size < 3 || !capitals(bytes_of(rest.data, size)) || !fold(word, sizeof word, bytes_of(rest.data, size), false))
+        return false;
     return !fold_find("strict ioc iocs indicator indicators list liste blocklist feed report bericht advisory alert warning "
                       "notes data export domains hashes ips urls hosts case apt cve only internal secret draft final",
                       word);

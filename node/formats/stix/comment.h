@@ -21,7 +21,7 @@ struct comment {
     uint8_t to[AGENCY_ID_BYTES];
     struct bytes replies_to; /* a comment's id; may be empty */
     struct bytes text;
-    struct bytes value;    /* to be added to the object's publication or, in a dispute, to replace its value; may be empty */
+    struct bytes value; /* to be added to the object's publication or, in a dispute, to replace its value; may be empty */
     /* What a dispute of an indicator calls harmless: one value, COMMENT_HARMLESS_ALL or COMMENT_HARMLESS_NONE. Empty: it does not
        say, as those of earlier releases do not. */
     struct bytes harmless;

@@ -339,7 +339,9 @@ void generate_comment(struct generate *generate, struct bytes text) {
     const struct bytes marking = memchr(text.data, '\n', text.size) ? bytes_of(NULL, 0) : markline_of(text);
     if (marking.size > 0) text = marking;
     struct textlabel label = {0}, named = {0};
-    if (textlabel_possible(text) && (textlabel_read(&named, text) ? !textlabel_said(&named) || textlabel_legend(&named) : only_in_values(text))) return;
+    if (textlabel_possible(text) &&
+        (textlabel_read(&named, text) ? !textlabel_said(&named) || textlabel_legend(&named) : only_in_values(text)))
+        return;
     enum scheme_said said = scheme_tag(text, &label.marks, &label.tlp);
     /* "This list is TLP:GREEN" */
     if (said == SCHEME_OTHER && scheme_statement(text, &label.marks, &label.tlp) == SCHEME_GOOD) said = SCHEME_GOOD;

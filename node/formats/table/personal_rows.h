@@ -36,6 +36,7 @@ bool personal_rows_spare(const struct personal_rows *rows, const struct intake_p
                          const struct bytes *texts, size_t count);
 bool personal_rows_spare_object(const struct personal_rows *rows, const struct item *item);
 
-#define PERSONAL_ROWS_NOTE "values that are about no person are not marked as personal data, so firewalls get them; they keep their last day"
+#define PERSONAL_ROWS_NOTE                                                                                                         \
+    "values that are about no person are not marked as personal data, so firewalls get them; they keep their last day"
 
 #endif

@@ -145,8 +145,7 @@ static unsigned cell_roles(const struct table_column *column, struct bytes cell)
     char folded[16];
     bool only;
     const bool of_roles = column->column.use == COLUMN_PERSON && column->column.field == PERSON_ROLE;
-    if (!of_roles && (column->column.use == COLUMN_PERSON || column->by == TABLE_BY_OPERATOR))
-        return 0;
+    if (!of_roles && (column->column.use == COLUMN_PERSON || column->by == TABLE_BY_OPERATOR)) return 0;
     const unsigned roles = roles_of_words(cell, &only);
     if (!of_roles) return only ? roles : 0;
     const bool yes = fold_scripts(folded, sizeof folded, cell, false) && folded[0] &&

@@ -19,7 +19,7 @@ struct survey {
     struct valueset cancelled;         /* names that an ad blocker's list allows again, if `cancels` */
     bool cancels;
     struct announced announced;
-    struct personal_rows persons; /* only of an input that the operator calls personal data */
+    struct personal_rows persons;  /* only of an input that the operator calls personal data */
     struct intake_place undecoded; /* of the first bytes that are not UTF-8 and would be stored; line 0: there are none */
 
     /* The rows of JSON that bring columns which its first rows lack (jsonrows.c). If there are any, the survey is made `again`. */

@@ -100,7 +100,7 @@ struct intake_options {
     /* markings from --pap and similar options, added to each object's own; not owned; null: none */
     const struct marks *marks;
     bool basis_yields, case_yields; /* that of `marks` is only a default: a STIX object's own takes its place */
-    bool own_records; /* the objects stay with this agency, so a table may have victims */
+    bool own_records;               /* the objects stay with this agency, so a table may have victims */
     /* size limit of one object; 0: ITEM_TEXT_BYTES_MAX, which is also the highest allowed */
     size_t object_bytes_max;
     const struct answers *answers;        /* the operator's definitions of markings, borrowed; null: none */

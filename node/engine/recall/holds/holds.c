@@ -136,7 +136,8 @@ static size_t index_next(const struct engine *engine, struct bytes id, uint32_t 
 
 static size_t hold_index(const struct engine *engine, struct bytes name, struct hold *out) {
     size_t index;
-    for (uint32_t at = 0; (index = index_next(engine, hold_object(name, NULL), &at, out)) != SIZE_MAX && !bytes_equal(out->id, name);)
+    for (uint32_t at = 0;
+         (index = index_next(engine, hold_object(name, NULL), &at, out)) != SIZE_MAX && !bytes_equal(out->id, name);)
         continue;
     return index;
 }
@@ -152,7 +153,8 @@ bool hold_keeps(const struct engine *engine, const struct item *item) {
     struct marks marks;
     struct hold hold;
     if (hold_index(engine, item->id, &hold) != SIZE_MAX) return true;
-    return marks_decode(&marks, item->marks) == OK && hold_index(engine, hold_name(room, item->id, marks.case_ref), &hold) != SIZE_MAX;
+    return marks_decode(&marks, item->marks) == OK &&
+           hold_index(engine, hold_name(room, item->id, marks.case_ref), &hold) != SIZE_MAX;
 }
 
 static enum err row_keep(struct engine *engine, struct store_batch *batch, size_t at, const struct hold *hold) {

@@ -71,7 +71,7 @@ struct bytes hold_object(struct bytes name, struct bytes *case_name); /* the two
 /* The next hold on this id, of any case or of none. *at begins as 0. */
 bool hold_next(const struct engine *engine, struct bytes id, uint32_t *at, struct hold *out, uint64_t *number);
 bool hold_keeps(const struct engine *engine, const struct item *item); /* by its id, or in the case that its marks name */
-bool hold_ordered(const struct engine *engine, struct bytes id); /* has somebody put this object on hold by itself? */
+bool hold_ordered(const struct engine *engine, struct bytes id);       /* has somebody put this object on hold by itself? */
 /* Sets a legal hold, which keeps every stored and future version of the object. ERR_EXISTS: it is already on hold. ERR_FULL,
    ERR_MEMORY. */
 enum err hold_set(struct engine *engine, struct store_batch *batch, const struct hold *hold) MUST_USE;

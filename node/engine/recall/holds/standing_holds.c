@@ -188,7 +188,8 @@ void standing_hold_look(struct engine *engine, struct store_batch *batch, struct
     struct pack_reader ids = pack_reader_of(bytes_of_buf(&parts));
     const struct bytes in_case = cursor == 0 && row->hold.scope == HOLD_CASE ? row->hold.what : bytes_of(NULL, 0);
     char room[ITEM_ID_BYTES_MAX + 1];
-    enum err err = parts.failed ? ERR_MEMORY : hold_cover(engine, batch, hold_name(room, subject->item->id, in_case), row->id, cursor);
+    enum err err =
+        parts.failed ? ERR_MEMORY : hold_cover(engine, batch, hold_name(room, subject->item->id, in_case), row->id, cursor);
     for (uint32_t i = 0; i < count && err == OK; i++) {
         const struct bytes id = pack_read_str(&ids);
         if (id.size > 0 && id.size <= ITEM_ID_BYTES_MAX) err = hold_cover(engine, batch, hold_name(room, id, in_case), row->id, 0);

@@ -124,7 +124,7 @@ export async function sending(plan) {
   /** @param {AbortSignal} signal */
   async function dry_run(signal) {
     const fields = fields_now();
-    if (fields?.personal) part_of(node, "details").open = true; // purpose, legal basis and last day are needed
+    if (fields && "personal" in fields) part_of(node, "details").open = true; // purpose, legal basis and last day are needed
     const files = (await plan.files?.lines(false)) ?? "",
       answer = fields && (await reasoned("share", { ...fields, files, step: fields.to ? "check" : "read" }, signal));
     if ((await plan.checked?.(answer, signal)) === true) return dry_run(signal);

@@ -12,7 +12,8 @@
 #define LIST     "- TLP:RED: named persons\n- TLP:AMBER: your house\n- TLP:AMBER+STRICT: staff\n- TLP:GREEN: peers\n- TLP:CLEAR: all\n"
 #define TABLE    "TLP:RED\nnamed persons\nTLP:AMBER\nyour house\nTLP:GREEN\npeers\nTLP:CLEAR\nall\n"
 #define DEFINED(colour)                                                                                                            \
-    "TLP:" colour " is chosen by the source, which weighs the use against the harm. Whoever gets TLP:" colour " keeps to that.\n\n"
+    "TLP:" colour " is chosen by the source, which weighs the use against the harm. Whoever gets TLP:" colour " keeps to "         \
+                                                                                                              "that.\n\n"
 #define LONG DEFINED("RED") DEFINED("AMBER") DEFINED("GREEN") DEFINED("CLEAR")
 
 static void a_legend_is_no_label(void **state) {
@@ -34,7 +35,8 @@ static void a_legend_is_no_label(void **state) {
         {"TLP:CLEAR" BODY SENTENCE "\nAnnex\nTLP:AMBER\n", TLP_AMBER},
         {"Bulletin 9" BODY THREE, TLP_RED},
         {"TLP:CLEAR" BODY "TLP:CLEAR: a.example\nTLP:GREEN: b.example\nTLP:AMBER: c.example\nTLP:RED: d.example\n", TLP_RED},
-        {"TLP:CLEAR" BODY "TLP:CLEAR,Al\nTLP:CLEAR,Bo\nTLP:GREEN,Cy\nTLP:GREEN,Di\nTLP:AMBER,Ed\nTLP:RED,Fe\nTLP:RED,Gil\n", TLP_RED},
+        {"TLP:CLEAR" BODY "TLP:CLEAR,Al\nTLP:CLEAR,Bo\nTLP:GREEN,Cy\nTLP:GREEN,Di\nTLP:AMBER,Ed\nTLP:RED,Fe\nTLP:RED,Gil\n",
+         TLP_RED},
     };
     (void)state;
     for (size_t i = 0; i < sizeof texts / sizeof *texts; i++) {
