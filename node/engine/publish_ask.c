@@ -351,7 +351,7 @@ static void accepted_tell(struct engine *engine, struct client *client, struct b
         item_told(client, &(struct item_verdict){.err = OK, .rule = CONTROL_RULE_DISPLACES, .reason = verdict->replaces});
     else if (verdict->older)
         item_told(client, &ITEMS_OLDER);
-    else if (!unblocked_told(engine, client, encoded) && publishing->publication.lint && !freed)
+    else if (!unblocked_told(engine, client, encoded) && publishing->publication.lint && verdict->rule && !freed)
         item_told(client, verdict);
 }
 

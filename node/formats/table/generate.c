@@ -1,8 +1,6 @@
 #include "node/formats/table/generate.h"
 
 #include "crypto/units.h"
-#include "node/formats/markings/markline.h"
-#include "node/base/fields.h"
 #include "node/formats/table/survey.h"
 #include "node/formats/markings/conditions.h"
 #include "node/formats/markings/marklabel.h"
@@ -10,7 +8,6 @@
 #include "node/formats/text/input.h"
 #include "node/formats/misp/misp_type.h"
 #include "node/formats/values/observable.h"
-#include "node/formats/values/prose.h"
 #include "node/formats/misp/misp_person.h"
 #include "node/formats/json/jsonpick.h"
 #include "node/formats/text/advice.h"
@@ -36,6 +33,7 @@ void generate_init(struct generate *generate, const struct intake_options *optio
     generate->unclear = (struct unknown_markings){.options = options, .source = options->source};
     if (options->survey) generate->heading = options->survey->label;
     generate->marked = textlabel_said(&generate->heading);
+    generate->block.before = generate->heading.tlp;
     buf_init(&generate->text, ITEM_TEXT_BYTES_MAX);
     buf_init(&generate->scratch, 0);
     buf_init(&generate->marks, 0);
@@ -48,6 +46,7 @@ void generate_free(struct generate *generate) {
     buf_free(&generate->scratch);
     buf_free(&generate->marks);
     buf_free(&generate->disowned);
+    buf_free(&generate->block.text);
     repeats_free(&generate->repeats);
     arena_free(&generate->texts);
 }
@@ -304,59 +303,6 @@ static void put_extras(struct buf *text, const struct generate_source *source) {
     if (source->label_count > 0) buf_put_text(text, "\"]");
 }
 
-/* Reads the conditions comment that `comity export` writes for a whole file. */
-static bool conditions_comment(struct generate *generate, struct bytes text) {
-    static const char begin[] = CONDITIONS_REMARK;
-    struct textlabel *heading = &generate->heading;
-    const size_t size = sizeof begin - 1;
-    if (text.size <= size || memcmp(text.data, begin, size) != 0) return false;
-    struct marks marks = {0};
-    if (conditions_line_read(&marks, arena_copy(&generate->texts, bytes_of(text.data + size, text.size - size))))
-        unknown_markings_merge(&heading->marks, &marks);
-    else
-        snprintf(heading->unknown, sizeof heading->unknown, "%.*s", (int)text.size, (const char *)text.data);
-    generate->marked = true;
-    return true;
-}
-
-/* Do "tlp" and "pap" stand in this text only as parts of names or links? */
-static bool only_in_values(struct bytes text) {
-    while (text.size > 0) {
-        char padded[256];
-        const struct bytes word = fields_split(&text, ' ');
-        snprintf(padded, sizeof padded, "%.*s   ", (int)(word.size < 250 ? word.size : 250), (const char *)word.data);
-        if (textlabel_possible(bytes_of_text(padded)) && !prose_valued(word)) return false;
-    }
-    return true;
-}
-
-void generate_comment(struct generate *generate, struct bytes text) {
-    text = textlabel_legible(&generate->scratch, text);
-    while (text.size > 0 && strchr("#;/*=- \t", text.data[0])) text = bytes_of(text.data + 1, text.size - 1);
-    while (text.size > 0 && strchr("#*=- \t\r", text.data[text.size - 1])) text.size--;
-    if (text.size == 0) return;
-    if (conditions_comment(generate, text)) return;
-    const struct bytes marking = memchr(text.data, '\n', text.size) ? bytes_of(NULL, 0) : markline_of(text);
-    if (marking.size > 0) text = marking;
-    struct textlabel label = {0}, named = {0};
-    if (textlabel_possible(text) &&
-        (textlabel_read(&named, text) ? !textlabel_said(&named) || textlabel_legend(&named) : only_in_values(text)))
-        return;
-    enum scheme_said said = scheme_tag(text, &label.marks, &label.tlp);
-    /* "This list is TLP:GREEN" */
-    if (said == SCHEME_OTHER && scheme_statement(text, &label.marks, &label.tlp) == SCHEME_GOOD) said = SCHEME_GOOD;
-    if (said == SCHEME_UNKNOWN) snprintf(label.unknown, sizeof label.unknown, "%.*s", (int)text.size, (const char *)text.data);
-    /* "Some are TLP:GREEN, others TLP:RED" */
-    if (said == SCHEME_OTHER && !(textlabel_read(&label, text) && label.tlp != TLP_NONE)) return;
-    generate_heading(generate, &label);
-}
-
-void generate_heading(struct generate *generate, const struct textlabel *label) {
-    textlabel_merge(&generate->heading, label);
-    generate->marked = true;
-    survey_heading(generate->options->survey, label);
-}
-
 /* Is the row about nobody, in an input with personal data? */
 static bool is_spared(struct generate *generate, const struct generate_source *source, const struct intake_place *place) {
     const struct intake_options *options = generate->options;
@@ -436,6 +382,8 @@ enum err generate_indicator(struct generate *generate, const struct generate_sou
     char id[UUID_CHARS + 1];
     struct survey *survey = generate->options->survey;
     survey_value(survey, place.line);
+    buf_clear(&generate->block.text);
+    generate->block = (struct comment_block){.text = generate->block.text, .before = generate->heading.tlp, .below = true};
     if (survey && survey->running) return OK;
     uint64_t random = put_id(generate, id, source);
     item->tlp = tlp_stricter(source->tlp, generate->options->tlp);

@@ -45,6 +45,15 @@ struct generate_source {
     size_t unknown_count;
 };
 
+/* The comments since the last value. */
+struct comment_block {
+    struct buf text;
+    unsigned colours;       /* that they name, as bits of enum tlp */
+    enum tlp before, other; /* the label that held above them; the strictest one that came with them in another form */
+    bool below;             /* a value stands above them */
+    bool unknown;           /* the heading's marking that is not understood is a sentence of theirs */
+};
+
 struct generate {
     const struct intake_options *options; /* borrowed */
     uint8_t space[UUID_BYTES];
@@ -59,6 +68,7 @@ struct generate {
     struct arena texts;              /* of the heading's marks */
     struct textlabel heading;        /* the whole input's label, and the markings of the comments so far */
     bool marked;                     /* `heading` says something */
+    struct comment_block block;
     struct item item;
 };
 

@@ -211,6 +211,7 @@ def objection(place):
         page.enter(police, "paul", "analyst", "--may", "act")
         page.open(police, "#search?value=" + value)
         page.click("Object", "main .title")
+        page.fill("Is the value harmless?", "Yes: stop blocking it")
         page.fill("Your words", HOSTILE)
         page.fill("Recipient", "All its readers in ports")
         page.sees("They all learn our agency's name with it")

@@ -97,7 +97,6 @@ async function write(kind, subjects, page, answered, looked_up = "") {
   const value = { name: "value", class: "value", required: kind === "propose", autocapitalize: "none", spellcheck: "false" };
   const verdicts = ["", "yes", "no"].map((word) => [word, word ? t("objection.harmless." + word) : "–"]),
     harmless = choice(t("objection.harmless"), "harmless", verdicts, "", t("objection.unblocks"));
-  part_of(harmless, "select").required = true;
   const fields = [
     answered && quoted(answered),
     which || (subjects[0].title && el("p", {}, el("strong", {}, foreign(subjects[0].title, 160)))),
@@ -111,7 +110,10 @@ async function write(kind, subjects, page, answered, looked_up = "") {
   const submit = (/** @type {Values} */ values) => {
     if (planned !== JSON.stringify(body())) throw new Error(t("comments.wait"));
     const words = { text: values.text.replaceAll("\r\n", "\n"), value: (values.value ?? "").trim() };
-    const said = values.harmless === "yes" ? { unblock: true, harmless: looked_up } : { keeps: true };
+    if (kind === "dispute" && !values.harmless && !words.value) throw new Error(t("objection.harmless"));
+    // An indicator with one value is named by it.
+    const meant = looked_up || subjects[which ? Number(part_of(which, "select").value) : 0].title || "?",
+      said = values.harmless === "yes" ? { unblock: true, harmless: meant } : { keeps: values.harmless === "no" };
     return told("comment add", { ...body(), ...words, ...said, own_source: values.own_source });
   };
   const done = await dialog(t("comments." + kind), fields, t("comments.send"), submit);

@@ -71,6 +71,23 @@ static void test_a_heading_states_the_zone(void **state) {
     assert_int_equal(taking.items[0].valid_until_ms % 86400000, 10 * 3600000);
 }
 
+static void test_a_legend_in_comments(void **state) {
+#define LEGEND "# TLP:RED means named persons\n# TLP:AMBER means your house,\n# and TLP:GREEN peers; TLP:CLEAR means all\n"
+    static const struct {
+        const char *text;
+        enum tlp tlp;
+    } cases[] = {{"# TLP:GREEN\n" LEGEND "one.example\n", TLP_GREEN},
+                 {"# TLP:GREEN\none.example\n" LEGEND, TLP_GREEN},
+                 {"# TLP:RED\n" LEGEND "one.example\n", TLP_RED},
+                 {"# TLP:GREEN\none.example\n" LEGEND "# TLP:AMBER\n", TLP_AMBER}};
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        publish(bytes_of_text(cases[i].text), INTAKE_AUTO);
+        assert_int_equal(taking.item_count, 1);
+        assert_int_equal(taking.items[0].tlp, cases[i].tlp);
+    }
+}
+
 /* A file of another kind publishes nothing, and the reason says what it seems to be; --format still reads it. */
 static void test_other_kinds(void **state) {
     (void)state;
@@ -152,6 +169,7 @@ int main(void) {
     const struct CMUnitTest tests[] = {cmocka_unit_test(test_labels),
                                        cmocka_unit_test(test_a_list_is_as_long_as_it_says),
                                        cmocka_unit_test(test_a_heading_states_the_zone),
+                                       cmocka_unit_test(test_a_legend_in_comments),
                                        cmocka_unit_test(test_other_kinds),
                                        cmocka_unit_test(test_error_in_json),
                                        cmocka_unit_test(test_mostly_unreadable),
