@@ -180,9 +180,10 @@ static void alert_with_file(struct world *world, char digit, const char *file, u
     char until[MOMENT_TEXT_BYTES], text[600];
     moment_text(until, world_now_ms(world) + lasts_ms);
     snprintf(text, sizeof text,
-             STIX("x-comity-alert", % c,
+             STIX("x-comity-alert", 0,
                   "\"alert_kind\":\"assets\",\"description\":\"Seen?\",\"valid_until\":\"%s\",\"file_refs\":[\"%s\"]"),
-             digit, until, file);
+             until, file);
+    strstr(text, UUID)[strlen(UUID)] = digit;
     publish(world, B, "alert.json", text, "--tlp green --to a");
 }
 

@@ -177,9 +177,9 @@ static void freed_note(const struct look *look, const char *text, const struct h
     for (const char *at = freed; (at = strstr(at, line)) != NULL; at++)
         if (at == freed || at[-1] == '\n') return;
     if (used + strlen(line) + sizeof FREED_MORE <= STRICTER_FREED_BYTES)
-        strcpy(freed + used, line);
+        memcpy(freed + used, line, strlen(line) + 1);
     else if (freed[used - 1] == '\n')
-        strcpy(freed + used, FREED_MORE);
+        memcpy(freed + used, FREED_MORE, sizeof FREED_MORE);
 }
 
 /* `whole`: the item's own value of which this one is a part; may be null. */
