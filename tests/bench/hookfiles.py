@@ -89,6 +89,7 @@ def figure(bench, count, runs, say):
                 with open(single, "w", encoding="utf-8") as out:
                     json.dump({"type": "indicator", "spec_version": "2.1", "id": identity, "created": "2026-01-01T00:00:00.000Z",
                                "modified": "2026-01-01T00:00:00.000Z", "pattern_type": "stix", "valid_from": "2026-01-01T00:00:00Z",
+                               "last_seen": time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime()),
                                "pattern": "[domain-name:value = 'm%d-%d.example'] OR [ipv4-addr:value = '%s']" % (number, run, address)}, out)
                 value = address.encode() if name == "nftables" else b"m%d-%d.example" % (number, run)
                 took, cpu = change(pair.b, file, lambda: pair.a.publish(single), True, value)
