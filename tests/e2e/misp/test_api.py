@@ -13,10 +13,10 @@ import urllib.request
 import uuid
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
-from lib import OK, USAGE, check, check_equal, indicator, indicators, main, must, skip, story  # noqa: E402
+from lib import LATELY, OK, USAGE, check, check_equal, indicator, indicators, main, must, skip, story  # noqa: E402
 from web import Web, start, token, web_mesh  # noqa: E402
 
-THEN = "1767225600"
+THEN = str(LATELY)
 HASH = "9e107d9d372bb6826bd81d3542a419d6"
 
 

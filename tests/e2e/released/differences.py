@@ -37,6 +37,7 @@ STEPS: list[tuple[str, str, str]] = [
     # Old values are not blocked: a source says when it has last seen them.
     ("lib.py", '"valid_from": "2026-01-01T00:00:00Z"}', '"valid_from": "2026-01-01T00:00:00Z", "last_seen": "%s"}' % SEEN_LATELY),
     ("test_blocking.py", '"1767225600"', '"%d"' % LATELY),
+    ("misp/test_api.py", '"1767225600"', '"%d"' % LATELY),
     ("misp/test_feed.py", "1767225600", "%d" % (LATELY - 30 * 86400)),
     ("test_misp.py", "17672", "%d" % (LATELY // 100000 - 1)),
 ]

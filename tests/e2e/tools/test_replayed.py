@@ -7,7 +7,7 @@ import uuid
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
 import replays  # noqa: E402
-from lib import OK, check, check_equal, main, must, story  # noqa: E402
+from lib import LATELY, OK, check, check_equal, main, must, story  # noqa: E402
 from life import ADDRESSES, NAMES, a_day_later, live, report  # noqa: E402
 from web import Web, start, token, web_mesh  # noqa: E402
 
@@ -77,7 +77,7 @@ def bare_object(place):
     """OpenCTI's connector misp-feed gets past an object whose author named no meta-category."""
     node, partner = web_mesh(place, "agency.a", "agency.b")
     attribute = {"uuid": str(uuid.uuid4()), "type": "domain", "object_relation": "domain", "to_ids": True, "value": NAMES[0]}
-    event = {"uuid": str(uuid.uuid4()), "info": "Bare", "date": "2026-01-01", "timestamp": "1767225600",
+    event = {"uuid": str(uuid.uuid4()), "info": "Bare", "date": "2026-01-01", "timestamp": str(LATELY),
              "Object": [{"uuid": str(uuid.uuid4()), "name": "domain-ip", "Attribute": [attribute]}]}
     node.publish_good(json.dumps({"Event": event}), "green", [partner])
     connector = replays.OpenCTIFeed(node)
