@@ -440,8 +440,8 @@ const char *publish_send_idle(const struct publish_send *send) {
     if (send->counts.accepted + send->counts.known + losses->withdrawn + losses->events_gone + losses->twins > 0) return NULL;
     if (losses->internal > 0 && losses->internal >= losses->drafts)
         return ADVISED("its events are for their own organisation or for a sharing group (distribution 0 or 4)",
-                       ". If you may pass them on, keep them with --to self, release them with `comity correct EVENT --set "
-                       "distribution=1`, and send them with `comity share`");
+                       ". If you may pass them on, keep them with --to self: `comity share EVENT-UUID --to NAME` then says how to "
+                       "release them");
     if (losses->drafts > 0)
         return ADVISED("its events say \"published\": false, as vendors' files often do", ". --drafts sends them");
     /* An older state of an event, and one that only takes back, have nothing left to do. An edition has its own rules. */
