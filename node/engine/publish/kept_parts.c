@@ -1,4 +1,3 @@
-#define _GNU_SOURCE /* memmem */
 #include "node/engine/publish/kept_parts.h"
 
 #include "node/base/texts.h"
@@ -6,15 +5,13 @@
 #include "node/engine/objects/versions.h"
 #include "node/engine/policy/kept.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/formats/json/jsonpick.h"
 #include "node/formats/misp/misp_archive.h"
 #include "node/formats/misp/misp_put.h"
 #include "node/formats/stix/properties.h"
+#include "node/formats/text/input.h"
 #include "node/formats/values/own_list.h"
 #include "node/formats/values/stixid.h"
-
-#include <string.h>
-
-#define SAMPLE "\"malware-sample\""
 
 static struct bytes event_of(const struct item *item, uint8_t room[static UUID_CHARS]) {
     return bytes_lowered(room, property_event(item->text, room));
@@ -26,7 +23,8 @@ static bool stored_find(struct engine *engine, const struct item *item, struct o
     char id[MISP_ID_BYTES];
     kept_author(author, engine, item);
     if (!versions_none(engine, item->id) && object_view_newest(engine, out, item->id, author) == OK) return true;
-    if (!memmem(item->text.data, item->text.size, SAMPLE, strlen(SAMPLE))) return false;
+    if (item->observable_count == 0 || item->observables->kind != OBSERVABLE_MD5) return false; /* spares the parse */
+    if (!jsonpick_has(item->text, "extensions." MISP_EXTENSION ".attribute.type", "malware-sample")) return false;
     misp_id(id, bytes_equal_text(item->type, "indicator") ? MISP_OBSERVED : MISP_INDICATOR, stixid_uuid(item->id));
     return object_view_newest(engine, out, bytes_of_text(id), author) == OK;
 }
