@@ -54,6 +54,8 @@ VERBS(152, ASK_LOOK)
 /* Searches for objects with one of the values; a value of kind 0 is an object id. Reply: an ANSWER_OBJECT frame for each of at most
    200 objects, then a struct told_verdict with the number found. */
 VERB(ASK_LOOK, "value", "look value", TABLE(ask_look), BY_LOGIN | BY_USERS | BY_API, SHOWS, people_ask_value)
+/* ASK_SEARCH for a person, to whom a kept object and its copy are one, and words find a kept MISP event instead of its parts. */
+VERB(ASK_LOOK, "search", "look search", TABLE(ask_look), BY_LOGIN, SHOWS, people_ask_search)
 /* Returns a batch of the newest objects between two cursors (`before` 0: start at the newest). Reply: ANSWER_OBJECT frames, then
    [number examined, `before` for the next batch or 0 at the end]. */
 VERB(ASK_LOOK, "newest", "look newest", TABLE(ask_newest), BY_LOGIN | BY_USERS | BY_API, SHOWS, people_ask_newest)

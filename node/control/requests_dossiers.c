@@ -5,7 +5,7 @@
 
 #define LIST_MS_MAX (1ull << 50) /* still fits when it is turned into microseconds */
 
-SCHEMA(ask_gather, WORD("gather"), UINT(before), RECORDS(values, observable));
+SCHEMA_SHORT(ask_gather, 3, NULL, WORD("gather"), UINT(before), RECORDS(values, observable), BOOL(folded));
 SCHEMA(told_gathered, UINT(before), BOOL(cut));
 SCHEMA(ask_subjects, WORD("list"), STR(words), STR(class), UINT(hours), UINT(before), UINT(limit));
 #define LIST_FIELDS                                                                                                                \

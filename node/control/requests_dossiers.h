@@ -42,6 +42,7 @@ REQUEST(220, ASK_WEEK, "week", TABLE(ask_week), BY_LOGIN | BY_USERS, SHOWS, week
 struct ask_gather {
     uint64_t before;
     struct schema_list values;
+    bool folded; /* without the copies of kept objects */
 };
 SCHEMA_FOR(ask_gather);
 

@@ -10,6 +10,11 @@ VERBS(230, ASK_WHOLE)
 /* Reply: a document {author, content, held, id, label, title, type} for each object, then [missing]. With a reader, each also has
    {reason, state}: "goes", "known", "needs" a permission, is "asked" for, or is "refused". */
 VERB(ASK_WHOLE, "show", "whole show", TABLE(ask_whole), BY_LOGIN | BY_ANALYSTS, SHOWS, whole_ask_show)
+/* What partners would get of a kept object, for a publication (node/client/kept_read.h). Reply: a document {text} with each copy
+   as STIX; then {file: it goes whole; kept: false if the id means no kept object; left_out: [{count, reason}...]; restricted:
+   [{id, reason, release}...], the first of them; restricted_count}. */
+VERB(ASK_WHOLE, "outgoing", "whole outgoing", TABLE(ask_outgoing), BY_LOGIN | BY_USERS | BY_API, SHOWS | NEEDS(SHARE),
+     kept_share_ask)
 /* These reply with an ACCOUNT. That of a grant may also have codes_in_force and warning. */
 VERB(ASK_WHOLE, "share", "whole share", TABLE(ask_whole), BY_LOGIN | BY_ANALYSTS,
      SHOWS | CHANGES | NAME | NEEDS(PASS_ON) | DISCLOSES | IF_STOLEN(LISTED), whole_ask_share)
@@ -69,6 +74,15 @@ struct ask_whole {
     uint64_t after; /* of an export: the objects so far */
 };
 SCHEMA_FOR(ask_whole);
+
+struct ask_outgoing {
+    struct bytes verb, id;
+    struct bytes author; /* the list; empty: the one that a bare id means */
+    struct bytes to;     /* the recipients, as a set expression */
+    bool whole;          /* of a report, also what it lists */
+    bool texts, files;   /* of a MISP event, also these */
+};
+SCHEMA_FOR(ask_outgoing);
 
 struct told_whole_export {
     uint64_t after; /* for the next step; 0: this was the last */

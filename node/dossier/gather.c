@@ -1,5 +1,6 @@
 /* Asks the engine for a dossier's objects: the heads, what refers to them, and what all these refer to. */
 #include "node/control/requests_dossiers.h"
+#include "gossip/records/list_id.h"
 #include "node/dossier/entries.h"
 #include "node/formats/misp/misp_archive.h"
 #include "node/formats/misp/misp_put.h"
@@ -78,7 +79,7 @@ static void fetch(struct gathering *gathering, enum observable_kind kind, const 
                 gathering->dossier->cut = true;
                 break;
             }
-            const struct link_question question = {ASK(DOSSIER, ask_gather, told.before, asked), TOLD(told_gathered, &told),
+            const struct link_question question = {ASK(DOSSIER, ask_gather, told.before, asked, true), TOLD(told_gathered, &told),
                                                    .part = frame_take, .context = gathering};
             if (!gathering->ask(gathering->context, &question)) gathering->err = ERR_CLOSED;
             gathering->dossier->cut |= told.cut;
@@ -226,6 +227,12 @@ static void attribute_take(struct gathering *gathering, const struct dossier_obj
     entries_object_add(dossier, &gathering->objects, object, part);
 }
 
+/* A kept event is acted on by its head, which therefore comes first. */
+static void kept_head_take(struct gathering *gathering, const struct dossier_object *object) {
+    if (list_is_author(object->answer->agency_id.data) && bytes_equal(object->answer->item.id, gathering->id))
+        (void)head_add(gathering, object);
+}
+
 static void referrer_take(struct gathering *gathering, const struct dossier_object *object) {
     const enum dossier_section section = entries_section(object);
     if (sorted_has(&gathering->asked, object->answer->item.id)) return;
@@ -287,6 +294,7 @@ static void tags_complete(struct gathering *gathering) {
 static void gather(struct gathering *gathering) {
     const struct bytes id = gathering->id;
     if (id.size > strlen(REFERENCES_EVENT) && memcmp(id.data, REFERENCES_EVENT, strlen(REFERENCES_EVENT)) == 0) {
+        fetch(gathering, 0, &id, 1, kept_head_take);
         fetch(gathering, OBSERVABLE_TEXT, &id, 1, attribute_take);
     } else {
         struct bytes heads[DOSSIER_HEADS_MAX];

@@ -1,6 +1,8 @@
 /* The level "late" (modules.c): the review of new pages, and what all other modules use. */
 #include "node/engine/modules.h"
 
+#include "node/engine/passing/kept_share.h"
+#include "node/engine/publish/kept_follow.h"
 #include "node/engine/api/idempotency.h"
 #include "node/engine/delivery/makeup.h"
 #include "node/engine/memory/address.h"
@@ -32,6 +34,14 @@ const struct module modules_late[] = {
      .free = versions_free,
      .busy = versions_busy,
      .arrived = versions_arrived},
+    {.name = "kept changes", /* after the versions, which tell it whether an id is new */
+     STATE(kept_follow),
+     .load = kept_follow_load,
+     .free = kept_follow_free,
+     .work = kept_follow_work,
+     .arrived = kept_follow_arrived,
+     .withdrawn = kept_follow_withdrawn},
+    {.name = "kept shares", CLIENT(kept_sharing), .left = kept_sharing_left},
     {.name = "addresses", STATE(addresses), .load = narrow_load, .free = addresses_free},
     {.name = "make-up",
      STATE(makeup),

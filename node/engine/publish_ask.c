@@ -1,5 +1,6 @@
 /* Clients' requests to publish: choose the recipients, send the items, and wait until all are durable. */
 #include "node/base/texts.h"
+#include "node/engine/publish/kept_follow.h"
 #include "node/control/items_body.h"
 #include "node/control/requests_publications.h"
 #include "node/control/readers/item_remarks.h"
@@ -302,7 +303,9 @@ static enum err entry_take(struct engine *engine, struct client *client, struct 
 static enum err input_take(struct engine *engine, struct client *client, struct bytes encoded, unsigned flags,
                            struct item_verdict *verdict) {
     struct buf whole = {0};
-    if (list_kept(publishing_of(client)->publication.list) && !kept_part_takes(engine, encoded, flags, &whole, verdict)) return OK;
+    const bool kept = list_kept(publishing_of(client)->publication.list);
+    if (kept && !(flags & CONTROL_ITEM_AGAIN)) encoded = kept_raised(engine, encoded);
+    if (kept && !kept_part_takes(engine, encoded, flags, &whole, verdict)) return OK;
     const enum err err = entry_take(engine, client, whole.size > 0 ? bytes_of_buf(&whole) : encoded, flags, verdict);
     buf_free(&whole);
     return err;

@@ -70,6 +70,8 @@ const struct refusal_row refusals_of_objects[] = {
     {"report.changed", "somebody has changed the report meanwhile: open its dossier, and continue it from there", NULL},
     {"report.conditions", "these conditions contradict those of the earlier version", NULL},
     {"values.too-many", "look up at most {most} values at a time", NULL},
+    {"share.kept-already", "it is kept for this agency already: name partners", NULL},
+    {"share.not-kept", "this agency keeps no such object for itself", NULL},
     {"object.ambiguous", "several agencies published an object '{id}'", ": name the author with --from NAME"},
     {"agencies.too-many", "more than {most} agencies are named at once", NULL},
     {"correction.unknown", "no correction of that object is stored here", NULL},

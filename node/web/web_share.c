@@ -299,6 +299,42 @@ static void input_read(struct web_sharing *share) {
     if (err == ERR_MEMORY) refuse(share, err, err_text(err));
 }
 
+/* --- a kept object --- */
+
+static void restricted_add(void *context, struct bytes told) {
+    struct web_sharing *share = context;
+    struct web_share_row *row = row_add(share, &(struct intake_place){0});
+    if (!row) return;
+    row->state = SHARE_REFUSED;
+    row->id = kept(share, document_string(told, "id"), ITEM_ID_BYTES_MAX);
+    row->rule = bytes_of_text(document_string(told, "release").size > 0 ? "misp.restricted" : "misp.part");
+    row->reason = kept(share, document_string(told, "reason"), 600);
+}
+
+static void left_add(void *context, struct bytes told) {
+    char reason[INTAKE_REASON_BYTES];
+    text_cut_copy(reason, sizeof reason, document_string(told, "reason"));
+    left_out_add(&share_of(context)->send.account.left, reason, document_number(told, "count"));
+}
+
+/* The engine's copies become the input. */
+static bool kept_take(struct web_sharing *share) {
+    share->kept.to = share->to;
+    if (bytes_equal_text(share->to, LIST_SELF)) return refuse_as(share, ERR_RANGE, "share.kept-already");
+    const enum err lost = kept_read(&share->outgoing, share->send.link, share->kept, &share->end);
+    const struct bytes account = bytes_of_buf(&share->outgoing.account);
+    if (lost != OK) share->end = (struct link_end){.err = ERR_CLOSED};
+    if (share->end.err != OK) share->fault = SHARE_FAULT_ENGINE;
+    if (share->end.err != OK) return false;
+    if (!document_flag(account, "kept")) return refuse_as(share, ERR_NOT_FOUND, "share.not-kept");
+    share->text = bytes_of_buf(&share->outgoing.text);
+    share->send.options.format = INTAKE_STIX;
+    share->send.whole = document_flag(account, "file");
+    document_each(account, "restricted", restricted_add, share);
+    document_each(account, "left_out", left_add, share);
+    return true;
+}
+
 /* --- the steps --- */
 
 void web_layouts_load(struct layouts *layouts, struct web *web) {
@@ -327,6 +363,7 @@ void web_share_init(struct web_sharing *share, struct web *web) {
 
 void web_share_free(struct web_sharing *share) {
     publish_send_free(&share->send);
+    kept_read_free(&share->outgoing);
     answers_free(&share->answers);
     layouts_free(&share->layouts);
     report_free(&share->report);
@@ -373,8 +410,8 @@ bool web_share_run(struct web_sharing *share, const struct web_proof *proof) {
     share->ask.labels = FETCH_LABELS_ALL;
     share->ask.scope.any = true;
     send->link = link_pool_take(&share->web->links, bytes_of(proof->bytes, sizeof proof->bytes));
-    if (publish_send_open(send, &share->ask)) {
-        input_read(share);
+    if ((share->kept.id.size == 0 || kept_take(share)) && publish_send_open(send, &share->ask)) {
+        if (share->kept.id.size == 0 || share->text.size > 0) input_read(share);
         send->cut |= share->fault != SHARE_FAULT_NONE;
         if (publish_send_end(send) && send->dry && !send->unsent) (void)publish_send_rehearsal(send, &share->rehearsal);
     }

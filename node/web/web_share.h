@@ -4,6 +4,7 @@
 #define NODE_WEB_SHARE_H
 
 #include "node/client/publish_send.h"
+#include "node/client/kept_read.h"
 #include "node/formats/markings/answers.h"
 #include "node/formats/office/archive.h"
 #include "node/formats/table/layouts.h"
@@ -39,12 +40,13 @@ struct web_sharing {
     struct ask_publish ask; /* its label, own_source, to_all and exit */
     struct bytes to;        /* a set expression */
     struct bytes text;
-    struct bytes name;     /* of its file, which may have a label, and decides among layouts */
-    struct bytes again;    /* the ids of corrected rows whose own values are to go, with commas between */
-    struct bytes encoding; /* of a file that is not UTF-8 */
-    bool file;             /* the text is a file's content, and may be packed, a workbook or a document */
-    bool prose;            /* only the indicators are taken out of it: its sentences may say more than the user wants to share */
-    bool documents;        /* a document is read as prose unasked; `prose` is then set */
+    struct ask_outgoing kept; /* with an id, that kept object takes the place of the text */
+    struct bytes name;        /* of its file, which may have a label, and decides among layouts */
+    struct bytes again;       /* the ids of corrected rows whose own values are to go, with commas between */
+    struct bytes encoding;    /* of a file that is not UTF-8 */
+    bool file;                /* the text is a file's content, and may be packed, a workbook or a document */
+    bool prose;               /* only the indicators are taken out of it: its sentences may say more than the user wants to share */
+    bool documents;           /* a document is read as prose unasked; `prose` is then set */
     struct column_choices choices;
     uint8_t left[WEB_SHARE_ROWS_MAX / 8 + 1];    /* a bit for each row that the user leaves out */
     enum err (*more)(struct web_sharing *share); /* passes further objects to options.accept; may be null */
@@ -61,6 +63,7 @@ struct web_sharing {
 
     /* --- internal --- */
     struct web *web;
+    struct kept_read outgoing;
     struct answers answers;
     struct layouts layouts;
     struct archive_wish archive;

@@ -47,10 +47,11 @@ static const struct {
 } opened[] = {
     {RIGHT_RECORDS, ",case list,case show,case records,hit show,hit found,hit offers,known cases,"
                     "case record,case timeline,case having,"},
-    {RIGHT_SHARE, ",publish,lint,publish items,publish commit,recall,publication recall,correct,sighting,reach planned,"
-                  "comment plan,comment add,comment accept,comment close,topic start,topic reply,publication whole,group terms,"
-                  "publication torn,publication rehearsal,publication event,publication draft,publication gone,publication settle,"
-                  "notify begin,notify send,notify end,notify mark,objection accept,objection decline,"},
+    {RIGHT_SHARE,
+     ",publish,lint,publish items,publish commit,recall,publication recall,correct,sighting,reach planned,"
+     "whole outgoing,comment plan,comment add,comment accept,comment close,topic start,topic reply,publication whole,group terms,"
+     "publication torn,publication rehearsal,publication event,publication draft,publication gone,publication settle,"
+     "notify begin,notify send,notify end,notify mark,objection accept,objection decline,"},
     {RIGHT_REQUESTS, ",hit ask,request send,request asker,request tell,request show,request extend,alert seen,"},
     {RIGHT_DECIDE, ",permission grant,permission deny,permission withdraw,held release,held refuse,held undo,matter acknowledge,"
                    "fetch retry,whole grant,whole deny,whole withdraw,"},

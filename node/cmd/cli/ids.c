@@ -203,7 +203,8 @@ static enum err object_take(void *context, const struct frame *frame) {
     const char *from = command_value(found->invocation, "from");
     if (frame->type != FRAME_ANSWER_DOCUMENT) return ERR_FORMAT;
     const bool recalls = command_is(found->invocation, "recall");
-    if (found->wanted.own && !document_flag(frame->body, "own") && !(recalls && document_flag(frame->body, "kept"))) return OK;
+    const bool kept = document_flag(frame->body, "kept") && (recalls || command_is(found->invocation, "correct"));
+    if (found->wanted.own && !document_flag(frame->body, "own") && !kept) return OK;
     if (recalls && relative_take(found, frame->body)) return OK;
     if (found->wanted.type && !bytes_equal_text(document_string(frame->body, "type"), found->wanted.type)) return OK;
     if (!from || bytes_equal_text(author, from)) candidate_add(found, document_string(frame->body, "id"), author);

@@ -51,6 +51,8 @@ static void account_print(struct bytes verb, struct bytes document) {
     buf_put_format(&out, "%" PRIu64 " object%s %s", count, count == 1 ? "" : "s", deeds[at].done);
     if (known > 0) buf_put_format(&out, "; %" PRIu64 " %s", known, deeds[at].known);
     if (left > 0) buf_put_format(&out, "; %" PRIu64 " left out", left);
+    const struct bytes label = document_string(document, "tlp");
+    if (label.size > 0) buf_put_format(&out, "; sent under %.*s at most", (int)label.size, (const char *)label.data);
     buf_put_text(&out, "\n");
     const size_t named = print_table(&out, document, "left_out", "left out: title, for: agency, why: reason, id", NULL);
     if (left > named) buf_put_format(&out, "and %" PRIu64 " more\n", left - named);

@@ -7,6 +7,8 @@
 #include "node/cmd/publish/correct_rest.h"
 #include "node/control/requests_sharing.h"
 
+#include <inttypes.h>
+
 /* Says why an own record was not corrected. */
 static void record_words(void *out, struct bytes row) {
     const struct bytes matter = document_string(row, "waits");
@@ -20,8 +22,12 @@ static void record_words(void *out, struct bytes row) {
 
 static enum err made_words(struct buf *out, struct bytes document) {
     print_facts(out, document, "corrected: object");
-    if (print_table(out, document, "recipients", "recipient: agency, gets, note", NULL) == 0)
+    const uint64_t copies = document_number(document, "copies_recalled");
+    if (print_table(out, document, "recipients", "recipient: agency, gets, note", NULL) == 0 && copies == 0)
         buf_put_text(out, "No partner has the object.\n");
+    if (copies > 0)
+        buf_put_format(out, "Shared parts that are recalled: %" PRIu64 ". `comity share` sends them under their new label.\n",
+                       copies);
     if (print_table(out, document, "onward", "may have got it: agency, through", NULL) > 0)
         buf_put_text(out, "Whoever passed it on does the same with the correction, or recalls the wrong version.\n");
     print_table(out, document, "own_records", "own record: case, corrected", NULL);

@@ -47,11 +47,11 @@ struct search {
 
 static void values_pack(struct search *search, const struct observable *values, size_t count) {
     buf_clear(&search->body);
-    ask_values_write(&search->body, &(struct ask_values){observables_list(&search->values, values, count)});
+    ask_look_write(&search->body, &(struct ask_look){asked_text("search"), observables_list(&search->values, values, count)});
     buf_clear(&search->values);
 }
 
-/* The observables that the text may stand for, as the body of ASK_SEARCH. False: there is nothing to search for. */
+/* The observables that the text may stand for, as the body of "look search". False: there is nothing to search for. */
 static bool search_pack(struct search *search, struct bytes text) {
     struct observable candidates[OBSERVABLE_CANDIDATES_MAX];
     arena_reset(&search->arena);
@@ -92,7 +92,7 @@ static enum err object_count(void *count, const struct frame *frame) {
 
 /* How many objects have the packed values? */
 static enum outcome count_ask(struct search *search, uint64_t *count) {
-    const struct link_question question = {.type = FRAME_ASK_SEARCH, .body = &search->body, .part = object_count, .context = count};
+    const struct link_question question = {.type = FRAME_ASK_LOOK, .body = &search->body, .part = object_count, .context = count};
     struct link_end end;
     *count = 0;
     const enum err err = link_ask(&search->client.link, &question, &end);
@@ -163,7 +163,7 @@ static enum outcome search_one(struct search *search, const char *value) {
     if (guessed > 0 && (explain || !invocation->json)) search->sum = search_sum_new(candidates[0], &search->policy.score);
     struct client_answers answers = {&search->client, object_show, search};
     const struct link_question question = {
-        .type = FRAME_ASK_SEARCH, .body = &search->body, .part = client_answer, .context = &answers, TOLD(told_verdict, &told)};
+        .type = FRAME_ASK_LOOK, .body = &search->body, .part = client_answer, .context = &answers, TOLD(told_verdict, &told)};
     struct link_end end;
     const enum err err = link_ask(&search->client.link, &question, &end);
     enum outcome outcome = client_ended_partly(&search->client, err, &end);

@@ -64,7 +64,7 @@ static bool counts(const struct person_wanted *wanted, struct particular_match m
 
 /* Adds the closeness to the line that answer_json has just written. */
 static void match_json(struct buf *out, struct particular_match match) {
-    if (out->failed) return;
+    if (out->failed || match.closeness == PERSON_ABSENT) return;
     out->size -= strlen("}\n");
     buf_put_format(out, ",\"closeness\":\"%s\"", person_closeness_name(match.closeness));
     if (match.birth != BIRTH_NOT_ASKED) buf_put_format(out, ",\"born\":\"%s\"", particular_birth_name(match.birth));
@@ -127,8 +127,8 @@ static enum err object_take(void *context, const struct answer *answer) {
         match_json(&search->out, match);
     } else {
         excerpt_print(search, answer->item.text);
-        buf_put_format(&search->out, "%-10s%s%s%s\n", "match", person_closeness_text(match.closeness), match.birth ? "; " : "",
-                       particular_birth_text(match.birth));
+        const char *how = match.closeness == PERSON_ABSENT ? "in a part of this event" : person_closeness_text(match.closeness);
+        buf_put_format(&search->out, "%-10s%s%s%s\n", "match", how, match.birth ? "; " : "", particular_birth_text(match.birth));
         answer_block(&search->out, answer);
     }
     command_print_buf(&search->out);
@@ -140,9 +140,8 @@ static enum outcome objects_ask(struct search_texts *search) {
     struct client_answers answers = {search->client, object_take, search};
     do {
         struct buf list = {0};
-        const struct ask_values ask = {ledger_scan_question(&list, counts[2], bytes_of_text(search->value))};
-        enum outcome outcome =
-            client_counts(search->client, QUESTION_OF(SEARCH, ask_values, &ask), client_answer, &answers, counts, 4);
+        const struct ask_look ask = {asked_text("search"), ledger_scan_question(&list, counts[2], bytes_of_text(search->value))};
+        enum outcome outcome = client_counts(search->client, QUESTION_OF(LOOK, ask_look, &ask), client_answer, &answers, counts, 4);
         buf_free(&list);
         if (outcome != OUTCOME_SUCCESS) return outcome;
     } while (counts[2] != 0 && !search->more);

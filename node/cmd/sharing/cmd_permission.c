@@ -1,13 +1,16 @@
 /* comity permission, comity share: asking an author whether its object may be passed on, answering such questions, and passing it on. */
 #include "node/cmd/cli/file_parts.h"
 #include "node/cmd/cli/cmd.h"
+#include "node/base/texts.h"
 #include "node/cmd/cli/shown_rows.h"
 #include "node/cmd/cli/dealing.h"
 #include "node/cmd/cli/print.h"
 #include "node/cmd/cli/wholes.h"
 #include "node/control/requests_sharing.h"
 #include "node/cmd/publish/cmd_publish.h"
-#include "node/cmd/sharing/share_kept.h"
+#include "node/client/kept_read.h"
+#include "node/cmd/cli/consent.h"
+#include "node/formats/values/stixid.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -74,7 +77,8 @@ static enum outcome say(const struct invocation *invocation, uint64_t verb) {
     enum outcome outcome = grants ? dealing_moment(invocation, "until", true, &ask.until_ms) : OUTCOME_SUCCESS;
     if (outcome == OUTCOME_SUCCESS) outcome = dealing_names(invocation, "to", to, &names);
     ask.readers = dealing_list(&names);
-    if (outcome == OUTCOME_SUCCESS && command_has(invocation, "whole")) {
+    /* Nobody can open a file without its content. */
+    if (outcome == OUTCOME_SUCCESS && (command_has(invocation, "whole") || bytes_begins(ask.object, "file--"))) {
         const struct ask_whole whole = {.verb = asked_text(invocation->arguments[0]),
                                         .id = ask.object,
                                         .note = ask.reason,
@@ -136,40 +140,91 @@ const struct command cmd_permission = {
     .options = permission_options,
 };
 
-static enum outcome kept_publish(const struct invocation *invocation, const struct share_kept *kept) {
+/* A report by itself is only a title and a list of ids. */
+static enum outcome whole_choose(const struct invocation *invocation, bool *whole) {
+    const struct bytes type = stixid_type(bytes_of_text(invocation->arguments[0]));
+    *whole = command_has(invocation, "whole");
+    if (*whole && command_has(invocation, "alone")) return command_usage(invocation, "give --whole or --alone, not both");
+    if (*whole || command_has(invocation, "alone") || (!bytes_equal_text(type, "report") && !bytes_equal_text(type, "grouping")))
+        return OUTCOME_SUCCESS;
+    if (!consent_wanted(invocation))
+        return command_fail(invocation, OUTCOME_REFUSED,
+                            "a report lists its values, and does not hold them. Nothing was shared: --whole sends them with it, "
+                            "and --alone only the report");
+    *whole = true;
+    const char *outlook = "A report lists its values, and does not hold them. --alone sends only the report.\n";
+    return consent_ask(invocation, bytes_of_text(outlook), "Send it with the objects that it lists?");
+}
+
+static void stays_tell(void *context, struct bytes row) {
+    const struct invocation *const *invocation = context;
+    const struct bytes reason = document_string(row, "reason");
+    const uint64_t count = document_number(row, "count");
+    if (count == 0)
+        command_fail(*invocation, OUTCOME_REFUSED, "%.*s", (int)reason.size, (const char *)reason.data);
+    else
+        command_fail(*invocation, OUTCOME_SUCCESS, "left out %" PRIu64 ": %.*s", count, (int)reason.size,
+                     (const char *)reason.data);
+}
+
+static enum outcome kept_publish(const struct invocation *invocation, const struct kept_read *kept) {
+    const struct bytes account = bytes_of_buf(&kept->account);
+    const uint64_t restricted = document_number(account, "restricted_count");
     struct audience_request request;
-    const struct publish_task task = {
-        .request = &request, .path = invocation->arguments[0], .data = bytes_of_buf(&kept->text), .whole = kept->file};
+    const struct publish_task task = {.request = &request,
+                                      .path = invocation->arguments[0],
+                                      .data = bytes_of_buf(&kept->text),
+                                      .whole = document_flag(account, "file")};
     enum outcome outcome = audience_options(invocation, &request);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     if (strcmp(request.to, LIST_SELF) == 0) return command_usage(invocation, "it is kept for this agency already: name partners");
+    document_each(account, "restricted", stays_tell, &invocation);
+    document_each(account, "left_out", stays_tell, &invocation);
     if (kept->text.size == 0) return command_fail(invocation, OUTCOME_REFUSED, "nothing of it may go, and nothing was shared");
     outcome = publish_run(invocation, &task);
-    if (outcome == OUTCOME_SUCCESS) wholes_alone_note(invocation, invocation->arguments[0]);
-    if (outcome != OUTCOME_SUCCESS || kept->restricted == 0) return outcome;
-    return command_fail(invocation, OUTCOME_REFUSED, "restricted parts that were not shared: %" PRIu64, kept->restricted);
+    if (outcome != OUTCOME_SUCCESS || restricted == 0) return outcome;
+    return command_fail(invocation, OUTCOME_REFUSED, "restricted parts that were not shared: %" PRIu64, restricted);
+}
+
+static enum outcome kept_fetch(const struct invocation *invocation, bool whole, struct kept_read *out) {
+    const struct ask_outgoing ask = {.id = asked_text(invocation->arguments[0]),
+                                     .author = asked_text(command_value(invocation, "from")),
+                                     .to = asked_text(command_value(invocation, "to")),
+                                     .whole = whole,
+                                     .texts = command_has(invocation, "texts"),
+                                     .files = command_has(invocation, "files")};
+    struct client client;
+    struct link_end end;
+    if (stixid_type(ask.id).size == 0 || ask.id.size > ITEM_ID_BYTES_MAX) return OUTCOME_SUCCESS;
+    enum outcome outcome = client_open(&client, invocation);
+    if (outcome == OUTCOME_SUCCESS) outcome = client_ended(&client, kept_read(out, &client.link, ask, &end), &end);
+    client_close(&client);
+    return outcome;
+}
+
+static enum outcome pass_on(const struct invocation *invocation, bool whole) {
+    struct ask_share ask = {.object = bytes_of_text(invocation->arguments[0]), .author = dealing_value(invocation, "from")};
+    struct buf names = {0};
+    if (command_has(invocation, "texts") || command_has(invocation, "files") || command_has(invocation, "own-source"))
+        return command_usage(invocation, "--texts, --files and --own-source are for what this agency keeps for itself");
+    enum outcome outcome = dealing_names(invocation, "to", command_value(invocation, "to"), &names);
+    ask.readers = dealing_list(&names);
+    const struct ask_whole all = {.verb = asked_text("share"), .id = ask.object, .readers = ask.readers, .other = ask.author};
+    if (outcome == OUTCOME_SUCCESS)
+        outcome = whole ? wholes_act(invocation, &all) : client_print(invocation, QUESTION_OF(SHARE, ask_share, &ask), NULL);
+    buf_free(&names);
+    return outcome;
 }
 
 static enum outcome share_run(const struct invocation *invocation) {
-    struct ask_share ask = {.object = bytes_of_text(invocation->arguments[0]), .author = dealing_value(invocation, "from")};
-    const char *to = command_value(invocation, "to");
-    struct buf names = {0};
-    if (!to) return command_usage(invocation, "name the recipients: --to NAME[,NAME...]");
-    struct share_kept kept;
-    enum outcome outcome = share_kept_read(invocation, &kept);
-    if (outcome == OUTCOME_SUCCESS && kept.found) outcome = kept_publish(invocation, &kept);
-    buf_free(&kept.text);
-    if (outcome != OUTCOME_SUCCESS || kept.found) return outcome;
-    if (command_has(invocation, "texts") || command_has(invocation, "files") || command_has(invocation, "own-source"))
-        return command_usage(invocation, "--texts, --files and --own-source are for what this agency keeps for itself");
-    outcome = dealing_names(invocation, "to", to, &names);
-    ask.readers = dealing_list(&names);
-    const struct ask_whole whole = {.verb = asked_text("share"), .id = ask.object, .readers = ask.readers, .other = ask.author};
+    struct kept_read kept = {0};
+    bool whole;
+    if (!command_value(invocation, "to")) return command_usage(invocation, "name the recipients: --to NAME[,NAME...]");
+    enum outcome outcome = whole_choose(invocation, &whole);
+    if (outcome == OUTCOME_SUCCESS) outcome = kept_fetch(invocation, whole, &kept);
     if (outcome == OUTCOME_SUCCESS)
-        outcome = command_has(invocation, "whole") ? wholes_act(invocation, &whole)
-                                                   : client_print(invocation, QUESTION_OF(SHARE, ask_share, &ask), NULL);
-    if (outcome == OUTCOME_SUCCESS) wholes_alone_note(invocation, invocation->arguments[0]);
-    buf_free(&names);
+        outcome = document_flag(bytes_of_buf(&kept.account), "kept") ? kept_publish(invocation, &kept) : pass_on(invocation, whole);
+    kept_read_free(&kept);
     return outcome;
 }
 
@@ -177,6 +232,7 @@ static const struct command_option share_options[] = {
     {"to", "NAME[,NAME...]", "the trusted agencies that receive the object"},
     {"from", "NAME", "the object's author, if several agencies have an object with that id"},
     {"whole", NULL, WHOLE_HELP "; exit 3 if a part is left out"},
+    {"alone", NULL, "of a report, only the report, without the objects that it lists"},
     {"texts", NULL, "of a kept MISP event, also the texts and reports"},
     {"files", NULL, "of a kept MISP event, also the attachments and samples"},
     FILE_UNREAD_OPTION(NULL),
@@ -189,10 +245,11 @@ static const struct command_option share_options[] = {
 
 const struct command cmd_share = {
     .name = "share",
-    .forms = ONE_FORM("OBJECT-ID", "--to NAME[,NAME...] [--from NAME] [--whole]"),
+    .forms = ONE_FORM("OBJECT-ID", "--to NAME[,NAME...] [--from NAME] [--whole | --alone]"),
     .summary = "pass another agency's object on, with its author's proof and permission; publish a kept one",
     .details = "The author must have given permission for each recipient (`comity permission`), unless the object is TLP:CLEAR or\n"
                "TLP:GREEN and not marked H2. Recipients see the verified author, and that this agency passed the object on.\n"
+               "A file goes with its content. A report needs --whole or --alone; at a terminal the command asks.\n"
                "An object that was kept with --to self is published as this agency's own, and --to may name a group. The id\n"
                "x-misp-event--UUID stands for a whole event of the own archive, without the parts that MISP restricts.",
     .prints_json = true,

@@ -10,7 +10,7 @@
 #include "node/engine/blocking/claims.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/policy/follows.h"
-#include "node/engine/objects/twins.h"
+#include "node/engine/objects/originals.h"
 
 #include <string.h>
 
@@ -136,7 +136,7 @@ static void reporter_add(struct engine *engine, struct reporters *reporters, con
         return;
     if (at == reporters->count) reporters->ids[reporters->count++] = get_be64(view->author);
     if (quarantine_of(engine)->passed_on && quarantine_of(engine)->passed_on(engine, view)) return;
-    if (twins_published(engine, view)) return;
+    if (originals_shared(engine, view)) return;
     reporters->counted |= 1ull << at;
     reporters->weight += weight_of(engine, view->author);
 }

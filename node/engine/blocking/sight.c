@@ -1,5 +1,6 @@
 #include "node/engine/blocking/sight.h"
 
+#include "node/engine/objects/originals.h"
 #include "node/engine/blocking/claims.h"
 #include "node/engine/blocking/egress.h"
 #include "node/engine/objects/stored.h"
@@ -40,6 +41,16 @@ bool sight_allows(const struct sight *sight, const struct object_view *view) {
 
 bool sight_shows(const struct sight *sight, const struct object_view *view) {
     return sight_allows(sight, view) && !versions_superseded(sight->engine, view);
+}
+
+bool sight_folds(const struct sight *sight, const struct object_view *view, bool by_id) {
+    struct object_view original;
+    struct buf copy = {0};
+    const bool folds = sight->folds && originals_of(sight->engine, view, &original) &&
+                       (!by_id || bytes_equal(original.item.id, view->item.id)) &&
+                       object_copy_at(sight->engine, &original, &copy, original.cursor) == OK && sight_allows(sight, &original);
+    buf_free(&copy);
+    return folds;
 }
 
 static bool version_allowed(const struct sight *sight, const struct object_view *view, bool corrected_too) {

@@ -20,6 +20,7 @@ struct sight {
     unsigned group_labels;     /* further ones, for the objects of a group */
     const struct scope *scope; /* the groups; borrowed; null: all */
     bool findings;             /* a tool has asked for findings, and has that right */
+    bool folds;                /* a person reads, to whom a kept object and its copy are one; the caller sets it */
     struct policy_facts facts; /* of the exit */
 };
 
@@ -32,6 +33,9 @@ static inline enum policy_exit sight_exit(const struct sight *sight) { return si
 bool sight_allows(const struct sight *sight, const struct object_view *view);
 /* May the reader see it, and is it the version that counts? Reads other pages. */
 bool sight_shows(const struct sight *sight, const struct object_view *view);
+/* Is it the shared copy of a kept object that the reader sees, and does the sight fold it (objects/originals.h)? `by_id`: the
+   reader asks for ids, and would not find an original with another one. Reads other pages: `view` is a walk's, or a copy. */
+bool sight_folds(const struct sight *sight, const struct object_view *view, bool by_id);
 /* For a reader of earlier versions. An earlier version is no less secret than the one that counts, so the reader must be allowed
    both. Reads other pages: `view` is a walk's, or a copy. */
 bool sight_shows_version(const struct sight *sight, const struct object_view *view);

@@ -2,6 +2,8 @@
 #include "node/assess/verdict.h"
 #include "node/control/requests_comments.h"
 #include "node/engine/blocking/own_word.h"
+#include "node/engine/policy/principals.h"
+#include "node/engine/objects/originals.h"
 #include "node/engine/comments/draft.h"
 #include "node/engine/comments/hearers.h"
 #include "node/engine/comments/onward.h"
@@ -65,7 +67,11 @@ static bool readers_have(const struct engine *engine, const struct said *said) {
 static enum err subject_take(struct engine *engine, struct client *client, const struct ask_comment *ask, struct sending *sending) {
     struct said *said = sending->said;
     bool replies;
+    struct object_view copy;
     enum err err = said_named(said, engine, client, ask->id, ask->author, &replies);
+    /* The readers of a kept object have its copy. */
+    if (err == OK && ask->readers && !replies && list_is_author(said->subject.author) && originals_copy(engine, ask->id, &copy))
+        err = said_named(said, engine, client, ask->id, bytes_of_text(engine->own_name), &replies);
     if (err == OK) err = draft_terms_of(&sending->terms, client, &said->subject.item);
     if (err != OK) return err;
     sending->comment = (struct comment){.about = said->subject.item.id, .text = ask->text, .disputes = ask->disputes};
@@ -84,7 +90,9 @@ static enum err publication_open(struct engine *engine, struct client *client, s
     const struct bytes group = sending->terms.marks.group;
     const struct group_known *known = group.size == HASH_BYTES ? groups_find(engine, group.data) : NULL;
     if (comment->addressed && known && group_hidden(known)) return server_refuse_as(client, ERR_DENIED, "comment.hidden-group");
-    if (!comment->addressed && client->principal.role == BY_API)
+    /* A token that writes for this agency alone may also comment on what is kept so. */
+    if (!comment->addressed && client->principal.role == BY_API &&
+        !(list_is_author(comment->author) && principal_addresses(engine, &client->principal, bytes_of_text(LIST_SELF))))
         return server_refuse_as(client, ERR_DENIED, "api.comment-internal");
     const bool by_author = comment->readers.size > 0 && agency_is_own(engine, comment->author);
     const struct bytes to =

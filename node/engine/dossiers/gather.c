@@ -53,12 +53,14 @@ enum err dossiers_ask_gather(struct engine *engine, struct client *client, const
         return server_refuse_as(client, ERR_RANGE, "objects.too-many", WITH(most, DOSSIER_ASKED_MAX));
     struct reading *reading = reading_new(engine, client);
     if (!reading) return ERR_MEMORY;
+    reading->sight.folds = ask->folded;
     uint64_t *cursors = malloc(HITS_MAX * sizeof *cursors);
     if (!cursors) reading->err = ERR_MEMORY;
     ledger_access(engine, client, "show");
     for (uint32_t i = 0; cursors && i < ask->values.count && ledger_asked_read(&term, &terms); i++) {
         if (i > 0) ledger_access(engine, client, "show");
         ledger_access_asked(engine, client, (uint8_t)term.kind, term.value);
+        reading->by_id = term.kind == 0;
         count += reading_find(reading, term, cursors + count, HITS_MAX - count);
     }
     told.cut = count == HITS_MAX;

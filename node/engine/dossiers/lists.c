@@ -3,6 +3,8 @@
    learn how its name sorts among the others. */
 #define _GNU_SOURCE /* memmem */
 #include "crypto/units.h"
+#include "node/formats/misp/misp_archive.h"
+#include "node/engine/objects/originals.h"
 #include "node/control/requests_dossiers.h"
 #include "node/engine/cases/tags.h"
 #include "node/engine/dossiers/shelves.h"
@@ -173,6 +175,8 @@ static bool slip_show(struct listing *listing, struct subject_rows *rows, const 
     struct subject_row row;
     if (!slip_open(rows, slip, listing->shelves->list[slip->shelf].name.author)) return false;
     subject_row_read(rows, &row);
+    if (slip->event.size == 0 && strcmp(row.type, MISP_HEAD_TYPE) == 0 && rows->attributes.size > 0)
+        return false; /* its parts have a slip */
     if (slip->event.size > 0) {
         if (!reading_at(reading, row.cursor) || !reading_parse(reading)) return false;
         if (slip_key(reading->engine, &reading->subject, &reading->tree, &reading->view) != slip->key) return false;
@@ -235,6 +239,14 @@ static size_t runs_join(struct buf *out, const struct sorted *group, size_t coun
     return kept;
 }
 
+/* A kept MISP event stands for its parts, unless a kind or a filter asks for these. */
+static bool is_inner(const struct scan *scan, const struct object_view *view) {
+    const struct ask_list *ask = scan->listing->ask;
+    struct object_view head;
+    if (bytes_equal_text(view->item.type, MISP_REST_TYPE)) return true;
+    return ask->kind.size + ask->filter.size == 0 && originals_head(scan->listing->reading->engine, view, &head);
+}
+
 static void object_take(struct scan *scan, const struct object_view *view, const struct shelf_name *group) {
     const struct listing *listing = scan->listing;
     const struct sight *sight = &listing->reading->sight;
@@ -245,6 +257,7 @@ static void object_take(struct scan *scan, const struct object_view *view, const
     if (!(name.kinds & scan->kinds) || !is_chosen(listing, &name) || !is_in_period(listing->ask, view->head.arrived_ms)) return;
     if (!sight_allows(sight, view) || !selection_matches(&scan->selection, sight, view) || versions_superseded(sight->engine, view))
         return;
+    if (is_inner(scan, view) || sight_folds(sight, view, false)) return;
     const char *value_kind = value_kind_of_item(&view->item);
     const struct principal *principal = &listing->reading->client->principal;
     struct buf tags = {0};

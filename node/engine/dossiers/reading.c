@@ -18,6 +18,7 @@ struct reading *reading_new(struct engine *engine, struct client *client) {
     neverblock_fresh(engine);
     verdict_reader_of(&reading->verdicts, engine, &client->principal);
     sight_of_person(&reading->sight, engine, &client->principal);
+    reading->sight.folds = true;
     return reading;
 }
 
@@ -49,7 +50,8 @@ bool reading_version_at(struct reading *reading, uint64_t cursor) {
 }
 
 bool reading_at(struct reading *reading, uint64_t cursor) {
-    return copy_at(reading, cursor) && sight_shows(&reading->sight, &reading->view);
+    return copy_at(reading, cursor) && sight_shows(&reading->sight, &reading->view) &&
+           !sight_folds(&reading->sight, &reading->view, reading->by_id);
 }
 
 bool reading_parse(struct reading *reading) { return subject_read(&reading->subject, &reading->tree, &reading->view.item); }

@@ -22,6 +22,7 @@ struct reading {
     struct buf copy;
     struct subject subject; /* of the object that was parsed last; points into `tree` and `copy` */
     struct jsontree tree;
+    bool by_id;   /* as for sight_folds */
     enum err err; /* OK or ERR_MEMORY */
 };
 
@@ -36,8 +37,8 @@ static inline struct observable reading_text(struct bytes text) { return (struct
 
 /* Reads the object at this cursor into `view`. False: there is none, or the client may not see it. */
 bool reading_version_at(struct reading *reading, uint64_t cursor) MUST_USE;
-/* Reads the object at this cursor into `view`. False: there is none, the client may not see it, or its author has published a later
-   version. */
+/* Reads the object at this cursor into `view`. False: there is none, the client may not see it, its author has published a later
+   version, or it is the copy of a kept object. */
 bool reading_at(struct reading *reading, uint64_t cursor) MUST_USE;
 /* Parses `view` into `subject` and `tree`. */
 bool reading_parse(struct reading *reading) MUST_USE;

@@ -1,5 +1,6 @@
 #include "node/engine/dossiers/subject_row.h"
 
+#include "node/engine/objects/originals.h"
 #include "node/base/moment.h"
 #include "node/engine/exchange/whole.h"
 #include "node/engine/ingest/concerns.h"
@@ -178,7 +179,7 @@ void subject_row_read(struct subject_rows *rows, struct subject_row *out) {
     hashtable_clear(&rows->counted);
     if (subject->class != SUBJECT_REPORT) return;
     tags_count(rows, out);
-    if (subject->event)
+    if (subject->event || bytes_equal_text(subject->type, MISP_HEAD_TYPE))
         attributes_count(rows, out);
     else
         parts_count(rows, out);
@@ -187,10 +188,10 @@ void subject_row_read(struct subject_rows *rows, struct subject_row *out) {
 
 void subject_row_put(struct subject_rows *rows, const struct subject_row *row, bool exact) {
     const struct engine *engine = rows->reading->engine;
-    document_row(
-        &rows->rows, KEY("arrived_ms", row->arrived_ms), KEY("author", engine_agency_name(engine, row->author)),
-        KEY("class", subject_class_name(row->class)), KEY("code", row->code), KEY("concerns", row->concerns), KEY("cut", row->cut),
-        KEY("date_ms", row->date_ms), KEY("exact", exact), KEY("id", row->id), KEY("indicators", row->indicators),
-        KEY("own", (bool)(memcmp(row->author, engine->agency_id, AGENCY_ID_BYTES) == 0)), KEY("revoked", row->revoked),
-        KEY("techniques", row->techniques), KEY("title", row->title), KEY("tlp", tlp_name(row->tlp)), KEY("type", row->type));
+    document_row(&rows->rows, KEY("arrived_ms", row->arrived_ms), KEY("author", engine_agency_name(engine, row->author)),
+                 KEY("class", subject_class_name(row->class)), KEY("code", row->code), KEY("concerns", row->concerns),
+                 KEY("cut", row->cut), KEY("date_ms", row->date_ms), KEY("exact", exact), KEY("id", row->id),
+                 KEY("indicators", row->indicators), KEY("own", originals_ours(engine, row->author)), KEY("revoked", row->revoked),
+                 KEY("techniques", row->techniques), KEY("title", row->title), KEY("tlp", tlp_name(row->tlp)),
+                 KEY("type", row->type));
 }

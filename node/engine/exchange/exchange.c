@@ -1,5 +1,7 @@
 #include "node/engine/exchange/exchange.h"
 
+#include "node/engine/runtime/carried.h"
+#include "node/engine/objects/originals.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/objects/object_shown.h"
 #include "node/engine/policy/ended_agreements.h"
@@ -69,12 +71,18 @@ enum err exchange_named(struct engine *engine, struct client *client, struct byt
     return server_refuse_as(client, unknown, "agency.unknown", WITH(name, name));
 }
 
+enum err exchange_author(struct engine *engine, struct client *client, struct bytes name, uint8_t out[static AGENCY_ID_BYTES]) {
+    return carried_author_of_name(engine, name, out) ? OK : exchange_named(engine, client, name, ERR_DENIED, out);
+}
+
 enum err exchange_object(struct engine *engine, struct client *client, struct bytes id, struct bytes author,
                          struct object_view *out) {
     uint8_t author_id[AGENCY_ID_BYTES];
-    enum err err = author.size > 0 ? exchange_named(engine, client, author, ERR_DENIED, author_id) : OK;
+    enum err err = author.size > 0 ? exchange_author(engine, client, author, author_id) : OK;
     if (err != OK) return err;
     err = object_view_newest_for(engine, out, id, author.size > 0 ? author_id : NULL, &client->principal);
+    if (err == ERR_EXISTS && originals_list(engine, id, author_id)) /* a bare id means the original */
+        err = object_view_newest_for(engine, out, id, author_id, &client->principal);
     if (err == OK && client->principal.role != BY_LOGIN) {
         /* A newer version that the user may not see hides the older ones, as in every query. */
         memcpy(author_id, out->author, AGENCY_ID_BYTES);

@@ -56,6 +56,9 @@ bool exchange_among(const uint8_t (*ids)[AGENCY_ID_BYTES], size_t count, const u
    neither, returns the error code that the caller passes as `unknown`. */
 enum err exchange_named(struct engine *engine, struct client *client, struct bytes name, enum err unknown,
                         uint8_t out[static AGENCY_ID_BYTES]) MUST_USE;
+/* The same for the author of stored objects, which may also be a kept list (`list:NAME`), or known by a one-way link alone. */
+enum err exchange_author(struct engine *engine, struct client *client, struct bytes name,
+                         uint8_t out[static AGENCY_ID_BYTES]) MUST_USE;
 /* The newest version of an object, as object_view_newest, by the named author (empty: any author). An object that the client
    may not see counts as not stored. */
 enum err exchange_object(struct engine *engine, struct client *client, struct bytes id, struct bytes author,

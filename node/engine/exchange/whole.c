@@ -295,7 +295,7 @@ static enum err seen_keep(struct whole *whole, struct schema_list seen) {
 enum err whole_asked(struct whole *whole, struct engine *engine, struct client *client, const struct ask_whole *ask,
                      struct bytes author) {
     uint8_t author_id[AGENCY_ID_BYTES];
-    enum err err = author.size > 0 ? exchange_named(engine, client, author, ERR_DENIED, author_id) : OK;
+    enum err err = author.size > 0 ? exchange_author(engine, client, author, author_id) : OK;
     if (err != OK) return err;
     err = whole_find(whole, engine, &client->principal, ask->id, author.size > 0 ? author_id : NULL);
     if (err == OK && ask->objects.count > 0) err = seen_keep(whole, ask->objects);

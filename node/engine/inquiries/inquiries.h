@@ -22,6 +22,9 @@ void sighting_withdrawn(struct engine *engine, struct store_batch *batch, const 
    Sightings with a stricter label than the object count up to `label_max`. */
 void sighting_totals(struct engine *engine, struct sightings_told *out, struct buf *by, const struct object_view *view,
                      unsigned label_max);
+/* The same for a shared copy together with its kept original, if that is not null. */
+void sighting_totals_with(struct engine *engine, struct sightings_told *out, struct buf *by, const struct object_view *view,
+                          const struct object_view *original, unsigned label_max);
 /* Visits each node's sightings of the object, but not those that are objects themselves. `agency` is valid during the call. */
 typedef void sighting_visit(void *context, const char *agency, const struct sighting *sighting);
 void sightings_each(struct engine *engine, const struct object_view *view, sighting_visit *visit, void *context);

@@ -163,14 +163,24 @@ static bool is_about_wrong_value(const struct sighting *sighting, const struct i
 
 void sighting_totals(struct engine *engine, struct sightings_told *out, struct buf *by, const struct object_view *view,
                      unsigned label_max) {
+    sighting_totals_with(engine, out, by, view, NULL, label_max);
+}
+
+static void rows_add(struct sighters *sighters, struct engine *engine, const struct object_view *view, unsigned label_max) {
+    struct sighting_told row;
+    for (size_t i = 0; row_next(engine, view, &i, &row); i++)
+        if (sighting_stricter_label(&row) <= label_max && !is_about_wrong_value(&row.sighting, &view->item))
+            sighters_add(sighters, &row);
+}
+
+void sighting_totals_with(struct engine *engine, struct sightings_told *out, struct buf *by, const struct object_view *view,
+                          const struct object_view *original, unsigned label_max) {
     static struct sighters sighters;
     char hex[2 * AGENCY_ID_BYTES + 1];
     struct sightings_told *told = &sighters.told;
-    struct sighting_told row;
     *told = (struct sightings_told){0};
-    for (size_t i = 0; row_next(engine, view, &i, &row); i++)
-        if (sighting_stricter_label(&row) <= label_max && !is_about_wrong_value(&row.sighting, &view->item))
-            sighters_add(&sighters, &row);
+    rows_add(&sighters, engine, view, label_max);
+    if (original) rows_add(&sighters, engine, original, label_max);
     for (; told->by.count < told->agencies && told->by.count < SIGHTERS_TOLD_MAX; told->by.count++) {
         struct sighter *sighter = &sighters.list[told->by.count];
         sighter->told.name = bytes_of_text(sighting_reporter(engine, view, sighter->agency_id, hex));

@@ -66,6 +66,7 @@ bool novelty_entry_ms(const struct item *item, unsigned flags, uint64_t *out_ms)
     if (bytes_equal_text(item->type, "sighting") || bytes_equal_text(item->type, "opinion")) /* MISP never edits one */
         return moment_parse(out_ms, jsonpick_string(item->text, "created", room, sizeof room));
     *out_ms = stamp_ms(item->text, bytes_equal_text(item->type, "identity") ? MISP ".timestamp" : MISP ".attribute.updated");
+    if (*out_ms == 0) *out_ms = stamp_ms(item->text, MISP ".updated"); /* of a kept event's head, object or report */
     return *out_ms != 0 || jsonpick_exists(item->text, MISP);
 }
 

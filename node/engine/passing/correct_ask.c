@@ -31,7 +31,7 @@
 #include "node/formats/stix/correction.h"
 #include "node/formats/stix/mending.h"
 #include "node/engine/policy/groups.h"
-#include "node/engine/objects/twins.h"
+#include "node/engine/objects/originals.h"
 #include "node/engine/passing/correct_kept.h"
 #include "node/engine/policy/kept.h"
 #include "node/formats/misp/misp_amend.h"
@@ -437,9 +437,9 @@ static enum err finish(struct engine *engine, struct client *client) {
     struct buf document = {0};
     struct item item, before;
     const bool recalled = correcting->recalls;
+    const uint64_t copies = client->principal.role == BY_LOGIN ? correcting->copies.recalled : 0;
     engine_settle(engine);
     enum err err = item_decode(&item, bytes_of_buf(&correcting->item));
-    correct_kept_stored(engine, correcting);
     if (err == OK && !list_kept(correcting->forms->publication.list))
         err = permissions_renew(engine, &item, &correcting->leaves, &onward);
     if (err == OK) err = item_decode(&before, bytes_of_buf(&correcting->before));
@@ -447,9 +447,9 @@ static enum err finish(struct engine *engine, struct client *client) {
     if (err == OK && !mendings_of(&before, &item, mending_put, &replaced)) err = ERR_MEMORY;
     if (err == OK) corrections_left_behind(engine, &before, &item);
     if (err == OK)
-        document_map(&document, KEY("modified_ms", item.modified_ms), KEY("object", item.id), KEY("onward", &onward),
-                     KEY("own_records", &records), KEY("recalled", recalled), KEY("recipients", &correcting->readers),
-                     KEY("replaced", &replaced));
+        document_map(&document, KEY_IF(copies > 0, KEY("copies_recalled", copies)), KEY("modified_ms", item.modified_ms),
+                     KEY("object", item.id), KEY("onward", &onward), KEY("own_records", &records), KEY("recalled", recalled),
+                     KEY("recipients", &correcting->readers), KEY("replaced", &replaced));
     buf_free(&onward.values);
     buf_free(&records.values);
     buf_free(&replaced.values);
@@ -508,6 +508,7 @@ static enum err go_on(struct engine *engine, struct client *client) {
         if (publisher_of(engine)->count > 0) return OK;
         err = server_refuse_as(client, ERR_FORK, "correction.barred", WITH(why, err_text(ERR_FORK)));
     }
+    if (err == OK && !correct_kept_followed(engine, client)) return OK;
     if (err == OK) err = finish(engine, client);
     correcting_left(engine, client);
     return err;
@@ -520,7 +521,7 @@ static enum err before_find(struct engine *engine, struct client *client, const 
     struct correcting *correcting = correcting_of(client);
     struct object_view view;
     char room[ITEM_ID_BYTES_MAX + 1];
-    const struct bytes other = twins_other_form(engine, ask->id, room);
+    const struct bytes other = originals_other_form(engine, ask->id, room);
     const bool kept = correct_kept_find(engine, client, ask->id, &correcting->kept) ||
                       (other.size > 0 && correct_kept_find(engine, client, other, &correcting->kept));
     const bool found = (object_view_newest(engine, &view, ask->id, engine->agency_id) == OK ||
@@ -560,7 +561,7 @@ static enum err forms_make(struct engine *engine, struct client *client, const s
     err = form_add(engine, correcting, user, before, &correcting->item);
     if (err == OK) readers_tell(engine, correcting, before);
     if (err == OK && correcting->kept.size > 0 && (err = item_decode(&kept, bytes_of_buf(&correcting->kept))) == OK)
-        err = correct_kept_twin(engine, client, ask, user, &kept);
+        err = correct_kept_original(engine, client, ask, user, &kept);
     if (err != ERR_NOT_FOUND) return err;
     return server_refuse_as(client, ERR_DENIED, "correction.other-node", WITH(node, node));
 }

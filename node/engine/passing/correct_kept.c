@@ -1,11 +1,12 @@
 #include "node/engine/passing/correct_kept.h"
 
+#include "node/formats/stix/properties.h"
+#include "node/formats/misp/misp_put.h"
 #include "node/engine/objects/object_shown.h"
 #include "node/engine/objects/stored.h"
-#include "node/engine/ownlog/recipients.h"
 #include "node/engine/policy/kept.h"
 #include "node/engine/policy/lifetime.h"
-#include "node/engine/publish/sender.h"
+#include "node/engine/publish/kept_follow.h"
 #include "node/engine/recall/ends/ending.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/values/own_list.h"
@@ -67,20 +68,11 @@ enum err correct_kept_add(struct engine *engine, struct correcting *correcting, 
     if (err != OK) return err;
     form->modified_ms = item.modified_ms;
     publication->user = *user;
-    /* As when the list was published (publish/listing.c). */
-    if (!sender_limited(user) && !user->own_source[0])
-        snprintf(publication->user.own_source, sizeof publication->user.own_source, "a list of this agency");
-    publication->list = kept_list(&item);
-    publication->named = true;
-    err = recipients_add(engine, publication, 0, NULL);
-    recipients_close(engine, publication);
-    publication->open = true;
-    publication->recipients_changes = engine->recipients_changes;
-    return err;
+    return kept_follow_open(engine, publication, kept_list(&item));
 }
 
-enum err correct_kept_twin(struct engine *engine, struct client *client, const struct ask_correct *ask, const struct sender *user,
-                           const struct item *kept) {
+enum err correct_kept_original(struct engine *engine, struct client *client, const struct ask_correct *ask,
+                               const struct sender *user, const struct item *kept) {
     struct correcting *correcting = correcting_of(client);
     char why[INTAKE_REASON_BYTES];
     struct buf made = {0};
@@ -94,17 +86,30 @@ enum err correct_kept_twin(struct engine *engine, struct client *client, const s
     return err;
 }
 
-void correct_kept_stored(struct engine *engine, const struct correcting *correcting) {
-    struct item before, after;
-    uint8_t author[AGENCY_ID_BYTES];
-    const struct correction_form *form = &correcting->forms[correcting->form_count - 1];
-    if (!list_kept(form->publication.list) || item_decode(&before, bytes_of_buf(&correcting->kept)) != OK ||
-        item_decode(&after, bytes_of_buf(&form->item)) != OK || after.tlp == before.tlp)
-        return;
-    list_author(author, form->publication.list);
-    const struct object_name name = {author, before.id};
-    const struct end end = ending_upto(engine, name, END_RECALLED, before.modified_ms);
+/* Versions under a weaker label end. A person's correction also speaks for what was published before the list had it. */
+static void stored_note(struct engine *engine, const struct client *client, const struct item *before, const struct item *after) {
+    struct kept_change change = {.id = before->id, .here = true, .earlier_too = client->principal.role != BY_API};
     struct store_batch *batch = store_batch_new(engine->store);
-    ending_put(engine, batch, name, &end, (struct ending_reason){.text = bytes_of_text("it has a stricter label now")});
+    char head[MISP_ID_BYTES];
+    kept_author(change.author, engine, before);
+    const struct object_name name = {change.author, before->id};
+    const struct end end = ending_upto(engine, name, END_RECALLED, before->modified_ms);
+    ending_put(engine, batch, name, &end, ending_because("it has a stricter label now"));
+    misp_id(head, MISP_HEAD, property_event(after->text, (uint8_t[UUID_CHARS]){0}));
+    if (misp_archive_has(after)) change.id = bytes_of_text(head);
+    kept_follow_note(engine, batch, &change);
     store_commit(engine->store, batch, 0);
+}
+
+bool correct_kept_followed(struct engine *engine, struct client *client) {
+    struct correcting *correcting = correcting_of(client);
+    const struct correction_form *form = &correcting->forms[correcting->form_count - 1];
+    struct item before, after;
+    if (!list_kept(form->publication.list)) return true;
+    if (!correcting->copies.begun && item_decode(&before, bytes_of_buf(&correcting->kept)) == OK &&
+        item_decode(&after, bytes_of_buf(&form->item)) == OK && after.tlp != before.tlp) {
+        engine_settle(engine);
+        stored_note(engine, client, &before, &after);
+    }
+    return kept_follow_wait(engine, &correcting->copies);
 }

@@ -8,6 +8,7 @@
 #define NODE_CORRECTIONS_H
 
 #include "node/control/secrecy.h"
+#include "node/engine/publish/kept_wait.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/runtime/module.h"
 #include "node/engine/runtime/records.h"
@@ -60,12 +61,13 @@ struct correcting {
     size_t older_count; /* the first forms are those of older versions */
     struct buf item;    /* the corrected object in the current form, encoded */
     struct buf before;  /* the version that is corrected, encoded */
-    struct buf kept;    /* its original in a kept list, encoded; the same if it has no twin; empty: there is none */
+    struct buf kept;    /* its original in a kept list, encoded; the same if it has no copy; empty: there is none */
     struct buf leaves;  /* of that version, in each block that has it */
     struct document_rows readers;
     enum tlp raised; /* the stricter label that all forms get; TLP_NONE: each keeps its own */
     /* Partners that have an older version, as from another list: those whose version is wrong too, and the others. Ids. */
     struct buf behind, spared;
+    struct kept_wait copies;
     bool recalls; /* the earlier versions are recalled, because some reader may not hand the correction on */
 };
 CLIENT_STATE(correcting);

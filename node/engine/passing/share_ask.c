@@ -1,6 +1,7 @@
 /* `comity share`: passes an object on to the agencies that an operator names, to all of them or to none. */
 #include "node/engine/passing/reshare.h"
 
+#include "node/formats/stix/title.h"
 #include "node/control/requests_sharing.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
@@ -21,6 +22,25 @@ static enum err refuse(const struct sharing *sharing, struct client *client, con
                             WITH(reason, sharing->verdict.reason), WITH(rule, sharing->verdict.rule));
 }
 
+/* A file goes with all its content, or not at all. `piece` then tells why not. */
+static enum err content_share(const struct sharing *file, struct sharing *piece, struct engine *engine, struct store_batch *batch,
+                              const uint8_t *reader) {
+    struct buf ids = {0};
+    struct object_view view;
+    (void)file_object_parts(&ids, &file->item);
+    enum err err = buf_result(&ids);
+    for (struct pack_reader each = pack_reader_of(bytes_of_buf(&ids)); err == OK && each.cursor.left > 0;) {
+        *piece =
+            (struct sharing){.verdict = {.rule = "file.content", .reason = "a piece of the file's content is not stored here"}};
+        err = object_view_newest(engine, &view, pack_read_str(&each), file->author);
+        if (err == OK) err = sharing_once(piece, engine, batch, &view, reader);
+        if (err == ERR_EXISTS) err = OK;
+    }
+    if (err != OK && piece->lacks) piece->lacks = "its author's permission does not cover the file's content";
+    buf_free(&ids);
+    return err;
+}
+
 static enum err share_all(struct sharing *sharing, struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_share *ask = frame->record;
     uint8_t readers[READERS_MAX][AGENCY_ID_BYTES];
@@ -28,6 +48,8 @@ static enum err share_all(struct sharing *sharing, struct engine *engine, struct
     struct document_rows rows = {0};
     enum err err = exchange_agencies(engine, client, &ask->readers, ERR_DENIED, readers, READERS_MAX, &count);
     if (err != OK) return err;
+    struct sharing piece = {0};
+    bool torn = false;
     struct store_batch *batch = store_batch_new(engine->store);
     for (const struct ledger_basis of_item = sharing->cause; err == OK && at < count; at++) {
         sharing->cause = of_item;
@@ -35,18 +57,14 @@ static enum err share_all(struct sharing *sharing, struct engine *engine, struct
         const bool known = err == ERR_EXISTS;
         document_row(&rows, KEY("reader", AGENCY(engine, readers[at])), KEY("state", known ? "known" : "shared"));
         if (known) err = OK;
+        if (err == OK) torn = (err = content_share(sharing, &piece, engine, batch, readers[at])) != OK;
     }
     err = dialogue_commit(engine, batch, err);
-    struct buf parts = {0};
-    const bool has_parts = file_object_parts(&parts, &sharing->item) > 0;
-    buf_free(&parts);
     if (err == OK)
         reply(client, frame, KEY("author", AGENCY(engine, sharing->author)), KEY("object", ask->object), KEY("shares", &rows),
-              KEY_IF(has_parts,
-                     KEY("warning",
-                         "the file's content is not passed on with it: share the artifacts that it lists, or ask its author")));
+              KEY("title", TITLE_OF(&sharing->item)), KEY("tlp", tlp_name(sharing->item.tlp)));
     buf_free(&rows.values);
-    return err == OK ? OK : refuse(sharing, client, engine_agency_name(engine, readers[at > 0 ? at - 1 : 0]), err);
+    return err == OK ? OK : refuse(torn ? &piece : sharing, client, engine_agency_name(engine, readers[at > 0 ? at - 1 : 0]), err);
 }
 
 enum err reshare_ask(struct engine *engine, struct client *client, const struct frame *frame) {

@@ -30,6 +30,7 @@ struct passing {
     struct store_batch *batch;
     struct whole_account account;
     uint64_t said; /* statements */
+    enum tlp tlp;  /* the strictest of what was passed on */
     /* The part that was judged last. */
     struct sharing sharing;
     enum fate fate;
@@ -141,7 +142,9 @@ static enum err act(struct passing *passing, const struct frame *frame, reader_a
         err = server_refuse_as(passing->client, ERR_DENIED, "pass.idle", WITH(why, idle));
     prove_many_end(passing->engine);
     err = dialogue_commit(passing->engine, passing->batch, err);
-    return err == OK ? reply(passing->client, frame, WHOLE_ACCOUNT_KEYS(account, &passing->whole, passing->ask->id)) : err;
+    return err == OK ? reply(passing->client, frame, WHOLE_ACCOUNT_KEYS(account, &passing->whole, passing->ask->id),
+                             KEY_IF(passing->tlp != TLP_NONE, KEY("tlp", tlp_name(passing->tlp))))
+                     : err;
 }
 
 static enum err head_refuse(const struct passing *passing, const uint8_t *reader, const char *more) {
@@ -165,6 +168,7 @@ static enum err reader_share(struct passing *passing, const uint8_t *reader) {
         if ((err = judge(passing, part, reader, passing->batch)) != OK) break;
         if (passing->fate > FATE_KNOWN) whole_leave(&passing->account, passing->engine, part, reader, reason_of(passing));
         passing->said += passing->fate == FATE_GOES;
+        if (passing->fate <= FATE_KNOWN) passing->tlp = tlp_stricter(passing->tlp, passing->sharing.item.tlp);
         passing->account.count += passing->fate == FATE_GOES && !part->content;
         passing->account.known += passing->fate == FATE_KNOWN && !part->content;
     }

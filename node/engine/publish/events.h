@@ -13,6 +13,7 @@
 #define NODE_EVENTS_H
 
 #include "node/base/hashtable.h"
+#include "node/engine/publish/kept_wait.h"
 #include "node/engine/publish/event_memory.h"
 
 struct client;
@@ -41,7 +42,7 @@ struct events {
 
     /* What events_settle.c has found: */
     uint64_t withdrawn, events_gone;
-    uint64_t twins;              /* shared parts of the own archive that were recalled (twin_ends.h); no dry run counts them */
+    struct kept_wait copies;     /* of a kept list; no dry run counts them */
     uint64_t kept, kept_events;  /* published attributes that stay because too many are missing, and their events */
     uint64_t parts, barred;      /* those that stay because of the timestamp, and because of the token's recipients */
     uint8_t example[UUID_BYTES]; /* one of the kept events */

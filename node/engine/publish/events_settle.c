@@ -2,13 +2,14 @@
    memory is written last, so that the same input finds the same losses after a crash. */
 #include "node/engine/publish/events.h"
 
+#include "node/formats/values/own_list.h"
+#include "node/engine/publish/kept_follow.h"
 #include "node/control/requests_publish.h"
 #include "node/engine/objects/holders.h"
 #include "node/engine/objects/object_shown.h"
 #include "node/engine/policy/principals.h"
 #include "node/engine/publish/publishing.h"
 #include "node/engine/publish/recall_ask.h"
-#include "node/engine/publish/twin_ends.h"
 #include "node/engine/recall/recalls.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
@@ -18,8 +19,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define REASON      "taken out of its MISP event or table"
-#define TWIN_REASON "its MISP event has dropped, changed or restricted it"
+#define REASON "taken out of its MISP event or table"
 
 struct settling {
     struct engine *engine;
@@ -31,7 +31,6 @@ struct settling {
     struct buf settled;        /* UUIDs of the events whose rows are replaced or dropped, sorted */
     struct buf left;           /* UUIDs of the events that have left the feed */
     struct buf changed;        /* UUIDs of the events that were known, and have another state now */
-    bool twins;                /* the recall has turned from the archive to what was shared of it */
     size_t feed_had;
     struct ending_wait wait;
 };
@@ -258,18 +257,18 @@ static enum err missed_name(struct settling *work) {
 
 static enum err ids_recall(struct settling *work, struct schema_list ids) {
     const struct publication *publication = &publishing_of(work->client)->publication;
-    const bool kept = list_kept(publication->list) && !work->twins;
+    const bool kept = list_kept(publication->list);
     const struct ask_recall ask = {.cause = RECALL_BY_AUTHOR | CONTROL_RECALL_BY_SOURCE,
-                                   .reason = bytes_of_text(work->twins ? TWIN_REASON : REASON),
+                                   .reason = bytes_of_text(REASON),
                                    .dry_run = publication->lint,
                                    .ids = ids,
                                    .kept = bytes_of(publication->list.bytes, kept ? LIST_ID_BYTES : 0)};
     const enum err err = recall_begin(work->engine, work->client, &ask);
     if (err != OK) return err;
     const struct ending_wait wait = recall_asked_of(work->client)->wait;
-    const bool begun = work->events->withdrawn + work->events->twins > 0;
+    const bool begun = work->events->withdrawn > 0;
     work->wait = (struct ending_wait){begun ? work->wait.first : wait.first, wait.end, work->wait.own || wait.own};
-    *(work->twins ? &work->events->twins : &work->events->withdrawn) += ids.count;
+    work->events->withdrawn += ids.count;
     for (struct pack_reader each = pack_reader_of(ids.values); publication->lint && each.cursor.left > 0;)
         rehearsal_ends(work->engine, work->client, pack_read_str(&each));
     return OK;
@@ -313,24 +312,16 @@ static enum err gone_recall(struct settling *work) {
     return err;
 }
 
-static enum err twins_recall(struct settling *work) {
-    struct buf ids = {0};
+/* The operator's own archive also speaks for what was published from its files. */
+static void copies_follow(struct settling *work) {
+    struct kept_change change = {.here = true, .earlier_too = true};
     char head[MISP_ID_BYTES];
-    uint64_t found = 0;
-    enum err err = buf_result(&work->changed);
-    work->twins = true;
-    for (size_t at = 0; err == OK && at < work->changed.size; at += UUID_BYTES)
-        err = twin_ends_find(&ids, work->engine, id_of(head, work, MISP_HEAD, work->changed.data + at));
-    for (struct pack_reader each = pack_reader_of(bytes_of_buf(&ids)); err == OK && each.cursor.left > 0;) {
-        const uint8_t *from = each.cursor.at;
-        uint32_t count = 0;
-        for (; count < RECALL_IDS_MAX && each.cursor.left > 0; count++) (void)pack_read_str(&each);
-        found += count;
-        err = chosen_recall(work, (struct schema_list){count, bytes_of(from, (size_t)(each.cursor.at - from))});
+    list_author(change.author, list_of(work));
+    if (work->client->principal.role != BY_LOGIN || !own_list_is(list_of(work), work->engine->agency_id)) return;
+    for (size_t at = 0; at < work->changed.size; at += UUID_BYTES) {
+        change.id = id_of(head, work, MISP_HEAD, work->changed.data + at);
+        kept_follow_note(work->engine, work->batch, &change);
     }
-    work->events->barred += found - work->events->twins;
-    buf_free(&ids);
-    return err;
 }
 
 /* --- the request --- */
@@ -343,8 +334,8 @@ static enum err settle(struct settling *work) {
     if (work->missed.failed || work->present.failed || work->settled.failed || work->left.failed || events->gone.failed)
         err = ERR_MEMORY;
     if (err == OK) err = gone_recall(work);
-    const bool archived = list_kept(list_of(work)) && !publishing_of(work->client)->publication.lint;
-    return err == OK && archived ? twins_recall(work) : err;
+    if (err == OK && !publishing_of(work->client)->publication.lint) copies_follow(work);
+    return err == OK ? buf_result(&work->changed) : err;
 }
 
 static enum err answer(struct client *client) {
@@ -354,14 +345,19 @@ static enum err answer(struct client *client) {
     uuid_text(example, events->example);
     document_map(&document, KEY("barred", events->barred), KEY("events_gone", events->events_gone), KEY("example", example),
                  KEY("kept", events->kept), KEY("kept_events", events->kept_events), KEY("parts", events->parts),
-                 KEY("twins", events->twins), KEY("withdrawn", events->withdrawn));
+                 KEY("twins", client->principal.role == BY_LOGIN ? events->copies.recalled : 0),
+                 KEY("withdrawn", events->withdrawn));
     events_free(events);
     return server_document(client, client->tag, &document);
 }
 
 static enum err go_on(struct engine *engine, struct client *client) {
+    struct publishing *publishing = publishing_of(client);
     const enum err err = recall_ask_wait(engine, client);
-    return err == OK ? answer(client) : err == ERR_BUSY ? OK : err;
+    if (err != OK) return err == ERR_BUSY ? OK : err;
+    const bool follows = list_kept(publishing->publication.list) && !publishing->publication.lint;
+    if (follows && !kept_follow_wait(engine, &publishing->events.copies)) return OK;
+    return answer(client);
 }
 
 enum err events_ask_settle(struct engine *engine, struct client *client, const struct frame *frame) {

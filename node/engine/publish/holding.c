@@ -118,13 +118,13 @@ static bool is_itself(const struct holding_ask *ask, const struct object_view *v
            bytes_equal(view->item.id, ask->question->item->id);
 }
 
-/* The archive keeps what MISP restricts under a label that is not the part's own. Once it is released, its twin has that again,
+/* The archive keeps what MISP restricts under a label that is not the part's own. Once it is released, its copy has that again,
    and so has the part in a later state of its event, such as a draft that was published. */
 static bool is_original(const struct holding_ask *ask, const struct object_view *view) {
     const bool stays = ask->partners == 0 && !ask->question->more_readers && misp_archive_has(ask->question->item);
-    return list_is_author(view->author) && view->item.tlp == TLP_AMBER_STRICT && (stays || !sender_limited(ask->question->user)) &&
-           !ask->question->user->fetches && bytes_equal(stixid_uuid(view->item.id), stixid_uuid(ask->question->item->id)) &&
-           misp_archive_has(&view->item);
+    return list_is_author(view->author) && view->item.tlp == TLP_AMBER_STRICT &&
+           (stays || ask->question->released || !sender_limited(ask->question->user)) && !ask->question->user->fetches &&
+           bytes_equal(stixid_uuid(view->item.id), stixid_uuid(ask->question->item->id)) && misp_archive_has(&view->item);
 }
 
 /* From which label on does the object free a partner's value, as part of a fetched list? TLP_NONE: it frees none. What comes

@@ -1,4 +1,5 @@
 #include "node/engine/publish/items.h"
+#include "node/engine/publish/kept_out.h"
 #include "node/engine/publish/addressing.h"
 #include "node/engine/publish/keeping.h"
 #include "node/engine/publish/rule_identity.h"
@@ -58,7 +59,9 @@ void items_look(struct engine *engine, struct publication *publication, const st
     }
     const bool named = publication->withheld.size > 0 && publication->withheld.data[0] == EXCLUSION_BUT_TO;
     const bool operator_keeps = keeping_is(publication) && publication->user.exit == POLICY_LOCAL;
+    const bool released = sender_limited(&publication->user) && !list_kept(publication->list) && kept_out_releases(engine, item);
     const struct stricter_question question = {.user = &publication->user,
+                                               .released = released,
                                                .item = item,
                                                .readers = bytes_of_buf(&publication->agencies),
                                                .more_readers = publication->everybody || (publication->group_set && !named),

@@ -26,7 +26,7 @@
 #include "node/formats/values/own_list.h"
 #include "node/formats/values/stixid.h"
 #include "node/engine/recall/ends/awaited.h"
-#include "node/engine/objects/twins.h"
+#include "node/engine/objects/originals.h"
 #include "node/formats/misp/misp_archive.h"
 
 #include <stdio.h>
@@ -304,7 +304,7 @@ static enum err relatives_add(struct recalling *recalling, struct bytes id, bool
 static enum err archived_add(struct recalling *recalling, struct bytes id) {
     char room[ITEM_ID_BYTES_MAX + 1];
     if (bytes_equal_text(stixid_type(id), MISP_HEAD_TYPE)) return belongings_event(&recalling->belongings, recalling->engine, id);
-    const struct bytes other = twins_other_form(recalling->engine, id, room);
+    const struct bytes other = originals_other_form(recalling->engine, id, room);
     return other.size > 0 ? versions_add(recalling, other, true, true).err : OK;
 }
 

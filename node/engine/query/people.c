@@ -1,5 +1,6 @@
 /* "look newest": the newest objects that match a console user's words or filter. A login at the command line can ask the same. */
 #include "node/control/requests_console.h"
+#include "node/engine/query/found_events.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/query/plan.h"
@@ -24,12 +25,14 @@ enum err people_ask_newest(struct engine *engine, struct client *client, const s
     struct object_view view;
     struct sight sight;
     struct verdict_reader reader;
+    struct found_events events = {0};
     uint64_t shown = 0;
     const enum err err = selection_read(&selection, engine, client, &(struct selector){.filter = ask->filter, .tags = true});
     if (err != OK) return err;
     words_read(&words, ask->words);
     verdict_reader_of(&reader, engine, &client->principal);
     sight_of_person(&sight, engine, &client->principal);
+    sight.folds = client->principal.role != BY_API; /* a program pages through all objects by their cursors */
     struct walk walk = {.engine = engine,
                         .depth = WALK_OBJECTS,
                         .after = ask->after,
@@ -42,6 +45,7 @@ enum err people_ask_newest(struct engine *engine, struct client *client, const s
     while (shown < limit && walk_next(&walk, &view)) {
         if (!words_take(&words, &view.item) || !sight_allows(&sight, &view)) continue;
         if (!selection_matches(&selection, &sight, &view) || versions_superseded(engine, &view)) continue;
+        if (sight.folds && !found_events_take(&events, &sight, ask->words.size > 0, &view)) continue;
         verdict_attach(&reader, sight_exit(&sight), &view, NULL);
         if (person_record_type(view.item.type))
             query_counted_answer(&sight, client, frame->tag, &view); /* with the alerts about the person */
@@ -51,6 +55,7 @@ enum err people_ask_newest(struct engine *engine, struct client *client, const s
     }
     walk_leave(&walk);
     plan_free(&plan);
+    found_events_free(&events);
     selection_free(&selection);
     const uint64_t looked = walk.looked + plan.passed;
     /* Write no ledger row if the client only polled for new objects and there were none. */

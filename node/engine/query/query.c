@@ -1,4 +1,5 @@
 #include "node/base/clock.h"
+#include "node/engine/objects/originals.h"
 #include "node/engine/blocking/rule_gate.h"
 #include "node/engine/ledger/ledger_details.h"
 #include "node/engine/objects/walk.h"
@@ -33,8 +34,8 @@
 /* items scanned before the feed yields to other work; needed because withheld items never fill the output queue */
 #define FEED_TURN_ITEMS 4096
 
-static void body_put(struct engine *engine, struct buf *body, const struct object_view *view, bool counted, unsigned level,
-                     struct schema_list status) {
+static void body_put(struct engine *engine, struct buf *body, const struct object_view *view, const struct object_view *copy,
+                     bool counted, unsigned level, struct schema_list status) {
     struct told_object told = {.cursor = view->cursor,
                                .author = bytes_of_text(engine_agency_name(engine, view->author)),
                                .agency_id = bytes_of(view->author, AGENCY_ID_BYTES),
@@ -57,7 +58,7 @@ static void body_put(struct engine *engine, struct buf *body, const struct objec
     const struct source_record *source = sources_record(engine, view->author, level);
     told.trust = source ? source->trust : 100;
     told.voice = source ? source->voice : 0;
-    sighting_totals(engine, &told.sightings, &sighters, view, level);
+    sighting_totals_with(engine, &told.sightings, &sighters, copy ? copy : view, copy ? view : NULL, level);
     sources_evidence(engine, view, level, &told.evidence, &doubters);
     told_counted_write(body, &told);
     body->failed = body->failed || sighters.failed || doubters.failed;
@@ -66,7 +67,16 @@ static void body_put(struct engine *engine, struct buf *body, const struct objec
 }
 
 static void counted_put(const struct sight *sight, struct buf *body, const struct object_view *view, struct schema_list status) {
-    body_put(sight->engine, body, view, true, sources_level(sight->engine, sight_exit(sight), sight->labels, sight->scope), status);
+    struct engine *engine = sight->engine;
+    struct object_view copy;
+    struct buf room = {0};
+    /* Partners report their sightings of the copy that is folded into this object. */
+    const bool shared = sight->folds && list_is_author(view->author) && originals_copy(engine, view->item.id, &copy) &&
+                        object_copy_at(engine, &copy, &room, copy.cursor) == OK && sight_allows(sight, &copy) &&
+                        sight_folds(sight, &copy, false);
+    body_put(engine, body, view, shared ? &copy : NULL, true, sources_level(engine, sight_exit(sight), sight->labels, sight->scope),
+             status);
+    buf_free(&room);
 }
 
 void query_object_counted(const struct sight *sight, struct buf *body, const struct object_view *view) {
@@ -87,7 +97,7 @@ size_t query_counted_answer(const struct sight *sight, struct client *client, ui
 
 void query_object_answer(struct engine *engine, struct client *client, uint64_t tag, const struct object_view *view) {
     buf_clear(&engine->scratch);
-    body_put(engine, &engine->scratch, view, false, SOURCES_ALL, (struct schema_list){0});
+    body_put(engine, &engine->scratch, view, NULL, false, SOURCES_ALL, (struct schema_list){0});
     server_answer(client, FRAME_ANSWER_OBJECT, tag, bytes_of_buf(&engine->scratch));
 }
 

@@ -1,6 +1,9 @@
 /* The reach of an object: who would get it, who has it, and who has erased it after a recall (node/control/requests_reach.h). What
    was sent and what the policy would allow now are separate answers. Where this node cannot know, the answer says so. */
 #include "gossip/core/delivery.h"
+#include "node/engine/runtime/list_rows.h"
+#include "node/engine/objects/object_shown.h"
+#include "node/engine/objects/originals.h"
 #include "node/control/answer.h"
 #include "node/control/requests_reach.h"
 #include "node/engine/ledger/ledger.h"
@@ -174,6 +177,7 @@ static uint64_t sightings_by(const struct stored *stored, const char *agency) {
 
 /* Of another agency's object this node knows only the author, who passed it on to this agency, and to whom this node passed it. */
 static const char *foreign_state(const struct stored *stored, const struct object_view *view, const uint8_t *agency_id) {
+    if (list_is_author(view->author)) return "no";
     if (same(agency_id, view->author)) return "author";
     if (view->via && same(agency_id, view->via)) return "via";
     return reshare_passed(stored->engine, stored->id, stored->author, agency_id) ? "yes" : "unknown";
@@ -276,20 +280,35 @@ static enum err recall_take(struct recall_view *recalled, struct bytes id) {
     return err;
 }
 
+/* Who has a kept object is told by its copy, which takes the place of `view` if there is one. `id` gets the id of either. */
+static enum err copy_take(struct engine *engine, const struct principal *principal, struct object_view *view,
+                          char id[static ITEM_ID_BYTES_MAX + 1]) {
+    const uint64_t original = view->cursor;
+    snprintf(id, ITEM_ID_BYTES_MAX + 1, "%.*s", (int)view->item.id.size, (const char *)view->item.id.data);
+    if (!originals_copy(engine, bytes_of_text(id), view) || !object_shown(engine, principal, view))
+        return object_view_at(engine, view, original);
+    snprintf(id, ITEM_ID_BYTES_MAX + 1, "%.*s", (int)view->item.id.size, (const char *)view->item.id.data);
+    return OK;
+}
+
 enum err reach_ask_object(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_noted *ask = frame->record;
     struct recall_view recalled = {.engine = engine, .principal = &client->principal};
     struct object_view view;
     struct buf document = {0};
+    char id[ITEM_ID_BYTES_MAX + 1];
     ledger_access(engine, client, "why");
     ledger_access_asked(engine, client, 0, ask->name);
     const bool of_us = ask->note.size == 0 || bytes_equal_text(ask->note, engine->own_name);
     enum err err = of_us ? recall_take(&recalled, ask->name) : OK;
     if (err == OK) err = exchange_object(engine, client, ask->name, ask->note, &view);
-    const bool stored = err == OK, recall = recalled.since_ms != 0 && (!stored || same(view.author, engine->agency_id));
+    const bool kept = err == OK && list_is_author(view.author);
+    if (kept && !of_us) err = recall_take(&recalled, ask->name);
+    if (kept && err == OK) err = copy_take(engine, &client->principal, &view, id);
+    const bool stored = err == OK, recall = recalled.since_ms != 0 && (!stored || author_is_ours(engine, view.author));
     if (stored || (recall && err == ERR_NOT_FOUND)) {
         const size_t map = document_open(&document);
-        if (stored) object_put(engine, &client->principal, &document, ask->name, &view);
+        if (stored) object_put(engine, &client->principal, &document, kept ? bytes_of_text(id) : ask->name, &view);
         if (recall)
             document_keys(&document, KEY("reason", bytes_of_buf(&recalled.reason)), KEY("recalled_ms", recalled.since_ms),
                           KEY("receipts", &recalled.receipts), KEY("waiting", recalled.waiting));

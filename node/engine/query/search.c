@@ -59,8 +59,10 @@ static uint64_t turn_take(struct verdict_reader *reader, struct client *client, 
     struct sight sight = {0};
     uint64_t shown = 0;
     if (reply->found.count > 0) sight_of_person(&sight, engine, &client->principal); /* most searches find nothing */
+    sight.folds = reply->folds;
     while (walk_next(&walk, &view)) {
         if (!wanted(reply, terms, &view) || !sight_shows(&sight, &view)) continue;
+        if (sight_folds(&sight, &view, terms->list->kind == 0)) continue;
         if (reply->count++ >= QUERY_CONSOLE_OBJECTS_MAX && reply->kind == SEARCH_CONSOLE) continue;
         verdict_attach(reader, sight_exit(&sight), &view, NULL);
         query_counted_answer(&sight, client, client->tag, &view);
@@ -121,19 +123,28 @@ static enum err begin(struct engine *engine, struct client *client, const struct
     return err;
 }
 
-enum err query_search(struct engine *engine, struct client *client, const struct frame *frame) {
-    const struct ask_values *ask = frame->record;
+static enum err values_search(struct engine *engine, struct client *client, const struct frame *frame, struct schema_list values,
+                              bool folds) {
     struct terms terms;
     struct bytes question;
     size_t count;
-    if (ledger_scan_asked(&question, &ask->values)) return query_texts(engine, client, frame, question);
-    const enum err err = ledger_asked_take(terms.list, &count, client, &ask->values);
+    if (ledger_scan_asked(&question, &values)) return query_texts(engine, client, frame, question, folds);
+    const enum err err = ledger_asked_take(terms.list, &count, client, &values);
     if (err != OK) return err;
     terms.count = 0;
     for (size_t i = 0; i < count; i++)
         if (terms.list[i].kind != 0) terms.list[terms.count++] = terms.list[i];
     search_reply_of(client)->kind = SEARCH_VALUES;
+    search_reply_of(client)->folds = folds;
     return begin(engine, client, frame, &terms);
+}
+
+enum err query_search(struct engine *engine, struct client *client, const struct frame *frame) {
+    return values_search(engine, client, frame, ((const struct ask_values *)frame->record)->values, false);
+}
+
+enum err people_ask_search(struct engine *engine, struct client *client, const struct frame *frame) {
+    return values_search(engine, client, frame, ((const struct ask_look *)frame->record)->values, true);
 }
 
 enum err query_get(struct engine *engine, struct client *client, const struct frame *frame) {
@@ -152,5 +163,6 @@ enum err people_ask_value(struct engine *engine, struct client *client, const st
     const enum err err = ledger_asked_take(terms.list, &terms.count, client, &ask->values);
     if (err != OK) return err;
     search_reply_of(client)->kind = SEARCH_CONSOLE;
+    search_reply_of(client)->folds = true;
     return begin(engine, client, frame, &terms);
 }

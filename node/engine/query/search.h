@@ -16,6 +16,7 @@ struct search_reply {
     enum search_kind { SEARCH_VALUES, SEARCH_ID, SEARCH_CONSOLE } kind;
     struct buf terms; /* what was asked, as a list of observables; the kind 0 stands for an id */
     uint32_t term_count;
+    bool folds; /* as in struct sight */
     bool author_named;
     uint8_t author[AGENCY_ID_BYTES];
     struct found found;

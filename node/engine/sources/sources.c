@@ -21,7 +21,7 @@
 #include "node/engine/objects/sighting_row.h"
 #include "node/formats/json/jsonpick.h"
 #include "node/store/handover.h"
-#include "node/engine/objects/twins.h"
+#include "node/engine/objects/originals.h"
 #include "node/engine/sources/worth.h"
 
 #include <math.h>
@@ -245,7 +245,7 @@ static void object_hear(struct engine *engine, struct sources *sources, const st
         reactions_hear(engine, &sources->next.reactions, view, level);
         return;
     }
-    const bool harmless = sources_harmless(item), twin = twins_is_later(engine, view);
+    const bool harmless = sources_harmless(item), twin = originals_second(engine, view);
     if (item->revoked) {
         uint32_t number = agency_number(sources, view->author);
         if (number != UINT32_MAX) sources->taken_back[number][sources->level]++;

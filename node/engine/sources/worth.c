@@ -1,7 +1,7 @@
 #include "node/engine/sources/worth.h"
 
 #include "node/engine/inquiries/sighting_word.h"
-#include "node/engine/objects/twins.h"
+#include "node/engine/objects/originals.h"
 #include "node/engine/objects/walk.h"
 #include "node/engine/observed/retro.h"
 #include "node/engine/runtime/runtime.h"
@@ -69,7 +69,7 @@ static void value_count(struct engine *engine, struct worth_tally *tally, struct
     walk_find(&walk, value);
     while (walk_next(&walk, &view)) {
         if (!bytes_equal_text(view.item.type, "indicator") || !has_value(&view.item, value) || view.item.revoked ||
-            sources_harmless(&view.item) || twins_is_later(engine, &view))
+            sources_harmless(&view.item) || originals_second(engine, &view))
             continue;
         const uint32_t source = sources_number(engine, view.author);
         const unsigned own = sources_level_of(engine, &view), both = MAX(level, own);

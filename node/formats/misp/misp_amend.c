@@ -159,6 +159,7 @@ static const char *amend(struct amending *work, const struct misp_amendment *ame
     }
     if (why || !work->rest) return why;
     if (amendment->tlp != TLP_NONE) label_add(work, amendment->tlp);
+    if (amendment->modified_ms == 0) return NULL;
     /* MISP's times are whole seconds, and what is made of this one must not be older than the correction. */
     json_out_digits(&json, amendment->modified_ms / 1000 + 1);
     member_set(work, work->rest, "timestamp");

@@ -9,7 +9,7 @@
 struct misp_amendment {
     struct schema_list changes; /* strings "MEMBER=VALUE" */
     enum tlp tlp;               /* a label that the part is to have at least; TLP_NONE: none */
-    uint64_t modified_ms;
+    uint64_t modified_ms;       /* 0: it keeps its timestamp */
 };
 
 /* Appends the object with the changes. Returns null, or why they cannot be made. A twin stays as it is where they only release the

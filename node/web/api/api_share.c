@@ -145,7 +145,8 @@ static void rows_answer(struct api_call *call, struct web_sharing *share, const 
     buf_free(&told);
 }
 
-void api_share(struct api_call *call, struct bytes text, bool file, struct bytes format, const char *id) {
+static void run(struct api_call *call, struct bytes text, bool file, struct bytes format, const char *id,
+                struct ask_outgoing kept) {
     struct calling *calling = calloc(1, sizeof *calling);
     if (!calling) {
         (void)api_failed(call, &(struct link_end){.err = ERR_MEMORY});
@@ -155,6 +156,7 @@ void api_share(struct api_call *call, struct bytes text, bool file, struct bytes
     web_share_init(share, call->request->web);
     share->text = text;
     share->file = file;
+    share->kept = kept;
     if (terms_take(call, calling, format)) {
         if (web_share_run(share, &call->proof))
             rows_answer(call, share, id);
@@ -166,4 +168,17 @@ void api_share(struct api_call *call, struct bytes text, bool file, struct bytes
     web_share_free(share);
     buf_free(&calling->to);
     free(calling);
+}
+
+void api_share(struct api_call *call, struct bytes text, bool file, struct bytes format, const char *id) {
+    run(call, text, file, format, id, (struct ask_outgoing){0});
+}
+
+void api_share_kept(struct api_call *call) {
+    const struct ask_outgoing kept = {.id = api_text(call, "id"),
+                                      .author = api_text(call, "author"),
+                                      .whole = !api_flag(call, "alone"),
+                                      .texts = api_flag(call, "texts"),
+                                      .files = api_flag(call, "files")};
+    run(call, bytes_of_text(""), false, bytes_of_text("stix"), "", kept);
 }

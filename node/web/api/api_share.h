@@ -8,6 +8,8 @@
 /* Publishes `text` under the call's label, recipients and conditions, and answers the call. `format` is an intake_format_name, or
    "text" for prose. `id` is added to what the client tells. */
 void api_share(struct api_call *call, struct bytes text, bool file, struct bytes format, const char *id);
+/* The same for the kept object that the call names. */
+void api_share_kept(struct api_call *call);
 /* Reads the members `rows`, `layout` and `dates` into `choices`, which have the node's layouts. False: the call is refused. */
 bool api_table_choose(struct api_call *call, struct column_choices *choices);
 const char *api_dates_word(uint64_t number);

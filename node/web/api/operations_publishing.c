@@ -170,6 +170,18 @@ static void publish(struct api_call *call) {
     buf_free(&text);
 }
 
+static const struct api_field share_in_fields[] = {
+    OBJECT_ID(),
+    AUTHOR(),
+    FLAG("texts", "Of a MISP event, also the texts and reports.", OPTIONAL),
+    FLAG("files", "Of a MISP event, also the attachments and samples.", OPTIONAL),
+    FLAG("alone", "Of a report, only the report, without the objects that it lists.", OPTIONAL),
+    FLAG("unread", "Also send files that cannot be checked: a person has read them.", OPTIONAL),
+    TERMS,
+    {0},
+};
+SHAPE(share_in, "ShareInput", "Which kept object to share, and with whom.");
+
 /* --- publications --- */
 
 static const char *side_word(uint64_t number) { return number == 0 ? "own" : number == 1 ? "received" : NULL; }
@@ -371,12 +383,13 @@ static const struct api_field correct_in_fields[] = {
          .least = 2, .most = 65536, .count_max = 64),
     TEXT("content", "The whole right object, as the text of its STIX JSON.", "{}", OPTIONAL, .least = 1,
          .most = ITEM_TEXT_BYTES_MAX, .engine = "text"),
+    TEXT("tlp", "A stricter label. That of a kept MISP event covers its parts.", "TLP:AMBER", OPTIONAL, .word = api_label_word),
     TIME("modified", "The `modified` of the version that you mean. If another is current, the answer is 409.", OPTIONAL,
          .engine = "version_ms"),
     OWN_SOURCE(),
     {0},
 };
-SHAPE(correct_in, "CorrectionInput", "What is right. Give `changes` or `content`.");
+SHAPE(correct_in, "CorrectionInput", "What is right. Give `changes` or `content`, or only `tlp`.");
 
 static const struct api_field corrected_fields[] = {
     AGENCY,
@@ -398,7 +411,8 @@ SHAPE(correct_out, "Corrected", "The correction is on disk.");
 static bool correct_more(struct api_call *call, struct json_out *json) {
     const struct jsontree_node *changes = api_given(call, "changes");
     (void)json;
-    return (changes && changes->child != 0) != (api_given(call, "content") != NULL) ||
+    const int given = (changes && changes->child != 0) + (api_given(call, "content") != NULL);
+    return given == 1 || (given == 0 && api_given(call, "tlp")) ||
            api_refuse(call, MHD_HTTP_UNPROCESSABLE_CONTENT, "api.member-choice", WITH(members, "changes, content"));
 }
 
@@ -485,6 +499,11 @@ static const struct api_operation operations[] = {
      .out = &whole_out, .example = "{\"reason\":\"sent to the wrong group\"}", .request = "publication recall"},
     {"get_object_recipients", "GET", "/objects/{id}/recipients", "See who has an object, or has answered its recall",
      .in = &holders_in, .out = &holders_out, .request = "reach object"},
+    {"share_object", "POST", "/objects/{id}/share", "Share an object that this agency keeps",
+     "Publishes it as the agency's own. The id `x-misp-event--UUID` stands for a whole event. Parts that MISP restricts are "
+     "refused, and the others still go, so look at `refused`.",
+     SHARES, .resumable = true, .in = &share_in, .out = &publish_out, .example = "{\"to\":[\"police.example\"]}",
+     .make = api_share_kept},
     {"recall_object", "POST", "/objects/{id}/recall", "Recall one object",
      "Recalls all its versions. A report's indicators stay: recall its publication to end them too.", SHARES, .in = &recall_in,
      .out = &recall_out, .example = "{\"reason\":\"a false positive\"}", .request = "recall", .more = recall_more},

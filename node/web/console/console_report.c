@@ -45,7 +45,7 @@ static bool ids_ask(struct fetching *fetching, struct console_ask *ask, struct b
         buf_clear(&list);
         const struct schema_list asked = observables_list(&list, terms, size);
         do {
-            const struct link_question question = {ASK(DOSSIER, ask_gather, told.before, asked), TOLD(told_gathered, &told),
+            const struct link_question question = {ASK(DOSSIER, ask_gather, told.before, asked, false), TOLD(told_gathered, &told),
                                                    .part = frame_take, .context = fetching};
             good = console_engine(ask, &question, NULL, out);
         } while (good && told.before != 0);

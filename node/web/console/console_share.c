@@ -5,6 +5,7 @@
    rows to leave out, with commas between); title, summary and source (of a report, which is the last row); drafts (MISP events go
    although they are not published); own_source; marks (encoded, in hexadecimal), pap, purpose, legal_basis, retain_until_ms,
    personal; files and linked (console_act.h), which make it a whole.
+   kept (an id, with its author, texts and attachments) stands for the text: see struct ask_outgoing.
    earlier ("recall" or "keep") and recalled_too are as in struct ask_publish, and again as in struct web_sharing.
 
    Response: {rows: [{number, line, id, type, value, values, tlp, state, rule, reason}...], kinds: [{tlp, type, marks, objects}...],
@@ -85,6 +86,11 @@ static bool input_take(struct sharing *sharing) {
         console_refuse_as(sharing->ask, sharing->out, MHD_HTTP_CONTENT_TOO_LARGE, ERR_TOO_BIG, "share.too-long");
         return false;
     }
+    share->kept = (struct ask_outgoing){.id = console_text(ask, "kept"),
+                                        .author = console_text(ask, "author"),
+                                        .whole = true,
+                                        .texts = console_field(ask, "texts").size > 0,
+                                        .files = console_field(ask, "attachments").size > 0};
     share->name = console_text(ask, "name");
     if (share->file) share->encoding = console_text(ask, "encoding");
     share->prose = console_field(ask, "prose").size > 0;

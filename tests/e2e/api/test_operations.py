@@ -233,6 +233,23 @@ def cases(node):
                 ["0664 555 0188"], "a preview names the number that keeps a note out")
 
 
+def keeping(ours, theirs):
+    """What the agency keeps is shared, corrected, commented on and recalled by its one id."""
+    ours.publish(values=["drawer.example"], tlp=GREEN, to=["self"])
+    kept = id_of(ours, "drawer.example")
+    check_equal(ours.share_object(kept, to=["b"], dry_run=True)["accepted"], 1, "a dry run foresees the sharing of a kept value")
+    check_equal(ours.share_object(kept, to=["b"])["accepted"], 1, "it is shared")
+    check_equal((id_of(theirs, "drawer.example"), [each["author"] for each in ours.get_object(kept)["items"]]),
+                (kept, ["list:own"]), "the partner has it, and here it is still one object")
+    ours.add_comment(kept, text="From the sandbox.")
+    check_equal([each["gets"] for each in ours.correct_object(kept, reason="closer", tlp=AMBER)["recipients"]], ["correction"],
+                "a stricter label is passed on")
+    check_equal([each["sent"] for each in ours.get_object_recipients(kept)["recipients"]], ["yes"], "its recipients are its copy's")
+    ours.recall_object(kept, reason="wrong")
+    must(lambda: not theirs.search(value="drawer.example")["items"] + ours.search(value="drawer.example")["items"], 30, "both end")
+    check_equal(ours.refusal("share_object", kept, to=["b"]), (404, "share.not-kept"), "and nothing is left to share")
+
+
 @story
 def every_operation(place):
     """Two agencies' programs do a week's work, and use each operation."""
@@ -248,6 +265,7 @@ def every_operation(place):
     findings(a, b, theirs)
     constituents(place)
     asking(b, ours, theirs)
+    keeping(ours, theirs)
 
     alert = ours.send_alert(kind="warning", text="Patch the gateway.", tlp=GREEN, to_all=True, urgent=True)["id"]
     must(lambda: [each["id"] for each in theirs.all("list_alerts")] == [alert], 30, "an alert arrives")

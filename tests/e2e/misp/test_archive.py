@@ -316,7 +316,7 @@ def later(place):
     settle([a, b])
     check_equal([(each["tlp"], each["object"]["description"]) for node in (a, b)
                  for each in node("search", "quay.example", "--json").values],
-                [("TLP:AMBER", "no decoy")] * 3, "one correction reaches both")
+                [("TLP:AMBER", "no decoy")] * 2, "one correction reaches both")
 
 
 @story

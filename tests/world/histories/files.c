@@ -220,26 +220,17 @@ bool step_erase_file(struct run *run, const struct step *step) {
     return true;
 }
 
-/* Only what needs no permission. `comity share` says that the parts have to be passed on one by one. */
+/* Only what needs no permission. */
 bool step_share_file(struct run *run, const struct step *step) {
     struct filed *file = file_for(run, step, true);
     const unsigned sharer = agency_of(step->slot);
     if (!file || file->label != GREEN || sharer == file->author || step->whom == file->author || step->whom == sharer) return false;
-    char ids[COPIES][ID_TEXT], line[100], parts[PARTS][ID_TEXT];
+    char ids[COPIES][ID_TEXT];
     if (!mesh_ready(run, step->slot) || copies_shown(run, step->slot, file, ids) == 0) return true;
-    (void)snprintf(line, sizeof line, "get %s", ids[0]);
-    if (mesh_look(run, step->slot, line) != 0) return true;
-    const char *listed = strstr(world_said(run->world), "x_comity_parts");
-    for (unsigned part = 0; part < file->parts; part++) {
-        listed = strstr(listed + 1, "artifact--");
-        (void)snprintf(parts[part], ID_TEXT, "%.46s", listed);
-    }
-    for (unsigned each = 0; each <= file->parts; each++) {
-        const int code = mesh_ask(run, step->slot, "share %s --to %c", each == 0 ? ids[0] : parts[each - 1], 'a' + step->whom);
-        if (code != 0 && each == 0 && code <= 3 && !run->repeated) return true;
-        file->shared |= BIT(step->whom);
-        if (code != 0) file->torn |= BIT(step->whom);
-    }
+    const int code = mesh_ask(run, step->slot, "share %s --to %c", ids[0], 'a' + step->whom);
+    if (code != 0 && code <= 3 && !run->repeated) return true;
+    file->shared |= BIT(step->whom);
+    if (code != 0) file->torn |= BIT(step->whom);
     return true;
 }
 

@@ -302,7 +302,9 @@ static void test_parts_have_one_author(void **state) {
     attached_send(world, id, "--tlp green");
     world_run(world, MINUTE);
     snprintf(id, sizeof id, "%.42s", strstr(world_must(world, B, "feed"), "file--"));
-    assert_true(says(world_must(world, B, "share %s --to c", id), "content is not passed on"));
+    assert_true(says(world_must(world, B, "share %s --to c", id), "TLP:GREEN"));
+    world_run(world, MINUTE);
+    assert_true(says(world_must(world, C, "feed"), "artifact--"));
     snprintf(text, sizeof text,
              "{\"type\":\"file\",\"spec_version\":\"2.1\",\"id\":\"file--5d0c1e7a-92b4-4c3e-8f61-000000000001\","
              "\"name\":\"Otto Muster\",\"x_comity_parts\":[\"%.46s\"]}",

@@ -69,9 +69,9 @@ static void test_passed_on_whole(void **state) {
     (void)state;
     struct world *world = world_open(4, 1);
     report_publish(world, GREEN, GREEN, GREEN);
-    world_must(world, B, "share " REPORT " --to d");
-    has(world_blamed(world), "--whole");
-    has(world_must(world, B, "share " REPORT " --whole --to c"), "5 objects passed on");
+    world_refused(world, B, "--whole", "share " REPORT " --to d");
+    world_must(world, B, "share " REPORT " --alone --to d");
+    has(world_must(world, B, "share " REPORT " --whole --to c"), "5 objects passed on; sent under TLP:GREEN at most");
     world_run(world, 2 * SECOND);
     assert_true(world_finds(world, C, "one.example") && world_finds(world, C, "two.example"));
     world_must(world, C, "get " MALWARE);

@@ -1164,6 +1164,19 @@ class Client(Connection):
         answer: ObjectRecipients = self._call("GET", "/objects/{}/recipients", id, {"author": author}, None, {})
         return answer
 
+    def share_object(self, id: str, *, texts: bool | None = None, files: bool | None = None, alone: bool | None = None,
+            unread: bool | None = None, to: list[str] | None = None, to_all: bool | None = None, pap: str | None = None,
+            purposes: list[str] | None = None, legal_basis: str | None = None, retain_until: str | datetime | None = None,
+            personal: bool | None = None, own_source: str | None = None, dry_run: bool | None = None, author: str | None = None,
+            idempotency_key: str | None = None) -> Published:
+        """Share an object that this agency keeps. Publishes it as the agency's own. The id `x-misp-event--UUID` stands for a
+        whole event. Parts that MISP restricts are refused, and the others still go, so look at `refused`."""
+        answer: Published = self._call("POST", "/objects/{}/share", id, {"author": author}, {"texts": texts, "files": files,
+            "alone": alone, "unread": unread, "to": to, "to_all": to_all, "pap": pap, "purposes": purposes,
+            "legal_basis": legal_basis, "retain_until": retain_until, "personal": personal, "own_source": own_source,
+            "dry_run": dry_run}, {"Idempotency-Key": idempotency_key})
+        return answer
+
     def recall_object(self, id: str, *, reason: str, dry_run: bool | None = None,
             idempotency_key: str | None = None) -> ObjectRecalled:
         """Recall one object. Recalls all its versions. A report's indicators stay: recall its publication to end them too."""
@@ -1172,11 +1185,11 @@ class Client(Connection):
         return answer
 
     def correct_object(self, id: str, *, reason: str, changes: list[str] | None = None, content: str | None = None,
-            modified: str | datetime | None = None, own_source: str | None = None,
+            tlp: str | None = None, modified: str | datetime | None = None, own_source: str | None = None,
             idempotency_key: str | None = None) -> Corrected:
         """Correct an own object. Everybody who has the wrong version is told."""
         answer: Corrected = self._call("POST", "/objects/{}/corrections", id, {}, {"reason": reason, "changes": changes,
-            "content": content, "modified": modified, "own_source": own_source}, {"Idempotency-Key": idempotency_key})
+            "content": content, "tlp": tlp, "modified": modified, "own_source": own_source}, {"Idempotency-Key": idempotency_key})
         return answer
 
     def list_alerts(self, *, cursor: str | None = None, limit: int | None = None) -> ObjectPage:

@@ -84,7 +84,7 @@ static bool erased_add(struct belongings *belongings, uint64_t mark) {
     return added;
 }
 
-/* An attribute goes in both its forms, from the own archive and from what the agency has published (objects/twins.h). */
+/* An attribute goes in both its forms, from the own archive and from what the agency has published (objects/originals.h). */
 static void twins_add(struct belongings *belongings, struct engine *engine, const struct item *item) {
     const bool indicator = bytes_equal_text(item->type, "indicator");
     uint8_t archive[AGENCY_ID_BYTES];

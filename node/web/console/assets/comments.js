@@ -5,7 +5,7 @@ import { area, button, choice, dialog, field, toast } from "./forms.js";
 import { answers, answers_to_all, objection, standing, stands } from "./objections.js";
 import { source_fold } from "./own_source.js";
 import { address, badge, card, el, empty, foreign, part_of, person, plain, problem, put, style, tlp, when } from "./show.js";
-import { kind_label } from "./terms.js";
+import { is_kept, kind_label } from "./terms.js";
 import { mark_read, unread } from "./unread.js";
 import { number, sentence, t } from "./words.js";
 
@@ -192,7 +192,7 @@ async function close(id, refresh) {
 
 /** @param {Subject[]} subjects @param {Subject[]} parts @param {Page} page @param {Reload} refresh */
 function offers(subjects, parts, page, refresh) {
-  const theirs = (/** @type {Subject} */ each) => each.author !== page.user.agency,
+  const theirs = (/** @type {Subject} */ each) => each.author !== page.user.agency && !is_kept(each),
     of_type = (/** @type {Subject[]} */ list, /** @type {string[]} */ ...types) =>
       list.filter((each) => theirs(each) && types.includes(type_of(each)));
   /** @param {Parameters<typeof write>[0]} kind @param {Subject[]} some */

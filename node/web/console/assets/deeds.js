@@ -3,11 +3,12 @@ import { may, request, told } from "./act.js";
 import { ask } from "./ask.js";
 import { dispute_button } from "./comments.js";
 import { area, button, check, choice, dialog, field, toast } from "./forms.js";
+import { kept_correct, kept_share, misp_part } from "./kept.js";
 import { source_fold } from "./own_source.js";
 import { pages } from "./pages.js";
 import { CONTAINERS, object_rows, reach_picture, reader_rows } from "./reach.js";
 import { address, el, foreign, plain, put, table } from "./show.js";
-import { text_address } from "./terms.js";
+import { is_kept, text_address } from "./terms.js";
 import { evidence, hold, pass_on } from "./wholes.js";
 import { t, t_or } from "./words.js";
 
@@ -36,7 +37,8 @@ export async function recall(object, page) {
   const fields = [
     el("p", {}, el("strong", {}, foreign(object.title, 160))),
     el("p", {}, t("recall.note")),
-    CONTAINERS.includes(object.type) && el("p", { class: "problem" }, t("recall.parts")),
+    is_kept(object) && el("p", {}, t(object.type === "x-misp-event" ? "kept.recall.event" : "kept.recall")),
+    CONTAINERS.includes(object.type) && object.type !== "x-misp-event" && el("p", { class: "problem" }, t("recall.parts")),
     reach_picture(t("reach"), holders(await reach_told(object, page))),
     reason_field(),
   ];
@@ -111,6 +113,7 @@ export async function correct(object, page) {
       .sort((a, b) => Date.parse(b.modified) - Date.parse(a.modified))[0];
   let [before, reach] = await Promise.all([current(), reach_told(object, page)]);
   if (!before?.modified) throw new Error(t("correct.no.versions"));
+  if (misp_part(before)) return kept_correct(object, before, page);
   const { value, name, description, confidence } = editable(before),
     to = holders(reach).map((row) => row.agency),
     changes = el("div", { class: "changes" });
@@ -195,23 +198,26 @@ export async function sight(objects, page, value = "") {
 
 /** A report or a MISP event stands for its whole publication. @param {Shown} object @param {Page} page */
 export function object_buttons(object, page) {
-  const covers = CONTAINERS.includes(object.type),
-    stored = object.type !== "x-misp-event"; // an event is no object: its id here is that of an attribute
+  const kept = is_kept(object),
+    covers = CONTAINERS.includes(object.type) && !kept,
+    // Only an event that has a head is an object. Otherwise its id here is that of an attribute.
+    stored = object.type !== "x-misp-event" || (kept && object.id.startsWith(object.type));
   const take_back = async () =>
     covers ? whole_recall(await told("publication show", { id: object.id, limit: 1 }, page.signal), page) : recall(object, page);
   return [
-    may("share") &&
-      object.own && [
-        stored && button(t("deed.correct"), () => correct(object, page)),
-        button(t("deed.recall"), take_back, "danger"),
-      ],
-    may("share") && !object.own && object.type === "indicator" && button(t("deed.sight"), () => sight([object], page)),
-    may("pass-on") && !object.own && button(t("deed.pass"), () => pass_on(object, page)),
+    may("share") && [
+      kept && button(t("kept.share"), () => kept_share(object, page)),
+      object.own && stored && button(t("deed.correct"), () => correct(object, page)),
+      (kept ? stored : object.own) && button(t("deed.recall"), take_back, "danger"),
+      (kept || !object.own) && object.type === "indicator" && button(t("deed.sight"), () => sight([object], page)),
+    ],
+    may("pass-on") && !object.own && !kept && button(t("deed.pass"), () => pass_on(object, page)),
     may("hold") && button(t("deed.hold"), () => hold(object, page)),
     may("evidence") && button(t("deed.evidence"), () => evidence(object, page)),
     pages.ledger.may?.(page.user) &&
       ["look", "out"].map((kind) => leads(t("deed.ledger." + kind), "ledger", { object: object.id, kind })),
-    el("a", { href: address("publications", { id: object.id, author: object.own ? "" : object.author }) }, t("publication.open")),
+    !kept &&
+      el("a", { href: address("publications", { id: object.id, author: object.own ? "" : object.author }) }, t("publication.open")),
   ];
 }
 
@@ -220,10 +226,14 @@ const leads = (text, name, fields) => button(text, () => (location.hash = addres
 
 /** @param {{value: string, objects: Shown[]}} found @param {Page} page */
 export function value_buttons({ value, objects }, page) {
-  const indicators = objects.filter((object) => object.type === "indicator" && !object.own).slice(0, 20);
+  const indicators = objects.filter((object) => object.type === "indicator" && (!object.own || is_kept(object))).slice(0, 20),
+    theirs = indicators.filter((object) => !is_kept(object));
   return [
     may("share") &&
-      indicators.length > 0 && [button(t("deed.sight"), () => sight(indicators, page, value)), dispute_button(indicators, value, page)],
+      indicators.length > 0 && [
+        button(t("deed.sight"), () => sight(indicators, page, value)),
+        theirs.length > 0 && dispute_button(theirs, value, page),
+      ],
     may("share") && leads(t("page.share"), "share", { value }),
     may("requests") && leads(t("deed.ask"), "requests", { about: value }),
     may("requests") && may("records") && leads(t("deed.hit"), "hits", { value }),

@@ -16,7 +16,7 @@ import { CONTAINERS } from "./reach.js";
 import { address, badge, card, el, empty, foreign, head, put, section, style, sure, tlp, when } from "./show.js";
 import { slots } from "./slots.js";
 import { strictest } from "./subjects.js";
-import { cut, joined, kind_label, link_to, long_table, sources, title_of, type_name, verdict_badge } from "./terms.js";
+import { cut, is_kept, joined, kind_label, link_to, long_table, sources, title_of, type_name, verdict_badge } from "./terms.js";
 import { has, number, sentence, t } from "./words.js";
 
 await style("dossier.css");
@@ -50,8 +50,9 @@ const is_event = (each) => each.type === "x-misp-event";
 const acted_on = (each) => ({ ...each, whole: each.id, id: each.stored.object.id, title: title_of(each) });
 
 /** @param {DossierHead} head */
-const continuation = ({ own, type, id, revoked }) =>
+const continuation = ({ own, author, type, id, revoked }) =>
   own &&
+  !is_kept({ author }) &&
   type === "report" &&
   !revoked &&
   may("share") &&

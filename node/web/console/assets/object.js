@@ -50,7 +50,7 @@ export const shown = (answer, user) => ({
   type: answer.object.type,
   title: title_of(answer),
   author: answer.author,
-  own: answer.author === user.agency,
+  own: [user.agency, "list:own"].includes(answer.author),
   tlp: answer.tlp,
 });
 

@@ -5,6 +5,7 @@ import { ask, asker } from "./ask.js";
 import { button, toast } from "./forms.js";
 import { address, badge, el, empty, facts, foreign, line, picture, plain, problem, put } from "./show.js";
 import { style, sure, svg, table, when } from "./show.js";
+import { is_kept } from "./terms.js";
 import { has, ruled, t } from "./words.js";
 
 await style("act.css");
@@ -112,6 +113,7 @@ function stored_row(each, own) {
     state,
     detail: [each.sent_label, detail].filter(Boolean).join(" · "),
   });
+  if (each.rule === "kept.self") return { ...row("unsent"), may: true, reason: "" }; // it has a button for that
   if (["author", "via", "waits"].includes(each.sent)) return row(each.sent);
   if (each.seen || each.sightings > 0)
     return row("seen", each.seen ? t("reach.seen.person") : t("reach.sightings", { count: each.sightings }));
@@ -375,6 +377,7 @@ export function publication_reach(id, signal) {
  */
 export function object_reach(object, page) {
   if (page.user.role === "reader") return null;
+  if (is_kept(object)) return reach_of(object, page.signal, t("reach.own"));
   if (object.author === page.user.agency && CONTAINERS.includes(object.type)) return publication_reach(object.id, page.signal);
   if (object.type === "x-misp-event") return null;
   if (object.author === page.user.agency) return reach_of(object, page.signal, t("reach.own"));

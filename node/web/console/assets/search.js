@@ -26,6 +26,7 @@ async function scan(title, fields, place, page) {
     list = el("div", { class: "objects" }, persons),
     bar = progress(t("loading"), page.signal);
   put(place, section(title, bar.node, list));
+  const listed = new Set();
   let before = 0,
     looked = 0,
     found = 0;
@@ -34,9 +35,11 @@ async function scan(title, fields, place, page) {
       const answer = await ask("newest", { ...fields, before, limit: 50 }, bar.signal);
       before = answer.before;
       looked += answer.looked;
-      found += answer.objects.length;
+      // An event is found again by each step that meets one of its parts.
+      const fresh = answer.objects.filter((each) => !listed.has(each.cursor) && listed.add(each.cursor));
+      found += fresh.length;
       // Whoever looks up a name wants the person's record before the texts that mention it.
-      for (const each of answer.objects)
+      for (const each of fresh)
         if (fields.words && person_of(each)) persons.append(object(each, page));
         else list.append(object(each, page));
       bar.step(looked, looked + before, t("looked", { count: found, looked }));

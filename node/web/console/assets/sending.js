@@ -87,6 +87,7 @@ function questions() {
  * @property {AbortSignal} signal
  * @property {string[]} [to] recipients that are chosen at first
  * @property {string} [label]
+ * @property {boolean} [labelled] the content has its labels already
  * @property {string} [text] of the button, for an alert or an answer; those are only for partners
  */
 
@@ -97,7 +98,8 @@ export async function sending(plan) {
     status = el("div", { role: "status", class: "outcome" }),
     send = el("button", { class: "main", disabled: true }, plan.text ?? t("sending.send"));
   const asked = questions();
-  const choices = [label_choice(plan.label), recipients_choice(partners, plan.to ?? [], !plan.text), conditions()];
+  const label = !plan.labelled && label_choice(plan.label),
+    choices = [label, recipients_choice(partners, plan.to ?? [], !plan.text), conditions()];
   const node = el(
     "form",
     { class: "fields sending", method: "post" },

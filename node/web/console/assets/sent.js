@@ -6,6 +6,7 @@ import { shown, stored_facts } from "./object.js";
 import { publication_page, publication_pages, publication_search } from "./publications.js";
 import { reach_of, reach_picture, recall_badge, recall_rows } from "./reach.js";
 import { address, el, empty, foreign, head, put, section, tlp, when } from "./show.js";
+import { is_kept } from "./terms.js";
 import { hold_mark } from "./wholes.js";
 import { t } from "./words.js";
 
@@ -34,7 +35,8 @@ function recalls(blocks) {
 /** @param {Page} page */
 async function one(page) {
   const { main, fields, signal, user } = page;
-  const found = (await ask("search", { value: fields.id }, signal)).objects.find((each) => each.author === user.agency);
+  const { objects } = await ask("search", { value: fields.id }, signal),
+    found = objects.find((each) => each.author === user.agency) ?? objects.find(is_kept);
   const object = found && shown(found, user);
   put(
     main,
@@ -44,7 +46,7 @@ async function one(page) {
       : head(t("sent.gone")),
     object && hold_mark(object, page),
     found && stored_facts(found),
-    reach_of({ id: fields.id, author: user.agency }, signal),
+    reach_of({ id: fields.id, author: found?.author ?? user.agency }, signal),
     object ? el("p", {}, el("a", { href: address("search", { value: object.id }) }, t("sent.open"))) : null,
   );
 }

@@ -157,3 +157,6 @@ export async function patiently(work) {
     }
   }
 }
+
+/** Is the author a list that this agency keeps for itself? @param {{author?: string}} object */
+export const is_kept = ({ author }) => Boolean(author?.startsWith("list:"));

@@ -18,7 +18,7 @@ interface Stix {
   file_refs?: string[];
   external_references?: Values[];
   kill_chain_phases?: Values[];
-  extensions?: Record<string, { event?: Values }>;
+  extensions?: Record<string, { event?: Values; attribute?: Values; rest?: Values }>;
   hashes?: Values;
   size?: number;
   payload_bin?: string;

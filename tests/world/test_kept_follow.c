@@ -1,0 +1,109 @@
+/* The parts and copies of a kept MISP event follow it, whichever node changes it, and whenever that node crashes. */
+#include "tests/world/world.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#define EVENT "4b1d0c55-7a1e-4e0f-9a31-000000000001"
+#define HEAD  "x-misp-event--" EVENT
+
+/* `ago`: the seconds since it was changed. */
+static void keep(struct world *world, size_t node, const char *distribution, const char *second, unsigned ago) {
+    const unsigned long long stamp = world_now_ms(world) / SECOND - ago;
+    char text[1200];
+    snprintf(
+        text, sizeof text,
+        "{\"Event\":{\"uuid\":\"" EVENT "\",\"info\":\"Godwit\",\"date\":\"2026-01-01\",\"timestamp\":\"%llu\",\"published\":true,"
+        "\"distribution\":\"%s\",\"Tag\":[{\"name\":\"tlp:green\"}],\"Attribute\":["
+        "{\"uuid\":\"4b1d0c55-7a1e-4e0f-9a31-000000000002\",\"type\":\"domain\",\"category\":\"Other\",\"value\":\"mud.example\","
+        "\"to_ids\":true,\"distribution\":\"5\",\"timestamp\":\"%llu\"},"
+        "{\"uuid\":\"4b1d0c55-7a1e-4e0f-9a31-000000000003\",\"type\":\"domain\",\"category\":\"Other\",\"value\":\"%s\","
+        "\"to_ids\":true,\"distribution\":\"5\",\"timestamp\":\"%llu\"}]}}",
+        stamp, distribution, stamp, second, stamp);
+    world_must(world, node, "publish %s --to self", world_file(world, "event.json", text));
+}
+
+static bool is_red(struct world *world, size_t node, const char *value) {
+    const char *said = world_must(world, node, "search %s --json", value);
+    return strstr(said, "\"tlp\":\"TLP:RED\"") && !strstr(said, "\"tlp\":\"TLP:GREEN\"");
+}
+
+static size_t sibling_add(struct world *world) {
+    const size_t sibling = world_join(world, "--from %s", world_dir(world, A));
+    world_start(world, sibling);
+    world_run(world, MINUTE);
+    return sibling;
+}
+
+/* A2 shares the event while it is cut off from A1, where the event is raised. */
+static void test_a_sibling_takes_its_copies_back(void **state) {
+    struct world *world = *state = world_open(2, 1);
+    const size_t sibling = sibling_add(world);
+    keep(world, A, "3", "flat.example", 600);
+    world_run(world, 5 * SECOND);
+    world_cut(world, A, sibling);
+    world_cut(world, A, B);
+    world_must(world, A, "correct " HEAD " --tlp red --reason operation");
+    world_must(world, sibling, "share " HEAD " --to b");
+    world_run(world, 5 * SECOND);
+    assert_true(world_finds(world, B, "mud.example"));
+    world_heal(world, A, sibling);
+    world_heal(world, A, B);
+    world_run(world, 3 * MINUTE);
+    assert_false(world_finds(world, B, "mud.example"));
+    assert_true(is_red(world, A, "mud.example") && is_red(world, sibling, "flat.example"));
+    world_close(world);
+}
+
+/* A2 imports a state with another value. A node that is added later meets both states, and takes nothing back. */
+static void test_an_import_at_another_node(void **state) {
+    struct world *world = *state = world_open(2, 2);
+    const size_t sibling = sibling_add(world);
+    keep(world, A, "3", "flat.example", 600);
+    world_must(world, A, "share " HEAD " --to b");
+    world_run(world, 5 * SECOND);
+    keep(world, sibling, "3", "creek.example", 300);
+    world_run(world, MINUTE);
+    assert_true(world_finds(world, B, "mud.example"));
+    assert_false(world_finds(world, B, "flat.example") || world_finds(world, B, "creek.example"));
+    world_must(world, A, "share " HEAD " --to b");
+    (void)sibling_add(world);
+    world_run(world, 2 * MINUTE);
+    assert_true(world_finds(world, B, "mud.example") && world_finds(world, B, "creek.example"));
+    keep(world, sibling, "0", "creek.example", 0);
+    world_run(world, MINUTE);
+    assert_false(world_finds(world, B, "mud.example"));
+    world_close(world);
+}
+
+/* Once the head is raised, so are its parts, after a crash at any commit. */
+static void test_raising_outlasts_a_crash(void **state) {
+    unsigned raised = 0;
+    for (uint64_t commits = 1; commits <= 7; commits++) {
+        struct world *world = *state = world_open(2, 3);
+        keep(world, A, "3", "flat.example", 600);
+        world_must(world, A, "share " HEAD " --to b");
+        world_run(world, 5 * SECOND);
+        world_crash_at(world, A, commits);
+        (void)world_ask(world, A, "correct " HEAD " --tlp red --reason operation");
+        const bool crashed = world_crashed(world, A);
+        world_start(world, A);
+        world_run(world, MINUTE);
+        const bool head = strstr(world_must(world, A, "get " HEAD " --from list:own"), "TLP:RED") != NULL;
+        assert_int_equal(is_red(world, A, "mud.example"), head);
+        assert_int_equal(world_finds(world, B, "flat.example"), !head);
+        raised += head && crashed;
+        world_close(world);
+    }
+    assert_true(raised > 0);
+}
+
+int main(void) {
+    const struct CMUnitTest tests[] = {world_test(test_a_sibling_takes_its_copies_back), world_test(test_an_import_at_another_node),
+                                       world_test(test_raising_outlasts_a_crash)};
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
