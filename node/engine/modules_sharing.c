@@ -12,6 +12,8 @@
 #include "node/engine/matters/matters.h"
 #include "node/engine/memory/siblings.h"
 #include "node/engine/migrations/old_copies.h"
+#include "node/engine/migrations/kept_labels.h"
+#include "node/engine/migrations/left_weak.h"
 #include "node/engine/migrations/passes.h"
 #include "node/engine/objects/recall_rows.h"
 #include "node/engine/objects/share_verdicts.h"
@@ -76,6 +78,19 @@ const struct module modules_sharing[] = {
     {.name = "owed", STATE(owed), .matters = delivery_matters},
     {.name = "copies of earlier releases", STATE(old_copies), .load = old_copies_load, .work = old_copies_work},
     {.name = "passes after an upgrade", STATE(passes), .load = passes_load, .work = passes_work},
+    {.name = "labels of kept objects",
+     STATE(kept_labels),
+     .load = kept_labels_load,
+     .free = kept_labels_free,
+     .work = kept_labels_work},
+    {.name = "objects that left under weak labels",
+     STATE(left_weak),
+     .load = left_weak_load,
+     .free = left_weak_free,
+     .work = left_weak_work,
+     .withdrawn = left_weak_withdrawn,
+     .hidden = left_weak_withdrawn,
+     .matters = left_weak_matters},
     {.name = "revocation", .work = revocation_pump},
     {.name = "revoked nodes", STATE(node_cuts)},
     {.name = "visibility", STATE(tombstones), .work = visibility_pump, .free = tombstones_free},

@@ -50,6 +50,7 @@ static struct row {
     ROW(backups),
     ROW(allowances),
     ROW(lists),
+    ROW(weak_labels),
     ROW(damage),
     ROW(absent_partner),
     ROW(absent_sibling),

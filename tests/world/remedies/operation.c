@@ -163,6 +163,26 @@ struct world *story_lists(void) {
     return world;
 }
 
+/* A names the source that release 0.7.0 made up, and then forgets that its store was checked. */
+struct world *story_weak_labels(void) {
+    struct world *world = world_open(3, 147);
+    step(world, B, "publish --value heron.example --tlp amber --to a");
+    step(world, A, "publish %s --tlp green --to self --own-source 'the list kept'", world_file(world, "kept", "heron.example\n"));
+    step(world, A, "publish --value heron.example --tlp green --to c --own-source 'the list kept'");
+    struct store *store = world->nodes[A].engine->store;
+    struct store_batch *batch = store_batch_new(store);
+    rows_drop(batch, ROW_KEY(ROW_KEPT_LABELS));
+    store_commit(store, batch, 0);
+    restart(world, A);
+    world_run(world, 30 * SECOND);
+    assert_non_null(strstr(world_must(world, A, "matter"), "heron.example"));
+    assert_true(world_finds(world, C, "heron.example"));
+    shows(world, A, "upgrade.weak-labels", "");
+    world_run(world, 30 * SECOND);
+    assert_false(world_finds(world, C, "heron.example"));
+    return world;
+}
+
 struct world *story_damage(void) {
     struct world *world = world_open(2, 48);
     struct buf card = {0};
