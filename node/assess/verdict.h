@@ -49,7 +49,7 @@ struct value_verdict {
     /* the reasons of all reports of the value: bit n is set if some report yields enum verdict_reason n */
     uint32_t reasons;
     char detail[VERDICT_DETAIL_BYTES]; /* the never-block list, policy rule or kind of quarantine behind `reason`; may be empty */
-    /* Of "block", for people: the tokens whose block lists lack the value, and why (node/engine/tools/shortfall.h); may be empty. */
+    /* Of "block": the tokens whose block lists lack the value, and why (node/engine/blocking/shortfall.h); may be empty. */
     char lacking[VERDICT_LACKING_BYTES];
 };
 

@@ -219,7 +219,10 @@ static bool reader_new(struct intake *intake, struct bytes head, uint64_t offset
     if (text_format(intake->format) && sheets_likely(head) && !intake->section)
         return (intake->sheets = sheets_new(&intake->options)) != NULL;
     switch (intake->format) {
-    case INTAKE_STIX: return (intake->stix = stix_new(&intake->options, offset_first)) != NULL;
+    case INTAKE_STIX:
+        intake->stix = stix_new(&intake->options, offset_first);
+        if (intake->stix) stix_spare(intake->stix, survey_persons(&intake->options));
+        return intake->stix != NULL;
     case INTAKE_LIST:
         if (blockfile_likely(head)) return (intake->blocks = blockfile_new(&intake->options, offset_first)) != NULL;
         intake->list = list_new(&intake->options, offset_first);

@@ -44,7 +44,7 @@ enum outcome file_parts_marks_read(const struct invocation *invocation, struct b
                                    struct marks *out) MUST_USE;
 /* A part has the purposes, legal basis, case and retention of its whole, unless it has its own, and is as protected. */
 void file_parts_inherit(struct marks *marks, const struct marks *whole);
-/* Gives a new file or alert the conditions of the persons whose ids the option has: it is personal or police data if one of them is. Unless
+/* Gives a new object the conditions of the persons whom the option names: it is personal or police data if one of them is. Unless
    `marks` has its own, it gets the latest of their retention dates, and the first one's purposes and legal basis. */
 enum outcome file_parts_conditions(const struct invocation *invocation, const char *option, struct marks *marks,
                                    uint8_t room[static MARKS_BYTES_MAX]) MUST_USE;

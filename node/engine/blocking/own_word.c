@@ -138,7 +138,7 @@ static bool is_called_harmless(struct engine *engine, struct bytes said, struct 
     return false;
 }
 
-/* Returns how many of its values the indicator asks to block, with their keys in `out`: all, or those that `said` calls harmless. */
+/* Counts the values that the indicator asks to block, and puts their keys in `out`: all, or those that `said` calls harmless. */
 static size_t keys_read(struct engine *engine, const struct item *item, const struct buf *said,
                         uint64_t out[static ITEM_OBSERVABLES_MAX]) {
     struct claim claim;

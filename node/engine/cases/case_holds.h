@@ -15,7 +15,7 @@ void case_holds_keep(struct engine *engine, struct store_batch *batch, const str
 void case_holds_replaced(struct engine *engine, struct store_batch *batch, const struct case_entry *entry,
                          const struct case_row *row);
 
-/* Visits a copy for a court of each own record that a hold of this name would keep, as hold_copies does. Returns how many there are. */
+/* Visits a copy for a court of each own record that a hold of this name would keep, as hold_copies does. Returns their number. */
 size_t case_holds_copies(struct engine *engine, struct bytes name, hold_copy_visit *visit, void *context);
 
 /* The cases with a record that a hold of this name would keep, by whether the client may see the record. */

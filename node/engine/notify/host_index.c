@@ -1,6 +1,8 @@
 #include "node/engine/notify/host_index.h"
 
+#include "node/engine/notify/finding_index.h"
 #include "node/engine/notify/notifications.h"
+#include "node/engine/policy/constituents.h"
 #include "node/engine/runtime/commonplace.h"
 #include "node/engine/runtime/rows.h"
 #include "node/formats/affected/finding_part.h"
@@ -87,8 +89,24 @@ static bool part_list(void *context, uint64_t cursor, const struct part_row *par
     return listing->count <= TURN_PARTS;
 }
 
+static bool posting_note(void *context, struct posting posting) {
+    struct notified_host *host = context;
+    *(host->cursor == 0 ? &host->cursor : &host->earlier) = posting.part->cursor;
+    return host->earlier == 0;
+}
+
+static enum err domain_find(struct engine *engine, struct observable value, struct notified_host *out) {
+    const struct constituents *table = constituents_of(engine);
+    *out = (struct notified_host){0};
+    if (value.kind != OBSERVABLE_DOMAIN || table->claims.count == 0) return OK;
+    const struct route_entry *claim = route_table_find(&table->claims, &(struct route_host){.domain = value.value}).entry;
+    if (!claim || !bytes_equal(claim->scope.name, value.value)) return OK;
+    return postings_each(engine, ROW_FINDINGS_BY, finding_term_owner(engine, table->rows[claim->member].id), 0, posting_note, out);
+}
+
 enum err host_index_load(struct engine *engine) {
     struct notified_hosts *hosts = notified_hosts_of(engine);
+    hosts->domain_find = domain_find;
     for (const struct notification *each = NULL; (each = hashtable_each(&notifications_of(engine)->table, each));) {
         hosts->labels |= 1u << each->least.tlp;
         hosts->stored[!agency_is_own(engine, each->author)] = true;

@@ -339,7 +339,7 @@ enum err holding_of_value(struct holding *out, const struct holding_ask *ask, st
     struct notified_host sent = {0}, got = {0};
     enum err err = findings ? notified_host_find(engine, value, false, &sent) : OK;
     if (err == OK && findings) err = notified_host_find(engine, value, true, &got);
-    if (err == OK && findings && sent.cursor == 0) err = notified_domain_find(engine, value, &sent);
+    if (err == OK && findings && sent.cursor == 0) err = hosts->domain_find(engine, value, &sent);
     if (err != OK) return err;
     const struct notified_host *host = sent.cursor != 0 ? &sent : NULL, *received = got.cursor != 0 ? &got : NULL;
     const unsigned labels = holding_known(engine) ? value_labels_lookup(value_labels_of(engine), value) : ~0u;

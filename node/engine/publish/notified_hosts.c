@@ -1,7 +1,5 @@
 #include "node/engine/publish/notified_hosts.h"
 
-#include "node/engine/notify/finding_index.h"
-#include "node/engine/policy/constituents.h"
 #include "node/engine/runtime/rows.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/values/search_key.h"
@@ -37,19 +35,4 @@ enum err notified_host_find(struct engine *engine, struct observable value, bool
     }
     *out = answer->host;
     return OK;
-}
-
-static bool posting_note(void *context, struct posting posting) {
-    struct notified_host *host = context;
-    *(host->cursor == 0 ? &host->cursor : &host->earlier) = posting.part->cursor;
-    return host->earlier == 0;
-}
-
-enum err notified_domain_find(struct engine *engine, struct observable value, struct notified_host *out) {
-    const struct constituents *table = constituents_of(engine);
-    *out = (struct notified_host){0};
-    if (value.kind != OBSERVABLE_DOMAIN || table->claims.count == 0) return OK;
-    const struct route_entry *claim = route_table_find(&table->claims, &(struct route_host){.domain = value.value}).entry;
-    if (!claim || !bytes_equal(claim->scope.name, value.value)) return OK;
-    return postings_each(engine, ROW_FINDINGS_BY, finding_term_owner(engine, table->rows[claim->member].id), 0, posting_note, out);
 }

@@ -14,7 +14,11 @@ struct notified_host {
     uint64_t cursor, earlier; /* of the last two parts that name it; 0: there is none */
 };
 
+struct engine;
+
 struct notified_hosts {
+    /* If a constituent claims exactly this domain: finds parts with findings about that constituent, whichever hosts they name. */
+    enum err (*domain_find)(struct engine *engine, struct observable value, struct notified_host *out);
     unsigned labels; /* of the parts, as bits of enum tlp */
     bool stored[2];  /* there are own parts; there are partners' */
     uint64_t unread; /* the parts from this cursor on were stored by an earlier release, and have no rows yet; 0: none */
@@ -30,7 +34,5 @@ MODULE_STATE(notified_hosts);
 uint64_t notified_host_key(const struct engine *engine, struct observable value, bool received);
 struct row_key notified_host_row(uint64_t key, uint64_t cursor);
 enum err notified_host_find(struct engine *engine, struct observable value, bool received, struct notified_host *out) MUST_USE;
-/* If a constituent claims exactly this domain: parts with findings about that constituent, whichever hosts they name. */
-enum err notified_domain_find(struct engine *engine, struct observable value, struct notified_host *out) MUST_USE;
 
 #endif

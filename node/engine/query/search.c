@@ -9,7 +9,7 @@
 #include "node/engine/query/turns.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/tools/shortfall.h"
+#include "node/engine/blocking/shortfall.h"
 #include "node/engine/runtime/carried.h"
 
 #include <string.h>

@@ -8,7 +8,7 @@
 #include "node/engine/query/value_score.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/tools/shortfall.h"
+#include "node/engine/blocking/shortfall.h"
 #include "node/formats/values/observable.h"
 #include "node/formats/values/url_form.h"
 

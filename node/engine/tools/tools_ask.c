@@ -4,7 +4,7 @@
 #include "node/control/bodies.h"
 #include "node/engine/tools/faded.h"
 #include "node/engine/tools/hooks.h"
-#include "node/engine/tools/shortfall.h"
+#include "node/engine/blocking/shortfall.h"
 #include "node/engine/blocking/blocklists.h"
 #include "node/engine/blocking/neverblock.h"
 #include "node/engine/exchange/reply.h"

@@ -266,3 +266,5 @@ void stix_containers_only(struct stix *stix) {
 enum err stix_feed(struct stix *stix, struct bytes chunk) { return ended(stix, json_feed(stix->json, chunk), false); }
 
 enum err stix_finish(struct stix *stix) { return ended(stix, json_finish(stix->json), true); }
+
+void stix_spare(struct stix *stix, const struct personal_rows *persons) { stix->persons = persons; }

@@ -19,4 +19,8 @@ enum err stix_finish(struct stix *stix) MUST_USE;
    for a container. For an input without escaped letters (prescan.h). */
 void stix_containers_only(struct stix *stix);
 
+/* Indicators that have nothing to do with these persons go without the options' mark "personal". Borrowed; null: none does. */
+struct personal_rows;
+void stix_spare(struct stix *stix, const struct personal_rows *persons);
+
 #endif

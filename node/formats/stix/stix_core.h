@@ -11,6 +11,7 @@
 #include "node/formats/markings/unknown_markings.h"
 
 struct stix {
+    const struct personal_rows *persons; /* stix_spare */
     const struct intake_options *options;
     struct json *json;
     struct jsonwalk *walk;

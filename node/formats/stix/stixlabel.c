@@ -1,6 +1,6 @@
 #include "node/formats/markings/markdefs.h"
 #include "node/formats/stix/stix_core.h"
-#include "node/formats/table/survey.h"
+#include "node/formats/stix/personal_rows.h"
 
 enum err stixlabel_learn(struct stix *stix) {
     const struct stixobject *object = &stix->object;
@@ -104,8 +104,7 @@ enum err stixlabel_collect(struct stix *stix, bool *complete) {
     stix->unclear.source =
         object->values[STIX_CREATED_BY].form == STIX_STRING ? object->values[STIX_CREATED_BY].text : stix->options->source;
     stix->marks = stix->options->marks ? *stix->options->marks : (struct marks){0};
-    if (personal_rows_apply(stix->options) && personal_rows_spare_object(&stix->options->survey->persons, &stix->item))
-        stix->marks.personal = false;
+    if (stix->persons && personal_rows_spare_object(stix->persons, &stix->item)) stix->marks.personal = false;
     const struct bytes basis = stix->marks.legal_basis, case_ref = stix->marks.case_ref;
     if (stix->options->basis_yields) stix->marks.legal_basis = bytes_of(NULL, 0);
     if (stix->options->case_yields) stix->marks.case_ref = bytes_of(NULL, 0);

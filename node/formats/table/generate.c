@@ -307,7 +307,7 @@ static void put_extras(struct buf *text, const struct generate_source *source) {
 static bool is_spared(struct generate *generate, const struct generate_source *source, const struct intake_place *place) {
     const struct intake_options *options = generate->options;
     struct bytes texts[1 + GENERATE_LABELS_MAX] = {source->description};
-    if (source->person || !personal_rows_apply(options)) return false;
+    if (source->person || !survey_persons(options)) return false;
     memcpy(texts + 1, source->labels, source->label_count * sizeof *texts);
     if (!personal_rows_spare(&options->survey->persons, place, source->observable, texts, 1 + source->label_count)) return false;
     if (!generate->spared_told && options->note) options->note(options->context, place, PERSONAL_ROWS_NOTE);

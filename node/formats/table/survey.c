@@ -72,6 +72,12 @@ void survey_cancel(struct survey *survey, struct observable value) {
     survey->failed |= !survey->cancels || !valueset_add(&survey->cancelled, value);
 }
 
+const struct personal_rows *survey_persons(const struct intake_options *options) {
+    const struct survey *survey = options->survey;
+    if (!intake_personal(options) || options->marks->police || options->own_records || !survey || survey->running) return NULL;
+    return survey->persons.any && !survey->persons.failed ? &survey->persons : NULL;
+}
+
 bool survey_cancelled(const struct survey *survey, struct observable value) {
     return survey && survey->cancels && valueset_has(&survey->cancelled, value.kind, value.value);
 }

@@ -5,7 +5,7 @@
 
 #include "node/formats/markings/textlabel.h"
 #include "node/formats/table/announced.h"
-#include "node/formats/table/personal_rows.h"
+#include "node/formats/stix/personal_rows.h"
 #include "node/formats/text/foreign.h"
 #include "node/formats/text/input.h"
 #include "node/formats/values/valueset.h"
@@ -54,6 +54,8 @@ void survey_undecoded(const struct intake_options *options, const struct intake_
 
 void survey_end(struct survey *survey); /* ends the first reading */
 
+/* The input's persons. Null: every part gets the options' marks as they are. */
+const struct personal_rows *survey_persons(const struct intake_options *options);
 bool survey_cancelled(const struct survey *survey, struct observable value);
 
 #endif

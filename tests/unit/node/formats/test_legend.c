@@ -9,11 +9,11 @@
 #define BODY     "\nThe worm calls home.example daily.\n\n"
 #define SENTENCE "We use TLP:RED for named persons, TLP:AMBER for organisations, TLP:GREEN for the sector and TLP:CLEAR for all.\n"
 #define THREE    "Unlike this note, those under TLP:GREEN, TLP:AMBER or\nTLP:RED must not be printed.\n"
-#define LIST     "- TLP:RED: named persons\n- TLP:AMBER: your house\n- TLP:AMBER+STRICT: staff\n- TLP:GREEN: peers\n- TLP:CLEAR: all\n"
+#define LIST     "- TLP:RED: persons\n- TLP:AMBER: your house\n- TLP:AMBER+STRICT: staff\n- TLP:GREEN: peers\n- TLP:CLEAR: all\n"
 #define TABLE    "TLP:RED\nnamed persons\nTLP:AMBER\nyour house\nTLP:GREEN\npeers\nTLP:CLEAR\nall\n"
 #define DEFINED(colour)                                                                                                            \
     "TLP:" colour " is chosen by the source, which weighs the use against the harm. Whoever gets TLP:" colour " keeps to "         \
-                                                                                                              "that.\n\n"
+    "that.\n\n"
 #define LONG DEFINED("RED") DEFINED("AMBER") DEFINED("GREEN") DEFINED("CLEAR")
 
 static void a_legend_is_no_label(void **state) {

@@ -1,4 +1,4 @@
-#include "node/engine/tools/shortfall.h"
+#include "node/engine/blocking/shortfall.h"
 
 #include "node/engine/blocking/egress.h"
 #include "node/engine/blocking/verdicts.h"

@@ -173,7 +173,9 @@ static void a_search_for_a_person_is_personal_data(void **state) {
     world_must(world, B, "alert send --kind wanted --about " PERSON_ID(1) " --text Armed --tlp amber --to a");
     world_run(world, SETTLE);
     const char *alerts = world_must(world, A, "alert list --json");
-    talk_has(alerts, "\"personal\":true"), talk_has(alerts, "investigation"), talk_has(alerts, "retain_until");
+    talk_has(alerts, "\"personal\":true");
+    talk_has(alerts, "investigation");
+    talk_has(alerts, "retain_until");
 }
 
 static void alert_with_file(struct world *world, char digit, const char *file, uint64_t lasts_ms) {
@@ -246,7 +248,8 @@ static void a_hold_belongs_to_its_case(void **state) {
     world_must(world, A, "evidence hold " PERSON_ID(1) " --order 'general order'");
     assert_true(shows_hold(&low, "K-2", "since_ms") && !shows_hold(&low, "K-2", "general order"));
     world_must(world, A, "evidence release " PERSON_ID(1) " --reason over");
-    asker_close(&high), asker_close(&low);
+    asker_close(&high);
+    asker_close(&low);
     for (int i = 1; i <= 2; i++) world_must(world, A, "case erase K-%d --reason done", i);
     world_run(world, SETTLE);
     talk_has(world_must(world, A, "ledger subject 'Ida Kranich' --reason asked --json"), "Kranich");

@@ -1,9 +1,8 @@
-#include "node/formats/table/personal_rows.h"
+#include "node/formats/stix/personal_rows.h"
 
 #include "node/formats/stix/particulars.h"
 #include "node/formats/stix/references.h"
 #include "node/formats/stix/sensitive.h"
-#include "node/formats/table/survey.h"
 #include "node/formats/text/fold.h"
 #include "node/formats/text/identifier_scan.h"
 
@@ -138,12 +137,6 @@ void personal_rows_end(struct personal_rows *rows) {
 }
 
 /* --- the second --- */
-
-bool personal_rows_apply(const struct intake_options *options) {
-    const struct survey *survey = options->survey;
-    return intake_personal(options) && !options->marks->police && !options->own_records && survey && !survey->running &&
-           survey->persons.any && !survey->persons.failed;
-}
 
 static bool is_technical(struct observable value) { return value.kind != OBSERVABLE_TEXT && value.kind != OBSERVABLE_EMAIL; }
 

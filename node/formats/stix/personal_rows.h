@@ -8,7 +8,7 @@
    - no person stands in its row, and no STIX references lead from it to a person, but for those of a report;
    - its text has no telephone number, account or e-mail address, and names none of the input's persons.
 
-   A first reading (survey.h) notes the persons. Pure. */
+   A first reading (node/formats/table/survey.h) notes the persons. Pure. */
 #ifndef NODE_PERSONAL_ROWS_H
 #define NODE_PERSONAL_ROWS_H
 
@@ -29,8 +29,6 @@ void personal_rows_note(struct personal_rows *rows, const struct intake_place *p
 void personal_rows_note_object(struct personal_rows *rows, const struct item *item);
 void personal_rows_end(struct personal_rows *rows);
 
-/* False: every part gets the options' marks as they are. */
-bool personal_rows_apply(const struct intake_options *options);
 /* `texts`: all that the row says in words. */
 bool personal_rows_spare(const struct personal_rows *rows, const struct intake_place *place, struct observable value,
                          const struct bytes *texts, size_t count);
