@@ -10,8 +10,8 @@
    A tag on an indicator or observation is *pinned* to the values that this had: a version with other values is new, and untagged.
    A MISP event is a subject even if only its attributes are stored.
 
-   The node that withdraws a subject's last object removes its other tags, for all nodes. A tag may also arrive without an object: either
-   that is still on its way, or it has left a tombstone here. gossip/AGENCY.md 5 */
+   The node that withdraws a subject's last object removes its other tags, for all nodes. A tag may also arrive without an
+   object: either that is still on its way, or it has left a tombstone here. gossip/AGENCY.md 5 */
 #ifndef NODE_TAGS_H
 #define NODE_TAGS_H
 

@@ -1,5 +1,5 @@
 /* keeping: to keep a value is not to have a source for it. A partner sends a domain as TLP:RED, and later the agency imports an own
-   MISP event that has the domain as TLP:GREEN. The import stores that part too, but as TLP:RED, unless the user names an own source.
+   MISP event that has the domain as TLP:GREEN. The import stores that part too, but as TLP:RED, unless the user names a source.
 
    Only the item's label rises. Its text stays as it came, so an export has the tags that came in. As with all that stricter.h
    judges, only objects count that the writer may see. A fetched list is a source, unless it comes from a MISP server. */

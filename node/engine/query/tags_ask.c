@@ -20,11 +20,11 @@
 
 #include <string.h>
 
-#define LOOKED_MAX 2048 /* items in one step of a filter */
-#define SCORED_MAX 128  /* the same if it tests scores */
-#define LISTED_MAX 512
+#define LOOKED_MAX  2048 /* items in one step of a filter */
+#define SCORED_MAX  128  /* the same if it tests scores */
+#define LISTED_MAX  512
 #define AUTHORS_MAX 16   /* of one MISP event */
-#define WAIT_MS    5000 /* for the outbox */
+#define WAIT_MS     5000 /* for the outbox */
 
 struct tagging {
     struct engine *engine;
