@@ -7,7 +7,7 @@ import { el, foreign, part_of, plain, put, tlp } from "./show.js";
 import { t } from "./words.js";
 
 /** @param {Shown} object */
-const heading = (object) => el("p", {}, el("strong", {}, foreign(object.title, 160)), " ", object.tlp && tlp(object.tlp));
+const heading = (object) => el("p", {}, el("strong", {}, foreign(object.title, 160)));
 
 /** Publishes what may go of it, after the same preview as any sending. @param {Shown} object @param {Page} page */
 export async function kept_share(object, page) {
@@ -26,7 +26,9 @@ export async function kept_share(object, page) {
     // The node's reasons name the command's options, for which this dialog has its boxes.
     const line = (/** @type {{count: number, reason: string}} */ { count, reason }) =>
       el("p", {}, t("kept.stays", { count }), " ", foreign(reason.replace(/, which go with --.*/, "")));
-    put(notes, answer?.left_out.map(line));
+    // A released draft is kept under a stricter label than its copies get.
+    const leaving = [...new Set(answer?.kinds?.map((each) => each.tlp))].map((label) => [" ", tlp(label)]);
+    put(notes, leaving.length > 0 && el("p", {}, t("kept.labels"), leaving), answer?.left_out.map(line));
     unread.hidden = !part_of(unread, "input").checked && !answer?.rows.some((row) => row.rule === "file.unread");
   };
   const sent = (/** @type {Shared} */ answer) => {
