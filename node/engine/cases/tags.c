@@ -1,4 +1,3 @@
-#define _GNU_SOURCE /* memmem */
 #include "node/engine/cases/tags.h"
 
 #include "gossip/codec/schema_table.h"
@@ -11,6 +10,8 @@
 #include "node/engine/recall/withdrawals/tombstones.h"
 #include "node/engine/runtime/module.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/formats/json/jsonpick.h"
+#include "node/formats/misp/misp_put.h"
 #include "node/formats/stix/properties.h"
 #include "node/formats/stix/references.h"
 #include "node/formats/values/own_list.h"
@@ -266,15 +267,21 @@ enum err tag_stands(struct engine *engine, const struct tag *tag, bool *stands) 
     return walk_end(&walk);
 }
 
-/* Only the command made them: without a comment, a confidence or labels. */
+static bool is_plain(struct bytes text) {
+    static const char *const more[] = {"labels", "confidence", "extensions." MISP_EXTENSION ".attribute.comment",
+                                       "extensions." MISP_EXTENSION ".event"};
+    for (size_t i = 0; i < sizeof more / sizeof *more; i++)
+        if (jsonpick_exists(text, more[i])) return false;
+    return jsonpick_exists(text, "extensions." MISP_EXTENSION ".attribute.to_ids");
+}
+
+/* Only the command made them, and they say nothing but the value. */
 bool tag_made(struct engine *engine, const struct object_view *view) {
-    static const char form[] = "\"attribute\":{\"to_ids\":false}}},\"object_marking_refs\"";
     uint8_t own[AGENCY_ID_BYTES];
     struct tag tag;
     if (tag_rows_of(engine)->live == 0 || !bytes_equal_text(view->item.type, "observed-data")) return false;
     list_author(own, own_list(engine->agency_id));
-    if (memcmp(view->author, own, sizeof own) != 0 || !memmem(view->item.text.data, view->item.text.size, form, sizeof form - 1))
-        return false;
+    if (memcmp(view->author, own, sizeof own) != 0 || !is_plain(view->item.text)) return false;
     for (uint32_t at = 0; found_next(engine, key_of(BY_WITNESS, view->item.id), &at, &tag);)
         if (tag.value.kind != 0 && memcmp(tag.author, own, sizeof own) == 0 && bytes_begins(tag.by, principal_role_name(BY_LOGIN)))
             return true;
