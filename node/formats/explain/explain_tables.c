@@ -36,7 +36,7 @@ static const struct schema bodies[] = {
     [ENTRY_KEM_KEY] = LAYOUT("KEM_KEY", N(4, "prekey"), ID("encapsulation_key", 1568)),
     [ENTRY_KEM_TEXTS] = LAYOUT("KEM_TEXTS", N(1, "version", 1, 1), N(1, "suite", 1, 1), N(1, "ciphertexts", 1, 36), ZERO(1),
                                ID("ephemeral_key", 32), TEXT(0, "hints_and_ciphertexts")),
-    [ENTRY_LEVEL] = LAYOUT("LEVEL", N(4, "features")),
+    [ENTRY_LEVEL] = LAYOUT("LEVEL", N(4, "features"), TEXT(0, "level")),
 };
 
 const struct schema *explain_entry_body(unsigned type) {
