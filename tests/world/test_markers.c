@@ -11,6 +11,7 @@
 
 #include <setjmp.h>
 #include <stdarg.h>
+#include <stdlib.h>
 
 #include <cmocka.h>
 
@@ -61,16 +62,24 @@ static void after_ending(void **state) {
     scene_close();
 }
 
+static void pairs_of_acts(void **state) {
+    (void)state;
+    for (size_t turn = 0; turn < (getenv("COMITY_LONG") ? 3 : 1); turn++) {
+        sequences_run(turn);
+        scene_close();
+    }
+}
+
 static void open_cells_are_open(void **state) {
     (void)state;
-    if (tests_run < 2 + ENDINGS) skip();
+    if (tests_run < 3 + ENDINGS) skip();
     faults_of_closed_cells();
     assert_int_equal(faults_taken(), 0);
 }
 
 int main(int count, char **arguments) {
-    struct CMUnitTest tests[3 + ENDINGS] = {world_test(restricted_value_in_each_field), world_test(word_in_each_field),
-                                            [2 + ENDINGS] = cmocka_unit_test(open_cells_are_open)};
+    struct CMUnitTest tests[4 + ENDINGS] = {world_test(restricted_value_in_each_field), world_test(word_in_each_field),
+                                            [2 + ENDINGS] = world_test(pairs_of_acts), cmocka_unit_test(open_cells_are_open)};
     for (size_t i = 0; i < ENDINGS; i++)
         tests[2 + i] =
             (struct CMUnitTest){ending_names[i], after_ending, NULL, world_teardown, (void *)(uintptr_t)&ending_names[i]};

@@ -88,6 +88,8 @@ struct subject *subject_get(const char *name, bool fresh);
 const char *subject_name(const struct subject *subject);
 /* Runs `comity LINE` at a node, and returns its exit code. In LINE, <NAME|TEXT> stands for such a file. */
 int scene_command(size_t node, const char *line);
+/* Likewise, with this standard input. The words of LINE have no spaces. */
+int scene_piped(size_t node, const char *line, struct bytes input);
 
 extern const char *const ending_names[];
 void scene_end(void);
@@ -128,6 +130,10 @@ void acting_each_field(void);
 void acting_each_restricted(void);
 /* Makes each sample once with words in all its fields, and once more for each of its flags. */
 void acting_each_flag(void);
+
+/* --- sequences.c --- */
+/* Opens the scene's world, and plays each pair of acts on each kind of subject. Turns 0, 1 and 2 give a pair different markers. */
+void sequences_run(size_t turn);
 
 /* --- readers.c --- */
 void readers_open(void);

@@ -90,6 +90,16 @@ int scene_command(size_t node, const char *line) {
     return world_ask(scene.world, node, "%.*s%s%s", (int)(begin - line), line, world_file(scene.world, name, text), end + 1);
 }
 
+int scene_piped(size_t node, const char *line, struct bytes input) {
+    char text[LINE_BYTES], *argv[16], *rest;
+    int count = 0;
+    snprintf(text, sizeof text, "comity %s --dir", line);
+    for (char *word = strtok_r(text, " ", &rest); word; word = strtok_r(nullptr, " ", &rest)) argv[count++] = word;
+    argv[count++] = scene.world->nodes[node].dir;
+    argv[count] = nullptr;
+    return world_command(scene.world, count, argv, input);
+}
+
 /* --- subjects --- */
 
 /* How a subject's command is filled in. */
