@@ -8,7 +8,6 @@ import runpy
 import sys
 
 STUCK_SECONDS = 900
-FIRST_ENTRIES = 4
 
 sys.argv.pop(0)
 sys.path[0:1] = [os.path.dirname(os.path.abspath(sys.argv[0])), os.path.abspath("tests/e2e")]
@@ -24,15 +23,6 @@ def check(condition, text, *details):
             raise
 
 
-def link(*nodes):
-    """Waits for the partners' ML-KEM keys too, as today's lib.py does: until then, copies wait and are sealed together."""
-    linked(*nodes)
-    for node in nodes:
-        ids = {other.now()["node"] for other in nodes if other is not node}
-        lib.wait_until(lambda: all(log["head"] >= FIRST_ENTRIES for log in node.now()["logs"] if log["node"] in ids), 20)
-
-
 setattr(lib, "check", check)
-linked, lib.Place.link = lib.Place.link, staticmethod(link)
 faulthandler.dump_traceback_later(STUCK_SECONDS, exit=True)
 runpy.run_path(sys.argv[0], run_name="__main__")
