@@ -129,7 +129,7 @@ const struct module modules_sharing[] = {
      .work = traces_work,
      .arrived = traces_arrived,
      .withdrawn = traces_withdrawn},
-    {.name = "origins of grants", STATE(origins), .load = origins_load, .free = origins_free},
+    {.name = "origins of grants", STATE(origins), .load = origins_load, .free = origins_free, .work = origins_work},
     {.name = "suspended partners", STATE(suspended_partners)},
     {.name = "followed groups", STATE(follows), .free = follows_free},
     {.name = "suspensions",

@@ -3,7 +3,6 @@
 #include "node/engine/exchange/reply.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/siblings/origins.h"
 
 #define TABLE_BYTES_MAX (16u << 20)
 #define CHANGES_TOLD    2000
@@ -88,8 +87,6 @@ static enum err changes_apply(struct loading *loading, const struct constituents
     struct engine *engine = loading->engine;
     if (loading->counts[REMOVED] > removals)
         return server_refuse_as(loading->client, ERR_DENIED, "constituent.removes", WITH(count, loading->counts[REMOVED]));
-    if (origins_of(engine)->rows.count + loading->counts[ADDED] + loading->counts[CHANGED] > ORIGINS_MAX)
-        return server_refuse_as(loading->client, ERR_LIMIT, "constituent.full", WITH(most, CONSTITUENTS_MAX));
     loading->batch = store_batch_new(engine->store);
     const enum err err = changes_each(loading, wanted);
     /* Memory has some of the changes already, and only a new start undoes them. */

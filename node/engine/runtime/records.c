@@ -97,6 +97,20 @@ void records_drop(struct records *records, struct store_batch *batch, size_t ind
     records->count--;
 }
 
+void records_sweep(struct records *records, struct store_batch *batch) {
+    size_t kept = 0;
+    for (size_t i = 0; i < records->count; i++) {
+        struct records_row *row = &records->rows[i];
+        if (row->gone) {
+            rows_drop(batch, ROW_KEY_AS(records->kind, row->number));
+            buf_free(&row->value);
+        } else {
+            records->rows[kept++] = *row;
+        }
+    }
+    records->count = kept;
+}
+
 bool records_make_room(struct records *records, struct store_batch *batch, const uint8_t agency_id[static AGENCY_ID_BYTES],
                        records_may_go *may_go, const void *context) {
     for (size_t i = 0; i < records->count; i++) {

@@ -18,6 +18,7 @@ struct records_row {
     /* the agency whose message or action created this row; the row counts against that agency's limit of rows */
     uint8_t agency_id[AGENCY_ID_BYTES];
     uint64_t mark; /* optional tag that lets the table's user skip rows without decoding them; 0: none */
+    bool gone;     /* the next records_sweep drops it */
     struct buf value;
 };
 
@@ -49,6 +50,8 @@ bool records_make_room(struct records *records, struct store_batch *batch, const
 /* Replaces the value of the row at `index`. */
 enum err records_change(struct records *records, struct store_batch *batch, size_t index, struct bytes value) MUST_USE;
 void records_drop(struct records *records, struct store_batch *batch, size_t index);
+/* Drops all rows that are `gone`, in one pass. */
+void records_sweep(struct records *records, struct store_batch *batch);
 
 /* The agency whose row limit a new row counts against, and a callback that tells which of that agency's rows may be dropped to make
    room (null: none may). */

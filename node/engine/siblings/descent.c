@@ -22,7 +22,8 @@ static void sources_put(const struct engine *engine, struct buf *nodes, struct a
     struct access_line line, account;
     struct origin_row row;
     for (size_t i = 0; i < origins_of(engine)->rows.count; i++)
-        if (origin_at(engine, i, &row) && !row.reviewed && row.at_ms <= at_ms && is_account(row.change.kind, row.change.key, user))
+        if (origin_kind_at(engine, i) < ACCESS_FILE_END && origin_at(engine, i, &row) && !row.reviewed && row.at_ms <= at_ms &&
+            is_account(row.change.kind, row.change.key, user))
             buf_put_raw(nodes, row.origin.node_id, NODE_ID_BYTES);
     /* A change may arrive after its user's account was suspended here, and lost its origins with that. */
     for (size_t i = 0; suspension_next(engine, &i, &line, &suspension); i++)

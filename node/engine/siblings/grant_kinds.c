@@ -160,6 +160,11 @@ const char *origin_kind_name(uint64_t kind) { return kind_of(kind)->name; }
 
 bool origin_kind_recorded(uint64_t kind) { return kind_of(kind) != &UNKNOWN; }
 
+/* Not so a user: a login link that is gone still voids the passphrase that it sets, also if that has yet to arrive. */
+bool origin_kind_spends(uint64_t kind) {
+    return (access_kind(kind) && kind != ACCESS_USERS) || kind == ACCESS_STANDING || kind == ACCESS_CONSTITUENT;
+}
+
 bool origin_key_fits(uint64_t kind, struct bytes key) {
     return kind_of(kind)->key_bytes == 0 || kind_of(kind)->key_bytes == key.size;
 }

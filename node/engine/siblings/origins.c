@@ -31,6 +31,10 @@ SCHEMA(change_said, IS(1), LINE_CHARS(by), BIN(record));
 
 /* --- rows --- */
 
+static uint64_t mark_of(uint64_t kind, struct bytes key) { return dialogue_mark(key) << 8 | kind; }
+
+uint64_t origin_kind_at(const struct engine *engine, size_t index) { return origins_of(engine)->rows.rows[index].mark & UINT8_MAX; }
+
 bool origin_at(const struct engine *engine, size_t index, struct origin_row *out) {
     return origin_row_read(out, records_at(&origins_of(engine)->rows, index));
 }
@@ -46,13 +50,13 @@ static void login_take(void *context, enum access_file kind, uint32_t login) {
 enum err origins_load(struct engine *engine) {
     struct records *rows = &origins_of(engine)->rows;
     struct origin_row row;
-    rows->max = rows->each_max = ORIGINS_MAX;
+    rows->max = rows->each_max = SIZE_MAX;
     origins_of(engine)->changed = true;
     enum err err = changed_by_take(engine->settings.dir, login_take, engine);
     if (err != OK) engine_notice(engine, "the file \"" CHANGED_BY_FILE "\" cannot be used: %s", err_text(err));
     err = records_load(rows, engine->store, ROW_ORIGIN, engine->agency_id);
     for (size_t i = 0; i < rows->count; i++)
-        if (origin_at(engine, i, &row)) rows->rows[i].mark = dialogue_mark(row.change.key);
+        if (origin_at(engine, i, &row)) rows->rows[i].mark = mark_of(row.change.kind, row.change.key);
     return err;
 }
 
@@ -60,7 +64,7 @@ void origins_free(struct engine *engine) { records_free(&origins_of(engine)->row
 
 size_t origin_next(const struct engine *engine, size_t at, uint64_t kind, struct bytes key, struct origin_row *out) {
     const struct records *rows = &origins_of(engine)->rows;
-    const uint64_t mark = dialogue_mark(key);
+    const uint64_t mark = mark_of(kind, key);
     for (; at < rows->count; at++)
         if (rows->rows[at].mark == mark && origin_at(engine, at, out) && out->change.kind == kind &&
             bytes_equal(out->change.key, key))
@@ -72,7 +76,7 @@ static enum err row_add(struct engine *engine, struct store_batch *batch, const 
     struct records *rows = &origins_of(engine)->rows;
     const struct records_cause cause = {engine->agency_id, NULL, NULL};
     enum err err = records_keep(rows, batch, SIZE_MAX, origin_row_schema(), row, &cause);
-    if (err == OK) rows->rows[rows->count - 1].mark = dialogue_mark(row->change.key);
+    if (err == OK) rows->rows[rows->count - 1].mark = mark_of(row->change.kind, row->change.key);
     origins_of(engine)->changed = true;
     return err;
 }
@@ -104,12 +108,51 @@ void origins_forget_gone(struct engine *engine, struct store_batch *batch, uint6
     buf_free(&state);
 }
 
-bool origin_widens(const struct grant_change *change) {
+/* Does the state `now` still have something that the change added? */
+static bool is_in_force(const struct grant_change *change, struct bytes now) {
     struct buf narrowed = {0};
-    origin_take_back(&narrowed, change, change->after);
-    const bool differs = narrowed.failed || !bytes_equal(bytes_of_buf(&narrowed), change->after);
+    origin_take_back(&narrowed, change, now);
+    const bool differs = narrowed.failed || !bytes_equal(bytes_of_buf(&narrowed), now);
     buf_free(&narrowed);
     return differs;
+}
+
+bool origin_widens(const struct grant_change *change) { return is_in_force(change, change->after); }
+
+/* --- spent changes --- */
+
+/* A thief widens a token, grants something with it at another node, and narrows it again. That grant may arrive last, and must
+   still descend from the stolen node (descent.h). So an account keeps each node's first row, and those whose maker is unknown. */
+static bool descent_needs(const struct engine *engine, size_t index, const struct origin_row *row) {
+    struct origin_row earlier;
+    if (row->reviewed || (row->change.kind != ACCESS_TOKENS && row->change.kind != ACCESS_RIGHTS)) return false;
+    for (size_t i = 0; row->origin.maker && (i = origin_next(engine, i, row->change.kind, row->change.key, &earlier)) < index; i++)
+        if (earlier.origin.maker && !earlier.reviewed && memcmp(earlier.origin.node_id, row->origin.node_id, NODE_ID_BYTES) == 0)
+            return false;
+    return true;
+}
+
+static bool is_spent(const struct engine *engine, size_t index, const struct origin_row *row, struct bytes now) {
+    return origin_kind_spends(row->change.kind) && !is_in_force(&row->change, now) && !descent_needs(engine, index, row);
+}
+
+void origins_work(struct engine *engine) {
+    struct origins *origins = origins_of(engine);
+    struct origin_row row;
+    struct access_line line;
+    bool some = false;
+    if (origins->swept) return;
+    origins->swept = true;
+    for (size_t i = 0; i < origins->rows.count; i++) {
+        /* The change that made a grant lasts as long as the grant. */
+        if (!origin_at(engine, i, &row) || row.change.before.size == 0) continue;
+        some |= origins->rows.rows[i].gone =
+            access_said(engine, row.change.kind, row.change.key, &line) && is_spent(engine, i, &row, line.text);
+    }
+    if (!some) return;
+    struct store_batch *batch = store_batch_new(engine->store);
+    records_sweep(&origins->rows, batch);
+    store_commit(engine->store, batch, 0);
 }
 
 /* --- the principal of a local change --- */
@@ -162,8 +205,12 @@ enum err origin_note(struct engine *engine, struct store_batch *batch, const str
     const bool removed = removable && change->after.size == 0;
     const bool begins_anew = removable ? removed || change->before.size == 0 : change->kind == ACCESS_LIMIT;
     struct origin_row row;
-    for (size_t i = 0; begins_anew && (i = origin_next(engine, i, change->kind, change->key, &row)) != SIZE_MAX;)
-        records_drop(&origins_of(engine)->rows, batch, i);
+    for (size_t i = 0; (i = origin_next(engine, i, change->kind, change->key, &row)) != SIZE_MAX;) {
+        if (begins_anew || is_spent(engine, i, &row, change->after))
+            records_drop(&origins_of(engine)->rows, batch, i);
+        else
+            i++;
+    }
     origins_of(engine)->changed = true;
     origins_of(engine)->noted++;
     if (!origin) return OK;

@@ -1,6 +1,8 @@
 /* origins: who widened access. A grant is a token, a pinned partner, the policy file, a case's lowered label, or whatever else
    has a row in grant_kinds.c. Each node writes a ledger row for every change of a grant, and keeps a row here for every change that
-   widened one, until the grant is removed.
+   widened one, as long as a theft could make it take that change back. A change is *spent* once the grant has lost all that the
+   change added, as when a constituent gets another contact. Its row goes then, so the table grows with the rights in force and not
+   with their history. It has no limit of its own: a change of access is never refused for the sake of its record.
 
    The node of a change is the signer of the log entry that brought it, never a field. The node that makes a change also sends it in
    a statement that names the principal. A change that arrives without this statement (from an earlier release, or passed on by
@@ -16,7 +18,6 @@
 #include "node/engine/runtime/request.h"
 
 #define ORIGIN_TYPE       "comity-change"
-#define ORIGINS_MAX       65536
 #define ORIGIN_NAME_BYTES 80
 
 /* One change of an access grant. The byte fields point to memory that the struct does not own. */
@@ -56,6 +57,7 @@ struct origins {
     const struct request *narrowing[ACCESS_PLAIN_END];
     /* the recorded origins have changed, so suspensions.c must check them again for grants by stolen nodes */
     bool changed;
+    bool swept;                    /* the spent rows that an earlier release has left are gone */
     uint64_t noted;                /* counts the changes of grants */
     struct lost_grants_walk *walk; /* set while lost_grants_settle runs */
 };
@@ -63,7 +65,9 @@ MODULE_STATE(origins);
 
 enum err origins_load(struct engine *engine) MUST_USE;
 void origins_free(struct engine *engine);
+void origins_work(struct engine *engine);
 bool origin_at(const struct engine *engine, size_t index, struct origin_row *out);
+uint64_t origin_kind_at(const struct engine *engine, size_t index); /* without decoding the row */
 /* Finds the next recorded change of the grant with this kind and key, from index `at` on. Returns its index; SIZE_MAX: there is
    none. */
 size_t origin_next(const struct engine *engine, size_t at, uint64_t kind, struct bytes key, struct origin_row *out);
@@ -73,6 +77,9 @@ void origins_forget_gone(struct engine *engine, struct store_batch *batch, uint6
 
 /* Does the node record who changes grants of this kind (enum access_file)? */
 bool origin_kind_recorded(uint64_t kind);
+/* Can a change of such a grant be spent? Only if the grant is a shared setting, and taking back never restores an earlier value
+   that an older change would then take back in its turn. */
+bool origin_kind_spends(uint64_t kind);
 /* Is the key of such a grant a partner's id? */
 static inline bool origin_kind_of_partner(uint64_t kind) {
     return kind == ACCESS_PIN || kind == ACCESS_LIMIT || kind == ACCESS_STANDING;
@@ -101,8 +108,7 @@ void origins_asked_by(struct engine *engine, uint64_t kind, const struct client 
 void origins_asked_end(struct engine *engine, uint64_t kind);
 struct origin origin_here(const struct engine *engine, uint64_t kind);
 
-/* Records a change of a grant and who made it. A null `origin` means that the grant predates these records. Errors: ERR_FULL,
-   ERR_MEMORY. */
+/* Records a change of a grant and who made it. A null `origin` means that the grant predates these records. ERR_MEMORY. */
 enum err origin_note(struct engine *engine, struct store_batch *batch, const struct grant_change *change,
                      const struct origin *origin) MUST_USE;
 /* Adds a row, and nothing to the ledger, unless its node already has one for the same state of the grant. */

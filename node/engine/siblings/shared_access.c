@@ -194,8 +194,6 @@ enum err access_take(struct engine *engine, struct store_batch *batch, struct by
         if (said.file == ACCESS_SUSPENDED) return suspension_note(engine, batch, said.text, &said, origin);
         return recorded ? origin_correct(engine, batch, &change, origin) : OK;
     }
-    /* Refuse a grant whose origin cannot be recorded: it could not be reverted if its node were stolen. */
-    if (recorded && said.text.size > 0 && origins_of(engine)->rows.count == ORIGINS_MAX) return ERR_FULL;
     /* To record what a sibling's policy file changes here, compare it with this node's own policy file, which may differ from the
        one that the nodes last exchanged. If the own file is unreadable, compare with the default policy. */
     if (said.file == ACCESS_POLICY && policy_here(&before, engine) != OK) buf_clear(&before);

@@ -106,7 +106,6 @@ enum err pin_take(struct engine *engine, struct store_batch *batch, struct bytes
     if (known && !newer(&held, &said)) return origin && origin->maker ? origin_correct(engine, batch, &change, origin) : OK;
     if (changes_rights(engine, &said, was_pinned) && lost_grant_refuse(engine, batch, COMMON_PIN, value, &change, origin))
         return OK;
-    if (said.pinned && origins_of(engine)->rows.count == ORIGINS_MAX) return ERR_FULL;
     enum err err = dialogue_copy_take(engine, batch, &dialogue_pins, value);
     if (err != OK || pin_find(engine, said.agency_id, &held) == SIZE_MAX || newer(&held, &said)) return err;
     return changes_rights(engine, &said, was_pinned) ? origin_note(engine, batch, &change, origin) : OK;
