@@ -26,6 +26,7 @@
 #include "node/engine/passing/passing.h"
 #include "node/engine/passing/permission_carry.h"
 #include "node/engine/policy/agreements.h"
+#include "node/engine/policy/barred.h"
 #include "node/engine/policy/follows.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/policy/permission_row.h"
@@ -35,10 +36,12 @@
 #include "node/engine/recall/withdrawals/visibility.h"
 #include "node/engine/runtime/acting.h"
 #include "node/engine/runtime/carried.h"
+#include "node/engine/siblings/access_room.h"
 #include "node/engine/siblings/common_records.h"
 #include "node/engine/siblings/origins.h"
 #include "node/engine/siblings/suspensions.h"
 #include "node/engine/siblings/two_persons.h"
+#include "node/engine/siblings/unapplied.h"
 #include "node/engine/tools/post_store.h"
 
 const struct module modules_sharing[] = {
@@ -130,6 +133,14 @@ const struct module modules_sharing[] = {
      .arrived = traces_arrived,
      .withdrawn = traces_withdrawn},
     {.name = "origins of grants", STATE(origins), .load = origins_load, .free = origins_free, .work = origins_work},
+    {.name = "room for shared settings", STATE(access_room), .work = access_room_work},
+    {.name = "bars", STATE(barred), .free = barred_free},
+    {.name = "unapplied changes",
+     STATE(unapplied),
+     .load = unapplied_load,
+     .free = unapplied_free,
+     .work = unapplied_work,
+     .matters = unapplied_matters},
     {.name = "suspended partners", STATE(suspended_partners)},
     {.name = "followed groups", STATE(follows), .free = follows_free},
     {.name = "suspensions",

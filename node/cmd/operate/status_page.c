@@ -299,6 +299,12 @@ static void partners_show(struct page *page) {
         buf_put_format(page->out, "%-12s %s: both sides only dial out\n", "never direct", trouble.indirect.text);
 }
 
+static bool matter_open(const struct page *page, const char *id) {
+    struct sought_matter sought = {bytes_of_text(id), false};
+    document_each(page->document, "matters", matter_compare, &sought);
+    return sought.open;
+}
+
 static void mesh_show(struct page *page) {
     const struct logs *logs = &page->logs;
     char behind[HUMAN_BYTES], missing[HUMAN_BYTES];
@@ -307,6 +313,8 @@ static void mesh_show(struct page *page) {
     buf_put_format(page->out, "%-12s to %zu of %zu other nodes", "links", logs->linked, logs->others);
     if (logs->behind + logs->missing > 0)
         buf_put_format(page->out, "; %s entries and %s payloads have yet to arrive", behind, missing);
+    else if (matter_open(page, "problem-unapplied-file") || matter_open(page, "problem-unapplied-record"))
+        buf_put_text(page->out, "; a change from another node of this agency is not applied here");
     else if (logs->linked > 0)
         buf_put_text(page->out, "; this node is up to date");
     buf_put_format(page->out, "\n%-12s %s\n", "partners", logs->partners.names.count > 0 ? logs->partners.names.text : "none");

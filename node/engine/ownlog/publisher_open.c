@@ -1,6 +1,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/policy/agreements.h"
 #include "node/engine/ownlog/publisher.h"
+#include "node/engine/policy/barred.h"
 
 /* Decides whether this node's log may be written. If not, gives the reason that `comity status` and clients show. */
 
@@ -44,8 +45,8 @@ bool publisher_open(const struct engine *engine, const char **why) {
 
 bool publisher_discloses(const struct engine *engine, const char **why) {
     if (!publisher_open(engine, why)) return false;
-    if (engine->unbriefed) *why = PUBLISHER_UNBRIEFED;
-    return !engine->unbriefed;
+    *why = engine->unbriefed ? PUBLISHER_UNBRIEFED : barred_of(engine)->sending ? BARRED_SENDING : NULL;
+    return !*why;
 }
 
 bool publisher_signs(const struct engine *engine, const char **why) {

@@ -6,6 +6,7 @@
 #include "node/engine/runtime/rows.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ledger/ledger.h"
+#include "node/engine/policy/barred.h"
 #include "node/sso/rules/sso_file.h"
 
 #include <sodium.h>
@@ -34,12 +35,14 @@ static void file_read(struct engine *engine) {
     size_t line = 0;
     users_free(&accounts->users);
     enum err err = dir_read(&file, engine->settings.dir, DIR_USERS, USERS_FILE_BYTES_MAX);
+    barred_lines_drop(engine, ACCESS_USERS, &file);
     if (err == OK) err = users_parse(&accounts->users, bytes_of_buf(&file), &line);
     if (err == OK) {
         name = USER_RIGHTS_FILE;
         line = 0;
         buf_clear(&file);
         err = dir_read(&file, engine->settings.dir, name, USERS_FILE_BYTES_MAX);
+        barred_lines_drop(engine, ACCESS_RIGHTS, &file);
     }
     if (err == OK && !user_rights_read(&accounts->users, bytes_of_buf(&file), &line)) err = ERR_SYNTAX;
     buf_free(&file);

@@ -12,6 +12,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/ledger/ledger.h"
+#include "node/engine/policy/barred.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -59,6 +60,8 @@ void principals_tokens(struct engine *engine, struct buf *told) {
     file_read(engine, DIR_TOKENS, TOKENS_FILE_BYTES_MAX, &file);
     if (token_file_append(&file, engine->settings.dir, ACCESS_CONSTITUENTS, why) != OK)
         engine_event(engine, LOG_TOKENS_BAD, NULL, "no constituent is admitted: %s", why);
+    barred_lines_drop(engine, ACCESS_TOKENS, &file);
+    barred_lines_drop(engine, ACCESS_CONSTITUENTS, &file);
     tokens_free(&principals->tokens);
     enum err err = tokens_parse(&principals->tokens, bytes_of_buf(&file), &line);
     if (err != OK) {
@@ -80,6 +83,7 @@ void principals_clients(struct engine *engine, struct buf *told) {
     size_t line;
     if (!principals) return;
     file_read(engine, DIR_CLIENTS, LIVE_CLIENTS_FILE_BYTES_MAX, told);
+    barred_lines_drop(engine, ACCESS_CLIENTS, told);
     live_clients_free(&principals->clients);
     if (live_clients_parse(&principals->clients, bytes_of_buf(told), &line) != OK) live_clients_free(&principals->clients);
 }

@@ -1,4 +1,5 @@
 #include "node/control/items_body.h"
+#include "node/engine/policy/barred.h"
 #include "node/engine/runtime/rows.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/publish/outbox.h"
@@ -41,7 +42,7 @@ bool outbox_takes(const struct engine *engine) {
     if (publisher_barred(engine)) return false;
     /* Queue after any waiting records, to keep a client's publications in order. */
     return gossip_own_ready(engine->gossip) != GOSSIP_OWN_READY || engine->signing_away || engine->unbriefed ||
-           outbox_of(engine)->first < outbox_of(engine)->next;
+           barred_of(engine)->sending || outbox_of(engine)->first < outbox_of(engine)->next;
 }
 
 bool outbox_awaits(struct engine *engine, uint64_t end) { return outbox_of(engine)->first < end && outbox_flows(engine); }

@@ -8,6 +8,7 @@
 #include "node/engine/policy/suspended.h"
 #include "node/engine/recall/ends/orders.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/siblings/access_room.h"
 #include "node/engine/siblings/bonds.h"
 #include "node/engine/siblings/shared_access.h"
 #include "node/engine/siblings/shared_pins.h"
@@ -109,6 +110,13 @@ bool common_record_ends(struct bytes record) {
     if (row.kind != COMMON_ACCESS || !access_line_read(&line, row.value)) return row.kind == COMMON_ORDER;
     if (line.file == ACCESS_STANDING) return standing_bits(line.text) & STANDING_SUSPENDED;
     return line.file < ACCESS_FILE_END && line.key.size > 0 && line.text.size == 0;
+}
+
+bool common_record_guards(struct bytes record) {
+    struct common_row row;
+    struct access_line line;
+    return common_row_read(&row, record) && row.kind == COMMON_ACCESS && access_line_read(&line, row.value) &&
+           access_guards(line.file);
 }
 
 const struct dialogue *common_derived_dialogue(uint64_t kind) {

@@ -14,6 +14,7 @@
 #include "node/engine/recall/recalls.h"
 #include "node/engine/siblings/origins.h"
 #include "node/engine/siblings/shared_pins.h"
+#include "node/engine/siblings/unapplied.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -328,9 +329,8 @@ void common_hear_records(struct engine *engine, struct store_batch *batch, const
     memcpy(origin.node_id, seen->node_id, NODE_ID_BYTES);
     struct pack_reader records = pack_reader_of(page.records.values);
     for (uint32_t i = 0; i < page.records.count; i++) {
-        enum err err = common_record_take(engine, batch, pack_read_bin(&records), &origin);
-        if (err != OK && err != ERR_VERSION)
-            engine_notice(engine, "a record from another node of this agency was rejected: %s", err_text(err));
+        const struct bytes record = pack_read_bin(&records);
+        unapplied_record_note(engine, record, &origin, common_record_take(engine, batch, record, &origin));
     }
     if ((uint32_t)page.answer == asker_mark(engine->node_id)) page_note(agreements_of(engine)->records, &page);
     common_records_again(engine);
@@ -467,6 +467,11 @@ static bool sibling_returned(const struct engine *engine, struct common_records 
 
 void common_records_again(struct engine *engine) {
     if (agreements_of(engine)->records) agreements_of(engine)->records->again = true;
+}
+
+void common_records_ask(struct engine *engine) {
+    agreements_of(engine)->records->ask_due_ms = 0;
+    common_records_again(engine);
 }
 
 /* Has this node published a direct block since the last check? Its sibling nodes must then be told, so that they can deliver the

@@ -60,6 +60,8 @@ statement_handler common_hear_ask, common_hear_records;
    of their own, which go to basic siblings too (ownlog/node_levels.h). */
 bool common_record_ends(struct bytes record);
 bool common_page_ends(struct bytes text);
+/* Is it a setting that access depends on (access_guards)? */
+bool common_record_guards(struct bytes record);
 /* Visits the permissions and requests in the text of a statement of type COMMON_RECORDS_TYPE. */
 struct dialogue;
 typedef void common_derived_visit(void *context, const struct dialogue *dialogue, struct bytes value);
@@ -72,6 +74,8 @@ enum err common_joined_write(struct buf *out, bool complete, struct bytes record
 
 /* Notes that a shared record may have changed, so that the next round of the engine's loop checks them. */
 void common_records_again(struct engine *engine);
+/* Asks the siblings soon for the records that are missing here. */
+void common_records_ask(struct engine *engine);
 /* Call before the node's files are first read, so that changes made while the node was stopped are sent to the other nodes. */
 void common_records_begin(struct engine *engine);
 /* Exchanges shared records with this agency's other nodes. Call periodically, after pins_look. False: call again soon. */

@@ -10,6 +10,7 @@
 #include "node/engine/siblings/descent.h"
 #include "node/engine/siblings/shared_access.h"
 #include "node/engine/siblings/shared_pins.h"
+#include "node/engine/siblings/unapplied.h"
 #include "node/store/keys.h"
 
 #include <stdio.h>
@@ -272,9 +273,7 @@ void origin_hear(struct engine *engine, struct store_batch *batch, const struct 
     if (memcmp(seen->node_id, engine->node_id, NODE_ID_BYTES) == 0 || !change_said_read(&said, seen->item->text)) return;
     memcpy(origin.node_id, seen->node_id, NODE_ID_BYTES);
     memcpy(origin.by, said.by, sizeof origin.by);
-    enum err err = common_record_take(engine, batch, said.record, &origin);
-    if (err != OK && err != ERR_VERSION)
-        engine_notice(engine, "a change from another node of this agency was rejected: %s", err_text(err));
+    unapplied_record_note(engine, said.record, &origin, common_record_take(engine, batch, said.record, &origin));
     common_records_again(engine);
 }
 

@@ -6,18 +6,18 @@
 #include "node/engine/policy/agreements.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/exchange/exchange.h"
+#include "node/engine/siblings/access_room.h"
 #include "node/engine/siblings/constituent_grants.h"
 #include "node/engine/siblings/decisions.h"
 #include "node/engine/siblings/lost_grants.h"
 #include "node/engine/exchange/dialogue.h"
 #include "node/store/keys.h"
 #include "node/engine/siblings/suspensions.h"
+#include "node/engine/siblings/unapplied.h"
 #include "node/identity/trust_origin.h"
 
 #include <string.h>
 
-/* most shared access settings: more than all subscriptions, tokens and clients together, including removed ones */
-#define ROWS_MAX   131072
 #define KEY_BYTES  512
 #define LINE_BYTES (40 * 1024) /* longest line of an access file that is shared with sibling nodes; it must fit into one message */
 
@@ -42,6 +42,7 @@ static bool row_next(const struct engine *engine, uint64_t file, bool due, size_
 /* Stores a shared access setting in the row at `index`, or (SIZE_MAX) in a new row, and notes that the sibling nodes must be
    told. */
 static enum err row_put(struct engine *engine, struct store_batch *batch, size_t index, const struct access_line *line) {
+    if (index == SIZE_MAX && !access_room_for(engine, line->file)) return ERR_FULL;
     exchanges_of(engine)->access_noted = true;
     return dialogue_keep(engine, batch, &dialogue_access, index, engine->agency_id, line);
 }
@@ -159,12 +160,8 @@ static bool plain(void *row) {
     return line->key.size > 0;
 }
 
-static bool stays(const void *row) {
-    const struct access_line *line = row;
-    /* Nothing applies these, so they are due for good. */
-    if (line->file == ACCESS_ROUTES || line->file == ACCESS_CONSTITUENT) return line->text.size > 0;
-    return line->file != ACCESS_MATTER && (line->key.size == 0 || line->text.size > 0 || line->due);
-}
+/* Only access_room_work drops rows, because a walk over the table may add some. */
+static bool stays(const void *row) { return row != NULL; }
 
 static const struct dialogue_key keys[] = {DIALOGUE_KEY(access_line, key), DIALOGUE_KEY(access_line, file), {0}};
 static const struct dialogue_message messages[] = {{0}};
@@ -172,7 +169,7 @@ static const struct dialogue_message messages[] = {{0}};
 const struct dialogue dialogue_access = {
     .kind = ROW_ACCESS,
     .records = access_rows_of,
-    .max = ROWS_MAX,
+    .max = ACCESS_ROWS_MAX,
     .row = access_line_schema,
     .keys = keys,
     .newer = newer,
@@ -194,6 +191,7 @@ enum err access_take(struct engine *engine, struct store_batch *batch, struct by
         if (said.file == ACCESS_SUSPENDED) return suspension_note(engine, batch, said.text, &said, origin);
         return recorded ? origin_correct(engine, batch, &change, origin) : OK;
     }
+    if (!known && !access_room_for(engine, said.file)) return ERR_FULL;
     /* To record what a sibling's policy file changes here, compare it with this node's own policy file, which may differ from the
        one that the nodes last exchanged. If the own file is unreadable, compare with the default policy. */
     if (said.file == ACCESS_POLICY && policy_here(&before, engine) != OK) buf_clear(&before);
@@ -285,6 +283,7 @@ struct looking {
     uint64_t file, now_ms;
     bool first; /* this access file has never been read before, so its lines predate the sharing between nodes */
     enum err err;
+    enum err unwritten; /* why a file could not be read or written */
 };
 
 /* Records a line of a local access file as this node's change, if the line is new or edited. A sibling node's change to the line
@@ -371,9 +370,11 @@ static bool file_look(struct looking *looking, const struct access_kind *kind) {
         written = err == OK;
         if (written) others_done(looking);
     }
-    if (err != OK && err != ERR_NOT_FOUND)
+    if (err != OK && err != ERR_NOT_FOUND) {
+        looking->unwritten = err;
         engine_notice(looking->engine, "changes to %s from another node of this agency cannot be applied here: %s", kind->name,
                       err_text(err));
+    }
     buf_free(&file);
     buf_free(&changed);
     return written;
@@ -394,8 +395,9 @@ unsigned access_look(struct engine *engine) {
     struct exchanges *exchanges = exchanges_of(engine);
     int held;
     unsigned written = 0;
-    if (!exchanges->access_changed || access_hold(&held, engine->settings.dir, false) != OK)
-        return 0; /* nothing has changed, or a command holds the lock on the access files; in that case a later call tries again */
+    if (!exchanges->access_changed) return 0;
+    const enum err locked = access_hold(&held, engine->settings.dir, false);
+    if (locked != OK) return unapplied_files_note(engine, locked); /* a later call tries again */
     struct looking looking = {.engine = engine, .batch = store_batch_new(engine->store), .now_ms = engine_wall_ms(engine)};
     exchanges->access_changed = exchanges->access_noted = false;
     for (looking.file = 1; looking.file < ACCESS_FILE_END; looking.file++)
@@ -405,5 +407,5 @@ unsigned access_look(struct engine *engine) {
     if (exchanges->access_noted) common_records_again(engine);
     if (looking.err != OK)
         engine_notice(engine, "this node's access lists cannot be shared with the agency's other nodes: %s", err_text(looking.err));
-    return written;
+    return written | unapplied_files_note(engine, looking.unwritten != OK ? looking.unwritten : looking.err);
 }

@@ -63,7 +63,7 @@ struct bytes policy_entry_file(struct bytes text);
 void access_changed(struct engine *engine);
 bool access_due(const struct engine *engine);
 /* Records operators' changes to the files of tokens, clients and users, and applies other nodes' changes to them. Returns the files
-   that were written, one bit for each enum access_file. */
+   that have to be read again, one bit for each enum access_file. */
 unsigned access_look(struct engine *engine);
 
 #endif
