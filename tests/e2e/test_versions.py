@@ -5,8 +5,8 @@ import os
 import signal
 import subprocess
 
-from lib import (OK, PATIENCE, ROOT, bundle, check, check_equal, feed_id, indicator, indicators, main, must, skip, story,
-                 wait_until)
+from lib import (LATELY, OK, PATIENCE, ROOT, bundle, check, check_equal, feed_id, indicator, indicators, main, must, skip,
+                 story, wait_until)
 from versions import Version, released
 
 PARTNER = os.path.join(ROOT, "..", "shared", "partner", "partner.py")
@@ -129,6 +129,35 @@ def sibling_of_the_last_release(place):
     must(lambda: "suspect.example" in old("case", "show", "K-1").text, 60, "it has the agency's cases")
     old.upgrade()
     must(lambda: not named(), 60, "its upgrade closes the matter")
+
+
+@story
+def events_beside_the_last_release(place):
+    """Each node deletes from its own event. After the upgrade, each deletes from the other's."""
+    new, partner = Version(place, "new"), Version(place, "partner")
+    new.trust(partner)
+    old = Version(place, "old", released(), new)
+    partner("trust", "add", place.path("own.card", old("card").text), "--as", "own", "--yes")
+    for node in (new, old, partner):
+        node.start()
+
+    def send(node, event, left):
+        uuid = "6e1f0a72-4c3d-4b8e-9a55-0000000000%d%%d" % event
+        rows = [{"uuid": uuid % (i + 1), "type": "domain", "category": "Other", "to_ids": True, "timestamp": str(LATELY),
+                 "value": "e%d-%d.example" % (event, i)} for i in range(left)]
+        text = json.dumps({"Event": {"uuid": uuid % 0, "info": "A lure", "date": "2026-01-01", "distribution": "3",
+                                     "published": True, "timestamp": str(LATELY + 10 - left), "Attribute": rows}})
+        must(lambda: node("publish", place.path("event.json", text), "--tlp", "green", "--to", "partner").code == OK, 60,
+             "%s publishes" % node.name, node.log_tail)
+        must(lambda: all(each("export", "list").text.count("e%d-" % event) == left for each in (new, old, partner)), 60,
+             "all nodes block %d values of the event" % left, node.log_tail)
+
+    for event, node in enumerate((new, old)):
+        send(node, event, 3)
+        send(node, event, 2)
+    old.upgrade()
+    send(old, 0, 1)
+    send(new, 1, 1)
 
 
 class Partner:

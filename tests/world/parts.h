@@ -83,6 +83,8 @@ struct world {
     bool hands_over;     /* an orderly stop leaves a handover, as that of a node with a large store does */
     uint64_t digest;     /* of the time, sender and size of all messages so far */
     struct buf *wire;    /* if set, gets every message between nodes */
+    size_t sibling;      /* the node that takes turns with A; 0: none does */
+    unsigned turn;       /* an odd one is the sibling's */
     uint64_t give_up_ms; /* monotonic time at which a waiting command is interrupted; 0: never */
 };
 

@@ -35,6 +35,12 @@ void world_close(struct world *world);
 /* Declares a cmocka test whose simulation is cleaned up even after a failure. */
 #define world_test(story) cmocka_unit_test_teardown(story, world_teardown)
 int world_teardown(void **state);
+/* Declares the story once more. Agency a then has a second node, behind those of world_open, which gets every second command that
+   publishes, corrects, recalls, shares, tags or keeps constituents. WORLD_TURNS=1 or 2 runs any story so, and says which command is
+   the first to go there. */
+#define world_test_in_turns(story)                                                                                                 \
+    { #story " in turns", story, world_turns_setup, world_teardown, NULL }
+int world_turns_setup(void **state);
 
 /* Adds a node with `comity node add HOW`. It runs once world_start is called. */
 size_t world_join(struct world *world, const char *how, ...) __attribute__((format(printf, 2, 3)));

@@ -42,6 +42,7 @@ enum fact_kind {
     FACT_RESTRICTED = 66, /* keyed hashes of a value and of an object: a struct restriction, for a node that lacks the object */
     FACT_RESTRICTED_TOLD = 67, /* two own nodes: the first has told the second all restrictions (no value) */
     FACT_NEWS_READ = 70,       /* keyed hashes of a reader, and of the reader with the news: the key of the news (8 bytes) */
+    FACT_EVENT = 75,           /* a keyed hash of a MISP event, and for a part its maker and number: publish/event_memory.h */
 };
 
 #endif

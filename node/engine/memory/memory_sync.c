@@ -48,8 +48,9 @@ static unsigned lags_of(const struct engine *engine, const uint8_t *node_id) {
     if (!memory_heard(engine, node_id)) lags |= MEMORY_UNHEARD;
     if (!memory_confirmed(engine, node_id, memory_mark(engine))) lags |= MEMORY_UNCONFIRMED;
     if (!sibling_linked(engine, node_id)) return lags | MEMORY_UNLINKED;
-    const bool fetching = memory_sync_of(engine)->siblings[sibling_index(engine, node_id)].fetching != 0;
-    return fetching || (lags & MEMORY_UNHEARD) ? lags | MEMORY_ARRIVING : lags;
+    const struct memory_sibling *sibling = &memory_sync_of(engine)->siblings[sibling_index(engine, node_id)];
+    if (sibling->fetching != 0 || (lags & MEMORY_UNHEARD)) return lags | MEMORY_ARRIVING | MEMORY_DIFFERS;
+    return sibling->told != 0 || !sibling->greeted ? lags | MEMORY_DIFFERS : lags;
 }
 
 size_t memory_lagging(const struct engine *engine, unsigned lags, uint8_t nodes[][NODE_ID_BYTES]) {

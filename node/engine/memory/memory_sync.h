@@ -27,7 +27,8 @@ enum memory_lag {
     MEMORY_UNHEARD = 4,     /* not memory_heard */
     MEMORY_UNCONFIRMED = 8, /* not memory_confirmed for the present mark */
     MEMORY_UNLINKED = 16,   /* it may have made facts that this node cannot know of */
-    MEMORY_ARRIVING = 32    /* it is linked, and its facts are still being compared or fetched */
+    MEMORY_ARRIVING = 32,   /* it is linked, and its facts are still being compared or fetched */
+    MEMORY_DIFFERS = 64     /* the same, or it has yet to answer on a new link, or a fetch is about to begin */
 };
 /* Counts the unrevoked siblings that lag in one of these ways, and writes their ids unless `nodes` is null. */
 size_t memory_lagging(const struct engine *engine, unsigned lags, uint8_t nodes[][NODE_ID_BYTES]);

@@ -1,11 +1,14 @@
-/* DIR/misp-events has a file for all events whose UUIDs begin with the same two digits. Each line behind its head is
+/* Release 0.7.0 has a row of the store for each event: its UUID, its timestamp 8, its source 8, and the UUIDs of its attributes.
+
+   Before that, DIR/misp-events had a file for all events whose UUIDs begin with the same two digits. Each line behind its head is
    "UUID TIMESTAMP SOURCE ATTRIBUTE...", with SOURCE in hexadecimal. A malformed line is skipped, as the command did. The files are
-   removed once their rows are on disk; after a crash in between, the rows stay as they are. */
+   removed once their facts are on disk; after a crash in between, merging them again changes nothing. */
 #include "node/engine/migrations/event_import.h"
 
 #include "node/base/dir.h"
 #include "node/base/fields.h"
 #include "node/base/log.h"
+#include "node/engine/runtime/rows.h"
 #include "node/engine/runtime/runtime.h"
 
 #include <stdio.h>
@@ -15,6 +18,22 @@
 #define HEAD           "comity misp events 1"
 #define FILES          256
 #define FILE_BYTES_MAX (256 * 1024 * 1024)
+#define ROW_HEAD_BYTES (UUID_BYTES + 8 + 8)
+
+static enum err row_import(void *engine, const struct stored_row *row) {
+    const struct bytes value = row->value;
+    if (value.size < ROW_HEAD_BYTES || value.size % UUID_BYTES != 0) return ERR_CORRUPT;
+    struct event_state event = {.timestamp = get_be64(value.data + UUID_BYTES),
+                                .source = get_be64(value.data + UUID_BYTES + 8),
+                                .attributes = bytes_of(value.data + ROW_HEAD_BYTES, value.size - ROW_HEAD_BYTES)};
+    struct store *store = ((struct engine *)engine)->store;
+    struct store_batch *batch = store_batch_new(store);
+    memcpy(event.uuid, value.data, UUID_BYTES);
+    const enum err err = event_memory_merge(engine, batch, &event);
+    if (err == OK) rows_drop(batch, row->key);
+    store_commit(store, batch, 0);
+    return err;
+}
 
 static bool source_read(uint64_t *out, struct bytes word) {
     char text[17], *end;
@@ -42,20 +61,17 @@ static bool line_read(struct event_state *out, struct buf *attributes, struct by
 
 static enum err file_import(struct engine *engine, struct bytes text) {
     struct store_batch *batch = store_batch_new(engine->store);
-    struct buf attributes = {0}, room = {0};
+    struct buf attributes = {0};
     enum err err = OK;
     if (!bytes_equal_text(fields_split(&text, '\n'), HEAD)) text.size = 0;
     while (err == OK && text.size > 0) {
-        struct event_state event = {0}, known;
-        bool found = false;
+        struct event_state event = {0};
         if (!line_read(&event, &attributes, fields_split(&text, '\n'))) continue;
         err = buf_result(&attributes);
-        if (err == OK) err = event_memory_get(engine, event.uuid, &known, &room, &found);
-        if (err == OK && (!found || known.timestamp < event.timestamp)) err = event_memory_put(engine, batch, &event);
+        if (err == OK) err = event_memory_merge(engine, batch, &event);
     }
     store_commit(engine->store, batch, 0);
     buf_free(&attributes);
-    buf_free(&room);
     return err == OK ? store_durable(engine->store) : err;
 }
 
@@ -72,5 +88,5 @@ enum err event_import(struct engine *engine) {
             log_warn("%s cannot be moved into the store (%s): the next start tries again", name, err_text(err));
     }
     buf_free(&text);
-    return OK;
+    return rows_load(engine->store, ROW_RANGE(ROW_EVENT_PUBLISHED), row_import, engine);
 }

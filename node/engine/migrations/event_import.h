@@ -1,4 +1,4 @@
-/* event_import: up to release 0.6.0 the command kept the memory of MISP events in DIR/misp-events. This moves it into the store. */
+/* event_import: earlier releases remembered MISP events at each node alone. This moves that into the agency's memory. */
 #ifndef NODE_EVENT_IMPORT_H
 #define NODE_EVENT_IMPORT_H
 

@@ -8,6 +8,8 @@
    - The client may not recall it: a user or token does not see it, or it went to an agency that is not among the token's
      recipients. It stays in the memory, for a client who may.
 
+   A sibling may have published the event. A missing attribute whose object has not arrived from there also stays in the memory.
+
    A *draft* is an event that is not published in MISP. Its attributes go to nobody, but what it takes back ends at once. */
 #ifndef NODE_EVENTS_H
 #define NODE_EVENTS_H
@@ -38,7 +40,8 @@ struct events {
     struct buf listed;       /* the UUIDs of the feed's events, if `swept` */
     uint64_t source;         /* the feed; 0: none */
     bool swept, certain;
-    unsigned draft; /* enum control_draft: what the items that come now belong to */
+    uint64_t settle_ms; /* monotonic: until then the comparison waits for what the siblings remember */
+    unsigned draft;     /* enum control_draft: what the items that come now belong to */
 
     /* What events_settle.c has found: */
     uint64_t withdrawn, events_gone;

@@ -5,6 +5,7 @@
 #include "node/formats/values/own_list.h"
 #include "node/engine/publish/kept_follow.h"
 #include "node/control/requests_publish.h"
+#include "node/engine/memory/memory_sync.h"
 #include "node/engine/objects/holders.h"
 #include "node/engine/objects/object_shown.h"
 #include "node/engine/policy/principals.h"
@@ -19,18 +20,19 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define REASON "taken out of its MISP event or table"
+#define REASON      "taken out of its MISP event or table"
+#define SIBLINGS_MS 5000
 
 struct settling {
     struct engine *engine;
     struct client *client;
     struct events *events;
-    struct store_batch *batch; /* of the memory */
-    struct buf missed;         /* UUIDs of the attributes that have left their events */
-    struct buf present;        /* and of those that an event still has, as far as that matters */
-    struct buf settled;        /* UUIDs of the events whose rows are replaced or dropped, sorted */
-    struct buf left;           /* UUIDs of the events that have left the feed */
-    struct buf changed;        /* UUIDs of the events that were known, and have another state now */
+    struct buf memory;  /* its changes */
+    struct buf missed;  /* UUIDs of the attributes that have left their events */
+    struct buf present; /* and of those that an event still has, as far as that matters */
+    struct buf settled; /* UUIDs of the events whose rows are replaced or dropped, sorted */
+    struct buf left;    /* UUIDs of the events that have left the feed */
+    struct buf changed; /* UUIDs of the events that were known, and have another state now */
     size_t feed_had;
     struct ending_wait wait;
 };
@@ -109,6 +111,16 @@ static enum power attribute_power(const struct settling *work, const uint8_t uui
 
 /* --- one event --- */
 
+/* Appends the event's attributes that `has` lacks, and whose objects may yet come from a sibling. Nothing here can recall them. */
+static void awaited_put(struct buf *out, const struct settling *work, const struct event_state *event, struct bytes has) {
+    for (size_t at = 0; at < event->under_way.size; at += UUID_BYTES) {
+        const uint8_t *uuid = event->under_way.data + at;
+        if (!event_uuids_have(has, uuid) && event_uuids_have(event->attributes, uuid) &&
+            attribute_power(work, uuid) == POWER_ABSENT)
+            buf_put_raw(out, uuid, UUID_BYTES);
+    }
+}
+
 static bool doubtful(const struct events *events, size_t had, size_t has) {
     if (events->certain || had <= has) return false;
     return has == 0 || (had - has > EVENTS_FEW && has < had / 2);
@@ -124,10 +136,11 @@ static void event_fold(struct settling *work, struct event_state *state, const s
     struct events *events = work->events;
     const struct bytes had = state->attributes, has = bytes_of(sent->size ? events->attributes.data + sent->at : NULL, sent->size);
     const bool changed = events->certain || sent->timestamp > state->timestamp || sent->timestamp == 0;
-    const bool doubt = changed && doubtful(events, had.size / UUID_BYTES, has.size / UUID_BYTES);
     const bool limited = work->client->principal.role != BY_LOGIN;
     struct buf next = {0};
     bool stay = false;
+    awaited_put(&next, work, state, has);
+    const bool doubt = changed && doubtful(events, (had.size - next.size) / UUID_BYTES, has.size / UUID_BYTES);
     buf_put(&next, has);
     for (size_t at = 0; at < had.size; at += UUID_BYTES) {
         const uint8_t *uuid = had.data + at;
@@ -166,7 +179,7 @@ static enum err event_settle(struct settling *work, const struct event_sent *sen
     }
     const bool same = found && state.timestamp == before.timestamp && state.source == before.source &&
                       bytes_equal(state.attributes, before.attributes);
-    if (err == OK && known && !same) err = event_memory_put(work->engine, work->batch, &state);
+    if (err == OK && known && !same) event_memory_put(&work->memory, &state);
     if (found && (!same || work->events->certain)) buf_put_raw(&work->changed, sent->uuid, UUID_BYTES);
     if (err == OK) buf_put(&work->present, state.attributes);
     buf_put_raw(&work->settled, sent->uuid, UUID_BYTES);
@@ -202,6 +215,22 @@ static void feed_look(void *context, const struct event_state *event) {
     if (!event_uuids_have(bytes_of_buf(&work->events->listed), event->uuid)) buf_put_raw(&work->left, event->uuid, UUID_BYTES);
 }
 
+static void event_leave(struct settling *work, struct event_state *event) {
+    struct buf awaited = {0};
+    awaited_put(&awaited, work, event, bytes_of(NULL, 0));
+    buf_put(&work->missed, event->attributes);
+    buf_put_raw(&work->settled, event->uuid, UUID_BYTES);
+    work->events->events_gone += awaited.size == 0 || awaited.size < event->attributes.size;
+    work->memory.failed |= awaited.failed;
+    event->attributes = bytes_of_buf(&awaited);
+    event->timestamp = 0;
+    if (awaited.size > 0)
+        event_memory_put(&work->memory, event);
+    else
+        event_memory_drop(&work->memory, event->uuid);
+    buf_free(&awaited);
+}
+
 static enum err feed_compare(struct settling *work) {
     struct events *events = work->events;
     struct buf room = {0};
@@ -219,10 +248,7 @@ static enum err feed_compare(struct settling *work) {
                 events->kept += attribute_power(work, event.attributes.data + k) != POWER_ABSENT;
             continue;
         }
-        buf_put(&work->missed, event.attributes);
-        buf_put_raw(&work->settled, event.uuid, UUID_BYTES);
-        event_memory_drop(work->engine, work->batch, event.uuid);
-        events->events_gone++;
+        event_leave(work, &event);
     }
     event_uuids_sort(&work->settled, 0);
     buf_free(&room);
@@ -313,14 +339,14 @@ static enum err gone_recall(struct settling *work) {
 }
 
 /* The operator's own archive also speaks for what was published from its files. */
-static void copies_follow(struct settling *work) {
+static void copies_follow(struct settling *work, struct store_batch *batch) {
     struct kept_change change = {.here = true, .earlier_too = true};
     char head[MISP_ID_BYTES];
     list_author(change.author, list_of(work));
     if (work->client->principal.role != BY_LOGIN || !own_list_is(list_of(work), work->engine->agency_id)) return;
     for (size_t at = 0; at < work->changed.size; at += UUID_BYTES) {
         change.id = id_of(head, work, MISP_HEAD, work->changed.data + at);
-        kept_follow_note(work->engine, work->batch, &change);
+        kept_follow_note(work->engine, batch, &change);
     }
 }
 
@@ -334,7 +360,6 @@ static enum err settle(struct settling *work) {
     if (work->missed.failed || work->present.failed || work->settled.failed || work->left.failed || events->gone.failed)
         err = ERR_MEMORY;
     if (err == OK) err = gone_recall(work);
-    if (err == OK && !publishing_of(work->client)->publication.lint) copies_follow(work);
     return err == OK ? buf_result(&work->changed) : err;
 }
 
@@ -360,20 +385,27 @@ static enum err go_on(struct engine *engine, struct client *client) {
     return answer(client);
 }
 
-enum err events_ask_settle(struct engine *engine, struct client *client, const struct frame *frame) {
-    const struct publishing *publishing = publishing_of(client);
-    enum err err = publishing_open(client);
-    if (err != OK) return err;
-    engine_settle(engine);
-    struct settling work = {
-        .engine = engine, .client = client, .events = &publishing_of(client)->events, .batch = store_batch_new(engine->store)};
-    err = settle(&work);
-    if (err == OK && !publishing->publication.lint) {
-        store_commit(engine->store, work.batch, 0);
-        err = store_durable(engine->store);
-    } else {
-        store_batch_free(work.batch);
+static enum err memory_keep(struct settling *work) {
+    struct engine *engine = work->engine;
+    struct store_batch *batch = store_batch_new(engine->store);
+    copies_follow(work, batch);
+    const enum err err = event_memory_write(engine, batch, &work->memory);
+    store_commit(engine->store, batch, 0);
+    return err == OK ? store_durable(engine->store) : err;
+}
+
+/* A node that has just started, or got its link back, may not know yet what the events had. */
+static enum err settle_go_on(struct engine *engine, struct client *client) {
+    struct settling work = {.engine = engine, .client = client, .events = &publishing_of(client)->events};
+    const bool compares = work.events->sent.size > 0 || work.events->swept;
+    if (compares && engine_monotonic_ms(engine) < work.events->settle_ms && memory_lagging(engine, MEMORY_DIFFERS, NULL) > 0) {
+        engine_wake_at(engine, work.events->settle_ms);
+        return OK;
     }
+    engine_settle(engine);
+    enum err err = settle(&work);
+    if (err == OK && !publishing_of(client)->publication.lint) err = memory_keep(&work);
+    buf_free(&work.memory);
     buf_free(&work.missed);
     buf_free(&work.present);
     buf_free(&work.settled);
@@ -384,6 +416,14 @@ enum err events_ask_settle(struct engine *engine, struct client *client, const s
         return err;
     }
     recall_asked_of(client)->wait = work.wait;
-    server_later(client, frame->tag, go_on);
+    server_later(client, client->tag, go_on);
     return go_on(engine, client);
+}
+
+enum err events_ask_settle(struct engine *engine, struct client *client, const struct frame *frame) {
+    const enum err err = publishing_open(client);
+    if (err != OK) return err;
+    publishing_of(client)->events.settle_ms = engine_monotonic_ms(engine) + SIBLINGS_MS;
+    server_later(client, frame->tag, settle_go_on);
+    return settle_go_on(engine, client);
 }

@@ -26,6 +26,7 @@ struct theft_rule theft_rule_of_fact(unsigned kind) {
     case FACT_STANDING_HOLD: return REVIEW("standing-hold", "comity evidence list");
     case FACT_LIST: return REVIEW("list", "comity publication list");
     case FACT_COPIED: return REVIEW("later-copy", "comity publication list");
+    case FACT_EVENT: return REVIEW("misp-event", "comity publication list");
     case FACT_PUBLICATION_HANDED:   /* the recall itself is listed */
     case FACT_PUBLICATION_COMMENTS: /* the publication itself is listed */
     case FACT_NEWS_READ:            /* the answers and comments themselves stay */

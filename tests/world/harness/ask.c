@@ -19,6 +19,7 @@
 
 #define WORDS_MAX  64
 #define LINE_BYTES 4096
+#define TURN_MS    (5 * SECOND) /* a person needs that long to go to the other node */
 
 static const struct command *const commands[] = {
     &cmd_init,        &cmd_card,         &cmd_trust,     &cmd_publish, &cmd_search,   &cmd_related,      &cmd_get,
@@ -100,17 +101,29 @@ static void root_keys_bring(const char *dir, const char *copy) {
         if (dir_path(from, dir, names[i]) == OK && dir_path(to, copy, names[i]) == OK) (void)!folder_file_copy(from, to, 0600);
 }
 
+static bool is_siblings_turn(struct world *world, size_t node, const char *command) {
+    static const char *const acts[] = {"publish", "correct", "recall", "share", "tag", "constituent"};
+    if (node != A || world->sibling == 0 || !world->nodes[A].engine) return false;
+    for (size_t i = 0; i < sizeof acts / sizeof *acts; i++)
+        if (strcmp(command, acts[i]) == 0) return world->turn++ % 2 == 1;
+    return false;
+}
+
 static int ask(struct world *world, size_t node, const char *format, va_list arguments) {
     char line[LINE_BYTES], folder[] = "--dir", *words[WORDS_MAX] = {NULL}, comity[] = "comity";
     int size = vsnprintf(line, sizeof line, format, arguments);
     assert_true(size > 0 && (size_t)size < sizeof line);
     words[0] = comity;
     int count = 1 + words_of(line, words + 1);
+    const bool turns = is_siblings_turn(world, node, words[1]);
+    if (turns) node = world->sibling;
+    if (turns) world_run(world, TURN_MS);
     words[count++] = folder;
     words[count++] = world->nodes[node].dir;
     const char *copy = strcmp(words[1], "backup") == 0 && words[2][0] == '/' ? words[2] : NULL;
     const int code = world_command(world, count, words, bytes_of(NULL, 0));
     if (code == 0 && copy) root_keys_bring(world->nodes[node].dir, copy);
+    if (turns) world_run(world, TURN_MS);
     return code;
 }
 

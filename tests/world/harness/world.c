@@ -173,6 +173,24 @@ struct world *world_new(uint64_t seed, uint64_t start_ms) {
     return world;
 }
 
+static bool in_turns;
+
+int world_turns_setup(void **state) {
+    (void)state;
+    in_turns = true;
+    return 0;
+}
+
+static void turns_begin(struct world *world) {
+    const char *asked = getenv("WORLD_TURNS");
+    if (!in_turns && !asked) return;
+    const size_t sibling = world_join(world, "--from %s", world_dir(world, A));
+    world_start(world, sibling);
+    world_run(world, MINUTE);
+    world->sibling = sibling;
+    world->turn = asked && strcmp(asked, "1") == 0;
+}
+
 struct world *world_open(size_t nodes, uint64_t seed) {
     return world_open_where(nodes, seed, NULL);
 }
@@ -185,6 +203,7 @@ struct world *world_open_where(size_t nodes, uint64_t seed, bool (*pins)(size_t 
             if (i != j && (!pins || pins(i, j))) pin(world, i, j);
     for (size_t i = 0; i < nodes; i++) world_start(world, i);
     world_run(world, 5 * SECOND);
+    turns_begin(world);
     return world;
 }
 
@@ -208,6 +227,7 @@ void world_close(struct world *world) {
 int world_teardown(void **state) {
     (void)state;
     struct world *world = world_here;
+    in_turns = false;
     if (!world) return 0;
     world_streams_back(world);
     if (folder_remove(world->dir) != OK) return -1;

@@ -2,8 +2,14 @@
 #include "node/control/fetch_wire.h"
 #include "node/control/requests_publications.h"
 #include "node/control/requests_publish.h"
+#include "node/engine/memory/memory.h"
+#include "node/engine/objects/ends.h"
+#include "node/engine/publish/event_memory.h"
+#include "node/engine/runtime/rows.h"
+#include "node/engine/runtime/runtime.h"
 #include "node/formats/text/uuid.h"
 #include "tests/world/helpers/askers.h"
+#include "tests/world/helpers/police.h"
 #include "tests/world/parts.h"
 
 #include <setjmp.h>
@@ -20,12 +26,12 @@
 #define THEN      1789000000
 
 /* Its attributes are numbered from `first` to `last`, and the value of number 1 is v1.example. */
-struct event {
+struct lure {
     int number, later_s, first, last;
     bool draft;
 };
 
-static void event_put(struct buf *text, struct event event) {
+static void event_put(struct buf *text, struct lure event) {
     buf_put_format(text, "{\"Event\":{\"uuid\":\"" EVENT "\",\"info\":\"A lure\",\"date\":\"2023-11-01\",", event.number);
     buf_put_format(text, "\"distribution\":\"3\",\"timestamp\":\"%d\",\"published\":%s,\"Attribute\":[", THEN + event.later_s,
                    event.draft ? "false" : "true");
@@ -37,7 +43,7 @@ static void event_put(struct buf *text, struct event event) {
     buf_put_text(text, "]}}\n");
 }
 
-static const char *file_of(struct world *world, const char *name, struct event event) {
+static const char *file_of(struct world *world, const char *name, struct lure event) {
     struct buf text = {0};
     event_put(&text, event);
     buf_put_u8(&text, 0);
@@ -46,11 +52,13 @@ static const char *file_of(struct world *world, const char *name, struct event e
     return path;
 }
 
-static int send(struct world *world, struct event event, const char *how) {
-    const int code = world_ask(world, A, "publish %s --tlp green %s", file_of(world, "event", event), how);
+static int send_at(struct world *world, size_t node, struct lure event, const char *how) {
+    const int code = world_ask(world, node, "publish %s --tlp green %s", file_of(world, "event", event), how);
     world_run(world, 5 * SECOND);
     return code;
 }
+
+static int send(struct world *world, struct lure event, const char *how) { return send_at(world, A, event, how); }
 
 static void said(struct world *world, const char *text) {
     if (!strstr(world_said(world), text)) fail_msg("no \"%s\" in: %s", text, world_said(world));
@@ -66,16 +74,16 @@ static bool blocks(struct world *world, size_t node, int number) {
 static void test_the_memory_outlasts_a_crash(void **state) {
     (void)state;
     struct world *world = world_open(2, 1);
-    assert_int_equal(send(world, (struct event){0, 0, 1, 3, false}, "--to b"), 0);
+    assert_int_equal(send(world, (struct lure){0, 0, 1, 3, false}, "--to b"), 0);
     world_crash(world, A);
     world_start(world, A);
-    assert_int_equal(send(world, (struct event){0, 0, 1, 2, false}, "--to b"), 0);
+    assert_int_equal(send(world, (struct lure){0, 0, 1, 2, false}, "--to b"), 0);
     said(world, "may be a part");
     assert_true(blocks(world, B, 3));
-    assert_int_equal(send(world, (struct event){0, 100, 1, 2, false}, "--to b"), 0);
+    assert_int_equal(send(world, (struct lure){0, 100, 1, 2, false}, "--to b"), 0);
     world_run(world, MINUTE);
     assert_true(blocks(world, B, 2) && !blocks(world, B, 3));
-    (void)send(world, (struct event){0, 50, 1, 4, false}, "--to b");
+    (void)send(world, (struct lure){0, 50, 1, 4, false}, "--to b");
     said(world, "in a later state");
     assert_false(blocks(world, B, 4));
     world_close(world);
@@ -84,11 +92,11 @@ static void test_the_memory_outlasts_a_crash(void **state) {
 static void test_a_moved_attribute_stays(void **state) {
     (void)state;
     struct world *world = world_open(2, 2);
-    assert_int_equal(send(world, (struct event){0, 0, 1, 3, false}, "--to b"), 0);
-    assert_int_equal(send(world, (struct event){1, 100, 3, 4, false}, "--to b"), 0);
-    assert_int_equal(send(world, (struct event){0, 100, 1, 2, false}, "--to b"), 0);
+    assert_int_equal(send(world, (struct lure){0, 0, 1, 3, false}, "--to b"), 0);
+    assert_int_equal(send(world, (struct lure){1, 100, 3, 4, false}, "--to b"), 0);
+    assert_int_equal(send(world, (struct lure){0, 100, 1, 2, false}, "--to b"), 0);
     assert_true(blocks(world, B, 3));
-    assert_int_equal(send(world, (struct event){1, 200, 4, 4, false}, "--to b"), 0);
+    assert_int_equal(send(world, (struct lure){1, 200, 4, 4, false}, "--to b"), 0);
     assert_false(blocks(world, B, 3));
     world_close(world);
 }
@@ -96,11 +104,11 @@ static void test_a_moved_attribute_stays(void **state) {
 static void test_a_broken_export_needs_a_persons_word(void **state) {
     (void)state;
     struct world *world = world_open(2, 3);
-    assert_int_equal(send(world, (struct event){0, 0, 1, 40, false}, "--to b"), 0);
-    (void)send(world, (struct event){0, 100, 1, 2, false}, "--to b");
+    assert_int_equal(send(world, (struct lure){0, 0, 1, 40, false}, "--to b"), 0);
+    (void)send(world, (struct lure){0, 100, 1, 2, false}, "--to b");
     said(world, "NOT recalled");
     assert_true(blocks(world, B, 40));
-    assert_int_equal(send(world, (struct event){0, 100, 1, 2, false}, "--to b --recall-missing"), 0);
+    assert_int_equal(send(world, (struct lure){0, 100, 1, 2, false}, "--to b --recall-missing"), 0);
     assert_true(blocks(world, B, 2) && !blocks(world, B, 40));
     world_close(world);
 }
@@ -109,8 +117,8 @@ static void test_a_broken_export_needs_a_persons_word(void **state) {
 static void test_a_dry_run_foresees_and_changes_nothing(void **state) {
     (void)state;
     struct world *world = world_open(3, 4);
-    const struct event next = {0, 100, 2, 4, false};
-    assert_int_equal(send(world, (struct event){0, 0, 1, 3, false}, "--to b,c"), 0);
+    const struct lure next = {0, 100, 2, 4, false};
+    assert_int_equal(send(world, (struct lure){0, 0, 1, 3, false}, "--to b,c"), 0);
     assert_int_equal(send(world, next, "--to b --dry-run --json"), 0);
     said(world, "\"withdrawn\":1");
     said(world, "\"goes_named\":[\"v4.example\"]");
@@ -126,13 +134,13 @@ static void test_a_dry_run_foresees_and_changes_nothing(void **state) {
 static void test_a_draft_only_takes_back(void **state) {
     (void)state;
     struct world *world = world_open(2, 5);
-    assert_int_equal(send(world, (struct event){0, 0, 1, 2, false}, "--to b"), 0);
-    (void)send(world, (struct event){0, 100, 2, 3, true}, "--to b");
+    assert_int_equal(send(world, (struct lure){0, 0, 1, 2, false}, "--to b"), 0);
+    (void)send(world, (struct lure){0, 100, 2, 3, true}, "--to b");
     said(world, "not published in MISP");
     assert_true(!blocks(world, B, 1) && blocks(world, B, 2) && !blocks(world, B, 3));
-    assert_int_equal(send(world, (struct event){0, 100, 2, 3, false}, "--to b"), 0);
+    assert_int_equal(send(world, (struct lure){0, 100, 2, 3, false}, "--to b"), 0);
     assert_true(blocks(world, B, 3));
-    assert_int_equal(send(world, (struct event){1, 0, 4, 4, true}, "--to b --drafts"), 0);
+    assert_int_equal(send(world, (struct lure){1, 0, 4, 4, true}, "--to b --drafts"), 0);
     assert_true(blocks(world, B, 4));
     world_close(world);
 }
@@ -171,7 +179,7 @@ static void test_a_token_recalls_only_among_its_recipients(void **state) {
     struct world *world = world_open(3, 6);
     world_must(world, A, "token add narrow --may query,share --publish-to b");
     world_must(world, A, "token add wide --may query,share --publish-to b,c");
-    assert_int_equal(send(world, (struct event){0, 0, 1, 2, false}, "--to b,c"), 0);
+    assert_int_equal(send(world, (struct lure){0, 0, 1, 2, false}, "--to b,c"), 0);
     token_send(world, "narrow");
     assert_true(blocks(world, B, 2) && blocks(world, C, 2));
     token_send(world, "wide");
@@ -184,8 +192,8 @@ static void test_the_commands_folder_is_taken_over(void **state) {
     (void)state;
     struct world *world = world_open(2, 7);
     char path[512];
-    assert_int_equal(send(world, (struct event){1, 0, 1, 3, false}, "--to b"), 0);
-    assert_int_equal(send(world, (struct event){1, 0, 1, 1, false}, "--to b"), 0);
+    assert_int_equal(send(world, (struct lure){1, 0, 1, 3, false}, "--to b"), 0);
+    assert_int_equal(send(world, (struct lure){1, 0, 1, 1, false}, "--to b"), 0);
     world_stop(world, A);
     (void)snprintf(path, sizeof path, "%s/misp-events", world_dir(world, A));
     assert_int_equal(mkdir(path, 0700), 0);
@@ -197,9 +205,9 @@ static void test_the_commands_folder_is_taken_over(void **state) {
     world_start(world, A);
     world_run(world, MINUTE);
     assert_int_not_equal(access(path, F_OK), 0);
-    (void)send(world, (struct event){1, 50, 1, 4, false}, "--to b");
+    (void)send(world, (struct lure){1, 50, 1, 4, false}, "--to b");
     said(world, "in a later state");
-    assert_int_equal(send(world, (struct event){1, 200, 1, 1, false}, "--to b"), 0);
+    assert_int_equal(send(world, (struct lure){1, 200, 1, 1, false}, "--to b"), 0);
     assert_true(blocks(world, B, 1) && !blocks(world, B, 2) && !blocks(world, B, 4));
     world_close(world);
 }
@@ -217,6 +225,125 @@ static void test_a_report_goes_whole(void **state) {
     world_close(world);
 }
 
+/* --- several nodes --- */
+
+static void uuid_make(uint8_t out[static UUID_BYTES], bool event, int number) {
+    char text[64];
+    (void)snprintf(text, sizeof text, event ? EVENT : ATTRIBUTE, number);
+    assert_true(uuid_parse(out, bytes_of_text(text)));
+}
+
+static void count_visit(void *count, const struct event_state *event) { *(size_t *)count += event->attributes.size / UUID_BYTES; }
+
+static size_t remembered(struct world *world, size_t node) {
+    size_t count = 0;
+    assert_int_equal(event_memory_each(world->nodes[node].engine, count_visit, &count), OK);
+    return count;
+}
+
+/* Neither node has a key for hashes when the link breaks, so each makes its own. */
+static void test_what_two_nodes_remember_is_united(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 9);
+    const size_t second = police_sibling(world, A);
+    world_cut(world, A, second);
+    assert_int_equal(send_at(world, second, (struct lure){0, 100, 2, 4, false}, "--to b"), 0);
+    assert_int_equal(send(world, (struct lure){0, 0, 1, 3, false}, "--to b"), 0);
+    world_heal(world, A, second);
+    world_run(world, 2 * MINUTE);
+    assert_int_equal(end_table_of(world->nodes[A].engine)->key_count, 2);
+    assert_true(remembered(world, A) == 4 && remembered(world, second) == 4);
+    (void)send(world, (struct lure){0, 50, 1, 5, false}, "--to b");
+    said(world, "in a later state");
+    assert_int_equal(send(world, (struct lure){0, 200, 2, 3, false}, "--to b"), 0);
+    assert_true(!blocks(world, B, 1) && blocks(world, B, 2) && !blocks(world, B, 4) && !blocks(world, B, 5));
+    world_close(world);
+}
+
+static void test_a_node_that_was_off_waits_for_the_memory(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 10);
+    const size_t second = police_sibling(world, A);
+    world_stop(world, second);
+    assert_int_equal(send(world, (struct lure){0, 0, 1, 3, false}, "--to b"), 0);
+    world_run(world, 20 * MINUTE);
+    world_start(world, second);
+    while (!world_holds(world, second, "v3.example")) world_run(world, 10);
+    assert_int_equal(remembered(world, second), 0);
+    assert_int_equal(send_at(world, second, (struct lure){0, 100, 1, 2, false}, "--to b"), 0);
+    world_run(world, MINUTE);
+    assert_true(blocks(world, B, 2) && !blocks(world, B, 3));
+    world_close(world);
+}
+
+/* The first node's objects wait in its outbox, while its memory reaches the second. */
+static void test_an_attribute_that_is_under_way_is_not_forgotten(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 11);
+    const size_t second = police_sibling(world, A);
+    world->nodes[A].engine->signing_away = true;
+    (void)send(world, (struct lure){0, 0, 1, 3, false}, "--to b");
+    assert_true(remembered(world, second) == 3 && !blocks(world, second, 3));
+    assert_int_equal(send_at(world, second, (struct lure){0, 100, 1, 2, false}, "--to b"), 0);
+    world->nodes[A].engine->signing_away = false;
+    world_run(world, 2 * MINUTE);
+    assert_true(blocks(world, B, 3));
+    assert_int_equal(send_at(world, second, (struct lure){0, 200, 1, 2, false}, "--to b"), 0);
+    world_run(world, MINUTE);
+    assert_true(blocks(world, B, 2) && !blocks(world, B, 3));
+    world_close(world);
+}
+
+static void test_a_large_event_costs_what_has_changed(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 12);
+    const size_t second = police_sibling(world, A);
+    assert_int_equal(send(world, (struct lure){0, 0, 1, 400, false}, "--to b"), 0);
+    for (int i = 1; i <= 6; i++)
+        assert_int_equal(send_at(world, i % 2 ? second : A, (struct lure){0, i, 1 + i, 400 + i, false}, "--to b"), 0);
+    assert_true(!blocks(world, B, 6) && blocks(world, B, 7) && blocks(world, B, 406));
+    world_run(world, 20 * MINUTE);
+    assert_int_equal(remembered(world, second), 400);
+    assert_int_equal(memory_count(world->nodes[A].engine, FACT_EVENT), 1 + 4 + 1); /* the head, and each node's parts */
+    world_close(world);
+}
+
+/* Gives the node a row as release 0.7.0 wrote it, for the attributes `first` to `last`. */
+static void old_row_put(struct world *world, size_t node, struct lure event) {
+    struct store *store = world->nodes[node].engine->store;
+    struct store_batch *batch = store_batch_new(store);
+    struct buf value = {0};
+    uuid_make(buf_grow(&value, UUID_BYTES), true, event.number);
+    buf_put_u64(&value, THEN + (uint64_t)event.later_s);
+    buf_put_u64(&value, 0);
+    for (int i = event.first; i <= event.last; i++) uuid_make(buf_grow(&value, UUID_BYTES), false, i);
+    rows_put(batch, ROW_KEY(ROW_EVENT_PUBLISHED, store_id_mark(store, bytes_of(value.data, UUID_BYTES))), bytes_of_buf(&value));
+    store_commit(store, batch, 0);
+    buf_free(&value);
+    world_stop(world, node);
+    world_start(world, node);
+    world_run(world, MINUTE);
+}
+
+static void test_the_rows_of_two_upgraded_nodes_are_merged(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 13);
+    const size_t second = police_sibling(world, A);
+    bool left;
+    assert_int_equal(send(world, (struct lure){1, 0, 1, 4, false}, "--to b"), 0);
+    old_row_put(world, second, (struct lure){0, 100, 2, 4, false});
+    old_row_put(world, A, (struct lure){0, 0, 1, 3, false});
+    assert_int_equal(rows_any(world->nodes[A].engine->store, ROW_RANGE(ROW_EVENT_PUBLISHED), &left), OK);
+    assert_true(!left && remembered(world, A) == 8 && remembered(world, second) == 8);
+    (void)send(world, (struct lure){0, 50, 1, 5, false}, "--to b");
+    said(world, "in a later state");
+    assert_int_equal(send(world, (struct lure){1, 200, 2, 3, false}, "--to b"), 0);
+    assert_true(blocks(world, B, 1) && blocks(world, B, 4));
+    assert_int_equal(send(world, (struct lure){0, 200, 2, 3, false}, "--to b"), 0);
+    assert_true(!blocks(world, B, 1) && blocks(world, B, 2) && !blocks(world, B, 4));
+    world_close(world);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         world_test(test_the_memory_outlasts_a_crash),
@@ -227,6 +354,15 @@ int main(void) {
         world_test(test_a_token_recalls_only_among_its_recipients),
         world_test(test_the_commands_folder_is_taken_over),
         world_test(test_a_report_goes_whole),
+        world_test(test_what_two_nodes_remember_is_united),
+        world_test(test_a_node_that_was_off_waits_for_the_memory),
+        world_test(test_an_attribute_that_is_under_way_is_not_forgotten),
+        world_test(test_a_large_event_costs_what_has_changed),
+        world_test(test_the_rows_of_two_upgraded_nodes_are_merged),
+        world_test_in_turns(test_the_memory_outlasts_a_crash),
+        world_test_in_turns(test_a_moved_attribute_stays),
+        world_test_in_turns(test_a_broken_export_needs_a_persons_word),
+        world_test_in_turns(test_a_draft_only_takes_back),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
