@@ -6,7 +6,9 @@
 #include "node/engine/exchange/traces.h"
 #include "node/engine/memory/list_facts.h"
 #include "node/engine/memory/memory.h"
+#include "node/engine/memory/sent.h"
 #include "node/engine/objects/register.h"
+#include "node/engine/ownlog/publisher.h"
 #include "node/engine/notify/notifications.h"
 #include "node/engine/publications/whole_recall.h"
 #include "node/engine/recall/ends/ending.h"
@@ -45,5 +47,6 @@ static const struct memory_kind fact_kinds[] = {
 enum err learners_load(struct engine *engine) {
     memory_of(engine)->kinds = fact_kinds;
     memory_of(engine)->came_from = decision_fact_came;
+    publisher_of(engine)->sibling_readers = sent_reader_ids;
     return OK;
 }

@@ -276,6 +276,15 @@ bool sent_to_node(const struct sent_readers *readers, const uint8_t node_id[stat
     return reader_find(readers, node_id) != NULL;
 }
 
+enum err sent_reader_ids(struct engine *engine, const uint8_t *node_id, uint64_t seq, struct buf *out) {
+    struct sent_readers readers = {0};
+    const enum err err = sent_readers(engine, node_id, seq, &readers);
+    buf_put_raw(out, node_id, NODE_ID_BYTES);
+    for (size_t i = 0; i < readers.count; i++) buf_put_raw(out, readers.list[i].node_id, NODE_ID_BYTES);
+    sent_readers_free(&readers);
+    return err == OK ? buf_result(out) : err;
+}
+
 bool sent_to_agency(const struct engine *engine, const struct sent_readers *readers,
                     const uint8_t agency_id[static AGENCY_ID_BYTES]) {
     const struct agency *agency = engine_agency(engine, agency_id);

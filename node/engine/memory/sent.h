@@ -39,6 +39,8 @@ enum err sent_reader_add(struct sent_readers *readers, const uint8_t *node_id, c
    and only `node_id` can tell; `out` then has those that are known. ERR_MEMORY, ERR_CORRUPT, ERR_IO. */
 enum err sent_readers(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq,
                       struct sent_readers *out) MUST_USE;
+/* The same as ids of nodes, with that of the block's author. */
+enum err sent_reader_ids(struct engine *engine, const uint8_t *node_id, uint64_t seq, struct buf *out) MUST_USE;
 bool sent_to_agency(const struct engine *engine, const struct sent_readers *readers,
                     const uint8_t agency_id[static AGENCY_ID_BYTES]);
 bool sent_to_node(const struct sent_readers *readers, const uint8_t node_id[static NODE_ID_BYTES]);

@@ -245,6 +245,8 @@ struct publisher {
         size_t replaced;              /* so many bytes of them are the readers of a block that has a replacement */
     } readers[PUBLISHER_READERS_MAX]; /* cache of the recipient nodes of this node's blocks, replaced round-robin */
     size_t readers_next;
+    /* Appends the ids of the nodes that can read a block of another node of this agency. learners_load sets it. */
+    enum err (*sibling_readers)(struct engine *engine, const uint8_t *node_id, uint64_t seq, struct buf *out);
 };
 MODULE_STATE(publisher);
 

@@ -10,9 +10,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Checks whether an object was published before, and which agencies have it. */
+/* Checks whether an object was published before, and which agencies have it.
 
-#define FETCH_MS (3600ull * 1000) /* the time that a reader needs for what it has missed */
+   A MISP event gives all its objects a new date with each change, so only the stored objects show which of them are unchanged. For
+   those the items of the agency's other nodes count too. Of an edition they only show which of this node's own are outdated. */
+
+#define FETCH_MS   (3600ull * 1000) /* the time that a reader needs for what it has missed */
+#define NODE_SHIFT 56               /* the number of another node's block has 1 + the index of that node here */
 
 void publisher_known_free(struct engine *engine) {
     struct publisher *publisher = publisher_of(engine);
@@ -42,7 +46,7 @@ void publisher_readers_forget(struct engine *engine) {
     for (size_t i = 0; i < PUBLISHER_READERS_MAX; i++) publisher_of(engine)->readers[i].block = 0;
 }
 
-/* Returns the cache slot with the readers of one of this node's blocks and of its replacement; SIZE_MAX: they cannot be read. The
+/* Returns the cache slot with the readers of a block and of its replacement; SIZE_MAX: they cannot be read. The
    cache helps because consecutive objects are usually in the same few blocks. */
 static size_t readers_of(struct engine *engine, uint64_t block) {
     struct publisher *publisher = publisher_of(engine);
@@ -53,9 +57,15 @@ static size_t readers_of(struct engine *engine, uint64_t block) {
     struct block_readers *readers = &publisher->readers[place];
     readers->block = 0;
     buf_clear(&readers->node_ids);
-    if (readers_put(engine, block, &readers->node_ids) != OK) return SIZE_MAX;
-    bool replaced;
-    if (rows_get_numbers(engine->store, ROW_KEY(ROW_RECALL_CARRIER, block), &carrier, 1, &replaced) != OK) return SIZE_MAX;
+    bool replaced = false;
+    if (block >> NODE_SHIFT) {
+        const uint8_t *node_id = gossip_agency(engine->gossip, 0)->nodes[(block >> NODE_SHIFT) - 1].id;
+        if (publisher->sibling_readers(engine, node_id, block & ((1ull << NODE_SHIFT) - 1), &readers->node_ids) != OK)
+            return SIZE_MAX;
+    } else if (readers_put(engine, block, &readers->node_ids) != OK ||
+               rows_get_numbers(engine->store, ROW_KEY(ROW_RECALL_CARRIER, block), &carrier, 1, &replaced) != OK) {
+        return SIZE_MAX;
+    }
     readers->replaced = replaced ? readers->node_ids.size : 0;
     if (replaced) (void)readers_put(engine, carrier, &readers->node_ids);
     readers->block = block;
@@ -90,7 +100,35 @@ static bool same_version(struct engine *engine, const struct item *held, const s
     return same;
 }
 
-/* Was this block of the node sealed to a partner in the audience? */
+static bool is_edition(const struct comparing *comparing) {
+    return (comparing->flags & CONTROL_ITEM_GENERATED) && list_set(comparing->publication->list);
+}
+
+/* The number of the page's block, as readers_of takes it. 0: its items do not count. */
+static uint64_t block_of(const struct engine *engine, const struct page_head *head, const struct comparing *comparing) {
+    if (memcmp(head->node_id, engine->node_id, NODE_ID_BYTES) == 0) return head->seq;
+    const struct agency *own = gossip_agency(engine->gossip, 0);
+    const bool counts = (comparing->flags & CONTROL_ITEM_CONVERTED) || is_edition(comparing);
+    const struct agency_node *node = counts ? agency_node_find(own, head->node_id) : NULL;
+    return node ? (uint64_t)(node - own->nodes + 1) << NODE_SHIFT | head->seq : 0;
+}
+
+/* Can a sibling's item stand for the same one of this node? Not if that node is gone, for its readers may never have fetched it.
+   Nor if a later version was stored here first, because the two nodes did not hear each other. Reads pages. */
+static bool sibling_serves(struct engine *engine, const struct comparing *comparing, uint64_t block, uint64_t modified_ms) {
+    struct page_head head;
+    struct item held;
+    struct bytes encoded;
+    if (!(comparing->flags & CONTROL_ITEM_CONVERTED)) return false;
+    if (gossip_agency(engine->gossip, 0)->nodes[(block >> NODE_SHIFT) - 1].revoked) return false;
+    for (size_t i = 0; i < comparing->left; i++)
+        if (store_item(engine->store, publisher_of(engine)->hits[i], &head, &held, &encoded) == OK &&
+            bytes_equal(held.id, comparing->item->id) && block_of(engine, &head, comparing) != 0 && held.modified_ms > modified_ms)
+            return false;
+    return true;
+}
+
+/* Was this block sealed to a partner in the audience? */
 static bool shares_reader(struct engine *engine, const struct audience *audience, uint64_t block) {
     const size_t place = readers_of(engine, block);
     if (place == SIZE_MAX) return false;
@@ -105,14 +143,13 @@ static bool shares_reader(struct engine *engine, const struct audience *audience
 /* Has the item's source changed since this version under other terms? Then no older version stands for it, as when an event's label
    is raised and lowered again. The same event under two labels, for two audiences, is no change; a later event or edition that is
    stricter towards the same readers is one. */
-static bool source_moved_on(struct engine *engine, const struct page_head *head, const struct item *held,
-                            const struct comparing *comparing) {
+static bool source_moved_on(struct engine *engine, uint64_t block, const struct item *held, const struct comparing *comparing) {
     const struct item *item = comparing->item;
     const bool converted = comparing->flags & CONTROL_ITEM_CONVERTED;
-    const bool edition = (comparing->flags & CONTROL_ITEM_GENERATED) && list_set(comparing->publication->list);
+    const bool edition = is_edition(comparing);
     if (!(converted || edition) || item->modified_ms <= held->modified_ms) return false;
     if (converted && novelty_of(held, item, comparing->flags, false) > NOVELTY_TERMS) return true;
-    return item->tlp > held->tlp && (edition || shares_reader(engine, &comparing->publication->audience, head->seq));
+    return item->tlp > held->tlp && (edition || shares_reader(engine, &comparing->publication->audience, block));
 }
 
 void publisher_find(struct engine *engine, const struct item *item) {
@@ -130,7 +167,7 @@ void publisher_find(struct engine *engine, const struct item *item) {
     if (!publisher->hits) publisher->hit_count = 0;
 }
 
-/* Finds the next of this node's stored items that has the same content as the item, going from the newest to the oldest. */
+/* Finds the next stored item that has the same content as the item, going from the newest to the oldest. */
 static bool same_next(struct engine *engine, struct comparing *comparing) {
     const struct item *item = comparing->item;
     struct item held;
@@ -140,9 +177,10 @@ static bool same_next(struct engine *engine, struct comparing *comparing) {
         struct bytes encoded;
         uint64_t cursor = publisher->hits[--comparing->left];
         if (store_item(engine->store, cursor, &head, &held, &encoded) != OK) continue;
-        if (memcmp(head.node_id, engine->node_id, NODE_ID_BYTES) != 0 || !bytes_equal(held.id, item->id)) continue;
+        const uint64_t block = block_of(engine, &head, comparing);
+        if (block == 0 || !bytes_equal(held.id, item->id)) continue;
         const bool other_terms = !novelty_same_terms(&held, item);
-        if (other_terms && !source_moved_on(engine, &head, &held, comparing)) continue;
+        if (other_terms && !source_moved_on(engine, block, &held, comparing)) continue;
         if (comparing->counts && !comparing->counts(engine, comparing->publication, &head, cursor, &held)) continue;
         if (other_terms) break;
         if (!same_version(engine, &held, comparing)) {
@@ -154,8 +192,9 @@ static bool same_next(struct engine *engine, struct comparing *comparing) {
             if (newer) comparing->left = 0;
             continue;
         }
+        if (block >> NODE_SHIFT && !sibling_serves(engine, comparing, block, held.modified_ms)) continue;
         buf_put_u64(&publisher->same, cursor);
-        buf_put_u64(&publisher->same, head.seq);
+        buf_put_u64(&publisher->same, block);
         if (publisher->same.failed) engine_fail(engine, "out of memory for previously published items");
         return !publisher->same.failed;
     }

@@ -251,11 +251,13 @@ static void again_allow(struct engine *engine, const struct publication *publica
     store_commit(engine->store, batch, 0);
 }
 
-/* Each list has items of its own, so that it can end them alone. What has left a list is still stored, and may return. */
+/* Each list has items of its own, so that it can end them alone. What has left a list is still stored, and may return. So is
+   an ended item of a sibling, until that node has recalled it. */
 static bool is_same_list(struct engine *engine, const struct publication *publication, const struct page_head *head,
                          uint64_t cursor, const struct item *held) {
     if (!list_same(list_of_block(engine, head->node_id, head->seq), publication->list)) return false;
-    return !list_set(publication->list) || !object_ended(engine, head, cursor, held);
+    const bool own = memcmp(head->node_id, engine->node_id, NODE_ID_BYTES) == 0;
+    return (own && !list_set(publication->list)) || !object_ended(engine, head, cursor, held);
 }
 
 /* May this sender say such a thing at all? */

@@ -273,6 +273,11 @@ int main(void) {
         world_test(test_an_erased_attribute_stays_out),
         world_test(test_a_wrong_attribute_does_not_return),
         world_test(test_a_person_changes_with_any_attribute),
+        world_test_in_turns(test_corrected_tags_stay),
+        world_test_in_turns(test_an_old_file_lowers_no_corrected_label),
+        world_test_in_turns(test_back_to_a_stricter_label),
+        world_test_in_turns(test_a_list_goes_back_to_a_stricter_label),
+        world_test_in_turns(test_a_wrong_attribute_does_not_return),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

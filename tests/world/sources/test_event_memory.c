@@ -308,6 +308,24 @@ static void test_a_large_event_costs_what_has_changed(void **state) {
     world_close(world);
 }
 
+/* As at one node: b and c keep the attributes that have not changed, and d gets them without a new version. */
+static void test_unchanged_attributes_are_known_at_the_sibling(void **state) {
+    (void)state;
+    struct world *world = world_open(4, 14);
+    const size_t second = police_sibling(world, A);
+    assert_int_equal(send(world, (struct lure){0, 0, 1, 3, false}, "--to b,c"), 0);
+    assert_int_equal(send_at(world, second, (struct lure){0, 100, 1, 4, false}, "--to b --json"), 0);
+    said(world, "\"known\":3");
+    assert_int_equal(send_at(world, second, (struct lure){0, 200, 2, 4, false}, "--to b,d"), 0);
+    world_run(world, 2 * MINUTE);
+    assert_true(blocks(world, C, 2) && !blocks(world, C, 1) && !blocks(world, C, 4));
+    assert_true(blocks(world, D, 2) && blocks(world, D, 4) && !blocks(world, D, 1));
+    assert_int_equal(send(world, (struct lure){0, 300, 3, 4, false}, "--to b"), 0);
+    world_run(world, 2 * MINUTE);
+    assert_true(!blocks(world, B, 2) && !blocks(world, C, 2) && !blocks(world, D, 2) && blocks(world, D, 3));
+    world_close(world);
+}
+
 /* Gives the node a row as release 0.7.0 wrote it, for the attributes `first` to `last`. */
 static void old_row_put(struct world *world, size_t node, struct lure event) {
     struct store *store = world->nodes[node].engine->store;
@@ -358,10 +376,12 @@ int main(void) {
         world_test(test_a_node_that_was_off_waits_for_the_memory),
         world_test(test_an_attribute_that_is_under_way_is_not_forgotten),
         world_test(test_a_large_event_costs_what_has_changed),
+        world_test(test_unchanged_attributes_are_known_at_the_sibling),
         world_test(test_the_rows_of_two_upgraded_nodes_are_merged),
         world_test_in_turns(test_the_memory_outlasts_a_crash),
         world_test_in_turns(test_a_moved_attribute_stays),
         world_test_in_turns(test_a_broken_export_needs_a_persons_word),
+        world_test_in_turns(test_a_dry_run_foresees_and_changes_nothing),
         world_test_in_turns(test_a_draft_only_takes_back),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
