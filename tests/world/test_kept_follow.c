@@ -102,8 +102,26 @@ static void test_raising_outlasts_a_crash(void **state) {
     assert_true(raised > 0);
 }
 
+static void test_an_event_is_changed_raised_and_imported_again(void **state) {
+    struct world *world = *state = world_open(2, 4);
+    keep(world, A, "3", "flat.example", 900);
+    world_must(world, A, "share " HEAD " --to b");
+    keep(world, A, "3", "creek.example", 600);
+    world_run(world, MINUTE);
+    assert_true(world_finds(world, B, "mud.example") && !world_finds(world, B, "flat.example"));
+    world_must(world, A, "correct " HEAD " --tlp red --reason operation");
+    world_run(world, MINUTE);
+    assert_false(world_finds(world, B, "mud.example"));
+    keep(world, A, "3", "sand.example", 0);
+    world_run(world, MINUTE);
+    assert_true(is_red(world, A, "mud.example") && is_red(world, A, "sand.example") && !world_finds(world, A, "creek.example"));
+    world_close(world);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {world_test(test_a_sibling_takes_its_copies_back), world_test(test_an_import_at_another_node),
-                                       world_test(test_raising_outlasts_a_crash)};
+                                       world_test(test_raising_outlasts_a_crash),
+                                       world_test(test_an_event_is_changed_raised_and_imported_again),
+                                       world_test_in_turns(test_an_event_is_changed_raised_and_imported_again)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -294,6 +294,13 @@ int main(void) {
         world_test(a_tag_follows_its_object_to_a_stricter_label),
         world_test(a_persons_search_and_erasure_find_tags),
         world_test(a_filter_reads_only_where_the_tag_is),
+        world_test_in_turns(tags_are_written_selected_and_removed),
+        world_test_in_turns(nobody_notices_or_overwrites_a_stricter_tag),
+        world_test_in_turns(a_tag_needs_no_object_and_restricts_nothing),
+        world_test_in_turns(a_replaced_value_is_new),
+        world_test_in_turns(an_event_takes_its_tag_itself),
+        world_test_in_turns(a_tag_follows_its_object_to_a_stricter_label),
+        world_test_in_turns(a_persons_search_and_erasure_find_tags),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -196,11 +196,17 @@ static void test_a_contact_is_found_and_erased(void **state) {
 }
 
 int main(void) {
-    const struct CMUnitTest tests[] = {world_test(test_a_spreadsheet_is_read_as_people_keep_it),
-                                       world_test(test_a_load_applies_whole_or_not_at_all),
-                                       world_test(test_the_table_routes_own_rows),
-                                       world_test(test_a_contact_is_found_and_erased),
-                                       world_test(test_a_partners_word_does_not_block_a_constituent),
-                                       world_test(test_the_table_needs_the_right_and_the_sight_of_all_findings)};
+    const struct CMUnitTest tests[] = {
+        world_test(test_a_spreadsheet_is_read_as_people_keep_it),
+        world_test(test_a_load_applies_whole_or_not_at_all),
+        world_test(test_the_table_routes_own_rows),
+        world_test(test_a_contact_is_found_and_erased),
+        world_test(test_a_partners_word_does_not_block_a_constituent),
+        world_test(test_the_table_needs_the_right_and_the_sight_of_all_findings),
+        world_test_in_turns(test_a_spreadsheet_is_read_as_people_keep_it),
+        world_test_in_turns(test_a_load_applies_whole_or_not_at_all),
+        world_test_in_turns(test_the_table_routes_own_rows),
+        world_test_in_turns(test_the_table_needs_the_right_and_the_sight_of_all_findings),
+    };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

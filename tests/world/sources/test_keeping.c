@@ -107,6 +107,10 @@ int main(void) {
         world_test(a_named_source_keeps_the_own_label),
         world_test(what_was_kept_first_stays_free),
         world_test(a_fetched_list_is_a_source_but_the_own_misp_is_none),
+        world_test_in_turns(an_import_keeps_a_partners_label),
+        world_test_in_turns(a_named_source_keeps_the_own_label),
+        world_test_in_turns(what_was_kept_first_stays_free),
+        world_test_in_turns(a_fetched_list_is_a_source_but_the_own_misp_is_none),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
