@@ -35,8 +35,7 @@ struct located {
 static_assert(CASE_ID_BYTES <= AGENCY_ID_BYTES);
 
 static bool has_content(const struct item *item) {
-    return bytes_equal_text(item->type, "file") &&
-           jsonpick_exists(item->text, FILE_OBJECT_PARTS_KEY);
+    return bytes_equal_text(item->type, "file") && jsonpick_exists(item->text, FILE_OBJECT_PARTS_KEY);
 }
 
 /* --- the table --- */

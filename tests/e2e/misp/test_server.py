@@ -173,8 +173,8 @@ def own_events_are_not_overwritten(place):
                   index[0])
         misp.step("draft")
         misp.tape["draft"] = misp.tape["first"] | misp.tape["draft"]
-        check_equal(fetch(node, "add", "late", url, "--credentials", place.path("key", KEY), "--tlp", "green", "--tag", "share")[0], OK,
-                    "a list begins while the event is a draft")
+        check_equal(fetch(node, "add", "late", url, "--credentials", place.path("key", KEY), "--tlp", "green", "--tag", "share")[0],
+                    OK, "a list begins while the event is a draft")
         held = [each for each in node.feed("--from", "list:late") if FIRST in json.dumps(each["object"])]
         check_equal(({each["tlp"] for each in held}, "indicator" in {each["object"]["type"] for each in held}),
                     ({"TLP:AMBER+STRICT"}, False), "it keeps the draft closed, and blocks nothing of it")

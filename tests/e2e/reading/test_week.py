@@ -12,13 +12,15 @@ import itertools
 import json
 import os
 import re
+import sys
 import tarfile
 import time
 
 import zstandard
 
-import world
-from lib import OK, REFUSED, ROOT, check, check_equal, main, note, settle, skip, story
+sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
+import world  # noqa: E402
+from lib import OK, REFUSED, ROOT, check, check_equal, main, note, settle, skip, story  # noqa: E402
 
 DATA = os.path.join(os.environ.get("COMITY_SHARED", os.path.join(ROOT, "../shared")), "data")
 LIFE_DAYS = {"address": 90, "url": 180, "domain": 365}

@@ -4,12 +4,14 @@ import json
 import os
 import pty
 import subprocess
+import sys
 import uuid
 
-import one_time_codes
-import web
-from browser import Asker
-from lib import COMITY, LATELY, OK, REFUSED, check, check_equal, main, must, story
+sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
+import one_time_codes  # noqa: E402
+import web  # noqa: E402
+from browser import Asker  # noqa: E402
+from lib import COMITY, LATELY, OK, REFUSED, check, check_equal, main, must, story  # noqa: E402
 
 
 def unread(node, *words):
