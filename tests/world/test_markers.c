@@ -4,6 +4,8 @@
    further test makes all these requests about subjects whose texts are words, and lets the subjects end. Then the words are sought
    in the answer to every reading request, as each kind of reader, and in every export, file and store.
 
+   One test wraps the partner's value in files, and one tries pairs of acts on each kind of subject (markers/sequences.h).
+
    The requests and their fields come from the table of requests, so a new one is tested as soon as it has a row. If the node
    refuses the body that the test guesses, the test fails, and markers/samples.c needs a line. markers/markers.h describes the
    scene. */
@@ -33,6 +35,14 @@ static void restricted_value_in_each_field(void **state) {
     acting_each_restricted();
     stores_search();
     assert_true(words[0].stored);
+    scene_close();
+}
+
+static void restricted_value_in_each_wrapping(void **state) {
+    (void)state;
+    scene_open(ENDINGS);
+    scene_restrict();
+    acting_each_wrapping();
     scene_close();
 }
 
@@ -72,14 +82,15 @@ static void pairs_of_acts(void **state) {
 
 static void open_cells_are_open(void **state) {
     (void)state;
-    if (tests_run < 3 + ENDINGS) skip();
+    if (tests_run < 4 + ENDINGS) skip();
     faults_of_closed_cells();
     assert_int_equal(faults_taken(), 0);
 }
 
 int main(int count, char **arguments) {
-    struct CMUnitTest tests[4 + ENDINGS] = {world_test(restricted_value_in_each_field), world_test(word_in_each_field),
-                                            [2 + ENDINGS] = world_test(pairs_of_acts), cmocka_unit_test(open_cells_are_open)};
+    struct CMUnitTest tests[5 + ENDINGS] = {world_test(restricted_value_in_each_field), world_test(word_in_each_field),
+                                            [2 + ENDINGS] = world_test(pairs_of_acts),
+                                            world_test(restricted_value_in_each_wrapping), cmocka_unit_test(open_cells_are_open)};
     for (size_t i = 0; i < ENDINGS; i++)
         tests[2 + i] =
             (struct CMUnitTest){ending_names[i], after_ending, NULL, world_teardown, (void *)(uintptr_t)&ending_names[i]};

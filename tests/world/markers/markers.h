@@ -131,6 +131,10 @@ void acting_each_restricted(void);
 /* Makes each sample once with words in all its fields, and once more for each of its flags. */
 void acting_each_flag(void);
 
+/* --- wrapped.c --- */
+/* Sends files in which one of d's values is encoded, packed, or broken over lines. */
+void acting_each_wrapping(void);
+
 /* --- sequences.c --- */
 /* Opens the scene's world, and plays each pair of acts on each kind of subject. Turns 0, 1 and 2 give a pair different markers. */
 void sequences_run(size_t turn);
