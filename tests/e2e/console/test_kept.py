@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""An analyst shares, corrects, comments on, tags and recalls a kept MISP event in Chromium, as one object."""
+"""An analyst shares, corrects, comments on, tags and recalls a kept MISP event in Chromium, as one object, and vouches for a scan."""
 import json
 import os
 import sys
@@ -8,8 +8,10 @@ import uuid
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
 import web  # noqa: E402
+from api.described import ALL, Api  # noqa: E402
 from browser import Browser  # noqa: E402
-from lib import check_equal, main, must, story  # noqa: E402
+from lib import check, check_equal, main, must, story  # noqa: E402
+from reading.papers import pdf  # noqa: E402
 
 
 def event():
@@ -19,6 +21,15 @@ def event():
              for kind, value in (("domain", "sedge.example"), ("text", "It booms at dusk."))]
     return {"uuid": str(uuid.uuid4()), "info": "Bittern loader", "date": "2026-01-01", "timestamp": stamp, "published": False,
             "distribution": "3", "Tag": [{"name": "tlp:green"}, {"name": "look-again", "local": True}], "Attribute": parts}
+
+
+def agencies(place):
+    node, bank = nodes = place.mesh("cert.example", "bank.example", start=False)
+    web.enable(node)
+    web.configure(node, "web.second_factor", "optional")
+    place.start(*nodes)
+    must(lambda: web.listens(node), 20, "the web process listens")
+    return node, bank
 
 
 def correct(page, within, change):
@@ -32,11 +43,7 @@ def correct(page, within, change):
 @story
 def one_object(place):
     """The event is a draft at first."""
-    node, bank = nodes = place.mesh("cert.example", "bank.example", start=False)
-    web.enable(node)
-    web.configure(node, "web.second_factor", "optional")
-    place.start(*nodes)
-    must(lambda: web.listens(node), 20, "the web process listens")
+    node, bank = agencies(place)
     kept = event()
     dossier = "dossier?id=x-misp-event--" + kept["uuid"]
     assert node("publish", place.path("event.json", json.dumps({"Event": kept})), "--to", "self").code == 0
@@ -94,6 +101,35 @@ def one_object(place):
         page.click("Recall", "dialog")
         must(lambda: not bank.feed() and node("search", "sedges.example").code != 0, 30, "it ends here and there", theirs)
         check_equal(page.wrong(), [], "no page had an error")
+    finally:
+        page.close()
+
+
+@story
+def unread_file(place):
+    """A kept scan leaves only after a person's yes, through the API and in the console."""
+    node, bank = agencies(place)
+    for name in ("writ.pdf", "deed.pdf"):
+        scan = place.path(name, pdf(None, padding=name.encode()))
+        assert node("publish", scan, "--file", "--tlp", "green", "--to", "self").code == 0
+    ids = {each["object"]["name"]: each["object"]["id"] for each in node.feed("--type", "file")}
+    theirs = lambda: sorted(each["object"]["name"] for each in bank.feed("--type", "file"))  # noqa: E731
+    api = Api(node, "soar", *ALL)
+    refused = api.ask("share_object", ids["writ.pdf"], to=[bank.name])
+    check(refused.status == 422 and "`unread`" in refused.value["detail"], "the API says how to give the yes", refused.value)
+    check_equal(api.share_object(ids["writ.pdf"], to=[bank.name], unread=True)["refused"], 0, "and takes it")
+    must(lambda: theirs() == ["writ.pdf"], 20, "the partner has that scan", theirs)
+    page = Browser()
+    try:
+        page.enter(node, "anna", "analyst", "--may", "act")
+        page.open(node, "#search?value=" + ids["deed.pdf"])
+        page.click("Share with partners", "main")
+        page.click(bank.name, "dialog .recipients")
+        page.sees("Also send the files that could not be checked")
+        check_equal(page.all("dialog .sending button.main:enabled"), [], "the other waits in the console")
+        page.click("Also send the files", "dialog")
+        must(lambda: page.all("dialog .sending button.main:enabled"), 20, "until the box is ticked", page.text)[0].click()
+        must(lambda: theirs() == ["deed.pdf", "writ.pdf"], 20, "and then goes", theirs)
     finally:
         page.close()
 

@@ -25,5 +25,5 @@ type UnreadRequest =
   | `whole ${"deny" | "release" | "withdraw"}`;
 interface Requests extends Record<UnreadRequest, object> {}
 
-type UnreadQuestion = "enrol" | "file" | "login" | "logout" | "own-passphrase" | "passphrase" | "sso-finish";
+type UnreadQuestion = "enrol" | "login" | "logout" | "own-passphrase" | "passphrase" | "sso-finish";
 interface Questions extends Record<UnreadQuestion, object> {}
