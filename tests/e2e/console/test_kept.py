@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""An analyst shares, corrects, comments on, tags and recalls a kept MISP event in Chromium, as one object, and vouches for a scan."""
+"""In Chromium, an analyst shares, corrects, comments on, tags and recalls a kept MISP event as one object, and shares a scan."""
 import json
 import os
 import sys
