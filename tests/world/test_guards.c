@@ -11,6 +11,7 @@
 #include "node/engine/runtime/runtime.h"
 
 #include <setjmp.h>
+#include <sodium.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
@@ -555,6 +556,7 @@ static void relay_watches(const char *reader, struct buf *seen) {
 static void test_relay_sees_no_audience(void **state) {
     struct buf to_b = {0}, to_d = {0};
     (void)state;
+    assert_true(sodium_init() >= 0); /* its first call draws random bytes, which would give the first world other keys */
     relay_watches("b", &to_b);
     relay_watches("d", &to_d);
     assert_string_equal((const char *)to_b.data, (const char *)to_d.data);
