@@ -2,7 +2,6 @@
 """MISP in and out: real events published at A, exported at B, compared; feeds; versions and withdrawals; the library's own conversions."""
 import csv
 import datetime
-import glob
 import hashlib
 import io
 import json
