@@ -120,7 +120,8 @@ def recalled(place):
     must(lambda: not b.finds(values[0]), 30, "B has it no more", b.log_tail)
     check(c.finds(values[1]), "C still finds the second")
     check_equal(a("permission", "grant", later, "--for", "agency.b", "--to", "agency.c").code, 0, "A permits the third")
-    must(lambda: len([1 for each in row_states(b, "permission") if each[2] == "granted"]) == 2, 30, "B has the permission")
+    must(lambda: row_states(b, "permission") == [("agency.a", "agency.c", "granted")] * 3, 30,
+         "B has the permission, and that for the second also for the new block", lambda: b("permission", "list"))
     check_equal(b("share", later, "--to", "agency.c", "--json").code, 0, "B proves it by the block that replaced the first",
                 lambda: b("share", later, "--to", "agency.c"), b.log_tail)
     must(lambda: c.finds(values[2]), 30, "C finds it", c.log_tail)
