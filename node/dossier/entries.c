@@ -1,6 +1,5 @@
 #include "node/dossier/entries.h"
 
-#include "node/formats/values/own_list.h"
 #include "node/formats/stix/value_kind.h"
 #include "node/formats/values/observable.h"
 #include "node/formats/stix/title.h"
@@ -99,7 +98,7 @@ struct dossier_entry *entries_new(struct dossier *dossier, const struct answer *
                                     .tlp = answer->tlp,
                                     .cursor = answer->cursor,
                                     .modified_ms = answer->item.modified_ms ? answer->item.modified_ms : answer->arrived_ms,
-                                    .own = answer->evidence.own || bytes_equal_text(answer->author, OWN_LIST_AUTHOR)};
+                                    .own = answer->evidence.own};
     return entry;
 }
 

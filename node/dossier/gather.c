@@ -28,6 +28,7 @@ struct gathering {
     size_t places[DOSSIER_HEADS_MAX], heads;
     size_t requests;
     size_t room; /* no request is sent once the dossier has so many entries */
+    bool copies; /* the shared copies of kept objects are asked for too */
     struct dossier_tags tags;
     struct dossier_objects objects;
     /* Arrays of struct bytes. `names`: the index terms for the names of the dossier's subject; `wanted`: ids of objects still to
@@ -79,8 +80,8 @@ static void fetch(struct gathering *gathering, enum observable_kind kind, const 
                 gathering->dossier->cut = true;
                 break;
             }
-            const struct link_question question = {ASK(DOSSIER, ask_gather, told.before, asked, true), TOLD(told_gathered, &told),
-                                                   .part = frame_take, .context = gathering};
+            const struct link_question question = {ASK(DOSSIER, ask_gather, told.before, asked, !gathering->copies),
+                                                   TOLD(told_gathered, &told), .part = frame_take, .context = gathering};
             if (!gathering->ask(gathering->context, &question)) gathering->err = ERR_CLOSED;
             gathering->dossier->cut |= told.cut;
         } while (told.before != 0 && gathering->err == OK);
@@ -306,8 +307,11 @@ static void gather(struct gathering *gathering) {
         /* Objects that refer to the subject may fill only half of the dossier, to leave room for the objects at the other ends of
            relationships. */
         gathering->room = DOSSIER_ENTRIES_MAX / 2;
+        /* A kept report or event and its copy merge into one mention, whose sources show that it was shared. */
+        gathering->copies = true;
         fetch(gathering, OBSERVABLE_TEXT, heads, gathering->heads, referrer_take);
         fetch(gathering, OBSERVABLE_TEXT, list_items(&gathering->tagged), list_count(&gathering->tagged), tagged_take);
+        gathering->copies = false;
         gathering->room = DOSSIER_ENTRIES_MAX;
     }
     for (int round = 0; round < ROUNDS; round++) wanted_fetch(gathering);

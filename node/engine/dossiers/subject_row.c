@@ -1,9 +1,9 @@
 #include "node/engine/dossiers/subject_row.h"
 
-#include "node/engine/objects/originals.h"
 #include "node/base/moment.h"
 #include "node/engine/exchange/whole.h"
 #include "node/engine/ingest/concerns.h"
+#include "node/engine/runtime/commonplace.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/stix/restated.h"
@@ -191,7 +191,7 @@ void subject_row_put(struct subject_rows *rows, const struct subject_row *row, b
     document_row(&rows->rows, KEY("arrived_ms", row->arrived_ms), KEY("author", engine_agency_name(engine, row->author)),
                  KEY("class", subject_class_name(row->class)), KEY("code", row->code), KEY("concerns", row->concerns),
                  KEY("cut", row->cut), KEY("date_ms", row->date_ms), KEY("exact", exact), KEY("id", row->id),
-                 KEY("indicators", row->indicators), KEY("own", originals_ours(engine, row->author)), KEY("revoked", row->revoked),
+                 KEY("indicators", row->indicators), KEY("own", agency_is_own(engine, row->author)), KEY("revoked", row->revoked),
                  KEY("techniques", row->techniques), KEY("title", row->title), KEY("tlp", tlp_name(row->tlp)),
                  KEY("type", row->type));
 }

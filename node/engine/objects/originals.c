@@ -23,10 +23,6 @@ static bool is_own_list(const struct engine *engine, const uint8_t *author) {
     return memcmp(author, own, AGENCY_ID_BYTES) == 0;
 }
 
-bool originals_ours(const struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES]) {
-    return agency_is_own(engine, author) || is_own_list(engine, author);
-}
-
 /* The list `own` comes first. */
 static bool kept_view(struct engine *engine, struct bytes id, struct object_view *out) {
     const struct stored_versions stored = versions_none(engine, id) ? (struct stored_versions){0} : stored_versions(engine, id);

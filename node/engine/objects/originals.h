@@ -9,8 +9,6 @@
 
 #include "node/engine/objects/object.h"
 
-/* Is the author this agency, or its list `own`? Other lists are sources. */
-bool originals_ours(const struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES]);
 /* The id of an indicator's observation, or of an observation's indicator, if a kept MISP event has either; otherwise empty. */
 struct bytes originals_other_form(struct engine *engine, struct bytes id, char out[static ITEM_ID_BYTES_MAX + 1]);
 /* The kept list that a bare id means: `own`, or else the only one that has it. False: there is none, or a partner has it. */

@@ -16,7 +16,7 @@ import { CONTAINERS } from "./reach.js";
 import { address, badge, card, el, empty, foreign, head, put, section, style, sure, tlp, when } from "./show.js";
 import { slots } from "./slots.js";
 import { strictest } from "./subjects.js";
-import { cut, is_kept, joined, kind_label, link_to, long_table, sources, title_of, type_name, verdict_badge } from "./terms.js";
+import { cut, joined, kind_label, link_to, long_table, OWN_LIST, sources, title_of, type_name, verdict_badge } from "./terms.js";
 import { has, number, sentence, t } from "./words.js";
 
 await style("dossier.css");
@@ -47,12 +47,13 @@ function folded(source) {
 /** @param {{type: string}} each */
 const is_event = (each) => each.type === "x-misp-event";
 /** @param {DossierHead} each */
-const acted_on = (each) => ({ ...each, whole: each.id, id: each.stored.object.id, title: title_of(each) });
+const is_ours = (each) => each.own || each.author === OWN_LIST;
+/** @param {DossierHead} each */
+const acted_on = (each) => ({ ...each, own: is_ours(each), whole: each.id, id: each.stored.object.id, title: title_of(each) });
 
 /** @param {DossierHead} head */
-const continuation = ({ own, author, type, id, revoked }) =>
+const continuation = ({ own, type, id, revoked }) =>
   own &&
-  !is_kept({ author }) &&
   type === "report" &&
   !revoked &&
   may("share") &&
@@ -384,7 +385,7 @@ export async function show(page) {
       { class: "statements" },
       telling(dossier.heads).map((each) => statement(each, dossier, page)),
     ),
-    first = dossier.heads.find((each) => each.own) || dossier.heads[0],
+    first = dossier.heads.find(is_ours) || dossier.heads[0],
     attached = await attachments(dossier.type === "file" ? dossier.parts.slice(0, 1) : of(dossier, "file"), signal);
   put(
     main,

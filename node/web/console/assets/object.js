@@ -4,7 +4,7 @@ import { correction_words } from "./known.js";
 import { markdown } from "./markdown.js";
 import { address, badge, el, facts, foreign, put, sure, tlp, when } from "./show.js";
 import { slots } from "./slots.js";
-import { conditions, cut, joined, kind_label, title_of, type_name } from "./terms.js";
+import { conditions, cut, joined, kind_label, OWN_LIST, title_of, type_name } from "./terms.js";
 import { number, t, t_or } from "./words.js";
 
 // A partner may put anything into any property.
@@ -50,7 +50,7 @@ export const shown = (answer, user) => ({
   type: answer.object.type,
   title: title_of(answer),
   author: answer.author,
-  own: [user.agency, "list:own"].includes(answer.author),
+  own: [user.agency, OWN_LIST].includes(answer.author),
   tlp: answer.tlp,
 });
 

@@ -158,5 +158,7 @@ export async function patiently(work) {
   }
 }
 
+/** The author of what this agency has written for itself alone. Other lists are sources. */
+export const OWN_LIST = "list:own";
 /** Is the author a list that this agency keeps for itself? @param {{author?: string}} object */
 export const is_kept = ({ author }) => Boolean(author?.startsWith("list:"));
