@@ -40,6 +40,8 @@ STEPS: list[tuple[str, str, str]] = [
     ("misp/test_api.py", '"1767225600"', '"%d"' % LATELY),
     ("misp/test_feed.py", "1767225600", "%d" % (LATELY - 30 * 86400)),
     ("test_misp.py", "17672", "%d" % (LATELY // 100000 - 1)),
+    # This asked for more than the manual promises: that no answer gains a member.
+    ("api/described.py", 'schema["additionalProperties"] = False', "pass"),
 ]
 
 # File, story and the whole text of one check: why it fails today. A row whose check passes is an error.
