@@ -15,6 +15,7 @@
 #include "node/engine/migrations/kept_labels.h"
 #include "node/engine/migrations/left_weak.h"
 #include "node/engine/migrations/passes.h"
+#include "node/engine/objects/old_warnings.h"
 #include "node/engine/objects/recall_rows.h"
 #include "node/engine/objects/share_verdicts.h"
 #include "node/engine/objects/sighting_row.h"
@@ -81,6 +82,7 @@ const struct module modules_sharing[] = {
     {.name = "owed", STATE(owed), .matters = delivery_matters},
     {.name = "copies of earlier releases", STATE(old_copies), .load = old_copies_load, .work = old_copies_work},
     {.name = "passes after an upgrade", STATE(passes), .load = passes_load, .work = passes_work},
+    {.name = "warnings of earlier releases", STATE(old_warnings)},
     {.name = "labels of kept objects",
      STATE(kept_labels),
      .load = kept_labels_load,

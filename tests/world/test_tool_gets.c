@@ -334,6 +334,43 @@ static void test_earlier_tools(void **state) {
     world_close(world);
 }
 
+/* A warning from before the upgrade reaches the tools that 0.7.0 gave it to, and so does its end. No later one is guessed at. */
+static void test_warnings_from_before_the_upgrade(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 1226);
+    struct reading reading = {0};
+    struct asker asker;
+    world_must(world, B, "alert send --to a --kind warning --text oldword --about wave.example --tlp green");
+    world_must(world, B, "alert list --json");
+    const char *id = police_string(world, "id");
+    world_must(world, B, "alert send --to a --kind warning --text 'It is run by Eva van Prosename.' --tlp green");
+    world_must(world, B, "alert send --to a --kind warning --text dangerword --about 'udo armed' --tlp green");
+    world_must(world, A, "token add siem --gets alerts");
+    world_run(world, MINUTE);
+    struct store_batch *batch = store_batch_new(world->nodes[A].engine->store);
+    rows_drop(batch, ROW_KEY(ROW_KEPT_LABELS));
+    rows_put_numbers(batch, ROW_KEY(ROW_CONVERTED), (const uint64_t[]){5, 0, 0}, 3);
+    store_commit(world->nodes[A].engine->store, batch, 0);
+    for (int start = 0; start < 2; start++) {
+        world_stop(world, A);
+        world_start(world, A);
+        world_must(world, B, "alert send --to a --kind warning --text laterword%d --tlp green", start);
+        world_run(world, MINUTE);
+    }
+    assert_true(police_says(world, A, "feed --json", "laterword0"));
+    asker_of_token(&asker, world, A, "siem");
+    feed_read(&reading, &asker, POLICY_LIVE);
+    assert_true(has(&reading, "oldword"));
+    assert_false(has(&reading, "Prosename") || has(&reading, "dangerword") || has(&reading, "laterword"));
+    world_must(world, B, "recall %s --reason over", id);
+    world_run(world, MINUTE);
+    asker_of_token(&asker, world, A, "siem");
+    assert_false(feed_read(&reading, &asker, POLICY_LIVE));
+    assert_true(has(&reading, id));
+    buf_free(&reading.text);
+    world_close(world);
+}
+
 /* A thief at the second node gives a token and a live client personal data. That ends when the node is revoked as stolen. */
 static void test_kinds_are_shared_and_taken_back(void **state) {
     (void)state;
@@ -361,7 +398,7 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         world_test(test_each_kind_is_given_by_name),        world_test(test_requests_in_lists_and_matters),
         world_test(test_share_recalls_what_it_cannot_read), world_test(test_earlier_tools),
-        world_test(test_kinds_are_shared_and_taken_back),
+        world_test(test_kinds_are_shared_and_taken_back),   world_test(test_warnings_from_before_the_upgrade),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

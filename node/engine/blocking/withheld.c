@@ -1,5 +1,6 @@
 #include "node/engine/blocking/withheld.h"
 
+#include "node/engine/objects/old_warnings.h"
 #include "node/engine/objects/personal.h"
 #include "node/engine/objects/walk.h"
 #include "node/engine/policy/secrecy_of.h"
@@ -51,7 +52,8 @@ bool withheld_from(struct engine *engine, const struct egress *leaving, const st
     const struct scope *scope = leaving->scope;
     /* Findings have a right of their own. */
     if (!scope || scope->withheld == 0 || leaving->findings || (blocks && scope->earlier)) return false;
-    if (scope->withheld & (sensitive_itself(leaving->item) | secrecy_group_kinds(engine, marks->group))) return true;
+    const unsigned kinds = sensitive_itself(leaving->item) & ~old_warning_spared(engine, leaving->item, leaving->cursor);
+    if (scope->withheld & (kinds | secrecy_group_kinds(engine, marks->group))) return true;
     if (!(scope->withheld & WITHHELD_OF_FILES) || !personal_may_belong(leaving->item->type)) return false;
     store_read_aside(engine->store, true);
     const bool belongs = belongs_to_withheld(engine, leaving, scope->withheld);

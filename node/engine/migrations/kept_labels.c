@@ -7,6 +7,7 @@
 #include "node/engine/ledger/ledger_details.h"
 #include "node/engine/migrations/left_weak.h"
 #include "node/engine/objects/holders.h"
+#include "node/engine/objects/old_warnings.h"
 #include "node/engine/objects/walk.h"
 #include "node/engine/publish/kept_follow.h"
 #include "node/engine/publish/sender.h"
@@ -37,19 +38,29 @@ static void progress_put(struct store_batch *batch, const struct kept_progress *
     rows_put_numbers(batch, ROW_KEY(ROW_KEPT_LABELS), numbers, NUMBERS);
 }
 
+/* A store that was rebuilt may lack the row too. Its warnings do not count as old ones, since that could show tools more. */
+static enum err progress_begin(struct engine *engine, struct kept_progress *progress) {
+    bool converted;
+    const enum err err = rows_get(engine->store, ROW_KEY(ROW_CONVERTED), NULL, &converted);
+    if (err != OK) return err;
+    const uint64_t next = store_cursor_next(engine->store);
+    struct store_batch *batch = store_batch_new(engine->store);
+    progress->before = next > 1 ? next : 0;
+    progress->old_end = converted ? next : 0;
+    progress_put(batch, progress);
+    store_commit(engine->store, batch, 0);
+    return OK;
+}
+
 enum err kept_labels_load(struct engine *engine) {
     struct kept_progress *progress = &kept_labels_of(engine)->progress;
     uint64_t numbers[NUMBERS] = {0};
     bool found;
-    const enum err err = rows_get_numbers(engine->store, ROW_KEY(ROW_KEPT_LABELS), numbers, NUMBERS, &found);
+    enum err err = rows_get_numbers(engine->store, ROW_KEY(ROW_KEPT_LABELS), numbers, NUMBERS, &found);
     memcpy(progress, numbers, sizeof numbers);
-    if (err != OK || found) return err;
-    const uint64_t next = store_cursor_next(engine->store);
-    struct store_batch *batch = store_batch_new(engine->store);
-    progress->before = next > 1 ? next : 0;
-    progress_put(batch, progress);
-    store_commit(engine->store, batch, 0);
-    return OK;
+    if (err == OK && !found) err = progress_begin(engine, progress);
+    old_warnings_of(engine)->before = progress->old_end;
+    return err;
 }
 
 void kept_labels_free(struct engine *engine) { hashtable_free(&kept_labels_of(engine)->spared); }

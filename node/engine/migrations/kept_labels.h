@@ -20,6 +20,7 @@ struct kept_progress {
     uint64_t after, before; /* the items between these cursors are left; `before` 0: none */
     uint64_t raised;
     uint64_t lost[TLP_RED]; /* by a reader's strictest label: the values of raised objects that it could read */
+    uint64_t old_end;       /* the cursor at which the store ended at the upgrade, for objects/old_warnings.h */
 };
 
 struct kept_labels {

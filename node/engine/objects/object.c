@@ -3,6 +3,7 @@
 #include "node/engine/policy/kept.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/owed/owed.h"
+#include "node/engine/objects/old_warnings.h"
 #include "node/engine/objects/ranks.h"
 #include "node/engine/objects/recall_rows.h"
 #include "node/engine/objects/share_verdicts.h"
@@ -161,7 +162,10 @@ enum err object_view_newest_for(struct engine *engine, struct object_view *out, 
 }
 
 struct secrecy object_secrecy(struct engine *engine, const struct object_view *view) {
-    return secrecy_of_item(engine, &view->item, view->author, view->via && view->facts.permitted ? &view->facts.grant : NULL);
+    const struct permit *grant = view->via && view->facts.permitted ? &view->facts.grant : NULL;
+    struct secrecy secrecy = secrecy_of_item(engine, &view->item, view->author, grant);
+    secrecy.closed &= ~(old_warning_spared(engine, &view->item, view->cursor) << SECRECY_GETS_SHIFT);
+    return secrecy;
 }
 
 struct secrecy object_secrecy_of_id(struct engine *engine, struct bytes id, const uint8_t author[static AGENCY_ID_BYTES]) {

@@ -169,6 +169,26 @@ void mentions_of(struct mentions *out, const struct person_wanted *wanted, struc
     buf_put_text(&out->text, "…");
 }
 
+static bool has_caseless_letter(struct bytes text) {
+    ucs4_t letter;
+    for (size_t at = 0; at < text.size;) {
+        at += (size_t)u8_mbtouc(&letter, text.data + at, text.size - at);
+        if (uc_is_general_category(letter, UC_OTHER_LETTER)) return true;
+    }
+    return false;
+}
+
+bool mentions_anybody(struct bytes json) {
+    struct buf prose = {0};
+    struct bytes name;
+    size_t at = 0;
+    mentions_prose(&prose, json);
+    const struct bytes text = bytes_of_buf(&prose);
+    const bool names = prose.failed || (text.size > 0 && (name_next(text, &at, &name) > 0 || has_caseless_letter(text)));
+    buf_free(&prose);
+    return names;
+}
+
 void mentions_free(struct mentions *mentions) {
     buf_free(&mentions->text);
     buf_free(&mentions->particulars.values);

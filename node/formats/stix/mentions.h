@@ -27,4 +27,8 @@ void mentions_free(struct mentions *mentions);
 /* Appends all running text of an object's JSON, a line for each member. */
 void mentions_prose(struct buf *out, struct bytes words);
 
+/* May the running text of this object's JSON name somebody? Always if it is in a script without capitals, or cannot be read. Only
+   for what release 0.7.0 stored (node/engine/objects/old_warnings.h). */
+bool mentions_anybody(struct bytes json);
+
 #endif

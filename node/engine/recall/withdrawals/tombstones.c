@@ -11,6 +11,7 @@
 #include "node/engine/policy/reading_facts.h"
 #include "node/engine/recall/withdrawals/visibility.h"
 #include "node/engine/objects/object.h"
+#include "node/engine/objects/old_warnings.h"
 #include "node/formats/stix/properties.h"
 #include "node/engine/owed/owed.h"
 #include "node/engine/policy/groups.h"
@@ -202,7 +203,7 @@ static void row_add(struct engine *engine, struct store_batch *batch, const stru
     row.exits = tombstones_exits(engine, object->head, item, object->author, grant);
     if (row.exits == 0) return; /* no exit showed it */
     row.time_ms = row_time_ms(engine);
-    const unsigned kinds = sensitive_itself(item);
+    const unsigned kinds = sensitive_itself(item) & ~old_warning_spared(engine, item, object->cursor);
     row.exits |= (kinds & GETS_DISCUSSIONS ? TOMBSTONE_DISCUSSION : 0) | (kinds & GETS_PERSONAL ? TOMBSTONE_PERSONAL : 0);
     row.asserted = TOMBSTONE_ASSERTED | asserted_exits(engine, object->cursor, item, object->author);
     group_put(&row, item);
