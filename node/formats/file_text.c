@@ -51,5 +51,5 @@ void file_text_label(struct outer_label *label, struct bytes name, struct bytes 
     /* Deep in a log, a word such as SECRET is no marking. */
     if (!document) said = (struct textlabel){.tlp = said.tlp, .marks.pap = said.marks.pap};
     file_text_objects_label(&said, text);
-    outer_label_add(label, &said, "the text of", name);
+    outer_label_add(label, &said, name.size > 0 ? "the text of" : "the text", name);
 }

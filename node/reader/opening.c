@@ -24,6 +24,7 @@
 #define STRING_BYTES_LEAST 6
 #define PDF_SIGN_BYTES     1024 /* within which viewers look for a PDF's header */
 #define OLE_SIGN           "\xd0\xcf\x11\xe0"
+#define APPLE_DOUBLE_SIGN  "\0\5\x16\7" /* macOS packs the attributes of "a.pdf" as "._a.pdf" */
 #define TNEF_SIGN          "\x78\x9f\x3e\x22"
 
 /* Endings of names. Binary data of no known kind under a document's name is a damaged document. */
@@ -92,12 +93,30 @@ static void found_put(struct opening *opening, struct buf *text) {
     buf_free(text);
 }
 
+/* Takes a line that has only a colour off `text`, with the empty lines before it. Empty: something else comes next. */
+static struct bytes colour_take(struct bytes *text) {
+    struct bytes rest = *text, line = {};
+    while (line.size == 0 && rest.size > 0) line = bytes_trimmed(fields_split(&rest, '\n'));
+    if (!bytes_same_any_case(line, "red") && !bytes_same_any_case(line, "amber") && !bytes_same_any_case(line, "amber+strict") &&
+        !bytes_same_any_case(line, "green") && !bytes_same_any_case(line, "clear") && !bytes_same_any_case(line, "white"))
+        return (struct bytes){};
+    *text = rest;
+    return line;
+}
+
 /* Reads "TLP:" at a line's end with its colour. A seam would show too little to tell a marking from a legend of all labels. */
 static void label_read(struct opening *opening, struct bytes name, struct bytes text, bool document) {
     struct buf joined = {};
-    const bool cut = holds(text, "TLP:\n") || holds(text, "PAP:\n");
+    const bool cut = holds(text, "TLP:\n") || holds(text, "PAP:\n") || holds(text, "TLP\n") || holds(text, "TLP: \n");
     while (cut && text.size > 0) {
         const struct bytes line = fields_split(&text, '\n');
+        /* A cover sheet has the word and the colour in two cells of a table. */
+        const bool cell = bytes_equal_text(bytes_trimmed(line), "TLP") || bytes_equal_text(bytes_trimmed(line), "TLP:");
+        const struct bytes colour = cell ? colour_take(&text) : (struct bytes){};
+        if (colour.size > 0) {
+            buf_put_format(&joined, "TLP:%.*s\n", (int)colour.size, (const char *)colour.data);
+            continue;
+        }
         buf_put(&joined, line);
         const bool goes_on =
             (bytes_ends(line, "TLP:") || bytes_ends(line, "PAP:")) && !bytes_begins(text, "TLP") && !bytes_begins(text, "PAP");
@@ -171,7 +190,8 @@ void opening_text(struct opening *opening, struct bytes name, struct bytes text,
 
 void opening_conversion(struct opening *opening, struct bytes name, struct conversion *conversion, enum err err) {
     opening_fault(opening, name, opening_fault_of(err));
-    if (!textlabel_legend(&conversion->label)) outer_label_add(&opening->label, &conversion->label, "the text of", name);
+    if (!textlabel_legend(&conversion->label))
+        outer_label_add(&opening->label, &conversion->label, name.size > 0 ? "the text of" : "the text", name);
     opening_text(opening, name, bytes_of_buf(&conversion->text), true);
     buf_free(&conversion->text);
 }
@@ -241,7 +261,8 @@ static void mail_open(struct opening *opening, struct bytes name, struct bytes c
 }
 
 static void binary_read(struct opening *opening, struct bytes name, struct bytes content) {
-    const bool known = foreign_binary(content) || picture_type(content) || bytes_begins(content, "MZ");
+    const bool known = foreign_binary(content) || picture_type(content) || bytes_begins(content, "MZ") ||
+                       (content.size > 4 && memcmp(content.data, APPLE_DOUBLE_SIGN, 4) == 0);
     opening_strings(opening, content);
     if (bytes_begins(content, OLE_SIGN) || bytes_begins(content, TNEF_SIGN))
         opening_fault(opening, name, FILE_FORMAT);

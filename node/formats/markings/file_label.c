@@ -37,7 +37,7 @@ void file_label_read(struct outer_label *label, struct bytes name, struct bytes 
     head_read(&said, content.size > HEAD_BYTES ? whole_words(head) : head);
     encoding_free(&encoding);
     outer_label_path(label, name);
-    outer_label_add(label, &said, "the first lines of", name);
+    outer_label_add(label, &said, name.size > 0 ? "the first lines of" : "the first lines", name);
 }
 
 bool file_label_bind(const struct outer_label *label, enum tlp tlp, struct marks *marks, char reason[static INTAKE_REASON_BYTES]) {

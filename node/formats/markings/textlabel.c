@@ -106,13 +106,19 @@ static bool tag_take(struct textlabel *label, struct bytes text, size_t at, cons
     return good;
 }
 
+/* A line's end, as JSON writes it, also ends a word. */
+static bool word_begins(struct bytes line, size_t at) {
+    if (at > 1 && line.data[at - 2] == '\\' && among(line.data[at - 1], "nrt") && line.data[at] == 'T') return true;
+    return at == 0 || !(isalnum(line.data[at - 1]) || line.data[at - 1] == '.');
+}
+
 /* `whole` may be null: then every label counts. */
 static bool tags_read(struct textlabel *label, struct bytes line, const struct line *whole) {
     bool said = false;
     for (size_t at = 0; at + 3 < line.size; at++) {
         const uint8_t first = line.data[at] | 0x20;
         /* In "tlp.red" and "a.example/tlp-red" the words belong to a value. */
-        if ((first != 't' && first != 'p') || (at > 0 && (isalnum(line.data[at - 1]) || line.data[at - 1] == '.'))) continue;
+        if ((first != 't' && first != 'p') || !word_begins(line, at)) continue;
         const struct bytes rest = bytes_of(line.data + at, line.size - at);
         if (!bytes_begins_any_case(rest, "tlp") && !bytes_begins_any_case(rest, "pap:") && !bytes_begins_any_case(rest, "pap：") &&
             !bytes_begins_any_case(rest, "traffic light protocol"))

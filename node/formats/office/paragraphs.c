@@ -175,6 +175,9 @@ static void on_open(void *context, const char *name, const char **attributes) {
     reading->skipping += among(name, skipped);
     /* A watermark, which some programs write only as a fallback. */
     if (xml_is(name, "textpath")) (void)textlabel_banner(&reading->out->label, bytes_of_text(xml_attribute(attributes, "string")));
+    /* Its words, and the description of a picture. */
+    if (reading->out->purpose == CONVERSION_SEARCH && (xml_is(name, "textpath") || xml_is(name, "docPr")))
+        line_put(reading->out, bytes_of_text(xml_attribute(attributes, xml_is(name, "docPr") ? "descr" : "string")));
     if (reading->skipping > 0) return;
     reading->taking += among(name, texts);
     reading->gone += among(name, gones);

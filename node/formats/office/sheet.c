@@ -141,6 +141,8 @@ static void header_read(struct reading *reading) {
     }
     string_put(&lines, bytes_of_buf(&plain));
     (void)textlabel_banner(&reading->sheet->label, bytes_of_buf(&lines));
+    buf_put(&reading->book->banners, bytes_of_buf(&lines));
+    buf_put_text(&reading->book->banners, "\n\n");
     if (plain.failed || lines.failed) reading->err = ERR_MEMORY;
     buf_free(&plain);
     buf_free(&lines);

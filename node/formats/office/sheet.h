@@ -17,6 +17,7 @@ struct sheet_book {
     struct buf struck;  /* a byte for each shared string: whether it is struck through */
     struct buf formats; /* a struct cell_format for each style of cells */
     struct buf links;   /* lines (LINK_BEHIND_TEXT) for the formulas HYPERLINK of all sheets so far */
+    struct buf banners; /* lines for the headers and footers of all sheets so far */
     bool from_1904;
 };
 

@@ -171,7 +171,8 @@ enum err workbook_read(struct conversion *out, struct package *package) {
     enum err err = shared_read(workbook);
     for (size_t i = 0; err == OK && i < workbook->tab_count; i++) err = tab_read(workbook, i);
     if (out->purpose != CONVERSION_TABLES) buf_put(&out->text, bytes_of_buf(&workbook->book.links));
-    out->text.failed |= workbook->book.links.failed;
+    if (out->purpose == CONVERSION_SEARCH) buf_put(&out->text, bytes_of_buf(&workbook->book.banners));
+    out->text.failed |= workbook->book.links.failed || workbook->book.banners.failed;
     if (err == OK) err = paragraphs_others(out, package);
     if (out->purpose == CONVERSION_TABLES) remarks_put(out);
     conversion_label_put(out);
@@ -179,6 +180,7 @@ enum err workbook_read(struct conversion *out, struct package *package) {
     buf_free(&workbook->book.ends);
     buf_free(&workbook->book.struck);
     buf_free(&workbook->book.links);
+    buf_free(&workbook->book.banners);
     buf_free(&workbook->fonts);
     buf_free(&workbook->book.formats);
     free(workbook->sheet.cells);

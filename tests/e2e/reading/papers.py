@@ -70,6 +70,11 @@ def word(text, **more):
                    (OFFICE, body), **more})
 
 
+def drawn(element):
+    """A Word document with this element in a drawing."""
+    return zipped({"word/document.xml": "<document><p><r><t>Agenda</t><drawing>%s</drawing></r></p></document>" % element})
+
+
 def slides(text):
     body = "".join("<a:p>%s</a:p>" % line for line in runs(text, '<a:r><a:rPr b="1"/><a:t>%s</a:t></a:r>'))
     return zipped({"[Content_Types].xml": "<Types/>", "ppt/slides/slide1.xml": '<p:sld xmlns:p="p" xmlns:a="a">%s</p:sld>' % body})
@@ -80,13 +85,14 @@ def open_document(text):
     return zipped({"mimetype": "application/vnd.oasis.opendocument.text", "content.xml": '<o xmlns:t="t">%s</o>' % body})
 
 
-def workbook(text):
-    """The text is in a hidden sheet."""
+def workbook(text, header=""):
+    """The text is in a hidden sheet, and `header` stands above its printed pages."""
     rows = "".join('<row><c t="inlineStr"><is><t>%s</t></is></c></row>' % line for line in text.splitlines())
     return zipped({"xl/workbook.xml": '<workbook xmlns:r="r"><sheets><sheet name="A" state="hidden" r:id="a"/></sheets></workbook>',
                    "xl/_rels/workbook.xml.rels": '<Relationships><Relationship Id="a" Target="worksheets/sheet1.xml" '
                    'Type="%sofficeDocument/2006/relationships/worksheet"/></Relationships>' % OFFICE,
-                   "xl/worksheets/sheet1.xml": "<worksheet><sheetData>%s</sheetData></worksheet>" % rows})
+                   "xl/worksheets/sheet1.xml": "<worksheet><sheetData>%s</sheetData><headerFooter><oddHeader>&amp;C&amp;12%s"
+                   "</oddHeader></headerFooter></worksheet>" % (rows, header)})
 
 
 def rich(text):

@@ -13,11 +13,12 @@ sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."
 from api.described import ALL, Api  # noqa: E402
 from browser import Asker  # noqa: E402
 from lib import COMITY, OK, REFUSED, check, check_equal, main, must, story  # noqa: E402
-from reading.papers import locked, mail, open_document, pdf, rich, slides, tarred, word, workbook, zipped  # noqa: E402
+from reading.papers import drawn, locked, mail, open_document, pdf, rich, slides, tarred, word, workbook, zipped  # noqa: E402
 from web import configure, enable, start  # noqa: E402
 
 SECRET, ADDRESS = "night-ferry.example.net", "198.51.100.93"
 PHOTOGRAPH = b"\xff\xd8\xff\xe0" + bytes(range(256)) * 4
+APPLE_DOUBLE = b"\0\5\x16\7\0\2\0\0Mac OS X        \0\2\0\0\0\t\0\0\0\x32\0\0\0\x7e\0\0\0\2" + bytes(90)
 GROUNDS = ("--purpose", "fraud", "--legal-basis", "Art. 3", "--retain-until", "90d")
 
 
@@ -29,6 +30,9 @@ def wrappings(text):
             "j.html": "<html><body><pre>%s</pre>" % "".join("&#%d;" % ord(each) for each in text),
             "k.tar.xz": tarred({"in/a.pdf": pdf(text), "b.txt": b"Agenda"}, "xz"), "l.txt": text.encode("utf-16-le"),
             "m.txt": b"As pasted:\n" + base64.encodebytes(plain), "n.txt": "".join("=%02X" % byte for byte in plain),
+            "header.xlsx": workbook("Agenda", text),
+            "picture.docx": drawn('<docPr descr="%s"/>' % text.replace("\n", "&#10;")),
+            "watermark.docx": drawn('<textpath string="%s"/>' % text.replace("\n", "&#10;")),
             "o.docx": word("See the table.", **{"word/embeddings/table.xlsx": workbook(text)})}
 
 
@@ -66,6 +70,9 @@ def command_door(place, node):
     for name, content in (("scan_%s.txt" % ADDRESS, "Open"), ("a.zip", zipped({"dump-198-51-100-93_b.bin": "x"})),
                           ("b.zip", locked("TLP-RED_notes.txt")), ("c.zip", zipped({"a.txt": "x"}, b"TLP:RED")),
                           ("d.pdf", pdf("It calls night-fer-\nry.example.net")), ("e.txt", "It is TLP:\nRED"),
+                          ("cells.docx", word("Date\nMonday\nTLP\nRED")), ("cells.odt", open_document("TLP\nAmber")),
+                          ("cells.html", "<html><table><tr><td>TLP:</td>\n<td>RED</td></tr></table>"),
+                          ("note.json", json.dumps({"note": "Monday\nTLP:RED\nWe go in."})),
                           ("f.gz", gzip.compress(b"\x7fELF\0\1\2" + SECRET.encode("utf-16-le")))):
         check_equal(send(name, content).code, REFUSED, name + " is refused")
     results = {name: (send(name, content), why) for name, (content, why) in unreadable().items()}
@@ -74,6 +81,9 @@ def command_door(place, node):
     check_equal(node.feed("--type", "file"), [], "nothing has left")
     legend = "TLP:CLEAR\n" + "Patch the server today.\n" * 40 + "The labels are TLP:\nRED, TLP:AMBER, TLP:GREEN and TLP:CLEAR.\n"
     check_equal(send("legend.pdf", pdf(legend)).code, OK, "a legend that a line's end cuts is no marking")
+    for name, content in (("column.docx", word("Value\nTLP\nRed Hat's mirror\nGREEN")), ("green.docx", word("TLP\nGREEN")),
+                          ("mac.zip", zipped({"a.pdf": pdf("Agenda"), "__MACOSX/._a.pdf": APPLE_DOUBLE}))):
+        check_equal(send(name, content).code, OK, name + " goes")
     results = [send(name, content) for name, content in wrappings("We meet at ten in room four.\n").items()]
     check_equal([str(each) for each in results if each.code != OK or "checked" in str(each)], [], "clean files go")
     for name, content in (("a.jpg", PHOTOGRAPH), ("sample.zip", locked("a.exe")), ("cover.pdf", pdf(None, "A", "B", "C"))):
@@ -117,6 +127,10 @@ def api_door(node):
                 [0] * 4, "an artifact is read, also in several parts")
     check_equal([accepted(pdf(None), unread=True), accepted(pdf("Agenda at www.example.org", padding=long)), accepted(PHOTOGRAPH)],
                 [1, 2, 1], "what may go, goes")
+    part = {"type": "artifact", "spec_version": "2.1", "id": "artifact--%s" % uuid.uuid4(),
+            "payload_bin": base64.b64encode(slides("TLP:RED")).decode()}
+    said = node("publish", "-", "--tlp", "green", "--to", "c", input=json.dumps(part).encode())
+    check("TLP:RED stands in the text, so" in str(said), "the refusal of a file without a name is a sentence", said)
     check("x_comity_words" not in json.dumps(node.feed()), "as it was given")
 
 
