@@ -40,6 +40,9 @@ STEPS: list[tuple[str, str, str]] = [
     ("misp/test_api.py", '"1767225600"', '"%d"' % LATELY),
     ("misp/test_feed.py", "1767225600", "%d" % (LATELY - 30 * 86400)),
     ("test_misp.py", "17672", "%d" % (LATELY // 100000 - 1)),
+    # A tool gets a warning that does not say whether it is about a person only with personal-data.
+    ("api/test_operations.py", 'Api(a, "soar", *ALL), Api(b, "soar", *ALL)',
+     '(Api(each, "soar", *ALL, "--gets", "personal-data") for each in (a, b))'),
     # This asked for more than the manual promises: that no answer gains a member.
     ("api/described.py", 'schema["additionalProperties"] = False', "pass"),
 ]
