@@ -24,6 +24,16 @@ void publish_files_free(struct publish_files *files) {
     buf_free(&files->held);
     buf_free(&files->content);
     buf_free(&files->refused);
+    buf_free(&files->latest);
+    buf_free(&files->orphans);
+}
+
+static uint64_t refusals_of(const struct publish_send *send) {
+    return send->batches.counts.refused + send->refused_here + send->unread;
+}
+
+static bool lists(struct bytes text, struct bytes id) {
+    return text.size > 0 && id.size > 0 && memmem(text.data, text.size, id.data, id.size);
 }
 
 static void reading_judge(struct verdict *out, const struct publish_send *send, const struct file_reading *reading, enum tlp tlp) {
@@ -44,11 +54,10 @@ static enum err first_send(struct publish_send *send, struct item item, const st
     file_words_add(&text, item.text, words);
     item.text = bytes_of_buf(&text);
     enum err err = more && !publish_send_drain(send) ? ERR_CLOSED : buf_result(&text);
-    const uint64_t refused = send->batches.counts.refused + send->refused_here + send->unread;
+    const uint64_t refused = refusals_of(send);
     if (err == OK) err = publish_send_item(send, &item, place);
     if (err == OK && more && !publish_send_drain(send)) err = ERR_CLOSED;
-    if (more && send->batches.counts.refused + send->refused_here + send->unread > refused)
-        *verdict = (struct verdict){RULE_TORN, TORN};
+    if (more && refusals_of(send) > refused) *verdict = (struct verdict){RULE_TORN, TORN};
     buf_free(&text);
     return err;
 }
@@ -101,16 +110,37 @@ static enum err artifact_hold(struct publish_files *files, const struct item *it
     return err;
 }
 
+/* A file object that comes before its content has the hash and the name, so the content waits for the engine's verdict on it. */
+static enum err leading_send(struct publish_send *send, const struct item *file, const struct intake_place *place, bool *taken) {
+    struct buf *parts = &send->files.orphans;
+    buf_clear(parts);
+    *taken = file_object_parts(parts, file) > 0;
+    if (!*taken || parts->failed) return buf_result(parts);
+    if (!publish_send_drain(send)) return ERR_CLOSED;
+    const uint64_t refused = refusals_of(send);
+    const enum err err = publish_send_item(send, file, place);
+    if (err == OK && !publish_send_drain(send)) return ERR_CLOSED;
+    if (refusals_of(send) == refused) buf_clear(parts);
+    return err;
+}
+
 enum err publish_files_offer(struct publish_send *send, const struct item *item, const struct intake_place *place, bool *taken) {
     struct publish_files *files = &send->files;
     struct file_content part = {};
-    *taken = false;
-    if (!bytes_equal_text(item->type, "artifact") || send->stays || send->unsent || file_words_in(item->text)) {
+    const bool artifact = bytes_equal_text(item->type, "artifact"), leaves = !send->stays && !send->unsent;
+    *taken = artifact && lists(bytes_of_buf(&files->orphans), item->id);
+    if (*taken) {
+        publish_send_item_refuse(send, item, place, RULE_TORN, TORN);
+        return OK;
+    }
+    if (artifact) buf_clear(&files->latest);
+    if (artifact) buf_put(&files->latest, item->id);
+    if (!artifact || !leaves || file_words_in(item->text)) {
         const enum err err = publish_files_end(send);
-        *taken = files->refused.size > 0 && bytes_equal_text(item->type, "file") &&
-                 memmem(item->text.data, item->text.size, files->refused.data, files->refused.size);
+        if (err != OK || !bytes_equal_text(item->type, "file")) return err;
+        *taken = lists(item->text, bytes_of_buf(&files->refused));
         if (*taken) publish_send_item_refuse(send, item, place, RULE_TORN, TORN);
-        return err;
+        return *taken || !leaves || lists(item->text, bytes_of_buf(&files->latest)) ? OK : leading_send(send, item, place, taken);
     }
     enum err err = file_content_take(&part, item);
     *taken = part.content.size > 0;

@@ -15,6 +15,8 @@ struct publish_files {
     struct buf held;         /* for each artifact of the run its place, its size and the item */
     struct buf content;      /* of those */
     struct buf refused;      /* the id of the last artifact that was refused: the file object that lists it is refused too */
+    struct buf latest;       /* the id of the last artifact */
+    struct buf orphans;      /* the parts of the last file object, if that came before them and was refused */
     uint64_t opaque, unread; /* files that went so */
 };
 void publish_files_free(struct publish_files *files);

@@ -7,6 +7,7 @@
 #include "node/control/requests_publish.h"
 #include "node/control/requests_publications.h"
 #include "node/cmd/publish/recalling.h"
+#include "node/formats/misp/misp_archive.h"
 #include "node/formats/stix/subject.h"
 #include "node/formats/values/stixid.h"
 #include "node/cmd/cli/cmd.h"
@@ -187,7 +188,7 @@ void recalling_unlinked_tell(const struct invocation *invocation, struct bytes a
                  "it is back, or revoked with `comity node revoke`. `comity peers` shows the links");
 }
 
-/* A report is one object, and its parts stay. */
+/* A report is one object, and its parts stay. Those of a MISP event end with it. */
 struct rest {
     struct bytes report;
     uint64_t parts;
@@ -218,7 +219,8 @@ static void rest_find(struct recalling *recalling, struct rest *rest) {
     struct link_end end = {0};
     question.part = rest_take;
     question.context = rest;
-    if (subject_class_of(stixid_type(rest->report)) != SUBJECT_REPORT) return;
+    const struct bytes type = stixid_type(rest->report);
+    if (subject_class_of(type) != SUBJECT_REPORT || bytes_equal_text(type, MISP_HEAD_TYPE)) return;
     if (link_ask(&recalling->client.link, &question, &end) != OK || end.err != OK) rest->parts = 0;
 }
 

@@ -1,6 +1,7 @@
 #!/usr/bin/python3
 """A kept MISP event and what was shared of it are one object: its parts and copies follow it, and a search finds it once."""
 import base64
+import hashlib
 import json
 import os
 import sys
@@ -132,6 +133,24 @@ def parts(place):
     check_equal([a("search", name + ".example", "--json").value["tlp"] for name in ("sedge", "reed")], ["TLP:AMBER", "TLP:GREEN"],
                 "an object's label covers its attributes, and no others")
     check_equal((types(nodes).count("indicator"), b("search", "reed.example").code), (1, OK), "and only their copies end")
+
+
+@story
+@virtual
+def content(place):
+    """An attachment whose hash a partner has restricted keeps its content at home. The event's other files go."""
+    a, police, b = nodes = place.mesh("agency.a", "agency.police", "agency.b")
+    memo, event = b"\x00hush" * 40000, bittern()
+    event["Attribute"].insert(0, attribute("attachment", "memo.bin", data=base64.b64encode(memo).decode()))
+    run(police, "publish", "--value", hashlib.sha256(memo).hexdigest(), "--tlp", "red", "--to", a.name)
+    settle(nodes)
+    keep(a, event)
+    result = a("share", HEAD, "--to", b.name, "--files")
+    settle(nodes)
+    sent = [base64.b64decode(each["object"]["payload_bin"]) for each in b.feed() if each["object"]["type"] == "artifact"]
+    check_equal((result.code, [each[:5] for each in sent]), (REFUSED, [b"\x00boom"]), "only the free file's content goes", result)
+    result = run(a, "recall", HEAD, "--reason", "a wrong event")
+    check(types(nodes) == [] and "remain" not in result.text, "a recall ends all parts, and does not say that some remain", result)
 
 
 @story
