@@ -154,9 +154,13 @@ static void constituent_put(struct asking *asking) {
     for (size_t at = 0; value.kind == OBSERVABLE_EMAIL && at < bytes.size; at++)
         if (bytes.data[at] == '@') host.domain = bytes_of(bytes.data + at + 1, bytes.size - at - 1);
     const struct constituent *row = host.address.size + host.domain.size > 0 ? constituent_of_host(asking->engine, &host) : NULL;
-    if (row)
-        document_row(&asking->facts->constituents.rows, KEY("contact", row->contact), KEY("name", row->name),
-                     KEY("sector", row->sector));
+    if (!row) return;
+    struct buf contact = {0};
+    constituent_contact_text(&contact, row->contact);
+    document_row(&asking->facts->constituents.rows, KEY("contact", bytes_of_buf(&contact)), KEY("name", row->name),
+                 KEY("sector", row->sector));
+    asking->facts->constituents.rows.values.failed |= contact.failed;
+    buf_free(&contact);
 }
 
 static void cases_find(struct asking *asking, struct bytes text) {

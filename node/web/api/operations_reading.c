@@ -63,7 +63,7 @@ SHAPE(value_finding, "LookupFinding", "A problem of the host, name or account. I
 static const struct api_field owner_fields[] = {
     TEXT("name", "Its name.", "City clinic"),
     TEXT("sector", "Its sector.", "health", OPTIONAL),
-    TEXT("contact", "Its e-mail addresses, a line each.", "it@clinic.example", OPTIONAL),
+    TEXT("contact", "Its e-mail addresses, with commas between.", "it@clinic.example", OPTIONAL),
     {0},
 };
 SHAPE(owner, "LookupConstituent", "The constituent with the narrowest claim on the value.");

@@ -42,6 +42,7 @@ static void test_a_spreadsheet_is_read_as_people_keep_it(void **state) {
         "\"networks\":\"10.1.0.10-10.1.0.20, 10.2.0.0/24, 2001:db8:1::/48\",\"asns\":\"AS64500, AS64502\","
         "\"domains\":\"werke.example\"");
     assert_says(world, A, "constituent list mail.werke.example", "Stadtwerke");
+    assert_says(world, A, "show 10.2.0.7", "desk@werke.example, it@werke.example");
     assert_silent(world, A, "constituent list 10.1.0.21", "Stadtwerke");
     world_close(world);
 }

@@ -123,7 +123,7 @@ export function affected({ constituents = [], findings = [], facts_cut }) {
       "p",
       {},
       joined(
-        [each.name, each.sector, ...(each.contact ?? "").split("\n")].map((text) => text && foreign(text, 128)),
+        [each.name, each.sector, ...(each.contact ?? "").split(", ")].map((text) => text && foreign(text, 128)),
         " · ",
       ),
     );
