@@ -21,6 +21,7 @@ class Desks:
         def loaded():
             self.page.driver.get("about:blank")
             self.page.open(node, "#" + address)
+            wait_until(lambda: self.page.all("main:not([aria-busy]) h1"), 15)  # on a busy machine, each try would end too early
             return self.comes(*texts)
 
         must(loaded, 40, "%s shows %s" % (node.name, ", ".join(texts)[:100] or address), self.page.text)
