@@ -54,7 +54,8 @@ def week(place, node, partner):
     """Objects without names, a case, a group with a task, a request, an alert, and a matter that needs an operator."""
     phone = thing("indicator", pattern="[x-misp-attribute:phone_number = '+31655501234']", pattern_type="stix",
                   valid_from="2024-01-01T00:00:00Z")
-    old = indicator("old.example", **{key: "2020-01-01T00:00:00.000Z" for key in ("created", "modified", "valid_from")})
+    old = indicator("old.example", valid_until="2099-01-01T00:00:00Z",  # without an end, so old a report would not block
+                    **{key: "2020-01-01T00:00:00.000Z" for key in ("created", "modified", "valid_from", "last_seen")})
     malware = thing("malware", name="Nightjar", is_family=True)
     parts = [phone, old, malware, thing("relationship", relationship_type="indicates", source_ref=old["id"],
                                         target_ref=malware["id"]), thing("sighting", sighting_of_ref=old["id"]),
