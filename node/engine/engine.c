@@ -10,6 +10,7 @@
 #include "node/engine/ingest/load.h"
 #include "node/process/sandbox.h"
 #include "node/process/scribe.h"
+#include "node/process/unpacker.h"
 #include "node/engine/ingest/logs.h"
 #include "node/engine/ingest/reader.h"
 #include "node/engine/objects/versions.h"
@@ -95,7 +96,7 @@ static void on_store(struct engine *engine) {
 
 #define ROUND_MS 60000 /* the longest wait when idle */
 
-enum { POLL_PARENT, POLL_NET, POLL_KEY, POLL_STORE, POLL_SCRIBE, POLL_LISTENER, POLL_CLIENTS };
+enum { POLL_PARENT, POLL_NET, POLL_KEY, POLL_STORE, POLL_SCRIBE, POLL_UNPACKER, POLL_LISTENER, POLL_CLIENTS };
 
 static void poll_channel(struct pollfd *out, const struct channel *channel) {
     *out = (struct pollfd){.fd = channel->fd, .events = POLLIN};
@@ -111,6 +112,7 @@ static void poll_fill(struct engine *engine, struct pollfd *fds) {
     poll_channel(&fds[POLL_KEY], &engine->child.peers[ROLE_KEY]);
     fds[POLL_STORE] = (struct pollfd){.fd = store_fd(engine->store), .events = POLLIN};
     fds[POLL_SCRIBE] = (struct pollfd){.fd = scribe_fd(), .events = POLLIN};
+    fds[POLL_UNPACKER] = (struct pollfd){.fd = unpacker_fd(), .events = POLLIN};
     fds[POLL_LISTENER] = (struct pollfd){.fd = engine->listener, .events = POLLIN};
     for (size_t i = 0; i < CONTROL_CLIENTS_MAX; i++) {
         const struct client *client = &engine->clients[i];
@@ -146,6 +148,7 @@ static void poll_handle(struct engine *engine, struct pollfd *fds) {
     const short ready = POLLIN | POLLHUP | POLLERR;
     if (fds[POLL_PARENT].revents & ready) serve(engine, &engine->child.parent, engine_on_parent, true, true);
     if (fds[POLL_SCRIBE].revents & ready && !engine->stopping) scribe_lost();
+    if (fds[POLL_UNPACKER].revents & ready && !engine->stopping) unpacker_lost();
     if (fds[POLL_STORE].revents & ready) on_store(engine);
     if (fds[POLL_KEY].revents & ready && fds[POLL_KEY].fd == engine->child.peers[ROLE_KEY].fd)
         serve(engine, &engine->child.peers[ROLE_KEY], engine_on_key, false, true);

@@ -2,6 +2,8 @@
 #include "node/process/unpacker.h"
 
 #include "node/base/clock.h"
+#include "node/base/log.h"
+#include "node/process/proc.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -17,6 +19,7 @@
 
 #define PIECE_BYTES (1 << 20)
 
+static pid_t unpacker; /* 0: it has ended */
 /* Set once, before there are threads. */
 static int orders = -1;
 static bool started;
@@ -78,12 +81,24 @@ void unpacker_start(void (*confine)(int input, int output), void (*job)(void)) {
     int ends[2];
     started = true;
     if (socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, ends) != 0) return;
-    if (fork() == 0) unpacker_run(ends[1], self, confine, job);
+    unpacker = fork();
+    if (unpacker == 0) unpacker_run(ends[1], self, confine, job);
     close(ends[1]);
     orders = ends[0];
 }
 
 bool unpacker_started(void) { return started; }
+
+int unpacker_fd(void) { return unpacker > 0 ? orders : -1; }
+
+void unpacker_lost(void) {
+    int status = 0;
+    while (waitpid(unpacker, &status, 0) < 0 && errno == EINTR) continue;
+    unpacker = 0;
+    if (!WIFSIGNALED(status) || WTERMSIG(status) != SIGKILL) return;
+    log_warn("the process that reads files was killed, so the engine starts again");
+    _exit(PROC_EXIT_FAILED);
+}
 
 /* --- the side of the process that it serves --- */
 

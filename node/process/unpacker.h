@@ -33,6 +33,11 @@ struct unpacker_wish {
    child. If this fails, so does each unpacker_ask. */
 void unpacker_start(void (*confine)(int input, int output), void (*job)(void));
 bool unpacker_started(void);
+/* Becomes readable when the unpacker has ended; -1: there is none. Then call unpacker_lost. */
+int unpacker_fd(void);
+/* If it was killed, as when memory is short, this process exits, and the supervisor starts both again. One that ended by itself
+   would do so again, so files then stay unread. */
+void unpacker_lost(void);
 /* In a child that reads one file: ends it with its parent, or when its time is over. */
 void unpacker_child_limit(void);
 

@@ -134,6 +134,19 @@ def each_role(place):
 
 
 @story
+def children_of_the_engine(place):
+    """The processes that read and write files for the engine come back too."""
+    place.kills = True
+    node = place.node("agency.a")
+    place.start(node, link=False)
+    check_equal(len(children(node.pid_of("engine"))), 2, "the engine has two")
+    for at in range(2):
+        size, pid = len(node.pids()), children(node.pid_of("engine"))[at]
+        os.kill(pid, signal.SIGKILL)
+        check(stands_again(node, pid, size)[0], "the node is whole again after child %d was killed" % at, node.log_tail)
+
+
+@story
 def sigterm(place):
     """SIGTERM and SIGINT end every process within five seconds: idle, under load, and right after the start."""
     a, b, c = place.mesh("agency.a", "agency.b", "agency.c")
