@@ -14,7 +14,7 @@
 
 /* Writes what a later release might: a higher number, in a record of another size. */
 static void format_raise(const char *store) {
-    static const char key[] = "store/identity", record[] = {6, 0};
+    static const char key[] = "store/identity", record[] = {7, 0};
     char why[ROCKS_WHY_BYTES], *error = NULL;
     struct rocks rocks;
     assert_int_equal(rocks_open(&rocks, store, 1 << 20, false, why), OK);
@@ -33,7 +33,7 @@ static void test_later_format(void **unused) {
     snprintf(path, sizeof path, "%s/store", world_dir(world, A));
     format_raise(path);
     assert_int_equal(world_ask(world, A, "rebuild"), 3);
-    assert_non_null(strstr(world_blamed(world), "format 6"));
+    assert_non_null(strstr(world_blamed(world), "format 7"));
     assert_true(store_is_newer(path, why));
 
     snprintf(path, sizeof path, "%s/../backup/store", world_dir(world, A));
@@ -41,7 +41,7 @@ static void test_later_format(void **unused) {
     snprintf(path, sizeof path, "%s/../restored", world_dir(world, A));
     const size_t restored = world_add(world, path);
     assert_int_equal(world_ask(world, restored, "restore %s/../backup", world_dir(world, A)), 3);
-    assert_non_null(strstr(world_blamed(world), "format 6"));
+    assert_non_null(strstr(world_blamed(world), "format 7"));
     assert_int_not_equal(access(path, F_OK), 0);
     world_close(world);
 }
