@@ -62,11 +62,11 @@ static void indicator_put(struct buf *out, const char *id, const char *value, ui
                    id, created, modified, created, value);
 }
 
-static void text_publish(struct world *world, size_t node, struct buf *text, const char *how) {
+static void text_publish(struct world *world, size_t node, struct buf *text, const char *how, const char *seen) {
     buf_put_u8(text, 0);
     assert_false(text->failed);
-    world_must(world, node, "publish %s %s --own-source 'our own sensors'",
-               world_file(world, "objects.json", (const char *)text->data), how);
+    world_must(world, node, "publish %s %s --own-source 'our own sensors saw %s'",
+               world_file(world, "objects.json", (const char *)text->data), how, seen);
     buf_free(text);
 }
 
@@ -82,7 +82,7 @@ static void record_add(struct world *world, const char *id, const char *value, c
 static void publish(struct world *world, size_t node, const char *id, const char *value, unsigned version, const char *how) {
     struct buf text = {0};
     indicator_put(&text, id, value, world->start_ms - HOUR, world->start_ms - HOUR + version * SECOND);
-    text_publish(world, node, &text, how);
+    text_publish(world, node, &text, how, value);
 }
 
 /* Publishes a report that lists the indicator which all may see, and has the words of its value in its name. */
@@ -94,7 +94,7 @@ static void report_publish(struct world *world, size_t node, char digit, const c
         "\"2026-01-01T00:00:00Z\",\"modified\":\"2026-01-01T00:00:00Z\",\"published\":\"2026-01-01T00:00:00Z\","
         "\"name\":\"%s common.example\",\"object_refs\":[\"" ID(1) "\"]}",
         digit, name);
-    text_publish(world, node, &text, how);
+    text_publish(world, node, &text, how, "common.example");
 }
 
 static void alert_send(struct world *world, const char *id, const char *label) {
@@ -103,7 +103,7 @@ static void alert_send(struct world *world, const char *id, const char *label) {
                    "{\"type\":\"x-comity-alert\",\"spec_version\":\"2.1\",\"id\":\"%s\",\"created\":\"2020-01-01T00:00:00.000Z\","
                    "\"modified\":\"2020-01-01T00:00:00.000Z\",\"alert_kind\":\"warning\",\"description\":\"At dawn\"}",
                    id);
-    text_publish(world, B, &text, label);
+    text_publish(world, B, &text, label, "it");
 }
 
 /* The ids of a request for information that the tested users may see, and of a secret one. */
@@ -129,7 +129,7 @@ static void flood(struct world *world) {
             indicator_put(&text, id, value, made_ms, made_ms);
         }
         buf_put_text(&text, "]}");
-        text_publish(world, C, &text, "--tlp green --to a");
+        text_publish(world, C, &text, "--tlp green --to a", "them");
     }
 }
 
@@ -205,7 +205,7 @@ static void secrets(const struct story *story) {
     world_must(world, A, "case open covert-case --tlp %s", story->above);
     world_must(world, A, "case add covert-case --value common.example --value asked.example");
     record_add(world, ID(3), "day.example", story->above);
-    world_must(world, B, "correct " ID(7) " --set name=wrong --reason 'the name' --own-source sensor");
+    world_must(world, B, "correct " ID(7) " --set name=wrong --reason 'the name' --own-source 'we saw covert.example'");
     world_must(world, A, "correct " ID(6) " --set name=wrong --reason 'the name' --own-source sensor");
     world_must(world, B, "topic start daylight --title Raid --text 'At dawn' --tlp %s", story->above);
     world_must(world, B, "topic start nightfall --title Raid --text 'At dusk' --tlp green");
