@@ -30,7 +30,7 @@ static enum err asked_read(struct filter **out, const struct engine *engine, con
     /* A filter ignores case, and two authors' names may differ in nothing else. */
     const bool known = selector->author.data && carried_author_of_name(engine, selector->author, id);
     if (known) hex_encode(digits, bytes_of(id, sizeof id));
-    if (bytes_equal_text(selector->author, LIST_AUTHOR_PREFIX)) /* without a name: all kept lists */
+    if (selector->author.data && bytes_equal_text(selector->author, LIST_AUTHOR_PREFIX)) /* without a name: all kept lists */
         filter_and(&text, "author", "~", bytes_of_text(LIST_AUTHOR_PREFIX "*"));
     else
         filter_and(&text, "author", "=", known ? bytes_of_text(digits) : selector->author);
