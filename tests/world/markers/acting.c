@@ -16,7 +16,7 @@
 
 /* These name something that exists, so they may refuse a word. */
 static const char SELECTORS[] = "id,object,objects,author,other,to,asked,readers,recipients,partners,admins,agencies,group,member,"
-                                "from,further,files,ids,who";
+                                "from,further,files,ids,who,harmless";
 
 /* One making of a sample. */
 static struct attempt {
