@@ -44,6 +44,10 @@ static void engine_begin(void) {
     neverblock_of(&engine)->lists = lists_make();
     random_init_kernel(&engine.random);
     assert_int_equal(quarantine_load(&engine), OK);
+    /* The first start stores the terms of blocking, and resets the consumers. */
+    store_wait(fixture.store);
+    for (uint64_t ticket; store_completed(fixture.store, &ticket) == OK;) assert_int_equal(ticket, 0);
+    quarantine_of(&engine)->fence = false;
 }
 
 static void engine_end(void) {
