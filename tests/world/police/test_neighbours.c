@@ -71,6 +71,7 @@ static void only_rows_about_persons_are_personal(void **state) {
         if (firewall_has(world, closed[i])) fail_msg("the firewall has %s", closed[i]);
         talk_has(world_must(world, A, "search %s", closed[i]), "token wall needs --gets personal-data");
     }
+    world_close(world);
 }
 
 static void the_node_says_what_a_firewall_lacks(void **state) {
@@ -98,6 +99,7 @@ static void the_node_says_what_a_firewall_lacks(void **state) {
     assert_int_equal(asker_do(&script, "look newest", "{\"filter\":\"group = dusk\"}"), ERR_RANGE);
     assert_int_equal(asker_do(&script, "look newest", "{\"filter\":\"tlp = green\"}"), OK);
     asker_close(&script);
+    world_close(world);
 }
 
 static void an_objection_frees_the_value_that_it_calls_harmless(void **state) {
@@ -124,6 +126,7 @@ static void an_objection_frees_the_value_that_it_calls_harmless(void **state) {
     assert_true(exported(world, "ours.example") && !exported(world, "two.example"));
     world_must(world, A, "objection add indicator" UUID "1 --text 'All fine' --unblock");
     assert_false(exported(world, "one.example"));
+    world_close(world);
 }
 
 static void shared_services_and_private_addresses_are_no_secrets(void **state) {
@@ -137,6 +140,7 @@ static void shared_services_and_private_addresses_are_no_secrets(void **state) {
                                           "mask.github.io"};
     for (size_t i = 0; i < sizeof guarded / sizeof *guarded; i++)
         world_refused(world, A, "derived.held", "publish --value %s --tlp green --to c", guarded[i]);
+    world_close(world);
 }
 
 static void an_own_source_names_what_it_frees(void **state) {
@@ -152,6 +156,7 @@ static void an_own_source_names_what_it_frees(void **state) {
     world_must(world, A, "publish %s --tlp clear --to c --own-source 'the trap saw hot[.]example'", file);
     talk_has(world_blamed(world), "frees hot.example (TLP:RED of b)");
     world_must(world, A, "publish --value glow.example --tlp clear --to c --own-source trap");
+    world_close(world);
 }
 
 static void a_witness_keeps_her_role(void **state) {
@@ -160,6 +165,7 @@ static void a_witness_keeps_her_role(void **state) {
             PERSONAL);
     talk_has(world_must(world, A, "search 'Ola Reiher' --json"), "\"x_comity_roles\":[\"witness\"]");
     talk_lacks(world_must(world, A, "search 'Ida Kranich' --json"), "x_comity_roles");
+    world_close(world);
 }
 
 static void a_search_for_a_person_is_personal_data(void **state) {
@@ -176,6 +182,7 @@ static void a_search_for_a_person_is_personal_data(void **state) {
     talk_has(alerts, "\"personal\":true");
     talk_has(alerts, "investigation");
     talk_has(alerts, "retain_until");
+    world_close(world);
 }
 
 static void alert_with_file(struct world *world, char digit, const char *file, uint64_t lasts_ms) {
@@ -202,6 +209,7 @@ static void a_photograph_ends_with_its_last_alert(void **state) {
     world_run(world, MINUTE);
     for (size_t node = A; node <= B; node++)
         assert_false(world_finds(world, node, file.text) || world_holds(world, node, "cGljdHVyZWR2YW4"));
+    world_close(world);
 }
 
 static void a_constituents_domain_is_judged_like_its_address(void **state) {
@@ -215,6 +223,7 @@ static void a_constituents_domain_is_judged_like_its_address(void **state) {
     world_run(world, SETTLE);
     world_refused(world, A, "is a victim", "publish --value worm.example --title 'Worm at www.clinic.example' --tlp green --to b");
     world_must(world, A, "publish --value worm.example --title 'A worm that copies school.example' --tlp green --to b");
+    world_close(world);
 }
 
 static bool shows_hold(struct asker *asker, const char *name, const char *text) {
@@ -254,6 +263,7 @@ static void a_hold_belongs_to_its_case(void **state) {
     world_run(world, SETTLE);
     talk_has(world_must(world, A, "ledger subject 'Ida Kranich' --reason asked --json"), "Kranich");
     assert_int_not_equal(world_ask(world, A, "ledger subject 'Ida Reiher' --reason asked"), 0);
+    world_close(world);
 }
 
 int main(void) {
