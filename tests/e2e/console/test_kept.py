@@ -98,9 +98,11 @@ def one_object(place):
         page.click("Recall", "article.object")
         page.sees("The whole event ends", bank.name)
         page.fill("Reason", "wrong event")
+        check_equal(page.wrong(), [], "no page had an error")
         page.click("Recall", "dialog")
         must(lambda: not bank.feed() and node("search", "sedges.example").code != 0, 30, "it ends here and there", theirs)
-        check_equal(page.wrong(), [], "no page had an error")
+        # The open page may ask for the event once more, while its parts end.
+        check_equal([each for each in page.wrong() if "status of 404" not in each["message"]], [], "nor has the recall caused one")
     finally:
         page.close()
 
