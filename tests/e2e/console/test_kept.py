@@ -91,6 +91,7 @@ def one_object(place):
              "and so has the feed, without its parts", page.text)
         page.open(node, "#search?value=sedge.example")
         must(lambda: len(page.all("article.object")) == 1, 20, "a value has one card", page.text)
+        check_equal(page.wrong(), [], "no page had an error")
         correct(page, "article.object", lambda: page.fill("Value", "sedges.example"))
         must(lambda: "sedges.example" in theirs(), 20, "the partner gets the right value", theirs)
         page.open(node, "#search?value=dusk")
@@ -98,11 +99,10 @@ def one_object(place):
         page.click("Recall", "article.object")
         page.sees("The whole event ends", bank.name)
         page.fill("Reason", "wrong event")
-        check_equal(page.wrong(), [], "no page had an error")
         page.click("Recall", "dialog")
         must(lambda: not bank.feed() and node("search", "sedges.example").code != 0, 30, "it ends here and there", theirs)
-        # The open page may ask for the event once more, while its parts end.
-        check_equal([each for each in page.wrong() if "status of 404" not in each["message"]], [], "nor has the recall caused one")
+        # After the correction, the open page may ask for the tags of the old value, which no object has any more.
+        check_equal([each for each in page.wrong() if "status of 404" not in each["message"]], [], "nor has a later one")
     finally:
         page.close()
 
