@@ -158,7 +158,7 @@ TEST_HELPERS = $(call objects,$(wildcard tests/unit/support/*.c))
 .DELETE_ON_ERROR:
 .SECONDARY:
 
-all: $(B)/comity $(B)/linked/comity $(B)/man/made
+all: $(B)/comity $(B)/man/made
 
 # A first build counts the program's files as it compiles them: "[12/1300]".
 UNBUILT := $(call objects,$(CRYPTO_SOURCES) $(GOSSIP_SOURCES) $(NODE_SOURCES) node/main.c)
@@ -216,19 +216,8 @@ $(B)/commit.c:
 $(B)/commit.o: $(B)/commit.c
 	$(Q)$(CC) $(ALL_CFLAGS) -c $< -o $@
 
-# The program loads these libraries when it first calls them (node/base/late.h). Its twin in linked/ names them all, so that the package's
-# dependencies and its bill of materials are made from that.
-LATE := $(if $(SAN)$(COVERAGE),,$(if $(filter x86_64,$(PROCESSOR)),rocksdb czmq zmq microhttpd gnutls p11-kit systemd maxminddb))
-$(B)/late_list.h: node/base/late_list.sh $(B)/node.a
-	$(Q)sh $^ $(foreach name,$(LATE),"$$($(CC) $(LDFLAGS) -print-file-name=lib$(name).so)") >$@
-$(B)/late_calls.o: node/base/late_calls.S $(B)/late_list.h
-	$(Q)$(CC) -I$(B) $(HARDEN_BRANCHES) -c $< -o $@
-
-$(B)/comity: $(B)/node/main.o $(B)/commit.o $(if $(LATE),$(B)/late_calls.o) $(ARCHIVES)
-	$(Q)$(CC) $(ALL_LDFLAGS) $^ $(filter-out $(LATE:%=-l%),$(LIBS_NODE)) $(LIBS_GOSSIP) $(LIBS_CRYPTO) -o $@
-$(B)/linked/comity: $(B)/node/main.o $(ARCHIVES)
-	@mkdir -p $(@D)
-	$(Q)$(CC) $(ALL_LDFLAGS) -s $^ $(LIBS_NODE) $(LIBS_GOSSIP) $(LIBS_CRYPTO) -o $@
+$(B)/comity: $(B)/node/main.o $(B)/commit.o $(ARCHIVES)
+	$(Q)$(CC) $(ALL_LDFLAGS) $^ $(LIBS_NODE) $(LIBS_GOSSIP) $(LIBS_CRYPTO) -o $@
 
 sink: $(B)/comity-sink $(B)/man/made
 $(B)/comity-sink: $(call objects,$(SINK_SOURCES)) $(ARCHIVES)

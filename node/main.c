@@ -3,7 +3,6 @@
 #include "gossip/policy/policy.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/error_line.h"
-#include "node/base/late.h"
 #include "node/process/proc.h"
 
 #include <signal.h>
@@ -29,7 +28,6 @@ int main(int argc, char **argv) {
     const char *failed = "libsodium";
     signal(SIGPIPE, SIG_IGN);
     if (argc == 3 && strcmp(argv[1], "--role") == 0) {
-        late_load_all();
         int status = proc_role_main(argv[2]);
         if (status >= 0) return status;
         fprintf(stderr, "comity: there is no role '%s'; `comity run` starts the roles by itself\n", argv[2]);

@@ -53,7 +53,7 @@ install: all $(if $(wildcard $(B)/html/comity-manual.js),html)
 	for page in $(AUDIT_PAGES) $(wildcard deploy/audit/*.py); do \
 	    $(call put,$$page,$(DOC)/audit/$${page##*/},$(NAMED)) || exit 1; done
 	[ ! -d $(B)/html ] || (cd $(B) && find html -type f) | while read -r file; do install -D -m 0644 $(B)/$$file $(DOC)/$$file || exit 1; done
-	sh deploy/package/sbom.sh $(B)/linked/comity $(VERSION) $(SOURCE_DATE_EPOCH) >$(DOC)/comity.cdx.json && chmod 0644 $(DOC)/comity.cdx.json
+	sh deploy/package/sbom.sh $(B)/comity $(VERSION) $(SOURCE_DATE_EPOCH) >$(DOC)/comity.cdx.json && chmod 0644 $(DOC)/comity.cdx.json
 	install -D -m 0644 -t $(DOC)/examples $(wildcard deploy/examples/*.example) deploy/demo/sample.json deploy/demo/practice.sh
 	for folder in deploy/examples/prometheus deploy/examples/clients deploy/examples/containers; do \
 	    install -D -m 0644 -t $(DOC)/examples/$${folder##*/} $$folder/* || exit 1; done
@@ -82,8 +82,7 @@ MAINTAINER ?= Local build <root@localhost>
 deb-sink: sink
 deb: html
 deb deb-sink: all
-	$(Q)SOURCE_DATE_EPOCH=$(SOURCE_DATE_EPOCH) MAKE="$(MAKE_COMMAND)" sh deploy/package/debian/build.sh $(DEBDIR) $(VERSION) "$(MAINTAINER)" $(@:deb%=comity%) \
-	    $(B)/$(if $(filter deb,$@),linked/comity,comity-sink)
+	$(Q)SOURCE_DATE_EPOCH=$(SOURCE_DATE_EPOCH) MAKE="$(MAKE_COMMAND)" sh deploy/package/debian/build.sh $(DEBDIR) $(VERSION) "$(MAINTAINER)" $(@:deb%=comity%)
 
 # The container image, as an OCI archive in $(B)/image; and one run of it, which needs root.
 image: deb

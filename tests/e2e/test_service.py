@@ -91,16 +91,11 @@ def notified(place):
 
 @story
 def libraries_are_named(_):
-    """The program's twin, which packagers ask, names all libraries. A plain command loads none of the large ones."""
-    twin = os.path.join(BUILD, "linked", "comity")
-    needed = subprocess.run(["readelf", "-d", twin], stdout=subprocess.PIPE, text=True, check=True).stdout
-    large = ("czmq", "zmq", "rocksdb", "gnutls", "p11-kit", "microhttpd", "systemd", "maxminddb")
-    for library in large + ("sodium", "seccomp", "qrencode", "pcre2-8"):
+    """The program names its libraries where the loader, packagers and scanners look for them."""
+    needed = subprocess.run(["readelf", "-d", COMITY], stdout=subprocess.PIPE, text=True, check=True).stdout
+    for library in ("czmq", "zmq", "sodium", "rocksdb", "gnutls", "p11-kit", "microhttpd", "seccomp", "systemd", "qrencode",
+                    "pcre2-8", "maxminddb"):
         check("[lib%s.so" % library in needed, "lib%s is needed" % library, needed)
-    if BUILD.endswith("-san") or os.uname().machine != "x86_64":
-        return
-    loaded = subprocess.run([COMITY, "version"], env={"LD_DEBUG": "files"}, capture_output=True, text=True, check=True).stderr
-    check("libsodium" in loaded and not [each for each in large if "lib%s.so" % each in loaded], "none is loaded", loaded)
 
 
 @story

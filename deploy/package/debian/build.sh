@@ -1,14 +1,13 @@
 #!/bin/sh
-# Makes a binary package of what make installs: build.sh FOLDER VERSION MAINTAINER comity|comity-sink LINKED, called by `make deb` and
-# `make deb-sink` with MAKE and SOURCE_DATE_EPOCH. LINKED is the program with all its libraries linked.
-# The same tree and compiler make the same package, byte for byte. Needs dpkg-dev; nothing of debhelper.
+# Makes a binary package of what make installs: build.sh FOLDER VERSION MAINTAINER comity|comity-sink, called by `make deb` and
+# `make deb-sink` with MAKE and SOURCE_DATE_EPOCH. The same tree and compiler make the same package, byte for byte. Needs dpkg-dev; nothing of debhelper.
 set -eu
 umask 022
 export LC_ALL=C SOURCE_DATE_EPOCH
 # A package fits the libraries of one distribution, which its version names: 0.3.0~debian12 is older than 0.3.0~debian13.
 # shellcheck disable=SC1091
 distribution=$(. /etc/os-release && echo "${ID:-linux}${VERSION_ID:-}" | tr -cd 'a-z0-9.')
-folder=$1 version=$2~$distribution maintainer=$3 name=$4 linked=$5
+folder=$1 version=$2~$distribution maintainer=$3 name=$4
 here=deploy/package/debian
 [ "$name" = comity ] || here=deploy/package/sink
 mkdir -p "$folder"
@@ -37,7 +36,7 @@ mkdir -p "$root/DEBIAN"
 
 # What the program links, with the versions that its symbols need.
 mkdir -p "$work/debian"
-cp "$linked" "$work/comity"
+cp "$root/usr/bin/$name" "$work/comity"
 printf 'Source: comity\n\nPackage: comity\nArchitecture: any\n' >"$work/debian/control"
 depends=$(cd "$work" && dpkg-shlibdeps -O --warnings=1 comity 2>shlibs) || { cat "$work/shlibs" >&2; exit 1; }
 depends=${depends#shlibs:Depends=}

@@ -28,7 +28,7 @@ archive "$work/out/comity-offline_$version~$system.tar.gz" "$work" comity-offlin
 cp -R "$build/html" "$work/comity-manual"
 archive "$work/out/comity-manual_$version.tar.gz" "$work" comity-manual
 
-sh deploy/package/sbom.sh "$build/linked/comity" "$version" "$SOURCE_DATE_EPOCH" >"$work/out/comity_$version~$system.cdx.json"
+sh deploy/package/sbom.sh "$build/comity" "$version" "$SOURCE_DATE_EPOCH" >"$work/out/comity_$version~$system.cdx.json"
 
 cp -R deploy/api/python "$work/python"
 (cd "$work/python" && /usr/bin/python3 -B -c 'import setuptools.build_meta as build; build.build_wheel("../out")' >log 2>&1) ||

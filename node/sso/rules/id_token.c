@@ -6,7 +6,6 @@
 #include <gnutls/crypto.h>
 #include <sodium.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #define RSA_BITS_LEAST 2048
@@ -103,7 +102,7 @@ static bool key_verifies(struct object key, bool rsa, const struct buf *text, co
     }
     const gnutls_sign_algorithm_t algorithm = rsa ? GNUTLS_SIGN_RSA_SHA256 : GNUTLS_SIGN_ECDSA_SHA256;
     good = good && gnutls_pubkey_verify_data2(public, algorithm, 0, &data, rsa ? &whole : &encoded) >= 0;
-    free(encoded.data); /* GnuTLS takes its memory from malloc; gnutls_free is a variable, which node/base/late.h cannot bind */
+    gnutls_free(encoded.data);
     gnutls_pubkey_deinit(public);
     return good;
 }
