@@ -353,7 +353,7 @@ MUTANTS = [
     ("world/police/test_evidence", "what a court released at one node is kept at the other one",
      "    if (hold_find(engine, id, &hold, &number)) hold_lift_told(engine, id);\n", ""),
     ("world/test_ledger", "a question to the agency stops at its own node",
-     "    {QUESTION_TYPE, node_question_take, true, GOES_TO_ALL, NULL},\n", ""),
+     "    {QUESTION_TYPE, node_question_take, true, GOES_TO_ALL},\n", ""),
     ("world/test_ledger", "a node that did not answer is passed over",
      "    node_put(client, question, asked->node_id, false, complete ? NULL :",
      "    if (complete) node_put(client, question, asked->node_id, false, complete ? NULL :"),

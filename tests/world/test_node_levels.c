@@ -177,7 +177,7 @@ static void unstarted_node_stops_nothing(void **state) {
     world_close(world);
 }
 
-static void basic_sibling_gets_endings_and_catches_up(void **state) {
+static void basic_sibling_gets_objects_and_endings(void **state) {
     struct world *world = *state = world_open(3, 7);
     const size_t second = police_sibling(world, A);
     world_publish(world, second, "theirs.example", "amber", "b");
@@ -190,29 +190,19 @@ static void basic_sibling_gets_endings_and_catches_up(void **state) {
     assert_says(world, A, "matter", OLD_SIBLING);
 
     world_publish(world, A, "later.example", "amber", "b");
-    world_must(world, A, "publish %s --edition drop --tlp clear --to self", world_file(world, "drop.txt", "kept.example\n"));
-    world_run(world, TALK_SETTLE);
-    talk_say(world, A, "add", talk_id_of(world, A, "later.example"), "--internal --text 'Our source'");
-    world_must(world, A, ASK "b");
     world_must(world, A, "token add coming --tlp-max green");
     world_must(world, A, "token remove leaving");
     world_must(world, A, "trust remove c");
     world_must(world, A, "recall theirs.example --reason mistaken");
     world_must(world, A, "recall ours.example --reason mistaken");
     world_run(world, 5 * MINUTE);
-    static const char *const withheld[] = {"later.example", "kept.example", "Our source", "Whose is it?"};
-    for (size_t i = 0; i < sizeof withheld / sizeof *withheld; i++) assert_false(world_holds(world, second, withheld[i]));
-    assert_silent(world, second, "token list", "coming");
+    assert_true(world_finds(world, second, "later.example"));
+    assert_says(world, second, "token list", "coming");
     assert_silent(world, second, "token list", "leaving");
     assert_silent(world, second, "trust list --json", "\"name\":\"c\"");
     assert_false(world_finds(world, second, "ours.example") || world_finds(world, B, "theirs.example"));
 
     world_announce(world, second, WORLD_CURRENT);
-    world_run(world, 5 * MINUTE);
-    assert_true(world_finds(world, second, "later.example") && world_finds(world, second, "kept.example"));
-    assert_true(world_holds(world, second, "Our source"));
-    assert_says(world, second, "request list", "context");
-    assert_says(world, second, "token list", "coming");
     assert_silent(world, A, "matter", OLD_SIBLING);
     world_close(world);
 }
@@ -241,7 +231,7 @@ int main(void) {
                                        world_test(members_without_a_link_use_everything),
                                        world_test(level_is_known_behind_a_relay),
                                        world_test(unstarted_node_stops_nothing),
-                                       world_test(basic_sibling_gets_endings_and_catches_up),
+                                       world_test(basic_sibling_gets_objects_and_endings),
                                        world_test(sibling_of_the_last_release_gets_all_and_is_named)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

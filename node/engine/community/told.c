@@ -23,7 +23,8 @@ static uint64_t mark_of(const struct engine *engine, size_t index, uint64_t vers
     const struct agency *agency = gossip_agency(engine->gossip, index);
     struct audience audience = {0};
     uint64_t mark = version + agency_is_basic(engine, agency->id); /* so it is told again after its upgrade */
-    const bool told = !partner_suspended(engine, agency->id) && level_readers_add(engine, &audience, index) == OK;
+    const bool told =
+        !partner_suspended(engine, agency->id) && audience_add(&audience, engine->gossip, index, engine_wall_ms(engine)) == OK;
     for (size_t i = 0; i < audience.count; i++) mark += get_be64(audience.readers[i].node_id);
     audience_free(&audience);
     return told ? mark : 0;

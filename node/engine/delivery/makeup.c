@@ -79,7 +79,7 @@ static struct makeup_reader reader_now(struct engine *engine, size_t index,
     struct makeup_reader reader = {.lapsed = {lapsed, 0}, .nodes = agency->node_count};
     struct audience audience = {0};
     memcpy(reader.agency_id, agency->id, AGENCY_ID_BYTES);
-    if (level_readers_add(engine, &audience, index) != OK) audience.count = 0;
+    if (audience_add(&audience, engine->gossip, index, engine_wall_ms(engine)) != OK) audience.count = 0;
     for (size_t i = 0; i < audience.count; i++) reader.terms += get_be64(audience.readers[i].node_id);
     for (size_t i = 0; audience.count > 0 && i < own->node_count; i++) reader.terms += own->nodes[i].revoked;
     /* After its upgrade, a basic partner is told again what it may have passed over. */

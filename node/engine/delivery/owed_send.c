@@ -7,7 +7,6 @@
 #include "node/engine/objects/object.h"
 #include "node/engine/objects/queued.h"
 #include "node/engine/objects/ranks.h"
-#include "node/engine/ownlog/node_levels.h"
 #include "node/engine/ownlog/recipients.h"
 #include "node/engine/publish/items.h"
 #include "node/engine/publish/omitted.h"
@@ -50,7 +49,7 @@ static bool readers_resolve(struct engine *engine, struct delivery *sending) {
     if (sealing_awaits_key(engine, sending->agency_id) || slots_await_first_kem(engine, sending->agency_id)) return false;
     for (size_t i = 0; i < gossip_agency_count(engine->gossip); i++) {
         if (memcmp(gossip_agency(engine->gossip, i)->id, sending->agency_id, AGENCY_ID_BYTES) != 0) continue;
-        if (level_readers_add(engine, &sending->all, i) != OK || sending->all.count == 0) return false;
+        if (audience_add(&sending->all, engine->gossip, i, engine_wall_ms(engine)) != OK || sending->all.count == 0) return false;
         sending->lacks = calloc(sending->all.count, sizeof *sending->lacks);
         return sending->lacks != NULL;
     }
@@ -203,7 +202,7 @@ static void self_add(struct engine *engine, struct audience *audience) {
     const struct publication *publication = &delivery_of(engine)->publication;
     const bool all = publication->recipients && publication->for_siblings;
     struct audience own = {0};
-    if (level_readers_add(engine, &own, 0) != OK) own.count = 0;
+    if (audience_add(&own, engine->gossip, 0, engine_wall_ms(engine)) != OK) own.count = 0;
     for (size_t i = 0; i < own.count && audience->count < audience->capacity; i++)
         if (all || memcmp(own.readers[i].node_id, engine->node_id, NODE_ID_BYTES) == 0)
             audience->readers[audience->count++] = own.readers[i];

@@ -40,9 +40,7 @@ void siblings_matters(struct engine *engine, const struct matter_visitor *visito
         hex_encode(hex, bytes_of(node_id, 4));
         matter_id(&matter, MATTER_DELIVERY, "release-%s", hex);
         matter_cause(&matter, "sibling.release",
-                     "this agency's node %s runs an earlier release, without the safeguards of this one: upgrade it. A release "
-                     "before 0.6.0 gets only recalls and other endings until then",
-                     hex);
+                     "this agency's node %s runs an earlier release, without the safeguards of this one: upgrade it", hex);
         matter_command(&matter, "comity peers");
         visitor->visit(visitor->context, &matter);
     }

@@ -5,7 +5,6 @@
 
 #include "gossip/codec/schema_table.h"
 #include "node/engine/nodes/erasures.h"
-#include "node/engine/ownlog/node_levels.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/document_map.h"
 #include "node/engine/nodes/ledger_look.h"
@@ -324,16 +323,12 @@ uint64_t questions_due_ms(const struct engine *engine) {
 
 /* --- the request --- */
 
-static void nodes_add(struct engine *engine, struct question *question, struct client *client, enum question_what what) {
+static void nodes_add(struct engine *engine, struct question *question, struct client *client) {
     const struct agency *own = gossip_agency(engine->gossip, 0);
     node_put(client, question, engine->node_id, true, NULL);
     for (size_t i = 0; i < own->node_count; i++) {
         const uint8_t *node_id = own->nodes[i].id;
         if (own->nodes[i].revoked || memcmp(node_id, engine->node_id, NODE_ID_BYTES) == 0) continue;
-        if (what != QUESTION_ERASE && node_is_basic(engine, node_id)) { /* an erasure is an ending */
-            node_put(client, question, node_id, false, "its version does not support the query: ask there, and upgrade it");
-            continue;
-        }
         struct asked *asked = &question->asked[question->count++];
         memcpy(asked->node_id, node_id, NODE_ID_BYTES);
         asked->due_ms = engine_monotonic_ms(engine) + (linked(engine, node_id) ? FIRST_WORD_MS : AWAY_MS);
@@ -379,7 +374,7 @@ static enum err question_put(struct engine *engine, struct client *client, struc
        nodes so. */
     if (told.what == QUESTION_ERASE && needs_two_persons(engine)) snprintf(by + strlen(by), sizeof by - strlen(by), SECOND_PERSON);
     told.by = bytes_of_text(by);
-    nodes_add(engine, &question, client, told.what);
+    nodes_add(engine, &question, client);
     questions->list[questions->count++] = question;
     enum err err = nodes_tell(engine, batch, &question, &told);
     store_commit(engine->store, batch, 0);

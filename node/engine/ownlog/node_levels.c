@@ -137,9 +137,9 @@ bool agency_is_basic(const struct engine *engine, const uint8_t agency_id[static
 
 enum level_reach level_reach_of(const struct engine *engine, const struct item *item) {
     if (bytes_equal_text(item->type, REQUEST_OBJECT_TYPE)) return GOES_TO_FULL;
-    if (!statement_is(item->type)) return finding_part_is(item) || comment_is(item) ? GOES_TO_FULL : GOES_TO_PARTNERS;
+    if (!statement_is(item->type)) return finding_part_is(item) || comment_is(item) ? GOES_TO_FULL : GOES_TO_ALL;
     const struct message_type *message = statement_type(engine, item->type);
-    return !message || (message->only_if && !message->only_if(item->text)) ? GOES_TO_FULL : message->reach;
+    return message ? message->reach : GOES_TO_FULL;
 }
 
 bool level_leave_out(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], const struct item *item,
@@ -156,14 +156,4 @@ bool level_leave_out(const struct engine *engine, const uint8_t agency_id[static
 bool level_says(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], const struct item *item) {
     if (!node_is_basic(engine, node_id)) return true;
     return (find(engine, node_id)->features & FEATURE_SAY) && level_reach_of(engine, item) == GOES_TO_ALL;
-}
-
-enum err level_readers_add(const struct engine *engine, struct audience *audience, size_t agency_index) {
-    size_t kept = audience->count;
-    const enum err err = audience_add(audience, engine->gossip, agency_index, engine_wall_ms(engine));
-    if (agency_index != 0) return err;
-    for (size_t i = kept; i < audience->count; i++)
-        if (!node_is_basic(engine, audience->readers[i].node_id)) audience->readers[kept++] = audience->readers[i];
-    audience->count = kept;
-    return err;
 }

@@ -2,15 +2,14 @@
    it is the small node of PROTOCOL.md 1.1, or runs an earlier release. Any other node is *full*, also one of which nothing is
    known. An agency is basic if one of its unrevoked nodes is.
 
-   A basic partner gets objects and endings, and a basic node of this agency only endings. Such a node would hand a comment or a
-   finding to its tools, so the choice is made when sealing: level_leave_out for partners, level_readers_add for own nodes.
+   A basic partner gets objects and endings. It would hand a comment or a finding to its tools, so the choice is made when sealing
+   (level_leave_out). A basic node of this agency is like one behind a relay (sibling_linked), and a matter names it.
 
    A node announces its features on each link, and states them once in its log, so they are known behind a relay too. Meta key
    "announced/NODE". PROTOCOL.md 6.8 */
 #ifndef NODE_NODE_LEVELS_H
 #define NODE_NODE_LEVELS_H
 
-#include "gossip/core/audience.h"
 #include "gossip/policy/policy.h"
 #include "gossip/records/item.h"
 #include "node/engine/runtime/module.h"
@@ -49,14 +48,12 @@ bool node_has_level(const struct engine *engine, const uint8_t node_id[static NO
 /* False for an agency that is not pinned. */
 bool agency_is_basic(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 
-/* Which basic nodes may get this object or statement? */
+/* May basic nodes get this object or statement? */
 enum level_reach level_reach_of(const struct engine *engine, const struct item *item);
 /* Is the agency a basic partner, for which the item is not? Then *out is the refusal. */
 bool level_leave_out(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], const struct item *item,
                      struct verdict *out);
 /* May this statement go to the node over their link (say.h)? Otherwise it goes through the log, if at all. */
 bool level_says(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], const struct item *item);
-/* audience_add for anything but endings: it leaves out this agency's basic nodes. They catch up as nodes do that were away. */
-enum err level_readers_add(const struct engine *engine, struct audience *audience, size_t agency_index) MUST_USE;
 
 #endif

@@ -87,7 +87,7 @@ enum err recipients_add(struct engine *engine, struct publication *publication, 
         if (rows) row(publication, rows, bytes_of_text(text), 0, NULL, 0);
         return OK;
     }
-    enum err err = level_readers_add(engine, &publication->audience, index);
+    enum err err = audience_add(&publication->audience, engine->gossip, index, engine_wall_ms(engine));
     bool away = index > 0 && (err == ERR_NO_PREKEY || err == ERR_EXPIRED || err == ERR_SPLIT || err == ERR_UNCONFIRMED);
     if (err != OK && !away) return err;
     buf_put_raw(&publication->agencies, agency->id, AGENCY_ID_BYTES);

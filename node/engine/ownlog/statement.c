@@ -1,7 +1,6 @@
 #include "node/engine/ownlog/statement.h"
 
 #include "crypto/units.h"
-#include "node/engine/ownlog/node_levels.h"
 #include "node/engine/ownlog/say.h"
 #include "gossip/codec/schema_table.h"
 #include "node/engine/runtime/rows.h"
@@ -223,11 +222,10 @@ enum err statement_queued(const struct engine *engine, uint64_t number, struct b
 
 /* Resolves the audience. ERR_NOT_FOUND: none of the named agencies is pinned any more. ERR_NO_PREKEY: one of them cannot be sealed
    to now. */
-static enum err audience_resolve(struct engine *engine, struct audience *audience, struct bytes readers, bool for_all) {
+static enum err audience_resolve(struct engine *engine, struct audience *audience, struct bytes readers) {
     size_t found = 0;
     uint64_t now_ms = engine_wall_ms(engine);
-    if ((for_all ? audience_add(audience, engine->gossip, 0, now_ms) : level_readers_add(engine, audience, 0)) != OK)
-        return ERR_NO_PREKEY;
+    if (audience_add(audience, engine->gossip, 0, now_ms) != OK) return ERR_NO_PREKEY;
     for (size_t at = 0; at < readers.size; at += AGENCY_ID_BYTES) {
         for (size_t index = 1; index < gossip_agency_count(engine->gossip); index++) {
             if (memcmp(gossip_agency(engine->gossip, index)->id, readers.data + at, AGENCY_ID_BYTES) != 0) continue;
@@ -280,11 +278,6 @@ static bool is_held_back(const struct engine *engine, const struct record *recor
     return item_decode(&item, record->item) != OK || !bytes_equal_text(item.type, COMMON_ASK_TYPE);
 }
 
-static bool is_for_all(const struct engine *engine, const struct record *record) {
-    struct item item;
-    return item_decode(&item, record->item) == OK && level_reach_of(engine, &item) == GOES_TO_ALL;
-}
-
 /* Puts the record at `at` into the current block, or opens a block for it. False: try later. */
 static bool record_put(struct engine *engine) {
     struct statements *waiting = statements_of(engine);
@@ -303,10 +296,8 @@ static bool record_put(struct engine *engine) {
         number_taken(waiting);
         return true;
     }
-    /* Without a basic sibling the audience is the same, so the statements may share a block. */
-    const bool for_all = agency_is_basic(engine, engine->agency_id) && is_for_all(engine, &record);
     if (!waiting->open) {
-        enum err err = audience_resolve(engine, &waiting->publication.audience, record.head.readers, for_all);
+        enum err err = audience_resolve(engine, &waiting->publication.audience, record.head.readers);
         if (err == OK) err = strength_check(engine, &waiting->publication.audience, record.head.needs);
         if (err != OK) {
             audience_free(&waiting->publication.audience);
@@ -321,12 +312,11 @@ static bool record_put(struct engine *engine) {
         buf_clear(&waiting->readers);
         buf_put(&waiting->readers, record.head.readers);
         waiting->carriage = record.head.carriage;
-        waiting->for_all = for_all;
         waiting->publication.needs = record.head.needs;
         waiting->publication.returns = publisher_of(engine)->returns;
         waiting->open = true;
     } else if (record.head.carriage != waiting->carriage || record.head.needs != waiting->publication.needs ||
-               for_all != waiting->for_all || !bytes_equal(record.head.readers, bytes_of_buf(&waiting->readers))) {
+               !bytes_equal(record.head.readers, bytes_of_buf(&waiting->readers))) {
         return false;
     }
     if (publisher_statement(engine, &waiting->publication, record.item, record.head.carriage, &record.cause) != OK) return false;

@@ -136,7 +136,6 @@ struct statements {
     struct buf record, readers;
     /* True while a block is being filled with messages that all go to the same recipients. */
     bool open;
-    bool for_all; /* it is sealed to basic siblings too (node_levels.h) */
     enum carriage carriage;
     struct publication publication;
     uint64_t taken[STATEMENT_BATCH_MAX];

@@ -1,4 +1,3 @@
-#include "node/engine/ownlog/node_levels.h"
 #include "node/engine/objects/recall_ground.h"
 #include "node/engine/runtime/runtime.h"
 #include "gossip/codec/schema_table.h"
@@ -206,7 +205,8 @@ static void audience_again(struct making *making, struct audience *audience) {
         bool reads = index == 0;
         for (size_t at = 0; at + NODE_ID_BYTES <= readers.size && !reads; at += NODE_ID_BYTES)
             reads = agency_node_find(agency, readers.data + at) != NULL;
-        if (reads && ((index > 0 && !all_may_go(making, agency->id)) || level_readers_add(engine, audience, index) != OK))
+        if (reads && ((index > 0 && !all_may_go(making, agency->id)) ||
+                      audience_add(audience, engine->gossip, index, engine_wall_ms(engine)) != OK))
             left_out++;
     }
     if (making->outdated && readers.size > 0) added_remove(audience, bytes_of_buf(&readers));

@@ -89,12 +89,10 @@ struct module {
    store. Its writes cannot be read back until the commit has completed. It may call statement_publish with this batch. */
 typedef void statement_handler(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen);
 
-/* Who gets an item besides full nodes (ownlog/node_levels.h). */
+/* Who gets an item (ownlog/node_levels.h). */
 enum level_reach {
-    GOES_TO_FULL,     /* nobody */
-    GOES_TO_PARTNERS, /* basic partners too: it is an object, or carries one */
-    /* even basic nodes of this agency: it is or may be an ending, or objects and endings do not arrive without it */
-    GOES_TO_ALL
+    GOES_TO_FULL,
+    GOES_TO_ALL /* basic nodes too: it is or carries an object or an ending, or those do not arrive without it */
 };
 
 /* A type of signed message between nodes (ownlog/statement.h), and its handler. */
@@ -105,7 +103,6 @@ struct message_type {
        signature of its own (ownlog/say.h) */
     bool over_link;
     enum level_reach reach;
-    bool (*only_if)(struct bytes text); /* any other message of the type is for full nodes; null: all have that reach */
 };
 
 /* May a statement that was allowed on the grounds `queued` go to this agency now? OK adds today's grounds to `cause`.

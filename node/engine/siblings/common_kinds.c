@@ -14,7 +14,6 @@
 #include "node/engine/siblings/shared_pins.h"
 #include "node/engine/exchange/dialogue.h"
 #include "node/engine/runtime/chains.h"
-#include "node/engine/siblings/standings.h"
 
 #include <string.h>
 
@@ -99,17 +98,6 @@ enum err common_record_take(struct engine *engine, struct store_batch *batch, st
     case COMMON_CHAIN: return origin ? ERR_VERSION : chains_adopt(engine, batch, row.value);
     default: return ERR_VERSION;
     }
-}
-
-bool common_record_ends(struct bytes record) {
-    struct common_row row;
-    struct access_line line;
-    struct pin pin;
-    if (!common_row_read(&row, record)) return false;
-    if (row.kind == COMMON_PIN) return pin_read(&pin, row.value) && !pin.pinned;
-    if (row.kind != COMMON_ACCESS || !access_line_read(&line, row.value)) return row.kind == COMMON_ORDER;
-    if (line.file == ACCESS_STANDING) return standing_bits(line.text) & STANDING_SUSPENDED;
-    return line.file < ACCESS_FILE_END && line.key.size > 0 && line.text.size == 0;
 }
 
 bool common_record_guards(struct bytes record) {

@@ -103,15 +103,6 @@ void common_page_derived(struct bytes text, common_derived_visit *visit, void *c
     for (uint32_t i = 0; i < page.records.count; i++) common_record_derived(pack_read_bin(&records), visit, context);
 }
 
-bool common_page_ends(struct bytes text) {
-    struct common_page page;
-    if (!common_page_read(&page, text)) return false;
-    struct pack_reader records = pack_reader_of(page.records.values);
-    for (uint32_t i = 0; i < page.records.count; i++)
-        if (!common_record_ends(pack_read_bin(&records))) return false;
-    return page.records.count > 0;
-}
-
 static uint64_t hash(unsigned kind, struct bytes essence) {
     uint8_t out[HASH_BYTES], which = (uint8_t)kind;
     hash_of(out, "comity-common-record", bytes_of(&which, 1), essence);
@@ -127,7 +118,7 @@ static void sum_visit(void *context, unsigned kind, struct bytes value, struct b
 /* --- sending --- */
 
 /* A page has records of one sort. One with derived records is recalled when their source ends. */
-enum page_sort { PAGE_PLAIN, PAGE_DERIVED, PAGE_ENDINGS, PAGE_SORTS };
+enum page_sort { PAGE_PLAIN, PAGE_DERIVED, PAGE_SORTS };
 
 /* The state of sending common records to sibling nodes. The records are split into pages, and each page is one message. */
 struct telling {
@@ -172,9 +163,7 @@ static void record_put(void *context, unsigned kind, struct bytes value, struct 
     if (telling->unheard && heard_of(agreements_of(telling->engine)->records, one)) return;
     common_record_write(&record, kind, value);
     const bool derived = common_derived_dialogue(kind) != NULL;
-    uint32_t *page = &telling->filling[derived                                     ? PAGE_DERIVED
-                                       : common_record_ends(bytes_of_buf(&record)) ? PAGE_ENDINGS
-                                                                                   : PAGE_PLAIN];
+    uint32_t *page = &telling->filling[derived ? PAGE_DERIVED : PAGE_PLAIN];
     const bool fits = *page > 0 && telling->pages[*page - 1].size + record.size < PAGE_BYTES;
     if (!fits && telling->page_count < PAGES_MAX && telling->pages) *page = ++telling->page_count;
     if (record.failed || *page == 0 || record.size + 64 > STATEMENT_TEXT_BYTES_MAX) {

@@ -56,10 +56,6 @@ enum err common_record_take(struct engine *engine, struct store_batch *batch, st
 /* Loads the state of the exchange of common records. Call once the store is open. */
 enum err common_records_load(struct engine *engine) MUST_USE;
 statement_handler common_hear_ask, common_hear_records;
-/* Does the record only end something: an object, a pin, what a partner gets, or a tool's or user's access? Such records have pages
-   of their own, which go to basic siblings too (ownlog/node_levels.h). */
-bool common_record_ends(struct bytes record);
-bool common_page_ends(struct bytes text);
 /* Is it a setting that access depends on (access_guards)? */
 bool common_record_guards(struct bytes record);
 /* Visits the permissions and requests in the text of a statement of type COMMON_RECORDS_TYPE. */
