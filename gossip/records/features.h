@@ -14,16 +14,14 @@
 #define FEATURES_MARK_BYTES  8
 #define FEATURES_FIELD_BYTES 16
 
-/* All that release 0.6.0 announces. It tests each of these bits, so none may be dropped or reused. */
-#define FEATURES_FULL 0x3faedff3u
+/* All that release 0.7.0 announces. It tests each of these bits, so none may be dropped or reused. */
+#define FEATURES_FULL 0x7faedff3u
 /* Two of them count by themselves, because they concern only the link. */
 #define FEATURE_CHARTERS (1u << 6) /* chains with a charter, and the forms of TRUST and TAGS that go with them */
 #define FEATURE_SAY      (1u << 7) /* statements over the link, so that no log shows who has answered */
-/* All that release 0.7.0 adds. */
-#define FEATURE_0_7_0 (1u << 30)
 /* The last bit: level 1 or later. The node's LEVEL entry has the number, and each further release raises that. */
 #define FEATURE_LEVEL (1u << 31)
-#define FEATURES_HERE (FEATURES_FULL | FEATURE_0_7_0 | FEATURE_LEVEL)
+#define FEATURES_HERE (FEATURES_FULL | FEATURE_LEVEL)
 #define LEVEL_HERE    1
 
 static inline bool features_full(uint32_t features) { return (features & FEATURES_FULL) == FEATURES_FULL; }

@@ -22,8 +22,7 @@
 #define HIT_LISTS_MAX       32        /* lists that one holder offers to one asker */
 #define HIT_TAG_BYTES       8
 #define HIT_FILTER_TAGS_MAX (1u << 22)
-#define HIT_PLAIN_TAGS_MAX  (1u << 20) /* of a filter for a node of release 0.6.0 */
-#define HIT_PART_TAGS       1000       /* most tags of a filter in one message */
+#define HIT_PART_TAGS       1000 /* most tags of a filter in one message */
 #define HIT_FETCH_TAGS      (32 * HIT_PART_TAGS)
 
 struct hit_question {

@@ -6,11 +6,10 @@
 #include "gossip/records/label.h"
 #include "gossip/statements/hit.h"
 
-#define OFFER_TYPES         "comity-offer-"
-#define OFFER_QUESTION_TYPE OFFER_TYPES "question"
-#define OFFER_ANSWER_TYPE   OFFER_TYPES "answer"
-#define OFFER_FETCH_TYPE    OFFER_TYPES "fetch"
-#define OFFER_NEWS_TYPE     OFFER_TYPES "news"
+#define OFFER_QUESTION_TYPE "comity-offer-question"
+#define OFFER_ANSWER_TYPE   "comity-offer-answer"
+#define OFFER_FETCH_TYPE    "comity-offer-fetch"
+#define OFFER_NEWS_TYPE     "comity-offer-news"
 
 struct offer_question {
     uint8_t group_id[HASH_BYTES];

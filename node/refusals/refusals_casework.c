@@ -91,8 +91,6 @@ const struct refusal_row refusals_of_casework[] = {
     {"offer.internal", "internal events need an offer under TLP:AMBER, and this one would be {label}", NULL},
     {"offer.label", "an offer to a community stops at TLP:AMBER", NULL},
     {"offer.none", "nothing is offered to {group}", ": `comity hit status` lists the offers"},
-    {"offer.older-node", "the node that answers for this agency runs an earlier release: upgrade it first",
-     ", or run `comity hit answer-here`"},
     {"listing.case-closed", "the case is closed: only an open case can be listed", NULL},
     {"listing.no-partner", "name the partners", NULL},
     {"listing.policy", "the case is {label}, so nothing was changed: {rule}: {reason}", NULL},

@@ -219,7 +219,7 @@ static void sibling_of_the_last_release_gets_all_and_is_named(void **state) {
     assert_int_equal(
         dir_write(world_dir(world, A), DIR_POLICY, bytes_of_text("version: 1\nexits:\n  live: {label_max: TLP:GREEN}\n"), 0600),
         OK);
-    assert_says(world, A, "reload", "one of 0.6.0 or earlier only after");
+    assert_says(world, A, "reload", "other nodes apply it when it arrives");
     world_close(world);
 }
 

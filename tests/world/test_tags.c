@@ -208,7 +208,7 @@ static void siblings_share_tags_until_the_last_object_ends(void **state) {
     (void)state;
     struct world *world = world_open(3, 3);
     const size_t second = police_sibling(world, A);
-    world_announce(world, second, WORLD_FULL);
+    world_announce(world, second, WORLD_BASIC);
     for (size_t node = B; node <= C; node++) world_publish(world, node, "heron.example", "green", "a");
     world_run(world, REST);
     world_must(world, A, "tag heron.example lockbit owner=anna");

@@ -96,9 +96,9 @@ void world_stop(struct world *world, size_t node); /* stops the node cleanly, as
 /* Starts a node from its disk. A running node continues, and its scheduled crash is cancelled. */
 void world_start(struct world *world, size_t node);
 
-/* Restarts the node, which from then on announces the features of a basic node, of release 0.6.0, of 0.7.0 (level 0), or its
-   own. Then lets the others hear of it. */
-enum world_level { WORLD_CURRENT, WORLD_FULL, WORLD_BASIC, WORLD_LEVEL_0 };
+/* Restarts the node, which from then on announces the features of a basic node, of release 0.7.0 (level 0), or its own. Then
+   lets the others hear of it. */
+enum world_level { WORLD_CURRENT, WORLD_BASIC, WORLD_LEVEL_0 };
 void world_announce(struct world *world, size_t node, enum world_level level);
 
 /* Disconnects two nodes until world_heal: their open links close, and messages between them are lost. */

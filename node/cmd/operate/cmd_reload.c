@@ -22,15 +22,13 @@ static void yields_put(struct buf *out, const char *dir) {
     policy_file_free(&settings);
 }
 
-/* The other nodes are sent the file. Those of earlier releases go on under the previous policy. */
+/* The other nodes are sent the file. */
 static void reach_put(struct buf *out, const struct invocation *invocation) {
     struct card_file own;
     size_t nodes = 0;
     if (setup_own_card(invocation, &own) == OUTCOME_SUCCESS)
         for (size_t i = 0; i < own.card.agency.node_count; i++) nodes += !own.card.agency.nodes[i].revoked;
-    if (nodes > 1)
-        buf_put_text(
-            out, "This agency's other nodes apply it when it arrives; one of 0.6.0 or earlier only after `comity reload` there.\n");
+    if (nodes > 1) buf_put_text(out, "This agency's other nodes apply it when it arrives.\n");
     card_file_free(&own);
 }
 

@@ -124,7 +124,7 @@ static void table_work(struct engine *engine, bool tags) {
     for (size_t i = 0; i < AGENCY_NODES_MAX; i++) {
         const uint8_t *node_id = sibling_at(engine, i);
         sync->siblings[i].compares |= changed;
-        if (node_id && !(tags && node_is_behind(engine, node_id))) sibling_work(engine, table, i, node_id);
+        if (node_id) sibling_work(engine, table, i, node_id);
     }
 }
 

@@ -1,7 +1,7 @@
 /* case_sync: keeps the rows of cases equal at all nodes of the agency. Rows travel over the link only, never through a log.
    Changes are sent at once. Afterwards, and when a link opens, two nodes compare
    checksums and send each other the buckets that differ, which also repairs whatever a crash or a restore has lost.
-   The table of tags goes the same way in messages of its own, and not to nodes of earlier releases. gossip/AGENCY.md 5 */
+   The table of tags goes the same way in messages of its own. gossip/AGENCY.md 5 */
 #ifndef NODE_CASE_SYNC_H
 #define NODE_CASE_SYNC_H
 

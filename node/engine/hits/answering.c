@@ -75,17 +75,6 @@ static enum hit_refusal offer_find(struct hearing *hearing) {
     return HIT_NOT_REFUSED;
 }
 
-/* A node of release 0.6.0 obeys no withdrawal and takes no long filter, so it waits for the new keys. */
-static bool list_serves(const struct hearing *hearing, struct tag_list *list) {
-    struct engine *engine = hearing->engine;
-    const struct tag_filter *filter = &list->now->filters[hearing->asked.question.kind];
-    if (!tag_list_ready(list, hearing->letter->arrived_ms) || tag_list_seal(engine, list, filter->head.kind) != OK) return false;
-    if (hearing->account->member || node_is_current(engine, hearing->letter->from.node_id)) return true;
-    const bool plain = !filter->withdraws && filter->head.tag_count <= HIT_PLAIN_TAGS_MAX;
-    if (!plain && filter->first_run <= HIT_PLAIN_TAGS_MAX) tag_list_renew(list);
-    return plain;
-}
-
 /* Decides the question, and finds its lists. */
 static enum hit_refusal refusal_of(struct hearing *hearing) {
     struct engine *engine = hearing->engine;
@@ -101,7 +90,9 @@ static enum hit_refusal refusal_of(struct hearing *hearing) {
     if (hit_account_left(engine, hearing->account, question->kind) < hearing->count) return HIT_BUDGET_SPENT;
     if (engine->unbriefed) hearing->wait_ms = 0;
     if (engine->unbriefed || refusal != HIT_NOT_REFUSED) return engine->unbriefed ? HIT_NOT_READY : refusal;
-    for (size_t i = 0; i < hearing->list_count; i++) served &= list_serves(hearing, hearing->lists[i]);
+    for (size_t i = 0; i < hearing->list_count; i++)
+        served &= tag_list_ready(hearing->lists[i], hearing->letter->arrived_ms) &&
+                  tag_list_seal(engine, hearing->lists[i], question->kind) == OK;
     return served ? HIT_NOT_REFUSED : HIT_NOT_READY;
 }
 

@@ -98,19 +98,6 @@ static enum err points_make(struct engine *engine, struct flight *flight, struct
     return err;
 }
 
-/* Padding hides the shape of a name, and the country of a number. For a value of the network it would only spend the budget, but
-   release 0.6.0 takes no question without it. */
-static bool padding_needed(const struct engine *engine, const struct flight *flight, struct bytes partners) {
-    if (flight->member) return false;
-    if (flight->kind < COMPARISON_DOMAIN) return true;
-    for (size_t at = 0; at < partners.size; at += AGENCY_ID_BYTES) {
-        const struct agency *agency = engine_agency(engine, partners.data + at);
-        for (size_t i = 0; agency && i < agency->node_count; i++)
-            if (!agency->nodes[i].revoked && !node_is_current(engine, agency->nodes[i].id)) return true;
-    }
-    return false;
-}
-
 static enum err question_keep(struct engine *engine, struct store_batch *batch, struct question_plan *plan, struct flight *flight) {
     struct hit_asked *asked = &plan->asked;
     struct buf references = {0};
@@ -120,7 +107,8 @@ static enum err question_keep(struct engine *engine, struct store_batch *batch, 
     memcpy(asked->node_id, engine->node_id, NODE_ID_BYTES);
     random_bytes(&engine->random, asked->seed, sizeof asked->seed);
     asked->kind = flight->kind;
-    asked->unpadded = !padding_needed(engine, flight, asked->partners);
+    /* Padding hides the shape of a name, and the country of a number. For a value of the network it would only spend the budget. */
+    asked->unpadded = flight->member || flight->kind >= COMPARISON_DOMAIN;
     asked->asked_ms = engine_wall_ms(engine);
     asked->by = bytes_of_text(by);
     for (size_t i = 0; err == OK && i < plan->value_count; i++) {
@@ -156,7 +144,7 @@ static enum hit_outcome partner_ask(struct engine *engine, struct store_batch *b
     if (flight->member ? !community_shares(engine, flight->group_id, agency_id)
                        : !(hit_kinds_agreed(engine, agency_id, uses, &why) >> flight->kind & 1))
         return why;
-    why = hit_reach(engine, agency_id, flight->member);
+    why = hit_reach(engine, agency_id);
     if (why != HIT_ANSWERED && why != HIT_OFFLINE) return why;
     if (flight->member) hit_links_keep(engine, agency_id, LINKED_MS);
     memcpy(question.id, flight->id, HIT_ID_BYTES);
@@ -324,7 +312,7 @@ static void absent_note(struct engine *engine, struct flight *flight) {
     if (engine_monotonic_ms(engine) < flight->linked_ms) return;
     flight->linked_ms = 0;
     for (struct flight_partner *partner = flight->partners; partner < flight->partners + flight->partner_count; partner++) {
-        const enum hit_outcome reach = hit_reach(engine, partner->result.agency_id, true);
+        const enum hit_outcome reach = hit_reach(engine, partner->result.agency_id);
         if (partner->result.outcome == HIT_WAITING && reach != HIT_ANSWERED) partner->result.outcome = reach;
     }
 }

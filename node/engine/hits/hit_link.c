@@ -83,20 +83,16 @@ static unsigned strength_needed(const struct engine *engine, const uint8_t *agen
     return (ml_kem ? STRENGTH_ML_KEM : 0) | (sealing_needs_key(engine, agency_id) ? STRENGTH_PRESHARED : 0);
 }
 
-bool node_is_current(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]) {
-    return node_level_known(engine, node_id) && !node_is_behind(engine, node_id);
+static bool understands(const struct engine *engine, const struct agency_node *node) {
+    return !node->revoked && !node_is_basic(engine, node->id);
 }
 
-static bool understands(const struct engine *engine, const struct agency_node *node, bool current) {
-    return !node->revoked && !(current ? node_is_behind(engine, node->id) : node_is_basic(engine, node->id));
-}
-
-enum hit_outcome hit_reach(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], bool current) {
+enum hit_outcome hit_reach(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
     const struct agency *agency = engine_agency(engine, agency_id);
     enum hit_outcome reach = HIT_OLDER_RELEASE;
     for (size_t i = 0; agency && i < agency->node_count; i++) {
         struct gossip_log_view log;
-        if (!understands(engine, &agency->nodes[i], current)) continue;
+        if (!understands(engine, &agency->nodes[i])) continue;
         if (gossip_log_find(engine->gossip, agency->nodes[i].id, &log) && log.linked) return HIT_ANSWERED;
         if (reach != HIT_OFFLINE) reach = say_unlinkable(engine, agency->nodes[i].id) ? HIT_UNLINKABLE : HIT_OFFLINE;
     }
@@ -113,7 +109,6 @@ enum err hit_send(struct engine *engine, struct store_batch *batch, const struct
                   const struct schema *schema, const void *record) {
     const struct agency *agency = engine_agency(engine, to->agency_id);
     const bool to_all = sodium_is_zero(to->node_id, NODE_ID_BYTES);
-    const bool current = strncmp(type, OFFER_TYPES, strlen(OFFER_TYPES)) == 0;
     const uint64_t valid_ms = schema == hit_news_schema() ? WEEK_MS : schema == offer_news_schema() ? HOUR_MS : HIT_PATIENCE_MS;
     struct statement statement = {.type = type,
                                   .schema = schema,
@@ -130,7 +125,7 @@ enum err hit_send(struct engine *engine, struct store_batch *batch, const struct
     for (size_t i = 0; agency && i < agency->node_count && (err == OK || err == ERR_VERSION); i++) {
         statement.node_id = agency->nodes[i].id;
         if (!to_all && memcmp(statement.node_id, to->node_id, NODE_ID_BYTES) != 0) continue;
-        if (understands(engine, &agency->nodes[i], current)) err = statement_publish(engine, batch, &statement);
+        if (understands(engine, &agency->nodes[i])) err = statement_publish(engine, batch, &statement);
     }
     return err;
 }

@@ -26,12 +26,10 @@ struct hit_address {
 struct hit_address hit_address_of(const uint8_t agency_id[static AGENCY_ID_BYTES], const uint8_t *node_id);
 bool hit_address_equal(const struct hit_address *one, const struct hit_address *other);
 /* Could a message reach the agency now? HIT_ANSWERED: one of its nodes has a link. Otherwise HIT_OFFLINE, HIT_UNLINKABLE or
-   HIT_OLDER_RELEASE. `current`: it is one of a community (gossip/statements/offer.h). */
-enum hit_outcome hit_reach(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], bool current);
+   HIT_OLDER_RELEASE. */
+enum hit_outcome hit_reach(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 /* Links with its nodes at once, and keeps those links for so long. */
 void hit_links_keep(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], uint64_t span_ms);
-/* Has the node announced all that this release does? */
-bool node_is_current(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);
 /* Queues a message. ERR_VERSION: there is no node that would understand it. Otherwise as statement_publish. */
 enum err hit_send(struct engine *engine, struct store_batch *batch, const struct hit_address *to, const char *type,
                   const struct schema *schema, const void *record) MUST_USE;

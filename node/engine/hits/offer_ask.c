@@ -5,7 +5,6 @@
 #include "node/engine/exchange/reply.h"
 #include "node/engine/hits/answerer.h"
 #include "node/engine/hits/hit_budgets.h"
-#include "node/engine/ownlog/node_levels.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
@@ -50,7 +49,7 @@ static uint64_t members_put(struct engine *engine, const struct offered *offered
     for (const uint8_t *id; (id = community_next(engine, known, &at));) {
         struct verdict verdict;
         offer_decide(&verdict, engine, offered, id);
-        const enum hit_outcome reach = verdict.allow ? hit_reach(engine, id, true) : HIT_ANSWERED;
+        const enum hit_outcome reach = verdict.allow ? hit_reach(engine, id) : HIT_ANSWERED;
         const bool linkable = reach == HIT_ANSWERED || reach == HIT_OFFLINE;
         count += verdict.allow && linkable;
         if (!verdict.allow || !linkable)
@@ -162,8 +161,6 @@ enum err offer_ask_count(struct engine *engine, struct client *client, const str
 enum err offer_ask(struct engine *engine, struct client *client, const struct frame *frame) {
     struct offer_count *count = offer_count_of(client);
     answerer_look(engine);
-    if (!answerer_is_here(engine) && node_is_behind(engine, answerer_of(engine)->seen.node_id))
-        return server_refuse_as(client, ERR_DENIED, "offer.older-node");
     enum err err = count_open(engine, client, frame->record);
     if (err == OK) err = terms_set(engine, client, count->offered.group_id, bytes_of_buf(&count->offered.encoded));
     if (err != OK) return err;

@@ -241,10 +241,6 @@ void tag_list_forget(struct engine *engine, struct tag_list *list) {
         if (list->now->filters[kind].withdraws) renewal_set(engine, list);
 }
 
-void tag_list_renew(struct tag_list *list) {
-    if (!list->next) list->renew_ms = 0;
-}
-
 bool tag_list_ready(const struct tag_list *list, uint64_t at_ms) {
     const struct tag_edition *edition = list->now;
     struct tag_debt debt = edition->covering;
@@ -325,7 +321,6 @@ static enum err changes_append(struct engine *engine, struct tag_filter *filter)
     if (err == OK && (filter->grown || filter->tags.size == 0)) err = additions_append(engine, filter);
     if (err != OK || filter->head.tag_count == filter->tags.size / HIT_TAG_BYTES) return err;
     filter->head.tag_count = (uint32_t)(filter->tags.size / HIT_TAG_BYTES);
-    if (filter->first_run == 0) filter->first_run = filter->head.tag_count;
     hit_filter_digest(filter->head.digest, bytes_of_buf(&filter->tags));
     filter->head_signed = false;
     filter->sign_request = 0;
@@ -337,7 +332,7 @@ enum err tag_list_seal(struct engine *engine, struct tag_list *list, enum compar
     struct sign_subject subject;
     const enum err err = changes_append(engine, filter);
     /* New keys free the room that withdrawals and padding have taken. */
-    if (err != OK && filter->tags.size > 0) tag_list_renew(list);
+    if (err != OK && filter->tags.size > 0 && !list->next) list->renew_ms = 0;
     if (err != OK || filter->head_signed) return err;
     if (filter->sign_request == 0 || engine_monotonic_ms(engine) >= filter->sign_ms + SIGN_AGAIN_MS) {
         filter->sign_request = ++tag_lists_of(engine)->sign_requests;

@@ -35,7 +35,6 @@ struct tag_filter {
     struct buf gone;         /* withdrawals that `tags` lacks */
     bool grown;              /* `listed` has tags that `tags` lacks */
     bool withdraws;          /* a tag has been withdrawn under this key */
-    size_t first_run;        /* the number of tags at the first seal */
     bool head_signed;
     uint64_t sign_request; /* names the request to the key process; 0: none is under way */
     uint64_t sign_ms;      /* monotonic time of that request */
@@ -93,7 +92,6 @@ void tag_list_lost(struct engine *engine, struct tag_list *list, bool strict);
 void tag_list_review(struct tag_list *list);
 /* Makes the withdrawals so far strict ones. */
 void tag_list_forget(struct engine *engine, struct tag_list *list);
-void tag_list_renew(struct tag_list *list);
 
 /* Does the list reflect all that was announced up to this monotonic time? */
 bool tag_list_ready(const struct tag_list *list, uint64_t at_ms);

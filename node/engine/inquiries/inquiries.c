@@ -267,7 +267,7 @@ enum err inquiry_answer(const struct engine *engine, const struct dialogue_perso
     if (cut) warning = "the request will be erased before this deadline, for its retention does not move: ask for a new one";
     if (person->withheld) warning = "it went without its reason, which names a value that the other agency may not have";
     if (row.head.of_us && agency_is_basic(engine, row.head.other))
-        warning = "the other agency runs a small node or a release before 0.6.0, and gets only an answer's objects. The new state "
+        warning = "the other agency runs a small node or a release before 0.7.0, and gets only an answer's objects. The new state "
                   "and your words stay here: tell it by other means";
     return reply(person->client, frame, KEY(row.head.of_us ? "asker" : "asked", AGENCY(engine, row.head.other)),
                  KEY_HEX("id", row.inquiry.id, INQUIRY_ID_BYTES),

@@ -13,8 +13,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* A stored row has the features. One more byte follows if only the node's log has stated them. */
+/* A stored row has the features, and a byte that says how they were heard. Earlier releases wrote 0 for the log, and no byte for a
+   link. */
 #define FEATURES_BYTES 4
+enum { HEARD_IN_LOG = 1, HEARD_ON_LINK };
+#define FEATURES_0_6_0 0x3faedff3u
 
 static struct level_row *find(const struct engine *engine, const uint8_t *node_id) {
     const struct node_levels *levels = node_levels_of(engine);
@@ -46,14 +49,20 @@ static const struct level_row *note(struct engine *engine, const uint8_t *node_i
 }
 
 static void keep(struct store_batch *batch, const struct level_row *row) {
-    uint8_t value[FEATURES_BYTES + 1] = {0};
+    uint8_t value[FEATURES_BYTES + 1] = {[FEATURES_BYTES] = row->met ? HEARD_ON_LINK : HEARD_IN_LOG};
     put_be32(value, row->features);
-    rows_put(batch, ROW_KEY(ROW_FEATURES, row->node_id), bytes_of(value, row->met ? FEATURES_BYTES : sizeof value));
+    rows_put(batch, ROW_KEY(ROW_FEATURES, row->node_id), bytes_of(value, sizeof value));
 }
 
+/* A and B upgrade from 0.6.0 on the same day, and A's store remembers B's old features. If B now counted as basic, A would drop the
+   comments and findings that wait for it. So a node that an earlier release has stored as full stays so until it is heard again. */
 static bool row_load(void *context, const struct stored_row *row) {
-    if (row->value.size >= FEATURES_BYTES)
-        (void)note(context, row->id, get_be32(row->value.data), row->value.size == FEATURES_BYTES);
+    if (row->value.size < FEATURES_BYTES) return true;
+    const bool short_row = row->value.size == FEATURES_BYTES;
+    const uint8_t heard = short_row ? 0 : row->value.data[FEATURES_BYTES];
+    uint32_t features = get_be32(row->value.data);
+    if (heard == 0 && features == FEATURES_0_6_0) features = FEATURES_FULL;
+    (void)note(context, row->id, features, short_row || heard == HEARD_ON_LINK);
     return true;
 }
 
@@ -116,11 +125,6 @@ bool node_is_basic(const struct engine *engine, const uint8_t node_id[static NOD
     return row && !features_full(row->features) && memcmp(node_id, engine->node_id, NODE_ID_BYTES) != 0;
 }
 
-bool node_is_behind(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]) {
-    const struct level_row *row = find(engine, node_id);
-    return row && (!features_full(row->features) || !(row->features & FEATURE_0_7_0));
-}
-
 bool node_has_level(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]) {
     const struct level_row *row = find(engine, node_id);
     return memcmp(node_id, engine->node_id, NODE_ID_BYTES) == 0 || (row && (FEATURES_HERE & ~row->features) == 0);
@@ -148,7 +152,7 @@ bool level_leave_out(const struct engine *engine, const uint8_t agency_id[static
     if (!agency_is_basic(engine, agency_id)) return false;
     *out = (struct verdict){.rule = LEVEL_RULE};
     snprintf(out->reason, sizeof out->reason,
-             "%s runs a small node or a release before 0.6.0, and gets only objects, rosters and recalls: ask it to upgrade",
+             "%s runs a small node or a release before 0.7.0, and gets only objects, rosters and recalls: ask it to upgrade",
              engine_agency_name(engine, agency_id));
     return true;
 }

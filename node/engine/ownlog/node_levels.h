@@ -1,4 +1,4 @@
-/* node_levels: how much of the protocol another node speaks. A node is *basic* if it has announced less than release 0.6.0 does:
+/* node_levels: how much of the protocol another node speaks. A node is *basic* if it has announced less than release 0.7.0 does:
    it is the small node of PROTOCOL.md 1.1, or runs an earlier release. Any other node is *full*, also one of which nothing is
    known. An agency is basic if one of its unrevoked nodes is.
 
@@ -41,9 +41,7 @@ bool node_levels_state(struct engine *engine);
 bool node_level_known(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]); /* by a link or by its log */
 bool node_was_met(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);
 bool node_is_basic(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);
-/* Has the node announced less than release 0.7.0 does? */
-bool node_is_behind(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);
-/* Has it announced level 1 or later? A node of which nothing is known has level 0, and gets nothing that level 1 adds. */
+/* Has the node announced level 1 or later? A node of which nothing is known has level 0, and gets nothing that level 1 adds. */
 bool node_has_level(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);
 /* False for an agency that is not pinned. */
 bool agency_is_basic(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);

@@ -203,7 +203,7 @@ static void matter_tell(const struct omitted_note *note, const struct name_list 
     } else if (is_basic(note)) {
         matter_cause(&matter, "partner.basic",
                      "a request, comment, finding or other message did not go to %s; any other recipients got it. A small node, or "
-                     "a release before 0.6.0, gets only objects, rosters and recalls: ask for an upgrade",
+                     "a release before 0.7.0, gets only objects, rosters and recalls: ask for an upgrade",
                      names->text);
         matter_command(&matter, "comity peers");
     } else {

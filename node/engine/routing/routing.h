@@ -60,7 +60,7 @@ enum err route_parts_read(struct route_parts *out, const struct engine *engine, 
 /* Appends the lines of the member's parts from this source. */
 void route_parts_lines(struct buf *out, const struct route_parts *parts, const uint8_t *agency_id, enum route_source source);
 struct route_part_key route_part_key(const struct group_known *known, const uint8_t *agency_id, enum route_source source);
-/* Refuses if the table may not grow by so much: it would be too large, or a sibling runs an earlier release. */
+/* Refuses if the table may not grow by so much. */
 enum err route_parts_may_grow(struct engine *engine, struct client *client, int64_t bytes, size_t members) MUST_USE;
 /* Makes new parts of these lines, in the client's name. */
 enum err route_parts_add(struct engine *engine, const struct client *client, struct route_part_key key,

@@ -14,7 +14,7 @@
 #define A_NOTIFICATION   "5c1e9a7d03b2f641"
 #define A_ROW            "3f9b0c6e5a71-17"
 #define NOTIFICATION_ID  TEXT("id", "The notification's id.", A_NOTIFICATION, IN_PATH), AUTHOR(.engine = "from")
-#define EARLIER          FLAG("earlier_release", "It runs a small node or a release before 0.6.0, and gets no rows.")
+#define EARLIER          FLAG("earlier_release", "It runs a small node or a release before 0.7.0, and gets no rows.")
 #define REPORT_BYTES_MAX (8u << 20)
 #define TABLE_BYTES_MAX  (32u << 20) /* of the rows for one table, as the engine sends them */
 

@@ -413,13 +413,13 @@ static void test_surplus_links(void **state) {
     world_close(world);
 }
 
-/* A member of release 0.6.0, and one that cannot be linked, are not answered for their true reasons. */
+/* A basic member, and one that cannot be linked, are not answered for their true reasons. */
 static void test_absent_members(void **state) {
     struct world *world = *state = members_founded(2, B, 5286);
     (void)world_agency(world, "c", false);
     (void)world_agency(world, "d", false);
     members_admit(world, C, D);
-    world_announce(world, B, WORLD_FULL);
+    world_announce(world, B, WORLD_BASIC);
     assert_says(world, D, "hit offer --to group:net", "c: it only dials out");
     assert_int_equal(ask(world, C, "any.example"), UNANSWERED);
     assert_said(world, "\"agency\":\"b\",\"first\":0,\"kind\":\"domain\",\"reason\":\"older-release\"");
@@ -456,17 +456,6 @@ static void test_beside_an_agreement(void **state) {
     assert_said(world, "not-ready");
     assert_int_equal(world_ask(world, C, "hit ask lark in-a-case.example"), YES);
     assert_says(world, B, "hit status --json", "\"kind\":\"domain\",\"left\":1,");
-
-    /* Release 0.6.0 would ignore a withdrawal, so it waits for a new key. */
-    members_policy_set(world, B, "version: 1\nagencies: {c: {hit_no_hit: yes}}\n");
-    world_announce(world, C, WORLD_FULL);
-    assert_int_equal(world_ask(world, C, "hit ask lark in-a-case.example"), YES);
-    struct tag_list *list = hit_lists_of(world->nodes[B].engine)->lists[0]->tags;
-    const uint64_t key = get_be64(list->now->filters[COMPARISON_DOMAIN].head.public_key);
-    list->grace_ms = DAY;
-    world_must(world, B, "ledger erase https://in-a-case.example/login --reason 'a court has ordered it'");
-    assert_int_equal(world_ask(world, C, "hit ask lark in-a-case.example"), NO);
-    assert_true(get_be64(list->now->filters[COMPARISON_DOMAIN].head.public_key) != key);
     world_close(world);
 }
 

@@ -82,9 +82,7 @@ static void engine_start(struct world_node *node, struct bytes settings, int key
     int code = engine_prepare(node->engine, why);
     if (code == 0) code = engine_open(node->engine, why);
     if (code == 0) store_wait(node->engine->store); /* finish this node's writes, so that another node's crash cannot affect them */
-    static const uint32_t features[] = {[WORLD_FULL] = FEATURES_FULL,
-                                        [WORLD_BASIC] = FEATURE_CHARTERS | FEATURE_SAY,
-                                        [WORLD_LEVEL_0] = FEATURES_FULL | FEATURE_0_7_0};
+    static const uint32_t features[] = {[WORLD_BASIC] = FEATURE_CHARTERS | FEATURE_SAY, [WORLD_LEVEL_0] = FEATURES_FULL};
     if (code == 0 && node->level != WORLD_CURRENT) features_write(node->engine->gossip->instance, features[node->level], 0);
     leave(node);
     if (code == 0 || node->crashed) return;

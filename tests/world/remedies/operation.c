@@ -245,7 +245,7 @@ struct world *story_absent_sibling(void) {
 struct world *story_older_sibling(void) {
     struct world *world = world_open(2, 51);
     const size_t second = police_sibling(world, A);
-    world_announce(world, second, WORLD_FULL);
+    world_announce(world, second, WORLD_LEVEL_0);
     world_announce(world, B, WORLD_BASIC);
     world_refused(world, A, "upgrade", "request send --to b --kind context --text 'Whose is it?'");
     world_run(world, SECOND);
