@@ -5,7 +5,6 @@
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
 
-/* A node of 0.2.0 sends the count alone. That must not be read as "nobody reports it", so all fields are needed. */
 SCHEMA(told_verdict, UINT(count), UINT(verdict.reason, 0, VERDICT_REASON_END - 1), UINT(verdict.reasons), CHARS(verdict.detail),
        UINT(score, 0, 100), CHARS(verdict.lacking));
 

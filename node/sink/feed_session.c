@@ -80,8 +80,6 @@ static enum feed_news silence(struct feed_session *session) {
 
 static enum feed_news error_read(struct feed_session *session, struct pack_reader *reader) {
     const struct bytes code = pack_read_str(reader), text = pack_read_str(reader);
-    if (!session->welcomed && bytes_equal_text(code, "hello"))
-        return ended(session, "the node has no mirrors: upgrade it to 0.3.0");
     if (pack_failed(reader)) return ended(session, "the node ended the session");
     snprintf(session->why, sizeof session->why, "%.*s: %.*s", (int)code.size, (const char *)code.data, (int)text.size,
              (const char *)text.data);

@@ -298,11 +298,6 @@ static enum outcome objects_write(struct work *work, const struct client *client
     struct link_end end;
     enum err err;
     while ((answer = answer_pipe_next(pipe, &err, &end)) != NULL) {
-        if (work->format == &export_misp && bytes_equal_text(answer->item.type, "indicator") &&
-            answer->verdict.own == VERDICT_UNREPORTED)
-            return command_fail(
-                work->invocation, OUTCOME_REFUSED,
-                "the running node gives no verdicts: was it started before a newer version was installed? Restart it");
         err = wanted(work, answer) ? export_add(work->export, answer) : OK;
         if (err != OK)
             return command_fail(work->invocation, command_outcome(err), "%s: %s; the old file is unchanged",
