@@ -87,20 +87,12 @@ static YAML_TABLE(exits_table, policy_settings, "exit", exits_whole,
                            .defaults = &oneway_defaults),
                   });
 
-/* The agency's nodes get this file as it is written, and those of earlier releases would refuse "90d" and "2 weeks". */
-static const char *span_problem(const char *text) {
-    return strchr(text, ' ') && !strstr(text, "week") ? NULL
-                                                      : "all nodes of the agency read this file, and earlier releases need "
-                                                        "days, hours, minutes or seconds in words";
-}
-#define SPAN(...) DURATION(__VA_ARGS__, .problem = span_problem, .such = "90 days")
-
 static YAML_TABLE(label_table, policy_label, "setting of a label", NULL,
                   {
                       FLAG("recipients", named, "any", "named", .json = "named"),
                       FLAG("agreement", agreement, "not-needed", "needed", .json = "agreement_needed"),
                       FLAG("ml_kem", ml_kem, "no", "yes"),
-                      SPAN("retention_max", retention_max_ms, 1000, 36500 * DAY_MS, .json = "retention_max_ms"),
+                      DURATION("retention_max", retention_max_ms, 1000, 36500 * DAY_MS, .json = "retention_max_ms"),
                   });
 
 static bool labels_whole(struct yaml_tree *tree, const struct yaml_node *map, void *record) {
@@ -146,7 +138,7 @@ static bool stale_whole(struct yaml_tree *tree, const struct yaml_node *map, voi
 }
 
 /* NOLINTBEGIN(bugprone-macro-parentheses): the argument is the name of a member */
-#define DAYS(key, member) SPAN(key, member, 1000, 36500 * DAY_MS, .unit = DAY_MS)
+#define DAYS(key, member) DURATION(key, member, 1000, 36500 * DAY_MS, .unit = DAY_MS)
 #define DAYS_BY_KIND(days)                                                                                                         \
     DAYS("address", days[OBSERVABLE_IPV4]), DAYS("domain", days[OBSERVABLE_DOMAIN]), DAYS("url", days[OBSERVABLE_URL]),            \
         DAYS("email", days[OBSERVABLE_EMAIL]), DAYS("hash", days[OBSERVABLE_MD5]), DAYS("other", days[OBSERVABLE_TEXT])
@@ -167,7 +159,7 @@ static YAML_TABLE(errors_table, policy_errors, "bound for false reports", NULL,
                       NUMBER("reports", reports, 0, 1000000),
                       NUMBER("percent", percent, 0, 100),
                       NUMBER("sources", sources, 1, POLICY_SOURCES_MAX),
-                      SPAN("within", days, 1000, 30 * DAY_MS, .unit = DAY_MS, .json = "within_days"),
+                      DURATION("within", days, 1000, 30 * DAY_MS, .unit = DAY_MS, .json = "within_days"),
                   });
 
 /* --- preservation: deploy/manual/LAW.md has the sources of the defaults --- */
@@ -180,9 +172,9 @@ const struct policy_preservation *policy_preservation_of(const struct policy_set
 
 static YAML_TABLE(preservation_table, policy_preservation, "period of preservation", NULL,
                   {
-                      SPAN("period", period_days, 1000, 366 * DAY_MS, .unit = DAY_MS, .json = "period_days"),
-                      SPAN("reminder", reminder_days, 1000, 366 * DAY_MS, .unit = DAY_MS, .json = "reminder_days"),
-                      SPAN("production", production_days, 1000, 366 * DAY_MS, .unit = DAY_MS, .json = "production_days"),
+                      DURATION("period", period_days, 1000, 366 * DAY_MS, .unit = DAY_MS, .json = "period_days"),
+                      DURATION("reminder", reminder_days, 1000, 366 * DAY_MS, .unit = DAY_MS, .json = "reminder_days"),
+                      DURATION("production", production_days, 1000, 366 * DAY_MS, .unit = DAY_MS, .json = "production_days"),
                   });
 
 /* --- never_block: which MISP warninglists keep values out of blocklists (read by node/neverblock/collect.h) --- */

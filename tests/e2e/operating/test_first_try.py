@@ -78,7 +78,7 @@ def times(place):
     check(b'arrived > 2021-03-04"' in a("evidence", "list", "--json").out, "so does a standing hold's")
     policy = "version: 1\nlabels:\n  TLP:AMBER:\n    retention_max: %s\n"
     check_equal([a("policy", "check", place.path("p.yaml", (policy % each).encode())).code
-                 for each in ("14 days", "14d", "2 weeks")], [OK, REFUSED, REFUSED], "the policy keeps the old spelling")
+                 for each in ("14 days", "14d", "2 weeks")], [OK] * 3, "the policy reads spans as commands do")
 
 
 @story
