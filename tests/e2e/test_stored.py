@@ -175,7 +175,7 @@ def answers_as_before(place, node, name, kinds=None):
 def misp_places(node, form):
     """The event and UUID of each attribute. The format misp gives those that the release's feed gave."""
     path = node.place.path("%s-%s" % (node.name, form))
-    check_equal(node("export", form, "--out", path, "--for-others", "--quiet").code, OK, "export %s" % form)
+    check_equal(node("export", form, "--out", path, "--quiet").code, OK, "export %s" % form)
     events = []
     for name in glob.glob(path + "/*-*.json") if form == "misp-feed" else [path]:
         with open(name, encoding="utf-8") as file:

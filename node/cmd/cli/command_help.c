@@ -123,7 +123,7 @@ static void option_print(FILE *out, const char *name, const char *argument, stru
 static void options_print(FILE *out, const struct page *page) {
     char help[GRAMMAR_TEXT_BYTES];
     fprintf(out, "\nOptions:\n");
-    for (const struct command_option *option = NULL; (option = grammar_option_shown(page->command, option)) != NULL;) {
+    for (const struct command_option *option = NULL; (option = grammar_option_next(page->command, option)) != NULL;) {
         if (page->options && !grammar_names(page->options, bytes_of_text(option->name))) continue;
         if (page->verb && !grammar_option_of(option, page->verb)) continue;
         option_print(out, option->name, option->argument, bytes_of_text(grammar_option_help(help, option, page->verb)));

@@ -37,7 +37,7 @@ static void offer_option(struct complete *complete, const char *name, const char
 
 static void offer_options(struct complete *complete) {
     const struct command *command = complete->command;
-    for (const struct command_option *option = NULL; (option = grammar_option_shown(command, option)) != NULL;) {
+    for (const struct command_option *option = NULL; (option = grammar_option_next(command, option)) != NULL;) {
         const char *earlier = spelling_earlier(command, option);
         char same[SPELLING_HELP_BYTES], help[GRAMMAR_TEXT_BYTES];
         if (complete->verb && !grammar_option_of(option, complete->verb)) continue;

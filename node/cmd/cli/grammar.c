@@ -147,12 +147,6 @@ const struct command_option *grammar_option_next(const struct command *command, 
     return row && row->name ? row : NULL;
 }
 
-const struct command_option *grammar_option_shown(const struct command *command, const struct command_option *option) {
-    do option = grammar_option_next(command, option);
-    while (option && !option->help);
-    return option;
-}
-
 bool grammar_option_of(const struct command_option *option, const char *verb) {
     for (const struct command_option *row = option; same_option(row, option); row++)
         if (!row->verbs || grammar_names(row->verbs, bytes_of_text(verb))) return true;

@@ -39,8 +39,6 @@ const char *grammar_verb_near(const struct command *command, const char *typed);
 
 /* The option behind `option`, or the first if that is null, each name once; null behind the last. */
 const struct command_option *grammar_option_next(const struct command *command, const struct command_option *option);
-/* The same without the idle options, which have no help: a default has replaced them, and they are only accepted. */
-const struct command_option *grammar_option_shown(const struct command *command, const struct command_option *option);
 /* Does the option belong to this verb? */
 bool grammar_option_of(const struct command_option *option, const char *verb);
 /* Writes the option's help for one verb, or (verb null) for all with their names in front, and returns `out`. */

@@ -155,7 +155,7 @@ static void put_option(struct buf *out, const char *name, const char *argument, 
 
 static void put_options(struct buf *out, const struct command *command) {
     buf_put_text(out, ".Pp\nIts options are:\n.Bl -tag -width Ds\n");
-    for (const struct command_option *option = NULL; (option = grammar_option_shown(command, option)) != NULL;) {
+    for (const struct command_option *option = NULL; (option = grammar_option_next(command, option)) != NULL;) {
         const char *earlier = spelling_earlier(command, option);
         char help[GRAMMAR_TEXT_BYTES];
         put_option(out, option->name, option->argument, grammar_option_help(help, option, NULL));

@@ -445,7 +445,6 @@ static const struct command_option options_known[] = {
     {"archive", NULL, "for misp: the events of all kept lists, whole, with creators, distributions and local tags; or it fails"},
     {"event", "UUID", "with --archive: only this event"},
     {"for-source", NULL, "for the MISP in which this agency writes its events: those keep their time, so that it overwrites none"},
-    {"for-others", NULL, NULL},
     {"misp-published", NULL,
      "for misp-feed: events above TLP:CLEAR are published too. First set the feed's distribution in MISP to \"Inherit from feed\", "
      "or MISP passes these events on to other servers"},
