@@ -134,19 +134,9 @@ static void refusal_keep(struct attaching *attaching, struct bytes reason) {
 
 /* --- to a case --- */
 
-static enum err part_take(void *context, const struct frame *frame) {
-    struct pack_reader reader = pack_reader_of(frame->body);
-    struct told_item told;
-    if (frame->type != FRAME_ANSWER_ITEMS) return OK;
-    for (uint32_t left = pack_read_array(&reader); left > 0 && schema_next(&told, told_item_schema(), &reader); left--)
-        if (told.err != OK && (told.err != ERR_EXISTS || bytes_equal_text(told.rule, CONTROL_RULE_RECALLED)))
-            refusal_keep(context, told.reason.size > 0 ? told.reason : bytes_of_text(err_text((enum err)told.err)));
-    return OK;
-}
-
 static bool frame_send(struct attaching *attaching) {
     const struct ask_case_add added = {attaching->case_name, {attaching->frame_count, bytes_of_buf(&attaching->frame)}, false};
-    const struct link_question *question = QUESTION_OF(CASE, ask_case_add, &added, .part = part_take, .context = attaching);
+    const struct link_question *question = QUESTION_OF(CASE, ask_case_add, &added);
     struct link_end end;
     const bool sent =
         attaching->ask->status == 0 && console_link_ask(attaching->ask, attaching->send.link, question, &end, attaching->out);
