@@ -52,7 +52,7 @@ static void peers_age(struct gossip *gossip) {
     gossip->age_due_ms = gossip->monotonic_ms + PEERS_AGE_MS;
     for (size_t i = 0; i < gossip->peers.count; i++) {
         struct peer *peer = gossip->peers.list[i];
-        if (peer->allowed != (peer != gossip->self && peer_vouched(peer, gossip->monotonic_ms))) gossip->allow_dirty = true;
+        if (peer->allowed != peer_vouched(peer, gossip->monotonic_ms)) gossip->allow_dirty = true;
         if (peer->slot < 0 && peer->kept_ms > gossip->monotonic_ms) peer->wanted = gossip->wanted = true;
     }
 }

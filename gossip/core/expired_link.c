@@ -1,7 +1,7 @@
 #include "gossip/core/expired_link.h"
 
 bool expired_link_with(const struct gossip *gossip, const struct peer *peer) {
-    return !peer_welcome(peer, gossip->now_ms, gossip->monotonic_ms) ||
+    return peer == gossip->self || !peer_welcome(peer, gossip->now_ms, gossip->monotonic_ms) ||
            !peer_welcome(gossip->self, gossip->now_ms, gossip->monotonic_ms);
 }
 

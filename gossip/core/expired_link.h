@@ -1,5 +1,6 @@
 /* expired_link: links on which either node's certificate has expired. The pinned root still vouches for the keys, so the two nodes
-   may connect, but they exchange only newer chains of their own agencies. PROTOCOL.md 6.1 */
+   may connect, but they exchange only newer chains of their own agencies. PROTOCOL.md 6.1
+   So does a node with a caller that has its own keys: a copy of it, which brings its certificate (6.10). */
 #ifndef GOSSIP_EXPIRED_LINK_H
 #define GOSSIP_EXPIRED_LINK_H
 

@@ -119,7 +119,7 @@ void overlay_link_up(struct gossip *gossip, const struct event *event) {
     if (peer && peer->dial_link == event->link_up.link) dial_over(gossip, peer);
     bool crowd =
         peer && (overlay_links_of(gossip, peer) >= LIMIT_LINKS_OF_NODE || (!event->link_up.outbound && crowded(gossip, peer)));
-    if (!link || !peer || crowd || peer == gossip->self || !peer_vouched(peer, gossip->monotonic_ms)) {
+    if (!link || !peer || crowd || (peer == gossip->self && event->link_up.outbound) || !peer_vouched(peer, gossip->monotonic_ms)) {
         if (peer && event->link_up.outbound) dial_failed(gossip, peer);
         struct action *action = emit(gossip, ACTION_CLOSE);
         action->close.link = event->link_up.link;
@@ -200,7 +200,7 @@ void overlay_allow(struct gossip *gossip) {
     gossip->allowed_count = 0;
     for (size_t i = 0; i < gossip->peers.count; i++) {
         struct peer *peer = gossip->peers.list[i];
-        peer->allowed = peer != gossip->self && peer_vouched(peer, gossip->monotonic_ms);
+        peer->allowed = peer_vouched(peer, gossip->monotonic_ms);
         if (!peer->allowed) continue;
         memcpy(allowed[gossip->allowed_count++], peer->node->curve_public, CURVE_KEY_BYTES);
     }

@@ -40,8 +40,8 @@ enum err recv_hello(struct gossip *gossip, struct link *link, struct message *me
     const struct member *member = peer ? gossip->peers.members[peer->member] : NULL;
     if (link->state != LINK_HELLO) return ERR_FORMAT;
     /* Of several nodes that name the link's key the one that speaks; its PROOF shows it. */
-    if (!peer || peer == gossip->self || memcmp(peer->node->curve_public, link->curve_public, CURVE_KEY_BYTES) != 0 ||
-        !peer_vouched(peer, gossip->monotonic_ms))
+    if (!peer || (peer == gossip->self && link->outbound) ||
+        memcmp(peer->node->curve_public, link->curve_public, CURVE_KEY_BYTES) != 0 || !peer_vouched(peer, gossip->monotonic_ms))
         return ERR_DENIED;
     if (memcmp(message->hello.agency_id, member->agency->id, AGENCY_ID_BYTES) != 0) return ERR_DENIED;
     memcpy(link->node_id, peer->node->id, NODE_ID_BYTES);

@@ -35,7 +35,7 @@ enum access_file {
     ACCESS_HELD = 130,         /* decisions about quarantined values (node/engine/query/held_share.c) */
     ACCESS_MATTER = 131,       /* data shared among the agency's nodes: which matters were acknowledged (node/engine/matters/) */
     ACCESS_POLICY = 132,       /* the policy file (node/engine/siblings/shared_policy.c) */
-    /* not a file: since when each of the agency's nodes has objects (node/engine/siblings/history.h) */
+    /* not a file: which of the agency's nodes have all objects (node/engine/policy/completeness.h) */
     ACCESS_HISTORY = 133,
     /* data shared among the agency's nodes: evidence holds, which are court orders to keep objects
        (node/engine/evidence/hold_share.c) */

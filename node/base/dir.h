@@ -31,7 +31,7 @@
     "restored" /* came from a backup, and has not heard yet what was recalled since (node/engine/restoring/recovery.h) */
 #define DIR_FORMER_KEY "former.key" /* sealed, 0600; until a partner knows a restored node (node/process/former_key.h) */
 #define DIR_HELD_BACK  "held-back"  /* restored, and waits for a sibling (node/engine/restoring/briefing.h) */
-/* A new node of an agency: the first node's records of the agency (node/engine/siblings/common_records.h). */
+/* An empty mark: made from the agency's card, and still without its records (node/engine/siblings/common_records.h). */
 #define DIR_JOINED "joined"
 /* Ids of nodes that `comity node revoke --stolen` named, one a line, until the engine has stored them. */
 #define DIR_STOLEN           "stolen"

@@ -7,7 +7,7 @@ SCHEMA(ask_held_values, WORD("values"), UINT(number), UINT(after));
 SCHEMA(told_quarantine, UINT(number), BOOL(more));
 SCHEMA(ask_chain, BIN(chain), BIN(prekeys));
 SCHEMA(ask_entry, BIN(node_id), BOOL(last), UINT(seq));
-SCHEMA(told_entry, FIXED(node_id), UINT(seq), FIXED(id));
+SCHEMA_SHORT(told_entry, 3, NULL, FIXED(node_id), UINT(seq), FIXED(id), UINT(before_ms), UINT(complete_nodes));
 SCHEMA_SHORT(ask_trust, 0, NULL, STR(name, 0, TRUST_NAME_BYTES_MAX));
 SCHEMA(ask_invite, WORD("make"), STR(as), STR(address), BOOL(accepted), STRS(partners));
 SCHEMA(ask_join, WORD("join"), STR(code, 0, 1024), STR(as));

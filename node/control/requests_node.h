@@ -29,6 +29,11 @@ VERB(ASK_BACKUPS, "show", "backup show", TABLE(ask_verb), BY_LOGIN | BY_ANALYSTS
 VERB(ASK_BACKUPS, "now", "backup now", TABLE(ask_verb), BY_LOGIN, CHANGES | IF_STOLEN(HARMLESS), backups_ask_make)
 VERB(ASK_BACKUPS, "init", "backup init", TABLE(ask_verb), BY_LOGIN, CHANGES | IF_STOLEN(HARMLESS), backups_ask_make)
 VERB(ASK_BACKUPS, "drop", "backup drop kept", TABLE(ask_verb), BY_LOGIN, CHANGES | IF_STOLEN(HARMLESS), backups_ask_make)
+/* Has this node all objects of its agency (node/engine/policy/completeness.h)? The second verb declares that it has. Reply to both:
+   {complete, earlier_objects_at}. */
+VERB(ASK_BACKUPS, "complete", "node complete", TABLE(ask_verb), BY_LOGIN | BY_API, 0, completeness_ask)
+VERB(ASK_BACKUPS, "declare-complete", "node declare complete", TABLE(ask_verb), BY_LOGIN, CHANGES | IF_STOLEN(HARMLESS),
+     completeness_ask_declare)
 /* What the backup of a restored node had queued (node/engine/restoring/held_outbox.h). Reply: {count, objects}; to the two
    decisions {dropped, released}. */
 VERB(ASK_BACKUPS, "outbox", "backup outbox", TABLE(ask_verb), BY_LOGIN, SHOWS, held_outbox_ask_list)
@@ -173,6 +178,7 @@ struct told_entry {
     uint8_t node_id[NODE_ID_BYTES];
     uint64_t seq;
     uint8_t id[HASH_BYTES];
+    uint64_t before_ms, complete_nodes; /* of the node that answers, as in struct completeness_row */
 };
 SCHEMA_FOR(told_entry);
 

@@ -54,9 +54,6 @@ VERB(ASK_GROUP, "left-out", "group left out", TABLE(ask_verb), BY_LOGIN, 0, publ
 
 VERBS(111, ASK_AGREEMENT)
 VERB(ASK_AGREEMENT, "list", "agreement list", TABLE(ask_verb), BY_LOGIN | BY_ANALYSTS, NEEDS_TO_READ(POLICY), agreement_ask_list)
-/* Gets all records that the agency's nodes share, including the agreements, and the origins of grants. Reply: a document for each
-   record, in the form in which it is stored. */
-VERB(ASK_AGREEMENT, "copy", "agreement copy", TABLE(ask_verb), BY_LOGIN, CHANGES | IF_STOLEN(HARMLESS), agreement_ask_copy)
 VERB(ASK_AGREEMENT, "show", "agreement show", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS, NEEDS_TO_READ(POLICY), agreement_ask_show)
 VERB(ASK_AGREEMENT, "propose", "agreement propose", TABLE(ask_agreement_propose), BY_LOGIN,
      CHANGES | SIGNS | WIDENS | IF_STOLEN(UNDONE), agreement_ask_propose, SECOND(when_signing, shows_agreement, seen_in_agency))

@@ -26,7 +26,6 @@
 #include "node/engine/notify/notifications.h"
 #include "node/engine/publish/restrictions.h"
 #include "node/engine/siblings/bonds.h"
-#include "node/engine/siblings/restrictions_tell.h"
 #include "node/engine/notify/notified.h"
 #include "node/engine/notify/notify_run.h"
 #include "node/engine/objections/objection_matters.h"
@@ -120,11 +119,7 @@ const struct module modules_community[] = {
      .work = disowned_answers_work,
      .matters = disowned_answers_matters},
     {.name = "bonds", STATE(bonds), .arrived = bonds_arrived, .work = bonds_work},
-    {.name = "restrictions for later nodes",
-     STATE(restrictions_telling),
-     .work = restrictions_tell_work,
-     .withdrawn = restrictions_withdrawn,
-     .hidden = restrictions_withdrawn},
+    {.name = "restrictions", .withdrawn = restrictions_withdrawn, .hidden = restrictions_withdrawn},
     {.name = "notified hosts",
      STATE(notified_hosts),
      .load = host_index_load,

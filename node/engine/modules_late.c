@@ -18,7 +18,7 @@
 #include "node/engine/query/turns.h"
 #include "node/engine/tools/reload.h"
 #include "node/engine/recall/ends/narrow.h"
-#include "node/engine/siblings/history.h"
+#include "node/engine/restoring/completing.h"
 #include "node/engine/tools/faded.h"
 
 const struct module modules_late[] = {
@@ -51,7 +51,12 @@ const struct module modules_late[] = {
      .arrived = makeup_arrived,
      .recalled = makeup_recalled,
      .matters = makeup_matters},
-    {.name = "history", STATE(history), .arrived = history_arrived},
+    {.name = "completeness",
+     STATE(completeness),
+     .load = completing_load,
+     .free = completing_free,
+     .work = completing_work,
+     .matters = completing_matters},
     {.name = "ids of values", STATE(valueids)},
     {.name = "publisher", STATE(publisher), .prepare = publisher_init, .free = publisher_free},
     {.name = "levels of nodes", STATE(node_levels), .free = node_levels_free},

@@ -14,6 +14,7 @@
 #include "node/engine/restoring/lost_epochs.h"
 #include "node/engine/restoring/recovery.h"
 #include "node/engine/restoring/unfetched.h"
+#include "node/engine/restoring/copies.h"
 
 const struct module modules_log[] = {
     {.name = "delivery", STATE(delivery), .free = delivery_free, .trust_changed = owed_again},
@@ -30,6 +31,7 @@ const struct module modules_log[] = {
     {.name = "heirs of lost nodes", .load = heirs_load, .work = heirs_work},
     {.name = "gaps", STATE(gaps), .load = gaps_load, .free = gaps_free, .work = gaps_work, .matters = gaps_matters},
     {.name = "unfetched", STATE(unfetched), .load = unfetched_load, .free = unfetched_free, .work = unfetched_work},
+    {.name = "copies", STATE(copies)},
     {.name = "recovery", STATE(recovery)},
     {.name = "briefing", STATE(briefing), .matters = briefing_matters},
     {.name = "lost epochs", .load = lost_epochs_load, .work = lost_epochs_work, .matters = lost_epochs_matters},

@@ -12,6 +12,7 @@
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/text/uuid.h"
+#include "node/engine/policy/completeness.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -94,6 +95,7 @@ enum err publish_audience_take(struct engine *engine, struct client *client, con
     room_look(engine);
     const char *why = room_barred(engine);
     if (!why) why = publisher_barred(engine);
+    if (!why) why = completeness_barred(engine);
     if (why) return server_refuse_as(client, ERR_DENIED, "publish.barred", WITH(why, why));
     if (!ask->to_all && ask->recipients.count == 0) return server_refuse_as(client, ERR_DENIED, "publish.no-recipient");
     /* this node's own agency has index 0, so a count of 1 selects only that agency */

@@ -23,6 +23,7 @@
 #include "node/engine/publish/publishing.h"
 #include "node/engine/publish/route.h"
 #include "node/engine/server.h"
+#include "node/engine/policy/completeness.h"
 
 #include <errno.h>
 #include <stdarg.h>
@@ -149,6 +150,13 @@ static enum err rights_good(struct engine *engine, struct client *client, const 
                             WITH(user, principal->name));
 }
 
+/* Does a tool take the answer for all that there is? ASK_TAKE decides that itself. ASK_VERDICT is about one visitor, whom a refusal
+   may lock out. */
+static bool lists_all(enum frame_type type) {
+    return type == FRAME_ASK_BLOCKLIST || type == FRAME_ASK_LISTED || type == FRAME_ASK_PAGE || type == FRAME_ASK_MISP_FEED ||
+           type == FRAME_ASK_MISP_SEARCH;
+}
+
 /* Checks that the request is known and well formed, and that the node can answer it now. */
 static enum err request_good(struct engine *engine, struct client *client, struct frame *frame, const struct request *request) {
     if (!request) return server_refuse_as(client, ERR_FORMAT, "question.unknown");
@@ -163,7 +171,8 @@ static enum err request_good(struct engine *engine, struct client *client, struc
         return err;
     }
     bool shut = engine->replaying && !client->recalling && (request->flags & REQUEST_SHOWS);
-    return shut ? server_refuse_as(client, ERR_BUSY, "node.restoring", WITH(why, RECOVERY_REASON)) : OK;
+    if (shut) return server_refuse_as(client, ERR_BUSY, "node.restoring", WITH(why, RECOVERY_REASON));
+    return lists_all(frame->type) ? completeness_admit(engine, client) : OK;
 }
 
 /* `first`: who asked for it, if the client confirms it as the second person; otherwise null. */

@@ -32,6 +32,7 @@
 #include "node/store/health.h"
 #include "node/engine/siblings/suspensions.h"
 #include "node/engine/runtime/chains.h"
+#include "node/engine/restoring/copies.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -106,6 +107,7 @@ static enum err own_node_check(struct engine *engine) {
         goto out;
     bool another = used && !bytes_equal(bytes_of_buf(&before), bytes_of(engine->node_id, NODE_ID_BYTES));
     if (another && before.size == NODE_ID_BYTES) err = forked_keep(engine, before.data);
+    if (another && err == OK) err = copy_jobs_drop(engine);
     if (another && err != OK) goto out;
     if (another) err = rows_each(engine->store, ROW_RANGE(ROW_AUDIENCE), meta_drop, engine->store);
     if (another && err == OK) err = rows_each(engine->store, ROW_RANGE(ROW_WITHHELD), meta_drop, engine->store);

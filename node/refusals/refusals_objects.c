@@ -119,8 +119,8 @@ const struct refusal_row refusals_of_objects[] = {
      "older versions of {id} would end too: ask the node that published this version, or name all versions", NULL},
     {"recall.outbox-unreadable", "the outbox cannot be read: {why}; nothing was recalled", NULL},
     {"recall.parts-lacking",
-     "this node was added later, and lacks parts of this publication; nothing was recalled. Unless they have ended, restore the "
-     "node that published them, or ask the readers to erase",
+     "this node began without the agency's older objects, and lacks parts of this publication; nothing was recalled. Unless they "
+     "have ended, run this at a node that has them, restore the node that published them, or ask the readers to erase",
      NULL},
     {"recall.records-unreadable", "the records of recalls cannot be read: {why}", NULL},
     {"recall.token", "a token deletes only what it alone has posted", NULL},
@@ -128,6 +128,7 @@ const struct refusal_row refusals_of_objects[] = {
      ", which `comity recall` printed: a recalled object is no longer stored, so its value or the beginning of its id finds "
      "nothing. For a whole publication, give no id"},
     {"own-source.long", "the own source has at most {most} bytes", NULL},
+    {"node.incomplete", "this node lacks objects that its agency has: ask another of its nodes", NULL},
     {"node.restoring", "{why}", NULL},
     {"node.unbriefed", "this node was restored, and does not know yet what its agency has changed since the backup", "{rest}"},
     {"recipient.unlisted", "recipient '{name}' is suspended, because no followed group lists it",

@@ -133,6 +133,7 @@ ROW_KIND(ROW_LATE_GIVEN, "secret/granted/", PER_NODE, PER_NUMBER)
 ROW_KIND(ROW_HEIR, "heir/", PER_NODE)
 ROW_KIND(ROW_UNFETCHED, "unfetched") /* for each log, up to where no payload was missed */
 ROW_KIND(ROW_ABSENT, "absent") /* 1: no sibling was heard since a long absence */
+ROW_KIND(ROW_COMPLETENESS, "completeness") /* whether this node, and which of its siblings, have all objects */
 ROW_KIND(ROW_GAPS, "gaps") /* what this restored node may lack from partners' retired nodes */
 ROW_KIND(ROW_LOST_EPOCHS, "lost-epochs") /* the time at which this node was restored from a backup */
 ROW_KIND(ROW_LOST_EPOCHS_ASK, "lost-ask/", PER_NODE) /* per node id: that node's request for the epoch secrets that it lost */

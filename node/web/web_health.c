@@ -84,7 +84,7 @@ static unsigned readiness(struct buf *out, struct web *web) {
     }
     bool shows = metrics_sum(bytes_of_buf(&web->figures), "comity_showing", NULL, NULL, &showing) && showing == 1;
     bool publishes = metrics_sum(bytes_of_buf(&web->figures), "comity_publishing", NULL, NULL, &publishing) && publishing == 1;
-    buf_put_text(out, !shows      ? "restored from a backup: waits for the recalls since then\n"
+    buf_put_text(out, !shows      ? "restored from a backup, or new: lacks recalls or objects\n"
                       : publishes ? "ok\n"
                                   : "ok, but publications are not accepted\n");
     return shows ? MHD_HTTP_OK : MHD_HTTP_SERVICE_UNAVAILABLE;

@@ -3,7 +3,7 @@
 
   bench.py [--build build] [FIGURE...]     FIGURE: campaigns singles jobs publish latency bytes store search million export hooks recall
                                            expiry taxii subscriptions busy match logs related names console patterns observed hits sinks
-                                           editions notify constituents offers oneway api costs backups released versus questions archive persons files;
+                                           editions notify constituents offers oneway api costs backups copies released versus questions archive persons files;
                                            all without one.
                                            Only if named: sizing community
 BENCH_API_OBJECTS=N sizes the store of `api`, and BENCH_QUESTION_OBJECTS=SMALL,LARGE those of `questions`.
@@ -27,6 +27,7 @@ import busy
 import campaigns
 import community
 import constituents
+import copies
 import costs
 import editions
 import exports
@@ -482,6 +483,7 @@ FIGURES = {"campaigns": figure_campaigns, "singles": figure_singles, "jobs": fig
            "recall": figure_recall, "expiry": figure_expiry, "taxii": figure_taxii, "subscriptions": figure_subscriptions, "busy": figure_busy, "match": figure_match,
            "logs": figure_logs, "verdicts": figure_verdicts, "related": figure_related, "names": figure_names,
            "console": figure_console, "backups": figure_backups,
+           "copies": lambda bench: copies.figure(bench, int(os.environ.get("BENCH_COPY_OBJECTS", 50_000 if QUICK else 1_000_000)), say),
            "patterns": figure_patterns, "observed": figure_observed, "hits": figure_hits,
            "files": lambda bench: files.figure(bench, say),
            "persons": lambda bench: persons.figure(bench, [200, 2000] if QUICK else [2000, 20_000], say),

@@ -562,6 +562,11 @@ class Node:
         """Most of its status, for a story that waits: without a start of the program."""
         return control.document(self.dir, control.STATUS) or self.status()
 
+    def caught_up(self):
+        """Waits until this node, which began as a sibling's copy, is complete."""
+        must(lambda: self("node", "complete", "--json").value["complete"], 90, "%s has caught up" % self.name, self.log_tail)
+        return self
+
     def writes(self):
         """Does what is published become entries at once, or does it wait in the outbox?"""
         status = self.now()

@@ -173,7 +173,7 @@ def an_earlier_version_counts(place):
     public = second.relay.port if second.relay else second.port
     check_equal(second("node", "add", "--from", a.dir, "--listen", "tcp://127.0.0.1:%d" % second.port, "--advertise", "tcp://127.0.0.1:%d" % public,
                        "--no-passphrase").code, OK, "A has a second node")
-    second.start()
+    second.start().caught_up()
     must(lambda: sum(link["state"] == "open" for link in second("peers", "--json").value["links"]) == 2, 40, "which is in the mesh", second.log_tail)
     version = lambda value, second: indicator(value, "one", modified="2026-01-01T00:00:%02d.000Z" % second)
     lists = lambda: (text_of("list", paths["list"]) or b"").decode().split()

@@ -1,8 +1,10 @@
 #!/usr/bin/python3
 """The nodes of one agency: several beside each other, renewed, revoked, given a new key; while they run and while they stand still."""
+import http.client
 import os
 import socket
 import threading
+import time
 
 import web
 from lib import Node, OK, NOT_FOUND, REFUSED, USAGE, check, check_equal, happens, indicator, indicators, main, must, must_hold, settle, story
@@ -48,7 +50,7 @@ def two_nodes_of_one_agency(place):
     a, b = place.mesh("agency.a", "agency.b")
     second, told = sister(place, a, "agency.a2")
     check(told["running"] and told["change"] == "added" and told["records"] == 3, "the running node took the record", repr(told))
-    second.start()
+    second.start().caught_up()
     must(lambda: len(links(second)) == 2, 30, "the new node is linked with its sister and with the partner", second.log_tail, b.log_tail)
     before, _ = indicators("to-both", 5)
     # From the moment its prekey is here, the partner seals to both.
@@ -108,7 +110,7 @@ def rules_go_along(place):
     second, _ = sister(place, a, "agency.a2")
     shown = lambda node: dict(node("policy", "show", "--json").value, two_persons_still=None)  # only a running node knows that
     check_equal(shown(second), shown(a), "the second node has the first one's policy")
-    second.start()
+    second.start().caught_up()
     must(second.writes, 30, "it publishes", second.log_tail)
     check_equal((publish(second, "TLP:AMBER").code, publish(second, "TLP:GREEN").code), (REFUSED, OK), "what the agreement lets go, and nothing else")
 
@@ -123,13 +125,16 @@ def rules_go_along(place):
     check("have not arrived" in third.status()["publishing_reason"], "so does its status", third.status())
     must(lambda: number[:8] in third("agreement", "list").text, 30, "its partner told what it had signed itself", b.log_tail, third.log_tail)
     place.start(a, link=False)
-    must(lambda: publish(third, "TLP:GREEN").code == OK, 60, "when the first one is back, it learns the rest and publishes", third.log_tail)
+    must(lambda: "which values are restricted" in str(publish(third, "TLP:GREEN")), 60, "when the first one is back, it lacks only objects", third.log_tail)
+    check_equal(third("node", "complete", "--confirm").code, OK, "it is declared complete")
+    must(lambda: publish(third, "TLP:GREEN").code == OK, 60, "and publishes", third.log_tail)
     check_equal(publish(third, "TLP:AMBER").code, REFUSED, "by the agreement")
     check(not os.path.exists(os.path.join(third.dir, "joined")), "it waits for nothing more")
 
     fourth = by_card(place, c, "agency.c2")
     fourth.trust(b)
     fourth.start()
+    check_equal(fourth("node", "complete", "--confirm").code, OK, "another agency declares its new node complete")
     must(lambda: publish(fourth, "TLP:AMBER").code == OK, 60, "an agency without agreements does not wait for any", fourth.log_tail)
 
 
@@ -177,7 +182,7 @@ def one_address(place):
     place.start(a, b)
     second, _ = sister(place, a, "agency.a2")
     web.enable(second)
-    second.start()
+    second.start().caught_up()
     must(lambda: b.publish(indicators("probe", 1)[0], "TLP:GREEN", ["agency.a"]).value["audience"][0]["nodes"] == 2, 30, "B seals to both", b.log_tail)
     proxy = Proxy(a.web_port, second.web_port)
     proxy.dir = a.dir
@@ -198,11 +203,67 @@ def one_address(place):
 
 
 @story
+def server_is_replaced(place):
+    """The manual's steps, while a partner keeps publishing. A firewall polls both addresses all the time, and no list lacks a value
+    that the first node had served five seconds before."""
+    a, b = web.web_mesh(place, "agency.a", "agency.b")
+    check_equal(a("publish", "-", "--to", "self", "--tlp", "green", input=b"archive.example").code, OK, "the agency keeps a value")
+    secret, key = web.token(a, "wall", "--rate", "500"), os.path.join(a.dir, "root.key")
+    new = Node(place, "agency.a2", relayed=False, init=False)
+    walls, lists, over = [web.Web(a, "wall", secret)], [], threading.Event()
+
+    def publish():
+        for number in range(1000):
+            b.publish("load-%d.example\n" % number, "TLP:GREEN", ["agency.a"])
+            if over.wait(0.5):
+                return
+
+    def poll():
+        while not over.wait(0.1):
+            for index, wall in enumerate(list(walls)):
+                asked = time.monotonic()
+                try:
+                    answer = wall("/lists/domain.txt")
+                except (OSError, http.client.HTTPException):
+                    wall.connection.close()
+                    continue
+                if answer.status == 200:
+                    lists.append((index, asked, time.monotonic(), set(answer.body.decode().split())))
+
+    must(lambda: b"archive.example" in walls[0]("/lists/domain.txt").body, 30, "the firewall blocks it", lambda: walls[0]("/lists/domain.txt"))
+    check_equal(a("backup", place.path("copy")).code, OK, "the first node is backed up")
+    threads = [threading.Thread(target=work, daemon=True) for work in (publish, poll)]
+    for thread in threads:
+        thread.start()
+    try:
+        must(lambda: lists and len(lists[-1][3]) > 12, 60, "values arrive that the backup lacks", a.log_tail)
+        added = new("node", "add", place.path("copy"), "--key", key, "--listen", "tcp://127.0.0.1:%d" % new.port, "--no-passphrase")
+        check_equal(added.code, OK, "a node is added from it", str(added))
+        web.enable(new)
+        walls.append(web.Web(new, "wall", secret))
+        new.spawn()
+        must(lambda: any(index == 1 for index, *_ in lists), 120, "the new node serves the firewall", new.log_tail)
+        check("[link.down]" not in b.log(), "the first node's link with the partner was left alone", b.log_tail())
+        check(not os.path.exists(os.path.join(new.dir, "former.key")), "and the new node has deleted that node's key")
+        check_equal(new("node", "revoke", id_of(a), "--key", key).code, OK, "the first node is revoked")
+        a.stop()
+        size = max(len(values) for *_, values in lists)
+        must(lambda: len(lists[-1][3]) > size + 2, 60, "the list goes on growing", new.log_tail)
+    finally:
+        over.set()
+        for thread in threads:
+            thread.join()
+    short = [(index, sorted(before - values)) for index, asked, _, values in lists for earlier, _, answered, before in lists
+             if before - values and answered <= asked - (0 if earlier == index else 5)]
+    check_equal(short[:3], [], "no list was shorter than one before it")
+
+
+@story
 def revoked(place):
     """A node is revoked at its sister: every link with it is closed everywhere, what it wrote stays, nothing more of it is taken."""
     a, b, c = place.mesh("agency.a", "agency.b", "agency.c")
     second, _ = sister(place, a, "agency.a2")
-    second.start()
+    second.start().caught_up()
     lost = id_of(second)
     must(lambda: len(links(second)) == 3, 30, "the second node is in the mesh", second.log_tail)
     good, _ = indicators("good", 4)
@@ -258,7 +319,7 @@ def cut_in_the_past(place):
     """A node turns out to have been stolen a while ago: what it wrote after the cut is shown nowhere any more, what came before stays."""
     a, b = place.mesh("agency.a", "agency.b")
     second, _ = sister(place, a, "agency.a2")
-    second.start()
+    second.start().caught_up()
     must(lambda: len(links(second)) == 2, 30, "the second node is in the mesh", second.log_tail)
     good, values = indicators("good", 3)
     second.publish_good(good, "TLP:GREEN", ["agency.b"])
@@ -339,7 +400,7 @@ def a_sister_is_renewed(place):
     """The node that has the ops key renews its sister too, which learns of it through the mesh and goes on."""
     a, b = place.mesh("agency.a", "agency.b")
     second, _ = sister(place, a, "agency.a2")
-    second.start()
+    second.start().caught_up()
     must(lambda: len(links(second)) == 2, 30, "the second node is in the mesh", second.log_tail)
     until = {row["node"]: row["valid_until"] for row in nodes_of(a)}
     for node in (a, b, second):

@@ -91,7 +91,7 @@ def pinned_again_with_an_older_card(place):
                     "tcp://127.0.0.1:%d" % second.relay.port, "--no-passphrase", "--json")
     check_equal(result.code, OK, "B has a second node", str(result))
     name = result.value["node"]
-    second.start()
+    second.start().caught_up()
     must(lambda: log_of(a, name) == log_of(c, name) and (log_of(a, name) or (0,))[0] >= 3, 30, "A and C know it, and all that it says at its start", a.log_tail,
          c.log_tail)
     common = log_of(a, name)[0]

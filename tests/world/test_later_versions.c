@@ -1,5 +1,6 @@
 /* An old version of an object reaches no node or agency without the version that has replaced it. */
 #include "tests/world/world.h"
+#include "tests/world/helpers/restoring.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -24,12 +25,7 @@ static void publish(struct world *world, size_t node, const char *objects, const
     world_run(world, 5 * SECOND);
 }
 
-static size_t sister(struct world *world, size_t first) {
-    const size_t node = world_join(world, "--from %s", world_dir(world, first));
-    world_start(world, node);
-    world_run(world, MINUTE);
-    return node;
-}
+static size_t sister(struct world *world, size_t first) { return declared_complete(world, first); }
 
 static bool all_but_c_by_a(size_t by, size_t whom) { return by != A || whom != C; }
 

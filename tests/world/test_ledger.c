@@ -1,5 +1,6 @@
 /* The ledger records every disclosure, receipt and query, and verifies at any time, also after any crash. */
 #include "tests/world/world.h"
+#include "tests/world/helpers/restoring.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -98,9 +99,7 @@ static void test_answers_for_the_agency(void **state) {
     char second_id[33], value[64];
     world_publish(world, B, "early.example", "amber", "a"); /* the second node will not have this object */
     world_sleep(world, HOUR);
-    size_t second = world_join(world, "--from %s", world_dir(world, A));
-    world_start(world, second);
-    world_run(world, MINUTE);
+    const size_t second = declared_complete(world, A);
     world_publish(world, B, "jane.example", "amber", "a");
     world_run(world, 2 * SECOND);
     assert_true(world_finds(world, A, "jane.example"));

@@ -6,6 +6,7 @@
 #include "tests/world/helpers/police.h"
 #include "tests/world/helpers/talking.h"
 #include "tests/world/parts.h"
+#include "tests/world/helpers/restoring.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -179,7 +180,7 @@ static void unstarted_node_stops_nothing(void **state) {
 
 static void basic_sibling_gets_objects_and_endings(void **state) {
     struct world *world = *state = world_open(3, 7);
-    const size_t second = police_sibling(world, A);
+    const size_t second = declared_complete(world, A); /* a copy would have the secrets of A's open epochs */
     world_publish(world, second, "theirs.example", "amber", "b");
     world_publish(world, A, "ours.example", "amber", "b");
     world_must(world, A, "token add leaving --tlp-max green");

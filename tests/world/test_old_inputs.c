@@ -1,6 +1,7 @@
 /* A source knows nothing of what the agency has done to its objects since: its old file undoes none of it. */
 #include "node/base/dir.h"
 #include "tests/world/parts.h"
+#include "tests/world/helpers/restoring.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -82,7 +83,7 @@ static void test_an_added_node_undoes_no_correction(void **state) {
     publish(world, A, TO_B, list);
     (void)snprintf(id, sizeof id, "%s", world_id(world, A, "early.example"));
     doubt(world, A, id);
-    const size_t second = sibling(world);
+    const size_t second = declared_complete(world, A);
     doubt(world, A, "late.example");
     assert_non_null(strstr(publish(world, second, TO_B, list), "a later version has replaced 2"));
     assert_non_null(strstr(publish(world, second, TO_B " --valid-for 30d", "other.example\n"), "1 accepted"));
@@ -235,7 +236,7 @@ static void test_an_added_node_lowers_no_label(void **state) {
     struct world *world = *state = world_open(2, 27);
     publish(world, A, TO_B, indicator("2024-03-01", ""));
     publish(world, A, "--tlp amber --to b", indicator("2024-03-01", ""));
-    const size_t second = sibling(world);
+    const size_t second = declared_complete(world, A);
     assert_non_null(strstr(publish(world, second, TO_B, indicator("2024-03-01", "")), REPLACED));
     assert_true(has(world, B, STIX_ID, "TLP:AMBER"));
     publish(world, second, TO_B " --again " STIX_ID, indicator("2024-03-01", ""));
@@ -274,7 +275,7 @@ static void test_an_added_node_knows_what_was_overruled(void **state) {
             (void)snprintf(how, sizeof how, "%s --to b --again %s", rows[i].last, id);
             publish(world, A, how, text);
         }
-        const size_t second = sibling(world);
+        const size_t second = declared_complete(world, A);
         (void)snprintf(how, sizeof how, "%s --to b,c", rows[i].first);
         const bool replaced = strstr(publish(world, second, how, text), REPLACED) != NULL;
         if (replaced != rows[i].replaced || world_finds(world, C, "stix.example") == replaced) fail_msg("%s", rows[i].name);

@@ -145,7 +145,7 @@ static const char *version_file(struct world *world, int month) {
     return world_file(world, "ours.json", text);
 }
 
-static void a_later_node_knows_older_restrictions(void **state) {
+static void an_added_node_knows_older_restrictions(void **state) {
     struct world *world = *state = world_open(3, 11);
     world_must(world, B, "publish %s --tlp amber --to a", world_file(world, "list", SECRET "\nknown.example.net\n"));
     world_run(world, SETTLE);
@@ -158,8 +158,7 @@ static void a_later_node_knows_older_restrictions(void **state) {
     world_must(world, B, "recall ended.example.net --reason wrong");
     world_run(world, MINUTE);
     world_stop(world, A);
-    assert_false(world_finds(world, later, "ours.example.net"));
-    world_refused(world, later, "another of your nodes", "publish --value ours.example.net --tlp amber --to b");
+    world_refused(world, later, "TLP:RED", "publish --value ours.example.net --tlp amber --to b");
     world_must(world, later, "publish %s --tlp amber --to b", version_file(world, 2)); /* its author may lower an object's label */
     world_refused(world, later, "derived.held", "publish --value " SECRET " --tlp amber --to c");
     world_refused(world, later, "derived.held", "request send --to c --kind context --text 'Who runs www." SECRET "?'");
@@ -278,7 +277,7 @@ int main(void) {
         world_test(a_value_is_known_in_a_compound_and_with_a_query),
         world_test(a_url_is_known_under_another_scheme),
         world_test(a_url_restricts_a_host_that_is_not_shared),
-        world_test(a_later_node_knows_older_restrictions),
+        world_test(an_added_node_knows_older_restrictions),
         world_test(a_received_finding_restricts_its_values),
         world_test(a_profile_claims_only_what_its_group_may_know),
         world_test(a_cell_that_may_not_go_is_left_out),

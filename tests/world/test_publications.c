@@ -9,6 +9,7 @@
 #include "tests/world/helpers/askers.h"
 #include "tests/world/parts.h"
 #include "tests/world/helpers/police.h"
+#include "tests/world/helpers/restoring.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -267,18 +268,15 @@ static void test_a_later_node_lacks_parts(void **state) {
     (void)state;
     struct world *world = world_open(2, 11);
     const struct id before = publish(world, A, "one.example\ntwo.example\n", "--tlp green --to b");
-    const size_t later = sibling_add(world);
+    const size_t later = begun_empty(world, A);
     assert_has(world_must(world, later, "publication show %s --json", before.text), "\"state\":\"unknown\"");
     const struct id after = publish(world, A, "three.example\nfour.example\n", "--tlp green --to b");
-    assert_has(world_must(world, later, "publication recall %s --dry-run --reason x", before.text),
-               "would recall the earlier parts");
+    world_refused(world, later, "nothing was recalled", "publication recall %s --reason x", before.text);
     assert_int_equal(world_ask(world, later, "recall --filter 'value = one.example' --reason x"), 1);
-    assert_has(world_blamed(world), "lacks the earlier objects");
+    assert_has(world_blamed(world), "lacks the agency's older objects");
     assert_int_equal(world_ask(world, A, "recall nine.example --reason x"), 1);
-    assert_lacks(world_blamed(world), "lacks the earlier objects");
-    recall(world, later, before, "recalls the earlier parts");
-    assert_false(world_finds(world, B, "one.example"));
-    recall(world, A, before, "0 parts withdrawn");
+    assert_lacks(world_blamed(world), "lacks the agency's older objects");
+    assert_true(world_finds(world, B, "one.example"));
     world_must(world, later, "recall three.example --reason x");
     world_run(world, MINUTE);
     world_stop(world, A);
@@ -296,10 +294,10 @@ static void test_only_a_revoked_node_had_the_parts(void **state) {
     char first[2 * NODE_ID_BYTES + 1];
     hex_encode(first, bytes_of(world->nodes[A].engine->node_id, NODE_ID_BYTES));
     const struct id id = publish(world, A, "one.example\ntwo.example\n", "--tlp green --to b");
-    const size_t later = sibling_add(world);
+    const size_t later = begun_empty(world, A);
     world_stop(world, A);
     world_stop(world, B);
-    world_must(world, later, "node revoke %s --key %s/root.key", first, world_dir(world, A));
+    world_must(world, later, "node revoke %s --lost --key %s/root.key", first, world_dir(world, A));
     world_refused(world, later, "restore the node", "publication recall %s --reason x", id.text);
     world_start(world, B);
     world_run(world, 15 * MINUTE);

@@ -35,6 +35,7 @@ static struct row {
     ROW(signatures),
     ROW(introductions),
     ROW(new_nodes),
+    ROW(incomplete_nodes),
     ROW(preshared_keys),
     ROW(required_keys),
     ROW(followed_group),

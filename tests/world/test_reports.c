@@ -1,6 +1,7 @@
 /* What a node reports of a reader stays true when the object changes, when the reader erases it, and after a long absence. */
 #include "node/engine/runtime/runtime.h"
 #include "tests/world/parts.h"
+#include "tests/world/helpers/restoring.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -46,12 +47,12 @@ static void test_why_names_the_label_that_was_sent(void **state) {
     world_close(world);
 }
 
-static void test_a_node_that_was_added_later_does_not_deny_an_earlier_disclosure(void **state) {
+static void test_an_incomplete_node_does_not_deny_an_earlier_disclosure(void **state) {
     (void)state;
     struct world *world = world_open(4, 5);
     publish(world, A, VERSION("1"), "--tlp green --to c");
     world_run(world, 10 * MINUTE);
-    const size_t second = sibling(world);
+    const size_t second = begun_empty(world, A);
     publish(world, A, VERSION("1"), "--tlp amber --to b");
     assert_has(world_must(world, A, "why " ID " c"), "Published to c, but only as TLP:GREEN.");
     assert_has(world_must(world, second, "why " ID " b"), "Published to b.");
@@ -121,7 +122,7 @@ static void test_a_node_that_was_long_off_says_whom_its_copies_wait_for(void **s
 
 int main(void) {
     const struct CMUnitTest tests[] = {world_test(test_why_names_the_label_that_was_sent),
-                                       world_test(test_a_node_that_was_added_later_does_not_deny_an_earlier_disclosure),
+                                       world_test(test_an_incomplete_node_does_not_deny_an_earlier_disclosure),
                                        world_test(test_a_reader_that_a_later_version_left_out_was_sent_the_publication),
                                        world_test(test_an_erasure_at_a_reader_is_no_refusal),
                                        world_test(test_a_node_that_was_long_off_says_whom_its_copies_wait_for)};

@@ -19,6 +19,19 @@ void adding_free(struct adding *adding) {
     secret_free(adding->random);
 }
 
+enum outcome adding_passphrase(const struct invocation *invocation, struct adding *adding) {
+    char problem[PASSPHRASE_PROBLEM_MAX];
+    const char *file = command_value(invocation, "new-passphrase-file");
+    const bool known = adding->passphrase.text && command_has(invocation, "passphrase-file");
+    if (known && !file && !command_has(invocation, "no-passphrase")) return OUTCOME_SUCCESS; /* a pipe is read only once */
+    passphrase_free(&adding->passphrase);
+    adding->passphrase = (struct passphrase){0};
+    if (command_has(invocation, "no-passphrase")) return OUTCOME_SUCCESS;
+    const enum err err = passphrase_get(&adding->passphrase, file ? file : command_value(invocation, "passphrase-file"),
+                                        "New passphrase for the node's keys: ", true, problem);
+    return err == OK ? OUTCOME_SUCCESS : command_fail(invocation, OUTCOME_REFUSED, "%s", problem[0] ? problem : err_text(err));
+}
+
 enum outcome adding_draft(const struct invocation *invocation, struct adding *adding, const uint8_t *store_key) {
     uint64_t now_ms = clock_wall_ms();
     const char *endpoint = adding->config.advertise[0] ? adding->config.advertise : adding->config.listen;

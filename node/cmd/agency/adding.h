@@ -22,6 +22,9 @@ struct adding {
     struct token_key token; /* has the signing key, where --node-key names one */
 };
 
+/* Replaces adding->passphrase with that for the new key file. Without a file for it, --passphrase-file serves. */
+enum outcome adding_passphrase(const struct invocation *invocation, struct adding *adding) MUST_USE;
+
 /* Draws the keys, drafts the certificate, and prepares the first entry. `store_key`: kept from the node that this one replaces, or
    null. */
 enum outcome adding_draft(const struct invocation *invocation, struct adding *adding, const uint8_t *store_key) MUST_USE;

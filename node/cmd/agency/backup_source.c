@@ -94,6 +94,11 @@ enum outcome backup_source_open(struct backup_source *out, const struct invocati
     return outcome == OUTCOME_SUCCESS ? snapshot_open(out, invocation, BACKUP_MARK) : outcome;
 }
 
+void backup_source_of_node(struct backup_source *out, const char *dir) {
+    *out = (struct backup_source){.lock = -1};
+    (void)snprintf(out->path, sizeof out->path, "%s", dir);
+}
+
 /* --- copying it --- */
 
 void backup_source_unstage(const char *dir) {
@@ -113,7 +118,7 @@ enum outcome backup_source_stage(struct backup_source *source, const struct invo
     if (err == OK && source->snapshot.count > 0)
         err = snapshot_unpack(&source->snapshot, source->path, source->staged, false, &damaged);
     else if (err == OK)
-        err = backup_files_copy(source->path, source->staged, false, NULL, &name);
+        err = backup_files_copy(source->path, source->staged, BACKUP_ALL, NULL, &name);
     if (damaged.size > 0)
         outcome = command_fail(invocation, command_has(invocation, "damaged") ? OUTCOME_SUCCESS : OUTCOME_INTERNAL,
                                "files of %s are damaged or missing: %.*s. If the node still runs, `comity backup --init` "
@@ -182,7 +187,10 @@ enum outcome backup_source_store(const struct backup_source *source, const struc
     enum err err = dir_path(to, dir, DIR_STORE);
     if (err != OK) return command_fail(invocation, command_outcome(err), "%s: %s", dir, err_text(err));
     err = dir_path(from, source->path, DIR_STORE);
-    if (err == OK) err = listed ? snapshot_unpack(&source->snapshot, source->path, dir, true, &damaged) : folder_copy(from, to);
+    if (err == OK && source->held.folder[0])
+        err = held_store_copy(&source->held, to);
+    else if (err == OK)
+        err = listed ? snapshot_unpack(&source->snapshot, source->path, dir, true, &damaged) : folder_copy(from, to);
     if (err == ERR_NOT_FOUND && !listed) return OUTCOME_SUCCESS; /* the node had never run */
     enum outcome outcome = err == OK && listed ? newer_refuse(invocation, source->path, dir) : OUTCOME_SUCCESS;
     if (err == OK && outcome == OUTCOME_SUCCESS) err = backup_verify(dir, NULL, &damaged);

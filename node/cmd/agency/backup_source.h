@@ -5,6 +5,7 @@
 
 #include "node/backup/snapshot.h"
 #include "node/cmd/cli/command.h"
+#include "node/cmd/agency/held_store.h"
 
 #define BACKUP_SOURCE_STAGED ".restoring"
 
@@ -14,11 +15,14 @@ struct backup_source {
     bool sealed;              /* its files are (node/identity/backup_seal.h), so they have to be staged */
     bool unproven;            /* backup_source_keys has found no seal that fits (backup_origin.h) */
     int lock;
+    struct held_store held;    /* where `path` is a node's own directory, and no backup */
     char staged[DIR_PATH_MAX]; /* a copy of all its files but the store; "": there is none */
 };
 
 /* `path` may also be a backup folder with one node's subfolder, or a kept list in a subfolder. Close it in any case. */
 enum outcome backup_source_open(struct backup_source *out, const struct invocation *invocation, const char *path) MUST_USE;
+/* The directory of a node in place of a backup. backup_source_store needs its store to be held by then. */
+void backup_source_of_node(struct backup_source *out, const char *dir);
 /* Makes source->staged, in the directory `dir`. */
 enum outcome backup_source_stage(struct backup_source *source, const struct invocation *invocation, const char *dir) MUST_USE;
 /* Removes such a copy, which a restore that was cut short has left in `dir`. */

@@ -18,29 +18,23 @@
 #include "node/formats/json/json_out.h"
 #include "node/cmd/cli/setup.h"
 #include "node/identity/root_file.h"
-#include "node/store/handover.h"
 #include "node/cmd/cli/out_option.h"
+#include "node/cmd/agency/held_store.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
-
-#define COPY_MS 600000
 
 struct backing {
     const struct invocation *invocation;
     const char *path;
-    char part[DIR_PATH_MAX];   /* PATH.part, until all of it is there */
-    char folder[DIR_PATH_MAX]; /* DIR/backup, where the engine puts its copy */
-    char store[DIR_PATH_MAX];  /* the store to copy: the engine's, or that of a stopped node */
+    char part[DIR_PATH_MAX]; /* PATH.part, until all of it is there */
     char target[DIR_PATH_MAX];
-    int folder_fd, lock;
+    struct held_store held;
     struct backup_seal seal;
-    bool running, same_disk;
+    bool same_disk;
     uint64_t begun_ms;
 };
 
@@ -51,10 +45,8 @@ static enum outcome failed(const struct backing *backing, const char *what, enum
 
 static enum outcome paths_make(struct backing *backing) {
     struct stat facts;
-    const char *dir = backing->invocation->dir;
     int size = snprintf(backing->part, sizeof backing->part, "%s.part", backing->path);
     enum err err = size > 0 && (size_t)size < sizeof backing->part ? OK : ERR_TOO_BIG;
-    if (err == OK) err = dir_path(backing->folder, dir, DIR_BACKUP);
     if (err == OK) err = dir_path(backing->target, backing->part, DIR_STORE);
     if (err != OK) return failed(backing, backing->path, err);
     if (lstat(backing->path, &facts) == 0)
@@ -80,37 +72,8 @@ static enum outcome seal_take(struct backing *backing) {
                         "damaged. Start the node once, or give --passphrase-file, and make the copy again");
 }
 
-/* One backup at a time; what one that was cut short left behind goes. */
-static enum outcome folder_take(struct backing *backing) {
-    if (mkdir(backing->folder, 0700) != 0 && errno != EEXIST) return failed(backing, backing->folder, dir_err_of(errno));
-    backing->folder_fd = open(backing->folder, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
-    if (backing->folder_fd < 0) return failed(backing, backing->folder, dir_err_of(errno));
-    if (flock(backing->folder_fd, LOCK_EX | LOCK_NB) != 0)
-        return command_fail(backing->invocation, OUTCOME_REFUSED, "another backup of %s is in progress: try again later",
-                            backing->invocation->dir);
-    enum err err = dir_path(backing->store, backing->folder, DIR_STORE);
-    if (err == OK) err = folder_remove(backing->store);
-    return err == OK ? OUTCOME_SUCCESS : failed(backing, backing->store, err);
-}
-
-/* A running node copies its store; one that stands still keeps still. */
-static enum outcome store_hold(struct backing *backing) {
-    const struct client client = {.invocation = backing->invocation};
-    const struct link_question question = {.type = FRAME_ASK_BACKUP, .timeout_ms = COPY_MS};
-    struct link_end end;
-    enum err err = link_once(backing->invocation->dir, &question, &end);
-    if (err == ERR_CLOSED) {
-        err = dir_path(backing->store, backing->invocation->dir, DIR_STORE);
-        return err == OK ? setup_lock(backing->invocation, &backing->lock) : failed(backing, DIR_STORE, err);
-    }
-    backing->running = true;
-    if (err != OK) return failed(backing, "asking the running node", err);
-    return client_ended(&client, OK, &end);
-}
-
 /* The store before the keys: a prekey's private half is on disk before anybody hears of the public one. */
 static enum outcome all_copy(struct backing *backing) {
-    char to[DIR_PATH_MAX];
     const char *name = DIR_STORE, *dir = backing->invocation->dir;
     enum err err = folder_remove(backing->part); /* of one that was cut short */
     if (err == OK && mkdir(backing->part, 0700) != 0) err = dir_err_of(errno);
@@ -118,11 +81,9 @@ static enum outcome all_copy(struct backing *backing) {
         return command_fail(backing->invocation, OUTCOME_NOT_FOUND, "%s: the parent folder of the backup does not exist",
                             backing->path);
     if (err != OK) return failed(backing, backing->part, err);
-    err = folder_copy(backing->store, backing->target);
-    if (err == ERR_NOT_FOUND && !backing->running) err = OK; /* it has never run */
-    if (err == OK && dir_path(to, backing->target, HANDOVER_FILE) == OK && unlink(to) != 0 && errno != ENOENT)
-        err = dir_err_of(errno);
-    if (err == OK) err = backup_files_copy(dir, backing->part, false, &backing->seal, &name);
+    err = held_store_copy(&backing->held, backing->target);
+    if (err == ERR_NOT_FOUND) err = OK;
+    if (err == OK) err = backup_files_copy(dir, backing->part, BACKUP_ALL, &backing->seal, &name);
     if (err == OK) return OUTCOME_SUCCESS;
     if (folder_remove(backing->part) != OK) name = backing->part;
     return failed(backing, name, err);
@@ -162,19 +123,6 @@ static enum outcome copy_name(struct backing *backing) {
     return OUTCOME_SUCCESS;
 }
 
-static void release(struct backing *backing) {
-    if (backing->folder_fd >= 0) {
-        char copy[DIR_PATH_MAX];
-        /* The folder stays, since a running engine may write only to the one that it found at its start. */
-        if (dir_path(copy, backing->folder, DIR_STORE) == OK && folder_remove(copy) != OK)
-            command_fail(backing->invocation, OUTCOME_SUCCESS, "note: %s cannot be removed now; it goes with the next backup",
-                         copy);
-        close(backing->folder_fd);
-    }
-    if (backing->lock >= 0) close(backing->lock);
-    secret_wipe(&backing->seal, sizeof backing->seal);
-}
-
 #define OPEN_WORDS "gives files a mode that lets other users read or change them, and a backup contains keys"
 
 static void told(const struct backing *backing) {
@@ -185,7 +133,7 @@ static void told(const struct backing *backing) {
         command_fail(backing->invocation, OUTCOME_SUCCESS, "warning: the disk of %s " OPEN_WORDS, backing->path);
     if (backing->invocation->json) {
         struct json_out json = json_out_of(&out);
-        json_out_map(&json, KEY("path", backing->path), KEY("running", backing->running));
+        json_out_map(&json, KEY("path", backing->path), KEY("running", backing->held.running));
         json_out_line(&json);
     } else {
         buf_put_format(&out, "The backup is in %s. It contains keys: protect it like the node's directory.\n", backing->path);
@@ -207,17 +155,16 @@ static enum outcome word_refuse(const struct invocation *invocation, const char 
 }
 
 static enum outcome path_run(const struct invocation *invocation) {
-    struct backing backing = {
-        .invocation = invocation, .path = invocation->arguments[0], .folder_fd = -1, .lock = -1, .begun_ms = clock_wall_ms()};
+    struct backing backing = {.invocation = invocation, .path = invocation->arguments[0], .begun_ms = clock_wall_ms()};
     struct config config;
     enum outcome outcome = setup_config(invocation, &config);
     if (outcome == OUTCOME_SUCCESS) outcome = paths_make(&backing);
-    if (outcome == OUTCOME_SUCCESS) outcome = folder_take(&backing);
     if (outcome == OUTCOME_SUCCESS) outcome = seal_take(&backing);
-    if (outcome == OUTCOME_SUCCESS) outcome = store_hold(&backing);
+    if (outcome == OUTCOME_SUCCESS) outcome = held_store_take(&backing.held, invocation);
     if (outcome == OUTCOME_SUCCESS) outcome = all_copy(&backing);
     if (outcome == OUTCOME_SUCCESS) outcome = copy_name(&backing);
-    release(&backing);
+    held_store_release(&backing.held, invocation);
+    secret_wipe(&backing.seal, sizeof backing.seal);
     if (outcome == OUTCOME_SUCCESS) told(&backing);
     return outcome;
 }

@@ -225,9 +225,9 @@ static enum outcome renew(const struct invocation *invocation) {
 
 /* --- revoke --- */
 
-static bool is_catching_up(const struct invocation *invocation) {
+static bool has_file(const struct invocation *invocation, const char *name) {
     char path[DIR_PATH_MAX];
-    return dir_path(path, invocation->dir, DIR_RESTORED) == OK && access(path, F_OK) == 0;
+    return dir_path(path, invocation->dir, name) == OK && access(path, F_OK) == 0;
 }
 
 /* --after SEQ; without it the last entry that is held here. */
@@ -241,7 +241,8 @@ static enum outcome cut_find(const struct invocation *invocation, const struct a
     *out = (struct told_entry){0};
     if (after && seq == 0) return OUTCOME_SUCCESS; /* nothing it ever wrote is good */
     enum outcome outcome = lastentry_find(invocation, node->id, !after, seq, out);
-    if (outcome == OUTCOME_SUCCESS && !after && !command_has(invocation, "stolen") && out->seq > 0 && is_catching_up(invocation))
+    if (outcome == OUTCOME_SUCCESS && !after && !command_has(invocation, "stolen") && out->seq > 0 &&
+        has_file(invocation, DIR_RESTORED))
         return command_fail(invocation, OUTCOME_REFUSED,
                             "this restored node has not caught up, so partners would hide all that the old node has published "
                             "and recalled since the backup. Repeat this when `comity status` no longer says \"nothing is "
@@ -253,6 +254,31 @@ static enum outcome cut_find(const struct invocation *invocation, const struct a
     return command_fail(invocation, OUTCOME_REFUSED,
                         "no entry of that node is stored here. Run this where its log is stored, or give --after SEQ, the last "
                         "valid entry; with --after 0 partners drop everything that it published");
+}
+
+/* Refuses to revoke the only node that has everything, while the agency goes on with others. */
+static enum outcome last_complete_guard(const struct invocation *invocation, const struct agency *agency,
+                                        const struct agency_node *node, const struct told_entry *told) {
+    char hex[9], moment[MOMENT_TEXT_BYTES], before[MOMENT_TEXT_BYTES + 32] = "before those were added";
+    bool others = false;
+    if (node->revoked || !(told->complete_nodes >> (node - agency->nodes) & 1)) return OUTCOME_SUCCESS;
+    if (command_has(invocation, "lost") || command_has(invocation, "stolen")) return OUTCOME_SUCCESS;
+    if (told->before_ms == 0 && has_file(invocation, DIR_NODE_NEXT)) return OUTCOME_SUCCESS; /* its store goes on under a new key */
+    for (size_t i = 0; i < agency->node_count; i++) {
+        if (&agency->nodes[i] == node || agency->nodes[i].revoked) continue;
+        if (told->complete_nodes >> i & 1) return OUTCOME_SUCCESS;
+        others = true;
+    }
+    if (!others) return OUTCOME_SUCCESS;
+    hex_encode(hex, bytes_of(node->id, 4));
+    moment_text(moment, told->before_ms);
+    if (told->before_ms != 0) (void)snprintf(before, sizeof before, "before %.19sZ", moment);
+    return command_fail(invocation, OUTCOME_REFUSED,
+                        "no other node of this agency has reported that it is complete, so only node %s may have what the agency "
+                        "received, published and kept %s: its own archive and lists, and partners' objects. Nothing was revoked. "
+                        "Add a node from its backup first (`comity node add BACKUP`), and wait until `comity node complete` there "
+                        "says so. If that node and its backups are gone, give --lost",
+                        hex, before);
 }
 
 static void way_back_tell(const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq) {
@@ -289,6 +315,7 @@ static enum outcome revoke_run(const struct invocation *invocation) {
     const bool only_stolen =
         outcome == OUTCOME_SUCCESS && stolen && node->revoked && !node->suspended && !command_has(invocation, "after");
     if (outcome == OUTCOME_SUCCESS && !only_stolen) outcome = cut_find(invocation, node, &cut);
+    if (outcome == OUTCOME_SUCCESS) outcome = last_complete_guard(invocation, &request.agency, node, &cut);
     if (only_stolen) outcome = stolen_later(invocation, &request.agency, node);
     if (outcome == OUTCOME_SUCCESS && !only_stolen && node->revoked && node->revoked_seq <= cut.seq)
         outcome = command_fail(invocation, OUTCOME_REFUSED,
@@ -316,8 +343,9 @@ static const struct command_form forms[] = {
     {"list", "", "", list, .most = SIZE_MAX},
     {"show", "NODE|self", "", list},
     {"renew", "[NODE]", "", renew},
-    {"revoke", "NODE|self", "[--after SEQ] [--stolen]", revoke_run, .marks = FORM_WEIGHTY, .means = "remove"},
-    {"add", "", "[--from DIR | --card FILE]", node_add, .marks = FORM_WEIGHTY},
+    {"revoke", "NODE|self", "[--after SEQ] [--stolen | --lost]", revoke_run, .marks = FORM_WEIGHTY, .means = "remove"},
+    {"add", "[BACKUP]", "[--from DIR | --card FILE]", node_add, .marks = FORM_WEIGHTY},
+    {"complete", "", "[--confirm]", node_complete},
     {"clock", "", "[--confirm]", node_clock},
     {"passphrase", "", "[--new-passphrase-file FILE]", node_passphrase},
     {"certificate", "", "[--name HOST]", node_certificate},
@@ -327,19 +355,24 @@ static const struct command_form forms[] = {
 static const struct command_option options[] = {
     {"after", "SEQ", "the node's last valid entry (default: the last one stored here); 0: no entry is valid", "revoke"},
     {"stolen", NULL, "suspend what the node granted until it is confirmed (`comity grant`); implied by --after 0", "revoke"},
-    {"from", "DIR", "use the chain, keys and pins of another node of this agency on this machine", "add"},
-    {"card", "FILE", "this agency's card, if no other node is available", "add"},
+    {"lost", NULL, "revoke it even if no other node has all the agency's objects", "revoke"},
+    {"from", "DIR", "copy a node of this agency on this machine, in place of a BACKUP", "add"},
+    {"card", "FILE", "this agency's card: one that is newer than the BACKUP, or alone if no node or backup is left", "add"},
+    {"owner", "USER", "as root: the node's user (default: the directory's owner; for " DIR_SYSTEM ", comity)", "add"},
+    {"confirm-partners", NULL, "take a BACKUP without a seal, after you have checked its partners", "add"},
+    {"web", "HOST:PORT", "the address of the console, the block lists and the API", "add"},
     {"listen", "tcp://HOST:PORT", "the address that partners' nodes connect to", "add"},
     {"advertise", "tcp://HOST:PORT", "the address that partners dial, if it differs from --listen", "add"},
     {"key", "FILE", "the ops or root key file to sign with, - for standard input (default: the one in the directory)"},
     {"request", "FILE", "do not sign; write a signing request to FILE: see `comity root sign`"},
     {"passphrase-file", "FILE", "take the passphrase from FILE instead of the terminal"},
     RECOVERY_OPTION,
-    {"new-passphrase-file", "FILE", "take the new passphrase from FILE instead of the terminal", "passphrase"},
+    {"new-passphrase-file", "FILE", "take the new passphrase from FILE instead of the terminal", "passphrase, add"},
     {"node-key", "URL", "the new node signs with a key in a PKCS#11 token: pkcs11:token=NAME;object=NAME", "add"},
     TOKEN_PIN_OPTION,
     {"no-passphrase", NULL, "leave the new keys unsealed", "add"},
     {"confirm", NULL, "declare this node's clock correct, even if partners disagree; valid until the clock is set", "clock"},
+    {"confirm", NULL, "declare this node complete: it serves tools with the objects that it has", "complete"},
     {"name", "HOST", "a further name or address by which tools call a node; may be repeated", "certificate"},
     {0},
 };
@@ -355,8 +388,10 @@ const struct command cmd_node = {
         "        links are closed. With only an ops key, the links are closed and partners hide the later entries that they\n"
         "        received in the last 7 days; revoke the node again when the root key is available. The command lists the\n"
         "        tokens, users, clients, partners and policy changes that the node granted, and the secrets to replace.\n"
-        "add     in an empty directory, creates another node of this agency. In a node's own directory, creates a new key and\n"
-        "        log, which the node uses from its next start; then revoke the old key.\n"
+        "add     in an empty directory, creates another node of this agency as a copy of the one whose BACKUP you give. That one\n"
+        "        keeps running, and keeps its jobs. In a node's own directory, creates a new key and log, which the node uses\n"
+        "        from its next start; then revoke the old key.\n"
+        "complete  shows whether this node has all the agency's objects. Until it has, it serves no block list.\n"
         "clock   shows whether this node's clock is confirmed, and which clocks are wrong by how much. Until the clock is\n"
         "        confirmed, nothing is erased by date.\n"
         "passphrase  seals this directory's key files with a new passphrase, also files that had none. Stop the node first.\n"

@@ -5,6 +5,7 @@
 #include "node/cmd/cli/command.h"
 #include "node/identity/request.h"
 
+enum outcome node_complete(const struct invocation *invocation);   /* cmd_node_complete.c */
 enum outcome node_add(const struct invocation *invocation);        /* cmd_node_add.c */
 enum outcome node_clock(const struct invocation *invocation);      /* cmd_node_clock.c */
 enum outcome node_passphrase(const struct invocation *invocation); /* cmd_node_passphrase.c */

@@ -2,61 +2,40 @@
 #include "crypto/secret.h"
 #include "node/cmd/agency/adding.h"
 #include "node/cmd/agency/cmd_node.h"
-#include "node/cmd/agency/node_rules.h"
+#include "node/cmd/agency/from_backup.h"
 #include "node/base/dir.h"
 #include "node/cmd/agency/ownchain.h"
 #include "node/cmd/agency/place.h"
 #include "node/cmd/cli/setup.h"
 
-#include <stdio.h>
+/* --- a new directory, for an agency that has no node or backup left --- */
 
-/* --- a new directory --- */
-
-static enum outcome new_passphrase(const struct invocation *invocation, struct passphrase *passphrase) {
-    char problem[PASSPHRASE_PROBLEM_MAX];
-    if (command_has(invocation, "no-passphrase")) return OUTCOME_SUCCESS;
-    enum err err = passphrase_get(passphrase, command_value(invocation, "passphrase-file"),
-                                  "New passphrase for the node's keys: ", true, problem);
-    if (err == OK) return OUTCOME_SUCCESS;
-    return command_fail(invocation, OUTCOME_REFUSED, "%s", problem[0] ? problem : err_text(err));
-}
-
-static enum outcome agency_card(const struct invocation *invocation, const struct invocation *there, struct card_file *out) {
-    const char *path = command_value(invocation, "card");
-    if (!path) return setup_own_card(there, out);
-    enum err err = card_file_read(out, path);
-    if (err == OK) return OUTCOME_SUCCESS;
-    if (err == ERR_DENIED) return setup_unreadable(invocation, path, err);
-    return command_fail(invocation, OUTCOME_REFUSED, "%s: %s", path, err_text(err));
-}
-
-/* `there` is the directory that signs and whose node learns of it first; without one (--card) the record goes its way as a file. */
-static enum outcome add_new(const struct invocation *invocation) {
-    const char *from = command_value(invocation, "from");
-    struct invocation there = *invocation;
+static enum outcome add_empty(const struct invocation *invocation, const char *card) {
     struct adding adding = {0};
-    bool sealed = false, running = false, complete = false;
-    if (!from == !command_value(invocation, "card"))
-        return command_usage(invocation, "for a new directory specify the agency: --from DIR, or --card FILE");
-    if (from) snprintf(there.dir, sizeof there.dir, "%s", from);
-    if (!from && !command_value(invocation, "request") && !command_value(invocation, "key"))
+    bool sealed = false;
+    if (!command_value(invocation, "request") && !command_value(invocation, "key"))
         return command_usage(invocation, "with --card, specify the signer: --request FILE, or --key FILE");
-    enum outcome outcome = agency_card(invocation, &there, &adding.card);
+    enum err err = card_file_read(&adding.card, card);
+    enum outcome outcome = err == OK           ? OUTCOME_SUCCESS
+                           : err == ERR_DENIED ? setup_unreadable(invocation, card, err)
+                                               : command_fail(invocation, OUTCOME_REFUSED, "%s: %s", card, err_text(err));
     if (outcome == OUTCOME_SUCCESS) outcome = place_config(invocation, adding.card.card.agency.name, &adding.config);
     if (outcome == OUTCOME_SUCCESS) outcome = place_empty(invocation);
-    if (outcome == OUTCOME_SUCCESS) outcome = new_passphrase(invocation, &adding.passphrase);
+    if (outcome == OUTCOME_SUCCESS) outcome = adding_passphrase(invocation, &adding);
     if (outcome == OUTCOME_SUCCESS) outcome = adding_draft(invocation, &adding, NULL);
-    if (outcome == OUTCOME_SUCCESS) outcome = ownchain_sign(&there, &adding.request, &sealed);
-    if (outcome == OUTCOME_SUCCESS) outcome = node_rules_bring(invocation, from, &complete);
-    if (outcome == OUTCOME_SUCCESS) outcome = adding_write(invocation, &adding, from);
-    if (outcome == OUTCOME_SUCCESS && sealed && from)
-        outcome = ownchain_give(&there, bytes_of_buf(&adding.request.chain), bytes_of_buf(&adding.request.prekeys), &running);
-    if (outcome == OUTCOME_SUCCESS)
-        node_told(invocation, "added", adding.node.id, &adding.request.agency,
-                  !sealed   ? "request"
-                  : running ? "running"
-                            : "stopped");
-    if (outcome == OUTCOME_SUCCESS) node_rules_print(invocation, from, complete);
+    if (outcome == OUTCOME_SUCCESS) outcome = ownchain_sign(invocation, &adding.request, &sealed);
+    if (outcome == OUTCOME_SUCCESS && (err = dir_create(invocation->dir, DIR_JOINED, bytes_of_text(""), 0600)) != OK)
+        outcome = command_fail(invocation, command_outcome(err), "writing %s/" DIR_JOINED ": %s", invocation->dir, err_text(err));
+    if (outcome == OUTCOME_SUCCESS) outcome = adding_write(invocation, &adding, NULL);
+    if (outcome == OUTCOME_SUCCESS) {
+        node_told(invocation, "added", adding.node.id, &adding.request.agency, sealed ? "stopped" : "request");
+        command_fail(
+            invocation, OUTCOME_SUCCESS,
+            "the new node has no objects. It serves no tool and publishes nothing until the older nodes are revoked. If you "
+            "still have a node or a backup, revoke this node and run `comity node add BACKUP`. Otherwise save its card "
+            "(`comity card --dir %s`), and give that to `comity trust update` at a partner",
+            invocation->dir);
+    }
     adding_free(&adding);
     return outcome;
 }
@@ -92,10 +71,14 @@ static enum outcome add_key(const struct invocation *invocation) {
 }
 
 enum outcome node_add(const struct invocation *invocation) {
-    bool elsewhere = command_value(invocation, "from") || command_value(invocation, "card");
-    if (invocation->argument_count > 1) return command_usage(invocation, "unexpected '%s'", invocation->arguments[1]);
-    if (!elsewhere && dir_state(invocation->dir) == DIR_NODE && command_value(invocation, "node-key"))
+    const char *backup = invocation->argument_count > 1 ? invocation->arguments[1] : NULL;
+    const char *from = command_value(invocation, "from"), *card = command_value(invocation, "card");
+    const bool here = !backup && !from && !card && dir_state(invocation->dir) == DIR_NODE;
+    if (here && command_value(invocation, "node-key"))
         return command_usage(invocation, "--node-key is for a node in a new directory: give --from DIR, and --dir NEW");
-    if (!elsewhere && dir_state(invocation->dir) == DIR_NODE) return add_key(invocation);
-    return add_new(invocation);
+    if (here) return add_key(invocation);
+    if (from ? backup || card : !backup && !card)
+        return command_usage(invocation, "for a new directory specify what it begins with: a BACKUP, --from DIR, or --card FILE");
+    if (from) return from_backup(invocation, from, BESIDE_DIRECTORY);
+    return backup ? from_backup(invocation, backup, BESIDE_BACKUP) : add_empty(invocation, card);
 }

@@ -8,6 +8,8 @@
 #include "node/cmd/cli/setup.h"
 #include "node/identity/node_signing.h"
 #include "node/store/store.h"
+#include "node/engine/policy/completeness.h"
+#include "node/engine/runtime/rows.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -55,6 +57,18 @@ static enum err store_look(struct store *store, bool last, struct told_entry *ou
     return err;
 }
 
+static enum err completeness_look(struct store *store, struct told_entry *out) {
+    struct completeness_row row = {0};
+    struct buf value = {0};
+    bool found;
+    enum err err = rows_get(store, ROW_KEY(ROW_COMPLETENESS), &value, &found);
+    if (err == OK && found && !completeness_row_read(&row, bytes_of_buf(&value))) err = ERR_CORRUPT;
+    out->before_ms = row.before_ms;
+    out->complete_nodes = row.complete_nodes;
+    buf_free(&value);
+    return err;
+}
+
 static enum outcome stopped_find(const struct invocation *invocation, const uint8_t *node_id, bool last, struct told_entry *out) {
     struct keyfile *keys = secret_new(sizeof *keys);
     struct passphrase passphrase = {0};
@@ -77,6 +91,7 @@ static enum outcome stopped_find(const struct invocation *invocation, const uint
     if (err == OK && access(path, F_OK) == 0) {
         err = store_open(&store, &options, why, sizeof why);
         if (err == OK) err = store_look(store, last, out);
+        if (err == OK) err = completeness_look(store, out);
     } else if (last) {
         out->seq = 0;
     } else if (err == OK && out->seq > 0) {

@@ -41,14 +41,18 @@ static void command_put(struct buf *out, const struct invocation *invocation, co
         buf_put_format(out, strpbrk(invocation->dir, " \t\"$&;()*?<>|\\") ? " --dir '%s'" : " --dir %s", invocation->dir);
 }
 
-static void start_put(struct buf *out, const struct invocation *invocation, const struct restore_facts *facts) {
+static void run_put(struct buf *out, const struct invocation *invocation, const struct restore_facts *facts) {
     const char *folder = facts->adding->config.backup_folder;
     const bool plain = !facts->adding->passphrase.text && (!folder[0] || strcmp(folder, SERVICE_BACKUPS) == 0);
-    buf_put_text(out, "  2. Start the node: ");
     if (strcmp(invocation->dir, DIR_SYSTEM) != 0)
         command_put(out, invocation, facts->owner, "run");
     else
         buf_put_text(out, plain ? "sudo systemctl enable --now comity" : "sudo comity-setup --restored");
+}
+
+static void start_put(struct buf *out, const struct invocation *invocation, const struct restore_facts *facts) {
+    buf_put_text(out, "  2. Start the node: ");
+    run_put(out, invocation, facts);
     buf_put_text(out,
                  facts->introduces
                      ? "\n     It introduces itself to its partners. After a theft, or if one confirms new nodes by hand, send its "
@@ -83,6 +87,24 @@ void restore_next_tell(const struct invocation *invocation, const struct restore
     buf_put_text(&out, "  3. ");
     command_put(&out, invocation, facts->owner, "status");
     buf_put_text(&out, " lists who has access, and says when to revoke the old node.\n");
+    command_print_buf(&out);
+    buf_free(&out);
+}
+
+void restore_sibling_tell(const struct invocation *invocation, const struct restore_facts *facts) {
+    struct buf out = {0};
+    buf_put_text(&out,
+                 "It has the other node's objects, partners, policy and access, but not its settings, hooks, fetches or ops.key.\n"
+                 "\nNext:\n  1. Leave the other node running, and start this one: ");
+    run_put(&out, invocation, facts);
+    if (!facts->introduces) {
+        buf_put_text(&out, "\n     It cannot introduce itself, since the other node's key is revoked or in a token. Run\n     ");
+        command_put(&out, invocation, facts->owner, "card");
+        buf_put_text(&out, " > new.card, and at a running node: comity trust update new.card");
+    }
+    buf_put_text(&out, "\n  2. ");
+    command_put(&out, invocation, facts->owner, "node complete");
+    buf_put_text(&out, " says when it has caught up, and serves tools.\n");
     command_print_buf(&out);
     buf_free(&out);
 }

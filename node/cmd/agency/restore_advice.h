@@ -16,5 +16,7 @@ struct restore_facts {
 /* Warns of what the settings name, and this machine lacks. */
 void restore_missing_tell(const struct invocation *invocation, const struct config *config);
 void restore_next_tell(const struct invocation *invocation, const struct restore_facts *facts);
+/* The same for a node that is added beside the one that it was copied from. */
+void restore_sibling_tell(const struct invocation *invocation, const struct restore_facts *facts);
 
 #endif

@@ -198,7 +198,7 @@ static const struct step {
     {"read the log with `journalctl -u comity`, or in the file DIR/node.log; for more of it, set its level and restart",
      "logs logging debug syslog", "comity config set log_level debug"},
     {"add a second node to this agency", "another standby redundant failover",
-     "comity node add --from DIR --dir NEW --listen tcp://HOST:PORT"},
+     "comity node add BACKUP --dir NEW --listen tcp://HOST:PORT"},
     {"renew the node's certificate for the mesh", "expired", "comity node renew"},
     {"make a new TLS certificate for the console and tools", "renew https ssl web.crt", "comity node certificate --name HOST"},
     {"keep a copy of this node", "backup save restore disk", "comity backup /var/backups/comity/today"},

@@ -123,7 +123,7 @@ static enum outcome show_run(const struct invocation *invocation) {
 
 static enum err recall_words(struct buf *out, struct bytes document) {
     const uint64_t ended = document_number(document, "ended"), kept = document_number(document, "kept");
-    const struct bytes id = document_string(document, "id"), holder = document_string(document, "handed_to");
+    const struct bytes id = document_string(document, "id");
     const bool dry = document_flag(document, "dry_run");
     buf_put_format(out, "%" PRIu64 " part%s %s", ended, ended == 1 ? "" : "s", dry ? "would be recalled" : "withdrawn");
     if (kept > 0)
@@ -131,9 +131,6 @@ static enum err recall_words(struct buf *out, struct bytes document) {
                        dry         ? "would stay"
                        : kept == 1 ? "stays"
                                    : "stay");
-    if (holder.size > 0)
-        buf_put_format(out, ". This node was added later: node %.*s %s the earlier parts", (int)holder.size,
-                       (const char *)holder.data, dry ? "would recall" : "recalls");
     if (dry)
         buf_put_text(out, ". Nothing was done.\n");
     else

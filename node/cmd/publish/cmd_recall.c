@@ -176,7 +176,7 @@ void recalling_earlier_tell(struct client *client) {
     const struct bytes holder = document_string(bytes_of_buf(&status), "earlier_objects_at");
     if (told && holder.size >= 8)
         command_fail(client->invocation, OUTCOME_SUCCESS,
-                     "note: this node was added later, and lacks the earlier objects. For those, run this at node %.8s too",
+                     "note: this node lacks the agency's older objects. For those, run this at node %.8s too",
                      (const char *)holder.data);
     buf_free(&status);
 }

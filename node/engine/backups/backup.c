@@ -23,31 +23,31 @@
 #include <unistd.h>
 
 const struct backup_file backup_files[BACKUP_FILE_COUNT] = {
-    {DIR_CONFIG, true, false},
-    {DIR_CARD, true, false},
-    {DIR_NODE_KEY, true, false},
-    {DIR_OPS_KEY, false, true},
-    {DIR_ROOT_KEY, false, true},
-    {DIR_POLICY, false, true},
-    {DIR_TOKENS, false, true},
-    {DIR_USERS, false, true},
-    {DIR_WEB_CERT, false, true},
-    {DIR_WEB_KEY, false, true},
-    {DIR_CLIENTS, false, true},
-    {DIR_LIVE_KEY, false, true},
-    {DIR_HOOKS, false, true},
-    {DIR_ROOT_NEXT, false, true},
-    {DIR_JOINED, false, true},
-    {COLLECT_OWN, false, true},
-    {COLLECT_POPULAR, false, true},
-    {AGENCY_SECRET_FILE, false, true},
-    {USER_RIGHTS_FILE, false, true},
-    {SSO_FILE, false, true},
-    {ANSWERS_FILE, false, true},
-    {DIR_STOLEN, false, true},
-    {CHANGED_BY_FILE, false, true},
-    {BACKUP_CLAIM_FILE, false, false},
-    {TOKENS_CONSTITUENTS_FILE, false, true},
+    {DIR_CONFIG, true, BACKUP_ALL},
+    {DIR_CARD, true, BACKUP_ALL},
+    {DIR_NODE_KEY, true, BACKUP_ALL},
+    {DIR_OPS_KEY, false, BACKUP_RESTORED},
+    {DIR_ROOT_KEY, false, BACKUP_RESTORED},
+    {DIR_POLICY, false, BACKUP_SIBLING},
+    {DIR_TOKENS, false, BACKUP_SIBLING},
+    {DIR_USERS, false, BACKUP_SIBLING},
+    {DIR_WEB_CERT, false, BACKUP_SIBLING},
+    {DIR_WEB_KEY, false, BACKUP_SIBLING},
+    {DIR_CLIENTS, false, BACKUP_SIBLING},
+    {DIR_LIVE_KEY, false, BACKUP_SIBLING},
+    {DIR_HOOKS, false, BACKUP_RESTORED},
+    {DIR_ROOT_NEXT, false, BACKUP_RESTORED},
+    {DIR_JOINED, false, BACKUP_SIBLING},
+    {COLLECT_OWN, false, BACKUP_SIBLING},
+    {COLLECT_POPULAR, false, BACKUP_SIBLING},
+    {AGENCY_SECRET_FILE, false, BACKUP_SIBLING},
+    {USER_RIGHTS_FILE, false, BACKUP_SIBLING},
+    {SSO_FILE, false, BACKUP_SIBLING},
+    {ANSWERS_FILE, false, BACKUP_SIBLING},
+    {DIR_STOLEN, false, BACKUP_SIBLING},
+    {CHANGED_BY_FILE, false, BACKUP_SIBLING},
+    {BACKUP_CLAIM_FILE, false, BACKUP_ALL},
+    {TOKENS_CONSTITUENTS_FILE, false, BACKUP_SIBLING},
 };
 
 static enum err part_copy(const char *from, const char *to, const char *folder, const struct backup_seal *seal) {
@@ -59,14 +59,15 @@ static enum err part_copy(const char *from, const char *to, const char *folder, 
     return absent ? OK : folder_copy_by(source, target, backup_seal_copy, seal);
 }
 
-enum err backup_files_copy(const char *from, const char *to, bool restoring, const struct backup_seal *seal, const char **name) {
+enum err backup_files_copy(const char *from, const char *to, enum backup_use use, const struct backup_seal *seal,
+                           const char **name) {
     static const struct backup_seal none;
     char source[DIR_PATH_MAX], target[DIR_PATH_MAX];
     const bool making = seal != NULL;
     if (!seal) seal = &none;
     for (size_t i = 0; i < BACKUP_FILE_COUNT; i++) {
         *name = backup_files[i].name;
-        if (restoring && !backup_files[i].restored) continue;
+        if (use > backup_files[i].last) continue;
         if (making && backup_is_root_key(*name) && root_file_of(from, *name) != ROOT_FILE_SAFE) continue;
         enum err err = dir_path(source, from, *name);
         if (err == OK) err = dir_path(target, to, *name);
@@ -76,7 +77,7 @@ enum err backup_files_copy(const char *from, const char *to, bool restoring, con
     }
     enum err err = part_copy(from, to, *name = MISP_EVENTS_FOLDER, seal);
     if (err == OK) err = part_copy(from, to, *name = LAYOUTS_FOLDER, seal);
-    return err != OK || restoring ? err : part_copy(from, to, *name = DIR_TRUST, seal);
+    return err != OK || use != BACKUP_ALL ? err : part_copy(from, to, *name = DIR_TRUST, seal);
 }
 
 /* --- for the backup folder --- */

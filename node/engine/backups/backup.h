@@ -15,19 +15,22 @@
 /* Its files are sealed (node/identity/backup_seal.h). A release that could not open them refuses this mark. */
 #define BACKUP_TEXT_SEALED "comity backup 1 sealed\n"
 
+/* Who copies files. Each takes fewer than the one before, and makes the others anew or does without them. */
+enum backup_use { BACKUP_ALL, BACKUP_RESTORED, BACKUP_SIBLING };
+
 /* The individual files, in addition to the folders DIR_TRUST, DIR_STORE, MISP_EVENTS_FOLDER and LAYOUTS_FOLDER. */
 struct backup_file {
     const char *name;
-    bool needed;   /* every node has this file */
-    bool restored; /* copied to the new directory unchanged; the other files are created again there */
+    bool needed;          /* every node has this file */
+    enum backup_use last; /* that takes the file unchanged */
 };
 #define BACKUP_FILE_COUNT 25
 extern const struct backup_file backup_files[BACKUP_FILE_COUNT];
 
-/* Copies the files that exist, MISP_EVENTS_FOLDER, LAYOUTS_FOLDER and DIR_TRUST; with `restoring`, only the files marked
-   `restored`, and not DIR_TRUST. `seal` is given when a backup is made, which leaves out open root keys; otherwise it is null.
+/* Copies the files that exist, MISP_EVENTS_FOLDER, LAYOUTS_FOLDER and DIR_TRUST; a new node gets only the files for its
+   `use`, and not DIR_TRUST. `seal` is given when a backup is made, which leaves out open root keys; otherwise it is null.
    `name` reports the file that failed. */
-enum err backup_files_copy(const char *from, const char *to, bool restoring, const struct backup_seal *seal,
+enum err backup_files_copy(const char *from, const char *to, enum backup_use use, const struct backup_seal *seal,
                            const char **name) MUST_USE;
 
 /* The backup folder (backups.h) gets all of the above, and these extras: the memory of MISP feeds, and the values

@@ -9,6 +9,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/markings/marking.h"
 #include "node/formats/stix/request_object.h"
+#include "node/engine/policy/completeness.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -113,6 +114,7 @@ enum err draft_add(struct engine *engine, struct client *client, struct publicat
     struct item_verdict verdict;
     room_look(engine);
     const char *why = room_barred(engine) ? room_barred(engine) : publisher_barred(engine);
+    if (!why) why = completeness_barred(engine);
     if (why) return server_refuse_as(client, ERR_DENIED, "draft.barred", WITH(why, why));
     const enum err err = outbox_item(engine, publication, encoded, flags, &verdict);
     if (err == ERR_BUSY) return server_refuse_as(client, err, "node.starting");

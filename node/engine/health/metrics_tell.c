@@ -16,6 +16,7 @@
 #include "node/engine/inquiries/inquiries.h"
 #include "node/engine/health/expiries.h"
 #include "node/engine/health/missing.h"
+#include "node/engine/policy/completeness.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -96,8 +97,9 @@ static void node_put(struct engine *engine, struct metrics *out) {
     gauge(out, "comity_publishing", "1 when publications are accepted, into the log or into the outbox.",
           publisher_accepts(engine, &why));
     gauge(out, "comity_log_writable", "1 when publications are written to the log at once.", publisher_discloses(engine, &why));
-    gauge(out, "comity_showing", "0 while a restored node waits for the recalls since its backup and shows nothing.",
-          !engine->replaying);
+    gauge(out, "comity_showing",
+          "0 while a restored node waits for the recalls since its backup and shows nothing, or a new one serves no tool.",
+          !engine->replaying && !completeness_shuts(engine));
     gauge(out, "comity_caught_up", "1 when this node has received everything that peers have announced.",
           gossip_caught_up(engine->gossip));
     gauge(out, "comity_revoked", "1 when this node was revoked by its agency.", self && self->revoked);

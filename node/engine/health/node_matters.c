@@ -10,7 +10,6 @@
 #include "node/engine/policy/sealing.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/delivery/delivery.h"
-#include "node/engine/siblings/history.h"
 #include "node/engine/siblings/shared_access.h"
 #include "node/base/moment.h"
 #include "node/identity/newnode.h"
@@ -176,24 +175,6 @@ void node_matters(struct engine *engine, const struct matter_visitor *visitor) {
 
 /* --- delivery --- */
 
-/* Reports an open matter if this node lacks objects that were published before it was added. */
-static void history(struct engine *engine, const struct matter_visitor *visitor) {
-    struct matter matter = {.source = secrecy_of_agency(), .once = true};
-    const uint8_t *holder;
-    uint64_t until_ms = history_lacks(engine, &holder);
-    char hex[2 * NODE_ID_BYTES + 1], moment[MOMENT_TEXT_BYTES] = "now";
-    if (until_ms == 0) return;
-    hex_encode(hex, bytes_of(holder, NODE_ID_BYTES));
-    if (until_ms != UINT64_MAX) moment_text(moment, until_ms);
-    matter_id(&matter, MATTER_DELIVERY, "history");
-    matter_cause(&matter, "node.added-later",
-                 "objects from before %s are not at this node: it was added later. Node %.8s of this agency has them, and so has a "
-                 "node restored from its backup",
-                 moment, hex);
-    matter_command(&matter, "comity restore BACKUP --dir NEW");
-    tell(visitor, &matter);
-}
-
 #define OWED_EXAMINED_MAX 1024
 
 /* Counts the objects that one agency has yet to receive and that the reader of the matter may see. At most OWED_EXAMINED_MAX
@@ -236,7 +217,6 @@ void delivery_matters(struct engine *engine, const struct matter_visitor *visito
     for (size_t i = 0; i < owed->count; i++)
         if (!owed_is_set(&owed->lists[i]) && owed->lists[i].rows > 0 && owed->lists[i].other)
             away(engine, visitor, &owed->lists[i]);
-    history(engine, visitor);
     struct matter matter = {.source = secrecy_of_agency()};
     if (engine->counters.blocks_bad == 0) return;
     matter_id(&matter, MATTER_DELIVERY, "unread");

@@ -8,7 +8,7 @@
 #include "node/engine/health/warnings.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/delivery/delivery.h"
-#include "node/engine/siblings/history.h"
+#include "node/engine/policy/completeness.h"
 #include "node/base/moment.h"
 #include "node/engine/inquiries/inquiries.h"
 #include "node/formats/json/document_open.h"
@@ -125,11 +125,9 @@ static void put_live(struct engine *engine, struct buf *out) {
                  KEY("starving", live->counts[CONTROL_LIVE_STARVING]), KEY("withdrawn", live->counts[CONTROL_LIVE_WITHDRAWALS]));
 }
 
-/* Names the sibling that has the agency's objects from before this node was added; "": this node is not known to lack any. */
 static void put_earlier(struct engine *engine, struct buf *out) {
-    const uint8_t *holder = engine->node_id;
-    const bool lacks = history_lacks(engine, &holder) != 0;
-    document_put_hex(out, "earlier_objects_at", holder, lacks ? NODE_ID_BYTES : 0);
+    const uint8_t *holder = completeness_holder(engine);
+    document_put_hex(out, "earlier_objects_at", holder ? holder : engine->node_id, holder ? NODE_ID_BYTES : 0);
 }
 
 static void put_counts(struct engine *engine, struct buf *out) {

@@ -9,6 +9,7 @@
 #include "node/engine/ownlog/node_levels.h"
 #include "node/engine/runtime/rows.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/policy/completeness.h"
 
 #include <stdio.h>
 #include <sys/param.h>
@@ -88,8 +89,9 @@ static enum hit_refusal refusal_of(struct hearing *hearing) {
     const enum hit_refusal refusal = member ? offer_find(hearing) : partner_lists_find(hearing);
     if (member && refusal != HIT_NOT_REFUSED) return refusal;
     if (hit_account_left(engine, hearing->account, question->kind) < hearing->count) return HIT_BUDGET_SPENT;
-    if (engine->unbriefed) hearing->wait_ms = 0;
-    if (engine->unbriefed || refusal != HIT_NOT_REFUSED) return engine->unbriefed ? HIT_NOT_READY : refusal;
+    const bool unready = engine->unbriefed || !node_is_complete(engine);
+    if (unready) hearing->wait_ms = 0;
+    if (unready || refusal != HIT_NOT_REFUSED) return unready ? HIT_NOT_READY : refusal;
     for (size_t i = 0; i < hearing->list_count; i++)
         served &= tag_list_ready(hearing->lists[i], hearing->letter->arrived_ms) &&
                   tag_list_seal(engine, hearing->lists[i], question->kind) == OK;

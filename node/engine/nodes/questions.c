@@ -10,6 +10,7 @@
 #include "node/engine/nodes/ledger_look.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/waiting_act.h"
+#include "node/base/hashtable.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -46,7 +47,8 @@ struct question {
     uint64_t client, tag; /* the number of the waiting client, and the tag of its request */
     struct asked *asked;
     size_t count;
-    nodes_heard *heard; /* takes the frames in the client's place; null: they are sent */
+    nodes_heard *heard;    /* takes the frames in the client's place; null: they are sent */
+    struct hashtable rows; /* the siblings' ledger rows that were passed on */
 };
 struct questions {
     struct question list[QUESTIONS_MAX];
@@ -82,6 +84,7 @@ static void question_end(struct questions *questions, size_t index) {
     struct question *question = &questions->list[index];
     for (size_t i = 0; i < question->count; i++) parts_free(&question->asked[i]);
     free(question->asked);
+    hashtable_free(&question->rows);
     *question = questions->list[--questions->count];
 }
 
@@ -238,7 +241,19 @@ static void node_put(struct client *client, const struct question *question, con
     buf_free(&document);
 }
 
-static void answer_pass_on(struct client *client, const struct question *question, const struct asked *asked) {
+/* A node that began as a copy has the ledger of its sibling up to then. Has this node, or one that has answered, the same row? */
+static bool row_repeats(struct engine *engine, struct question *question, struct bytes body) {
+    struct told_ledger_row told;
+    struct disclosure_record here = {0};
+    if (!told_ledger_row_read(&told, body) || told.row_state != DISCLOSURE_GOOD || told.details_state != DISCLOSURE_GOOD)
+        return false;
+    const bool own = store_disclosure(engine->store, told.number, &here) == OK && here.details_state == DISCLOSURE_GOOD &&
+                     bytes_equal(told.row, bytes_of(here.row, sizeof here.row));
+    buf_free(&here.details);
+    return own || hashtable_note(&question->rows, hashtable_hash(told.row)) == ERR_EXISTS;
+}
+
+static void answer_pass_on(struct engine *engine, struct client *client, struct question *question, const struct asked *asked) {
     struct buf text = {0};
     for (uint64_t i = 0; i < asked->part_count; i++) {
         buf_put(&text, bytes_of_buf(&asked->parts[i]));
@@ -250,6 +265,7 @@ static void answer_pass_on(struct client *client, const struct question *questio
         const struct bytes body = pack_read_bin(&reader);
         bool known =
             type == FRAME_ANSWER_HELD || type == FRAME_ANSWER_KEPT || type == FRAME_ANSWER_LEDGER || type == FRAME_ANSWER_DOCUMENT;
+        if (type == FRAME_ANSWER_LEDGER && row_repeats(engine, question, body)) continue;
         if (known && !pack_failed(&reader)) frame_give(client, question, (enum frame_type)type, body);
     }
     /* close the client's connection if a node's answer cannot be passed on in full, since an incomplete answer is useless */
@@ -273,12 +289,12 @@ static const char *why_silent(const struct engine *engine, const struct asked *a
 }
 
 /* Sends the client one node's answer if it is complete, or a failure if it is overdue. True: this node's result has been sent. */
-static bool asked_settle(struct engine *engine, const struct question *question, struct client *client, struct asked *asked) {
+static bool asked_settle(struct engine *engine, struct question *question, struct client *client, struct asked *asked) {
     if (asked->over) return true;
     bool complete = asked->part_count > 0 && asked->here == asked->part_count;
     if (!complete && engine_monotonic_ms(engine) < asked->due_ms) return false;
     node_put(client, question, asked->node_id, false, complete ? NULL : why_silent(engine, asked));
-    if (complete) answer_pass_on(client, question, asked);
+    if (complete) answer_pass_on(engine, client, question, asked);
     return asked->over = true;
 }
 
@@ -291,7 +307,7 @@ static struct client *client_of(struct engine *engine, uint64_t number) {
 void questions_work(struct engine *engine) {
     struct questions *questions = questions_of(engine);
     for (size_t i = questions->count; i-- > 0;) {
-        const struct question *question = &questions->list[i];
+        struct question *question = &questions->list[i];
         struct client *client = client_of(engine, question->client);
         size_t over = 0;
         for (size_t k = 0; client && k < question->count; k++) over += asked_settle(engine, question, client, &question->asked[k]);

@@ -20,6 +20,7 @@
 #include "node/engine/runtime/request_answers.h"
 #include "node/formats/affected/finding_parties.h"
 #include "node/base/dir.h"
+#include "node/engine/policy/completeness.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -143,6 +144,7 @@ static enum err turn_take(struct engine *engine, struct client *client) {
     struct notifications *state = notifications_of(engine);
     room_look(engine);
     const char *why = room_barred(engine) ? room_barred(engine) : publisher_barred(engine);
+    if (!why) why = completeness_barred(engine);
     if (why) return server_refuse_as(client, ERR_DENIED, "publish.barred", WITH(why, why));
     if (state->sender && engine_monotonic_ms(engine) < state->sender_ms + IDLE_MS)
         return server_refuse_as(client, ERR_BUSY, "notify.busy");

@@ -50,6 +50,11 @@ static bool is_reserved(const uint8_t *id) {
 
 bool owed_is_set(const struct owed_list *list) { return list->set || is_reserved(list->agency_id); }
 
+bool owed_row_is_set(struct bytes row) {
+    struct owed_row read;
+    return owed_row_read(&read, row) && ((read.flags & GROUP_SET) || is_reserved(read.agency_id));
+}
+
 static void row_count(struct owed_list *list, unsigned flags) {
     if (list->rows++ == 0) list->history = list->other = false;
     list->set = flags & GROUP_SET;

@@ -72,6 +72,7 @@ void owed_file(struct engine *engine, struct store_batch *batch, const uint8_t s
 bool owed_has(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], uint64_t cursor);
 /* True if this is not an agency's list of objects still to be sent, but a set of store positions. */
 bool owed_is_set(const struct owed_list *list);
+bool owed_row_is_set(struct bytes row); /* the same of a stored row */
 /* Is the item at this store position a copy, made for an agency that lacked it? Local readers see only the original. */
 bool owed_is_copy(const struct engine *engine, uint64_t cursor);
 /* Returns the list of objects that must still be sent to this agency; null: there is none. */

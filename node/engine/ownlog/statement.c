@@ -9,6 +9,7 @@
 #include "node/engine/ownlog/statement.h"
 
 #include "node/engine/policy/sealing.h"
+#include "node/engine/ownlog/preshared.h"
 
 #include <assert.h>
 #include <stdio.h>
@@ -270,12 +271,14 @@ static enum err readers_judge(struct engine *engine, struct record *record) {
     return size > 0 ? OK : ERR_DENIED;
 }
 
-/* A restored node first asks its siblings. It sends other statements when it has caught up, and objects when it is briefed. */
+/* A restored node first asks its siblings, and proves that it has the agency's secret, without which they may not answer. It sends
+   other statements when it has caught up, and objects when it is briefed. */
 static bool is_held_back(const struct engine *engine, const struct record *record) {
     struct item item;
     if (!engine->replaying)
         return (engine->unbriefed || statements_of(engine)->at < statements_of(engine)->held_end) && discloses(record);
-    return item_decode(&item, record->item) != OK || !bytes_equal_text(item.type, COMMON_ASK_TYPE);
+    if (item_decode(&item, record->item) != OK) return true;
+    return !bytes_equal_text(item.type, COMMON_ASK_TYPE) && !bytes_equal_text(item.type, PRESHARED_OWN_TYPE);
 }
 
 /* Puts the record at `at` into the current block, or opens a block for it. False: try later. */

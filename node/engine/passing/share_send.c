@@ -11,6 +11,7 @@
 #include "node/engine/runtime/acting.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/policy/facts.h"
+#include "node/engine/policy/completeness.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -68,6 +69,7 @@ enum err sharing_open(struct sharing *sharing, struct engine *engine, const stru
     const enum err begun = sharing_begin(sharing, engine, view);
     if (engine->unbriefed) return refuse(sharing, ERR_BUSY, "share.waits", PUBLISHER_UNBRIEFED);
     if (agreements_of(engine)->awaited) return refuse(sharing, ERR_BUSY, "share.waits", AGREEMENTS_AWAITED);
+    if (completeness_barred(engine)) return refuse(sharing, ERR_BUSY, "share.waits", completeness_barred(engine));
     if (memcmp(view->author, engine->agency_id, AGENCY_ID_BYTES) == 0)
         return refuse(sharing, ERR_DENIED, "reshare.own", "the object is this agency's own: publish it instead");
     if (sharing->marks.kept.size > 0) return OK; /* it has no author to prove, and the policy says why it stays */

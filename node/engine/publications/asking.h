@@ -19,7 +19,6 @@ struct publication_asking {
     uint64_t id;            /* the publication that is being recalled */
     struct buf parts;       /* of a run, which has to be entered in the register: struct part */
     struct secrecy secrecy; /* of the parts */
-    char holder[9];         /* the first digits of a sibling that has parts which this node lacks; "": none has */
 };
 CLIENT_STATE(publication_asking);
 

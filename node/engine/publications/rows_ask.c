@@ -521,7 +521,7 @@ static enum err readers_put(struct engine *engine, const struct client *client, 
         const char *through = direct ? NULL : answers.by_name[i].through;
         if (!direct && !through) continue;
         if (!state && through) state = "passed";
-        if (!state && recalled) state = whole_recall_awaited(engine, row->id) ? "not reached" : "nothing recalled";
+        if (!state && recalled) state = "nothing recalled";
         if (!state) state = state_of(&answers.by_name[i], answers.queued || is_waiting(engine, sorting, agency_id));
         const bool keeps = answers.by_name[i].keeper != 0;
         char keeper[REGISTER_ID_CHARS + 1] = "";

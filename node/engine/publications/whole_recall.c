@@ -21,7 +21,7 @@
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/rows.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/siblings/history.h"
+#include "node/engine/policy/completeness.h"
 #include "node/formats/affected/finding_part.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/stix/correction.h"
@@ -241,18 +241,6 @@ static enum err taken_note(struct engine *engine, struct store_batch *batch, uin
                       &(struct memory_fact){.kind = FACT_PUBLICATION_HANDED, .key = handed_key(key, id, engine->node_id)});
 }
 
-/* The reason may name a person, so only the siblings that are linked get it. */
-static enum err hand_on(struct engine *engine, struct store_batch *batch, const struct whole_job *job) {
-    uint8_t key[8 + NODE_ID_BYTES];
-    const uint8_t erasure = job->erasure;
-    const struct memory_fact fact = {.kind = FACT_PUBLICATION_HANDED,
-                                     .key = handed_key(key, job->id, NULL),
-                                     .value = bytes_of(&erasure, 1),
-                                     .hint = job->reason};
-    const enum err err = memory_put(engine, batch, &fact);
-    return err == OK ? taken_note(engine, batch, job->id) : err;
-}
-
 void whole_recalls_handed(struct engine *engine, struct store_batch *batch, const struct memory_fact *fact) {
     if (fact->key.size != 8 || fact->value.size != 1) return;
     const bool worded = fact->hint.size > 0 && fact->hint.size <= RECALL_REASON_BYTES_MAX && pack_utf8_valid(fact->hint);
@@ -271,11 +259,6 @@ static bool handed_load(void *context, const struct memory_fact *fact) {
     whole_recalls_handed(engine, batch, fact);
     store_commit(engine->store, batch, 0);
     return true;
-}
-
-bool whole_recall_awaited(struct engine *engine, uint64_t id) {
-    const uint8_t *holder;
-    return is_handed(engine, id, NULL) && history_lacks(engine, &holder) != 0 && !is_handed(engine, id, holder);
 }
 
 enum err whole_recall_repeat(struct engine *engine, uint64_t id) {
@@ -391,8 +374,7 @@ static enum err answer(const struct engine *engine, struct client *client, bool 
     char id[REGISTER_ID_CHARS + 1] = "";
     const bool unlinked = !dry && client->principal.role == BY_LOGIN && awaited_unlinked(engine);
     if (asking->id != 0) register_id_text(id, asking->id);
-    document_map(&body, KEY("dry_run", dry), KEY("ended", asking->ended),
-                 KEY_IF(asking->holder[0], KEY("handed_to", asking->holder)), KEY("id", id), KEY("kept", asking->kept),
+    document_map(&body, KEY("dry_run", dry), KEY("ended", asking->ended), KEY("id", id), KEY("kept", asking->kept),
                  KEY("parts", asking->ended + asking->kept), KEY_IF(unlinked, KEY("unlinked", unlinked)));
     return server_document(client, client->tag, &body);
 }
@@ -429,7 +411,6 @@ static enum err job_begin(struct engine *engine, struct client *client, const st
     register_recall(engine, step.batch, asking->id);
     rows_drop(step.batch, ROW_KEY(ROW_WHOLE_KEPT, asking->id));
     enum err err = job_keep(step.batch, &job);
-    if (err == OK && asking->holder[0]) err = hand_on(engine, step.batch, &job);
     if (err == OK) err = outbox_take_back(engine, step.batch, waiting_take, &step, &waited);
     register_id_text(id, asking->id);
     ledger_act(engine, step.batch, client, "publication recall", id);
@@ -449,15 +430,10 @@ static enum err not_whole(struct client *client) {
 }
 
 /* A node ends only the parts that it holds. The register does not count those of a notification. */
-static enum err holder_find(struct engine *engine, struct client *client, const struct row *row, uint64_t first_ms) {
-    const uint8_t *holder;
+static enum err parts_check(struct engine *engine, struct client *client, const struct row *row, uint64_t first_ms) {
     const struct registered *entry = register_find(engine, row->id, NULL);
-    if (!entry || (entry->parts > 0 && row->parts >= entry->parts)) return OK;
-    if (history_lacks(engine, &holder) > first_ms) {
-        hex_encode(publication_asking_of(client)->holder, bytes_of(holder, 4));
-        return OK;
-    }
-    if (entry->recalled_ms != 0 || row->parts > 0 || history_lost(engine) <= first_ms) return OK;
+    if (!entry || (entry->parts > 0 && row->parts >= entry->parts) || completeness_of(engine)->row.before_ms <= first_ms) return OK;
+    if (!completeness_holder(engine) && (entry->recalled_ms != 0 || row->parts > 0)) return OK;
     return server_refuse_as(client, ERR_DENIED, "recall.parts-lacking");
 }
 
@@ -537,7 +513,7 @@ static enum err request_turn(struct engine *engine, struct client *client, const
         (sorting->hidden || !secrecy_shown(engine, &client->principal, &head.source)))
         err = not_whole(client);
     if (err == OK && !readers_addressed(engine, &head)) err = ERR_DENIED;
-    if (err == OK) err = holder_find(engine, client, row, head.first_ms);
+    if (err == OK) err = parts_check(engine, client, row, head.first_ms);
     if (err == OK) err = members_weigh(engine, client, (struct recalled_publication){row->id, &head, ask->erasure});
     if (err == OK && !ask->dry_run) err = job_begin(engine, client, ask, head);
     buf_free(&readers);

@@ -3,8 +3,7 @@
    outbox, in the same batch. A part may stay for a publication that a sibling has recalled meanwhile. So when this node hears of
    such a recall, it repeats it for the parts that somebody still has without a standing publication.
 
-   A node that was added later lacks the earlier parts. It *hands* the recall to its siblings, and each of them runs the job on
-   what it holds, at once or when it is back.
+   A sibling of an earlier release that lacks parts *hands* its recall on. This node then runs the job on what it holds.
 
    Meta key "secret/whole-recall/PUBLICATION": a struct whole_job, deleted when every part has its end.
    "secret/whole-kept/PUBLICATION": its id; this node has let parts stay for it. */
@@ -36,8 +35,6 @@ enum err whole_recalls_load(struct engine *engine) MUST_USE;
 memory_handler whole_recalls_learned, whole_recalls_handed;
 /* For a recalled notification of which parts are stored: they have come late. No write may be in progress. */
 enum err whole_recall_repeat(struct engine *engine, uint64_t id) MUST_USE;
-/* Was the recall handed on, and has the sibling with the earlier parts yet to take it up? */
-bool whole_recall_awaited(struct engine *engine, uint64_t id);
 void whole_recalls_work(struct engine *engine);
 
 #endif

@@ -361,22 +361,6 @@ enum err holding_of_value(struct holding *out, const struct holding_ask *ask, st
     return OK;
 }
 
-enum err holding_restricts(struct engine *engine, const struct object_view *view, struct observable value, bool *out) {
-    static const uint8_t anybody[AGENCY_ID_BYTES];
-    const struct item words = {.type = bytes_of_text(STRICTER_WORDS_TYPE), .tlp = TLP_GREEN};
-    struct sender node;
-    struct holding_ask ask;
-    struct holding holding;
-    *out = false;
-    if (!sender_take(&node, &(struct ask_publish){0})) return ERR_RANGE;
-    const struct stricter_question question = {.user = &node, .item = &words, .readers = bytes_of(anybody, sizeof anybody)};
-    holding_ask_open(&ask, engine, &question);
-    if (!counts(&ask, view)) return OK;
-    const enum err err = holding_of_value(&holding, &ask, value, NULL);
-    *out = err == OK && holding.against.tlp != TLP_NONE && holding.against.own == holder_of(engine, view).own;
-    return err;
-}
-
 void holding_of_id(struct holding *out, const struct holding_ask *ask, struct bytes id) {
     static uint64_t cursors[HITS_MAX];
     struct object_view view;

@@ -51,8 +51,6 @@ bool holding_known(const struct engine *engine); /* is the filter of stored valu
 /* `whole`: the item's own value that this one is a part of, such as a host's URL; may be null. ERR_BUSY: ask again. */
 enum err holding_of_value(struct holding *out, const struct holding_ask *ask, struct observable value,
                           const struct observable *whole) MUST_USE;
-/* Does this stored object, with the others, keep its value from going to anybody as TLP:GREEN? Views end, but for a walk's. */
-enum err holding_restricts(struct engine *engine, const struct object_view *view, struct observable value, bool *out) MUST_USE;
 /* Only a stricter label stands against an id. */
 void holding_of_id(struct holding *out, const struct holding_ask *ask, struct bytes id);
 

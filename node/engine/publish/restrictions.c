@@ -4,8 +4,6 @@
 #include "gossip/codec/schema_table.h"
 #include "node/engine/memory/memory.h"
 #include "node/engine/objects/ends.h"
-#include "node/engine/policy/lifetime.h"
-#include "node/engine/policy/secrecy_of.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/values/search_key.h"
 
@@ -41,33 +39,20 @@ static struct bytes key_of(uint8_t out[static KEY_BYTES], const struct engine *e
     return bytes_of(out, KEY_BYTES);
 }
 
-/* Replaces the fact, unless it has that label already. A restriction that was never put is not lifted. */
-static enum err fact_set(struct engine *engine, struct store_batch *batch, struct bytes key, struct restriction restriction,
-                         uint64_t until_ms) {
-    struct restriction held = {0};
+/* A restriction that was never put is not lifted. */
+static enum err fact_lift(struct engine *engine, struct store_batch *batch, struct bytes key) {
+    struct restriction held;
     struct buf value = {0};
     enum err err = memory_get(engine, FACT_RESTRICTED, key, &value);
-    if (err != OK || !restriction_read(&held, bytes_of_buf(&value))) held = (struct restriction){0};
-    if (err == ERR_NOT_FOUND) err = OK;
-    buf_clear(&value);
-    if (err == OK && held.secrecy.tlp != restriction.secrecy.tlp) {
-        restriction.at_ms = MAX(engine_wall_ms(engine), held.at_ms + 1);
-        err = restriction_write(&value, &restriction);
-        const struct memory_fact fact = {FACT_RESTRICTED, key, bytes_of_buf(&value), .until_ms = until_ms};
+    if (err == OK && restriction_read(&held, bytes_of_buf(&value)) && held.secrecy.tlp != TLP_NONE) {
+        buf_clear(&value);
+        err = restriction_write(&value, &(struct restriction){.at_ms = MAX(engine_wall_ms(engine), held.at_ms + 1)});
+        const struct memory_fact fact = {FACT_RESTRICTED, key, bytes_of_buf(&value),
+                                         .until_ms = engine_wall_ms(engine) + LIFTED_MS};
         if (err == OK) err = memory_put(engine, batch, &fact);
     }
     buf_free(&value);
-    return err;
-}
-
-enum err restriction_put(struct engine *engine, const struct object_view *view, struct observable value) {
-    uint8_t room[KEY_BYTES];
-    struct restriction restriction = {.arrived_ms = view->head.arrived_ms,
-                                      .secrecy = secrecy_of_item(engine, &view->item, view->author, NULL)};
-    memcpy(restriction.author, view->author, AGENCY_ID_BYTES);
-    memcpy(restriction.via, view->via ? view->via : view->author, AGENCY_ID_BYTES);
-    const struct bytes key = key_of(room, engine, ends_key(engine, NULL), &(struct place){view->author, &view->item, value});
-    return fact_set(engine, NULL, key, restriction, lifetime_end_ms(&view->item));
+    return err == ERR_NOT_FOUND ? OK : err;
 }
 
 void restrictions_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object) {
@@ -77,8 +62,7 @@ void restrictions_withdrawn(struct engine *engine, struct store_batch *batch, co
     if (item->tlp < TLP_AMBER || memory_count(engine, FACT_RESTRICTED) == 0) return;
     for (size_t key = 0; key < end_table_of(engine)->key_count; key++)
         for (size_t i = 0; err == OK && i < item->observable_count; i++)
-            err = fact_set(engine, batch, key_of(room, engine, key, &(struct place){object->author, item, item->observables[i]}),
-                           (struct restriction){0}, engine_wall_ms(engine) + LIFTED_MS);
+            err = fact_lift(engine, batch, key_of(room, engine, key, &(struct place){object->author, item, item->observables[i]}));
     if (err != OK) engine_notice(engine, "later nodes cannot be told that a restricted value has ended: %s", err_text(err));
 }
 

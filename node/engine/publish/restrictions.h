@@ -1,8 +1,8 @@
 /* restrictions: what the objects that this node lacks say against sending a value (holding.h).
 
-   B sends A1 a domain as TLP:RED in February, and A adds the node A2 in March. A2 never gets that object. So A1 puts a fact for
-   each value that it holds under TLP:AMBER or stricter (siblings/restrictions_tell.c): a keyed hash of the value, and the object's
-   label, author and group. A2 then refuses the domain as A1 does. The fact is lifted when the object ends. */
+   An earlier release added nodes without the older objects. Its older nodes put a fact for each value that they held under
+   TLP:AMBER or stricter: a keyed hash of the value, and the object's label, author and group. Such a later node goes on refusing
+   those values. No node puts these facts any more; each is lifted when its object ends. */
 #ifndef NODE_RESTRICTIONS_H
 #define NODE_RESTRICTIONS_H
 
@@ -20,7 +20,6 @@ struct restriction {
 };
 SCHEMA_FOR(restriction);
 
-enum err restriction_put(struct engine *engine, const struct object_view *view, struct observable value) MUST_USE;
 void restrictions_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
 
 /* Could a restriction be of an object that this node lacks? */

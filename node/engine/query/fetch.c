@@ -13,7 +13,7 @@
 #include "node/engine/recall/recalls.h"
 #include "node/engine/recall/withdrawals/visibility.h"
 #include "node/engine/policy/secrecy_of.h"
-#include "node/engine/siblings/history.h"
+#include "node/engine/policy/completeness.h"
 #include "node/engine/objects/stored.h"
 #include "node/engine/objects/personal.h"
 
@@ -87,8 +87,7 @@ static void done(struct engine *engine, struct client *client) {
     const uint64_t counts[] = {take->count, take->looked, take->matched, take->refused, take->began};
     struct fetch_end end = {
         .count = take->count, .at = take->at, .more = take->more, .terms = take->terms, .until_ms = take->until_ms};
-    const uint8_t *holder;
-    end.partial = take->mirrors && history_lacks(engine, &holder) != 0;
+    end.partial = take->mirrors && !node_is_complete(engine);
     out_send(engine, client);
     if (take->test)
         server_counts(client, client->tag, counts, 5);
@@ -490,8 +489,10 @@ enum err fetch_ask(struct engine *engine, struct client *client, const struct fr
     server_later(client, frame->tag, NULL);
     /* Also covers the rules beyond the schema: names must fit, and clients that know no groups get all groups. */
     if (!fetch_question_read(&question, frame->body)) return server_refuse_as(client, ERR_FORMAT, "question.malformed");
-    enum err err =
-        question.subscription.size > 0 ? selection_subscription(engine, client, question.subscription, &subscription) : OK;
+    /* A mirror is told that the node is incomplete, and then removes nothing. */
+    enum err err = question.keeps && client->principal.role == BY_CLIENT ? OK : completeness_admit(engine, client);
+    if (err == OK && question.subscription.size > 0)
+        err = selection_subscription(engine, client, question.subscription, &subscription);
     if (err != OK) return err;
     if (!narrow(engine, client, &question, subscription)) return server_refuse_as(client, ERR_DENIED, "exit.nothing");
     err = selection_read(&take->selection, engine, client,

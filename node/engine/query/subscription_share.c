@@ -4,7 +4,6 @@
 #include "node/hook/settings/hook_file.h"
 #include "node/engine/query/subscriptions.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/siblings/history.h"
 #include "node/engine/siblings/shared_access.h"
 #include "node/engine/policy/group_names.h"
 #include "node/engine/recall/withdrawals/tombstones.h"
@@ -93,7 +92,6 @@ static void subscription_heard(struct engine *engine, const struct access_line *
 void subscriptions_share(struct engine *engine) {
     static const struct bytes begun = {(const uint8_t *)"", 0};
     struct access_line mark;
-    history_tell(engine);
     if (!access_due(engine)) return;
     if (!access_said(engine, ACCESS_SUBSCRIPTION, begun, &mark)) {
         for (size_t i = 0; i < subscriptions_of(engine)->count; i++) tell(engine, subscriptions_of(engine)->list[i], false, true);

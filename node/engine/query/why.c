@@ -13,7 +13,7 @@
 #include "node/engine/objects/recall_rows.h"
 #include "node/engine/owed/owed.h"
 #include "node/engine/exchange/exchange.h"
-#include "node/engine/siblings/history.h"
+#include "node/engine/policy/completeness.h"
 #include "node/engine/exchange/reply.h"
 #include "node/formats/json/document_open.h"
 #include "node/formats/json/document_put.h"
@@ -197,7 +197,6 @@ struct sent why_sent(struct engine *engine, const uint8_t agency_id[static AGENC
     const bool listed = generate_made(view->author, &view->item); /* each list has a version, dated when it was read */
     struct sent sent = {.state = ""};
     struct found_sent found = {SENT_NO, false, STRENGTH_ALL, 0};
-    const uint8_t *holder;
     uint64_t *cursors = NULL;
     size_t count = 0;
     if (view->via || memcmp(view->author, engine->agency_id, AGENCY_ID_BYTES) != 0) return sent;
@@ -220,8 +219,9 @@ struct sent why_sent(struct engine *engine, const uint8_t agency_id[static AGENC
     }
     free(cursors);
     if (!(found.labels & shown)) siblings_add(engine, agency_id, id, modified_ms, listed, &found);
-    /* A node that was added later lacks the earlier publications of an object that is older than it. */
-    if (found.best == SENT_NO && !found.waits && history_lacks(engine, &holder) > (listed ? 0 : modified_ms)) {
+    /* An incomplete node lacks the earlier publications of an object that is older than it. */
+    const uint8_t *holder = completeness_holder(engine);
+    if (found.best == SENT_NO && !found.waits && holder && completeness_of(engine)->row.before_ms > (listed ? 0 : modified_ms)) {
         found.best = SENT_UNKNOWN;
         hex_encode(sent.ask, bytes_of(holder, 4));
     }

@@ -101,6 +101,10 @@ void gaps_take(struct engine *engine, struct store_batch *batch, const struct st
     if (news) gaps_keep(engine, batch);
 }
 
+bool gaps_answered(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]) {
+    return row_of(gaps_of(engine), node_id) != NULL;
+}
+
 enum gap gaps_with(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
     const struct gaps *gaps = gaps_of(engine);
     const struct agency *agency = gaps->restored_ms != 0 && !gaps->over ? engine_agency(engine, agency_id) : NULL;

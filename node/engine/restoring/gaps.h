@@ -51,6 +51,8 @@ void gaps_work(struct engine *engine);
 void gaps_matters(struct engine *engine, const struct matter_visitor *visitor);
 void gaps_begin(struct engine *engine, const struct heir *heir);
 statement_handler gaps_take;
+/* Has this node answered the claim? */
+bool gaps_answered(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);
 /* The worst that is known of an agency's retired nodes. */
 enum gap gaps_with(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 /* A node of a partner that may have sent something since the backup, is not retired, and has not answered; null: there is none. */

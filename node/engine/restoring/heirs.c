@@ -8,6 +8,7 @@
 #include "node/engine/restoring/late_epochs.h"
 #include "node/engine/recall/recalls.h"
 #include "node/engine/recall/receipts/receipts.h"
+#include "node/engine/restoring/restored.h"
 
 #include <string.h>
 
@@ -57,9 +58,8 @@ void heirs_announce(struct engine *engine, const struct heir *heir) {
         const struct agency *agency = gossip_agency(engine->gossip, i);
         for (size_t k = 0; err == OK && k < agency->node_count; k++) {
             const struct agency_node *node = &agency->nodes[k];
-            if (node->revoked || memcmp(node->id, heir->lost, NODE_ID_BYTES) == 0 ||
-                memcmp(node->id, engine->node_id, NODE_ID_BYTES) == 0)
-                continue;
+            const bool lost = !restored_of(engine)->note.beside && memcmp(node->id, heir->lost, NODE_ID_BYTES) == 0;
+            if (node->revoked || lost || memcmp(node->id, engine->node_id, NODE_ID_BYTES) == 0) continue;
             err = heirs_tell(engine, heir, agency, node->id);
         }
     }

@@ -52,9 +52,11 @@ void recovery_opened(struct engine *engine) {
     if (restored_of(engine)->is && restored_alone(engine)) gossip_own_unasked(engine->gossip);
     if (!engine->unbriefed) engine->unbriefed = briefing_of(engine)->waived = backup_outbox_noted(engine);
     held_outbox_opened(engine);
+    if (restored_of(engine)->note.beside) memcpy(memory_sync_of(engine)->former, engine->node_id, NODE_ID_BYTES); /* none is lost */
     if (!engine->unbriefed) return;
     /* The store names the lost node only at the first start. */
-    if (heir_load(&heir, engine)) memcpy(memory_sync_of(engine)->former, heir.lost, NODE_ID_BYTES);
+    if (!restored_of(engine)->note.beside && heir_load(&heir, engine))
+        memcpy(memory_sync_of(engine)->former, heir.lost, NODE_ID_BYTES);
     backup_outbox_note(engine);
 }
 

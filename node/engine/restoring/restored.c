@@ -21,7 +21,7 @@
 #define ACCESS_BYTES   36 /* of the names of one kind */
 #define UNHEARD_BYTES  80
 
-SCHEMA(restored_note, IS(1), FIXED(node_id), FIXED(lost), UINT(backup_ms), BIN(heard));
+SCHEMA_SHORT(restored_note, 5, NULL, IS(1), FIXED(node_id), FIXED(lost), UINT(backup_ms), BIN(heard), BOOL(beside));
 
 enum err restored_note_put(const struct restored_note *note, const char *dir) {
     char folder[DIR_PATH_MAX];
@@ -54,13 +54,25 @@ static uint64_t last_row_ms(struct engine *engine) {
     return known ? row.time_ms : gossip_agency(engine->gossip, 0)->nodes[0].not_before_ms;
 }
 
+/* False: there is none for this node's key. The note points into `file`. */
+static bool note_read(struct restored_note *note, struct buf *file, const struct engine *engine) {
+    return dir_read(file, engine->settings.dir, DIR_BACKUPS "/" NOTE_FILE, NOTE_BYTES_MAX) == OK &&
+           restored_note_read(note, bytes_of_buf(file)) && memcmp(note->node_id, engine->node_id, NODE_ID_BYTES) == 0;
+}
+
+bool restored_beside(const struct engine *engine) {
+    struct restored_note note;
+    struct buf file = {0};
+    const bool beside = note_read(&note, &file, engine) && note.beside;
+    buf_free(&file);
+    return beside;
+}
+
 enum err restored_load(struct engine *engine) {
     struct restored *restored = restored_of(engine);
     struct restored_note note;
     struct buf file = {0};
-    const enum err err = dir_read(&file, engine->settings.dir, DIR_BACKUPS "/" NOTE_FILE, NOTE_BYTES_MAX);
-    restored->is =
-        err == OK && restored_note_read(&note, bytes_of_buf(&file)) && memcmp(note.node_id, engine->node_id, NODE_ID_BYTES) == 0;
+    restored->is = note_read(&note, &file, engine);
     if (restored->is) {
         const bool nameless = sodium_is_zero(note.lost, NODE_ID_BYTES);
         buf_put_raw(&restored->heard, note.heard.data, note.heard.size / AGENCY_ID_BYTES * AGENCY_ID_BYTES);
@@ -86,7 +98,7 @@ static bool heard(const struct restored *restored, const uint8_t *agency_id) {
 
 bool restored_other_node(const struct engine *engine, const struct agency_node *node) {
     return !node->revoked && memcmp(node->id, engine->node_id, NODE_ID_BYTES) != 0 &&
-           memcmp(node->id, restored_of(engine)->note.lost, NODE_ID_BYTES) != 0;
+           (restored_of(engine)->note.beside || memcmp(node->id, restored_of(engine)->note.lost, NODE_ID_BYTES) != 0);
 }
 
 bool restored_unheard(const struct engine *engine, const struct agency *agency) {
@@ -97,7 +109,8 @@ bool restored_unheard(const struct engine *engine, const struct agency *agency) 
 
 bool restored_in_place_of(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]) {
     const struct restored *restored = restored_of(engine);
-    return restored->is && memcmp(node_id, restored->note.lost, NODE_ID_BYTES) == 0 && !heard(restored, engine->agency_id);
+    return restored->is && !restored->note.beside && memcmp(node_id, restored->note.lost, NODE_ID_BYTES) == 0 &&
+           !heard(restored, engine->agency_id);
 }
 
 bool restored_alone(const struct engine *engine) {
@@ -231,7 +244,7 @@ static void lost_tell(struct engine *engine, const struct matter_visitor *visito
 }
 
 void restored_matters(struct engine *engine, const struct matter_visitor *visitor) {
-    if (!restored_of(engine)->is) return;
+    if (!restored_of(engine)->is || restored_of(engine)->note.beside) return;
     access_tell(engine, visitor);
     sharing_tell(engine, visitor);
     lost_tell(engine, visitor);

@@ -3,7 +3,7 @@
    revokes it. That must wait for the partners, for one of them may be the only one with the lost node's last recall: a matter names
    those that were not heard yet.
 
-   `comity restore` writes the file backups/restored-from, and the node keeps it up to date. */
+   `comity restore` and `comity node add` write the file backups/restored-from, and the node keeps it up to date. */
 #ifndef NODE_RESTORED_H
 #define NODE_RESTORED_H
 
@@ -18,6 +18,7 @@ struct restored_note {
     uint8_t lost[NODE_ID_BYTES];    /* zeros: the store will tell */
     uint64_t backup_ms;             /* 0: likewise */
     struct bytes heard;             /* the ids of the agencies with which it has had a link */
+    bool beside;                    /* `comity node add` made it: `lost` is a sibling that goes on running (copies.h) */
 };
 SCHEMA_FOR(restored_note);
 enum err restored_note_put(const struct restored_note *note, const char *dir) MUST_USE;
@@ -30,6 +31,8 @@ struct restored {
 };
 MODULE_STATE(restored);
 
+/* `note.beside`, also before restored_load. */
+bool restored_beside(const struct engine *engine);
 enum err restored_load(struct engine *engine) MUST_USE; /* before the ledger has a row of this start */
 void restored_free(struct engine *engine);
 void restored_work(struct engine *engine);

@@ -14,7 +14,6 @@
 #include "node/engine/exchange/reply.h"
 #include "node/engine/exchange/dialogue.h"
 #include "node/engine/siblings/origins.h"
-#include "node/engine/runtime/chains.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -210,47 +209,6 @@ enum err agreement_ask_say(struct engine *engine, struct client *client, const s
     enum err err = named(engine, client, ask->name, &known);
     if (err != OK) return err;
     return say(engine, client, frame, bytes_equal_text(ask->verb, "sign") ? AGREEMENT_SIGN : AGREEMENT_END, known->text);
-}
-
-struct copying {
-    struct client *client;
-    uint64_t tag;
-    enum err err;
-};
-
-static void record_answer(void *context, unsigned kind, struct bytes value, struct bytes essence) {
-    struct copying *copying = context;
-    struct buf record = {0};
-    (void)essence;
-    common_record_write(&record, kind, value);
-    if (record.failed) copying->err = ERR_MEMORY;
-    server_answer(copying->client, FRAME_ANSWER_DOCUMENT, copying->tag, bytes_of_buf(&record));
-    buf_free(&record);
-}
-
-static void chain_answer(void *context, const struct heard_chain *heard) {
-    struct copying *copying = context;
-    struct buf value = {0};
-    const enum err err = heard_chain_write(&value, heard);
-    if (err == OK) record_answer(copying, COMMON_CHAIN, bytes_of_buf(&value), bytes_of(NULL, 0));
-    if (err != OK) copying->err = err;
-    buf_free(&value);
-}
-
-/* Handles a request of `comity node add`: sends the client all records that this agency's nodes share, such as agreements and
-   groups, so that the new node starts with them. */
-enum err agreement_ask_copy(struct engine *engine, struct client *client, const struct frame *frame) {
-    if (agreements_of(engine)->awaited)
-        return server_refuse_as(client, ERR_BUSY, "agreement.awaited", WITH(why, AGREEMENTS_AWAITED));
-    if (engine->unbriefed) return server_refuse_as(client, ERR_BUSY, "node.unbriefed", WITH(rest, ""));
-    struct copying copying = {client, frame->tag, OK};
-    common_records_each(engine, record_answer, &copying);
-    for (size_t i = 0; i < origins_of(engine)->rows.count; i++)
-        record_answer(&copying, COMMON_ORIGIN, records_at(&origins_of(engine)->rows, i), bytes_of(NULL, 0));
-    store_wait(engine->store);
-    const enum err err = chains_each(engine, chain_answer, &copying);
-    if (err != OK) return err;
-    return copying.err == OK ? server_counts(client, frame->tag, NULL, 0) : copying.err;
 }
 
 /* This section sends and handles the statements that the parties of an agreement exchange, such as their signatures. */

@@ -13,7 +13,6 @@
 #include "node/engine/siblings/shared_access.h"
 #include "node/engine/siblings/shared_pins.h"
 #include "node/engine/exchange/dialogue.h"
-#include "node/engine/runtime/chains.h"
 
 #include <string.h>
 
@@ -94,8 +93,6 @@ enum err common_record_take(struct engine *engine, struct store_batch *batch, st
     case COMMON_ORDER: return order_take(engine, batch, row.value);
     case COMMON_BLOCK: return sister_block_take(engine, batch, row.value);
     case COMMON_ACCESS: return access_take(engine, batch, row.value, origin);
-    case COMMON_ORIGIN: return origin ? ERR_VERSION : origin_copy(engine, batch, row.value);
-    case COMMON_CHAIN: return origin ? ERR_VERSION : chains_adopt(engine, batch, row.value);
     default: return ERR_VERSION;
     }
 }

@@ -19,6 +19,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
+#include <unistd.h>
 
 /* The protocol by which the nodes of an agency exchange their common records. The records are divided into 128 buckets. A request
    carries a checksum of each bucket, so that the answer contains the missing records and little else. */
@@ -27,7 +28,6 @@
 #define SUMS_BYTES (SUMS * 8)
 #define PAGE_BYTES (48 * 1024)
 #define PAGES_MAX  2048
-#define FILE_MAX   (64u << 20)
 /* longest wait after startup for the sibling nodes' prekeys, before this node asks those nodes for the agency's common records */
 #define ASK_WAIT_MS 60000
 /* interval at which a new node asks again for the agency's records: the other nodes may be offline for long */
@@ -55,14 +55,6 @@ struct common_ask {
 };
 SCHEMA_FOR(common_ask);
 SCHEMA(common_ask, IS(2), BOOL(fresh), FIXED(sums));
-
-/* The contents of DIR/joined, the file in which `comity node add` gives a new node the agency's common records. */
-struct joined {
-    bool complete;
-    struct schema_list records;
-};
-SCHEMA_FOR(joined);
-SCHEMA(joined, IS(2), BOOL(complete), BINS(records));
 
 struct answer {
     /* id of an answer, sent in several parts, in which a sibling node is sending the agency's shared records; 0: this slot is
@@ -93,7 +85,6 @@ struct common_records {
        readers of all direct blocks in this node's log up to this entry number. */
     uint64_t looked_ms, direct_seen;
     uint64_t sealable; /* a bit for each own node that could be sealed to at the last look */
-    bool joined;       /* the file DIR/joined, with a new node's first records, exists and has not been read yet */
 };
 
 void common_page_derived(struct bytes text, common_derived_visit *visit, void *context) {
@@ -327,10 +318,6 @@ void common_hear_records(struct engine *engine, struct store_batch *batch, const
 
 /* --- the file DIR/joined --- */
 
-enum err common_joined_write(struct buf *out, bool complete, struct bytes records, uint32_t count) {
-    return joined_write(out, &(struct joined){complete, {count, records}});
-}
-
 static void joined_forget(struct engine *engine) {
     enum err err = dir_remove(engine->settings.dir, DIR_JOINED);
     if (err != OK && err != ERR_NOT_FOUND) {
@@ -341,45 +328,18 @@ static void joined_forget(struct engine *engine) {
     agreements_of(engine)->awaited = false;
 }
 
-/* Merges the records in DIR/joined, the file from which a new node gets the records that the agency's nodes share. Returns true if
-   the file holds all such records; a malformed file counts as incomplete. */
-static bool joined_take(struct engine *engine, struct bytes file) {
-    struct joined joined;
-    if (!joined_read(&joined, file) || joined.records.count > COMMON_RECORDS_MAX) return false;
-    struct store_batch *batch = store_batch_new(engine->store);
-    struct pack_reader records = pack_reader_of(joined.records.values);
-    enum err err = OK;
-    for (uint32_t i = 0; i < joined.records.count && (err == OK || err == ERR_VERSION); i++)
-        err = common_record_take(engine, batch, pack_read_bin(&records), NULL);
-    store_commit(engine->store, batch, 0);
-    store_wait(engine->store);
-    return joined.complete && (err == OK || err == ERR_VERSION);
-}
-
 enum err common_records_load(struct engine *engine) {
     struct common_records *records = agreements_of(engine)->records = calloc(1, sizeof *records);
-    struct buf file = {0};
+    char joined[DIR_PATH_MAX];
     enum err err = records ? shown_load(engine, &records->shown) : ERR_MEMORY;
     if (err == OK) err = orders_load(engine);
     if (err == OK) err = sister_blocks_load(engine);
     if (err != OK) return err;
-    agreements_of(engine)->awaited = records->joined = dir_read(&file, engine->settings.dir, DIR_JOINED, FILE_MAX) != ERR_NOT_FOUND;
+    agreements_of(engine)->awaited = dir_path(joined, engine->settings.dir, DIR_JOINED) != OK || access(joined, F_OK) == 0;
+    if (agreements_of(engine)->awaited) engine_notice(engine, "%s", AGREEMENTS_AWAITED);
     records->again = true;
     records->pause_ms = ASK_BACK_MS;
-    buf_free(&file);
     return OK;
-}
-
-/* Imports DIR/joined, a new node's first records. Call once all modules that store records are loaded. */
-static void joined_look(struct engine *engine) {
-    struct buf file = {0};
-    agreements_of(engine)->records->joined = false;
-    if (dir_read(&file, engine->settings.dir, DIR_JOINED, FILE_MAX) == OK && joined_take(engine, bytes_of_buf(&file))) {
-        agreements_of(engine)->awaited = false;
-        joined_forget(engine);
-    }
-    if (agreements_of(engine)->awaited) engine_notice(engine, "%s", AGREEMENTS_AWAITED);
-    buf_free(&file);
 }
 
 struct shown *agency_shown(const struct engine *engine) {
@@ -484,7 +444,7 @@ bool common_records_due(const struct engine *engine) {
 
 void common_records_begin(struct engine *engine) {
     const struct common_records *records = agreements_of(engine)->records;
-    if (!records->begun && !records->joined) news_tell(engine, true);
+    if (!records->begun) news_tell(engine, true);
 }
 
 bool common_records_tick(struct engine *engine, uint64_t monotonic_ms) {
@@ -493,7 +453,6 @@ bool common_records_tick(struct engine *engine, uint64_t monotonic_ms) {
     bool known, alone = others(engine, &known) == 0;
     records->alone = alone;
     records->answered |= records->complete && !common_records_due(engine);
-    if (records->joined) joined_look(engine);
     if (common_records_due(engine)) {
         records->again = recalls_of(engine)->orders_told = false;
         records->facts_seen = engine->facts_changes;

@@ -35,10 +35,7 @@ enum common_kind {
     COMMON_ORDER = 6,
     COMMON_BLOCK = 7,
     COMMON_ACCESS = 8,
-    COMMON_SIGHTING = 9,
-    /* These are accepted only from DIR/joined, the file with a new node's first records, and never from another node's message. */
-    COMMON_ORIGIN = 32, /* who changed a grant */
-    COMMON_CHAIN = 33   /* runtime/chains.h */
+    COMMON_SIGHTING = 9
 };
 
 /* Called for each record that this agency's nodes share. `essence`: the bytes of `value` that are equal at all nodes. */
@@ -47,8 +44,7 @@ void common_records_each(struct engine *engine, common_record_visit *visit, void
 void common_news_each(struct engine *engine, common_record_visit *visit, void *context); /* those that are sent unasked */
 void common_record_write(struct buf *out, unsigned kind, struct bytes value);
 /* Merges a shared record that came from a sibling node into this node's records. ERR_VERSION: the kind of record is known only to a
-   later release. `origin` (origins.h) names the node that signed the log entry that carried the record; null: the record comes from
-   DIR/joined, the file with a new node's first records. */
+   later release. `origin` (origins.h) names the node that signed the log entry that carried the record. */
 enum err common_record_take(struct engine *engine, struct store_batch *batch, struct bytes record,
                             const struct origin *origin) MUST_USE;
 
@@ -64,9 +60,6 @@ typedef void common_derived_visit(void *context, const struct dialogue *dialogue
 void common_page_derived(struct bytes text, common_derived_visit *visit, void *context);
 void common_record_derived(struct bytes record, common_derived_visit *visit, void *context);
 const struct dialogue *common_derived_dialogue(uint64_t kind); /* null: records of this kind end with no source */
-/* Encodes DIR/joined, the file in which `comity node add` gives a new node the agency's records. `records` contains `count`
-   MessagePack bin values; `complete`: the agency has no other records. */
-enum err common_joined_write(struct buf *out, bool complete, struct bytes records, uint32_t count) MUST_USE;
 
 /* Notes that a shared record may have changed, so that the next round of the engine's loop checks them. */
 void common_records_again(struct engine *engine);

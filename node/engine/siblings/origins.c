@@ -91,12 +91,6 @@ enum err origin_add(struct engine *engine, struct store_batch *batch, const stru
     return row_add(engine, batch, row);
 }
 
-enum err origin_copy(struct engine *engine, struct store_batch *batch, struct bytes value) {
-    struct origin_row row;
-    if (!origin_row_read(&row, value) || !origin_kind_recorded(row.change.kind)) return ERR_VERSION;
-    return origin_key_fits(row.change.kind, row.change.key) ? row_add(engine, batch, &row) : ERR_FORMAT;
-}
-
 void origins_forget_gone(struct engine *engine, struct store_batch *batch, uint64_t kind) {
     struct origin_row row;
     struct buf state = {0};

@@ -125,7 +125,5 @@ statement_handler origin_hear;
 /* Tells a new node of this agency which changes to grants this node made: sends again the statements about those changes that are
    still in force. */
 enum err origins_repeat(struct engine *engine, struct store_batch *batch) MUST_USE;
-/* Adds a record of who widened a grant, which `comity node add` copied from another node's store. */
-enum err origin_copy(struct engine *engine, struct store_batch *batch, struct bytes value) MUST_USE;
 
 #endif

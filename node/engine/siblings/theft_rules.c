@@ -136,11 +136,9 @@ struct theft_rule theft_rule_of_record(unsigned kind) {
     case COMMON_INQUIRY: return REVIEW("request", "comity request list");
     case COMMON_ORDER: return REVIEW("end", "comity recall status");
     case COMMON_PIN:
-    case COMMON_ACCESS: /* by the rule of its setting */
-    case COMMON_ORIGIN: return GRANT;
+    case COMMON_ACCESS: return GRANT; /* by the rule of its setting */
     case COMMON_BLOCK:
-    case COMMON_SIGHTING:
-    case COMMON_CHAIN: return HARMLESS;
+    case COMMON_SIGHTING: return HARMLESS;
     }
     return UNKNOWN;
 }

@@ -106,6 +106,23 @@ static bool listen_begin(struct engine *engine, const struct agency *agency, con
     return true;
 }
 
+static bool refuses_both(const struct courier *courier, const uint8_t *agency_id) {
+    for (size_t at = 0; at < courier->refusing.size; at += AGENCY_ID_BYTES)
+        if (memcmp(courier->refusing.data + at, agency_id, AGENCY_ID_BYTES) == 0) return true;
+    return false;
+}
+
+/* A call to a third node would replace the link that a running sibling has with it. So its copy calls that sibling, and the others
+   only if it cannot be reached. */
+static bool may_call(const struct engine *engine, const struct agency_node *node) {
+    const struct restored_note *note = &restored_of(engine)->note;
+    const struct agency_node *sibling = note->beside ? agency_node_find(gossip_agency(engine->gossip, 0), note->lost) : NULL;
+    if (!sibling || sibling->endpoint_count == 0) return node != sibling && restored_other_node(engine, node);
+    const struct attempt *attempt = attempts_find(&engine->attempts, sibling->curve_public);
+    const bool silent = attempt && attempt->failing_ms != 0 && attempt->reach != REACH_NOT_ADMITTED;
+    return restored_other_node(engine, node) && (node == sibling || silent || refuses_both(courier_of(engine), engine->agency_id));
+}
+
 /* Goes on with a pass over all nodes, until `begin` has begun a call. */
 static void call_next(struct engine *engine, struct courier_call *call,
                       bool (*begin)(struct engine *, const struct agency *, const struct agency_node *)) {
@@ -118,7 +135,7 @@ static void call_next(struct engine *engine, struct courier_call *call,
         gossip_peer_view(engine->gossip, call->next++, &view);
         const struct agency *agency = view.linked ? NULL : engine_agency(engine, view.agency_id);
         const struct agency_node *node = agency ? agency_node_find(agency, view.node_id) : NULL;
-        if (node && restored_other_node(engine, node) && begin(engine, agency, node)) return;
+        if (node && may_call(engine, node) && begin(engine, agency, node)) return;
     }
     call->next = 0;
     call->next_ms = now_ms + (called ? PASS_MS : LOOK_MS);
@@ -140,7 +157,8 @@ void courier_work(struct engine *engine) {
     struct courier *courier = courier_of(engine);
     const uint64_t now_ms = engine_monotonic_ms(engine);
     if (courier->phase != COURIER_ARMED) return;
-    const bool needed = restored_of(engine)->is && any_unheard(engine);
+    const bool needed =
+        restored_of(engine)->note.beside ? restored_of(engine)->heard.size == 0 : restored_of(engine)->is && any_unheard(engine);
     if (courier->linked_ms == 0 && (!needed || restored_of(engine)->heard.size > 0)) file_remove(engine);
     if (!needed || courier->outdated || (courier->linked_ms != 0 && now_ms >= courier->linked_ms + KEEP_MS)) {
         disarm(engine);
@@ -155,12 +173,6 @@ void courier_work(struct engine *engine) {
 }
 
 /* --- frames --- */
-
-static bool refuses_both(const struct courier *courier, const uint8_t *agency_id) {
-    for (size_t at = 0; at < courier->refusing.size; at += AGENCY_ID_BYTES)
-        if (memcmp(courier->refusing.data + at, agency_id, AGENCY_ID_BYTES) == 0) return true;
-    return false;
-}
 
 void courier_on_link(struct engine *engine, const struct frame *frame) {
     struct courier *courier = courier_of(engine);
@@ -203,6 +215,8 @@ static bool needs_card(const struct engine *engine, const struct agency *agency)
     const bool off = courier->phase == COURIER_OFF, late = engine_monotonic_ms(engine) >= engine->started_monotonic_ms + WAIT_MS;
     bool refuses = false, listens = false;
     if (!restored_unheard(engine, agency)) return false;
+    if (restored_of(engine)->note.beside) /* its sibling tells the others */
+        return late && restored_of(engine)->heard.size == 0 && agency == gossip_agency(engine->gossip, 0);
     if (off && restored_of(engine)->heard.size == 0) return true; /* nobody knows this node, and it may not even dial */
     for (const struct agency_node *node = agency->nodes; node < agency->nodes + agency->node_count; node++) {
         refuses |= restored_other_node(engine, node) && refusal_of(engine, node);
@@ -227,7 +241,8 @@ void courier_matters(struct engine *engine, const struct matter_visitor *visitor
                      "this agency's nodes or keys have changed since the backup, as %s knows, so nobody admits this node. Stop it, "
                      "move its directory to OLD, and restore again with the newer card that it has saved",
                      engine_agency_name(engine, courier->newer_at));
-        matter_command(&matter, "comity restore BACKUP --key ROOT.KEY --card OLD/" DIR_BACKUPS "/newest.card");
+        matter_command(&matter, "comity %s BACKUP --key ROOT.KEY --card OLD/" DIR_BACKUPS "/newest.card",
+                       restored_of(engine)->note.beside ? "node add" : "restore");
     } else if (names.count > 0) {
         matter_cause(&matter, "restored.card",
                      "this restored node cannot introduce itself to %s. Send them new.card, for `comity trust update new.card`",

@@ -12,6 +12,7 @@
 #include "node/engine/policy/groups.h"
 #include "node/engine/publish/outbox.h"
 #include "node/engine/runtime/request_answers.h"
+#include "node/engine/restoring/completing.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -140,7 +141,7 @@ enum err own_entry_ask(struct engine *engine, struct client *client, const struc
     struct gossip_log_view log;
     struct entry entry;
     const struct ask_entry *ask = frame->record;
-    struct told_entry told = {0};
+    struct told_entry told = {.before_ms = completeness_of(engine)->row.before_ms, .complete_nodes = completing_nodes(engine)};
     bool verified;
     if (ask->node_id.size != NODE_ID_BYTES && ask->node_id.size != 0)
         return server_refuse_as(client, ERR_FORMAT, "question.malformed");

@@ -2,6 +2,7 @@
 
 #include "node/web/api/api_table.h"
 #include "node/web/web_problem.h"
+#include "node/formats/json/document.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -47,10 +48,29 @@ static const struct api_operation *operation_find(const struct web_request *requ
     return NULL;
 }
 
+static enum err complete_take(void *complete, const struct frame *frame) {
+    *(bool *)complete = document_flag(frame->body, "complete");
+    return OK;
+}
+
+/* Has the operation read objects at a node that lacks some? Its "not found" is then a refusal. */
+static bool read_incomplete(struct api_call *call) {
+    bool reads = false, complete = false;
+    for (const struct api_operation *each = api_reading.operations; each->id; each++) reads |= each == call->operation;
+    if (!reads || (call->status != 0 && call->status != MHD_HTTP_NOT_FOUND)) return false;
+    if (!api_ask(call, QUESTION_OF(BACKUPS, ask_verb, &(struct ask_verb){asked_text("complete")}, .part = complete_take,
+                                   .context = &complete)) ||
+        complete)
+        return false;
+    if (call->status != 0) (void)api_refuse(call, MHD_HTTP_SERVICE_UNAVAILABLE, "node.incomplete");
+    return true;
+}
+
 static enum MHD_Result respond(struct api_call *call, const char *allowed) {
+    const bool incomplete = read_incomplete(call);
     if (call->status != 0)
         return web_problem(call->request, &(struct web_problem){call->status, call->err, &call->refusal, call->why, allowed});
-    struct web_answer answer = {.status = MHD_HTTP_OK,
+    struct web_answer answer = {.status = incomplete ? MHD_HTTP_NON_AUTHORITATIVE_INFORMATION : MHD_HTTP_OK,
                                 .type = call->operation == &api_findings_csv ? "text/csv; charset=utf-8" : "application/json",
                                 .body = call->out,
                                 .headers = {call->replayed ? "Idempotent-Replayed" : NULL, "true"}};

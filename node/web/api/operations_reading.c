@@ -368,4 +368,7 @@ static const struct api_operation operations[] = {
     {"get_dossier", "GET", "/dossiers/{id}", "Get all about one subject", .in = &id_in, .out = &dossier_out, .make = dossier_get},
     {0}};
 
-const struct api_subject api_reading = {"reading", "Values, objects and dossiers.", operations};
+const struct api_subject api_reading = {
+    "reading",
+    "Values, objects and dossiers. A node that lacks objects of its agency answers 203 in place of 200, and 503 in place of 404.",
+    operations};

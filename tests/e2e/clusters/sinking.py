@@ -3,6 +3,7 @@ import datetime
 import functools
 import json
 import os
+import shutil
 import random
 import subprocess
 import time
@@ -224,13 +225,18 @@ def differences_show(place, store):
     must(lambda: sink.metric("lag_seconds") > 1 and sink.metric("node_up") == 0, 20, "without a node the lag grows", sink.metrics)
 
 
-def sister_of(place, first):
+def sister_of(place, first, empty=False):
     node = Node(place, first.name + "2", init=False)
-    result = node("node", "add", "--from", first.dir, "--listen", "tcp://127.0.0.1:%d" % node.port, "--advertise",
+    source = ["--card", first.card_path, "--key", os.path.join(first.dir, "root.key")] if empty else ["--from", first.dir]
+    result = node("node", "add", *source, "--listen", "tcp://127.0.0.1:%d" % node.port, "--advertise",
                   "tcp://127.0.0.1:%d" % node.relay.port, "--no-passphrase")
     check_equal(result.code, OK, "the agency gets a second node", result)
+    if empty:
+        for name in "agency.secret", "live.key":
+            shutil.copy(os.path.join(first.dir, name), node.dir)
+        check_equal(first("trust", "update", place.path("new.card", node("card").text)).code, OK, "and its card")
     enable(node)
-    return node.start()
+    return node.start() if empty else node.start().caught_up()
 
 
 def nodes_change(place, store):
@@ -271,13 +277,13 @@ def later_node_lacks(place, store):
     old, _ = indicators("old", 5)
     a.publish_good(old, "TLP:GREEN", [b])
     must(lambda: len(b.feed()) == 5, 30, "the first node has objects")
-    second = sister_of(place, b)
+    second = sister_of(place, b, empty=True)
     sink = Sink([b, second], store)
     must(lambda: "sink" in second("client", "list").text, 30, "both nodes know the client", second.log_tail)
     must(lambda: a.publish("probe.example\n", "TLP:AMBER", [b]).value["audience"][0]["nodes"] == 2, 30, "the partner seals to both")
     new, _ = indicators("new", 20)
     a.publish_good(new, "TLP:GREEN", [b])
-    must(lambda: "added later" in second("matter", "list").text, 30, "a node that is added a moment later knows of its gap")
+    must(lambda: "problem-incomplete" in second("matter", "list").text, 30, "a node that began empty knows of its gap")
     sink.start().settles(25)
     b.kill()
     must(lambda: sink.metric("removals_waiting") == 5, 30, "the sink changes to it, and removes nothing", sink.said, sink.metrics)

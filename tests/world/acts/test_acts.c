@@ -5,6 +5,7 @@
 #include "tests/world/helpers/members.h"
 #include "tests/world/helpers/talking.h"
 #include "tests/world/parts.h"
+#include "tests/world/helpers/restoring.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -174,24 +175,15 @@ static void test_an_added_node(void **state) {
     world_close(world);
 }
 
-/* The node that has the parts is off, so the report says that the readers were not reached. */
-static void test_a_handed_recall_waits_for_its_node(void **state) {
+/* A node that lacks the parts does not call them recalled. */
+static void test_an_incomplete_node_refuses(void **state) {
     struct world *world = *state = founded(4);
     assert_int_equal(act_do(world, A, NOTIFICATION), 0);
     world_run(world, SETTLE);
     const struct talk_id id = talk_id_in(world_must(world, A, "notify list --json"), "id");
-    const size_t added = world_join(world, "--from %s", world_dir(world, A));
-    world_start(world, added);
-    world_run(world, 2 * MINUTE);
-    world_stop(world, A);
-    talk_has(world_must(world, added, "publication recall %s --reason wrong", id.text), "recalls the earlier parts");
-    world_run(world, MINUTE);
-    talk_has(world_must(world, added, "publication show %s --json", id.text), "\"state\":\"not reached\"");
+    const size_t empty = begun_empty(world, A);
+    world_refused(world, empty, "nothing was recalled", "publication recall %s --reason wrong", id.text);
     assert_int_equal(held(world, B), 1500);
-    world_start(world, A);
-    world_run(world, 5 * MINUTE);
-    assert_int_equal(held(world, B), 0);
-    assert_int_equal(count_of(world_must(world, added, "publication show %s --json", id.text), "\"state\":\"erased\""), 2);
     world_close(world);
 }
 
@@ -243,7 +235,7 @@ int main(int count, char **words) {
         world_test(test_a_crash_at_any_write),
         world_test(test_a_restored_node),
         world_test(test_an_added_node),
-        world_test(test_a_handed_recall_waits_for_its_node),
+        world_test(test_an_incomplete_node_refuses),
         world_test(test_after_a_refused_file_nothing_has_left),
         world_test(test_a_form_that_is_sent_twice_acts_once),
     };

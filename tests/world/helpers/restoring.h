@@ -10,5 +10,9 @@ const char *backed_up(struct world *world);
 size_t restored(struct world *world, const char *path, size_t teller);
 /* Simulates the loss of b's node, and starts a node restored from its backup. */
 size_t lost_since(struct world *world, const char *path, size_t teller);
+/* Adds and starts a node that has only the card and the secret of this node's agency, and so none of its objects. */
+size_t begun_empty(struct world *world, size_t sibling);
+/* The same, declared complete: it works as any node does, without the older objects. */
+size_t declared_complete(struct world *world, size_t sibling);
 
 #endif

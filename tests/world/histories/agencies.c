@@ -179,19 +179,25 @@ static void from_backup(struct run *run, unsigned slot, const char *name) {
 
 bool step_add(struct run *run, const struct step *step) {
     unsigned slot = step->slot, agency = agency_of(slot), from = chain_keeper(run, agency, SLOTS);
+    const char *dir = run->world->dir;
+    char source[DIR_PATH_MAX];
     if (run->places[slot].used || from == SLOTS || disk_harmed(run, from) || has_lost(run, slots_of(agency))) return false;
     mesh_start(run, from); /* cancels a crash */
     if (!mesh_ready(run, from)) return true;
+    mesh_place(run, slot);
+    run->places[slot].restored = true;
     if (step->how == HOW_COPY) {
-        mesh_must(run, from, "backup %s/%s.copy", run->world->dir, slot_names[slot]);
-        from_backup(run, slot, "copy");
+        mesh_must(run, from, "backup %s/%s.copy", dir, slot_names[slot]);
+        (void)snprintf(source, sizeof source, "%s/%s.copy", dir, slot_names[slot]);
     } else {
-        mesh_place(run, slot);
-        mesh_must(run, slot, "node add --from %s --key %s/%c.root.key --listen tcp://192.0.2.%zu:7000 --no-passphrase",
-                  mesh_node(run, from)->dir, run->world->dir, 'a' + agency, run->places[slot].node + 1);
+        (void)snprintf(source, sizeof source, "--from %s", mesh_node(run, from)->dir);
     }
-    run->places[slot].empty = step->how != HOW_COPY || run->places[from].empty;
-    model_add(&run->model, slot, from, step->how == HOW_COPY);
+    mesh_must(run, slot, "node add %s --key %s/%c.root.key --listen tcp://192.0.2.%zu:7000 --no-passphrase", source, dir,
+              'a' + agency, run->places[slot].node + 1);
+    /* The model expects the others to know the node from this step on. */
+    mesh_save_card(run, slot);
+    if (step->how == HOW_COPY) (void)mesh_ask(run, from, "trust update %s/%c.card", dir, 'a' + agency);
+    model_add(&run->model, slot, from);
     chain_changed(run, slot);
     run->model.facts[run->model.fact_count - 1].seen |= BIT(from);
     mesh_start(run, slot);
@@ -338,8 +344,7 @@ bool step_restore(struct run *run, const struct step *step) {
     mesh_start(run, slot);
     if (only) (void)pins_repeat(run, slot);
     bool witnessed = false; /* an added node lacks the earlier objects */
-    for (unsigned other = 0; other < SLOTS; other++)
-        witnessed |= other != slot && HAS(run->model.living & slots_of(agency), other) && !run->places[other].empty;
+    for (unsigned other = 0; other < SLOTS; other++) witnessed |= other != slot && HAS(run->model.living & slots_of(agency), other);
     if (!witnessed) run->forgetful |= BIT(agency);
     run->places[slot].restored_ms = world_now_ms(run->world);
     if (only) guards_restored(run, slot);

@@ -20,7 +20,7 @@ static const char *listed_text(unsigned value) {
 
 /* An added node lacks the earlier objects, so it can neither end nor recall them. */
 static bool may_act(const struct run *run, unsigned slot) {
-    return agency_of(slot) == AUTHOR && HAS(mesh_running(run), slot) && !run->places[slot].empty && !disk_harmed(run, slot);
+    return agency_of(slot) == AUTHOR && HAS(mesh_running(run), slot) && !disk_harmed(run, slot);
 }
 
 /* Returns whether the node surely knew all that its agency had done to its lists. */

@@ -427,17 +427,17 @@ void model_close(struct model *model, unsigned slot) {
 
 /* --- nodes --- */
 
-/* A new node has its agency's shared state; a copy also has the objects. */
-void model_add(struct model *model, unsigned slot, unsigned from, bool copy) {
+/* A new node has what its sibling has. */
+void model_add(struct model *model, unsigned slot, unsigned from) {
     for (struct fact *fact = model->facts; fact < model->facts + model->fact_count; fact++) {
-        if (!HAS(fact->seen, from) || (fact->topic < OBJECTS && !copy)) continue;
-        if (copy || fact->topic != TOPIC_WHOLES) fact->seen |= BIT(slot);
+        if (!HAS(fact->seen, from)) continue;
+        fact->seen |= BIT(slot);
         fact->audience |= BIT(slot);
     }
     EACH_OBJECT (object, model)
         EACH_VERSION (version, object) {
             struct claim *claim = &version->claims[agency_of(slot)];
-            if (copy && HAS(claim->slots, from) && seen(model, claim->sent, from)) claim->slots |= BIT(slot);
+            if (HAS(claim->slots, from) && seen(model, claim->sent, from)) claim->slots |= BIT(slot);
         }
     model->living |= BIT(slot);
     (void)model_fact(model, slot, TOPIC_NODE(slot), true);

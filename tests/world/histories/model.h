@@ -162,7 +162,7 @@ void model_member(struct model *model, unsigned slot, unsigned whom, bool on);
 /* The admin of a hidden group takes a copy for a new object. */
 void model_sealed_anew(struct model *model, struct version *version);
 void model_close(struct model *model, unsigned slot);
-void model_add(struct model *model, unsigned slot, unsigned from, bool copy);
+void model_add(struct model *model, unsigned slot, unsigned from);
 void model_restore(struct model *model, unsigned slot, uint64_t now_ms);
 
 /* The labels under which a node may have the version: each form of the one before is corrected under its own. */

@@ -94,7 +94,6 @@ bool step_withdraw(struct run *run, const struct step *step) {
         if (whole->versions[object]) residue_note(run, object);
     const bool outbox = mesh_outbox(run, step->slot);
     const int code = mesh_ask(run, step->slot, "publication recall %s --reason mistake", whole->id);
-    if (run->places[step->slot].empty && !run->repeated && strstr(world_blamed(run->world), "lacks parts")) return true;
     const bool stored = code == 0 || strstr(world_blamed(run->world), "the recall is stored");
     if (!stored && code <= 3 && knows && !run->repeated && !disk_harmed(run, step->slot))
         run_fault(run, FAULT_RECALL_REFUSED, "%s %s: %s", slot_names[step->slot], whole->id, world_blamed(run->world));

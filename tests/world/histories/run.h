@@ -32,7 +32,6 @@ struct place {
     unsigned standing;      /* objects on whose first value it has set a standing hold, */
     struct view evidence;   /* and the versions with that value that it has shown since */
     char stolen_id[33];
-    bool empty;           /* it was added without objects */
     bool restored;        /* from a backup or a copy */
     uint64_t restored_ms; /* after its loss */
     bool subscribed;

@@ -110,7 +110,7 @@ enum { TO_ALL = 1 << AGENCIES, TO_GROUP = 2 << AGENCIES };
     X(PAGES, "pages")                                                                                                              \
     X(SOME, "some") /* every other page */                                                                                         \
     X(INDEX, "index")                                                                                                              \
-    X(EMPTY, "empty")                                                                                                              \
+    X(EMPTY, "empty") /* an empty directory, straight from the running sibling */                                                  \
     X(COPY, "copy")                                                                                                                \
     X(PARTS, "parts") /* a file with several */                                                                                    \
     X(EVENT, "event") /* the sources of week.h, with "list" */                                                                     \

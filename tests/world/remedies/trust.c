@@ -2,6 +2,7 @@
 #include "node/engine/policy/groups.h"
 #include "node/engine/policy/places.h"
 #include "tests/world/remedies/remedies.h"
+#include "tests/world/helpers/restoring.h"
 
 struct world *story_agreements(void) {
     struct world *world = world_open(2, 21);
@@ -75,9 +76,6 @@ struct world *story_new_nodes(void) {
     const size_t second = police_sibling(world, B);
     closes(world, A, "trust.new-node.waits");
     closes(world, C, "trust.new-node");
-    /* Its command makes another node, in another directory. */
-    remedy_fill("restore BACKUP --dir NEW", "restore --help");
-    shows(world, second, "node.added-later", "restore");
 
     const size_t thief = world_join(world, "--card %s --key %s", file_in(world, C, "card"), file_in(world, C, "ops.key"));
     step(world, A, "trust update %s", world_file(world, "thief.card", world_must(world, thief, "card")));
@@ -86,6 +84,21 @@ struct world *story_new_nodes(void) {
     step(world, B, "node revoke %s --key %s", node_named(world, second), file_in(world, B, "root.key"));
     remedy_fill("CARD", file_in(world, B, "card"));
     closes(world, second, "node.refused");
+    return world;
+}
+
+struct world *story_incomplete_nodes(void) {
+    struct world *world = world_open(2, 124);
+    step(world, A, "backup %s", file_in(world, A, "../copy"));
+    world_publish(world, B, "since.example", "green", "a");
+    world_run(world, MINUTE);
+    world_stop(world, B);
+    const size_t copy = world_join(world, "%s/../copy --key %s/root.key", world_dir(world, A), world_dir(world, A));
+    step(world, A, "trust update %s", world_file(world, "new.card", world_must(world, copy, "card")));
+    world_start(world, copy);
+    world_run(world, 6 * MINUTE);
+    closes(world, copy, "node.copying");
+    closes(world, begun_empty(world, A), "node.incomplete");
     return world;
 }
 
@@ -121,7 +134,7 @@ struct world *story_required_keys(void) {
     step(world, B, "trust psk a --create %s", file_in(world, A, "../ab.key"));
     remedy_fill("FILE", file_in(world, A, "../ab.key"));
     closes(world, A, "preshared.required");
-    const size_t theirs = police_sibling(world, B), ours = police_sibling(world, A);
+    const size_t theirs = declared_complete(world, B), ours = declared_complete(world, A);
     waits(world, A, "preshared.missing.required", "1 of 2", "until the key is installed there");
     step(world, theirs, "trust psk a --file %s", file_in(world, A, "../ab.key"));
     settled(world);

@@ -48,36 +48,6 @@ static void test_knows_what_was_settled(void **state) {
     world_close(world);
 }
 
-/* A node that is added later reports what it lacks, while one restored from a backup has everything. Both run beside the first
-   node. */
-static void test_objects_from_before(void **state) {
-    (void)state;
-    struct world *world = world_open(2, 14);
-    char path[512], dir[WORLD_DIR_BYTES];
-    world_publish(world, B, "early.example", "amber+strict", "a");
-    world_publish(world, A, "own.example", "amber", "b");
-    world_sleep(world, HOUR);
-    size_t second = sister(world, A);
-    assert_false(world_finds(world, second, "early.example"));
-    assert_true(says(world, second, "matter list", "was added later"));
-    assert_false(says(world, A, "matter list", "was added later"));
-    (void)snprintf(path, sizeof path, "%s/../a.backup", world_dir(world, A));
-    world_must(world, A, "backup %s", path);
-    (void)snprintf(dir, sizeof dir, "%s/../d", world_dir(world, A));
-    size_t third = world_add(world, dir);
-    world_must(world, third, "restore %s --listen tcp://192.0.2.4:7000 --advertise tcp://192.0.2.4:7000", path);
-    world_must(world, A, "trust update %s", world_file(world, "new.card", world_must(world, third, "card")));
-    world_start(world, third);
-    world_run(world, 5 * MINUTE);
-    assert_true(world_finds(world, third, "early.example") && world_finds(world, third, "own.example"));
-    assert_false(says(world, third, "matter list", "was added later"));
-    world_publish(world, B, "late.example", "amber+strict", "a");
-    world_run(world, MINUTE);
-    assert_true(world_finds(world, A, "late.example") && world_finds(world, second, "late.example") &&
-                world_finds(world, third, "late.example"));
-    world_close(world);
-}
-
 /* A node added on another machine publishes nothing until it has the agency's shared state (such as pins and agreements). A running
    node learns of it from its card. */
 static void test_added_elsewhere(void **state) {
@@ -94,6 +64,7 @@ static void test_added_elsewhere(void **state) {
     world_must(world, A, "trust update %s", world_file(world, "new.card", world_must(world, second, "card")));
     world_run(world, MINUTE);
     assert_true(says(world, second, "group list", "nightfall"));
+    world_must(world, second, "node complete --confirm");
     world_publish(world, second, "now.example", "green", "b");
     world_run(world, 5 * SECOND);
     assert_true(world_finds(world, B, "now.example"));
@@ -135,6 +106,7 @@ static void test_answer_to_another(void **state) {
     world_sleep(world, HOUR); /* after an hour the new node repeats its request */
     world_run(world, MINUTE);
     assert_true(says(world, third, "agreement list --json", "in-force"));
+    world_must(world, third, "node complete --confirm");
     world_publish(world, third, "now.example", "green", "b");
     world_close(world);
 }
@@ -578,16 +550,25 @@ static void test_passphrase(void **state) {
 
 int main(void) {
     const struct CMUnitTest tests[] = {
-        world_test(test_knows_what_was_settled), world_test(test_permissions_are_shared),
-        world_test(test_trust_is_shared),        world_test(test_orders_reach_all),
-        world_test(test_serves_the_lost_ones),   world_test(test_passphrase),
-        world_test(test_objects_from_before),    world_test(test_permission_ends_unheard),
-        world_test(test_tools_are_shared),       world_test(test_added_elsewhere),
-        world_test(test_erasure_reaches_all),    world_test(test_subscriptions_are_shared),
-        world_test(test_decisions_are_shared),   world_test(test_answer_to_another),
-        world_test(test_dies_while_it_hears),    world_test(test_dies_while_it_tells),
-        world_test(test_erasures_overlap),       world_test(test_unreadable_policy_stays),
-        world_test(test_knows_revoked_nodes),    world_test(test_erasure_spares_what_follows),
+        world_test(test_knows_what_was_settled),
+        world_test(test_permissions_are_shared),
+        world_test(test_trust_is_shared),
+        world_test(test_orders_reach_all),
+        world_test(test_serves_the_lost_ones),
+        world_test(test_passphrase),
+        world_test(test_permission_ends_unheard),
+        world_test(test_tools_are_shared),
+        world_test(test_added_elsewhere),
+        world_test(test_erasure_reaches_all),
+        world_test(test_subscriptions_are_shared),
+        world_test(test_decisions_are_shared),
+        world_test(test_answer_to_another),
+        world_test(test_dies_while_it_hears),
+        world_test(test_dies_while_it_tells),
+        world_test(test_erasures_overlap),
+        world_test(test_unreadable_policy_stays),
+        world_test(test_knows_revoked_nodes),
+        world_test(test_erasure_spares_what_follows),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -186,7 +186,7 @@ static void outbox_awaits_sibling(void **state, bool revokes) {
     world_run(world, 5 * MINUTE);
     assert_false(world_finds(world, A, "waiting.example") || world_finds(world, A, "new.example"));
     world_refused(world, node, "was restored", "publish %s --tlp green --to a --edition x", world_file(world, "x", "x.example\n"));
-    world_refused(world, added, "does not accept publications", "status");
+    assert_non_null(strstr(world_must(world, added, "status"), named));
     if (revokes) {
         world_must(world, node, "node revoke %s", id);
     } else {
@@ -412,8 +412,8 @@ static void test_no_backup(void **state) {
     world_must(world, node, "trust add %s/../a.card --as a --yes", world_dir(world, A));
     world_start(world, node);
     world_run(world, MINUTE);
-    assert_false(world_finds(world, node, "good.example"));
-    world_must(world, node, "node revoke %s --key %s/root.key", lost, world_dir(world, B));
+    assert_int_equal(world_ask(world, node, "search good.example"), 5);
+    world_must(world, node, "node revoke %s --lost --key %s/root.key", lost, world_dir(world, B));
     world_run(world, 5 * MINUTE);
     assert_true(world_finds(world, node, "good.example"));
     world_must(world, node, "recall %s --reason 'a mistake'", world_id(world, node, "wrong.example"));

@@ -16,6 +16,7 @@
 
 struct listing {
     struct engine *engine;
+    struct own_block block;
     struct own_recall recalled;
     struct sent_readers readers;
     struct receipt *receipts;
@@ -89,6 +90,8 @@ static void readers_tell(const struct listing *listing) {
         const struct sent_reader *reader = &listing->readers.list[i];
         const struct receipt receipt = receipt_of(listing, reader->node_id);
         if (memcmp(reader->node_id, recalled->by, NODE_ID_BYTES) == 0) continue;
+        /* An author that began as the copy of a sibling is that reader's heir, but no reader of its own block. */
+        if (reader->heir && memcmp(reader->node_id, listing->block.node_id, NODE_ID_BYTES) == 0) continue;
         /* A restored node announces itself only when it has carried out the recalls up to then. */
         if (reader->heir && receipt.state == RECALL_NOTED &&
             sent_heir_accepted_ms(listing->engine, reader->node_id) >= recalled->time_ms &&
@@ -186,7 +189,7 @@ bool recall_is_void(struct engine *engine, struct own_block block) {
 }
 
 enum err recall_readers(struct engine *engine, struct own_block block, recall_reader_visit *visit, void *context) {
-    struct listing listing = {.engine = engine, .visit = visit, .context = context};
+    struct listing listing = {.engine = engine, .block = block, .visit = visit, .context = context};
     struct buf text = {0};
     enum err err = recalled_get(engine, block, &listing.recalled, &text), found = OK;
     if (err == OK) err = receipts_each(engine, block, receipt_add, &listing);

@@ -50,12 +50,11 @@ export async function recall(object, page) {
 
 /** Recalls a publication with all its parts. @param {Publication} whole an answer of "publication show" @param {Page} page */
 export async function whole_recall(whole, page) {
-  const { parts, kept, handed_to } = await told("publication recall", { id: whole.id, dry_run: true }, page.signal);
+  const { parts, kept } = await told("publication recall", { id: whole.id, dry_run: true }, page.signal);
   const fields = [
     el("p", {}, el("strong", {}, foreign(whole.heading, 160))),
     el("p", {}, t("publication.recall.parts", { count: parts }), " ", t("recall.note")),
     kept > 0 && el("p", { class: "notice" }, t("publication.recall.kept", { count: kept })),
-    handed_to && el("p", { class: "notice" }, t("publication.recall.handed", { node: handed_to })),
     reach_picture(t("reach"), reader_rows(whole)),
     reason_field(),
   ];

@@ -109,7 +109,7 @@ interface Requests {
   "privacy find": Holdings;
   "privacy preview": { goes: GoingHolding[]; label: number };
   "publication list": Publications;
-  "publication recall": { id: string; parts: number; kept: number; handed_to?: string };
+  "publication recall": { id: string; parts: number; kept: number };
   "publication show": Publication;
   "reach object": ObjectReach;
   "reach partners": Reachable;

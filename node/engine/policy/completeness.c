@@ -1,0 +1,40 @@
+#include "node/engine/policy/completeness.h"
+
+#include "gossip/codec/schema_table.h"
+#include "node/base/ids.h"
+#include "node/engine/runtime/request_answers.h"
+#include "node/engine/runtime/runtime.h"
+
+SCHEMA(completeness_row, IS(1), UINT(state, NODE_COMPLETE, NODE_ADDED_LATER), UINT(before_ms), UINT(complete_nodes), BIN(served));
+
+const uint8_t *completeness_holder(const struct engine *engine) {
+    return completeness_of(engine)->held && !node_is_complete(engine) ? completeness_of(engine)->holder : NULL;
+}
+
+bool completeness_serves(const struct engine *engine, uint64_t token) {
+    uint8_t mark[8];
+    put_be64(mark, token);
+    return ids_have(bytes_of_buf(&completeness_of(engine)->served), mark, sizeof mark);
+}
+
+/* No release has recorded which hooks and live clients were reading here, so an upgrade cuts off none of them. */
+bool completeness_gets_all(const struct engine *engine, const struct principal *principal) {
+    if (completeness_of(engine)->row.state != NODE_ADDED_LATER) return node_is_complete(engine);
+    if (principal->role & (BY_HOOK | BY_CLIENT)) return true;
+    return (principal->role & (BY_TOKEN | BY_API)) && completeness_serves(engine, principal->group_names);
+}
+
+bool completeness_shuts(const struct engine *engine) {
+    return !node_is_complete(engine) && completeness_of(engine)->row.state != NODE_ADDED_LATER;
+}
+
+enum err completeness_admit(const struct engine *engine, struct client *client) {
+    if (!(client->principal.role & (BY_TOKEN | BY_HOOK | BY_CLIENT)) || completeness_gets_all(engine, &client->principal))
+        return OK;
+    return server_refuse_as(client, ERR_BUSY, "node.incomplete");
+}
+
+const char *completeness_barred(const struct engine *engine) {
+    if (completeness_of(engine)->row.state != NODE_BEGUN_EMPTY) return NULL;
+    return "this node lacks the agency's older objects, and so does not know which values are restricted: `comity matter list`";
+}
