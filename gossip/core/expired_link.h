@@ -1,6 +1,6 @@
 /* expired_link: links on which either node's certificate has expired. The pinned root still vouches for the keys, so the two nodes
    may connect, but they exchange only newer chains of their own agencies. PROTOCOL.md 6.1
-   So does a node with a caller that has its own keys: a copy of it, which brings its certificate (6.10). */
+   So does a node with a courier: a new copy of some node, which calls with that node's keys to bring its certificate (6.10). */
 #ifndef GOSSIP_EXPIRED_LINK_H
 #define GOSSIP_EXPIRED_LINK_H
 
@@ -8,6 +8,9 @@
 
 /* True if the peer's certificate or our own has expired, so that a link between the two carries only chains. */
 bool expired_link_with(const struct gossip *gossip, const struct peer *peer);
+
+/* The same for a link whose HELLO has come. A courier's link never opens, so it replaces none. */
+bool expired_link_stays(const struct gossip *gossip, const struct link *link);
 
 /* True if the link carries only chains: both sides are authenticated, but the link is not open. */
 static inline bool expired_link_is(const struct link *link) {

@@ -57,6 +57,10 @@ void overlay_drop(struct gossip *gossip, struct link *link, const char *reason) 
 
 void overlay_refuse(struct gossip *gossip, struct link *link, enum notice_kind kind, enum err why) {
     struct peer *peer = overlay_peer(gossip, link);
+    if (peer == gossip->self) { /* a caller with this node's keys; to refuse those would end all links */
+        overlay_drop(gossip, link, err_text(why));
+        return;
+    }
     emit_notice(gossip, kind, link, peer ? peer->node->id : NULL, 0, why);
     if (peer) {
         peer->misdeed = why;

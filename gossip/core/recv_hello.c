@@ -39,9 +39,10 @@ enum err recv_hello(struct gossip *gossip, struct link *link, struct message *me
     const struct peer *peer = peers_find(&gossip->peers, message->hello.node_id);
     const struct member *member = peer ? gossip->peers.members[peer->member] : NULL;
     if (link->state != LINK_HELLO) return ERR_FORMAT;
+    const bool courier = !link->outbound && features_courier(features_read(message->hello.instance));
     /* Of several nodes that name the link's key the one that speaks; its PROOF shows it. */
-    if (!peer || (peer == gossip->self && link->outbound) ||
-        memcmp(peer->node->curve_public, link->curve_public, CURVE_KEY_BYTES) != 0 || !peer_vouched(peer, gossip->monotonic_ms))
+    if (!peer || (peer == gossip->self && !courier) || memcmp(peer->node->curve_public, link->curve_public, CURVE_KEY_BYTES) != 0 ||
+        !peer_vouched(peer, gossip->monotonic_ms))
         return ERR_DENIED;
     if (memcmp(message->hello.agency_id, member->agency->id, AGENCY_ID_BYTES) != 0) return ERR_DENIED;
     memcpy(link->node_id, peer->node->id, NODE_ID_BYTES);
@@ -64,7 +65,7 @@ enum err recv_hello(struct gossip *gossip, struct link *link, struct message *me
 
 static void open_when_proved(struct gossip *gossip, struct link *link) {
     if (!link->proof_sent || !link->proof_verified) return;
-    if (expired_link_with(gossip, overlay_peer(gossip, link)))
+    if (expired_link_stays(gossip, link))
         tell_trust(gossip, link);
     else
         overlay_link_open(gossip, link);

@@ -23,8 +23,12 @@
 #define FEATURE_LEVEL (1u << 31)
 #define FEATURES_HERE (FEATURES_FULL | FEATURE_LEVEL)
 #define LEVEL_HERE    1
+/* With FEATURE_LEVEL: the caller is a copy of the node whose keys it has, and only brings a chain. PROTOCOL.md 6.10 */
+#define FEATURE_COURIER (1u << 2)
 
 static inline bool features_full(uint32_t features) { return (features & FEATURES_FULL) == FEATURES_FULL; }
+
+static inline bool features_courier(uint32_t features) { return (features & FEATURE_LEVEL) && (features & FEATURE_COURIER); }
 
 static inline void features_write(uint8_t out[static FEATURES_FIELD_BYTES], uint32_t features, uint64_t now_ms) {
     uint64_t minutes = now_ms / MINUTE_MS;

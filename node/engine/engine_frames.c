@@ -1,6 +1,7 @@
 #include "node/engine/case_export/case_export.h"
 #include "node/engine/engine.h"
 #include "node/engine/backups/backups.h"
+#include "node/engine/restoring/heirs.h"
 #include "node/engine/trust/courier.h"
 #include "node/engine/trust/dials.h"
 #include "node/engine/trust/invitations.h"
@@ -154,6 +155,7 @@ void engine_on_key(struct engine *engine, const struct frame *frame) {
     case KEY_TAG_FILTER: tag_lists_signed(engine, which, data); break;
     case KEY_TAG_FORMER: courier_on_key(engine, which, frame); break;
     case KEY_TAG_EXPORT: case_export_signed(engine, which, data); break;
+    case KEY_TAG_HEIR: heirs_signed(engine, which, data); break;
     case KEY_TAG_TOKEN: engine->signing_away = why != OK; break;
     case KEY_TAG_RENEW: own_renewed(engine, refused ? bytes_of(NULL, 0) : frame->body); break;
     }

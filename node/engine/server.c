@@ -136,7 +136,8 @@ static enum err rights_good(struct engine *engine, struct client *client, const 
     const struct principal *principal = &client->principal;
     const bool of_role = (request->roles & principal->role) != 0;
     unsigned right = principal->role & BY_ENTITLED ? request_right(request) : 0;
-    const bool constituent = (principal->rights & RIGHT_FINDINGS) && strcmp(request->name, "notify rows") == 0;
+    const bool constituent = (principal->rights & RIGHT_FINDINGS) &&
+                             (strcmp(request->name, "notify rows") == 0 || strcmp(request->name, "node complete") == 0);
     if (principal->role == BY_API && !(principal->rights & RIGHT_QUERY) && !constituent) right = RIGHT_QUERY;
     char who[PRINCIPAL_TEXT_BYTES];
     if (of_role && (right & ~principal->rights) == 0)

@@ -259,6 +259,27 @@ def server_is_replaced(place):
 
 
 @story
+def copy_of_a_node_that_only_dials(place):
+    """Nobody can call the first node, so its copy calls the partner with that node's key. The first node keeps its link."""
+    a, b = Node(place, "agency.a", relayed=False, init=False), place.node("agency.b")
+    check_equal(a("init", "--agency", "agency.a", "--no-passphrase").code, OK, "an agency without an address")
+    place.path("agency.a.card", a("card").text)
+    check_equal(b("trust", "add", place.path("agency.a.card"), "--as", "agency.a", "--yes").code, OK, "is pinned")
+    a.trust(b)
+    a.start(), b.start()
+    b.publish_good(indicators("early", 2)[0], "TLP:GREEN", ["agency.a"])
+    must_hold(a, 2, 60, "and gets objects", a.log_tail)
+    check_equal(a("backup", place.path("copy")).code, OK, "it is backed up")
+    new = Node(place, "agency.a2", relayed=False, init=False)
+    added = new("node", "add", place.path("copy"), "--key", os.path.join(a.dir, "root.key"), "--listen", "tcp://127.0.0.1:%d" % new.port,
+                "--no-passphrase")
+    check_equal(added.code, OK, "a node is added from that", str(added))
+    new.start()
+    must(lambda: len(links(new)) == 2, 60, "both others link with it", new.log_tail, b.log_tail)
+    check("[link.down]" not in a.log(), "and the first node has lost no link", a.log_tail())
+
+
+@story
 def revoked(place):
     """A node is revoked at its sister: every link with it is closed everywhere, what it wrote stays, nothing more of it is taken."""
     a, b, c = place.mesh("agency.a", "agency.b", "agency.c")

@@ -164,4 +164,38 @@ def node_key(place):
           "without the PIN it does not start", str(result))
 
 
+@story
+def copies_of_a_node_with_a_token(place):
+    """No backup has the key. With --from the command signs the copy's claim in the token; otherwise the running node does."""
+    tokens = Tokens(place)
+    credentials = os.path.join(place.dir, "credentials")
+    os.mkdir(credentials)
+    tokens.write("pin", PINS["agency"] + "\n", credentials)
+    a, b = place.node("agency.a", init=False), place.node("agency.b")
+    a.env = dict(tokens.env, CREDENTIALS_DIRECTORY=credentials)
+    a.init("--node-key", url("agency", "node"))
+    a.trust(b)
+    b.trust(a)
+    place.start(a, b)
+    check_equal(a("backup", place.path("copy")).code, OK, "the node is backed up")
+    b.publish_good(indicators("since", 5)[0], "TLP:AMBER", [a])
+    must_hold(a, 5, 30, "objects arrive that the backup lacks", a.log_tail)
+
+    def add(name, *source):
+        node = place.node(name, init=False)
+        added = node("node", "add", *source, "--key", os.path.join(a.dir, "root.key"), "--no-passphrase", env=tokens.env)
+        check_equal(added.code, OK, "%s is added" % name, str(added))
+        return node, added.text
+
+    second, said = add("agency.a2", place.path("copy"))
+    check("trust update" in said, "the command asks for the one step that the missing key costs", said)
+    check_equal(a("trust", "update", place.path("new.card", second("card").text)).code, OK, "the first node takes the card")
+    second.start()
+    third, said = add("agency.a3", "--from", a.dir, *tokens.pins)
+    check("trust update" not in said, "with --from there is no such step", said)
+    third.start()
+    for node in second, third:
+        check_equal(len(node.caught_up().feed()), 5, "%s is complete, and has them" % node.name)
+
+
 main()

@@ -5,8 +5,9 @@ import os
 import signal
 import subprocess
 
-from lib import (LATELY, OK, PATIENCE, ROOT, bundle, check, check_equal, feed_id, indicator, indicators, main, must, skip,
-                 story, wait_until)
+import web
+from lib import (LATELY, OK, PATIENCE, REFUSED, ROOT, bundle, check, check_equal, feed_id, indicator, indicators, main, must,
+                 skip, story, wait_until)
 from versions import Version, released
 
 PARTNER = os.path.join(ROOT, "..", "shared", "partner", "partner.py")
@@ -158,6 +159,45 @@ def events_beside_the_last_release(place):
     old.upgrade()
     send(old, 0, 1)
     send(new, 1, 1)
+
+
+@story
+def later_node_of_the_last_release(place):
+    """It began empty. Its upgraded sibling carries out the recall that it hands on. After its own upgrade it honours the
+    restrictions that it was told, and its API calls nothing "all" or "none"."""
+    first, partner = Version(place, "first", released()), Version(place, "partner")
+    first.trust(partner)
+    partner.trust(first)
+    place.start(first, partner)
+
+    def send(node, value, tlp, *more):
+        return node("publish", "-", "--tlp", tlp, "--to", "partner", "--json", *more, input=value.encode())
+
+    must(lambda: send(first, "restricted.example", "red").code == OK, 60, "the first node publishes", first.log_tail)
+    early = send(first, "one.example\ntwo.example\n", "green").value["publication"]
+    must(lambda: partner("search", "two.example").code == OK, 60, "the partner has its publication")
+    later = Version(place, "later", released(), first)
+    later.start()
+    refuses = lambda: b"another of your nodes" in (said := send(later, "restricted.example", "green", "--dry-run")).out + said.err
+    must(refuses, 90, "the later node is told the restricted value", later.log_tail)
+    must(lambda: "added later" in later("matter", "list").text, 60, "and knows of its gap")
+    first.upgrade()
+    check_equal(later("publication", "recall", early, "--reason", "a mistake").code, OK, "it hands a recall on")
+    must(lambda: partner("search", "two.example").code != OK, 60, "which its upgraded sibling carries out", first.log_tail)
+
+    web.enable(later)
+    later.upgrade()
+    must(lambda: "problem-incomplete" in later("matter", "list").text, 60, "after its upgrade a matter says what it lacks")
+    check_equal((refuses(), send(later, "restricted.example", "green").code), (True, REFUSED), "it still refuses that value")
+    check_equal(send(later, "new.example", "green").code, OK, "and publishes others")
+    must(lambda: web.listens(later), 30, "its web process listens")
+    tool = web.Web(later, "tool", web.token(later, "tool", "--may", "query"), bearer=True)
+    asked = lambda path: tool("/api/v1" + path, Accept="application/json")
+    must(lambda: b"new.example" in asked("/objects").body, 30, "its API gives what it has", lambda: asked("/objects"))
+    absent = "/objects/" + indicator("absent.example")["id"]
+    check_equal([asked(path).status for path in ("/objects", "/publications", absent)], [203, 203, 503], "with 203, and 503 for what it has not")
+    check_equal(later("node", "complete", "--confirm").code, OK, "it is declared complete")
+    check_equal((asked("/objects").status, asked(absent).status), (200, 404), "then with 200 and 404")
 
 
 class Partner:

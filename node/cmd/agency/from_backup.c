@@ -113,7 +113,9 @@ static enum err heir_put(struct buf *out, struct restoring *restoring, uint64_t 
     const struct sign_key key = old_signing(restoring);
     struct heir heir = {.since_ms = since_ms};
     struct sign_subject subject;
-    if (restoring->old->prekey_count == 0 || !restoring->lost) return OK;
+    if (restoring->old->prekey_count == 0) return OK;
+    if (!restoring->lost && is_beside(restoring)) heirs_mark_put(out, &heir); /* the running sibling will sign it */
+    if (!restoring->lost) return OK;
     memcpy(heir.lost, restoring->lost->id, NODE_ID_BYTES);
     heir_subject(&subject, &heir, agency->id, restoring->adding.node.id);
     const enum err err = sign_key_make(heir.signature, &subject, &key);

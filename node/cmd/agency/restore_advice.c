@@ -105,6 +105,8 @@ void restore_sibling_tell(const struct invocation *invocation, const struct rest
     buf_put_text(&out, "\n  2. ");
     command_put(&out, invocation, facts->owner, "node complete");
     buf_put_text(&out, " says when it has caught up, and serves tools.\n");
+    if (!command_value(invocation, "from"))
+        buf_put_text(&out, "  3. Remove the backup from this machine: it has the other node's keys.\n");
     command_print_buf(&out);
     buf_free(&out);
 }

@@ -87,10 +87,23 @@ void slots_all_shared(struct engine *engine, struct audience *all) {
     state->looked_ms = engine_monotonic_ms(engine);
 }
 
+/* How often a node was added or revoked. A copy of a reader has that reader's secrets of open epochs. It may be unconfirmed, or
+   revoked before anything was sealed to it, and then the possible readers are the same as before it came. */
+static uint64_t nodes_changed(const struct engine *engine) {
+    uint64_t count = 0;
+    for (size_t i = 0; i < gossip_agency_count(engine->gossip); i++) {
+        const struct agency *agency = gossip_agency(engine->gossip, i);
+        for (size_t k = 0; k < agency->node_count; k++) count += 1u + agency->nodes[k].revoked;
+    }
+    return count;
+}
+
 void slots_all_bind(const struct engine *engine, struct audience *audience) {
-    uint8_t own[HASH_BYTES];
+    uint8_t own[HASH_BYTES], all[HASH_BYTES + 8];
     memcpy(own, audience->slots, sizeof own);
-    hash_derive(audience->slots, own, "comity-all-slots", bytes_of(slots_all_of(engine)->mark, HASH_BYTES));
+    memcpy(all, slots_all_of(engine)->mark, HASH_BYTES);
+    put_be64(all + HASH_BYTES, nodes_changed(engine));
+    hash_derive(audience->slots, own, "comity-all-slots", bytes_of(all, sizeof all));
 }
 
 /* --- checking the keys against the policy --- */

@@ -1,7 +1,10 @@
 #include "node/engine/policy/completeness.h"
 
 #include "gossip/codec/schema_table.h"
+#include "node/access/clients.h"
 #include "node/base/ids.h"
+#include "node/engine/policy/earlier_tools.h"
+#include "node/engine/policy/principals.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
 
@@ -11,17 +14,21 @@ const uint8_t *completeness_holder(const struct engine *engine) {
     return completeness_of(engine)->held && !node_is_complete(engine) ? completeness_of(engine)->holder : NULL;
 }
 
-bool completeness_serves(const struct engine *engine, uint64_t token) {
+bool completeness_serves(const struct engine *engine, uint64_t tool) {
     uint8_t mark[8];
-    put_be64(mark, token);
+    put_be64(mark, tool);
     return ids_have(bytes_of_buf(&completeness_of(engine)->served), mark, sizeof mark);
 }
 
-/* No release has recorded which hooks and live clients were reading here, so an upgrade cuts off none of them. */
 bool completeness_gets_all(const struct engine *engine, const struct principal *principal) {
+    const struct bytes name = bytes_of_text(principal->name);
     if (completeness_of(engine)->row.state != NODE_ADDED_LATER) return node_is_complete(engine);
-    if (principal->role & (BY_HOOK | BY_CLIENT)) return true;
-    return (principal->role & (BY_TOKEN | BY_API)) && completeness_serves(engine, principal->group_names);
+    if (principal->role & (BY_TOKEN | BY_API)) return completeness_serves(engine, principal->group_names);
+    const struct hook *hook = principal->role == BY_HOOK ? principals_hook(engine, name) : NULL;
+    const struct live_client *client =
+        principal->role == BY_CLIENT ? live_clients_of_name(principals_client_list(engine), name) : NULL;
+    return (hook && completeness_serves(engine, tool_mark_hook(hook))) ||
+           (client && completeness_serves(engine, tool_mark_client(client)));
 }
 
 bool completeness_shuts(const struct engine *engine) {

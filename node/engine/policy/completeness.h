@@ -31,7 +31,7 @@ struct completeness_row {
     enum completeness_state state;
     uint64_t before_ms;      /* older objects never came here, even if the node counts as complete by now; 0: all did */
     uint64_t complete_nodes; /* a bit for each own node that has everything, in the order of the chain */
-    struct bytes served;     /* the tokens that are served on, each as its group_owner_token of 8 bytes */
+    struct bytes served;     /* the tools that are served on, 8 bytes each: a group_owner_token, or a mark of earlier_tools.h */
 };
 SCHEMA_FOR(completeness_row);
 
@@ -54,8 +54,8 @@ enum err completeness_admit(const struct engine *engine, struct client *client) 
 const char *completeness_barred(const struct engine *engine);
 /* An unrevoked sibling that may have the older objects which this node lacks; null: none has, or it lacks none. */
 const uint8_t *completeness_holder(const struct engine *engine);
-/* Is this token served on? */
-bool completeness_serves(const struct engine *engine, uint64_t token);
+/* Is the tool with this mark served on? */
+bool completeness_serves(const struct engine *engine, uint64_t tool);
 /* Is this principal answered as by a complete node? */
 bool completeness_gets_all(const struct engine *engine, const struct principal *principal);
 

@@ -16,8 +16,8 @@ static uint64_t mark_of(const char *kind, struct bytes identity) {
 }
 
 static uint64_t token_of(const struct token *token) { return mark_of("token", bytes_of(token->hash, sizeof token->hash)); }
-static uint64_t client_of(const struct live_client *client) { return mark_of("client", bytes_of(client->key, sizeof client->key)); }
-static uint64_t hook_of(const struct hook *hook) { return mark_of("hook", bytes_of_text(hook->name)); }
+uint64_t tool_mark_client(const struct live_client *client) { return mark_of("client", bytes_of(client->key, sizeof client->key)); }
+uint64_t tool_mark_hook(const struct hook *hook) { return mark_of("hook", bytes_of_text(hook->name)); }
 
 /* --- the first start --- */
 
@@ -28,8 +28,7 @@ static enum err file_read(struct buf *out, const struct engine *engine, const ch
     return err == ERR_NOT_FOUND ? OK : err;
 }
 
-/* Appends the marks of all tools. An error: those of a file that cannot be read are missing. */
-static enum err marks_gather(struct buf *out, const struct engine *engine) {
+enum err tool_marks_gather(struct buf *out, const struct engine *engine) {
     struct hook_file *hooks = calloc(1, sizeof *hooks);
     struct tokens tokens = {0};
     struct live_clients clients = {0};
@@ -44,9 +43,9 @@ static enum err marks_gather(struct buf *out, const struct engine *engine) {
              (file.size == 0 || hook_file_parse(hooks, bytes_of_buf(&file), DIR_HOOKS, NULL) == OK);
     for (size_t i = 0; i < tokens.count; i++)
         if (tokens.items[i].routes == 0) buf_put_u64(out, token_of(&tokens.items[i]));
-    for (size_t i = 0; i < clients.count; i++) buf_put_u64(out, client_of(&clients.items[i]));
+    for (size_t i = 0; i < clients.count; i++) buf_put_u64(out, tool_mark_client(&clients.items[i]));
     for (size_t i = 0; i < hooks->count; i++)
-        if (hooks->hooks[i].name) buf_put_u64(out, hook_of(&hooks->hooks[i]));
+        if (hooks->hooks[i].name) buf_put_u64(out, tool_mark_hook(&hooks->hooks[i]));
     tokens_free(&tokens);
     live_clients_free(&clients);
     hook_file_free(hooks);
@@ -65,7 +64,7 @@ enum err earlier_tools_load(struct engine *engine) {
     if (err == OK) err = rows_get(engine->store, ROW_KEY(ROW_CONVERTED), NULL, &converted);
     if (err != OK) return err;
     /* A damaged file admits nobody, and the log says so. The next start tries again. */
-    if ((ran || converted) && marks_gather(marks, engine) != OK) return buf_result(marks);
+    if ((ran || converted) && tool_marks_gather(marks, engine) != OK) return buf_result(marks);
     struct store_batch *batch = store_batch_new(engine->store);
     rows_put(batch, ROW_KEY(ROW_EARLIER_TOOLS), bytes_of_buf(marks));
     store_commit(engine->store, batch, 0);
@@ -84,5 +83,5 @@ static bool has(const struct engine *engine, uint64_t mark) {
 }
 
 bool earlier_token(const struct engine *engine, const struct token *token) { return has(engine, token_of(token)); }
-bool earlier_client(const struct engine *engine, const struct live_client *client) { return has(engine, client_of(client)); }
-bool earlier_hook(const struct engine *engine, const struct hook *hook) { return has(engine, hook_of(hook)); }
+bool earlier_client(const struct engine *engine, const struct live_client *client) { return has(engine, tool_mark_client(client)); }
+bool earlier_hook(const struct engine *engine, const struct hook *hook) { return has(engine, tool_mark_hook(hook)); }

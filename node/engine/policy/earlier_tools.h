@@ -22,6 +22,11 @@ MODULE_STATE(earlier_tools);
 enum err earlier_tools_load(struct engine *engine) MUST_USE;
 void earlier_tools_free(struct engine *engine);
 
+/* Appends a mark of 8 bytes for each tool that the node's files name now. An error: those of a file that cannot be read are missing. */
+enum err tool_marks_gather(struct buf *out, const struct engine *engine) MUST_USE;
+uint64_t tool_mark_client(const struct live_client *client);
+uint64_t tool_mark_hook(const struct hook *hook);
+
 bool earlier_token(const struct engine *engine, const struct token *token);
 bool earlier_client(const struct engine *engine, const struct live_client *client);
 bool earlier_hook(const struct engine *engine, const struct hook *hook);

@@ -2,10 +2,12 @@
 
 #include "crypto/units.h"
 #include "node/access/access_files.h"
+#include "node/access/clients.h"
 #include "node/base/moment.h"
 #include "node/engine/exchange/reply.h"
 #include "node/engine/memory/memory_sync.h"
 #include "node/engine/policy/agreements.h"
+#include "node/engine/policy/earlier_tools.h"
 #include "node/engine/policy/group_names.h"
 #include "node/engine/policy/principals.h"
 #include "node/engine/policy/token_uses.h"
@@ -17,6 +19,7 @@
 #include "node/engine/restoring/later_node.h"
 #include "node/engine/siblings/shared_access.h"
 #include "node/engine/restoring/recovery.h"
+#include "node/hook/settings/hook_file.h"
 
 #include <string.h>
 
@@ -52,6 +55,9 @@ static void first_judge(struct engine *engine) {
     completeness->row.state = NODE_ADDED_LATER;
     for (const struct token_use *use = token_uses_of(engine)->rows; use < token_uses_of(engine)->rows + TOKENS_MAX; use++)
         if (use->token != 0) buf_put_u64(&completeness->served, use->token);
+    /* No release has recorded which hooks and live clients were reading here, so all that exist now count. */
+    if (tool_marks_gather(&completeness->served, engine) != OK)
+        engine_notice(engine, "a file of hooks or live clients cannot be read: they are not served until this node is complete");
 }
 
 enum err completing_load(struct engine *engine) {
@@ -165,15 +171,22 @@ static void copying_tell(struct engine *engine, struct matter *matter) {
 
 static void lacking_tell(struct engine *engine, struct matter *matter, const uint8_t *holder) {
     const struct tokens *tokens = principals_token_list(engine);
+    const struct live_clients *clients = principals_client_list(engine);
+    const struct hook *hook;
     struct short_names served = {0};
     char hex[9], moment[MOMENT_TEXT_BYTES];
     for (size_t i = 0; tokens && i < tokens->count; i++)
         if (completeness_serves(engine, group_owner_token(tokens->items[i].hash)))
             short_names_add(&served, tokens->items[i].name, NAMES_BYTES);
+    for (size_t i = 0; clients && i < clients->count; i++)
+        if (completeness_serves(engine, tool_mark_client(&clients->items[i])))
+            short_names_add(&served, clients->items[i].name, NAMES_BYTES);
+    for (size_t i = 0; (hook = principals_hook_at(engine, i)); i++)
+        if (completeness_serves(engine, tool_mark_hook(hook))) short_names_add(&served, bytes_of_text(hook->name), NAMES_BYTES);
     hex_encode(hex, bytes_of(holder, 4));
     moment_text(moment, completeness_of(engine)->row.before_ms);
     matter_cause(matter, "node.incomplete",
-                 "this node lacks the objects from before %.10s, which node %s has, and refuses block lists. Tokens that still get "
+                 "this node lacks the objects from before %.10s, which node %s has, and refuses block lists. Tools that still get "
                  "short ones: %s. Replace it: wait for its outbox, export its ledger, add a node from that one's backup, and "
                  "revoke this one. Or declare it complete",
                  moment, hex, short_names_end(&served));

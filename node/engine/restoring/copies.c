@@ -89,7 +89,7 @@ bool copy_caught_up(struct engine *engine) {
             if (!has_unopened(engine, node)) continue;
             any = true;
             copies->waits = !gaps_answered(engine, node->id);
-            memcpy(copies->awaited, node->id, NODE_ID_BYTES);
+            memcpy(copies->awaited, gaps_unsigned(engine) ? restored_of(engine)->note.lost : node->id, NODE_ID_BYTES);
         }
     }
     if (copies->waits || copies->answered_ms == 0) copies->answered_ms = now_ms;

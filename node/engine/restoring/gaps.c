@@ -77,12 +77,17 @@ static bool row_raise(struct gaps *gaps, const uint8_t *node_id, enum gap gap) {
     return true;
 }
 
-void gaps_begin(struct engine *engine, const struct heir *heir) {
+void gaps_begin(struct engine *engine, struct store_batch *batch, const struct heir *heir) {
     struct gaps *gaps = gaps_of(engine);
     gaps->restored_ms = engine_wall_ms(engine);
     gaps->heir = *heir;
-    gaps->ask_ms = engine_monotonic_ms(engine) + LOOK_MS;
-    gaps_keep(engine, NULL);
+    gaps->ask_ms = engine_monotonic_ms(engine) + (heirs_is_unsigned(heir) ? 0 : LOOK_MS);
+    gaps->pause_ms = 0;
+    gaps_keep(engine, batch);
+}
+
+bool gaps_unsigned(const struct engine *engine) {
+    return gaps_of(engine)->restored_ms != 0 && heirs_is_unsigned(&gaps_of(engine)->heir);
 }
 
 void gaps_take(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
@@ -145,7 +150,7 @@ static bool agency_ask(struct engine *engine, const struct agency *agency) {
         if (node->revoked || node_is_basic(engine, node->id)) continue; /* each question would stay in the log */
         if ((!open && row_of(gaps_of(engine), node->id)) || !gossip_log_find(engine->gossip, node->id, &log) || !log.linked)
             continue;
-        asked |= heirs_tell(engine, &gaps_of(engine)->heir, agency, node->id) == OK;
+        asked |= heirs_tell(engine, NULL, &gaps_of(engine)->heir, agency, node->id) == OK;
     }
     return asked;
 }
@@ -173,8 +178,9 @@ void gaps_work(struct engine *engine) {
         gaps->pause_ms = 0;
     }
     if (now_ms < gaps->ask_ms) return;
-    bool asked = false;
-    for (size_t i = 1; i < gossip_agency_count(engine->gossip); i++) asked |= agency_ask(engine, gossip_agency(engine->gossip, i));
+    bool asked = gaps_unsigned(engine) && heirs_ask(engine, &gaps->heir);
+    for (size_t i = 1; i < gossip_agency_count(engine->gossip) && !gaps_unsigned(engine); i++)
+        asked |= agency_ask(engine, gossip_agency(engine->gossip, i));
     if (!asked) return;
     gaps->pause_ms = MIN(MAX(4 * gaps->pause_ms, LOOK_MS), PAUSE_MAX_MS);
     gaps->ask_ms = now_ms + gaps->pause_ms;

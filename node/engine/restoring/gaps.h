@@ -49,7 +49,8 @@ enum err gaps_load(struct engine *engine) MUST_USE;
 void gaps_free(struct engine *engine);
 void gaps_work(struct engine *engine);
 void gaps_matters(struct engine *engine, const struct matter_visitor *visitor);
-void gaps_begin(struct engine *engine, const struct heir *heir);
+void gaps_begin(struct engine *engine, struct store_batch *batch, const struct heir *heir);
+bool gaps_unsigned(const struct engine *engine); /* does the claim wait for the sibling's signature (heirs.h)? */
 statement_handler gaps_take;
 /* Has this node answered the claim? */
 bool gaps_answered(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);

@@ -4,16 +4,20 @@
 #include "crypto/verify.h"
 #include "node/engine/runtime/rows.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/ownlog/node_levels.h"
 #include "node/engine/restoring/gaps.h"
 #include "node/engine/restoring/late_epochs.h"
 #include "node/engine/recall/recalls.h"
 #include "node/engine/recall/receipts/receipts.h"
 #include "node/engine/restoring/restored.h"
 
+#include <sodium.h>
 #include <string.h>
 
-#define ROW_BYTES (8 + NODE_ID_BYTES)
-#define MARK      "heir "
+#define ROW_BYTES   (8 + NODE_ID_BYTES)
+#define MARK        "heir "
+#define PROOF_BYTES 8  /* at the front of an unsigned claim's signature */
+#define SINCE_BITS  48 /* of a tag for the key process; the bits above have the heir's place in the chain */
 
 /* --- at the restored node --- */
 
@@ -37,7 +41,7 @@ bool heirs_mark_read(struct heir *heir, const char *mark) {
            heir_read(heir, bytes_of(text, size));
 }
 
-enum err heirs_tell(struct engine *engine, const struct heir *heir, const struct agency *agency,
+enum err heirs_tell(struct engine *engine, struct store_batch *batch, const struct heir *heir, const struct agency *agency,
                     const uint8_t node_id[static NODE_ID_BYTES]) {
     const struct statement statement = {.type = HEIR_TYPE,
                                         .schema = heir_schema(),
@@ -48,23 +52,67 @@ enum err heirs_tell(struct engine *engine, const struct heir *heir, const struct
                                         .carriage = CARRIAGE_RELAY,
                                         .over_link = true,
                                         .node_id = node_id};
-    return statement_publish(engine, NULL, &statement);
+    return statement_publish(engine, batch, &statement);
 }
 
-void heirs_announce(struct engine *engine, const struct heir *heir) {
+void heirs_announce(struct engine *engine, struct store_batch *batch, const struct heir *heir) {
     enum err err = OK;
-    gaps_begin(engine, heir);
+    gaps_begin(engine, batch, heir);
+    if (heirs_is_unsigned(heir)) return;
     for (size_t i = 0; err == OK && i < gossip_agency_count(engine->gossip); i++) {
         const struct agency *agency = gossip_agency(engine->gossip, i);
         for (size_t k = 0; err == OK && k < agency->node_count; k++) {
             const struct agency_node *node = &agency->nodes[k];
             const bool lost = !restored_of(engine)->note.beside && memcmp(node->id, heir->lost, NODE_ID_BYTES) == 0;
             if (node->revoked || lost || memcmp(node->id, engine->node_id, NODE_ID_BYTES) == 0) continue;
-            err = heirs_tell(engine, heir, agency, node->id);
+            err = heirs_tell(engine, batch, heir, agency, node->id);
         }
     }
     if (err != OK && err != ERR_NOT_FOUND)
         engine_notice(engine, "cannot ask all partners for the epochs that they sealed to the lost node: %s", err_text(err));
+}
+
+/* --- a claim that the running sibling signs --- */
+
+bool heirs_is_unsigned(const struct heir *heir) { return sodium_is_zero(heir->signature + PROOF_BYTES, SIGN_BYTES - PROOF_BYTES); }
+
+/* Only a node with the sibling's store key, which comes from its backup, can compute this. */
+static void proof_make(uint8_t out[static PROOF_BYTES], const struct engine *engine, const struct sign_subject *subject) {
+    put_be64(out, store_id_mark(engine->store, bytes_of(subject->hash, sizeof subject->hash)));
+}
+
+bool heirs_ask(struct engine *engine, const struct heir *heir) {
+    struct heir asked = *heir;
+    struct sign_subject subject;
+    struct gossip_log_view log;
+    memcpy(asked.lost, restored_of(engine)->note.lost, NODE_ID_BYTES);
+    if (!node_has_level(engine, asked.lost) || !gossip_log_find(engine->gossip, asked.lost, &log) || !log.linked) return false;
+    heir_subject(&subject, &asked, engine->agency_id, engine->node_id);
+    proof_make(asked.signature, engine, &subject);
+    return heirs_tell(engine, NULL, &asked, gossip_agency(engine->gossip, 0), asked.lost) == OK;
+}
+
+static void claim_sign(struct engine *engine, const struct heir *heir, const uint8_t node_id[static NODE_ID_BYTES]) {
+    const struct agency *own = gossip_agency(engine->gossip, 0);
+    const struct agency_node *copy = agency_node_find(own, node_id);
+    struct sign_subject subject;
+    uint8_t proof[PROOF_BYTES];
+    if (!copy || copy->revoked || memcmp(heir->lost, engine->node_id, NODE_ID_BYTES) != 0 || heir->since_ms >> SINCE_BITS) return;
+    heir_subject(&subject, heir, own->id, node_id);
+    proof_make(proof, engine, &subject);
+    if (sodium_memcmp(proof, heir->signature, sizeof proof) != 0) return;
+    engine_sign(engine, key_tag(KEY_TAG_HEIR, (uint64_t)(copy - own->nodes) << SINCE_BITS | heir->since_ms), &subject);
+}
+
+/* The copy asks again if no answer comes. */
+void heirs_signed(struct engine *engine, uint64_t which, const uint8_t *signature) {
+    const struct agency *own = gossip_agency(engine->gossip, 0);
+    struct heir heir = {.since_ms = which & ((UINT64_C(1) << SINCE_BITS) - 1)};
+    if (!signature || which >> SINCE_BITS >= own->node_count) return;
+    memcpy(heir.lost, engine->node_id, NODE_ID_BYTES);
+    memcpy(heir.signature, signature, SIGN_BYTES);
+    const enum err err = heirs_tell(engine, NULL, &heir, own, own->nodes[which >> SINCE_BITS].id);
+    if (err != OK) engine_notice(engine, "a new node of this agency cannot be sent its claim: %s", err_text(err));
 }
 
 /* --- at the nodes that sealed epochs to the lost node --- */
@@ -91,6 +139,15 @@ void heirs_take(struct engine *engine, struct store_batch *batch, const struct s
     struct heir heir;
     uint8_t row[ROW_BYTES];
     if (!agency || !heir_read(&heir, seen->item->text)) return;
+    const bool own = agency == gossip_agency(engine->gossip, 0);
+    if (own && heirs_is_unsigned(&heir)) {
+        claim_sign(engine, &heir, seen->node_id);
+        return;
+    }
+    if (own && gaps_unsigned(engine) && is_claim_of(agency, &heir, engine->node_id)) {
+        heirs_announce(engine, batch, &heir);
+        return;
+    }
     if (!is_claim_of(agency, &heir, seen->node_id)) {
         engine->counters.blocks_bad += !is_claim_of_any(agency, &heir);
         return;

@@ -148,7 +148,7 @@ void recovery_tick(struct engine *engine, uint64_t monotonic_ms) {
     if (briefing_complete(engine, &linked)) briefing_end(engine);
     if (linked && monotonic_ms < recovery_of(engine)->asked_ms + BRIEFING_MS) return;
     struct heir heir;
-    if (heir_load(&heir, engine)) heirs_announce(engine, &heir);
+    if (heir_load(&heir, engine)) heirs_announce(engine, NULL, &heir);
     lost_epochs_begin(engine);
     store_wait(engine->store);
     const enum err err = mark_remove(engine);

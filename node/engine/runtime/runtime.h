@@ -52,7 +52,8 @@ enum key_tag {
     KEY_TAG_TOKEN = 10,
     KEY_TAG_FILTER = 11,
     KEY_TAG_FORMER = 12,
-    KEY_TAG_EXPORT = 13
+    KEY_TAG_EXPORT = 13,
+    KEY_TAG_HEIR = 14
 };
 static inline uint64_t key_tag(enum key_tag purpose, uint64_t which) { return (uint64_t)purpose << 56 | which; }
 

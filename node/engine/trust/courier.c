@@ -3,6 +3,7 @@
 #include "crypto/secret.h"
 #include "crypto/units.h"
 #include "node/base/dir.h"
+#include "node/engine/ownlog/node_levels.h"
 #include "node/engine/restoring/restored.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/trust/dials.h"
@@ -16,6 +17,7 @@
 #define LOOK_MS     250   /* for a node that refuses this one, in the first minute and while a call is under way */
 #define PASS_MS     15000 /* between two passes over all nodes, after one in which a call was made */
 #define LISTEN_MS   90000 /* for one node: it dials at least every 38 s, and its first dial only announces it */
+#define RESORT_MS   30000 /* after a start, until a copy calls nodes of level 0 */
 #define KEEP_MS     DAY_MS
 #define WAIT_MS     300000 /* for a node that only dials out, before a person is asked */
 #define NAMES_BYTES 100
@@ -112,15 +114,13 @@ static bool refuses_both(const struct courier *courier, const uint8_t *agency_id
     return false;
 }
 
-/* A call to a third node would replace the link that a running sibling has with it. So its copy calls that sibling, and the others
-   only if it cannot be reached. */
+/* At a node of level 0, a call replaces the link of the sibling that this node was copied from, until that dials again. So such a
+   node is called only if nobody else has taken the chain. */
 static bool may_call(const struct engine *engine, const struct agency_node *node) {
     const struct restored_note *note = &restored_of(engine)->note;
-    const struct agency_node *sibling = note->beside ? agency_node_find(gossip_agency(engine->gossip, 0), note->lost) : NULL;
-    if (!sibling || sibling->endpoint_count == 0) return node != sibling && restored_other_node(engine, node);
-    const struct attempt *attempt = attempts_find(&engine->attempts, sibling->curve_public);
-    const bool silent = attempt && attempt->failing_ms != 0 && attempt->reach != REACH_NOT_ADMITTED;
-    return restored_other_node(engine, node) && (node == sibling || silent || refuses_both(courier_of(engine), engine->agency_id));
+    if (!restored_other_node(engine, node)) return false;
+    return !note->beside || memcmp(node->id, note->lost, NODE_ID_BYTES) == 0 || node_has_level(engine, node->id) ||
+           engine_monotonic_ms(engine) >= engine->started_monotonic_ms + RESORT_MS;
 }
 
 /* Goes on with a pass over all nodes, until `begin` has begun a call. */
@@ -167,7 +167,7 @@ void courier_work(struct engine *engine) {
     call_next(engine, &courier->out, dial_begin);
     if (inviting(engine))
         courier->in.step = CALL_NONE;
-    else
+    else if (!restored_of(engine)->note.beside) /* a running sibling keeps its address */
         call_next(engine, &courier->in, listen_begin);
     engine_wake_at(engine, now_ms + (now_ms < engine->started_monotonic_ms + CALL_MS ? LOOK_MS : PASS_MS));
 }

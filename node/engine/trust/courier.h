@@ -7,7 +7,8 @@
 
    If b's chain has nodes or revocations that the backup lacks, nothing is sent, since the new chain might overrule them.
 
-   A copy of a running sibling (restoring/copies.h) calls that sibling with its own key, and forgets the key at its first link.
+   A copy of a running sibling (restoring/copies.h) calls that sibling too. It asks for a link that carries only chains,
+   which leaves the sibling's links alone, and forgets the key at its own first link.
 
    The key's file is deleted at the first link under the new key. The key stays in memory for the agencies that were not heard yet,
    for a day at most, because they may have no link with that first one. */

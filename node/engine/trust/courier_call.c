@@ -21,7 +21,7 @@ void courier_greet(struct engine *engine, struct courier_call *call) {
     uint8_t features[FEATURES_FIELD_BYTES];
     struct buf message = {0};
     random_bytes(&engine->random, call->link.nonce, sizeof call->link.nonce);
-    features_write(features, FEATURES_HERE, engine_wall_ms(engine));
+    features_write(features, FEATURES_HERE | (restored_of(engine)->note.beside ? FEATURE_COURIER : 0), engine_wall_ms(engine));
     wire_hello(&message, engine->agency_id, restored_of(engine)->note.lost, call->link.nonce, features);
     say(engine, call, &message);
 }

@@ -53,11 +53,22 @@ static enum err complete_take(void *complete, const struct frame *frame) {
     return OK;
 }
 
+static bool is_of(const struct api_subject *subject, const struct api_operation *operation) {
+    for (const struct api_operation *each = subject->operations; each->id; each++)
+        if (each == operation) return true;
+    return false;
+}
+
+static bool reads_objects(const struct api_operation *operation) {
+    if (is_of(&api_reading, operation) || operation == &api_findings_csv) return true;
+    return (is_of(&api_publishing, operation) || is_of(&api_findings, operation) || is_of(&api_topics, operation)) &&
+           strcmp(operation->method, "GET") == 0;
+}
+
 /* Has the operation read objects at a node that lacks some? Its "not found" is then a refusal. */
 static bool read_incomplete(struct api_call *call) {
-    bool reads = false, complete = false;
-    for (const struct api_operation *each = api_reading.operations; each->id; each++) reads |= each == call->operation;
-    if (!reads || (call->status != 0 && call->status != MHD_HTTP_NOT_FOUND)) return false;
+    bool complete = false;
+    if (!reads_objects(call->operation) || (call->status != 0 && call->status != MHD_HTTP_NOT_FOUND)) return false;
     if (!api_ask(call, QUESTION_OF(BACKUPS, ask_verb, &(struct ask_verb){asked_text("complete")}, .part = complete_take,
                                    .context = &complete)) ||
         complete)

@@ -1,6 +1,7 @@
 #define _GNU_SOURCE /* memmem */
 /* Hit/no-hit between agencies: what hits, what each side gets to see, budgets, erasure, deconfliction and the audit. All people are
    invented. */
+#include "tests/world/helpers/restoring.h"
 #include "tests/world/helpers/askers.h"
 #include "tests/world/parts.h"
 
@@ -367,6 +368,19 @@ static void test_budget_of_an_agency(void **state) {
     world_close(world);
 }
 
+/* A node that lacks objects says neither yes nor no. */
+static void test_an_incomplete_node_does_not_answer(void **state) {
+    struct world *world = *state = pair_open(2, 379, "{iban: 24}");
+    const size_t empty = begun_empty(world, B);
+    world_must(world, empty, "hit answer-here");
+    world_run(world, MINUTE);
+    world_sleep(world, DAY); /* on its first day it has no budget */
+    assert_int_equal(ask(world, A, OTHER_IBAN), UNANSWERED);
+    world_must(world, empty, "node complete --confirm");
+    assert_int_equal(ask(world, A, OTHER_IBAN), NO_HIT);
+    world_close(world);
+}
+
 /* The backup knows of no question, so the restored node answers none on its first day. */
 static void test_budget_after_a_restore(void **state) {
     struct world *world = *state = pair_open(2, 377, "{iban: 8}");
@@ -548,6 +562,7 @@ int main(void) {
         world_test(test_dishonest_holder),
         world_test(test_budget_of_an_agency),
         world_test(test_budget_after_a_restore),
+        world_test(test_an_incomplete_node_does_not_answer),
         world_test(test_keys),
         world_test(test_audit),
         world_test(test_both_learn),

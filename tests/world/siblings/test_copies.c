@@ -1,6 +1,11 @@
 /* A further node begins as a copy of a sibling, and one that lacks objects never answers as if it had them all. */
 #include "node/access/access_files.h"
 #include "node/base/dir.h"
+#include "node/engine/policy/completeness.h"
+#include "node/engine/policy/principals.h"
+#include "node/engine/restoring/gaps.h"
+#include "node/engine/restoring/heirs.h"
+#include "node/engine/restoring/restored.h"
 #include "node/engine/runtime/rows.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/siblings/shared_access.h"
@@ -120,6 +125,57 @@ static void test_jobs_stay_with_the_sibling(void **state) {
     world_close(world);
 }
 
+/* The number of the epoch under which the node seals a new value. */
+static uint64_t epoch_now(struct world *world, size_t node, const char *value, const char *to) {
+    struct engine *engine = world->nodes[node].engine;
+    struct gossip_log_view log;
+    struct buf bytes = {0};
+    struct entry entry;
+    struct block_body body;
+    bool verified;
+    world_publish(world, node, value, "amber", to);
+    assert_true(gossip_log_find(engine->gossip, engine->node_id, &log));
+    assert_int_equal(store_entry(engine->store, engine->node_id, log.head, &bytes, &verified), OK);
+    assert_true(entry_parse(&entry, bytes_of_buf(&bytes)) == OK && block_body_read(&body, entry.body) == OK);
+    buf_free(&bytes);
+    return body.epoch_seq;
+}
+
+/* The copy has the secrets of the epochs that were open. After its revocation, all have the same readers as before it came. */
+static void test_a_revoked_copy_opens_nothing_new(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 8);
+    world_run(world, MINUTE);
+    const uint64_t ours = epoch_now(world, A, "ours.example", "b"), theirs = epoch_now(world, B, "theirs.example", "a");
+    assert_int_equal(epoch_now(world, B, "same.example", "a"), theirs);
+    world_run(world, MINUTE);
+    const size_t copy = world_join(world, "--from %s", world_dir(world, A));
+    world_start(world, copy);
+    world_run(world, MINUTE);
+    world_must(world, A, "node revoke %s", id_of(world, copy));
+    world_run(world, MINUTE);
+    assert_int_not_equal(epoch_now(world, A, "ours-since.example", "b"), ours);
+    assert_int_not_equal(epoch_now(world, B, "theirs-since.example", "a"), theirs);
+    world_close(world);
+}
+
+/* Whoever has A's transport key may call A. What it sends costs A no link with others. */
+static void test_a_call_under_the_own_key_ends_no_link(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 9);
+    struct engine *engine = world->nodes[A].engine;
+    struct event up = {.kind = EVENT_LINK_UP, .link_up.link = 1000000};
+    struct event junk = {.kind = EVENT_MESSAGE, .message = {.link = 1000000, .bytes = bytes_of_text("no message")}};
+    memcpy(up.link_up.curve_public, gossip_agency(engine->gossip, 0)->nodes[0].curve_public, CURVE_KEY_BYTES);
+    engine_must_step(engine, &up);
+    engine_must_step(engine, &junk);
+    world_run(world, 5 * SECOND);
+    world_publish(world, B, "after.example", "green", "a");
+    world_run(world, 5 * SECOND);
+    assert_true(world_finds(world, A, "after.example"));
+    world_close(world);
+}
+
 static size_t count_of(const char *text, const char *word) {
     size_t count = 0;
     for (const char *at = text; (at = strstr(at, word)); at++) count++;
@@ -177,6 +233,8 @@ static void test_an_empty_node_fails_closed(void **state) {
     buf_free(&values);
     assert_int_equal(world_ask(world, empty, "search new.example"), 0);
     assert_int_equal(world_ask(world, empty, "search old.example"), 5);
+    assert_int_equal(world_ask(world, empty, "show old.example"), 5);
+    assert_int_equal(world_ask(world, empty, "related old.example"), 5);
     assert_int_equal(world_ask(world, empty, "export list"), 5);
     assert_string_equal(world_said(world), "new.example\n");
     world_refused(world, empty, "which values are restricted", "publish %s --tlp green --to b",
@@ -188,6 +246,23 @@ static void test_an_empty_node_fails_closed(void **state) {
     world_run(world, SECOND);
     assert_int_equal(listed(world, empty, "wall"), 1);
     assert_int_equal(world_ask(world, empty, "search old.example"), 1);
+    world_close(world);
+}
+
+/* A signs a claim to its epochs only for a node that has its backup. */
+static void test_only_a_copy_gets_a_claim_signed(void **state) {
+    (void)state;
+    struct world *world = world_open(1, 10);
+    const size_t copy = world_join(world, "--from %s", world_dir(world, A));
+    world_start(world, copy);
+    const size_t nodes[] = {copy, begun_empty(world, A)};
+    for (size_t i = 0; i < 2; i++) {
+        struct engine *engine = world->nodes[nodes[i]].engine;
+        memcpy(restored_of(engine)->note.lost, world->nodes[A].engine->node_id, NODE_ID_BYTES);
+        heirs_announce(engine, NULL, &(struct heir){.since_ms = world_now_ms(world) - DAY});
+        world_run(world, MINUTE);
+        assert_int_equal(gaps_unsigned(engine), nodes[i] != copy);
+    }
     world_close(world);
 }
 
@@ -209,6 +284,15 @@ static void test_the_last_complete_node_stays(void **state) {
     world_close(world);
 }
 
+static bool client_is_served(struct world *world, size_t node, const char *name) {
+    struct principal client = {.role = BY_CLIENT};
+    struct buf told = {0};
+    (void)snprintf(client.name, sizeof client.name, "%s", name);
+    principals_clients(world->nodes[node].engine, &told);
+    buf_free(&told);
+    return completeness_gets_all(world->nodes[node].engine, &client);
+}
+
 /* The store of a node that release 0.7.0 added: it has no word on its completeness, but on when each node stored its first item. */
 static void test_an_upgrade_cuts_off_no_tool(void **state) {
     (void)state;
@@ -217,6 +301,7 @@ static void test_an_upgrade_cuts_off_no_tool(void **state) {
     struct world *world = with_empty_node(7, &later);
     struct engine *engine = world->nodes[later].engine;
     (void)listed(world, later, "wall");
+    world_must(world, later, "client add siem %s", "Yne@$w-vo<fVvi]a<NY6T1ed:M$fCG*[IaLV{hID");
     put_be64(since, world_now_ms(world) - 2 * HOUR);
     access_say(engine, ACCESS_HISTORY, bytes_of(world->nodes[A].engine->node_id, NODE_ID_BYTES), bytes_of(since, sizeof since),
                false);
@@ -229,7 +314,10 @@ static void test_an_upgrade_cuts_off_no_tool(void **state) {
         world_run(world, MINUTE);
         assert_int_equal(listed(world, later, "wall"), 1);
         assert_int_equal(listed(world, later, "idle"), -1);
-        assert_true(says(world, later, "matter show problem-incomplete", "short ones: wall."));
+        if (starts == 0) world_must(world, later, "client add newer %s", "rq:rM>}U?@Lns47E1%kR.o@n%FcmmsL/@{H8]yf7");
+        assert_true(client_is_served(world, later, "siem"));
+        assert_false(client_is_served(world, later, "newer"));
+        assert_true(says(world, later, "matter show problem-incomplete", "short ones: wall, siem."));
         world_publish(world, later, starts == 0 ? "own.example" : "more.example", "amber", "b");
         world_must(world, later, "recall %s --reason wrong", world_id(world, later, starts == 0 ? "own.example" : "more.example"));
         world_stop(world, later);
@@ -242,6 +330,9 @@ int main(void) {
         world_test(test_no_list_is_short),
         world_test(test_a_silent_partner_is_named),
         world_test(test_jobs_stay_with_the_sibling),
+        world_test(test_a_revoked_copy_opens_nothing_new),
+        world_test(test_a_call_under_the_own_key_ends_no_link),
+        world_test(test_only_a_copy_gets_a_claim_signed),
         world_test(test_nothing_counts_twice),
         world_test(test_an_empty_node_fails_closed),
         world_test(test_the_last_complete_node_stays),

@@ -18,7 +18,8 @@ BROKEN = (OSError, http.client.HTTPException)
 class Refusal(Exception):
     """The node did not do it. Decide by `id` and `values`; `detail` is for people.
 
-    An error that is not the API's own, such as a proxy's or the stream's, has the id "http." and its status."""
+    An error that is not the API's own, such as a proxy's or the stream's, has the id "http." and its status.
+    A node that lacks objects of its agency answers with 203: the id is then "node.incomplete", and `partial` has that answer."""
 
     def __init__(self, status: int, body: bytes, retry_after: str | None = None) -> None:
         try:
@@ -26,6 +27,9 @@ class Refusal(Exception):
         except (ValueError, TypeError):
             problem = {}
         self.status = status
+        self.partial: dict[str, Any] | None = problem if status == 203 else None
+        if status == 203:
+            problem = {"id": "node.incomplete", "detail": "this node lacks objects that its agency has"}
         self.id: str = problem.get("id", f"http.{status}")
         self.values: dict[str, Any] = problem.get("values", {})
         self.detail = str(problem.get("detail") or problem.get("description") or http.client.responses.get(status, ""))
