@@ -3,6 +3,7 @@
 
 #include "gossip/statements/share.h"
 #include "node/engine/objects/recall_rows.h"
+#include "node/engine/policy/sealing.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/delivery/makeup.h"
 #include "node/engine/passing/reshare.h"
@@ -98,7 +99,8 @@ static void originals_serve(void *context, const struct copied_run *run) {
     if (found == LOST_ITEMS_OWED && spans_remove(&serving->lacked, run->copy, run->copy + 1) != OK) serving->gap = GAP_UNKNOWN;
 }
 
-/* Without an answer the heir asks again. */
+/* Without an answer the heir asks again. Secrets need ML-KEM, which costs an entry in this node's log. So does every answer, or
+   relays would see whether the heir's agency has been a reader. */
 static void answer(struct engine *engine, struct store_batch *batch, const struct agency *agency, const uint8_t *heir,
                    struct gaps_told told) {
     if (told.rows.size == 0) return;
@@ -111,7 +113,8 @@ static void answer(struct engine *engine, struct store_batch *batch, const struc
                                         .carriage = CARRIAGE_RELAY,
                                         .over_link = true,
                                         .only_link = true,
-                                        .node_id = heir};
+                                        .node_id = heir,
+                                        .needs = sealing_node(engine, agency->id, heir) & STRENGTH_ML_KEM};
     (void)!statement_publish(engine, batch, &statement);
 }
 
