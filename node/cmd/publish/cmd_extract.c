@@ -26,7 +26,7 @@
 #include <unistd.h>
 
 #define TEXT_BYTES_MAX (256u * 1024 * 1024)
-#define LINKS_TOLD_MAX 10
+#define ASIDE_TOLD_MAX 10
 
 /* --- reading --- */
 
@@ -108,6 +108,17 @@ static void rows_json(struct buf *out, const struct report *report, struct bytes
     }
 }
 
+static void aside_tell(const struct invocation *invocation, const struct report *report, enum extract_aside aside,
+                       const char *why) {
+    for (size_t i = 0, told = 0; i < report->count && told < ASIDE_TOLD_MAX; i++) {
+        char safe[256];
+        if (report_takes(report, &report->rows[i]) || report->rows[i].aside != aside) continue;
+        log_escape(safe, sizeof safe, report_value(report, &report->rows[i]));
+        command_fail(invocation, OUTCOME_SUCCESS, "note: %s: %s", why, safe);
+        told++;
+    }
+}
+
 /* What the last line does not tell apart. */
 static void notes_write(const struct invocation *invocation, const struct report *report) {
     for (enum untaken_kind kind = 0; kind < UNTAKEN_KINDS; kind++) {
@@ -118,13 +129,12 @@ static void notes_write(const struct invocation *invocation, const struct report
         command_fail(invocation, OUTCOME_SUCCESS, "note: %s are not taken from a text: %s%s", untaken_kind_words(kind), safe,
                      values->count > 1 ? " and others" : "");
     }
-    for (size_t i = 0, told = 0; i < report->count && told < LINKS_TOLD_MAX; i++) {
-        char safe[256];
-        if (report_takes(report, &report->rows[i]) || report->rows[i].aside != EXTRACT_LINKED) continue;
-        log_escape(safe, sizeof safe, report_value(report, &report->rows[i]));
-        command_fail(invocation, OUTCOME_SUCCESS, "note: a link behind the text counts as a reference: %s", safe);
-        told++;
-    }
+    aside_tell(invocation, report, EXTRACT_LINKED, "a link behind the text counts as a reference");
+    aside_tell(invocation, report, EXTRACT_FORWARDER, "left out as the forwarder's");
+    if (report->aside[EXTRACT_FORWARDER] > 0)
+        command_fail(invocation, OUTCOME_SUCCESS,
+                     "note: if the mail only pretends to be forwarded, these are its sender's: --forwarder takes all %" PRIu64,
+                     report->aside[EXTRACT_FORWARDER]);
 }
 
 static void rows_write(const struct invocation *invocation, const struct report *report) {
@@ -153,7 +163,8 @@ static void rows_write(const struct invocation *invocation, const struct report 
                  " references, %" PRIu64 " like file names or code, %" PRIu64 " certificate or other fingerprints%s",
                  report->taken, report->taken == 1 ? "" : "s", report->harmless_count + aside[EXTRACT_HARMLESS],
                  aside[EXTRACT_PLAIN], aside[EXTRACT_CITED] + aside[EXTRACT_LINKED], aside[EXTRACT_CODE],
-                 aside[EXTRACT_FINGERPRINT], report->taken < report->count ? " (--all takes them too)" : "");
+                 aside[EXTRACT_FINGERPRINT],
+                 report->taken + aside[EXTRACT_FORWARDER] < report->count ? " (--all takes them too)" : "");
 }
 
 /* Null: there is no node, or it has no never-block list. */
@@ -168,7 +179,10 @@ static struct lists *lists_load(const struct invocation *invocation) {
 }
 
 static enum outcome extract(const struct invocation *invocation) {
-    struct report report = {.all = command_has(invocation, "all"), .converted = true, .harmless = is_harmless};
+    struct report report = {.all = command_has(invocation, "all"),
+                            .forwarder = command_has(invocation, "forwarder"),
+                            .converted = true,
+                            .harmless = is_harmless};
     struct buf text = {0};
     enum outcome outcome = text_read(invocation, invocation->arguments[0], &text, &report.label);
     if (outcome == OUTCOME_SUCCESS) {
@@ -197,6 +211,7 @@ static enum outcome run(const struct invocation *invocation) { return out_printe
 static const struct command_option options[] = {
     {"all", NULL,
      "also list references, fingerprints, what looks like files or code, and plain values in a report that defangs others"},
+    {"forwarder", NULL, "also list the address and links of whoever forwarded a mail: for a lure that only pretends that"},
     ENCODING_OPTION(NULL),
     {"out", "FILE", "write the table to FILE instead of standard output; not if it is empty"},
     {0},
@@ -204,7 +219,7 @@ static const struct command_option options[] = {
 
 const struct command cmd_extract = {
     .name = "extract",
-    .forms = ONE_FORM("FILE|-", "[--all] [--out FILE]"),
+    .forms = ONE_FORM("FILE|-", "[--all] [--forwarder] [--out FILE]"),
     .summary = "list a report's indicators with their sentences, as a table to review and publish; exit 1 when there are none",
     .details =
         "FILE is text, HTML, a mail or mailbox, .docx, .xlsx or PDF, and may be packed.\n"

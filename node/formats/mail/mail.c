@@ -20,7 +20,8 @@
 struct reading {
     const struct gmime *g;
     struct conversion *out;
-    struct buf text; /* of the mail under way, with those attached to it */
+    struct buf text;       /* of the mail under way, with those attached to it */
+    struct buf forwarders; /* the values of all who have forwarded a mail */
     struct mail_sides sides;
     struct mail_forwarding fields; /* of the mail under way */
     const char *base;              /* of the part under way, for its relative links; null: it has none */
@@ -107,6 +108,9 @@ static void forward_read(struct reading *reading, size_t start, GMimeObject *par
     if (reading->enclosures == 0) buf_put_text(&made, "\n" EXTRACT_ENCLOSED_BEGIN "\n\n");
     mail_forward_put(&made, &reading->sides, at ? bytes_of_buf(&again) : forward.rest);
     if (reading->enclosures == 0) buf_put_text(&made, "\n" EXTRACT_ENCLOSED_END "\n\n");
+    /* A page's links follow its text. Those that the forwarded mail has too stay its own. */
+    mail_forward_values_put(&reading->forwarders, forward.note, false);
+    if (at) mail_forward_values_put(&reading->forwarders, forward.rest, true);
     text->size = start;
     buf_put(text, bytes_of_buf(&made));
     text->failed |= made.failed || again.failed;
@@ -310,18 +314,20 @@ static void senders_read(struct reading *reading, GMimeMessage *message, bool fo
     static const GMimeAddressType types[] = {GMIME_ADDRESS_TYPE_FROM, GMIME_ADDRESS_TYPE_SENDER, GMIME_ADDRESS_TYPE_REPLY_TO};
     struct bytes origin = {0};
     struct field field;
+    const size_t start = reading->text.size;
     for (int i = 0, hops = 0; (field = field_at(reading, message, i)).name; i++) {
         if (strcasecmp(field.name, "Received") == 0)
             mail_sides_hop(&reading->sides, bytes_of_text(field.value), hops++ == 0, &origin);
         /* A bounce address with "=" has the recipient in it. */
-        if (!forwards && strcasecmp(field.name, "Return-Path") == 0 && !strchr(field.value, '='))
+        if (strcasecmp(field.name, "Return-Path") == 0 && !strchr(field.value, '='))
             buf_put_format(&reading->text, "Return-Path: %s\n\n", field.value);
     }
-    left_out_add(&reading->out->left, "senders of mails that forward another", forwards);
-    if (forwards) return;
     for (size_t i = 0; i < sizeof types / sizeof *types; i++)
         addresses_put(reading, reading->g->g_mime_message_get_addresses(message, types[i]), false);
     if (origin.size > 0) buf_put_format(&reading->text, "Sent from %.*s\n\n", (int)origin.size, (const char *)origin.data);
+    if (!forwards || reading->text.size == start) return;
+    mail_forward_values_put(&reading->forwarders, bytes_of(reading->text.data + start, reading->text.size - start), false);
+    reading->text.size = start;
 }
 
 /* --- mails --- */
@@ -383,6 +389,10 @@ enum err mail_read(struct conversion *out, struct bytes file) {
     if (!reading.g) return ERR_NOT_FOUND;
     if (file.size == 0) return ERR_CORRUPT;
     messages_read(&reading, file);
+    /* Last, so that a value which also stands elsewhere gets its sentence from there. */
+    if (out->purpose == CONVERSION_REPORT) buf_put(&out->text, bytes_of_buf(&reading.forwarders));
+    out->text.failed |= reading.forwarders.failed;
+    buf_free(&reading.forwarders);
     buf_free(&reading.text);
     if (out->purpose != CONVERSION_TABLES) conversion_label_put(out);
     if (out->purpose == CONVERSION_TABLES && reading.err == OK && reading.tables != 1) return ERR_FORMAT;

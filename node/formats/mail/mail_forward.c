@@ -4,6 +4,7 @@
 #include "node/base/fields.h"
 #include "node/base/texts.h"
 #include "node/formats/text/fold.h"
+#include "node/formats/values/extract.h"
 #include "node/formats/values/valuescan.h"
 
 #define HEADER_LINES 12 /* of the copy, with the empty ones that HTML leaves */
@@ -65,6 +66,15 @@ static bool went_to(struct bytes header, struct bytes address) {
     return false;
 }
 
+/* A lure that "forwards" a mail to its victim often names the victim as that mail's recipient. But a colleague may forward what
+   came to the team's address. */
+static bool is_pretended(struct bytes header, const struct mail_forwarding *outer) {
+    struct bytes domain = address_of(outer->from);
+    const struct bytes address = domain;
+    (void)fields_split(&domain, '@');
+    return went_to(header, address_of(outer->to)) && !went_to(header, address) && !names(outer->to, domain);
+}
+
 bool mail_forward_find(struct mail_forward *out, struct bytes body, const struct mail_forwarding *outer) {
     struct bytes value, before = {};
     for (struct bytes rest = body; rest.size > 0;) {
@@ -76,7 +86,7 @@ bool mail_forward_find(struct mail_forward *out, struct bytes body, const struct
         *out = (struct mail_forward){bytes_of(body.data, (size_t)(line.data - body.data)), address_of(value_whole(value, &rest)),
                                      from_here};
         const bool said = is_banner(before) || is_field(outer->subject, prefixes, &value);
-        if (names(outer->to, out->sender)) return false;
+        if (names(outer->to, out->sender) || is_pretended(rest, outer)) return false;
         if (said || (out->sender.size > 0 && went_to(rest, address_of(outer->from)))) return true;
     }
     return false;
@@ -91,6 +101,24 @@ uint64_t mail_forward_note_put(struct buf *out, struct bytes note) {
         others += !defanged && line.size > 0 && !is_banner(line);
     }
     return others;
+}
+
+struct listing {
+    struct buf *out;
+    bool links_only;
+    const uint8_t *covered; /* the end of the last value, inside which nothing counts */
+};
+
+static void value_put(void *context, const struct valuescan_token *token) {
+    struct listing *listing = context;
+    if (token->kind == VALUESCAN_PATH || token->text.data < listing->covered) return;
+    listing->covered = token->text.data + token->text.size;
+    if (listing->links_only && token->kind != VALUESCAN_URL) return;
+    buf_put_format(listing->out, "\n" EXTRACT_FORWARDER_SIGN " %.*s\n\n", (int)token->text.size, (const char *)token->text.data);
+}
+
+void mail_forward_values_put(struct buf *out, struct bytes text, bool links_only) {
+    if (text.size > 0) valuescan_text(text, value_put, &(struct listing){out, links_only, text.data});
 }
 
 void mail_forward_put(struct buf *out, struct mail_sides *sides, struct bytes rest) {

@@ -92,6 +92,7 @@ void report_free(struct report *report) {
 }
 
 bool report_takes(const struct report *report, const struct report_row *row) {
+    if (row->aside == EXTRACT_FORWARDER) return report->forwarder;
     return report->all || row->aside == EXTRACT_INDICATOR;
 }
 

@@ -16,9 +16,10 @@ struct report_row {
     size_t at, value_size, sentence_size; /* in `texts`, where the sentence follows the value */
 };
 
-/* The caller may set the first four fields and a label to begin with, zeroes the others, and calls report_free. */
+/* The caller may set the first five fields and a label to begin with, zeroes the others, and calls report_free. */
 struct report {
     bool all;       /* the table also has the values that were set aside */
+    bool forwarder; /* it also has those of whoever has forwarded a mail, which `all` leaves out */
     bool converted; /* the text has come through textfile.h, which reads web pages; otherwise one is refused */
     /* Is the value known to be harmless? It is then only counted. Null: none is. */
     bool (*harmless)(void *context, struct observable value, struct bytes text);

@@ -1,6 +1,7 @@
 #define _GNU_SOURCE /* makes the C library declare memmem and memrchr */
 #include "node/formats/values/extract.h"
 
+#include "node/base/texts.h"
 #include "node/formats/text/fold.h"
 #include "node/formats/text/link.h"
 #include "node/formats/text/unescape.h"
@@ -403,6 +404,7 @@ static void token_take(void *context, const struct valuescan_token *token) {
         aside = EXTRACT_CITED;
     const struct bytes front = bytes_of(extracting->line.data, extracting->line.size > 5 ? 5 : 0);
     if (bytes_equal_text(front, LINK_BEHIND_TEXT)) aside = EXTRACT_LINKED;
+    if (bytes_begins(extracting->line, EXTRACT_FORWARDER_SIGN)) aside = EXTRACT_FORWARDER;
     if (aside != EXTRACT_CODE) extracting->covered = end_of(text);
     const bool numeric = kind == OBSERVABLE_IPV4 || (url && !scheme && !name);
     if (!defanged && (is_piece(extracting, text, scheme) || (numeric && is_folder(extracting, host)))) {

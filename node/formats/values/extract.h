@@ -10,6 +10,8 @@
    not the report's. */
 #define EXTRACT_ENCLOSED_BEGIN "\v[[\v"
 #define EXTRACT_ENCLOSED_END   "\v]]\v"
+/* In a line with a value of the person who has forwarded a mail. */
+#define EXTRACT_FORWARDER_SIGN "\v>>\v"
 
 /* Reasons why a value found in a report is set aside as probably not an indicator. */
 enum extract_aside {
@@ -23,6 +25,7 @@ enum extract_aside {
     EXTRACT_BROKEN,      /* an e-mail address on a line of its own whose top-level domain does not exist */
     EXTRACT_HARMLESS,    /* the report strikes it through, or lists it under a heading such as "Legitimate domains" */
     EXTRACT_LINKED,      /* it appears only as the target of a link behind a document's text (LINK_BEHIND_TEXT) */
+    EXTRACT_FORWARDER,   /* it belongs to whoever has forwarded a mail: its reporter, or a sender who pretends to be one */
     EXTRACT_ASIDE_COUNT
 };
 

@@ -89,8 +89,7 @@ static const char *published(struct book book) {
 }
 
 /* Returns the values that `comity extract` takes from the text that was read last, and then its label. */
-static const char *extracted(void) {
-    struct report report = {0};
+static const char *taken_with(struct report report) {
     assert_int_equal(report_read(&report, bytes_of_buf(&text)), OK);
     buf_clear(&values);
     for (size_t i = 0; i < report.count; i++) {
@@ -102,6 +101,8 @@ static const char *extracted(void) {
     report_free(&report);
     return string_of(&values);
 }
+
+static const char *extracted(void) { return taken_with((struct report){}); }
 
 /* Each sheet is a table of its own, unless its name says that it has no indicators. */
 static void test_sheets(void **state) {
@@ -320,8 +321,16 @@ static void test_forwarded_mail(void **state) {
     (void)state;
     for (size_t i = 0; i < sizeof mails / sizeof *mails; i++) {
         assert_int_equal(file_read(bytes_of_text(mails[i]), CONVERSION_REPORT), OK);
+        struct report report = {.all = true};
+        assert_int_equal(report_read(&report, bytes_of_buf(&text)), OK);
+        buf_clear(&values);
+        report_table(&values, &report, true);
+        report_free(&report);
         for (const char *const *hers = (const char *const[]){"robe", "ulla", "inbox", NULL}; *hers; hers++)
-            assert_null(memmem(text.data, text.size, *hers, strlen(*hers)));
+            assert_null(strstr(string_of(&values), *hers));
+        /* She may be a phisher, who only pretends to forward. */
+        assert_non_null(strstr(taken_with((struct report){.forwarder = true}), "https://www.probe-shop.example/ "));
+        assert_non_null(strstr(string_of(&values), "ulla@inbox.example"));
         assert_non_null(strstr(extracted(), "help@bank-check.example"));
         assert_non_null(strstr(extracted(), "https://bank-check.example/in"));
     }
@@ -332,6 +341,13 @@ static void test_forwarded_mail(void **state) {
         OK);
     assert_non_null(strstr(extracted(), "lure@bad.example"));
     assert_non_null(strstr(extracted(), "https://bad.example/a"));
+    /* The quoted mail went to the victim, so this sender never had it. */
+    assert_int_equal(
+        file_read(bytes_of_text("From: lure@bad.example\nTo: ulla@inbox.example\nMIME-Version: 1.0\nSubject: Fw: Pay\n\n"
+                                "See https://bad.example/a\n\n" FORWARDED),
+                  CONVERSION_REPORT),
+        OK);
+    assert_string_equal(extracted(), "https://bad.example/a help@bank-check.example lure@bad.example ");
 }
 
 int main(void) {
