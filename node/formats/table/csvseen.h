@@ -6,7 +6,8 @@
 #include "node/formats/table/table.h"
 #include "node/formats/table/tablecells.h"
 
-/* Finds the columns of times and their order of day and month: for indicators, only "last seen". Call it last of all. */
+/* Finds the columns of times and their order of day and month: for indicators, only if there is a "first seen" or "last seen".
+   Call it last of all. */
 void csvseen_settle(struct table *table, const struct tablecells *cells);
 /* Sets the source's times. Returns the column whose cell is no clear time; table->count: there is none. */
 size_t csvseen_read(const struct table *table, const struct csvrow *row, struct generate_source *source);

@@ -90,6 +90,13 @@ static void test_own_dates_count(void **state) {
     publish(world, A, event(world, 13, 0, seen(world, 100)), TO_B);
     snprintf(text, sizeof text, "ip,last seen\n203.0.113.14,%s\n203.0.113.26,%s\n", ago(world, 400), ago(world, 40));
     assert_non_null(strstr(publish(world, A, text, TO_B), "1 indicator is too old"));
+    snprintf(text, sizeof text, "ip,first_seen,last_online\n203.0.113.15,%s,\n203.0.113.27,%s,%s\n203.0.113.28,%s,today\n",
+             ago(world, 400), ago(world, 400), ago(world, 3), ago(world, 400));
+    assert_non_null(strstr(publish(world, A, text, TO_B), "1 indicator is too old"));
+    snprintf(text, sizeof text, "ip,first_seen\n203.0.113.16,%s\n", ago(world, 400));
+    assert_non_null(strstr(publish(world, A, text, TO_B), "1 indicator is too old"));
+    snprintf(text, sizeof text, "ip,first_seen\n203.0.113.29,%s\n", ago(world, 400));
+    publish(world, A, text, TO_B " --edition hourly");
 
     assert_null(strstr(publish(world, A, stix(world, 20, 3, 3000, ""), TO_B), "too old"));
     assert_null(strstr(publish(world, A, stix(world, 21, 3000, 3, ""), TO_B), "too old"));
@@ -98,7 +105,7 @@ static void test_own_dates_count(void **state) {
         strstr(publish(world, A, stix(world, 23, 3000, 3000, ",\"valid_until\":\"2099-01-01T00:00:00Z\""), TO_B), "too old"));
     assert_null(strstr(publish(world, A, stix(world, 24, 3000, 3000, ""), TO_B " --edition daily"), "too old"));
     publish(world, A, stix(world, 25, 3000, 3000, seen(world, -3000)), TO_B);
-    for (unsigned number = 10; number <= 26; number += number == 14 ? 6 : 1) {
+    for (unsigned number = 10; number <= 29; number += number == 16 ? 4 : 1) {
         snprintf(text, sizeof text, "203.0.113.%u", number);
         if (!world_finds(world, B, text) || blocks(world, B, text) != (number >= 20)) fail_msg("%s", text);
     }
