@@ -7,15 +7,21 @@
 #include "node/process/unpacker.h"
 #include "node/web/portal/portal.h"
 
+static int with_unpacker(int (*role_main)(int parent_fd)) {
+    unpacker_start(confined_enter, unpack_job);
+    const int code = role_main(PROC_PARENT_FD);
+    unpacker_stop();
+    return code;
+}
+
 int proc_role_main(const char *name) {
     switch (role_of(name)) {
     case ROLE_NET: return net_main(PROC_PARENT_FD);
-    case ROLE_ENGINE: unpacker_start(confined_enter, unpack_job); return engine_main(PROC_PARENT_FD);
+    case ROLE_ENGINE: return with_unpacker(engine_main);
     case ROLE_KEY: return key_main(PROC_PARENT_FD);
     case ROLE_WEB:
         advice_omit(); /* before the unpacker is forked, whose messages go to the same users */
-        unpacker_start(confined_enter, unpack_job);
-        return web_main(PROC_PARENT_FD);
+        return with_unpacker(web_main);
     case ROLE_LIVE: return live_main(PROC_PARENT_FD);
     case ROLE_HOOK: return hook_main(PROC_PARENT_FD);
     case ROLE_SSO: return sso_main(PROC_PARENT_FD);

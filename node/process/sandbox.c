@@ -162,7 +162,7 @@ static const struct right {
     {"rt_sigtimedwait", ALL},
     {"sigaltstack", ALL},
     {"getrlimit", ALL},
-    {"wait4", E}, /* for its scribe */
+    {"wait4", E | 1 << ROLE_WEB}, /* for the scribe and the unpacker */
     /* network: the kinds of sockets are told apart below */
     {"connect", N | L | S},
     {"sendmmsg", S}, /* the C library asks name servers with it */

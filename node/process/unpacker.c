@@ -18,9 +18,10 @@
 #include <unistd.h>
 
 #define PIECE_BYTES (1 << 20)
+#define LOOK_MS     2
 
 static pid_t unpacker; /* 0: it has ended */
-/* Set once, before there are threads. */
+/* Set before there are threads, and after they have ended. */
 static int orders = -1;
 static bool started;
 
@@ -58,7 +59,9 @@ static void order_obey(const int fds[static 2], void (*confine)(int, int), void 
     }
     close(fds[0]);
     close(fds[1]);
-    while (pid > 0 && waitpid(pid, NULL, 0) < 0 && errno == EINTR) continue;
+    /* Nobody wants the answer once the orders' socket is closed. */
+    while (pid > 0 && waitpid(pid, NULL, WNOHANG) == 0)
+        if (poll(&(struct pollfd){.fd = STDIN_FILENO}, 1, LOOK_MS) > 0 && kill(pid, SIGKILL) == 0) (void)waitpid(pid, NULL, 0);
 }
 
 [[noreturn]] static void unpacker_run(int fd, pid_t parent, void (*confine)(int, int), void (*job)(void)) {
@@ -91,13 +94,24 @@ bool unpacker_started(void) { return started; }
 
 int unpacker_fd(void) { return unpacker > 0 ? orders : -1; }
 
-void unpacker_lost(void) {
+static int status_await(void) {
     int status = 0;
     while (waitpid(unpacker, &status, 0) < 0 && errno == EINTR) continue;
     unpacker = 0;
-    if (!WIFSIGNALED(status) || WTERMSIG(status) != SIGKILL) return;
-    log_warn("the process that reads files was killed, so the engine starts again");
+    return status;
+}
+
+void unpacker_lost(void) {
+    const int status = status_await();
+    if (!WIFSIGNALED(status) || (WTERMSIG(status) != SIGKILL && WTERMSIG(status) != SIGTERM)) return;
+    log_warn("the process that reads files for this one was killed, so both start again");
     _exit(PROC_EXIT_FAILED);
+}
+
+void unpacker_stop(void) {
+    if (orders >= 0) close(orders);
+    orders = -1;
+    if (unpacker > 0) (void)status_await();
 }
 
 /* --- the side of the process that it serves --- */

@@ -38,6 +38,8 @@ int unpacker_fd(void);
 /* If it was killed, as when memory is short, this process exits, and the supervisor starts both again. One that ended by itself
    would do so again, so files then stay unread. */
 void unpacker_lost(void);
+/* Ends it with the file under way, and waits for that. */
+void unpacker_stop(void);
 /* In a child that reads one file: ends it with its parent, or when its time is over. */
 void unpacker_child_limit(void);
 

@@ -8,6 +8,7 @@
 #include "node/control/protocol.h"
 #include "node/neverblock/suffixes.h"
 #include "node/process/sandbox.h"
+#include "node/process/unpacker.h"
 #include "node/web/console/console.h"
 #include "node/web/web_identity.h"
 
@@ -149,11 +150,13 @@ static bool parent_read(struct web *web) {
 static int loop(struct web *web) {
     for (;;) {
         struct pollfd fds[] = {{.fd = web->child.parent.fd, .events = POLLIN},
-                               {.fd = web->links.watch.channel.fd, .events = POLLIN}};
-        if (poll(fds, 2, web->door ? DOOR_MS : -1) < 0) continue;
+                               {.fd = web->links.watch.channel.fd, .events = POLLIN},
+                               {.fd = unpacker_fd(), .events = POLLIN}};
+        if (poll(fds, 3, web->door ? DOOR_MS : -1) < 0) continue;
         if (web->door) web_limiter_step(web->door, clock_monotonic_ms());
         if (fds[0].revents != 0 && !parent_read(web)) return 0;
         if (fds[1].revents != 0) link_pool_receive(&web->links, watch_take, web);
+        if (fds[2].revents != 0) unpacker_lost();
         if (atomic_load(&web->links.broken)) return PROC_EXIT_FAILED;
     }
 }
