@@ -44,7 +44,7 @@ void file_text_objects_label(struct textlabel *label, struct bytes text) {
 
 void file_text_label(struct outer_label *label, struct bytes name, struct bytes text, bool document) {
     struct textlabel said = {0};
-    if (textlabel_read(&said, text) && textlabel_legend(&said)) {
+    if ((document ? textlabel_read : textlabel_tags)(&said, text) && textlabel_legend(&said)) {
         said = (struct textlabel){0};
         (void)textlabel_readme(&said, text);
     }

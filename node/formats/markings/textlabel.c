@@ -173,7 +173,9 @@ struct bytes textlabel_legible(struct buf *room, struct bytes line) {
     return encoding_legible(room, line, markings_count, NULL);
 }
 
-static bool lines_read(struct textlabel *label, struct bytes text, bool banner) {
+enum levels { LEVELS_NONE, LEVELS_IN_CAPITALS, LEVELS_IN_ANY_CASE };
+
+static bool lines_read(struct textlabel *label, struct bytes text, enum levels levels) {
     struct buf room = {0};
     struct legend legend = {.text = text};
     bool said = false, first = true;
@@ -183,7 +185,7 @@ static bool lines_read(struct textlabel *label, struct bytes text, bool banner) 
         struct bytes line = textlabel_legible(&room, bytes_of(text.data + at, size));
         while (line.size > 0 && line.data[line.size - 1] <= ' ') line.size--;
         said |= tags_read(label, line, &(struct line){&legend, at, size, first});
-        said |= levels_read(label, line, banner);
+        if (levels != LEVELS_NONE) said |= levels_read(label, line, levels == LEVELS_IN_ANY_CASE);
         first &= line.size == 0;
     }
     const unsigned colours = legend_end(&legend);
@@ -194,8 +196,9 @@ static bool lines_read(struct textlabel *label, struct bytes text, bool banner) 
     return said;
 }
 
-bool textlabel_read(struct textlabel *label, struct bytes text) { return lines_read(label, text, false); }
-bool textlabel_banner(struct textlabel *label, struct bytes text) { return lines_read(label, text, true); }
+bool textlabel_read(struct textlabel *label, struct bytes text) { return lines_read(label, text, LEVELS_IN_CAPITALS); }
+bool textlabel_banner(struct textlabel *label, struct bytes text) { return lines_read(label, text, LEVELS_IN_ANY_CASE); }
+bool textlabel_tags(struct textlabel *label, struct bytes text) { return lines_read(label, text, LEVELS_NONE); }
 
 bool textlabel_legend(const struct textlabel *label) {
     const unsigned all = 1u << TLP_CLEAR | 1u << TLP_GREEN | 1u << TLP_AMBER | 1u << TLP_RED;
@@ -230,7 +233,7 @@ static bool readme_read(struct textlabel *label, struct bytes text) {
         const struct bytes marking = markline_of(line);
         const bool whole = marking.size > 0 && scheme_tag(marking, &said.marks, &said.tlp) == SCHEME_GOOD;
         if (line.size == 0 || (!whole && at >= README_BYTES)) continue;
-        (void)lines_read(&said, line, first);
+        (void)lines_read(&said, line, first ? LEVELS_IN_ANY_CASE : LEVELS_IN_CAPITALS);
         first = false;
         struct lines *lines = whole ? &bare : &sentences;
         textlabel_merge(&lines->label, &said);

@@ -20,6 +20,8 @@ struct textlabel {
 bool textlabel_read(struct textlabel *label, struct bytes text);
 /* The same for a place where labels are expected, such as a page's header. There, such a word counts in any case. */
 bool textlabel_banner(struct textlabel *label, struct bytes text);
+/* Only TLP and PAP, which is many times faster. */
+bool textlabel_tags(struct textlabel *label, struct bytes text);
 
 /* The same for a read-me. Its sentences count only near its beginning, and a legend of all colours does not. */
 bool textlabel_readme(struct textlabel *label, struct bytes text);
