@@ -31,7 +31,7 @@ endif
 PACKAGES_BUILD = $(filter $(CLANG),$(CC)) binutils make pkg-config libc6-dev libzmq3-dev libczmq-dev libsodium-dev libmsgpack-dev librocksdb-dev libzstd-dev \
                  libyajl-dev libyaml-dev libidn2-dev libpsl-dev publicsuffix libgnutls28-dev libp11-kit-dev nettle-dev libmicrohttpd-dev zlib1g-dev libseccomp-dev libsystemd-dev libqrencode-dev libpcre2-dev libunistring-dev \
                  liblzma-dev libbz2-dev libxxhash-dev libminizip-dev libexpat1-dev libgmime-3.0-dev libssl-dev libcurl4-gnutls-dev \
-                 libxml2-dev libarchive-dev libyara-dev uuid-dev libmaxminddb-dev tzdata
+                 libxml2-dev libarchive-dev libqpdf-dev libyara-dev uuid-dev libmaxminddb-dev tzdata
 # comity-sink links these as well; the node does not.
 PACKAGES_SINK  = libnats-dev
 # What single tests need beyond these stands in tests/tools/needs.py.
@@ -133,7 +133,7 @@ endif
 soname = '"$(or $(shell objdump -p "$$(pkg-config --variable=libdir $(1))/lib$(2).so" | awk '$$1 == "SONAME" { print $$2 }'),$(error lib$(2).so is missing))"'
 %/node/base/library.o: PKG_CFLAGS += -DSONAME_CURL=$(call soname,libcurl,curl) -DSONAME_GMIME=$(call soname,gmime-3.0,gmime-3.0) \
                                      -DSONAME_XML=$(call soname,libxml-2.0,xml2) -DSONAME_YARA=$(call soname,yara,yara) \
-                                     -DSONAME_ARCHIVE=$(call soname,libarchive,archive)
+                                     -DSONAME_ARCHIVE=$(call soname,libarchive,archive) -DSONAME_PDF=$(call soname,libqpdf,qpdf)
 %/node/formats/text/html.o: PKG_CFLAGS += $(patsubst -I%,-isystem %,$(shell pkg-config --cflags libxml-2.0))
 PUBLIC_SUFFIXES ?= /usr/share/publicsuffix/public_suffix_list.dat
 %/node/neverblock/suffixes.o: PKG_CFLAGS += -DPUBLIC_SUFFIXES='"$(PUBLIC_SUFFIXES)"'

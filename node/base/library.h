@@ -3,7 +3,7 @@
 #ifndef NODE_LIBRARY_H
 #define NODE_LIBRARY_H
 
-enum library { LIBRARY_ARCHIVE, LIBRARY_CURL, LIBRARY_GMIME, LIBRARY_XML, LIBRARY_YARA };
+enum library { LIBRARY_ARCHIVE, LIBRARY_CURL, LIBRARY_GMIME, LIBRARY_PDF, LIBRARY_XML, LIBRARY_YARA };
 
 /* Sets the pointer at `function` to the library's function of this name. False: the library is not installed. */
 bool library_find(void *function, enum library library, const char *name);

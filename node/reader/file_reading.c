@@ -36,8 +36,9 @@ const char *file_fault_words(char out[static FILE_FAULT_WORDS_BYTES], const stru
         [FILE_DEEP] = "is nested too deeply",
         [FILE_LARGE] = "unpacks to more than is read",
         [FILE_FORMAT] = "has a format that is not read, such as .doc, .xls or .msg",
-        [FILE_NO_READER] = "needs a package that is missing: poppler-utils, libarchive13, libgmime-3.0-0 or libxml2",
-        [FILE_STOPPED] = "takes too much time or memory, or this system allows no sandbox to read it in"};
+        [FILE_NO_READER] = "needs a package that is missing: poppler-utils, qpdf, libarchive13, libgmime-3.0-0 or libxml2",
+        [FILE_STOPPED] = "takes too much time or memory, or this system allows no sandbox to read it in",
+        [FILE_PARTIAL] = "has parts that are missing from this input, or stand too far apart in it"};
     char shown[EXCERPT_BYTES(60)];
     if (reading->member[0])
         snprintf(out, FILE_FAULT_WORDS_BYTES, "\"%.100s\" in it %s", excerpt(shown, 60, bytes_of_text(reading->member)),

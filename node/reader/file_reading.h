@@ -11,7 +11,7 @@
 #include "node/formats/markings/outer_label.h"
 #include "node/process/unpacker.h"
 
-#define FILE_READING_VERSION   1           /* raise it when files get another text: stored files are then read again */
+#define FILE_READING_VERSION   2           /* raise it when files get another text: stored files are then read again */
 #define FILE_TEXT_BYTES_MAX    (32u << 20) /* that is kept of one file */
 #define FILE_MEMBER_NAME_BYTES 100
 #define FILE_FAULT_WORDS_BYTES 256
@@ -28,6 +28,7 @@ enum file_fault : uint8_t {
     /* Another attempt may succeed: */
     FILE_NO_READER,
     FILE_STOPPED,
+    FILE_PARTIAL,
     FILE_FAULT_END
 };
 

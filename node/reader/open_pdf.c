@@ -1,4 +1,4 @@
-/* open_pdf: a PDF's pages, properties, links and attached files, by poppler's programs. */
+/* open_pdf: the words on a PDF's pages, by poppler's programs. open_pdf_objects.c has all else. */
 #define _GNU_SOURCE /* memfd_create, memmem, pipe2 */
 #include "node/reader/opening.h"
 
@@ -9,7 +9,6 @@
 
 #include <fcntl.h>
 #include <signal.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
@@ -71,42 +70,30 @@ static void pages_judge(struct opening *opening, struct bytes name, int file, st
     buf_free(&pictures);
 }
 
-/* pdfdetach prints their count, and then a line such as "1: notes.txt" for each. */
-static enum err attached_read(struct opening *opening, struct bytes name, int file) {
-    struct buf list = {}, content = {};
-    enum err err = RUN(&list, file, OPENING_BYTES_LEAST, "pdfdetach", "-list", "-enc", "UTF-8", INPUT);
-    struct bytes rest = bytes_of_buf(&list);
-    const uint64_t count = number_first(fields_split(&rest, '\n'));
-    for (uint64_t i = 1; err == OK && i <= count; i++) {
-        struct bytes line = fields_split(&rest, '\n');
-        char number[24];
-        snprintf(number, sizeof number, "%u", (unsigned)i);
-        (void)fields_split(&line, ' ');
-        err = RUN(&content, file, opening->bytes_left, "pdfdetach", "-save", number, "-o", "/dev/stdout", INPUT);
-        if (err == OK && opening_spend(opening, name, content.size)) opening_member(opening, line, bytes_of_buf(&content));
-    }
-    buf_free(&list);
-    buf_free(&content);
-    return err;
+/* Appends the words. With `judges`, pages without any may be a fault. */
+static enum err pages_read(struct opening *opening, struct bytes name, struct bytes content, bool judges, struct buf *out) {
+    struct buf table = {};
+    const int file = memfd_create("pdf", MFD_CLOEXEC);
+    enum err err = file >= 0 && write(file, content.data, content.size) == (ssize_t)content.size ? OK : ERR_MEMORY;
+    if (err == OK) err = RUN(&table, file, OPENING_BYTES_MAX, "pdftotext", "-q", "-tsv", "-enc", "UTF-8", INPUT, "-");
+    if (err == OK) pdf_words_text(out, bytes_of_buf(&table));
+    if (err == OK && judges) pages_judge(opening, name, file, bytes_of_buf(&table));
+    buf_free(&table);
+    if (file >= 0) close(file);
+    return err == OK ? buf_result(out) : err;
 }
 
 void open_pdf(struct opening *opening, struct bytes name, struct bytes content) {
-    static const char *const further[] = {"-custom", "-url"};
-    struct conversion conversion = {};
-    struct buf printed = {};
-    const int file = memfd_create("pdf", MFD_CLOEXEC);
-    enum err err = file >= 0 && write(file, content.data, content.size) == (ssize_t)content.size ? OK : ERR_MEMORY;
-    if (err == OK) err = RUN(&printed, file, OPENING_BYTES_MAX, "pdftotext", "-q", "-tsv", "-enc", "UTF-8", INPUT, "-");
+    struct conversion shown = {}, all = {};
+    struct buf revealed = {};
+    enum err err = pages_read(opening, name, content, true, &shown.text);
     if (err == ERR_CORRUPT && memmem(content.data, content.size, "/Encrypt", 8)) opening_fault(opening, name, FILE_LOCKED);
-    if (err == OK) pdf_words_text(&conversion.text, bytes_of_buf(&printed));
-    if (err == OK) pages_judge(opening, name, file, bytes_of_buf(&printed));
-    for (size_t i = 0; err == OK && i < sizeof further / sizeof *further; i++) {
-        err = RUN(&printed, file, OPENING_BYTES_LEAST, "pdfinfo", further[i], "-enc", "UTF-8", INPUT);
-        opening_text(opening, name, bytes_of_buf(&printed), false);
-    }
-    buf_free(&printed);
-    if (err == OK) err = attached_read(opening, name, file);
+    /* Bookmarks follow the pages, whose banner tells whether they are the headings of a legend. */
+    buf_put_text(&shown.text, "\n\n");
+    if (err == OK) err = open_pdf_objects(opening, name, content, &shown.text, &revealed);
     if (err != OK) opening_strings(opening, content);
-    opening_conversion(opening, name, &conversion, err == OK ? buf_result(&conversion.text) : err);
-    if (file >= 0) close(file);
+    opening_conversion(opening, name, &shown, err == OK ? buf_result(&shown.text) : err);
+    if (revealed.size > 0)
+        opening_conversion(opening, name, &all, pages_read(opening, name, bytes_of_buf(&revealed), false, &all.text));
+    buf_free(&revealed);
 }

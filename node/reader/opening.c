@@ -128,13 +128,16 @@ static void label_read(struct opening *opening, struct bytes name, struct bytes 
 }
 
 /* Takes and frees a text, with the words that its lines' ends cut. */
-static void plain_put(struct opening *opening, struct bytes name, struct buf *plain, bool document) {
-    const struct bytes text = bytes_of_buf(plain);
+static void seamed_put(struct opening *opening, struct buf *plain, bool document) {
     struct buf seams = {};
-    if (text.size > 0) label_read(opening, name, text, document);
-    if (document || text.size <= PROSE_BYTES_MAX) wrapped_seams(&seams, text);
+    if (document || plain->size <= PROSE_BYTES_MAX) wrapped_seams(&seams, bytes_of_buf(plain));
     found_put(opening, plain);
     found_put(opening, &seams);
+}
+
+static void plain_put(struct opening *opening, struct bytes name, struct buf *plain, bool document) {
+    if (plain->size > 0) label_read(opening, name, bytes_of_buf(plain), document);
+    seamed_put(opening, plain, document);
 }
 
 /* A program that is told a command in Base64 may want it as UTF-16. */
@@ -173,18 +176,49 @@ static void base64_read(struct opening *opening, struct bytes name, struct bytes
     buf_free(&run);
 }
 
+/* Makes `text` plain again, after a decoder has written it. */
+static struct bytes plain_again(struct buf *text) {
+    struct buf plain = {.failed = text->failed};
+    wrapped_plain(&plain, bytes_of_buf(text));
+    buf_free(text);
+    *text = plain;
+    return bytes_of_buf(text);
+}
+
+void opening_words(struct opening *opening, struct buf *text) {
+    (void)plain_again(text);
+    seamed_put(opening, text, false);
+}
+
+/* Reads the text without its escapes. Only that has the Base64 whole, and enough around a label to tell a legend. */
+static void escapes_read(struct opening *opening, struct bytes name, struct bytes text, struct buf *inner) {
+    struct buf whole = {}, changed = {};
+    wrapped_escaped(&whole, &changed, text, text.size > PROSE_BYTES_MAX);
+    if (whole.size > 0) text = plain_again(&whole);
+    if (whole.size > 0) label_read(opening, name, text, false);
+    base64_read(opening, name, text, inner);
+    changed.failed |= whole.failed;
+    buf_free(&whole);
+    opening_words(opening, &changed);
+}
+
 void opening_text(struct opening *opening, struct bytes name, struct bytes text, bool document) {
-    struct buf plain = {}, quoted = {}, inner = {};
+    struct buf unfolded = {}, plain = {}, quoted = {}, inner = {};
+    wrapped_unfolded(&unfolded, text);
     wrapped_plain(&plain, text);
+    if (unfolded.size > 0 || unfolded.failed) {
+        plain_put(opening, name, &plain, document);
+        plain = unfolded;
+        (void)plain_again(&plain);
+    }
     if (holds(bytes_of_buf(&plain), "-----BEGIN PGP MESSAGE-----\n")) opening_fault(opening, name, FILE_LOCKED);
     wrapped_quoted(&quoted, bytes_of_buf(&plain));
-    base64_read(opening, name, bytes_of_buf(&plain), &inner);
+    escapes_read(opening, name, bytes_of_buf(&plain), &inner);
     plain_put(opening, name, &plain, document);
-    wrapped_plain(&plain, bytes_of_buf(&quoted));
-    plain.failed |= quoted.failed || inner.failed;
-    plain_put(opening, name, &plain, false);
+    (void)plain_again(&quoted);
+    quoted.failed |= inner.failed;
+    plain_put(opening, name, &quoted, false);
     if (inner.size > 0) opening_member(opening, bytes_of(NULL, 0), bytes_of_buf(&inner));
-    buf_free(&quoted);
     buf_free(&inner);
 }
 
@@ -233,9 +267,13 @@ static bool has_entity(struct bytes text) {
     return false;
 }
 
-static void markup_read(struct opening *opening, struct bytes name, struct bytes text) {
-    const bool page = html_likely(text) || name_ends(name, pages);
+void opening_markup(struct opening *opening, struct bytes name, struct bytes text) {
+    const bool html = html_likely(text), page = html || name_ends(name, pages);
     struct buf shown = {};
+    if (!html || holds(text, "<svg")) wrapped_spans(&shown, text);
+    if (shown.failed) opening_fault(opening, name, FILE_LARGE);
+    opening_text(opening, name, bytes_of_buf(&shown), page || holds(text, "<office:body") || holds(text, "<w:body"));
+    buf_free(&shown);
     if (!page && (text.size > PROSE_BYTES_MAX || !(holds(text, "</") || has_entity(text)))) return;
     const enum err err = html_text(&shown, text, (struct html_reading){.struck = true, .title = &shown});
     if (err == ERR_NOT_FOUND || (page && err != ERR_UTF8)) opening_fault(opening, name, opening_fault_of(err));
@@ -286,7 +324,7 @@ static void text_read(struct opening *opening, struct bytes name, struct bytes c
         mail_open(opening, name, text);
     } else {
         file_label_read(&opening->label, name, content);
-        markup_read(opening, name, text);
+        opening_markup(opening, name, text);
         opening_text(opening, name, text, false);
     }
     encoding_free(&encoding);

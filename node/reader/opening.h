@@ -34,6 +34,10 @@ void opening_member(struct opening *opening, struct bytes name, struct bytes con
 void opening_name(struct opening *opening, struct bytes name);
 /* Takes a text in any encoding. In a `document`, a word such as SECRET may be a marking. */
 void opening_text(struct opening *opening, struct bytes name, struct bytes text, bool document);
+/* Takes what HTML or XML shows, if the text is such. */
+void opening_markup(struct opening *opening, struct bytes name, struct bytes text);
+/* Takes and frees a text that has no markings. */
+void opening_words(struct opening *opening, struct buf *text);
 /* Takes and frees what a reader of documents has made, which ended with `err`. */
 void opening_conversion(struct opening *opening, struct bytes name, struct conversion *conversion, enum err err);
 /* Takes the plain strings of binary data. */
@@ -48,5 +52,8 @@ void open_archive(struct opening *opening, struct bytes name, struct bytes conte
 /* False: it is no Office or OpenDocument file. */
 bool open_office(struct opening *opening, struct bytes name, struct bytes content);
 void open_pdf(struct opening *opening, struct bytes name, struct bytes content);
+/* Appends its bookmarks. If it hides a layer or an annotation, `revealed` gets a PDF that shows them. */
+enum err open_pdf_objects(struct opening *opening, struct bytes name, struct bytes content, struct buf *bookmarks,
+                          struct buf *revealed) MUST_USE;
 
 #endif

@@ -9,7 +9,7 @@
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
-    struct buf plain = {}, out = {};
+    struct buf plain = {}, out = {}, changed = {};
     struct mail_forward forward;
     const enum err err = rtf_text(&out, bytes_of(data, size), &(struct rtf_rest){});
     assert(err == OK || err == ERR_CORRUPT);
@@ -20,6 +20,10 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     wrapped_seams(&out, text);
     assert(pack_utf8_valid(bytes_of_buf(&out)));
     wrapped_quoted(&out, text);
+    wrapped_unfolded(&out, bytes_of(data, size));
+    wrapped_spans(&out, bytes_of(data, size));
+    wrapped_escaped(&out, &changed, text, size % 2);
+    buf_free(&changed);
     file_words_of_name(&out, text);
     if (mail_forward_find(&forward, text, &(struct mail_forwarding){.subject = bytes_of_text("Fwd: a")}))
         (void)mail_forward_note_put(&out, forward.note);

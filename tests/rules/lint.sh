@@ -43,7 +43,9 @@ lint() {
 annotated=$(added '*.py' | grep -v '^tests/' | while read -r file; do grep -lE '^ *def .*(->|: *[A-Za-z])' "$file"; done)
 flags=$(pkg-config --cflags libczmq libzmq msgpack gnutls libsystemd expat gmime-3.0 libxml-2.0 2>/dev/null |
     sed 's,-I\([^ ]*libxml2\),-isystem \1,')
-for name in SONAME_ARCHIVE SONAME_CURL SONAME_GMIME SONAME_XML SONAME_YARA PUBLIC_SUFFIXES; do flags="$flags -D$name=__FILE__"; done
+for name in SONAME_ARCHIVE SONAME_CURL SONAME_GMIME SONAME_PDF SONAME_XML SONAME_YARA PUBLIC_SUFFIXES; do
+    flags="$flags -D$name=__FILE__"
+done
 
 # Two tests include the list of tables that make generates, and the console that of its files.
 make -s build/generated/tests/unit/schemas_found.h build/generated/node/web/console/files.h >/dev/null

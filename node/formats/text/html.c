@@ -13,8 +13,10 @@
 #include <libxml/HTMLparser.h>
 #include <sys/param.h>
 
-#define HEAD_BYTES  1024
-#define INLINE_TAGS "a b i u em strong code span wbr sub sup mark font tt small s del strike"
+#define HEAD_BYTES 1024
+#define INLINE_TAGS                                                                                                                \
+    "a b i u em strong code span wbr sub sup mark font tt small s del strike abbr acronym bdi bdo big cite dfn ins kbd nobr samp " \
+    "var"
 
 #define XML_FUNCTIONS(X) X(htmlNewParserCtxt) X(htmlCtxtReadMemory) X(htmlFreeParserCtxt)
 #define XML_FOUND(name)  &&LIBRARY_FOUND(LIBRARY_XML, name)

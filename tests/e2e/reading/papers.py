@@ -8,28 +8,55 @@ import zlib
 OFFICE = "http://schemas.openxmlformats.org/"
 
 
-def pdf(*pages, attached=None, padding=b""):
-    """A page is a text, or None for one with only a picture. `attached` is the content of a file notes.txt in it."""
+def pdf(*pages, attached=None, padding=b"", catalog=b"", annotation=b"", trailer=b"", extra=(b"", b"")):
+    """A page is a text, or None for one with only a picture. `attached` is the content of a file notes.txt in it. The last four
+    are entries of these dictionaries, and the entries and content of the stream "5 0 R"."""
     def stream(head, data):
         return b"<<%s/Length %d>>stream\n%s\nendstream" % (head, len(data), data)
 
     names = b"/Names<</EmbeddedFiles<</Names[(notes.txt)<</Type/Filespec/F(notes.txt)/EF<</F 5 0 R>>>>]>>>>" if attached else b""
-    kids = b" ".join(b"%d 0 R" % (6 + 2 * number) for number in range(len(pages)))
-    objects = [b"<</Type/Catalog/Pages 2 0 R%s>>" % names, b"<</Type/Pages/Kids[%s]/Count %d>>" % (kids, len(pages)),
+    kids = b" ".join(b"%d 0 R" % (7 + 2 * number) for number in range(len(pages)))
+    objects = [b"<</Type/Catalog/Pages 2 0 R%s>>" % (names + catalog), b"<</Type/Pages/Kids[%s]/Count %d>>" % (kids, len(pages)),
                b"<</Type/Font/Subtype/Type1/BaseFont/Helvetica/Encoding/WinAnsiEncoding>>",
                stream(b"/Subtype/Image/Width 1/Height 1/ColorSpace/DeviceGray/BitsPerComponent 8", b"\x80"),
-               stream(b"/Filter/FlateDecode", zlib.compress(attached)) if attached else stream(b"", padding)]
+               stream(b"/Filter/FlateDecode", zlib.compress(attached)) if attached else stream(extra[0], extra[1] + padding),
+               b"<</Type/OCG/Name(Layer)>>"]
     for page in pages:
         shown = b"99 0 0 99 0 0 cm /P Do" if page is None else b"BT /F 12 Tf 14 TL 50 750 Td %s ET" % b" ".join(
             b"(%s) Tj T*" % line.encode("cp1252") for line in page.splitlines())
         objects.append(b"<</Type/Page/Parent 2 0 R/MediaBox[0 0 600 800]/Contents %d 0 R" % (len(objects) + 2) +
+                       (b"/Annots[<</Type/Annot/Rect[0 0 600 300]%s>>]" % annotation if annotation else b"") +
                        b"/Resources<</Font<</F 3 0 R>>/XObject<</P 4 0 R>>>>>>")
         objects.append(stream(b"/Filter/FlateDecode", zlib.compress(shown)))
     out, table = bytearray(b"%PDF-1.4\n"), b"xref\n0 %d\n0000000000 65535 f \n" % (len(objects) + 1)
     for number, each in enumerate(objects, 1):
         table += b"%010d 00000 n \n" % len(out)
         out += b"%d 0 obj\n%s\nendobj\n" % (number, each)
-    return bytes(out) + table + b"trailer<</Size %d/Root 1 0 R>>\nstartxref\n%d\n%%%%EOF\n" % (len(objects) + 1, len(out))
+    return bytes(out) + table + b"trailer<</Size %d/Root 1 0 R%s>>\nstartxref\n%d\n%%%%EOF\n" % (
+        len(objects) + 1, trailer, len(out))
+
+
+def pdf_corners(text):
+    """PDFs by their names, each with the text in another place beside its page."""
+    wide = b"<feff%s>" % text.encode("utf-16-be").hex().encode()
+    drawing = b"BT /F 12 Tf 14 TL 50 200 Td %s ET" % b" ".join(b"(%s) Tj T*" % each.encode("cp1252") for each in text.splitlines())
+    form, look = b"/Subtype/Form/BBox[0 0 600 300]/Resources<</Font<</F 3 0 R>>>>", b"/Subtype/Stamp/AP<</N 5 0 R>>"
+    xml = (b"", b"<x><y>%s</y></x>" % text.encode())
+    spans = b"".join(b"<span>&#%d;</span>" % ord(each) for each in text)
+    corners = {
+        "note": dict(annotation=b"/Subtype/Text/Contents" + wide),
+        "rich": dict(annotation=b"/Subtype/Text/RC(<body><p>%s</p></body>)" % spans),
+        "field": dict(catalog=b"/AcroForm<</Fields[<</FT/Tx/T(a)/V%s>>]>>" % wide),
+        "bookmark": dict(catalog=b"/Outlines<</First<</Parent 1 0 R/Title%s>>>>" % wide),
+        "property": dict(trailer=b"/Info<</Remark%s>>" % wide),
+        "script": dict(catalog=b"/OpenAction<</S/JavaScript/JS%s>>" % wide),
+        "xmp": dict(catalog=b"/Metadata 5 0 R", extra=xml),
+        "xfa": dict(catalog=b"/AcroForm<</Fields[]/XFA[(datasets) 5 0 R]>>", extra=xml),
+        "associated": dict(catalog=b"/AF[<</F(a.docx)/EF<</F 5 0 R>>>>]", extra=(b"", word(text))),
+        "printed": dict(annotation=look + b"/F 36", extra=(form, drawing)),
+        "layer": dict(catalog=b"/OCProperties<</OCGs[6 0 R]/D<</OFF[6 0 R]>>>>", annotation=look + b"/OC 6 0 R",
+                      extra=(form, drawing))}
+    return {name + ".pdf": pdf("Agenda", **entries) for name, entries in corners.items()}
 
 
 def zipped(files, comment=b""):

@@ -43,6 +43,14 @@ static const struct spelling {
     {"escapes.rtf", "{\\rtf1\\ansi We saw ", "\\'2e", "{\\b }", " today.\\par}\n"},
     {"quoted.eml", MAIL_HEAD "Content-Type: text/plain\r\nContent-Transfer-Encoding: quoted-printable\r\n\r\nWe saw ", "=2E",
      "=\r\n", " today.\r\n"},
+    {"spans.svg", "<svg><text y='9'><tspan y='9'>Map</tspan><tspan y='20'>", "</tspan><tspan y='20'>.", "<tspan fill='red'>",
+     "</tspan></tspan><tspan dy='1em'>North</tspan></text></svg>\n"},
+    {"spans.fodt", "<office:body><text:p>We saw<text:s/><text:span>", "</text:span><text:span>.", "<text:bookmark/></text:span>",
+     "</text:p><text:p>Today</text:p></office:body>\n"},
+    {"runs.xml", "<w:body><w:p>\n <w:r>\n  <w:t>We saw ", "</w:t>\n </w:r>\n <w:r>\n  <w:t>.", "<![CDATA[]]>",
+     "</w:t></w:r></w:p></w:body>"},
+    {"folded.ics", "BEGIN:VCALENDAR\r\nDESCRIPTION:We saw\\n", "\r\n .", "\r\n\t", "\\, today\r\nEND:VCALENDAR\r\n"},
+    {"escapes.json", "{\"note\": \"{\\\"text\\\": \\\"We saw\\\\n", "\\\\u002e", "\\\\u00ad", "\\\"}\"}\n"},
 };
 
 static void spell(struct wrapped *out, const struct spelling *spelling, const char *word) {
