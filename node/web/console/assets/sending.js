@@ -112,6 +112,7 @@ export async function sending(plan) {
   let timer = 0,
     running = new AbortController(),
     drawn = "", // what the preview shows
+    passed = "", // the files whose content may go, with their terms
     approved = /** @type {Values | null} */ (null); // the fields of the dry run in sight
 
   const fields_now = () => {
@@ -123,12 +124,27 @@ export async function sending(plan) {
     return content && { ...given, ...until, to: data.getAll("to").join(" + "), ...content };
   };
 
+  /**
+   * The node reads the content of files only when all else may go, and not again while their terms stay the same. Send asks about
+   * a file that it cannot read.
+   * @param {Values} fields @param {AbortSignal} signal
+   */
+  async function check(fields, signal) {
+    const files = (await plan.files?.lines(false)) ?? "",
+      answer = await reasoned("share", { ...fields, files, step: fields.to ? "check" : "read" }, signal),
+      terms = JSON.stringify([files, [...new FormData(node)], answer.kinds]);
+    if (!files || !fields.to || !acts(answer) || terms === passed) return answer;
+    const content = await sure(plan.files).lines(true),
+      whole = await reasoned("share", { ...fields, files: content, unread: "true", step: "check" }, signal);
+    if (acts(whole)) passed = terms;
+    return whole;
+  }
+
   /** @param {AbortSignal} signal */
   async function dry_run(signal) {
     const fields = fields_now();
     if (fields && "personal" in fields) part_of(node, "details").open = true; // purpose, legal basis and last day are needed
-    const files = (await plan.files?.lines(false)) ?? "",
-      answer = fields && (await reasoned("share", { ...fields, files, step: fields.to ? "check" : "read" }, signal));
+    const answer = fields && (await check(fields, signal));
     if ((await plan.checked?.(answer, signal)) === true) return dry_run(signal);
     /** @type {PlannedReach[]} */
     const answers = [];
