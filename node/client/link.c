@@ -2,7 +2,9 @@
 
 #include "crypto/secret.h"
 #include "gossip/codec/pack.h"
+#include "node/client/freed.h"
 #include "node/client/link_pool.h"
+#include "node/formats/json/document.h"
 
 #include <stdio.h>
 
@@ -38,7 +40,8 @@ enum err link_answer(struct link *link, const struct link_question *question, st
     while ((err = channel_wait(&link->channel, &frame, timeout_ms)) == OK) {
         /* tag 0: an error that belongs to no request (node/control/protocol.h) */
         if (frame.tag == 0 && frame.type == FRAME_ANSWER_ERROR) return refusal_read(end, frame.body);
-        if (frame.tag <= link->answered) continue; /* a reply to an abandoned request */
+        if (frame.tag == 0 && frame.type == FRAME_ANSWER_DOCUMENT) freed_note(document_string(frame.body, "freed"));
+        if (frame.tag <= link->answered) continue; /* that, or a reply to an abandoned request */
         if (frame.tag > link->asked || frame.tag != link->answered + 1) return ERR_FORMAT;
         if (frame.type == FRAME_ANSWER_DONE || frame.type == FRAME_ANSWER_ERROR) break;
         if (end->err == OK) end->err = question->part ? question->part(question->context, &frame) : ERR_FORMAT;

@@ -3,37 +3,123 @@
 
 #include "node/client/publish_events.h"
 #include "node/client/publish_send.h"
+#include "node/formats/json/jsonpick.h"
 #include "node/formats/markings/file_label.h"
 #include "node/formats/stix/file_object.h"
 #include "node/formats/stix/file_words.h"
 #include "node/formats/text/advice.h"
+#include "node/formats/values/stixid.h"
 #include "node/reader/file_reading.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 
 #define RULE_MARKED "file.marked"
 #define RULE_TORN   "file.torn"
 #define TORN        "a part of its file was refused"
+#define NAME_BYTES  256
+
+/* An artifact with content, or a file object that lists some. */
+struct held_piece {
+    struct intake_place place;
+    struct buf encoded, answers; /* empty once it has gone */
+    struct buf ids;              /* of a file object's parts, as MessagePack strings */
+    uint32_t count;              /* of these */
+    size_t file;                 /* of an artifact: one more than the number of a piece that lists it; 0: none does */
+};
+
+/* Pieces that are judged as one. */
+struct gathered {
+    size_t numbers[FILE_OBJECT_PARTS_MAX + 1], count;
+    struct file_content file;
+    struct bytes name;
+    uint8_t room[NAME_BYTES];
+    bool partial; /* it has further parts, which are not at hand */
+};
 
 struct verdict {
     const char *rule; /* null: the file may go */
     char reason[INTAKE_REASON_BYTES + FILE_FAULT_WORDS_BYTES];
 };
 
-void publish_files_free(struct publish_files *files) {
-    buf_free(&files->held);
-    buf_free(&files->content);
-    buf_free(&files->refused);
-    buf_free(&files->latest);
-    buf_free(&files->orphans);
+static void piece_free(struct publish_files *files, struct held_piece *piece) {
+    files->bytes -= piece->encoded.size + (piece->encoded.size > 0 ? sizeof *piece : 0);
+    buf_free(&piece->encoded);
+    buf_free(&piece->answers);
+    buf_free(&piece->ids);
+    piece->count = 0;
 }
+
+void publish_files_free(struct publish_files *files) {
+    for (size_t i = 0; i < files->count; i++) piece_free(files, &files->pieces[i]);
+    free(files->pieces);
+    hashtable_free(&files->artifacts);
+    buf_free(&files->passed);
+}
+
+static struct item item_of(const struct held_piece *piece) {
+    struct item item;
+    return item_decode(&item, bytes_of_buf(&piece->encoded)) == OK ? item : (struct item){};
+}
+
+/* --- putting a file together --- */
+
+/* The latest one with this id. SIZE_MAX: none is held. */
+static size_t artifact_find(const struct publish_files *files, struct bytes id) {
+    size_t found = SIZE_MAX, number;
+    for (const void *at = NULL; hashtable_index_next(&files->artifacts, hashtable_hash(id), &at, &number);)
+        if ((found == SIZE_MAX || number > found) && bytes_equal(item_of(&files->pieces[number]).id, id)) found = number;
+    return found;
+}
+
+/* Tells its parts whose they are. Returns how many of them are held. */
+static uint32_t parts_claim(struct publish_files *files, size_t file) {
+    struct pack_reader ids = pack_reader_of(bytes_of_buf(&files->pieces[file].ids));
+    uint32_t found = 0;
+    for (uint32_t i = 0; i < files->pieces[file].count; i++) {
+        const size_t part = artifact_find(files, pack_read_str(&ids));
+        if (part != SIZE_MAX) files->pieces[part].file = file + 1;
+        found += part != SIZE_MAX;
+    }
+    return found;
+}
+
+/* True: it is a full part. Base64 that is not quite right may still be legible, so its text stands for it. */
+static bool part_gather(struct gathered *out, const struct publish_files *files, size_t number) {
+    const struct item item = item_of(&files->pieces[number]);
+    const size_t before = out->file.content.size;
+    out->numbers[out->count++] = number;
+    out->file.damaged = false;
+    out->file.content.failed |= file_content_take(&out->file, &item) != OK;
+    if (out->file.damaged) buf_put(&out->file.content, item.text);
+    out->partial |= out->file.content.size > FILE_PARTS_BYTES_MAX;
+    return out->file.content.size - before == FILE_PART_BYTES;
+}
+
+static void file_gather(struct gathered *out, const struct publish_files *files, size_t number) {
+    const struct held_piece *file = &files->pieces[number];
+    struct pack_reader ids = pack_reader_of(bytes_of_buf(&file->ids));
+    for (uint32_t i = 0; i < file->count; i++) {
+        const size_t part = artifact_find(files, pack_read_str(&ids));
+        if (part != SIZE_MAX) (void)part_gather(out, files, part);
+    }
+    out->partial |= out->count < file->count && (out->count > 0 || (files->spilled && file->count > 1));
+    out->numbers[out->count++] = number;
+    out->name = jsonpick_string(item_of(file).text, "name", out->room, sizeof out->room);
+}
+
+/* Artifacts that no file object lists belong together as long as they are full. */
+static void run_gather(struct gathered *out, const struct publish_files *files, size_t number) {
+    while (part_gather(out, files, number++) && out->count < FILE_OBJECT_PARTS_MAX && number < files->count) {
+        const struct held_piece *next = &files->pieces[number];
+        if (next->encoded.size == 0 || next->count > 0 || next->file > 0) return;
+    }
+}
+
+/* --- judging and sending it --- */
 
 static uint64_t refusals_of(const struct publish_send *send) {
     return send->batches.counts.refused + send->refused_here + send->unread;
-}
-
-static bool lists(struct bytes text, struct bytes id) {
-    return text.size > 0 && id.size > 0 && memmem(text.data, text.size, id.data, id.size);
 }
 
 static void reading_judge(struct verdict *out, const struct publish_send *send, const struct file_reading *reading, enum tlp tlp) {
@@ -47,106 +133,144 @@ static void reading_judge(struct verdict *out, const struct publish_send *send, 
     }
 }
 
-/* The first part bears all words, so the engine's verdict on it is that on the file. */
-static enum err first_send(struct publish_send *send, struct item item, const struct intake_place *place, struct bytes words,
-                           bool more, struct verdict *verdict) {
+/* With `decides`, the rest of the file waits for the engine's verdict on this piece. */
+static enum err piece_send(struct publish_send *send, const struct held_piece *piece, struct bytes words, bool decides,
+                           struct verdict *verdict) {
+    struct item item = item_of(piece);
     struct buf text = {};
     file_words_add(&text, item.text, words);
     item.text = bytes_of_buf(&text);
-    enum err err = more && !publish_send_drain(send) ? ERR_CLOSED : buf_result(&text);
+    enum err err = decides && !publish_send_drain(send) ? ERR_CLOSED : buf_result(&text);
     const uint64_t refused = refusals_of(send);
-    if (err == OK) err = publish_send_item(send, &item, place);
-    if (err == OK && more && !publish_send_drain(send)) err = ERR_CLOSED;
-    if (more && refusals_of(send) > refused) *verdict = (struct verdict){RULE_TORN, TORN};
+    if (err == OK) err = publish_send_item(send, &item, &piece->place, bytes_of_buf(&piece->answers));
+    if (err == OK && decides && !publish_send_drain(send)) err = ERR_CLOSED;
+    if (decides && refusals_of(send) > refused) *verdict = (struct verdict){RULE_TORN, TORN};
     buf_free(&text);
     return err;
 }
 
-enum err publish_files_end(struct publish_send *send) {
+static int number_compare(const void *one, const void *other) {
+    return (*(const size_t *)one > *(const size_t *)other) - (*(const size_t *)one < *(const size_t *)other);
+}
+
+/* The pieces go in the order of the input. The first artifact bears all words, so the engine's verdict on it is that on the
+   content. A file object in front of it has the hash and the name, and decides too. */
+static enum err gathered_send(struct publish_send *send, struct gathered *gathered) {
     struct publish_files *files = &send->files;
-    if (files->held.size == 0) return buf_result(&files->held);
-    struct buf held = files->held;
-    struct cursor rest = cursor_of(bytes_of_buf(&held));
     struct file_reading reading = {};
     struct verdict verdict = {};
-    struct intake_place place;
-    struct item item = {};
-    enum err err = held.failed || files->content.failed ? ERR_MEMORY : OK;
-    files->held = (struct buf){};
-    if (err == OK) file_read(&reading, UNPACKER_JUDGE, bytes_of_text(""), bytes_of_buf(&files->content));
-    const bool several = files->content.size > FILE_PART_BYTES;
-    for (bool first = true; err == OK && rest.left > 0; first = false) {
-        memcpy(&place, cursor_take(&rest, sizeof place).data, sizeof place);
-        if ((err = item_decode(&item, cursor_take(&rest, cursor_u32(&rest)))) != OK) break;
-        if (first) reading_judge(&verdict, send, &reading, item.tlp);
-        if (verdict.rule)
-            publish_send_item_refuse(send, &item, &place, verdict.rule, verdict.reason);
-        else if (first)
-            err = first_send(send, item, &place, reading.words, several || reading.words.size > 0, &verdict);
-        else
-            err = publish_send_item(send, &item, &place);
+    enum err err = buf_result(&gathered->file.content);
+    enum tlp weakest = TLP_RED;
+    qsort(gathered->numbers, gathered->count, sizeof *gathered->numbers, number_compare);
+    for (size_t i = 0; i < gathered->count; i++) {
+        const enum tlp tlp = item_of(&files->pieces[gathered->numbers[i]]).tlp;
+        if (tlp < weakest) weakest = tlp;
     }
-    buf_clear(&files->refused);
-    if (verdict.rule) buf_put(&files->refused, item.id);
+    if (err == OK && gathered->file.content.size > 0)
+        file_read(&reading, UNPACKER_JUDGE, gathered->name, bytes_of_buf(&gathered->file.content));
+    if (gathered->partial && reading.fault == FILE_READ) reading.fault = FILE_PARTIAL;
+    reading_judge(&verdict, send, &reading, weakest);
+    for (size_t i = 0, artifacts = 0; i < gathered->count; i++) {
+        struct held_piece *piece = &files->pieces[gathered->numbers[i]];
+        const bool last = i + 1 == gathered->count, first = artifacts == 0;
+        artifacts += piece->count == 0;
+        if (piece->encoded.size == 0) continue; /* it is listed twice */
+        const struct item item = item_of(piece);
+        if (err == OK && verdict.rule)
+            publish_send_item_refuse(send, &item, &piece->place, verdict.rule, verdict.reason);
+        else if (err == OK)
+            err = piece_send(send, piece, first && piece->count == 0 ? reading.words : (struct bytes){}, first && !last, &verdict);
+        piece_free(files, piece);
+    }
     files->unread += !verdict.rule && reading.fault != FILE_READ;
     files->opaque += !verdict.rule && reading.fault == FILE_READ && reading.opaque;
-    buf_clear(&files->content);
     file_reading_free(&reading);
-    buf_free(&held);
     return err;
 }
 
-static enum err artifact_hold(struct publish_files *files, const struct item *item, struct intake_place place,
-                              struct bytes content) {
-    struct buf encoded = {};
-    const enum err err = item_encode(&encoded, item);
-    place.from = place.references = bytes_of(NULL, 0); /* they last only for the call */
-    place.listed = false;
-    buf_put_raw(&files->held, &place, sizeof place);
-    buf_put_u32(&files->held, (uint32_t)encoded.size);
-    buf_put(&files->held, bytes_of_buf(&encoded));
-    buf_put(&files->content, content);
-    buf_free(&encoded);
+/* Sends the file that this piece belongs to. */
+static enum err piece_settle(struct publish_send *send, size_t number) {
+    const struct publish_files *files = &send->files;
+    const struct held_piece *piece = &files->pieces[number];
+    struct gathered gathered = {};
+    if (piece->file > 0 && files->pieces[piece->file - 1].count > 0) number = piece->file - 1;
+    (files->pieces[number].count > 0 ? file_gather : run_gather)(&gathered, files, number);
+    const enum err err = gathered_send(send, &gathered);
+    file_content_free(&gathered.file);
     return err;
 }
 
-/* A file object that comes before its content has the hash and the name, so the content waits for the engine's verdict on it. */
-static enum err leading_send(struct publish_send *send, const struct item *file, const struct intake_place *place, bool *taken) {
-    struct buf *parts = &send->files.orphans;
-    buf_clear(parts);
-    *taken = file_object_parts(parts, file) > 0;
-    if (!*taken || parts->failed) return buf_result(parts);
-    if (!publish_send_drain(send)) return ERR_CLOSED;
-    const uint64_t refused = refusals_of(send);
-    const enum err err = publish_send_item(send, file, place);
-    if (err == OK && !publish_send_drain(send)) return ERR_CLOSED;
-    if (refusals_of(send) == refused) buf_clear(parts);
+/* Sends the oldest files, until no more than `bytes` are held, and closes the gaps. */
+static enum err pieces_settle(struct publish_send *send, size_t bytes) {
+    struct publish_files *files = &send->files;
+    const size_t count = files->count;
+    enum err err = OK;
+    for (size_t i = 0; i < count; i++) (void)parts_claim(files, i);
+    for (size_t i = 0; err == OK && i < count && files->bytes > bytes; i++)
+        if (files->pieces[i].encoded.size > 0) err = piece_settle(send, i);
+    hashtable_clear(&files->artifacts);
+    files->count = 0;
+    for (size_t i = 0; i < count; i++) {
+        struct held_piece piece = files->pieces[i];
+        if (piece.encoded.size == 0) continue;
+        piece.file = 0;
+        if (piece.count == 0 && !hashtable_index_add(&files->artifacts, hashtable_hash(item_of(&piece).id), files->count))
+            err = ERR_MEMORY;
+        files->pieces[files->count++] = piece;
+    }
+    return err;
+}
+
+enum err publish_files_end(struct publish_send *send) { return pieces_settle(send, 0); }
+
+/* --- holding --- */
+
+/* Returns their number. */
+static uint32_t parts_list(struct buf *ids, const struct item *file) {
+    uint8_t room[ITEM_ID_BYTES_MAX];
+    if (!memmem(file->text.data, file->text.size, "artifact", strlen("artifact"))) return 0; /* most only describe a file */
+    const uint32_t count = file_object_parts(ids, file);
+    const struct bytes only = jsonpick_string(file->text, "content_ref", room, sizeof room);
+    if (count > 0 || !bytes_equal_text(stixid_type(only), "artifact")) return count;
+    pack_write_str(ids, only);
+    return 1;
+}
+
+/* Takes `piece`, also on error. */
+static enum err piece_hold(struct publish_send *send, struct held_piece piece, const struct item *item) {
+    struct publish_files *files = &send->files;
+    struct held_piece *pieces = array_room(files->pieces, files->count, &files->capacity, sizeof piece);
+    enum err err = pieces && !piece.ids.failed ? item_encode(&piece.encoded, item) : ERR_MEMORY;
+    if (pieces) files->pieces = pieces;
+    piece.place.from = piece.place.references = bytes_of(NULL, 0); /* they last only for the call */
+    piece.place.listed = false;
+    buf_put(&piece.answers, bytes_of_buf(&send->answers));
+    files->bytes += piece.encoded.size + (piece.encoded.size > 0 ? sizeof piece : 0);
+    if (piece.answers.failed ||
+        (err == OK && piece.count == 0 && !hashtable_index_add(&files->artifacts, hashtable_hash(item->id), files->count)))
+        err = ERR_MEMORY;
+    if (err != OK)
+        piece_free(files, &piece);
+    else
+        files->pieces[files->count++] = piece;
     return err;
 }
 
 enum err publish_files_offer(struct publish_send *send, const struct item *item, const struct intake_place *place, bool *taken) {
     struct publish_files *files = &send->files;
-    struct file_content part = {};
-    const bool artifact = bytes_equal_text(item->type, "artifact"), leaves = !send->stays && !send->unsent;
-    *taken = artifact && lists(bytes_of_buf(&files->orphans), item->id);
-    if (*taken) {
-        publish_send_item_refuse(send, item, place, RULE_TORN, TORN);
-        return OK;
-    }
-    if (artifact) buf_clear(&files->latest);
-    if (artifact) buf_put(&files->latest, item->id);
-    if (!artifact || !leaves || file_words_in(item->text)) {
-        const enum err err = publish_files_end(send);
-        if (err != OK || !bytes_equal_text(item->type, "file")) return err;
-        *taken = lists(item->text, bytes_of_buf(&files->refused));
-        if (*taken) publish_send_item_refuse(send, item, place, RULE_TORN, TORN);
-        return *taken || !leaves || lists(item->text, bytes_of_buf(&files->latest)) ? OK : leading_send(send, item, place, taken);
-    }
-    enum err err = file_content_take(&part, item);
-    *taken = part.content.size > 0;
-    if (err == OK && *taken) err = artifact_hold(files, item, *place, bytes_of_buf(&part.content));
-    if (err == OK && (part.content.size != FILE_PART_BYTES || files->content.size >= FILE_PARTS_BYTES_MAX))
-        err = publish_files_end(send);
-    file_content_free(&part);
-    return err;
+    struct held_piece piece = {.place = *place};
+    const bool leaves = !send->stays && !send->unsent;
+    const bool artifact = leaves && bytes_equal_text(item->type, "artifact"), read = artifact && file_words_in(item->text);
+    if (read) buf_clear(&files->passed);
+    if (read) buf_put(&files->passed, item->id);
+    const bool of_read = files->passed.size > 0 && memmem(item->text.data, item->text.size, files->passed.data, files->passed.size);
+    if (leaves && !of_read && bytes_equal_text(item->type, "file")) piece.count = parts_list(&piece.ids, item);
+    *taken = piece.count > 0 || piece.ids.failed || (artifact && !read && jsonpick_exists(item->text, "payload_bin"));
+    if (!*taken) return OK;
+    enum err err = piece_hold(send, piece, item);
+    if (err == OK && piece.count > 0 && parts_claim(files, files->count - 1) == piece.count)
+        err = piece_settle(send, files->count - 1);
+    if (err != OK || (files->bytes > 0 && files->bytes <= PUBLISH_FILES_BYTES_MAX)) return err;
+    files->spilled |= files->bytes > 0;
+    return pieces_settle(send, PUBLISH_FILES_BYTES_MAX / 2);
 }

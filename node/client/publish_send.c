@@ -3,6 +3,7 @@
 #include "node/base/fields.h"
 #include "node/base/log.h"
 #include "node/client/first_pass.h"
+#include "node/client/freed.h"
 #include "node/client/publish_events.h"
 #include "node/control/readers/item_remarks.h"
 #include "node/control/requests_publications.h"
@@ -105,11 +106,12 @@ static bool remark_take(struct publish_send *send, const struct told_item *told,
 }
 
 /* The reason has a line for each value that the sender's own source frees. */
-static void freed_note(struct publish_send *send, const struct intake_place *place, struct bytes lines) {
+static void freed_tell(struct publish_send *send, const struct intake_place *place, struct bytes lines) {
     char text[2 * INTAKE_REASON_BYTES];
+    if (!send->door->freed) freed_note(lines);
     while (lines.size > 0 && send->door->freed) {
         const struct bytes value = fields_split(&lines, '\n');
-        snprintf(text, sizeof text, "your own source frees %.*s", (int)value.size, (const char *)value.data);
+        snprintf(text, sizeof text, FREED_WORDS "%.*s", (int)value.size, (const char *)value.data);
         send->door->freed(send, place, text);
     }
 }
@@ -128,7 +130,7 @@ static void on_told(void *context, const struct told_item *told, const struct it
         return;
     }
     if (bytes_equal_text(told->rule, DERIVED_OWN_SOURCE)) {
-        freed_note(send, place, told->reason);
+        freed_tell(send, place, told->reason);
         verdict.reason = bytes_of_text("it goes by your own source");
     }
     if (verdict.state == PUBLISH_LEFT_OUT) left_out_add(&send->account.left, DRAFTS, 1);
@@ -223,7 +225,8 @@ void publish_send_item_refuse(struct publish_send *send, const struct item *item
     refusal_tell(send, place, item->id, rule, reason);
 }
 
-enum err publish_send_item(struct publish_send *send, const struct item *item, const struct intake_place *place) {
+enum err publish_send_item(struct publish_send *send, const struct item *item, const struct intake_place *place,
+                           struct bytes answers) {
     const uint64_t valid_for_ms = send->options.valid_for_ms;
     if (send->covers) cover_add(&send->cover, item);
     if (send->unsent) return OK;
@@ -231,17 +234,17 @@ enum err publish_send_item(struct publish_send *send, const struct item *item, c
     if (!publish_events_draft(send) || (early_waits(send) && !early_send(send))) return ERR_CLOSED;
     /* A value of a list has its end from the start. The text of any other indicator stays as its author wrote it. */
     if (valid_for_ms == 0 || item->valid_until_ms != 0 || item->revoked || !bytes_equal_text(item->type, "indicator"))
-        return item_add(send, item, place, bytes_of_buf(&send->answers));
+        return item_add(send, item, place, answers);
     struct item ending = *item;
     ending.valid_until_ms = send->options.now_ms + valid_for_ms;
-    return item_add(send, &ending, place, bytes_of_buf(&send->answers));
+    return item_add(send, &ending, place, answers);
 }
 
 static enum err item_take(struct publish_send *send, const struct item *item, const struct intake_place *place) {
     bool taken;
     if (!valid_enough(send, item, place)) return OK;
     const enum err err = publish_files_offer(send, item, place, &taken);
-    return err != OK || taken ? err : publish_send_item(send, item, place);
+    return err != OK || taken ? err : publish_send_item(send, item, place, bytes_of_buf(&send->answers));
 }
 
 /* --- what the readers of formats say --- */
@@ -372,6 +375,7 @@ enum err publish_send_read(struct publish_send *send) {
         error = errno;
         err = got < 0 ? ERR_IO : got > 0 ? intake_feed(intake, bytes_of(chunk, (size_t)got)) : intake_finish(intake);
         if (got <= 0) break;
+        for (ssize_t i = 0; !send->worded && i < got; i++) send->worded = chunk[i] > ' ';
         at += (uint64_t)got;
         if (send->door->progress) send->door->progress(send, (size_t)got);
     }
@@ -446,7 +450,9 @@ const char *publish_send_idle(const struct publish_send *send) {
         return ADVISED("its events say \"published\": false, as vendors' files often do", ". --drafts sends them");
     /* An older state of an event, and one that only takes back, have nothing left to do. An edition has its own rules. */
     if (losses->outdated > 0 || send->events.took_back || send->edition || send->counts.refused + send->unread > 0) return NULL;
-    return send->account.left.count > 0 ? "all of its entries are left out" : NULL;
+    if (send->account.left.count > 0) return "all of its entries are left out";
+    /* A heading, a comment or an empty bundle says that there is no news. A program that has failed writes nothing at all. */
+    return send->begun && !send->worded ? "it is empty, so there is nothing to publish" : NULL;
 }
 
 void publish_send_remarks(const struct publish_send *send, publish_remark *remark, void *context) {

@@ -138,6 +138,7 @@ struct publish_send {
     uint64_t refused_here; /* objects that the input itself speaks against */
     uint64_t uncounted;    /* refusals of the engine that count as left out */
     bool begun, further;   /* an input was begun; the next item is the first of a further one */
+    bool worded;           /* an input had more than blanks */
     struct {
         struct buf gone; /* packed ids that the engine has not been told yet */
         uint32_t gone_count;

@@ -1,7 +1,8 @@
 /* protocol: the engine's control socket, DIR/control.sock, as its clients see it. node/control/requests.h lists all requests with
    their roles, bodies and replies. Requests on one connection are answered in order and may be pipelined; each ends in one
    FRAME_ANSWER_DONE or FRAME_ANSWER_ERROR. An error with tag 0 belongs to no request: it says why an operation that the client had
-   begun has ended. Each body is one canonical MessagePack value (gossip/codec/pack.h), unless its row says otherwise.
+   begun has ended. A document with tag 0 names values that the sender's own source frees (node/client/freed.h).
+   Each body is one canonical MessagePack value (gossip/codec/pack.h), unless its row says otherwise.
    The socket accepts the engine's own user and root. The outer processes have their own connections, which the parent makes. They
    name the user they act for with FRAME_ASK_AS, which has no reply: the web process by a token's proof (node/access/tokens.h), the
    live process by a client's public key, the hook process by a hook's name. An empty body means the process itself. */

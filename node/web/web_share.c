@@ -1,6 +1,8 @@
 #define _GNU_SOURCE /* memmem */
 #include "node/web/web_share.h"
 
+#include "node/base/fields.h"
+#include "node/client/freed.h"
 #include "node/base/clock.h"
 #include "node/base/texts.h"
 #include "node/client/first_pass.h"
@@ -166,8 +168,6 @@ static void on_told(struct publish_send *send, const struct publish_verdict *ver
     row->reason = kept(share, verdict->reason, 600);
 }
 
-static void on_freed(struct publish_send *send, const struct intake_place *place, const char *text) { on_note(send, place, text); }
-
 static void on_corrected(struct publish_send *send, const struct intake_place *place, const struct item *item, struct bytes right) {
     struct web_sharing *share = share_of(send);
     struct web_share_row *row = &share->rows[place->source];
@@ -186,7 +186,7 @@ static bool on_again(struct publish_send *send, struct bytes id) {
 }
 
 static const struct publish_door door = {
-    .offer = on_offer, .heeds = on_heeds, .told = on_told, .corrected = on_corrected, .again = on_again, .freed = on_freed};
+    .offer = on_offer, .heeds = on_heeds, .told = on_told, .corrected = on_corrected, .again = on_again};
 
 /* --- the input --- */
 
@@ -392,6 +392,10 @@ static void remarks_note(struct web_sharing *share) {
     const struct publish_losses *losses = &share->send.losses;
     const char *idle = publish_send_idle(&share->send);
     if (idle) buf_put_format(&share->notes, "Nothing goes: %s.%c", idle, 0);
+    for (struct bytes rest = freed_lines(); rest.size > 0;) {
+        const struct bytes value = fields_split(&rest, '\n');
+        buf_put_format(&share->notes, FREED_WORDS "%.*s%c", (int)value.size, (const char *)value.data, 0);
+    }
     publish_send_remarks(&share->send, on_remark, share);
     if (losses->kept_events == 0) return;
     buf_put_format(&share->notes,

@@ -1,6 +1,7 @@
 /* The judge of what leaves, for files and notifications (node/engine/publish/stricter.h). test_sending.c has
    objects and messages. */
 #include "node/formats/file_text.h"
+#include "tests/world/helpers/talking.h"
 #include "tests/world/helpers/members.h"
 #include "tests/world/helpers/police.h"
 #include "tests/world/parts.h"
@@ -184,6 +185,7 @@ static void a_profile_claims_only_what_its_group_may_know(void **state) {
     world_refused(world, A, "derived.held", "group profile net --domains aside.example.net");
     world_must(world, A, "group profile net --domains for-all.example.net");
     world_must(world, A, "group profile net --domains " SECRET " --own-source 'our register'");
+    talk_has(world_blamed(world), "your own source frees " SECRET " (TLP:");
     world_refused(world, A, "--own-source", "group create ferry --purpose 'Against " SECRET "'");
     world_must(world, A, "group create ferry --purpose 'Against " SECRET "' --own-source 'our sinkhole'");
     assert_says(world, A, "ledger show --kind act", "our sinkhole");

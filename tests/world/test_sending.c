@@ -1,5 +1,6 @@
 /* Whatever a person sends to a partner passes one check against the stored objects (node/engine/publish/stricter.h). */
 #include "node/control/bodies.h"
+#include "tests/world/helpers/talking.h"
 #include "tests/world/helpers/askers.h"
 #include "tests/world/helpers/blockers.h"
 #include "tests/world/helpers/members.h"
@@ -82,6 +83,7 @@ static void every_message_needs_a_source_for_a_stricter_value(void **state) {
     assert_false(world_holds(world, C, "quiet-relay"));
     for (size_t i = 0; i < DOORS; i++) {
         world_must(world, A, "%s --own-source 'our tap saw " SECRET "'", line_of(i, request));
+        talk_has(world_blamed(world), "your own source frees " SECRET " (TLP:");
         world_run(world, SETTLE);
         assert_int_equal(ledger_rows(world, "\"about\":\"our tap saw"), i + 1);
     }
@@ -111,6 +113,7 @@ static void the_reason_of_a_correction_is_checked(void **state) {
     assert_false(world_holds(world, C, SECRET));
     world_must(world, A,
                "correct decoy.example --set confidence=10 --reason 'it fronts " SECRET "' --own-source 'our tap saw " SECRET "'");
+    talk_has(world_blamed(world), "your own source frees " SECRET " (TLP:");
     world_run(world, SETTLE);
     assert_true(world_holds(world, C, SECRET));
     world_close(world);

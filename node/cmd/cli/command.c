@@ -14,7 +14,9 @@
 #include "node/cmd/cli/grammar.h"
 #include "node/formats/text/blanks.h"
 #include "node/base/dir.h"
+#include "node/base/fields.h"
 #include "node/base/log.h"
+#include "node/client/freed.h"
 #include "node/cmd/cli/terminal.h"
 #include "node/formats/text/encoding.h"
 
@@ -259,6 +261,21 @@ enum outcome command_incomplete(const struct invocation *invocation) {
     return usage_say(invocation, "an argument is missing", invocation->form ? invocation->form->verb : NULL);
 }
 
+/* Runs the command, and names the restricted values that an own source has freed for it. */
+static enum outcome freed_run(const struct invocation *invocation, enum outcome (*run)(const struct invocation *)) {
+    struct buf freed = {};
+    char shown[COMMAND_MESSAGE_BYTES];
+    freed_listen(&freed);
+    const enum outcome outcome = ids_run(invocation, run);
+    freed_listen(NULL);
+    for (struct bytes rest = bytes_of_buf(&freed); rest.size > 0;) {
+        log_escape(shown, sizeof shown, fields_split(&rest, '\n'));
+        command_fail(invocation, OUTCOME_SUCCESS, "note: " FREED_WORDS "%s", shown);
+    }
+    buf_free(&freed);
+    return outcome;
+}
+
 /* Runs the first form of the verb, which may be null, that takes the arguments. */
 static enum outcome form_run(struct invocation *invocation, const char *verb) {
     const struct command *command = invocation->command;
@@ -278,7 +295,7 @@ static enum outcome form_run(struct invocation *invocation, const char *verb) {
     invocation->form = form;
     terminal_verb(verb);
     const enum outcome fit = verb ? options_fit(invocation, verb) : OUTCOME_SUCCESS;
-    return fit == OUTCOME_SUCCESS ? ids_run(invocation, form->run ? form->run : command->run) : fit;
+    return fit == OUTCOME_SUCCESS ? freed_run(invocation, form->run ? form->run : command->run) : fit;
 }
 
 static enum outcome arguments_run(const struct invocation *typed) {

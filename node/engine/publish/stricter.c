@@ -8,10 +8,11 @@
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/publish/holding.h"
+#include "node/engine/runtime/acting.h"
 #include "node/engine/runtime/records.h"
 #include "node/engine/runtime/runtime.h"
 #include "gossip/statements/inquiry.h"
-#include "node/formats/json/jsonpick.h"
+#include "node/formats/json/document_map.h"
 #include "node/formats/stix/file_object.h"
 #include "node/formats/stix/file_words.h"
 #include "node/formats/stix/request_object.h"
@@ -464,6 +465,16 @@ static void answer_judge(const struct look *look) {
                tlp_name(item->tlp));
 }
 
+/* Names the freed values to the client whose request is running (node/client/freed.h). A publication's items have verdicts. */
+static void freed_tell(struct engine *engine, const char *freed) {
+    const struct acting *acting = acting_of(engine);
+    struct buf document = {};
+    if (!acting->client || !acting->request || acting->request->type == FRAME_ASK_ITEMS) return;
+    document_map(&document, KEY("freed", freed));
+    if (!document.failed) server_answer(acting->client, FRAME_ANSWER_DOCUMENT, 0, bytes_of_buf(&document));
+    buf_free(&document);
+}
+
 void stricter_judge(struct engine *engine, const struct stricter_question *question, struct stricter_answer *out) {
     struct look look = {.engine = engine, .question = question, .user = question->user, .item = question->item, .answer = out};
     const struct read_mark reads = store_read_mark(engine->store);
@@ -481,6 +492,7 @@ void stricter_judge(struct engine *engine, const struct stricter_question *quest
     const enum err named = !decided(&look) && message_is(look.item) ? message_names(look.item, on_message, &look) : OK;
     if (out->err == OK) out->err = named != OK ? named : store_read_since(engine->store, reads);
     if (out->err != OK) out->relies = false;
+    if (out->relies) freed_tell(engine, out->freed);
 }
 
 void stricter_record(struct engine *engine, struct store_batch *batch, const struct client *client, struct sender *user) {

@@ -1,6 +1,7 @@
 /* api_answer: what the engine has told becomes the answer of an operation, or its refusal. */
 #include "node/web/api/api_call.h"
 
+#include "node/client/freed.h"
 #include "node/control/requests_api.h"
 #include <sodium.h>
 #include <stdio.h>
@@ -134,7 +135,13 @@ void api_answer(struct api_call *call, struct bytes told) {
     struct jsontree tree;
     struct jsonwalk_fault fault;
     uint32_t root = 0;
+    struct buf more = {0};
     enum err err = jsontree_init(&tree);
+    if (freed_lines().size > 0) {
+        buf_put(&more, told);
+        freed_add(&more);
+        told = bytes_of_buf(&more);
+    }
     if (err == OK) err = jsontree_add(&tree, told, &root, &fault);
     if (err == OK) record_put(&(struct writing){json_out_of(&call->out), &tree, false}, call->operation->out, root);
     if (err == OK && call->keyed) record_put(&(struct writing){json_out_of(&call->kept), &tree, true}, call->operation->out, root);
@@ -142,4 +149,5 @@ void api_answer(struct api_call *call, struct bytes told) {
         (void)api_failed(call,
                          &(struct link_end){.err = ERR_INTERNAL, .why = "the node has answered, but its answer is unreadable"});
     jsontree_free(&tree);
+    buf_free(&more);
 }

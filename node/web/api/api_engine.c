@@ -1,6 +1,7 @@
 /* api_engine: a call's requests to the engine, as its token. */
 #include "node/web/api/api_call.h"
 
+#include "node/client/freed.h"
 #include "node/control/readers/request_json.h"
 #include "node/formats/json/document.h"
 
@@ -94,12 +95,15 @@ bool api_ask_row(struct api_call *call, struct json_out *told) {
 }
 
 static void act(struct api_call *call) {
-    struct buf told = {0};
+    struct buf told = {0}, freed = {0};
     struct json_out json = json_out_of(&told);
+    freed_listen(&freed);
     if (call->operation->make)
         call->operation->make(call);
     else if (api_ask_row(call, &json))
         api_answer(call, bytes_of_buf(&told));
+    freed_listen(NULL);
+    buf_free(&freed);
     buf_free(&told);
 }
 

@@ -45,7 +45,9 @@ const char *api_label_word(uint64_t number); /* TLP:CLEAR to TLP:AMBER+STRICT */
 /* For the answer of each operation that takes OWN_SOURCE. The flag outlasts a repeat, and the text does not. */
 #define WARNING                                                                                                                    \
     FLAG("warned", "It was done, and `warning` has a remark, such as that a value is on an allowlist.", .engine = "warning"),      \
-        TEXT("warning", "That remark, for people.", "example.com: allowlisted (on the never-block list popular-names)", UNKEPT)
+        TEXT("warning", "That remark, for people.", "example.com: allowlisted (on the never-block list popular-names)", UNKEPT),   \
+        TEXT("freed", "Each restricted value that goes only by an own source, with its label and author.",                         \
+             "evil.example (TLP:AMBER of bank.example)", MANY, UNKEPT)
 
 /* All lists page alike. */
 #define CURSOR(...) FIELD(API_CURSOR, "cursor", "The `next` of the page before.", .example = "\"MTIz\"", IN_QUERY, __VA_ARGS__)

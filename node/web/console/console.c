@@ -1,5 +1,6 @@
 #include "node/web/console/console.h"
 
+#include "node/client/freed.h"
 #include "node/access/users.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
@@ -195,6 +196,7 @@ void console_body_take(struct web_request *request, struct bytes piece) {
 static void converted_answer(struct console_ask *ask, struct buf *out, void (*answer)(struct console_ask *ask, struct buf *out)) {
     char name[ENCODING_NAME_BYTES];
     struct encoding encoding = {0};
+    struct buf freed = {0};
     struct console_field *text = ask->fields;
     while (text < ask->fields + ask->field_count && !bytes_equal_text(text->name, "text")) text++;
     if (!encoding_choose(&encoding, name, console_field(ask, "encoding"))) {
@@ -203,7 +205,11 @@ static void converted_answer(struct console_ask *ask, struct buf *out, void (*an
     }
     if (encoding.name && text < ask->fields + ask->field_count) text->value = encoding_whole(&encoding, text->value);
     out->failed |= encoding.text.failed;
+    freed_listen(&freed);
     if (!encoding.text.failed) answer(ask, out);
+    if (ask->status == 0) freed_add(out);
+    freed_listen(NULL);
+    buf_free(&freed);
     encoding_free(&encoding);
 }
 

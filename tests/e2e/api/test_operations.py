@@ -421,8 +421,9 @@ def partners_values(a, b, api):
         else:
             answer = api.publish(**members)
             check_equal((answer["refused"], answer["warned"]), (1, False), name + " refuses a partner's value")
-    check_equal(api.send_alert(about="of-b-1.example", tlp=AMBER, own_source="a sensor", **alert)["refused"], 0,
-                "a source lets it go")
+    sourced = api.send_alert(about="of-b-1.example", tlp=AMBER, own_source="a sensor", **alert)
+    check_equal((sourced["refused"], [each.split()[0] for each in sourced["freed"]]), (0, ["of-b-1.example"]),
+                "a source lets it go, and the answer names what it frees")
     dry = api.send_alert(about="of-b-4.example", tlp=GREEN, dry_run=True, **alert)
     check_equal((dry["refused"], dry["rule"]), (1, "derived.held"), "an alert's dry run names the rule against it")
     check_equal(api.refusal("correct_object", own, reason="r", content="[]"), (422, "correction.invalid"), "a bad correction")

@@ -29,6 +29,9 @@ def closed(place):
     short, long = place.path("short", "no value\n"), place.path("long", "no value\n" * 300 + "last.example\n")
     codes = [unread(node, "publish", path, "--format", "list", *terms) for path in (short, long)]
     check_equal(codes, [REFUSED] * 2, "refusals show")
+    inputs = ((b"", ()), (b" \n", ()), (b"", ("--follow",)), (b"# no news today\n", ()), (b'{"type":"bundle","objects":[]}', ()))
+    check_equal([node("publish", "-", *terms, *more, input=data).code for data, more in inputs], [REFUSED] * 2 + [OK] * 3,
+                "an empty input is no success, but an idle stream is, and so is one that says that there is nothing")
     check(node.finds("last.example"), "what follows them was published")
     check_equal(unread(node, "lint", long, "--format", "list", "--verbose"), REFUSED, "they show in a check too")
     check_equal([unread(node, *words) for words in (["feed"], ["feed", "--follow"], ["export", "list"])], [OK] * 3, "readers end")

@@ -5,6 +5,7 @@ import gzip
 import json
 import os
 import resource
+import signal
 import subprocess
 import sys
 import uuid
@@ -12,8 +13,9 @@ import uuid
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
 from api.described import ALL, Api  # noqa: E402
 from browser import Asker  # noqa: E402
-from lib import COMITY, OK, REFUSED, check, check_equal, main, must, story  # noqa: E402
-from reading.papers import drawn, locked, mail, open_document, pdf, rich, slides, tarred, word, workbook, zipped  # noqa: E402
+from lib import COMITY, OK, REFUSED, check, check_equal, children, main, must, role, story  # noqa: E402
+from reading.papers import (drawn, locked, mail, open_document, pdf, pdf_corners, rich, slides, tarred, word,  # noqa: E402
+                            workbook, zipped)
 from web import configure, enable, start  # noqa: E402
 
 SECRET, ADDRESS = "night-ferry.example.net", "198.51.100.93"
@@ -33,7 +35,12 @@ def wrappings(text):
             "header.xlsx": workbook("Agenda", text),
             "picture.docx": drawn('<docPr descr="%s"/>' % text.replace("\n", "&#10;")),
             "watermark.docx": drawn('<textpath string="%s"/>' % text.replace("\n", "&#10;")),
-            "o.docx": word("See the table.", **{"word/embeddings/table.xlsx": workbook(text)})}
+            "o.docx": word("See the table.", **{"word/embeddings/table.xlsx": workbook(text)}),
+            "p.json": '{"note": "%s"}' % "".join("\\u%04x" % ord(each) for each in text),
+            "q.vcf": b"BEGIN:VCARD\r\nNOTE:" + b"\r\n ".join(bytes([byte]) for byte in plain.replace(b"\n", b"\\n")),
+            "r.svg": "<svg>%s</svg>" % "".join("<text><tspan>%s</tspan></text>" % "</tspan><tspan>".join(line)
+                                               for line in text.splitlines()),
+            **pdf_corners(text)}
 
 
 def unreadable():
@@ -42,6 +49,7 @@ def unreadable():
         deep = zipped({"a.zip" if deep[:2] == b"PK" else "a.txt": deep})
     return {"scan.pdf": (pdf(None), "scan"), "annex.pdf": (pdf("Letter", None, "End"), "scan"),
             "torn.pdf": (b"%PDF-1.4 torn", "damaged"), "torn.docx": (word("Minutes")[:90], "damaged"),
+            "filter.pdf": (pdf("Agenda", catalog=b"/Metadata 5 0 R", extra=(b"/Filter/FlateDecode", b"torn")), "damaged"),
             "old.doc": (b"\xd0\xcf\x11\xe0" + bytes(600), "format"), "deep.zip": (deep, "too deeply"),
             "scan.docx": (word("", **{"word/media/a.jpg": PHOTOGRAPH}), "scan"),
             "in.zip": (zipped({"a.txt": "Agenda", "scan.pdf": pdf(None)}), '"scan.pdf" in it'),
@@ -73,6 +81,8 @@ def command_door(place, node):
                           ("cells.docx", word("Date\nMonday\nTLP\nRED")), ("cells.odt", open_document("TLP\nAmber")),
                           ("cells.html", "<html><table><tr><td>TLP:</td>\n<td>RED</td></tr></table>"),
                           ("note.json", json.dumps({"note": "Monday\nTLP:RED\nWe go in."})),
+                          ("link.pdf", pdf("Agenda", annotation=b"/Subtype/Link/A<</S/Launch/F(//%s/a)>>" % SECRET.encode())),
+                          ("colour.pdf", pdf("Agenda", trailer=b"/Info<</TLP(Red)>>")),
                           ("f.gz", gzip.compress(b"\x7fELF\0\1\2" + SECRET.encode("utf-16-le")))):
         check_equal(send(name, content).code, REFUSED, name + " is refused")
     results = {name: (send(name, content), why) for name, (content, why) in unreadable().items()}
@@ -82,6 +92,7 @@ def command_door(place, node):
     legend = "TLP:CLEAR\n" + "Patch the server today.\n" * 40 + "The labels are TLP:\nRED, TLP:AMBER, TLP:GREEN and TLP:CLEAR.\n"
     check_equal(send("legend.pdf", pdf(legend)).code, OK, "a legend that a line's end cuts is no marking")
     for name, content in (("column.docx", word("Value\nTLP\nRed Hat's mirror\nGREEN")), ("green.docx", word("TLP\nGREEN")),
+                          ("choice.pdf", pdf("A", catalog=b"/AcroForm<</Fields[<</Opt[(TLP:RED)(TLP:GREEN)]/V(TLP:GREEN)>>]>>")),
                           ("mac.zip", zipped({"a.pdf": pdf("Agenda"), "__MACOSX/._a.pdf": APPLE_DOUBLE}))):
         check_equal(send(name, content).code, OK, name + " goes")
     results = [send(name, content) for name, content in wrappings("We meet at ten in room four.\n").items()]
@@ -109,29 +120,56 @@ def console_door(node):
     check(send("a.pdf", pdf(None), unread="b.pdf").startswith("file.unread"), "a scan waits for its own yes")
     check_equal([send("a.pdf", pdf(None), unread="a.pdf"), send("a.jpg", PHOTOGRAPH), send("a.pdf", pdf("Agenda"))],
                 ["unread", "strings", "text"], "the answer says what was checked")
+    _, freed = anna("file", name="a.txt", uuid=str(uuid.uuid4()), tlp="TLP:GREEN", to="c", own_source="a trap",
+                    content=base64.urlsafe_b64encode(ADDRESS.encode()).rstrip(b"="))
+    check_equal(freed.get("freed"), [ADDRESS + " (TLP:AMBER of b)"], "and what an own source has freed")
 
 
 def api_door(node):
     api = Api(node, "soar", *ALL)
 
-    def accepted(content, **more):
-        parts = [{"type": "artifact", "spec_version": "2.1", "id": "artifact--%s" % uuid.uuid4(),
-                  "payload_bin": base64.b64encode(content[at:at + (128 << 10)]).decode()}
-                 for at in range(0, len(content), 128 << 10)]
+    def artifacts(contents):
+        return [{"type": "artifact", "spec_version": "2.1", "id": "artifact--%s" % uuid.uuid4(),
+                 "payload_bin": base64.b64encode(each).decode()} for each in contents]
+
+    def gone(objects, **more):
         before = len(node.feed("--type", "artifact"))
-        api.ask("publish", content=json.dumps({"type": "bundle", "objects": parts}), tlp="TLP:GREEN", to=["c"], **more)
+        api.ask("publish", content=json.dumps({"type": "bundle", "objects": objects}), tlp="TLP:GREEN", to=["c"], **more)
         return len(node.feed("--type", "artifact")) - before
+
+    def accepted(content, **more):
+        return gone(artifacts(content[at:at + (128 << 10)] for at in range(0, len(content), 128 << 10)), **more)
+
+    def scattered(text, order, **more):
+        parts = artifacts(each.encode() for each in (text[:2], text[2:5], text[5:]))
+        file = {"type": "file", "spec_version": "2.1", "id": "file--%s" % uuid.uuid4(), "name": "a.txt",
+                "x_comity_parts": [each["id"] for each in parts]}
+        return gone([(parts + [file])[number] for number in order], **more)
 
     long = os.urandom(200_000)
     check_equal([accepted(pdf("TLP:RED")), accepted(word(SECRET)), accepted(pdf(SECRET, padding=long)), accepted(pdf(None))],
                 [0] * 4, "an artifact is read, also in several parts")
     check_equal([accepted(pdf(None), unread=True), accepted(pdf("Agenda at www.example.org", padding=long)), accepted(PHOTOGRAPH)],
                 [1, 2, 1], "what may go, goes")
+    check_equal([scattered(text, order) for order in ((3, 2, 0, 1), (1, 3, 0, 2), (2, 1, 0, 3))
+                 for text in ("TLP:RED", SECRET, "Agenda")], [0, 0, 3] * 3, "parts are put together, in whatever order they come")
+    check_equal([scattered("Agenda", (0, 3)), scattered("Agenda", (0, 3), unread=True)], [0, 1], "a file without a part is unread")
     part = {"type": "artifact", "spec_version": "2.1", "id": "artifact--%s" % uuid.uuid4(),
             "payload_bin": base64.b64encode(slides("TLP:RED")).decode()}
     said = node("publish", "-", "--tlp", "green", "--to", "c", input=json.dumps(part).encode())
     check("TLP:RED stands in the text, so" in str(said), "the refusal of a file without a name is a sentence", said)
     check("x_comity_words" not in json.dumps(node.feed()), "as it was given")
+
+
+def unpackers(node):
+    web = node.pid_of("web")
+    os.kill(children(web)[0], signal.SIGKILL)
+    must(lambda: not os.path.exists("/proc/%d" % web), 20, "the web process ends with its unpacker")
+    must(lambda: any(role(pid).endswith("--role web") for pid in children(node.process.pid)) and children(node.pid_of("web")), 20,
+         "both start again")
+    helpers = children(node.pid_of("web")) + children(node.pid_of("engine"))
+    node.stop()
+    check_equal([pid for pid in helpers if os.path.exists("/proc/%d" % pid)], [], "a node that stops leaves no zombie")
 
 
 @story
@@ -141,6 +179,7 @@ def doors(place):
     command_door(place, node)
     console_door(node)
     api_door(node)
+    unpackers(node)
 
 
 @story

@@ -66,6 +66,7 @@ class Published(TypedDict):
     set_aside: int
     warned: bool
     warning: NotRequired[str]
+    freed: NotRequired[list[str]]
     recipients: NotRequired[list[Addressee]]
     forecast: NotRequired[list[Forecast]]
     entries: NotRequired[list[PublishedEntry]]
@@ -134,6 +135,7 @@ class Corrected(TypedDict):
     recipients: NotRequired[list[CorrectionRecipient]]
     warned: bool
     warning: NotRequired[str]
+    freed: NotRequired[list[str]]
 
 
 class AlertSent(TypedDict):
@@ -145,6 +147,7 @@ class AlertSent(TypedDict):
     reason: NotRequired[str]
     warned: bool
     warning: NotRequired[str]
+    freed: NotRequired[list[str]]
     recipients: NotRequired[list[Addressee]]
 
 
@@ -175,6 +178,7 @@ class CommentSent(TypedDict):
     alone_agency: NotRequired[str]
     warned: bool
     warning: NotRequired[str]
+    freed: NotRequired[list[str]]
 
 
 class CommentsClosed(TypedDict):
@@ -197,6 +201,7 @@ class Acceptance(TypedDict):
     incomplete: bool
     warned: bool
     warning: NotRequired[str]
+    freed: NotRequired[list[str]]
 
 
 class Declines(TypedDict):
@@ -217,6 +222,7 @@ class InformationRequestState(TypedDict):
     state: str
     warned: bool
     warning: NotRequired[str]
+    freed: NotRequired[list[str]]
 
 
 class InformationRequest(TypedDict):
@@ -261,6 +267,7 @@ class PostSent(TypedDict):
     left_out: NotRequired[list[PostExclusion]]
     warned: bool
     warning: NotRequired[str]
+    freed: NotRequired[list[str]]
 
 
 class PostPage(TypedDict):
@@ -313,6 +320,7 @@ class NotificationSent(TypedDict):
     members: NotRequired[list[MemberShare]]
     warned: bool
     warning: NotRequired[str]
+    freed: NotRequired[list[str]]
 
 
 class NotificationStatus(TypedDict):

@@ -1,7 +1,7 @@
 // act: requests in which the user acts. They are the command line's own, and the engine checks right and second factor.
 import { ask, asker, Refused } from "./ask.js";
-import { choice, dialog, field } from "./forms.js";
-import { el, empty, plain, sure } from "./show.js";
+import { choice, dialog, field, toast } from "./forms.js";
+import { el, empty, foreign, plain, sure } from "./show.js";
 import { t } from "./words.js";
 
 /** Does the user have this right? The answer only decides which buttons are offered. @param {string} right */
@@ -21,13 +21,18 @@ function explained(error) {
 }
 
 /**
- * Like ask, but asks the user for a reason if the policy wants one, and for a yes if a file cannot be checked.
+ * Like ask, but asks the user for a reason if the policy wants one, and for a yes if a file cannot be checked. Names the
+ * values that the user's own source has freed.
  * @template {string} Name
  * @param {Name} name @param {Fields} fields @param {AbortSignal} [signal] @returns {Promise<AnswerTo<Name>>}
  */
 export async function reasoned(name, fields, signal = undefined) {
   try {
-    return await ask(name, fields, signal);
+    const answer = await ask(name, fields, signal),
+      { freed } = /** @type {Freeing} */ (answer ?? {});
+    if (freed && !(name === "share" && fields.step === "check"))
+      toast([t("sending.freed"), " ", foreign(freed.join(", "), 4000)], true);
+    return answer;
   } catch (thrown) {
     const error = /** @type {Failure} */ (thrown);
     if (error.id === "file.unread") {

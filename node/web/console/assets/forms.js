@@ -38,13 +38,16 @@ export const choice = (label, name, options, chosen, /** @type {Content} */ note
 export const check = (label, props) =>
   el("label", { class: "check" }, el("input", { type: "checkbox", ...props }), el("span", {}, label));
 
-/** A short message that stays when the page changes. An error ends with its page. @param {Content | Error} what */
-export function toast(what) {
-  const note = el("div", { class: "toast" }, what instanceof Error ? problem(what) : el("p", {}, what));
+/**
+ * A short message that stays when the page changes. An error ends with its page.
+ * @param {Content | Error} what @param {boolean} lasting it stays until it is closed, or another such message comes
+ */
+export function toast(what, lasting = false) {
+  const note = el("div", { class: lasting ? "toast lasting" : "toast" }, what instanceof Error ? problem(what) : el("p", {}, what));
   note.append(el("button", { type: "button", class: "link", onclick: () => note.remove() }, t("close")));
-  document.querySelector(".toasts")?.replaceChildren(note);
+  document.querySelector(".toasts")?.replaceChildren(...(lasting ? [] : document.querySelectorAll(".toast.lasting")), note);
   if (what instanceof Error) addEventListener("hashchange", () => note.remove(), { once: true });
-  else setTimeout(() => note.remove(), 12000);
+  else if (!lasting) setTimeout(() => note.remove(), 12000);
 }
 
 // A disabled button would lose the focus, so a busy one only says so.

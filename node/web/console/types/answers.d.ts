@@ -24,7 +24,7 @@ interface Questions {
   "bundle": { file: string; written: number };
   "evidence": { file: string; versions: number; objects: number; unproved: number; cut: boolean };
   "export": Exported;
-  "file": { id: string; checked: "" | "text" | "strings" | "unread" };
+  "file": Freeing & { id: string; checked: "" | "text" | "strings" | "unread" };
   "glance": User & { ended: string[]; mark: number; more: boolean };
   "front": Front;
   "ledger": { rows: LedgerRow[]; before: number };
@@ -140,8 +140,13 @@ interface Requests {
 }
 type DocumentOf<Name extends string> = Name extends keyof Requests ? Requests[Name] : unknown;
 
+/** The answer to an act that sends something. `freed` has the restricted values that go only by the user's own source. */
+interface Freeing {
+  freed?: string[];
+}
+
 /** `done` has the values with which the request ends, such as a cursor. */
-interface Done<Name extends string> {
+interface Done<Name extends string> extends Freeing {
   documents: DocumentOf<Name>[];
   done: number[];
 }

@@ -46,7 +46,7 @@ interface Untaken {
   more: boolean;
 }
 /** A dry run of api/share, or what it has sent. */
-interface Shared extends Offers, Pick<Api["Published"], "format" | "accepted" | "known" | "refused" | "withdrawn"> {
+interface Shared extends Offers, Freeing, Pick<Api["Published"], "format" | "accepted" | "known" | "refused" | "withdrawn"> {
   rows: SharedRow[];
   forecast?: Api["Forecast"][];
   torn: boolean;

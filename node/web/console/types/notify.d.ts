@@ -60,7 +60,8 @@ interface RouteReview {
 
 /** A dry run of api/notify, or what it has sent. */
 interface NotifySent
-  extends Record<"sent" | "repeated" | "unrouted" | "tied" | "personal" | "stricter" | "refused" | "unread", number> {
+  extends Freeing,
+    Record<"sent" | "repeated" | "unrouted" | "tied" | "personal" | "stricter" | "refused" | "unread", number> {
   id: string;
   dry_run: boolean;
   group: string;
