@@ -16,6 +16,7 @@ extern const struct module modules_memory[], modules_ends[], modules_log[], modu
 extern const struct modules engine_modules;
 extern const struct message_type engine_messages[]; /* messages.c */
 
-enum err learners_load(struct engine *engine) MUST_USE; /* learners.c */
+enum err learners_load(struct engine *engine) MUST_USE;       /* learners.c */
+enum err person_answers_load(struct engine *engine) MUST_USE; /* person_answers.c */
 
 #endif

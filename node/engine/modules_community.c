@@ -17,6 +17,7 @@
 #include "node/engine/inquiries/police_hidden.h"
 #include "node/engine/inquiries/sighting_published.h"
 #include "node/engine/inquiries/unsent.h"
+#include "node/engine/ledger/person_data.h"
 #include "node/engine/nodes/ledger_look.h"
 #include "node/engine/nodes/questions.h"
 #include "node/engine/notify/finding_index.h"
@@ -172,6 +173,7 @@ const struct module modules_community[] = {
      .work = questions_work,
      .due_ms = questions_due_ms,
      .matters = questions_matters},
+    {.name = "answers on personal data", STATE(person_data), .load = person_answers_load},
     {.name = "erasures of the console", CLIENT(erase_ordered), .left = erase_order_left},
     {.name = "search for a person", CLIENT(privacy_asked), .left = privacy_left},
     {.name = "ledger check for the console", CLIENT(own_check), .left = own_check_left},

@@ -47,7 +47,7 @@ def letter_texts():
 
 def check_letter(english):
     texts = letter_texts()
-    for path in sorted(glob.glob("node/engine/privacy/*.c", root_dir=ROOT)):
+    for path in sorted(glob.glob("node/engine/privacy/*.c", root_dir=ROOT)) + ["node/engine/person_answers.c"]:
         for name in sorted(set(re.findall(r'["{](letter\.[a-z.]+[a-z])["|}]', read(path))) - set(texts)):
             print('%s: add the text "%s" to %s' % (path, name, LETTER_WORDS))
     for name, words in texts.items():

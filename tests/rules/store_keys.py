@@ -5,6 +5,7 @@ import re
 import sys
 
 TABLE = "node/store/keys.h"
+ANSWERS = "node/engine/person_answers.c"  # names every key, which is no use of it
 COMMENT_OR_LITERAL = re.compile(r"""/\*.*?\*/|'(?:\\.|[^'\\])'|"(?:\\.|[^"\\])*\"""", re.S)
 # A literal that begins like a path, that is passed to the store as a key, or that a macro names as one.
 STRAY = re.compile(r'(?<!#include )(?<!\\)"[a-z][a-z-]+/[^" ]*"|store_\w*(?:meta\w*|erase_between)\([^,()]+, "[^"]*"|#define '
@@ -42,7 +43,7 @@ def main(paths):
     keys = declared()
     used = set()
     for path in paths:
-        if path == TABLE:
+        if path in (TABLE, ANSWERS):
             continue
         code = code_of(path)
         used.update(re.findall(r"\b(?:META|ROW)_\w+", code))

@@ -96,6 +96,9 @@ fi
 files 'node/engine/*.[ch]' 'node/store/*.[ch]' | xargs /usr/bin/python3 -B tests/rules/store_keys.py >"$found" 2>&1
 verdict "keys of the store stand in node/store/keys.h only"
 
+files 'node/*.[ch]' | xargs /usr/bin/python3 -B tests/rules/person_answers.py >"$found" 2>&1
+verdict "each store answers for its personal data"
+
 /usr/bin/python3 -B tests/rules/refusals.py >"$found" 2>&1
 verdict "refusals fit their table, and no program reads a sentence"
 

@@ -1,5 +1,9 @@
 /* comity ledger subject, erase: what is held and was disclosed about a value, and its removal. */
+#include "node/base/texts.h"
 #include "node/cmd/ledger/cmd_ledger.h"
+#include "node/engine/ledger/person_data.h"
+#include "node/engine/privacy/letter_words.h"
+#include "node/engine/privacy/plain_words.h"
 #include "node/formats/json/document_map.h"
 #include "node/cmd/cli/consent.h"
 #include "node/cmd/ledger/erase_outlook.h"
@@ -8,18 +12,19 @@
 #include "node/control/requests_ledger.h"
 #include "node/control/answer.h"
 #include "node/engine/cases/cases.h"
-#include "node/engine/constituents/contacts.h"
 #include "node/engine/ledger/ledger_details.h"
 #include "node/engine/ledger/ledger_scan.h"
 #include "node/engine/runtime/records.h"
 #include "node/base/moment.h"
 #include "node/base/clock.h"
 #include "node/base/log.h"
+#include "node/formats/stix/mentions.h"
 #include "node/formats/stix/title.h"
 #include "node/cmd/cli/private_file.h"
 #include "node/control/requests_sharing.h"
 #include "node/engine/privacy/letter.h"
 
+#include <ctype.h>
 #include <inttypes.h>
 #include <string.h>
 
@@ -57,6 +62,15 @@ static size_t list_count(const struct subject *subject, enum list list) {
     return count;
 }
 
+/* An entry with the value that an erasure leaves. */
+static bool is_left(const struct subject_object *held) { return held->stays && held->named; }
+
+static size_t left_count(const struct subject *subject) {
+    size_t count = 0;
+    for (size_t i = 0; i < subject->data.count; i++) count += is_left(&subject->data.held[i]);
+    return count;
+}
+
 static void rows_json(struct json_out *json, const struct subject *subject, const char *key, unsigned kinds) {
     json_out_key(json, key);
     json_out_array(json);
@@ -90,6 +104,9 @@ static void held_json(struct json_out *json, const struct subject_object *held) 
                   KEY("tlp", tlp_name(item.tlp)), KEY("personal", held->personal));
     if (held->own_record) json_out_keys(json, KEY("own_record", (bool)true), KEY("case", case_of(&item)));
     if (held->earlier) json_out_keys(json, KEY("earlier_text", (bool)true));
+    if (held->stays)
+        json_out_keys(
+            json, KEY("remedy", person_entry_remedy((uint8_t[PERSON_REMEDY_BYTES]){}, held->cursor, bytes_of_buf(&held->encoded))));
     if (held->personal) marks_json(json, item.marks);
     json_out_keys(json, KEY("id", item.id));
     json_out_key(json, "kept"); /* only as evidence, by a court's order */
@@ -114,6 +131,14 @@ static void list_json(struct json_out *json, const struct subject *subject, enum
     json_out_array(json);
     for (size_t i = 0; i < subject->data.count; i++)
         if (list_of(&subject->data.held[i]) == list) held_json(json, &subject->data.held[i]);
+    json_out_array_end(json);
+}
+
+static void left_json(struct json_out *json, const struct subject *subject) {
+    json_out_key(json, "stays");
+    json_out_array(json);
+    for (size_t i = 0; i < subject->data.count; i++)
+        if (is_left(&subject->data.held[i])) held_json(json, &subject->data.held[i]);
     json_out_array_end(json);
 }
 
@@ -166,19 +191,36 @@ static void nodes_text(struct buf *out, const struct agency_nodes *nodes) {
     buf_put_text(out, "\n");
 }
 
+/* Ends the line of an entry of another store, and adds what it says, since no `comity get` shows that. */
+static void entry_text(struct buf *out, const struct subject_object *held, const struct item *item) {
+    const char *kind = letter_words(plain_type(item->type));
+    uint8_t room[PERSON_REMEDY_BYTES];
+    char line[2 * TITLE_BYTES_MAX];
+    struct buf words = {};
+    const struct bytes remedy = person_entry_remedy(room, held->cursor, bytes_of_buf(&held->encoded));
+    buf_put_format(out, "%c%s%s%.8s\n", tolower(kind[0]), kind + 1, held->at[0] ? ", at node " : "", held->at);
+    mentions_prose(&words, item->text);
+    log_escape(line, sizeof line, bytes_trimmed(bytes_of_buf(&words)));
+    if (line[0]) buf_put_format(out, "    %s\n", line);
+    if (remedy.size > 0)
+        buf_put_format(out, "    an erasure leaves it; to remove it: %.*s\n", (int)remedy.size, (const char *)remedy.data);
+    out->failed |= words.failed;
+    buf_free(&words);
+}
+
 static void held_text(struct buf *out, const struct subject *subject, const struct subject_object *held) {
     struct item item;
-    char moment[MOMENT_TEXT_BYTES];
+    char moment[MOMENT_TEXT_BYTES] = "-";
     if (item_decode(&item, bytes_of_buf(&held->encoded)) != OK) return;
-    moment_text(moment, held->arrived_ms);
+    if (!person_entry_numbered(held->cursor)) moment_text(moment, held->arrived_ms);
     buf_put_format(out, "  %s%s%s%.*s\t%s\t%s\t%s, ", held->personal ? "PERSONAL " : "",
                    held->kept ? "KEPT BY A COURT'S ORDER " : "",
                    held->named || is_apart(held)         ? ""
                    : subject->data.meanings.wanted.named ? "SIMILAR NAME "
                                                          : "SIMILAR ",
                    (int)item.id.size, (const char *)item.id.data, tlp_name(item.tlp), moment, held->author);
-    if (bytes_equal_text(item.type, CONTACT_TYPE))
-        buf_put_text(out, "a contact in the table of constituents\n");
+    if (person_entry_numbered(held->cursor))
+        entry_text(out, held, &item);
     else if (bytes_equal_text(item.type, CASE_DESCRIPTION_TYPE))
         buf_put_format(out, "the description of the case %.*s\n", (int)case_of(&item).size, (const char *)case_of(&item).data);
     else if (held->own_record)
@@ -188,9 +230,9 @@ static void held_text(struct buf *out, const struct subject *subject, const stru
         buf_put_format(out, "entry %" PRIu64 "%s%.8s\n", held->seq, held->at[0] ? ", at node " : "", held->at);
     char title[2 * TITLE_BYTES_MAX];
     log_escape(title, sizeof title, bytes_of_text(is_apart(held) ? TITLE_OF(&item) : ""));
-    if (is_apart(held))
+    if (is_apart(held) && !person_entry_numbered(held->cursor))
         buf_put_format(out, "    %s\n", title);
-    else if (!held->named)
+    else if (!held->named && !is_apart(held))
         buf_put_format(out, "    %s%s%s\n", person_closeness_text(held->match.closeness), held->match.birth ? "; " : "",
                        particular_birth_text(held->match.birth));
 }
@@ -207,6 +249,9 @@ static void staying_text(struct buf *out, const struct subject *subject, const c
     list_text(out, subject, LIST_LINKED, head);
     snprintf(head, sizeof head, "%s, " UNREAD, verb);
     list_text(out, subject, LIST_UNREAD, head);
+    if (left_count(subject) > 0) buf_put_format(out, "%s, for a person to remove: %zu\n", verb, left_count(subject));
+    for (size_t i = 0; i < subject->data.count; i++)
+        if (is_left(&subject->data.held[i])) held_text(out, subject, &subject->data.held[i]);
 }
 
 static void answer_put_text(struct buf *out, const struct subject *subject) {
@@ -347,7 +392,7 @@ static enum outcome erase_all(const struct invocation *invocation, const char *v
     for (size_t i = 0; i < subject.found_count; i++) rows += row_erased(&subject.found[i], all);
     for (size_t i = 0; i < subject.data.count; i++) kept += subject.data.held[i].on_hold && subject.data.held[i].named;
     for (const struct subject_object *held = subject.data.held; held < subject.data.held + subject.data.count; held++)
-        *(held->by_content ? &files : &similar) += !held->named && !held->kept && !is_apart(held);
+        *(held->by_content ? &files : &similar) += !held->named && !held->kept && !held->stays && !is_apart(held);
     if (outcome == OUTCOME_SUCCESS && subject.data.count > 0) client_recall_note(&subject.source.client);
     if (outcome == OUTCOME_SUCCESS) outcome = erase_ask(&subject, reason, all, &erased);
     if (outcome == OUTCOME_SUCCESS) outcome = erase_elsewhere(&subject, reason, &nodes);
@@ -364,7 +409,7 @@ static enum outcome erase_all(const struct invocation *invocation, const char *v
                        " rows removed from the status reports of clients' posts\n",
                        erased.own, erased.told.waited, erased.told.others, erased.told.rows, erased.told.statuses);
     if (outcome == OUTCOME_SUCCESS && !invocation->json && erased.told.records > 0)
-        buf_put_format(&out, "%" PRIu64 " own records erased from their cases, or from the table of constituents\n",
+        buf_put_format(&out, "%" PRIu64 " own records erased from their cases, or contacts and notes from other stores\n",
                        erased.told.records);
     if (outcome == OUTCOME_SUCCESS && !invocation->json && kept > 0)
         buf_put_format(&out, "%" PRIu64 " stay as evidence, by a court's order: `comity evidence list`\n", kept);
@@ -382,13 +427,15 @@ static enum outcome erase_all(const struct invocation *invocation, const char *v
                        "`comity ledger erase ID` erases one\n",
                        files);
     if (outcome == OUTCOME_SUCCESS && invocation->json)
-        buf_put_format(&out, "\"linked\":%zu,\"unread\":%zu,\"reasons\":%zu,", list_count(&subject, LIST_LINKED),
-                       list_count(&subject, LIST_UNREAD), reasons_count(&subject));
+        buf_put_format(&out, "\"linked\":%zu,\"unread\":%zu,\"reasons\":%zu,\"stays\":%zu,", list_count(&subject, LIST_LINKED),
+                       list_count(&subject, LIST_UNREAD), reasons_count(&subject), left_count(&subject));
     if (outcome == OUTCOME_SUCCESS && !invocation->json) staying_text(&out, &subject, "not erased");
     if (outcome == OUTCOME_SUCCESS && !invocation->json && reasons_count(&subject) > 0)
         buf_put_format(&out, "%zu rows of this audit log have it in a reason (`comity ledger subject`); " REASONS_STAY "\n",
                        reasons_count(&subject));
     if (outcome == OUTCOME_SUCCESS) (invocation->json ? erased_nodes_json : agency_nodes_erased)(&out, &nodes);
+    if (outcome == OUTCOME_SUCCESS && !invocation->json && nodes.count > 1)
+        buf_put_text(&out, "`comity ledger subject` lists what stays at those nodes, such as a value seen in their logs\n");
     agency_nodes_free(&nodes);
     command_print_buf(&out);
     subject_close(&subject);
@@ -407,6 +454,7 @@ static void outlook_json(struct buf *out, const struct subject *subject, bool si
     json_out_array_end(&json);
     list_json(&json, subject, LIST_LINKED);
     list_json(&json, subject, LIST_UNREAD);
+    left_json(&json, subject);
     agency_nodes_json(&json, &subject->nodes);
     json_out_object_end(&json);
     json_out_line(&json);
@@ -423,7 +471,7 @@ static void outlook_text(struct buf *out, const struct subject *subject, bool si
                  "with them go their earlier versions and attachments, what waits in the outbox with this value, and the value "
                  "in the audit log's searches\n");
     staying_text(out, subject, "would stay");
-    count += list_count(subject, LIST_LINKED) + list_count(subject, LIST_UNREAD);
+    count += list_count(subject, LIST_LINKED) + list_count(subject, LIST_UNREAD) + left_count(subject);
     if (count < subject->data.count)
         buf_put_format(out, "would stay: %zu, similar or kept by a court's order (`comity ledger subject`)\n",
                        subject->data.count - count);

@@ -16,7 +16,7 @@ struct namesake {
 };
 
 bool erase_outlook_takes(const struct subject_object *held, bool similar) {
-    if (held->kept || held->unread) return false;
+    if (held->kept || held->unread || held->stays) return false;
     return held->named || (similar && !held->at[0] && !held->by_content && !finding_only_linked(held));
 }
 

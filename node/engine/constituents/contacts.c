@@ -1,7 +1,8 @@
 #include "node/engine/constituents/contacts.h"
 
-#include "node/base/hashtable.h"
+#include "node/base/fields.h"
 #include "node/engine/constituents/table.h"
+#include "node/engine/ledger/person_data.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/siblings/route_grants.h"
 #include "node/engine/siblings/suspensions.h"
@@ -9,31 +10,34 @@
 #include "node/formats/text/uuid.h"
 
 #include <ctype.h>
+#include <string.h>
+
+#define CONTACT_TYPE     "x-comity-contact"
+#define CONTACT_ID_BYTES (sizeof CONTACT_TYPE "--" + UUID_CHARS)
 
 struct searching {
+    struct person_query *query;
     struct engine *engine;
     struct observable value;
     struct bytes address, line; /* in lower case, without and with its line's end */
-    contact_visit *visit;
-    void *context;
-    struct hashtable asked; /* struct asked */
-    struct buf rest;        /* a row's other contacts */
+    struct buf rest;            /* a row's other contacts */
     enum err err;
 };
 
-struct asked {
-    uint64_t id;
-    bool goes;
-};
-
-static bool visitor_ask(struct searching *searching, const struct constituent *row) {
-    char id[sizeof CONTACT_TYPE "--" + UUID_CHARS] = CONTACT_TYPE "--";
+static struct bytes contact_id(char out[static CONTACT_ID_BYTES], const struct constituent *row, struct bytes address) {
     uint8_t name[UUID_BYTES] = {0}, uuid[UUID_BYTES];
-    struct buf text = {0}, encoded = {0};
-    struct json_out json = json_out_of(&text);
     put_be64(name, row->id);
-    uuid_v5(uuid, name, searching->address);
-    uuid_text(id + strlen(id), uuid);
+    uuid_v5(uuid, name, address);
+    memcpy(out, CONTACT_TYPE "--", sizeof CONTACT_TYPE "--");
+    uuid_text(out + strlen(out), uuid);
+    return bytes_of_text(out);
+}
+
+static bool contact_goes(struct searching *searching, const struct constituent *row) {
+    char id[CONTACT_ID_BYTES];
+    struct buf text = {0};
+    struct json_out json = json_out_of(&text);
+    contact_id(id, row, searching->address);
     json_out_map(&json, KEY("type", CONTACT_TYPE), KEY("id", id), KEY("name", row->name), KEY("value", searching->address));
     const struct item item = {.type = bytes_of_text(CONTACT_TYPE),
                               .id = bytes_of_text(id),
@@ -41,10 +45,9 @@ static bool visitor_ask(struct searching *searching, const struct constituent *r
                               .observables = {searching->value},
                               .observable_count = 1,
                               .text = bytes_of_buf(&text)};
-    searching->err = text.failed ? ERR_MEMORY : item_encode(&encoded, &item);
-    const bool goes = searching->err == OK && searching->visit(searching->context, &item, bytes_of_buf(&encoded));
+    searching->err = buf_result(&text);
+    const bool goes = searching->err == OK && person_item_goes(searching->query, &item);
     buf_free(&text);
-    buf_free(&encoded);
     return goes;
 }
 
@@ -54,11 +57,8 @@ static bool row_loses(struct searching *searching, struct constituent *row) {
     route_lines_without(&searching->rest, row->contact, searching->line);
     if (searching->rest.failed) searching->err = ERR_MEMORY;
     if (searching->err != OK || searching->rest.size == row->contact.size) return false;
-    struct asked *asked = hashtable_find(&searching->asked, row->id);
-    if (!asked && (asked = hashtable_add(&searching->asked, sizeof *asked, row->id))) asked->goes = visitor_ask(searching, row);
-    if (!asked) searching->err = ERR_MEMORY;
     row->contact = bytes_of_buf(&searching->rest);
-    return asked && asked->goes;
+    return contact_goes(searching, row);
 }
 
 /* The same for an encoded row, whose new text lies in `room`. */
@@ -113,18 +113,51 @@ static enum err address_search(struct searching *searching, const struct client 
     return searching->err == OK && eraser ? constituents_read(engine) : searching->err;
 }
 
-enum err constituent_contacts_each(struct engine *engine, const struct observable *values, size_t count,
-                                   const struct client *eraser, contact_visit *visit, void *context) {
-    const struct observable *value = values;
+static enum err contact_search(struct person_query *query, struct bytes address) {
     uint8_t line[CONSTITUENT_CONTACT_BYTES_MAX + 1];
-    while (value < values + count && value->kind != OBSERVABLE_EMAIL) value++;
-    if (value == values + count || value->value.size > CONSTITUENT_CONTACT_BYTES_MAX) return OK;
-    const size_t size = value->value.size;
-    for (size_t i = 0; i < size; i++) line[i] = (uint8_t)tolower(value->value.data[i]);
-    line[size] = '\n';
-    struct searching searching = {engine, *value, bytes_of(line, size), bytes_of(line, size + 1), visit, context, .err = OK};
-    const enum err err = address_search(&searching, eraser);
-    hashtable_free(&searching.asked);
+    if (address.size > CONSTITUENT_CONTACT_BYTES_MAX) return OK;
+    for (size_t i = 0; i < address.size; i++) line[i] = (uint8_t)tolower(address.data[i]);
+    line[address.size] = '\n';
+    const struct bytes lower = bytes_of(line, address.size);
+    struct searching searching = {query, query->engine, {OBSERVABLE_EMAIL, lower}, lower, .line = bytes_of(line, address.size + 1)};
+    const enum err err = address_search(&searching, query->eraser);
     buf_free(&searching.rest);
+    return err;
+}
+
+/* The row's name and claims. Also appends those of its addresses that were chosen, a line each. */
+static void row_offer(struct person_query *query, const struct constituent *row, struct buf *chosen) {
+    char id[CONTACT_ID_BYTES];
+    struct buf line = {};
+    struct person_entry entry = {"x-comity-constituent", TLP_AMBER_STRICT, row->name, .remedy = "comity constituent remove NAME"};
+    (void)person_entry_goes(query, &entry);
+    entry.remedy = "comity constituent edit NAME";
+    for (struct bytes rest = row->claims; rest.size > 0 && !line.failed;) {
+        entry.text = fields_split(&rest, '\n');
+        buf_clear(&line);
+        buf_put_format(&line, "%.*s: %.*s", (int)row->name.size, (const char *)row->name.data, (int)entry.text.size,
+                       (const char *)entry.text.data);
+        entry.line = bytes_of_buf(&line);
+        (void)person_entry_goes(query, &entry);
+    }
+    for (struct bytes rest = row->contact; rest.size > 0 && query->chosen_entries.count > 0;) {
+        const struct bytes address = fields_split(&rest, '\n');
+        if (person_item_chosen(query, contact_id(id, row, address)))
+            buf_put_format(chosen, "%.*s\n", (int)address.size, (const char *)address.data);
+    }
+    chosen->failed |= line.failed;
+    buf_free(&line);
+}
+
+enum err constituents_person(struct person_query *query) {
+    const struct constituents *table = constituents_of(query->engine);
+    struct buf chosen = {};
+    for (size_t i = 0; i < table->count; i++) row_offer(query, &table->rows[i], &chosen);
+    enum err err = buf_result(&chosen);
+    for (size_t i = 0; err == OK && i < query->asked.count; i++)
+        if (query->asked.list[i].kind == OBSERVABLE_EMAIL) err = contact_search(query, query->asked.list[i].value);
+    for (struct bytes rest = bytes_of_buf(&chosen); err == OK && rest.size > 0;)
+        err = contact_search(query, fields_split(&rest, '\n'));
+    buf_free(&chosen);
     return err;
 }

@@ -1,11 +1,10 @@
 /* Erases all data held about a value. The objects that contain it end, with their older versions (recall/ends/ending.h): this agency's
    are recalled, and those of others are removed with the payloads that could restore them. So are objects, requests and shares that
-   wait to be sent, the details of ledger rows that contain the value, and the value in the status documents of posts. A ledger row
-   records the erasure, without the value. */
+   wait to be sent, the details of ledger rows that contain the value, and what the finders of other stores erase
+   (ledger/person_data.h). A ledger row records the erasure, without the value. */
 #include "node/engine/cases/case_subject.h"
-#include "node/engine/constituents/contacts.h"
-#include "node/engine/hits/offers.h"
 #include "node/engine/ledger/ledger_scan.h"
+#include "node/engine/ledger/person_data.h"
 #include "node/engine/ledger/subject_rules.h"
 #include "node/engine/notify/finding_rest.h"
 #include "node/engine/ownlog/statement.h"
@@ -16,7 +15,6 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/inquiries/inquiries.h"
 #include "node/formats/json/document_map.h"
-#include "node/engine/tools/post_store.h"
 #include "node/engine/publish/outbox.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/erasure/erase.h"
@@ -373,17 +371,6 @@ static void unsent_each(struct erasing *erasing, statement_takes_back *takes) {
     buf_free(&text);
 }
 
-/* --- status documents of posts to the web process --- */
-
-static void statuses_erase(struct erasing *erasing) {
-    struct buf values = {0};
-    const struct post_subject subject = {observables_list(&values, erasing->candidates, erasing->candidate_count),
-                                         bytes_of_buf(&erasing->ids)};
-    erasing->err = values.failed ? ERR_MEMORY : buf_result(&erasing->ids);
-    if (erasing->err == OK) erasing->err = post_store_erase(erasing->engine, erasing->batch, &subject, &erasing->statuses);
-    buf_free(&values);
-}
-
 /* --- own records --- */
 
 static bool row_goes(const struct erasing *erasing, const struct case_row *row) {
@@ -421,18 +408,27 @@ static void records_erase(struct erasing *erasing) {
     store_commit(erasing->engine->store, batch, 0);
 }
 
-static bool contact_goes(void *context, const struct item *item, struct bytes encoded) {
+/* --- the other stores --- */
+
+static bool entry_goes(void *context, const struct person_found *found) {
     struct erasing *erasing = context;
-    (void)encoded;
-    const bool taken = goes(erasing, (struct erasure_thing){.author = erasing->engine->agency_id, .item = item});
-    erasing->records += taken;
-    return taken;
+    const struct erasure_thing thing = {.author = erasing->engine->agency_id, .item = found->item, .number = found->number};
+    return found->wanted && !found->stays && goes(erasing, thing);
 }
 
 /* Without a client, it only looks. */
-static enum err contacts_erase(struct erasing *erasing) {
-    return constituent_contacts_each(erasing->engine, erasing->candidates, erasing->candidate_count, erasing->client, contact_goes,
-                                     erasing);
+static void entries_erase(struct erasing *erasing) {
+    struct person_query query = {.engine = erasing->engine,
+                                 .asked = asked_of(erasing),
+                                 .chosen = erasing->asked.cursors,
+                                 .visit = entry_goes,
+                                 .context = erasing,
+                                 .eraser = erasing->client,
+                                 .batch = erasing->batch,
+                                 .erased_ids = bytes_of_buf(&erasing->ids)};
+    erasing->err = erasing->ids.failed ? ERR_MEMORY : person_data_each(&query);
+    erasing->records += query.erased;
+    erasing->statuses += query.unlisted;
 }
 
 /* --- the request --- */
@@ -496,7 +492,7 @@ enum err ledger_erase_try(struct engine *engine, struct bytes request, erasure_t
     erasing.err = question_read(&erasing, request) ? OK : ERR_FORMAT;
     all_find(&erasing);
     if (erasing.err == OK) erasing.err = statement_take_back(engine, NULL, statement_erase, &erasing, &erasing.waited);
-    if (erasing.err == OK) erasing.err = contacts_erase(&erasing);
+    if (erasing.err == OK) entries_erase(&erasing);
     erasing_free(&erasing);
     return erasing.err;
 }
@@ -519,13 +515,11 @@ enum err ledger_erase_go_on(struct engine *engine, struct client *client) {
     outbox_each(&erasing, erasing.batch, waiting_erase);
     if (erasing.err == OK) erasing.err = statement_take_back(engine, erasing.batch, statement_erase, &erasing, &erasing.waited);
     if (erasing.err == OK) unsent_each(&erasing, statement_erase);
-    if (erasing.err == OK) statuses_erase(&erasing);
     if (erasing.err == OK) records_erase(&erasing);
-    if (erasing.err == OK) erasing.err = contacts_erase(&erasing);
+    if (erasing.err == OK) entries_erase(&erasing);
     if (erasing.err == OK) erasing_record(&erasing);
     if (erasing.err == OK) {
         objects_end(&erasing);
-        offers_erased(engine);
         if (erasing.err != OK) engine_fail(engine, "an object cannot be read again for its erasure: %s", err_text(erasing.err));
         erasing.err = OK;
         finding_rests_queue(engine, erasing.batch, &erasing.rests);

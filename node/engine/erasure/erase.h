@@ -26,7 +26,7 @@ bool ledger_erase_covers(struct engine *engine, struct erasure_bound bound, cons
 /* Something that an erasure would take. */
 struct erasure_thing {
     const uint8_t *author;
-    const struct item *item;    /* stored, or waiting to be sent; null for a row */
+    const struct item *item;    /* stored, waiting to be sent, or an entry (ledger/person_data.h); null for a row */
     const struct case_row *row; /* an own record, or a note that lies with a case */
     uint64_t number;            /* its cursor, or its row's number; 0: a note, or it waits, or it only belongs to something else */
     bool waits;

@@ -21,7 +21,7 @@ struct erasing {
     struct buf own_marks;                   /* the store_id_mark of each of this node's own items */
     struct buf blocks;                      /* their blocks */
     uint64_t own, others, waited, statuses; /* statuses: rows of status documents */
-    uint64_t records;                       /* own records */
+    uint64_t records;                       /* own records, and entries of other stores */
     struct belongings belongings;
     struct buf replies;   /* with `takes`: the ids of the replies to the requests that go, as MessagePack strings */
     erasure_takes *takes; /* null: all that is found */

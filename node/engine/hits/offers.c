@@ -9,6 +9,7 @@
 #include "node/engine/hits/filters.h"
 #include "node/engine/hits/hit_budgets.h"
 #include "node/engine/ingest/concerns.h"
+#include "node/engine/ledger/person_data.h"
 #include "node/engine/objects/ends.h"
 #include "node/engine/policy/facts.h"
 #include "node/engine/policy/groups.h"
@@ -264,8 +265,10 @@ void offers_withdrawn(struct engine *engine, struct store_batch *batch, const st
     }
 }
 
-void offers_erased(struct engine *engine) {
-    for (size_t i = 0; i < offers_of(engine)->count; i++) offers_of(engine)->list[i]->erased = true;
+enum err offers_person(struct person_query *query) {
+    const struct offers *offers = offers_of(query->engine);
+    for (size_t i = 0; query->eraser && i < offers->count; i++) offers->list[i]->erased = true;
+    return OK;
 }
 
 static void changes_follow(struct engine *engine, struct offer *offer) {

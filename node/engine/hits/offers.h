@@ -37,8 +37,9 @@ void offers_work(struct engine *engine);
 void offers_free(struct engine *engine);
 void offers_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);
 void offers_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
-/* Somebody has erased a value here, which may have been recalled before. */
-void offers_erased(struct engine *engine);
+struct person_query;
+/* The finder (ledger/person_data.h) finds nothing. It notes an erasure, whose value may have been recalled before. */
+enum err offers_person(struct person_query *query) MUST_USE;
 /* Brings the offers in line with the shared settings and the groups now. */
 void offers_look(struct engine *engine);
 /* Null: there is none, or another node answers. */

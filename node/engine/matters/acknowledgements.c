@@ -1,8 +1,12 @@
 #include "node/engine/matters/acknowledgements.h"
 
 #include "gossip/codec/schema_table.h"
+#include "node/access/access_files.h"
+#include "node/engine/ledger/person_data.h"
 #include "node/engine/runtime/records.h"
 #include "node/engine/runtime/rows.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/engine/siblings/shared_access.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -59,3 +63,38 @@ void acknowledgement_put(struct store_batch *batch, const struct acknowledgement
 }
 
 void acknowledgement_drop(struct store_batch *batch, const char *id) { rows_drop(batch, matter_key(id)); }
+
+/* --- a person in a note --- */
+
+/* A matter may be about data of any label, and its acknowledgement does not say which. */
+static bool note_erased(struct person_query *query, struct acknowledgement *said) {
+    const struct person_entry entry = {.type = "x-comity-matter-note", .tlp = TLP_RED, .text = bytes_of_text(said->note)};
+    if (!person_entry_goes(query, &entry)) return false;
+    said->note[0] = 0;
+    return true;
+}
+
+static enum err shared_notes_search(struct person_query *query) {
+    struct access_line line;
+    struct acknowledgement said;
+    enum err err = OK;
+    for (size_t i = 0; err == OK && access_each(query->engine, ACCESS_MATTER, &i, &line); i++) {
+        if (!acknowledgement_read(&said, line.text) || !note_erased(query, &said)) continue;
+        struct buf key = {}, text = {};
+        buf_put(&key, line.key);
+        err = key.failed ? ERR_MEMORY : acknowledgement_write(&text, &said);
+        if (err == OK) access_say(query->engine, ACCESS_MATTER, bytes_of_buf(&key), bytes_of_buf(&text), false);
+        buf_free(&key);
+        buf_free(&text);
+    }
+    return err;
+}
+
+enum err acknowledgements_person(struct person_query *query) {
+    struct acknowledgements here = {};
+    const enum err err = acknowledgements_read(&here, query->engine->store);
+    for (size_t i = 0; err == OK && i < here.count; i++)
+        if (note_erased(query, &here.list[i])) acknowledgement_put(query->batch, &here.list[i]);
+    acknowledgements_free(&here);
+    return err == OK ? shared_notes_search(query) : err;
+}

@@ -36,4 +36,8 @@ struct acknowledgement *acknowledgements_find(const struct acknowledgements *ack
 void acknowledgement_put(struct store_batch *batch, const struct acknowledgement *acknowledgement);
 void acknowledgement_drop(struct store_batch *batch, const char *id);
 
+struct person_query;
+/* The finder of the notes (ledger/person_data.h). The matter stays acknowledged when its note is erased. */
+enum err acknowledgements_person(struct person_query *query) MUST_USE;
+
 #endif

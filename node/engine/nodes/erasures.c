@@ -130,6 +130,7 @@ static void found(void *context, const struct subject_look *look, const struct f
         erasures->row_count++;
     }
     if (frame->type != FRAME_ANSWER_HELD || !told_held_read(&held, frame->body) || item_decode(&item, held.encoded) != OK) return;
+    if (look->part == SUBJECT_ENTRIES) return; /* the first round takes those that can go */
     if (!ledger_erase_covers(erasures->engine, erasures->bound, held.node_id, held.seq, &item)) return;
     bool named = look->part == SUBJECT_INDEX || subject_in_kept(&item, bytes_of_buf(&look->value)) == SUBJECT_EXACT;
     if (named && look->part == SUBJECT_TEXTS) {

@@ -2,6 +2,7 @@
 #include "node/engine/nodes/ledger_look.h"
 #include "node/engine/nodes/questions.h"
 #include "node/engine/nodes/subject_look.h"
+#include "node/engine/ownlog/node_levels.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/document_map.h"
 #include "node/engine/ledger/ledger.h"
@@ -20,6 +21,7 @@ struct look {
     enum question_what what;
     char by[FIELDS_NAME_BYTES_MAX + 1];
     struct buf value, known;
+    bool entries; /* the asker knows entries of other stores (ledger/person_data.h) */
 };
 
 struct looks {
@@ -77,7 +79,7 @@ static bool known_there(const struct look *look, struct bytes encoded) {
 static void found(void *context, const struct subject_look *subject, const struct frame *frame) {
     struct looks *looks = context;
     struct told_held told;
-    (void)subject;
+    if (subject->part == SUBJECT_ENTRIES && !looks->waiting[0].entries) return;
     bool held = frame->type == FRAME_ANSWER_HELD || frame->type == FRAME_ANSWER_KEPT;
     if (held && (!told_held_read(&told, frame->body) || known_there(&looks->waiting[0], told.encoded))) return;
     frame_put(looks, frame->type, frame->body);
@@ -99,7 +101,7 @@ static enum err answer_say(struct engine *engine, struct store_batch *batch, con
 enum err looks_add(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                    const struct node_question *question) {
     struct looks *looks = questions_looks(engine);
-    struct look look = {.what = question->what};
+    struct look look = {.what = question->what, .entries = node_has_level(engine, node_id)};
     if (looks->count == LOOKS_MAX) return ERR_FULL;
     for (size_t i = 0; i < looks->count; i++) /* this question is already queued: ignore the duplicate */
         if (memcmp(looks->waiting[i].id, question->id, sizeof look.id) == 0) return OK;

@@ -3,6 +3,7 @@
 #include "node/base/ids.h"
 #include "gossip/records/proof.h"
 #include "node/engine/ledger/ledger_scan.h"
+#include "node/engine/ledger/person_data.h"
 #include "node/engine/recall/holds/holds.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/runtime/request_answers.h"
@@ -164,6 +165,31 @@ static void kept_turn(struct engine *engine, struct subject_look *look) {
     struct keeping keeping = {engine, look};
     for (size_t i = 0; i < records->count && look->err == OK; i++)
         look->err = hold_copies(engine, records->rows[i].number, kept_visit, &keeping);
+    look->part = SUBJECT_ENTRIES;
+}
+
+static bool entry_visit(void *context, const struct person_found *found) {
+    const struct keeping *keeping = context;
+    struct subject_look *look = keeping->look;
+    struct told_held told = {
+        .cursor = found->number, .author = bytes_of_text(keeping->engine->own_name), .encoded = found->encoded};
+    struct buf body = {};
+    memcpy(told.agency_id, keeping->engine->agency_id, AGENCY_ID_BYTES);
+    if (told_held_write(&body, &told) == OK)
+        look->found(look->context, look, &(struct frame){.type = FRAME_ANSWER_HELD, .body = bytes_of_buf(&body), .fd = -1});
+    else
+        look->err = ERR_MEMORY;
+    buf_free(&body);
+    return false;
+}
+
+static void entries_turn(struct engine *engine, struct subject_look *look) {
+    struct person_query query = {.engine = engine,
+                                 .asked = {look->meanings.list, look->meanings.count},
+                                 .visit = entry_visit,
+                                 .context = &(struct keeping){engine, look}};
+    const enum err err = person_data_each(&query);
+    if (err != OK) look->err = err;
     look->part = SUBJECT_ROWS;
 }
 
@@ -186,6 +212,7 @@ enum err subject_look_turn(struct engine *engine, struct subject_look *look) {
     case SUBJECT_INDEX: index_turn(engine, look); break;
     case SUBJECT_TEXTS: texts_turn(engine, look); break;
     case SUBJECT_KEPT: kept_turn(engine, look); break;
+    case SUBJECT_ENTRIES: entries_turn(engine, look); break;
     case SUBJECT_ROWS: rows_turn(engine, look); break;
     }
     if (look->err == OK) look->err = store_read_since(engine->store, mark);

@@ -9,8 +9,8 @@
 
 struct subject_look;
 
-/* Called for each match. The frame is an ANSWER_HELD (an object or message), an ANSWER_KEPT (one kept only for a court) or an
-   ANSWER_LEDGER (a ledger row). */
+/* Called for each match. The frame is an ANSWER_HELD (an object, a message, or an entry of another store), an ANSWER_KEPT (an
+   object kept only for a court) or an ANSWER_LEDGER (a ledger row). */
 typedef void subject_found(void *context, const struct subject_look *look, const struct frame *frame);
 
 struct subject_look {
@@ -20,7 +20,7 @@ struct subject_look {
     const struct modules *modules;
     struct buf value;
     struct subject_meanings meanings;
-    enum { SUBJECT_INDEX, SUBJECT_TEXTS, SUBJECT_KEPT, SUBJECT_ROWS } part;
+    enum { SUBJECT_INDEX, SUBJECT_TEXTS, SUBJECT_KEPT, SUBJECT_ENTRIES, SUBJECT_ROWS } part;
     uint64_t next;      /* the position at which the scan of texts continues */
     uint64_t read;      /* number of stored objects and messages whose text the search has read */
     struct buf cursors; /* cursors of the matches found through the index, 8 bytes each */

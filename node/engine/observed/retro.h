@@ -167,6 +167,9 @@ void retro_free(struct engine *engine);
 void retro_work(struct engine *engine);
 void retro_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *withdrawn);
 void retro_matters(struct engine *engine, const struct matter_visitor *visitor);
+struct person_query;
+/* The finder (ledger/person_data.h). A day's files are written once, so only a whole day can be erased. */
+enum err retro_person(struct person_query *query) MUST_USE;
 /* Writes the metrics about the values remembered from this agency's logs. */
 void retro_metrics(const struct engine *engine, struct metrics *out);
 /* True while the writer thread is working. For tests, whose simulated clock does not wait for the thread. */

@@ -2,8 +2,11 @@
    arrival, a few milliseconds at a time. Each match is stored, and is an open matter until somebody acknowledges it. */
 #include "node/engine/observed/retro.h"
 
+#include "crypto/units.h"
 #include "gossip/codec/schema_table.h"
 #include "gossip/statements/share.h"
+#include "node/base/moment.h"
+#include "node/engine/ledger/person_data.h"
 #include "node/engine/objects/object.h"
 #include "node/engine/runtime/rows.h"
 #include "node/engine/runtime/runtime.h"
@@ -82,6 +85,30 @@ void retro_sum_text(char *out, size_t size, const struct retro_sum *sum) {
         snprintf(out, size, "on %s, %s", first, times);
     else
         snprintf(out, size, "on %llu days from %s to %s, %s", (unsigned long long)sum->days, first, last, times);
+}
+
+static void seen_offer(struct person_query *query, struct observable value, const struct retro_sum *sum) {
+    char first[MOMENT_TEXT_BYTES], last[MOMENT_TEXT_BYTES];
+    struct buf line = {};
+    moment_text(first, sum->first_day * DAY_MS);
+    moment_text(last, sum->last_day * DAY_MS);
+    observable_text(&line, value);
+    buf_put_format(&line, ": %.10s", first);
+    if (sum->days > 1) buf_put_format(&line, " ... %.10s", last);
+    if (line.failed) query->err = ERR_MEMORY;
+    (void)person_entry_goes(query, &(struct person_entry){"x-comity-seen-here", TLP_AMBER_STRICT, bytes_of_buf(&line),
+                                                          .remedy = "comity observed erase DAY"});
+    buf_free(&line);
+}
+
+enum err retro_person(struct person_query *query) {
+    for (const struct observable *value = query->asked.list; value < query->asked.list + query->asked.count; value++) {
+        struct retro_sum sum;
+        const enum err err = value->kind != 0 ? retro_look(query->engine, *value, &sum) : ERR_RANGE;
+        if (err != OK && err != ERR_RANGE) return err;
+        if (err == OK && sum.days > 0) seen_offer(query, *value, &sum);
+    }
+    return OK;
 }
 
 /* --- indicators that arrive --- */

@@ -1,5 +1,6 @@
 #include "node/engine/privacy/findings.h"
 
+#include "node/base/fields.h"
 #include "node/engine/cases/tags.h"
 #include "gossip/records/marks.h"
 #include "gossip/statements/share.h"
@@ -7,6 +8,7 @@
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/ledger/ledger_details.h"
 #include "node/engine/ledger/ledger_scan.h"
+#include "node/engine/ledger/person_data.h"
 #include "node/engine/nodes/questions.h"
 #include "node/formats/stix/about.h"
 #include "node/formats/stix/references.h"
@@ -34,6 +36,7 @@ void findings_free(struct findings *findings) {
     }
     free(findings->held);
     buf_free(&findings->readers);
+    buf_free(&findings->gaps);
     arena_free(&findings->meanings.arena);
     *findings = (struct findings){0};
 }
@@ -87,10 +90,18 @@ static struct subject_object *held_add(struct findings *findings, const struct t
         if (by_text) held->match = ledger_match(&findings->meanings.wanted, &item, &scratch);
     }
     held->named = !by_text || held->match.closeness == PERSON_EXACT;
+    held->stays = person_entry_remedy((uint8_t[PERSON_REMEDY_BYTES]){}, told->cursor, told->encoded).size > 0;
     hash_of(hash, "comity-letter", finding_object(held, &item, &passed_on) ? item.id : bytes_of(NULL, 0), bytes_of(NULL, 0));
     held->thing = get_be64(hash);
     buf_free(&scratch);
     return held;
+}
+
+/* For what no index of this node has found. */
+static void values_compare(const struct findings *findings, struct subject_object *held) {
+    struct item item;
+    if (!held || item_decode(&item, bytes_of_buf(&held->encoded)) != OK) return;
+    for (size_t i = 0; i < findings->meanings.count; i++) held->named |= ledger_asked_tells(&item, findings->meanings.list[i]);
 }
 
 /* The index yields an object for each meaning of the value. The scan finds each once, but also those that the index returned. */
@@ -98,7 +109,8 @@ void findings_stored(struct findings *findings, const struct told_held *told) {
     if (!findings->scanning) findings->indexed_count = findings->count;
     for (size_t i = 0; i < findings->indexed_count; i++)
         if (findings->held[i].cursor == told->cursor) return;
-    held_add(findings, told, findings->scanning);
+    struct subject_object *held = held_add(findings, told, findings->scanning);
+    if (person_entry_numbered(told->cursor)) values_compare(findings, held);
     if (!findings->scanning) findings->indexed_count = findings->count;
 }
 
@@ -124,7 +136,7 @@ void findings_elsewhere(struct findings *findings, const struct told_held *told,
     struct subject_object *held = held_add(findings, told, true);
     if (!held) return;
     held->kept = held->on_hold = kept;
-    for (size_t i = 0; i < findings->meanings.count; i++) held->named |= ledger_asked_tells(&item, findings->meanings.list[i]);
+    values_compare(findings, held);
     memcpy(held->at, findings->at, sizeof held->at);
 }
 
@@ -167,11 +179,13 @@ void findings_sum_write(struct buf *out, const struct findings *findings, uint64
     const size_t map = document_open(out);
     document_keys(out, KEY("more", findings->more), KEY("texts_read", texts_read));
     bin_put(out, "readers", bytes_of_buf(&findings->readers));
+    bin_put(out, "gaps", bytes_of_buf(&findings->gaps));
     document_close(out, map);
 }
 
 #define FINDING_FLAGS(X)                                                                                                           \
-    X(personal) X(by_text) X(named) X(on_hold) X(kept) X(undated) X(linked) X(by_content) X(unread) X(own_record) X(earlier)
+    X(personal)                                                                                                                    \
+    X(by_text) X(named) X(on_hold) X(kept) X(undated) X(linked) X(by_content) X(unread) X(own_record) X(earlier) X(stays)
 
 #define FINDING_NUMBERS(X)  X(cursor) X(seq) X(arrived_ms) X(thing) X(version)
 #define MEMBER_PUT(member)  KEY(#member, held->member),
@@ -196,7 +210,8 @@ void findings_read(struct findings *findings, struct bytes document, uint64_t *t
         findings->more |= document_flag(document, "more");
         *texts_read += document_number(document, "texts_read");
         buf_put(&findings->readers, document_bin(document, "readers"));
-        findings->memory_failed |= findings->readers.failed;
+        buf_put(&findings->gaps, document_bin(document, "gaps"));
+        findings->memory_failed |= findings->readers.failed || findings->gaps.failed;
     }
     if (!held) return;
     *held = (struct subject_object){FINDING_FLAGS(FLAG_TAKE) FINDING_NUMBERS(NUMBER_TAKE)};
@@ -339,7 +354,8 @@ static void linked_take(struct links *links, struct subject_object *found, struc
     if (!found->named || !finding_object(found, &item, &passed_on) || !link_counts(&item, link)) return;
     if (is_another(&item) && !bytes_equal(item.id, link)) return;
     for (struct subject_object *known = findings->held; known < findings->held + findings->count; known++) {
-        if (!bytes_equal(bytes_of_buf(&known->encoded), bytes_of_buf(&found->encoded))) continue;
+        const bool same_entry = person_entry_numbered(found->cursor) && found->cursor == known->cursor;
+        if (!same_entry && !bytes_equal(bytes_of_buf(&known->encoded), bytes_of_buf(&found->encoded))) continue;
         if (found->earlier != known->earlier || (found->earlier && found->cursor != known->cursor)) continue;
         known->linked |= !known->named;
         known->named = true;
@@ -381,8 +397,7 @@ void findings_linked(struct findings *findings, struct findings *other, struct b
 }
 
 const char *findings_not_searched(const struct findings *findings, size_t index) {
-    static const char *const places[] = {"letter.missed.files",    "letter.missed.outbox", "letter.missed.titles",
-                                         "letter.missed.reasons",  "letter.missed.hits",   "letter.missed.exports",
-                                         "letter.missed.partners", "letter.missed.gone"};
-    return index < sizeof places / sizeof *places - !findings->meanings.wanted.named ? places[index] : NULL;
+    struct bytes rest = bytes_of_buf(&findings->gaps);
+    for (; index > 0; index--) (void)fields_split(&rest, 0);
+    return rest.size > 0 ? (const char *)rest.data : nullptr;
 }

@@ -1,5 +1,6 @@
 /* findings: a citizen asks what the agency holds on them. The answer is gathered from the index, from all texts, from own records,
-   from copies that a court keeps, from the agency's other nodes and from their ledgers.
+   from copies that a court keeps, from the other stores (ledger/person_data.h), from the agency's other nodes and from their
+   ledgers.
 
    This file: what has been found so far, and who got it. The engine fills it (privacy_find.h), and hands it to
    `comity ledger subject` as it is. letter.h writes the answer from it. Pure.
@@ -36,6 +37,7 @@ struct subject_object {
     uint64_t version;              /* question_version_mark */
     bool own_record;               /* it is kept under a case, and has no log entry */
     bool earlier;                  /* it is the earlier text of such a record */
+    bool stays;                    /* it is an entry that erasures leave (person_entry_remedy) */
     /* id, in hexadecimal, of the sibling that holds the object; empty: this node holds it, and perhaps siblings do too */
     char at[2 * NODE_ID_BYTES + 1];
     struct buf encoded;
@@ -53,6 +55,7 @@ struct findings {
     bool scanning;
     size_t indexed_count; /* objects that were found through the index, before the scan */
     struct buf readers;   /* ids of all agencies that got data on the subject, also data that are gone */
+    struct buf gaps;      /* what is never searched: person_data_gaps */
     /* hexadecimal id of the sibling node whose search results are being read; empty: the results are this node's own */
     char at[2 * NODE_ID_BYTES + 1];
 };

@@ -1,6 +1,7 @@
 #include "node/engine/privacy/plain_words.h"
 
 #include "node/base/texts.h"
+#include "node/engine/ledger/person_data.h"
 #include "node/engine/privacy/letter_words.h"
 #include "node/formats/text/fold.h"
 #include "node/formats/text/person_field.h"
@@ -19,6 +20,13 @@ static const char *const TYPES[][2] = {{"identity", "letter.type.person"},
                                        {"x-comity-alert", "letter.type.alert"},
                                        {"x-comity-task", "letter.type.task"},
                                        {"x-comity-request", "letter.type.copy"},
+                                       {"x-comity-contact", "letter.type.contact"},
+                                       {"x-comity-constituent", "letter.type.constituent"},
+                                       {"x-comity-protected", "letter.type.protected"},
+                                       {"x-comity-protected-note", "letter.type.protected.note"},
+                                       {"x-comity-matter-note", "letter.type.matter"},
+                                       {"x-comity-subscription", "letter.type.subscription"},
+                                       {"x-comity-seen-here", "letter.type.seen"},
                                        {"comity-request", "letter.type.request"},
                                        {"comity-request-state", "letter.type.reply"},
                                        {"comity-request-term", "letter.type.reply"},
@@ -37,7 +45,7 @@ static const char *const PROPERTIES[][2] = {
 
 static const char TECHNICAL[] =
     "id type spec_version identity_class pattern_type pattern_version lang revoked extension_type for_id "
-    "task x_comity_answers "
+    "task x_comity_answers " PERSON_REMEDY_MEMBER " "
     "MD5 SHA-1 SHA-256 SHA-512 payload_bin x_comity_parts x_comity_corrected x_comity_changed x_comity_changed_earlier";
 
 const char *plain_type(struct bytes type) {

@@ -4,9 +4,9 @@
 #include "node/control/requests_privacy.h"
 #include "node/control/requests_sharing.h"
 #include "node/engine/cases/case_keys.h"
-#include "node/engine/constituents/contacts.h"
 #include "node/engine/ledger/ledger_details.h"
 #include "node/engine/ledger/ledger_scan.h"
+#include "node/engine/ledger/person_data.h"
 #include "node/engine/nodes/questions.h"
 #include "node/engine/nodes/subject_look.h"
 #include "node/engine/objects/versions.h"
@@ -22,10 +22,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define TURN_RECORDS    2048
-#define TURN_ROWS       1024
-#define CONTACT_CURSORS ((uint64_t)1 << 52)
-#define SEARCH_MS       (5 * MINUTE_MS)
+#define TURN_RECORDS 2048
+#define TURN_ROWS    1024
+#define SEARCH_MS    (5 * MINUTE_MS)
 
 static struct findings *current(struct privacy_search *search) {
     return search->link_at > 0 || search->step == PRIVACY_WORDS ? &search->linked : &search->person;
@@ -186,24 +185,6 @@ static enum err siblings_ask(struct privacy_search *search) {
 
 /* --- own records, which are the same at all nodes --- */
 
-/* A contact has no place in the store, and gets a number behind all cursors. */
-static bool contact_take(void *context, const struct item *item, struct bytes encoded) {
-    struct privacy_search *search = context;
-    struct findings *findings = current(search);
-    const struct told_held told = {
-        .cursor = CONTACT_CURSORS + findings->count, .author = bytes_of_text(search->engine->own_name), .encoded = encoded};
-    findings->scanning = false;
-    if (privacy_sees(search, secrecy_of_item(search->engine, item, search->engine->agency_id, NULL)))
-        findings_stored(findings, &told);
-    return false;
-}
-
-static enum err contacts_find(struct privacy_search *search) {
-    const struct subject_meanings *meanings = &current(search)->meanings;
-    const enum err err = constituent_contacts_each(search->engine, meanings->list, meanings->count, NULL, contact_take, search);
-    return err == OK ? siblings_ask(search) : err;
-}
-
 static void record_take(struct privacy_search *search, const struct case_row *row, const struct own_record *record, bool exact) {
     struct buf encoded = {0};
     search->person.memory_failed |= own_record_encode(&encoded, record) != OK;
@@ -220,7 +201,7 @@ static enum err records_turn(struct privacy_search *search) {
     struct own_record record;
     struct case_row row;
     for (size_t i = 0; i < TURN_RECORDS; i++) {
-        if (!case_search_next(engine, &sieved, &search->next, &row)) return contacts_find(search);
+        if (!case_search_next(engine, &sieved, &search->next, &row)) return siblings_ask(search);
         if (!own_record_of(engine, &row, &record)) continue;
         const enum subject_match match = case_sought_in(&sought, &record.item);
         if (match != SUBJECT_ABSENT && privacy_sees(search, own_record_secrecy(engine, &record)))
@@ -232,7 +213,8 @@ static enum err records_turn(struct privacy_search *search) {
 static void holds_note(struct privacy_search *search) {
     struct item item;
     for (struct subject_object *held = search->person.held; held < search->person.held + search->person.count; held++)
-        held->on_hold |= item_decode(&item, bytes_of_buf(&held->encoded)) == OK && hold_keeps(search->engine, &item);
+        held->on_hold |= !person_entry_numbered(held->cursor) && item_decode(&item, bytes_of_buf(&held->encoded)) == OK &&
+                         hold_keeps(search->engine, &item);
 }
 
 static enum err rows_begin(struct privacy_search *search) {
@@ -413,6 +395,8 @@ enum err privacy_ask_find(struct engine *engine, struct client *client, const st
     if (err != OK) return err;
     struct privacy_search *search = privacy_asked_of(client)->search;
     const struct subject_meanings *meanings = &search->person.meanings;
+    person_data_gaps(&search->person.gaps, engine, meanings->wanted.named);
+    search->person.memory_failed |= search->person.gaps.failed;
     if (login) {
         search->login = true;
         search->erasing = ask->erasing;

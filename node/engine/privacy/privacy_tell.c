@@ -1,6 +1,7 @@
 /* privacy_tell: what a console user's search for a person has found, as a list and as a letter, with the limits of the search. */
 #include "node/engine/privacy/privacy_find.h"
 
+#include "node/engine/ledger/person_data.h"
 #include "node/engine/privacy/erase_shown.h"
 #include "node/engine/exchange/reply.h"
 #include "node/engine/policy/secrecy_of.h"
@@ -59,12 +60,13 @@ static void row_put(struct document_rows *rows, struct client *client, const str
     const struct findings *findings = facts->findings;
     struct document_rows cursors = {0}, records = {0};
     struct buf readers = {0};
+    uint8_t remedy[PERSON_REMEDY_BYTES];
     struct item item;
     bool passed_on;
     if (!finding_object(held, &item, &passed_on)) return;
     for (const struct subject_object *one = findings->held; one < findings->held + findings->count; one++) {
         struct document_rows *numbers = one->own_record ? &records : &cursors;
-        if (one->at[0] || one->kept || one->named != held->named || one->thing != held->thing) continue;
+        if (one->at[0] || one->kept || one->stays || one->named != held->named || one->thing != held->thing) continue;
         if (one != held && !letter_lists_with(facts, held, one)) continue;
         pack_write_uint(&numbers->values, one->cursor & ~CASE_CURSOR);
         numbers->count++;
@@ -78,7 +80,8 @@ static void row_put(struct document_rows *rows, struct client *client, const str
     const size_t map = document_open(&rows->values);
     document_keys(&rows->values, KEY("author", held->author), KEY("closeness", closeness), KEY("cursors", &cursors),
                   KEY("earlier", held->earlier), KEY("given_to", bytes_of_buf(&readers)), KEY("kept", held->kept),
-                  KEY("node", held->at), KEY("records", &records), KEY("since_ms", held->arrived_ms));
+                  KEY("node", held->at), KEY("records", &records), KEY("since_ms", held->arrived_ms),
+                  KEY("remedy", person_entry_remedy(remedy, held->cursor, bytes_of_buf(&held->encoded))));
     erase_shown_describe(&rows->values, facts->names, client, &findings->meanings.wanted, &item);
     document_close(&rows->values, map);
     rows->values.failed |= readers.failed;

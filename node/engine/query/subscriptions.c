@@ -2,6 +2,7 @@
 
 #include "crypto/bisect.h"
 #include "gossip/codec/schema_table.h"
+#include "node/engine/ledger/person_data.h"
 #include "node/engine/runtime/records.h"
 #include "node/engine/runtime/rows.h"
 #include "node/engine/runtime/runtime.h"
@@ -156,4 +157,19 @@ uint64_t subscriptions_heard(const struct engine *engine) {
         if (!fresh && subscription->at.gone < heard) heard = subscription->at.gone;
     }
     return heard;
+}
+
+/* A filter may quote a value of any label. */
+enum err subscriptions_person(struct person_query *query) {
+    const struct subscriptions *all = subscriptions_of(query->engine);
+    struct buf line = {};
+    for (size_t i = 0; i < all->count && !line.failed; i++) {
+        buf_clear(&line);
+        buf_put_format(&line, "%s: %s", all->list[i]->name, all->list[i]->filter);
+        (void)person_entry_goes(query, &(struct person_entry){"x-comity-subscription", TLP_RED, bytes_of_buf(&line),
+                                                              .remedy = "comity subscription remove NAME"});
+    }
+    const enum err err = buf_result(&line);
+    buf_free(&line);
+    return err;
 }

@@ -97,4 +97,8 @@ uint64_t subscriptions_heard(const struct engine *engine);
 void subscription_groups(struct engine *engine, const struct subscription *subscription, bool before);
 enum err subscriptions_groups_load(struct engine *engine) MUST_USE;
 
+struct person_query;
+/* The finder of names and filters (ledger/person_data.h). An erasure leaves them, or a consumer would lose its feed unasked. */
+enum err subscriptions_person(struct person_query *query) MUST_USE;
+
 #endif

@@ -6,6 +6,7 @@
 #ifndef NODE_SHARED_NEVERBLOCK_H
 #define NODE_SHARED_NEVERBLOCK_H
 
+#include "crypto/err.h"
 #include "node/engine/runtime/state.h"
 
 #include <stdint.h>
@@ -21,5 +22,9 @@ struct shared_neverblock {
 MODULE_STATE(shared_neverblock);
 
 void shared_neverblock_work(struct engine *engine);
+
+struct person_query;
+/* neverblock_person.c: the finder (ledger/person_data.h). An erasure takes a note, and leaves the entry, which protects. */
+enum err shared_neverblock_person(struct person_query *query) MUST_USE;
 
 #endif

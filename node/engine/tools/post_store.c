@@ -2,6 +2,7 @@
 
 #include "gossip/codec/schema_table.h"
 #include "node/control/requests_processes.h"
+#include "node/engine/ledger/person_data.h"
 #include "node/engine/runtime/rows.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/runtime/request_answers.h"
@@ -242,5 +243,16 @@ enum err post_store_get(struct engine *engine, struct client *client, const stru
     else
         err = server_refuse_as(client, ERR_NOT_FOUND, "post.unknown");
     buf_free(&value);
+    return err;
+}
+
+enum err post_store_person(struct person_query *query) {
+    if (!query->eraser) return OK;
+    struct buf values = {};
+    uint64_t rows = 0;
+    const struct post_subject subject = {observables_list(&values, query->asked.list, query->asked.count), query->erased_ids};
+    const enum err err = values.failed ? ERR_MEMORY : post_store_erase(query->engine, query->batch, &subject, &rows);
+    query->unlisted += rows;
+    buf_free(&values);
     return err;
 }

@@ -51,4 +51,8 @@ enum err post_store_erase(struct engine *engine, struct store_batch *batch, cons
 /* called when a commit is durable: replies to the clients that waited for their status documents to reach the disk */
 void post_store_stored(struct engine *engine, uint64_t ticket);
 
+struct person_query;
+/* The finder (ledger/person_data.h) offers nothing, and only erases. */
+enum err post_store_person(struct person_query *query) MUST_USE;
+
 #endif

@@ -281,4 +281,19 @@ enum err asker_do(struct asker *asker, const char *request, const char *json, ..
     return asker->err;
 }
 
+struct bytes asker_document(struct asker *asker, const char *request, const char *json) {
+    static struct buf document;
+    struct request_json made;
+    struct frame frame;
+    assert_int_equal(request_json_read(&made, bytes_of_text(request), bytes_of_text(json)), OK);
+    assert_int_equal(channel_send(&asker->channel, made.type, 1, bytes_of_buf(&made.body)), OK);
+    buf_free(&made.body);
+    while (channel_wait(&asker->channel, &frame, MINUTE) == OK && frame.type == FRAME_ANSWER_DOCUMENT) {
+        buf_clear(&document);
+        buf_put(&document, frame.body);
+    }
+    assert_int_equal(frame.type, FRAME_ANSWER_DONE);
+    return bytes_of_buf(&document);
+}
+
 const char *asker_said(void) { return (const char *)said.data; }

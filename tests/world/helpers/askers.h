@@ -41,6 +41,8 @@ const char *asker_text(struct asker *asker, enum frame_type type, const struct s
    answer's text. */
 enum err asker_do(struct asker *asker, const char *request, const char *json, ...) __attribute__((format(printf, 3, 4)));
 const char *asker_said(void);
+/* The same for a request that must succeed. Returns the last document of its answer, valid until the next call. */
+struct bytes asker_document(struct asker *asker, const char *request, const char *json);
 /* The `place` behind which the last list goes on. The answer's text leaves it out, like any random id. */
 const char *asker_place(void);
 

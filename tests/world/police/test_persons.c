@@ -277,22 +277,6 @@ static void test_no_name_is_found_in_the_content_of_a_file(void **state) {
 
 /* --- the data protection officer's requests --- */
 
-/* Returns the last document of the answer, valid until the next call. */
-static struct bytes officer_asks(struct asker *asker, const char *request, const char *json) {
-    static struct buf document;
-    struct request_json made;
-    struct frame frame;
-    assert_int_equal(request_json_read(&made, bytes_of_text(request), bytes_of_text(json)), OK);
-    assert_int_equal(channel_send(&asker->channel, made.type, 1, bytes_of_buf(&made.body)), OK);
-    buf_free(&made.body);
-    while (channel_wait(&asker->channel, &frame, MINUTE) == OK && frame.type == FRAME_ANSWER_DOCUMENT) {
-        buf_clear(&document);
-        buf_put(&document, frame.body);
-    }
-    assert_int_equal(frame.type, FRAME_ANSWER_DONE);
-    return bytes_of_buf(&document);
-}
-
 static void cursors_add(void *out, struct bytes row) {
     struct buf *list = out;
     if (list->size > 0 && document_count(row, "cursors") > 0) buf_put_u8(list, ',');
@@ -308,10 +292,10 @@ static void mark_add(void *out, struct bytes row) {
 static enum err officer_erases(struct asker *asker, size_t *count) {
     struct buf cursors = {0}, marks = {0};
     char chosen[400], body[500];
-    document_each(officer_asks(asker, "privacy find", "{\"name\":\"Muhammad al-Hakim\"}"), "found", cursors_add, &cursors);
+    document_each(asker_document(asker, "privacy find", "{\"name\":\"Muhammad al-Hakim\"}"), "found", cursors_add, &cursors);
     snprintf(chosen, sizeof chosen, "\"value\":\"Muhammad al-Hakim\",\"cursors\":[%.*s]", (int)cursors.size, (char *)cursors.data);
     snprintf(body, sizeof body, "{%s}", chosen);
-    *count = document_each(officer_asks(asker, "privacy preview", body), "goes", mark_add, &marks);
+    *count = document_each(asker_document(asker, "privacy preview", body), "goes", mark_add, &marks);
     const enum err err = asker_do(asker, "privacy erase", "{%s,\"marks\":[%.*s],\"label\":3,\"reason\":\"DS-7\"}", chosen,
                                   (int)marks.size, (char *)marks.data);
     buf_free(&cursors);
@@ -368,7 +352,7 @@ static void test_officers_erasure_needs_two_persons(void **unused) {
 }
 
 /* Only the node that sent a record has its recipients in the ledger. An erasure at the other node reaches it, and the partner. */
-static void test_officer_asks_all_nodes(void **unused) {
+static void test_asker_document_all_nodes(void **unused) {
     struct world *world = world_of_police(22);
     const size_t sibling = world_join(world, "--from %s", world_dir(world, A));
     struct asker dora;
@@ -382,7 +366,7 @@ static void test_officer_asks_all_nodes(void **unused) {
     assert_int_equal(asker_do(&dora, "privacy find", "{\"name\":\"Muhammad al-Hakim\"}"), OK);
     assert_has(asker_said(), "{letter.line.given}<td>b");
     world_stop(world, A);
-    const struct bytes alone = officer_asks(&dora, "privacy find", "{\"name\":\"Muhammad al-Hakim\"}");
+    const struct bytes alone = asker_document(&dora, "privacy find", "{\"name\":\"Muhammad al-Hakim\"}");
     assert_int_equal(document_count(alone, "silent"), 1);
     world_start(world, A);
     world_run(world, 30 * SECOND);
@@ -407,9 +391,9 @@ static void test_officer_erases_only_what_is_found(void **unused) {
     world_run(world, 5 * SECOND);
     officer_enters(&dora, world, B, "dora", "--may privacy --max-label amber");
     snprintf(body, sizeof body, "{\"value\":\"Olga Beispiel\",%s}", numbers);
-    assert_int_equal(document_each(officer_asks(&dora, "privacy preview", body), "goes", mark_add, &marks), 1);
+    assert_int_equal(document_each(asker_document(&dora, "privacy preview", body), "goes", mark_add, &marks), 1);
     snprintf(body, sizeof body, "{\"value\":\"Somebody Else\",%s}", numbers);
-    assert_int_equal(document_count(officer_asks(&dora, "privacy preview", body), "goes"), 0);
+    assert_int_equal(document_count(asker_document(&dora, "privacy preview", body), "goes"), 0);
     /* Nor do the marks of one person's preview serve for another. */
     assert_int_equal(asker_do(&dora, "privacy erase",
                               "{\"value\":\"Somebody Else\",%s,\"marks\":[%.*s],\"label\":3,\"reason\":\"DS-8\"}", numbers,
@@ -475,7 +459,7 @@ int main(void) {
         world_test(test_ledger_after_recall),
         world_test(test_misp),
         world_test(test_officers_erasure_needs_two_persons),
-        world_test(test_officer_asks_all_nodes),
+        world_test(test_asker_document_all_nodes),
         world_test(test_erasure_takes_requests_about_the_record),
         world_test(test_erasure_takes_copies_and_follows_own_records),
         world_test(test_no_name_is_found_in_the_content_of_a_file),

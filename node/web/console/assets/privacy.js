@@ -135,8 +135,9 @@ function found_row(row, user, boxes) {
   const given = row.given_to ? names(row.given_to) : t(row.records.length > 0 ? "privacy.given.record" : "privacy.given.nobody");
   return thing(row, title, [
     [t("type.file"), row.closeness === "unread" && el("a", { href: file_address(row), target: "_blank" }, t("privacy.read"))],
-    [t("privacy.since"), when(row.since)],
+    [t("privacy.since"), row.since && when(row.since)],
     [t(ours ? "privacy.given" : "privacy.passed"), given],
+    [t("privacy.where"), row.remedy && sentence("privacy.remedy", { command: el("code", {}, row.remedy) })],
     [t("privacy.where"), row.kept ? t("privacy.kept") : row.node && t("privacy.elsewhere", { name: row.node.slice(0, 8) })],
   ]);
 }

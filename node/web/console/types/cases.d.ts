@@ -188,6 +188,7 @@ interface FoundHolding extends Holding {
   since: string;
   kept: boolean;
   node: string;
+  remedy: string;
 }
 /** As an erasure would take it. */
 interface GoingHolding extends Holding {
