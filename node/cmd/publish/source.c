@@ -1,4 +1,4 @@
-#define _GNU_SOURCE /* needed for O_TMPFILE */
+#define _GNU_SOURCE /* memfd_create, mkostemp */
 #include "node/cmd/publish/source.h"
 
 #include "node/base/dir.h"
@@ -19,9 +19,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#define PIECE_BYTES  (256 * 1024)
-#define HEAD_BYTES   8192
-#define CIPHER_BLOCK 64
+#define PIECE_BYTES (256 * 1024)
+#define HEAD_BYTES  8192
 
 static ssize_t read_all(int fd, uint8_t *out, size_t size) {
     size_t have = 0;
@@ -35,39 +34,14 @@ static ssize_t read_all(int fd, uint8_t *out, size_t size) {
     return (ssize_t)have;
 }
 
-static bool write_all(int fd, const uint8_t *data, size_t size) {
-    while (size > 0) {
-        ssize_t put = write(fd, data, size);
-        if (put < 0 && errno == EINTR) continue;
-        if (put <= 0) return false;
-        data += put;
-        size -= (size_t)put;
-    }
-    return true;
-}
-
 static int temporary(const char *dir) {
     char name[] = "/tmp/comity-XXXXXX";
-    int fd = open(dir, O_TMPFILE | O_RDWR | O_CLOEXEC, 0600);
+    int fd = tempfile_make(dir);
     if (fd >= 0) return fd;
     /* fall back to /tmp: the file system does not support unnamed files, or we may not write to the directory */
     fd = mkostemp(name, O_CLOEXEC);
     if (fd >= 0) unlink(name);
     return fd >= 0 ? fd : memfd_create("input", MFD_CLOEXEC); /* a sandbox may allow no file at all */
-}
-
-static void seal(const struct source *source, uint64_t at, uint8_t *data, size_t size) {
-    uint8_t block[CIPHER_BLOCK] = {0};
-    size_t skip = at % CIPHER_BLOCK, part = CIPHER_BLOCK - skip < size ? CIPHER_BLOCK - skip : size;
-    if (skip > 0 && size > 0) { /* the data begins in the middle of a cipher block: process the rest of that block first */
-        memcpy(block + skip, data, part);
-        crypto_stream_xchacha20_xor_ic(block, block, sizeof block, source->nonce, at / CIPHER_BLOCK, source->key);
-        memcpy(data, block + skip, part);
-        at += part;
-        data += part;
-        size -= part;
-    }
-    crypto_stream_xchacha20_xor_ic(data, data, size, source->nonce, at / CIPHER_BLOCK, source->key);
 }
 
 static bool plain(int fd, off_t first, bool attached) {
@@ -102,12 +76,10 @@ static enum err keep(struct source *source, int from, uint64_t bytes_max, const 
         .fd = from, .purpose = CONVERSION_TABLES, .bytes_max = bytes_max, .archive = &source->archive, .encoding_name = encoding};
     uint8_t *piece = malloc(PIECE_BYTES);
     enum err err = piece ? OK : system_fail(source);
-    uint64_t at = 0;
-    for (size_t got = 1; err == OK && got > 0; at += got) {
+    for (size_t got = 1; err == OK && got > 0;) {
         err = textfile_read(&input, piece, PIECE_BYTES, &got);
         if (err != OK) memcpy(source->reason, input.reason, sizeof source->reason);
-        seal(source, at, piece, got);
-        if (!write_all(source->fd, piece, got)) err = system_fail(source);
+        if (!tempfile_put(&source->copy, bytes_of(piece, got))) err = system_fail(source);
     }
     textfile_close(&input);
     free(piece);
@@ -130,8 +102,7 @@ enum err source_open(struct source *source, int fd, struct bytes data, const str
     source->fd = temporary(invocation->dir);
     if (source->fd < 0) return system_fail(source);
     source->sealed = true;
-    randombytes_buf(source->key, sizeof source->key);
-    randombytes_buf(source->nonce, sizeof source->nonce);
+    tempfile_open(&source->copy, source->fd);
     enum err err = keep(source, fd, bytes_max, encoding);
     if (err != OK) source_close(source);
     return err;
@@ -162,7 +133,7 @@ bool source_apply(struct source *source, const char *path, struct intake_options
 }
 
 void source_close(struct source *source) {
-    if (source->sealed) close(source->fd);
+    if (source->sealed) tempfile_close(&source->copy);
     sodium_memzero(source, offsetof(struct source, reason));
     source->fd = -1;
 }
@@ -175,7 +146,7 @@ ssize_t source_read(struct source *source, uint8_t *out, size_t size) {
         if (got > 0) memcpy(out, source->data.data + source->at, (size_t)got);
     } else {
         got = read_all(source->fd, out, size);
-        if (got > 0 && source->sealed) seal(source, source->at, out, (size_t)got);
+        if (got > 0 && source->sealed) tempfile_unseal(&source->copy, source->at, out, (size_t)got);
     }
     if (got > 0) source->at += (uint64_t)got;
     return got;
@@ -195,7 +166,7 @@ ssize_t source_read_at(const struct source *source, uint64_t at, uint8_t *out, s
         if (got == 0) break;
         have += (size_t)got;
     }
-    if (source->sealed) seal(source, at, out, have);
+    if (source->sealed) tempfile_unseal(&source->copy, at, out, have);
     return (ssize_t)have;
 }
 

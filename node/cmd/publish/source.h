@@ -1,8 +1,9 @@
 /* source: an input that can be read twice: a file, bytes in memory, or the text of a pipe or of a compressed file (textfile.h),
-   which is kept beside it in a temporary file without a name, sealed under a key that only this process has. */
+   which is kept beside it in a tempfile. */
 #ifndef NODE_SOURCE_H
 #define NODE_SOURCE_H
 
+#include "node/base/tempfile.h"
 #include "node/cmd/cli/command.h"
 #include "node/cmd/cli/document_file.h"
 #include "node/formats/intake.h"
@@ -13,7 +14,7 @@ struct source {
     bool sealed;       /* `fd` is our encrypted temporary copy of the input */
     off_t first;       /* the file's offset when it was opened as a source */
     uint64_t at;       /* bytes read so far */
-    uint8_t key[32], nonce[24];
+    struct tempfile copy;
     char reason[DOCUMENT_FILE_REASON_BYTES]; /* why the input could not be opened */
     struct archive_wish archive;             /* what was taken out of an archive */
 };
