@@ -2,6 +2,7 @@
 #include "node/engine/modules.h"
 
 #include "node/engine/passing/kept_share.h"
+#include "node/engine/blocking/weak_labels.h"
 #include "node/engine/publish/kept_follow.h"
 #include "node/engine/api/idempotency.h"
 #include "node/engine/delivery/makeup.h"
@@ -34,6 +35,7 @@ const struct module modules_late[] = {
      .free = versions_free,
      .busy = versions_busy,
      .arrived = versions_arrived},
+    {.name = "weak labels", STATE(weak_labels)},
     {.name = "kept changes", /* after the versions, which tell it whether an id is new */
      STATE(kept_follow),
      .load = kept_follow_load,

@@ -16,6 +16,7 @@
 #include "node/engine/misp/catalogue.h"
 #include "node/engine/misp/catch_up.h"
 #include "node/engine/misp/feed_ask.h"
+#include "node/engine/misp/unindexed.h"
 #include "node/engine/objects/register.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/publications/asking.h"
@@ -70,6 +71,7 @@ const struct module modules_service[] = {
     {.name = "fetches", CLIENT(fetch_client), .left = fetch_left},
     {.name = "replies with blocklists", CLIENT(blocklist_reply), .left = blocklist_ask_left, .due_ms = blocklist_ask_due_ms},
     {.name = "replies with the rows of lists", CLIENT(listed_reply), .left = listed_left},
+    {.name = "MISP texts", STATE(unindexed), .free = unindexed_free},
     {.name = "MISP feed",
      STATE(misp_catalogues),
      .load = catalogues_load,

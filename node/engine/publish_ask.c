@@ -300,6 +300,8 @@ static enum err entry_take(struct engine *engine, struct client *client, struct 
     return err;
 }
 
+static void content_stays(void *client, struct bytes encoded) { edition_note(client, encoded, &ITEMS_KNOWN); }
+
 static enum err input_take(struct engine *engine, struct client *client, struct bytes encoded, unsigned flags,
                            struct item_verdict *verdict) {
     struct buf whole = {0};
@@ -307,6 +309,7 @@ static enum err input_take(struct engine *engine, struct client *client, struct 
     if (kept && !(flags & CONTROL_ITEM_AGAIN)) encoded = kept_raised(engine, encoded);
     if (kept && !kept_part_takes(engine, encoded, flags, &whole, verdict)) return OK;
     const enum err err = entry_take(engine, client, whole.size > 0 ? bytes_of_buf(&whole) : encoded, flags, verdict);
+    if (err == OK && whole.size > 0) kept_part_content(engine, bytes_of_buf(&whole), content_stays, client);
     buf_free(&whole);
     return err;
 }

@@ -98,6 +98,7 @@ struct export_options {
     unsigned distribution; /* of MISP events: at most this (core format 2.2.1.14), 0 to 3, and no wider than the label says */
     /* This agency's name, if the MISP that loads the export may be the source of this agency's events; null: it is not. */
     const char *misp_source;
+    const char *spool;         /* a folder where attachments wait until they are written; null: in memory */
     struct export_limit limit; /* of a format with `unique`, for export_finish */
 };
 

@@ -9,7 +9,6 @@
 #include "node/export/misp_write.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
-#include "node/formats/json/jsonpick.h"
 #include "node/base/moment.h"
 #include "node/formats/misp/misp_archive.h"
 #include "node/formats/misp/misp_person.h"
@@ -107,11 +106,10 @@ static bool part_add(struct export *work, struct misp_made *event, struct bytes 
     struct misp_part *grown = array_room(event->parts, event->part_count, &event->part_room, sizeof *grown);
     if (!grown) return false;
     event->parts = grown;
-    struct misp_part *part = &event->parts[event->part_count];
-    *part = (struct misp_part){export_keep(work, object), export_keep(work, head), export_keep(work, attribute), event->part_count};
-    const bool kept = part->head.size == head.size && part->attribute.size == attribute.size;
-    event->part_count += kept;
-    return kept;
+    grown[event->part_count++] = (struct misp_part){export_keep(work, object), event->texts.size, head.size, attribute.size};
+    buf_put(&event->texts, head);
+    buf_put(&event->texts, attribute);
+    return !event->texts.failed;
 }
 
 static bool list_add(struct buf *list, struct bytes value) {
@@ -140,43 +138,75 @@ static bool written_add(struct export *work, struct misp_made *event, const stru
     return put;
 }
 
-static bool original_add(struct export *work, struct misp_made *event, struct misp_written written) {
-    const struct bytes id = written.item->id;
+static bool original_add(struct export *work, struct misp_made *event, const struct answer *answer, const struct misp_back *back,
+                         struct bytes file) {
+    const struct bytes id = answer->item.id;
+    /* The object's own time is also that of what its event said last. */
+    const uint64_t updated_s = misp_seconds(back->updated);
     char uuid[UUID_CHARS + 1];
+    struct misp_written written = {.uuid = uuid,
+                                   .item = &answer->item,
+                                   .tlp = answer->tlp,
+                                   .back = back,
+                                   .file = file,
+                                   .to_ids = misp_keeps_to_ids(answer->verdict.own),
+                                   .time_s = updated_s ? updated_s : moment_of(answer) / 1000};
     uuid_again(event, bytes_of(id.data + id.size - UUID_CHARS, UUID_CHARS), uuid);
-    written.uuid = uuid;
     misp_written_value(&written, 0, NULL);
-    return written_add(work, event, written.back, &written);
+    return written_add(work, event, back, &written);
 }
 
-static bool waiting_add(struct export *work, struct misp_events *state, const struct misp_made *event,
-                        struct misp_written written) {
+/* --- attachments --- */
+
+static uint64_t file_key(struct bytes author, struct bytes id) { return hashtable_hash(author) - 3 * hashtable_hash(id); }
+
+static bool is_attached(const struct misp_events *state, const struct answer *file) {
+    return hashtable_find(&state->attached, file_key(file->author, file->item.id)) != NULL;
+}
+
+static bool attached_note(struct misp_events *state, const struct answer *answer, const struct misp_back *back) {
+    return back->file.size == 0 || hashtable_note(&state->attached, file_key(answer->author, back->file)) != ERR_MEMORY;
+}
+
+static bool waiting_add(struct export *work, struct misp_events *state, size_t event, const struct answer *answer) {
     struct misp_waiting *grown = array_room(state->waiting, state->waiting_count, &state->waiting_room, sizeof *grown);
     struct buf encoded = {0};
-    struct item item = *written.item;
-    item.tlp = written.tlp;
+    struct item item = answer->item;
+    item.tlp = answer->tlp;
     if (grown) state->waiting = grown;
     const bool made = grown && item_encode(&encoded, &item) == OK;
     if (made)
-        grown[state->waiting_count++] = (struct misp_waiting){
-            (size_t)(event - state->events), export_keep(work, bytes_of_buf(&encoded)), written.to_ids, written.time_s};
+        grown[state->waiting_count] = (struct misp_waiting){.event = event,
+                                                            .number = state->waiting_count,
+                                                            .encoded = export_keep(work, bytes_of_buf(&encoded)),
+                                                            .author = export_keep(work, answer->author),
+                                                            .verdict = answer->verdict.own,
+                                                            .arrived_ms = answer->arrived_ms};
+    state->waiting_count += made;
     buf_free(&encoded);
     return made;
 }
 
+/* The files come first, since they may add events. */
+static int waiting_order(const void *one, const void *other) {
+    const struct misp_waiting *a = one, *b = other;
+    if (a->event != b->event) return a->event + 1 < b->event + 1 ? -1 : 1;
+    return (a->number > b->number) - (a->number < b->number);
+}
+
 static bool waiting_put(struct export *work, struct misp_events *state, const struct misp_waiting *waiting) {
-    struct misp_made *event = &state->events[waiting->event];
+    struct answer answer = {.author = waiting->author, .arrived_ms = waiting->arrived_ms, .verdict.own = waiting->verdict};
     struct file_content file = {0};
-    struct item item;
-    const struct misp_back *back = item_decode(&item, waiting->encoded) == OK ? misp_back_read(state->reader, &item) : NULL;
-    state->kept.author = event->author;
-    const bool put = back && original_add(work, event,
-                                          (struct misp_written){.item = &item,
-                                                                .tlp = item.tlp,
-                                                                .back = back,
-                                                                .file = misp_kept_file(work, &state->kept, back->file, &file),
-                                                                .to_ids = waiting->to_ids,
-                                                                .time_s = waiting->time_s});
+    if (item_decode(&answer.item, waiting->encoded) != OK) return false;
+    answer.tlp = answer.item.tlp;
+    if (waiting->event == SIZE_MAX) {
+        if (!is_attached(state, &answer)) values_put(work, state, &answer);
+        return true;
+    }
+    const struct misp_back *back = misp_back_read(state->reader, &answer.item);
+    state->kept.author = answer.author;
+    const bool put = back && original_add(work, &state->events[waiting->event], &answer, back,
+                                          misp_kept_file(work, &state->kept, back->file, &file));
     file_content_free(&file);
     return put;
 }
@@ -192,18 +222,12 @@ static void source_note(const struct export *work, struct misp_events *state, co
 static bool attribute_put(struct export *work, struct misp_events *state, const struct answer *answer,
                           const struct misp_back *back) {
     struct misp_made *event = misp_made_of(work, state, answer, back);
-    /* The object's own time is also that of what its event said last. */
-    uint64_t updated_ms = misp_seconds(back->updated) * 1000;
     if (!event || answer->item.id.size <= UUID_CHARS) return false;
     event_learn(work, event, back);
     source_note(work, state, event);
     if (moment_of(answer) > event->newest_ms) event->newest_ms = moment_of(answer);
-    const struct misp_written written = {.item = &answer->item,
-                                         .tlp = answer->tlp,
-                                         .back = back,
-                                         .to_ids = misp_keeps_to_ids(answer->verdict.own),
-                                         .time_s = (updated_ms ? updated_ms : moment_of(answer)) / 1000};
-    return back->file.size > 0 ? waiting_add(work, state, event, written) : original_add(work, event, written);
+    if (back->file.size == 0) return original_add(work, event, answer, back, back->file);
+    return waiting_add(work, state, (size_t)(event - state->events), answer);
 }
 
 /* --- persons --- */
@@ -259,10 +283,7 @@ static bool kind_wanted(const struct export *work, const struct item *item) {
     return !wanted;
 }
 
-static bool is_content(const struct item *item) {
-    return bytes_equal_text(item->type, "artifact") ||
-           (bytes_equal_text(item->type, "file") && jsonpick_exists(item->text, FILE_OBJECT_PARTS_KEY));
-}
+static bool is_content(const struct item *item) { return bytes_equal_text(item->type, "artifact") || misp_back_stored_file(item); }
 
 static void object_put(struct export *work, const struct answer *answer) {
     struct misp_events *state = misp_events_of(work);
@@ -274,9 +295,11 @@ static void object_put(struct export *work, const struct answer *answer) {
         identity_put(work, state, answer);
     else if (!back && !export_carries_values(answer->item.type))
         export_leave_out(work, EXPORT_OTHER_TYPE, answer->item.id);
+    else if (!back && is_content(&answer->item))
+        export_out(work)->failed |= !waiting_add(work, state, SIZE_MAX, answer);
     else if (!back)
         values_put(work, state, answer);
-    else if (kind_wanted(work, &answer->item) && !attribute_put(work, state, answer, back))
+    else if (!attached_note(state, answer, back) || (kind_wanted(work, &answer->item) && !attribute_put(work, state, answer, back)))
         export_out(work)->failed = true;
 }
 
@@ -342,7 +365,7 @@ static void event_facts(struct json_out *json, const struct misp_made *event) {
 static int part_compare(const void *a, const void *b) {
     const struct misp_part *x = a, *y = b;
     int order = bytes_compare(x->object, y->object);
-    return order ? order : x->index < y->index ? -1 : 1;
+    return order ? order : x->at < y->at ? -1 : 1;
 }
 
 static void objects_out(struct json_out *json, struct misp_made *event) {
@@ -353,15 +376,17 @@ static void objects_out(struct json_out *json, struct misp_made *event) {
     for (size_t i = 0; i < event->part_count; i++) {
         bool first = i == 0 || !bytes_equal(event->parts[i].object, event->parts[i - 1].object);
         bool last = i + 1 == event->part_count || !bytes_equal(event->parts[i].object, event->parts[i + 1].object);
+        const struct bytes head = bytes_of(event->texts.data + event->parts[i].at, event->parts[i].head_bytes);
         if (first) {
             json_out_object(json);
-            json_out_raw(json, event->parts[i].head);
+            json_out_raw(json, head);
             if (event->members.size == 0) json_out_keys(json, KEY("distribution", "5"));
             if (event->members.size == 0) seconds_out(json, "timestamp", event->newest_ms);
             json_out_key(json, "Attribute");
             json_out_array(json);
         }
-        if (event->parts[i].attribute.size > 0) json_out_raw(json, event->parts[i].attribute);
+        if (event->parts[i].attribute_bytes > 0)
+            json_out_raw(json, bytes_of(head.data + head.size, event->parts[i].attribute_bytes));
         if (!last) continue;
         json_out_array_end(json);
         json_out_object_end(json);
@@ -439,9 +464,17 @@ static void answer_tail(struct export *work) {
     bool comma = false;
     out->failed |= !state || !misp_kept_close(&state->kept);
     if (out->failed) return;
-    for (size_t i = 0; i < state->waiting_count; i++) out->failed |= !waiting_put(work, state, &state->waiting[i]);
+    if (state->waiting_count > 1) qsort(state->waiting, state->waiting_count, sizeof *state->waiting, waiting_order);
+    size_t next = 0;
+    while (next < state->waiting_count && state->waiting[next].event == SIZE_MAX)
+        out->failed |= !waiting_put(work, state, &state->waiting[next++]);
     buf_put_text(out, "{\"response\":[");
-    for (size_t i = 0; i < state->count; i++) event_put(work, &state->events[i], &comma);
+    for (size_t i = 0; i < state->count && !out->failed; i++) { /* only one event has its attachments in memory */
+        while (next < state->waiting_count && state->waiting[next].event == i)
+            out->failed |= !waiting_put(work, state, &state->waiting[next++]);
+        event_put(work, &state->events[i], &comma);
+        misp_made_free(&state->events[i]);
+    }
     for (size_t at = 0; at < state->kept.count && !out->failed;) {
         struct misp_made event = {0};
         const struct misp_held *first = &state->kept.list[at++];
@@ -477,8 +510,10 @@ const struct export_format export_misp = {
 static void object_count(struct export *work, const struct answer *answer) {
     const unsigned wanted = export_options_of(work)->kinds_wanted;
     struct misp_events *state = misp_events_of(work);
-    if (misp_back_carried(answer->item.type)) return;
-    if (state && misp_back_read(state->reader, &answer->item)) {
+    if (!state || misp_back_carried(answer->item.type) || (state->attached.count > 0 && is_attached(state, answer))) return;
+    const struct misp_back *back = misp_back_read(state->reader, &answer->item);
+    if (back) {
+        export_out(work)->failed |= !attached_note(state, answer, back);
         if (kind_wanted(work, &answer->item)) export_written(work);
         return;
     }

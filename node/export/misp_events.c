@@ -96,7 +96,9 @@ void misp_made_free(struct misp_made *event) {
     buf_free(&event->members);
     buf_free(&event->attributes);
     buf_free(&event->reports);
+    buf_free(&event->texts);
     free(event->parts);
+    event->parts = NULL;
 }
 
 void misp_events_release(void *memory) {
@@ -104,6 +106,7 @@ void misp_events_release(void *memory) {
     for (size_t i = 0; i < state->count; i++) misp_made_free(&state->events[i]);
     misp_kept_free(&state->kept);
     free(state->waiting);
+    hashtable_free(&state->attached);
     free(state->events);
     hashtable_free(&state->by_key);
     misp_back_free(state->reader);

@@ -10,9 +10,9 @@
 
 /* An attribute that stands in an object. */
 struct misp_part {
-    struct bytes object, head; /* UUID; the object's own properties as JSON */
-    struct bytes attribute;    /* JSON */
-    size_t index;              /* the order of arrival */
+    struct bytes object;                /* UUID */
+    size_t at;                          /* in its event's `texts`, and so the order of arrival */
+    size_t head_bytes, attribute_bytes; /* of the JSON there: the object's own members, and then the attribute */
 };
 
 struct misp_made {
@@ -30,6 +30,7 @@ struct misp_made {
     uint64_t source_s; /* the time of this UUID's event in this agency's own MISP, as far as it was published; 0: it is not there */
     struct buf members;             /* JSON: all that the event says of itself, if it is written as it was kept */
     struct buf attributes, reports; /* JSON, commas between */
+    struct buf texts;               /* of the parts */
     struct misp_part *parts;
     size_t part_count, part_room;
 };
@@ -40,12 +41,15 @@ struct misp_events {
     struct hashtable by_key; /* an index of `events` */
     struct misp_back_reader *reader;
     struct misp_kept kept;
-    /* The attributes and reports that wait for their files. */
+    struct hashtable attached; /* the files that attributes and reports have, by file_key */
+    /* The attributes and reports that wait for their files, and the files that may turn out to be theirs. */
     struct misp_waiting {
-        size_t event;
+        size_t event;         /* SIZE_MAX for a file */
+        size_t number;        /* in the order of arrival */
         struct bytes encoded; /* the item */
-        bool to_ids;
-        uint64_t time_s;
+        struct bytes author;
+        enum verdict_reason verdict;
+        uint64_t arrived_ms;
     } * waiting;
     size_t waiting_count, waiting_room;
 };

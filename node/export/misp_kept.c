@@ -8,20 +8,35 @@
 
 #include <stdlib.h>
 
+/* The attachments of an archive may be larger than memory. Only where no disk has room do they stay there. */
+static bool text_spool(struct export *work, struct misp_kept *kept, struct bytes text) {
+    const char *folder = export_options_of(work)->spool;
+    if (folder && !kept->spooling) {
+        const int fd = tempfile_make(folder);
+        tempfile_open(&kept->spool, fd >= 0 ? fd : tempfile_make("/tmp"));
+        kept->spooling = true;
+    }
+    return kept->spooling && tempfile_put(&kept->spool, text);
+}
+
 void misp_kept_add(struct export *work, struct misp_kept *kept, const struct answer *answer, struct bytes event) {
     const struct item *item = &answer->item;
     struct misp_held *list = array_room(kept->list, kept->count, &kept->room, sizeof *list);
     export_out(work)->failed |= !list;
     if (!list) return;
     kept->list = list;
-    list[kept->count] = (struct misp_held){.author = export_keep(work, answer->author),
-                                           .event = export_keep(work, bytes_lowered((uint8_t[UUID_CHARS]){0}, event)),
-                                           .type = export_keep(work, item->type),
-                                           .id = export_keep(work, item->id),
-                                           .text = export_keep(work, item->text),
-                                           .marks = export_keep(work, item->marks),
-                                           .tlp = answer->tlp,
-                                           .number = kept->count};
+    const uint64_t at = kept->spool.size;
+    const bool spooled = bytes_equal_text(item->type, "artifact") && text_spool(work, kept, item->text);
+    list[kept->count] =
+        (struct misp_held){.author = export_keep(work, answer->author),
+                           .event = export_keep(work, bytes_lowered((uint8_t[UUID_CHARS]){0}, event)),
+                           .type = export_keep(work, item->type),
+                           .id = export_keep(work, item->id),
+                           .text = spooled ? (struct bytes){.size = item->text.size} : export_keep(work, item->text),
+                           .spooled_at = at,
+                           .marks = export_keep(work, item->marks),
+                           .tlp = answer->tlp,
+                           .number = kept->count};
     export_out(work)->failed |= list[kept->count++].text.size != item->text.size;
 }
 
@@ -34,11 +49,15 @@ static void item_set(struct item *item, const struct misp_held *held) {
 }
 
 static bool held_find(void *context, struct bytes id, struct item *out) {
-    const struct misp_kept *kept = context;
+    struct misp_kept *kept = context;
     size_t index;
     for (const void *at = NULL; hashtable_index_next(&kept->ids, hashtable_hash(id), &at, &index);) {
         if (!bytes_equal(kept->list[index].id, id) || !bytes_equal(kept->list[index].author, kept->author)) continue;
         item_set(out, &kept->list[index]);
+        if (out->text.data) return true;
+        buf_clear(&kept->piece);
+        if (!tempfile_get(&kept->spool, kept->list[index].spooled_at, out->text.size, &kept->piece)) return false;
+        out->text = bytes_of_buf(&kept->piece);
         return true;
     }
     return false;
@@ -66,6 +85,8 @@ bool misp_kept_close(struct misp_kept *kept) {
 
 void misp_kept_free(struct misp_kept *kept) {
     if (kept->stored.tree.walk) jsontree_free(&kept->stored.tree);
+    if (kept->spooling) tempfile_close(&kept->spool);
+    buf_free(&kept->piece);
     free(kept->list);
     hashtable_free(&kept->ids);
     hashtable_free(&kept->tagged);

@@ -4,6 +4,7 @@
 #define NODE_MISP_KEPT_H
 
 #include "node/base/hashtable.h"
+#include "node/base/tempfile.h"
 #include "node/export/export.h"
 #include "node/formats/misp/misp_stored.h"
 
@@ -11,7 +12,8 @@
 struct misp_held {
     struct bytes author, event, type, id, text, marks; /* `event` is empty for a file and its artifacts */
     enum tlp tlp;
-    size_t number; /* in the order of arrival */
+    uint64_t spooled_at; /* of an artifact whose text has only a size: it stands in the spool */
+    size_t number;       /* in the order of arrival */
 };
 
 /* Begins as zeros. */
@@ -22,7 +24,9 @@ struct misp_kept {
     struct bytes author;       /* whose objects are found */
     struct misp_stored stored; /* of the event under way */
     struct hashtable tagged;   /* the names of its head's tags */
-    bool headless;
+    bool headless, spooling;
+    struct tempfile spool;
+    struct buf piece; /* the text that was read from it last */
 };
 
 void misp_kept_add(struct export *work, struct misp_kept *kept, const struct answer *answer, struct bytes event);

@@ -19,11 +19,6 @@ void misp_tag(struct json_out *json, struct bytes name, enum misp_tag_form form)
         json_out_map(json, KEY("name", name));
 }
 
-const char *misp_label_tag(enum tlp tlp) {
-    static const char *const tags[] = {"tlp:unclear", "tlp:clear", "tlp:green", "tlp:amber", "tlp:amber+strict", "tlp:red"};
-    return tags[tlp];
-}
-
 void misp_tags_label(struct json_out *json, enum tlp tlp, unsigned before, enum misp_tag_form form) {
     misp_tag(json, bytes_of_text(misp_label_tag(tlp)), form);
     for (enum tlp other = TLP_CLEAR; other <= TLP_RED; other++)

@@ -5,6 +5,7 @@
 
 #include "gossip/records/item.h"
 #include "node/formats/json/json_out.h"
+#include "node/formats/misp/misp_stored.h"
 
 /* In MISP's API a tag has the key "local", without which misp2sentinel fails. The schema for files does not allow that key. */
 enum misp_tag_form { MISP_TAG_OF_FILE, MISP_TAG_OF_API };
@@ -14,7 +15,6 @@ void misp_tag(struct json_out *json, struct bytes name, enum misp_tag_form form)
 
 /* Writes the tag of a label, and those of the other labels in `before` (bits of enum tlp) as deleted, so that MISP drops them. */
 void misp_tags_label(struct json_out *json, enum tlp tlp, unsigned before, enum misp_tag_form form);
-const char *misp_label_tag(enum tlp tlp); /* Returns the MISP tag for a label, such as "tlp:green". */
 
 /* The MISP tags that an object's author gave the object. The function misp_tags accepts null instead of this struct; it then writes
    the JSON key "Tag" only if the object has a PAP label or conditions of use, which the event's TLP label does not express. */

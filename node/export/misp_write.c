@@ -100,8 +100,11 @@ void misp_write_attribute(struct json_out *json, const struct misp_written *attr
     text_write(json, "first_seen", back->first_seen);
     text_write(json, "last_seen", back->last_seen);
     if (back->object_uuid.size > 0) text_write(json, "object_relation", back->relation);
-    const size_t left_out = attribute->tags == MISP_TAGS_WITH_EVENT ? 0 : back->event_labels;
-    const struct misp_own_tags tags = {back->labels, back->label_count - left_out, attribute->labels_before, form};
+    if (back->uncorrelated) json_out_keys(json, KEY("disable_correlation", back->uncorrelated));
+    const bool with_event = attribute->tags == MISP_TAGS_WITH_EVENT;
+    const struct misp_own_tags tags = {back->labels + (with_event ? back->repeated_labels : 0),
+                                       back->label_count - (with_event ? back->repeated_labels : back->event_labels),
+                                       attribute->labels_before, form};
     misp_tags(json, attribute->item, attribute->tlp, &tags);
 }
 
@@ -149,6 +152,9 @@ void misp_write_object(struct json_out *json, const struct misp_back *back) {
     text_write(json, "template_uuid", back->template_uuid);
     text_write(json, "template_version", back->template_version);
     text_write(json, "comment", back->object_comment);
+    text_write(json, "description", back->object_description);
+    text_write(json, "first_seen", back->object_first_seen);
+    text_write(json, "last_seen", back->object_last_seen);
 }
 
 void misp_write_references(struct json_out *json, const struct misp_back *back, uint64_t time_s, misp_rename *rename,
@@ -162,10 +168,13 @@ void misp_write_references(struct json_out *json, const struct misp_back *back, 
     for (const struct misp_back_reference *each = back->references; each < back->references + back->reference_count; each++) {
         if (!uuid_valid(each->target)) continue;
         rename(context, each->target, ends + UUID_CHARS);
-        misp_made_uuid(uuid, "reference", bytes_of_text(ends), each->type);
+        if (uuid_valid(each->uuid))
+            rename(context, each->uuid, uuid);
+        else
+            misp_made_uuid(uuid, "reference", bytes_of_text(ends), each->type);
         json_out_object(json);
         json_out_keys(json, KEY("uuid", uuid), KEY("object_uuid", object), KEY("referenced_uuid", (const char *)ends + UUID_CHARS),
-                      KEY("relationship_type", each->type), KEY("comment", ""));
+                      KEY("relationship_type", each->type), KEY("comment", each->comment));
         json_out_key(json, "timestamp");
         json_out_digits(json, time_s);
         json_out_object_end(json);

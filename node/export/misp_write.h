@@ -52,7 +52,7 @@ void misp_write_data(struct json_out *json, struct bytes content);
 /* The lines of hashes.csv for an attribute: one for each part of a composite value, as MISP writes them. */
 void misp_write_hashes(struct buf *out, const struct misp_written *attribute, const char *event_uuid);
 
-/* Writes the name, template and comment of the MISP object that contained the original attribute. */
+/* Writes the name, template, texts and dates of the MISP object that contained the original attribute. */
 void misp_write_object(struct json_out *json, const struct misp_back *back);
 /* Writes that object's references, if it has any. `rename` gives the UUID that a part of the original has in this event. */
 typedef void misp_rename(const void *context, struct bytes given, char out[static UUID_CHARS + 1]);

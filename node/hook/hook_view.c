@@ -43,6 +43,7 @@ struct view {
     char name[NAME_BYTES_MAX + 1];
     crypto_generichash_state digest; /* of the file under way, without a head that tells the time */
     bool headed;                     /* that head was written */
+    char folder[HOOK_PATH_BYTES_MAX + 1];
     struct export *export;
     uint64_t objects;
 };
@@ -201,6 +202,7 @@ static enum err export_make(struct view *view) {
                                      .sink = {view, sink_open, sink_write},
                                      .now_ms = clock_wall_ms(),
                                      .zone = view->hook->zone,
+                                     .spool = hook_folder_path(view->hook, view->folder) ? view->folder : NULL,
                                      .kinds_wanted = view->hook->kinds,
                                      .misp_source = view->hook->for_source ? view->work->hooks->agency : NULL};
     view->export = export_new(&options);

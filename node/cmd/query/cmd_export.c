@@ -198,6 +198,7 @@ static enum outcome options_read(struct work *work, struct export_options *optio
         return command_usage(invocation, "--since: a MISP feed needs the same start in each run, to state deletions; give a date");
     options->misp_source = command_has(invocation, "for-source") ? work->agency : NULL;
     options->format = work->format;
+    options->spool = invocation->dir;
     options->now_ms = clock_wall_ms();
     options->sink = (struct export_sink){.context = work, .open = sink_open, .write = sink_write};
     *ask = (struct ask_feed){.type = asked_text(type),

@@ -2,6 +2,7 @@
 
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/blocking/quarantine.h"
+#include "node/engine/blocking/weak_labels.h"
 #include "node/engine/blocking/withheld.h"
 #include "node/engine/policy/reading_facts.h"
 #include "node/engine/policy/groups.h"
@@ -79,6 +80,7 @@ bool egress_policy(struct engine *engine, const struct policy_facts *facts, cons
     if (leaving->scope && !scope_takes(leaving->scope, marks.group)) return refused(rule, "group.member");
     /* Refuse an object that is past its retention time, even though it has not been removed from the store yet. */
     if (lifetime_over_here(engine, leaving->head, leaving->item, facts->context.now_ms)) return refused(rule, "expired");
+    if (facts->reader.exit != POLICY_LOCAL && weak_labels_have(engine, leaving->cursor)) return refused(rule, WEAK_LABELS_RULE);
     const char *disowned = leads_to_blocking(facts->reader.exit, leaving->item) ? egress_disowned(engine, leaving->author) : NULL;
     if (disowned) return refused(rule, disowned);
     object.foreign = memcmp(leaving->author, engine->agency_id, AGENCY_ID_BYTES) != 0;

@@ -2,7 +2,6 @@
 #include "node/assess/verdict.h"
 #include "node/control/requests_comments.h"
 #include "node/engine/blocking/own_word.h"
-#include "node/engine/policy/principals.h"
 #include "node/engine/objects/originals.h"
 #include "node/engine/comments/draft.h"
 #include "node/engine/comments/hearers.h"
@@ -90,9 +89,8 @@ static enum err publication_open(struct engine *engine, struct client *client, s
     const struct bytes group = sending->terms.marks.group;
     const struct group_known *known = group.size == HASH_BYTES ? groups_find(engine, group.data) : NULL;
     if (comment->addressed && known && group_hidden(known)) return server_refuse_as(client, ERR_DENIED, "comment.hidden-group");
-    /* A token that writes for this agency alone may also comment on what is kept so. */
-    if (!comment->addressed && client->principal.role == BY_API &&
-        !(list_is_author(comment->author) && principal_addresses(engine, &client->principal, bytes_of_text(LIST_SELF))))
+    /* What is kept has no partner who could get the comment instead. */
+    if (!comment->addressed && client->principal.role == BY_API && !list_is_author(comment->author))
         return server_refuse_as(client, ERR_DENIED, "api.comment-internal");
     const bool by_author = comment->readers.size > 0 && agency_is_own(engine, comment->author);
     const struct bytes to =

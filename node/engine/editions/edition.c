@@ -12,6 +12,7 @@
 #include "node/engine/recall/ends/ending.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/formats/derived.h"
 #include "node/formats/json/document_map.h"
 #include "node/engine/editions/reclaim.h"
 
@@ -127,7 +128,8 @@ void edition_note(struct client *client, struct bytes encoded, const struct item
     const bool refused = verdict->err != OK && verdict->err != ERR_EXISTS;
     const char *rule = refused && verdict->rule ? verdict->rule : "";
     /* Neither what a list may not say nor what has expired is a sign of a failed download. */
-    if (strcmp(rule, RELAYED_RULE) == 0)
+    const bool held = publishing_of(client)->publication.user.fetches && strcmp(rule, DERIVED_HELD) == 0;
+    if (strcmp(rule, RELAYED_RULE) == 0 || held)
         edition->asked.retracted++;
     else if (strcmp(rule, "expired") != 0)
         edition->refused += refused;

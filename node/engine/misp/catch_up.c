@@ -10,6 +10,7 @@
 #include "node/engine/objects/versions.h"
 #include "node/engine/objects/walk.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/formats/misp/misp_archive.h"
 #include "node/formats/stix/references.h"
 
 #include <stdlib.h>
@@ -174,7 +175,10 @@ static void reports_touch(struct turn *turn, const struct object_view *object) {
 static void others_touch(struct turn *turn) {
     struct engine *engine = turn->comparing.engine;
     const struct object_view *object = &turn->comparing.offer->object.view;
+    char file[MISP_ID_BYTES];
     if (!versions_single(engine, &object->item)) id_touch(turn, object->item.id, object->cursor);
+    /* An attachment that has come before its attribute was offered as a file of its own. */
+    if (misp_archive_file(file, &object->item)) id_touch(turn, bytes_of_text(file), object->cursor);
     if (quarantine_min_sources(engine) > 1 && claim_possible(&object->item)) reports_touch(turn, object);
     if (bytes_equal_text(object->item.type, "report") && references_each(object->item.text, member_touch, turn) == ERR_MEMORY)
         turn_fail(turn, ERR_MEMORY);
@@ -239,7 +243,7 @@ static uint64_t terms_of(struct engine *engine, const struct misp_view *view) {
     put_be64(numbers + 16, view->filters);
     put_be64(numbers + 24, view->scope.withheld);
     /* The name's number rises when a release offers attributes differently, so that stored catalogues are compared again. */
-    hash_of(hash, "comity-misp-terms-3", bytes_of(numbers, sizeof numbers),
+    hash_of(hash, "comity-misp-terms-4", bytes_of(numbers, sizeof numbers),
             bytes_of(view->scope.groups, view->scope.count * HASH_BYTES));
     return get_be64(hash);
 }

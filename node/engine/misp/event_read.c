@@ -269,7 +269,9 @@ void event_row_write(struct json_out *json, const struct misp_row *row, const st
     if (offer_row_is_report(row)) return;
     json_out_key(json, "object_id");
     json_out_digits(json, in_object ? misp_decimal_id(row->object) : 0);
-    json_out_keys(json, KEY("sharing_group_id", "0"), KEY("disable_correlation", (bool)false));
+    json_out_keys(json, KEY("sharing_group_id", "0"));
+    if (!attribute || !attribute->back || !attribute->back->uncorrelated)
+        json_out_keys(json, KEY("disable_correlation", (bool)false));
     if (!in_object) json_out_keys(json, KEY_NIL("object_relation"));
     if (!attribute || !attribute->back || attribute->back->first_seen.size == 0) json_out_keys(json, KEY_NIL("first_seen"));
     if (!attribute || !attribute->back || attribute->back->last_seen.size == 0) json_out_keys(json, KEY_NIL("last_seen"));

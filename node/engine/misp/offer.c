@@ -2,6 +2,7 @@
 
 #include "crypto/units.h"
 #include "node/engine/blocking/neverblock.h"
+#include "node/engine/objects/originals.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/export/export.h"
@@ -99,6 +100,8 @@ bool offer_shown(struct offer *offer) {
     if (object->item.revoked || (!valued && !misp_back_context(object->item.type))) return false;
     offer->timed = offer->timed || object_timed(view, object);
     if (!sight_allows(&offer->sight, object) || !selection_matches(&view->selection, &offer->sight, object)) return false;
+    if (misp_back_stored_file(&object->item) && originals_owner(offer->engine, object, true) != 0)
+        return false; /* see offer_file */
     /* The text must be a JSON object with the item's id and type. The first reading can tell that, and spares a second one. */
     if (!valued) return offer_back_read(offer) && offer->back;
     return offer_back_read(offer) || web_facts_read(offer->facts_reader, &object->item, &facts) == OK;

@@ -7,6 +7,7 @@
 #include "node/engine/misp/feed_ask.h"
 #include "node/engine/misp/search_match.h"
 #include "node/engine/misp/search_plan.h"
+#include "node/engine/misp/unindexed.h"
 #include "node/engine/policy/principals.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
@@ -294,6 +295,9 @@ static enum err piece_make(struct engine *engine, struct piece *piece) {
     if (err != OK) return err;
     err = catalogue_open(engine, &view, &piece->catalogue);
     neverblock_fresh(engine);
+    bool whole = true;
+    if (err == OK && piece->terms->indexed && !piece->terms->planned) err = unindexed_read(engine, &whole);
+    if (err == OK && !whole) return OK; /* not current: the client asks again */
     if (err == OK) err = search_terms_find(engine, piece->terms);
     if (err == OK) err = search_plan(engine, piece->catalogue, piece->terms);
     if (err == OK) err = search_begin(&piece->search, engine, piece->catalogue, piece->terms);

@@ -85,14 +85,6 @@ static bool may_plan(const struct misp_query *query) {
            filter_narrows(query, MISP_FILTER_TAGS);
 }
 
-static bool cursor_add(struct search_terms *terms, uint64_t cursor) {
-    uint64_t *cursors = array_room(terms->cursors, terms->cursor_count, &terms->cursor_room, sizeof *cursors);
-    if (!cursors) return false;
-    terms->cursors = cursors;
-    cursors[terms->cursor_count++] = cursor;
-    return true;
-}
-
 /* Several readers may share the terms, so the walk depends on the pages alone. Rights are checked with each result. */
 enum err search_plan(struct engine *engine, const struct misp_catalogue *catalogue, struct search_terms *terms) {
     if (terms->indexed || terms->planned || !may_plan(&terms->query)) return OK;
@@ -103,7 +95,8 @@ enum err search_plan(struct engine *engine, const struct misp_catalogue *catalog
     terms->planned = true;
     plan_walk(&plan, &walk);
     while (err == OK && walk.looked < OBJECTS_MAX && terms->cursor_count <= CATCH_UP_OBJECTS_MAX && offer_next(search.offer, &walk))
-        if ((search_object(&search) && !cursor_add(terms, search.offer->object.view.cursor)) || search.failed) err = ERR_MEMORY;
+        if ((search_object(&search) && search_terms_add(terms, search.offer->object.view.cursor) != OK) || search.failed)
+            err = ERR_MEMORY;
     const enum err read = walk_end(&walk);
     terms->indexed = err == OK && read == OK && walk.done;
     plan_free(&plan);

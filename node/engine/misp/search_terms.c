@@ -1,6 +1,7 @@
 #include "node/engine/misp/search_terms.h"
 
 #include "crypto/bisect.h"
+#include "node/engine/misp/unindexed.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/text/term.h"
 #include "node/formats/values/observable.h"
@@ -68,6 +69,15 @@ static enum err spaced_find(struct engine *engine, struct search_terms *terms, s
     return text_find(engine, terms, bytes_of(escaped, size), text);
 }
 
+enum err search_terms_add(struct search_terms *terms, uint64_t cursor) {
+    if (terms->cursor_count >= SEARCH_HOLDERS_MAX) return ERR_LIMIT;
+    uint64_t *cursors = array_room(terms->cursors, terms->cursor_count, &terms->cursor_room, sizeof *cursors);
+    if (!cursors) return ERR_MEMORY;
+    terms->cursors = cursors;
+    cursors[terms->cursor_count++] = cursor;
+    return OK;
+}
+
 /* Looks up the values of a MISP query in the index, to find the objects that contain them. The index stores the halves of a
    composite value such as "domain|ip" separately, so the first half of such a value is looked up too. */
 static enum err holders_find(struct engine *engine, struct search_terms *terms) {
@@ -78,6 +88,10 @@ static enum err holders_find(struct engine *engine, struct search_terms *terms) 
         if (term->filter != MISP_FILTER_VALUE || term->use == MISP_TERM_NOT) continue;
         const uint8_t *bar = memchr(term->text.data, '|', term->text.size);
         err = text_find(engine, terms, term->text, term->text);
+        const uint64_t key = unindexed_key(term->text);
+        uint64_t cursor;
+        for (uint32_t at = 0; err == OK && multimap_next(&unindexed_of(engine)->cursors, key, &at, &cursor);)
+            err = search_terms_add(terms, cursor);
         if (err == OK && memchr(term->text.data, ' ', term->text.size)) err = spaced_find(engine, terms, term->text);
         if (err == OK && bar)
             err = text_find(engine, terms, bytes_of(term->text.data, (size_t)(bar - term->text.data)), (struct bytes){0});

@@ -1,16 +1,21 @@
 #include "node/engine/objects/originals.h"
 
+#include "gossip/codec/pack.h"
 #include "node/control/protocol.h"
 #include "node/engine/ownlog/novelty.h"
 #include "node/engine/runtime/commonplace.h"
 #include "node/engine/objects/later.h"
 #include "node/engine/objects/stored.h"
 #include "node/engine/objects/versions.h"
+#include "node/engine/objects/walk.h"
 #include "node/engine/runtime/list_rows.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/formats/json/jsonpick.h"
 #include "node/formats/misp/misp_archive.h"
 #include "node/formats/misp/misp_put.h"
+#include "node/formats/stix/file_object.h"
 #include "node/formats/stix/properties.h"
+#include "node/formats/values/observable.h"
 #include "node/formats/values/own_list.h"
 #include "node/formats/values/stixid.h"
 
@@ -111,6 +116,38 @@ bool originals_head(struct engine *engine, const struct object_view *part, struc
     if (!list_is_author(part->author) || !misp_archive_has(&part->item)) return false;
     misp_id(id, MISP_HEAD, property_event(part->item.text, (uint8_t[UUID_CHARS]){0}));
     return !bytes_equal_text(part->item.id, id) && object_view_newest(engine, out, bytes_of_text(id), part->author) == OK;
+}
+
+static bool lists(const struct item *owner, struct bytes id) {
+    struct buf ids = {0};
+    bool found = false;
+    (void)(misp_archive_parts(&ids, owner) + file_object_parts(&ids, owner));
+    for (struct pack_reader each = pack_reader_of(bytes_of_buf(&ids)); !ids.failed && !found && each.cursor.left > 0;)
+        found = bytes_equal(pack_read_str(&each), id);
+    buf_free(&ids);
+    return found;
+}
+
+/* The index has no ids that an indicator names. But a file is called as its attribute's value is, which for a sample is
+   NAME|MD5. */
+uint64_t originals_owner(struct engine *engine, const struct object_view *content, bool ever) {
+    struct walk walk = {.engine = engine, .depth = ever ? WALK_OBJECTS : WALK_CURRENT};
+    struct observable values[OBSERVABLE_CANDIDATES_MAX];
+    struct arena arena = {0};
+    struct object_view view;
+    uint8_t room[ITEM_VALUE_BYTES_MAX];
+    uint64_t owner = 0;
+    const struct bytes name = jsonpick_string(content->item.text, "name", room, sizeof room);
+    size_t from = name.size;
+    while (from > 0 && room[from - 1] != '|') from--;
+    walk_find(&walk, (struct observable){OBSERVABLE_TEXT, content->item.id});
+    for (size_t i = from > 0 ? observable_guess(values, bytes_of(room + from, name.size - from), &arena) : 0; i-- > 0;)
+        walk_find(&walk, values[i]);
+    while (owner == 0 && walk_next(&walk, &view))
+        if (memcmp(view.author, content->author, AGENCY_ID_BYTES) == 0 && lists(&view.item, content->item.id)) owner = view.cursor;
+    walk_leave(&walk);
+    arena_free(&arena);
+    return owner;
 }
 
 bool originals_shared(struct engine *engine, const struct object_view *view) {

@@ -23,6 +23,9 @@ bool originals_outdated(const struct item *original, const struct item *copy);
 bool originals_of(struct engine *engine, const struct object_view *copy, struct object_view *out);
 /* The head of the kept MISP event of which the object is another part. */
 bool originals_head(struct engine *engine, const struct object_view *part, struct object_view *out);
+/* The cursor of the part of a MISP event that has this file, or of the file that has this artifact, whoever their author is; 0:
+   there is none. `ever`: an earlier version counts too. `content` is a walk's view, or a copy. */
+uint64_t originals_owner(struct engine *engine, const struct object_view *content, bool ever);
 /* When the author's first stored version of the object was written; UINT64_MAX: it has none. */
 uint64_t originals_since_ms(struct engine *engine, struct bytes id, const uint8_t author[static AGENCY_ID_BYTES]);
 

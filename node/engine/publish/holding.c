@@ -12,6 +12,7 @@
 #include "node/engine/policy/fetched_lists.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/policy/suspended.h"
+#include "node/engine/publish/kept_out.h"
 #include "node/engine/publish/notified_hosts.h"
 #include "node/engine/publish/origin.h"
 #include "node/engine/publish/restrictions.h"
@@ -118,22 +119,25 @@ static bool is_itself(const struct holding_ask *ask, const struct object_view *v
            bytes_equal(view->item.id, ask->question->item->id);
 }
 
-/* The archive keeps what MISP restricts under a label that is not the part's own. Once it is released, its copy has that again,
-   and so has the part in a later state of its event, such as a draft that was published. */
-static bool is_original(const struct holding_ask *ask, const struct object_view *view) {
-    const bool stays = ask->partners == 0 && !ask->question->more_readers && misp_archive_has(ask->question->item);
-    return list_is_author(view->author) && view->item.tlp == TLP_AMBER_STRICT &&
-           (stays || ask->question->released || !sender_limited(ask->question->user)) && !ask->question->user->fetches &&
-           bytes_equal(stixid_uuid(view->item.id), stixid_uuid(ask->question->item->id)) && misp_archive_has(&view->item);
+/* The archive keeps what MISP restricts under a label that is not the part's own. A released part has its own again, and so has the
+   part in a later state of its event, such as a draft that was published. Views end. */
+static bool is_released(const struct holding_ask *ask, const struct object_view *view) {
+    const struct stricter_question *question = ask->question;
+    if (!list_is_author(view->author) || view->item.tlp != TLP_AMBER_STRICT || question->user->fetches) return false;
+    const bool stays = ask->partners == 0 && !question->more_readers && misp_archive_has(question->item);
+    if ((stays || !sender_limited(question->user)) && bytes_equal(stixid_uuid(view->item.id), stixid_uuid(question->item->id)) &&
+        misp_archive_has(&view->item))
+        return true;
+    return kept_out_releases(ask->engine, view->cursor, question->item);
 }
 
 /* From which label on does the object free a partner's value, as part of a fetched list? TLP_NONE: it frees none. What comes
-   from a MISP server is only kept (keeping.h). Only the fetching node knows which list that is, and it has raised those parts. So
-   at the other nodes, a part of an event is a source against stricter labels only. */
+   from a MISP server is none (keeping.h). Only the fetching node knows which list that is, and it has raised or refused those
+   parts. So a part of an event is a source against stricter labels only. */
 static enum tlp fetched_frees_from(struct engine *engine, const struct object_view *view) {
     const struct list_row *row = list_row_find(engine, list_of_block(engine, view->head.node_id, view->head.seq));
     if (!row || !row->fetched || fetched_list_is_misp(engine, view->author)) return TLP_NONE;
-    if (!list_is_author(view->author) || property_event(view->item.text, (uint8_t[UUID_CHARS]){0}).size == 0) return TLP_CLEAR;
+    if (property_event(view->item.text, (uint8_t[UUID_CHARS]){0}).size == 0) return TLP_CLEAR;
     return view->item.tlp < TLP_RED ? view->item.tlp + 1 : TLP_NONE;
 }
 
@@ -146,16 +150,16 @@ static void own_note(struct tally *tally, const struct object_view *view, const 
     struct engine *engine = tally->ask->engine;
     /* An own alert about the value does not show that this agency has found it. */
     const bool found = !about_is_notice(view->item.type), itself = is_itself(tally->ask, view);
-    const bool stricter = holder->tlp > tally->ask->question->item->tlp && !is_original(tally->ask, view);
     tally->out->own = true;
     const enum tlp frees = fetched_frees_from(engine, view);
     if (frees != TLP_NONE) tally->sourced |= ~0u << frees;
     if (found) tally->own_first = MIN(tally->own_first, view->cursor);
     if (versions_superseded(engine, view)) return;
-    if (stricter && !itself && !part && tally->own_stricter.tlp == TLP_NONE) tally->own_stricter = *holder;
-    tally->own_weaker |= found && !stricter;
     if (found && !list_is_author(view->author) && tally->own_count < HOLDING_MAX)
         tally->own_cursors[tally->own_count++] = view->cursor;
+    const bool stricter = holder->tlp > tally->ask->question->item->tlp && !is_released(tally->ask, view);
+    if (stricter && !itself && !part && tally->own_stricter.tlp == TLP_NONE) tally->own_stricter = *holder;
+    tally->own_weaker |= found && !stricter;
 }
 
 /* `part`: the object has the whole value of which the judged one is a part, so it can only free that. */
@@ -373,7 +377,8 @@ void holding_of_id(struct holding *out, const struct holding_ask *ask, struct by
         out->own |= holder.own;
         out->readers_own |= ask->reader && is_from(&holder, ask->reader);
         if (out->against.tlp == TLP_NONE && (ask->above >> holder.tlp & 1) && !is_itself(ask, &view) &&
-            !(holder.own && ask->question->own_free) && !versions_superseded(ask->engine, &view))
+            !(holder.own && ask->question->own_free) && !versions_superseded(ask->engine, &view) &&
+            !(holder.own && holder.tlp == TLP_AMBER_STRICT && kept_out_releases(ask->engine, view.cursor, ask->question->item)))
             out->against = holder;
     }
 }

@@ -6,6 +6,7 @@
 #include "node/engine/objects/holders.h"
 #include "node/engine/objects/list_note.h"
 #include "node/engine/objects/object.h"
+#include "node/engine/objects/originals.h"
 #include "node/engine/objects/ranks.h"
 #include "node/engine/owed/owed.h"
 #include "node/engine/policy/kept.h"
@@ -14,6 +15,7 @@
 #include "node/engine/recall/ends/ending.h"
 #include "node/engine/recall/ends/relatives.h"
 #include "node/formats/json/jsonpick.h"
+#include "node/formats/misp/misp_archive.h"
 #include "node/formats/stix/restated.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/recall/ends/narrow.h"
@@ -260,6 +262,12 @@ static bool is_same_list(struct engine *engine, const struct publication *public
     return (own && !list_set(publication->list)) || !object_ended(engine, head, cursor, held);
 }
 
+/* The copy of a kept event's part has one date, but names its file, and its object's texts, only if those go too. */
+static bool is_shared_part(struct engine *engine, const struct item *item) {
+    struct object_view original;
+    return !misp_archive_has(item) && originals_find(engine, item->id, &original) && misp_archive_has(&original.item);
+}
+
 /* May this sender say such a thing at all? */
 static bool sender_says(const struct publication *publication, const struct item *item, unsigned flags,
                         struct item_verdict *verdict) {
@@ -319,7 +327,7 @@ static void judge(struct engine *engine, struct publication *publication, struct
         refuse(verdict, ERR_DENIED, decision->rule, decision->reason);
     else if (known)
         *verdict = relabelled ? ITEMS_REPLACED : ITEMS_KNOWN;
-    else if (publisher_of(engine)->unmarked_change && publisher_of(engine)->same.size == 0)
+    else if (publisher_of(engine)->unmarked_change && publisher_of(engine)->same.size == 0 && !is_shared_part(engine, item))
         refuse(verdict, ERR_DENIED, "modified",
                "it differs from what was published under this id and `modified`, so that readers would keep the old one: set "
                "`modified` to "

@@ -1,5 +1,4 @@
 #include "node/engine/publish/items.h"
-#include "node/engine/publish/kept_out.h"
 #include "node/engine/publish/addressing.h"
 #include "node/engine/publish/keeping.h"
 #include "node/engine/publish/rule_identity.h"
@@ -58,17 +57,16 @@ void items_look(struct engine *engine, struct publication *publication, const st
         return;
     }
     const bool named = publication->withheld.size > 0 && publication->withheld.data[0] == EXCLUSION_BUT_TO;
-    const bool operator_keeps = keeping_is(publication) && publication->user.exit == POLICY_LOCAL;
-    const bool released = sender_limited(&publication->user) && !list_kept(publication->list) && kept_out_releases(engine, item);
+    /* The own MISP has decided on the agency's own values. */
+    const bool own_free = (keeping_is(publication) && publication->user.exit == POLICY_LOCAL) || publication->user.fetches;
     const struct stricter_question question = {.user = &publication->user,
-                                               .released = released,
                                                .item = item,
                                                .readers = bytes_of_buf(&publication->agencies),
                                                .more_readers = publication->everybody || (publication->group_set && !named),
                                                .flags = flags,
                                                .words = bytes_of_buf(&publication->words),
                                                .affected = publication->user.notifies,
-                                               .own_free = operator_keeps,
+                                               .own_free = own_free,
                                                .references =
                                                    flags & CONTROL_ITEM_GENERATED ? bytes_of(NULL, 0) : publication->references};
     stricter_judge(engine, &question, &answer);

@@ -5,7 +5,9 @@
 #include "node/engine/runtime/commonplace.h"
 #include "gossip/codec/schema_table.h"
 #include "node/base/hashtable.h"
+#include "node/engine/blocking/weak_labels.h"
 #include "node/engine/objects/later.h"
+#include "node/engine/objects/old_warnings.h"
 #include "node/engine/objects/originals.h"
 #include "node/engine/objects/stored.h"
 #include "node/engine/objects/versions.h"
@@ -32,6 +34,7 @@
 #define WAIT_MS_MAX 60000
 #define TURN_READ   4096 /* objects; one event is always finished */
 #define OWNERS_MAX  4    /* a head, its rest, that rest's file, and the file's content */
+#define IN_MISP     "extensions." MISP_EXTENSION "."
 #define REASON      "its original was dropped, changed or restricted"
 
 SCHEMA_OF(kept_change, kept_change, FIXED(author), STR(id, 1, ITEM_ID_BYTES_MAX), UINT(least, 0, TLP_RED), UINT(ended_ms),
@@ -43,6 +46,8 @@ struct following {
     struct store_batch *batch;
     struct kept_out out;
     uint64_t read;
+    bool any_label; /* the copy at hand stays under a weaker label than its original has */
+    bool withholds; /* the parts are not raised, but noted among the weak labels */
 };
 
 static bool is_here(const struct engine *engine, const uint8_t *node_id) {
@@ -70,6 +75,7 @@ void kept_follow_free(struct engine *engine) {
     publisher_drop(engine, &kept_follow_of(engine)->publication);
     buf_free(&kept_follow_of(engine)->raised);
     hashtable_free(&kept_follow_of(engine)->spared);
+    hashtable_free(weak_labels_of(engine));
 }
 
 void kept_follow_note(struct engine *engine, struct store_batch *batch, const struct kept_change *change) {
@@ -158,7 +164,10 @@ static enum err part_raise(struct following *work, struct bytes id, enum tlp lea
     const enum tlp tlp = tlp_stricter(view.item.tlp, least);
     const bool sighted = view.item.observable_count > 0 && (tlp > view.item.tlp || !versions_single(engine, &view.item));
     (void)(misp_archive_parts(&ids, &view.item) + file_object_parts(&ids, &view.item));
-    if (tlp > view.item.tlp && (work->change.here || is_here(engine, view.head.node_id))) err = relabel(work, view.item, tlp);
+    if (tlp > view.item.tlp && work->withholds)
+        ids.failed |= hashtable_note(weak_labels_of(engine), weak_labels_key(view.cursor)) == ERR_MEMORY;
+    else if (tlp > view.item.tlp && (work->change.here || is_here(engine, view.head.node_id)))
+        err = relabel(work, view.item, tlp);
     if (sighted) walk_find(&walk, (struct observable){OBSERVABLE_TEXT, id});
     while (sighted && walk_next(&walk, &view))
         if (bytes_equal_text(view.item.type, "sighting") || bytes_equal_text(view.item.type, "opinion"))
@@ -197,29 +206,38 @@ static enum err parts_raise(struct following *work) {
 
 /* --- copies --- */
 
-static bool has_other_value(const struct item *copy, const struct item *original) {
+static bool text_differs(const struct item *copy, const char *in_copy, const struct item *original, const char *in_original) {
     static uint8_t rooms[2][ITEM_TEXT_BYTES_MAX];
-    const char *path = "extensions." MISP_EXTENSION ".attribute.value";
-    return bytes_equal_text(copy->type, "x-misp-attribute") &&
-           !bytes_equal(jsonpick_string(copy->text, path, rooms[0], sizeof rooms[0]),
-                        jsonpick_string(original->text, path, rooms[1], sizeof rooms[1]));
+    return !bytes_equal(jsonpick_string(copy->text, in_copy, rooms[0], sizeof rooms[0]),
+                        jsonpick_string(original->text, in_original, rooms[1], sizeof rooms[1]));
+}
+
+/* Has the copy a text, a report or a file that its original no longer has? A file's id follows from its content. */
+static bool has_other_content(const struct item *copy, const struct item *original) {
+    static const char value[] = IN_MISP "attribute.value";
+    char file[MISP_ID_BYTES];
+    if (!misp_archive_has(original)) return false;
+    if (misp_archive_file(file, copy) && !jsonpick_has(original->text, IN_MISP "parts", file)) return true;
+    if (bytes_equal_text(copy->type, "x-misp-attribute")) return text_differs(copy, value, original, value);
+    return bytes_equal_text(copy->type, "x-misp-report") &&
+           (text_differs(copy, "description", original, IN_MISP "rest.content") || text_differs(copy, "name", original, "name"));
 }
 
 /* `original` points into the store. */
 static enum err says_more(struct following *work, const struct item *copy, struct item original, bool *more) {
     struct misp_outgoing now = {.stay = MISP_NO_PART};
     struct marks marks;
-    const enum tlp stored = original.tlp;
+    const enum tlp stored = original.tlp, sent = work->any_label ? TLP_RED : copy->tlp;
     original.tlp = copy->tlp;
-    *more = !originals_outdated(&original, copy) && (later_restricts(copy, &original) || has_other_value(copy, &original));
+    *more = !originals_outdated(&original, copy) && (later_restricts(copy, &original) || has_other_content(copy, &original));
     original.tlp = stored;
     const enum err err = kept_out_judge(&work->out, &original, copy, &now);
     if (now.stay == MISP_NO_PART)
-        *more |= stored > copy->tlp && (stored != TLP_AMBER_STRICT || !kept_out_is_content(copy));
+        *more |= stored > sent && (stored != TLP_AMBER_STRICT || !kept_out_is_content(copy));
     else if (now.stay == MISP_GOES)
-        *more |= now.tlp > copy->tlp || (bytes_equal_text(copy->type, "indicator") && !bytes_equal_text(copy->id, now.id));
+        *more |= now.tlp > sent || (bytes_equal_text(copy->type, "indicator") && !bytes_equal_text(copy->id, now.id));
     else if (now.stay == MISP_PERSON) /* a file has brought it, with its terms */
-        *more |= marks_decode(&marks, copy->marks) != OK || !marks.personal || (stored > copy->tlp && stored != TLP_AMBER_STRICT);
+        *more |= marks_decode(&marks, copy->marks) != OK || !marks.personal || (stored > sent && stored != TLP_AMBER_STRICT);
     else
         *more |= now.stay < MISP_UNSOUND; /* a head or object that is missing may be on its way */
     return err;
@@ -275,6 +293,18 @@ static enum err copy_recall(struct following *work, const struct item *copy, uns
     return err;
 }
 
+/* Has a sibling's change left the object as it was before the upgrade, but for its label? Then that may be the upgrade's work,
+   which spares the copies from before. If it is not, the sibling recalls them. */
+static bool may_spare(struct following *work) {
+    const struct stored_versions stored = stored_versions(work->engine, work->change.id);
+    const struct stored_version *current = work->change.here ? NULL : stored_current(stored, work->change.author);
+    for (const struct stored_version *each = stored.list; current && each < stored.list + stored.count; each++)
+        if (each->cursor < old_warnings_of(work->engine)->before && each->version.modified_ms == current->version.modified_ms &&
+            memcmp(each->author, current->author, AGENCY_ID_BYTES) == 0)
+            return true;
+    return false;
+}
+
 static enum err copies_recall(struct following *work) {
     struct engine *engine = work->engine;
     const struct kept_change *change = &work->change;
@@ -282,7 +312,7 @@ static enum err copies_recall(struct following *work) {
     struct object_view view;
     char other[MISP_ID_BYTES];
     const uint64_t since_ms = change->ended_ms != 0 ? change->ended_ms : originals_since_ms(engine, change->id, change->author);
-    const bool event = is_head(change->id) && change->ended_ms == 0;
+    const bool event = is_head(change->id) && change->ended_ms == 0, spares = may_spare(work);
     enum err err = OK;
     misp_id(other, bytes_begins(change->id, "indicator--") ? MISP_OBSERVED : MISP_INDICATOR, stixid_uuid(change->id));
     walk_find(&walk, found_id(change->id));
@@ -294,6 +324,7 @@ static enum err copies_recall(struct following *work) {
             continue;
         if (!change->earlier_too && object_version(engine, &view.head, view.cursor, &view.item, NULL).written_ms < since_ms)
             continue;
+        work->any_label = spares && view.cursor < old_warnings_of(engine)->before;
         if ((err = is_over(work, &view.item, &over)) == OK && over) err = copy_recall(work, &view.item, 0);
     }
     work->read += walk.looked;
@@ -325,10 +356,44 @@ static enum err change_follow(struct following *work) {
     return err;
 }
 
+/* Its views point into `value`. */
+static enum err change_read(struct following *work, uint64_t number, struct buf *value, bool *found) {
+    buf_clear(value);
+    const enum err err = rows_get_settled(work->engine->store, ROW_KEY(ROW_KEPT_CHANGE, number), value, found);
+    return err == OK && *found ? schema_read(&work->change, kept_change_schema(), bytes_of_buf(value)) : err;
+}
+
+/* Readers that have been given the parts begin anew, behind a fence. */
+static void parts_withhold(struct engine *engine, const char *why) {
+    struct kept_follow *follow = kept_follow_of(engine);
+    struct following work = {.engine = engine, .withholds = true};
+    struct buf value = {0};
+    const size_t count = weak_labels_of(engine)->count;
+    enum err err = OK;
+    follow->withheld = MAX(follow->withheld, follow->done);
+    while (err == OK && follow->withheld < follow->next && work.read++ < TURN_READ) {
+        bool found = false;
+        err = change_read(&work, follow->withheld, &value, &found);
+        if (err == OK && found && work.change.ended_ms == 0) err = parts_raise(&work);
+        follow->withheld += err == OK;
+    }
+    buf_free(&value);
+    if (follow->withheld < follow->next) engine_wake_at(engine, err == OK ? 0 : engine_monotonic_ms(engine) + 100);
+    if (weak_labels_of(engine)->count == count) return;
+    struct store_batch *batch = store_batch_new(engine->store);
+    tombstones_fence(engine, batch, (1u << POLICY_EXIT_END) - 1);
+    store_commit(engine->store, batch, 0);
+    if (count == 0)
+        engine_notice(engine, "kept objects are withheld from tools and the console until their stricter label can be written: %s",
+                      why);
+}
+
 void kept_follow_work(struct engine *engine) {
     struct kept_follow *follow = kept_follow_of(engine);
     struct buf value = {0};
+    const char *why;
     if (follow->done == follow->next) return;
+    if (!publisher_open(engine, &why)) parts_withhold(engine, why);
     /* What waits in the outbox may be a copy, or the rest of an import. */
     if (engine_monotonic_ms(engine) < follow->due_ms || outbox_awaits(engine, outbox_of(engine)->next)) {
         engine_wake_at(engine, MAX(follow->due_ms, engine_monotonic_ms(engine) + 100));
@@ -340,10 +405,8 @@ void kept_follow_work(struct engine *engine) {
     while (err == OK && follow->done < follow->next && work.read++ < TURN_READ) {
         const struct row_key key = ROW_KEY(ROW_KEPT_CHANGE, follow->done);
         bool found = false;
-        buf_clear(&value);
         if (follow->done + 1 == follow->next) follow->last = 0;
-        err = rows_get_settled(engine->store, key, &value, &found);
-        if (err == OK && found) err = schema_read(&work.change, kept_change_schema(), bytes_of_buf(&value));
+        err = change_read(&work, follow->done, &value, &found);
         if (err == OK && found) err = change_follow(&work);
         if (err == OK) (work.change.ended_ms != 0 ? rows_erase : rows_drop)(work.batch, key); /* an id may tell its value */
         follow->done += err == OK;
@@ -352,6 +415,7 @@ void kept_follow_work(struct engine *engine) {
         store_commit(engine->store, work.batch, 0);
     else
         store_batch_free(work.batch);
+    if (follow->done == follow->next) hashtable_free(weak_labels_of(engine));
     follow->failed = err != OK && err != ERR_BUSY;
     if (follow->failed) follow->due_ms = follow->latest_ms = engine_monotonic_ms(engine) + STORED_RETRY_MS;
     engine_wake_at(engine, err == OK ? 0 : engine_monotonic_ms(engine) + 100);

@@ -6,7 +6,8 @@
      in its place. That an event is a draft again, or a value has grown stale, takes nothing back.
 
    The change is noted in the batch that stores it, so the act outlasts a crash. Every node notes it, but acts only if it wrote the
-   change, or the part or copy: a node that is catching up may see a state that is long over.
+   change, or the part or copy: a node that is catching up may see a state that is long over. While the node
+   cannot write its log, it withholds the parts that are to be raised (blocking/weak_labels.h).
 
    Meta key "secret/kept-change/NUMBER": a struct kept_change. */
 #ifndef NODE_KEPT_FOLLOW_H
@@ -27,12 +28,13 @@ struct kept_change {
     /* The change also takes back what was published before the list had it. Only for somebody who may recall that: a token that
        writes for the agency alone, or a fetched list, could otherwise end any object by repeating its id. */
     bool earlier_too;
-    bool spares; /* the copies stay */
+    bool spares; /* the upgrade has made it (migrations/kept_labels.h), and a person decides on the copies */
 };
 SCHEMA_FOR(kept_change);
 
 struct kept_follow {
     uint64_t next, done; /* the number of the next change; those below `done` have been followed */
+    uint64_t withheld;   /* the parts that the changes below this number raise are among the weak labels */
     uint64_t last;       /* a hash of the change that was noted last, while it is not begun */
     /* Monotonic. An import stores an event in several steps, so the work waits for a pause, but not for ever. */
     uint64_t due_ms, latest_ms;

@@ -2,6 +2,7 @@
 
 #include "node/base/texts.h"
 #include "node/engine/blocking/stale.h"
+#include "node/engine/blocking/claims.h"
 #include "node/engine/objects/originals.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/runtime/runtime.h"
@@ -80,15 +81,25 @@ enum err kept_out_judge(struct kept_out *out, const struct item *part, const str
     return judge(out, part, copy, true, result);
 }
 
-bool kept_out_releases(struct engine *engine, const struct item *copy) {
-    struct object_view original;
-    struct misp_outgoing now;
+bool kept_out_releases(struct engine *engine, uint64_t cursor, const struct item *item) {
+    struct object_view kept;
+    struct buf room = {0};
+    struct misp_outgoing now = {.stay = MISP_NO_PART};
     struct kept_out out;
-    if (!originals_find(engine, copy->id, &original) || original.item.tlp != TLP_AMBER_STRICT) return false;
-    kept_out_open(&out, engine, original.author);
-    const bool goes = judge(&out, &original.item, copy, false, &now) == OK && now.stay == MISP_GOES;
-    kept_out_close(&out);
-    return goes && now.tlp != TLP_NONE && now.tlp <= copy->tlp;
+    bool closed = false;
+    for (unsigned step = 0; step < 3; step++) { /* from an artifact to its file, and from that to its part */
+        closed = cursor != 0 && object_copy_at(engine, &kept, &room, cursor) == OK && list_is_author(kept.author) &&
+                 kept.item.tlp == TLP_AMBER_STRICT;
+        if (!closed || !kept_out_is_content(&kept.item)) break;
+        cursor = originals_owner(engine, &kept, false);
+    }
+    if (closed) {
+        kept_out_open(&out, engine, kept.author);
+        closed = judge(&out, &kept.item, item, false, &now) == OK;
+        kept_out_close(&out);
+    }
+    buf_free(&room);
+    return closed && now.stay == MISP_GOES && now.tlp != TLP_NONE && now.tlp <= item->tlp;
 }
 
 bool kept_out_within(const struct item *item, struct bytes head) {

@@ -26,8 +26,9 @@ enum err kept_out_begin(struct kept_out *out, struct misp_wanted wanted, struct 
 enum err kept_out_judge(struct kept_out *out, const struct item *part, const struct item *copy,
                         struct misp_outgoing *result) MUST_USE;
 
-/* Is the item's original kept under TLP:AMBER+STRICT only because MISP restricted it, and may it go like this now? Views end. */
-bool kept_out_releases(struct engine *engine, const struct item *copy);
+/* Is the object at this cursor kept under TLP:AMBER+STRICT only because MISP restricted it, and may it go where `item` goes now,
+   under that label? A file goes with its part. Views end. */
+bool kept_out_releases(struct engine *engine, uint64_t cursor, const struct item *item);
 
 /* Is the item a part of the event with this head, or the head itself? */
 bool kept_out_within(const struct item *item, struct bytes head);

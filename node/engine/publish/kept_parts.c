@@ -8,6 +8,7 @@
 #include "node/formats/json/jsonpick.h"
 #include "node/formats/misp/misp_archive.h"
 #include "node/formats/misp/misp_put.h"
+#include "node/formats/stix/file_object.h"
 #include "node/formats/stix/properties.h"
 #include "node/formats/text/input.h"
 #include "node/formats/values/own_list.h"
@@ -47,10 +48,11 @@ bool kept_part_takes(struct engine *engine, struct bytes encoded, unsigned flags
     struct item item;
     struct buf text = {0};
     if (!(flags & CONTROL_ITEM_CONVERTED) || item_decode(&item, encoded) != OK) return true;
-    /* An edition is all of its list: there the part has moved, or lost its file. */
-    if (!own_list_is(kept_list(&item), engine->agency_id) || !stored_find(engine, &item, &stored)) return true;
+    if (!stored_find(engine, &item, &stored)) return true;
     if (bytes_equal(item.text, stored.item.text) || !misp_archive_has(&item) || !misp_archive_has(&stored.item)) return true;
-    if (!bytes_equal(event_of(&item, rooms[0]), event_of(&stored.item, rooms[1]))) {
+    /* An edition is all of its list, so there the part has moved. */
+    if (own_list_is(kept_list(&item), engine->agency_id) &&
+        !bytes_equal(event_of(&item, rooms[0]), event_of(&stored.item, rooms[1]))) {
         *verdict = (struct item_verdict){.err = ERR_DENIED, .rule = "id.taken", .reason = MISP_UUID_TAKEN};
         return false;
     }
@@ -59,6 +61,28 @@ bool kept_part_takes(struct engine *engine, struct bytes encoded, unsigned flags
     if (keeps && (text.failed || item_encode(out, &item) != OK)) engine_fail(engine, "out of memory for a publication");
     buf_free(&text);
     return true;
+}
+
+static void content_visit(struct engine *engine, const uint8_t *author, struct bytes id, bool file, kept_content_visit *visit,
+                          void *context) {
+    struct object_view view;
+    struct buf pieces = {0};
+    if (object_view_newest(engine, &view, id, author) != OK) return;
+    if (file) (void)file_object_parts(&pieces, &view.item);
+    if (pieces.failed) engine_fail(engine, "out of memory for a publication");
+    visit(context, view.encoded);
+    for (struct pack_reader each = pack_reader_of(bytes_of_buf(&pieces)); !pieces.failed && each.cursor.left > 0;)
+        content_visit(engine, author, pack_read_str(&each), false, visit, context);
+    buf_free(&pieces);
+}
+
+void kept_part_content(struct engine *engine, struct bytes encoded, kept_content_visit *visit, void *context) {
+    uint8_t author[AGENCY_ID_BYTES];
+    char file[MISP_ID_BYTES];
+    struct item item;
+    if (item_decode(&item, encoded) != OK || !misp_archive_file(file, &item)) return;
+    kept_author(author, engine, &item);
+    content_visit(engine, author, bytes_of_text(file), true, visit, context);
 }
 
 const char *kept_part_why(const struct item *item, const char *why) {

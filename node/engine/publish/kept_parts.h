@@ -10,6 +10,9 @@
    has, `out` gets the item with that file, which takes its place. */
 bool kept_part_takes(struct engine *engine, struct bytes encoded, unsigned flags, struct buf *out,
                      struct item_verdict *verdict) MUST_USE;
+/* Visits the stored file of such an item, and the file's pieces, encoded. Views end. */
+typedef void kept_content_visit(void *context, struct bytes encoded);
+void kept_part_content(struct engine *engine, struct bytes encoded, kept_content_visit *visit, void *context);
 
 /* An import ends the part `id`. If that is only its earlier form, adds what the new one lists, such as the file that it has taken
    over. Views end. */

@@ -33,7 +33,7 @@ enum err listing_take(struct engine *engine, struct client *client, const struct
     publication->list = ask->list.size > 0 ? list_id_of(engine->agency_id, ask->list, kept) : own_list(engine->agency_id);
     if (ask->list.size > 0 && !list_row_find(engine, publication->list) && list_rows_of(engine)->count >= LIST_ROWS_MAX)
         return server_refuse_as(client, ERR_LIMIT, "edition.too-many", WITH(most, LIST_ROWS_MAX));
-    keeping_open(engine, publication);
+    keeping_open(engine, publication, ask->list);
     return OK;
 }
 

@@ -110,7 +110,7 @@ static void text_add(struct engine *engine, const struct publication *publicatio
         return;
     }
     if (texts->other != 0 || list_is_author(view->author)) return;
-    bool named = stixid_named(view->item.id), reads = sender_reads(engine, &publication->user, view);
+    bool named = stixid_named(view->item.id), reads = !publication->user.fetches && sender_reads(engine, &publication->user, view);
     if (named && exact && !same_making(item, &view->item)) return;
     /* A name-based id can be computed by anyone who guesses the object's value. So ignore a stored object with such an id if the
        user may not read it; otherwise a refusal to publish would reveal that the value is stored. */

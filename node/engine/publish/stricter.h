@@ -41,7 +41,6 @@ struct stricter_question {
     bool affected;
     bool own_free;  /* this agency's own objects restrict nothing: their author keeps a value under any label (keeping.h) */
     bool unsourced; /* that a value has gone out before shows no source of its own */
-    bool released;  /* as kept_out_releases tells of the item */
 };
 
 struct stricter_answer {

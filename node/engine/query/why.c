@@ -6,6 +6,7 @@
 #include "node/engine/memory/sent.h"
 #include "node/base/moment.h"
 #include "node/engine/blocking/egress.h"
+#include "node/engine/blocking/weak_labels.h"
 #include "node/engine/blocking/quarantine.h"
 #include "node/engine/objects/object.h"
 #include "node/engine/ownlog/statement.h"
@@ -297,6 +298,7 @@ static void egress_put(struct engine *engine, enum policy_exit exit, const struc
         {"group.expelled", "a followed group has removed its author, whose values block nothing"},
         {EGRESS_REMOVED_RULE, "its author is no partner any more, so its values block nothing"},
         {"comment.internal", "an internal comment is shown to this agency's people, and given to no tool"},
+        {WEAK_LABELS_RULE, "it gets a stricter label as soon as this node can write its log"},
         {"findings", "findings are shown to this agency's people, and given to no tool that does not ask for them"},
         {"expired", "the time for which this node may keep it is over"}};
     const struct egress leaving = egress_of(view, NULL);

@@ -125,7 +125,6 @@ static const char *change_make(struct amending *work, struct bytes key, struct b
 /* A label leaves the archive as a tag, which takes the place of those that are not stricter. */
 static void label_add(struct amending *work, enum tlp tlp) {
     struct json_out json = json_out_of(&work->json);
-    uint8_t room[32];
     bool outdone = false;
     json_out_array(&json);
     JSONTREE_EACH (tag, &work->tree, jsontree_member(&work->tree, work->rest, bytes_of_text("Tag"))) {
@@ -133,13 +132,13 @@ static void label_add(struct amending *work, enum tlp tlp) {
         if (said == TLP_NONE || said > tlp) jsontree_out(&json, &work->tree, tag);
         outdone |= said > tlp;
     }
-    if (!outdone) json_out_map(&json, KEY("name", bytes_lowered(room, bytes_of_text(tlp_name(tlp)))));
+    if (!outdone) json_out_map(&json, KEY("name", misp_label_tag(tlp)));
     json_out_array_end(&json);
     member_set(work, work->rest, "Tag");
 }
 
 static uint32_t member(const struct amending *work, uint32_t object, const char *key) {
-    const uint32_t node = object ? jsontree_member(&work->tree, object, bytes_of_text(key)) : 0;
+    const uint32_t node = misp_member(&work->tree, object, key);
     return node && jsontree_at(&work->tree, node)->kind == JSONTREE_OBJECT ? node : 0;
 }
 
@@ -156,6 +155,10 @@ static const char *amend(struct amending *work, const struct misp_amendment *ame
         struct bytes value = pack_read_str(&changes);
         const struct bytes key = fields_split(&value, '=');
         why = change_make(work, key, value);
+    }
+    JSONTREE_EACH (label, &work->tree, misp_member(&work->tree, work->root, "labels")) {
+        const enum tlp said = misp_tag_tlp(jsontree_at(&work->tree, label)->text);
+        if (said != TLP_NONE && said < amendment->tlp) work->tree.nodes[label].text = bytes_of_text(misp_label_tag(amendment->tlp));
     }
     if (why || !work->rest) return why;
     if (amendment->tlp != TLP_NONE) label_add(work, amendment->tlp);

@@ -14,6 +14,7 @@
 #include "node/formats/markings/marklabel.h"
 
 #include <sodium.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <zlib.h>
@@ -383,22 +384,30 @@ struct bytes misp_archive_title(struct bytes value) {
 }
 
 uint32_t misp_archive_parts(struct buf *ids, const struct item *item) {
-    struct jsontree tree;
-    struct jsonwalk_fault fault;
-    uint32_t root = 0, count = 0;
+    struct misp_stored stored = {0};
+    uint32_t count = 0;
     if (!has_member(item, "\"parts\"", EXTENSION ".parts")) return 0;
-    if (jsontree_init(&tree) != OK) {
+    if (jsontree_init(&stored.tree) != OK) {
         ids->failed = true;
         return 0;
     }
-    ids->failed |= jsontree_add(&tree, item->text, &root, &fault) != OK;
-    JSONTREE_EACH (part, &tree,
-                   misp_member(&tree, misp_member(&tree, misp_member(&tree, root, "extensions"), MISP_EXTENSION), "parts")) {
-        pack_write_str(ids, jsontree_at(&tree, part)->text);
+    const struct misp_thing thing = misp_stored_part(&stored, item->text);
+    ids->failed |= !thing.root;
+    JSONTREE_EACH (part, &stored.tree, misp_member(&stored.tree, thing.extension, "parts")) {
+        pack_write_str(ids, jsontree_at(&stored.tree, part)->text);
         count++;
     }
-    jsontree_free(&tree);
+    jsontree_free(&stored.tree);
     return count;
+}
+
+bool misp_archive_file(char out[static MISP_ID_BYTES], const struct item *item) {
+    struct misp_stored stored = {0};
+    if (!has_member(item, "\"file--", EXTENSION ".parts") || jsontree_init(&stored.tree) != OK) return false;
+    const struct bytes id = misp_stored_part(&stored, item->text).file;
+    if (id.size > 0) snprintf(out, MISP_ID_BYTES, "%.*s", (int)id.size, (const char *)id.data);
+    jsontree_free(&stored.tree);
+    return id.size > 0;
 }
 
 bool misp_archive_file_keep(struct buf *out, struct bytes text, struct bytes before) {

@@ -17,6 +17,7 @@
 
 #include "gossip/records/item.h"
 
+#define MISP_ID_BYTES  64
 #define MISP_HEAD_TYPE "x-misp-event"
 #define MISP_REST_TYPE "x-misp-rest"
 #define MISP_UUID_TAKEN                                                                                                            \
@@ -28,6 +29,8 @@ bool misp_archive_has(const struct item *item);
 struct bytes misp_archive_title(struct bytes value);
 /* Appends the ids in the item's `parts` as MessagePack strings, and returns their number. */
 uint32_t misp_archive_parts(struct buf *ids, const struct item *item);
+/* The id of the file among them. False: there is none. */
+bool misp_archive_file(char out[static MISP_ID_BYTES], const struct item *item);
 /* An export without attachments deletes none. If an attribute's new `text` lacks the file that the same value had `before`, appends
    it with that file, and returns true. */
 bool misp_archive_file_keep(struct buf *out, struct bytes text, struct bytes before) MUST_USE;

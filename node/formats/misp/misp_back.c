@@ -2,14 +2,31 @@
 #include "node/formats/misp/misp_back.h"
 
 #include "node/base/texts.h"
+#include "node/formats/json/jsonpick.h"
 #include "node/formats/misp/misp.h"
+#include "node/formats/stix/file_object.h"
 #include "node/formats/text/uuid.h"
 
 #include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
 
-enum where { TOP, LABELS, EXTENSIONS, EXTENSION, EVENT, ATTRIBUTE, OBJECT, REST, PARTS, REFERENCES, REFERENCE, ELSEWHERE };
+enum where {
+    TOP,
+    LABELS,
+    EXTENSIONS,
+    EXTENSION,
+    EVENT,
+    ATTRIBUTE,
+    OBJECT,
+    REST,
+    PARTS,
+    REFERENCES,
+    REFERENCE,
+    DETAILS,
+    REPEATED,
+    ELSEWHERE
+};
 #define LEVELS_MAX (JSON_DEPTH_MAX + 1)
 
 struct misp_back_reader {
@@ -21,7 +38,9 @@ struct misp_back_reader {
     size_t depth;
     enum where next;
     struct bytes *target;
-    bool to_ids_next, tags_next, memory_short;
+    bool *flag;
+    bool tags_next, memory_short;
+    struct misp_back_reference references[MISP_OBJECT_REFERENCES_MAX];
 };
 
 #define NAME(text)                                                                                                                 \
@@ -40,6 +59,8 @@ static const struct {
     {EXTENSION, NAME("rest"), REST},
     {EXTENSION, NAME("parts"), PARTS},
     {EXTENSION, NAME("object_references"), REFERENCES},
+    {EXTENSION, NAME("object_details"), DETAILS},
+    {EXTENSION, NAME("repeated_tags"), REPEATED},
 };
 
 #define FIELD(where, key, field)                                                                                                   \
@@ -76,6 +97,9 @@ static const struct {
     FIELD(OBJECT, "template_version", template_version),
     FIELD(OBJECT, "comment", object_comment),
     FIELD(OBJECT, "object_relation", relation),
+    FIELD(DETAILS, "first_seen", object_first_seen),
+    FIELD(DETAILS, "last_seen", object_last_seen),
+    FIELD(DETAILS, "description", object_description),
 };
 
 static enum where here(const struct misp_back_reader *reader) {
@@ -85,7 +109,8 @@ static enum where here(const struct misp_back_reader *reader) {
 static void forget(struct misp_back_reader *reader) {
     reader->next = ELSEWHERE;
     reader->target = NULL;
-    reader->to_ids_next = reader->tags_next = false;
+    reader->flag = NULL;
+    reader->tags_next = false;
 }
 
 static void on_key(void *context, struct bytes key) {
@@ -100,9 +125,14 @@ static void on_key(void *context, struct bytes key) {
             reader->target = (struct bytes *)(void *)((char *)&reader->back + scalars[i].offset);
     if (where == REFERENCE) {
         struct misp_back_reference *reference = &reader->back.references[reader->back.reference_count - 1];
-        reader->target = bytes_equal_text(key, "relationship_type") ? &reference->type : &reference->target;
+        reader->target = bytes_equal_text(key, "relationship_type") ? &reference->type
+                         : bytes_equal_text(key, "uuid")            ? &reference->uuid
+                         : bytes_equal_text(key, "comment")         ? &reference->comment
+                         : bytes_ends(key, "_uuid")                 ? &reference->target
+                                                                    : NULL;
     }
-    reader->to_ids_next = where == ATTRIBUTE && bytes_equal_text(key, "to_ids");
+    if (where == ATTRIBUTE && bytes_equal_text(key, "to_ids")) reader->flag = &reader->back.to_ids;
+    if (where == ATTRIBUTE && bytes_equal_text(key, "disable_correlation")) reader->flag = &reader->back.uncorrelated;
     reader->tags_next = where == EVENT && bytes_equal_text(key, "tags");
 }
 
@@ -110,8 +140,8 @@ static void on_open(void *context, bool object) {
     struct misp_back_reader *reader = context;
     enum where then = reader->depth == 0 ? TOP : reader->next;
     if (here(reader) == REFERENCES && reader->back.reference_count < MISP_OBJECT_REFERENCES_MAX) then = REFERENCE;
-    if ((then == LABELS || then == PARTS || then == REFERENCES) == object) then = ELSEWHERE;
-    reader->back.reference_count += then == REFERENCE;
+    if ((then == LABELS || then == PARTS || then == REFERENCES || then == REPEATED) == object) then = ELSEWHERE;
+    if (then == REFERENCE) reader->references[reader->back.reference_count++] = (struct misp_back_reference){0};
     if (then == EXTENSION) reader->back.known = true;
     forget(reader);
     reader->where[reader->depth++] = then;
@@ -140,6 +170,11 @@ static void on_string(void *context, struct bytes value) {
         else
             back->labels[back->label_count++] = keep(reader, value);
     }
+    if (here(reader) == REPEATED && back->label_count < MISP_BACK_LABELS_MAX) {
+        struct bytes *place = back->labels + back->repeated_labels;
+        memmove(place + 1, place, (back->label_count++ - back->repeated_labels++) * sizeof *place);
+        *place = keep(reader, value);
+    }
     if (here(reader) == PARTS && bytes_begins(value, "file--")) back->file = keep(reader, value);
     if (reader->target) *reader->target = keep(reader, value);
     forget(reader);
@@ -147,7 +182,7 @@ static void on_string(void *context, struct bytes value) {
 
 static void on_scalar(void *context, enum jsonwalk_scalar scalar, struct bytes number) {
     struct misp_back_reader *reader = context;
-    if (reader->to_ids_next) reader->back.to_ids = scalar == JSONWALK_TRUE;
+    if (reader->flag) *reader->flag = scalar == JSONWALK_TRUE;
     if (reader->tags_next && scalar == JSONWALK_NUMBER && number.size < 6)
         for (size_t i = 0; i < number.size && number.data[i] >= '0' && number.data[i] <= '9'; i++)
             reader->back.event_labels = reader->back.event_labels * 10 + (number.data[i] - '0');
@@ -198,6 +233,12 @@ bool misp_back_carried(struct bytes type) {
     return bytes_equal_text(type, "x-misp-event") || bytes_equal_text(type, "x-misp-object") || bytes_equal_text(type, "artifact");
 }
 
+bool misp_back_stored_file(const struct item *item) {
+    return bytes_equal_text(item->type, "file") &&
+           memmem(item->text.data, item->text.size, FILE_OBJECT_PARTS_KEY, strlen(FILE_OBJECT_PARTS_KEY)) &&
+           jsonpick_exists(item->text, FILE_OBJECT_PARTS_KEY);
+}
+
 /* The value that stands in the extension must be what the object says: by its pattern if it is a rule, by what was indexed else. */
 static bool agrees(struct misp_back_reader *reader, const struct item *item) {
     const struct misp_back *back = &reader->back;
@@ -234,7 +275,7 @@ const struct misp_back *misp_back_read(struct misp_back_reader *reader, const st
     struct jsonwalk_fault fault;
     struct misp_back *back = &reader->back;
     if (!memmem(item->text.data, item->text.size, MISP_EXTENSION, strlen(MISP_EXTENSION))) return NULL;
-    *back = (struct misp_back){0};
+    *back = (struct misp_back){.references = reader->references};
     arena_reset(&reader->arena);
     reader->text = item->text;
     reader->depth = 0;
@@ -243,6 +284,8 @@ const struct misp_back *misp_back_read(struct misp_back_reader *reader, const st
     if (jsonwalk_run(reader->walk, item->text, reader, &fault) != OK || reader->memory_short) return NULL;
     back->report = bytes_equal_text(item->type, "x-misp-report");
     if (back->content.size == 0) back->content = back->description;
-    if (!back->known || back->labels_full || back->event_labels > back->label_count || !agrees(reader, item)) return NULL;
+    if (!back->known || back->labels_full || back->event_labels > back->label_count - back->repeated_labels ||
+        !agrees(reader, item))
+        return NULL;
     return back;
 }

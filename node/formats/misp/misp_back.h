@@ -16,16 +16,18 @@ struct misp_back {
     struct bytes event_uuid, event_info, event_date, event_timestamp, threat_level, analysis, extends;
     struct bytes type, category, value, comment, first_seen, last_seen, updated;
     struct bytes object_uuid, object_name, meta_category, template_uuid, template_version, object_comment, relation;
+    struct bytes object_first_seen, object_last_seen, object_description;
     struct bytes stix_id, stix_type, description, pattern;
     struct bytes name, content; /* of a report */
     struct bytes file;          /* the id of its attachment, or of a report's large text */
-    bool to_ids, report;
+    bool to_ids, uncorrelated, report;
     struct misp_back_reference {
-        struct bytes type, target;
-    } references[MISP_OBJECT_REFERENCES_MAX]; /* of its object */
+        struct bytes type, target, uuid, comment;
+    } * references; /* of its object */
     size_t reference_count;
     struct bytes labels[MISP_BACK_LABELS_MAX]; /* the attribute's tags, then the event's */
     size_t label_count, event_labels;
+    size_t repeated_labels;  /* the first ones, which the event has too */
     bool labels_full, known; /* known: the extension is there */
 };
 
@@ -37,6 +39,8 @@ void misp_back_free(struct misp_back_reader *reader);
 bool misp_back_context(struct bytes stix_type);
 /* Is it that of a head, an object or a piece of a file, which is written with its attributes? */
 bool misp_back_carried(struct bytes stix_type);
+/* Is it a file with content, as an attachment has, and no mere report of a name or hash? */
+bool misp_back_stored_file(const struct item *item);
 
 /* Null: it was not made of an attribute or report, or does not agree with itself. Lives until the next call. */
 const struct misp_back *misp_back_read(struct misp_back_reader *reader, const struct item *item) MUST_USE;

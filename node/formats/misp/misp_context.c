@@ -4,6 +4,7 @@
 #include "node/formats/json/document_map.h"
 #include "node/formats/markings/marklabel.h"
 #include "node/formats/misp/misp_leaving.h"
+#include "node/formats/misp/misp_stored.h"
 #include "node/formats/stix/subject.h"
 
 #include <stdlib.h>
@@ -12,6 +13,8 @@
 #define WORD_BYTES_MAX 64 /* of a tactic or a relationship's type */
 #define NAME_BYTES_MAX 200
 #define TACTICS_MAX    16
+#define REPEATS_MAX    (64 * MISP_OBJECT_REFERENCES_MAX) /* an object's attributes times its references */
+#define TEXT_BYTES_MAX (32 * 1024)                       /* of an object's description, and of its references' comments together */
 
 /* Does a part with this distribution go wherever its event goes? */
 static bool goes_along(const struct misp_event *event, struct bytes distribution) {
@@ -127,6 +130,11 @@ static bool is_open(const struct misp_event *event, const struct misp_attribute 
     return tags_read(event, attribute->tags, &marked) <= event_tlp && !marked;
 }
 
+static bool has_room(const struct misp_object *object, size_t carried) {
+    return carried < MISP_OBJECT_REFERENCES_LEAST ||
+           (carried < MISP_OBJECT_REFERENCES_MAX && carried * object->attribute_count < REPEATS_MAX);
+}
+
 static bool references_settle(struct misp_event *event) {
     struct hashtable objects = {0}, attributes = {0};
     bool good = true, marked = false;
@@ -145,7 +153,7 @@ static bool references_settle(struct misp_event *event) {
             if (misp_yes(reference->deleted) || !uuid_valid(reference->target) || reference->type.size > WORD_BYTES_MAX) continue;
             reference->to_object = place_of(&objects, reference->target) != 0;
             reference->carried =
-                carried < MISP_OBJECT_REFERENCES_MAX && (reference->to_object || place_of(&attributes, reference->target) != 0);
+                has_room(object, carried) && (reference->to_object || place_of(&attributes, reference->target) != 0);
             carried += reference->carried;
             event->extras[MISP_REFERENCES] -= reference->carried;
         }
@@ -172,6 +180,33 @@ bool misp_context_settle(struct misp_event *event) {
     return good;
 }
 
+static void object_put(struct json_out *json, const struct misp_event *event, const struct misp_object *object) {
+    const bool described = object->description.size > 0 && object->description.size <= TEXT_BYTES_MAX;
+    size_t comment_bytes = 0;
+    bool open = false;
+    for (size_t i = 0; i < object->references.count; i++) {
+        const struct misp_reference *reference = &event->references[object->references.first + i];
+        const bool commented = reference->comment.size > 0 && (comment_bytes += reference->comment.size) <= TEXT_BYTES_MAX;
+        list_go_on(json, "object_references", &open);
+        json_out_map(json, KEY("relationship_type", reference->type.size > 0 ? reference->type : bytes_of_text("related-to")),
+                     KEY(reference->to_object ? "object_uuid" : "attribute_uuid", reference->target),
+                     KEY_IF(uuid_valid(reference->uuid), KEY("uuid", reference->uuid)),
+                     KEY_IF(commented, KEY("comment", reference->comment)));
+    }
+    if (open) json_out_array_end(json);
+    if (!described && object->first_seen.size == 0 && object->last_seen.size == 0) return;
+    json_out_key(json, "object_details");
+    json_out_map(json, KEY_IF(object->first_seen.size > 0, KEY("first_seen", object->first_seen)),
+                 KEY_IF(object->last_seen.size > 0, KEY("last_seen", object->last_seen)),
+                 KEY_IF(described, KEY("description", object->description)));
+}
+
+bool misp_context_has_tag(const struct misp_event *event, struct misp_span tags, struct bytes name) {
+    for (size_t i = tags.first; i < tags.first + tags.count; i++)
+        if (bytes_equal(event->all_tags[i].name, name) && event->all_tags[i].leaves) return true;
+    return false;
+}
+
 void misp_context_put(struct json_out *json, const struct misp_event *event, const struct misp_attribute *attribute,
                       const struct misp_object *object) {
     const struct misp_span spans[] = {attribute->tags, object ? object->tags : (struct misp_span){0}, event->tags};
@@ -180,11 +215,12 @@ void misp_context_put(struct json_out *json, const struct misp_event *event, con
         for (size_t i = 0; i < spans[k].count; i++) cluster_put(json, event, &event->all_tags[spans[k].first + i], &open);
     if (open) json_out_array_end(json);
     open = false;
-    for (size_t i = 0; object && i < object->references.count; i++) {
-        const struct misp_reference *reference = &event->references[object->references.first + i];
-        list_go_on(json, "object_references", &open);
-        json_out_map(json, KEY("relationship_type", reference->type.size > 0 ? reference->type : bytes_of_text("related-to")),
-                     KEY(reference->to_object ? "object_uuid" : "attribute_uuid", reference->target));
+    for (size_t i = 0; i < attribute->tags.count; i++) {
+        const struct misp_tag *tag = &event->all_tags[attribute->tags.first + i];
+        if (!tag->leaves || !misp_context_has_tag(event, event->tags, tag->name) || misp_tag_tlp(tag->name) != TLP_NONE) continue;
+        list_go_on(json, "repeated_tags", &open);
+        json_out_string(json, tag->name);
     }
     if (open) json_out_array_end(json);
+    if (object) object_put(json, event, object);
 }

@@ -1,6 +1,7 @@
 #include "node/formats/misp/misp_event.h"
 
 #include "node/formats/misp/misp_context.h"
+#include "node/formats/misp/misp_put.h"
 
 #include <stddef.h>
 #include <stdio.h>
@@ -139,6 +140,7 @@ static const struct scalar_key scalars[] = {
     OBJECT("deleted", deleted),
     OBJECT("distribution", distribution),
     OBJECT("comment", comment),
+    OBJECT("description", description),
     OBJECT("first_seen", first_seen),
     OBJECT("last_seen", last_seen),
     OBJECT("sharing_group_id", sharing_group),
@@ -157,6 +159,8 @@ static const struct scalar_key scalars[] = {
     {IN_CLUSTER, "default", offsetof(struct misp_cluster, shipped)},
     {IN_REFERENCE, "referenced_uuid", offsetof(struct misp_reference, target)},
     {IN_REFERENCE, "relationship_type", offsetof(struct misp_reference, type)},
+    {IN_REFERENCE, "uuid", offsetof(struct misp_reference, uuid)},
+    {IN_REFERENCE, "comment", offsetof(struct misp_reference, comment)},
     {IN_REFERENCE, "deleted", offsetof(struct misp_reference, deleted)},
     {IN_SIGHTER, "name", offsetof(struct misp_sighting, organisation)},
     {IN_SIGHTER, "uuid", offsetof(struct misp_sighting, organisation_id)},
@@ -246,6 +250,7 @@ static enum where attribute_open(struct misp_reader *reader) {
     struct misp_attribute *attribute = GROW(reader, attributes, attribute_count, attribute_room, MISP_ATTRIBUTES_MAX);
     if (!attribute) return IN_NOTHING;
     attribute->object = of_object ? event->object_count : 0;
+    if (of_object) event->objects[event->object_count - 1].attribute_count++;
     attribute->sightings.first = event->sighting_count;
     attribute->tags.first = event->tag_count;
     return IN_ATTRIBUTE;
@@ -387,11 +392,9 @@ void misp_reader_free(struct misp_reader *reader) {
     free(reader);
 }
 
-static bool yes(struct bytes word) { return bytes_equal_text(word, "1") || bytes_equal_text(word, "true"); }
-
 /* A cluster that is attached to an event here alone, by itself or with its galaxy. */
 static bool cluster_stays(const struct misp_event *event, const struct misp_cluster *cluster) {
-    bool local = yes(cluster->local) || (cluster->galaxy > 0 && yes(event->clusters[cluster->galaxy - 1].local));
+    bool local = misp_yes(cluster->local) || (cluster->galaxy > 0 && misp_yes(event->clusters[cluster->galaxy - 1].local));
     return local && cluster->tag_name.size > 0;
 }
 
@@ -414,7 +417,8 @@ static void tags_settle(struct misp_event *event) {
     size_t staying = staying_names(event);
     for (size_t i = 0; i < event->tag_count; i++) {
         struct misp_tag *tag = &event->all_tags[i];
-        tag->leaves = !yes(tag->local) && !bytes_equal_text(tag->exportable, "0") && !bytes_equal_text(tag->exportable, "false");
+        tag->leaves =
+            !misp_yes(tag->local) && !bytes_equal_text(tag->exportable, "0") && !bytes_equal_text(tag->exportable, "false");
         for (size_t k = 0; k < staying && tag->leaves; k++) tag->leaves = !bytes_equal(tag->name, event->clusters[k].tag_name);
         bool of_galaxy = tag->name.size >= sizeof galaxy - 1 && memcmp(tag->name.data, galaxy, sizeof galaxy - 1) == 0;
         if (staying > STAYING_MAX && of_galaxy) tag->leaves = false;

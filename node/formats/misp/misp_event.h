@@ -33,7 +33,8 @@ struct misp_attribute {
 
 struct misp_object {
     struct bytes uuid, name, meta_category, template_uuid, template_version, timestamp, deleted, distribution, comment, first_seen,
-        last_seen, sharing_group;
+        last_seen, sharing_group, description;
+    size_t attribute_count;
     struct misp_span tags;       /* of all in it; only some tools write them */
     struct misp_span references; /* once the event is read: those that are carried (misp_context.h) */
     bool taken;                  /* one of its attributes becomes an object; known only if the event has references */
@@ -41,7 +42,7 @@ struct misp_object {
 
 /* From one object to another, or to an attribute. */
 struct misp_reference {
-    struct bytes target, type, deleted;
+    struct bytes target, type, deleted, uuid, comment;
     bool carried, to_object;
 };
 

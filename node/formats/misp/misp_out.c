@@ -37,12 +37,11 @@ struct misp_out {
     struct arena arena;
     struct loaded head, object, part;
     struct buf event, text, marks, encoded;
-    struct misp_out *targets; /* judges what references point to */
-    bool of_targets;          /* this is such a one, so an object counts as a part */
-    bool linked;              /* `references` are those of `object` */
-    struct misp_reference references[MISP_OBJECT_REFERENCES_MAX];
-    char referenced[MISP_OBJECT_REFERENCES_MAX][2][MISP_ID_BYTES + 1];
-    size_t reference_count;
+    struct misp_out *targets;      /* judges what references point to */
+    bool of_targets;               /* this is such a one, so an object counts as a part */
+    bool linked;                   /* `references` are those of `object` */
+    struct buf references, chosen; /* of struct misp_reference: those that may go, and those that go with the last part */
+    struct arena referenced;       /* their texts */
     /* Of the last part: */
     struct misp_thing thing;
     struct misp_event whole;
@@ -297,7 +296,8 @@ static enum err references_find(struct misp_out *out) {
     struct misp_outgoing head, target;
     struct buf marks = {0};
     out->linked = true;
-    out->reference_count = 0;
+    buf_clear(&out->references);
+    arena_reset(&out->referenced);
     if (out->object.references.size <= strlen("[]")) return OK;
     if (!out->targets && !(out->targets = misp_out_new(&out->ask))) return ERR_MEMORY;
     out->targets->of_targets = true;
@@ -308,7 +308,7 @@ static enum err references_find(struct misp_out *out) {
     JSONTREE_EACH (node, tree, list) {
         const struct bytes uuid = misp_scalar(tree, node, "referenced_uuid"), type = misp_scalar(tree, node, "relationship_type");
         const uint32_t deleted = misp_member(tree, node, "deleted");
-        if (err != OK || out->reference_count == MISP_OBJECT_REFERENCES_MAX) break;
+        if (err != OK || out->references.size == MISP_OBJECT_REFERENCES_MAX * sizeof(struct misp_reference)) break;
         if (!uuid_valid(uuid) || type.size > MISP_ID_BYTES ||
             (deleted && (jsontree_at(tree, deleted)->kind == JSONTREE_TRUE || misp_yes(jsontree_at(tree, deleted)->text))))
             continue;
@@ -317,47 +317,68 @@ static enum err references_find(struct misp_out *out) {
         if (target.stay != MISP_GOES || target.tlp > head.tlp || strcmp(out->targets->head.id, out->head.id) != 0 ||
             !bytes_equal(bytes_of_buf(&marks), bytes_of_buf(&out->targets->marks)))
             continue;
-        char(*texts)[MISP_ID_BYTES + 1] = out->referenced[out->reference_count];
-        snprintf(texts[0], sizeof texts[0], "%.*s", UUID_CHARS, (const char *)uuid.data);
-        snprintf(texts[1], sizeof texts[1], "%.*s", (int)type.size, type.size > 0 ? (const char *)type.data : "");
-        out->references[out->reference_count++] = (struct misp_reference){
-            .target = bytes_of_text(texts[0]), .type = bytes_of_text(texts[1]), .to_object = out->targets->put.form == MISP_OBJECT};
+        const struct misp_reference reference = {.target = arena_copy(&out->referenced, uuid),
+                                                 .type = arena_copy(&out->referenced, type),
+                                                 .uuid = arena_copy(&out->referenced, misp_scalar(tree, node, "uuid")),
+                                                 .comment = arena_copy(&out->referenced, misp_scalar(tree, node, "comment")),
+                                                 .to_object = out->targets->put.form == MISP_OBJECT};
+        buf_put_raw(&out->references, &reference, sizeof reference);
+        marks.failed |= reference.target.size == 0;
     }
-    err = marks.failed ? ERR_MEMORY : err;
+    err = marks.failed || out->references.failed ? ERR_MEMORY : err;
     buf_free(&marks);
     return err;
 }
 
-/* An object of mere texts goes only with them. The stored part lists the references to the others. */
-static void references_set(struct misp_out *out, struct misp_reference chosen[static MISP_OBJECT_REFERENCES_MAX]) {
+/* The stored part lists the references that go without texts, as many as its object has room for. */
+static void references_set(struct misp_out *out) {
     const struct jsontree *tree = &out->stored.tree;
-    size_t count = 0;
-    for (const struct misp_reference *each = out->references; each < out->references + out->reference_count; each++) {
-        bool listed = out->ask.wanted.texts;
-        JSONTREE_EACH (node, tree, listed ? 0 : misp_member(tree, out->thing.extension, "object_references"))
-            listed |= bytes_equal(each->target, misp_scalar(tree, node, each->to_object ? "object_uuid" : "attribute_uuid"));
-        if (listed) chosen[count++] = *each;
+    const struct misp_reference *all = (const void *)out->references.data;
+    struct hashtable listed = {0};
+    size_t of_texts = 0;
+    buf_clear(&out->chosen);
+    JSONTREE_EACH (node, tree, misp_member(tree, out->thing.extension, "object_references")) {
+        const struct bytes object = misp_scalar(tree, node, "object_uuid");
+        const uint64_t key = hashtable_hash(object.size > 0 ? object : misp_scalar(tree, node, "attribute_uuid"));
+        out->stored.failed |= hashtable_note(&listed, key) == ERR_MEMORY;
     }
-    out->whole.references = chosen;
-    out->its_object.references = (struct misp_span){0, count};
+    for (size_t i = 0; i < out->references.size / sizeof *all; i++)
+        if (hashtable_find(&listed, hashtable_hash(all[i].target)) ||
+            (out->ask.wanted.texts && of_texts++ < MISP_OBJECT_REFERENCES_LEAST))
+            buf_put_raw(&out->chosen, &all[i], sizeof *all);
+    hashtable_free(&listed);
+    out->stored.failed |= out->chosen.failed;
+    out->whole.references = (void *)out->chosen.data;
+    out->its_object.references = (struct misp_span){0, out->chosen.size / sizeof *all};
 }
 
 /* --- making --- */
 
-/* The stored labels are the tags that may leave. The caller frees the result; null without memory. */
+/* The stored labels are the tags that may leave. The label of a correction replaces weaker ones. The caller frees the result; null
+   without memory. */
 static struct misp_tag *tags_set(struct misp_out *out) {
     const struct jsontree *tree = &out->stored.tree;
     const uint32_t labels = misp_member(tree, out->thing.root, "labels");
+    const struct misp_span given = out->attribute.tags;
+    const bool corrected = out->head.corrected || (out->put.object && out->object.corrected);
     size_t count = 0,
            of_event = misp_timestamp_ms(misp_scalar(tree, misp_member(tree, out->thing.extension, "event"), "tags")) / 1000;
     JSONTREE_EACH (label, tree, labels) count++;
-    struct misp_tag *tags = calloc(count + 1, sizeof *tags), *next = tags;
-    JSONTREE_EACH (label, tree, tags ? labels : 0)
-        *next++ = (struct misp_tag){.name = jsontree_at(tree, label)->text, .leaves = true};
+    struct misp_tag *tags = calloc(given.count + count + 1, sizeof *tags);
+    if (!tags) return NULL;
+    struct misp_tag *next = tags + given.count;
+    JSONTREE_EACH (label, tree, labels) {
+        const struct bytes name = jsontree_at(tree, label)->text;
+        const bool outdone = corrected && misp_tag_tlp(name) != TLP_NONE && misp_tag_tlp(name) < out->tlp;
+        *next++ = (struct misp_tag){.name = outdone ? bytes_of_text(misp_label_tag(out->tlp)) : name, .leaves = true};
+    }
     if (of_event > count) of_event = count;
+    if (given.count > 0) memcpy(tags, out->whole.all_tags + given.first, given.count * sizeof *tags);
     out->whole.all_tags = tags;
-    out->whole.tags = (struct misp_span){count - of_event, of_event};
-    out->attribute.tags = (struct misp_span){0, count - of_event};
+    out->whole.tags = (struct misp_span){given.count + count - of_event, of_event};
+    /* Those that the attribute has in common with its event are not among its labels. */
+    for (size_t i = 0; i < given.count; i++) tags[i].leaves &= misp_context_has_tag(&out->whole, out->whole.tags, tags[i].name);
+    out->attribute.tags = (struct misp_span){0, out->whole.tags.first};
     out->its_object.tags = (struct misp_span){0};
     return tags;
 }
@@ -403,14 +424,13 @@ static enum err item_make(struct misp_out *out, struct misp_outgoing *result) {
 
 enum err misp_out_make(struct misp_out *out, const struct item *part, struct misp_outgoing *result) {
     const struct jsontree *tree = &out->stored.tree;
-    struct misp_reference references[MISP_OBJECT_REFERENCES_MAX];
     char file[MISP_ID_BYTES + 2];
     struct buf clusters = {0};
     struct json_out json = json_out_of(&clusters);
     enum err err = misp_out_judge(out, part, result);
     if (err == OK && result->stay == MISP_GOES && out->put.object && !out->linked) err = references_find(out);
     if (err != OK || result->stay != MISP_GOES) return err;
-    if (out->put.object) references_set(out, references);
+    if (out->put.object) references_set(out);
     const uint32_t named = misp_member(tree, out->thing.extension, "galaxy_clusters");
     if (named) jsontree_member_out(&json, tree, named);
     out->put.clusters = bytes_of_buf(&clusters);
@@ -451,12 +471,13 @@ void misp_out_free(struct misp_out *out) {
         buf_free(&loaded[i]->members);
         buf_free(&loaded[i]->references);
     }
-    struct buf *const bufs[] = {&out->event, &out->text, &out->marks, &out->encoded};
+    struct buf *const bufs[] = {&out->event, &out->text, &out->marks, &out->encoded, &out->references, &out->chosen};
     for (size_t i = 0; i < sizeof bufs / sizeof *bufs; i++) buf_free(bufs[i]);
     misp_out_free(out->targets);
     misp_reader_free(out->reader);
     stix_free(out->stix);
     jsontree_free(&out->stored.tree);
     arena_free(&out->arena);
+    arena_free(&out->referenced);
     free(out);
 }

@@ -99,13 +99,6 @@ void misp_put_times(struct misp_put *put, uint64_t now_ms) {
 
 /* --- tags --- */
 
-/* Those that may leave. */
-static bool tag_among(const struct misp_event *event, struct misp_span tags, struct bytes name) {
-    for (size_t i = tags.first; i < tags.first + tags.count; i++)
-        if (bytes_equal(event->all_tags[i].name, name) && event->all_tags[i].leaves) return true;
-    return false;
-}
-
 /* The attribute's own tags and those of its object, then those of the event: how many these are stands in the extension, so that each
    comes back where it was. */
 static uint64_t labels_out(struct json_out *json, const struct misp_put *put) {
@@ -115,7 +108,8 @@ static uint64_t labels_out(struct json_out *json, const struct misp_put *put) {
     for (size_t k = 0; k < 3; k++)
         for (size_t i = 0; i < spans[k].count; i++) {
             struct bytes name = event->all_tags[spans[k].first + i].name;
-            if (name.size == 0 || !event->all_tags[spans[k].first + i].leaves || (k < 2 && tag_among(event, event->tags, name)))
+            if (name.size == 0 || !event->all_tags[spans[k].first + i].leaves ||
+                (k < 2 && misp_context_has_tag(event, event->tags, name)))
                 continue;
             if (count++ == 0) {
                 json_out_key(json, "labels");

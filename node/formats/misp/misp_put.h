@@ -3,6 +3,7 @@
 #define NODE_MISP_PUT_H
 
 #include "gossip/records/label.h"
+#include "node/formats/misp/misp_archive.h"
 #include "node/formats/misp/misp_event.h"
 #include "node/formats/misp/misp_type.h"
 #include "node/formats/text/uuid.h"
@@ -20,8 +21,6 @@ enum misp_form {
     MISP_REST,
     MISP_FORM_COUNT
 };
-
-#define MISP_ID_BYTES 64
 
 /* Such as "indicator--UUID"; in lower case. */
 void misp_id(char out[static MISP_ID_BYTES], enum misp_form form, struct bytes uuid);

@@ -21,6 +21,11 @@ enum tlp misp_tag_tlp(struct bytes name) {
     return tlp;
 }
 
+const char *misp_label_tag(enum tlp tlp) {
+    static const char *const tags[] = {"tlp:unclear", "tlp:clear", "tlp:green", "tlp:amber", "tlp:amber+strict", "tlp:red"};
+    return tags[tlp];
+}
+
 uint32_t misp_stored_parse(struct misp_stored *stored, struct bytes text) {
     struct jsonwalk_fault fault;
     uint32_t root = 0;

@@ -30,6 +30,7 @@ struct bytes misp_scalar(const struct jsontree *tree, uint32_t object, const cha
 
 /* The label that a tag such as "tlp:green" names; TLP_NONE for any other tag. */
 enum tlp misp_tag_tlp(struct bytes name);
+const char *misp_label_tag(enum tlp tlp); /* the reverse */
 
 /* 0: it is no JSON. */
 uint32_t misp_stored_parse(struct misp_stored *stored, struct bytes text);

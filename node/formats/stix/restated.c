@@ -23,8 +23,9 @@ static const struct {
     {"\"tags\"", NULL},     {"\"threat_level_id\"", "\"4\""}, {"\"analysis\"", "\"2\""}, {"\"x_comity_correction\"", NULL},
 };
 
-/* Lists that earlier releases did not write (misp_context.h). They are ignored too, but restated_same_context compares them. */
-static const char *const contexts[] = {"\"galaxy_clusters\":[", "\"object_references\":["};
+/* Members that earlier releases did not write (misp_context.h). They are ignored too, but restated_same_context compares them. */
+static const char *const contexts[] = {"\"galaxy_clusters\":[", "\"object_references\":[", "\"repeated_tags\":[",
+                                       "\"object_details\":{"};
 #define CONTEXTS (sizeof contexts / sizeof *contexts)
 
 /* Returns the offset after the string that begins at `at`. */
@@ -41,14 +42,15 @@ static size_t scalar_end(struct bytes text, size_t at) {
     return at;
 }
 
-/* Returns the offset after the list of flat objects whose key stands at `at`, if it is one of `contexts`; else 0. */
+/* Returns the offset after the flat object, or the list of such, whose key stands at `at`, if it is one of `contexts`; else 0. */
 static size_t context_end(struct bytes text, size_t at) {
     for (size_t i = 0; i < CONTEXTS; i++) {
         const size_t size = strlen(contexts[i]);
         if (text.size - at <= size || text.data[at + 1] != (uint8_t)contexts[i][1] ||
             memcmp(text.data + at, contexts[i], size) != 0)
             continue;
-        for (at += size; at < text.size && text.data[at] != ']';) at = text.data[at] == '"' ? string_end(text, at) : at + 1;
+        const uint8_t closing = contexts[i][size - 1] == '[' ? ']' : '}';
+        for (at += size; at < text.size && text.data[at] != closing;) at = text.data[at] == '"' ? string_end(text, at) : at + 1;
         return at < text.size ? at + 1 : at;
     }
     return 0;

@@ -333,7 +333,7 @@ static const struct api_operation operations[] = {
      .request = "sighting"},
     {"list_comments", "GET", "/objects/{id}/comments", "List the comments on an object or request", .in = &comments_in,
      .out = &comments_out, .request = "comment list"},
-    {"add_comment", "POST", "/objects/{id}/comments", "Comment on a partner's object, or reply to a comment",
+    {"add_comment", "POST", "/objects/{id}/comments", "Comment on an object, or reply to a comment",
      "It goes to one agency: the object's author, or that of the comment. With `readers` the author's node passes it on.",
      .right = RIGHT_SHARE, .writes = true, .reasoned = true, .in = &comment_in, .out = &comment_out,
      .example = "{\"text\":\"We see this too.\"}", .request = "comment add"},

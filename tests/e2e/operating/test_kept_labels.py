@@ -76,4 +76,55 @@ def upgrade(place):
     check_equal((labels(ours), ours.log().count(NOTICE)), (right, 1), "the pass is not repeated")
 
 
+@story
+def alone(place):
+    """No peer answers after the upgrade, so the node cannot write its log. Later the raise arrives at a sibling that has shared."""
+    ours, police, bank = [Version(place, name + ".example", released()) for name in ("ours", "police", "bank")]
+    ours.trust(police, bank)
+    for other in (police, bank):
+        other.trust(ours)
+    web.enable(ours)
+    second = Version(place, "second", released(), sibling_of=ours)
+    place.start(ours, second, police, bank, link=False)
+    firewall = web.Web(ours, "firewall", web.token(ours, "firewall", "--tlp-max", "green"))
+    police("publish", "--value", "heron.example", "--tlp", "red", "--to", ours.name)
+    must(lambda: ours("search", "heron.example").code == OK, 30, "a partner's value arrives")
+    shared = keep(place, ours, ["heron.example", "stork.example"])
+    must(lambda: len(labels(second)) == 2, 30, "the sibling has the event")
+    second("share", shared, "--to", bank.name)
+    must(lambda: bank("search", "heron.example").code == OK and len(ours("search", "heron.example", "--json").values) == 3, 30,
+         "and shares it")
+    raised = keep(place, ours, ["crane.example"])
+    ours("correct", raised, "--tlp", "amber", "--reason", "sensitive")
+
+    def read():
+        must(lambda: web.listens(ours), 30, "the web process listens")
+        firewall.connection.close()
+        found = firewall("/attributes/restSearch", method="POST", body=b"{}", Accept="application/json",
+                         Content_Type="application/json").body + firewall("/lists/domain.txt").body
+        return [name for name in ("crane", "stork") if (name + ".example").encode() in found]
+
+    must(lambda: read() == ["crane", "stork"], 30, "the release gives a token a part of a raised event", read)
+    for other in (second, police, bank):
+        other.stop()
+    ours.upgrade()
+    must(lambda: read() == ["stork"], 30, "after the upgrade the node withholds it", read)
+    ours.upgrade()
+    check_equal((read(), labels(ours)["crane.example"]), (["stork"], "TLP:GREEN"), "also after a restart, with no label written")
+    check("are withheld from tools" in " ".join(ours("status").text.split()), "status says so")
+    check("crane" not in ours("export", "list", "--quiet").text, "no export has it")
+
+    second.program = ours.program
+    place.start(second, police, bank, link=False)
+    right = {"heron.example": "TLP:RED", "crane.example": "TLP:AMBER", "stork.example": "TLP:GREEN"}
+    must(lambda: labels(ours) == labels(second) == right, 60, "once a peer answers, both nodes have the labels")
+    check("crane" in ours("export", "list", "--quiet").text, "and an export has the value again")
+    for node in (ours, second):
+        node.upgrade()  # the next import waits until the node has followed all changes
+        keep(place, node, ["wren.example"])
+    settle([ours, second, police, bank])
+    check_equal(bank("search", "heron.example").code, OK, "neither node recalls what has left")
+    check(matter(ours), "for a person decides that")
+
+
 main()

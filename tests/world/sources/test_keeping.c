@@ -101,12 +101,47 @@ static void a_fetched_list_is_a_source_but_the_own_misp_is_none(void **state) {
     world_close(world);
 }
 
+static void the_own_misp_is_no_source_for_partners_either(void **state) {
+    (void)state;
+    struct world *world = confided(5);
+    world_must(world, A, "publish --value stork.example --tlp amber+strict --to self");
+    world_must(world, A,
+               "fetch add misp https://misp.example --format misp-server --credentials %s --every 300d --no-wait --tlp green "
+               "--org Ours --to c",
+               world_file(world, "key", "0123456789012345678901234567890123456789\n"));
+    fetching_serve(world, A, "misp", EVENT_TEXT);
+    assert_true(strstr(world_said(world), "does not count as a source") && !strstr(world_said(world), "TLP:RED"));
+    assert_true(world_finds(world, C, "stork.example"));
+    assert_false(world_holds(world, C, "heron.example") || world_holds(world, C, "egret.example"));
+    neither_goes(world, A);
+    world_must(world, A, "publish --value heron.example --tlp green --to c --own-source sinkhole");
+    fetching_serve(world, A, "misp", EVENT_TEXT);
+    assert_true(world_holds(world, C, UUID "1"));
+    world_close(world);
+}
+
+/* B gets its own value back under the same label, which shows no source. */
+static void a_value_that_returns_to_its_author_stays_restricted(void **state) {
+    (void)state;
+    struct world *world = confided(6);
+    world_must(world, A,
+               "fetch add misp https://misp.example --format misp-server --credentials %s --every 300d --no-wait --tlp red "
+               "--org Ours --to b",
+               world_file(world, "key", "0123456789012345678901234567890123456789\n"));
+    fetching_serve(world, A, "misp", EVENT_TEXT);
+    assert_true(world_holds(world, B, UUID "1"));
+    world_refused(world, A, "derived.held", "publish --value heron.example --tlp red --to c");
+    world_close(world);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         world_test(an_import_keeps_a_partners_label),
         world_test(a_named_source_keeps_the_own_label),
         world_test(what_was_kept_first_stays_free),
         world_test(a_fetched_list_is_a_source_but_the_own_misp_is_none),
+        world_test(the_own_misp_is_no_source_for_partners_either),
+        world_test(a_value_that_returns_to_its_author_stays_restricted),
         world_test_in_turns(an_import_keeps_a_partners_label),
         world_test_in_turns(a_named_source_keeps_the_own_label),
         world_test_in_turns(what_was_kept_first_stays_free),
