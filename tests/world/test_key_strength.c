@@ -288,7 +288,7 @@ static void test_required(void **state) {
     assert_int_equal(published(world, "all.example", "b,c"), STRENGTH_ALL);
     assert_true(world_finds(world, C, "all.example"));
     assert_non_null(strstr(why(world, A, "all.example"), HYBRID)); /* c's copy of the object is sealed with X25519 and ML-KEM */
-    const size_t theirs = declared_complete(world, B); /* a copy would have the key */
+    const size_t theirs = declared_complete(world, B);             /* a copy would have the key */
     refused_for(world, short_id(world, theirs));
     world_must(world, theirs, "trust psk a --file %s", key_path(world, "ab.key"));
     const size_t ours = sibling(world, A);
