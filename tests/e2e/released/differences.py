@@ -43,6 +43,9 @@ STEPS: list[tuple[str, str, str]] = [
     # A tool gets a warning that does not say whether it is about a person only with personal-data.
     ("api/test_operations.py", 'Api(a, "soar", *ALL), Api(b, "soar", *ALL)',
      '(Api(each, "soar", *ALL, "--gets", "personal-data") for each in (a, b))'),
+    # A script waits until an added node is complete.
+    ("test_hook_files.py", "second.start()",
+     'second.start(); must(lambda: second("node", "complete", "--json").value["complete"], 90, "it is complete")'),
     # This asked for more than the manual promises: that no answer gains a member.
     ("api/described.py", 'schema["additionalProperties"] = False', "pass"),
 ]
