@@ -195,7 +195,8 @@ def later_node_of_the_last_release(place):
     asked = lambda path: tool("/api/v1" + path, Accept="application/json")
     must(lambda: b"new.example" in asked("/objects").body, 30, "its API gives what it has", lambda: asked("/objects"))
     absent = "/objects/" + indicator("absent.example")["id"]
-    check_equal([asked(path).status for path in ("/objects", "/publications", absent)], [203, 203, 503], "with 203, and 503 for what it has not")
+    check_equal([asked(path).status for path in ("/objects", "/publications", absent)], [203, 203, 503],
+                "with 203, and 503 for what it has not")
     check_equal(later("node", "complete", "--confirm").code, OK, "it is declared complete")
     check_equal((asked("/objects").status, asked(absent).status), (200, 404), "then with 200 and 404")
 
