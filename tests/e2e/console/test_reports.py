@@ -166,6 +166,21 @@ def from_a_list(page, node, police):
     check_equal(police("search", "parcel.example", "--json").values[0]["tlp"], "TLP:GREEN", "under the report's label")
 
 
+def attachments(page, place, police):
+    """The preview reads what is attached."""
+    page.go("Share")
+    page.click(police.name, ".recipients")
+    label(page, "TLP:GREEN")
+    picker = page.all("main input[type=file][multiple]")[0]
+    picker.send_keys(place.path("minutes.txt", "TLP:RED\nWe go in at dawn.\n"))
+    page.sees("TLP:RED stands in")
+    page.wrong()  # the refusal is in the browser's log
+    check(page.all(".sending button.main:disabled"), "a marked file cannot be sent")
+    picker.clear()
+    picker.send_keys(place.path("agenda.txt", "We meet at ten.\n"))
+    must(lambda: page.all(".sending:not([data-checking]) button.main:enabled"), 30, "a clean one can", page.text)
+
+
 @story
 def written_and_continued(place):
     """The form makes the demo's graph, and a new version of it."""
@@ -198,6 +213,7 @@ def written_and_continued(place):
         go_on(page, energy)
         from_a_list(page, node, police)
         check_equal(page.wrong(), [], "the browser has nothing to complain about")
+        attachments(page, place, police)
     finally:
         page.close()
     settle(nodes)
