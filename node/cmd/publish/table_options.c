@@ -88,6 +88,7 @@ void table_options_text(struct buf *out, const struct table *table) {
             buf_put_format(out, "; %u of the first %u cells fit", column->fitting, column->filled);
         if (column->filled == 0) buf_put_text(out, column->holder ? "; its members follow" : "; empty in the first rows");
         if (column->labelled) buf_put_text(out, "; its markings cover their rows");
+        if (column->seen) buf_put_text(out, "; it dates its rows");
         if (column->doubt) buf_put_format(out, ": %s", column->doubt);
         buf_put_text(out, "\n");
     }

@@ -93,7 +93,7 @@ def the_report_is_true(place):
     check_equal([comity("lint", nested, "--column", name + "=none").code
                  for name in ("attributes.false_positive", "attributes", "status within")], [OK] * 3,
                 "which works, as do those of earlier releases")
-    dated = place.path("d.csv", "domain,first_seen\na.example,2020-01-01\nb.example,2020-01-02\n")
+    dated = place.path("d.csv", "domain,listed\na.example,2020-01-01\nb.example,2020-01-02\n")
     check_equal([b"columns left out" in comity("lint", dated, *more).err for more in ([], ["--max-age", "30d"])], [True, False],
                 "a column that decides the age is not called left out")
 
