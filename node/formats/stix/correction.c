@@ -22,7 +22,8 @@ static const char *const KEPT[] = {
     "type", "spec_version", "id", "created", "created_by_ref", "object_marking_refs", "granular_markings", NULL};
 static const char *const SET[] = {"modified", REASON_KEY, TIME_KEY, FIELDS_KEY, EARLIER_KEY, NULL};
 /* What an object has from the MISP event or table in which it stands. */
-static const char *const SETTING[] = {"labels", "confidence", "object_marking_refs", MISP_EXTENSION, NULL};
+#define SETTING_KEYS "labels", "confidence", "object_marking_refs", MISP_EXTENSION
+static const char *const SETTING[] = {SETTING_KEYS, NULL};
 
 static bool among(const char *const *keys, struct bytes key) {
     while (*keys && !bytes_equal_text(key, *keys)) keys++;
@@ -314,10 +315,11 @@ bool correction_changed(struct bytes text, const char *field) {
     return jsonpick_has(text, FIELDS_KEY, field) || jsonpick_has(text, EARLIER_KEY, field);
 }
 
-/* Names the fields of SETTING that earlier corrections have changed, so that correction_carry keeps them too. */
+/* Of the fields that a corrected object takes from its source again, names those that earlier corrections have changed. */
 static void earlier_put(struct json_out *json, struct bytes before) {
+    static const char *const taken[] = {SETTING_KEYS, "description", NULL};
     bool any = false;
-    for (const char *const *field = SETTING; *field && correction_made_ms(before) != 0; field++) {
+    for (const char *const *field = taken; *field && correction_made_ms(before) != 0; field++) {
         if (!correction_changed(before, *field)) continue;
         if (!any) json_out_key(json, EARLIER_KEY);
         if (!any) json_out_array(json);

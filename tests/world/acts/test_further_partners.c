@@ -58,6 +58,24 @@ static void test_the_wrong_value_with_a_comment_undoes_no_correction(void **stat
     world_close(world);
 }
 
+/* Two nodes correct the row in turn, so that its wrong version is recalled, and cannot be compared with the table. */
+static void test_a_corrected_description_outlasts_a_further_correction(void **state) {
+    struct world *world = *state = world_open(2, 8);
+    const size_t second = world_join(world, "--from %s", world_dir(world, A));
+    world_start(world, second);
+    world_run(world, MINUTE);
+    publish(world, WITH_WORDS, "--tlp green --to b");
+    const struct talk_id value = talk_id_of(world, A, "kestrel.example");
+    world_must(world, A, "correct %s --set 'description=from a sinkhole' --reason 'names a source'", value.text);
+    world_run(world, MINUTE);
+    world_must(world, second, "correct %s " TO_RIGHT, value.text);
+    world_run(world, MINUTE);
+    publish(world, WITH_WORDS, "--tlp green --to b");
+    talk_has(at(world, B, value), "from a sinkhole");
+    talk_has(world_said(world), "kestrels.example");
+    world_close(world);
+}
+
 static void test_a_further_partner_gets_the_corrected_value(void **state) {
     struct world *world = *state = world_open(3, 3);
     publish(world, VALUE "other.example\n", "--tlp green --to b");
@@ -148,6 +166,7 @@ int main(int count, char **words) {
     const struct CMUnitTest tests[] = {
         world_test(test_an_objection_under_the_earlier_label_is_answered),
         world_test(test_the_wrong_value_with_a_comment_undoes_no_correction),
+        world_test(test_a_corrected_description_outlasts_a_further_correction),
         world_test(test_a_further_partner_gets_the_corrected_value),
         world_test(test_each_partner_gets_its_own_version_corrected),
         world_test(test_a_correction_counts_as_sent_in_each_form),

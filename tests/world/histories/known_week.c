@@ -14,6 +14,8 @@ const struct known week_histories[] = {
     {"a corrected row takes a stricter label, also if its wrong version was recalled",
      "issue a1 green b table; amend a1 o0 table; amend a1 o1 table; amend a2 o1 table; issue a1 amber b table; "
      "edit a1 o0 table", CURED},
+    {"a row whose value was corrected at two nodes takes its table's later description",
+     "issue a1 amber bcd table; amend a1 o1 table; amend a2 o1 table; edit a1 o1 table", CURED},
     {"the values that stay in a list can be proved, also by a replacement that has one which left",
      "issue a1 amber b list; toggle a1 o1 list; ask b1 o0 c list; attend a1; retract a1 o2 list; ask b1 o3 d list; "
      "attend a2", CURED},

@@ -33,7 +33,7 @@ struct week_entry {
     char id[48];           /* empty until a node has shown it */
     struct wording stands; /* the version that counts, or counted last */
     bool recalled;
-    bool barred; /* a row that was recalled, also as the wrong version of a correction: no change of it counts any more */
+    bool barred; /* a row that was recalled, also as the wrong version of a correction: no change brings it back */
     unsigned fixes;
     unsigned must;   /* agencies that show that version */
     unsigned may;    /* others that may show some version */

@@ -141,8 +141,9 @@ bool step_ask(struct run *run, const struct step *step) {
     return entry != NULL;
 }
 
-/* Call after a `permission grant --json` that has succeeded. */
+/* Call after a `permission grant --json` that has succeeded. One for a whole event does not say which entries it covers. */
 static void grant_use(struct run *run, const char *command) {
+    if (strstr(command, "--whole")) return;
     const char *grantee = strstr(world_said(run->world), "\"agency\":\""),
                *reader = strstr(world_said(run->world), "\"reader\":\"");
     assert(grantee && reader);

@@ -79,7 +79,8 @@ static void entry_end(struct week_entry *entry, unsigned stays) {
    that takes something back ends the older ones at the readers that it leaves out, unless it is a row. */
 static void entry_publish(struct week_entry *entry, unsigned kind, const struct week_source *source, unsigned readers) {
     const struct wording before = entry->stands;
-    const bool edited = entry->edit != before.edit && !entry->barred, retitled = source->title != before.title;
+    const bool edited = entry->edit != before.edit && (before.exists || !entry->barred);
+    const bool retitled = source->title != before.title;
     if (entry->absent) entry_end(entry, entry->passed); /* a share of a value that has left its list ends with its recall */
     if (entry->absent || ((entry->recalled || entry->barred) && !before.exists && !edited)) return;
     entry->recalled = false;
