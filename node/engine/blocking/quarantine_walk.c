@@ -93,7 +93,11 @@ void quarantine_walk_pump(struct engine *engine, uint64_t now_ms) {
     struct quarantine_walk *walk = &quarantine_of(engine)->walk;
     struct object_view view;
     lists_look(engine);
-    if ((!walk->volumes && !walk->flags) || now_ms < walk->due_ms) return;
+    if (!walk->volumes && !walk->flags) return;
+    if (now_ms < walk->due_ms) {
+        engine_wake_at(engine, walk->due_ms);
+        return;
+    }
     struct walk step = {
         .engine = engine, .depth = WALK_STORED, .after = walk->at, .before = walk->end + 1, .bytes_max = STEP_BYTES};
     while (walk_next(&step, &view)) {
