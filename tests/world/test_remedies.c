@@ -93,6 +93,8 @@ static const struct {
      "other words for a user who may not see all; the matter and its command are tried under the id without the last word"},
     {" findings.shunned findings.unjoined findings.several findings.disowned ", "notify/test_findings.c and test_hosts.c try them"},
     {" sibling.unapplied.access sibling.unapplied.file sibling.unapplied.record ", "siblings/test_unapplied.c tries them"},
+    {" sibling.unapplied.policy-invalid sibling.unapplied.policy-unread sibling.unapplied.policy-unwritten ",
+     "siblings/test_unapplied.c tries them"},
     {" delivery.unreadable ", "it takes a partner that seals wrongly"},
     {" hold.earlier theft.passed-on ", "it takes a store or a node of an earlier release"},
     {" hold.failed oneway.damage ", "it takes a disk that fails at one moment; no story has one yet"},

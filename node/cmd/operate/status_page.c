@@ -313,7 +313,8 @@ static void mesh_show(struct page *page) {
     buf_put_format(page->out, "%-12s to %zu of %zu other nodes", "links", logs->linked, logs->others);
     if (logs->behind + logs->missing > 0)
         buf_put_format(page->out, "; %s entries and %s payloads have yet to arrive", behind, missing);
-    else if (matter_open(page, "problem-unapplied-file") || matter_open(page, "problem-unapplied-record"))
+    else if (matter_open(page, "problem-unapplied-file") || matter_open(page, "problem-unapplied-record") ||
+             matter_open(page, "problem-unapplied-policy"))
         buf_put_text(page->out, "; a change from another node of this agency is not applied here");
     else if (logs->linked > 0)
         buf_put_text(page->out, "; this node is up to date");

@@ -5,6 +5,7 @@
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/siblings/unapplied.h"
 #include "node/engine/tools/fetcher.h"
 
 #include <string.h>
@@ -24,7 +25,7 @@ static void row_put(void *context, const struct matter *matter) {
 
 static void policy_warn(const struct engine *engine, const struct matter_visitor *visitor) {
     struct matter matter = {0};
-    if (!ledger_policy_changed(engine)) return;
+    if (!ledger_policy_changed(engine) || unapplied_of(engine)->policy != POLICY_APPLIED) return;
     matter_id(&matter, MATTER_PROBLEM, "policy-changed");
     matter_cause(&matter, "policy.changed", "policy.yaml has changed, and this node still uses the previous contents");
     matter_command(&matter, "comity reload");

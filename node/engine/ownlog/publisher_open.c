@@ -45,7 +45,7 @@ bool publisher_open(const struct engine *engine, const char **why) {
 
 bool publisher_discloses(const struct engine *engine, const char **why) {
     if (!publisher_open(engine, why)) return false;
-    *why = engine->unbriefed ? PUBLISHER_UNBRIEFED : barred_of(engine)->sending ? BARRED_SENDING : NULL;
+    *why = engine->unbriefed ? PUBLISHER_UNBRIEFED : barred_sending(engine);
     return !*why;
 }
 

@@ -23,6 +23,11 @@ void barred_lines_drop(const struct engine *engine, enum access_file file, struc
     text->size = kept;
 }
 
+const char *barred_sending(const struct engine *engine) {
+    if (barred_of(engine)->access) return "this node has no room for a change of access from another node of this agency";
+    return barred_of(engine)->policy ? "this node cannot apply the policy of another node of this agency" : NULL;
+}
+
 void barred_free(struct engine *engine) {
     for (size_t file = 0; file < ACCESS_FILE_END; file++) buf_free(&barred_of(engine)->keys[file]);
 }

@@ -42,7 +42,7 @@ bool outbox_takes(const struct engine *engine) {
     if (publisher_barred(engine)) return false;
     /* Queue after any waiting records, to keep a client's publications in order. */
     return gossip_own_ready(engine->gossip) != GOSSIP_OWN_READY || engine->signing_away || engine->unbriefed ||
-           barred_of(engine)->sending || outbox_of(engine)->first < outbox_of(engine)->next;
+           barred_sending(engine) || outbox_of(engine)->first < outbox_of(engine)->next;
 }
 
 bool outbox_awaits(struct engine *engine, uint64_t end) { return outbox_of(engine)->first < end && outbox_flows(engine); }

@@ -6,6 +6,7 @@
    of the file that this node last sent or accepted. */
 #include "node/access/access_files.h"
 #include "node/base/dir.h"
+#include "node/engine/exchange/exchange.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/policy/edited_policy.h"
 #include "node/engine/policy/policy_file.h"
@@ -15,6 +16,7 @@
 #include "node/engine/siblings/shared_access.h"
 #include "node/engine/policy/agreements.h"
 #include "node/engine/siblings/two_persons.h"
+#include "node/engine/siblings/unapplied.h"
 
 #include <string.h>
 
@@ -74,48 +76,32 @@ static bool is_valid(struct bytes file) {
     return valid;
 }
 
-static void heard(struct engine *engine, const struct access_line *line) {
+static enum policy_fate heard(struct engine *engine, const struct access_line *line, enum err *why) {
     uint8_t here[HASH_BYTES], there[HASH_BYTES];
     struct told_policy told;
     struct buf file = {0};
-    if (!told_read(&told, line->text)) return;
-    /* Do not copy an invalid policy file: the node could not start with it, nor compare the next change with it. */
-    if (!is_valid(told.file)) {
-        engine_notice(engine, "another node of this agency sent a " DIR_POLICY " that is not valid here, so it was not copied: "
-                              "run `comity policy check` there, and compare the releases");
-        return;
-    }
+    if (!told_read(&told, line->text)) return POLICY_APPLIED;
     two_persons_adopt(engine, told.file, false);
-    enum err err = dir_read(&file, engine->settings.dir, DIR_POLICY, FILE_BYTES);
+    *why = policy_here(&file, engine);
     file_hash(here, bytes_of_buf(&file));
     file_hash(there, told.file);
-    bool fresh = err == ERR_NOT_FOUND && agreements_of(engine)->awaited;
+    const bool fresh = file.size == 0 && agreements_of(engine)->awaited, same = memcmp(here, there, HASH_BYTES) == 0;
     buf_free(&file);
-    /* Do not treat an unreadable local policy file as missing, because a missing file may be replaced by the sibling node's
-       file. */
-    if (err != OK && err != ERR_NOT_FOUND) {
-        engine_notice(engine,
-                      DIR_POLICY " was changed at another node of this agency, and the file here cannot be read for comparison "
-                                 "(%s): compare them by hand",
-                      err_text(err));
-        return;
-    }
-    const bool same = memcmp(here, there, HASH_BYTES) == 0;
-    if (same && !ledger_policy_changed(engine)) return;
+    if (*why != OK) return POLICY_UNCOMPARED;
+    if (same && !ledger_policy_changed(engine) && unapplied_of(engine)->policy == POLICY_APPLIED) return POLICY_APPLIED;
     if (!same && !fresh && !replaces(&told, here)) {
         engine_notice(engine,
                       DIR_POLICY " was changed at another node of this agency and differs from the file here: compare them");
-        return;
+        return POLICY_APPLIED;
     }
-    err = same ? OK : file_replace(engine, told.file);
-    if (err != OK) {
-        engine_notice(engine, "the " DIR_POLICY " of another node of this agency cannot be written here: %s", err_text(err));
-        return;
-    }
-    here_put(engine, there);
+    /* The node could not start with an invalid file, nor compare the next change with it. */
+    if (!is_valid(told.file)) return POLICY_INVALID;
+    *why = same ? OK : file_replace(engine, told.file);
+    if (*why == OK) here_put(engine, there);
     edited_policy_of(engine)->arrived = true;
     edited_policy_of(engine)->looked_ms = 0;
     engine_wake_at(engine, 0);
+    return *why == OK ? POLICY_APPLIED : POLICY_UNWRITTEN;
 }
 
 static void file_tell(struct engine *engine, struct bytes file) {
@@ -157,4 +143,27 @@ enum err policy_impose(struct engine *engine, struct bytes file) {
     return err;
 }
 
-void policy_hear(struct engine *engine) { access_do(engine, ACCESS_POLICY, heard); }
+static bool due_find(const struct engine *engine, struct access_line *out) {
+    return access_said(engine, ACCESS_POLICY, bytes_of_text(DIR_POLICY), out) && out->due;
+}
+
+static void applied(struct engine *, const struct access_line *) {}
+
+/* The entry stays due until it is applied, so the next start tries again too. */
+void policy_hear(struct engine *engine) {
+    struct access_line line;
+    enum err why = OK;
+    const bool due = due_find(engine, &line);
+    const enum policy_fate fate = due ? heard(engine, &line, &why) : POLICY_APPLIED;
+    unapplied_policy_note(engine, fate, why);
+    if (!due || fate != POLICY_APPLIED) return;
+    exchanges_of(engine)->access_waits = true;
+    access_do(engine, ACCESS_POLICY, applied);
+}
+
+bool policy_unwritten(const struct engine *engine, struct buf *out) {
+    struct access_line line;
+    if (unapplied_of(engine)->policy != POLICY_UNWRITTEN || !due_find(engine, &line)) return false;
+    buf_put(out, policy_entry_file(line.text));
+    return true;
+}

@@ -9,7 +9,9 @@
 
 #define LOCKED_MS 5000 /* a command holds the lock on the access files for a moment */
 
-static bool is_behind(const struct unapplied *state) { return state->file_err != OK || state->record_err != OK; }
+static bool is_behind(const struct unapplied *state) {
+    return state->file_err != OK || state->record_err != OK || state->policy != POLICY_APPLIED;
+}
 
 static void trouble_begin(struct engine *engine) {
     struct unapplied *state = unapplied_of(engine);
@@ -53,6 +55,38 @@ unsigned unapplied_files_note(struct engine *engine, enum err err) {
     return changed;
 }
 
+/* --- the policy --- */
+
+void unapplied_policy_note(struct engine *engine, enum policy_fate fate, enum err err) {
+    struct unapplied *state = unapplied_of(engine);
+    if (fate != POLICY_APPLIED) trouble_begin(engine);
+    if (fate != state->policy) engine_wake_at(engine, 0);
+    state->policy = fate;
+    state->policy_err = err;
+    barred_of(engine)->policy = fate == POLICY_UNCOMPARED || fate == POLICY_INVALID;
+}
+
+static void policy_matter(const struct unapplied *state, const struct matter_visitor *visitor) {
+    struct matter matter = {.source = secrecy_of_agency(), .urgent = true, .since_ms = state->since_ms};
+    if (state->policy == POLICY_APPLIED) return;
+    matter_id(&matter, MATTER_PROBLEM, "unapplied-policy");
+    if (state->policy == POLICY_UNWRITTEN)
+        matter_cause(&matter, "sibling.unapplied.policy-unwritten",
+                     "the policy of another node of this agency is in force here, but cannot be written to policy.yaml (%s)",
+                     err_text(state->policy_err));
+    else if (state->policy == POLICY_UNCOMPARED)
+        matter_cause(&matter, "sibling.unapplied.policy-unread",
+                     "the policy was changed at another node of this agency, and policy.yaml cannot be read for comparison here "
+                     "(%s). This node sends no objects until it can",
+                     err_text(state->policy_err));
+    else
+        matter_cause(&matter, "sibling.unapplied.policy-invalid",
+                     "the policy of another node of this agency is not valid here, so this node sends no objects. Upgrade this "
+                     "node, or change policy.yaml at either node and reload it");
+    matter_command(&matter, "comity check-config");
+    visitor->visit(visitor->context, &matter);
+}
+
 /* --- records --- */
 
 /* Any other error is the record's own: it is malformed, or is of a later release. */
@@ -65,14 +99,14 @@ void unapplied_record_note(struct engine *engine, struct bytes record, const str
     if (!is_ours(err)) return;
     trouble_begin(engine);
     const bool guards = common_record_guards(record);
-    if (state->record.size == 0 || (guards && !barred_of(engine)->sending)) {
+    if (state->record.size == 0 || (guards && !barred_of(engine)->access)) {
         buf_clear(&state->record);
         buf_put(&state->record, record);
         state->origin = *origin;
         state->record_err = err;
     }
     state->asked = false;
-    barred_of(engine)->sending |= guards;
+    barred_of(engine)->access |= guards;
     if (err == ERR_MEMORY || state->record.failed) engine_fail(engine, "out of memory for a change from another node");
 }
 
@@ -90,7 +124,7 @@ static void record_retry(struct engine *engine) {
     struct unapplied *state = unapplied_of(engine);
     if (state->asked) {
         state->record_err = OK;
-        state->asked = barred_of(engine)->sending = false;
+        state->asked = barred_of(engine)->access = false;
     } else if (record_taken(engine)) {
         buf_free(&state->record);
         state->asked = true;
@@ -104,7 +138,7 @@ enum err unapplied_load(struct engine *engine) {
     if (!access_is_full(engine)) return OK;
     trouble_begin(engine);
     unapplied_of(engine)->record_err = ERR_FULL;
-    barred_of(engine)->sending = true;
+    barred_of(engine)->access = true;
     return OK;
 }
 
@@ -117,6 +151,7 @@ void unapplied_work(struct engine *engine) {
         state->retry_ms = engine_monotonic_ms(engine) + MINUTE_MS;
         if (state->file_err != OK) access_changed(engine);
         if (state->record_err != OK) record_retry(engine);
+        if (state->policy != POLICY_APPLIED) policy_hear(engine);
         engine_wake_at(engine, 0);
     }
     engine_wake_at(engine, state->retry_ms);
@@ -134,9 +169,10 @@ void unapplied_matters(struct engine *engine, const struct matter_visitor *visit
         matter_command(&file, "comity check-config");
         visitor->visit(visitor->context, &file);
     }
+    policy_matter(state, visitor);
     if (state->record_err == OK) return;
     matter_id(&record, MATTER_PROBLEM, "unapplied-record");
-    record.urgent = barred_of(engine)->sending;
+    record.urgent = barred_of(engine)->access;
     if (record.urgent)
         matter_cause(&record, "sibling.unapplied.access",
                      "a change of access from another node of this agency cannot be stored (%s), so this node sends no objects. "

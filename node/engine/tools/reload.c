@@ -13,6 +13,7 @@
 #include "node/engine/siblings/origins.h"
 #include "node/engine/siblings/shared_access.h"
 #include "node/engine/siblings/two_persons.h"
+#include "node/engine/siblings/unapplied.h"
 #include "node/engine/sources/sources.h"
 #include "node/engine/trust/introductions.h"
 #include "node/formats/yaml/yaml_table.h"
@@ -35,7 +36,11 @@ static void reading_free(struct reading *reading) {
 
 static enum err reading_make(struct reading *out, const struct engine *engine, char message[static POLICY_FILE_ERROR_MAX]) {
     *out = (struct reading){.settings = calloc(1, sizeof *out->settings)};
-    enum err err = out->settings ? dir_read(&out->text, engine->settings.dir, DIR_POLICY, YAML_TREE_BYTES_MAX) : ERR_MEMORY;
+    enum err err = ERR_MEMORY;
+    if (out->settings && policy_unwritten(engine, &out->text))
+        err = out->text.failed ? ERR_MEMORY : out->text.size > 0 ? OK : ERR_NOT_FOUND;
+    else if (out->settings)
+        err = dir_read(&out->text, engine->settings.dir, DIR_POLICY, YAML_TREE_BYTES_MAX);
     (void)snprintf(message, POLICY_FILE_ERROR_MAX, DIR_POLICY ": %s", err_text(err));
     if (err == OK) return policy_file_parse(out->settings, bytes_of_buf(&out->text), DIR_POLICY, message);
     if (err != ERR_NOT_FOUND) return err;

@@ -16,6 +16,7 @@
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
+#include <unistd.h>
 
 #include <cmocka.h>
 
@@ -108,6 +109,79 @@ static void test_a_suspension_without_room_stops_the_sending(void **state) {
     world_close(world);
 }
 
+static void policy_set(struct world *world, size_t node, const char *text) {
+    assert_int_equal(dir_write(world_dir(world, node), DIR_POLICY, bytes_of_text(text), 0600), OK);
+    world_must(world, node, "reload");
+    world_run(world, SETTLE);
+}
+
+#define GREEN_ONLY "version: 1\nexits:\n  local: {label_max: TLP:GREEN}\n"
+
+static void test_an_unwritten_policy_is_in_force(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 5);
+    const size_t second = police_sibling(world, A);
+    struct buf file = {0};
+    world_publish(world, B, "inner.example", "amber", "a");
+    world_run(world, SETTLE);
+    assert_true(world_finds(world, second, "inner.example"));
+    dir_delegate(world_dir(world, second), disk_full);
+    policy_set(world, A, GREEN_ONLY);
+    assert_false(world_finds(world, second, "inner.example"));
+    (void)world_ask(world, second, "status");
+    assert_true(strstr(world_said(world), "cannot be written to policy.yaml") && !strstr(world_said(world), "up to date"));
+    assert_silent(world, second, "matter list --json", "policy-changed");
+    (void)world_ask(world, second, "reload"); /* its allowlist cannot be written either */
+    assert_false(world_finds(world, second, "inner.example"));
+    world_crash(world, second);
+    world_start(world, second);
+    assert_false(world_finds(world, second, "inner.example"));
+    dir_delegate(NULL, NULL);
+    world_run(world, 2 * MINUTE);
+    assert_silent(world, second, "matter list --json", "policy");
+    assert_int_equal(dir_read(&file, world_dir(world, second), DIR_POLICY, 4096), OK);
+    assert_true(bytes_equal_text(bytes_of_buf(&file), GREEN_ONLY) && !world_finds(world, A, "inner.example"));
+    buf_free(&file);
+    world_close(world);
+}
+
+static void test_a_policy_that_cannot_be_compared_stops_the_sending(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 6);
+    const size_t second = police_sibling(world, A);
+    char path[DIR_PATH_MAX];
+    assert_int_equal(dir_path(path, world_dir(world, second), DIR_POLICY), OK);
+    assert_int_equal(symlink(DIR_POLICY, path), 0); /* a loop, which root cannot read either */
+    policy_set(world, A, "version: 1\nmin_sources: 2\n");
+    world_publish(world, second, "late.example", "amber", "b");
+    world_run(world, 2 * MINUTE);
+    assert_false(world_finds(world, B, "late.example"));
+    assert_says(world, second, "matter list", "cannot be read for comparison");
+    assert_int_equal(unlink(path), 0);
+    world_run(world, 2 * MINUTE);
+    assert_true(world_finds(world, B, "late.example"));
+    assert_says(world, second, "policy show", "min_sources: 2");
+    world_close(world);
+}
+
+/* The first node stands for one of a later release. */
+static void test_a_policy_that_is_not_understood_stops_the_sending(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 7);
+    const size_t second = police_sibling(world, A);
+    policy_set(world, A, "version: 1\nmin_sources: 2\n");
+    assert_int_equal(policy_impose(world->nodes[A].engine, bytes_of_text("version: 1\nunheard_of: yes\n")), OK);
+    world_run(world, SETTLE);
+    world_publish(world, second, "late.example", "amber", "b");
+    world_run(world, 2 * MINUTE);
+    assert_false(world_finds(world, B, "late.example"));
+    assert_says(world, second, "matter list", "is not valid here");
+    policy_set(world, second, "version: 1\nmin_sources: 3\n");
+    assert_silent(world, second, "matter list --json", "unapplied");
+    assert_true(world_finds(world, B, "late.example"));
+    world_close(world);
+}
+
 static void test_history_makes_room_for_access(void **state) {
     (void)state;
     struct world *world = world_open(1, 4);
@@ -142,6 +216,9 @@ int main(void) {
     const struct CMUnitTest tests[] = {world_test(test_an_unwritten_restriction_shuts_its_token_and_user_out),
                                        world_test(test_a_stuck_command_keeps_no_removed_token_alive),
                                        world_test(test_a_suspension_without_room_stops_the_sending),
+                                       world_test(test_an_unwritten_policy_is_in_force),
+                                       world_test(test_a_policy_that_cannot_be_compared_stops_the_sending),
+                                       world_test(test_a_policy_that_is_not_understood_stops_the_sending),
                                        world_test(test_history_makes_room_for_access)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
