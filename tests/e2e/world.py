@@ -8,8 +8,12 @@ own.
 All that lib offers works as ever: nodes are asked by the program's commands, and `must` lets the nodes' time pass instead of the
 story's. There is no relay (`node.cut(other)` and `node.heal(other)` do it), no process id, and no web, live or hook process.
 COMITY_REAL=1 runs such stories with real ones.
+
+`@in_turns`, in the place of `@virtual`, tells the story once more. The first agency of its mesh then has a second node, which gets
+every second act. WORLD_TURNS=1 or 2 runs any virtual story so, and says which act is the first to go there.
 """
 import functools
+import itertools
 import os
 import socket
 import struct
@@ -22,16 +26,20 @@ import lib
 STEP_MS = 100
 PATIENCE = 4  # times longer than a story says may pass: it costs next to nothing
 MEMORY = "/dev/shm"
+ACTS = {"publish", "correct", "recall", "share", "tag", "constituent", "comment", "sighting", "ledger"}
+TURN_MS = 5000  # a person needs that long to go to the other node
 _now = []  # the world of the story that is told
 
 
-def virtual(function):
+def virtual(function, first_turn=int(os.environ.get("WORLD_TURNS", 0))):
     @functools.wraps(function)
     def told(place):
         os.rmdir(place.dir)
         place.dir = tempfile.mkdtemp(prefix="ce2e-", dir=MEMORY if os.access(MEMORY, os.W_OK) else None)
         world, real = World(place.dir), lib.wait_until
         place.node = lambda name, **more: Node(place, world, name, **more)
+        if first_turn:
+            place.mesh = functools.partial(_mesh_in_turns, place, first_turn)
         _now.append(world)
         lib.wait_until = world.wait_until
         try:
@@ -44,6 +52,25 @@ def virtual(function):
             for node in place.nodes:
                 node.process = None
     return function if os.environ.get("COMITY_REAL") == "1" else told
+
+
+def in_turns(function):
+    @functools.wraps(function)
+    def again(place):
+        virtual(function, 2)(place)
+    again.__name__ += "_in_turns"
+    lib.story(again)
+    return virtual(function)
+
+
+def _mesh_in_turns(place, first_turn, *names):
+    nodes = lib.Place.mesh(place, *names)
+    sibling = place.node(names[0] + ".second", init=False)
+    result = sibling("node", "add", "--from", nodes[0].dir, "--listen", "tcp://127.0.0.1:%d" % sibling.port, "--no-passphrase")
+    assert result.code == lib.OK, result
+    sibling.start().caught_up().world.run(60000)
+    nodes[0].turns = itertools.cycle([sibling, nodes[0]] if first_turn == 1 else [nodes[0], sibling])
+    return nodes
 
 
 def now():
@@ -105,15 +132,21 @@ class Node(lib.Node):
 
     def __init__(self, place, world, name, relayed=True, init=True):
         del relayed  # lines are cut in the world itself
-        self.world = world
+        self.world, self.turns = world, None
         super().__init__(place, name, relayed=False, init=init)
 
     def __call__(self, *words, input=None, seconds=0, env=None, program=None):
         del seconds, program
         if env:
             raise RuntimeError("in a world commands have no environment of their own")
-        words = [str(word) for word in words] + ["--dir", self.dir]
-        return lib.Result(words, *self.world.ask("comity", *words, input=input or b""))
+        node = next(self.turns) if self.turns and words[0] in ACTS else self
+        words = [str(word) for word in words] + ["--dir", node.dir]
+        if node is not self:
+            self.world.run(TURN_MS)
+        result = lib.Result(words, *self.world.ask("comity", *words, input=input or b""))
+        if node is not self:
+            self.world.run(TURN_MS)
+        return result
 
     def spawn(self):
         if self.env or self.program != lib.COMITY:

@@ -13,7 +13,7 @@ sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."
 from lib import OK, REFUSED, ROOT, check, check_equal, indicator, main, must, settle, short, skip, story  # noqa: E402
 from misp.subscriber import folder_reader  # noqa: E402
 from web import Web, token, web_mesh  # noqa: E402
-from world import now, virtual  # noqa: E402
+from world import in_turns, now, virtual  # noqa: E402
 
 DAY = 86400
 DATA = os.path.join(os.environ.get("COMITY_SHARED", os.path.join(ROOT, "../shared")), "data/misp")
@@ -93,7 +93,7 @@ def incident():
 
 
 @story
-@virtual
+@in_turns
 def whole(place):
     """All of an event comes back; a tool that reads TLP:GREEN sees nothing that MISP keeps from it; each ending takes its parts."""
     a, b = place.mesh("agency.a", "agency.b")
@@ -320,7 +320,7 @@ def later(place):
 
 
 @story
-@virtual
+@in_turns
 def followed(place):
     """What a later state of a shared event takes back ends at the partner."""
     a, b = place.mesh("agency.a", "agency.b")

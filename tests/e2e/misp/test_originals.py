@@ -9,7 +9,7 @@ import uuid
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
 from lib import OK, REFUSED, check, check_equal, indicator, main, must, settle, story  # noqa: E402
-from world import now, virtual  # noqa: E402
+from world import in_turns, now, virtual  # noqa: E402
 
 
 def named(name):
@@ -54,7 +54,7 @@ def types(nodes):
 
 
 @story
-@virtual
+@in_turns
 def raised(place):
     """A head's stricter label covers every part, takes the copies back, and outlasts the event's next state."""
     a, b = nodes = place.mesh("agency.a", "agency.b")
@@ -81,7 +81,7 @@ def raised(place):
 
 
 @story
-@virtual
+@in_turns
 def closed(place):
     """That its title was corrected here does not keep an event open which MISP has closed since."""
     a, b = nodes = place.mesh("agency.a", "agency.b")
