@@ -11,6 +11,7 @@
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/notify/notifications.h"
 #include "node/engine/publications/whole_recall.h"
+#include "node/engine/publish/rechecks.h"
 #include "node/engine/recall/ends/ending.h"
 #include "node/engine/recall/recalls.h"
 #include "node/engine/recall/receipts/receipts.h"
@@ -34,6 +35,7 @@ static const struct memory_kind fact_kinds[] = {
     {FACT_SOURCE_ENDED, traces_learned},
     {FACT_LIST, list_facts_learned},
     {FACT_LIST_BLOCK, list_facts_learned},
+    {FACT_EVENT, rechecks_learned},
     {FACT_STANDING_HOLD, standing_holds_learned},
     {FACT_PUBLICATION, register_learned},
     {FACT_PUBLICATION_PARTS, register_learned},

@@ -24,6 +24,7 @@
 #include "node/engine/publications/whole_recall.h"
 #include "node/engine/publish/held_posts.h"
 #include "node/engine/publish/publishing.h"
+#include "node/engine/publish/rechecks.h"
 #include "node/engine/query/arrival.h"
 #include "node/engine/query/blocklist_ask.h"
 #include "node/engine/query/fetch.h"
@@ -43,6 +44,7 @@
 
 const struct module modules_service[] = {
     {.name = "publications", .load = event_import, CLIENT(publishing), .left = publish_left},
+    {.name = "rechecks of events", STATE(rechecks), .work = rechecks_work},
     {.name = "register of publications",
      STATE(registry),
      .free = register_free,

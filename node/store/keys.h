@@ -149,6 +149,8 @@ ROW_KIND(ROW_LOST_EPOCHS_ASK, "lost-ask/", PER_NODE) /* per node id: that node's
 ROW_KIND(ROW_OUTBOX, "secret/outbox/", PER_NUMBER)
 /* per keyed hash of a MISP event's UUID: the attributes that it had when this node published it last */
 ROW_KIND(ROW_EVENT_PUBLISHED, "secret/~event-published/", PER_NUMBER)
+/* per keyed hash of a MISP event's UUID: the state that this node was sent last, until no sibling can have anything older */
+ROW_KIND(ROW_EVENT_SENT, "secret/event-sent/", PER_NUMBER)
 /* per serial number: a kept object that has changed or ended, and whose parts and copies have yet to follow */
 ROW_KIND(ROW_KEPT_CHANGE, "secret/kept-change/", PER_NUMBER)
 /* per serial number: a statement that is not yet in a block */

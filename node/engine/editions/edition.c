@@ -10,6 +10,7 @@
 #include "node/engine/publish/publishing.h"
 #include "node/engine/publish/relayed.h"
 #include "node/engine/recall/ends/ending.h"
+#include "node/engine/recall/ends/left.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/derived.h"
@@ -156,12 +157,13 @@ static bool is_shared(struct engine *engine, struct list_id list, struct object_
     return shared;
 }
 
-/* The object ends. If another publication has it under the same id, this list's item is recalled alone. `cursor` is 0 for an item
+/* The object ends. If another publication has it under the same id, only this list's items do. `cursor` is 0 for an item
    in the outbox, which needs its end as well: a backup may have it. False: it is in the edition. */
 static bool object_leave(struct engine *engine, struct edition *edition, struct store_batch *batch, struct object_name name,
                          uint64_t cursor) {
     const struct ending_reason reason = {.text = recall_ground_text(GROUND_LEFT_LIST)};
     const uint64_t mark = inflight_mark_of(&edition->seen, name.id);
+    uint8_t of_list[AGENCY_ID_BYTES];
     if (inflight_has(&edition->seen, mark)) return false;
     const bool first = inflight_add(&edition->gone, mark);
     if (cursor == 0 && !first) return true; /* each edition that waits has it */
@@ -171,8 +173,9 @@ static bool object_leave(struct engine *engine, struct edition *edition, struct 
     const bool shared = is_shared(engine, edition->list, name, &end.at_ms);
     edition->shared += shared && first;
     if (edition->lint && first && !shared && cursor != 0) rehearsal_ends(engine, edition->client, name.id);
-    if (batch && shared && cursor != 0) ending_one(engine, batch, name, cursor, RECALL_BY_AUTHOR, reason);
-    if (batch && !shared) ending_put(engine, batch, name, &end, reason);
+    if (shared) end.kind = END_DROPPED;
+    if (shared && left_author(of_list, edition->list)) name.author = of_list;
+    if (batch) ending_put(engine, batch, name, &end, reason);
     return true;
 }
 

@@ -2,6 +2,7 @@
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/runtime/rows.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/ownlog/node_levels.h"
 #include "node/engine/ownlog/novelty.h"
 #include "node/engine/owed/owed.h"
 #include "node/engine/runtime/records.h"
@@ -13,7 +14,7 @@
 /* Checks whether an object was published before, and which agencies have it.
 
    A MISP event gives all its objects a new date with each change, so only the stored objects show which of them are unchanged. For
-   those the items of the agency's other nodes count too. Of an edition they only show which of this node's own are outdated. */
+   those, and for the values of an edition, the items of the agency's other nodes count too. */
 
 #define FETCH_MS   (3600ull * 1000) /* the time that a reader needs for what it has missed */
 #define NODE_SHIFT 56               /* the number of another node's block has 1 + the index of that node here */
@@ -113,13 +114,22 @@ static uint64_t block_of(const struct engine *engine, const struct page_head *he
     return node ? (uint64_t)(node - own->nodes + 1) << NODE_SHIFT | head->seq : 0;
 }
 
+/* A value of an edition has to be renewed, and a node of level 0 takes that only from the node that sent it. */
+static bool all_have_level(const struct engine *engine, const struct audience *audience) {
+    for (size_t i = 0; i < audience->count; i++)
+        if (memcmp(audience->readers[i].node_id, engine->node_id, NODE_ID_BYTES) != 0 &&
+            !node_has_level(engine, audience->readers[i].node_id))
+            return false;
+    return true;
+}
+
 /* Can a sibling's item stand for the same one of this node? Not if that node is gone, for its readers may never have fetched it.
    Nor if a later version was stored here first, because the two nodes did not hear each other. Reads pages. */
 static bool sibling_serves(struct engine *engine, const struct comparing *comparing, uint64_t block, uint64_t modified_ms) {
     struct page_head head;
     struct item held;
     struct bytes encoded;
-    if (!(comparing->flags & CONTROL_ITEM_CONVERTED)) return false;
+    if (is_edition(comparing) && !all_have_level(engine, &comparing->publication->audience)) return false;
     if (gossip_agency(engine->gossip, 0)->nodes[(block >> NODE_SHIFT) - 1].revoked) return false;
     for (size_t i = 0; i < comparing->left; i++)
         if (store_item(engine->store, publisher_of(engine)->hits[i], &head, &held, &encoded) == OK &&

@@ -28,6 +28,7 @@ void events_free(struct events *events) {
     buf_free(&events->gone);
     buf_free(&events->listed);
     hashtable_free(&events->latest);
+    hashtable_free(&events->unseen);
     *events = (struct events){0};
 }
 
@@ -35,8 +36,8 @@ void events_free(struct events *events) {
 static enum err events_open(struct client *client, struct events **out) {
     const struct events *events = *out = &publishing_of(client)->events;
     const enum err err = publishing_open(client);
-    if (err != OK || events->sent.size + events->attributes.size + events->gone.size + events->listed.size <= SAID_BYTES_MAX)
-        return err;
+    const size_t ids = events->gone.size + events->unseen.count * UUID_BYTES;
+    if (err != OK || events->sent.size + events->attributes.size + ids + events->listed.size <= SAID_BYTES_MAX) return err;
     return server_refuse_as(client, ERR_LIMIT, "publish.events-large");
 }
 
@@ -126,16 +127,18 @@ bool events_published(struct engine *engine, const struct client *client, struct
     return stored.err != OK || stored_current(stored, author);
 }
 
-/* Appends those of the request's ids that are published, and returns their number. */
-static uint32_t published_put(struct engine *engine, const struct client *client, const struct ask_ids *ask, struct buf *out) {
+/* Appends those of the request's ids that are published, and returns their number. `others` may be null. */
+static uint32_t published_put(struct engine *engine, const struct client *client, const struct ask_ids *ask, struct buf *out,
+                              struct hashtable *others) {
     struct pack_reader ids = pack_reader_of(ask->ids.values);
     uint32_t count = 0;
     engine_settle(engine);
     for (uint32_t i = 0; i < ask->ids.count; i++) {
         const struct bytes id = pack_read_str(&ids);
-        if (!events_published(engine, client, id)) continue;
-        pack_write_str(out, id);
-        count++;
+        const bool published = events_published(engine, client, id);
+        if (published) pack_write_str(out, id);
+        if (!published && others) out->failed |= hashtable_note(others, hashtable_hash(id)) == ERR_MEMORY;
+        count += published;
     }
     return count;
 }
@@ -144,13 +147,13 @@ enum err events_ask_gone(struct engine *engine, struct client *client, const str
     struct events *events;
     const enum err err = events_open(client, &events);
     if (err != OK) return err;
-    (void)published_put(engine, client, frame->record, &events->gone);
+    (void)published_put(engine, client, frame->record, &events->gone, &events->unseen);
     return events->gone.failed ? ERR_MEMORY : server_counts(client, frame->tag, NULL, 0);
 }
 
 enum err events_ask_published(struct engine *engine, struct client *client, const struct frame *frame) {
     struct buf ids = {0}, document = {0};
-    const uint32_t count = published_put(engine, client, frame->record, &ids);
+    const uint32_t count = published_put(engine, client, frame->record, &ids, NULL);
     document_map(&document, KEY("ids", ((struct schema_list){count, bytes_of_buf(&ids)})));
     document.failed |= ids.failed;
     buf_free(&ids);

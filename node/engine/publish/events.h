@@ -8,7 +8,8 @@
    - The client may not recall it: a user or token does not see it, or it went to an agency that is not among the token's
      recipients. It stays in the memory, for a client who may.
 
-   A sibling may have published the event. A missing attribute whose object has not arrived from there also stays in the memory.
+   A sibling may have published the event. A missing attribute whose object has not arrived from there also stays in the memory,
+   and ends when the state is compared again (rechecks.h).
 
    A *draft* is an event that is not published in MISP. Its attributes go to nobody, but what it takes back ends at once. */
 #ifndef NODE_EVENTS_H
@@ -37,6 +38,7 @@ struct events {
     struct buf attributes;   /* UUIDs */
     struct hashtable latest; /* for each of these events, its last timestamp */
     struct buf gone;         /* packed ids that are to be recalled */
+    struct hashtable unseen; /* hashes of the ids that are gone too, but are not published as far as this node knows */
     struct buf listed;       /* the UUIDs of the feed's events, if `swept` */
     uint64_t source;         /* the feed; 0: none */
     bool swept, certain;
@@ -57,5 +59,9 @@ bool events_draft_take(struct engine *engine, struct client *client, struct byte
 
 /* Is an object of the client's publication, or of its list, stored or waiting under this id? Views end. */
 bool events_published(struct engine *engine, const struct client *client, struct bytes id);
+
+/* For rechecks.c: recalls what the client's one state ends of the objects that were published before it. *awaits: more of
+   them may be on their way. */
+enum err events_settle_again(struct engine *engine, struct client *client, bool *awaits) MUST_USE;
 
 #endif

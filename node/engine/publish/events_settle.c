@@ -11,6 +11,7 @@
 #include "node/engine/policy/principals.h"
 #include "node/engine/publish/publishing.h"
 #include "node/engine/publish/recall_ask.h"
+#include "node/engine/publish/rechecks.h"
 #include "node/engine/recall/recalls.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
@@ -33,6 +34,8 @@ struct settling {
     struct buf settled; /* UUIDs of the events whose rows are replaced or dropped, sorted */
     struct buf left;    /* UUIDs of the events that have left the feed */
     struct buf changed; /* UUIDs of the events that were known, and have another state now */
+    struct buf risen;   /* struct event_sent: the last states of the events whose timestamps have risen */
+    bool again, awaits; /* as in events_settle_again */
     size_t feed_had;
     struct ending_wait wait;
 };
@@ -66,11 +69,24 @@ static bool token_reaches(const struct settling *work, struct bytes id) {
     return reaches;
 }
 
+/* Was the object published with the state that is compared again, or since? Then that state does not speak for it. */
+static bool is_later(const struct settling *work, struct bytes id) {
+    const struct list_id list = publishing_of(work->client)->publication.list;
+    uint8_t author[AGENCY_ID_BYTES];
+    if (!work->again) return false;
+    list_author(author, list);
+    const struct stored_version *current =
+        stored_current(stored_versions(work->engine, id), list_kept(list) ? author : work->engine->agency_id);
+    const struct event_sent *sent = (const struct event_sent *)(void *)work->events->sent.data;
+    return !current || current->version.modified_ms / 1000 >= sent->timestamp;
+}
+
 static enum power power_over(const struct settling *work, struct bytes id) {
     struct engine *engine = work->engine;
     const struct principal *principal = &work->client->principal;
     struct object_view view;
     if (!events_published(engine, work->client, id)) return POWER_ABSENT;
+    if (is_later(work, id)) return POWER_HIDDEN;
     if (principal->role == BY_LOGIN) return POWER_RECALLS;
     const struct list_id list = publishing_of(work->client)->publication.list;
     uint8_t author[AGENCY_ID_BYTES];
@@ -135,8 +151,8 @@ static void kept_note(struct events *events, const uint8_t uuid[static UUID_BYTE
 static void event_fold(struct settling *work, struct event_state *state, const struct event_sent *sent, struct buf *room) {
     struct events *events = work->events;
     const struct bytes had = state->attributes, has = bytes_of(sent->size ? events->attributes.data + sent->at : NULL, sent->size);
-    const bool changed = events->certain || sent->timestamp > state->timestamp || sent->timestamp == 0;
-    const bool limited = work->client->principal.role != BY_LOGIN;
+    const bool changed = work->again || events->certain || sent->timestamp > state->timestamp || sent->timestamp == 0;
+    const bool limited = work->client->principal.role != BY_LOGIN && !work->again;
     struct buf next = {0};
     bool stay = false;
     awaited_put(&next, work, state, has);
@@ -156,7 +172,7 @@ static void event_fold(struct settling *work, struct event_state *state, const s
         events->barred += told && changed && !doubt && power == POWER_BARRED;
     }
     if (doubt) kept_note(events, sent->uuid);
-    if (!stay) state->timestamp = sent->timestamp;
+    if (!stay && !work->again) state->timestamp = sent->timestamp;
     if (events->source != 0) state->source = events->source;
     event_uuids_sort(&next, 0);
     buf_free(room);
@@ -172,6 +188,12 @@ static enum err event_settle(struct settling *work, const struct event_sent *sen
     enum err err = event_memory_get(work->engine, sent->uuid, &before, &stored, &found);
     bool known = found;
     state = before;
+    if (sent[count - 1].timestamp > before.timestamp) buf_put_raw(&work->risen, &sent[count - 1], sizeof *sent);
+    if (work->again && (!found || before.timestamp > sent->timestamp)) {
+        buf_clear(&work->events->gone);
+        count = 0;
+    }
+    work->awaits = count > 0 && before.under_way.size > 0;
     for (size_t i = 0; err == OK && i < count; i++) {
         known |= !sent[i].draft;
         if (known) event_fold(work, &state, &sent[i], &room);
@@ -180,7 +202,7 @@ static enum err event_settle(struct settling *work, const struct event_sent *sen
     const bool same = found && state.timestamp == before.timestamp && state.source == before.source &&
                       bytes_equal(state.attributes, before.attributes);
     if (err == OK && known && !same) event_memory_put(&work->memory, &state);
-    if (found && (!same || work->events->certain)) buf_put_raw(&work->changed, sent->uuid, UUID_BYTES);
+    if (found && (!same || (work->events->certain && !work->again))) buf_put_raw(&work->changed, sent->uuid, UUID_BYTES);
     if (err == OK) buf_put(&work->present, state.attributes);
     buf_put_raw(&work->settled, sent->uuid, UUID_BYTES);
     buf_free(&stored);
@@ -350,6 +372,26 @@ static void copies_follow(struct settling *work, struct store_batch *batch) {
     }
 }
 
+/* --- for the next comparison --- */
+
+static enum err state_note(const struct settling *work, struct store_batch *batch, const struct event_sent *sent) {
+    const struct events *events = work->events;
+    struct recheck state = {.timestamp = sent->timestamp, .draft = sent->draft, .certain = events->certain};
+    struct buf gone = {0};
+    char text[MISP_ID_BYTES];
+    memcpy(state.uuid, sent->uuid, UUID_BYTES);
+    state.attributes = bytes_of(sent->size ? events->attributes.data + sent->at : NULL, sent->size);
+    for (size_t at = 0; at < sent->size && events->unseen.count > 0; at += UUID_BYTES)
+        for (int form = 0; form < forms_of(work); form++) {
+            const struct bytes id = id_of(text, work, form, state.attributes.data + at);
+            if (hashtable_find(&events->unseen, hashtable_hash(id))) pack_write_str(&gone, id);
+        }
+    state.gone = bytes_of_buf(&gone);
+    const enum err err = gone.failed ? ERR_MEMORY : rechecks_put(work->engine, batch, work->client, &state);
+    buf_free(&gone);
+    return err;
+}
+
 /* --- the request --- */
 
 static enum err settle(struct settling *work) {
@@ -360,7 +402,7 @@ static enum err settle(struct settling *work) {
     if (work->missed.failed || work->present.failed || work->settled.failed || work->left.failed || events->gone.failed)
         err = ERR_MEMORY;
     if (err == OK) err = gone_recall(work);
-    return err == OK ? buf_result(&work->changed) : err;
+    return err == OK && (work->changed.failed || work->risen.failed) ? ERR_MEMORY : err;
 }
 
 static enum err answer(struct client *client) {
@@ -387,11 +429,33 @@ static enum err go_on(struct engine *engine, struct client *client) {
 
 static enum err memory_keep(struct settling *work) {
     struct engine *engine = work->engine;
+    const struct event_sent *risen = (const struct event_sent *)(void *)work->risen.data;
     struct store_batch *batch = store_batch_new(engine->store);
     copies_follow(work, batch);
-    const enum err err = event_memory_write(engine, batch, &work->memory);
+    enum err err = event_memory_write(engine, batch, &work->memory);
+    for (size_t i = 0; err == OK && risen && !work->again && i < work->risen.size / sizeof *risen; i++)
+        err = state_note(work, batch, &risen[i]);
     store_commit(engine->store, batch, 0);
     return err == OK ? store_durable(engine->store) : err;
+}
+
+static void settling_free(struct settling *work) {
+    buf_free(&work->memory);
+    buf_free(&work->missed);
+    buf_free(&work->present);
+    buf_free(&work->settled);
+    buf_free(&work->left);
+    buf_free(&work->changed);
+    buf_free(&work->risen);
+}
+
+enum err events_settle_again(struct engine *engine, struct client *client, bool *awaits) {
+    struct settling work = {.engine = engine, .client = client, .events = &publishing_of(client)->events, .again = true};
+    enum err err = settle(&work);
+    if (err == OK && work.memory.size > 0) err = memory_keep(&work);
+    *awaits = work.awaits;
+    settling_free(&work);
+    return err;
 }
 
 /* A node that has just started, or got its link back, may not know yet what the events had. */
@@ -405,12 +469,7 @@ static enum err settle_go_on(struct engine *engine, struct client *client) {
     engine_settle(engine);
     enum err err = settle(&work);
     if (err == OK && !publishing_of(client)->publication.lint) err = memory_keep(&work);
-    buf_free(&work.memory);
-    buf_free(&work.missed);
-    buf_free(&work.present);
-    buf_free(&work.settled);
-    buf_free(&work.left);
-    buf_free(&work.changed);
+    settling_free(&work);
     if (err != OK) {
         events_free(work.events);
         return err;

@@ -34,6 +34,7 @@
 SCHEMA(renewal_row, FIXED(node_id), UINT(seq), BIN(minutes));
 
 struct note {
+    uint8_t node_id[NODE_ID_BYTES];
     uint64_t seq;
     struct buf items; /* bitmap of the block's items that were renewed (published again unchanged), as in struct renewal */
 };
@@ -64,12 +65,15 @@ static void zeros_append(struct buf *buf, size_t size) {
 
 /* --- the author --- */
 
-static struct note *note_of(struct engine *engine, struct renewals *renewals, uint64_t seq) {
-    for (size_t i = renewals->note_count; i > 0; i--)
-        if (renewals->notes[i - 1].seq == seq) return &renewals->notes[i - 1];
+static struct note *note_of(struct engine *engine, struct renewals *renewals, const struct page_head *head) {
+    for (size_t i = renewals->note_count; i-- > 0;)
+        if (renewals->notes[i].seq == head->seq && memcmp(renewals->notes[i].node_id, head->node_id, NODE_ID_BYTES) == 0)
+            return &renewals->notes[i];
     if (renewals->note_count == NOTES_MAX) renewals_send(engine);
-    renewals->notes[renewals->note_count] = (struct note){.seq = seq};
-    return &renewals->notes[renewals->note_count++];
+    struct note *note = &renewals->notes[renewals->note_count++];
+    *note = (struct note){.seq = head->seq};
+    memcpy(note->node_id, head->node_id, NODE_ID_BYTES);
+    return note;
 }
 
 void renewals_note(struct engine *engine, const struct publication *publication) {
@@ -88,17 +92,17 @@ void renewals_note(struct engine *engine, const struct publication *publication)
         if (store_item(engine->store, cursor, &head, &held, &encoded) != OK) continue;
         const uint64_t index = head.item_first + cursor - head.cursor;
         if (index >= BLOCK_ITEMS_MAX || engine_wall_ms(engine) < head.arrived_ms + FRESH_MS) continue;
-        struct buf *items = &note_of(engine, renewals, head.seq)->items;
+        struct buf *items = &note_of(engine, renewals, &head)->items;
         zeros_append(items, index / 8 + 1);
         if (!items->failed) items->data[index / 8] |= (uint8_t)(1u << index % 8);
     }
 }
 
-/* Appends the ids of those recipients of the current publication that can read this node's earlier block `seq`, whose items are
+/* Appends the ids of those recipients of the current publication that can read the earlier block whose items are
    being published again unchanged. */
-static enum err readers_find(struct engine *engine, const struct renewals *renewals, uint64_t seq, struct buf *out) {
+static enum err readers_find(struct engine *engine, const struct renewals *renewals, const struct note *note, struct buf *out) {
     struct sent_readers readers = {0};
-    const enum err err = sent_readers(engine, engine->node_id, seq, &readers);
+    const enum err err = sent_readers(engine, note->node_id, note->seq, &readers);
     for (size_t at = 0; err == OK && at < renewals->agencies.size; at += AGENCY_ID_BYTES) {
         const struct agency *agency = engine_agency(engine, renewals->agencies.data + at);
         if (agency && sent_to_agency(engine, &readers, agency->id)) buf_put_raw(out, agency->id, AGENCY_ID_BYTES);
@@ -132,17 +136,18 @@ static enum err note_send(struct engine *engine, struct renewals *renewals, cons
     uint8_t hash[HASH_BYTES];
     struct buf readers = {0};
     const uint64_t now_ms = engine_wall_ms(engine);
-    const struct renewal renewal = {note->seq, now_ms, bytes_of_buf(&note->items)};
-    enum err err = note->items.failed ? ERR_MEMORY : readers_find(engine, renewals, note->seq, &readers);
+    struct renewal renewal = {.seq = note->seq, .listed_ms = now_ms, .items = bytes_of_buf(&note->items)};
+    if (memcmp(note->node_id, engine->node_id, NODE_ID_BYTES) != 0) memcpy(renewal.node_id, note->node_id, NODE_ID_BYTES);
+    enum err err = note->items.failed ? ERR_MEMORY : readers_find(engine, renewals, note, &readers);
     hash_of(hash, RENEWAL_TYPE, renewal.items, bytes_of_buf(&readers));
-    const struct sent now = {get_be64(hash) ^ note->seq, now_ms};
+    const struct sent now = {get_be64(hash) ^ get_be64(note->node_id) ^ note->seq, now_ms};
     struct sent *before = &renewals->sent[now.hash % SENT_SLOTS];
     if (err == OK && (before->hash != now.hash || now_ms - before->at_ms >= REPEAT_MS)) {
         err = renewal_say(engine, &renewal, bytes_of_buf(&readers));
         if (err == OK) *before = now;
         /* The publication's copies may be made before the statement is read back. */
         struct store_batch *batch = store_batch_new(engine->store);
-        bits_raise(engine, batch, engine->agency_id, engine->node_id, &renewal, (uint32_t)(now_ms / MINUTE_MS));
+        bits_raise(engine, batch, engine->agency_id, note->node_id, &renewal, (uint32_t)(now_ms / MINUTE_MS));
         store_commit(engine->store, batch, 0);
     }
     buf_free(&readers);
@@ -205,10 +210,14 @@ void renewal_take(struct engine *engine, struct store_batch *batch, const struct
     struct renewal renewal;
     uint64_t first;
     uint32_t items;
-    if (!renewal_read(&renewal, seen->item->text) || renewal.seq >= seen->seq) return;
+    if (!renewal_read(&renewal, seen->item->text)) return;
+    const struct agency *author = engine_agency(engine, seen->agency_id);
+    const bool of_sender = memcmp(renewal.node_id, (uint8_t[NODE_ID_BYTES]){0}, NODE_ID_BYTES) == 0;
+    const uint8_t *node_id = of_sender ? seen->node_id : renewal.node_id;
+    if (of_sender ? renewal.seq >= seen->seq : !author || !agency_node_find(author, node_id)) return;
     const uint32_t minute = (uint32_t)((renewal.listed_ms < seen->arrived_ms ? renewal.listed_ms : seen->arrived_ms) / MINUTE_MS);
-    bits_raise(engine, batch, seen->agency_id, seen->node_id, &renewal, minute);
-    if (carried_of(engine)->renewed && store_block(engine->store, seen->node_id, renewal.seq, &first, &items))
+    bits_raise(engine, batch, seen->agency_id, node_id, &renewal, minute);
+    if (carried_of(engine)->renewed && store_block(engine->store, node_id, renewal.seq, &first, &items))
         carried_of(engine)->renewed(engine, (struct span){first, first + items}, renewal.items, minute * MINUTE_MS);
 }
 
@@ -267,7 +276,7 @@ void renewals_work(struct engine *engine) {
     renewals->copies = (struct buf){0};
     for (struct cursor rest = cursor_of(bytes_of_buf(&copies)); err == OK && rest.left > 0;) {
         memcpy(&copy, cursor_take(&rest, sizeof copy).data, sizeof copy);
-        struct renewal renewal = {copy.seq, copy.minute * MINUTE_MS, bytes_of(copy.items, sizeof copy.items)};
+        struct renewal renewal = {copy.seq, copy.minute * MINUTE_MS, bytes_of(copy.items, sizeof copy.items), {0}};
         while (copy.items[renewal.items.size - 1] == 0) renewal.items.size--;
         err = renewal_say(engine, &renewal, cursor_take(&rest, copy.agency_count * AGENCY_ID_BYTES));
     }

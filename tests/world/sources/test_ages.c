@@ -1,6 +1,7 @@
 /* A report is as old as its own dates, sightings and renewals say, whoever holds it and whenever it arrives. */
 #include "node/base/moment.h"
 #include "node/engine/runtime/principal.h"
+#include "node/base/dir.h"
 #include "tests/world/helpers/blockers.h"
 
 #include <inttypes.h>
@@ -198,10 +199,33 @@ static void test_a_late_reader_blocks_an_edition(void **state) {
     world_close(world);
 }
 
+/* The first node sends the list, and the second goes on with it. A reader of level 0 is sent the values once more. */
+static void test_a_sibling_renews_an_edition(void **state) {
+    for (int old = 0; old <= 1; old++) {
+        struct world *world = opened(state, 2, 6);
+        const size_t second = world_join(world, "--from %s", world_dir(world, A));
+        world_start(world, second);
+        assert_int_equal(
+            dir_write(world_dir(world, B), DIR_POLICY, bytes_of_text("version: 1\nstale_after: {address: 3d}\n"), 0600), OK);
+        world_must(world, B, "reload");
+        if (old) world_announce(world, B, WORLD_LEVEL_0);
+        world_run(world, MINUTE);
+        publish(world, A, "203.0.113.10\n", TO_B " --edition daily");
+        world_sleep(world, 5 * DAY);
+        assert_false(blocks(world, B, "203.0.113.10"));
+        assert_non_null(strstr(publish(world, second, "203.0.113.10\n", TO_B " --edition daily"), old ? "1 accepted" : "1 known"));
+        world_run(world, 2 * MINUTE);
+        assert_true(blocks(world, B, "203.0.113.10"));
+        world_close(world);
+    }
+}
+
 int main(void) {
-    const struct CMUnitTest tests[] = {world_test(test_own_dates_count), world_test(test_the_last_day_outlasts_a_stop),
+    const struct CMUnitTest tests[] = {world_test(test_own_dates_count),
+                                       world_test(test_the_last_day_outlasts_a_stop),
                                        world_test(test_sightings_and_renewals_make_it_young),
                                        world_test(test_a_copy_is_as_old_as_its_original),
-                                       world_test(test_a_late_reader_blocks_an_edition)};
+                                       world_test(test_a_late_reader_blocks_an_edition),
+                                       world_test(test_a_sibling_renews_an_edition)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

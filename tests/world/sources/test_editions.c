@@ -42,13 +42,20 @@ static size_t sibling_add(struct world *world, size_t of) {
     return node;
 }
 
-static uint64_t log_end(struct world *world, size_t node) { return publisher_of(world->nodes[node].engine)->durable; }
+enum counted { ALL_BLOCKS, LIST_BLOCKS, FIRST_LIST_BLOCK };
 
-/* The bytes of the payloads that `holder` has of the author's entries after `after`. */
-static uint64_t payloads(struct world *world, size_t holder, size_t author, uint64_t after) {
+/* The bytes of the payloads that `holder` has of each of a's nodes. */
+static uint64_t payloads(struct world *world, size_t holder, enum counted counted) {
     uint64_t bytes = 0;
-    for (uint64_t seq = after + 1; seq <= log_end(world, author); seq++)
-        bytes += store_payload_bytes(world->nodes[holder].engine->store, world->nodes[author].engine->node_id, seq);
+    for (size_t node = 0; node < world->node_count; node++) {
+        const struct engine *author = world->nodes[node].engine;
+        if (memcmp(author->agency_id, world->nodes[A].engine->agency_id, AGENCY_ID_BYTES) != 0) continue;
+        for (uint64_t seq = 1; seq <= publisher_of(author)->durable; seq++) {
+            if (counted != ALL_BLOCKS && !list_set(list_of_block(author, author->node_id, seq))) continue;
+            bytes += store_payload_bytes(world->nodes[holder].engine->store, author->node_id, seq);
+            if (counted == FIRST_LIST_BLOCK) break;
+        }
+    }
     return bytes;
 }
 
@@ -84,16 +91,11 @@ static void test_kept_reaches_no_partner(void **state) {
     struct world *world = world_open(2, 2);
     char id[64];
     const size_t second = sibling_add(world, A);
-    const uint64_t before = log_end(world, A);
     edition(world, A, "drop", "--tlp clear --to self", "kept.example\nother.example\n");
     strcpy(id, world_id(world, A, "kept.example"));
     assert_true(blocks(world, second, "kept.example"));
     assert_non_null(strstr(world_must(world, second, "search kept.example --json"), "list:drop"));
-    const struct engine *author = world->nodes[A].engine;
-    uint64_t block = before + 1;
-    while (block < log_end(world, A) && !list_set(list_of_block(author, author->node_id, block))) block++;
-    assert_true(store_payload_exists(world->nodes[second].engine->store, author->node_id, block));
-    assert_false(store_payload_exists(world->nodes[B].engine->store, author->node_id, block));
+    assert_true(payloads(world, second, LIST_BLOCKS) > 0 && payloads(world, B, LIST_BLOCKS) == 0);
     world_must(world, A, "publish --again-to b");
     assert_non_null(strstr(world_must(world, A, "sighting %s --seen", id), "to: nobody"));
     world_run(world, 10 * MINUTE);
@@ -301,15 +303,14 @@ static void test_what_has_left_can_be_erased(void **state) {
                                        "ledger erase gone.example --reason 'the law'"};
     for (size_t i = 0; i < 2; i++) {
         struct world *world = world_open(2, 10);
-        const uint64_t before = log_end(world, A);
         edition(world, A, "daily", "--tlp green --to b", "gone.example\none.example\ntwo.example\n");
-        const uint64_t first = log_end(world, A), bytes = payloads(world, B, A, before);
+        const uint64_t bytes = payloads(world, B, FIRST_LIST_BLOCK);
         edition(world, A, "daily", "--tlp green --to b", "one.example\ntwo.example\n");
-        assert_int_equal(payloads(world, B, A, before) - payloads(world, B, A, first), bytes);
+        assert_int_equal(payloads(world, B, FIRST_LIST_BLOCK), bytes);
         world_must(world, A, "%s", acts[i]);
         world_run(world, MINUTE);
         assert_false(world_holds(world, A, "gone.example"));
-        assert_true(payloads(world, B, A, before) - payloads(world, B, A, first) < bytes);
+        assert_true(payloads(world, B, FIRST_LIST_BLOCK) < bytes);
         edition(world, A, "other", "--tlp green --to b", "gone.example\none.example\n");
         assert_true(!world_finds(world, B, "gone.example") && blocks(world, B, "two.example"));
         world_close(world);
@@ -371,13 +372,14 @@ static void test_a_small_change_costs_little(void **state) {
     (void)state;
     for (int misp = 0; misp <= 1; misp++) {
         struct world *world = world_open(2, 12);
-        const uint64_t start = log_end(world, A);
+        const enum counted counted = world->sibling ? LIST_BLOCKS : ALL_BLOCKS; /* siblings also write to each other */
+        const uint64_t start = payloads(world, B, counted);
         values_publish(world, "--tlp green --to b", values_of(2000, 0, misp, 0));
-        const uint64_t first = log_end(world, A), whole = payloads(world, A, A, start);
+        const uint64_t first = payloads(world, B, counted), whole = first - start;
         values_publish(world, "--tlp green --to b", values_of(2000, 0, misp, 1));
-        assert_int_equal(payloads(world, A, A, first), 0);
+        assert_int_equal(payloads(world, B, counted), first);
         values_publish(world, "--tlp green --to b", values_of(2000, 1, misp, 2));
-        assert_true(5 * payloads(world, A, A, first) < whole);
+        assert_true(5 * (payloads(world, B, counted) - first) < whole);
         assert_true(!blocks(world, B, "-1900.example") && strstr(world_said(world), "-3900.example"));
         world_close(world);
     }
@@ -428,27 +430,6 @@ static void test_recalled_in_the_end(void **state) {
     world_run(world, 15 * MINUTE);
     assert_int_equal(own_ends(world, B), 0); /* that it left is forgotten */
     assert_false(blocks(world, B, "leaves.example"));
-    world_close(world);
-}
-
-/* Its writer is off for longer than such an end is usually remembered. */
-static void test_left_while_its_node_is_off(void **state) {
-    (void)state;
-    struct world *world = world_open(2, 21);
-    const size_t second = sibling_add(world, A);
-    edition(world, second, "daily", "--tlp green --to b", "stays.example\nleaves.example\nthird.example\n");
-    world_stop(world, second);
-    edition(world, A, "daily", "--tlp green --to b", "stays.example\nthird.example\n");
-    for (int i = 0; i < 17; i++) world_sleep(world, 5 * DAY);
-    world_run(world, 15 * MINUTE);
-    world_stop(world, A);
-    world_start(world, A);
-    assert_false(blocks(world, A, "leaves.example"));
-    world_start(world, second);
-    world_run(world, 15 * MINUTE);
-    const size_t nodes[] = {A, B, second};
-    for (size_t i = 0; i < 3; i++)
-        assert_true(blocks(world, nodes[i], "stays.example") && !blocks(world, nodes[i], "leaves.example"));
     world_close(world);
 }
 
@@ -587,12 +568,14 @@ int main(int argc, char **argv) {
         world_test(test_a_small_change_costs_little),
         world_test(test_basic_readers_get_a_recall),
         world_test(test_recalled_in_the_end),
-        world_test(test_left_while_its_node_is_off),
         world_test(test_bad_editions_change_nothing),
         world_test(test_a_misp_feed_as_an_edition),
         world_test(test_editions_that_wait),
         world_test(test_a_further_reader_gets_the_last_edition),
         world_test(test_valid_for),
+        world_test_in_turns(test_kept_waits_in_the_quarantine),
+        world_test_in_turns(test_what_has_left_can_be_erased),
+        world_test_in_turns(test_a_further_reader_gets_the_last_edition),
     };
     if (argc > 1) cmocka_set_test_filter(argv[1]);
     return cmocka_run_group_tests(tests, NULL, NULL);

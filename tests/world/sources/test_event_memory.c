@@ -5,6 +5,7 @@
 #include "node/engine/memory/memory.h"
 #include "node/engine/objects/ends.h"
 #include "node/engine/publish/event_memory.h"
+#include "node/engine/publish/rechecks.h"
 #include "node/engine/runtime/rows.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/text/uuid.h"
@@ -252,7 +253,7 @@ static void test_what_two_nodes_remember_is_united(void **state) {
     world_heal(world, A, second);
     world_run(world, 2 * MINUTE);
     assert_int_equal(end_table_of(world->nodes[A].engine)->key_count, 2);
-    assert_true(remembered(world, A) == 4 && remembered(world, second) == 4);
+    assert_true(remembered(world, A) == 3 && remembered(world, second) == 3 && !blocks(world, B, 1));
     (void)send(world, (struct lure){0, 50, 1, 5, false}, "--to b");
     said(world, "in a later state");
     assert_int_equal(send(world, (struct lure){0, 200, 2, 3, false}, "--to b"), 0);
@@ -287,11 +288,64 @@ static void test_an_attribute_that_is_under_way_is_not_forgotten(void **state) {
     assert_int_equal(send_at(world, second, (struct lure){0, 100, 1, 2, false}, "--to b"), 0);
     world->nodes[A].engine->signing_away = false;
     world_run(world, 2 * MINUTE);
-    assert_true(blocks(world, B, 3));
-    assert_int_equal(send_at(world, second, (struct lure){0, 200, 1, 2, false}, "--to b"), 0);
-    world_run(world, MINUTE);
     assert_true(blocks(world, B, 2) && !blocks(world, B, 3));
     world_close(world);
+}
+
+static bool keeps_states(struct world *world, size_t node) { return rechecks_of(world->nodes[node].engine)->due_ms != UINT64_MAX; }
+
+/* The second node is cut off from all, and is sent five events that only the first knows. Each keeps the rules of one node. */
+static void test_a_state_is_compared_again_when_the_nodes_meet(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 15);
+    const size_t second = police_sibling(world, A);
+    struct buf closed = {0};
+    world_cut(world, A, second);
+    world_cut(world, B, second);
+    for (int i = 0; i < 4; i++) assert_int_equal(send(world, (struct lure){i, 0, 10 * i + 1, 10 * i + 3, false}, "--to b"), 0);
+    assert_int_equal(send(world, (struct lure){4, 0, 41, 80, false}, "--to b"), 0);
+    assert_int_equal(send(world, (struct lure){2, 200, 21, 23, false}, "--to b"), 0);
+    (void)send_at(world, second, (struct lure){0, 100, 1, 2, false}, "--to b");   /* a deletion */
+    (void)send_at(world, second, (struct lure){1, 0, 11, 12, false}, "--to b");   /* a part of the same state */
+    (void)send_at(world, second, (struct lure){2, 100, 22, 24, false}, "--to b"); /* an older state */
+    (void)send_at(world, second, (struct lure){4, 100, 41, 42, false}, "--to b"); /* a broken export */
+    event_put(&closed, (struct lure){3, 100, 31, 33, false});
+    buf_put_u8(&closed, 0);
+    strstr((char *)closed.data, "\"3\",\"timestamp")[1] = '0';
+    (void)world_ask(world, second, "publish %s --tlp green --to b", world_file(world, "closed", (const char *)closed.data));
+    buf_free(&closed);
+    world_run(world, HOUR);
+    world_crash(world, second);
+    world_start(world, second);
+    world_heal(world, A, second);
+    world_heal(world, B, second);
+    world_run(world, 5 * MINUTE);
+    const int stay[] = {1, 2, 13, 21, 23, 80}, end[] = {3, 24, 31, 33};
+    for (size_t i = 0; i < sizeof stay / sizeof *stay; i++)
+        if (!blocks(world, B, stay[i])) fail_msg("%d has ended", stay[i]);
+    for (size_t i = 0; i < sizeof end / sizeof *end; i++)
+        if (blocks(world, B, end[i])) fail_msg("%d stays", end[i]);
+    world_run(world, 30 * MINUTE);
+    assert_false(keeps_states(world, A) || keeps_states(world, second));
+    world_close(world);
+}
+
+static void test_a_token_gains_no_right_by_a_later_comparison(void **state) {
+    (void)state;
+    for (int wide = 0; wide <= 1; wide++) {
+        struct world *world = world_open(3, 16);
+        const size_t second = police_sibling(world, A);
+        world_must(world, A, "token add script --may query,share --publish-to %s", wide ? "b,c" : "b");
+        world_run(world, 5 * SECOND);
+        for (size_t node = B; node <= second; node++) world_cut(world, A, node);
+        assert_int_equal(send_at(world, second, (struct lure){0, 0, 1, 2, false}, "--to b,c"), 0);
+        token_send(world, "script");
+        assert_true(blocks(world, B, 2));
+        for (size_t node = B; node <= second; node++) world_heal(world, A, node);
+        world_run(world, 5 * MINUTE);
+        assert_true(blocks(world, B, 1) && blocks(world, B, 2) != wide && blocks(world, C, 2) != wide);
+        world_close(world);
+    }
 }
 
 static void test_a_large_event_costs_what_has_changed(void **state) {
@@ -375,6 +429,8 @@ int main(void) {
         world_test(test_what_two_nodes_remember_is_united),
         world_test(test_a_node_that_was_off_waits_for_the_memory),
         world_test(test_an_attribute_that_is_under_way_is_not_forgotten),
+        world_test(test_a_state_is_compared_again_when_the_nodes_meet),
+        world_test(test_a_token_gains_no_right_by_a_later_comparison),
         world_test(test_a_large_event_costs_what_has_changed),
         world_test(test_unchanged_attributes_are_known_at_the_sibling),
         world_test(test_the_rows_of_two_upgraded_nodes_are_merged),

@@ -4,7 +4,9 @@
 #include "node/engine/memory/list_facts.h"
 #include "node/engine/objects/object.h"
 #include "node/engine/objects/stored.h"
+#include "node/engine/objects/recall_ground.h"
 #include "node/engine/recall/ends/ending.h"
+#include "node/engine/recall/ends/left.h"
 #include "node/engine/recall/ends/secondhand.h"
 #include "node/engine/recall/inherited.h"
 #include "node/engine/recall/lost_recall.h"
@@ -23,6 +25,16 @@ bool ending_orphaned(struct engine *engine, const uint8_t node_id[static NODE_ID
     return ends.err == OK && standing_ended(ends, version);
 }
 
+/* The job finds out whether the item has left its list, or has returned to it. */
+static void listed_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object) {
+    uint8_t author[AGENCY_ID_BYTES];
+    if (!left_author(author, list_of_block(engine, object->head->node_id, object->head->seq))) return;
+    const struct object_name name = {author, object->item->id};
+    const struct ends ends = ends_of(engine, name);
+    if (ends.count > 0 || ends.err != OK)
+        ending_again(engine, batch, name, END_DROPPED, (struct ending_reason){.text = recall_ground_text(GROUND_LEFT_LIST)});
+}
+
 /* Say A1 recalls an object, and a copy that A2 had sent before reaches B afterwards. The end hides the copy at once; the job that
    is made here takes it out of the store. If the ends cannot be read, the job finds out later. */
 void ending_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object) {
@@ -33,6 +45,7 @@ void ending_arrived(struct engine *engine, struct store_batch *batch, const stru
         bytes_equal_text(object->item->type, SHARE_TYPE) && share_read(&facts, &inside, object->item->text) == OK;
     const struct item *item = passed_on ? &inside : object->item;
     if (!passed_on && end_table_of(engine)->count == 0) return;
+    listed_arrived(engine, batch, object);
     const struct object_name name = {passed_on ? facts.object.entry.agency_id : head->agency_id, item->id};
     /* Its block's date may not be stored yet. The job knows it, and may find nothing to do. */
     struct version version = {.modified_ms = item->modified_ms};

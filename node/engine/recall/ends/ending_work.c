@@ -3,6 +3,7 @@
 #include "node/engine/recall/ends/ending.h"
 
 #include "crypto/units.h"
+#include "node/engine/memory/list_facts.h"
 #include "node/engine/memory/memory_sync.h"
 #include "node/engine/memory/siblings.h"
 #include "node/engine/objects/stored.h"
@@ -49,6 +50,13 @@ static bool is_here(const struct engine *engine, const uint8_t *node_id) {
     return memcmp(node_id, engine->node_id, NODE_ID_BYTES) == 0;
 }
 
+/* Is the job for the items of the version's list alone? */
+static bool is_for_list(const struct engine *engine, const struct ending_job *job, const struct stored_version *stored) {
+    uint8_t author[AGENCY_ID_BYTES];
+    return list_is_author(job->author) && left_author(author, list_of_block(engine, stored->node_id, stored->seq)) &&
+           memcmp(author, job->author, AGENCY_ID_BYTES) == 0;
+}
+
 enum fate { FATE_STAYS, FATE_HIDDEN, FATE_GOES };
 
 /* Must this version leave the store? What a revoked node wrote after its cut is no fact, and only an erasure touches it. What has
@@ -57,7 +65,7 @@ enum fate { FATE_STAYS, FATE_HIDDEN, FATE_GOES };
 static enum fate fate_of(struct engine *engine, const struct ending_job *job, const struct stored_version *stored,
                          struct stored_versions *all) {
     if (job->cursor != 0) return stored->cursor == job->cursor ? FATE_GOES : FATE_STAYS;
-    if (memcmp(stored->author, job->author, AGENCY_ID_BYTES) != 0) return FATE_STAYS;
+    if (memcmp(stored->author, job->author, AGENCY_ID_BYTES) != 0 && !is_for_list(engine, job, stored)) return FATE_STAYS;
     const bool by_author = is_here(engine, stored->version.node_id);
     const struct ends ends = ends_of(engine, (struct object_name){job->author, job->id});
     const struct end *end = standing_removal(ends, &stored->version, by_author);
@@ -174,6 +182,9 @@ static bool others_find(void *context, const struct stored_row *row) {
         const enum fate fate = fate_of(step->engine, &job, each, &stored);
         const bool recalled = fate == FATE_GOES && is_here(step->engine, each->node_id);
         own = own || recalled;
+        /* Consumers have passed the other publication's version, which counts from now on. */
+        if (fate == FATE_GOES && !recalled && each->current && is_for_list(step->engine, &job, each))
+            ending_of(step->engine)->fence_due = true;
         const struct awaited_end end = {job.cause, job.reason, fate == FATE_HIDDEN};
         if (fate != FATE_STAYS && job.cursor == 0 && awaited_copies(step->engine, step->batch, stored, each, end) != OK)
             stored.err = ERR_CORRUPT;

@@ -44,6 +44,15 @@ bool left_ended(struct engine *engine, const struct page_head *head, uint64_t cu
     return end_of(engine, head, cursor, item) != NULL;
 }
 
+/* It has the form of a kept list's author, but is not that of the kept list with the same name. */
+bool left_author(uint8_t out[static AGENCY_ID_BYTES], struct list_id list) {
+    if (!list_set(list) || list_kept(list)) return false;
+    list.bytes[0] |= 1;
+    list.bytes[1] ^= 0xff;
+    list_author(out, list);
+    return true;
+}
+
 /* --- rows --- */
 
 /* The row's `map` is copied to `marks`, and is not valid itself. */
@@ -105,10 +114,10 @@ static bool understands(struct engine *engine, const struct sent_reader *reader)
     return !node_is_basic(engine, reader->node_id);
 }
 
-/* Appends the other agencies that read this node's block. False: some reader needs a recall. */
-static bool readers_find(struct engine *engine, uint64_t block, struct buf *agencies) {
+/* Appends the other agencies that read the block. False: some reader needs a recall. */
+static bool readers_find(struct engine *engine, const uint8_t *node_id, uint64_t block, struct buf *agencies) {
     struct sent_readers readers = {0};
-    bool all = sent_readers(engine, engine->node_id, block, &readers) == OK;
+    bool all = sent_readers(engine, node_id, block, &readers) == OK;
     for (size_t i = 0; all && i < readers.count; i++) all = understands(engine, &readers.list[i]);
     for (size_t i = 1; all && agencies && i < gossip_agency_count(engine->gossip); i++) {
         const uint8_t *id = gossip_agency(engine->gossip, i)->id;
@@ -191,7 +200,9 @@ void left_hide(struct engine *engine, struct store_batch *batch, const uint8_t n
     const struct row_key key = ROW_KEY(ROW_LEFT, node_id, place->holder);
     (void)row_get(engine, key, &row, &hidden);
     const size_t before = recall_count(&hidden);
-    telling.failed = is_here(engine, node_id) && !readers_find(engine, place->holder, &telling.agencies);
+    /* Editions go on at this node while the block's own is off, and readers must not wait for it. */
+    const bool tells = is_here(engine, node_id) || !sibling_linked(engine, node_id);
+    telling.failed = tells && !readers_find(engine, node_id, place->holder, &telling.agencies);
     if (is_here(engine, node_id)) telling.carried_ms = carried_ms(engine, place->holder);
     for (uint32_t i = 0; i < 8u * marked->map_bytes; i++)
         if (recall_marked(marked, i) && !recall_marked(&hidden, i) && item_hide(&telling, place->cursor + i, &copy))
@@ -266,7 +277,8 @@ void left_take(struct engine *engine, struct store_batch *batch, const struct st
 static bool is_due(struct engine *engine, const struct recall_place *place, const struct left_row *row, size_t hidden) {
     const uint64_t age_ms = (AGE_DAYS + place->holder % AGE_DAYS) * DAY_MS;
     const bool cheap = 8 * hidden + 7ull * row->removed >= 7ull * place->items; /* an eighth stays at most */
-    return row->untold || cheap || engine_wall_ms(engine) >= row->since_ms + age_ms || !readers_find(engine, place->holder, NULL);
+    return row->untold || cheap || engine_wall_ms(engine) >= row->since_ms + age_ms ||
+           !readers_find(engine, engine->node_id, place->holder, NULL);
 }
 
 static bool row_look(void *context, const struct stored_row *stored) {

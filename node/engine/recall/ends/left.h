@@ -1,9 +1,9 @@
 /* left: carries out END_LEFT, the end of an object that has left its list. PROTOCOL.md 5.6
 
    A recall seals all that stays of a block again, so a small change of a long list would cost as much as the list. Instead the node
-   that wrote a block tells its readers which objects have left, and they remove them. This agency's nodes only hide them: their
-   payload is still about, and a later recall or erasure has to find them. The writer recalls them when that has become cheap, when
-   they left weeks ago, or at once if a reader would not understand.
+   that wrote a block, or a sibling that cannot reach it, tells its readers which objects have left, and they remove them. This
+   agency's nodes only hide them: their payload is still about, and a later recall or erasure has to find them. The writer recalls
+   them when that has become cheap, when they left weeks ago, or at once if a reader would not understand.
 
    Meta key "left/NODE/BLOCK": a struct left_row for each block of this agency whose pages have such items. */
 #ifndef NODE_LEFT_H
@@ -29,6 +29,10 @@ MODULE_STATE(left);
 
 /* Has this stored item of the agency left its list, and no other end? Reads no page. */
 bool left_ended(struct engine *engine, const struct page_head *head, uint64_t cursor, const struct item *item);
+
+/* An END_LEFT covers all items of its object. So where another publication has the same id, the list's items get an END_DROPPED
+   under this author instead, and their nodes recall them. False: the list is kept, and so is an author itself, or is none. */
+bool left_author(uint8_t out[static AGENCY_ID_BYTES], struct list_id list);
 
 /* The next two change a block's row, so `batch` must be committed with withdraw_commit. */
 /* Hides the marked items of a block of this agency: tells modules, consumers and readers that they have ended, once. */
