@@ -88,8 +88,8 @@ WERROR := $(if $(and $(filter 16 16.%,$(shell $(CC) -dumpversion 2>/dev/null)),$
 endif
 WARNINGS = -Wall -Wextra $(WERROR:1=-Werror) -Wshadow -Wmissing-prototypes -Wpointer-arith -Wcast-qual -Wwrite-strings \
            -Wconversion -Wno-sign-conversion -Wundef -Wvla -Wformat=2 -Wimplicit-fallthrough -Werror=format-security
-# The warnings are GCC's: under the same names clang means other things, and would fill a user's screen. Debian 12's valgrind cannot read clang's DWARF 5.
-FOR_CLANG = $(if $(filter clang,$(COMPILER)),-w -fdebug-default-version=4)
+# Debian 12's valgrind cannot read clang's DWARF 5.
+FOR_CLANG = $(if $(filter clang,$(COMPILER)),-fdebug-default-version=4)
 # OpenSSF's Compiler Options Hardening Guide.
 PROCESSOR := $(firstword $(subst -, ,$(shell $(CC) -dumpmachine 2>/dev/null)))
 HARDEN_BRANCHES = $(if $(filter x86_64,$(PROCESSOR)),-fcf-protection=full)$(if $(filter aarch64,$(PROCESSOR)),-mbranch-protection=standard)
@@ -154,7 +154,7 @@ ARCHIVES = $(B)/node.a $(B)/gossip.a $(B)/crypto.a
 UNIT_TESTS = $(patsubst %.c,$(B)/%,$(wildcard tests/unit/*/test_*.c tests/unit/node/*/test_*.c))
 TEST_HELPERS = $(call objects,$(wildcard tests/unit/support/*.c))
 
-.PHONY: all sink check check-all coverage programs story-programs tests sim-gate sim-night sim-plain mutants policy-mutants engine-mutants histories history-mutants kills demo year clean packages format tidy golden
+.PHONY: all sink check check-all coverage programs with-clang story-programs tests sim-gate sim-night sim-plain mutants policy-mutants engine-mutants histories history-mutants kills demo year clean packages format tidy golden
 .DELETE_ON_ERROR:
 .SECONDARY:
 
@@ -356,6 +356,11 @@ coverage:
 programs: $(PROGRAMS)
 	@:
 
+# The programs as Debian's users compile them, for tests/rules/clang.sh. clang's warnings do not depend on its optimiser, which takes most of the time.
+with-clang: $(CONSOLE_LIST)
+	@$(MAKE) --no-print-directory B=build-clang SAN= WERROR=1 CC="$(strip $(filter ccache,$(CC)) $(CLANG))" CFLAGS="-O0 -U_FORTIFY_SOURCE" \
+	    build-clang/comity build-clang/comity-sink
+
 story-programs: all sink $(E2E_TOOLS) $(B)/tests/world/test_host
 tests: $(TESTS) $(if $(SAN),sim-plain)
 # The sanitizers must not change what happens: their simulator runs the plain one beside itself.
@@ -404,7 +409,7 @@ packages:
 	@tests/run.py --all --provide --no-judges
 
 clean:
-	rm -rf build build-san build-cov build-fuzz
+	rm -rf build build-san build-cov build-fuzz build-clang
 
 format:
 	clang-format -i $(shell git ls-files '*.c' '*.h')

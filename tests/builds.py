@@ -23,7 +23,7 @@ SLOW = {
 
 ONLY_PLAIN = {
     # Sources, texts, packages and other versions.
-    "tidy/lint", "tidy/scripts", "tidy/tidy",
+    "tidy/clang", "tidy/lint", "tidy/scripts", "tidy/tidy",
     "e2e/test_checks", "e2e/test_cli", "e2e/test_conventions", "e2e/test_manual", "e2e/test_package", "e2e/test_readme",
     "e2e/test_service", "e2e/operating/test_systems",
     "e2e/test_guide", "e2e/test_tutorials", "e2e/test_versions", "e2e/test_stored",

@@ -8,7 +8,7 @@ tests/builds.py gives it; with --build, once on that build; with --share, only t
 --programs lists what make has to build in DIR for them, and --provide gets the
 packages that they need. --results keeps the results in FILE; those that stand there already are counted, and only tests that skipped
 something run again.
-Suites: tidy (tests/rules/tidy.sh, tests/rules/lint.sh), unit, world, sim and fuzz (binaries below DIR/tests), e2e (tests/e2e/test_*.py). A FILTER is a part of a test's name.
+Suites: tidy (tests/rules/*.sh), unit, world, sim and fuzz (binaries below DIR/tests), e2e (tests/e2e/test_*.py). A FILTER is a part of a test's name.
 Each test is a process that prints TAP (cmocka does with CMOCKA_MESSAGE_OUTPUT=TAP). Its output is kept below tests/log of its build and shown
 only when it fails. JOBS sets how many processors to fill (default: all): as many tests that compute run at once, or three times as many
 stories, which mostly wait, and up to six times as many while processors are idle. COMITY_TEST_SECONDS is the longest time of one process.
@@ -89,6 +89,8 @@ class Test:
     @property
     def programs(self):
         """Targets of make."""
+        if (self.suite, self.name) == ("tidy", "clang"):
+            return ["with-clang"]
         if self.suite in ("tidy", "e2e"):
             return ["all", "sink"] if self.suite == "tidy" else ["story-programs"]
         return [os.path.relpath(self.words[0], ROOT)] + (["sim-plain"] if self.sanitized and self.name == "simfast" else [])
@@ -100,7 +102,7 @@ class Test:
 
 def discover():
     """Suite and name of every test, by the sources: a program that was not built is a failed test."""
-    yield from [("tidy", "tidy"), ("tidy", "lint"), ("tidy", "scripts")]
+    yield from [("tidy", "tidy"), ("tidy", "lint"), ("tidy", "scripts"), ("tidy", "clang")]
     yield from [("sim", "sim"), ("sim", "simfast"), ("sim", "scale"), ("fuzz", "replay")]
     for suite, ending in (("unit", ".c"), ("world", ".c"), ("e2e", ".py")):
         folder = os.path.join(ROOT, "tests", suite)

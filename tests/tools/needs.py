@@ -48,6 +48,7 @@ INSTALLED = {
     "valgrind": r"\bvalgrind\b",
     "poppler-utils": r"pdftotext|\bdef pdf\b|" + imported("reading.papers"),
     "gcc": r'\("cc",|\["cc",',
+    "clang-22": r"make with-clang",
     "clang-tidy-22": r"clang-tidy-22 -",
     "shellcheck pyflakes3 mypy": r"\bpyflakes3\b",
 }
