@@ -92,7 +92,10 @@ static size_t start_put(char out[static SENTENCE_BYTES], size_t size, const char
     memcpy(start, format, size);
     start[size] = 0;
     va_copy(copy, arguments);
+#pragma GCC diagnostic push
+#pragma GCC diagnostic ignored "-Wformat-nonliteral" /* the compiler has checked the whole format */
     text_put(out, SENTENCE_BYTES, start, copy);
+#pragma GCC diagnostic pop
     va_end(copy);
     return strlen(out);
 }

@@ -303,14 +303,14 @@ static bool rules_compared(scmp_filter_ctx filter, enum role role) {
     /* Nothing becomes executable that was not when the program was loaded. */
     good = good && rule_one(filter, SCMP_ACT_ALLOW, "mmap", SCMP_A2(SCMP_CMP_MASKED_EQ, PROT_EXEC, 0));
     good = good && rule_one(filter, SCMP_ACT_ALLOW, "mprotect", SCMP_A2(SCMP_CMP_MASKED_EQ, PROT_EXEC, 0));
-    good = good && rule_one(filter, SCMP_ACT_ALLOW, "prctl", SCMP_A0(SCMP_CMP_EQ, PR_SET_NAME));
-    good = good && rule_one(filter, SCMP_ACT_ALLOW, "prctl", SCMP_A0(SCMP_CMP_EQ, PR_SET_VMA));
+    good = good && rule_one(filter, SCMP_ACT_ALLOW, "prctl", SCMP_A0(SCMP_CMP_EQ, PR_SET_NAME, 0));
+    good = good && rule_one(filter, SCMP_ACT_ALLOW, "prctl", SCMP_A0(SCMP_CMP_EQ, PR_SET_VMA, 0));
     /* Signals to oneself only: abort() after a failed assertion. */
     scmp_datum_t self = (scmp_datum_t)getpid();
-    good = good && rule_one(filter, SCMP_ACT_ALLOW, "tgkill", SCMP_A0(SCMP_CMP_EQ, self));
-    good = good && rule_one(filter, SCMP_ACT_ALLOW, "kill", SCMP_A0(SCMP_CMP_EQ, self));
+    good = good && rule_one(filter, SCMP_ACT_ALLOW, "tgkill", SCMP_A0(SCMP_CMP_EQ, self, 0));
+    good = good && rule_one(filter, SCMP_ACT_ALLOW, "kill", SCMP_A0(SCMP_CMP_EQ, self, 0));
 #ifndef __SANITIZE_ADDRESS__
-    good = good && rule_one(filter, SCMP_ACT_ALLOW, "prlimit64", SCMP_A2(SCMP_CMP_EQ, 0));
+    good = good && rule_one(filter, SCMP_ACT_ALLOW, "prlimit64", SCMP_A2(SCMP_CMP_EQ, 0, 0));
 #endif
     if ((E >> role & 1) != 0) good = good && rules_engine_open(filter, "open", 1) && rules_engine_open(filter, "openat", 2);
     if ((FILELESS >> role & 1) != 0) {
@@ -322,16 +322,16 @@ static bool rules_compared(scmp_filter_ctx filter, enum role role) {
         /* It writes no file. A local socket would reach the control socket, which takes the node's user for an operator. */
         const scmp_datum_t writing = O_ACCMODE | O_CREAT | O_TRUNC;
         good = good && rule_one(filter, SCMP_ACT_ALLOW, "openat", SCMP_A2(SCMP_CMP_MASKED_EQ, writing, O_RDONLY));
-        good = good && rule_one(filter, SCMP_ACT_ERRNO(EACCES), "socket", SCMP_A0(SCMP_CMP_EQ, AF_UNIX));
+        good = good && rule_one(filter, SCMP_ACT_ERRNO(EACCES), "socket", SCMP_A0(SCMP_CMP_EQ, AF_UNIX, 0));
         /* libcurl wakes itself through a pair. One of streams is connected for good, and so leads nowhere else. */
         good = good && rule_one(filter, SCMP_ACT_ALLOW, "socketpair", SCMP_A1(SCMP_CMP_MASKED_EQ, 0xf, SOCK_STREAM));
-        good = good && rule_one(filter, SCMP_ACT_ALLOW, "ioctl", SCMP_A1(SCMP_CMP_EQ, FIONREAD));
+        good = good && rule_one(filter, SCMP_ACT_ALLOW, "ioctl", SCMP_A1(SCMP_CMP_EQ, FIONREAD, 0));
     }
     if (role == ROLE_NET || role == ROLE_LIVE || calls_out(role)) {
-        good = good && rule_one(filter, SCMP_ACT_ALLOW, "socket", SCMP_A0(SCMP_CMP_EQ, AF_INET));
-        good = good && rule_one(filter, SCMP_ACT_ALLOW, "socket", SCMP_A0(SCMP_CMP_EQ, AF_INET6));
+        good = good && rule_one(filter, SCMP_ACT_ALLOW, "socket", SCMP_A0(SCMP_CMP_EQ, AF_INET, 0));
+        good = good && rule_one(filter, SCMP_ACT_ALLOW, "socket", SCMP_A0(SCMP_CMP_EQ, AF_INET6, 0));
         /* libzmq asks for the list of interfaces before it takes an address as such, and takes this error for "there is no list". */
-        good = good && rule_one(filter, SCMP_ACT_ERRNO(EINVAL), "socket", SCMP_A0(SCMP_CMP_EQ, AF_NETLINK));
+        good = good && rule_one(filter, SCMP_ACT_ERRNO(EINVAL), "socket", SCMP_A0(SCMP_CMP_EQ, AF_NETLINK, 0));
     }
     return good;
 }

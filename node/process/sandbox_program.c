@@ -72,7 +72,8 @@ static bool rule(scmp_filter_ctx filter, int error, const char *call, unsigned c
 
 /* Reading the limit is allowed, as it harms nobody. */
 static bool mark_kept(scmp_filter_ctx filter) {
-    const struct scmp_arg_cmp change[] = {SCMP_A1(SCMP_CMP_MASKED_EQ, 0xffffffff, PROGRAM_MARK_RESOURCE), SCMP_A2(SCMP_CMP_NE, 0)};
+    const struct scmp_arg_cmp change[] = {SCMP_A1(SCMP_CMP_MASKED_EQ, 0xffffffff, PROGRAM_MARK_RESOURCE),
+                                          SCMP_A2(SCMP_CMP_NE, 0, 0)};
     return seccomp_rule_add_array(filter, SCMP_ACT_ERRNO(EPERM), SCMP_SYS(prlimit64), COUNT(change), change) == 0;
 }
 
@@ -91,11 +92,11 @@ static bool rules(scmp_filter_ctx filter, bool network) {
     good = good && rule(filter, EPERM, "setrlimit", 1, SCMP_A0(SCMP_CMP_MASKED_EQ, 0xffffffff, PROGRAM_MARK_RESOURCE));
     good = good && mark_kept(filter);
     /* Another network namespace may be entered by who has the right to: a firewall's rules may be meant for one. */
-    good = good && rule(filter, EPERM, "setns", 1, SCMP_A1(SCMP_CMP_NE, CLONE_NEWNET));
+    good = good && rule(filter, EPERM, "setns", 1, SCMP_A1(SCMP_CMP_NE, CLONE_NEWNET, 0));
     for (int family = 0; family < FAMILIES; family++)
         if (!family_allowed(family, network))
-            good = good && rule(filter, EAFNOSUPPORT, "socket", 1, SCMP_A0(SCMP_CMP_EQ, (scmp_datum_t)family));
-    return good && rule(filter, EAFNOSUPPORT, "socket", 1, SCMP_A0(SCMP_CMP_GE, FAMILIES));
+            good = good && rule(filter, EAFNOSUPPORT, "socket", 1, SCMP_A0(SCMP_CMP_EQ, (scmp_datum_t)family, 0));
+    return good && rule(filter, EAFNOSUPPORT, "socket", 1, SCMP_A0(SCMP_CMP_GE, FAMILIES, 0));
 }
 
 static bool calls_restrict(bool network) {

@@ -136,11 +136,11 @@ static uint64_t deadline_ms(const void *row) { return inquiry_row_due_ms(row); }
 #define BEFORE(state) (DIALOGUE_AFTER(state) - 1)
 #define ENDS          (BEFORE(INQUIRY_ANSWERED) | DIALOGUE_AFTER(INQUIRY_CANCEL_SENT))
 static const struct dialogue_state states[INQUIRY_STATES + 1] = {
-    [INQUIRY_DRAFT] = {"draft", 0, DIALOGUE_ASKER},
-    [INQUIRY_SENT] = {"sent", DIALOGUE_NEW | BEFORE(INQUIRY_SENT), DIALOGUE_ASKER},
-    [INQUIRY_ACKNOWLEDGED] = {"acknowledged", BEFORE(INQUIRY_ACKNOWLEDGED), DIALOGUE_ASKED},
-    [INQUIRY_IN_WORK] = {"in-work", BEFORE(INQUIRY_IN_WORK), DIALOGUE_ASKED},
-    [INQUIRY_PARTLY_ANSWERED] = {"partly-answered", BEFORE(INQUIRY_PARTLY_ANSWERED), DIALOGUE_ASKED},
+    [INQUIRY_DRAFT] = {"draft", 0, DIALOGUE_ASKER, .over = false},
+    [INQUIRY_SENT] = {"sent", DIALOGUE_NEW | BEFORE(INQUIRY_SENT), DIALOGUE_ASKER, .over = false},
+    [INQUIRY_ACKNOWLEDGED] = {"acknowledged", BEFORE(INQUIRY_ACKNOWLEDGED), DIALOGUE_ASKED, .over = false},
+    [INQUIRY_IN_WORK] = {"in-work", BEFORE(INQUIRY_IN_WORK), DIALOGUE_ASKED, .over = false},
+    [INQUIRY_PARTLY_ANSWERED] = {"partly-answered", BEFORE(INQUIRY_PARTLY_ANSWERED), DIALOGUE_ASKED, .over = false},
     [INQUIRY_ANSWERED] = {"answered", ENDS, DIALOGUE_ASKED, .over = true},
     [INQUIRY_REFUSED] = {"refused", ENDS, DIALOGUE_ASKED, .over = true},
     [INQUIRY_EXPIRED] = {"expired", 0, DIALOGUE_ASKER, .over = true},

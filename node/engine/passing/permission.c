@@ -106,7 +106,7 @@ static void source_of(const struct engine *engine, const void *from, struct dial
 /* A denied or withdrawn permission may be requested and granted again. */
 #define OVER (DIALOGUE_AFTER(PERMISSION_DENIED) | DIALOGUE_AFTER(PERMISSION_WITHDRAWAL_SENT) | DIALOGUE_AFTER(PERMISSION_WITHDRAWN))
 static const struct dialogue_state states[] = {
-    [PERMISSION_ASKED] = {"asked", DIALOGUE_NEW | OVER, DIALOGUE_ASKER},
+    [PERMISSION_ASKED] = {"asked", DIALOGUE_NEW | OVER, DIALOGUE_ASKER, .over = false},
     [PERMISSION_GRANTED] = {"granted", DIALOGUE_NEW | OVER | DIALOGUE_AFTER(PERMISSION_ASKED) | DIALOGUE_AFTER(PERMISSION_GRANTED),
                             DIALOGUE_ASKED, .over = true},
     [PERMISSION_DENIED] = {"denied", DIALOGUE_AFTER(PERMISSION_ASKED) | DIALOGUE_AFTER(PERMISSION_DENIED), DIALOGUE_ASKED,

@@ -418,7 +418,8 @@ static enum err unrequested_grant(struct whole_answer *answer) {
 
 enum err permission_whole_answer(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_whole *ask = frame->record;
-    struct whole_answer answer = {.asking = {engine, client, frame, &answer.one}, .ask = ask, .to = PERMISSION_WITHDRAWAL_SENT};
+    struct whole_answer answer = {
+        .asking = {engine, client, frame, .ask = &answer.one}, .ask = ask, .to = PERMISSION_WITHDRAWAL_SENT};
     struct asking *asking = &answer.asking;
     bool found = false;
     if (bytes_equal_text(ask->verb, "grant")) answer.to = PERMISSION_GRANTED;

@@ -18,8 +18,9 @@ void engine_fail(struct engine *engine, const char *format, ...) {
 }
 
 /* `listed`: also add the notice to the list that status shows. */
-static void notice_say(struct engine *engine, enum log_event event, const struct log_field *fields, bool listed, const char *format,
-                       va_list arguments) {
+__attribute__((format(printf, 5, 0))) static void notice_say(struct engine *engine, enum log_event event,
+                                                             const struct log_field *fields, bool listed, const char *format,
+                                                             va_list arguments) {
     char text[sizeof engine->last_notices[0]];
     vsnprintf(text, sizeof text, format, arguments);
     enum log_limit_verdict verdict = log_limit_judge(&engine->log_limit, text, engine_monotonic_ms(engine));

@@ -146,7 +146,7 @@ static int on_string(void *context, const unsigned char *value, size_t size) {
 static int scalar(struct jsonwalk *walk, enum jsonwalk_scalar kind, struct bytes number) {
     uint64_t digits = 0;
     if (number.size > 0 && number.size <= JSONWALK_SHAPE_DIGITS) memcpy(&digits, number.data, number.size);
-    walk->shape = mixed(walk->shape, digits << 8 | (uint64_t)(SHAPE_SCALAR + kind));
+    walk->shape = mixed(walk->shape, digits << 8 | (SHAPE_SCALAR + (uint64_t)kind));
     walk->events->scalar(walk->context, kind, number);
     value_ended(walk);
     return 1;

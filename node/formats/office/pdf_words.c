@@ -7,7 +7,8 @@
 #define GAP_MIN       0.1 /* of the letters' height: a smaller gap is a change of font inside a word */
 
 enum field { LEVEL, PAGE, FLOW, BLOCK, LINE, WORD, LEFT, TOP, WIDTH, HEIGHT, CONFIDENCE, FIELD_COUNT };
-enum level { LEVEL_LINE = 4, LEVEL_WORD = 5 };
+static constexpr double LEVEL_LINE = 4;
+static constexpr double LEVEL_WORD = 5;
 
 /* Reads the numbers of a row, and returns the text behind them. */
 static struct bytes row_read(double fields[static FIELD_COUNT], struct bytes row) {

@@ -107,7 +107,8 @@ void conjuncts_join(struct conjuncts *conjuncts, const struct pattern_join *join
     case PATTERN_SET:
         conjuncts->in_set = false;
         conjuncts->narrowed = join->comparison->negated || (join->count == 0 && conjuncts->count == CONJUNCTS_MAX);
-        if (join->count == 0 && !conjuncts->narrowed) conjuncts->stack[conjuncts->count++] = (struct conjunct){CONJUNCT_OTHER};
+        if (join->count == 0 && !conjuncts->narrowed)
+            conjuncts->stack[conjuncts->count++] = (struct conjunct){.what = CONJUNCT_OTHER};
         break;
     case PATTERN_AND: reduce(conjuncts, true); break;
     case PATTERN_OR: reduce(conjuncts, false); break;

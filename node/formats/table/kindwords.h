@@ -14,7 +14,7 @@
 #define KINDS_ANY   (KINDS_PLACE | KINDS_OF(OBSERVABLE_EMAIL) | KINDS_HASH)
 
 /* The bit for an enum tlsprint in a set of kinds. A set has either one such fingerprint bit, or bits of observable kinds. */
-#define KINDS_PRINT(print) (1u << (OBSERVABLE_KIND_COUNT + (print)))
+#define KINDS_PRINT(print) (1u << (OBSERVABLE_KIND_COUNT + (unsigned)(print)))
 static inline enum tlsprint kinds_print(unsigned kinds) {
     return kinds >> OBSERVABLE_KIND_COUNT ? (enum tlsprint)__builtin_ctz(kinds >> OBSERVABLE_KIND_COUNT) : TLSPRINT_NONE;
 }

@@ -330,7 +330,7 @@ static void fingerprint_note(struct extracting *extracting, const struct reading
     if (!tlsprint_fits(print, reading->value)) print = reading->print != TLSPRINT_NONE ? reading->print : TLSPRINT_OTHER;
     /* A valueset stores pairs of kind and value, so encode the fingerprint's type as a kind. The offset OBSERVABLE_EMAIL keeps it
        clear of the kinds of addresses and URLs, which a valueset handles specially. */
-    const struct observable entry = {(enum observable_kind)(OBSERVABLE_EMAIL + print), reading->value.value};
+    const struct observable entry = {(enum observable_kind)(OBSERVABLE_EMAIL + (unsigned)print), reading->value.value};
     extracting->failed |= !valueset_add(&extracting->prints, entry);
 }
 

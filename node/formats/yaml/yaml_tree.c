@@ -21,7 +21,8 @@ struct building {
 /* --- messages --- */
 
 /* Formats "FILE:LINE:COLUMN: KEY: problem". A null key is left out. */
-static bool refuse_at(struct yaml_tree *tree, size_t line, size_t column, const char *key, const char *format, va_list arguments) {
+__attribute__((format(printf, 5, 0))) static bool refuse_at(struct yaml_tree *tree, size_t line, size_t column, const char *key,
+                                                            const char *format, va_list arguments) {
     char what[YAML_TREE_ERROR_MAX / 2], safe[YAML_TREE_ERROR_MAX];
     if (tree->message[0]) return false;
     int head = key ? snprintf(what, sizeof what, "%.*s: ", YAML_TREE_ERROR_MAX / 4, key) : 0;

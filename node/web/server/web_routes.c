@@ -291,7 +291,7 @@ static size_t on_escaped(void *context, struct MHD_Connection *connection, char 
 
 /* --- start and end --- */
 
-static void on_log(void *context, const char *format, va_list arguments) {
+__attribute__((format(printf, 2, 0))) static void on_log(void *context, const char *format, va_list arguments) {
     char text[512];
     (void)context;
     vsnprintf(text, sizeof text, format, arguments);
