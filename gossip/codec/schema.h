@@ -119,10 +119,10 @@ void schema_describe(struct buf *out, const struct schema *schema);
    may cover only some of its members. */
 #define SCHEMA_AS(name, T)                                                                                                         \
     const struct schema *name##_schema(void);                                                                                      \
-    static inline enum err name##_write(struct buf *out, const struct T *from) {                                                   \
+    [[maybe_unused]] static inline enum err name##_write(struct buf *out, const struct T *from) {                                  \
         return schema_write(out, name##_schema(), from);                                                                           \
     }                                                                                                                              \
-    MUST_USE static inline bool name##_read(struct T *out, struct bytes text) {                                                    \
+    [[maybe_unused]] MUST_USE static inline bool name##_read(struct T *out, struct bytes text) {                                   \
         return schema_read(out, name##_schema(), text) == OK;                                                                      \
     }                                                                                                                              \
     struct T
