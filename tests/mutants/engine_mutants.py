@@ -386,7 +386,7 @@ MUTANTS = [
      "erasures->look ? row_find(erasures, erasures->id, &erasure) : SIZE_MAX;",
      "erasures->look ? row_next(engine, erasures, &erasure, &erasures->due_ms) : SIZE_MAX;"),
     ("world/siblings/test_agency_state", "an unreadable policy file counts as absent",
-     "->awaited; buf_free(&file);    if (err != OK && err != ERR_NOT_FOUND) {", "->awaited; buf_free(&file);    if (!engine) {"),
+     "if (*why != OK) return POLICY_UNCOMPARED;", "if (!engine) return POLICY_UNCOMPARED;"),
     ("test_module", "a request to wake lasts for ever", "{ engine->wake_ms = UINT64_MAX; }", "{ (void)engine; }"),
     ("test_jsonpick", "a nested property counts as a top-level one", "pick->left || pick->depth != pick->entered", "pick->left"),
     ("test_jsonpick", "an escape hides a property", ' || has_escape(text);', ";"),

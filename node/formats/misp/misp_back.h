@@ -1,5 +1,5 @@
-/* misp_back: the MISP attribute or event report that a STIX object was made of (misp_put.h), found again in the object's text. The text is its author's:
-   only what agrees with the facts that were indexed beside it is believed. Pure. */
+/* misp_back: the MISP attribute or event report that a STIX object was made of (misp_put.h), found again in the object's text.
+   The text is its author's: only what agrees with the facts that were indexed beside it is believed. Pure. */
 #ifndef NODE_MISP_BACK_H
 #define NODE_MISP_BACK_H
 
