@@ -259,7 +259,7 @@ static enum outcome cut_find(const struct invocation *invocation, const struct a
 /* Refuses to revoke the only node that has everything, while the agency goes on with others. */
 static enum outcome last_complete_guard(const struct invocation *invocation, const struct agency *agency,
                                         const struct agency_node *node, const struct told_entry *told) {
-    char hex[9], moment[MOMENT_TEXT_BYTES], before[MOMENT_TEXT_BYTES + 32] = "before those were added";
+    char hex[9], moment[MOMENT_TEXT_BYTES], before[MOMENT_TEXT_BYTES + 48] = "before those were added, or while they were away";
     bool others = false;
     if (node->revoked || !(told->complete_nodes >> (node - agency->nodes) & 1)) return OUTCOME_SUCCESS;
     if (command_has(invocation, "lost") || command_has(invocation, "stolen")) return OUTCOME_SUCCESS;
@@ -274,10 +274,11 @@ static enum outcome last_complete_guard(const struct invocation *invocation, con
     moment_text(moment, told->before_ms);
     if (told->before_ms != 0) (void)snprintf(before, sizeof before, "before %.19sZ", moment);
     return command_fail(invocation, OUTCOME_REFUSED,
-                        "no other node of this agency has reported that it is complete, so only node %s may have what the agency "
+                        "no other node of this agency is known to have everything, so only node %s may have what the agency "
                         "received, published and kept %s: its own archive and lists, and partners' objects. Nothing was revoked. "
-                        "Add a node from its backup first (`comity node add BACKUP`), and wait until `comity node complete` there "
-                        "says so. If that node and its backups are gone, give --lost",
+                        "If another node is complete, link it, and wait until it is up to date. Otherwise add a "
+                        "node from its backup (`comity node add BACKUP`), and wait until `comity node complete` there says so. If "
+                        "that node and its backups are gone, give --lost",
                         hex, before);
 }
 

@@ -1,4 +1,5 @@
 /* comity export: what this node holds, as a file that another tool loads. The file is whole at any time. */
+#include "node/control/requests_node.h"
 #include "node/control/requests_objects.h"
 #include "node/control/fetch_wire.h"
 #include "gossip/policy/policy_facts.h"
@@ -33,6 +34,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #define DEFINITIONS_MAX 1024
@@ -394,6 +396,21 @@ static enum outcome finish(struct work *work) {
     return OUTCOME_SUCCESS;
 }
 
+/* A resolver may load the file whatever the exit code is, and yesterday's archive may be the only whole one. */
+static enum outcome replacing_check(const struct work *work, struct client *client) {
+    struct buf document = {0};
+    struct stat old;
+    if (!work->path || stat(work->path, &old) != 0 || !(S_ISDIR(old.st_mode) || old.st_size > 0)) return OUTCOME_SUCCESS;
+    const enum outcome outcome = client_document(client, QUESTION(BACKUPS, ask_verb, asked_text("complete")), &document);
+    const bool refused = document_flag(bytes_of_buf(&document), "serves_no_tool");
+    buf_free(&document);
+    if (outcome != OUTCOME_SUCCESS || !refused) return outcome;
+    return command_fail(work->invocation, OUTCOME_INTERNAL,
+                        "%s is unchanged, because this node lacks objects that its agency has: `comity node complete`. To export "
+                        "what it has, give a new path",
+                        work->path);
+}
+
 static enum outcome run(const struct invocation *invocation) {
     struct work work = {.invocation = invocation, .file.fd = -1};
     struct export_options options = {0};
@@ -415,6 +432,7 @@ static enum outcome run(const struct invocation *invocation) {
             outcome = command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
     }
     if (outcome == OUTCOME_SUCCESS) outcome = client_open(&client, invocation);
+    if (outcome == OUTCOME_SUCCESS) outcome = replacing_check(&work, &client);
     if (outcome == OUTCOME_SUCCESS && work.format == &export_misp) outcome = agency_ask(&work, &client);
     if (outcome == OUTCOME_SUCCESS) outcome = objects_take(&work, &client, &ask);
     if (outcome == OUTCOME_SUCCESS) outcome = definitions_take(&work, &client);

@@ -106,7 +106,7 @@ static void siblings_tell(struct engine *engine) {
 }
 
 /* If no node says so of itself, the oldest has most. */
-uint64_t completing_nodes(const struct engine *engine) {
+static uint64_t nodes_said_complete(const struct engine *engine) {
     const struct agency *own = gossip_agency(engine->gossip, 0);
     uint64_t complete = 0, oldest = 0;
     for (size_t i = 0; i < own->node_count; i++) {
@@ -115,6 +115,36 @@ uint64_t completing_nodes(const struct engine *engine) {
         if (said_by(engine, own->nodes[i].id) == SAID_COMPLETE) complete |= UINT64_C(1) << i;
     }
     return complete != 0 ? complete : oldest;
+}
+
+static uint64_t node_bit(const struct agency *own, const uint8_t *node_id) {
+    const struct agency_node *node = agency_node_find(own, node_id);
+    return node ? UINT64_C(1) << (node - own->nodes) : 0;
+}
+
+/* A2 said that it is complete, and went away. Then A1 imported an archive. So a complete node counts only siblings that are linked.
+   An incomplete one counts all, for they have more than itself in any case. */
+static uint64_t nodes_in_step(const struct engine *engine) {
+    const struct agency *own = gossip_agency(engine->gossip, 0);
+    const uint64_t self = node_bit(own, engine->node_id);
+    uint64_t nodes = nodes_said_complete(engine);
+    struct gossip_log_view log;
+    for (size_t i = 0; i < own->node_count && (nodes & self); i++)
+        if (!gossip_log_find(engine->gossip, own->nodes[i].id, &log) || !log.linked) nodes &= ~(UINT64_C(1) << i) | self;
+    return nodes;
+}
+
+/* Nor does it count one that has yet to acknowledge a direct block. The row omits that, or each block would change it twice. */
+uint64_t completing_nodes(const struct engine *engine) {
+    const struct agency *own = gossip_agency(engine->gossip, 0);
+    uint64_t nodes = nodes_in_step(engine), forgotten;
+    const uint64_t self = nodes & node_bit(own, engine->node_id);
+    for (size_t i = 0; self != 0 && i < gossip_direct_count(engine->gossip, &forgotten); i++) {
+        struct gossip_direct_view block;
+        gossip_direct_view(engine->gossip, i, &block);
+        for (size_t k = 0; k < block.waiting; k++) nodes &= ~node_bit(own, block.readers[k]) | self;
+    }
+    return nodes;
 }
 
 /* Only a younger node that calls itself incomplete surely has no more than this one. */
@@ -152,8 +182,9 @@ void completing_work(struct engine *engine) {
     if (copying ? copy_caught_up(engine) : !node_is_complete(engine) && !holder) complete_now(engine);
     completeness->look_ms = now_ms + LOOK_MS;
     siblings_tell(engine);
-    if (completing_nodes(engine) == completeness->row.complete_nodes) return;
-    completeness->row.complete_nodes = completing_nodes(engine);
+    const uint64_t nodes = nodes_in_step(engine);
+    if (nodes == completeness->row.complete_nodes) return;
+    completeness->row.complete_nodes = nodes;
     keep(engine);
 }
 
@@ -209,7 +240,8 @@ void completing_matters(struct engine *engine, const struct matter_visitor *visi
 enum err completeness_ask(struct engine *engine, struct client *client, const struct frame *frame) {
     const uint8_t *holder = completeness_holder(engine);
     return reply(client, frame, KEY("complete", completeness_gets_all(engine, &client->principal)),
-                 KEY_HEX("earlier_objects_at", holder ? holder : engine->node_id, holder ? NODE_ID_BYTES : 0));
+                 KEY_HEX("earlier_objects_at", holder ? holder : engine->node_id, holder ? NODE_ID_BYTES : 0),
+                 KEY_IF(completeness_shuts(engine), KEY("serves_no_tool", (bool)true)));
 }
 
 enum err completeness_ask_declare(struct engine *engine, struct client *client, const struct frame *frame) {

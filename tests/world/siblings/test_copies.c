@@ -284,6 +284,49 @@ static void test_the_last_complete_node_stays(void **state) {
     world_close(world);
 }
 
+/* A keeps a value while its complete sibling is away. A is not revoked, running or not, until the sibling is back. */
+static void test_a_sibling_that_was_away_does_not_count(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 11);
+    const size_t copy = world_join(world, "--from %s", world_dir(world, A));
+    world_start(world, copy);
+    world_run(world, 2 * MINUTE);
+    assert_true(says(world, copy, "node complete", "is complete"));
+    world_stop(world, copy);
+    world_publish(world, A, "kept.example", "green", "self");
+    world_run(world, MINUTE);
+    world_refused(world, A, "while they were away", "node revoke self");
+    world_stop(world, A);
+    world_refused(world, A, "while they were away", "node revoke self");
+    world_start(world, A);
+    world_run(world, MINUTE);
+    world_refused(world, A, "while they were away", "node revoke self");
+    world_start(world, copy);
+    world_run(world, 3 * MINUTE);
+    world_must(world, A, "node revoke self");
+    world_run(world, MINUTE);
+    assert_true(world_finds(world, copy, "kept.example"));
+    world_close(world);
+}
+
+/* A resolver's zone stays as it is. A new file gets what the node has. */
+static void test_an_empty_node_replaces_no_export(void **state) {
+    (void)state;
+    size_t empty;
+    struct buf zone = {0};
+    struct world *world = with_empty_node(12, &empty);
+    const char *dir = world_dir(world, empty);
+    world_must(world, A, "export list --out %s/zone", dir);
+    assert_int_equal(world_ask(world, empty, "export list --out %s/zone", dir), 5);
+    assert_int_equal(dir_read(&zone, dir, "zone", 4096), OK);
+    buf_put_u8(&zone, 0);
+    assert_non_null(strstr((const char *)zone.data, "old.example"));
+    assert_int_equal(world_ask(world, empty, "export list --out %s/part", dir), 5);
+    assert_true(has_file(world, empty, "part"));
+    buf_free(&zone);
+    world_close(world);
+}
+
 static bool client_is_served(struct world *world, size_t node, const char *name) {
     struct principal client = {.role = BY_CLIENT};
     struct buf told = {0};
@@ -336,6 +379,8 @@ int main(void) {
         world_test(test_nothing_counts_twice),
         world_test(test_an_empty_node_fails_closed),
         world_test(test_the_last_complete_node_stays),
+        world_test(test_a_sibling_that_was_away_does_not_count),
+        world_test(test_an_empty_node_replaces_no_export),
         world_test(test_an_upgrade_cuts_off_no_tool),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
