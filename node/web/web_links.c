@@ -63,7 +63,7 @@ static enum err page_ask(struct reading *reading, const struct web_proof *proof,
     web_facts_free(reading->facts);
     free(reading->item);
     if (err == OK || reading->full) return OK;
-    return err == ERR_CLOSED || err == ERR_MEMORY ? err : ERR_CORRUPT;
+    return err == ERR_CLOSED || err == ERR_MEMORY || err == ERR_BUSY ? err : ERR_CORRUPT;
 }
 
 static struct schema_list texts_pack(struct buf *out, const char *texts, size_t stride, size_t count) {

@@ -3,6 +3,7 @@
 #include "node/control/requests_console.h"
 #include "node/engine/accounts/accounts_ask.h"
 #include "node/engine/accounts/factors.h"
+#include "node/engine/policy/completeness.h"
 #include "node/engine/policy/giving.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/runtime/acting.h"
@@ -357,9 +358,9 @@ enum err accounts_ask_self(struct engine *engine, struct client *client, const s
     rights.count = user_rights_pack(&rights.values, client->principal.rights);
     reply(client, frame, KEY("agency", engine->own_name), KEY("collections", user->scope), KEY("factor", factor_kind(engine, user)),
           KEY("factor_needed", (bool)!engine->settings.factor_optional), KEY("factor_shown_ms", session ? session->factor_ms : 0),
-          KEY("label", tlp_name(user->label_max)), KEY("name", user->name), KEY("now_ms", engine_wall_ms(engine)),
-          KEY("rights", &rights), KEY("role", user_role_name(user->role)), KEY("session", client->principal.session),
-          KEY("sessions", &sessions));
+          KEY_IF(!node_is_complete(engine), KEY("incomplete", (bool)true)), KEY("label", tlp_name(user->label_max)),
+          KEY("name", user->name), KEY("now_ms", engine_wall_ms(engine)), KEY("rights", &rights),
+          KEY("role", user_role_name(user->role)), KEY("session", client->principal.session), KEY("sessions", &sessions));
     buf_free(&rights.values);
     buf_free(&sessions.values);
     return OK;

@@ -10,7 +10,7 @@ import threading
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
 import web  # noqa: E402
 from browser import HOSTILE, Asker, Browser  # noqa: E402
-from lib import check, check_equal, main, must, note, settle, story  # noqa: E402
+from lib import Node, check, check_equal, main, must, note, settle, story  # noqa: E402
 from logins import at_another_login  # noqa: E402
 
 AGREEMENT = b"""agreement: Fraud desk
@@ -209,6 +209,34 @@ def first_day(place):
         leaving(page, node)
         second_person(page, node)
         check_equal([each for each in page.wrong() if each["source"] != "network"], [], "the browser complains of refusals only")
+    finally:
+        page.close()
+
+
+@story
+def incomplete_node(place):
+    """A node from the card tells a reader, who sees no matters, that it lacks objects. TAXII gives 503."""
+    first, empty = place.node("cert.example"), Node(place, "cert.example-2", relayed=False, init=False)
+    secret = web.token(first, "siem")
+    card, key = place.path("card", first("card").out), os.path.join(first.dir, "root.key")
+    check_equal(empty("node", "add", "--card", card, "--key", key, "--no-passphrase").code, 0, "a node is made from the card")
+    first("trust", "update", place.path("new.card", empty("card").out))
+    console(empty)
+    first.start()
+    empty.spawn()
+    must(lambda: web.listens(empty) and "siem" in empty("token", "list").text, 60, "it learns of the token", empty.log_tail)
+    taxii = lambda: web.Web(empty, "siem", secret)("/taxii2/api/collections/all/objects/").status
+    must(lambda: taxii() != 401, 30, "and accepts it")
+    check_equal(taxii(), 503, "TAXII is not available")
+    page, notice = Browser(), "This node lacks objects that your agency has"
+    try:
+        page.enter(empty, "rita", "reader")
+        page.go("Look up")
+        page.sees(notice)
+        page.judge("incomplete-node")
+        check_equal(empty("node", "complete", "--confirm").code, 0, "it is declared complete")
+        page.go("Feed")
+        must(lambda: not page.all(".node-lacks"), 30, "the notice goes")
     finally:
         page.close()
 

@@ -224,6 +224,16 @@ function frame() {
     el("main", { tabindex: "-1" }),
     document.querySelector(".toasts") ?? el("div", { class: "toasts", role: "status" }),
   );
+  lacking_show(sure(user));
+}
+
+// Every page of an incomplete node may say "none" of what the agency has.
+/** @param {User} now */
+function lacking_show({ incomplete }) {
+  const notice = document.querySelector(".node-lacks");
+  if (!incomplete) notice?.remove();
+  else if (!notice)
+    document.querySelector("header.top")?.after(el("p", { class: "notice node-lacks", role: "status" }, t("node.incomplete")));
 }
 
 // --- what changes while somebody reads ---
@@ -287,6 +297,7 @@ function when_free(work) {
 
 /** Draws the navigation and the page anew, if these rights are new. @param {User} now */
 async function rights_take(now) {
+  lacking_show(now);
   if (!user || standing(now) === standing(user)) return;
   Object.assign(asker, { role: now.role, user: (user = now) });
   step_aside(true);

@@ -19,6 +19,8 @@ interface User extends Account {
   agency: string;
   factor_shown?: string;
   factor_needed: boolean;
+  /** The node lacks objects that its agency has. */
+  incomplete?: boolean;
   session: number;
   sessions: Session[];
 }
