@@ -98,8 +98,11 @@ struct bytes observable_refang(struct bytes text, struct arena *arena) {
     uint8_t *out = arena_take(arena, text.size);
     if (out == NULL) return text;
     size_t size = 0, i = 0;
+    const size_t count = sizeof fangs / sizeof *fangs;
+    bool begins_one[256] = {}; /* the text may be a whole file, and few of its bytes begin a fang */
+    for (size_t fang = 0; fang < count; fang++) begins_one[ascii_lower((uint8_t)fangs[fang].from[0])] = true;
     while (i < text.size) {
-        size_t fang = 0, count = sizeof fangs / sizeof *fangs;
+        size_t fang = begins_one[ascii_lower(text.data[i])] ? 0 : count;
         while (fang < count && !bytes_begins_any_case(bytes_of(text.data + i, text.size - i), fangs[fang].from)) fang++;
         if (fang == count) {
             out[size++] = text.data[i++];
