@@ -3,6 +3,7 @@
 #include "crypto/secret.h"
 #include "gossip/codec/pack.h"
 #include "node/client/freed.h"
+#include "node/client/lacking.h"
 #include "node/client/link_pool.h"
 #include "node/formats/json/document.h"
 
@@ -41,6 +42,7 @@ enum err link_answer(struct link *link, const struct link_question *question, st
         /* tag 0: an error that belongs to no request (node/control/protocol.h) */
         if (frame.tag == 0 && frame.type == FRAME_ANSWER_ERROR) return refusal_read(end, frame.body);
         if (frame.tag == 0 && frame.type == FRAME_ANSWER_DOCUMENT) freed_note(document_string(frame.body, "freed"));
+        if (frame.tag == 0 && frame.type == FRAME_ANSWER_DOCUMENT && document_flag(frame.body, "incomplete")) lacking_note();
         if (frame.tag <= link->answered) continue; /* that, or a reply to an abandoned request */
         if (frame.tag > link->asked || frame.tag != link->answered + 1) return ERR_FORMAT;
         if (frame.type == FRAME_ANSWER_DONE || frame.type == FRAME_ANSWER_ERROR) break;

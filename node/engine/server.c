@@ -136,8 +136,7 @@ static enum err rights_good(struct engine *engine, struct client *client, const 
     const struct principal *principal = &client->principal;
     const bool of_role = (request->roles & principal->role) != 0;
     unsigned right = principal->role & BY_ENTITLED ? request_right(request) : 0;
-    const bool constituent = (principal->rights & RIGHT_FINDINGS) &&
-                             (strcmp(request->name, "notify rows") == 0 || strcmp(request->name, "node complete") == 0);
+    const bool constituent = (principal->rights & RIGHT_FINDINGS) && strcmp(request->name, "notify rows") == 0;
     if (principal->role == BY_API && !(principal->rights & RIGHT_QUERY) && !constituent) right = RIGHT_QUERY;
     char who[PRINCIPAL_TEXT_BYTES];
     if (of_role && (right & ~principal->rights) == 0)
@@ -158,6 +157,13 @@ static bool lists_all(enum frame_type type) {
            type == FRAME_ASK_MISP_SEARCH;
 }
 
+/* Does it read objects or own records, and do nothing else? */
+static bool only_reads(const struct request *request) {
+    const bool shows =
+        (request->flags & REQUEST_SHOWS) || request->type == FRAME_ASK_CASE || request->type == FRAME_ASK_RECALL_STATUS;
+    return shows && !(request->flags & (REQUEST_CHANGES | REQUEST_EFFECTS));
+}
+
 /* Checks that the request is known and well formed, and that the node can answer it now. */
 static enum err request_good(struct engine *engine, struct client *client, struct frame *frame, const struct request *request) {
     if (!request) return server_refuse_as(client, ERR_FORMAT, "question.unknown");
@@ -172,7 +178,7 @@ static enum err request_good(struct engine *engine, struct client *client, struc
         return err;
     }
     bool shut = engine->replaying && !client->recalling && (request->flags & REQUEST_SHOWS);
-    if (shut) return server_refuse_as(client, ERR_BUSY, "node.restoring", WITH(why, RECOVERY_REASON));
+    if (shut) return server_refuse_as(client, ERR_BUSY, "node.restoring", WITH(why, recovery_reason(engine)));
     return lists_all(frame->type) ? completeness_admit(engine, client) : OK;
 }
 
@@ -190,6 +196,7 @@ static enum err carry_out(struct engine *engine, struct client *client, const st
     }
     if ((acts || (request->flags & REQUEST_CHANGES)) && client->process != ROLE_FETCH) backups_act(engine);
     if (request->flags & REQUEST_SHOWS) withdraw_retry(engine);
+    if (only_reads(request)) completeness_warn(engine, client);
     *acting_of(engine) = (struct acting){.request = request,
                                          .client = client,
                                          .body = frame->body,

@@ -77,7 +77,7 @@ enum MHD_Result taxii_collections(struct web_request *request) {
     free(groups);
     if (err == OK) return resource_send(request, &body);
     buf_free(&body);
-    return web_error(request, MHD_HTTP_SERVICE_UNAVAILABLE, "The node does not answer at this moment");
+    return web_error(request, MHD_HTTP_SERVICE_UNAVAILABLE, "%s", web_refused("The node does not answer at this moment"));
 }
 
 enum MHD_Result taxii_collection_one(struct web_request *request, const struct web_collection *collection) {

@@ -217,7 +217,7 @@ static enum MHD_Result listing_failed(struct web_request *request, struct listin
     taxii_page_free(&listing->page);
     if (err == ERR_CORRUPT)
         return web_error(request, MHD_HTTP_INTERNAL_SERVER_ERROR, "The store cannot be read; the operator's log says more");
-    return web_error(request, MHD_HTTP_SERVICE_UNAVAILABLE, "The node does not answer at this moment");
+    return web_error(request, MHD_HTTP_SERVICE_UNAVAILABLE, "%s", web_refused("The node does not answer at this moment"));
 }
 
 static enum MHD_Result list_filtered(struct web_request *request, const struct web_collection *collection, enum taxii_list list,

@@ -239,7 +239,8 @@ static enum MHD_Result writing_send(struct web_request *request, struct writing 
     if (err == ERR_FULL)
         return web_error(request, MHD_HTTP_SERVICE_UNAVAILABLE, "The node serves at most %d bouncers, with %d addresses together",
                          BOUNCERS_MAX, REMEMBERED_MAX);
-    if (err != OK) return web_error(request, MHD_HTTP_SERVICE_UNAVAILABLE, "No answer at this moment: %s", err_text(err));
+    if (err != OK)
+        return web_error(request, MHD_HTTP_SERVICE_UNAVAILABLE, "No answer at this moment: %s", web_refused(err_text(err)));
     return web_answer(request, &answer);
 }
 

@@ -209,11 +209,10 @@ static enum err stream_scope(struct stream *stream) {
     return token_groups_some(&user.token) ? web_scope(web, &user, &stream->taking->scope) : OK;
 }
 
-/* Fills the text with what is new, if anything is. */
+/* Appends to the text what is new, if anything is. */
 static enum err stream_fill(struct stream *stream) {
     struct web_taking *taking = stream->taking;
-    buf_clear(&stream->text);
-    stream->sent = 0;
+    const size_t before = stream->text.size;
     if (!taking->end.more && stream->news == atomic_load(&stream->web->news)) return OK;
     uint64_t deadline_ms = clock_monotonic_ms() + LOOK_MS;
     if (stream_scope(stream) != OK) return ERR_CLOSED;
@@ -222,11 +221,11 @@ static enum err stream_fill(struct stream *stream) {
         stream->news = atomic_load(&stream->web->news);
         enum err err = web_take(stream->web, taking, stream->labels, on_event, &lines);
         if (err != OK) return err;
-        if (stream->text.size > 0) stream->told = taking->end.at.cursor;
+        if (stream->text.size > before) stream->told = taking->end.at.cursor;
         if (taking->end.reset)
             buf_put_format(&stream->text, "event: reset\ndata: {\"reset\":true}\nid: 0.%llu\n\n",
                            (unsigned long long)taking->end.at.gone);
-    } while (stream->text.size == 0 && taking->end.more && clock_monotonic_ms() < deadline_ms);
+    } while (stream->text.size == before && taking->end.more && clock_monotonic_ms() < deadline_ms);
     return buf_result(&stream->text);
 }
 
@@ -259,12 +258,13 @@ static void quiet_put(struct stream *stream) {
     place_put(stream);
 }
 
-/* Sends the position before the first event, so that a client disconnected before that event resumes here and misses nothing. */
-static void start_put(struct stream *stream) {
-    buf_clear(&stream->text);
-    stream->sent = 0;
+/* Sends the position before the first event, so that a client disconnected before that event resumes here and misses nothing.
+   Takes the first look too, while a refusal can still be the answer's status. */
+static enum err stream_start(struct stream *stream) {
     buf_put_text(&stream->text, ": comity\n");
     place_put(stream);
+    stream->told_ms = clock_monotonic_ms();
+    return stream_fill(stream);
 }
 
 static ssize_t on_read(void *context, uint64_t position, char *out, size_t max) {
@@ -273,10 +273,9 @@ static ssize_t on_read(void *context, uint64_t position, char *out, size_t max) 
     while (stream->sent == stream->text.size) {
         const uint64_t wakes = stream->web->feeds->wakes;
         if (stream->web->feeds->stopping || !stream_permitted(stream)) return MHD_CONTENT_READER_END_OF_STREAM;
-        if (stream->told_ms == 0)
-            start_put(stream);
-        else if (stream_fill(stream) != OK)
-            return MHD_CONTENT_READER_END_WITH_ERROR;
+        buf_clear(&stream->text);
+        stream->sent = 0;
+        if (stream_fill(stream) != OK) return MHD_CONTENT_READER_END_WITH_ERROR;
         if (stream->text.size == 0 && (stream->taking->end.more || !stream_wait(stream, wakes))) quiet_put(stream);
         if (stream->text.failed) return MHD_CONTENT_READER_END_WITH_ERROR;
         if (stream->text.size > 0) stream->told_ms = clock_monotonic_ms();
@@ -377,6 +376,10 @@ static bool stream_register(struct stream *stream, struct web_share *share) {
 }
 
 static enum MHD_Result stream_answer(struct web_request *request, struct stream *stream) {
+    if (stream_start(stream) != OK) {
+        stream_free(stream);
+        return web_error(request, MHD_HTTP_SERVICE_UNAVAILABLE, "%s", web_refused("The node does not answer at this moment"));
+    }
     struct MHD_Response *response = MHD_create_response_from_callback(MHD_SIZE_UNKNOWN, BLOCK_BYTES, on_read, stream, stream_free);
     if (!response) {
         stream_free(stream);
@@ -439,7 +442,7 @@ static enum MHD_Result lines_answer(struct web_request *request, struct web_taki
     char position[POSITION_BYTES];
     if (lines_take(request, taking, withdrawn, &answer.body) != OK) {
         buf_free(&answer.body);
-        return web_error(request, MHD_HTTP_SERVICE_UNAVAILABLE, "The node does not answer at this moment");
+        return web_error(request, MHD_HTTP_SERVICE_UNAVAILABLE, "%s", web_refused("The node does not answer at this moment"));
     }
     position_text(position, taking->end.at.cursor, taking->end.at.gone);
     answer.headers[0] = "X-Comity-Position";

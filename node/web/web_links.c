@@ -4,11 +4,24 @@
 #include "node/control/requests_objects.h"
 
 #include <stdlib.h>
+#include <string.h>
+
+static thread_local const char *refused; /* why the engine has refused this thread's last request, if the node is the cause */
+
+const char *web_refused(const char *otherwise) { return refused ? refused : otherwise; }
 
 enum err web_ask(struct web *web, const struct web_proof *proof, const struct link_question *question, struct link_end *end,
                  struct buf *done) {
     struct bytes as = proof ? bytes_of(proof->bytes, sizeof proof->bytes) : bytes_of(NULL, 0);
-    return link_pool_ask(&web->links, as, question, end, done);
+    struct link_end own;
+    if (!end) end = &own;
+    const enum err err = link_pool_ask(&web->links, as, question, end, done);
+    const char *id = err == ERR_BUSY ? refusal_id(&end->refusal, err) : "";
+    refused = strcmp(id, "node.incomplete") == 0 ? "This node lacks objects that its agency has: ask another of its nodes"
+              : strcmp(id, "node.restoring") == 0
+                  ? "This node is new or restored, and has not caught up: ask again, or another node"
+                  : NULL;
+    return err;
 }
 
 /* --- pages --- */

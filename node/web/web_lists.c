@@ -109,7 +109,8 @@ static enum MHD_Result list_failed(struct web_request *request, struct web_list_
     spool_free(&made->body);
     if (err == ERR_DENIED)
         return web_error(request, MHD_HTTP_FORBIDDEN, "This list is not permitted. A list cannot select by the field `private`");
-    return web_error(request, MHD_HTTP_SERVICE_UNAVAILABLE, "The list cannot be made at this moment: %s", err_text(err));
+    return web_error(request, MHD_HTTP_SERVICE_UNAVAILABLE, "The list cannot be made at this moment: %s",
+                     web_refused(err_text(err)));
 }
 
 /* --- the request --- */

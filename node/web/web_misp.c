@@ -87,7 +87,8 @@ enum MHD_Result web_misp(struct web_request *request, const char *name) {
     if (err == ERR_NOT_FOUND)
         return web_error(request, MHD_HTTP_NOT_FOUND, "There is no /misp/%.60s; /misp/manifest.json lists the events", name);
     if (err != OK)
-        return web_error(request, MHD_HTTP_SERVICE_UNAVAILABLE, "The feed cannot be made at this moment: %s", err_text(err));
+        return web_error(request, MHD_HTTP_SERVICE_UNAVAILABLE, "The feed cannot be made at this moment: %s",
+                         web_refused(err_text(err)));
     struct web_answer answer = {.status = MHD_HTTP_OK,
                                 .type = pieces.ask.file == MISP_FEED_HASHES ? "text/csv; charset=utf-8" : "application/json",
                                 .headers = {"X-Comity-Current", pieces.told.current ? "true" : "false"}};

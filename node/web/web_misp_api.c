@@ -98,7 +98,7 @@ static enum MHD_Result search_failed(struct web_request *request, struct web_sea
     web_search_free(search);
     if (err == ERR_SYNTAX || err == ERR_LIMIT) return web_error(request, MHD_HTTP_BAD_REQUEST, "%s", why);
     if (err == ERR_DENIED) return web_error(request, MHD_HTTP_FORBIDDEN, "%s", why);
-    if (err == ERR_BUSY) why = "the node is still listing what this token may see; ask again";
+    if (err == ERR_BUSY) why = web_refused("the node is still listing what this token may see; ask again");
     return web_error(request, MHD_HTTP_SERVICE_UNAVAILABLE, "No answer at this moment: %s", why);
 }
 

@@ -99,6 +99,8 @@ struct web_user {
 /* link_pool_ask for the owner of this token; null: for nobody else than this process. */
 enum err web_ask(struct web *web, const struct web_proof *proof, const struct link_question *question, struct link_end *end,
                  struct buf *done) MUST_USE;
+/* Why this thread's last web_ask was refused, if the node is incomplete or catching up. */
+const char *web_refused(const char *otherwise);
 
 /* Objects of a page, as the engine tells them. Views live until the return. */
 struct web_record {

@@ -287,7 +287,7 @@ def restored(place):
         pass
     node.spawn()
     must(lambda: listens(node), 30, "it listens", node.log_tail)
-    must(lambda: ask(node, "/readyz") == (503, "restored from a backup: waits for the recalls since then\n"), 20, "and is not ready",
+    must(lambda: ask(node, "/readyz") == (503, "restored from a backup, or new: lacks recalls or objects\n"), 20, "and is not ready",
          lambda: ask(node, "/readyz"))
     check_equal(figures(node)["comity_showing"], 0, "it shows nothing")
     check("* restored from a backup" in node("status").text, "status says so", node("status"))

@@ -272,7 +272,7 @@ static void test_a_later_node_lacks_parts(void **state) {
     assert_has(world_must(world, later, "publication show %s --json", before.text), "\"state\":\"unknown\"");
     const struct id after = publish(world, A, "three.example\nfour.example\n", "--tlp green --to b");
     world_refused(world, later, "nothing was recalled", "publication recall %s --reason x", before.text);
-    assert_int_equal(world_ask(world, later, "recall --filter 'value = one.example' --reason x"), 1);
+    assert_int_equal(world_ask(world, later, "recall --filter 'value = one.example' --reason x"), 5);
     assert_has(world_blamed(world), "lacks the agency's older objects");
     assert_int_equal(world_ask(world, A, "recall nine.example --reason x"), 1);
     assert_lacks(world_blamed(world), "lacks the agency's older objects");

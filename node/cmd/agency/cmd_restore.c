@@ -18,6 +18,7 @@ static const struct command_option options[] = {
     {"offline", NULL, "show objects before any peer has answered; objects recalled since the backup reappear"},
     {"damaged", NULL, "restore even if the backup is damaged; `comity rebuild` then repairs what it can"},
     {"passphrase-file", "FILE", "take the passphrase from FILE instead of the terminal"},
+    {"key-passphrase-file", "FILE", "take the passphrase of the root or ops key from FILE, if it differs from the node's"},
     RECOVERY_OPTION,
     {"confirm-partners", NULL, "restore a backup without a seal, as of an earlier release, after you have checked its partners"},
     {0},

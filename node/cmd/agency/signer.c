@@ -39,12 +39,18 @@ bool signer_alone(const struct keyfile *keys, const struct keyref *ref) {
     return keys->kind == KEYFILE_ROOT && (ref->kind != 0 || memcmp(keys->next_seed, none, sizeof none) == 0);
 }
 
+static bool takes_own(const struct invocation *invocation) {
+    const struct command_option *option = invocation->command->options;
+    while (option && option->name && strcmp(option->name, "key-passphrase-file") != 0) option++;
+    return option && option->name;
+}
+
 static enum err key_open(struct signer *out, const struct invocation *invocation, char problem[static PASSPHRASE_PROBLEM_MAX]) {
     struct buf sealed = {0};
     problem[0] = 0;
     if (!out->keys) out->keys = secret_new(sizeof *out->keys);
     enum err err = out->keys ? dir_read_given(&sealed, out->path, KEYFILE_BYTES_MAX) : ERR_MEMORY;
-    const char *file = out->next ? command_value(invocation, "next-passphrase-file") : NULL;
+    const char *file = command_value(invocation, out->next ? "next-passphrase-file" : "key-passphrase-file");
     out->recovery = err == OK && keyfile_needs_recovery(bytes_of_buf(&sealed));
     if (out->passphrase.recovery != out->recovery) passphrase_free(&out->passphrase);
     if (out->recovery && !out->passphrase.text)
@@ -54,6 +60,9 @@ static enum err key_open(struct signer *out, const struct invocation *invocation
                              out->next ? "Passphrase of the next root key: " : "Passphrase of the agency's keys: ", false, problem);
     if (err == OK) err = signer_read(out->keys, &out->ref, bytes_of_buf(&sealed), passphrase_bytes(&out->passphrase));
     if (err == ERR_PASSPHRASE && out->recovery) snprintf(problem, PASSPHRASE_PROBLEM_MAX, "wrong recovery phrase");
+    if (err == ERR_PASSPHRASE && !out->recovery && !file && command_has(invocation, "passphrase-file") && takes_own(invocation))
+        snprintf(problem, PASSPHRASE_PROBLEM_MAX, "%s. If this key has its own passphrase, give --key-passphrase-file",
+                 err_text(err));
     buf_free(&sealed);
     return err;
 }

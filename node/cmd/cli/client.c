@@ -120,18 +120,6 @@ enum outcome client_outcome(const struct client *client, enum outcome outcome) {
     return client->incomplete && outcome <= OUTCOME_NOT_FOUND ? OUTCOME_INTERNAL : outcome;
 }
 
-enum outcome client_complete(struct client *client, enum outcome outcome, bool found_counts) {
-    struct buf document = {0};
-    if (outcome > OUTCOME_NOT_FOUND) return outcome;
-    const enum outcome asked = client_document(client, QUESTION(BACKUPS, ask_verb, asked_text("complete")), &document);
-    const bool complete = document_flag(bytes_of_buf(&document), "complete");
-    buf_free(&document);
-    if (asked != OUTCOME_SUCCESS || complete) return asked != OUTCOME_SUCCESS ? asked : outcome;
-    command_flush();
-    return command_fail(client->invocation, found_counts && outcome == OUTCOME_SUCCESS ? OUTCOME_SUCCESS : OUTCOME_INTERNAL,
-                        "this answer is incomplete, because this node lacks objects that its agency has: `comity node complete`");
-}
-
 /* --- asking --- */
 
 enum outcome client_exchange(struct client *client, const struct link_question *question, link_part *part, void *context,

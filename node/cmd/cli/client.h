@@ -66,10 +66,6 @@ enum outcome client_ended(const struct client *client, enum err err, const struc
 enum outcome client_ended_partly(struct client *client, enum err err, const struct link_end *end);
 enum outcome client_outcome(const struct client *client, enum outcome outcome);
 
-/* Call before a command ends with `outcome`, if success means "that was all" and OUTCOME_NOT_FOUND "there is none". A node that lacks
-   objects of its agency can say neither: that is said, and is the exit code. With `found_counts`, success stays one. */
-enum outcome client_complete(struct client *client, enum outcome outcome, bool found_counts) MUST_USE;
-
 /* Behind what the node's policy decided: notes on standard error that policy.yaml says something else by now, if it does. */
 void client_policy_note(const struct invocation *invocation);
 

@@ -1,5 +1,6 @@
 #include "node/cmd/cli/command.h"
 
+#include "node/client/lacking.h"
 #include "node/cmd/cli/command_help.h"
 #include "node/cmd/cli/complete.h"
 #include "node/cmd/cli/error_line.h"
@@ -276,6 +277,28 @@ static enum outcome freed_run(const struct invocation *invocation, enum outcome 
     return outcome;
 }
 
+/* Is its success taken to mean "that was all"? Evidence is of one object. */
+static bool gives_all(const struct invocation *invocation) {
+    const char *name = invocation->command->name;
+    if (strcmp(name, "search") == 0) return command_has(invocation, "stdin");
+    return strcmp(name, "export") == 0 || (grammar_form_is(invocation->form, "export") && strcmp(name, "evidence") != 0);
+}
+
+static void lacking_say(const void *invocation) {
+    command_fail(invocation, OUTCOME_SUCCESS,
+                 "warning: this answer is incomplete, because this node lacks objects that its agency has: `comity node complete`");
+}
+
+/* A node that lacks objects can say neither "none" nor "that was all". */
+static enum outcome lacking_run(const struct invocation *invocation, enum outcome (*run)(const struct invocation *)) {
+    lacking_listen(lacking_say, invocation);
+    const enum outcome outcome = freed_run(invocation, run);
+    const bool lacks = lacking_heard();
+    lacking_listen(NULL, NULL);
+    if (!lacks || outcome > OUTCOME_NOT_FOUND || (outcome == OUTCOME_SUCCESS && !gives_all(invocation))) return outcome;
+    return command_fail(invocation, OUTCOME_INTERNAL, "this node is not complete, so there may be more: ask another of its agency");
+}
+
 /* Runs the first form of the verb, which may be null, that takes the arguments. */
 static enum outcome form_run(struct invocation *invocation, const char *verb) {
     const struct command *command = invocation->command;
@@ -295,7 +318,7 @@ static enum outcome form_run(struct invocation *invocation, const char *verb) {
     invocation->form = form;
     terminal_verb(verb);
     const enum outcome fit = verb ? options_fit(invocation, verb) : OUTCOME_SUCCESS;
-    return fit == OUTCOME_SUCCESS ? freed_run(invocation, form->run ? form->run : command->run) : fit;
+    return fit == OUTCOME_SUCCESS ? lacking_run(invocation, form->run ? form->run : command->run) : fit;
 }
 
 static enum outcome arguments_run(const struct invocation *typed) {

@@ -1,5 +1,6 @@
 #include "node/cmd/ledger/subject.h"
 
+#include "node/client/lacking.h"
 #include "node/control/requests_privacy.h"
 #include "node/engine/ledger/ledger_told.h"
 #include "node/engine/privacy/letter_words.h"
@@ -80,6 +81,10 @@ static enum err part_take(void *context, const struct frame *frame) {
 
 bool subject_not_searched(char out[static SUBJECT_PLACE_BYTES], const struct subject *subject, size_t index) {
     size_t count = 0;
+    if (lacking_heard() && index-- == 0) {
+        (void)snprintf(out, SUBJECT_PLACE_BYTES, "older objects that this node lacks, unless another node has searched them");
+        return true;
+    }
     while (findings_not_searched(&subject->data, count)) count++;
     (void)snprintf(out, SUBJECT_PLACE_BYTES, "%s", index < count ? letter_words(findings_not_searched(&subject->data, index)) : "");
     for (size_t i = 0, at = count; i < subject->nodes.count && index >= count; i++) {

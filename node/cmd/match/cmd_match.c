@@ -403,7 +403,6 @@ static enum outcome run(const struct invocation *invocation) {
             outcome = command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
         if (outcome == OUTCOME_SUCCESS) outcome = own_open(matching);
         if (outcome == OUTCOME_SUCCESS) outcome = client_outcome(&matching->held.client, match(matching));
-        outcome = client_complete(&matching->held.client, outcome, true);
         match_scan_free(matching->own_scan);
         match_cases_free(&matching->cases);
         match_scan_free(matching->scan);

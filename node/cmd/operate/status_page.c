@@ -82,7 +82,9 @@ static void node_judge(struct page *page) {
         wrong(page, "each publication waits in the outbox (%llu objects now): %s. The node sends them by itself afterwards",
               (unsigned long long)number(page, "outbox"), why);
     if (document_flag(page->document, "revoked")) wrong(page, "this node was revoked by its agency: `comity node add`");
-    if (!document_flag(page->document, "showing"))
+    if (document_flag(page->document, "copying"))
+        wrong(page, "this new node has not caught up, and shows nothing. That ends by itself once it is linked: `comity peers`");
+    else if (!document_flag(page->document, "showing"))
         wrong(page,
               "restored from a backup, or repaired: nothing is shown until a partner has reported the later recalls. That ends by "
               "itself once a partner is linked: `comity peers`");

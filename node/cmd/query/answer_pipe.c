@@ -1,5 +1,7 @@
 #include "node/cmd/query/answer_pipe.h"
 
+#include "node/client/lacking.h"
+
 #include <pthread.h>
 #include <stdlib.h>
 #include <sys/socket.h>
@@ -29,7 +31,8 @@ struct answer_pipe {
     bool over, stop;
     enum err err; /* how it went, as what follows */
     struct link_end end;
-    size_t at; /* the caller's place in its batch */
+    bool lacking; /* what the reading thread has heard, for the caller's */
+    size_t at;    /* the caller's place in its batch */
 };
 
 /* --- the thread --- */
@@ -83,6 +86,7 @@ static void *thread_main(void *context) {
     if (err == OK && pipe->end.err == OK && pipe->batch) batch_give(pipe);
     pthread_mutex_lock(&pipe->lock);
     pipe->err = err;
+    pipe->lacking = lacking_heard();
     pipe->over = true;
     pthread_cond_broadcast(&pipe->moved);
     pthread_mutex_unlock(&pipe->lock);
@@ -123,6 +127,7 @@ const struct answer *answer_pipe_next(struct answer_pipe *pipe, enum err *err, s
         bool any = batch_next(pipe, pipe->at > 0);
         pipe->at = 0;
         if (!any) {
+            if (pipe->lacking) lacking_note();
             *err = pipe->err, *end = pipe->end;
             return NULL;
         }

@@ -441,7 +441,6 @@ static enum outcome run(const struct invocation *invocation) {
     if (outcome == OUTCOME_SUCCESS && work.format == &export_misp_feed) outcome = feed_write(&work, &client, &ask);
     if (outcome == OUTCOME_SUCCESS && work.format->blocking) work.held = held_count(&client);
     if (outcome == OUTCOME_SUCCESS) outcome = finish(&work);
-    if (outcome == OUTCOME_SUCCESS) outcome = client_complete(&client, outcome, false);
     misp_manifest_free(&work.before);
     write_behind_free(work.behind);
     outfile_drop(&work.file);

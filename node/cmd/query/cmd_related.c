@@ -144,7 +144,7 @@ static enum outcome print(const struct invocation *invocation) {
     if (outcome == OUTCOME_SUCCESS && start == 0)
         outcome = command_usage(invocation, "invalid search: the value is empty or too long");
     if (outcome == OUTCOME_SUCCESS) outcome = follow(&look, start, &finished);
-    if (outcome == OUTCOME_SUCCESS) outcome = client_complete(&look.client, show(invocation, &look, start, finished), true);
+    if (outcome == OUTCOME_SUCCESS) outcome = show(invocation, &look, start, finished);
     related_look_close(&look);
     return outcome;
 }

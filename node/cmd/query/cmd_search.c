@@ -306,7 +306,7 @@ static enum outcome run(const struct invocation *invocation) {
     if (outcome == OUTCOME_SUCCESS)
         outcome = many ? search_many(&search->client, asks ? &search->asked : NULL) : search_each(search, invocation->arguments[0]);
     if (asks && outcome <= OUTCOME_NOT_FOUND) outcome = search_ask(&search->client, &search->asked, outcome);
-    outcome = client_complete(&search->client, client_outcome(&search->client, outcome), !many);
+    outcome = client_outcome(&search->client, outcome);
     client_close(&search->client);
     arena_free(&search->arena);
     buf_free(&search->body), buf_free(&search->values);

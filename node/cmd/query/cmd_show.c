@@ -231,7 +231,7 @@ static enum outcome run(const struct invocation *invocation) {
                                ? client_open(&showing.client, invocation)
                                : command_usage(invocation, "give a name, a value or an id, in UTF-8");
     if (outcome == OUTCOME_SUCCESS) {
-        outcome = client_complete(&showing.client, show(&showing, bytes_of_buf(&text)), true);
+        outcome = show(&showing, bytes_of_buf(&text));
         client_close(&showing.client);
     }
     buf_free(&showing.document);

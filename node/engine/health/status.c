@@ -1,4 +1,5 @@
 #include "crypto/units.h"
+#include "node/engine/restoring/restored.h"
 #include "node/engine/policy/accounts.h"
 #include "node/engine/policy/follows.h"
 #include "node/engine/policy/groups.h"
@@ -275,6 +276,7 @@ enum err status_node(struct engine *engine, struct client *client, const struct 
                       engine->counters.restarted_ms ? (engine_monotonic_ms(engine) - engine->counters.restarted_ms) / 1000 : 0),
                   KEY("restarts", restarts(engine)), KEY("revoked", (bool)(self && self->revoked)),
                   KEY("sealed_with", sealed_with(engine)), KEY("showing", (bool)(!engine->replaying)),
+                  KEY_IF(engine->replaying && restored_of(engine)->note.beside, KEY("copying", (bool)true)),
                   KEY("strangers_refused", engine->net_counts.refused), KEY("unbriefed", engine->unbriefed),
                   KEY("uptime_s", (engine_monotonic_ms(engine) - engine->started_monotonic_ms) / 1000),
                   KEY("version", COMITY_VERSION));

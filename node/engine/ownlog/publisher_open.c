@@ -39,7 +39,7 @@ const char *publisher_barred(const struct engine *engine) {
 bool publisher_open(const struct engine *engine, const char **why) {
     const bool signs = publisher_signs(engine, why);
     if (!engine->replaying || log_barred(engine) || gossip_own_ready(engine->gossip) != GOSSIP_OWN_READY) return signs;
-    *why = "this node was restored, and has not yet received the recalls since its backup";
+    *why = "this node has not yet received the recalls since its backup";
     return false;
 }
 

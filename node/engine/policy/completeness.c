@@ -7,8 +7,10 @@
 #include "node/engine/policy/principals.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/formats/json/document_map.h"
 
-SCHEMA(completeness_row, IS(1), UINT(state, NODE_COMPLETE, NODE_ADDED_LATER), UINT(before_ms), UINT(complete_nodes), BIN(served));
+SCHEMA(completeness_row, IS(1), UINT(state, NODE_COMPLETE, NODE_ADDED_LATER), UINT(before_ms), UINT(complete_nodes), UINT(siblings),
+       BIN(served));
 
 const uint8_t *completeness_holder(const struct engine *engine) {
     return completeness_of(engine)->held && !node_is_complete(engine) ? completeness_of(engine)->holder : NULL;
@@ -39,6 +41,17 @@ enum err completeness_admit(const struct engine *engine, struct client *client) 
     if (!(client->principal.role & (BY_TOKEN | BY_HOOK | BY_CLIENT)) || completeness_gets_all(engine, &client->principal))
         return OK;
     return server_refuse_as(client, ERR_BUSY, "node.incomplete");
+}
+
+void completeness_warn(const struct engine *engine, struct client *client) {
+    struct buf document = {0};
+    if (!(client->principal.role & (BY_LOGIN | BY_API)) || completeness_gets_all(engine, &client->principal)) return;
+    document_map(&document, KEY("incomplete", (bool)true));
+    if (document.failed)
+        client->closing = true;
+    else
+        server_answer(client, FRAME_ANSWER_DOCUMENT, 0, bytes_of_buf(&document));
+    buf_free(&document);
 }
 
 const char *completeness_barred(const struct engine *engine) {

@@ -41,10 +41,19 @@ static bool heir_load(struct heir *heir, const struct engine *engine) {
     return found;
 }
 
+const char *recovery_reason(const struct engine *engine) {
+    if (restored_of(engine)->is ? restored_of(engine)->note.beside : restored_beside(engine))
+        return "this new node has not caught up: objects are shown once a peer has reported what has happened since the copy was "
+               "made. Leave the other node running; `comity peers` shows the links";
+    return "restored from a backup: objects are shown once a peer has reported the later recalls. If no peer will come, stop the "
+           "node "
+           "and remove its file \"restored\"";
+}
+
 void recovery_load(struct engine *engine) {
     engine->replaying = is_marked(engine, DIR_RESTORED);
     engine->unbriefed = engine->replaying || is_marked(engine, DIR_HELD_BACK);
-    if (engine->replaying) engine_event(engine, LOG_NODE_REPLAYING, NULL, "%s", RECOVERY_REASON);
+    if (engine->replaying) engine_event(engine, LOG_NODE_REPLAYING, NULL, "%s", recovery_reason(engine));
 }
 
 void recovery_opened(struct engine *engine) {

@@ -31,10 +31,8 @@ struct recovery {
 };
 MODULE_STATE(recovery);
 
-/* Why a restored node shows no objects yet; also used as a notice. */
-#define RECOVERY_REASON                                                                                                            \
-    "restored from a backup: objects are shown once a peer has reported the later recalls. If no peer will come, stop the node "   \
-    "and remove its file \"restored\""
+/* Why a restored node or a new copy shows no objects yet; also used as a notice. */
+const char *recovery_reason(const struct engine *engine);
 
 void recovery_load(struct engine *engine);
 /* After a restore from a backup, records where the stored logs of this agency's other nodes end. Call once the stored logs are

@@ -1,5 +1,6 @@
 #include "node/web/api/api.h"
 
+#include "node/client/lacking.h"
 #include "node/web/api/api_table.h"
 #include "node/web/web_problem.h"
 #include "node/formats/json/document.h"
@@ -48,31 +49,16 @@ static const struct api_operation *operation_find(const struct web_request *requ
     return NULL;
 }
 
-static enum err complete_take(void *complete, const struct frame *frame) {
-    *(bool *)complete = document_flag(frame->body, "complete");
-    return OK;
-}
-
 static bool is_of(const struct api_subject *subject, const struct api_operation *operation) {
     for (const struct api_operation *each = subject->operations; each->id; each++)
         if (each == operation) return true;
     return false;
 }
 
-static bool reads_objects(const struct api_operation *operation) {
-    if (is_of(&api_reading, operation) || operation == &api_findings_csv) return true;
-    return (is_of(&api_publishing, operation) || is_of(&api_findings, operation) || is_of(&api_topics, operation)) &&
-           strcmp(operation->method, "GET") == 0;
-}
-
-/* Has the operation read objects at a node that lacks some? Its "not found" is then a refusal. */
+/* Has the operation only read objects, at a node that lacks some? Its "not found" is then a refusal. */
 static bool read_incomplete(struct api_call *call) {
-    bool complete = false;
-    if (!reads_objects(call->operation) || (call->status != 0 && call->status != MHD_HTTP_NOT_FOUND)) return false;
-    if (!api_ask(call, QUESTION_OF(BACKUPS, ask_verb, &(struct ask_verb){asked_text("complete")}, .part = complete_take,
-                                   .context = &complete)) ||
-        complete)
-        return false;
+    if (!lacking_heard() || (call->status != 0 && call->status != MHD_HTTP_NOT_FOUND)) return false;
+    if (strcmp(call->operation->method, "GET") != 0 && !is_of(&api_reading, call->operation)) return false;
     if (call->status != 0) (void)api_refuse(call, MHD_HTTP_SERVICE_UNAVAILABLE, "node.incomplete");
     return true;
 }
@@ -94,6 +80,7 @@ enum MHD_Result api_handle(struct web_request *request) {
     struct bytes part = {0};
     char allowed[32] = "";
     if (!call) return MHD_NO;
+    lacking_listen(NULL, NULL);
     call->request = request;
     call->proof = request->user.proof;
     call->proof.bytes[0] = call->proof.bytes[0] == TOKEN_PROOF_HASH ? TOKEN_PROOF_API_HASH : TOKEN_PROOF_API_CERTIFICATE;
