@@ -2,7 +2,7 @@
 
 Its model is unchanged. Its driver is mended in three points. A restored node queues publications before it has caught up, so a step
 also waits for `showing`. The driver does not see the copies that an added node is owed, so settling gives them time.
-Its tokens are given hidden groups and personal data by name, and it revokes nodes with --lost.
+Its tokens are given hidden groups and personal data by name.
 With PROGRAM, real processes run, and NODE (a1, a2, b1, c1 or d1) runs that program, such as the last release's."""
 import importlib
 import os
@@ -51,8 +51,6 @@ class Node(histories.Node):
         earlier = len(sys.argv) == 5 and self.slot == sys.argv[4]
         if words[:2] == ("token", "add") and not earlier:
             words += ("--gets", "personal-data,hidden-groups")
-        if words[:2] == ("node", "revoke") and not earlier:
-            words += ("--lost",)
         return super().__call__(*words, stdin=stdin, must=must)
 
 

@@ -139,7 +139,7 @@ def pinned_again_with_an_older_card(place):
     check_equal(log_of(a, name), (common, True), "A's store holds one branch, and the proof")
     place.start(b, link=False)
     must(lambda: set(links(b)) == {"agency.a", "agency.c"}, 45, "B's first node is back", b.log_tail)
-    check_equal(b("node", "revoke", name, "--lost", "--json").code, OK, "and revokes the second")
+    check_equal(b("node", "revoke", name, "--json").code, OK, "and revokes the second")
     for node in (a, b, c):
         must(lambda: log_of(node, name) == (common, False), 60, "%s is at the cut" % node.name, log_of(node, name), node.log_tail)
     check_equal((len(a.feed()), len(c.feed())), (0, 0), "and shows nothing past it")

@@ -231,8 +231,7 @@ static bool has_file(const struct invocation *invocation, const char *name) {
 }
 
 /* --after SEQ; without it the last entry that is held here. */
-static enum outcome cut_find(const struct invocation *invocation, const struct agency *agency, const struct agency_node *node,
-                             struct told_entry *out, bool *unheard) {
+static enum outcome cut_find(const struct invocation *invocation, const struct agency_node *node, struct told_entry *out) {
     const char *after = command_value(invocation, "after");
     char *end = NULL;
     errno = 0;
@@ -241,8 +240,7 @@ static enum outcome cut_find(const struct invocation *invocation, const struct a
         return command_usage(invocation, "--after %s: give the number of the node's last valid entry", after);
     *out = (struct told_entry){0};
     if (after && seq == 0) return OUTCOME_SUCCESS; /* nothing it ever wrote is good */
-    enum outcome outcome =
-        after ? lastentry_find(invocation, node->id, false, seq, out) : lastentry_of_own(invocation, agency, node, out, unheard);
+    enum outcome outcome = lastentry_find(invocation, node->id, !after, seq, out);
     if (outcome == OUTCOME_SUCCESS && !after && !command_has(invocation, "stolen") && out->seq > 0 &&
         has_file(invocation, DIR_RESTORED))
         return command_fail(invocation, OUTCOME_REFUSED,
@@ -284,19 +282,6 @@ static enum outcome last_complete_guard(const struct invocation *invocation, con
                         hex, before);
 }
 
-/* This node was away. What the other has kept or sent over direct links meanwhile, no partner can supply. */
-static enum outcome unheard_guard(const struct invocation *invocation, const struct agency_node *node) {
-    char hex[9];
-    if (node->revoked || command_has(invocation, "lost") || command_has(invocation, "stolen")) return OUTCOME_SUCCESS;
-    hex_encode(hex, bytes_of(node->id, 4));
-    return command_fail(
-        invocation, OUTCOME_REFUSED,
-        "node %s may have gone on while this node was off or had no link with it, so it may have newer objects, such "
-        "as the agency's own archive. Nothing was revoked. Run both, and repeat this when `comity peers` shows their "
-        "link and both are up to date. If that node is gone for good, give --lost",
-        hex);
-}
-
 static void way_back_tell(const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq) {
     struct buf out = {0};
     char hex[2 * NODE_ID_BYTES + 1];
@@ -323,7 +308,6 @@ static enum outcome revoke_run(const struct invocation *invocation) {
     struct card_file own;
     struct request request;
     struct told_entry cut = {0};
-    bool unheard = false;
     const struct agency_node *node;
     enum outcome outcome = own_request(invocation, &own, &request);
     if (outcome == OUTCOME_SUCCESS) outcome = node_named(invocation, &request.agency, invocation->arguments[1], &node);
@@ -331,9 +315,8 @@ static enum outcome revoke_run(const struct invocation *invocation) {
     /* The theft of a retired node's files may come to light later. */
     const bool only_stolen =
         outcome == OUTCOME_SUCCESS && stolen && node->revoked && !node->suspended && !command_has(invocation, "after");
-    if (outcome == OUTCOME_SUCCESS && !only_stolen) outcome = cut_find(invocation, &request.agency, node, &cut, &unheard);
+    if (outcome == OUTCOME_SUCCESS && !only_stolen) outcome = cut_find(invocation, node, &cut);
     if (outcome == OUTCOME_SUCCESS) outcome = last_complete_guard(invocation, &request.agency, node, &cut);
-    if (outcome == OUTCOME_SUCCESS && unheard) outcome = unheard_guard(invocation, node);
     if (only_stolen) outcome = stolen_later(invocation, &request.agency, node);
     if (outcome == OUTCOME_SUCCESS && !only_stolen && node->revoked && node->revoked_seq <= cut.seq)
         outcome = command_fail(invocation, OUTCOME_REFUSED,
@@ -373,7 +356,7 @@ static const struct command_form forms[] = {
 static const struct command_option options[] = {
     {"after", "SEQ", "the node's last valid entry (default: the last one stored here); 0: no entry is valid", "revoke"},
     {"stolen", NULL, "suspend what the node granted until it is confirmed (`comity grant`); implied by --after 0", "revoke"},
-    {"lost", NULL, "it is gone for good: revoke it even if it may have objects that no other node has", "revoke"},
+    {"lost", NULL, "revoke it even if no other node has all the agency's objects", "revoke"},
     {"from", "DIR", "copy a node of this agency on this machine, in place of a BACKUP", "add"},
     {"card", "FILE", "this agency's card: one that is newer than the BACKUP, or alone if no node or backup is left", "add"},
     {"owner", "USER", "as root: the node's user (default: the directory's owner; for " DIR_SYSTEM ", comity)", "add"},

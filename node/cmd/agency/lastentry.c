@@ -1,7 +1,6 @@
 #include "node/cmd/agency/lastentry.h"
 
 #include "crypto/secret.h"
-#include "node/formats/json/document.h"
 #include "node/control/requests_node.h"
 #include "node/cmd/cli/client.h"
 #include "node/base/clock.h"
@@ -58,7 +57,7 @@ static enum err store_look(struct store *store, bool last, struct told_entry *ou
     return err;
 }
 
-static enum err completeness_look(struct store *store, struct told_entry *out, uint64_t *siblings) {
+static enum err completeness_look(struct store *store, struct told_entry *out) {
     struct completeness_row row = {0};
     struct buf value = {0};
     bool found;
@@ -66,13 +65,11 @@ static enum err completeness_look(struct store *store, struct told_entry *out, u
     if (err == OK && found && !completeness_row_read(&row, bytes_of_buf(&value))) err = ERR_CORRUPT;
     out->before_ms = row.before_ms;
     out->complete_nodes = row.complete_nodes;
-    *siblings = row.siblings;
     buf_free(&value);
     return err;
 }
 
-static enum outcome stopped_find(const struct invocation *invocation, const uint8_t *node_id, bool last, struct told_entry *out,
-                                 uint64_t *siblings) {
+static enum outcome stopped_find(const struct invocation *invocation, const uint8_t *node_id, bool last, struct told_entry *out) {
     struct keyfile *keys = secret_new(sizeof *keys);
     struct passphrase passphrase = {0};
     struct buf sealed = {0};
@@ -94,7 +91,7 @@ static enum outcome stopped_find(const struct invocation *invocation, const uint
     if (err == OK && access(path, F_OK) == 0) {
         err = store_open(&store, &options, why, sizeof why);
         if (err == OK) err = store_look(store, last, out);
-        if (err == OK) err = completeness_look(store, out, siblings);
+        if (err == OK) err = completeness_look(store, out);
     } else if (last) {
         out->seq = 0;
     } else if (err == OK && out->seq > 0) {
@@ -114,51 +111,15 @@ out:
     return outcome;
 }
 
-struct whereabouts {
-    bool stopped;
-    uint64_t siblings; /* of a stopped node */
-};
-
-static enum outcome entry_find(const struct invocation *invocation, const uint8_t *node_id, bool last, uint64_t seq,
-                               struct told_entry *out, struct whereabouts *where) {
+enum outcome lastentry_find(const struct invocation *invocation, const uint8_t *node_id, bool last, uint64_t seq,
+                            struct told_entry *out) {
     const struct client client = {.invocation = invocation};
     struct link_end end;
     *out = (struct told_entry){.seq = seq};
     enum err err = running_ask(invocation, node_id, last, seq, &end, out);
-    where->stopped = err == ERR_CLOSED;
-    if (where->stopped) return stopped_find(invocation, node_id, last, out, &where->siblings);
+    if (err == ERR_CLOSED) return stopped_find(invocation, node_id, last, out);
     if (err != OK) return command_fail(invocation, command_outcome(err), "asking the running node: %s", err_text(err));
     return client_ended(&client, OK, &end);
-}
-
-enum outcome lastentry_find(const struct invocation *invocation, const uint8_t *node_id, bool last, uint64_t seq,
-                            struct told_entry *out) {
-    return entry_find(invocation, node_id, last, seq, out, &(struct whereabouts){0});
-}
-
-struct unheard {
-    char node[2 * NODE_ID_BYTES + 1];
-    bool is;
-};
-
-static void unheard_look(void *context, struct bytes row) {
-    struct unheard *unheard = context;
-    unheard->is |= bytes_equal_text(document_string(row, "node"), unheard->node);
-}
-
-enum outcome lastentry_of_own(const struct invocation *invocation, const struct agency *own, const struct agency_node *node,
-                              struct told_entry *out, bool *unheard) {
-    struct whereabouts where = {0};
-    struct unheard sought = {0};
-    struct buf document = {0};
-    enum outcome outcome = entry_find(invocation, node->id, true, 0, out, &where);
-    if (outcome == OUTCOME_SUCCESS && !where.stopped)
-        outcome = client_fetch(invocation, QUESTION(BACKUPS, ask_verb, asked_text("complete")), &document);
-    hex_encode(sought.node, bytes_of(node->id, NODE_ID_BYTES));
-    if (document.size > 0) document_each(bytes_of_buf(&document), "unheard", unheard_look, &sought);
-    *unheard = sought.is || (where.siblings >> (node - own->nodes) & 1);
-    buf_free(&document);
-    return outcome;
 }
 
 bool lastentry_self(const struct invocation *invocation, uint8_t node_id[static NODE_ID_BYTES]) {

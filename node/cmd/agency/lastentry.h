@@ -11,10 +11,6 @@
 enum outcome lastentry_find(const struct invocation *invocation, const uint8_t *node_id, bool last, uint64_t seq,
                             struct told_entry *out) MUST_USE;
 
-/* The last entry of a node of the own agency. `*unheard`: that is a sibling which may have gone on without this directory's node. */
-enum outcome lastentry_of_own(const struct invocation *invocation, const struct agency *own, const struct agency_node *node,
-                              struct told_entry *out, bool *unheard) MUST_USE;
-
 /* The node of this directory, when that can be told without a passphrase; false otherwise. */
 bool lastentry_self(const struct invocation *invocation, uint8_t node_id[static NODE_ID_BYTES]);
 

@@ -9,8 +9,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/document_map.h"
 
-SCHEMA(completeness_row, IS(1), UINT(state, NODE_COMPLETE, NODE_ADDED_LATER), UINT(before_ms), UINT(complete_nodes), UINT(siblings),
-       BIN(served));
+SCHEMA(completeness_row, IS(1), UINT(state, NODE_COMPLETE, NODE_ADDED_LATER), UINT(before_ms), UINT(complete_nodes), BIN(served));
 
 const uint8_t *completeness_holder(const struct engine *engine) {
     return completeness_of(engine)->held && !node_is_complete(engine) ? completeness_of(engine)->holder : NULL;

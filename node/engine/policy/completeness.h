@@ -31,7 +31,6 @@ struct completeness_row {
     enum completeness_state state;
     uint64_t before_ms;      /* older objects never came here, even if the node counts as complete by now; 0: all did */
     uint64_t complete_nodes; /* a bit for each own node that has everything, in the order of the chain */
-    uint64_t siblings;       /* a bit for each own node that is known to have another store than this one */
     struct bytes served;     /* the tools that are served on, 8 bytes each: a group_owner_token, or a mark of earlier_tools.h */
 };
 SCHEMA_FOR(completeness_row);
@@ -43,11 +42,6 @@ struct completeness {
     uint8_t holder[NODE_ID_BYTES];
     uint64_t look_ms; /* monotonic */
     bool replaying;   /* engine->replaying at the last look */
-    struct sibling_link {
-        bool had;           /* since this start */
-        uint64_t linked_ms; /* monotonic: when it was last seen open */
-        uint64_t head;      /* of the sibling's log, about then */
-    } links[AGENCY_NODES_MAX];
 };
 MODULE_STATE(completeness);
 

@@ -25,7 +25,6 @@
 
 #define LOOK_MS      1000
 #define PATIENT_MS   (5 * MINUTE_MS) /* after a start, in which a copy that catches up is no matter */
-#define PARTING_MS   MINUTE_MS       /* after a link has closed, in which partners may still pass on what was written before */
 #define NAMES_BYTES  60
 #define SETTING_MARK 1 /* follows the node's id in the key of its shared setting */
 
@@ -148,38 +147,6 @@ uint64_t completing_nodes(const struct engine *engine) {
     return nodes;
 }
 
-/* A node with which this one has had a link has another store, unlike an earlier key of this one. So has the node that was copied. */
-static void links_look(struct engine *engine, uint64_t now_ms) {
-    struct completeness *completeness = completeness_of(engine);
-    const struct agency *own = gossip_agency(engine->gossip, 0);
-    const struct restored_note *note = &restored_of(engine)->note;
-    uint64_t siblings = completeness->row.siblings | (note->beside ? node_bit(own, note->lost) : 0);
-    struct gossip_log_view log;
-    for (size_t i = 0; i < own->node_count; i++) {
-        struct sibling_link *link = &completeness->links[i];
-        if (own->nodes[i].revoked || !gossip_log_find(engine->gossip, own->nodes[i].id, &log) || log.own) continue;
-        if (log.linked) link->had = true, link->linked_ms = now_ms, siblings |= UINT64_C(1) << i;
-        if (link->had && now_ms < link->linked_ms + PARTING_MS) link->head = log.head;
-    }
-    if (siblings == completeness->row.siblings) return;
-    completeness->row.siblings = siblings;
-    keep(engine);
-}
-
-/* The siblings that may have gone on without this node: there was no link since this start, or their log has grown since the last. */
-static void unheard_put(struct document_rows *ids, const struct engine *engine) {
-    const struct completeness *completeness = completeness_of(engine);
-    const struct agency *own = gossip_agency(engine->gossip, 0);
-    struct gossip_log_view log;
-    for (size_t i = 0; i < own->node_count; i++) {
-        const struct agency_node *node = &own->nodes[i];
-        if (!(completeness->row.siblings >> i & 1) || node->revoked || !gossip_log_find(engine->gossip, node->id, &log)) continue;
-        if (log.own || log.linked || (completeness->links[i].had && log.head <= completeness->links[i].head)) continue;
-        document_map(&ids->values, KEY_HEX("node", node->id, NODE_ID_BYTES));
-        ids->count++;
-    }
-}
-
 /* Only a younger node that calls itself incomplete surely has no more than this one. */
 static const uint8_t *holder_find(const struct engine *engine) {
     const struct agency *own = gossip_agency(engine->gossip, 0);
@@ -206,7 +173,6 @@ void completing_work(struct engine *engine) {
     struct completeness *completeness = completeness_of(engine);
     const uint64_t now_ms = engine_monotonic_ms(engine);
     const bool copying = completeness->row.state == NODE_COPYING;
-    links_look(engine, now_ms);
     if (copying) engine_wake_at(engine, now_ms < completeness->look_ms ? completeness->look_ms : now_ms + LOOK_MS);
     if (now_ms < completeness->look_ms && completeness->replaying == engine->replaying) return;
     completeness->replaying = engine->replaying;
@@ -273,13 +239,9 @@ void completing_matters(struct engine *engine, const struct matter_visitor *visi
 
 enum err completeness_ask(struct engine *engine, struct client *client, const struct frame *frame) {
     const uint8_t *holder = completeness_holder(engine);
-    struct document_rows unheard = {0};
-    unheard_put(&unheard, engine);
-    const enum err err = reply(client, frame, KEY("complete", completeness_gets_all(engine, &client->principal)),
-                               KEY_HEX("earlier_objects_at", holder ? holder : engine->node_id, holder ? NODE_ID_BYTES : 0),
-                               KEY_IF(completeness_shuts(engine), KEY("serves_no_tool", (bool)true)), KEY("unheard", &unheard));
-    buf_free(&unheard.values);
-    return err;
+    return reply(client, frame, KEY("complete", completeness_gets_all(engine, &client->principal)),
+                 KEY_HEX("earlier_objects_at", holder ? holder : engine->node_id, holder ? NODE_ID_BYTES : 0),
+                 KEY_IF(completeness_shuts(engine), KEY("serves_no_tool", (bool)true)));
 }
 
 enum err completeness_ask_declare(struct engine *engine, struct client *client, const struct frame *frame) {

@@ -46,8 +46,7 @@ const char *recovery_reason(const struct engine *engine) {
         return "this new node has not caught up: objects are shown once a peer has reported what has happened since the copy was "
                "made. Leave the other node running; `comity peers` shows the links";
     return "restored from a backup: objects are shown once a peer has reported the later recalls. If no peer will come, stop the "
-           "node "
-           "and remove its file \"restored\"";
+           "node and remove its file \"restored\"";
 }
 
 void recovery_load(struct engine *engine) {

@@ -51,11 +51,12 @@ static size_t held(struct world *world, size_t reader) {
     return objects + count_of(world_said(world), "infected-system");
 }
 
-/* Two files: one in three parts, which fill more than a block, and one in one. */
+/* Two files: one in three parts, which fill more than a block, and one in one. The large one is no text, for the
+   nodes would read that anew in each round. */
 static const char *attachments(struct world *world) {
     static char large[300 * 1024], options[2 * WORLD_DIR_BYTES + 80];
     uint32_t state = 7;
-    for (size_t i = 0; i + 1 < sizeof large; i++) large[i] = (char)('!' + ((state = state * 1664525 + 1013904223) >> 16) % 90);
+    for (size_t i = 0; i + 1 < sizeof large; i++) large[i] = (char)(0x80 | (state = state * 1664525 + 1013904223) >> 16);
     const int at = snprintf(options, sizeof options, "--attach %s ", world_file(world, "dump.bin", large));
     snprintf(options + at, sizeof options - (size_t)at, "--attach %s", world_file(world, "note.txt", "a short note"));
     return options;

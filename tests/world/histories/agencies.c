@@ -238,7 +238,7 @@ static void node_revoke(struct run *run, unsigned slot, unsigned revoked) {
         memcpy(place->stolen_id, place->id, sizeof place->id);
         theft_report(run, slot, revoked);
     } else {
-        mesh_must(run, slot, "node revoke %s --lost --key %s/%c.root.key", place->id, run->world->dir, slot_names[slot][0]);
+        mesh_must(run, slot, "node revoke %s --key %s/%c.root.key", place->id, run->world->dir, slot_names[slot][0]);
     }
     chain_changed(run, slot);
 }

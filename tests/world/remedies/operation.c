@@ -30,7 +30,7 @@ struct world *story_certificates(void) {
         closes(world, A, ended ? "certificate.sibling.ended" : "certificate.sibling.ends");
     }
     waits(world, A, "node.silent", name, "start it, or revoke it");
-    step(world, A, "node revoke %s --lost", name);
+    step(world, A, "node revoke %s", name);
     return world;
 }
 

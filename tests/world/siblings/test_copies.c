@@ -309,50 +309,6 @@ static void test_a_sibling_that_was_away_does_not_count(void **state) {
     world_close(world);
 }
 
-/* The copy is off while A keeps a value, and comes back when A is off. It does not revoke A unasked, running or not. */
-static void test_a_node_that_was_away_keeps_its_sibling(void **state) {
-    (void)state;
-    char revoke[2 * WORLD_DIR_BYTES];
-    struct world *world = world_open(2, 13);
-    const size_t copy = world_join(world, "--from %s", world_dir(world, A));
-    (void)snprintf(revoke, sizeof revoke, "node revoke %s --key %s/root.key", id_of(world, A), world_dir(world, A));
-    world_start(world, copy);
-    world_run(world, 2 * MINUTE);
-    world_stop(world, copy);
-    world_publish(world, A, "kept.example", "green", "self");
-    world_run(world, MINUTE);
-    world_refused(world, copy, "may have gone on", "%s", revoke);
-    world_stop(world, A);
-    world_start(world, copy);
-    world_run(world, MINUTE);
-    world_refused(world, copy, "may have gone on", "%s", revoke);
-    world_must(world, copy, "%s --lost --request %s/lost.request", revoke, world_dir(world, copy));
-    world_start(world, A);
-    world_run(world, 3 * MINUTE);
-    world_stop(world, A); /* retired under the copy's eyes */
-    world_run(world, 5 * MINUTE);
-    world_must(world, copy, "%s", revoke);
-    assert_true(world_finds(world, copy, "kept.example"));
-    world_close(world);
-}
-
-/* The same if the copy ran, but heard only from a partner that A went on. A theft does not wait. */
-static void test_a_node_that_was_cut_off_keeps_its_sibling(void **state) {
-    (void)state;
-    struct world *world = world_open(2, 14);
-    const size_t copy = world_join(world, "--from %s", world_dir(world, A));
-    world_start(world, copy);
-    world_run(world, 2 * MINUTE);
-    world_cut(world, A, copy);
-    world_run(world, 5 * MINUTE);
-    world_publish(world, A, "kept.example", "red", "self");
-    world_publish(world, A, "sent.example", "green", "b");
-    world_run(world, MINUTE);
-    world_refused(world, copy, "may have gone on", "node revoke %s --key %s/root.key", id_of(world, A), world_dir(world, A));
-    world_must(world, copy, "node revoke %s --stolen --key %s/root.key", id_of(world, A), world_dir(world, A));
-    world_close(world);
-}
-
 /* A resolver's zone stays as it is. A new file gets what the node has. */
 static void test_an_empty_node_replaces_no_export(void **state) {
     (void)state;
@@ -424,8 +380,6 @@ int main(void) {
         world_test(test_an_empty_node_fails_closed),
         world_test(test_the_last_complete_node_stays),
         world_test(test_a_sibling_that_was_away_does_not_count),
-        world_test(test_a_node_that_was_away_keeps_its_sibling),
-        world_test(test_a_node_that_was_cut_off_keeps_its_sibling),
         world_test(test_an_empty_node_replaces_no_export),
         world_test(test_an_upgrade_cuts_off_no_tool),
     };

@@ -178,7 +178,7 @@ static void test_removed_token_and_other_backup(void **state) {
 
     node_name(gone, world, last);
     const size_t node = replaced(world, last, path);
-    world_must(world, node, "node revoke %s --lost", gone);
+    world_must(world, node, "node revoke %s", gone);
     world_run(world, MINUTE);
     assert_not_restored(world, node);
     world_close(world);

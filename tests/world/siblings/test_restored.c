@@ -188,7 +188,7 @@ static void outbox_awaits_sibling(void **state, bool revokes) {
     world_refused(world, node, "was restored", "publish %s --tlp green --to a --edition x", world_file(world, "x", "x.example\n"));
     assert_non_null(strstr(world_must(world, added, "status"), named));
     if (revokes) {
-        world_must(world, node, "node revoke %s --lost", id);
+        world_must(world, node, "node revoke %s", id);
     } else {
         world_stop(world, node);
         assert_int_equal(dir_remove(world_dir(world, node), DIR_HELD_BACK), OK);
