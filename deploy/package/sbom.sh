@@ -70,7 +70,8 @@ if [ "$product" = comity ]; then
     printf '"description": "loaded only to read HTML", "version": "%s"}' "$(pkg-config --modversion libxml-2.0)"
     printf ',\n    {"type": "library", "bom-ref": "libarchive.so.13", "name": "libarchive13", '
     printf '"description": "loaded only to read an archive", "version": "%s"}' "$(pkg-config --modversion libarchive)"
-    printf ',\n    {"type": "library", "bom-ref": "libqpdf", "name": "libqpdf", '
+    printf ',\n    {"type": "library", "bom-ref": "libqpdf", "name": "%s", ' \
+        "$(dpkg-query -W -f '${Depends}' libqpdf-dev 2>/dev/null | grep -o 'libqpdf[0-9][0-9a-z]*' || echo libqpdf)"
     printf '"description": "loaded only to read a PDF", "version": "%s"}' "$(pkg-config --modversion libqpdf)"
     components_json
     compiled='"msgpack", "popular-names", "libgmime-3.0.so.0", "libxml2.so.2", "libarchive.so.13", "libqpdf"'

@@ -40,10 +40,12 @@ cp "$root/usr/bin/$name" "$work/comity"
 printf 'Source: comity\n\nPackage: comity\nArchitecture: any\n' >"$work/debian/control"
 depends=$(cd "$work" && dpkg-shlibdeps -O --warnings=1 comity 2>shlibs) || { cat "$work/shlibs" >&2; exit 1; }
 depends=${depends#shlibs:Depends=}
+# Only the reader of files loads this library, and its package has another name in each Debian release.
+qpdf=$(dpkg-query -W -f '${Depends}' libqpdf-dev | grep -o 'libqpdf[0-9][0-9a-z]*')
 
 maintainer=$(printf %s "$maintainer" | sed 's,[\\/&],\\&,g')
 sed -e "s/@VERSION@/$version/" -e "s/@ARCHITECTURE@/$architecture/" -e "s/@MAINTAINER@/$maintainer/" -e "s/@DEPENDS@/$depends/" \
-    -e "s/@SIZE@/$(du -k -s --apparent-size "$root" | cut -f1)/" "$here/control.in" >"$root/DEBIAN/control"
+    -e "s/@QPDF@/$qpdf/" -e "s/@SIZE@/$(du -k -s --apparent-size "$root" | cut -f1)/" "$here/control.in" >"$root/DEBIAN/control"
 for script in postinst prerm postrm; do install -m 0755 "$here/$script" "$root/DEBIAN/$script"; done
 (cd "$root" && find . -path ./DEBIAN -prune -o -type f -print | LC_ALL=C sort | sed 's,^\./,,' | xargs -d '\n' md5sum) >"$root/DEBIAN/md5sums"
 find "$root" -type d -exec chmod 0755 {} +
