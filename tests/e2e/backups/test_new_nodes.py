@@ -33,19 +33,22 @@ def from_the_card(place):
     web.enable(empty)
     first.start()
     empty.spawn()
-    must(lambda: web.listens(empty) and web.Web(empty, "soar", caller)("/taxii2/").status == 200, 60, "it learns of the tokens", empty.log_tail)
+    must(lambda: web.listens(empty) and web.Web(empty, "soar", caller)("/taxii2/").status == 200, 60, "it learns of the tokens",
+         empty.log_tail)
     refusals(empty, secret, LACKS)
     check_equal(empty("node", "complete").code, NOT_FOUND, "it is not complete")
     absent = "indicator--00000000-0000-4000-8000-000000000001"
     nones = ["ledger subject old.example", "case show lark", "case find old.example", "get " + absent, "search old.example"]
-    for line, code in [(each, INTERNAL) for each in nones] + [(each, OK) for each in ("feed", "case list", "publication list", "today")]:
+    lists = ["feed", "case list", "publication list", "today"]
+    for line, code in [(each, INTERNAL) for each in nones] + [(each, OK) for each in lists]:
         said = empty(*line.split())
         check_equal((said.code, str(said).count(LACKS)), (code, 1), "`%s` warns once" % line, said)
-    check("older objects that this node lacks" in empty("ledger", "subject", "old.example").text, "a search for a person names the gap")
+    check("older objects that this node lacks" in empty("ledger", "subject", "old.example").text,
+          "a search for a person names the gap")
     check(LACKS not in str(empty("token", "list")), "what the node has whole comes without a warning")
     api = web.Web(empty, "soar", caller, bearer=True)
-    check_equal([api("/api/v1/" + each).status for each in ("objects", "objects/" + absent, "publications", "groups")], [203, 503, 203, 200],
-                "the API says so where it has read objects")
+    check_equal([api("/api/v1/" + each).status for each in ("objects", "objects/" + absent, "publications", "groups")],
+                [203, 503, 203, 200], "the API says so where it has read objects")
     check_equal([empty("node", "complete", *words).code for words in (["--confirm"], [])], [OK, OK], "it is declared complete")
     said = empty("ledger", "subject", "old.example")
     check_equal((said.code, LACKS in str(said), api("/api/v1/objects").status), (NOT_FOUND, False, 200), "and says none", said)
@@ -59,7 +62,8 @@ def from_a_backup(place):
     first.start()
     first("backup", place.path("backup"))
     first.stop()
-    key, of_node, of_key = os.path.join(first.dir, "root.key"), place.path("node.pass", b"for the node"), place.path("key.pass", b"for the root")
+    key = os.path.join(first.dir, "root.key")
+    of_node, of_key = place.path("node.pass", b"for the node"), place.path("key.pass", b"for the root")
     check_equal(first("root", "passphrase", key, "--new-passphrase-file", of_key).code, OK, "the root key gets a passphrase")
     add = "node", "add", place.path("backup"), "--key", key, "--passphrase-file", of_node, "--no-passphrase"
     said = copy(*add)
