@@ -14,6 +14,7 @@ sign_of() {
     mmdebstrap | umoci) kind=command name=$1 ;;
     mkdocs-material) kind=command name=mkdocs ;;
     dpkg-dev) kind=command name=dpkg-deb ;;
+    poppler-utils) kind=command name=pdftotext ;;
     libc6-dev) kind=header name=stdio.h ;;
     libmsgpack-dev) kind=header name=msgpack.h ;;
     librocksdb-dev) kind=header name=rocksdb/c.h ;;
