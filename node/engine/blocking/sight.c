@@ -13,6 +13,7 @@ void sight_open(struct sight *out, struct engine *engine, enum policy_exit exit,
     out->labels = labels;
     out->group_labels = 0;
     out->findings = false;
+    out->folds = false;
     out->scope = scope;
     policy_context_fill(&out->facts, engine, exit, NULL);
 }
