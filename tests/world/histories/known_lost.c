@@ -129,7 +129,7 @@ const struct known lost_histories[] = {
      "backup b1; days 2; group b1 hidden; admit b1 d; admit b1 c; settle; lose b1; restore b1; "
      "publish c1 o1 amber group plain", CURED},
     {"a node crashes before it has told the id of a publication",
-     "group a1 plain; admit a1 b; admit a1 c; publish a2 o01 green all plain; revoke a2; crash a1 8; settle; "
+     "group a1 plain; admit a1 b; admit a1 c; publish a2 o01 green all plain; revoke a2; crash a1 9; settle; "
      "publish a1 o1 amber group plain; start a1; withdraw a1 o0", CURED},
     {"a second restore forgets the recall that the first made",
      "publish b1 o3 green all plain; backup b1; lose b1; restore b1; recall b1 o3 id; lose b1", CURED},
