@@ -1237,8 +1237,8 @@ class Client(Connection):
     def add_comment(self, id: str, *, text: str, value: str | None = None, disputes: bool | None = None,
             readers: bool | None = None, harmless: str | None = None, unblock: bool | None = None, own_source: str | None = None,
             author: str | None = None, idempotency_key: str | None = None, reason: str | None = None) -> CommentSent:
-        """Comment on an object, or reply to a comment. It goes to one agency: the object's author, or that of the
-        comment. With `readers` the author's node passes it on."""
+        """Comment on an object, or reply to a comment. It goes to one agency: the object's author, or that of the comment. With
+        `readers` the author's node passes it on."""
         answer: CommentSent = self._call("POST", "/objects/{}/comments", id, {"author": author}, {"text": text, "value": value,
             "disputes": disputes, "readers": readers, "harmless": harmless, "unblock": unblock, "own_source": own_source},
             {"Idempotency-Key": idempotency_key, "Comity-Reason": reason})
