@@ -289,11 +289,12 @@ static void lacking_say(const void *invocation) {
                  "warning: this answer is incomplete, because this node lacks objects that its agency has: `comity node complete`");
 }
 
-/* A node that lacks objects can say neither "none" nor "that was all". */
+/* A node that lacks objects can say neither "none" nor "that was all". `get` asks for this node's copy of one id, and scripts
+   see by its exit code 1 that a recall has taken effect here. */
 static enum outcome lacking_run(const struct invocation *invocation, enum outcome (*run)(const struct invocation *)) {
     lacking_listen(lacking_say, invocation);
     const enum outcome outcome = freed_run(invocation, run);
-    const bool lacks = lacking_heard();
+    const bool lacks = lacking_heard() && strcmp(invocation->command->name, "get") != 0;
     lacking_listen(NULL, NULL);
     if (!lacks || outcome > OUTCOME_NOT_FOUND || (outcome == OUTCOME_SUCCESS && !gives_all(invocation))) return outcome;
     return command_fail(invocation, OUTCOME_INTERNAL, "this node is not complete, so there may be more: ask another of its agency");

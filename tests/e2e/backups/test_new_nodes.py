@@ -38,9 +38,9 @@ def from_the_card(place):
     refusals(empty, secret, LACKS)
     check_equal(empty("node", "complete").code, NOT_FOUND, "it is not complete")
     absent = "indicator--00000000-0000-4000-8000-000000000001"
-    nones = ["ledger subject old.example", "case show lark", "case find old.example", "get " + absent, "search old.example"]
+    nones = ["ledger subject old.example", "case show lark", "case find old.example", "search old.example"]
     lists = ["feed", "case list", "publication list", "today"]
-    for line, code in [(each, INTERNAL) for each in nones] + [(each, OK) for each in lists]:
+    for line, code in [(each, INTERNAL) for each in nones] + [(each, OK) for each in lists] + [("get " + absent, NOT_FOUND)]:
         said = empty(*line.split())
         check_equal((said.code, str(said).count(LACKS)), (code, 1), "`%s` warns once" % line, said)
     check("older objects that this node lacks" in empty("ledger", "subject", "old.example").text,
