@@ -15,7 +15,7 @@ SAN     ?=
 DEBUG_INFO ?= -g1
 # Unit and world tests are not optimised: that would take longer than they run. Under sanitizers, only the code that the simulator repeats
 # millions of times gets more than -Og.
-IN_TESTS = $(filter $(B)/tests/unit/% $(B)/tests/world/%,$@)
+IN_TESTS = $(filter $(B)/tests/unit/% $(B)/tests/world/% $(B)/tests/apps/%,$@)
 CFLAGS  ?= $(if $(IN_TESTS),-O0,$(if $(SAN),$(if $(filter $(B)/node/% $(B)/tests/e2e/%,$@),-Og,-O1),-O2)) $(DEBUG_INFO)
 # V=1 shows the commands.
 Q := $(if $(V),,@)
@@ -98,7 +98,7 @@ HARDEN_CODE = -U_FORTIFY_SOURCE -D_FORTIFY_SOURCE=3 -fstack-clash-protection -fn
 # Without this option, GCC's `= {0}` zeroes neither a union past its first member nor padding. clang zeroes both. Every build has it, the tests' too.
 ZEROED = $(if $(filter gcc,$(COMPILER)),-fzero-init-padding-bits=all)
 # The engine decodes each object into 24 KB on the stack. Zeroing that first would cost it half as much processor time again.
-IN_ENGINE = $(filter $(B)/node/engine/% $(B)/node/store/%,$@)
+IN_ENGINE = $(filter $(B)/node/engine/% $(B)/node/store/% $(foreach app,$(APPS),$(B)/node/apps/$(app)/engine/%),$@)
 HARDEN_LINK = -Wl,-z,relro,-z,now,-z,noexecstack,-z,nodlopen -Wl,--as-needed,--no-copy-dt-needed-entries
 # The compiler takes the folder's name from PWD, which may lead through a link.
 export PWD := $(CURDIR)
@@ -147,11 +147,15 @@ LIBS_NODE   = -lczmq -lzmq -lrocksdb -lgnutls -lp11-kit -lmicrohttpd -lseccomp -
 CRYPTO_SOURCES = $(filter-out $(if $(MLKEM_LIBS),crypto/mlkem.c,crypto/mlkem_libcrypto.c),$(wildcard crypto/*.c))
 GOSSIP_SOURCES = $(wildcard gossip/*/*.c)
 SINK_SOURCES   = $(wildcard node/sink/program/*.c)
-NODE_SOURCES   = $(filter-out node/main.c $(SINK_SOURCES),$(wildcard node/*.c node/*/*.c node/*/*/*.c node/*/*/*/*.c))
+# The applications, the lowest first: each may use those before it.
+APPS = oneway logs misp hits casework discussions victims console
+APP_SOURCES    = $(foreach app,$(APPS),$(wildcard $(addprefix node/apps/$(app)/,*.c */*.c engine/*/*.c)))
+CORE_SOURCES  := $(filter-out node/main.c $(SINK_SOURCES) node/apps/%,$(wildcard node/*.c node/*/*.c node/*/*/*.c node/engine/*/*/*.c node/engine/*/*/*/*.c))
+NODE_SOURCES  := $(CORE_SOURCES) $(APP_SOURCES)
 objects = $(patsubst %.c,$(B)/%.o,$(1))
 ARCHIVES = $(B)/node.a $(B)/gossip.a $(B)/crypto.a
 
-UNIT_TESTS = $(patsubst %.c,$(B)/%,$(wildcard tests/unit/*/test_*.c tests/unit/node/*/test_*.c))
+UNIT_TESTS = $(patsubst %.c,$(B)/%,$(wildcard tests/unit/*/test_*.c tests/unit/node/*/test_*.c tests/apps/*/unit/test_*.c))
 TEST_HELPERS = $(call objects,$(wildcard tests/unit/support/*.c))
 
 .PHONY: all sink check check-all coverage programs with-clang story-programs tests sim-gate sim-night sim-plain mutants policy-mutants engine-mutants histories history-mutants kills demo year clean packages format tidy golden
@@ -169,13 +173,13 @@ $(B)/%.o: %.c
 	$(Q)$(CC) $(ALL_CFLAGS) -c $< -o $@
 
 # Debian's ccache does not know #embed: unless it runs the preprocessor, it misses a change of the embedded file.
-$(call objects,$(shell grep -rl --include='*.c' '^.embed' node) node/web/console/assets.c): export CCACHE_NODIRECT = 1
+$(call objects,$(shell grep -rl --include='*.c' --exclude-dir=node_modules '^.embed' node) node/apps/console/web/assets.c): export CCACHE_NODIRECT = 1
 
 # The console's files, gzipped, and their list, which is replaced when it changes.
-LANGUAGES     := $(sort $(wildcard node/web/console/languages/*.json))
-CONSOLE_FILES := $(sort $(wildcard $(addprefix node/web/console/,frame/*.js frame/*.svg frame/*.html assets/*.js styles/*.css))) \
-                 $(LANGUAGES) node/web/console/languages.json
-CONSOLE_LIST   = build/generated/node/web/console/files.h
+LANGUAGES     := $(sort $(wildcard node/languages/*.json))
+CONSOLE_FILES := $(sort $(wildcard $(addprefix node/apps/console/,frame/*.js frame/*.svg frame/*.html styles/*.css) node/apps/*/pages/*.js)) \
+                 $(LANGUAGES) node/apps/console/languages.json
+CONSOLE_LIST   = build/generated/node/apps/console/files.h
 CONSOLE_GZIPPED = $(CONSOLE_FILES:%=build/generated/%.gz)
 console_symbol = $(subst -,_,$(subst .,_,$(notdir $(1))))
 CONSOLE_MACRO  = FILES(X) $(foreach file,$(CONSOLE_FILES),X($(call console_symbol,$(file)), "$(notdir $(file))"))
@@ -186,9 +190,9 @@ $(CONSOLE_LIST): $(CONSOLE_GZIPPED)
 	@printf 'static const uint8_t console_%s[] = {\n\043embed "build/generated/%s.gz"\n};\n' \
 	    $(foreach file,$(CONSOLE_FILES),$(call console_symbol,$(file)) $(file)) >$@
 	@printf '\043define %s\n' '$(CONSOLE_MACRO)' >>$@
-$(B)/node/web/console/assets.o: $(CONSOLE_LIST)
+$(B)/node/apps/console/web/assets.o: $(CONSOLE_LIST)
 # {"de": "Deutsch", ...}, from the catalogues themselves, so that a new language is one file.
-build/generated/node/web/console/languages.json.gz: $(LANGUAGES) node/web/console/languages
+build/generated/node/apps/console/languages.json.gz: $(LANGUAGES) node/languages
 	@mkdir -p $(@D)
 	$(Q)grep -Ho '"language\.name": *"[^"]*"' $(LANGUAGES) | sed 's,.*/\(.*\)\.json:"language\.name","\1",' | paste -s -d , | \
 	    sed 's/.*/{&}/' | gzip -9n >$@
@@ -198,11 +202,22 @@ build/generated/%.gz: %
 
 $(B)/crypto.a: $(call objects,$(CRYPTO_SOURCES))
 $(B)/gossip.a: $(call objects,$(GOSSIP_SOURCES))
-$(B)/node.a: $(call objects,$(NODE_SOURCES))
-$(ARCHIVES) $(B)/tests/e2e/link_relay: | $(SAN_OPTIONS)
+$(B)/node.a: $(call objects,$(NODE_SOURCES)) $(B)/apps_all.o
+$(B)/core.a: $(call objects,$(CORE_SOURCES)) $(B)/apps_none.o
+$(ARCHIVES) $(B)/core.a $(B)/tests/e2e/link_relay: | $(SAN_OPTIONS)
 $(B)/%.a:
 	@rm -f $@
 	$(Q)$(AR) rcs $@ $^
+
+# The list of node/base/apps.h: with all applications, and with none.
+build/generated/apps_%.c: LISTED = $(if $(filter all,$*),$(APPS))
+build/generated/apps_%.c: Makefile
+	@mkdir -p $(@D)
+	@{ echo '#include "node/base/apps.h"'; $(foreach app,$(LISTED),echo 'extern const struct app app_$(app);';) \
+	   echo 'const struct app *const apps[] = {$(LISTED:%=&app_%,) nullptr};'; } >$@
+$(B)/apps_%.o: build/generated/apps_%.c
+	@mkdir -p $(@D)
+	$(Q)$(CC) $(ALL_CFLAGS) -c $< -o $@
 
 # The commit, for `comity version`, in an object that only the program links: a new commit costs one link. Empty outside a git checkout.
 COMMIT := $(if $(wildcard .git),$(shell git rev-parse --short=12 HEAD 2>/dev/null))
@@ -219,8 +234,14 @@ $(B)/commit.o: $(B)/commit.c
 $(B)/comity: $(B)/node/main.o $(B)/commit.o $(ARCHIVES)
 	$(Q)$(CC) $(ALL_LDFLAGS) $^ $(LIBS_NODE) $(LIBS_GOSSIP) $(LIBS_CRYPTO) -o $@
 
+# The node without applications. It never ships: that it links and runs is a check of the borders (tests/rules/core.sh).
+CORE_ARCHIVES = $(B)/core.a $(B)/gossip.a $(B)/crypto.a
+$(B)/core/comity: $(B)/node/main.o $(B)/commit.o $(CORE_ARCHIVES)
+	@mkdir -p $(@D)
+	$(Q)$(CC) $(ALL_LDFLAGS) $^ $(LIBS_NODE) $(LIBS_GOSSIP) $(LIBS_CRYPTO) -o $@
+
 sink: $(B)/comity-sink $(B)/man/made
-$(B)/comity-sink: $(call objects,$(SINK_SOURCES)) $(ARCHIVES)
+$(B)/comity-sink: $(call objects,$(SINK_SOURCES)) $(CORE_ARCHIVES)
 	$(Q)$(CC) $(ALL_LDFLAGS) $^ -lcurl -lnats $(LIBS_NODE) $(LIBS_GOSSIP) $(LIBS_CRYPTO) -o $@
 
 # Hundreds of programs of the same archives: gold links them in a third of the time.
@@ -228,12 +249,12 @@ $(B)/tests/%: ALL_LDFLAGS += $(if $(shell command -v ld.gold),-fuse-ld=gold)
 
 # A unit test may use all three layers; the linker takes what it needs.
 $(B)/helpers.a: $(TEST_HELPERS)
-$(B)/tests/unit/%: $(B)/tests/unit/%.o $(B)/helpers.a $(ARCHIVES)
+$(UNIT_TESTS): %: %.o $(B)/helpers.a $(ARCHIVES)
 	$(Q)$(CC) $(ALL_LDFLAGS) $< $(STAND_IN) $(B)/helpers.a $(ARCHIVES) $(LIBS_NODE) $(LIBS_GOSSIP) $(LIBS_CRYPTO) -lcmocka -o $@
 
 # Every table of fields is tested and fuzzed: their list is made from the sources, and replaced only when it changes.
 SCHEMAS_FOUND = build/generated/tests/unit/schemas_found.h
-$(SCHEMAS_FOUND): tests/unit/support/schemas.sh $(wildcard gossip/*/*.[ch] node/*.[ch] node/*/*.[ch] node/*/*/*.[ch] node/*/*/*/*.[ch])
+$(SCHEMAS_FOUND): tests/unit/support/schemas.sh $(wildcard $(addsuffix *.[ch],$(sort $(dir $(GOSSIP_SOURCES) $(NODE_SOURCES) $(SINK_SOURCES)))))
 	@mkdir -p $(@D)
 	$(Q)sh $^ >$@.$$$$ && if cmp -s $@.$$$$ $@; then rm $@.$$$$; else mv $@.$$$$ $@; fi
 $(B)/tests/unit/gossip/test_schema.o build-fuzz/tests/fuzz/fuzz_schema.o: $(SCHEMAS_FOUND)
@@ -273,7 +294,7 @@ $(B)/tests/sim/simfast: $(SIM_OBJECTS) $(STAND_INS) $(B)/gossip.a $(B)/crypto.a
 	$(Q)$(CC) $(ALL_LDFLAGS) $(SIM_WRAP) $^ $(LIBS_GOSSIP) $(LIBS_CRYPTO) -lcmocka -o $@
 
 # Agencies' nodes in one process: what leads out of them is the test's (tests/world/harness/wraps.c).
-WORLD_TESTS = $(patsubst %.c,$(B)/%,$(wildcard tests/world/test_*.c tests/world/*/test_*.c))
+WORLD_TESTS = $(patsubst %.c,$(B)/%,$(wildcard tests/world/test_*.c tests/world/*/test_*.c tests/apps/*/world/test_*.c))
 WORLD_PARTS = $(call objects,$(wildcard tests/world/harness/*.c tests/world/helpers/*.c))
 WORLD_WRAPS = $(patsubst %,-Wl$(,)--wrap=%,clock_wall_ms clock_monotonic_ms clock_monotonic_ns clock_thread_ns random_init_kernel channel_wait \
                 rocksdb_write rocksdb_flush_wal rocksdb_open_column_families committer_add committer_gather eraser_start)

@@ -1,11 +1,12 @@
 /* roles: from the name on the command line to the role: what `--role NAME` runs. */
+#include "node/base/apps.h"
+#include "node/cmd/operate/app_process.h"
 #include "node/process/confined.h"
 #include "node/formats/text/advice.h"
 #include "node/cmd/cli/unpack_job.h"
 #include "node/process/proc.h"
 #include "node/process/tokend.h"
 #include "node/process/unpacker.h"
-#include "node/web/portal/portal.h"
 
 static int with_unpacker(int (*role_main)(int parent_fd)) {
     unpacker_start(confined_enter, unpack_job);
@@ -15,6 +16,8 @@ static int with_unpacker(int (*role_main)(int parent_fd)) {
 }
 
 int proc_role_main(const char *name) {
+    EACH_APP (app)
+        if (app->process && (int)app->process->role == role_of(name)) return app->process->main(PROC_PARENT_FD);
     switch (role_of(name)) {
     case ROLE_NET: return net_main(PROC_PARENT_FD);
     case ROLE_ENGINE: return with_unpacker(engine_main);
@@ -25,7 +28,6 @@ int proc_role_main(const char *name) {
     case ROLE_LIVE: return live_main(PROC_PARENT_FD);
     case ROLE_HOOK: return hook_main(PROC_PARENT_FD);
     case ROLE_SSO: return sso_main(PROC_PARENT_FD);
-    case ROLE_PORTAL: return portal_main(PROC_PARENT_FD);
     case ROLE_FETCH: return fetch_main(PROC_PARENT_FD);
     case ROLE_RESOLVE: return resolve_main(PROC_PARENT_FD);
     case ROLE_TOKEN: return tokend_main(PROC_PARENT_FD);

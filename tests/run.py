@@ -8,7 +8,8 @@ tests/builds.py gives it; with --build, once on that build; with --share, only t
 --programs lists what make has to build in DIR for them, and --provide gets the
 packages that they need. --results keeps the results in FILE; those that stand there already are counted, and only tests that skipped
 something run again.
-Suites: tidy (tests/rules/*.sh), unit, world, sim and fuzz (binaries below DIR/tests), e2e (tests/e2e/test_*.py). A FILTER is a part of a test's name.
+Suites: tidy (tests/rules/*.sh), unit, world, sim and fuzz (binaries below DIR/tests), e2e (tests/e2e/test_*.py). An application's
+tests of a suite stand in tests/apps/NAME/SUITE/. A FILTER is a part of a test's name.
 Each test is a process that prints TAP (cmocka does with CMOCKA_MESSAGE_OUTPUT=TAP). Its output is kept below tests/log of its build and shown
 only when it fails. JOBS sets how many processors to fill (default: all): as many tests that compute run at once, or three times as many
 stories, which mostly wait, and up to six times as many while processors are idle. COMITY_TEST_SECONDS is the longest time of one process.
@@ -67,19 +68,25 @@ class Test:
         return "%-5s %s%s" % (self.suite, self.name, " (sanitized)" if self.sanitized else "")
 
     @property
+    def stem(self):
+        """Its source without the ending. The test "apps/hits/test_asking" of the suite world is tests/apps/hits/world/test_asking."""
+        folder, name = os.path.split(self.name)
+        return os.path.join("tests", *((folder, self.suite) if folder.startswith("apps/") else (self.suite, folder)), name)
+
+    @property
     def words(self):
         if self.suite == "tidy":
             return ["sh", os.path.join(ROOT, "tests", "rules", self.name + ".sh"), self.build]
         if self.suite == "e2e":
-            return ["/usr/bin/python3", "-B", os.path.join(ROOT, "tests", "e2e", self.name + ".py")]
-        return [os.path.join(self.build, "tests", self.suite, self.name)]
+            return ["/usr/bin/python3", "-B", os.path.join(ROOT, self.stem + ".py")]
+        return [os.path.join(self.build, self.stem)]
 
     @property
     def sources(self):
         """The files that tell which packages it needs."""
         if self.suite in ("tidy", "e2e"):
             return [self.words[1 if self.suite == "tidy" else -1]]
-        return [os.path.join(ROOT, "tests", self.suite, self.name + ".c")] if self.suite in ("unit", "world") else []
+        return [os.path.join(ROOT, self.stem + ".c")] if self.suite in ("unit", "world") else []
 
     @property
     def key(self):
@@ -91,6 +98,8 @@ class Test:
         """Targets of make."""
         if (self.suite, self.name) == ("tidy", "clang"):
             return ["with-clang"]
+        if (self.suite, self.name) == ("tidy", "core"):
+            return [os.path.relpath(os.path.join(self.build, "core", "comity"), ROOT)]
         if self.suite in ("tidy", "e2e"):
             return ["all", "sink"] if self.suite == "tidy" else ["story-programs"]
         return [os.path.relpath(self.words[0], ROOT)] + (["sim-plain"] if self.sanitized and self.name == "simfast" else [])
@@ -102,12 +111,14 @@ class Test:
 
 def discover():
     """Suite and name of every test, by the sources: a program that was not built is a failed test."""
-    yield from [("tidy", "tidy"), ("tidy", "lint"), ("tidy", "scripts"), ("tidy", "clang")]
+    yield from [("tidy", "tidy"), ("tidy", "lint"), ("tidy", "scripts"), ("tidy", "clang"), ("tidy", "core")]
     yield from [("sim", "sim"), ("sim", "simfast"), ("sim", "scale"), ("fuzz", "replay")]
     for suite, ending in (("unit", ".c"), ("world", ".c"), ("e2e", ".py")):
         folder = os.path.join(ROOT, "tests", suite)
         for path in sorted(glob.glob("**/test_*" + ending, root_dir=folder, recursive=True)):
             yield suite, path[:-len(ending)]
+        for path in sorted(glob.glob("apps/*/%s/test_*%s" % (suite, ending), root_dir=os.path.join(ROOT, "tests"))):
+            yield suite, path[:-len(ending)].replace("/%s/" % suite, "/")
 
 
 def chosen(options):

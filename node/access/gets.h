@@ -1,5 +1,5 @@
 /* gets: the kinds of data that a token, live client or hook gets only if an operator has given them by name (`--gets`). A firewall
-   needs addresses, and not what the members say to each other. node/engine/blocking/sight.h applies them. Pure. */
+   needs addresses, and not what the members say to each other. node/engine/holdings/blocking/sight.h applies them. Pure. */
 #ifndef NODE_GETS_H
 #define NODE_GETS_H
 

@@ -141,7 +141,7 @@ bool token_groups_all(const struct token *token);
 bool token_groups_some(const struct token *token);
 /* The next name or id of a group in a scope; false: there is no other. `rest` begins as token->scope. */
 bool token_group_next(struct bytes *rest, struct bytes *group);
-/* ... of this one, going by its name now (node/engine/policy/group_names.h says which group the name means)? A token names a
+/* ... of this one, going by its name now (node/engine/base/policy/group_names.h says which group the name means)? A token names a
    group by its name, or by at least 8 digits of its id. */
 bool token_group(const struct token *token, struct bytes name, const uint8_t id[static HASH_BYTES]);
 

@@ -1,7 +1,8 @@
 /* score: how sure those who report a value are that it is bad now, as a number from 0 to 100. Each term can be shown and
    recalculated by hand (deploy/manual/SEARCH.md); nothing is blocked because of it. Pure.
 
-   node/control/readers/answer_score.h turns each object into a term, for commands and for node/engine/query/value_score.c. */
+   node/control/readers/answer_score.h turns each object into a term, for commands and for
+   node/engine/serving/query/value_score.c. */
 #ifndef NODE_SCORE_H
 #define NODE_SCORE_H
 

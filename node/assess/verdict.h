@@ -1,5 +1,5 @@
 /* verdict: the four answers to "should I act on this value?", and the reasons for them. Each report of a value yields one reason,
-   and the strongest reason decides. Pure. The engine gathers the reports (node/engine/blocking/verdicts.h). */
+   and the strongest reason decides. Pure. The engine gathers the reports (node/engine/holdings/blocking/verdicts.h). */
 #ifndef NODE_VERDICT_H
 #define NODE_VERDICT_H
 
@@ -49,7 +49,8 @@ struct value_verdict {
     /* the reasons of all reports of the value: bit n is set if some report yields enum verdict_reason n */
     uint32_t reasons;
     char detail[VERDICT_DETAIL_BYTES]; /* the never-block list, policy rule or kind of quarantine behind `reason`; may be empty */
-    /* Of "block": the tokens whose block lists lack the value, and why (node/engine/blocking/shortfall.h); may be empty. */
+    /* Of "block": the tokens whose block lists lack the value, and why (node/engine/holdings/blocking/shortfall.h); may be
+       empty. */
     char lacking[VERDICT_LACKING_BYTES];
 };
 

@@ -4,7 +4,7 @@
 #include "node/base/folder.h"
 #include "node/base/log.h"
 #include "node/base/outfile.h"
-#include "node/engine/backups/backup.h"
+#include "node/engine/operation/backups/backup.h"
 
 #include <dirent.h>
 #include <errno.h>

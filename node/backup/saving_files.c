@@ -4,8 +4,8 @@
 #include "crypto/secret.h"
 #include "node/base/folder.h"
 #include "node/base/texts.h"
-#include "node/engine/backups/backup.h"
-#include "node/engine/backups/own_files.h"
+#include "node/engine/operation/backups/backup.h"
+#include "node/engine/operation/backups/own_files.h"
 #include "node/identity/root_file.h"
 #include "node/store/inspection.h"
 

@@ -19,7 +19,7 @@
 #define DIR_CARD      "card"          /* this agency's card, text form; rewritten when prekeys rotate */
 #define DIR_TRUST     "trust"         /* pinned cards, NAME.card */
 #define DIR_STORE     "store"         /* RocksDB */
-#define DIR_OBSERVED  "observed"      /* values seen in this agency's logs (node/engine/observed/retro.h) */
+#define DIR_OBSERVED  "observed"      /* values seen in this agency's logs (node/apps/logs/engine/retro.h) */
 #define DIR_TOKENS    "web.tokens"    /* 0600; clients of the web process, with hashes of their tokens */
 #define DIR_USERS     "web.users"     /* 0600; console users, with hashes of their credentials (node/access/users.h) */
 #define DIR_WEB_CERT  "web.crt"       /* PEM; made at the first start, unless the configuration names another */
@@ -28,10 +28,10 @@
 #define DIR_LIVE_KEY  "live.key"      /* 0600; the live feed's own CURVE keys, made at its first start */
 #define DIR_HOOKS     "hooks.yaml"    /* programs to run and files to write when objects change (node/hook/settings/hook_file.h) */
 #define DIR_RESTORED                                                                                                               \
-    "restored" /* came from a backup, and has not heard yet what was recalled since (node/engine/restoring/recovery.h) */
+    "restored" /* came from a backup, and has not heard yet what was recalled since (node/engine/sharing/restoring/recovery.h) */
 #define DIR_FORMER_KEY "former.key" /* sealed, 0600; until a partner knows a restored node (node/process/former_key.h) */
-#define DIR_HELD_BACK  "held-back"  /* restored, and waits for a sibling (node/engine/restoring/briefing.h) */
-/* An empty mark: made from the agency's card, and still without its records (node/engine/siblings/common_records.h). */
+#define DIR_HELD_BACK  "held-back"  /* restored, and waits for a sibling (node/engine/sharing/restoring/briefing.h) */
+/* An empty mark: made from the agency's card, and still without its records (node/engine/sharing/siblings/common_records.h). */
 #define DIR_JOINED "joined"
 /* Ids of nodes that `comity node revoke --stolen` named, one a line, until the engine has stored them. */
 #define DIR_STOLEN           "stolen"

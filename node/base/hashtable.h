@@ -10,7 +10,7 @@
    Tables have up to millions of rows of 8 to 24 bytes, which lie in the table itself, in huge pages. uthash adds 56 bytes to each
    row, and GLib's table holds pointers and ends the process when memory runs out.
 
-   node/engine/runtime/multimap.h is for a key that may have thousands of values, and crypto/bisect.h for a sorted array. */
+   node/engine/base/runtime/multimap.h is for a key that may have thousands of values, and crypto/bisect.h for a sorted array. */
 #ifndef NODE_HASHTABLE_H
 #define NODE_HASHTABLE_H
 

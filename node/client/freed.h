@@ -1,7 +1,7 @@
-/* freed: the restricted values that have gone only because the sender named a source of its own (node/engine/publish/stricter.h).
-   The engine names them during whatever request sends them, in frames that belong to no answer (node/control/protocol.h). One act
-   may take several requests over several links, but always one thread. So a door listens for as long as it acts, and then tells
-   the user. */
+/* freed: the restricted values that have gone only because the sender named a source of its own
+   (node/engine/sharing/publish/stricter.h). The engine names them during whatever request sends them, in frames that belong to no
+   answer (node/control/protocol.h). One act may take several requests over several links, but always one thread. So a door listens
+   for as long as it acts, and then tells the user. */
 #ifndef NODE_FREED_H
 #define NODE_FREED_H
 

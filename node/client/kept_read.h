@@ -1,5 +1,5 @@
-/* kept_read: gets from the engine what partners may have of a kept object (node/engine/passing/kept_share.h), as an input for
-   publish_send.h. */
+/* kept_read: gets from the engine what partners may have of a kept object (node/engine/sharing/passing/kept_share.h), as an input
+   for publish_send.h. */
 #ifndef NODE_KEPT_READ_H
 #define NODE_KEPT_READ_H
 

@@ -1,6 +1,6 @@
 /* lacking: has a node that lacks objects of its agency answered this thread? The engine says so before it reads objects for a
-   person or the API, in a frame that belongs to no answer (node/engine/policy/completeness.h). A door listens for as long as it
-   acts. */
+   person or the API, in a frame that belongs to no answer (node/engine/base/policy/completeness.h). A door listens for as long as
+   it acts. */
 #ifndef NODE_LACKING_H
 #define NODE_LACKING_H
 

@@ -1,4 +1,4 @@
-/* publish_events: inside publish_send: tells the engine of the input's MISP events (node/engine/publish/events.h). */
+/* publish_events: inside publish_send: tells the engine of the input's MISP events (node/engine/sharing/publish/events.h). */
 #ifndef NODE_PUBLISH_EVENTS_H
 #define NODE_PUBLISH_EVENTS_H
 

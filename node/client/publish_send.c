@@ -320,7 +320,7 @@ static bool verb_ask(struct publish_send *send, const char *verb, link_part *par
     return publish_batches_ask(&send->batches, &question, NULL, 0);
 }
 
-/* As the engine has decided (node/engine/publish/listing.h): a partner that is pinned as `self` is among the recipients. */
+/* As the engine has decided (node/engine/sharing/publish/listing.h): a partner that is pinned as `self` is among the recipients. */
 static bool is_for_self(const struct publish_send *send, const struct ask_publish *ask) {
     struct pack_reader names = pack_reader_of(ask->recipients.values);
     struct audience_rows rows = audience_rows_of(bytes_of_buf(&send->audience));

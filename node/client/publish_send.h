@@ -71,7 +71,7 @@ struct publish_door {
     void (*progress)(struct publish_send *send, size_t bytes); /* so many more are read */
 };
 
-/* What the MISP events have ended, or would (node/engine/publish/events.h). */
+/* What the MISP events have ended, or would (node/engine/sharing/publish/events.h). */
 struct publish_losses {
     uint64_t withdrawn, events_gone, twins;
     uint64_t kept, kept_events;   /* attributes that stay because so many are missing that the export may be broken; their events */

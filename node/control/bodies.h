@@ -74,7 +74,7 @@ struct ask_verb_number {
 SCHEMA_FOR(ask_verb_number);
 
 /* Encoding of one value in a list. Kind 0 means an object's id, and LEDGER_SCAN_KIND any other text
-   (node/engine/ledger/ledger_scan.h). */
+   (node/engine/base/ledger/ledger_scan.h). */
 SCHEMA_FOR(observable);
 /* The values to look for: all possible readings of a command line argument. */
 struct ask_values {

@@ -1,6 +1,6 @@
 /* matter: something that needs a person at this agency: a request to answer, a decision, an alarm. Each module lists its matters
    from the state that it keeps anyway (`matters` of struct module), so there is no second copy that could disagree.
-   node/engine/matters/ collects the matters. */
+   node/engine/serving/matters/ collects the matters. */
 #ifndef NODE_MATTER_H
 #define NODE_MATTER_H
 
@@ -149,7 +149,7 @@ uint64_t matter_count(const struct matter_visitor *visitor, struct matter *matte
 /* Set a matter's id, cause and command, like printf. A text that does not fit is truncated at a character boundary. */
 void matter_id(struct matter *matter, enum matter_kind kind, const char *format, ...) __attribute__((format(printf, 3, 4)));
 /* `id` names the sentence, such as "alert.urgent": a literal, or a choice of literals. Each conversion of the format is one of its
-   values. The catalogues in node/web/console/languages have the text cause.ID for each. */
+   values. The catalogues in node/languages have the text cause.ID for each. */
 void matter_cause(struct matter *matter, const char *id, const char *format, ...) __attribute__((format(printf, 3, 4)));
 /* Adds a value that the English sentence has only inside a clause. Call it after matter_cause. */
 void matter_value(struct matter *matter, const char *format, ...) __attribute__((format(printf, 2, 3)));

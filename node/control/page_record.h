@@ -12,7 +12,7 @@
 /* A flag in a page record's `versions`, beside the CONTROL_VERSION_ bits: the store holds this version of the object several times,
    from one agency or from several. It is set only if the ASK_PAGE request asks for it. */
 #define PAGE_RECORD_COPIED 128
-/* The same bit for a mirror: the object belongs to a person (node/engine/objects/personal.h). */
+/* The same bit for a mirror: the object belongs to a person (node/engine/holdings/objects/personal.h). */
 #define PAGE_RECORD_OF_PERSON 128
 
 struct page_record {

@@ -13,9 +13,9 @@
    name      appears in the log and in the ledger
    body      TABLE(T): the engine decodes a struct T (gossip/codec/schema.h; node/control/bodies.h has the common ones). ANY: the
              function checks it.
-   roles     enum principal_role; flags: enum request_flags (node/engine/runtime/request.h)
+   roles     enum principal_role; flags: enum request_flags (node/engine/base/runtime/request.h)
    effects   among the flags: DESTROYS, MAY_DESTROY, CORRECTS, WIDENS, DISCLOSES, SIGNS, CLOSES. Every request declares what it can
-             do. The ledger, `two_persons` and the origins of grants hang on that (node/engine/runtime/acting.h).
+             do. The ledger, `two_persons` and the origins of grants hang on that (node/engine/base/runtime/acting.h).
    NEEDS(X)  among the flags: a console user needs RIGHT_X (node/access/user_rights.h) and a second factor. NEEDS_TO_READ(X): only
              the right. The server checks both; the function only has to keep to the user's label and groups. BY_API needs the
              right too, and RIGHT_QUERY.
@@ -23,7 +23,7 @@
    IF_STOLEN(UNDONE, LISTED or HARMLESS)   among the flags of a request that changes something: what `node revoke --stolen` does to
              its effect. tests/world/test_stolen_requests.c makes each request of the first two kinds, and checks that.
    SECOND(when, shows, seen)   behind the function of a request that destroys, signs or closes: whether it waits for a second
-             person, what that person reads, and who may see it waiting (node/engine/approval/approval.h).
+             person, what that person reads, and who may see it waiting (node/engine/operation/approval/approval.h).
 
    The comment on a row gives its reply. Frames named ANSWER_... come first; an array [...] or a struct is the body of the
    ANSWER_DONE frame that ends every reply. An ANSWER_ERROR (told_error) may end it at any point. "A document" means one
@@ -32,32 +32,22 @@
 
    rights_good in node/engine/server.c enforces roles and rights; tests/unit/node/engine/test_requests.c lists each role's
    requests. */
-#include "node/control/requests_routing.h"
-#include "node/control/requests_notify.h"
 #include "node/control/requests_api.h"
-#include "node/control/requests_cases.h"
-#include "node/control/requests_comments.h"
-#include "node/control/requests_console.h"
-#include "node/control/requests_constituents.h"
-#include "node/control/requests_dossiers.h"
 #include "node/control/requests_evidence.h"
 #include "node/control/requests_fetcher.h"
 #include "node/control/requests_guards.h"
-#include "node/control/requests_hits.h"
 #include "node/control/requests_ledger.h"
 #include "node/control/requests_login.h"
-#include "node/control/requests_misp.h"
 #include "node/control/requests_node.h"
-#include "node/control/requests_objections.h"
 #include "node/control/requests_objects.h"
-#include "node/control/requests_observed.h"
-#include "node/control/requests_parcels.h"
 #include "node/control/requests_privacy.h"
 #include "node/control/requests_processes.h"
 #include "node/control/requests_publications.h"
 #include "node/control/requests_publish.h"
 #include "node/control/requests_reach.h"
+#include "node/control/requests_records.h"
 #include "node/control/requests_rules.h"
 #include "node/control/requests_sharing.h"
 #include "node/control/requests_tags.h"
+#include "node/control/requests_users.h"
 #include "node/control/requests_wholes.h"

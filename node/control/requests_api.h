@@ -1,4 +1,4 @@
-/* requests_api: what only /api/v1 asks (node/engine/api/). node/control/requests.h explains the notation. */
+/* requests_api: what only /api/v1 asks (node/engine/operation/api/). node/control/requests.h explains the notation. */
 #ifdef REQUEST
 
 VERBS(209, ASK_ONCE)

@@ -1,4 +1,4 @@
-/* requests_evidence: objects that are kept for a court (node/engine/evidence/evidence.h).
+/* requests_evidence: objects that are kept for a court (node/engine/law/evidence/evidence.h).
    node/control/requests.h explains the notation. */
 #ifdef REQUEST
 
@@ -13,7 +13,8 @@ VERB(ASK_EVIDENCE, "hold", "evidence hold", TABLE(ask_noted), BY_LOGIN | BY_ANAL
      CHANGES | NAMES | NEEDS(HOLD) | IF_STOLEN(LISTED), evidence_hold_ask)
 VERB(ASK_EVIDENCE, "release", "evidence release", TABLE(ask_noted), BY_LOGIN, CHANGES | NAMES | DESTROYS | IF_STOLEN(LISTED),
      evidence_lift_ask, SECOND(when_erasing, shows_name, seen_without_limit))
-/* Sets a standing hold (node/engine/recall/holds/standing_holds.h); a console user, only on a case. Reply: a document {hold}. */
+/* Sets a standing hold (node/engine/holdings/recall/holds/standing_holds.h); a console user, only on a case. Reply: a document
+   {hold}. */
 VERB(ASK_EVIDENCE, "stand", "evidence hold standing", TABLE(ask_standing_hold), BY_LOGIN | BY_ANALYSTS,
      CHANGES | NAMES | FREE_TEXT | NEEDS(HOLD) | IF_STOLEN(LISTED), standing_ask_hold)
 /* The note is the reason. Reply, once the copies are gone: [1]. */

@@ -1,4 +1,4 @@
-/* requests_fetcher: the lists that this node fetches by itself (node/engine/tools/fetcher.h).
+/* requests_fetcher: the lists that this node fetches by itself (node/engine/serving/tools/fetcher.h).
    node/control/requests.h explains the notation. */
 #ifdef REQUEST
 
@@ -41,7 +41,7 @@ VERB(ASK_FETCH, "done", "fetch done", TABLE(ask_fetch_done), BY_FETCH, 0, fetche
 #define FETCHER_EVERY_MS_MAX    (366 * 24 * 3600 * UINT64_C(1000))
 
 /* FETCHER_REPORT: a file about affected hosts, which goes to `comity notify` and is never published.
-   FETCHER_NEVER_BLOCK: a file of what must not be blocked (node/engine/blocking/neverblock_edition.h). */
+   FETCHER_NEVER_BLOCK: a file of what must not be blocked (node/engine/holdings/blocking/neverblock_edition.h). */
 enum fetcher_kind { FETCHER_FILE, FETCHER_MISP_FEED, FETCHER_TAXII, FETCHER_MISP_SERVER, FETCHER_REPORT, FETCHER_NEVER_BLOCK };
 static inline bool fetcher_kind_is_file(enum fetcher_kind kind) {
     return kind == FETCHER_FILE || kind == FETCHER_REPORT || kind == FETCHER_NEVER_BLOCK;

@@ -23,7 +23,6 @@ SCHEMA_SHORT(ask_token, 14, NULL, WORD("add"), STR(name), STR(label), STR(collec
              LINE(address, 0, 512), UINT(rights), STR(about), UINT(routes, 0, (1u << TOKEN_ROUTES_COUNT) - 1),
              UINT(gets, 0, GETS_ALL));
 SCHEMA(ask_token_reach, WORD("reach"), STR(name), UINT(after));
-SCHEMA(ask_ledger_part, UINT(end), UINT(since_ms), UINT(until_ms), UINT(next), UINT(rows));
 
 struct ask_token ask_token_of(const struct token *token) {
     return (struct ask_token){.name = token->name,

@@ -16,7 +16,7 @@ VERB(ASK_FACTOR, "passphrase", "own passphrase", TABLE(ask_own_passphrase), BY_U
 /* Shows a code, for the actions that need a fresh one. */
 VERB(ASK_FACTOR, "show", "factor show", TABLE(ask_named), BY_USERS, 0, factors_ask_show)
 
-/* Single sign-on (node/engine/accounts/sso_logins.h). */
+/* Single sign-on (node/engine/operation/accounts/sso_logins.h). */
 VERBS(216, ASK_SSO)
 /* What the login page says. Reply: a document {agency, console, provider}; the last two are empty without single sign-on. */
 VERB(ASK_SSO, "offer", "sso offer", TABLE(ask_verb), BY_WEB, 0, sso_ask_offer)
@@ -38,7 +38,7 @@ VERB(ASK_TOKEN, "add", "token add", TABLE(ask_token), BY_LOGIN | BY_USERS,
      CHANGES | NAME | NEEDS(ACCOUNTS) | WIDENS | IF_STOLEN(UNDONE), tokens_ask_add)
 VERB(ASK_TOKEN, "remove", "token remove", TABLE(ask_named), BY_LOGIN | BY_USERS,
      CHANGES | NAME | NEEDS(ACCOUNTS) | IF_STOLEN(HARMLESS), tokens_ask_remove)
-/* Whether the TAXII pages of this name's tokens end with definitions, at this node (node/engine/policy/plain_pages.h). */
+/* Whether the TAXII pages of this name's tokens end with definitions, at this node (node/engine/base/policy/plain_pages.h). */
 VERB(ASK_TOKEN, "plain", "token plain", TABLE(ask_named), BY_LOGIN, CHANGES | NAME | IF_STOLEN(HARMLESS), tokens_ask_pages)
 VERB(ASK_TOKEN, "definitions", "token definitions", TABLE(ask_named), BY_LOGIN, CHANGES | NAME | IF_STOLEN(HARMLESS),
      tokens_ask_pages)
@@ -52,13 +52,8 @@ VERB(ASK_TOKEN, "reach", "token reach", TABLE(ask_token_reach), BY_LOGIN | BY_US
 /* The tokens, live clients and hooks that got more before the upgrade. Reply: a document {tools: [{kind, lost: [names], name,
    remedy}...]}. */
 VERB(ASK_TOKEN, "losses", "token losses", TABLE(ask_verb), BY_LOGIN, 0, tool_losses_ask)
-
-/* Reply: for each pinned agency, a document {agency, agreements, carriers, confirmed, contact, contradicted, fingerprint, groups,
-   standing, suspended, taken_back, title, trust}. */
-REQUEST(218, ASK_PARTNERS, "partners", TABLE(ask_nothing), BY_LOGIN | BY_ANALYSTS, 0, partners_ask)
-/* A part of an export of the ledger. Reply: a document {next: for the next request, or 0 at the end; rows; text}. */
-REQUEST(219, ASK_LEDGER_PART, "ledger part", TABLE(ask_ledger_part), BY_LOGIN | BY_OFFICERS,
-        OWN_ROW | NEEDS(EVIDENCE) | IF_STOLEN(HARMLESS), ledger_pages_ask_part)
+/* Reply: [the id of the constituent with this name], to which "add" binds a token. */
+VERB(ASK_TOKEN, "constituent", "token constituent", TABLE(ask_named), BY_LOGIN, 0, tokens_ask_constituent)
 
 #elif !defined NODE_REQUESTS_LOGIN_H
 #define NODE_REQUESTS_LOGIN_H
@@ -133,12 +128,5 @@ struct ask_token_reach {
     uint64_t after;
 };
 SCHEMA_FOR(ask_token_reach);
-
-/* `end` is the row that "ledger sign" returned. `next` and `rows` are 0 at first, and then those of the last reply. until_ms 0: the
-   period has no end. */
-struct ask_ledger_part {
-    uint64_t end, since_ms, until_ms, next, rows;
-};
-SCHEMA_FOR(ask_ledger_part);
 
 #endif

@@ -22,26 +22,26 @@ REQUEST(89, ASK_VERIFY, "verify", TABLE(ask_name), BY_LOGIN, 0, consistency_ask)
 REQUEST(127, ASK_FIGURES, "figures", TABLE(ask_nothing), BY_LOGIN | BY_WEB, 0, metrics_tell)
 /* Copies the store to DIR/backup/store. Reply: empty, once the copy is complete. The client has to remove the copy. */
 REQUEST(129, ASK_BACKUP, "backup", TABLE(ask_nothing), BY_LOGIN, CHANGES | IF_STOLEN(HARMLESS), backup_ask)
-/* The backup folder (node/engine/backups/backups.h). Reply: a document {backup_age_s, backup_at, backup_failing, backup_folder
-   ...}; for all verbs but "show", once a new backup is there. */
+/* The backup folder (node/engine/operation/backups/backups.h). Reply: a document {backup_age_s, backup_at, backup_failing,
+   backup_folder ...}; for all verbs but "show", once a new backup is there. */
 VERBS(250, ASK_BACKUPS)
 VERB(ASK_BACKUPS, "show", "backup show", TABLE(ask_verb), BY_LOGIN | BY_ANALYSTS, 0, backups_ask_show)
 VERB(ASK_BACKUPS, "now", "backup now", TABLE(ask_verb), BY_LOGIN, CHANGES | IF_STOLEN(HARMLESS), backups_ask_make)
 VERB(ASK_BACKUPS, "init", "backup init", TABLE(ask_verb), BY_LOGIN, CHANGES | IF_STOLEN(HARMLESS), backups_ask_make)
 VERB(ASK_BACKUPS, "drop", "backup drop kept", TABLE(ask_verb), BY_LOGIN, CHANGES | IF_STOLEN(HARMLESS), backups_ask_make)
-/* Has this node all objects of its agency (node/engine/policy/completeness.h)? The second verb declares that it has. Reply to both:
-   {complete, earlier_objects_at}. */
+/* Has this node all objects of its agency (node/engine/base/policy/completeness.h)? The second verb declares that it has. Reply to
+   both: {complete, earlier_objects_at}. */
 VERB(ASK_BACKUPS, "complete", "node complete", TABLE(ask_verb), BY_LOGIN | BY_API, 0, completeness_ask)
 VERB(ASK_BACKUPS, "declare-complete", "node declare complete", TABLE(ask_verb), BY_LOGIN, CHANGES | IF_STOLEN(HARMLESS),
      completeness_ask_declare)
-/* What the backup of a restored node had queued (node/engine/restoring/held_outbox.h). Reply: {count, objects}; to the two
+/* What the backup of a restored node had queued (node/engine/sharing/restoring/held_outbox.h). Reply: {count, objects}; to the two
    decisions {dropped, released}. */
 VERB(ASK_BACKUPS, "outbox", "backup outbox", TABLE(ask_verb), BY_LOGIN, SHOWS, held_outbox_ask_list)
 VERB(ASK_BACKUPS, "confirm-outbox", "backup confirm outbox", TABLE(ask_verb), BY_LOGIN, CHANGES | DISCLOSES | IF_STOLEN(HARMLESS),
      held_outbox_ask_decide)
 VERB(ASK_BACKUPS, "drop-outbox", "backup drop outbox", TABLE(ask_verb), BY_LOGIN, CHANGES | IF_STOLEN(HARMLESS),
      held_outbox_ask_decide)
-/* Reads all files of the node now (node/engine/repair/scrub.h). Reply: a document, when that is done. */
+/* Reads all files of the node now (node/engine/operation/repair/scrub.h). Reply: a document, when that is done. */
 REQUEST(160, ASK_SCRUB, "scrub", TABLE(ask_nothing), BY_LOGIN, 0, scrub_ask)
 /* The quarantine. A console user is told only of entries that hold an object within the user's label and groups. */
 VERBS(125, ASK_QUARANTINE)
@@ -84,7 +84,7 @@ VERB(ASK_INVITE, "accept", "invite accept", TABLE(ask_verb), BY_LOGIN | BY_ANALY
      CHANGES | NEEDS(PIN) | WIDENS | IF_STOLEN(UNDONE), invitation_ask_accept)
 VERB(ASK_INVITE, "end", "invite end", TABLE(ask_verb), BY_LOGIN | BY_ANALYSTS, CHANGES | NEEDS(PIN) | IF_STOLEN(HARMLESS),
      invitation_ask_end)
-/* The invited side (node/engine/trust/joining.h). Reply: a document {address, cause, fingerprint, introduced, name, others:
+/* The invited side (node/engine/sharing/trust/joining.h). Reply: a document {address, cause, fingerprint, introduced, name, others:
    [{fingerprint, title}...], own: this agency's fingerprint; problem, removed, step: none, calling, review, agreed, done or
    failed; title}. */
 VERB(ASK_INVITE, "join", "join", TABLE(ask_join), BY_LOGIN | BY_ANALYSTS, NEEDS(JOIN) | WIDENS | OWN_ROW | IF_STOLEN(HARMLESS),
@@ -110,7 +110,7 @@ VERB(ASK_INVITE, "preshared", "trust psk", TABLE(ask_preshared), BY_LOGIN, CHANG
    partner's nodes reported the same key. */
 VERB(ASK_INVITE, "preshared-list", "trust psk list", TABLE(ask_verb), BY_LOGIN, 0, preshared_ask_list)
 
-/* --- grants and their origins (node/engine/siblings/origins.h) --- */
+/* --- grants and their origins (node/engine/sharing/siblings/origins.h) --- */
 VERBS(164, ASK_GRANT)
 /* Lists who was granted access. Reply: a document {by, id, kind, made_there, name, node, rights, since, state} for each grant. */
 VERB(ASK_GRANT, "list", "grant list", TABLE(ask_verb), BY_LOGIN, 0, grants_ask_list)
@@ -125,7 +125,7 @@ VERB(ASK_GRANT, "one-person", "grant one-person", TABLE(ask_named), BY_LOGIN, CH
    document {acts}, with the names separated by commas. */
 VERB(ASK_GRANT, "two-persons", "grant two-persons", TABLE(ask_verb), BY_LOGIN, 0, grants_ask_two_persons)
 
-/* --- open matters (node/engine/matters/matters.h), limited to the caller's labels, groups and output channel --- */
+/* --- open matters (node/engine/serving/matters/matters.h), limited to the caller's labels, groups and output channel --- */
 VERBS(133, ASK_MATTER)
 /* Lists the open matters. Reply: a document for each, one document with counts, then a told_matters. */
 VERB(ASK_MATTER, "list", "matter list", TABLE(ask_matters), BY_LOGIN | BY_TOKEN | BY_HOOK | BY_USERS | BY_API, 0, matters_ask_list)
@@ -140,6 +140,9 @@ VERB(ASK_MATTER, "act", "matter act", TABLE(ask_named), BY_LOGIN | BY_USERS, NEE
 VERB(ASK_MATTER, "confirm", "matter confirm", TABLE(ask_named), BY_LOGIN | BY_USERS, NEEDS(CONFIRM), second_person_ask)
 /* Refuses an action that waited for a second person's approval. Reply: empty. */
 VERB(ASK_MATTER, "refuse", "matter refuse", TABLE(ask_named), BY_LOGIN | BY_USERS, NEEDS(CONFIRM), second_person_ask)
+/* Returns each reporting agency's reliability (node/engine/sharing/sources/sources.h). Reply: a document {sources: [{agency,
+   confirmed, contradicted, ...}...]}. */
+REQUEST(147, ASK_SOURCES, "sources", TABLE(ask_nothing), BY_LOGIN, 0, sources_ask)
 
 #elif !defined NODE_REQUESTS_NODE_H
 #define NODE_REQUESTS_NODE_H

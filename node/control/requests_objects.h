@@ -12,25 +12,25 @@ REQUEST(83, ASK_SEARCH, "search", TABLE(ask_values), BY_LOGIN, SHOWS, query_sear
 REQUEST(200, ASK_VERDICT, "verdict", TABLE(ask_values), BY_LOGIN | BY_TOKEN, SHOWS, verdict_ask)
 /* The values whose verdict for the principal is "block", or the changes to them since a position. Reply: ANSWER_VALUES frames with
    a series of struct blocklist_change, then a struct told_blocklist. */
-REQUEST(201, ASK_BLOCKLIST, "blocklist", TABLE(ask_blocklist), BY_LOGIN | BY_TOKEN | BY_HOOK, SHOWS, blocklist_ask)
+REQUEST(201, ASK_BLOCKLIST, "blocklist", TABLE(ask_blocklist), BY_LOGIN | BY_TOKEN | BY_HOOK, SHOWS | LISTS_ALL, blocklist_ask)
 /* The rows of a list in an export format: each report by which a value is in the principal's block list, or for a table each stored
    value. Reply: ANSWER_VALUES frames with a series of struct listed_row, then a struct told_listed. */
-REQUEST(177, ASK_LISTED, "listed", TABLE(ask_listing), BY_LOGIN | BY_TOKEN, SHOWS, listed_ask)
+REQUEST(177, ASK_LISTED, "listed", TABLE(ask_listing), BY_LOGIN | BY_TOKEN, SHOWS | LISTS_ALL, listed_ask)
 /* Returns a batch of the values stored after a cursor, for a client that looks for them elsewhere. Reply: ANSWER_VALUES frames (for
    each value: u8 kind, u16 length, value), then [cursor, more: 0 or 1]. */
 REQUEST(135, ASK_VALUES, "values", TABLE(ask_held), BY_LOGIN, SHOWS, query_values)
 /* Gets objects by id. Reply: ANSWER_OBJECT frames, then [count]. */
 REQUEST(84, ASK_GET, "get", TABLE(ask_get), BY_LOGIN, SHOWS, query_get)
-/* Finds the objects that a user may mean by an abbreviated id or a value (node/engine/query/meant.c). Reply: a document {id,
-   author, own, type} for each such object that the client may read, then [the cursor at which the next request continues the scan;
-   0: the search is complete]. */
+/* Finds the objects that a user may mean by an abbreviated id or a value (node/engine/serving/query/meant.c). Reply: a document
+   {id, author, own, type} for each such object that the client may read, then [the cursor at which the next request continues the
+   scan; 0: the search is complete]. */
 REQUEST(227, ASK_MEANT, "meant", TABLE(ask_meant), BY_LOGIN, SHOWS, meant_ask)
 /* Streams the objects after a cursor. Reply: ANSWER_OBJECT frames, then a struct feed_end (node/control/fetch_wire.h); with
    `follow` the reply never ends. */
 REQUEST(85, ASK_FEED, "feed", TABLE(ask_feed), BY_LOGIN, SHOWS, query_feed)
 /* Returns the objects after a cursor and a time, in order of arrival. Reply: ANSWER_PAGE frames (node/control/page_record.h), then
    a told_page_end. */
-REQUEST(112, ASK_PAGE, "page", TABLE(ask_page), BY_LOGIN | BY_TOKEN | BY_LIVE, SHOWS, query_page)
+REQUEST(112, ASK_PAGE, "page", TABLE(ask_page), BY_LOGIN | BY_TOKEN | BY_LIVE, SHOWS | LISTS_ALL, query_page)
 /* Returns the changes after a consumer's position, or with `stored` after the subscription's stored position
    (node/control/fetch_wire.h). Withdrawals come first, as records with CONTROL_VERSION_GONE. Such a record has the withdrawn
    object's cursor, and in added_us the tombstone's number (0: there is no tombstone, because the object was replaced by a newer

@@ -5,8 +5,8 @@
 VERBS(234, ASK_PRIVACY)
 /* Finds the data about a person at all nodes of this agency, and drafts the letter. Reply: empty documents while it searches, then
    {all_groups, found: [{author, closeness, cursors, given_to, kept, node, records, since_ms, ...}...], gone_to, label, letter,
-   more, neutral, police, records, siblings, silent}. node/engine/privacy/erase_shown.h has a row's further keys. A login gets
-   the findings themselves (node/engine/privacy/privacy_find.h). */
+   more, neutral, police, records, siblings, silent}. node/engine/law/privacy/erase_shown.h has a row's further keys. A login gets
+   the findings themselves (node/engine/law/privacy/privacy_find.h). */
 VERB(ASK_PRIVACY, "find", "privacy find", TABLE(ask_privacy_find), BY_LOGIN | BY_OFFICERS, SHOWS | NEEDS_TO_READ(PRIVACY),
      privacy_ask_find)
 /* What would go if the chosen objects and own records were erased; changes nothing. Only what "find" finds can be chosen.

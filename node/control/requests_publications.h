@@ -1,4 +1,4 @@
-/* requests_publications: publications as wholes (node/engine/publications/). node/control/requests.h explains the notation.
+/* requests_publications: publications as wholes (node/engine/serving/publications/). node/control/requests.h explains the notation.
 
    A ROW is {author, by, cover, group, id, label, own, parts, published, recalled_ms, time_ms, title, to: [names], to_all, types:
    [{count, type}...]}. `parts` counts the stored objects that the principal may see, `published` all that an own publication had.
@@ -32,7 +32,7 @@ VERB(ASK_PUBLICATION, "torn", "publication torn", TABLE(ask_verb), BY_LOGIN | BY
 VERB(ASK_PUBLICATION, "rehearsal", "publication rehearsal", TABLE(ask_verb_number), BY_LOGIN | BY_ANALYSTS | BY_API,
      NEEDS(SHARE) | OWN_ROW | IF_STOLEN(HARMLESS), rehearsal_ask)
 
-/* --- MISP events in the open publication (node/engine/publish/events.h) --- */
+/* --- MISP events in the open publication (node/engine/sharing/publish/events.h) --- */
 /* Before an event's items. Reply: [1 if a later state was published, so that this one is to be left out; 1 if its timestamp has not
    risen]. */
 VERB(ASK_PUBLICATION, "event", "publication event", TABLE(ask_event), BY_LOGIN | BY_ANALYSTS | BY_API,

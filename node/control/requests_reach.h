@@ -1,4 +1,4 @@
-/* requests_reach: who has an object, or would get it (node/engine/query/reach.c). Each is answered with a document.
+/* requests_reach: who has an object, or would get it (node/engine/serving/query/reach.c). Each is answered with a document.
    node/control/requests.h explains the notation. */
 #ifdef REQUEST
 

@@ -1,5 +1,5 @@
-/* requests_rules: detection rules, and the decisions on them (node/engine/blocking/rule_gate.h). node/control/requests.h explains
-   the notation. */
+/* requests_rules: detection rules, and the decisions on them (node/engine/holdings/blocking/rule_gate.h). node/control/requests.h
+   explains the notation. */
 #ifdef REQUEST
 
 VERBS(188, ASK_RULE)

@@ -29,8 +29,8 @@ VERB(ASK_GROUP, "confirm", "group confirm", TABLE(ask_named), BY_LOGIN | BY_ANAL
 /* `note`: "known" or "fork". It holds at this node alone. */
 VERB(ASK_GROUP, "choose", "group choose", TABLE(ask_noted), BY_LOGIN, CHANGES | NAMES | WIDENS | DISCLOSES | IF_STOLEN(HARMLESS),
      group_ask_choose)
-/* The following are in node/engine/community/. Reply to "follow" and "unfollow": {admins, fingerprint, member, name, problem,
-   suspended, threshold, tlp_max}. */
+/* The following are in node/engine/sharing/community/. Reply to "follow" and "unfollow": {admins, fingerprint, member, name,
+   problem, suspended, threshold, tlp_max}. */
 VERB(ASK_GROUP, "follow", "group follow", TABLE(ask_group_follow), BY_LOGIN,
      CHANGES | NAME | WIDENS | DISCLOSES | IF_STOLEN(UNDONE), following_ask)
 VERB(ASK_GROUP, "unfollow", "group unfollow", TABLE(ask_named), BY_LOGIN, CHANGES | NAME | IF_STOLEN(LISTED), following_ask_end)
@@ -78,8 +78,8 @@ REQUEST(122, ASK_SIGHTING, "sighting", TABLE(ask_sighting), BY_LOGIN | BY_ANALYS
         NAME | NEEDS(SHARE) | DISCLOSES | IF_STOLEN(LISTED), sighting_ask)
 
 VERBS(162, ASK_CORRECT)
-/* Corrects an object of this agency (node/engine/passing/corrections.h). Reply, once it is on disk: {modified_ms, object, onward:
-   [{agency, through}], recalled, recipients: [{agency, gets, note}], replaced: [{right, wrong}]}. */
+/* Corrects an object of this agency (node/engine/sharing/passing/corrections.h). Reply, once it is on disk: {modified_ms, object,
+   onward: [{agency, through}], recalled, recipients: [{agency, gets, note}], replaced: [{right, wrong}]}. */
 VERB(ASK_CORRECT, "make", "correct", TABLE(ask_correct), BY_LOGIN | BY_USERS | BY_API,
      CHANGES | NAME | NEEDS(SHARE) | CORRECTS | MAY_DESTROY | DISCLOSES | IF_STOLEN(LISTED), correction_ask_make,
      SECOND(when_overwriting, shows_name, seen_in_agency))

@@ -1,4 +1,4 @@
-/* requests_tags: private tags (node/engine/cases/tags.h). node/control/requests.h explains the notation. */
+/* requests_tags: private tags (node/engine/holdings/own_records/tags.h). node/control/requests.h explains the notation. */
 #ifdef REQUEST
 
 VERBS(249, ASK_TAG)

@@ -9,4 +9,3 @@ SCHEMA(ask_whole, STR(verb), STR(id, 0, ITEM_ID_BYTES_MAX), STR(note), STRS(read
 SCHEMA(ask_outgoing, STR(verb), STR(id, 0, ITEM_ID_BYTES_MAX), STR(author), STR(to), BOOL(whole), BOOL(texts), BOOL(files));
 SCHEMA(told_whole_export, UINT(after), UINT(count), UINT(objects), UINT(missing));
 SCHEMA(ask_known, STR(verb), STRS(texts), UINT(after));
-SCHEMA(ask_known_value, WORD("value"), STR(text));

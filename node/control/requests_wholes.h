@@ -1,5 +1,5 @@
-/* requests_wholes: acts on a report with its parts (node/engine/exchange/whole.h), and what the agency knows beside its objects
-   (node/engine/query/known.c). node/control/requests.h explains the notation.
+/* requests_wholes: acts on a report with its parts (node/engine/sharing/exchange/whole.h), and what the agency knows beside its
+   objects (node/engine/serving/query/known.c). node/control/requests.h explains the notation.
 
    An ACCOUNT is a document {count: the objects that the act has covered, once for each recipient; known: those that needed nothing;
    left_count; left_out: [{agency, id, reason, title}...], the first of them; missing: listed objects that are not here, or not for
@@ -53,8 +53,6 @@ VERB(ASK_KNOWN, "cases", "known cases", TABLE(ask_known), BY_LOGIN | BY_USERS, S
 VERB(ASK_KNOWN, "requests", "known requests", TABLE(ask_known), BY_LOGIN | BY_ANALYSTS, SHOWS | OF_PERSONS, known_ask_requests)
 /* The objects that had the value until their author corrected it. Rows: {at_ms, author, id, reason, title}. */
 VERB(ASK_KNOWN, "corrections", "known corrections", TABLE(ask_known), BY_LOGIN | BY_USERS, SHOWS, known_ask_corrections)
-/* What the node knows of one value beside its objects. Reply: a document with the keys of node/engine/dossiers/value_facts.h. */
-VERB(ASK_KNOWN, "value", "known value", TABLE(ask_known_value), BY_LOGIN, SHOWS, value_facts_ask)
 
 #elif !defined NODE_REQUESTS_WHOLES_H
 #define NODE_REQUESTS_WHOLES_H
@@ -97,10 +95,5 @@ struct ask_known {
     uint64_t after;
 };
 SCHEMA_FOR(ask_known);
-
-struct ask_known_value {
-    struct bytes text;
-};
-SCHEMA_FOR(ask_known_value);
 
 #endif

@@ -18,7 +18,7 @@ struct scope {
     size_t count;
     /* These two come from the principal, and are in no request. */
     unsigned withheld; /* bits of enum gets; none for a person */
-    bool earlier;      /* the tool had access before anything was withheld (node/engine/policy/earlier_tools.h) */
+    bool earlier;      /* the tool had access before anything was withheld (node/engine/base/policy/earlier_tools.h) */
 };
 
 /* Encodes the list of groups in a struct scope (the groups that a principal may see) as one field of a record. The scope's flag

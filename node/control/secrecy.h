@@ -1,6 +1,6 @@
 /* secrecy: the label, group and handling markings of the data from which a matter, a row or a count is derived. Derived data
-   carries the secrecy of its source, and is shown only to those who may see that source. node/engine/policy/secrecy_of.h takes it
-   from objects and messages, and decides who sees it. Pure.
+   carries the secrecy of its source, and is shown only to those who may see that source. node/engine/base/policy/secrecy_of.h takes
+   it from objects and messages, and decides who sees it. Pure.
 
    tests/world/test_comparison.c tries every request. */
 #ifndef NODE_SECRECY_H

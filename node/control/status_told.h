@@ -1,5 +1,5 @@
 /* status_told: the alerts in force about a person, and the open tasks and requests, as the engine tells them with the person's
-   record (node/engine/cases/person_status.h). */
+   record (node/engine/holdings/own_records/person_status.h). */
 #ifndef NODE_STATUS_TOLD_H
 #define NODE_STATUS_TOLD_H
 

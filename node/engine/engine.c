@@ -3,25 +3,25 @@
 #include "crypto/selftest.h"
 #include "node/engine/engine_confine.h"
 #include "node/engine/modules.h"
-#include "node/engine/runtime/runtime.h"
-#include "node/engine/policy/policy_file.h"
-#include "node/engine/policy/principals.h"
-#include "node/engine/recall/withdrawals/visibility.h"
-#include "node/engine/ingest/load.h"
+#include "node/engine/base/runtime/runtime.h"
+#include "node/engine/base/policy/policy_file.h"
+#include "node/engine/base/policy/principals.h"
+#include "node/engine/holdings/recall/withdrawals/visibility.h"
+#include "node/engine/sharing/ingest/load.h"
 #include "node/process/sandbox.h"
 #include "node/process/scribe.h"
 #include "node/process/unpacker.h"
-#include "node/engine/ingest/logs.h"
-#include "node/engine/ingest/reader.h"
-#include "node/engine/objects/versions.h"
+#include "node/engine/sharing/ingest/logs.h"
+#include "node/engine/sharing/ingest/reader.h"
+#include "node/engine/holdings/objects/versions.h"
 #include "node/engine/upkeep.h"
-#include "node/engine/publish/publishing.h"
-#include "node/engine/query/fetch.h"
-#include "node/engine/query/query.h"
+#include "node/engine/sharing/publish/publishing.h"
+#include "node/engine/serving/query/fetch.h"
+#include "node/engine/serving/query/query.h"
 #include "node/engine/server.h"
-#include "node/engine/objects/valueids.h"
-#include "node/engine/recall/recalls.h"
-#include "node/engine/delivery/makeup.h"
+#include "node/engine/holdings/objects/valueids.h"
+#include "node/engine/holdings/recall/recalls.h"
+#include "node/engine/sharing/delivery/makeup.h"
 #include "node/store/handover.h"
 
 #include <poll.h>
@@ -285,12 +285,13 @@ struct engine *engine_new(int parent_fd, const struct clock *clock) {
     if (!engine) return NULL;
     engine->clock = clock;
     engine->listener = -1;
-    engine->modules = &engine_modules;
+    engine->modules = engine_modules();
     engine->act = engine_act;
     engine->completed = on_store;
-    if (proc_child_start(&engine->child, ROLE_ENGINE, parent_fd) == OK && modules_new(engine, &engine_modules) == OK) return engine;
+    if (proc_child_start(&engine->child, ROLE_ENGINE, parent_fd) == OK && modules_new(engine, engine_modules()) == OK)
+        return engine;
     proc_child_end(&engine->child);
-    modules_end(engine, &engine_modules);
+    modules_end(engine, engine_modules());
     free(engine);
     return NULL;
 }
@@ -313,7 +314,7 @@ int engine_free(struct engine *engine) {
     policy_file_free(&engine->policy);
     random_wipe(&engine->random);
     proc_child_end(&engine->child);
-    modules_end(engine, &engine_modules);
+    modules_end(engine, engine_modules());
     free(engine);
     return code;
 }

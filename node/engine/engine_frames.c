@@ -1,27 +1,25 @@
-#include "node/engine/case_export/case_export.h"
 #include "node/engine/engine.h"
-#include "node/engine/backups/backups.h"
-#include "node/engine/restoring/heirs.h"
-#include "node/engine/trust/courier.h"
-#include "node/engine/trust/dials.h"
-#include "node/engine/trust/invitations.h"
-#include "node/engine/trust/joining.h"
-#include "node/engine/hits/tag_lists.h"
-#include "node/engine/ownlog/say.h"
-#include "node/engine/policy/principals.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/operation/backups/backups.h"
+#include "node/engine/sharing/restoring/heirs.h"
+#include "node/engine/sharing/trust/courier.h"
+#include "node/engine/sharing/trust/dials.h"
+#include "node/engine/sharing/trust/invitations.h"
+#include "node/engine/sharing/trust/joining.h"
+#include "node/engine/base/ownlog/say.h"
+#include "node/engine/base/policy/principals.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "node/process/tokend.h"
-#include "node/engine/tools/hooks.h"
-#include "node/engine/trust/own_chain.h"
-#include "node/engine/trust/trust.h"
-#include "node/engine/ownlog/pair_texts.h"
-#include "node/engine/ownlog/pairs.h"
+#include "node/engine/serving/tools/hooks.h"
+#include "node/engine/sharing/trust/own_chain.h"
+#include "node/engine/sharing/trust/trust.h"
+#include "node/engine/base/ownlog/pair_texts.h"
+#include "node/engine/base/ownlog/pairs.h"
 #include "node/engine/upkeep.h"
-#include "node/engine/blocking/neverblock.h"
-#include "node/engine/ownlog/publisher.h"
+#include "node/engine/holdings/blocking/neverblock.h"
+#include "node/engine/base/ownlog/publisher.h"
 #include "node/engine/server.h"
-#include "node/engine/ownlog/epochs.h"
-#include "node/engine/runtime/health.h"
+#include "node/engine/base/ownlog/epochs.h"
+#include "node/engine/base/runtime/health.h"
 
 /* Handles frames from the other processes: the parent, the network process and the key process. */
 
@@ -152,12 +150,11 @@ void engine_on_key(struct engine *engine, const struct frame *frame) {
     case KEY_TAG_KEM: pairs_key(engine, (uint32_t)which, refused ? bytes_of(NULL, 0) : frame->body); break;
     case KEY_TAG_PAIR: pair_texts_found(engine, which, refused ? bytes_of(NULL, 0) : frame->body); break;
     case KEY_TAG_SAY: say_answered(engine, which, frame); break;
-    case KEY_TAG_FILTER: tag_lists_signed(engine, which, data); break;
     case KEY_TAG_FORMER: courier_on_key(engine, which, frame); break;
-    case KEY_TAG_EXPORT: case_export_signed(engine, which, data); break;
     case KEY_TAG_HEIR: heirs_signed(engine, which, data); break;
     case KEY_TAG_TOKEN: engine->signing_away = why != OK; break;
     case KEY_TAG_RENEW: own_renewed(engine, refused ? bytes_of(NULL, 0) : frame->body); break;
+    default: modules_key_signed(engine, purpose, which, data); break;
     }
     if (frame->type == FRAME_KEY_OPENED) channel_wipe(&engine->child.peers[ROLE_KEY]);
 }

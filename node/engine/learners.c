@@ -1,22 +1,24 @@
 /* learners: the modules that act on each kind of fact in the agency's memory. */
+#include "node/base/apps.h"
 #include "node/engine/modules.h"
 
-#include "node/engine/backups/backups.h"
-#include "node/engine/delivery/makeup.h"
-#include "node/engine/exchange/traces.h"
-#include "node/engine/memory/list_facts.h"
-#include "node/engine/memory/memory.h"
-#include "node/engine/memory/sent.h"
-#include "node/engine/objects/register.h"
-#include "node/engine/ownlog/publisher.h"
-#include "node/engine/notify/notifications.h"
-#include "node/engine/publications/whole_recall.h"
-#include "node/engine/publish/rechecks.h"
-#include "node/engine/recall/ends/ending.h"
-#include "node/engine/recall/recalls.h"
-#include "node/engine/recall/receipts/receipts.h"
-#include "node/engine/recall/holds/standing_holds.h"
-#include "node/engine/siblings/decisions.h"
+#include "node/engine/operation/backups/backups.h"
+#include "node/engine/sharing/delivery/makeup.h"
+#include "node/engine/sharing/exchange/traces.h"
+#include "node/engine/base/memory/list_facts.h"
+#include "node/engine/base/memory/memory.h"
+#include "node/engine/base/memory/sent.h"
+#include "node/engine/holdings/objects/register.h"
+#include "node/engine/base/ownlog/publisher.h"
+#include "node/engine/serving/publications/whole_recall.h"
+#include "node/engine/sharing/publish/rechecks.h"
+#include "node/engine/holdings/recall/ends/ending.h"
+#include "node/engine/holdings/recall/recalls.h"
+#include "node/engine/holdings/recall/receipts/receipts.h"
+#include "node/engine/holdings/recall/holds/standing_holds.h"
+#include "node/engine/sharing/siblings/decisions.h"
+
+#include <threads.h>
 
 /* Who is told when a sibling's fact of a kind has changed the agency's memory. */
 static const struct memory_kind fact_kinds[] = {
@@ -41,13 +43,22 @@ static const struct memory_kind fact_kinds[] = {
     {FACT_PUBLICATION_PARTS, register_learned},
     {FACT_PUBLICATION_RECALLED, register_learned},
     {FACT_PUBLICATION_RECALLED, whole_recalls_learned},
-    {FACT_PUBLICATION_RECALLED, notifications_recalled},
     {FACT_PUBLICATION_HANDED, whole_recalls_handed},
     {0},
 };
 
+static struct memory_kind all[64];
+
+static void all_join(void) {
+    struct joined joined = JOINED(all);
+    for (const struct memory_kind *row = fact_kinds; row->learned; row++) joined_add(&joined, row);
+    EACH_APP_ROW (row, learners, learned) joined_add(&joined, row);
+}
+
 enum err learners_load(struct engine *engine) {
-    memory_of(engine)->kinds = fact_kinds;
+    static once_flag once = ONCE_FLAG_INIT;
+    call_once(&once, all_join);
+    memory_of(engine)->kinds = all;
     memory_of(engine)->came_from = decision_fact_came;
     publisher_of(engine)->sibling_readers = sent_reader_ids;
     return OK;

@@ -1,41 +1,34 @@
-#include "gossip/statements/offer.h"
+/* messages: the core's messages between nodes. */
 #include "node/engine/modules.h"
 
 #include "gossip/statements/alert.h"
-#include "node/engine/notify/finding_states.h"
 #include "gossip/statements/group_reply.h"
 #include "gossip/statements/left.h"
-#include "node/engine/cases/case_sync.h"
-#include "node/engine/delivery/no_room.h"
-#include "node/engine/hits/answering.h"
-#include "node/engine/hits/asking.h"
-#include "node/engine/hits/deconflict.h"
-#include "node/engine/hits/filters.h"
-#include "node/engine/hits/offers.h"
-#include "node/engine/objects/queued.h"
-#include "node/engine/recall/ends/left.h"
-#include "node/engine/passing/passing.h"
-#include "node/engine/exchange/dialogue.h"
-#include "node/engine/restoring/heirs.h"
-#include "node/engine/trust/introductions.h"
-#include "node/engine/memory/memory_sync.h"
-#include "node/engine/nodes/questions.h"
-#include "node/engine/recall/lost_recall.h"
-#include "node/engine/recall/receipts/receipts.h"
-#include "node/engine/siblings/common_records.h"
-#include "node/engine/siblings/decisions.h"
-#include "node/engine/groups/group_change.h"
+#include "node/engine/holdings/own_records/case_sync.h"
+#include "node/engine/sharing/delivery/no_room.h"
+#include "node/engine/holdings/objects/queued.h"
+#include "node/engine/holdings/recall/ends/left.h"
+#include "node/engine/sharing/passing/passing.h"
+#include "node/engine/sharing/exchange/dialogue.h"
+#include "node/engine/sharing/restoring/heirs.h"
+#include "node/engine/sharing/trust/introductions.h"
+#include "node/engine/base/memory/memory_sync.h"
+#include "node/engine/law/nodes/questions.h"
+#include "node/engine/holdings/recall/lost_recall.h"
+#include "node/engine/holdings/recall/receipts/receipts.h"
+#include "node/engine/sharing/siblings/common_records.h"
+#include "node/engine/sharing/siblings/decisions.h"
+#include "node/engine/sharing/groups/group_change.h"
 #include "gossip/statements/renewal.h"
-#include "node/engine/sources/renewals.h"
-#include "node/engine/restoring/gaps.h"
-#include "node/engine/restoring/late_epochs.h"
-#include "node/engine/ownlog/preshared.h"
-#include "node/engine/policy/agreements.h"
-#include "node/engine/policy/groups.h"
-#include "node/engine/comments/onward.h"
-#include "node/engine/community/handovers.h"
-#include "node/engine/community/profiles.h"
-#include "node/engine/siblings/origins.h"
+#include "node/engine/sharing/sources/renewals.h"
+#include "node/engine/sharing/restoring/gaps.h"
+#include "node/engine/sharing/restoring/late_epochs.h"
+#include "node/engine/base/ownlog/preshared.h"
+#include "node/engine/base/policy/agreements.h"
+#include "node/engine/base/policy/groups.h"
+#include "node/engine/sharing/community/handovers.h"
+#include "node/engine/sharing/community/profiles.h"
+#include "node/engine/sharing/siblings/origins.h"
 
 /* The handler of each type of message between nodes. If a type appears twice, the first row is used. */
 const struct message_type engine_messages[] = {
@@ -54,7 +47,6 @@ const struct message_type engine_messages[] = {
     {PERMIT_DENY_TYPE, dialogue_hear, false, GOES_TO_FULL},
     {PERMIT_WITHDRAW_TYPE, dialogue_hear, false, GOES_TO_ALL},
     {SHARE_TYPE, reshare_take, false, GOES_TO_ALL},
-    {COMMENT_FATE_TYPE, onward_fate_take, false, GOES_TO_FULL},
     {SIGHTING_TYPE, dialogue_hear, false, GOES_TO_FULL},
     {SIGHTING_TOLD_TYPE, dialogue_hear, false, GOES_TO_FULL},
     {QUEUED_TYPE, NULL, false, GOES_TO_FULL},
@@ -66,7 +58,6 @@ const struct message_type engine_messages[] = {
     {INQUIRY_TERM_TYPE, dialogue_hear, true, GOES_TO_FULL},
     {INQUIRY_LONGER_TYPE, dialogue_hear, false, GOES_TO_FULL},
     {ALERT_RECEIPT_TYPE, decisions_receipt_hear, true, GOES_TO_FULL},
-    {FINDINGS_ANSWER_TYPE, finding_states_hear, true, GOES_TO_FULL},
     {RECALL_RECEIPT_TYPE, recall_receipt_take, true, GOES_TO_ALL},
     {RECALL_RECEIPT_ASK_TYPE, recall_receipt_asked, true, GOES_TO_ALL},
     {LOST_RECALL_TYPE, lost_recall_take, false, GOES_TO_ALL},
@@ -79,15 +70,6 @@ const struct message_type engine_messages[] = {
     {GAPS_TYPE, gaps_take, true, GOES_TO_ALL},
     {LOST_ASK_TYPE, lost_epochs_asked, true, GOES_TO_ALL},
     {LOST_GIVEN_TYPE, lost_epochs_given, true, GOES_TO_ALL},
-    {HIT_QUESTION_TYPE, answering_question, true, GOES_TO_FULL},
-    {HIT_ANSWER_TYPE, asking_answer, true, GOES_TO_FULL},
-    {HIT_FETCH_TYPE, answering_fetch, true, GOES_TO_FULL},
-    {HIT_TAGS_TYPE, filters_part, true, GOES_TO_FULL},
-    {HIT_NEWS_TYPE, deconflict_news, true, GOES_TO_FULL},
-    {OFFER_QUESTION_TYPE, answering_member_question, true, GOES_TO_FULL},
-    {OFFER_ANSWER_TYPE, asking_member_answer, true, GOES_TO_FULL},
-    {OFFER_FETCH_TYPE, answering_member_fetch, true, GOES_TO_FULL},
-    {OFFER_NEWS_TYPE, offers_news, true, GOES_TO_FULL},
     {QUESTION_TYPE, node_question_take, true, GOES_TO_ALL},
     {CASE_SUMS_TYPE, case_sums_take, true, GOES_TO_FULL},
     {CASE_ROWS_TYPE, case_part_take, true, GOES_TO_FULL},

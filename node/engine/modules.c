@@ -1,13 +1,18 @@
 /* The order of the engine's modules. Each kind of callback runs through the levels from the first to the last, and through a
    level's rows from the top. A module belongs to the level of its subject, and must stand after each module that its `load`
-   reads. Starting and ending use the same order. */
+   reads. Starting and ending use the same order. An application's module names the one that it follows, and
+   tests/golden/modules.txt has the result. */
 #include "node/engine/modules.h"
 
-#include "node/engine/exchange/dialogue.h"
-#include "node/engine/exchange/leaving.h"
-#include "node/engine/objects/ranks.h"
-#include "node/engine/publish/outgoing.h"
-#include "node/engine/trust/introductions.h"
+#include "node/base/apps.h"
+#include "node/engine/sharing/exchange/dialogue.h"
+#include "node/engine/sharing/exchange/leaving.h"
+#include "node/engine/holdings/objects/ranks.h"
+#include "node/engine/sharing/publish/outgoing.h"
+#include "node/engine/sharing/trust/introductions.h"
+
+#include <assert.h>
+#include <threads.h>
 
 static const struct module *const levels[] = {
     modules_memory,    /* first, because ends and holds are loaded from the memory's facts */
@@ -25,5 +30,27 @@ static const struct module *const levels[] = {
 static const struct dialogue *const dialogues[] = {
     &dialogue_permissions, &dialogue_inquiries, &dialogue_sightings, &dialogue_alerts, &dialogue_pins, &dialogue_access, NULL};
 
-const struct modules engine_modules = {levels,          engine_messages,    dialogues,          leaving_judge,
-                                       introduced_name, ranks_of_statement, outgoing_statement, outgoing_reason};
+static struct module table[320];
+static struct message_type messages[128];
+static const struct modules all = {table,           messages,           dialogues,          leaving_judge,
+                                   introduced_name, ranks_of_statement, outgoing_statement, outgoing_reason};
+
+static void all_join(void) {
+    struct joined modules = JOINED(table), types = JOINED(messages);
+    size_t at = 0;
+    for (const struct module *const *level = levels; *level; level++)
+        for (const struct module *row = *level; row->name; row++) joined_add(&modules, row);
+    EACH_APP_ROW (row, modules, name) {
+        assert(row->behind || row != row_app->modules);
+        at = row->behind ? joined_behind(&modules, row->behind) : at + 1;
+        joined_insert(&modules, at, row);
+    }
+    for (const struct message_type *row = engine_messages; row->type; row++) joined_add(&types, row);
+    EACH_APP_ROW (row, messages, type) joined_add(&types, row);
+}
+
+const struct modules *engine_modules(void) {
+    static once_flag once = ONCE_FLAG_INIT;
+    call_once(&once, all_join);
+    return &all;
+}

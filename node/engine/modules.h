@@ -2,18 +2,13 @@
 #ifndef NODE_MODULES_H
 #define NODE_MODULES_H
 
-#include "node/engine/runtime/module.h"
-
-/* A module's state in the engine, and in each connection (node/engine/runtime/state.h). */
-#define STATE(name)      .state = {&name##_slot, sizeof *name##_of(NULL)}
-#define LATE_STATE(name) .state = {&name##_slot, 0}
-#define CLIENT(name)     .client = {&name##_slot, sizeof *name##_of(NULL)}
+#include "node/engine/base/runtime/module.h"
 
 /* The levels, each in the file of its name. modules.c gives their order. */
 extern const struct module modules_memory[], modules_ends[], modules_log[], modules_sharing[], modules_blocking[], modules_cases[],
     modules_service[], modules_community[], modules_late[];
 
-extern const struct modules engine_modules;
+const struct modules *engine_modules(void);         /* the core's and the applications' */
 extern const struct message_type engine_messages[]; /* messages.c */
 
 enum err learners_load(struct engine *engine) MUST_USE;       /* learners.c */

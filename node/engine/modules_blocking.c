@@ -1,30 +1,29 @@
 /* The level "blocking" (modules.c): who reads, and what a reader may block: quarantine, verdicts, sources. */
 #include "node/engine/modules.h"
 
-#include "node/engine/accounts/sso_logins.h"
-#include "node/engine/blocking/blocklists.h"
-#include "node/engine/blocking/lifted.h"
-#include "node/engine/blocking/neverblock_edition.h"
-#include "node/engine/blocking/overrules.h"
-#include "node/engine/blocking/own_word.h"
-#include "node/engine/blocking/quarantine.h"
-#include "node/engine/blocking/stale.h"
-#include "node/engine/ingest/tallies.h"
-#include "node/engine/inquiries/inquiries.h"
-#include "node/engine/objections/own_objections.h"
-#include "node/engine/objects/list_note.h"
-#include "node/engine/observed/retro.h"
-#include "node/engine/passing/corrections.h"
-#include "node/engine/passing/passing.h"
-#include "node/engine/siblings/shared_neverblock.h"
-#include "node/engine/passing/reshare.h"
-#include "node/engine/policy/accounts.h"
-#include "node/engine/policy/group_names.h"
-#include "node/engine/query/consumers.h"
-#include "node/engine/query/fetch.h"
-#include "node/engine/query/subscriptions.h"
-#include "node/engine/sources/renewals.h"
-#include "node/engine/sources/sources.h"
+#include "node/engine/operation/accounts/sso_logins.h"
+#include "node/engine/holdings/blocking/blocklists.h"
+#include "node/engine/holdings/blocking/lifted.h"
+#include "node/engine/holdings/blocking/neverblock_edition.h"
+#include "node/engine/holdings/blocking/overrules.h"
+#include "node/engine/holdings/blocking/own_word.h"
+#include "node/engine/holdings/blocking/quarantine.h"
+#include "node/engine/holdings/blocking/stale.h"
+#include "node/engine/sharing/ingest/tallies.h"
+#include "node/engine/sharing/inquiries/inquiries.h"
+#include "node/engine/holdings/objects/list_note.h"
+#include "node/engine/sharing/passing/corrections.h"
+#include "node/engine/sharing/passing/passing.h"
+#include "node/engine/sharing/siblings/shared_neverblock.h"
+#include "node/engine/sharing/passing/reshare.h"
+#include "node/engine/base/policy/accounts.h"
+#include "node/engine/base/policy/group_names.h"
+#include "node/engine/serving/query/consumers.h"
+#include "node/engine/serving/query/fetch.h"
+#include "node/engine/serving/query/subscriptions.h"
+#include "node/engine/sharing/sources/renewals.h"
+#include "node/engine/sharing/sources/seen_here.h"
+#include "node/engine/sharing/sources/sources.h"
 
 const struct module modules_blocking[] = {
     {.name = "accounts", LATE_STATE(accounts), .load = accounts_load, .free = accounts_free},
@@ -51,7 +50,6 @@ const struct module modules_blocking[] = {
      .hidden = overrules_withdrawn},
     {.name = "shared never-block entries", STATE(shared_neverblock), .work = shared_neverblock_work},
     {.name = "never-block edition", STATE(neverblock_edition), .free = neverblock_edition_drop},
-    {.name = "own objections", STATE(own_objections), .work = own_objections_work},
     {.name = "own word",
      STATE(own_word),
      .load = own_word_load,
@@ -90,12 +88,6 @@ const struct module modules_blocking[] = {
      .work = sources_work,
      .withdrawn = sources_withdrawn},
     {.name = "renewals", LATE_STATE(renewals), .load = renewals_load, .free = renewals_free, .work = renewals_work},
-    {.name = "observed values",
-     LATE_STATE(retro),
-     .load = retro_load,
-     .free = retro_free,
-     .work = retro_work,
-     .withdrawn = retro_withdrawn,
-     .matters = retro_matters},
+    {.name = "seen here", STATE(seen_here)},
     {0},
 };

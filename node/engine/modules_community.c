@@ -1,51 +1,40 @@
 /* The level "community" (modules.c): what people say about objects, new partners, and the tools that the node drives. */
+#include "node/engine/base/policy/constituents.h"
 #include "node/engine/modules.h"
 
-#include "node/engine/comments/comment_news.h"
-#include "node/engine/comments/draft.h"
-#include "node/engine/comments/remarks.h"
-#include "node/engine/community/following.h"
-#include "node/engine/community/group_returns.h"
-#include "node/engine/community/handovers.h"
-#include "node/engine/community/told.h"
-#include "node/engine/constituents/disowned.h"
-#include "node/engine/constituents/links.h"
-#include "node/engine/exchange/sharing_matters.h"
-#include "node/engine/inquiries/inquiries.h"
-#include "node/engine/inquiries/inquiry_row.h"
-#include "node/engine/inquiries/lapses.h"
-#include "node/engine/inquiries/police_hidden.h"
-#include "node/engine/inquiries/sighting_published.h"
-#include "node/engine/inquiries/unsent.h"
-#include "node/engine/ledger/person_data.h"
-#include "node/engine/nodes/ledger_look.h"
-#include "node/engine/nodes/questions.h"
-#include "node/engine/notify/finding_index.h"
-#include "node/engine/notify/finding_rows.h"
-#include "node/engine/notify/host_index.h"
-#include "node/engine/notify/host_waves.h"
-#include "node/engine/notify/notifications.h"
-#include "node/engine/publish/restrictions.h"
-#include "node/engine/siblings/bonds.h"
-#include "node/engine/notify/notified.h"
-#include "node/engine/notify/notify_run.h"
-#include "node/engine/objections/objection_matters.h"
-#include "node/engine/objects/personal.h"
-#include "node/engine/policy/constituency.h"
-#include "node/engine/policy/fetched_lists.h"
-#include "node/engine/policy/profile_rows.h"
-#include "node/engine/privacy/erase_order.h"
-#include "node/engine/privacy/privacy_find.h"
-#include "node/engine/publications/additions.h"
-#include "node/engine/publish/omitted.h"
-#include "node/engine/routing/routing.h"
-#include "node/engine/tools/fetcher.h"
-#include "node/engine/tools/hooks.h"
-#include "node/engine/trust/dials.h"
-#include "node/engine/trust/foreign_records.h"
-#include "node/engine/trust/introductions.h"
-#include "node/engine/trust/invitations.h"
-#include "node/engine/trust/joining.h"
+#include "node/engine/sharing/exchange/draft.h"
+#include "node/engine/sharing/community/following.h"
+#include "node/engine/sharing/community/group_returns.h"
+#include "node/engine/sharing/community/handovers.h"
+#include "node/engine/sharing/community/told.h"
+#include "node/engine/sharing/exchange/sharing_matters.h"
+#include "node/engine/sharing/inquiries/inquiries.h"
+#include "node/engine/sharing/inquiries/inquiry_row.h"
+#include "node/engine/sharing/inquiries/lapses.h"
+#include "node/engine/sharing/inquiries/police_hidden.h"
+#include "node/engine/sharing/inquiries/sighting_published.h"
+#include "node/engine/sharing/inquiries/unsent.h"
+#include "node/engine/base/ledger/person_data.h"
+#include "node/engine/law/nodes/ledger_look.h"
+#include "node/engine/law/nodes/questions.h"
+#include "node/engine/sharing/publish/notified_hosts.h"
+#include "node/engine/sharing/publish/restrictions.h"
+#include "node/engine/sharing/siblings/bonds.h"
+#include "node/engine/holdings/objects/personal.h"
+#include "node/engine/base/policy/constituency.h"
+#include "node/engine/base/policy/fetched_lists.h"
+#include "node/engine/base/policy/profile_rows.h"
+#include "node/engine/law/privacy/erase_order.h"
+#include "node/engine/law/privacy/privacy_find.h"
+#include "node/engine/serving/publications/additions.h"
+#include "node/engine/sharing/publish/omitted.h"
+#include "node/engine/serving/tools/fetcher.h"
+#include "node/engine/serving/tools/hooks.h"
+#include "node/engine/sharing/trust/dials.h"
+#include "node/engine/sharing/trust/foreign_records.h"
+#include "node/engine/sharing/trust/introductions.h"
+#include "node/engine/sharing/trust/invitations.h"
+#include "node/engine/sharing/trust/joining.h"
 
 const struct module modules_community[] = {
     {.name = "personal data", .withdrawn = personal_withdrawn},
@@ -64,70 +53,11 @@ const struct module modules_community[] = {
      .arrived = police_seen_arrived,
      .matters = police_hidden_matters},
     {.name = "additions", .arrived = additions_arrived, .withdrawn = additions_withdrawn},
-    {.name = "objections",
-     STATE(open_objections),
-     .free = open_objections_free,
-     .arrived = open_objections_arrived,
-     .withdrawn = open_objections_withdrawn,
-     .hidden = open_objections_withdrawn,
-     .matters = objection_matters},
-    {.name = "remarks",
-     STATE(remarks),
-     .load = remarks_load,
-     .free = remarks_free,
-     .work = remarks_work,
-     .arrived = remarks_arrived,
-     .withdrawn = remarks_withdrawn,
-     .hidden = remarks_withdrawn,
-     .news = remarks_news,
-     CLIENT(draft_reply),
-     .left = draft_left},
+    {.name = "drafts", CLIENT(draft_reply), .left = draft_left},
     {.name = "constituents", STATE(constituents), .free = constituents_free},
-    {.name = "table of constituents",
-     STATE(constituents_watch),
-     .load = constituents_read,
-     .work = constituents_work,
-     CLIENT(constituents_upload),
-     .left = constituents_upload_left},
-    {.name = "notifications",
-     STATE(notifications),
-     .load = notifications_load,
-     .free = notifications_free,
-     .work = notifications_work,
-     .arrived = notifications_arrived,
-     .withdrawn = notifications_withdrawn,
-     .hidden = notifications_withdrawn,
-     CLIENT(notifying),
-     .left = notify_left,
-     .matters = notifications_matters},
-    {.name = "index of findings",
-     STATE(finding_index),
-     .load = finding_index_load,
-     .free = finding_index_free,
-     .work = finding_index_work,
-     CLIENT(host_question),
-     .left = host_waves_left},
-    {.name = "constituents' links",
-     STATE(constituent_links),
-     .load = constituent_links_load,
-     .free = constituent_links_free,
-     .work = constituent_links_work},
-    {.name = "constituents' mails", .work = constituent_mails_work, .matters = constituent_mails_matters},
-    {.name = "constituents' answers",
-     STATE(disowned_answers),
-     .load = disowned_answers_load,
-     .free = disowned_answers_free,
-     .work = disowned_answers_work,
-     .matters = disowned_answers_matters},
     {.name = "bonds", STATE(bonds), .arrived = bonds_arrived, .work = bonds_work},
     {.name = "restrictions", .withdrawn = restrictions_withdrawn, .hidden = restrictions_withdrawn},
-    {.name = "notified hosts",
-     STATE(notified_hosts),
-     .load = host_index_load,
-     .work = host_index_work,
-     .arrived = host_index_arrived,
-     .withdrawn = host_index_withdrawn},
-    {.name = "findings", STATE(notified_sweeping), .work = notified_sweep, CLIENT(finding_marking), .left = finding_rows_left},
+    {.name = "notified hosts", STATE(notified_hosts)},
     {.name = "retention of requests", STATE(inquiry_keeping), .work = inquiry_keep_work},
     {.name = "unsent messages about requests", STATE(unsent), .free = unsent_free, .work = unsent_work},
     {.name = "words about requests", .work = inquiry_words_pump},
@@ -149,14 +79,6 @@ const struct module modules_community[] = {
      .arrived = handovers_arrived},
     {.name = "groups after a theft", STATE(group_returns), .work = group_returns_work},
     {.name = "following", STATE(following), .free = following_free, .work = following_work, .matters = community_matters},
-    {.name = "routing",
-     STATE(routing),
-     .free = routing_free,
-     .work = routing_work,
-     .arrived = routing_arrived,
-     CLIENT(routing_upload),
-     .left = routing_upload_left,
-     .matters = routing_matters},
     {.name = "members left out",
      STATE(omitted),
      .load = omitted_load,

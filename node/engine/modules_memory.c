@@ -1,12 +1,12 @@
 /* The level "memory" (modules.c): whether this node was restored, and the facts that all nodes of the agency hold alike. */
 #include "node/engine/modules.h"
 
-#include "node/engine/memory/list_facts.h"
-#include "node/engine/memory/memory.h"
-#include "node/engine/memory/memory_sync.h"
-#include "node/engine/memory/sent.h"
-#include "node/engine/restoring/restored.h"
-#include "node/engine/runtime/list_rows.h"
+#include "node/engine/base/memory/list_facts.h"
+#include "node/engine/base/memory/memory.h"
+#include "node/engine/base/memory/memory_sync.h"
+#include "node/engine/base/memory/sent.h"
+#include "node/engine/sharing/restoring/restored.h"
+#include "node/engine/base/runtime/list_rows.h"
 
 const struct module modules_memory[] = {
     {.name = "restored",

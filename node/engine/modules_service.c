@@ -1,46 +1,41 @@
 /* The level "service" (modules.c): requests of local clients, the ledger, reading new entries, and the node's health. */
-#include "node/engine/migrations/event_import.h"
+#include "node/engine/operation/migrations/event_import.h"
 #include "node/engine/modules.h"
 
-#include "node/engine/accounts/tool_losses.h"
-#include "node/engine/backups/backups.h"
-#include "node/engine/policy/earlier_tools.h"
-#include "node/engine/dossiers/shelves.h"
-#include "node/engine/editions/edition.h"
-#include "node/engine/erasure/erase.h"
-#include "node/engine/health/allowances.h"
-#include "node/engine/health/node_matters.h"
-#include "node/engine/health/root_keys.h"
-#include "node/engine/ingest/reader.h"
-#include "node/engine/ledger/ledger.h"
-#include "node/engine/misp/catalogue.h"
-#include "node/engine/misp/catch_up.h"
-#include "node/engine/misp/feed_ask.h"
-#include "node/engine/misp/unindexed.h"
-#include "node/engine/objects/register.h"
-#include "node/engine/ownlog/publisher.h"
-#include "node/engine/publications/asking.h"
-#include "node/engine/publications/parts.h"
-#include "node/engine/publications/whole_recall.h"
-#include "node/engine/publish/held_posts.h"
-#include "node/engine/publish/publishing.h"
-#include "node/engine/publish/rechecks.h"
-#include "node/engine/query/arrival.h"
-#include "node/engine/query/blocklist_ask.h"
-#include "node/engine/query/fetch.h"
-#include "node/engine/query/listed.h"
-#include "node/engine/query/query.h"
-#include "node/engine/query/search.h"
-#include "node/engine/query/selection_flaws.h"
-#include "node/engine/query/text_index_make.h"
-#include "node/engine/query/watch.h"
-#include "node/engine/recall/recalls.h"
-#include "node/engine/repair/consistency.h"
-#include "node/engine/repair/losses.h"
-#include "node/engine/repair/scrub.h"
-#include "node/engine/runtime/health.h"
+#include "node/engine/operation/accounts/tool_losses.h"
+#include "node/engine/operation/backups/backups.h"
+#include "node/engine/base/policy/earlier_tools.h"
+#include "node/engine/sharing/editions/edition.h"
+#include "node/engine/law/erasure/erase.h"
+#include "node/engine/operation/health/allowances.h"
+#include "node/engine/operation/health/node_matters.h"
+#include "node/engine/operation/health/root_keys.h"
+#include "node/engine/sharing/ingest/reader.h"
+#include "node/engine/base/ledger/ledger.h"
+#include "node/engine/holdings/objects/register.h"
+#include "node/engine/base/ownlog/publisher.h"
+#include "node/engine/serving/publications/asking.h"
+#include "node/engine/serving/publications/parts.h"
+#include "node/engine/serving/publications/whole_recall.h"
+#include "node/engine/sharing/publish/held_posts.h"
+#include "node/engine/sharing/publish/publishing.h"
+#include "node/engine/sharing/publish/rechecks.h"
+#include "node/engine/serving/query/arrival.h"
+#include "node/engine/serving/query/blocklist_ask.h"
+#include "node/engine/serving/query/fetch.h"
+#include "node/engine/serving/query/listed.h"
+#include "node/engine/serving/query/query.h"
+#include "node/engine/serving/query/search.h"
+#include "node/engine/serving/query/selection_flaws.h"
+#include "node/engine/serving/query/text_index_make.h"
+#include "node/engine/serving/query/watch.h"
+#include "node/engine/holdings/recall/recalls.h"
+#include "node/engine/operation/repair/consistency.h"
+#include "node/engine/operation/repair/losses.h"
+#include "node/engine/operation/repair/scrub.h"
+#include "node/engine/base/runtime/health.h"
 #include "node/engine/second_person.h"
-#include "node/engine/trust/courier.h"
+#include "node/engine/sharing/trust/courier.h"
 
 const struct module modules_service[] = {
     {.name = "publications", .load = event_import, CLIENT(publishing), .left = publish_left},
@@ -73,21 +68,7 @@ const struct module modules_service[] = {
     {.name = "fetches", CLIENT(fetch_client), .left = fetch_left},
     {.name = "replies with blocklists", CLIENT(blocklist_reply), .left = blocklist_ask_left, .due_ms = blocklist_ask_due_ms},
     {.name = "replies with the rows of lists", CLIENT(listed_reply), .left = listed_left},
-    {.name = "MISP texts", STATE(unindexed), .free = unindexed_free},
-    {.name = "MISP feed",
-     STATE(misp_catalogues),
-     .load = catalogues_load,
-     .free = catalogues_free,
-     .work = catch_up_work,
-     CLIENT(misp_asking),
-     .left = misp_feed_left},
     {.name = "index of texts", STATE(text_indexer), .work = text_indexer_work, .free = text_indexer_free},
-    {.name = "shelves",
-     STATE(shelves),
-     .work = shelves_work,
-     .busy = shelves_busy,
-     .withdrawn = shelves_withdrawn,
-     .free = shelves_free},
     {.name = "watchers", CLIENT(watching), .work = watch_work},
     {.name = "ledger",
      STATE(ledger),

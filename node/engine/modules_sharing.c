@@ -1,49 +1,46 @@
 /* The level "sharing" (modules.c): groups, agreements, exchanges with partners, and the records that siblings share. */
 #include "node/engine/modules.h"
 
-#include "node/engine/blocking/neverblock.h"
-#include "node/engine/delivery/no_room.h"
-#include "node/engine/exchange/exchange.h"
-#include "node/engine/exchange/sharing_matters.h"
-#include "node/engine/exchange/traces.h"
-#include "node/engine/groups/group_errands.h"
-#include "node/engine/health/node_matters.h"
-#include "node/engine/inquiries/inquiries.h"
-#include "node/engine/matters/matters.h"
-#include "node/engine/memory/siblings.h"
-#include "node/engine/migrations/old_copies.h"
-#include "node/engine/migrations/kept_labels.h"
-#include "node/engine/migrations/left_weak.h"
-#include "node/engine/migrations/passes.h"
-#include "node/engine/objects/old_warnings.h"
-#include "node/engine/objects/recall_rows.h"
-#include "node/engine/objects/share_verdicts.h"
-#include "node/engine/objects/sighting_row.h"
-#include "node/engine/oneway/inward.h"
-#include "node/engine/oneway/oneway.h"
-#include "node/engine/oneway/outward.h"
-#include "node/engine/owed/owed.h"
-#include "node/engine/ownlog/slots.h"
-#include "node/engine/passing/passing.h"
-#include "node/engine/passing/permission_carry.h"
-#include "node/engine/policy/agreements.h"
-#include "node/engine/policy/barred.h"
-#include "node/engine/policy/follows.h"
-#include "node/engine/policy/groups.h"
-#include "node/engine/policy/permission_row.h"
-#include "node/engine/policy/places.h"
-#include "node/engine/policy/suspended.h"
-#include "node/engine/recall/withdrawals/tombstones.h"
-#include "node/engine/recall/withdrawals/visibility.h"
-#include "node/engine/runtime/acting.h"
-#include "node/engine/runtime/carried.h"
-#include "node/engine/siblings/access_room.h"
-#include "node/engine/siblings/common_records.h"
-#include "node/engine/siblings/origins.h"
-#include "node/engine/siblings/suspensions.h"
-#include "node/engine/siblings/two_persons.h"
-#include "node/engine/siblings/unapplied.h"
-#include "node/engine/tools/post_store.h"
+#include "node/engine/holdings/blocking/neverblock.h"
+#include "node/engine/sharing/delivery/no_room.h"
+#include "node/engine/sharing/exchange/exchange.h"
+#include "node/engine/sharing/exchange/sharing_matters.h"
+#include "node/engine/sharing/exchange/traces.h"
+#include "node/engine/sharing/groups/group_errands.h"
+#include "node/engine/operation/health/node_matters.h"
+#include "node/engine/sharing/inquiries/inquiries.h"
+#include "node/engine/serving/matters/matters.h"
+#include "node/engine/base/memory/siblings.h"
+#include "node/engine/operation/migrations/old_copies.h"
+#include "node/engine/operation/migrations/kept_labels.h"
+#include "node/engine/operation/migrations/left_weak.h"
+#include "node/engine/operation/migrations/passes.h"
+#include "node/engine/holdings/objects/old_warnings.h"
+#include "node/engine/holdings/objects/recall_rows.h"
+#include "node/engine/holdings/objects/share_verdicts.h"
+#include "node/engine/holdings/objects/sighting_row.h"
+#include "node/engine/base/owed/owed.h"
+#include "node/engine/base/ownlog/slots.h"
+#include "node/engine/sharing/passing/passing.h"
+#include "node/engine/sharing/passing/permission_carry.h"
+#include "node/engine/base/policy/agreements.h"
+#include "node/engine/base/policy/barred.h"
+#include "node/engine/base/policy/follows.h"
+#include "node/engine/base/policy/groups.h"
+#include "node/engine/base/policy/permission_row.h"
+#include "node/engine/base/policy/places.h"
+#include "node/engine/base/policy/suspended.h"
+#include "node/engine/holdings/recall/withdrawals/tombstones.h"
+#include "node/engine/holdings/recall/withdrawals/visibility.h"
+#include "node/engine/base/runtime/acting.h"
+#include "node/engine/base/runtime/carried.h"
+#include "node/engine/sharing/siblings/access_room.h"
+#include "node/engine/sharing/siblings/common_records.h"
+#include "node/engine/sharing/siblings/origins.h"
+#include "node/engine/sharing/siblings/suspensions.h"
+#include "node/engine/sharing/siblings/two_persons.h"
+#include "node/engine/sharing/siblings/unapplied.h"
+#include "node/engine/serving/tools/post_store.h"
 
 const struct module modules_sharing[] = {
     {.name = "groups",
@@ -54,21 +51,6 @@ const struct module modules_sharing[] = {
      .arrived = groups_arrived,
      .matters = group_matters},
     {.name = "carried names", STATE(carried), .free = carried_free},
-    {.name = "links that lead in",
-     STATE(inward),
-     .load = inward_load,
-     .free = inward_free,
-     .work = inward_work,
-     .matters = oneway_matters,
-     CLIENT(inward_client),
-     .left = inward_left},
-    {.name = "links that lead out",
-     STATE(outward),
-     .load = outward_load,
-     .free = outward_free,
-     .work = outward_work,
-     .withdrawn = outward_withdrawn,
-     .recalled = outward_recalled},
     {.name = "ends of groups", STATE(group_errands), .free = group_errands_free},
     {.name = "post status",
      STATE(post_store),
@@ -133,7 +115,8 @@ const struct module modules_sharing[] = {
      .free = traces_free,
      .work = traces_work,
      .arrived = traces_arrived,
-     .withdrawn = traces_withdrawn},
+     .withdrawn = traces_withdrawn,
+     .pass = &(const struct pass){ROW_DERIVED_AT, 2, traces_take_up}},
     {.name = "origins of grants", STATE(origins), .load = origins_load, .free = origins_free, .work = origins_work},
     {.name = "room for shared settings", STATE(access_room), .work = access_room_work},
     {.name = "bars", STATE(barred), .free = barred_free},

@@ -2,17 +2,17 @@
 
 #include "node/base/texts.h"
 #include "node/control/requests_publish.h"
-#include "node/engine/ownlog/recipients.h"
-#include "node/engine/policy/principals.h"
-#include "node/engine/publish/held_posts.h"
-#include "node/engine/publish/listing.h"
-#include "node/engine/publish/publishing.h"
-#include "node/engine/publish/sender.h"
-#include "node/engine/runtime/acting.h"
-#include "node/engine/runtime/request_answers.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/ownlog/recipients.h"
+#include "node/engine/base/policy/principals.h"
+#include "node/engine/sharing/publish/held_posts.h"
+#include "node/engine/sharing/publish/listing.h"
+#include "node/engine/sharing/publish/publishing.h"
+#include "node/engine/sharing/publish/sender.h"
+#include "node/engine/base/runtime/acting.h"
+#include "node/engine/base/runtime/request_answers.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "node/formats/text/uuid.h"
-#include "node/engine/policy/completeness.h"
+#include "node/engine/base/policy/completeness.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -1,58 +1,25 @@
-/* requests: the control socket's requests with the functions that answer them. The rows are in node/control/requests.h. */
 #include "node/engine/requests.h"
 
+#include "node/base/apps.h"
 #include "node/control/fetch_wire.h"
-#include "node/control/requests.h" /* first inclusion: declares the request bodies; the second one, below, builds the table */
-#include "node/engine/approval/approval.h"
-#include "node/engine/runtime/request_answers.h"
-
-#define SHOWS   REQUEST_SHOWS
-#define CHANGES REQUEST_CHANGES
-#define NAME    REQUEST_NAME
-#define NAMES   REQUEST_NAMES
-#define READERS (BY_LOGIN | BY_TOKEN | BY_CLIENT | BY_HOOK)
-
-#define NEEDS(right)         ((uint64_t)RIGHT_##right << REQUEST_RIGHT_SHIFT)
-#define NEEDS_TO_READ(right) (NEEDS(right) | REQUEST_TO_READ)
-#define OWN_ROW              REQUEST_OWN_ROW
-#define OWN_ACCOUNT          REQUEST_OWN_ACCOUNT
-
-#define DESTROYS    REQUEST_DESTROYS
-#define MAY_DESTROY REQUEST_MAY_DESTROY
-#define CORRECTS    REQUEST_CORRECTS
-#define WIDENS      REQUEST_WIDENS
-#define DISCLOSES   REQUEST_DISCLOSES
-#define SIGNS       REQUEST_SIGNS
-#define CLOSES      REQUEST_CLOSES
-#define OF_CASE     REQUEST_OF_CASE
-#define FREE_TEXT   REQUEST_FREE_TEXT
-
-#define OF_PERSONS      REQUEST_OF_PERSONS
-#define GIVES_REASON    REQUEST_GIVES_REASON
-#define IF_STOLEN(fate) REQUEST_THEFT_##fate
-
-#define SECOND(whether, reads, by, ...)                                                                                            \
-    .approval = &(const struct approval) { .when = whether, .shows = reads, .seen = by, __VA_ARGS__ }
-
-#define ANY          NULL
-#define TABLE(table) table##_schema
-
-#define REQUEST(number, type, name, ...) ROW(FRAME_##type, NULL, name, __VA_ARGS__)
-#define VERBS(number, type)
-#define VERB(type, verb, name, ...) ROW(FRAME_##type, verb, name, __VA_ARGS__)
-
-/* No row can leave a guard out. */
-#define ROW(type, verb, name, body, roles, flags, function, ...)                                                                   \
-    static_assert(!((flags) & (DESTROYS | MAY_DESTROY | SIGNS | CLOSES)) || sizeof #__VA_ARGS__ > 1,                               \
-                  name " may have to wait for a second person: end its row with SECOND(...)");                                     \
-    static_assert(!((flags) & (CHANGES | OWN_ROW | REQUEST_EFFECTS)) || ((flags)&REQUEST_THEFT),                                   \
-                  name " changes something: say with IF_STOLEN(...) what a theft does to that");
 #include "node/control/requests.h"
-#undef ROW
+#include "node/engine/base/runtime/request_answers.h"
 
-#define ROW(type, verb, name, body, roles, flags, function, ...)                                                                   \
-    {type, verb, name, body, roles, flags, .answer = function, __VA_ARGS__},
-const struct request requests[] = {
-#include "node/control/requests.h"
-    {0},
-};
+#include <threads.h>
+
+#define REQUEST_ROWS "node/control/requests.h"
+#include "node/engine/request_table.h"
+
+static struct request all[512];
+
+static void all_join(void) {
+    struct joined joined = JOINED(all);
+    for (const struct request *row = request_rows; row->name; row++) joined_add(&joined, row);
+    EACH_APP_ROW (row, requests, name) joined_add(&joined, row);
+}
+
+const struct request *requests_all(void) {
+    static once_flag once = ONCE_FLAG_INIT;
+    call_once(&once, all_join);
+    return all;
+}

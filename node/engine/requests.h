@@ -2,8 +2,8 @@
 #ifndef NODE_REQUESTS_H
 #define NODE_REQUESTS_H
 
-#include "node/engine/runtime/request.h"
+#include "node/engine/base/runtime/request.h"
 
-extern const struct request requests[]; /* all control socket requests; a row of type 0 ends the table */
+const struct request *requests_all(void); /* the core's and the applications'; a row of type 0 ends the table */
 
 #endif

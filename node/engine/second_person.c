@@ -2,15 +2,15 @@
 
 #include "node/base/fields.h"
 #include "node/base/moment.h"
-#include "node/engine/approval/approval.h"
-#include "node/engine/cases/cases.h"
-#include "node/engine/ledger/ledger.h"
-#include "node/engine/ledger/ledger_details.h"
-#include "node/engine/policy/accounts.h"
-#include "node/engine/policy/secrecy_of.h"
+#include "node/engine/operation/approval/approval.h"
+#include "node/engine/holdings/own_records/cases.h"
+#include "node/engine/base/ledger/ledger.h"
+#include "node/engine/base/ledger/ledger_details.h"
+#include "node/engine/base/policy/accounts.h"
+#include "node/engine/base/policy/secrecy_of.h"
 #include "node/engine/requests.h"
-#include "node/engine/runtime/rows.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/runtime/rows.h"
+#include "node/engine/base/runtime/runtime.h"
 
 #include <assert.h>
 #include <stdio.h>
@@ -18,7 +18,8 @@
 
 /* The request of a stored act. Null: only another release lets it wait, so nobody here sees or confirms it. */
 static const struct request *request_of(const struct waiting_act *act) {
-    const struct request *request = request_find(requests, &(struct frame){.type = (enum frame_type)act->type, .body = act->body});
+    const struct request *request =
+        request_find(requests_all(), &(struct frame){.type = (enum frame_type)act->type, .body = act->body});
     return request && request->approval ? request : NULL;
 }
 

@@ -5,7 +5,7 @@
 #define NODE_SECOND_PERSON_H
 
 #include "node/control/matter.h"
-#include "node/engine/runtime/waiting_act.h"
+#include "node/engine/base/runtime/waiting_act.h"
 
 /* Checks whether the request needs confirmation by a second person. ERR_DENIED, or ERR_UNCONFIRMED for a console user: it does;
    the request was stored to wait for that person, and the client is told how to proceed. */

@@ -1,29 +1,29 @@
 #define _GNU_SOURCE /* struct ucred, accept4 */
 
 #include "node/process/program_mark.h"
-#include "node/engine/recall/recalls.h"
-#include "node/engine/runtime/runtime.h"
-#include "node/engine/backups/backups.h"
-#include "node/engine/accounts/factors.h"
-#include "node/engine/restoring/recovery.h"
+#include "node/engine/holdings/recall/recalls.h"
+#include "node/engine/base/runtime/runtime.h"
+#include "node/engine/operation/backups/backups.h"
+#include "node/engine/operation/accounts/factors.h"
+#include "node/engine/sharing/restoring/recovery.h"
 #include "node/engine/second_person.h"
-#include "node/engine/cases/cases.h"
-#include "node/engine/exchange/whole.h"
-#include "node/engine/runtime/acting.h"
-#include "node/engine/siblings/descent.h"
-#include "node/engine/siblings/two_persons.h"
-#include "node/engine/policy/principals.h"
+#include "node/engine/holdings/own_records/cases.h"
+#include "node/engine/sharing/exchange/whole.h"
+#include "node/engine/base/runtime/acting.h"
+#include "node/engine/sharing/siblings/descent.h"
+#include "node/engine/sharing/siblings/two_persons.h"
+#include "node/engine/base/policy/principals.h"
 #include "node/engine/requests.h"
-#include "node/engine/repair/consistency.h"
-#include "node/engine/tools/hooks.h"
-#include "node/engine/objects/versions.h"
-#include "node/engine/publish/outbox.h"
-#include "node/engine/query/turns.h"
-#include "node/engine/runtime/request_answers.h"
-#include "node/engine/publish/publishing.h"
-#include "node/engine/publish/route.h"
+#include "node/engine/operation/repair/consistency.h"
+#include "node/engine/serving/tools/hooks.h"
+#include "node/engine/holdings/objects/versions.h"
+#include "node/engine/sharing/publish/outbox.h"
+#include "node/engine/serving/query/turns.h"
+#include "node/engine/base/runtime/request_answers.h"
+#include "node/engine/sharing/publish/publishing.h"
+#include "node/engine/sharing/publish/route.h"
 #include "node/engine/server.h"
-#include "node/engine/policy/completeness.h"
+#include "node/engine/base/policy/completeness.h"
 
 #include <errno.h>
 #include <stdarg.h>
@@ -150,13 +150,6 @@ static enum err rights_good(struct engine *engine, struct client *client, const 
                             WITH(user, principal->name));
 }
 
-/* Does a tool take the answer for all that there is? ASK_TAKE decides that itself. ASK_VERDICT is about one visitor, whom a refusal
-   may lock out. */
-static bool lists_all(enum frame_type type) {
-    return type == FRAME_ASK_BLOCKLIST || type == FRAME_ASK_LISTED || type == FRAME_ASK_PAGE || type == FRAME_ASK_MISP_FEED ||
-           type == FRAME_ASK_MISP_SEARCH;
-}
-
 /* Does it read objects or own records, and do nothing else? */
 static bool only_reads(const struct request *request) {
     const bool shows =
@@ -179,7 +172,7 @@ static enum err request_good(struct engine *engine, struct client *client, struc
     }
     bool shut = engine->replaying && !client->recalling && (request->flags & REQUEST_SHOWS);
     if (shut) return server_refuse_as(client, ERR_BUSY, "node.restoring", WITH(why, recovery_reason(engine)));
-    return lists_all(frame->type) ? completeness_admit(engine, client) : OK;
+    return (request->flags & REQUEST_LISTS_ALL) ? completeness_admit(engine, client) : OK;
 }
 
 /* `first`: who asked for it, if the client confirms it as the second person; otherwise null. */
@@ -226,7 +219,7 @@ enum err second_person_ask(struct engine *engine, struct client *client, const s
     if (confirmed) {
         /* The right to confirm stands in for the right to make the request, which the first person had. */
         struct frame again = {.type = (enum frame_type)act.type, .tag = frame->tag, .body = act.body, .fd = -1};
-        const struct request *request = request_find(requests, &again);
+        const struct request *request = request_find(requests_all(), &again);
         err = request_good(engine, client, &again, request);
         if (err == OK) err = carry_out(engine, client, &again, request, act.by);
     }
@@ -240,7 +233,7 @@ static bool dispatch(struct engine *engine, struct client *client, struct frame 
         principal_ask(engine, client, frame);
         return true;
     }
-    const struct request *request = request_find(requests, frame);
+    const struct request *request = request_find(requests_all(), frame);
     if (request && route_holds(engine, client, request)) return false;
     engine->counters.questions++;
     principal_begins(&client->principal, request && (request->flags & REQUEST_CORRECTS));

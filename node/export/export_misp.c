@@ -2,7 +2,7 @@
    attribute becomes the same attribute again, in its event, with its UUIDs, tags and MISP object. Other objects are grouped into
    one event per author and label. With --archive, kept events have all their members as MISP wrote them (misp_kept.h), also those
    that are for the agency's own MISP or its next node alone. A feed has to tell what changed, so the engine makes it
-   (node/engine/misp/catalogue.h). */
+   (node/apps/misp/engine/catalogue.h). */
 #include "node/export/export_misp.h"
 
 #include "node/export/misp_events.h"

@@ -1,3 +1,4 @@
+#include "node/base/apps.h"
 #include "node/hook/hook_state.h"
 
 #include "node/control/requests_processes.h"
@@ -112,8 +113,10 @@ static void *work_main(void *context) {
     struct hook_work *work = context;
     struct hooks *hooks = work->hooks;
     hook_folder_look(work);
-    const struct hook *hook = work->hook;
-    (hook->parcels ? hook_parcels_main : hook->file ? hook_view_main : hook->mails ? hook_mails_main : hook_command_main)(work);
+    auto run = work->hook->file ? hook_view_main : hook_command_main;
+    EACH_APP_ROW (part, hooks, fits)
+        if (part->main && part->fits(work->hook)) run = part->main;
+    run(work);
     hook_busy(work, false);
     uint64_t one = 1;
     pthread_mutex_lock(&hooks->lock);

@@ -1,6 +1,7 @@
 /* hook_command: a program that gets what came and went, as lines of JSON on its standard input. When it ends with 0 the batch was taken, and the
    position of the subscription moves; else the same is given again, later, without what was withdrawn meanwhile. So everything is given
    at least once, and twice only when the node, or the program, ended in between. */
+#include "node/base/apps.h"
 #include "node/hook/hook_state.h"
 
 #include "node/control/requests_objects.h"
@@ -22,7 +23,8 @@ struct batch {
     uint64_t objects, withdrawals;
     struct fetch_position known;    /* the position that the engine has on disk, as far as it is known here */
     struct hook_matters matters[2]; /* the matters already sent to the program, and those about to be sent */
-    struct hook_news news;
+    const struct hook_part *part;   /* an application's further lines; may be null */
+    struct hook_noted noted;
 };
 
 /* One line, as the feeds of the web process have them: {"cursor","added","author","tlp","verdict",...,"object"}, or of what is gone
@@ -92,9 +94,9 @@ static enum err turn(struct batch *batch, bool *more, char why[static HOOK_WHY_B
     }
     if (err == OK && taken.reset && !work->hook->no_objects) buf_put_text(&batch->lines, "{\"reset\":true}\n");
     if (err == OK && work->hook->matters) err = hook_matters(work, &batch->matters[0], &batch->matters[1], &batch->lines, why);
-    if (err == OK && work->hook->news) err = hook_news(work, &batch->news, &batch->lines, why);
+    if (err == OK && batch->part) err = batch->part->lines(work, &batch->noted, &batch->lines, why);
     if (err == OK && batch->lines.size > 0) err = hook_call(work, bytes_of_buf(&batch->lines), why);
-    if (err == OK && batch->news.count > 0) err = hook_news_taken(work, &batch->news, why);
+    if (err == OK && batch->noted.count > 0) err = batch->part->taken(work, &batch->noted, why);
     bool same = memcmp(&taken.at, &batch->known, sizeof taken.at) == 0;
     if (err == OK && !(same && batch->lines.size == 0)) err = acknowledge(work, &taken, why);
     if (err != OK) return err;
@@ -112,7 +114,9 @@ void hook_command_main(struct hook_work *work) {
     uint64_t asked;
     bool more = false, over = false;
     buf_init(&batch.lines, BATCH_BYTES_MAX);
-    const bool polls = work->hook->matters || work->hook->news;
+    EACH_APP_ROW (part, hooks, fits)
+        if (part->lines && part->fits(work->hook)) batch.part = part;
+    const bool polls = work->hook->matters || batch.part;
     while (!over && hook_await(work, more ? 1 : polls ? clock_monotonic_ms() + MATTERS_MS : 0, &asked)) {
         /* Wait, so that objects that arrive together are passed in one call. */
         if (!more && !hook_pause(work, clock_monotonic_ms() + work->hook->wait_ms, true)) break;
@@ -126,5 +130,5 @@ void hook_command_main(struct hook_work *work) {
         over = !hook_pause(work, hook_failed(work, asked, why), true);
     }
     buf_free(&batch.lines);
-    buf_free(&batch.news.ids);
+    buf_free(&batch.noted.ids);
 }

@@ -2,7 +2,7 @@
 
    A file for firewalls and resolvers is written whole, because they load it whole. But the hook need not request, unseal, check and
    sort all objects each time one arrives. It keeps the values that it wrote (node/export/export_table.h) and requests only the
-   objects added and withdrawn since then, as every consumer does (node/engine/query/fetch.h). It reloads everything
+   objects added and withdrawn since then, as every consumer does (node/engine/serving/query/fetch.h). It reloads everything
    - when the process starts, when an operator requests it (`comity hook run`), and once an hour;
    - when the engine reports that less may be shown (a reset), or that the terms changed: policy, agencies and their names, groups,
      subscription;

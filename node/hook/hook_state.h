@@ -92,9 +92,7 @@ void hook_folder_look(struct hook_work *work);
 /* Keeps each hook's `hanging` current. True: one has changed. */
 bool hook_folders_watch(struct hooks *hooks);
 
-/* --- hook_command.c, hook_view.c, hook_parcels.c, hook_mails.c --- */
-void hook_mails_main(struct hook_work *work);
-void hook_parcels_main(struct hook_work *work);
+/* --- hook_command.c, hook_view.c --- */
 void hook_command_main(struct hook_work *work);
 void hook_view_main(struct hook_work *work);
 
@@ -122,15 +120,20 @@ struct hook_matters {
 enum err hook_matters(struct hook_work *work, const struct hook_matters *before, struct hook_matters *now, struct buf *lines,
                       char why[static HOOK_WHY_BYTES]) MUST_USE;
 
-/* --- hook_news.c: the news that the hook may see and has not had --- */
-struct hook_news {
-    struct buf ids; /* MessagePack strings */
+/* --- what an application adds to hooks --- */
+struct hook_noted {
+    struct buf ids;
     uint32_t count;
 };
-/* Appends a line for each, and fills `out`. Errors as above. */
-enum err hook_news(struct hook_work *work, struct hook_news *out, struct buf *lines, char why[static HOOK_WHY_BYTES]) MUST_USE;
-/* Call once the program has taken them: they do not come again. */
-enum err hook_news_taken(struct hook_work *work, const struct hook_news *news, char why[static HOOK_WHY_BYTES]) MUST_USE;
+/* A row has either `main`, or `lines` and `taken`. */
+struct hook_part {
+    bool (*fits)(const struct hook *hook);
+    void (*main)(struct hook_work *work); /* the whole thread of such a hook */
+    /* Appends further lines for the hook's command, and notes what they are. Errors as above. */
+    enum err (*lines)(struct hook_work *work, struct hook_noted *out, struct buf *lines, char why[static HOOK_WHY_BYTES]);
+    /* The program has taken them: they do not come again. */
+    enum err (*taken)(struct hook_work *work, const struct hook_noted *noted, char why[static HOOK_WHY_BYTES]);
+};
 
 /* --- hook_report.c --- */
 /* Writes the report that the engine keeps for `comity hook list`. Returns the number of hooks whose last attempt failed. */

@@ -5,7 +5,7 @@
 #include "crypto/bisect.h"
 #include "node/base/clock.h"
 #include "node/base/outfile.h"
-#include "node/export/misp_feed.h"
+#include "node/export/export_maker.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -239,13 +239,14 @@ static enum err feed_ask(void *context, const struct link_question *question) {
 
 static enum err feed_write(struct view *view, char why[static HOOK_WHY_BYTES]) {
     const struct hook *hook = view->hook;
-    const struct misp_choice choice = {.kinds = hook->kinds,
-                                       .filter = bytes_of_text(hook->filter ? hook->filter : ""),
-                                       .subscription = bytes_of_text(hook->subscription ? hook->subscription : "")};
-    const struct misp_feed_source source = {
-        &(struct asking){view->work, why}, feed_ask, {.others = !hook->for_source, .choice = choice}};
-    const enum err err = misp_feed_write(&source, &export_options_of(view->export)->sink);
-    if (err == ERR_LIMIT) snprintf(why, HOOK_WHY_BYTES, MISP_FEED_TOO_LARGE);
+    const struct export_wish wish = {.context = &(struct asking){view->work, why},
+                                     .ask = feed_ask,
+                                     .for_source = hook->for_source,
+                                     .kinds = hook->kinds,
+                                     .filter = bytes_of_text(hook->filter ? hook->filter : ""),
+                                     .subscription = bytes_of_text(hook->subscription ? hook->subscription : "")};
+    const enum err err = export_made(view->export, &wish);
+    if (err == ERR_LIMIT) snprintf(why, HOOK_WHY_BYTES, EXPORT_MADE_TOO_LARGE);
     return err;
 }
 
@@ -259,7 +260,7 @@ static enum err objects_write(struct view *view, char why[static HOOK_WHY_BYTES]
         snprintf(why, HOOK_WHY_BYTES, "the list of withdrawals was truncated while it was read");
         err = ERR_BUSY;
     }
-    if (err == OK && view->hook->format == &export_misp_feed) err = feed_write(view, why);
+    if (err == OK) err = feed_write(view, why);
     return err == OK ? export_finish(view->export) : err;
 }
 

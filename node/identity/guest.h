@@ -1,5 +1,6 @@
 /* guest: what the invited side of an invitation (gossip/statements/invitation.h) makes of the cards that it is sent. `comity join`
-   and the running node (node/engine/trust/joining.h) each have their own connection, and both judge here. Nothing is written. */
+   and the running node (node/engine/sharing/trust/joining.h) each have their own connection, and both judge here. Nothing is
+   written. */
 #ifndef NODE_GUEST_H
 #define NODE_GUEST_H
 

@@ -64,7 +64,7 @@ struct net_invite {
     uint8_t routing_id[CURVE_LISTENER_ROUTING_ID_BYTES_MAX]; /* where the guest spoke from last */
     size_t routing_id_bytes;
     int connection; /* -1: it is not connected */
-    bool patient;   /* the guest is a node that calls a restored one's predecessor (node/engine/trust/courier.h) */
+    bool patient;   /* the guest is a node that calls a restored one's predecessor (node/engine/sharing/trust/courier.h) */
     struct net_caller {
         uint8_t version, network[8]; /* as in struct curve_connection */
         uint64_t until_ms;           /* 0: free */

@@ -1,5 +1,5 @@
 /* former_key: the key of the lost node, in the key process of the node that was restored in its place. Partners admit only that key
-   until they have the agency's new chain (node/engine/trust/courier.h). It signs the proof of a link, and nothing else.
+   until they have the agency's new chain (node/engine/sharing/trust/courier.h). It signs the proof of a link, and nothing else.
 
    DIR/former.key is a node's key file without prekeys and store key. FRAME_KEY_FORMER has one of these bodies:
      nothing                  answered by the same frame, with the public and the secret CURVE key

@@ -1,5 +1,6 @@
 #include "node/refusals/refusal.h"
 
+#include "node/base/apps.h"
 #include "node/formats/json/document.h"
 #include "node/formats/json/document_open.h"
 #include "node/refusals/refusal_rows.h"
@@ -24,9 +25,9 @@ static const struct refusal_row general_rows[] = {
     {0},
 };
 
-static const struct refusal_row *const parts[] = {general_rows,        refusals_of_access,   refusals_of_objects,
-                                                  refusals_of_sharing, refusals_of_casework, refusals_of_partners,
-                                                  refusals_of_reading, refusals_of_node,     refusals_of_api};
+static const struct refusal_row *const parts[] = {general_rows,        refusals_of_access,  refusals_of_objects,
+                                                  refusals_of_sharing, refusals_of_records, refusals_of_partners,
+                                                  refusals_of_reading, refusals_of_node,    refusals_of_api};
 
 static enum general general_of(enum err err) {
     switch (err) {
@@ -60,6 +61,8 @@ const struct refusal_row *refusal_row_at(size_t index) {
     for (size_t part = 0; part < sizeof parts / sizeof *parts; part++)
         for (const struct refusal_row *row = parts[part]; row->id; row++)
             if (index-- == 0) return row;
+    EACH_APP_ROW (row, refusals, id)
+        if (index-- == 0) return row;
     return NULL;
 }
 
@@ -67,6 +70,8 @@ static const struct refusal_row *row_of(struct bytes id) {
     for (size_t part = 0; part < sizeof parts / sizeof *parts; part++)
         for (const struct refusal_row *row = parts[part]; row->id; row++)
             if (bytes_equal_text(id, row->id)) return row;
+    EACH_APP_ROW (row, refusals, id)
+        if (bytes_equal_text(id, row->id)) return row;
     return NULL;
 }
 

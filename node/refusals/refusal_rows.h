@@ -1,5 +1,6 @@
-/* refusal_rows: the table of refusals, in one file for each subject. A new refusal is a row there, and a text refusal.ID in each of
-   the console's translations; the English catalogue has none. Each part ends with an empty row.
+/* refusal_rows: the table of refusals, in one file for each subject, and in each application's refusals.c. A new refusal is a row
+   there, and a text refusal.ID in each of the console's translations; the English catalogue has none. Each part ends with
+   an empty row.
 
    A row's advice follows its sentence on the command line. An advice that begins with "=" stands in place of the sentence: for a
    message that begins with an option, or has one in its middle. */
@@ -10,11 +11,11 @@
 
 extern const struct refusal_row refusals_of_access[];   /* rights, accounts, logins, tokens, second persons */
 extern const struct refusal_row refusals_of_objects[];  /* finding, publishing, correcting and recalling */
-extern const struct refusal_row refusals_of_sharing[];  /* comments, requests, permissions and passing on */
-extern const struct refusal_row refusals_of_casework[]; /* cases, hit/no-hit, evidence and erasure */
+extern const struct refusal_row refusals_of_sharing[];  /* requests, permissions and passing on */
+extern const struct refusal_row refusals_of_records[];  /* own records, tags, evidence and erasure */
 extern const struct refusal_row refusals_of_partners[]; /* pins, invitations and groups */
 extern const struct refusal_row refusals_of_reading[];  /* feeds, lists, subscriptions and other questions of programs */
-extern const struct refusal_row refusals_of_node[];     /* backups, hooks, fetched lists, one-way links and observed values */
+extern const struct refusal_row refusals_of_node[];     /* backups, hooks and fetched lists */
 extern const struct refusal_row refusals_of_api[];      /* what only /api/v1 says; the console has no texts for these */
 
 extern const struct refusal_row refusals_on_pages[]; /* other words for some of the rows above */

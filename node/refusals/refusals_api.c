@@ -7,8 +7,6 @@ const struct refusal_row refusals_of_api[] = {
     {"api.method", "this path takes only {allowed}", NULL},
     {"api.media-type", "send the body with Content-Type: application/json, and without Content-Encoding", NULL},
     {"api.too-large", "a body has at most 8 MiB and 65,000 JSON values", NULL},
-    {"api.table-too-large",
-     "these rows are too many for one table: choose some with since or about, or page through /api/v1/findings", NULL},
     {"api.not-json", "the body is no JSON object, at byte {offset}: {reason}", NULL},
     {"api.parameter-repeated", "a parameter is given twice", NULL},
     {"api.member-unknown", "this operation takes no '{member}' in that place", NULL},
@@ -23,7 +21,6 @@ const struct refusal_row refusals_of_api[] = {
     {"api.recipient", "this would go to an agency that is not among this token's recipients; nothing was done", NULL},
     {"api.label", "the label is stricter than this token's; nothing was done", NULL},
     {"api.not-text", "the file cannot be read: {reason}", NULL},
-    {"api.comment-internal", "this comment would stay within this agency, and a token writes no internal comments", NULL},
     {"api.nothing-published", "nothing was published: {reason} [{rule}]", NULL},
     {0},
 };

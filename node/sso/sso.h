@@ -1,6 +1,6 @@
 /* sso: the process that talks to the agency's OpenID Connect provider, and to nobody else. It finds the provider's endpoints,
    exchanges a browser's code for a token, and fetches the provider's keys. It decides nothing: the engine checks the token
-   (node/engine/accounts/sso_logins.h). It runs if DIR/sso.yaml exists. */
+   (node/engine/operation/accounts/sso_logins.h). It runs if DIR/sso.yaml exists. */
 #ifndef NODE_SSO_H
 #define NODE_SSO_H
 

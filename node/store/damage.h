@@ -1,7 +1,7 @@
 /* damage: the files of a store that could not be read. Every read error ends up here, whoever met it, on whichever thread.
 
    inspection.h checks files past RocksDB, watermark.h shows a missing end, and salvage.h copies what can be read.
-   node/engine/repair/ uses them, and tests/world/test_damage.c damages each kind of file. */
+   node/engine/operation/repair/ uses them, and tests/world/test_damage.c damages each kind of file. */
 #ifndef NODE_DAMAGE_H
 #define NODE_DAMAGE_H
 

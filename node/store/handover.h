@@ -8,7 +8,7 @@
    others, and uses a part only once all of it has been read.
 
    node/engine/engine_handover.c writes and reads it. What depends on the pages alone is stored beside them instead, and erased with
-   them: node/engine/blocking/claims.h, ledger/text_index.h, objects/roll.h. */
+   them: node/engine/holdings/blocking/claims.h, ledger/text_index.h, objects/roll.h. */
 #ifndef NODE_HANDOVER_H
 #define NODE_HANDOVER_H
 

@@ -20,7 +20,8 @@
    number of the block's entry in its log; a cursor is an object's number in arrival order. The file that writes a row has the
    layout of its value. The store and the agency's memory make their keys themselves, from the META_ prefixes.
 
-   To add a kind of row, add a ROW_KIND line here; tests/rules/store_keys.py refuses key strings in other files. */
+   To add a kind of row, add a ROW_KIND line here, or for an application an APP_ROW line. So one table shows that no prefix lies
+   within another. tests/rules/store_keys.py refuses key strings in other files. */
 #ifndef NODE_STORE_KEYS_H
 #define NODE_STORE_KEYS_H
 
@@ -29,6 +30,12 @@
 #ifndef ROW_KIND
 #define ROW_KIND ROW_DECLARE
 #endif
+#ifndef APP_ROW_KIND
+#define APP_ROW_KIND ROW_KIND
+#endif
+/* "defined but not used": name that kind in an answer on personal data (ROW_ANSWERED in row_key.h). */
+#pragma GCC diagnostic push
+#pragma GCC diagnostic error "-Wunused-const-variable"
 
 #define META_SEALED "secret/"
 /* The end of the range of "secret/" keys whose database files are rewritten when objects are erased, so that no old copy of an
@@ -140,7 +147,8 @@ ROW_KIND(ROW_LOST_EPOCHS_ASK, "lost-ask/", PER_NODE) /* per node id: that node's
 
 /* --- The agency's memory (memory/) --- */
 #define META_FACT              "secret/~fact/"            /* per kind and key, without '/': the fact's end and value */
-/* per table, kind and keyed hash: the own node from which a decision came, or how many came (node/engine/siblings/decisions.h) */
+/* per table, kind and keyed hash: the own node from which a decision came, or how many came
+   (node/engine/sharing/siblings/decisions.h) */
 #define META_DECISION          "decision/"
 #define META_FACT_PLACE        "fact/"                    /* per bucket, kind and key, without '/': nothing */
 
@@ -274,17 +282,17 @@ ROW_KIND(ROW_SUBSCRIPTION_AT, "subscription/", PER_NUMBER)
 /* --- What MISP servers were offered (misp/) --- */
 /* the cursor of the first object stored by release 0.3 or later, which records what its MISP feed has offered; earlier objects may
    have been offered without such a record */
-ROW_KIND(ROW_MISP_SINCE, "misp-since")
+APP_ROW(misp, ROW_MISP_SINCE, "misp-since")
 ROW_KIND(ROW_PLAIN_PAGES, "plain-pages/", PER_ID(16)) /* per token's mark: its TAXII pages have no definitions */
 /* one record per MISP catalogue (the events that the MISP feed has offered to readers with the same rights), under a hash of those
    rights: how far the catalogue is up to date */
-ROW_KIND(ROW_MISP_CATALOGUE, "secret/~misp/", PER_NUMBER)
+APP_ROW(misp, ROW_MISP_CATALOGUE, "secret/~misp/", PER_NUMBER)
 /* one record per event that the MISP feed has offered, under the hash of the readers' rights (which identifies their catalogue) and
    the event's number */
-ROW_KIND(ROW_MISP_EVENT, "secret/~misp-event/", PER_NUMBER, PER_NUMBER)
+APP_ROW(misp, ROW_MISP_EVENT, "secret/~misp-event/", PER_NUMBER, PER_NUMBER)
 /* the UUIDs and times of the attributes of one event that the MISP feed has offered, under the hash of the readers' rights and the
    event's number */
-ROW_KIND(ROW_MISP_ROWS, "secret/~misp-rows/", PER_NUMBER, PER_NUMBER)
+APP_ROW(misp, ROW_MISP_ROWS, "secret/~misp-rows/", PER_NUMBER, PER_NUMBER)
 
 /* --- Exports that block (blocking/) --- */
 ROW_KIND(ROW_QUARANTINE, "secret/~held/", PER_HEX(8)) /* per serial number: an entry of the quarantine */
@@ -339,57 +347,59 @@ ROW_KIND(ROW_FETCHED_LIST, "secret/fetched-list/", PER_NUMBER) /* per serial num
 ROW_KIND(ROW_INQUIRY, "secret/inquiry/", PER_NUMBER) /* per serial number: a request for information */
 /* per serial number: a partner's alert that nobody here has seen yet */
 ROW_KIND(ROW_ALERT, "secret/alert/", PER_NUMBER)
-/* per keyed hash of a file's id: its link to a person was erased (node/engine/objects/personal.h) */
+/* per keyed hash of a file's id: its link to a person was erased (node/engine/holdings/objects/personal.h) */
 ROW_KIND(ROW_UNLINKED, "unlinked-file/", PER_NUMBER)
-ROW_KIND(ROW_HAPPENING, "secret/happening/", PER_NUMBER) /* per serial number: names an object that is news */
-ROW_KIND(ROW_REMARK, "secret/remark/", PER_NUMBER) /* per serial number: names a comment or a correction */
-ROW_KIND(ROW_REMARKS_UNLISTED, "remarks-unlisted") /* a cursor; the comments in front of it have no ROW_REMARK yet */
+APP_ROW(discussions, ROW_HAPPENING, "secret/happening/", PER_NUMBER) /* per serial number: names an object that is news */
+APP_ROW(discussions, ROW_REMARK, "secret/remark/", PER_NUMBER) /* per serial number: names a comment or a correction */
+APP_ROW(discussions, ROW_REMARKS_UNLISTED, "remarks-unlisted") /* a cursor; the comments in front of it have no ROW_REMARK yet */
 /* per keyed hash of an id, and cursor: that item was added to the publication of this object (publications/additions.h) */
 ROW_KIND(ROW_ADDITION, "addition/", PER_NUMBER, PER_NUMBER)
 ROW_KIND(ROW_ALERT_RECEIPT, "secret/alert-receipt/", PER_NUMBER) /* per serial number: the receipt for an alert */
 
 /* --- Findings (notify/). None of these rows has a word of them --- */
-ROW_KIND(ROW_FINDINGS, "secret/~findings/", PER_NUMBER) /* per cursor: an object with findings */
-ROW_KIND(ROW_FINDINGS_UNLISTED, "findings-unlisted") /* a cursor; the objects in front of it have no ROW_FINDINGS yet */
+APP_ROW(victims, ROW_FINDINGS, "secret/~findings/", PER_NUMBER) /* per cursor: an object with findings */
+APP_ROW(victims, ROW_FINDINGS_UNLISTED, "findings-unlisted") /* a cursor; the objects in front of it have no ROW_FINDINGS yet */
 /* per keyed hash of a notification, time of an answer or count of a receipt, and hash: what a recipient has said */
-ROW_KIND(ROW_FINDINGS_ANSWER, "secret/~said/", PER_NUMBER, PER_NUMBER, PER_NUMBER)
+APP_ROW(victims, ROW_FINDINGS_ANSWER, "secret/~said/", PER_NUMBER, PER_NUMBER, PER_NUMBER)
 /* per constituent's id: when it was mailed, and which of its links hold (constituents/links.h) */
-ROW_KIND(ROW_CONSTITUENT_MAIL, "secret/~mailed/", PER_NUMBER)
-ROW_KIND(ROW_CONSTITUENT_LINK, "secret/~link/", PER_ID(24)) /* per hash of a link: whose it is, and until when */
+APP_ROW(victims, ROW_CONSTITUENT_MAIL, "secret/~mailed/", PER_NUMBER)
+APP_ROW(victims, ROW_CONSTITUENT_LINK, "secret/~link/", PER_ID(24)) /* per hash of a link: whose it is, and until when */
 /* per constituent's id and keyed hash of a host: when the constituent said that the host is not theirs */
-ROW_KIND(ROW_DISOWNED_WAITS, "secret/~not-theirs/", PER_NUMBER, PER_NUMBER)
+APP_ROW(victims, ROW_DISOWNED_WAITS, "secret/~not-theirs/", PER_NUMBER, PER_NUMBER)
 /* per day on which they were seen, and keyed hash of their object: keyed hashes of findings that were sent */
-ROW_KIND(ROW_NOTIFIED, "secret/~notified/", PER_NUMBER, PER_NUMBER)
+APP_ROW(victims, ROW_NOTIFIED, "secret/~notified/", PER_NUMBER, PER_NUMBER)
 /* per keyed hash of sender, member and host: when the member said that the host is not its own */
-ROW_KIND(ROW_DISOWNED, "secret/~disowned/", PER_NUMBER)
+APP_ROW(victims, ROW_DISOWNED, "secret/~disowned/", PER_NUMBER)
 /* The index of findings (finding_index.h). Per cursor: how that object was indexed, and under which keyed hashes */
-ROW_KIND(ROW_INDEXED, "~indexed/", PER_HEX(12))
-ROW_KIND(ROW_INDEXED_TERMS, "~terms/", PER_HEX(12))
+APP_ROW(victims, ROW_INDEXED, "~indexed/", PER_HEX(12))
+APP_ROW(victims, ROW_INDEXED_TERMS, "~terms/", PER_HEX(12))
 /* per keyed hash and cursor: the places of that object's rows of one constituent, host, network or domain; of one problem */
-ROW_KIND(ROW_FINDINGS_BY, "~by/", PER_NUMBER, PER_HEX(12))
-ROW_KIND(ROW_FINDINGS_OF, "~of/", PER_NUMBER, PER_HEX(12))
+APP_ROW(victims, ROW_FINDINGS_BY, "~by/", PER_NUMBER, PER_HEX(12))
+APP_ROW(victims, ROW_FINDINGS_OF, "~of/", PER_NUMBER, PER_HEX(12))
 /* per keyed hash of a value, and inverted cursor: a flag that the object names this value */
-ROW_KIND(ROW_FINDINGS_NAME, "~at/", PER_NUMBER, PER_HEX(12))
-ROW_KIND(ROW_FINDINGS_UNNAMED, "findings-unnamed") /* a cursor; the objects from there on have no ROW_FINDINGS_NAME yet; 0: none */
+APP_ROW(victims, ROW_FINDINGS_NAME, "~at/", PER_NUMBER, PER_HEX(12))
+/* a cursor; the objects from there on have no ROW_FINDINGS_NAME yet; 0: none */
+APP_ROW(victims, ROW_FINDINGS_UNNAMED, "findings-unnamed")
 
 /* --- Hit/no-hit (hits/) --- */
 /* which node answers for this agency, and the day on which this node last took over */
-ROW_KIND(ROW_HIT_ANSWERER, "hit-answerer")
-ROW_KIND(ROW_HIT_SPENT, "secret/~spent/", PER_ID(8)) /* per agency id: the points that were answered on its last day */
-ROW_KIND(ROW_OFFER_SPENT, "secret/~spent-offers/", PER_ID(8)) /* the same for its questions as a member of a community */
+APP_ROW(hits, ROW_HIT_ANSWERER, "hit-answerer")
+APP_ROW(hits, ROW_HIT_SPENT, "secret/~spent/", PER_ID(8)) /* per agency id: the points that were answered on its last day */
+APP_ROW(hits, ROW_OFFER_SPENT, "secret/~spent-offers/", PER_ID(8)) /* the same for its questions as a member of a community */
 /* per first 8 bytes of an agency id, and question id: the blinded points that were answered */
-ROW_KIND(ROW_HIT_HEARD, "secret/~heard/", PER_NUMBER, PER_JOINED(PER_ID(16)))
+APP_ROW(hits, ROW_HIT_HEARD, "secret/~heard/", PER_NUMBER, PER_JOINED(PER_ID(16)))
 /* per question id: the case that this node asked it for, and a hash of its points */
-ROW_KIND(ROW_HIT_ASKED, "secret/~asked/", PER_ID(16))
+APP_ROW(hits, ROW_HIT_ASKED, "secret/~asked/", PER_ID(16))
 
 /* --- One-way links (oneway/) --- */
-ROW_KIND(ROW_OUTWARD, "secret/outward/", PER_TEXT) /* per name: the keys of a link that leads out, and its last parcel */
-ROW_KIND(ROW_OUTWARD_SETS, "secret/~outward/", PER_TEXT) /* per name: the cursors that have left by that link */
+APP_ROW(oneway, ROW_OUTWARD, "secret/outward/", PER_TEXT) /* per name: the keys of a link that leads out, and its last parcel */
+APP_ROW(oneway, ROW_OUTWARD_SETS, "secret/~outward/", PER_TEXT) /* per name: the cursors that have left by that link */
 /* per keyed hash of an object's id: the link by which it had left when it was withdrawn here */
-ROW_KIND(ROW_OUTWARD_LEFT, "secret/~crossed/", PER_NUMBER)
-ROW_KIND(ROW_INWARD, "secret/inward/", PER_TEXT) /* per name: the keys of a link that leads in, and its newest parcel */
-ROW_KIND(ROW_INWARD_SETS, "secret/~inward/", PER_TEXT) /* per name: that link's inventory, and where its objects are stored */
-ROW_KIND(ROW_INWARD_REPAIRED, "inward-repaired") /* a repair has lost pages of links, which have yet to count them */
+APP_ROW(oneway, ROW_OUTWARD_LEFT, "secret/~crossed/", PER_NUMBER)
+APP_ROW(oneway, ROW_INWARD, "secret/inward/", PER_TEXT) /* per name: the keys of a link that leads in, and its newest parcel */
+/* per name: that link's inventory, and where its objects are stored */
+APP_ROW(oneway, ROW_INWARD_SETS, "secret/~inward/", PER_TEXT)
+APP_ROW(oneway, ROW_INWARD_REPAIRED, "inward-repaired") /* a repair has lost pages of links, which have yet to count them */
 
 /* --- Cases (cases/) --- */
 /* per serial number: a case, an own record or a note that lies with a case. The name sorts just before
@@ -430,16 +440,17 @@ ROW_KIND(ROW_SHOWN, "secret/shown/", PER_NUMBER)
 ROW_KIND(ROW_SISTER_BLOCK, "secret/sister/", PER_NODE, PER_NUMBER)
 
 /* --- Values seen in this agency's own logs (observed/); the values are in files beside the store --- */
-ROW_KIND(ROW_OBSERVED_SETTINGS, "secret/observed/settings") /* the settings for remembering values seen in logs */
+APP_ROW(logs, ROW_OBSERVED_SETTINGS, "secret/observed/settings") /* the settings for remembering values seen in logs */
 /* per day: the key that protects that day's files of values seen in this agency's own log files */
-ROW_KIND(ROW_OBSERVED_DAY, "secret/observed/day/", PER_DECIMAL(5))
+APP_ROW(logs, ROW_OBSERVED_DAY, "secret/observed/day/", PER_DECIMAL(5))
 /* per serial number: an indicator whose value was seen in this agency's own log files */
 ROW_KIND(ROW_OBSERVED_SEEN, "secret/observed/seen/", PER_NUMBER)
 /* per serial number: how far one of this agency's own log files has been read */
-ROW_KIND(ROW_OBSERVED_PLACE, "secret/observed/place/", PER_NUMBER)
+APP_ROW(logs, ROW_OBSERVED_PLACE, "secret/observed/place/", PER_NUMBER)
 /* the position in the objects' arrival order (cursor) up to which indicators were looked up among the values seen in this agency's
    own log files */
-ROW_KIND(ROW_OBSERVED_AT, "observed-at")
+APP_ROW(logs, ROW_OBSERVED_AT, "observed-at")
 /* clang-format on */
+#pragma GCC diagnostic pop
 
 #endif

@@ -4,7 +4,7 @@
 
    ROW_KEY(ROW_LATE_ASK, node_id, since_ms) is then "grant-ask/", the id and the number in hexadecimal with '/' between them.
    ROW_RANGE(ROW_LATE_ASK, node_id) stands for all rows of that node, and ROW_RANGE(ROW_LATE_ASK) for all of the kind. The compiler
-   refuses parts that do not fit the shape. node/engine/runtime/rows.h reads and writes the rows. */
+   refuses parts that do not fit the shape. node/engine/base/runtime/rows.h reads and writes the rows. */
 #ifndef NODE_STORE_ROW_KEY_H
 #define NODE_STORE_ROW_KEY_H
 
@@ -101,6 +101,14 @@ static inline struct row_part row_part_number(uint64_t number) { return (struct 
     extern const struct row_kind name[1]; \
     enum { name##_SHAPE = ROW_SHAPE(__VA_ARGS__, 0, 0, 0, ~) };
 #define ROW_KIND_OF(prefix, ...) {prefix, {__VA_ARGS__}}
+
+/* In the file that answers for their personal data, kinds are constants of its own. So a kind that no answer names is unused, and
+   does not compile. An application's app.c begins with `#define ANSWERS_FOR_NAME ITS_ROWS`. */
+#define ROW_ANSWERED(name, ...) static const struct row_kind name[1] = {ROW_KIND_OF(__VA_ARGS__, ROW_PART_NONE)};
+#define ITS_ROWS                ~, ROW_ANSWERED
+#define APP_ROW(app, ...)       APP_ROW_BY(ANSWERS_FOR_##app, APP_ROW_KIND, ~)(__VA_ARGS__)
+#define APP_ROW_BY(...)         APP_ROW_SECOND(__VA_ARGS__)
+#define APP_ROW_SECOND(first, second, ...) second
 /* clang-format on */
 
 #endif

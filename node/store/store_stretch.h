@@ -7,7 +7,8 @@
 #include "node/store/store.h"
 
 #define STORE_STRETCH_CURSORS (16 * STORE_SPAN_CURSORS) /* stretch n has the cursors from n times this on */
-#define STORE_STRETCH_PARTS   130 /* the last is that of node/engine/objects/versions.h, the others are the index of texts */
+/* the last is that of node/engine/holdings/objects/versions.h, the others are the index of texts */
+#define STORE_STRETCH_PARTS 130
 
 struct stretch_part {
     uint64_t stretch;

@@ -9,7 +9,7 @@
 #include "node/web/web_state.h"
 #include "node/control/requests_objects.h"
 #include "node/control/requests_publish.h"
-#include "node/engine/objects/recall_text.h"
+#include "node/engine/holdings/objects/recall_text.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -33,10 +33,10 @@ struct taxii_filter {
     size_t moment_count;
     unsigned specs; /* TAXII_SPEC_ bits; 0: any */
     /* No part of a `next`: */
-    bool chosen_later;           /* all versions are returned, and the visitor chooses (taxii_versions.h) */
-    bool gone;                   /* withdrawals are asked for, behind the number in `position` (node/engine/query/query_page.c) */
-    bool copies;                 /* it is told whether the same version is there several times (PAGE_RECORD_COPIED) */
-    struct scope scope;          /* of which groups */
+    bool chosen_later;  /* all versions are returned, and the visitor chooses (taxii_versions.h) */
+    bool gone;          /* withdrawals are asked for, behind the number in `position` (node/engine/serving/query/query_page.c) */
+    bool copies;        /* it is told whether the same version is there several times (PAGE_RECORD_COPIED) */
+    struct scope scope; /* of which groups */
     const struct web_user *user; /* the requesting user */
     /* And again part of it: */
     char types[TAXII_VALUES_MAX][ITEM_TYPE_BYTES_MAX + 1];

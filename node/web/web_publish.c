@@ -133,7 +133,7 @@ static bool publication_open(struct work *work) {
     const char *names = work->post->recipients;
     bool all = strcmp(names, "*") == 0;
     struct buf recipients = {0};
-    /* Of what the token may not read it hears nothing (node/engine/publish/sender.h). */
+    /* Of what the token may not read it hears nothing (node/engine/sharing/publish/sender.h). */
     struct ask_publish asked = {.tlp = (enum tlp)work->post->collection, /* the number of its label; everything has none */
                                 .to_all = all,
                                 .exit = POLICY_TAXII,

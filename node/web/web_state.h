@@ -160,14 +160,14 @@ struct web_request {
     const char *method, *url;
     struct web_user user;
     struct buf body;
-    struct web_share *share; /* its token's; null: it has none */
-    size_t answer_bytes;     /* counted in web->answers_bytes and the share */
-    size_t body_bytes;       /* counted in web->bodies_bytes and the share */
-    bool bodied;             /* the method has a body: the sender was checked before the body was read */
-    bool console;            /* of a browser (node/web/console/console.h): it has a session, and no token */
-    bool foreign_api;        /* it is for MISP's or CrowdSec's API, which have their own keys and errors */
-    bool api;                /* it is for /api/v1, whose errors are problems (web_problem.h) */
-    unsigned refused;        /* the body is not taken: with this status; 0: it is */
+    struct web_share *share;       /* its token's; null: it has none */
+    size_t answer_bytes;           /* counted in web->answers_bytes and the share */
+    size_t body_bytes;             /* counted in web->bodies_bytes and the share */
+    bool bodied;                   /* the method has a body: the sender was checked before the body was read */
+    const struct web_route *route; /* an application's (web_route.h); null: the core answers */
+    bool foreign_api;              /* it is for MISP's or CrowdSec's API, which have their own keys and errors */
+    bool api;                      /* it is for /api/v1, whose errors are problems (web_problem.h) */
+    unsigned refused;              /* the body is not taken: with this status; 0: it is */
 };
 
 /* An answer under construction. Headers are pairs of name and value, ended by null. */

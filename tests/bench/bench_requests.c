@@ -2,7 +2,7 @@
    bench_requests          prints a line of JSON for each request that only reads: its name, who may make it, and its fields
    bench_requests encode   turns each line "NAME<tab>JSON" into a line "FRAME-TYPE BODY-IN-HEX", or "-" if it is not well formed */
 #include "node/control/bodies.h"
-#include "node/control/readers/request_json.h"
+#include "node/web/request_json.h"
 #include "node/engine/requests.h"
 #include "node/formats/values/observable.h"
 
@@ -38,7 +38,7 @@ static void fields_print(const struct schema *schema, size_t first, const char *
 }
 
 static void table_print(void) {
-    for (const struct request *request = requests; request->type != 0; request++) {
+    for (const struct request *request = requests_all(); request->type != 0; request++) {
         bool comma = false;
         if (!reads(request)) continue;
         const char *asker = request->roles & BY_LOGIN ? "login" : request->roles & BY_OPERATOR ? "user" : "process";

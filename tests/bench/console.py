@@ -4,6 +4,7 @@ publishes.
 
 tests/bench/console.py [OBJECTS]       as many objects of a partner, 200,000 when not given
 tests/bench/console.py --node FOLDER PARTNER   folders of two nodes that know each other, which are written to: give copies"""
+import glob
 import gzip
 import hashlib
 import heapq
@@ -257,8 +258,8 @@ def seen(node, users, text):
 
 
 def files():
-    folder, size = os.path.join(ROOT, "node", "web", "console"), 0
-    for name in [os.path.join(part, each) for part in ("frame", "assets") for each in os.listdir(os.path.join(folder, part))]:
+    folder, size = os.path.join(ROOT, "node", "apps"), 0
+    for name in glob.glob("console/frame/*", root_dir=folder) + glob.glob("*/pages/*.js", root_dir=folder):
         with open(os.path.join(folder, name), "rb") as file:
             size += len(gzip.compress(file.read(), 9))
     say("files", "%.1f kB", size / 1000)

@@ -88,7 +88,7 @@ return [...new Set(faults)];
 
 @functools.cache
 def answers_check():
-    """The script that holds each answer of a page against its type in node/web/console/types."""
+    """The script that holds each answer of a page against its type in node/apps/console/types."""
     return subprocess.check_output(["sh", os.path.join(ANSWERS, "declared.sh")], text=True)
 
 
@@ -169,7 +169,7 @@ class Browser:
             with open(MISMATCHES, "a", encoding="utf-8") as file:
                 file.writelines(each + "\n" for each in sorted(self.mismatches))
         elif not failed:
-            check(not self.mismatches, "each answer fits its type in node/web/console/types", *sorted(self.mismatches))
+            check(not self.mismatches, "each answer fits its type in node/apps/console/types", *sorted(self.mismatches))
         if AXE:
             check_equal(self.serious, [], "axe-core has found nothing serious")
 

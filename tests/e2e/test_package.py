@@ -148,7 +148,7 @@ def two_folders(place):
     """Builds in two folders are the same. Only a sample is compiled twice; for the rest, the program shows that no object names its folder."""
     if SANITIZED:
         skip("this is about the build for use")
-    sample = ("node/main.o", "node/neverblock/shipped.o", "node/web/console/assets.o", "crypto/hash.o")
+    sample = ("node/main.o", "node/neverblock/shipped.o", "node/apps/console/web/assets.o", "crypto/hash.o")
     check_equal(built_in(place.path("here"), sample), built_in(place.path("somewhere else"), sample), "the same bytes")
     with open(COMITY, "rb") as file:
         check(os.fsencode(os.path.realpath(ROOT)) + b"\0" not in file.read(), "the program does not name its folder")

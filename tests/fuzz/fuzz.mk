@@ -13,8 +13,8 @@ $(FUZZ_B)/%.o: %.c
 	@mkdir -p $(@D)
 	$(Q)$(CLANG) $(FUZZ_FLAGS) -fsanitize=fuzzer-no-link -MMD -MP -c $< -o $@
 
-# The console's files are left out: no target serves them.
-$(FUZZ_B)/all.a: $(patsubst %.c,$(FUZZ_B)/%.o,$(CRYPTO_SOURCES) $(GOSSIP_SOURCES) $(filter-out %/console/assets.c,$(NODE_SOURCES)))
+$(FUZZ_B)/node/apps/console/web/assets.o: $(CONSOLE_LIST)
+$(FUZZ_B)/all.a: $(patsubst %.c,$(FUZZ_B)/%.o,$(CRYPTO_SOURCES) $(GOSSIP_SOURCES) $(NODE_SOURCES) build/generated/apps_all.c)
 	@rm -f $@
 	$(Q)$(AR) rcs $@ $^
 
@@ -23,7 +23,6 @@ $(FUZZ_B)/fuzz_%: $(FUZZ_B)/tests/fuzz/fuzz_%.o $(FUZZ_B)/all.a
 
 # This target needs running engines, so it is linked like a world test. tests/world/test_statements.c replays its seeds.
 $(FUZZ_B)/tests/world/harness/speak.o: FUZZ_FLAGS += -D__SANITIZE_ADDRESS__
-$(FUZZ_B)/fuzz_statements: $(B)/node/web/console/assets.o
 $(FUZZ_B)/fuzz_statements: $(patsubst $(B)/%,$(FUZZ_B)/%,$(B)/tests/world/fuzz/fuzz_statements.o $(WORLD_PARTS) $(B)/tests/sim/real.o) $(FUZZ_B)/all.a
 	$(Q)$(CLANG) $(FUZZ_FLAGS) -fsanitize=fuzzer $(WORLD_WRAPS) $(SIM_KNOWN) $^ $(LIBS_NODE) $(LIBS_GOSSIP) $(LIBS_CRYPTO) -lcmocka -o $@
 

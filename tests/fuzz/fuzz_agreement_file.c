@@ -1,5 +1,5 @@
 /* Agreement files: whatever is taken decodes as an agreement. */
-#include "node/engine/policy/agreement_file.h"
+#include "node/engine/base/policy/agreement_file.h"
 
 #include <string.h>
 

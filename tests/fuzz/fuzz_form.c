@@ -1,7 +1,7 @@
 /* The form fields of a console request. Any body gives fields that lie inside it, and any bytes come back unchanged from a field
    into which they were encoded. */
 #include "gossip/codec/pack.h"
-#include "node/web/console/console.h"
+#include "node/apps/console/web/console.h"
 
 #include <assert.h>
 #include <stdlib.h>

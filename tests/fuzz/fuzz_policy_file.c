@@ -1,6 +1,6 @@
 /* Whatever stands in a policy file: it is refused with a message, or what is shown of it parses to the same again. */
-#include "node/engine/policy/policy_file.h"
-#include "node/engine/policy/policy_gain.h"
+#include "node/engine/base/policy/policy_file.h"
+#include "node/engine/base/policy/policy_gain.h"
 #include "node/formats/yaml/yaml_table.h"
 
 #include <stdlib.h>

@@ -3,7 +3,7 @@
 #include "node/control/page_record.h"
 #include "node/control/post_status.h"
 #include "node/formats/filter/filter.h"
-#include "node/engine/query/subscriptions.h"
+#include "node/engine/serving/query/subscriptions.h"
 
 #include <assert.h>
 

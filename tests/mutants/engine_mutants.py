@@ -419,7 +419,7 @@ def place(build, test):
     """The path of a built test. A unit test is named without its folder, any other with it."""
     if "/" in test:
         return os.path.join(build, "tests", test)
-    found = glob.glob("tests/unit/**/%s.c" % test, root_dir=ROOT, recursive=True)
+    found = glob.glob("tests/**/unit/**/%s.c" % test, root_dir=ROOT, recursive=True)
     return os.path.join(build, found[0][:-2] if found else test)
 
 

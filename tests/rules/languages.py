@@ -12,9 +12,10 @@ import sys
 import refusals
 
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
-CONSOLE = "node/web/console"
-ENGLISH = CONSOLE + "/languages/en.json"
-LETTER_WORDS = "node/engine/privacy/letter_words.c"
+CONSOLE = "node/apps/console"
+ENGLISH = "node/languages/en.json"
+LETTER_WORDS = "node/engine/law/privacy/letter_words.c"
+LETTERS = ("node/engine/law/privacy/*.c", "node/engine/person_answers.c", "node/apps/*/app.c")
 FORM = re.compile(r"(.*?)(?:_(zero|one|two|few|many|other))?")
 STRING = r'"(?:[^"\\]|\\.)*"'
 ARGUMENT = r'(?:%s|\((?:%s|[^()"]|\([^()]*\))*\)|[^,()"])+' % (STRING, STRING)
@@ -27,7 +28,7 @@ def read(path):
 
 def causes():
     """Yields the file, the id and the number of values of each cause. The number is None if matter_value may add some."""
-    for path in sorted(glob.glob("node/engine/**/*.c", root_dir=ROOT, recursive=True)):
+    for path in sorted(glob.glob("node/**/engine/**/*.c", root_dir=ROOT, recursive=True)):
         source = read(path)
         for choice, form in re.findall(r"matter_cause\(\s*&?\w+,(%s),(%s)" % (ARGUMENT, ARGUMENT), source):
             names = re.findall(r'(?:^|[?:])\s*"([^"]*)"', choice)
@@ -38,7 +39,7 @@ def causes():
 
 
 def letter_texts():
-    """The English texts of the letter to a person (node/engine/privacy/letter_words.h), by their ids."""
+    """The English texts of the letter to a person (node/engine/law/privacy/letter_words.h), by their ids."""
     rows = re.findall(r'\{"(letter\.[^"]+)",\s*((?:%s\s*)+)\}' % STRING, read(LETTER_WORDS))
     texts = {name: "".join(literal[1:-1] for literal in re.findall(STRING, words)) for name, words in rows}
     fields = re.findall(r'\.word = "(\w+)",[^{}]*?\.plain = "([^"]*)"', read("node/formats/text/person_field.c"))
@@ -47,7 +48,7 @@ def letter_texts():
 
 def check_letter(english):
     texts = letter_texts()
-    for path in sorted(glob.glob("node/engine/privacy/*.c", root_dir=ROOT)) + ["node/engine/person_answers.c"]:
+    for path in [path for files in LETTERS for path in sorted(glob.glob(files, root_dir=ROOT))]:
         for name in sorted(set(re.findall(r'["{](letter\.[a-z.]+[a-z])["|}]', read(path))) - set(texts)):
             print('%s: add the text "%s" to %s' % (path, name, LETTER_WORDS))
     for name, words in texts.items():
@@ -79,11 +80,11 @@ def placeholders(text):
 
 def used():
     """Yields the file and the key of each text that a script names in full."""
-    for path in sorted(glob.glob(CONSOLE + "/*/*.js", root_dir=ROOT)):
+    for path in sorted(glob.glob("node/apps/*/*/*.js", root_dir=ROOT)):
         for key in re.findall(r'\b(?:t|sentence)\(\s*"([^"]+)"[,)]', read(path)):
             yield path, key
-    for name in re.findall(r"^  (\w+): \{", read(CONSOLE + "/assets/pages.js"), re.M):
-        yield CONSOLE + "/assets/pages.js", "page." + name
+    for name in re.findall(r"^  (\w+): \{", read(CONSOLE + "/pages/pages.js"), re.M):
+        yield CONSOLE + "/pages/pages.js", "page." + name
 
 
 def looks():
@@ -91,7 +92,7 @@ def looks():
     exits = "gossip/policy/policy_exit.c"
     for name in re.findall(r'\[POLICY_(?!PUBLISH|RESHARE|METRICS)\w+\] = "([^"]+)"', read(exits)):
         yield exits, name
-    for path in sorted(glob.glob("node/engine/**/*.c", root_dir=ROOT, recursive=True)):
+    for path in sorted(glob.glob("node/**/engine/**/*.c", root_dir=ROOT, recursive=True)):
         for arguments in re.findall(r"\b(?:ledger_access|accounts_look)\(([^;]*)\);", read(path)):
             for name in re.findall(r'"([^"]+)"', arguments):
                 yield path, name
@@ -116,7 +117,7 @@ def check_english(english):
 
 def check_translation(path, texts, english):
     # A browser loads no English behind these, so each needs every form.
-    tags = json.loads(re.search(r"const COMPLETE = (.*);", read(CONSOLE + "/assets/words.js"))[1])
+    tags = json.loads(re.search(r"const COMPLETE = (.*);", read(CONSOLE + "/pages/words.js"))[1])
     complete = tuple("/%s.json" % tag for tag in tags)
     for key in sorted(set(english) - set(texts)):
         print('%s: "%s" is missing' % (path, key))
@@ -148,7 +149,7 @@ def main():
     english = catalogue(ENGLISH)
     check_english(english)
     english.update({key: {None: text} for key, text in refusals.page_texts().items()})
-    for path in map(os.path.abspath, sys.argv[1:]) if sys.argv[1:] else glob.glob(CONSOLE + "/languages/*.json", root_dir=ROOT):
+    for path in map(os.path.abspath, sys.argv[1:]) if sys.argv[1:] else glob.glob("node/languages/*.json", root_dir=ROOT):
         if path != ENGLISH:
             check_translation(path, catalogue(path), english)
 

@@ -48,7 +48,7 @@ for name in SONAME_ARCHIVE SONAME_CURL SONAME_GMIME SONAME_PDF SONAME_XML SONAME
 done
 
 # Two tests include the list of tables that make generates, and the console that of its files.
-make -s build/generated/tests/unit/schemas_found.h build/generated/node/web/console/files.h >/dev/null
+make -s build/generated/tests/unit/schemas_found.h build/generated/node/apps/console/files.h >/dev/null
 
 # The analyzer does not know that a failed assertion of cmocka ends a test: it judges the product alone.
 # shellcheck disable=SC2317 # lint calls it

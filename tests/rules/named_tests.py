@@ -9,7 +9,7 @@ for page in sys.argv[1:]:
         named = re.findall(r"`(unit|world|sim|e2e)/(test_\w+)(?:#(\w+))?`", file.read())
     for suite, name, story in named:
         sources = ""
-        for path in glob.glob("tests/%s/**/%s.*" % (suite, name), recursive=True):
+        for path in glob.glob("tests/**/%s/**/%s.*" % (suite, name), recursive=True):
             with open(path, encoding="utf-8") as file:
                 sources += file.read()
         if not sources or story and not re.search(r"\b(void|def) %s\(" % story, sources):

@@ -1,15 +1,15 @@
-"""Checks that each store answers for its personal data (node/engine/ledger/person_data.h): every key of the store, every kind of
-shared setting and of fact, and every file that the source puts into the node's directory.
+"""Checks that each store answers for its personal data (node/engine/base/ledger/person_data.h): every key of the store, every
+kind of shared setting and of fact, and every file that the source puts into the node's directory.
 
 Usage: person_answers.py FILE... (all sources of node/). Prints one line a fault."""
 import fnmatch
 import re
 import sys
 
-ANSWERS = "person_answers.c"
-KINDS = {"node/store/keys.h": r"^(?:ROW_KIND\(|#define )((?:ROW_(?!KIND)|META_(?!SEALED))\w+)",
+ANSWERS = ("node/engine/person_answers.c", "/app.c")
+KINDS = {"node/store/keys.h": r"^(?:ROW_KIND\(|APP_ROW\(\w+, |#define )((?:ROW_(?!KIND)|META_(?!SEALED))\w+)",
          "node/access/access_files.h": r"^ +(ACCESS_\w+) =",
-         "node/engine/memory/fact_kinds.h": r"^ +(\w+) = \d"}
+         "node/engine/base/memory/fact_kinds.h": r"^ +(\w+) = \d"}
 # The name that a call gives behind the node's directory, which is a variable or member `dir`.
 NAMED = re.compile(r'\bdir_(?:write\(|create\(|path\([^,()]+,)\s*(?:\w+(?:->|\.))*\bdir,\s*([A-Z_]+\b|"[^"]*")')
 NOT_OF_THE_NODE = {'"."', "DIR_SYSTEM"}
@@ -38,7 +38,7 @@ def main(paths):
     answers = "".join(code for path, code in sources.items() if path.endswith(ANSWERS))
     answered = set(re.findall(r"\w+", answers))
     patterns = re.findall(r'"([^"]*)"', " ".join(re.findall(r"ANSWER_FILES\(([^)]*)\)", answers)))
-    advice = f"say in node/engine/{ANSWERS} what personal data it has"
+    advice = f"say in {ANSWERS[0]}, or in its application's app.c, what personal data it has"
     for path, declaration in KINDS.items():
         for name in re.findall(declaration, sources[path], re.M):
             if name not in answered:

@@ -11,7 +11,7 @@ import re
 from collections.abc import Iterator
 
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
-ENGLISH = "node/web/console/languages/en.json"
+ENGLISH = "node/languages/en.json"
 PAGES = "node/refusals/refusals_pages.c"
 STRING = r'"(?:[^"\\\n]|\\.)*"'
 LITERALS = r"(?:%s\s*)+" % STRING
@@ -44,7 +44,7 @@ def names(text: str) -> set[str]:
 
 def rows(paths: list[str] | None = None) -> Iterator[tuple[str, str, str, str]]:
     """The file, id, sentence and advice of each row."""
-    for path in paths or [each for each in files("node/refusals/*.c") if each != PAGES]:
+    for path in paths or [each for each in files("node/refusals/*.c") + files("node/apps/*/refusals.c") if each != PAGES]:
         for name, sentence, advice in re.findall(r"\{(%s),\s*(%s),\s*(NULL|%s)\}" % (STRING, LITERALS, LITERALS), read(path)):
             yield path, name[1:-1], joined(sentence), joined(advice)
 
@@ -98,7 +98,7 @@ def table_faults() -> Iterator[str]:
     for place, name, values in calls():
         made.add(name)
         if name not in table:
-            yield '%s: add a row "%s" to node/refusals/' % (place, name)
+            yield '%s: add a row "%s" to node/refusals/, or to its application\'s refusals.c' % (place, name)
         for lacking in sorted(table.get(name, set()) - values):
             yield '%s: "%s" needs WITH(%s, ...)' % (place, name, lacking)
     for name in sorted(set(table) - made):
@@ -109,7 +109,7 @@ def table_faults() -> Iterator[str]:
     for key in json.loads(read(ENGLISH)):
         if key.startswith("refusal."):
             yield '%s: delete "%s": the console gets the English of a refusal from its row' % (ENGLISH, key)
-    for path in files("node/web/console/*/*.js"):
+    for path in files("node/apps/*/*/*.js"):
         for name in re.findall(r'\berror\.id [!=]== "([^"]*)"', read(path)):
             if name not in table:
                 yield '%s: there is no refusal "%s"' % (path, name)
@@ -118,13 +118,13 @@ def table_faults() -> Iterator[str]:
 def sentence_faults() -> Iterator[str]:
     for path in files("node/**/*.c"):
         source = read(path)
-        for call in [] if path == "node/engine/runtime/answer.c" else re.finditer(WITHOUT_ID, source):
+        for call in [] if path == "node/engine/base/runtime/answer.c" else re.finditer(WITHOUT_ID, source):
             line = source.count("\n", 0, call.start()) + 1
             yield "%s:%d: this refusal has no id: add a row to node/refusals/, and use ...refuse_as" % (path, line)
 
 
 def reader_faults() -> Iterator[str]:
-    for pattern, reads in (("node/**/*.c", READS_C), ("node/web/console/*/*.js", READS_JS)):
+    for pattern, reads in (("node/**/*.c", READS_C), ("node/apps/*/*/*.js", READS_JS)):
         for path in files(pattern):
             for number, line in enumerate(read(path).split("\n"), 1):
                 if reads.search(line):

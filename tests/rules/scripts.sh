@@ -2,7 +2,7 @@
 # scripts: the console's scripts pass ESLint and TypeScript's strict checks of their JSDoc types, make no markup of text, and have
 # the texts that they use, in every language. One TAP line a rule.
 set -u
-cd "$(dirname "$0")/../../node/web/console" || exit 2
+cd "$(dirname "$0")/../../node/apps/console" || exit 2
 number=0
 broken=0
 
@@ -30,10 +30,11 @@ else
     verdict "ESLint finds nothing" "$(judged lint)"
 fi
 verdict "no type is any" \
-    "$(grep -nE '@(type|typedef|param|returns|property) \{[^}]*\bany\b|@ts-(ignore|nocheck)' frame/*.js assets/*.js
+    "$(grep -nE '@(type|typedef|param|returns|property) \{[^}]*\bany\b|@ts-(ignore|nocheck)' frame/*.js ../*/pages/*.js
     grep -nE '[:<,|=] ?any\b' --exclude=openapi.d.ts types/*.d.ts)"
 verdict "no text becomes markup or code" \
-    "$(grep -nE 'innerHTML|outerHTML|insertAdjacentHTML|document\.write|DOMParser|\beval\(|new Function' frame/*.js assets/*.js)"
+    "$(grep -nE 'innerHTML|outerHTML|insertAdjacentHTML|document\.write|DOMParser|\beval\(|new Function' \
+        frame/*.js ../*/pages/*.js)"
 verdict "every language has every text, with its placeholders" "$(/usr/bin/python3 -B ../../../tests/rules/languages.py 2>&1)"
 
 echo "1..$number"

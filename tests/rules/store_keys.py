@@ -5,15 +5,17 @@ import re
 import sys
 
 TABLE = "node/store/keys.h"
-ANSWERS = "node/engine/person_answers.c"  # names every key, which is no use of it
+ANSWERS = re.compile(r"ANSWER_(?:ROWS|PREFIXES)\([^)]*\)")  # these name every key, which is no use of it
+ROW = r'^(?:ROW_KIND\(|APP_ROW\(\w+, )(\w+), "([^"]*)"(.)'
 COMMENT_OR_LITERAL = re.compile(r"""/\*.*?\*/|'(?:\\.|[^'\\])'|"(?:\\.|[^"\\])*\"""", re.S)
 # A literal that begins like a path, that is passed to the store as a key, or that a macro names as one.
-STRAY = re.compile(r'(?<!#include )(?<!\\)"[a-z][a-z-]+/[^" ]*"|store_\w*(?:meta\w*|erase_between)\([^,()]+, "[^"]*"|#define '
+STRAY = re.compile(r'(?<!#include )(?<!REQUEST_ROWS )(?<!\\)"[a-z][a-z-]+/[^" ]*"'
+                   r'|store_\w*(?:meta\w*|erase_between)\([^,()]+, "[^"]*"|#define '
                    r'(?:\w+_)?KEY +"[^"]*"')
 # The store's own functions for keys as text, and the engine's files that may call them: the second keeps changes that are not on
 # disk yet in front of the store.
 BY_TEXT = re.compile(r"\bstore_(?:meta\w*|batch_meta\w*|batch_erase_meta)\b")
-BY_TEXT_FILES = {"node/engine/runtime/rows.c", "node/engine/memory/unwritten.c"}
+BY_TEXT_FILES = {"node/engine/base/runtime/rows.c", "node/engine/base/memory/unwritten.c"}
 # A read of one row, with its arguments, that is thrown away or makes "unreadable" the other side of "found".
 READ = r"rows_(?:get|get_settled|get_numbers|need|any)\((?:[^()]|\((?:[^()]|\((?:[^()]|\([^()]*\))*\))*\))*\)"
 OVERLOOKED = re.compile(rf"\(void\)!?{READ}|\b{READ}\s*==\s*OK")
@@ -28,7 +30,7 @@ def code_of(path):
 def declared():
     """Each key's name, its text, and whether more follows the text."""
     table = code_of(TABLE)
-    kinds = {name: (key, after == ",") for name, key, after in re.findall(r'^ROW_KIND\((\w+), "([^"]*)"(.)', table, re.M)}
+    kinds = {name: (key, after == ",") for name, key, after in re.findall(ROW, table, re.M)}
     texts = {name: (key, key.endswith("/")) for name, key in re.findall(r'^#define (META_(?!SEALED)\w+) +"([^"]*)"', table, re.M)}
     return texts | kinds
 
@@ -43,14 +45,14 @@ def main(paths):
     keys = declared()
     used = set()
     for path in paths:
-        if path in (TABLE, ANSWERS):
+        if path == TABLE:
             continue
         code = code_of(path)
-        used.update(re.findall(r"\b(?:META|ROW)_\w+", code))
+        used.update(re.findall(r"\b(?:META|ROW)_\w+", ANSWERS.sub("", code)))
         refuse(path, code, STRAY, f"give the key a line in {TABLE}")
         refuse(path, code, OVERLOOKED, "the row may be unreadable: write a branch for `!= OK`, or use rows_get_or_halt")
-        if path.startswith("node/engine/") and path not in BY_TEXT_FILES:
-            refuse(path, code, BY_TEXT, "use node/engine/runtime/rows.h")
+        if "/engine/" in path and path not in BY_TEXT_FILES:
+            refuse(path, code, BY_TEXT, "use node/engine/base/runtime/rows.h")
     for name, (key, is_prefix) in keys.items():
         if name not in used:
             print(f"{TABLE}: no file uses {name}   (if old stores have the key, mention it in a comment instead)")

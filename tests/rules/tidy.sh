@@ -45,8 +45,10 @@ skip() {
         sed 's/$/   (gossip may include crypto and gossip: let it arrive in an event, or leave in an action)/'
     files 'node/*.[ch]' | xargs -r grep -nE '^[[:space:]]*#[[:space:]]*include "tests/' /dev/null |
         sed 's/$/   (the product does not include its tests)/'
+    files 'node/*.[ch]' | grep -v -e ^node/apps/ -e '^node/base/apps\.h$' | xargs -r grep -n '"node/apps/' /dev/null |
+        sed 's,$,   (the core names no application: node/apps/README.md),'
 } >"$found"
-verdict "includes point from node to gossip to crypto"
+verdict "includes point from the applications to node to gossip to crypto"
 
 files '*.c' '*.h' | xargs -r grep -nE '^[[:space:]]*#[[:space:]]*include "[^/"]*"' /dev/null |
     sed 's/$/   (include from the root: "crypto\/bytes.h")/' >"$found"
@@ -93,7 +95,7 @@ else
 fi
 
 # --- the store's keys stand in one table -------------------------------------------------------------------------------------
-files 'node/engine/*.[ch]' 'node/store/*.[ch]' | xargs /usr/bin/python3 -B tests/rules/store_keys.py >"$found" 2>&1
+files 'node/engine/*.[ch]' 'node/apps/*/engine/*.[ch]' 'node/apps/*/app.c' 'node/store/*.[ch]' | xargs /usr/bin/python3 -B tests/rules/store_keys.py >"$found" 2>&1
 verdict "keys of the store stand in node/store/keys.h only"
 
 files 'node/*.[ch]' | xargs /usr/bin/python3 -B tests/rules/person_answers.py >"$found" 2>&1
@@ -110,7 +112,7 @@ else
 fi
 
 files 'node/*.[ch]' | xargs grep -nE '^#define (FACT_|MEMORY_END)[A-Z_]* +[0-9]+\b' /dev/null |
-    sed 's,$,   (add it to node/engine/memory/fact_kinds.h: then the compiler asks what a theft does to it),' >"$found"
+    sed 's,$,   (add it to node/engine/base/memory/fact_kinds.h: then the compiler asks what a theft does to it),' >"$found"
 verdict "kinds of facts stand in one enum"
 
 files 'node/*.c' | xargs grep -nE '^ +static struct (item|object_view|marks|share_facts|recall_place) ' /dev/null |
@@ -121,38 +123,41 @@ files 'node/*.[ch]' | grep -v '^node/formats/json/document' | xargs grep -n 'pac
     sed 's,$,   (let the writer count: node/formats/json/document_map.h or document_open.h),' >"$found"
 verdict "no map is counted by hand"
 
-# --- foreign JSON has one parser (node/README.md says why) -------------------------------------------------------------------
+# --- foreign JSON has one parser (node/engine/README.md says why) ------------------------------------------------------------
 {
     files 'node/*.[ch]' 'gossip/*.[ch]' 'crypto/*.[ch]' | grep -vx node/formats/json/jsonwalk.c |
         xargs grep -nE '#include <(yajl|json|jansson|cjson)' /dev/null | sed 's/$/   (parse with node\/formats\/json\/jsonwalk.h)/'
     # fetch_wire.c reads back a fixed text that it wrote itself.
-    files 'node/engine/*.c' 'node/store/*.c' 'node/control/*.c' 'node/assess/*.c' | grep -vx node/control/fetch_wire.c |
+    files 'node/engine/*.c' 'node/apps/*/engine/*.c' 'node/apps/*/requests.c' 'node/store/*.c' 'node/control/*.c' 'node/assess/*.c' |
+        grep -vx node/control/fetch_wire.c |
         xargs grep -nE '\\"[a-z_]+\\":|(memmem|strstr)\([^,]*(item(->|\.)text|[ (]text\.data)|memmem\(text\.data' /dev/null |
         sed 's/$/   (do not search JSON for substrings: node\/formats\/json\/jsonpick.h)/'
 } >"$found"
 verdict "JSON is read by jsonwalk only"
 
-# --- one way to read stored objects (node/README.md says why) ----------------------------------------------------------------
+# --- one way to read stored objects (node/engine/holdings/README.md says why) ------------------------------------------------
 # only_in CALLS ADVICE PLACE...: in the engine these functions are called only in these files and folders, and in each of them.
+# A place is named below its wing, or below its application's engine/.
 only_in() {
     calls=$1 advice=$2
     shift 2
-    files 'node/engine/*.c' | xargs grep -nE "\b($calls)\(" >"$sums"
-    printf 'node/engine/%s\n' "$@" | grep -vFf - "$sums" | sed "s,\$,   ($advice),"
+    files 'node/engine/*.c' 'node/apps/*/engine/*.c' | xargs grep -nE "\b($calls)\(" >"$sums"
+    parts='^node/(engine/[a-z]+|apps/[a-z]+/engine)/'
+    printf '%s\n' "$@" | sed "s,^,$parts," | grep -vEf - "$sums" | sed "s,\$,   ($advice),"
     for place in "$@"; do
-        grep -q "^node/engine/$place" "$sums" || echo "node/engine/$place no longer calls $calls: take it off the list in $0"
+        grep -qE "$parts$place" "$sums" || echo "$place no longer calls $calls: take it off the list in $0"
     done
 }
 {
     # ledger_scan stands below objects/. The others rewrite whole pages, or seal their items again byte for byte.
-    only_in 'store_page_from|store_page_at' 'use node/engine/objects/walk.h' objects/ ledger/ledger_scan.c recall/ends/expiry.c \
+    only_in 'store_page_from|store_page_at' 'use node/engine/holdings/objects/walk.h' objects/ ledger/ledger_scan.c recall/ends/expiry.c \
         recall/ends/revocation.c recall/withdraw.c delivery/owed_send.c passing/group_pass.c groups/group_purge.c \
         delivery/makeup_review.c
     # These stand below objects/, handle an item before it is stored, or deal with the share itself.
-    only_in share_read 'use the depths of node/engine/objects/walk.h' objects/ ledger/ policy/secrecy_of.c recall/ comments/remarks.c \
+    only_in share_read 'use the depths of node/engine/holdings/objects/walk.h' objects/ ledger/ policy/secrecy_of.c recall/ comments/remarks.c \
         blocking/quarantine.c passing/corrections.c passing/group_pass.c groups/group_purge.c inquiries/lapses.c passing/leaving_judge.c \
         passing/reshare.c news/happenings.c
-    only_in egress_allowed 'use node/engine/blocking/sight.h' blocking/egress.c blocking/sight.c
+    only_in egress_allowed 'use node/engine/holdings/blocking/sight.h' blocking/egress.c blocking/sight.c
 } >"$found"
 verdict "stored objects are read by a walk, and judged by a sight"
 
@@ -171,9 +176,9 @@ verdict "stored objects are read by a walk, and judged by a sight"
     only_in items_decide 'use items_publish' publish/items_decide.c publish/items.c
     only_in readers_judge 'use statement_publish' ownlog/statement.c
     for place in publish/items_decide.c exchange/leaving.c recall/recall_make.c; do
-        grep -q 'policy_decide(' "node/engine/$place" || echo "node/engine/$place no longer asks the policy"
+        grep -q 'policy_decide(' node/engine/*/"$place" || echo "$place no longer asks the policy"
     done
-    files 'node/*.c' | grep -v '^node/engine/' | xargs grep -nE '\b(block_close|author_epoch_start|epoch_seal)\(' |
+    files 'node/*.c' | grep -v '/engine/' | xargs grep -nE '\b(block_close|author_epoch_start|epoch_seal)\(' |
         sed "s,\$,   ($past),"
 } >"$found"
 verdict "nothing is sealed past the files that decide who gets it"

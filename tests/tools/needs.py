@@ -92,7 +92,7 @@ def _text(path: str) -> str:
 def _helpers() -> list[tuple[re.Pattern[str], str]]:
     """The modules and scripts that stories use: for each, how a text names it, and its path."""
     found = []
-    for pattern in ("e2e/**/*.py", "e2e/**/*.sh", "conformance/*.py"):
+    for pattern in ("e2e/**/*.py", "e2e/**/*.sh", "apps/*/e2e/*.py", "conformance/*.py"):
         for path in glob.glob(os.path.join(ROOT, "tests", pattern), recursive=True):
             name = os.path.basename(path)
             as_module = imported(r"(\w+\.)?" + re.escape(name[:-3]))

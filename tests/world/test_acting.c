@@ -1,10 +1,10 @@
 /* Console users act: each request needs the right that its row names, rights are the same at all nodes of an agency, and the second
    person is really another one. */
 #include "node/base/dir.h"
-#include "node/control/readers/request_json.h"
-#include "node/engine/policy/accounts.h"
+#include "node/web/request_json.h"
+#include "node/engine/base/policy/accounts.h"
 #include "node/engine/requests.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "tests/world/helpers/askers.h"
 #include "tests/world/parts.h"
 
@@ -104,7 +104,7 @@ static enum err knock(struct asker *asker, const struct request *request) {
 /* No request lets a console user change anything but the own account without a right, and the web process has none. */
 static void test_every_change_needs_a_right(void **state) {
     (void)state;
-    for (const struct request *request = requests; request->type != 0; request++) {
+    for (const struct request *request = requests_all(); request->type != 0; request++) {
         const bool of_users = (request->roles & BY_USERS) != 0, own = (request->flags & REQUEST_OWN_ACCOUNT) != 0;
         if (request_right(request) != right_listed(request)) fail_msg("'%s' is not listed under its right", request->name);
         if (of_users && (request->flags & REQUEST_CHANGES) && !own && !request_acts(request))
@@ -125,7 +125,7 @@ static void test_each_right_opens_its_requests(void **state) {
         struct asker user;
         snprintf(options, sizeof options, "--may %s", name);
         user_enter(&user, world, A, name, options);
-        for (const struct request *request = requests; request->type != 0; request++) {
+        for (const struct request *request = requests_all(); request->type != 0; request++) {
             const bool may = (request->roles & BY_OPERATOR) != 0 && (right_listed(request) & ~right) == 0;
             if ((knock(&user, request) == ERR_DENIED) == may) fail_msg("'%s' with the right %s", request->name, name);
         }
@@ -145,7 +145,7 @@ static void test_second_factor(void **state) {
         "ask,tags,constituents,routes,grounds");
     world_sleep(world, 10 * MINUTE);
     for (unsigned needing = RIGHTS_FRESH, round = 0; round < 2; needing = RIGHTS_ALL, round++) {
-        for (const struct request *request = requests; request->type != 0; request++) {
+        for (const struct request *request = requests_all(); request->type != 0; request++) {
             const bool stopped = request_acts(request) && (request_right(request) & needing) != 0;
             if ((knock(&user, request) == ERR_PASSPHRASE) != stopped) fail_msg("'%s' in round %u", request->name, round);
         }

@@ -1,7 +1,7 @@
 /* Tests the limits on the disk and processor time that each partner may cost a node, through the operator's commands. */
-#include "node/engine/ownlog/prekeys.h"
-#include "node/engine/runtime/disk_share.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/ownlog/prekeys.h"
+#include "node/engine/base/runtime/disk_share.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "tests/sim/real.h"
 #include "tests/world/parts.h"
 

@@ -1,6 +1,6 @@
 /* Tokens at the API, where time, crashes or several nodes matter: Idempotency-Keys, and rights at the agency's other nodes. */
-#include "node/engine/runtime/rows.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/runtime/rows.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "tests/world/helpers/askers.h"
 #include "tests/world/parts.h"
 

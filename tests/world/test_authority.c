@@ -1,7 +1,7 @@
 /* Whose word is it? A partner's rule, an agency's own name, a correction and a thief's decision get no right that is not theirs. */
 #include "node/base/dir.h"
 #include "node/client/link.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "node/store/keys.h"
 #include "tests/world/helpers/police.h"
 #include "tests/world/parts.h"

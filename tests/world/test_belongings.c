@@ -1,4 +1,5 @@
-/* A file that is linked to a person, and a comment on one, have that person's conditions (node/engine/objects/personal.h). */
+/* A file that is linked to a person, and a comment on one, have that person's conditions
+   (node/engine/holdings/objects/personal.h). */
 #include "node/client/link.h"
 #include "node/control/fetch_wire.h"
 #include "node/control/page_record.h"

@@ -1,5 +1,5 @@
 /* Communities: groups whose roster pins their members, who is who in them, and the truth about partners. */
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "tests/world/helpers/members.h"
 #include "tests/world/parts.h"
 

@@ -3,7 +3,7 @@
    it has a row. deploy/manual/CONSOLE.md lists the exceptions; askers.h says which parts of an answer are not compared. */
 #include "node/control/items_body.h"
 #include "node/control/requests.h"
-#include "node/engine/cases/cases.h"
+#include "node/engine/holdings/own_records/cases.h"
 #include "node/engine/requests.h"
 #include "tests/world/helpers/askers.h"
 #include "tests/world/helpers/uncompared.h"
@@ -11,7 +11,7 @@
 #include "tests/world/parts.h"
 #include "node/base/dir.h"
 #include "node/base/moment.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/runtime/runtime.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -393,9 +393,9 @@ static void everything_ask(const struct story *story, struct buf *out) {
     unsigned roles = UNLIMITED;
     for (size_t i = 0; i < count; i++) roles |= askers[i].principal.role;
     /* The matters are also asked for first, because some of them close when their subject is shown. */
-    for (const struct request *request = requests; request->type != 0; request++)
+    for (const struct request *request = requests_all(); request->type != 0; request++)
         for (size_t i = 0; is(request, "matter list") && i < count; i++) (void)request_ask(&askers[i], request, out);
-    for (const struct request *request = requests; request->type != 0; request++) {
+    for (const struct request *request = requests_all(); request->type != 0; request++) {
         size_t answered = 0, askers_permitted = 0;
         if (request->roles & ~roles) fail_msg("'%s' is open to a role that this test does not have", request->name);
         /* a name that `words` has; "token remove" would have removed it if it were added earlier */

@@ -1,9 +1,9 @@
 /* The control socket: every request, whatever its content, gets exactly one final reply. */
 #include "node/control/protocol.h"
-#include "node/engine/blocking/overrules.h"
+#include "node/engine/holdings/blocking/overrules.h"
 #include "node/engine/engine.h"
 #include "node/engine/requests.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "tests/unit/support/schema_fixture.h"
 #include "tests/world/helpers/askers.h"
 #include "tests/world/parts.h"
@@ -31,7 +31,7 @@ static bool endless(const char *name, struct bytes body) {
 }
 
 static void body_make(struct schema_fixture *fixture, struct buf *body, const struct request *request) {
-    static alignas(max_align_t) uint8_t record[32768]; /* as in node/engine/runtime/request.c */
+    static alignas(max_align_t) uint8_t record[32768]; /* as in node/engine/base/runtime/request.c */
     const struct schema *table = request->table();
     const struct schema_field *first = table->fields;
     const struct bytes verb = bytes_of_text(request->verb ? request->verb : "");
@@ -70,7 +70,7 @@ static void test_each_ends_once(void **state) {
     struct world *world = world_open(2, 3);
     schema_fixture_init(&fixture, 1);
     world_publish(world, A, "held.example", "green", "b");
-    for (const struct request *request = requests; request->type != 0; request++)
+    for (const struct request *request = requests_all(); request->type != 0; request++)
         for (size_t i = 0; i < RECORDS; i++) {
             struct buf body = {0};
             if (i > 0 && request->table) body_make(&fixture, &body, request);

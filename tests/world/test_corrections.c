@@ -1,5 +1,5 @@
 /* A correction reaches everybody whom a recall reaches: each gets it, or loses the wrong version. */
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "tests/world/helpers/askers.h"
 #include "tests/world/parts.h"
 #include "tests/world/helpers/police.h"

@@ -2,7 +2,7 @@
 /* Damage to a node's files: no answer is silently wrong, and the manual's steps bring every object back. */
 #include "node/base/dir.h"
 #include "node/base/folder.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "node/store/manifest.h"
 #include "tests/world/parts.h"
 

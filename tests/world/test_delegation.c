@@ -1,6 +1,6 @@
 /* Users, tokens and groups from the console: nobody grants, changes or removes more than they have. */
-#include "node/engine/policy/accounts.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/policy/accounts.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "tests/world/helpers/askers.h"
 #include "tests/world/parts.h"
 #include "tests/world/helpers/police.h"

@@ -1,5 +1,5 @@
 /* What a node does not block by default: what its own agency has called wrong, and what is in doubt. */
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "tests/world/helpers/police.h"
 #include "tests/world/helpers/talking.h"
 #include "tests/world/parts.h"

@@ -5,8 +5,8 @@
    new exit gets a probe (exits/probes.c), and a place in the row whose deciding function it shares, or a row of its own. A new
    ending gets a name in exits.h, a function in exits/endings.c, and a cell in each row. */
 #include "node/base/dir.h"
-#include "node/engine/objects/standing.h"
-#include "node/engine/recall/withdrawals/tombstones.h"
+#include "node/engine/holdings/objects/standing.h"
+#include "node/engine/holdings/recall/withdrawals/tombstones.h"
 #include "tests/world/exits/exits.h"
 #include "tests/world/helpers/police.h"
 

@@ -1,12 +1,12 @@
 /* Whatever ends or fills up gives a warning in time: a matter, which one metric counts. */
 #include "node/base/dir.h"
 #include "node/control/metrics.h"
-#include "node/engine/health/expiries.h"
-#include "node/engine/policy/groups.h"
-#include "node/engine/policy/places.h"
-#include "node/engine/policy/principals.h"
-#include "node/engine/policy/token_uses.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/operation/health/expiries.h"
+#include "node/engine/base/policy/groups.h"
+#include "node/engine/base/policy/places.h"
+#include "node/engine/base/policy/principals.h"
+#include "node/engine/base/policy/token_uses.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "tests/world/parts.h"
 
 #include <setjmp.h>

@@ -2,11 +2,11 @@
    two-person rule. */
 #include "node/access/access_files.h"
 #include "node/base/dir.h"
-#include "node/engine/matters/acknowledgements.h"
-#include "node/engine/runtime/runtime.h"
-#include "node/engine/siblings/origins.h"
-#include "node/engine/siblings/shared_access.h"
-#include "node/engine/siblings/shared_pins.h"
+#include "node/engine/serving/matters/acknowledgements.h"
+#include "node/engine/base/runtime/runtime.h"
+#include "node/engine/sharing/siblings/origins.h"
+#include "node/engine/sharing/siblings/shared_access.h"
+#include "node/engine/sharing/siblings/shared_pins.h"
 #include "tests/world/parts.h"
 
 #include <setjmp.h>

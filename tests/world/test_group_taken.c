@@ -1,5 +1,5 @@
 /* A community cannot be taken: not by an admin that was expelled, and not by the thief of a node. */
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "tests/world/helpers/police.h"
 #include "tests/world/parts.h"
 

@@ -4,11 +4,11 @@
 #include "tests/world/parts.h"
 #include "tests/world/helpers/police.h"
 
-#include "node/engine/cases/cases.h"
-#include "node/engine/recall/ends/ending.h"
+#include "node/engine/holdings/own_records/cases.h"
+#include "node/engine/holdings/recall/ends/ending.h"
 #include "node/engine/requests.h"
-#include "node/engine/runtime/acting.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/runtime/acting.h"
+#include "node/engine/base/runtime/runtime.h"
 
 #include <setjmp.h>
 #include <sodium.h>
@@ -68,7 +68,7 @@ static void test_destruction_waits(void **state) {
 static void test_undeclared_effect(void **state) {
     struct world *world = *state = world_open(1, 471);
     struct engine *engine = world->nodes[A].engine;
-    const struct request *harmless = requests;
+    const struct request *harmless = requests_all();
     uint8_t id[CASE_ID_BYTES];
     world_must(world, A, "case open Wren");
     case_id_of(id, engine, bytes_of_text("Wren"));

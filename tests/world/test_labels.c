@@ -4,10 +4,10 @@
 #include "node/control/items_body.h"
 #include "node/control/requests.h"
 #include "tests/world/helpers/askers.h"
-#include "node/engine/objects/sighting_row.h"
-#include "node/engine/policy/groups.h"
-#include "node/engine/runtime/runtime.h"
-#include "node/engine/exchange/dialogue.h"
+#include "node/engine/holdings/objects/sighting_row.h"
+#include "node/engine/base/policy/groups.h"
+#include "node/engine/base/runtime/runtime.h"
+#include "node/engine/sharing/exchange/dialogue.h"
 #include "tests/world/parts.h"
 
 #include <setjmp.h>

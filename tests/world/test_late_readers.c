@@ -2,7 +2,7 @@
    those that were revoked since then get none. */
 #include "node/control/items_body.h"
 #include "node/control/requests_publish.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "tests/world/helpers/askers.h"
 #include "tests/world/parts.h"
 

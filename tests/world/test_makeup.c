@@ -2,10 +2,10 @@
 #include "tests/world/parts.h"
 #include "tests/world/helpers/police.h"
 
-#include "node/engine/ownlog/epochs.h"
-#include "node/engine/ownlog/publisher.h"
-#include "node/engine/runtime/runtime.h"
-#include "node/engine/exchange/exchange.h"
+#include "node/engine/base/ownlog/epochs.h"
+#include "node/engine/base/ownlog/publisher.h"
+#include "node/engine/base/runtime/runtime.h"
+#include "node/engine/sharing/exchange/exchange.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

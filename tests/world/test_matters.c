@@ -4,9 +4,9 @@
 #include "node/identity/keyref.h"
 #include "node/base/dir.h"
 #include "node/access/access_files.h"
-#include "node/engine/matters/matters.h"
-#include "node/engine/runtime/runtime.h"
-#include "node/engine/siblings/shared_access.h"
+#include "node/engine/serving/matters/matters.h"
+#include "node/engine/base/runtime/runtime.h"
+#include "node/engine/sharing/siblings/shared_access.h"
 #include "tests/world/parts.h"
 
 #include <setjmp.h>

@@ -3,11 +3,11 @@
 #include "tests/world/parts.h"
 
 #include "node/base/dir.h"
-#include "node/engine/owed/owed.h"
-#include "node/engine/policy/sealing.h"
-#include "node/engine/publish/outbox.h"
-#include "node/engine/runtime/runtime.h"
-#include "node/engine/delivery/delivery.h"
+#include "node/engine/base/owed/owed.h"
+#include "node/engine/base/policy/sealing.h"
+#include "node/engine/sharing/publish/outbox.h"
+#include "node/engine/base/runtime/runtime.h"
+#include "node/engine/sharing/delivery/delivery.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,7 +1,7 @@
 /* Full and basic nodes: who gets what, how a node's level becomes known, and what its upgrade makes up for. */
 #include "node/base/dir.h"
-#include "node/engine/ownlog/node_levels.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/ownlog/node_levels.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "tests/world/helpers/members.h"
 #include "tests/world/helpers/police.h"
 #include "tests/world/helpers/talking.h"

@@ -1,4 +1,4 @@
-/* The judge of what leaves, for files and notifications (node/engine/publish/stricter.h). test_sending.c has
+/* The judge of what leaves, for files and notifications (node/engine/sharing/publish/stricter.h). test_sending.c has
    objects and messages. */
 #include "node/formats/file_text.h"
 #include "tests/world/helpers/talking.h"

@@ -1,6 +1,6 @@
 /* Many small publications: a node paces itself, merges them in its outbox, and answers as if they were stored already. */
-#include "node/engine/publish/outbox.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/publish/outbox.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "tests/world/parts.h"
 
 #include <setjmp.h>

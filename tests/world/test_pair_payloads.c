@@ -1,10 +1,10 @@
 /* ML-KEM ciphertexts in payloads that expire (PROTOCOL.md 5.15): who gets them, and what a reader does when one is late or lost. */
 #include "tests/world/parts.h"
 
-#include "node/engine/ownlog/pair_texts.h"
-#include "node/engine/ownlog/pairs.h"
-#include "node/engine/policy/sealing.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/ownlog/pair_texts.h"
+#include "node/engine/base/ownlog/pairs.h"
+#include "node/engine/base/policy/sealing.h"
+#include "node/engine/base/runtime/runtime.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

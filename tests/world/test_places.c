@@ -1,9 +1,9 @@
 /* The limits on groups and agreements: what is over takes no place, and a refusal is known on both sides until it is mended. */
-#include "node/engine/policy/groups.h"
-#include "node/engine/policy/agreements.h"
-#include "node/engine/policy/places.h"
-#include "node/engine/runtime/rows.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/policy/groups.h"
+#include "node/engine/base/policy/agreements.h"
+#include "node/engine/base/policy/places.h"
+#include "node/engine/base/runtime/rows.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "tests/world/parts.h"
 
 #include <setjmp.h>

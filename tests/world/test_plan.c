@@ -1,11 +1,11 @@
 /* A walk with a plan gives the same objects as a plain one, for every reader: before the index is made, with it, and after a recall
    has taken parts of it away. Objects and questions are drawn from a seed. */
-#include "node/engine/blocking/sight.h"
-#include "node/engine/cases/case_keys.h"
-#include "node/engine/query/plan.h"
-#include "node/engine/query/query.h"
-#include "node/engine/query/words.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/holdings/blocking/sight.h"
+#include "node/engine/holdings/own_records/case_keys.h"
+#include "node/engine/serving/query/plan.h"
+#include "node/engine/serving/query/query.h"
+#include "node/engine/serving/query/words.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "node/formats/values/within.h"
 #include "tests/world/parts.h"
 

@@ -3,9 +3,9 @@
 
 #include "crypto/keyfile.h"
 #include "crypto/secret.h"
-#include "node/engine/runtime/runtime.h"
-#include "node/engine/ownlog/prekeys.h"
-#include "node/engine/ownlog/epochs.h"
+#include "node/engine/base/runtime/runtime.h"
+#include "node/engine/base/ownlog/prekeys.h"
+#include "node/engine/base/ownlog/epochs.h"
 #include "node/store/keys.h"
 
 #include <setjmp.h>

@@ -1,9 +1,9 @@
 /* Pre-shared keys: sealing uses the key for nodes that have it, and nothing is lost while only one side has it or the keys
    differ. */
-#include "node/engine/ownlog/preshared.h"
+#include "node/engine/base/ownlog/preshared.h"
 #include "tests/world/parts.h"
 
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/runtime/runtime.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

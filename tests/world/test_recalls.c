@@ -1,7 +1,7 @@
 /* A recalled object is removed everywhere, and its author can see where. */
 #include "tests/world/parts.h"
 
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/runtime/runtime.h"
 
 #include <math.h>
 #include <setjmp.h>

@@ -1,7 +1,7 @@
 /* `comity reload` does for a changed policy all that a restart does, and a bad file changes nothing. */
 #include "node/base/dir.h"
-#include "node/engine/blocking/neverblock.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/holdings/blocking/neverblock.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "tests/world/parts.h"
 
 #include <setjmp.h>

@@ -9,7 +9,7 @@
 #include <stdlib.h>
 
 #define COUNT(array) (sizeof(array) / sizeof *(array))
-#define CATALOGUE    "node/web/console/languages/en.json"
+#define CATALOGUE    "node/languages/en.json"
 
 static struct row {
     const char *name;

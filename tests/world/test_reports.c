@@ -1,5 +1,5 @@
 /* What a node reports of a reader stays true when the object changes, when the reader erases it, and after a long absence. */
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "tests/world/parts.h"
 #include "tests/world/helpers/restoring.h"
 

@@ -1,8 +1,8 @@
 /* What a followed group's additions and removals do at a member: to its open publications, its blocking exports and its matters. */
 #include "node/control/items_body.h"
 #include "node/control/requests_publish.h"
-#include "node/engine/policy/groups.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/policy/groups.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "tests/world/helpers/askers.h"
 #include "tests/world/helpers/members.h"
 #include "tests/world/parts.h"

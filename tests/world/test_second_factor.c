@@ -1,9 +1,9 @@
 /* One-time codes at an agency with two nodes: enrolment, login, no second use, links and resets. */
 #include "node/base/dir.h"
-#include "node/control/requests_console.h"
+#include "node/control/requests_users.h"
 #include "node/control/requests_login.h"
-#include "node/engine/policy/accounts.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/policy/accounts.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "node/sso/rules/sso_file.h"
 #include "tests/world/helpers/askers.h"
 #include "tests/world/parts.h"

@@ -1,5 +1,5 @@
 /* An author's recall ends a share at its reader, in every exit, without help from the agency in between. */
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "node/store/keys.h"
 #include "tests/world/helpers/blockers.h"
 #include "tests/world/parts.h"

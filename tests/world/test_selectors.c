@@ -1,6 +1,6 @@
 /* Flags, filters and every door share one reading: a new selector that cannot match is refused, and a kept one goes on. */
 #include "node/control/requests_objects.h"
-#include "node/engine/runtime/principal.h"
+#include "node/engine/base/runtime/principal.h"
 #include "tests/world/helpers/blockers.h"
 #include "tests/world/world.h"
 

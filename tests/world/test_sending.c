@@ -1,4 +1,4 @@
-/* Whatever a person sends to a partner passes one check against the stored objects (node/engine/publish/stricter.h). */
+/* Whatever a person sends to a partner passes one check against the stored objects (node/engine/sharing/publish/stricter.h). */
 #include "node/control/bodies.h"
 #include "tests/world/helpers/talking.h"
 #include "tests/world/helpers/askers.h"

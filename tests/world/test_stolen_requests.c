@@ -1,8 +1,8 @@
 /* Each request that changes something declares in its row what `node revoke --stolen` does to its effect. A thief makes those
    that are UNDONE or LISTED at a node of agency a (stolen/scenes.c). Then a revokes that node, and each declaration is checked. */
 #include "node/engine/requests.h"
-#include "node/engine/runtime/runtime.h"
-#include "node/engine/siblings/decisions.h"
+#include "node/engine/base/runtime/runtime.h"
+#include "node/engine/sharing/siblings/decisions.h"
 #include "tests/world/helpers/police.h"
 #include "tests/world/parts.h"
 #include "tests/world/stolen/scenes.h"
@@ -72,7 +72,7 @@ static const struct scene *scene_of(const char *name) {
 
 static void test_each_declaration_has_its_scene(void **state) {
     (void)state;
-    for (const struct request *request = requests; request->type != 0; request++) {
+    for (const struct request *request = requests_all(); request->type != 0; request++) {
         const struct scene *scene = scene_of(request->name);
         const uint64_t shown = !scene ? 0 : scene->listed ? REQUEST_THEFT_LISTED : REQUEST_THEFT_UNDONE;
         if ((request->flags & REQUEST_THEFT & ~(uint64_t)REQUEST_THEFT_HARMLESS) != shown)
@@ -85,7 +85,7 @@ static void test_each_declaration_has_its_scene(void **state) {
 
 static void test_nothing_that_gives_authority_is_only_listed(void **state) {
     (void)state;
-    for (const struct request *request = requests; request->type != 0; request++)
+    for (const struct request *request = requests_all(); request->type != 0; request++)
         if ((request->flags & (REQUEST_WIDENS | REQUEST_SIGNS)) && (request->flags & REQUEST_THEFT_LISTED) &&
             !is_in(CHANGES_OF_RECORDS, request->name))
             fail_msg("'%s' gives lasting authority, so `node revoke --stolen` has to undo it", request->name);
@@ -136,7 +136,7 @@ static void scene_play(const struct scene *scene, const uint8_t *thief_id) {
     buf_clear(&made);
     if (!steps_take(scene, scene->theft)) return;
     buf_put_u8(&made, 0);
-    for (const struct request *request = requests; request->type != 0; request++) {
+    for (const struct request *request = requests_all(); request->type != 0; request++) {
         char name[80];
         snprintf(name, sizeof name, ",%s,", request->name);
         if (is_in(scene->requests, request->name) && !strstr((const char *)made.data, name))

@@ -1,6 +1,6 @@
 /* Private tags: who sees them, how they reach the agency's other nodes, and how they end. */
-#include "node/engine/cases/tags.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/holdings/own_records/tags.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "tests/world/helpers/askers.h"
 #include "tests/world/helpers/police.h"
 #include "tests/world/parts.h"

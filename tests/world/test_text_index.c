@@ -1,11 +1,11 @@
 /* In a store with a complete stretch, scans for names, values and types pass over most objects and find the same. */
 #include "node/client/link.h"
 #include "node/control/requests_objects.h"
-#include "node/engine/ledger/ledger_scan.h"
-#include "node/engine/ledger/text_draft.h"
-#include "node/engine/objects/value_labels.h"
-#include "node/engine/objects/versions.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/ledger/ledger_scan.h"
+#include "node/engine/base/ledger/text_draft.h"
+#include "node/engine/holdings/objects/value_labels.h"
+#include "node/engine/holdings/objects/versions.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "tests/world/parts.h"
 
 #include <setjmp.h>

@@ -1,8 +1,8 @@
 /* Copies end with their source: after an erasure or a recall, no node of either agency has the text in a page or row. */
 #include "tests/world/parts.h"
 
-#include "node/engine/runtime/runtime.h"
-#include "node/engine/exchange/traces.h"
+#include "node/engine/base/runtime/runtime.h"
+#include "node/engine/sharing/exchange/traces.h"
 #include "node/store/keys.h"
 
 #include <setjmp.h>

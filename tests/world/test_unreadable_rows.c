@@ -1,8 +1,8 @@
 /* No debt, hold, recall or reader vanishes because a row of the store is unreadable: the node waits, refuses or halts, and
    finishes its work once the row can be read. This program stands in front of RocksDB's reads, and fails those of one kind of row
    at one node. */
-#include "node/engine/runtime/rows.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/runtime/rows.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "tests/world/helpers/restoring.h"
 #include "tests/world/parts.h"
 

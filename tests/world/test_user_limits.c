@@ -1,8 +1,8 @@
 /* No request of a console user stops the engine, or keeps a connection of the web process waiting until that process gives up. */
 #include "node/control/bodies.h"
-#include "node/control/readers/request_json.h"
+#include "node/web/request_json.h"
 #include "node/engine/requests.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "node/engine/server.h"
 #include "tests/world/helpers/askers.h"
 #include "tests/world/parts.h"
@@ -52,7 +52,7 @@ static void test_longest_texts(void **state) {
     size_t tried = 0, too_long = 0;
     (void)state;
     struct world *world = world_with(&anna, 1);
-    for (const struct request *request = requests; request->type != 0; request++) {
+    for (const struct request *request = requests_all(); request->type != 0; request++) {
         if (!(request->roles & BY_USERS) || !request->table) continue;
         for (size_t i = request->verb ? 1 : 0; i < request->table()->count; i++) {
             const struct schema_field *field = &request->table()->fields[i];

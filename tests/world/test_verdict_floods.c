@@ -1,8 +1,8 @@
 /* No number of objects that a partner publishes hides a report or a benign verdict. Agency a reads; b and c are its partners. */
 #include "node/base/moment.h"
-#include "node/engine/recall/withdrawals/tombstones.h"
-#include "node/engine/blocking/verdicts.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/holdings/recall/withdrawals/tombstones.h"
+#include "node/engine/holdings/blocking/verdicts.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "tests/world/helpers/blockers.h"
 #include "tests/world/parts.h"
 

@@ -3,9 +3,9 @@
    and d is a partner of c alone. */
 #include "node/control/answer.h"
 #include "node/control/fetch_wire.h"
-#include "node/control/requests_console.h"
+#include "node/control/requests_users.h"
 #include "node/control/verdict_told.h"
-#include "node/engine/blocking/verdicts.h"
+#include "node/engine/holdings/blocking/verdicts.h"
 #include "tests/world/helpers/blockers.h"
 #include "node/base/dir.h"
 

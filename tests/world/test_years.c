@@ -2,7 +2,7 @@
    operation with them. a's agreement with b runs out, and a's node is lost and restored. Every week each node blocks what it
    should, and has no matter but a warning, or what a warning has announced. */
 #include "node/base/dir.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "tests/world/helpers/fetching.h"
 #include "tests/world/parts.h"
 

@@ -333,8 +333,15 @@ static const struct command_option options[] = {
     {0},
 };
 
+static const struct example examples[] = {
+    {"At the client, make a key; the command prints the public half", "client keygen soc.key"},
+    {"Admit the client with that key", "client add soc 'KEY' --tlp-max amber --until 365d"},
+    {},
+};
+
 const struct command cmd_client = {
     .name = "client",
+    .examples = examples,
     .forms = forms,
     .summary = "add, change and remove the clients of the live feed (ZeroMQ)",
     .details =

@@ -102,8 +102,14 @@ static const struct command_option options[] = {
     {0},
 };
 
+static const struct example examples[] = {
+    {"Show who admitted each token, client, user and partner", "grant list"},
+    {},
+};
+
 const struct command cmd_grant = {
     .name = "grant",
+    .examples = examples,
     .forms = forms,
     .summary = "show who admitted each token, client, user and partner; decide about what a stolen node admitted",
     .details = "list        shows each change that widened access or the policy, with its node and principal. Grants from before\n"

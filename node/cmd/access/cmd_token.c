@@ -14,7 +14,7 @@
 #include "node/cmd/cli/setup.h"
 #include "node/cmd/cli/stopped_change.h"
 #include "node/cmd/cli/terminal.h"
-#include "node/control/requests_constituents.h"
+#include "node/formats/affected/constituent.h"
 #include "node/control/requests_login.h"
 #include "node/formats/affected/constituent.h"
 #include "node/formats/json/document.h"
@@ -130,19 +130,14 @@ static void token_say(const struct invocation *invocation, const struct config *
     buf_free(&address);
 }
 
-static void id_take(void *id, struct bytes row) { *(uint64_t *)id = constituent_id_read(document_string(row, "id")); }
-
 /* The request names the constituent's id, and the node binds the token to it. */
 static enum outcome constituent_take(const struct invocation *invocation, struct token *token,
                                      char about[static 1 + CONSTITUENT_ID_BYTES]) {
-    const struct ask_constituents ask = {.name = asked_text(command_value(invocation, "constituent"))};
-    struct buf document = {0};
+    const struct ask_named ask = {asked_text("constituent"), asked_text(command_value(invocation, "constituent"))};
     uint64_t id = 0;
     if (command_has(invocation, "about") || ask.name.size == 0)
         return command_usage(invocation, "--constituent takes a name of `comity constituent list`, and no --about");
-    const enum outcome outcome = client_fetch(invocation, QUESTION_OF(CONSTITUENT, ask_constituents, &ask), &document);
-    (void)document_each(bytes_of_buf(&document), "constituents", id_take, &id);
-    buf_free(&document);
+    const enum outcome outcome = client_once(invocation, QUESTION_OF(TOKEN, ask_named, &ask), &id, 1);
     about[0] = '@';
     constituent_id_text(about + 1, id);
     token->about = bytes_of_text(about);
@@ -443,8 +438,19 @@ static const struct command_option options[] = {
     {0},
 };
 
+static const struct example examples[] = {
+    {"Let a tool read up to TLP:AMBER for a year", "token add soc --tlp-max amber --until 365d"},
+    {"Let a script use the API", "token add soar --may query,share --publish-to '*'"},
+    {"Give it TAXII pages without definitions", "token change soc --definitions no"},
+    {"Let it read less; the tool keeps its token", "token change soc --tlp-max green"},
+    {"End its access", "token remove soc"},
+    {"Print what to paste into Wazuh", "token add wazuh --for wazuh --sightings"},
+    {},
+};
+
 const struct command cmd_token = {
     .name = "token",
+    .examples = examples,
     .forms = forms,
     .summary = "create, change and revoke the tokens that give tools access to the web process",
     .details =

@@ -8,7 +8,7 @@
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/print.h"
 #include "node/cmd/cli/setup.h"
-#include "node/control/requests_console.h"
+#include "node/control/requests_users.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
 
@@ -151,8 +151,16 @@ static const struct command_option options[] = {
     {0},
 };
 
+static const struct example examples[] = {
+    {"Give an analyst access to the console", "user add analyst1 --role analyst --tlp-max amber"},
+    {"Replace the passphrase and one-time codes of a user whose telephone is lost", "user reset analyst1"},
+    {"List the users", "user list"},
+    {},
+};
+
 const struct command cmd_user = {
     .name = "user",
+    .examples = examples,
     .forms = forms,
     .summary = "create, list and remove the accounts of people who use the console in a browser",
     .details =

@@ -4,8 +4,8 @@
 #include "node/base/moment.h"
 #include "node/cmd/agency/backup_origin.h"
 #include "node/cmd/cli/setup.h"
-#include "node/engine/backups/backup.h"
-#include "node/engine/backups/own_files.h"
+#include "node/engine/operation/backups/backup.h"
+#include "node/engine/operation/backups/own_files.h"
 #include "node/store/store.h"
 
 #include <dirent.h>

@@ -1,6 +1,6 @@
 /* comity backup: a whole copy of this node, while it runs or stands still. */
 #include "crypto/secret.h"
-#include "node/engine/backups/backup.h"
+#include "node/engine/operation/backups/backup.h"
 #include "node/cmd/cli/client.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/backup/copy_list.h"
@@ -253,8 +253,14 @@ static const struct command_form forms[] = {
     {0},
 };
 
+static const struct example examples[] = {
+    {"Copy the running node into a new folder", "backup ./backup-monday"},
+    {},
+};
+
 const struct command cmd_backup = {
     .name = "backup",
+    .examples = examples,
     .forms = forms,
     .summary = "copy this node to a new folder, or use and test the backup folder that it writes itself",
     .details =

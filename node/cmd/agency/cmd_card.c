@@ -85,8 +85,16 @@ static const struct command_form forms[] = {
     {0},
 };
 
+static const struct example examples[] = {
+    {"Write this agency's card, for a partner to trust", "card > cert.example.card"},
+    {"Show this agency's own fingerprint", "card show"},
+    {"Show whose card a file is", "card show police.example.card"},
+    {},
+};
+
 const struct command cmd_card = {
     .name = "card",
+    .examples = examples,
     .forms = forms,
     .summary = "write this agency's card to standard output, or show the contents of a card",
     .details =

@@ -286,8 +286,16 @@ static const struct command_option options[] = {
     {0},
 };
 
+static const struct example examples[] = {
+    {"Create an agency and its first node, which partners can dial",
+     "init --agency cert.example --listen tcp://0.0.0.0:7447 --advertise tcp://node.cert.example:7447 --passphrase-file "
+     "passphrase.txt"},
+    {},
+};
+
 const struct command cmd_init = {
     .name = "init",
+    .examples = examples,
     .forms = ONE_FORM("", "--agency NAME [--listen tcp://HOST:PORT] [--advertise tcp://HOST:PORT] [--web HOST:PORT] [--live "
                           "HOST:PORT] [--passphrase-file FILE | --no-passphrase]"),
     .summary = "create a new agency and its first node in an empty directory",

@@ -379,8 +379,15 @@ static const struct command_option options[] = {
     {0},
 };
 
+static const struct example examples[] = {
+    {"List this agency's nodes", "node list"},
+    {"Renew this node's certificate", "node renew"},
+    {},
+};
+
 const struct command cmd_node = {
     .name = "node",
+    .examples = examples,
     .forms = forms,
     .summary = "list, renew, revoke and add this agency's nodes; check this node's clock, change its passphrase",
     .details =

@@ -24,8 +24,14 @@ static const struct command_option options[] = {
     {0},
 };
 
+static const struct example examples[] = {
+    {"Make a node from a backup, in an empty directory", "restore backup-monday --dir restored --key root.key"},
+    {},
+};
+
 const struct command cmd_restore = {
     .name = "restore",
+    .examples = examples,
     .forms = ONE_FORM("PATH", "[--card FILE] [--key FILE | --request FILE] [--owner USER] [--listen ...] [--offline] [--damaged]"),
     .summary = "create a node from the backup in PATH, in an empty directory, with a new key",
     .details =

@@ -173,8 +173,15 @@ static const struct command_option options[] = {
     {0},
 };
 
+static const struct example examples[] = {
+    {"Show the root keys, and how many must sign", "root show"},
+    {"Seal the root keys under a recovery phrase", "root seal"},
+    {},
+};
+
 const struct command cmd_root = {
     .name = "root",
+    .examples = examples,
     .forms = forms,
     .summary = "manage the agency's root keys: seal and rotate them, sign requests, apply signed requests",
     .details =

@@ -10,7 +10,7 @@
 #include "node/cmd/cli/human.h"
 #include "node/cmd/cli/setup.h"
 #include "node/identity/root_file.h"
-#include "node/engine/repair/rebuild.h"
+#include "node/engine/operation/repair/rebuild.h"
 #include "node/formats/json/document_map.h"
 
 #include <errno.h>

@@ -8,8 +8,8 @@
 #include "node/cmd/cli/setup.h"
 #include "node/identity/node_signing.h"
 #include "node/store/store.h"
-#include "node/engine/policy/completeness.h"
-#include "node/engine/runtime/rows.h"
+#include "node/engine/base/policy/completeness.h"
+#include "node/engine/base/runtime/rows.h"
 
 #include <inttypes.h>
 #include <string.h>

@@ -3,7 +3,7 @@
 #include "node/base/dir.h"
 #include "node/base/moment.h"
 #include "node/identity/root_file.h"
-#include "node/engine/policy/policy_file.h"
+#include "node/engine/base/policy/policy_file.h"
 
 #include <errno.h>
 #include <stdio.h>

@@ -1,5 +1,5 @@
-/* agency_nodes: a query to all nodes of this agency, which the running node forwards (node/engine/nodes/questions.h). The result
-   lists which nodes answered, and why the others did not. */
+/* agency_nodes: a query to all nodes of this agency, which the running node forwards (node/engine/law/nodes/questions.h). The
+   result lists which nodes answered, and why the others did not. */
 #ifndef NODE_AGENCY_NODES_H
 #define NODE_AGENCY_NODES_H
 

@@ -4,14 +4,11 @@
 
 #include "node/cmd/cli/command.h"
 
-extern const struct command cmd_show, cmd_fetch, cmd_who, cmd_notify, cmd_constituent, cmd_stop, cmd_webhook;
-extern const struct command cmd_related, cmd_init, cmd_card, cmd_trust, cmd_run, cmd_publish, cmd_search, cmd_get, cmd_feed,
-    cmd_status, cmd_peers, cmd_config, cmd_check_config, cmd_version, cmd_rebuild, cmd_scrub, cmd_backup, cmd_restore, cmd_verify,
-    cmd_node, cmd_root, cmd_export, cmd_recall, cmd_publication, cmd_rule, cmd_policy, cmd_why, cmd_lint, cmd_group, cmd_agreement,
-    cmd_permission, cmd_share, cmd_sighting, cmd_request, cmd_alert, cmd_comment, cmd_topic, cmd_objection, cmd_news, cmd_ledger,
-    cmd_token, cmd_subscription, cmd_client, cmd_hook, cmd_reload, cmd_neverblock, cmd_top, cmd_held, cmd_matter, cmd_invite,
-    cmd_join, cmd_introduce, cmd_decode, cmd_match, cmd_extract, cmd_evidence, cmd_user, cmd_today, cmd_observed, cmd_source,
-    cmd_grant, cmd_case, cmd_hit, cmd_correct;
-extern const struct command cmd_parcel, cmd_tag;
+extern const struct command cmd_init, cmd_run, cmd_stop, cmd_card, cmd_config, cmd_check_config, cmd_version, cmd_invite, cmd_join,
+    cmd_introduce, cmd_trust, cmd_peers, cmd_verify, cmd_publish, cmd_extract, cmd_lint, cmd_correct, cmd_recall, cmd_publication,
+    cmd_search, cmd_get, cmd_tag, cmd_related, cmd_today, cmd_source, cmd_why, cmd_group, cmd_who, cmd_agreement, cmd_request,
+    cmd_alert, cmd_permission, cmd_share, cmd_feed, cmd_export, cmd_subscription, cmd_fetch, cmd_hook, cmd_webhook, cmd_token,
+    cmd_client, cmd_neverblock, cmd_held, cmd_rule, cmd_policy, cmd_ledger, cmd_evidence, cmd_user, cmd_grant, cmd_status,
+    cmd_matter, cmd_top, cmd_reload, cmd_node, cmd_root, cmd_backup, cmd_restore, cmd_rebuild, cmd_scrub, cmd_decode;
 
 #endif

@@ -1,5 +1,5 @@
 /* command: the definition of a command, its command line parsing and its exit codes. A command's forms and options are its whole
-   grammar: parsing, usage lines, help, manual pages and completion come from them (grammar.h). main.c lists the commands. */
+   grammar: parsing, usage lines, help, manual pages and completion come from them (grammar.h). node/commands.c lists them. */
 #ifndef NODE_COMMAND_H
 #define NODE_COMMAND_H
 
@@ -59,9 +59,18 @@ struct command_form {
 /* The forms of a command that has one, without a verb: its arguments, its main options, and further fields by name. */
 #define ONE_FORM(...) ((const struct command_form[]){{NULL, __VA_ARGS__}, {0}})
 
+/* A command's help and manual page begin with its examples. tests/e2e/test_guide.py runs them in their order. A word in capitals
+   is one that the user must replace. */
+struct example {
+    const char *what; /* what it does, as a sentence without its full stop; null ends a list */
+    const char *line; /* the shell's command line, without the leading word "comity" */
+};
+
 /* A command whose forms all have verbs is a noun. Without a verb it does what `list` stands for. */
 struct command {
     const char *name;
+    const char *behind; /* of an application's: the command that it follows in `comity help --all` */
+    const struct example *examples;
     const struct command_form *forms;
     const char *summary;                  /* one line */
     const char *details;                  /* further lines of help, or null */

@@ -1,6 +1,5 @@
 #include "node/cmd/cli/command_help.h"
 
-#include "node/cmd/cli/examples.h"
 #include "node/cmd/cli/ids.h"
 #include "node/cmd/cli/grammar.h"
 
@@ -92,7 +91,7 @@ static bool example_shown(const struct page *page, const struct example *example
 
 static void examples_print(FILE *out, const struct page *page) {
     bool any = false;
-    for (const struct example *example = NULL; (example = example_next(page->command, example)) != NULL;) {
+    for (const struct example *example = page->command->examples; example && example->what; example++) {
         if (!example_shown(page, example)) continue;
         fprintf(out, "%s  # %s\n", any ? "" : "Examples:\n", example->what);
         help_shell_line(out, "comity ", example->line, 2);

@@ -8,8 +8,8 @@
 #include "node/formats/text/name_list.h"
 
 struct links_known {
-    /* the node's report on missing links (node/engine/health/missing.h); empty if the node was not asked for the report, or did not
-       answer */
+    /* the node's report on missing links (node/engine/operation/health/missing.h); empty if the node was not asked for the report,
+       or did not answer */
     struct buf document;
 };
 
@@ -28,7 +28,7 @@ enum links_state links_of(const struct links_known *links, struct bytes agency, 
 /* Waits, for some seconds at most, while the node is dialling this agency for the first time. */
 void links_wait(const struct invocation *invocation, const char *agency);
 
-/* The partners that are not healthy or not direct (node/engine/runtime/health.h), for people. */
+/* The partners that are not healthy or not direct (node/engine/base/runtime/health.h), for people. */
 struct links_trouble {
     struct name_list silent, unreached, indirect;
     bool direct_waits; /* something waits for one of `indirect` that needs a link */

@@ -1,6 +1,5 @@
 #include "node/cmd/cli/manual.h"
 
-#include "node/cmd/cli/examples.h"
 #include "node/cmd/cli/ids.h"
 #include "node/cmd/cli/spellings.h"
 #include "node/cmd/cli/grammar.h"
@@ -172,9 +171,9 @@ static void put_options(struct buf *out, const struct command *command) {
 /* --- the examples --- */
 
 static void put_examples(struct buf *out, const struct command *command) {
-    const struct example *first = example_next(command, NULL);
+    const struct example *first = command->examples;
     struct buf sentence = {0};
-    for (const struct example *example = first; example; example = example_next(command, example)) {
+    for (const struct example *example = first; example && example->what; example++) {
         buf_put_text(out, example == first ? ".Sh EXAMPLES\n" : ".Pp\n");
         buf_clear(&sentence);
         buf_put_format(&sentence, "%s:", example->what);

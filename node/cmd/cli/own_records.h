@@ -1,10 +1,10 @@
-/* own_records: asks the node for the agency's own records (node/engine/cases/cases.h), for the commands that show or export
-   them. */
+/* own_records: asks the node for the agency's own records (node/engine/holdings/own_records/cases.h), for the commands that show or
+   export them. */
 #ifndef NODE_OWN_RECORDS_H
 #define NODE_OWN_RECORDS_H
 
 #include "node/cmd/cli/client.h"
-#include "node/control/requests_cases.h"
+#include "node/control/requests_records.h"
 
 /* The item is decoded from told->encoded. Both are valid during the call only. */
 typedef enum err own_record_visit(void *context, const struct told_own_record *told, const struct item *item);

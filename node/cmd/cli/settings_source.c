@@ -2,7 +2,7 @@
 
 #include "node/base/dir.h"
 #include "node/cmd/cli/setup.h"
-#include "node/engine/policy/policy_file.h"
+#include "node/engine/base/policy/policy_file.h"
 #include "node/hook/settings/hook_file.h"
 #include "node/neverblock/collect.h"
 #include "node/sso/rules/sso_file.h"

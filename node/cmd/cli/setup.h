@@ -6,7 +6,7 @@
 #include "node/cmd/cli/command.h"
 #include "node/config/config.h"
 #include "node/identity/passphrase.h"
-#include "node/engine/policy/policy_file.h"
+#include "node/engine/base/policy/policy_file.h"
 #include "node/identity/trust_files.h"
 
 /* Says that the directory holds no node, and where the service's one is if it is another user's; returns `outcome`. */

@@ -1,4 +1,4 @@
-/* wholes: the option --whole, with which a command acts on a report and its parts (node/engine/exchange/whole.h). */
+/* wholes: the option --whole, with which a command acts on a report and its parts (node/engine/sharing/exchange/whole.h). */
 #ifndef NODE_WHOLES_H
 #define NODE_WHOLES_H
 

@@ -256,8 +256,15 @@ static const struct command_option options[] = {
     {0},
 };
 
+static const struct example examples[] = {
+    {"Keep a public list current for this agency", "fetch add drop https://lists.example/drop.txt --no-wait"},
+    {"Show each list's age and last error", "fetch list"},
+    {},
+};
+
 const struct command cmd_fetch = {
     .name = "fetch",
+    .examples = examples,
     .forms = forms,
     .summary = "have the node get a list from a web server, and keep it current",
     .details =

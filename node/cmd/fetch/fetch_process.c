@@ -1,8 +1,9 @@
-/* The fetch process does one job of the engine (node/engine/tools/fetcher.h), in two halves. A child with the network, the
+/* The fetch process does one job of the engine (node/engine/serving/tools/fetcher.h), in two halves. A child with the network, the
    credentials and no connection to the node gathers the input in memory. Then this process gives up the network and the files, and
    runs `comity publish` on that input, over a connection on which the engine accepts only the next edition of this list.
    A report about affected hosts goes to `comity notify` in the same way, and a never-block list into a file for the engine. */
 #define _GNU_SOURCE /* memfd_create */
+#include "node/base/apps.h"
 #include "node/base/texts.h"
 #include "node/base/dir.h"
 #include "node/base/fields.h"
@@ -10,7 +11,7 @@
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/publish/edition.h"
 #include "node/cmd/publish/source.h"
-#include "node/control/requests_notify.h"
+#include "node/formats/affected/finding_fate.h"
 #include "node/fetcher/gather.h"
 #include "node/fetcher/origin_url.h"
 #include "node/formats/json/jsonpick.h"
@@ -161,7 +162,9 @@ static void command_run(struct fetching *fetching) {
     char size[48], encoding[sizeof "--encoding=" + ENCODING_NAME_BYTES];
     struct origin_url address;
     static struct buf kept = {.size_max = LAYOUT_BYTES_MAX};
-    static const struct command *const table[] = {&cmd_publish, &cmd_notify, NULL};
+    const struct command *table[] = {&cmd_publish, nullptr, nullptr};
+    EACH_APP_ENTRY (command, commands)
+        if (strcmp((*command)->name, "notify") == 0) table[1] = *command;
     static char words[FETCHER_WORDS_MAX][FETCHER_PATH_BYTES];
     const char *arguments[ARGUMENTS_MAX] = {"comity",
                                             notifies ? "notify" : "publish",

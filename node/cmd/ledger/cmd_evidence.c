@@ -292,8 +292,16 @@ static const struct command_option options[] = {
     {0},
 };
 
+static const struct example examples[] = {
+    {"Keep all objects of an operation, also later ones", "evidence hold --group nightfall --order 'court of Lyon, 12/2026'"},
+    {"Write an object with its proof, for a court", "evidence export evil.example exhibit.json"},
+    {"Keep an object, even if it is recalled", "evidence hold evil.example --order 'file 26/118'"},
+    {},
+};
+
 const struct command cmd_evidence = {
     .name = "evidence",
+    .examples = examples,
     .forms = forms,
     .summary = "keep objects for a court, and export them with their authors' signatures",
     .details =

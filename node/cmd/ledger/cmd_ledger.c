@@ -5,7 +5,7 @@
 #include "node/cmd/cli/agency_nodes.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/consent.h"
-#include "node/engine/ledger/ledger_check.h"
+#include "node/engine/base/ledger/ledger_check.h"
 #include "node/formats/json/document.h"
 #include "node/base/log.h"
 #include "node/base/moment.h"
@@ -213,8 +213,15 @@ static const struct command_form forms[] = {
     {0},
 };
 
+static const struct example examples[] = {
+    {"List the objects that one agency has received", "ledger show --objects --to police.example --since 2026-01-31"},
+    {"Write a file for an auditor", "ledger export audit.jsonl"},
+    {},
+};
+
 const struct command cmd_ledger = {
     .name = "ledger",
+    .examples = examples,
     .forms = forms,
     .summary = "show, verify and export the record of disclosures, received objects, queries and actions",
     .details =

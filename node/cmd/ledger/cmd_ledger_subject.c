@@ -1,9 +1,9 @@
 /* comity ledger subject, erase: what is held and was disclosed about a value, and its removal. */
 #include "node/base/texts.h"
 #include "node/cmd/ledger/cmd_ledger.h"
-#include "node/engine/ledger/person_data.h"
-#include "node/engine/privacy/letter_words.h"
-#include "node/engine/privacy/plain_words.h"
+#include "node/engine/base/ledger/person_data.h"
+#include "node/engine/law/privacy/letter_words.h"
+#include "node/engine/law/privacy/plain_words.h"
 #include "node/formats/json/document_map.h"
 #include "node/cmd/cli/consent.h"
 #include "node/cmd/ledger/erase_outlook.h"
@@ -11,10 +11,10 @@
 #include "gossip/records/marks.h"
 #include "node/control/requests_ledger.h"
 #include "node/control/answer.h"
-#include "node/engine/cases/cases.h"
-#include "node/engine/ledger/ledger_details.h"
-#include "node/engine/ledger/ledger_scan.h"
-#include "node/engine/runtime/records.h"
+#include "node/engine/holdings/own_records/cases.h"
+#include "node/engine/base/ledger/ledger_details.h"
+#include "node/engine/base/ledger/ledger_scan.h"
+#include "node/engine/base/runtime/records.h"
 #include "node/base/moment.h"
 #include "node/base/clock.h"
 #include "node/base/log.h"
@@ -22,7 +22,7 @@
 #include "node/formats/stix/title.h"
 #include "node/cmd/cli/private_file.h"
 #include "node/control/requests_sharing.h"
-#include "node/engine/privacy/letter.h"
+#include "node/engine/law/privacy/letter.h"
 
 #include <ctype.h>
 #include <inttypes.h>

@@ -6,8 +6,8 @@
 #include "node/cmd/cli/print.h"
 #include "node/cmd/ledger/cmd_ledger.h"
 #include "node/control/requests_guards.h"
-#include "node/engine/ledger/ledger.h"
-#include "node/engine/ledger/ledger_details.h"
+#include "node/engine/base/ledger/ledger.h"
+#include "node/engine/base/ledger/ledger_details.h"
 #include "node/formats/json/document_map.h"
 
 #include <stdio.h>

@@ -3,7 +3,7 @@
 
 #include "node/formats/json/document.h"
 #include "node/base/moment.h"
-#include "node/engine/ledger/ledger_details.h"
+#include "node/engine/base/ledger/ledger_details.h"
 #include "node/cmd/cli/terminal.h"
 
 #include <inttypes.h>

@@ -3,7 +3,7 @@
 #define NODE_LEDGER_ROW_H
 
 #include "node/cmd/ledger/ledger_source.h"
-#include "node/engine/ledger/ledger_export.h"
+#include "node/engine/base/ledger/ledger_export.h"
 #include "node/formats/json/json_out.h"
 
 /* Of all pinned agencies and of this one; what cannot be read is shown by its id. */

@@ -1,12 +1,12 @@
 #include "node/cmd/ledger/ledger_source.h"
-#include "node/engine/ledger/ledger_check.h"
+#include "node/engine/base/ledger/ledger_check.h"
 
 #include "crypto/secret.h"
 #include "gossip/records/entry.h"
 #include "node/control/requests_ledger.h"
 #include "node/base/clock.h"
 #include "node/base/dir.h"
-#include "node/engine/ledger/ledger.h"
+#include "node/engine/base/ledger/ledger.h"
 #include "node/cmd/cli/setup.h"
 
 #include <string.h>

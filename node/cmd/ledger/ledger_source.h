@@ -6,7 +6,7 @@
 #include "node/control/requests_ledger.h"
 #include "node/identity/trust_files.h"
 #include "node/store/store.h"
-#include "node/engine/ledger/ledger_told.h"
+#include "node/engine/base/ledger/ledger_told.h"
 
 struct ledger_source {
     const struct invocation *invocation;

@@ -2,8 +2,8 @@
 
 #include "node/client/lacking.h"
 #include "node/control/requests_privacy.h"
-#include "node/engine/ledger/ledger_told.h"
-#include "node/engine/privacy/letter_words.h"
+#include "node/engine/base/ledger/ledger_told.h"
+#include "node/engine/law/privacy/letter_words.h"
 #include "node/formats/json/document.h"
 
 #include <stdio.h>

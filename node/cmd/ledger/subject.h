@@ -1,11 +1,11 @@
-/* subject: what the engine's search (node/engine/privacy/privacy_find.h) has found about a value or a person, for
+/* subject: what the engine's search (node/engine/law/privacy/privacy_find.h) has found about a value or a person, for
    `comity ledger subject` and `erase`. */
 #ifndef NODE_SUBJECT_H
 #define NODE_SUBJECT_H
 
 #include "node/cmd/cli/agency_nodes.h"
 #include "node/cmd/ledger/ledger_row.h"
-#include "node/engine/privacy/findings.h"
+#include "node/engine/law/privacy/findings.h"
 
 enum subject_how {
     SUBJECT_HERE = 1,          /* the agency's other nodes are not asked */

@@ -108,8 +108,14 @@ static enum outcome run(const struct invocation *invocation) {
 static const struct command_option options[] = {{"config", "PATH", "check the comity.yaml that `run --config PATH` would take"},
                                                 {0}};
 
+static const struct example examples[] = {
+    {"Check the node's settings before a restart", "check-config"},
+    {},
+};
+
 const struct command cmd_check_config = {
     .name = "check-config",
+    .examples = examples,
     .forms = ONE_FORM("", "[--config PATH]"),
     .summary = "check DIR/comity.yaml and report its errors",
     .details = "With --config or $COMITY_CONFIG, or if the node was last started with one, the original is checked, not its copy.",

@@ -85,8 +85,14 @@ static const struct command_option options[] = {
     {0},
 };
 
+static const struct example examples[] = {
+    {"Show the contents of a card, a key file or a message", "decode police.example.card"},
+    {},
+};
+
 const struct command cmd_decode = {
     .name = "decode",
+    .examples = examples,
     .forms = ONE_FORM("FILE", "[--as KIND]"),
     .summary = "show the fields of a card, a log entry or a protocol message, and the first invalid field",
     .details =

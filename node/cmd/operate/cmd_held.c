@@ -207,8 +207,14 @@ static const struct command_option options_known[] = {
     {0},
 };
 
+static const struct example held_examples[] = {
+    {"List the objects that wait for a decision before they are blocked", "held list"},
+    {},
+};
+
 const struct command cmd_held = {
     .name = "held",
+    .examples = held_examples,
     .forms = forms,
     .summary = "list the objects in quarantine, and release or refuse them",
     .details =

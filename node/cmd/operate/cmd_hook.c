@@ -272,8 +272,14 @@ static const struct command_form forms[] = {
     {"run", "NAME", "", run_now}, {"reload", "", "", reload}, {0},
 };
 
+static const struct example examples[] = {
+    {"Check a file of hooks before the node uses it", "hook check hooks.yaml"},
+    {},
+};
+
 const struct command cmd_hook = {
     .name = "hook",
+    .examples = examples,
     .forms = forms,
     .summary = "manage hooks, which call programs and write files when objects arrive or are withdrawn",
     .details =

@@ -5,7 +5,7 @@
 #include "node/cmd/cli/dealing.h"
 #include "node/cmd/cli/matter_list.h"
 #include "node/cmd/cli/print.h"
-#include "node/engine/matters/acknowledgements.h"
+#include "node/engine/serving/matters/acknowledgements.h"
 #include "node/formats/json/document.h"
 #include "node/formats/json/document_map.h"
 #include "node/control/requests_ledger.h"
@@ -159,8 +159,15 @@ static const struct command_option options[] = {
     {0},
 };
 
+static const struct example examples[] = {
+    {"List what needs a person", "matter list"},
+    {"Tell colleagues that you look after a matter", "matter acknowledge request-3 --note 'I answer it today'"},
+    {},
+};
+
 const struct command cmd_matter = {
     .name = "matter",
+    .examples = examples,
     .forms = forms,
     .summary = "list the open matters that need a person at this agency: requests, decisions, signatures, alarms",
     .details =

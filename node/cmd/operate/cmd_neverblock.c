@@ -169,8 +169,16 @@ static const struct command_form forms[] = {
 
 static const struct command_option options[] = {{"note", "TEXT", "why; it stands beside the value as a comment", "add"}, {0}};
 
+static const struct example examples[] = {
+    {"Never block the agency's own mail server and network", "never-block add mail.cert.example 192.0.2.128/26 --note 'our own'"},
+    {"Take an entry out again", "never-block remove mail.cert.example"},
+    {"List what no export may block", "never-block list"},
+    {},
+};
+
 const struct command cmd_neverblock = {
     .name = "never-block",
+    .examples = examples,
     .forms = forms,
     .summary = "manage the allowlist: names and addresses that no firewall, resolver or sensor gets",
     .details =

@@ -6,9 +6,9 @@
 #include "node/client/link.h"
 #include "node/control/requests_node.h"
 #include "node/formats/json/document.h"
-#include "node/engine/inquiries/police_hidden.h"
-#include "node/engine/policy/hit_terms.h"
-#include "node/engine/policy/policy_file.h"
+#include "node/engine/sharing/inquiries/police_hidden.h"
+#include "node/engine/base/policy/hit_terms.h"
+#include "node/engine/base/policy/policy_file.h"
 #include "node/formats/yaml/yaml_table.h"
 #include "node/cmd/cli/settings_source.h"
 #include "node/cmd/cli/setup.h"
@@ -174,8 +174,15 @@ static const struct command_form forms[] = {
     {0},
 };
 
+static const struct example examples[] = {
+    {"Show the policy in force", "policy show"},
+    {"Check the policy file after a change", "policy check"},
+    {},
+};
+
 const struct command cmd_policy = {
     .name = "policy",
+    .examples = examples,
     .forms = forms,
     .summary = "show a node's policy, with its defaults; check a policy file and report its errors",
     .details = "DIR/policy.yaml defines who may receive which data; without the file the defaults apply. A node reads the file\n"

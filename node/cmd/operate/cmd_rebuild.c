@@ -3,7 +3,7 @@
 #include "node/cmd/cli/cmd.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
-#include "node/engine/repair/rebuild.h"
+#include "node/engine/operation/repair/rebuild.h"
 #include "node/cmd/cli/setup.h"
 
 #include <inttypes.h>
@@ -107,8 +107,14 @@ static const struct command_option options[] = {
     {0},
 };
 
+static const struct example examples[] = {
+    {"Make the index again and repair damage, while the node is stopped", "rebuild"},
+    {},
+};
+
 const struct command cmd_rebuild = {
     .name = "rebuild",
+    .examples = examples,
     .forms = ONE_FORM("", "[--accept-loss] [--passphrase-file FILE]"),
     .summary = "check the store, rebuild its indexes and repair damage; the node must be stopped",
     .details =

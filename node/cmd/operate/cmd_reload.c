@@ -6,8 +6,8 @@
 #include "node/cmd/cli/setup.h"
 #include "node/cmd/operate/neverblock_make.h"
 #include "node/control/requests_processes.h"
-#include "node/engine/policy/hit_terms.h"
-#include "node/engine/policy/policy_file.h"
+#include "node/engine/base/policy/hit_terms.h"
+#include "node/engine/base/policy/policy_file.h"
 #include "node/process/proc_reload.h"
 
 #include <stdlib.h>
@@ -73,8 +73,14 @@ static enum outcome run(const struct invocation *invocation) {
     return outcome == OUTCOME_SUCCESS ? outcome : command_fail(invocation, outcome, "the previous allowlist stays in force");
 }
 
+static const struct example examples[] = {
+    {"Put a changed policy and changed hooks in force", "reload"},
+    {},
+};
+
 const struct command cmd_reload = {
     .name = "reload",
+    .examples = examples,
     .forms = ONE_FORM("", ""),
     .summary = "put a changed policy, hooks and allowlist in force, without a restart",
     .details = "The running node reads " DIR_POLICY ", " DIR_HOOKS

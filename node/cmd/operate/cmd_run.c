@@ -1,6 +1,8 @@
 /* comity run: checks everything that can be checked before a process starts, then hands over to proc. */
 #include "crypto/secret.h"
+#include "node/base/apps.h"
 #include "node/cmd/cli/cmd.h"
+#include "node/cmd/operate/app_process.h"
 #include "node/cmd/operate/background.h"
 #include "node/cmd/operate/neverblock_make.h"
 #include "node/cmd/operate/web_renewal.h"
@@ -20,10 +22,9 @@
 #include "node/cmd/cli/setup.h"
 #include "node/cmd/agency/token_key.h"
 #include "node/sso/sso.h"
-#include "node/web/portal/portal.h"
 #include "node/web/web.h"
 #include "node/web/web_identity.h"
-#include "node/engine/runtime/settings.h"
+#include "node/engine/base/runtime/settings.h"
 
 #include <netdb.h>
 #include <stdio.h>
@@ -35,7 +36,7 @@
 
 /* The settings that proc_run borrows, one buffer for each role. The key role's buffer contains the passphrase and is guarded. */
 struct settings {
-    struct buf net, engine, key, web, portal, live, hook, sso, backup;
+    struct buf net, engine, key, web, live, hook, sso, backup, of_apps[ROLE_COUNT];
     void *key_memory;
 };
 
@@ -45,8 +46,10 @@ static void settings_free(struct settings *settings) {
     buf_free(&settings->engine);
     if (settings->web.data) secret_wipe(settings->web.data, settings->web.capacity);
     buf_free(&settings->web);
-    if (settings->portal.data) secret_wipe(settings->portal.data, settings->portal.capacity);
-    buf_free(&settings->portal);
+    for (struct buf *each = settings->of_apps; each < settings->of_apps + ROLE_COUNT; each++) {
+        if (each->data) secret_wipe(each->data, each->capacity);
+        buf_free(each);
+    }
     if (settings->live.data) secret_wipe(settings->live.data, settings->live.capacity);
     buf_free(&settings->live);
     buf_free(&settings->hook);
@@ -56,9 +59,8 @@ static void settings_free(struct settings *settings) {
     secret_free(settings->key_memory);
 }
 
-/* The net process gets literal addresses only: the first one that the name stands for. */
-static enum outcome listen_resolve(const struct invocation *invocation, const char *what, const char *listen,
-                                   char out[static ENDPOINT_BYTES_MAX]) {
+enum outcome listen_resolve(const struct invocation *invocation, const char *what, const char *listen,
+                            char out[static ENDPOINT_BYTES_MAX]) {
     char host[ENDPOINT_HOST_MAX], address[NI_MAXHOST];
     struct addrinfo wanted = {.ai_socktype = SOCK_STREAM, .ai_flags = AI_PASSIVE | AI_ADDRCONFIG}, *found = NULL;
     uint16_t port;
@@ -119,28 +121,6 @@ static enum outcome web_settings_make(const struct invocation *invocation, const
     buf_free(&key);
     buf_free(&certificate);
     buf_free(&client_ca);
-    return outcome;
-}
-
-/* Nothing until the configuration has both addresses of the constituents' page. */
-static enum outcome portal_settings_make(const struct invocation *invocation, const struct config *config, enum log_level level,
-                                         struct buf *out) {
-    struct web_settings portal = {.log_level = level};
-    struct buf certificate = {0}, key = {0};
-    char text[CONFIG_TEXT_MAX + 8], problem[WEB_IDENTITY_PROBLEM_MAX];
-    if (!config->portal_listen[0] || !config->portal_url[0]) return OUTCOME_SUCCESS;
-    snprintf(text, sizeof text, "tcp://%s", config->portal_listen);
-    enum outcome outcome = listen_resolve(invocation, "constituents.listen", text, portal.listen);
-    if (outcome == OUTCOME_SUCCESS && portal_identity(invocation->dir, config, &certificate, &key, problem) != OK)
-        outcome = command_fail(invocation, OUTCOME_REFUSED, "%s", problem);
-    portal.certificate = bytes_of_buf(&certificate);
-    portal.key = bytes_of_buf(&key);
-    buf_reserve(out, sizeof portal + certificate.size + key.size); /* growing would leave a copy of the key */
-    if (outcome == OUTCOME_SUCCESS && web_settings_write(out, &portal) != OK)
-        outcome = command_fail(invocation, OUTCOME_INTERNAL, "settings of the constituents' page: %s", err_text(ERR_MEMORY));
-    if (key.data) secret_wipe(key.data, key.capacity);
-    buf_free(&key);
-    buf_free(&certificate);
     return outcome;
 }
 
@@ -228,7 +208,9 @@ static enum outcome settings_make(const struct invocation *invocation, const cha
     engine_settings_of_config(&engine, config, dir);
     outcome = web_settings_make(invocation, dir, config, own, level, &out->web, &engine);
     if (outcome != OUTCOME_SUCCESS) return outcome;
-    outcome = portal_settings_make(invocation, config, level, &out->portal);
+    EACH_APP (app)
+        if (outcome == OUTCOME_SUCCESS && app->process)
+            outcome = app->process->settings(invocation, config, level, &out->of_apps[app->process->role]);
     if (outcome == OUTCOME_SUCCESS) outcome = live_settings_make(invocation, dir, config, level, &out->live);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     outcome = hooks_make(invocation, dir, level, &out->hook);
@@ -266,7 +248,8 @@ static enum outcome processes_run(struct settings *settings, const struct config
     struct web_renewal renewal = {.dir = dir, .config = config, .own = own, .settings = &settings->web};
     web_renewal_plan(&renewal);
     options.web = &renewal.proc;
-    options.settings[ROLE_PORTAL] = bytes_of_buf(&settings->portal);
+    EACH_APP (app)
+        if (app->process) options.settings[app->process->role] = bytes_of_buf(&settings->of_apps[app->process->role]);
     options.settings[ROLE_LIVE] = bytes_of_buf(&settings->live);
     options.settings[ROLE_HOOK] = bytes_of_buf(&settings->hook);
     options.settings[ROLE_SSO] = bytes_of_buf(&settings->sso);
@@ -378,8 +361,14 @@ static const struct command_option options[] = {
     {0},
 };
 
+static const struct example examples[] = {
+    {"Start the node, and return when it is ready", "run --background --passphrase-file passphrase.txt"},
+    {},
+};
+
 const struct command cmd_run = {
     .name = "run",
+    .examples = examples,
     .forms = ONE_FORM("", "[--passphrase-file FILE] [--pin-file FILE] [--config PATH] [--background]"),
     .summary = "run the node, in the foreground, until SIGTERM",
     .details =

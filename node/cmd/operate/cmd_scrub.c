@@ -32,8 +32,14 @@ static enum outcome run(const struct invocation *invocation) {
     return outcome;
 }
 
+static const struct example examples[] = {
+    {"Check all files of the running node now", "scrub"},
+    {},
+};
+
 const struct command cmd_scrub = {
     .name = "scrub",
+    .examples = examples,
     .forms = ONE_FORM("", ""),
     .summary = "have the running node read all its files now, and report damage",
     .details =

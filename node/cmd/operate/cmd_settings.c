@@ -202,8 +202,15 @@ static const struct command_form forms[] = {
     {0},
 };
 
+static const struct example examples[] = {
+    {"List the node's settings", "config show"},
+    {"Change a setting", "config set log_level info"},
+    {},
+};
+
 const struct command cmd_config = {
     .name = "config",
+    .examples = examples,
     .forms = forms,
     .summary = "show and change this node's settings",
     .details =

@@ -152,8 +152,14 @@ static const struct command_option status_options[] = {
     {0},
 };
 
+static const struct example status_examples[] = {
+    {"Show the node's state, and what needs attention", "status"},
+    {},
+};
+
 const struct command cmd_status = {
     .name = "status",
+    .examples = status_examples,
     .forms = ONE_FORM("", "[--details] [--alive]"),
     .summary = "show problems, partners, the last backup and tools; exit 0 only when the node accepts publications",
     .details =
@@ -169,8 +175,14 @@ static const struct command_option peers_options[] = {
     {NULL, NULL, NULL},
 };
 
+static const struct example peers_examples[] = {
+    {"Show the links to partners' nodes", "peers"},
+    {},
+};
+
 const struct command cmd_peers = {
     .name = "peers",
+    .examples = peers_examples,
     .forms = ONE_FORM("", "[--accounts]"),
     .options = peers_options,
     .summary = "list the trusted agencies' nodes and the links to them",

@@ -94,8 +94,14 @@ static enum outcome run(const struct invocation *invocation) {
     return outcome;
 }
 
+static const struct example examples[] = {
+    {"Stop the node", "stop"},
+    {},
+};
+
 const struct command cmd_stop = {
     .name = "stop",
+    .examples = examples,
     .forms = ONE_FORM("", ""),
     .summary = "stop the node, and wait until it has stopped",
     .details = "The node gets SIGTERM, and writes everything to disk before it ends. Exit 4: no node was running.\n"

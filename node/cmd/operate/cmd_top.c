@@ -197,8 +197,14 @@ static const struct command_option options[] = {
     {0},
 };
 
+static const struct example examples[] = {
+    {"Print the node's figures once", "top --once"},
+    {},
+};
+
 const struct command cmd_top = {
     .name = "top",
+    .examples = examples,
     .forms = ONE_FORM("", "[--once] [--every SPAN]"),
     .summary = "watch the node's metrics and their rates of change; q quits",
     .details = "The metrics are those of /metrics. --json prints them all once, as value /\n"

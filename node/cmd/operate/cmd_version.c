@@ -25,5 +25,14 @@ static enum outcome run(const struct invocation *invocation) {
     return OUTCOME_SUCCESS;
 }
 
-const struct command cmd_version = {
-    .name = "version", .forms = ONE_FORM("", ""), .summary = "print the program's version", .prints_json = true, .run = run};
+static const struct example examples[] = {
+    {"Print the version", "version"},
+    {},
+};
+
+const struct command cmd_version = {.name = "version",
+                                    .examples = examples,
+                                    .forms = ONE_FORM("", ""),
+                                    .summary = "print the program's version",
+                                    .prints_json = true,
+                                    .run = run};

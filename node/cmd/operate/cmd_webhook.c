@@ -288,8 +288,14 @@ static const struct command_option options[] = {
     {NULL, NULL, NULL},
 };
 
+static const struct example examples[] = {
+    {"Try a receiver with one line of JSON", "webhook https://soar.example/in --secret soar.secret <line.json"},
+    {},
+};
+
 const struct command cmd_webhook = {
     .name = "webhook",
+    .examples = examples,
     .forms = ONE_FORM("URL", "--secret FILE [--ca FILE]"),
     .summary = "post a hook's lines to a URL, signed as Standard Webhooks",
     .details = "Name it as the command of a hook that has network: yes; comity-hooks(5) has an example.\n"

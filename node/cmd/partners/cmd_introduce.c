@@ -37,8 +37,14 @@ static const struct command_option options[] = {
     {0},
 };
 
+static const struct example examples[] = {
+    {"Vouch for one partner to another", "introduce police.example --to court.example --note 'our national police'"},
+    {},
+};
+
 const struct command cmd_introduce = {
     .name = "introduce",
+    .examples = examples,
     .forms = ONE_FORM("NAME", "--to NAME[,NAME...]|all [--note TEXT]"),
     .summary = "introduce a partner to other partners, who may then trust it",
     .details =

@@ -153,8 +153,15 @@ static const struct command_form forms[] = {
     {0},
 };
 
+static const struct example examples[] = {
+    {"Print a code to read to a new partner", "invite --as customs.example --yes"},
+    {"Withdraw the code", "invite end"},
+    {},
+};
+
 const struct command cmd_invite = {
     .name = "invite",
+    .examples = examples,
     .forms = forms,
     .summary = "create a code with which a partner and this agency trust each other",
     .details =

@@ -251,8 +251,14 @@ static const struct command_option options[] = {
     {0},
 };
 
+static const struct example examples[] = {
+    {"Join the agency that read you a code", "join CODE --as customs.example --yes"},
+    {},
+};
+
 const struct command cmd_join = {
     .name = "join",
+    .examples = examples,
     .forms = ONE_FORM("[CODE]", "[--as NAME] [--alone] [--yes]", .most = 16),
     .summary = "exchange cards with a partner who read you a code, and trust each other",
     .details = "Your partner gets the code from `comity invite`. The code is valid for one hour and one agency. Without CODE, the\n"

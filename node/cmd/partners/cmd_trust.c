@@ -552,8 +552,16 @@ static const struct command_option options[] = {
     {0},
 };
 
+static const struct example examples[] = {
+    {"Trust a partner's card, with the fingerprint that the partner read to you",
+     "trust add ministry.example.card --as ministry.example --fingerprint FINGERPRINT"},
+    {"List the trusted agencies", "trust list"},
+    {},
+};
+
 const struct command cmd_trust = {
     .name = "trust",
+    .examples = examples,
     .forms = forms,
     .summary = "trust an agency by its card, update the card, list trusted agencies, or remove one",
     .details =

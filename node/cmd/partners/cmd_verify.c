@@ -38,8 +38,14 @@ static const struct command_option options[] = {
     {NULL, NULL, NULL},
 };
 
+static const struct example examples[] = {
+    {"Check that a partner's node holds the same entries as this one", "verify --with police.example"},
+    {},
+};
+
 const struct command cmd_verify = {
     .name = "verify",
+    .examples = examples,
     .forms = ONE_FORM("", "--with NAME"),
     .summary = "check whether this node and a peer have the same content in every log that both trust",
     .details =

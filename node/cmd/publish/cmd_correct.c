@@ -106,8 +106,18 @@ static const struct command_form forms[] = {
     {0},
 };
 
+static const struct example examples[] = {
+    {"Correct a published object at everybody who has it",
+     "correct mistake.example --set confidence=30 --reason 'it is less certain'"},
+    {"Read a correction", "correct show mistake.example"},
+    {"Put right whatever else has a wrong date of birth",
+     "correct rest 'Anna Example 1980-03-04' --right 'Anna Example 1987-02-11' --reason 'a namesake'"},
+    {},
+};
+
 const struct command cmd_correct = {
     .name = "correct",
+    .examples = examples,
     .forms = forms,
     .summary = "correct a published object at everybody who has it; read a partner's correction",
     .details =

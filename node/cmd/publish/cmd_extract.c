@@ -217,8 +217,14 @@ static const struct command_option options[] = {
     {0},
 };
 
+static const struct example examples[] = {
+    {"List the indicators in a report", "extract report.txt"},
+    {},
+};
+
 const struct command cmd_extract = {
     .name = "extract",
+    .examples = examples,
     .forms = ONE_FORM("FILE|-", "[--all] [--forwarder] [--out FILE]"),
     .summary = "list a report's indicators with their sentences, as a table to review and publish; exit 1 when there are none",
     .details =

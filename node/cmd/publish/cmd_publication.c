@@ -179,8 +179,17 @@ static const struct command_option options[] = {
     {0},
 };
 
+static const struct example examples[] = {
+    {"List this agency's publications", "publication list"},
+    {"Find a partner's publication", "publication list --received --search evil.example"},
+    {"See the parts and the readers of the publication that has a value", "publication show misdirected.example"},
+    {"See what recalling all of it would do", "publication recall misdirected.example --reason 'the wrong recipient' --dry-run"},
+    {},
+};
+
 const struct command cmd_publication = {
     .name = "publication",
+    .examples = examples,
     .forms = forms,
     .summary = "list what was published or received, see who has it, and recall it as a whole",
     .details =

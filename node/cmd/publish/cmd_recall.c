@@ -17,10 +17,10 @@
 #include "node/formats/json/document_map.h"
 #include "node/formats/filter/filter_flaw.h"
 #include "node/base/clock.h"
-#include "node/engine/recall/recalls.h"
+#include "node/engine/holdings/recall/recalls.h"
 #include "node/cmd/cli/setup.h"
 #include "node/formats/text/uuid.h"
-#include "node/engine/ownlog/inflight.h"
+#include "node/engine/base/ownlog/inflight.h"
 #include "node/cmd/publish/value_id.h"
 
 #include <inttypes.h>
@@ -410,8 +410,15 @@ static const struct command_form forms[] = {
     {0},
 };
 
+static const struct example examples[] = {
+    {"Recall an object by its value", "recall mistake.example --reason 'a false positive'"},
+    {"Count what a filter would recall", "recall --filter 'kind = domain' --reason 'the case is closed' --dry-run"},
+    {},
+};
+
 const struct command cmd_recall = {
     .name = "recall",
+    .examples = examples,
     .forms = forms,
     .summary = "recall objects that this agency published, and see which readers complied",
     .details =

@@ -1,6 +1,6 @@
 #include "node/cmd/publish/correct_rest.h"
 
-#include "node/engine/objects/recall_text.h"
+#include "node/engine/holdings/objects/recall_text.h"
 #include "node/base/clock.h"
 #include "node/cmd/cli/dealing.h"
 #include "node/cmd/cli/own_records.h"
@@ -9,7 +9,7 @@
 #include "node/control/answer.h"
 #include "node/control/requests_publish.h"
 #include "node/control/requests_sharing.h"
-#include "node/engine/ledger/ledger_scan.h"
+#include "node/engine/base/ledger/ledger_scan.h"
 #include "node/formats/intake.h"
 #include "node/formats/text/intake_quiet.h"
 #include "node/formats/json/document.h"

@@ -1,5 +1,5 @@
 /* edition: the command's side of lists: the options --to self, --edition and --valid-for, the first reading of an edition, and its
-   end. node/engine/editions/edition.h has the engine's side. */
+   end. node/engine/sharing/editions/edition.h has the engine's side. */
 #ifndef NODE_CMD_EDITION_H
 #define NODE_CMD_EDITION_H
 

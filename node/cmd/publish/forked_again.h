@@ -1,5 +1,5 @@
 /* forked_again: `comity publish --again-forked` publishes again the objects that this node wrote after a fork of its earlier log,
-   which partners did not accept (node/engine/delivery/forked.h). `comity lint --again-forked` only lists them. */
+   which partners did not accept (node/engine/sharing/delivery/forked.h). `comity lint --again-forked` only lists them. */
 #ifndef NODE_FORKED_AGAIN_H
 #define NODE_FORKED_AGAIN_H
 

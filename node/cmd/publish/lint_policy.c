@@ -12,7 +12,7 @@
 #include "node/cmd/cli/setup.h"
 #include "node/cmd/publish/source.h"
 #include "node/cmd/publish/table_options.h"
-#include "node/engine/policy/policy_file.h"
+#include "node/engine/base/policy/policy_file.h"
 
 #include <errno.h>
 #include <inttypes.h>

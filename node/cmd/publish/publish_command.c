@@ -219,8 +219,24 @@ static const struct command_form publish_forms[] = {
     {0},
 };
 
+static const struct example publish_examples[] = {
+    {"See who would get the objects of a file, and what would be refused",
+     "publish bundle.json --tlp amber --to police.example,court.example --dry-run"},
+    {"Publish a STIX bundle to two agencies; objects without a TLP label get TLP:AMBER",
+     "publish bundle.json --tlp amber --to police.example,court.example"},
+    {"Publish values, one per line, to a group except one of its members",
+     "publish - --tlp green --to 'group:nightfall - court.example' < values.txt"},
+    {"Keep a public list for this agency's own tools, and end what has left it",
+     "publish values.txt --tlp clear --to self --edition drop"},
+    {"Publish values as a report", "publish values.txt --tlp green --to-all --title 'Parcel phishing' --source 'our mail gateway'"},
+    {"Publish each line of a stream as it comes, and print up to which line all is on disk",
+     "publish - --follow --tlp green --to-all < values.txt"},
+    {},
+};
+
 const struct command cmd_publish = {
     .name = "publish",
+    .examples = publish_examples,
     .forms = publish_forms,
     .summary = "publish the objects of a file; returns when they are on disk",
     .details =
@@ -248,8 +264,15 @@ static const struct command_form lint_forms[] = {
     {0},
 };
 
+static const struct example lint_examples[] = {
+    {"Show how the columns of a table are read", "lint findings.csv"},
+    {"Check each object against the policy", "lint bundle.json --tlp amber --to police.example"},
+    {},
+};
+
 const struct command cmd_lint = {
     .name = "lint",
+    .examples = lint_examples,
     .forms = lint_forms,
     .summary = "check whether each object of a file could be published, and by which rule; publishes nothing",
     .details =

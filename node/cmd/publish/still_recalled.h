@@ -1,5 +1,5 @@
-/* still_recalled: objects of a publication that were recalled before (node/engine/publish/items.h): those that --again names are
-   published, and the others are skipped, listed and counted. */
+/* still_recalled: objects of a publication that were recalled before (node/engine/sharing/publish/items.h): those that --again
+   names are published, and the others are skipped, listed and counted. */
 #ifndef NODE_STILL_RECALLED_H
 #define NODE_STILL_RECALLED_H
 

@@ -14,10 +14,10 @@
 #include "node/cmd/query/misp_sweep.h"
 #include "node/cmd/query/rule_export.h"
 #include "node/cmd/query/write_behind.h"
-#include "node/engine/runtime/list_rows.h"
+#include "node/engine/base/runtime/list_rows.h"
 #include "node/export/export.h"
 #include "node/export/export_misp.h"
-#include "node/export/misp_feed.h"
+#include "node/export/export_maker.h"
 #include "node/base/texts.h"
 #include "node/formats/stix/properties.h"
 #include "node/formats/values/own_list.h"
@@ -351,15 +351,21 @@ static enum err feed_ask(void *context, const struct link_question *question) {
 static enum outcome feed_write(struct work *work, struct client *client, const struct ask_feed *ask) {
     const struct export_options *options = export_options_of(work->export);
     struct asking asking = {client, OUTCOME_SUCCESS};
-    const struct ask_misp_feed feed = {
-        .others = !command_has(work->invocation, "for-source"),
-        .published = command_has(work->invocation, "misp-published"),
-        .distribution = options->distribution,
-        .choice = {ask->tlp_max, options->kinds_wanted, ask->type, ask->author, ask->filter, ask->subscription}};
-    const enum err err = misp_feed_write(&(struct misp_feed_source){&asking, feed_ask, feed}, &options->sink);
+    const struct export_wish wish = {.context = &asking,
+                                     .ask = feed_ask,
+                                     .for_source = command_has(work->invocation, "for-source"),
+                                     .published = command_has(work->invocation, "misp-published"),
+                                     .distribution = options->distribution,
+                                     .tlp_max = ask->tlp_max,
+                                     .kinds = options->kinds_wanted,
+                                     .type = ask->type,
+                                     .author = ask->author,
+                                     .filter = ask->filter,
+                                     .subscription = ask->subscription};
+    const enum err err = export_made(work->export, &wish);
     if (err == OK || asking.outcome != OUTCOME_SUCCESS) return asking.outcome;
     return command_fail(work->invocation, command_outcome(err), "%s: %s", work->path,
-                        err == ERR_LIMIT ? MISP_FEED_TOO_LARGE : err_text(err));
+                        err == ERR_LIMIT ? EXPORT_MADE_TOO_LARGE : err_text(err));
 }
 
 /* An archive is whole, or is not written. */
@@ -438,7 +444,7 @@ static enum outcome run(const struct invocation *invocation) {
     if (outcome == OUTCOME_SUCCESS) outcome = definitions_take(&work, &client);
     if (outcome == OUTCOME_SUCCESS && work.format == &export_misp)
         outcome = export_withdrawn(work.export, &client, export_exit(work.format));
-    if (outcome == OUTCOME_SUCCESS && work.format == &export_misp_feed) outcome = feed_write(&work, &client, &ask);
+    if (outcome == OUTCOME_SUCCESS) outcome = feed_write(&work, &client, &ask);
     if (outcome == OUTCOME_SUCCESS && work.format->blocking) work.held = held_count(&client);
     if (outcome == OUTCOME_SUCCESS) outcome = finish(&work);
     misp_manifest_free(&work.before);
@@ -474,8 +480,15 @@ static const struct command_option options_known[] = {
     {0},
 };
 
+static const struct example examples[] = {
+    {"Write a zone for a resolver", "export rpz --out comity.rpz"},
+    {"Write sets for a firewall", "export nftables --tlp-max green --out comity.nft"},
+    {},
+};
+
 const struct command cmd_export = {
     .name = "export",
+    .examples = examples,
     .forms = ONE_FORM(
         "FORMAT",
         "[--out PATH] [--since TIME] [--type T] [--kind K] [--tlp-max LABEL] [--from NAME] [--filter TEXT] [--subscription NAME]",

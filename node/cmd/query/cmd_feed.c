@@ -127,8 +127,14 @@ static const struct command_form feed_forms[] = {
     {0},
 };
 
+static const struct example feed_examples[] = {
+    {"Print the first ten indicators up to TLP:GREEN", "feed --type indicator --tlp-max green --limit 10"},
+    {},
+};
+
 const struct command cmd_feed = {
     .name = "feed",
+    .examples = feed_examples,
     .forms = feed_forms,
     .summary = "print objects in the order of their arrival, one per line",
     .details = "Each line has these tab-separated fields: cursor, author, label, object. The command ends at the newest object\n"
@@ -151,8 +157,15 @@ static const struct command_option get_options[] = {
     {0},
 };
 
+static const struct example get_examples[] = {
+    {"Print an object by the beginning of its id", "get indicator--3f1c9a52"},
+    {"Print the object that has a value", "get evil.example"},
+    {},
+};
+
 const struct command cmd_get = {
     .name = "get",
+    .examples = get_examples,
     .forms = ONE_FORM("OBJECT-ID", "[--from NAME] [--out FILE]", .marks = FORM_LOOKS),
     .summary = "print the objects with this id, from all authors, one per line",
     .details =

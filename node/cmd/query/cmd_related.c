@@ -159,8 +159,14 @@ static const struct command_option options[] = {
     {0},
 };
 
+static const struct example examples[] = {
+    {"Show the values that are linked to one", "related evil.example"},
+    {},
+};
+
 const struct command cmd_related = {
     .name = "related",
+    .examples = examples,
     .forms = ONE_FORM("VALUE|OBJECT-ID", "[--all] [--svg]", .marks = FORM_LOOKS),
     .summary = "print the values related to a value: strength, value, and the objects and values that link them",
     .details =

@@ -230,8 +230,15 @@ static const struct command_option options[] = {
     {0},
 };
 
+static const struct example examples[] = {
+    {"List the partners' rules that wait for a release", "rule list --waiting"},
+    {"Release all rules that wait of one partner", "rule release --waiting --from police.example"},
+    {},
+};
+
 const struct command cmd_rule = {
     .name = "rule",
+    .examples = examples,
     .forms = forms,
     .summary = "read partners' YARA, Sigma and Suricata rules, and release them for your sensors",
     .details =

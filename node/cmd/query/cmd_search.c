@@ -1,4 +1,6 @@
 /* comity search: where does a value stand? */
+#include "node/base/apps.h"
+#include "node/cmd/query/search_part.h"
 #include "node/control/answer.h"
 #include "node/control/bodies.h"
 #include "node/cmd/cli/client.h"
@@ -6,19 +8,17 @@
 #include "node/base/fields.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/textfile.h"
-#include "node/cmd/cases/search_ask.h"
 #include "node/cmd/query/search_many.h"
 #include "node/cmd/query/search_sum.h"
 #include "node/cmd/query/search_texts.h"
 #include "node/cmd/query/search_within.h"
-#include "node/engine/policy/policy_file.h"
+#include "node/engine/base/policy/policy_file.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
 #include "node/formats/text/passport.h"
 #include "node/formats/values/observable.h"
 #include "node/formats/values/pasted.h"
 #include "node/formats/values/within.h"
-#include "node/control/requests_objections.h"
 #include "node/control/verdict_told.h"
 #include "node/formats/text/when.h"
 
@@ -174,9 +174,9 @@ static enum outcome search_one(struct search *search, const char *value) {
         search->sum = NULL;
     }
     if (search->sum) search->sum->verdict = told.verdict;
-    if (search->sum && count > 0)
-        outcome = client_document(&search->client, QUESTION(OBJECTION, ask_objections, .about = bytes_of_text(value)),
-                                  &search->sum->objections);
+    EACH_APP (app)
+        if (search->sum && count > 0 && app->search && app->search->objections)
+            outcome = app->search->objections(&search->client, bytes_of_text(value), &search->sum->objections);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     if (search->sum && invocation->json)
         search_sum_json(search->sum, &search->out);
@@ -305,7 +305,9 @@ static enum outcome run(const struct invocation *invocation) {
     if (outcome == OUTCOME_SUCCESS && wait) outcome = value_await(search, invocation->arguments[0], seconds);
     if (outcome == OUTCOME_SUCCESS)
         outcome = many ? search_many(&search->client, asks ? &search->asked : NULL) : search_each(search, invocation->arguments[0]);
-    if (asks && outcome <= OUTCOME_NOT_FOUND) outcome = search_ask(&search->client, &search->asked, outcome);
+    EACH_APP (app)
+        if (asks && outcome <= OUTCOME_NOT_FOUND && app->search && app->search->ask)
+            outcome = app->search->ask(&search->client, &search->asked, outcome);
     outcome = client_outcome(&search->client, outcome);
     client_close(&search->client);
     arena_free(&search->arena);
@@ -341,8 +343,15 @@ static const struct command_form forms[] = {
     {0},
 };
 
+static const struct example examples[] = {
+    {"Look up a value", "search evil.example"},
+    {"Look up many values", "search --stdin < values.txt"},
+    {},
+};
+
 const struct command cmd_search = {
     .name = "search",
+    .examples = examples,
     .forms = forms,
     .summary = "find the objects that mention a value or a person; exit 1 when there are none",
     .details =

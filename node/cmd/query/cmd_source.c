@@ -69,8 +69,14 @@ static enum outcome run(const struct invocation *invocation) {
     return outcome;
 }
 
+static const struct example examples[] = {
+    {"Show how reliable a partner's reports were", "source police.example"},
+    {},
+};
+
 const struct command cmd_source = {
     .name = "source",
+    .examples = examples,
     .forms = ONE_FORM("[NAME]", ""),
     .summary = "show how reliable each partner and feed is, and what it is worth",
     .details = "A source is judged by other agencies' statements about the same values: reports, sightings, false positives and\n"

@@ -9,7 +9,7 @@
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
 #include "node/control/answer.h"
-#include "node/engine/query/subscriptions.h"
+#include "node/engine/serving/query/subscriptions.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -201,8 +201,15 @@ static const struct command_option options[] = {
     {0},
 };
 
+static const struct example examples[] = {
+    {"Name a selection that tools can follow", "subscription add domains --filter 'kind = domain' --from start"},
+    {"Show what it would deliver", "subscription test domains"},
+    {},
+};
+
 const struct command cmd_subscription = {
     .name = "subscription",
+    .examples = examples,
     .forms = forms,
     .summary = "manage durable consumers of incoming objects, each with its own filter and position",
     .details =

@@ -127,8 +127,15 @@ static const struct command_form forms[] = {
     {0},
 };
 
+static const struct example examples[] = {
+    {"Write private tags on a value", "tag evil.example lockbit owner=anna"},
+    {"Mark all of a partner's objects as reviewed", "tag --filter 'author = police.example' reviewed"},
+    {},
+};
+
 const struct command cmd_tag = {
     .name = "tag",
+    .examples = examples,
     .forms = forms,
     .summary = "write, remove and list private tags on values and objects, such as reviewed or owner=anna",
     .details =

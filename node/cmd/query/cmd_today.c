@@ -69,8 +69,14 @@ static const struct command_option options[] = {
     {0},
 };
 
+static const struct example examples[] = {
+    {"Summarise the last day", "today"},
+    {},
+};
+
 const struct command cmd_today = {
     .name = "today",
+    .examples = examples,
     .forms = ONE_FORM("", "[--hours HOURS]", .marks = FORM_LOOKS),
     .summary = "show recent objects by source and kind, compared with the previous period, and those that concern this agency",
     .details =

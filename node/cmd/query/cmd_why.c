@@ -91,8 +91,14 @@ static const struct command_option options[] = {
     {0},
 };
 
+static const struct example examples[] = {
+    {"Show whether an object may go to an agency, and which rule decides", "why evil.example court.example"},
+    {},
+};
+
 const struct command cmd_why = {
     .name = "why",
+    .examples = examples,
     .forms = ONE_FORM("OBJECT-ID NAME|EXIT", "", .marks = FORM_LOOKS),
     .summary = "show whether an object may go to an agency or leave by an exit, which rule decides, and whether it went there",
     .details =

@@ -13,7 +13,7 @@
 #include "node/neverblock/hosted.h"
 #include "node/neverblock/shipped.h"
 #include "node/neverblock/suffixes.h"
-#include "node/engine/ledger/ledger_scan.h"
+#include "node/engine/base/ledger/ledger_scan.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -2,7 +2,7 @@
 
 #include "crypto/units.h"
 #include "node/cmd/cli/textfile.h"
-#include "node/cmd/match/match_cases.h"
+#include "node/cmd/query/match_cases.h"
 #include "node/cmd/query/search_within.h"
 #include "node/control/bodies.h"
 #include "node/formats/json/document_map.h"

@@ -1,10 +1,11 @@
 #include "node/cmd/query/search_texts.h"
 
+#include "node/base/apps.h"
 #include "node/cmd/cli/own_records.h"
 #include "node/cmd/cli/print.h"
-#include "node/cmd/query/fact_words.h"
+#include "node/cmd/query/search_part.h"
 #include "node/control/requests_wholes.h"
-#include "node/engine/ledger/ledger_scan.h"
+#include "node/engine/base/ledger/ledger_scan.h"
 #include "node/formats/values/observable.h"
 #include "node/formats/stix/about.h"
 #include "node/formats/stix/particular_terms.h"
@@ -205,21 +206,13 @@ static enum outcome records_ask(struct search_texts *search) {
     return outcome;
 }
 
-/* --- the constituent, findings and tags --- */
+/* --- what applications know of the value --- */
 
-/* A victim is no attacker, so these too change neither the count nor the exit code. */
 static enum outcome facts_ask(struct search_texts *search) {
-    struct buf document = {0};
-    const enum outcome outcome =
-        client_document(search->client, QUESTION(KNOWN, ask_known_value, asked_text(search->value)), &document);
-    if (outcome == OUTCOME_SUCCESS && !search->client->invocation->json) {
-        fact_words(&search->out, bytes_of_buf(&document));
-        command_print_buf(&search->out);
-    } else if (outcome == OUTCOME_SUCCESS && fact_count(bytes_of_buf(&document)) > 0) {
-        command_fail(search->client->invocation, outcome,
-                     "note: it also has findings, a constituent or tags: `comity show VALUE --json`");
-    }
-    buf_free(&document);
+    enum outcome outcome = OUTCOME_SUCCESS;
+    EACH_APP (app)
+        if (outcome == OUTCOME_SUCCESS && app->search && app->search->facts)
+            outcome = app->search->facts(search->client, asked_text(search->value));
     return outcome;
 }
 

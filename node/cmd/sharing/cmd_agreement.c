@@ -1,6 +1,6 @@
 /* comity agreement: what agencies signed about sharing: proposed from a file, signed, shown, ended. PROTOCOL.md 5.8 */
 #include "crypto/random.h"
-#include "node/engine/policy/agreement_file.h"
+#include "node/engine/base/policy/agreement_file.h"
 #include "node/base/clock.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/base/dir.h"
@@ -153,8 +153,15 @@ static const struct command_option options[] = {
     {0},
 };
 
+static const struct example examples[] = {
+    {"Propose an agreement to its parties", "agreement propose treaty.yaml"},
+    {"List the agreements, and who has signed", "agreement list"},
+    {},
+};
+
 const struct command cmd_agreement = {
     .name = "agreement",
+    .examples = examples,
     .forms = forms,
     .summary = "manage agreements between agencies: which data may be shared, in which direction, for how long",
     .details =

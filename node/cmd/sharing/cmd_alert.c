@@ -129,8 +129,16 @@ static const struct command_option options[] = {
     {0},
 };
 
+static const struct example examples[] = {
+    {"Warn an agency",
+     "alert send --kind warning --no-person --tlp amber --to police.example --text 'Phishing from evil.example' --until 3d"},
+    {"See who has received and seen the alerts", "alert status"},
+    {},
+};
+
 const struct command cmd_alert = {
     .name = "alert",
+    .examples = examples,
     .forms = forms,
     .summary = "warn chosen agencies, or ask them to look for somebody or something",
     .details =

@@ -350,8 +350,17 @@ static const struct command_option options[] = {
     {0},
 };
 
+static const struct example examples[] = {
+    {"Begin a joint operation", "group create daybreak --tlp-max amber --until 90d"},
+    {"Bring an agency in", "group add daybreak police.example"},
+    {"Let a community's roster pin its members", "group follow nightfall --tlp-max amber"},
+    {"Give a member a task", "group task nightfall --text 'Watch the harbour' --for police.example --deadline 2d"},
+    {},
+};
+
 const struct command cmd_group = {
     .name = "group",
+    .examples = examples,
     .forms = forms,
     .summary = "manage communities and joint operations: publish --to group:NAME",
     .details =

@@ -128,8 +128,16 @@ static const struct command_option permission_options[] = {
     {0},
 };
 
+static const struct example permission_examples[] = {
+    {"Ask the author whether an object may be passed on",
+     "permission ask botnet.example --to court.example --reason 'for the warrant'"},
+    {"List the permissions that were asked for or given", "permission list"},
+    {},
+};
+
 const struct command cmd_permission = {
     .name = "permission",
+    .examples = permission_examples,
     .forms = permission_forms,
     .summary = "ask an author for permission to pass its object on; answer such requests",
     .details =
@@ -243,8 +251,14 @@ static const struct command_option share_options[] = {
     {0},
 };
 
+static const struct example share_examples[] = {
+    {"Pass a partner's TLP:GREEN object on", "share evil.example --to court.example"},
+    {},
+};
+
 const struct command cmd_share = {
     .name = "share",
+    .examples = share_examples,
     .forms = ONE_FORM("OBJECT-ID", "--to NAME[,NAME...] [--from NAME] [--whole | --alone]"),
     .summary = "pass another agency's object on, with its author's proof and permission; publish a kept one",
     .details = "The author must have given permission for each recipient (`comity permission`), unless the object is TLP:CLEAR or\n"

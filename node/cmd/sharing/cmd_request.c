@@ -286,8 +286,17 @@ static const struct command_option options[] = {
     {0},
 };
 
+static const struct example examples[] = {
+    {"Ask an agency what it knows about a value",
+     "request send --to police.example --kind context --about evil.example --deadline 3d"},
+    {"Answer a request, by the id that `comity matter` lists", "request answer request-1 values.txt --tlp amber"},
+    {"Agree to a request to preserve data", "request preserve 5d1c09af"},
+    {},
+};
+
 const struct command cmd_request = {
     .name = "request",
+    .examples = examples,
     .forms = forms,
     .summary = "ask another agency for information, and answer other agencies' requests",
     .details =

@@ -38,8 +38,14 @@ static enum outcome run(const struct invocation *invocation) {
     return outcome;
 }
 
+static const struct example examples[] = {
+    {"Find whom to call about an address", "who 192.0.2.7"},
+    {},
+};
+
 const struct command cmd_who = {
     .name = "who",
+    .examples = examples,
     .forms = ONE_FORM("VALUE", ""),
     .summary = "find the member that claims an address, a domain or a country, and how to contact it",
     .details = "VALUE is an address, a network, an AS number, a domain, a URL, an e-mail address, or a country's code such as AT.\n"

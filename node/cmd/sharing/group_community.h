@@ -1,4 +1,4 @@
-/* group_community: the verbs of `comity group` by which a group becomes a community (node/engine/community/following.h). */
+/* group_community: the verbs of `comity group` by which a group becomes a community (node/engine/sharing/community/following.h). */
 #ifndef NODE_GROUP_COMMUNITY_H
 #define NODE_GROUP_COMMUNITY_H
 

@@ -3,10 +3,10 @@
 #include <stdlib.h>
 
 static const uint8_t phrasebook_en[] = {
-#embed "node/web/console/languages/en.json"
+#embed "node/languages/en.json"
 };
 static const uint8_t phrasebook_de[] = {
-#embed "node/web/console/languages/de.json"
+#embed "node/languages/de.json"
 };
 
 struct entry {

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-/* The names of levels are those that a policy file knows (node/engine/policy/policy_agencies.c). */
+/* The names of levels are those that a policy file knows (node/engine/base/policy/policy_agencies.c). */
 static const struct {
     const char *tag, *authority, *level;
 } levels[] = {

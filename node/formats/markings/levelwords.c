@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-/* Normalised (fold.h) names of the levels that a policy file knows (node/engine/policy/policy_agencies.c). A longer name comes
+/* Normalised (fold.h) names of the levels that a policy file knows (node/engine/base/policy/policy_agencies.c). A longer name comes
    before the names that it contains. */
 static const struct named {
     const char *words, *authority, *level;

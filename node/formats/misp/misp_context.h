@@ -1,6 +1,6 @@
 /* misp_context: what a MISP event says about its attributes without being one: the references between its objects, and the names
    and tactics of its galaxies' clusters. An event has no STIX object of its own, so each attribute carries its share in the
-   extension, from which node/dossier/misp.c draws the event's graph. Pure.
+   extension, from which node/apps/console/dossier/misp.c draws the event's graph. Pure.
 
        "galaxy_clusters": [{"of": "bb3ab4f3-...", "name": "Ebury"}, {"of": "T1592.002", "tactics": "reconnaissance"}]
        "object_references": [{"relationship_type": "exfiltrates-to", "object_uuid": "...", "uuid": "...", "comment": "..."}]

@@ -2,7 +2,7 @@
    agency and on the rule's name (YARA), id (Sigma) or sid (Suricata), so a changed rule is the next version. A broken rule costs
    only itself. A file that exceeds its budget (node/base/budget.h) is refused whole.
 
-   ruleset.h joins the rules of several authors, node/engine/blocking/rule_gate.h keeps their releases, and
+   ruleset.h joins the rules of several authors, node/engine/holdings/blocking/rule_gate.h keeps their releases, and
    node/cmd/query/rule_judges.h asks YARA and Suricata. */
 #ifndef NODE_RULEFILE_H
 #define NODE_RULEFILE_H

@@ -28,7 +28,7 @@ void mentions_free(struct mentions *mentions);
 void mentions_prose(struct buf *out, struct bytes words);
 
 /* May the running text of this object's JSON name somebody? Always if it is in a script without capitals, or cannot be read. Only
-   for what release 0.7.0 stored (node/engine/objects/old_warnings.h). */
+   for what release 0.7.0 stored (node/engine/holdings/objects/old_warnings.h). */
 bool mentions_anybody(struct bytes json);
 
 #endif

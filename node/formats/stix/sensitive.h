@@ -1,5 +1,5 @@
 /* sensitive: which of the kinds that a tool gets only by name (node/access/gets.h) an object is of, by its own type, marks and
-   text. Its group and the objects that it belongs to can add further ones: node/engine/blocking/withheld.h. Pure. */
+   text. Its group and the objects that it belongs to can add further ones: node/engine/holdings/blocking/withheld.h. Pure. */
 #ifndef NODE_SENSITIVE_H
 #define NODE_SENSITIVE_H
 

@@ -1,7 +1,7 @@
 /* subject: what a dossier can be about: a report, a MISP event, an actor, a campaign, malware, a technique. Reads its title and
    names from an object, and makes the terms under which the store's index finds it. Stored indexes depend on these terms. Pure.
 
-   node/dossier/ gathers and merges a dossier, by the requests of node/engine/dossiers/. */
+   node/apps/console/dossier/ gathers and merges a dossier, by the requests of node/apps/console/engine/dossiers/. */
 #ifndef NODE_SUBJECT_H
 #define NODE_SUBJECT_H
 

@@ -7,7 +7,7 @@
          "Finding": value
          "Seen by": none
 
-   node/config/layout_folder.h reads them from DIR/layouts, and node/web/console/console_table.h serves the console. */
+   node/config/layout_folder.h reads them from DIR/layouts, and node/apps/console/web/console_table.h serves the console. */
 #ifndef NODE_LAYOUTS_H
 #define NODE_LAYOUTS_H
 

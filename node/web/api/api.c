@@ -1,5 +1,6 @@
 #include "node/web/api/api.h"
 
+#include "node/base/apps.h"
 #include "node/client/lacking.h"
 #include "node/web/api/api_table.h"
 #include "node/web/web_problem.h"
@@ -11,15 +12,30 @@
 
 #define DESCRIPTIONS_A_SECOND 10 /* for one address */
 
-const struct api_subject *const api_subjects[] = {&api_reading,  &api_publishing,   &api_exchanges, &api_topics, &api_tags,
-                                                  &api_findings, &api_constituents, &api_cases,     &api_node,   NULL};
+static const struct api_subject *const core[] = {&api_reading, &api_publishing, &api_exchanges,
+                                                 &api_tags,    &api_node,       &api_partners};
+
+static const struct api_subject *nearer(const struct api_subject *best, const struct api_subject *other, unsigned after) {
+    return other->place > after && (!best || other->place < best->place) ? other : best;
+}
+
+const struct api_subject *api_subject_after(const struct api_subject *subject) {
+    const unsigned after = subject ? subject->place : 0;
+    const struct api_subject *best = nullptr;
+    for (size_t i = 0; i < countof(core); i++) best = nearer(best, core[i], after);
+    EACH_APP_ENTRY (other, api) best = nearer(best, *other, after);
+    return best;
+}
 
 const char *api_label_word(uint64_t number) {
     return number >= TLP_CLEAR && number <= TLP_AMBER_STRICT ? tlp_name((enum tlp)number) : NULL;
 }
 
 bool api_takes(const char *url) {
-    return (strncmp(url, "/api", 4) == 0 && (url[4] == '/' || url[4] == 0)) || strcmp(url, api_findings_csv.path) == 0;
+    EACH_APP_ENTRY (subject, api)
+        for (const struct api_operation *operation = (*subject)->operations; (*subject)->media && operation->id; operation++)
+            if (strcmp(url, operation->path) == 0) return true;
+    return strncmp(url, "/api", 4) == 0 && (url[4] == '/' || url[4] == 0);
 }
 
 /* *part gets what stands in the place of the pattern's {name}. */
@@ -34,14 +50,10 @@ static bool path_matches(const char *pattern, const char *path, struct bytes *pa
 
 /* Without an operation, `allowed` has the methods that the path takes. */
 static const struct api_operation *operation_find(const struct web_request *request, struct bytes *part, char allowed[static 32]) {
-    if (strcmp(request->url, api_findings_csv.path) == 0) {
-        snprintf(allowed, 32, "%s", api_findings_csv.method);
-        return strcmp(request->method, allowed) == 0 ? &api_findings_csv : NULL;
-    }
-    if (strncmp(request->url, API_ROOT "/", sizeof API_ROOT) != 0) return NULL;
-    for (const struct api_subject *const *subject = api_subjects; *subject; subject++)
-        for (const struct api_operation *operation = (*subject)->operations; operation->id; operation++) {
-            if (!path_matches(operation->path, request->url + strlen(API_ROOT), part)) continue;
+    const bool inside = strncmp(request->url, API_ROOT "/", sizeof API_ROOT) == 0;
+    EACH_API_SUBJECT (subject)
+        for (const struct api_operation *operation = subject->operations; inside == !subject->media && operation->id; operation++) {
+            if (!path_matches(operation->path, request->url + (inside ? strlen(API_ROOT) : 0), part)) continue;
             if (strcmp(operation->method, request->method) == 0) return operation;
             const size_t size = strlen(allowed);
             snprintf(allowed + size, 32 - size, "%s%s", size > 0 ? ", " : "", operation->method);
@@ -49,16 +61,18 @@ static const struct api_operation *operation_find(const struct web_request *requ
     return NULL;
 }
 
-static bool is_of(const struct api_subject *subject, const struct api_operation *operation) {
-    for (const struct api_operation *each = subject->operations; each->id; each++)
-        if (each == operation) return true;
-    return false;
+static const struct api_subject *subject_of(const struct api_operation *operation) {
+    EACH_API_SUBJECT (subject)
+        for (const struct api_operation *each = subject->operations; each->id; each++)
+            if (each == operation) return subject;
+    unreachable();
 }
 
 /* Has the operation only read objects, at a node that lacks some? Its "not found" is then a refusal. */
 static bool read_incomplete(struct api_call *call) {
     if (!lacking_heard() || (call->status != 0 && call->status != MHD_HTTP_NOT_FOUND)) return false;
-    if (strcmp(call->operation->method, "GET") != 0 && !is_of(&api_reading, call->operation)) return false;
+    if (strcmp(call->operation->method, "GET") != 0 && strcmp(subject_of(call->operation)->name, api_reading.name) != 0)
+        return false;
     if (call->status != 0) (void)api_refuse(call, MHD_HTTP_SERVICE_UNAVAILABLE, "node.incomplete");
     return true;
 }
@@ -67,8 +81,9 @@ static enum MHD_Result respond(struct api_call *call, const char *allowed) {
     const bool incomplete = read_incomplete(call);
     if (call->status != 0)
         return web_problem(call->request, &(struct web_problem){call->status, call->err, &call->refusal, call->why, allowed});
+    const char *media = subject_of(call->operation)->media;
     struct web_answer answer = {.status = incomplete ? MHD_HTTP_NON_AUTHORITATIVE_INFORMATION : MHD_HTTP_OK,
-                                .type = call->operation == &api_findings_csv ? "text/csv; charset=utf-8" : "application/json",
+                                .type = media ? media : "application/json",
                                 .body = call->out,
                                 .headers = {call->replayed ? "Idempotent-Replayed" : NULL, "true"}};
     call->out = (struct buf){0};

@@ -291,11 +291,12 @@ void api_description(struct buf *out) {
     raw_put(json, "security", "[{\"token\":[]}]");
     json_out_key(json, "tags");
     json_out_array(json);
-    for (const struct api_subject *const *subject = api_subjects; *subject; subject++)
-        json_out_map(json, KEY("name", (*subject)->name), KEY("description", (*subject)->about));
+    EACH_API_SUBJECT (subject)
+        if (subject->about) json_out_map(json, KEY("name", subject->name), KEY("description", subject->about));
     json_out_array_end(json);
     open_as(json, "paths");
-    for (const struct api_subject *const *subject = api_subjects; *subject; subject++) paths_put(&describing, *subject);
+    EACH_API_SUBJECT (subject)
+        if (!subject->media) paths_put(&describing, subject);
     json_out_object_end(json);
     components_put(&describing);
     json_out_object_end(json);

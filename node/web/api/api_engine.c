@@ -2,7 +2,7 @@
 #include "node/web/api/api_call.h"
 
 #include "node/client/freed.h"
-#include "node/control/readers/request_json.h"
+#include "node/web/request_json.h"
 #include "node/formats/json/document.h"
 
 #include <string.h>

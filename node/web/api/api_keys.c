@@ -1,5 +1,5 @@
-/* api_keys: the header Idempotency-Key. The engine keeps the keys (node/engine/api/idempotency.h); only this process knows which
-   calls are running. */
+/* api_keys: the header Idempotency-Key. The engine keeps the keys (node/engine/operation/api/idempotency.h); only this process
+   knows which calls are running. */
 #include "node/web/api/api_call.h"
 
 #include "node/control/requests_api.h"

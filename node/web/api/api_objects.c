@@ -2,7 +2,7 @@
 
 #include "node/base/clock.h"
 #include "node/control/answer.h"
-#include "node/control/requests_console.h"
+#include "node/control/requests_users.h"
 #include "node/control/verdict_told.h"
 #include "node/formats/markings/conditions.h"
 #include "node/formats/stix/title.h"

@@ -70,17 +70,22 @@ struct api_operation {
     void (*make)(struct api_call *call);
 };
 
-/* The operations of one subject. They end with one without an id. */
-struct api_subject {
-    const char *name, *about;
-    const struct api_operation *operations;
-};
-extern const struct api_subject api_reading, api_publishing, api_exchanges, api_topics, api_tags, api_findings, api_constituents,
-    api_cases, api_node;
-extern const struct api_subject *const api_subjects[]; /* ends with null */
+/* The last fields of a row may be left out. */
+#pragma GCC diagnostic ignored "-Wmissing-field-initializers"
 
-/* It stands beside the API, and its description does not have it: its path is not below API_ROOT, and its answer is CSV. */
-extern const struct api_operation api_findings_csv;
+/* Operations of one subject. They end with one without an id. */
+struct api_subject {
+    unsigned place;           /* the description has them by this number, which stands once */
+    const char *name, *about; /* `about` null: it continues the one before it */
+    const struct api_operation *operations;
+    /* Not null: they stand beside the API, and its description does not have them. Their paths are not below API_ROOT, and their
+       answers have this media type. */
+    const char *media;
+};
+extern const struct api_subject api_reading, api_publishing, api_exchanges, api_tags, api_node, api_partners;
+/* The core's and the applications', by their places. Begins and ends with null. */
+const struct api_subject *api_subject_after(const struct api_subject *subject);
+#define EACH_API_SUBJECT(subject) for (const struct api_subject *subject = nullptr; (subject = api_subject_after(subject));)
 
 /* Appends the OpenAPI description. */
 void api_description(struct buf *out);

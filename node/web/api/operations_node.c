@@ -1,9 +1,9 @@
-/* The API's operations about this node: its status, open matters and news, its partners and groups. */
+/* The API's operations about this node: its status, open matters, partners and groups. */
 #include "node/base/clock.h"
 #include "node/base/fields.h"
 #include "node/base/version.h"
 #include "node/control/requests_node.h"
-#include "node/engine/matters/acknowledgements.h"
+#include "node/engine/serving/matters/acknowledgements.h"
 #include "node/web/api/api_table.h"
 
 #include <inttypes.h>
@@ -99,45 +99,6 @@ static void matters_list(struct api_call *call) {
     if (good) api_answer(call, bytes_of_buf(&told));
     buf_free(&told);
 }
-
-/* --- news --- */
-
-#define SOME_NEWS "7d3a91c04be25f68"
-
-static const struct api_field news_fields[] = {
-    TEXT("id", "Its id.", SOME_NEWS),
-    TEXT("kind", "Such as `answered`, `refused`, `comment`, `proposal` or `dispute`.", "answered"),
-    TEXT("agency", "Whose.", "police.example"),
-    TEXT("about", "The id of the object.", AN_ID, OPTIONAL),
-    TEXT("request", "The id of the request.", "9c41d7e05b2a4f6e8d13a0c7b5e29f84", OPTIONAL),
-    TEXT("comment", "The id of the comment.", "note--6b2f0d1c-52a7-4e0b-8a55-91c3e7d4b208", OPTIONAL),
-    TEXT("title", "What it is about, for people.", "evil.example", OPTIONAL),
-    TEXT("text", "The beginning of the partner's words.", "Two of our members.", OPTIONAL),
-    TEXT("value", "A proposed value.", "evil.example", OPTIONAL),
-    LABEL("Its label."),
-    TIME("time", "When it happened."),
-    {0},
-};
-SHAPE(news, "News", "A partner's reaction: an answer, a comment, a false positive or a decision.");
-
-static const struct api_field news_out_fields[] = {
-    ITEMS(news, .engine = "news"),
-    FLAG("incomplete", "There is more. It is listed once these are marked as read.", .engine = "more"),
-    {0},
-};
-SHAPE(news_out, "NewsPage", "What this token has not marked as read, newest first.");
-
-static const struct api_field read_in_fields[] = {
-    TEXT("ids", "Their ids.", SOME_NEWS, MANY, .least = 1, .most = ITEM_ID_BYTES_MAX, .count_max = 1000),
-    {0},
-};
-SHAPE(read_in, "NewsReadInput", "News that this token has dealt with.");
-
-static const struct api_field read_out_fields[] = {
-    NUMBER("read", "How many were marked.", 1),
-    {0},
-};
-SHAPE(read_out, "NewsRead", "They are no longer listed for this token. People still see them.");
 
 /* --- partners and groups --- */
 
@@ -282,9 +243,11 @@ static const struct api_operation operations[] = {
     {"acknowledge_matter", "POST", "/matters/{id}/acknowledgement", "Note that somebody sees to a matter", .right = RIGHT_DECIDE,
      .writes = true, .in = &acknowledge_in, .out = &acknowledge_out, .example = "{\"note\":\"ticket 4711\"}",
      .request = "matter acknowledge"},
-    {"list_news", "GET", "/news", "List partners' reactions", .out = &news_out, .request = "news list"},
-    {"mark_news_read", "POST", "/news/read", "Mark news as read", .writes = true, .in = &read_in, .out = &read_out,
-     .example = "{\"ids\":[\"" SOME_NEWS "\"]}", .request = "news read"},
+    {0}};
+
+const struct api_subject api_node = {90, "node", "Status, open matters, news, partners and groups.", operations};
+
+static const struct api_operation partner_operations[] = {
     {"list_partners", "GET", "/partners", "List the partners", .out = &partners_out, .request = "reach partners"},
     {"list_groups", "GET", "/groups", "List the groups", .out = &groups_out, .request = "group list"},
     {"get_group", "GET", "/groups/{name}", "Get a group with its members", .in = &group_in, .out = &group_out,
@@ -294,4 +257,4 @@ static const struct api_operation operations[] = {
      .example = "{\"value\":\"198.51.100.7\"}", .request = "who"},
     {0}};
 
-const struct api_subject api_node = {"node", "Status, open matters, news, partners and groups.", operations};
+const struct api_subject api_partners = {92, "node", nullptr, partner_operations};

@@ -2,7 +2,7 @@
 #include "gossip/statements/alert.h"
 #include "node/formats/stix/about.h"
 #include "node/base/clock.h"
-#include "node/engine/objects/recall_text.h"
+#include "node/engine/holdings/objects/recall_text.h"
 #include "node/formats/cover.h"
 #include "node/formats/intake.h"
 #include "node/formats/stix/correction.h"
@@ -519,5 +519,5 @@ static const struct api_operation operations[] = {
      .make = alert_send},
     {0}};
 
-const struct api_subject api_publishing = {"publishing", "Publications and alerts, their recipients, corrections and recalls.",
+const struct api_subject api_publishing = {20, "publishing", "Publications and alerts, their recipients, corrections and recalls.",
                                            operations};

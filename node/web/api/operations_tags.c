@@ -61,4 +61,4 @@ static const struct api_operation operations[] = {
      .request = "tag remove"},
     {0}};
 
-const struct api_subject api_tags = {"tags", "Private tags, which never leave this agency and block nothing.", operations};
+const struct api_subject api_tags = {50, "tags", "Private tags, which never leave this agency and block nothing.", operations};

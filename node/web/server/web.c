@@ -1,3 +1,5 @@
+#include "node/base/apps.h"
+#include "node/web/web_route.h"
 #include "node/web/web_state.h"
 
 #include "crypto/hash.h"
@@ -9,7 +11,6 @@
 #include "node/neverblock/suffixes.h"
 #include "node/process/sandbox.h"
 #include "node/process/unpacker.h"
-#include "node/web/console/console.h"
 #include "node/web/web_identity.h"
 
 #include <errno.h>
@@ -130,7 +131,8 @@ static int start(struct web *web, char why[static 256]) {
     if (link_pool_open(&web->links, &web->child) != OK) return PROC_EXIT_INTERNAL;
     if (web->metrics_listener >= 0 && web_figures_open(web) != OK) return PROC_EXIT_INTERNAL;
     suffixes_open();
-    if (serves(web)) console_manual_read();
+    EACH_APP_ROW (route, routes, takes)
+        if (serves(web) && route->prepare) route->prepare();
     if (sandbox_enter(ROLE_WEB, NULL, why) != OK) return PROC_EXIT_INTERNAL;
     if (!serves(web)) return web_health_start(web, why) ? 0 : PROC_EXIT_REFUSED;
     if (!watch_begin(web)) return PROC_EXIT_INTERNAL;

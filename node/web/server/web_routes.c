@@ -1,12 +1,11 @@
 /* web_routes: the HTTPS server: authenticates each request and passes it to its resource. */
+#include "node/base/apps.h"
 #include "node/base/clock.h"
 #include "node/access/credentials.h"
 #include "node/web/api/api.h"
-#include "node/web/console/console.h"
 #include "node/web/taxii_media.h"
 #include "node/web/web_crowdsec.h"
-#include "node/web/web_misp.h"
-#include "node/web/web_misp_api.h"
+#include "node/web/web_route.h"
 #include "node/web/web_state.h"
 
 #include <netinet/in.h>
@@ -120,21 +119,24 @@ static bool is_feed_or_list(const char *url) {
     return strcmp(url, "/feed") == 0 || strcmp(url, "/feed.jsonl") == 0 || strncmp(url, "/lists/", 7) == 0;
 }
 
-/* A client that sends its key as MISP's clients do, and asks for a route that does not exist, is answered as MISP would. Otherwise
-   it would be told that its key is wrong. */
-static bool misp_client_astray(const struct web_request *request) {
-    const char *url = request->url, *key = web_header(request, "Authorization");
-    const bool exists = is_taxii(url) || is_feed_or_list(url) || (strncmp(url, "/misp/", 6) == 0 && web_misp_has(url + 6));
-    return key && !strchr(key, ' ') && !exists;
+static const struct web_route *route_find(const struct web_request *request) {
+    const char *url = request->url;
+    const struct web_route *found = nullptr;
+    if (is_taxii(url) || is_feed_or_list(url) || api_takes(url) || web_crowdsec_takes(url)) return nullptr;
+    EACH_APP_ROW (route, routes, takes)
+        if (route->takes(request)) found = route;
+    return found;
 }
+
+static bool by_session(const struct web_request *request) { return request->route && request->route->body_take; }
 
 /* Does a token for one tool ask by another tool's route? If it may write, it still posts by TAXII, and reads no object there. */
 static bool route_closed(struct web_request *request) {
     struct token *token = &request->user.token;
     const char *url = request->url;
-    const enum token_route route = is_taxii(url)                     ? TOKEN_TAXII
-                                   : request->foreign_api            ? (web_crowdsec_takes(url) ? TOKEN_CROWDSEC : TOKEN_MISP_API)
-                                   : strncmp(url, "/misp/", 6) == 0  ? TOKEN_MISP_FEED
+    const enum token_route route = request->route                    ? request->route->by_token
+                                   : is_taxii(url)                   ? TOKEN_TAXII
+                                   : request->foreign_api            ? TOKEN_CROWDSEC
                                    : strncmp(url, "/lists/", 7) == 0 ? TOKEN_LISTS
                                                                      : TOKEN_FEED;
     if (token->routes == 0 || token_reads_by(token, route)) return false;
@@ -150,13 +152,13 @@ static enum MHD_Result route(struct web_request *request) {
         return web_error(request, MHD_HTTP_FORBIDDEN, "This token was made for another tool, and does not open %.200s", url);
     if (is_taxii(url)) return taxii_handle(request);
     if (request->foreign_api && !request->user.token.read) return web_error(request, MHD_HTTP_FORBIDDEN, "This token may not read");
-    if (request->foreign_api) return web_crowdsec_takes(url) ? web_crowdsec(request) : web_misp_api(request);
+    if (request->foreign_api) return request->route ? request->route->handle(request) : web_crowdsec(request);
     bool get = strcmp(request->method, "GET") == 0 || strcmp(request->method, "HEAD") == 0;
     if (!get) return web_error(request, MHD_HTTP_METHOD_NOT_ALLOWED, "Only GET is allowed for %.200s", url);
-    if (is_feed_or_list(url) || strncmp(url, "/misp/", 6) == 0) {
+    if (is_feed_or_list(url) || request->route) {
         if (!request->user.token.read) return web_error(request, MHD_HTTP_FORBIDDEN, "This token may not read");
         if (strcmp(url, "/feed") == 0) return web_feed_events(request);
-        if (url[1] == 'm') return web_misp(request, url + 6);
+        if (request->route) return request->route->handle(request);
         return url[1] == 'f' ? web_feed_lines(request) : web_list(request, url + 7);
     }
     return web_error(request, MHD_HTTP_NOT_FOUND, "There is no %.200s; TAXII 2.1 begins at /taxii2/", url);
@@ -214,11 +216,6 @@ static enum MHD_Result body_refused(struct web_request *request) {
     }
 }
 
-static bool browser_at_root(const struct web_request *request) {
-    const char *accept = web_header(request, "Accept");
-    return strcmp(request->url, "/") == 0 && strcmp(request->method, "GET") == 0 && accept && strstr(accept, "text/html");
-}
-
 static enum MHD_Result on_request(void *context, struct MHD_Connection *connection, const char *url, const char *method,
                                   const char *version, const char *data, size_t *data_size, void **per_request) {
     struct web_request *request = *per_request;
@@ -230,10 +227,10 @@ static enum MHD_Result on_request(void *context, struct MHD_Connection *connecti
         *request = (struct web_request){.web = context, .connection = connection, .method = method, .url = url};
         *per_request = request;
         atomic_fetch_add(&request->web->requests, 1);
-        request->console = console_takes(url);
-        if (request->console) return MHD_YES;
+        request->route = route_find(request);
+        if (by_session(request)) return MHD_YES;
         request->api = api_takes(url);
-        request->foreign_api = !request->api && (web_misp_api_takes(url) || web_crowdsec_takes(url) || misp_client_astray(request));
+        request->foreign_api = request->route ? request->route->foreign_api : !request->api && web_crowdsec_takes(url);
         /* Strangers' bodies are not even read: such an answer ends the connection, so others are given at the second call. */
         request->bodied = strcmp(method, "POST") == 0 || strcmp(method, "PUT") == 0 || strcmp(method, "PATCH") == 0;
         /* Some of MISP's clients send their filters in the body of a GET. */
@@ -244,13 +241,12 @@ static enum MHD_Result on_request(void *context, struct MHD_Connection *connecti
         return MHD_YES;
     }
     if (*data_size > 0) {
-        if (request->console) console_body_take(request, bytes_of(data, *data_size));
+        if (by_session(request)) request->route->body_take(request, bytes_of(data, *data_size));
         if (request->bodied) return body_take(request, data, data_size);
         *data_size = 0; /* no other resource reads a body */
         return MHD_YES;
     }
-    if (request->console) return console_handle(request);
-    if (browser_at_root(request)) return console_redirect(request, "console/");
+    if (by_session(request)) return request->route->handle(request);
     if (strcmp(url, API_DESCRIPTION) == 0 && strcmp(method, "GET") == 0) return api_describe(request);
     if (!request->bodied && !admitted(request, &result)) return result;
     if (request->refused != 0) return body_refused(request);

@@ -32,7 +32,7 @@ function faults(types, place, value, path) {
 function answer_faults({ questions, requests, types }, question, request, answer) {
   const against = (table, name, value, path) => {
     if (Object.hasOwn(table, name)) return faults(types, table[name], value, path);
-    return Object.keys(value).length > 0 ? [`${path}: declare its type in node/web/console/types/`] : [];
+    return Object.keys(value).length > 0 ? [`${path}: declare its type in node/apps/console/types/`] : [];
   };
   const whole = against(questions, question, answer, `ask("${question}")`);
   if (question !== "do" || whole.length > 0) return whole;

@@ -5,7 +5,7 @@ set -eu
 root=$(cd "$(dirname "$0")/../../.." && pwd)
 here=$root/tests/e2e/answers
 table=$root/build/answer_types.json
-cd "$root/node/web/console"
+cd "$root/node/apps/console"
 
 # Stories run side by side, and with tests/rules/scripts.sh.
 exec 9<package-lock.json

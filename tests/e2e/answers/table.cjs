@@ -1,4 +1,4 @@
-// table: prints the types of the console's answers as JSON, for check.js. Runs in node/web/console, with its TypeScript.
+// table: prints the types of the console's answers as JSON, for check.js. Runs in node/apps/console, with its TypeScript.
 // `questions` and `requests` have a place in `types` for each name.
 const { readdirSync } = require("node:fs");
 const ts = require(require.resolve("typescript", { paths: ["."] }));

@@ -1,7 +1,7 @@
 """desks: the steps of officers who work on one case at several agencies."""
 
 from browser import PASSPHRASE, Browser
-from caseworkers import PDF, control, day, downloaded, put, submit
+from console.caseworkers import PDF, control, day, downloaded, put, submit
 from lib import check, must, wait_until
 from one_time_codes import Phone
 

@@ -1,7 +1,7 @@
 /* What a RECALL entry may say, and which blocks of a log are recalled. */
 #include "gossip/records/entry.h"
 #include "gossip/records/recall.h"
-#include "node/engine/objects/recall_text.h"
+#include "node/engine/holdings/objects/recall_text.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -2,12 +2,12 @@
 
 #include "node/base/clock.h"
 #include "node/engine/modules.h"
-#include "node/engine/ownlog/say.h"
+#include "node/engine/base/ownlog/say.h"
 #include "node/engine/requests.h"
 #include "node/identity/trust_files.h"
 #include "tests/unit/support/fixture_engine.h"
 #include "tests/unit/support/fixture_gossip.h"
-#include "node/engine/publish/outbox.h"
+#include "node/engine/sharing/publish/outbox.h"
 
 #include <assert.h>
 #include <stdio.h>
@@ -81,7 +81,7 @@ static void begin(size_t which) {
     fixture_engine(engine);
     engine->store = one->store.store;
     engine->codec = one->store.codec;
-    engine->modules = &engine_modules;
+    engine->modules = engine_modules();
     engine->clock = &clock_here;
     engine->act = act_none;
     snprintf(engine->settings.dir, sizeof engine->settings.dir, "%s", one->store.dir);
@@ -148,8 +148,8 @@ void fixture_agency_restart(size_t which) {
 
 /* --- messages --- */
 
-/* Parses a queued statement (node/engine/ownlog/statement.c): u8 version, u8 label, u8 carriage, u8 0, u64 time, u16 count, ids,
-   the disclosure basis, the item. */
+/* Parses a queued statement (node/engine/base/ownlog/statement.c): u8 version, u8 label, u8 carriage, u8 0, u64 time, u16 count,
+   ids, the disclosure basis, the item. */
 static void record_take(size_t from, const struct buf *record) {
     static struct item item;
     fixture_told = realloc(fixture_told, (fixture_told_count + 1) * sizeof *fixture_told);
@@ -242,7 +242,7 @@ static void frame_take(size_t which, struct frame *out) {
 enum err fixture_ask(size_t which, enum frame_type type, const struct buf *body, struct bytes *answer) {
     struct engine *engine = fixture_agencies[which].engine;
     struct frame frame = {.type = type, .tag = 1, .body = bytes_of_buf(body)}, got;
-    const struct request *request = request_find(requests, &frame);
+    const struct request *request = request_find(requests_all(), &frame);
     enum err err = OK;
     assert(request != NULL && request_record(request, &frame));
     principal_of_login(&engine->clients[0].principal, 0);

@@ -4,7 +4,7 @@
 #define TESTS_FIXTURE_AGENCIES_H
 
 #include "gossip/codec/pack.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "tests/unit/support/fixture_crypto.h"
 #include "tests/unit/support/store_fixture.h"
 

@@ -2,7 +2,7 @@
 #ifndef TEST_FIXTURE_ENGINE_H
 #define TEST_FIXTURE_ENGINE_H
 
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/runtime/runtime.h"
 
 void fixture_engine(struct engine *engine); /* resets the engine if called again; its first two clients can be used */
 void fixture_engine_end(struct engine *engine);

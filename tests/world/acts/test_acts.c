@@ -1,7 +1,7 @@
 /* Each kind of act arrives whole, and a recall finds all of it: after a crash, after a restore, and at an added node. */
 #include "node/client/link.h"
-#include "node/control/requests_comments.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/apps/discussions/requests.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "tests/world/helpers/members.h"
 #include "tests/world/helpers/talking.h"
 #include "tests/world/parts.h"

@@ -1,7 +1,7 @@
 /* The scene, and what each ending does in it. */
 #include "node/base/moment.h"
-#include "node/engine/policy/principals.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/policy/principals.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "tests/world/exits/exits.h"
 #include "tests/world/helpers/members.h"
 #include "tests/world/helpers/police.h"

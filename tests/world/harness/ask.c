@@ -3,7 +3,7 @@
 #include "gossip/records/item.h"
 #include "node/base/dir.h"
 #include "node/base/folder.h"
-#include "node/cmd/cli/cmd.h"
+#include "node/commands.h"
 #include "tests/world/parts.h"
 
 #include <getopt.h>
@@ -20,19 +20,6 @@
 #define WORDS_MAX  64
 #define LINE_BYTES 4096
 #define TURN_MS    (5 * SECOND) /* a person needs that long to go to the other node */
-
-static const struct command *const commands[] = {
-    &cmd_init,        &cmd_card,         &cmd_trust,     &cmd_publish, &cmd_search,   &cmd_related,      &cmd_get,
-    &cmd_feed,        &cmd_status,       &cmd_reload,    &cmd_peers,   &cmd_node,     &cmd_export,       &cmd_recall,
-    &cmd_publication, &cmd_rule,         &cmd_policy,    &cmd_why,     &cmd_lint,     &cmd_group,        &cmd_agreement,
-    &cmd_share,       &cmd_permission,   &cmd_request,   &cmd_token,   &cmd_ledger,   &cmd_subscription, &cmd_client,
-    &cmd_comment,     &cmd_topic,        &cmd_objection, &cmd_news,    &cmd_sighting, &cmd_tag,          &cmd_held,
-    &cmd_verify,      &cmd_matter,       &cmd_version,   &cmd_root,    &cmd_backup,   &cmd_restore,      &cmd_rebuild,
-    &cmd_scrub,       &cmd_check_config, &cmd_fetch,     &cmd_hook,    &cmd_alert,    &cmd_neverblock,   &cmd_introduce,
-    &cmd_evidence,    &cmd_user,         &cmd_today,     &cmd_match,   &cmd_observed, &cmd_source,       &cmd_grant,
-    &cmd_case,        &cmd_hit,          &cmd_correct,   &cmd_show,    &cmd_who,      &cmd_notify,       &cmd_constituent,
-    &cmd_parcel,      &cmd_config,       NULL,
-};
 
 /* Splits at spaces, except between quotation marks '...'. */
 static int words_of(char *line, char **words) {
@@ -84,7 +71,7 @@ int world_command(struct world *world, int argc, char **argv, struct bytes input
     int err = stream_new(STDERR_FILENO, bytes_of(NULL, 0));
     optind = 0; /* resets getopt */
     world->err_fd = err;
-    int code = (int)command_main(commands, argc, argv);
+    int code = (int)command_main(commands_all(), argc, argv);
     world_streams_back(world);
     world->err_fd = world->streams[STDERR_FILENO];
     close(in);

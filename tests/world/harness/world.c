@@ -1,12 +1,12 @@
 #include "tests/world/world.h"
 
 #include "crypto/selftest.h"
-#include "node/engine/runtime/acting.h"
+#include "node/engine/base/runtime/acting.h"
 #include "node/base/dir.h"
 #include "node/base/folder.h"
-#include "node/engine/observed/retro.h"
-#include "node/engine/runtime/runtime.h"
-#include "node/engine/sources/sources.h"
+#include "node/apps/logs/engine/retro.h"
+#include "node/engine/base/runtime/runtime.h"
+#include "node/engine/sharing/sources/sources.h"
 #include "tests/world/parts.h"
 
 #include <fcntl.h>

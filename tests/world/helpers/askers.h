@@ -5,7 +5,7 @@
 
 #include "node/access/tokens.h"
 #include "node/control/frame.h"
-#include "node/engine/runtime/principal.h"
+#include "node/engine/base/runtime/principal.h"
 #include "tests/world/world.h"
 
 struct asker {

@@ -3,7 +3,7 @@
 #define TESTS_CASEWORK_H
 
 #include "node/base/dir.h"
-#include "node/engine/cases/case_notes.h"
+#include "node/engine/holdings/own_records/case_notes.h"
 #include "tests/world/helpers/askers.h"
 #include "tests/world/helpers/police.h"
 

@@ -1,9 +1,9 @@
 #include "tests/world/helpers/diode.h"
 
-#include "node/engine/blocking/sight.h"
-#include "node/engine/objects/walk.h"
-#include "node/engine/policy/principals.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/holdings/blocking/sight.h"
+#include "node/engine/holdings/objects/walk.h"
+#include "node/engine/base/policy/principals.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "node/hook/settings/hook_settings.h"
 #include "tests/world/helpers/askers.h"
 #include "tests/world/parts.h"

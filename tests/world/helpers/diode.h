@@ -3,7 +3,7 @@
 #ifndef TESTS_WORLD_DIODE_H
 #define TESTS_WORLD_DIODE_H
 
-#include "node/client/parcel_folder.h"
+#include "node/apps/oneway/client/parcel_folder.h"
 #include "tests/world/world.h"
 
 #define DIODE_PATH_BYTES 256

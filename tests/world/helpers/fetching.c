@@ -1,8 +1,8 @@
 #include "tests/world/helpers/fetching.h"
 
 #include "node/config/layout_folder.h"
-#include "node/engine/policy/fetched_lists.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/policy/fetched_lists.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "tests/world/parts.h"
 
 #include <setjmp.h>

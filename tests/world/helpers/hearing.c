@@ -2,8 +2,8 @@
 
 #include "crypto/layout.h"
 #include "node/base/dir.h"
-#include "node/engine/ownlog/statement.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/ownlog/statement.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "node/formats/text/uuid.h"
 #include "tests/world/parts.h"
 

@@ -1,8 +1,8 @@
 #include "tests/world/helpers/police.h"
 
 #include "node/base/dir.h"
-#include "node/engine/comments/draft.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/exchange/draft.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "tests/world/parts.h"
 
 #include <setjmp.h>

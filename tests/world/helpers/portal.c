@@ -1,11 +1,11 @@
 #include "tests/world/helpers/portal.h"
 
-#include "node/control/requests_constituents.h"
-#include "node/engine/policy/principals.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/apps/victims/requests.h"
+#include "node/engine/base/policy/principals.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "node/formats/json/document.h"
 #include "node/hook/settings/hook_settings.h"
-#include "node/web/portal/portal_page.h"
+#include "node/apps/victims/portal/portal_page.h"
 #include "tests/world/helpers/askers.h"
 #include "tests/world/parts.h"
 

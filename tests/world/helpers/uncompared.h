@@ -2,7 +2,7 @@
 #ifndef TESTS_UNCOMPARED_H
 #define TESTS_UNCOMPARED_H
 
-#include "node/engine/runtime/request.h"
+#include "node/engine/base/runtime/request.h"
 
 /* True for requests that always fail there, because they need data that only the web or hook process creates. Every other request
    must succeed at least once, or the test would only compare refusals. */

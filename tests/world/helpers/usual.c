@@ -2,8 +2,8 @@
 
 #include "node/control/bodies.h"
 #include "node/control/fetch_wire.h"
-#include "node/engine/recall/withdrawals/tombstones.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/holdings/recall/withdrawals/tombstones.h"
+#include "node/engine/base/runtime/runtime.h"
 
 #include <assert.h>
 #include <stdlib.h>

@@ -2,7 +2,7 @@
 #ifndef TESTS_USUAL_H
 #define TESTS_USUAL_H
 
-#include "node/engine/runtime/request.h"
+#include "node/engine/base/runtime/request.h"
 
 #include <stddef.h>
 
@@ -10,7 +10,7 @@
 
 /* Make it static: it is large, and keeps its lists' memory for the next record. */
 struct usual {
-    alignas(max_align_t) uint8_t record[32768]; /* as in node/engine/runtime/request.c */
+    alignas(max_align_t) uint8_t record[32768]; /* as in node/engine/base/runtime/request.c */
     struct buf lists[USUAL_FIELDS_MAX];         /* for each field, the values of a list */
 };
 

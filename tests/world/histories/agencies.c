@@ -1,8 +1,8 @@
 /* The steps that concern agencies and their nodes: the group, pins, and the procedures of KEYS.md. */
 #include "node/base/dir.h"
 #include "tests/world/histories/run.h"
-#include "node/engine/restoring/late_epochs.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/restoring/late_epochs.h"
+#include "node/engine/base/runtime/runtime.h"
 
 #include <string.h>
 

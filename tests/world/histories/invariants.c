@@ -1,7 +1,7 @@
 /* What is compared with the model, and what the exits of a node must have in common. */
 #define _GNU_SOURCE /* memmem, strchrnul */
 #include "tests/world/histories/run.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/runtime/runtime.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -3,9 +3,9 @@
 
 #include "node/base/dir.h"
 #include "node/base/folder.h"
-#include "node/engine/memory/memory_sync.h"
-#include "node/engine/runtime/runtime.h"
-#include "node/engine/publish/outbox.h"
+#include "node/engine/base/memory/memory_sync.h"
+#include "node/engine/base/runtime/runtime.h"
+#include "node/engine/sharing/publish/outbox.h"
 
 #include <assert.h>
 #include <stdarg.h>

@@ -1,8 +1,8 @@
 /* Looks into the stores. Opens what a node has sealed, and searches it for values that were recalled or erased. The ledger's rows
    and evidence holds keep theirs, as LAW.md says. A payload is not opened: it is known by its block, whose pages had the value. */
 #define _GNU_SOURCE /* memmem */
-#include "node/engine/recall/recalls.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/holdings/recall/recalls.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "node/store/keys.h"
 #include "tests/world/histories/run.h"
 

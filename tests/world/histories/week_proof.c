@@ -1,6 +1,6 @@
 /* Asks the engine for a proof. Its names for versions and ends are also the model's, so this stands in a file of its own. */
-#include "node/engine/objects/object.h"
-#include "node/engine/objects/prove.h"
+#include "node/engine/holdings/objects/object.h"
+#include "node/engine/holdings/objects/prove.h"
 #include "tests/world/histories/week.h"
 
 bool week_proved(struct engine *engine, const char *id) {

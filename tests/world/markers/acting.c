@@ -1,5 +1,5 @@
 /* Makes the samples, with words in their fields. A request that has no sample gets one from the names of its fields. */
-#include "node/control/readers/request_json.h"
+#include "node/web/request_json.h"
 #include "tests/world/helpers/police.h"
 #include "tests/world/helpers/usual.h"
 #include "tests/world/markers/markers.h"

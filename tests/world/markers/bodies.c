@@ -2,7 +2,7 @@
 #include "crypto/layout.h"
 #include "node/control/bodies.h"
 #include "node/control/items_body.h"
-#include "node/engine/comments/draft.h"
+#include "node/engine/sharing/exchange/draft.h"
 #include "node/formats/text/arena.h"
 #include "tests/world/helpers/usual.h"
 #include "tests/world/markers/markers.h"

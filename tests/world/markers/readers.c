@@ -3,8 +3,8 @@
 #define _GNU_SOURCE /* nftw, memmem */
 #include "node/access/gets.h"
 #include "node/base/dir.h"
-#include "node/engine/policy/principals.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/policy/principals.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "node/export/export.h"
 #include "node/store/keys.h"
 #include "node/web/api/api_operation.h"
@@ -260,8 +260,8 @@ static void requests_search(size_t node, size_t index, bool further) {
 
 /* The web process makes an operation from requests of BY_API, and passes on only parts of their answers. */
 static void operations_check(void) {
-    for (size_t i = 0; api_subjects[i]; i++)
-        for (const struct api_operation *operation = api_subjects[i]->operations; operation->id; operation++)
+    EACH_API_SUBJECT (subject)
+        for (const struct api_operation *operation = subject->operations; !subject->media && operation->id; operation++)
             if (operation->request && !operation->writes && strcmp(operation->method, "GET") == 0 &&
                 (listed(UNASKED, operation->request) || listed(AUDITS, operation->request)))
                 fault(operation->id, "the test does not make the request of this operation of the API");

@@ -2,7 +2,7 @@
 #define _GNU_SOURCE /* memmem */
 #include "tests/world/markers/sequences.h"
 
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "tests/world/helpers/blockers.h"
 #include "tests/world/helpers/police.h"
 

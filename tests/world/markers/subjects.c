@@ -1,5 +1,5 @@
 /* The scene, its subjects, and what each ending does to them. */
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "tests/world/helpers/police.h"
 #include "tests/world/helpers/portal.h"
 #include "tests/world/markers/markers.h"

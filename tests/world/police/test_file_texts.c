@@ -1,6 +1,6 @@
-/* The kept texts of files (node/engine/files/file_texts.h), and what a case's export and a person's search find in them. */
-#include "node/engine/runtime/rows.h"
-#include "node/engine/runtime/runtime.h"
+/* The kept texts of files (node/engine/law/files/file_texts.h), and what a case's export and a person's search find in them. */
+#include "node/engine/base/runtime/rows.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "tests/world/helpers/casework.h"
 #include "tests/world/parts.h"
 

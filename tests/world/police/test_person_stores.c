@@ -1,6 +1,6 @@
 /* A person in the stores that hold no objects: what the search lists, what an erasure takes, and what it says that it leaves. */
-#include "node/engine/ledger/person_data.h"
-#include "node/engine/privacy/letter_words.h"
+#include "node/engine/base/ledger/person_data.h"
+#include "node/engine/law/privacy/letter_words.h"
 #include "node/formats/json/document.h"
 #include "tests/world/helpers/casework.h"
 #include "tests/world/parts.h"
@@ -167,7 +167,7 @@ static void the_console_erases_the_ticked_note(void **state) {
 
 static bool file_answers(const struct engine *engine, const char *name) {
     bool found = false;
-    EACH_PERSON_ANSWER(answer, engine) {
+    EACH_PERSON_ANSWER (answer, engine) {
         for (size_t i = 0; answer->files && answer->files[i]; i++) found |= fnmatch(answer->files[i], name, 0) == 0;
     }
     return found;
@@ -196,7 +196,7 @@ static void each_gap_is_told_and_each_file_answers(void **state) {
     files_check(world, A);
     files_check(world, second);
     assert_int_equal(world_ask(world, A, "ledger subject '" NAME "'"), 1);
-    EACH_PERSON_ANSWER(answer, world->nodes[A].engine) {
+    EACH_PERSON_ANSWER (answer, world->nodes[A].engine) {
         if (answer->gap && !letter_words(answer->gap)[0]) fail_msg("letter_words.c lacks %s", answer->gap);
         if (answer->gap) has(world_said(world), letter_words(answer->gap));
     }

@@ -1,7 +1,7 @@
 /* Persons and their telephones, accounts and cars, from a table or a MISP event to a partner's search, match and ledger. All people
    are invented. */
 #include "node/base/dir.h"
-#include "node/control/readers/request_json.h"
+#include "node/web/request_json.h"
 #include "node/formats/json/document.h"
 #include "tests/world/helpers/askers.h"
 #include "tests/world/helpers/police.h"

@@ -1,5 +1,5 @@
 /* Matters about what partners send and ask. */
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "node/store/keys.h"
 #include "tests/world/helpers/talking.h"
 #include "tests/world/remedies/remedies.h"

@@ -1,5 +1,5 @@
 /* Matters after damage, a restore or a theft. */
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "node/store/manifest.h"
 #include "tests/world/helpers/askers.h"
 #include "tests/world/helpers/restoring.h"

@@ -1,6 +1,6 @@
 /* Matters about keys, partners, agreements and groups. */
-#include "node/engine/policy/groups.h"
-#include "node/engine/policy/places.h"
+#include "node/engine/base/policy/groups.h"
+#include "node/engine/base/policy/places.h"
 #include "tests/world/remedies/remedies.h"
 #include "tests/world/helpers/restoring.h"
 

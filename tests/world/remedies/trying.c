@@ -1,8 +1,8 @@
 #include "tests/world/remedies/remedies.h"
 
-#include "node/engine/matters/matters.h"
-#include "node/engine/policy/principals.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/serving/matters/matters.h"
+#include "node/engine/base/policy/principals.h"
+#include "node/engine/base/runtime/runtime.h"
 
 #include <stdlib.h>
 

@@ -1,9 +1,9 @@
 /* Several nodes of one agency: its agreements, its trust and its recalls apply to the agency, not just to one node. */
-#include "node/engine/nodes/erasures.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/law/nodes/erasures.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "tests/world/parts.h"
-#include "node/engine/memory/address.h"
-#include "node/engine/ownlog/publisher.h"
+#include "node/engine/base/memory/address.h"
+#include "node/engine/base/ownlog/publisher.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,7 +1,7 @@
 /* A `direct` payload outlasts its node: a sibling keeps it, even one that cannot read it, and serves it to its readers only. */
-#include "node/engine/ownlog/publisher.h"
-#include "node/engine/runtime/runtime.h"
-#include "node/engine/siblings/common_records.h"
+#include "node/engine/base/ownlog/publisher.h"
+#include "node/engine/base/runtime/runtime.h"
+#include "node/engine/sharing/siblings/common_records.h"
 #include "tests/world/parts.h"
 
 #include <setjmp.h>

@@ -1,5 +1,5 @@
 /* A restored node gets what the lost one had, and hands on what it learns. */
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "tests/world/parts.h"
 
 #include <setjmp.h>

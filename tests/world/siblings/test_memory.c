@@ -1,13 +1,13 @@
 /* The agency's memory: all nodes of an agency come to hold the same facts, whatever their order, also after an absence or a
    restore. */
 #define _GNU_SOURCE /* memmem */
-#include "node/engine/memory/memory_sync.h"
-#include "node/engine/memory/sent.h"
-#include "node/engine/ownlog/publisher.h"
-#include "node/engine/ownlog/say.h"
-#include "node/engine/runtime/runtime.h"
-#include "node/engine/siblings/common_records.h"
-#include "node/engine/exchange/dialogue.h"
+#include "node/engine/base/memory/memory_sync.h"
+#include "node/engine/base/memory/sent.h"
+#include "node/engine/base/ownlog/publisher.h"
+#include "node/engine/base/ownlog/say.h"
+#include "node/engine/base/runtime/runtime.h"
+#include "node/engine/sharing/siblings/common_records.h"
+#include "node/engine/sharing/exchange/dialogue.h"
 #include "tests/world/parts.h"
 #include "tests/world/helpers/police.h"
 

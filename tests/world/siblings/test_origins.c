@@ -1,8 +1,8 @@
 /* The origins of grants grow with the rights in force, not with their history, and still undo a theft. */
-#include "node/engine/runtime/rows.h"
-#include "node/engine/runtime/runtime.h"
-#include "node/engine/siblings/origins.h"
-#include "node/engine/siblings/shared_access.h"
+#include "node/engine/base/runtime/rows.h"
+#include "node/engine/base/runtime/runtime.h"
+#include "node/engine/sharing/siblings/origins.h"
+#include "node/engine/sharing/siblings/shared_access.h"
 #include "node/formats/affected/constituent.h"
 #include "tests/world/helpers/members.h"
 #include "tests/world/helpers/police.h"

@@ -1,7 +1,7 @@
 /* A restored node shows objects once it has caught up, and does not wait for what cannot come. */
 #include "node/base/dir.h"
-#include "node/engine/policy/policy_file.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/policy/policy_file.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "tests/world/helpers/police.h"
 #include "tests/world/helpers/restoring.h"
 #include "tests/world/parts.h"

@@ -4,10 +4,10 @@
 #include "tests/world/parts.h"
 
 #include "node/base/dir.h"
-#include "node/engine/restoring/lost_epochs.h"
-#include "node/engine/ownlog/say.h"
-#include "node/engine/recall/lost_recall.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/restoring/lost_epochs.h"
+#include "node/engine/base/ownlog/say.h"
+#include "node/engine/holdings/recall/lost_recall.h"
+#include "node/engine/base/runtime/runtime.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,6 +1,6 @@
 /* A report is as old as its own dates, sightings and renewals say, whoever holds it and whenever it arrives. */
 #include "node/base/moment.h"
-#include "node/engine/runtime/principal.h"
+#include "node/engine/base/runtime/principal.h"
 #include "node/base/dir.h"
 #include "tests/world/helpers/blockers.h"
 

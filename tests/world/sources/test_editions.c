@@ -1,11 +1,11 @@
 /* Lists: objects that an agency keeps for itself, and editions, from which values leave. */
 #include "tests/world/helpers/blockers.h"
 #include "node/base/dir.h"
-#include "node/engine/memory/list_facts.h"
+#include "node/engine/base/memory/list_facts.h"
 #include "tests/world/parts.h"
 
-#include "node/engine/ownlog/publisher.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/ownlog/publisher.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "node/store/keys.h"
 
 #include <setjmp.h>

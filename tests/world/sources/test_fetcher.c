@@ -1,8 +1,8 @@
 /* The engine's side of fetched lists: what a fetch process may do, and when the next one starts. The test plays the process, so
    nothing is downloaded. */
-#include "node/control/requests_notify.h"
+#include "node/apps/victims/requests.h"
 #include "node/control/requests_publish.h"
-#include "node/engine/policy/fetched_lists.h"
+#include "node/engine/base/policy/fetched_lists.h"
 #include "node/fetcher/origin_url.h"
 #include "tests/world/helpers/fetching.h"
 #include "tests/world/helpers/members.h"

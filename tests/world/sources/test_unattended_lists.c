@@ -1,5 +1,5 @@
 /* A fetched list has no person beside it: it goes on after a restore, and when the policy excludes a recipient. */
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "tests/world/helpers/fetching.h"
 #include "tests/world/parts.h"
 

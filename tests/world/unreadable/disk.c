@@ -1,7 +1,7 @@
 #include "tests/world/unreadable/unreadable.h"
 
-#include "node/engine/objects/follow.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/holdings/objects/follow.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "node/store/store_private.h"
 
 #include <setjmp.h>

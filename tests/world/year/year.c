@@ -6,9 +6,9 @@
 #include "tests/world/parts.h"
 
 #include "crypto/pair.h"
-#include "node/engine/ownlog/pairs.h"
-#include "node/engine/ownlog/prekeys.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/ownlog/pairs.h"
+#include "node/engine/base/ownlog/prekeys.h"
+#include "node/engine/base/runtime/runtime.h"
 
 #include <stdio.h>
 #include <stdlib.h>

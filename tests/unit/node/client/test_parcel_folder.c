@@ -2,7 +2,7 @@
    counts the files which it gets. */
 #include "node/base/dir.h"
 #include "node/base/folder.h"
-#include "node/client/parcel_folder.h"
+#include "node/apps/oneway/client/parcel_folder.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

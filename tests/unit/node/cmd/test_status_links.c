@@ -2,7 +2,7 @@
 #include "gossip/codec/pack.h"
 #include "node/cmd/operate/status_links.h"
 #include "node/cmd/operate/status_page.h"
-#include "node/engine/runtime/attempts.h"
+#include "node/engine/base/runtime/attempts.h"
 #include "node/formats/json/document_put.h"
 
 #include <setjmp.h>

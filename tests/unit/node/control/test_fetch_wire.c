@@ -1,6 +1,6 @@
 /* What a consumer asks and is told: questions, ends, positions and records come out as they went in; everything else is refused. */
 #include "node/control/page_record.h"
-#include "node/engine/query/subscriptions.h"
+#include "node/engine/serving/query/subscriptions.h"
 #include "node/control/fetch_wire.h"
 
 #include <setjmp.h>

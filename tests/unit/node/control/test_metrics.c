@@ -2,7 +2,7 @@
 #include "node/cmd/cli/human.h"
 #include "node/cmd/operate/status_page.h"
 #include "node/cmd/operate/top_page.h"
-#include "node/engine/runtime/counters.h"
+#include "node/engine/base/runtime/counters.h"
 #include "node/control/metrics.h"
 
 #include <setjmp.h>

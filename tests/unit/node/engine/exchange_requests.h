@@ -6,13 +6,13 @@
 
 #include "gossip/statements/permit.h"
 #include "node/control/answer.h"
-#include "node/engine/policy/facts.h"
-#include "node/engine/exchange/dialogue.h"
+#include "node/engine/base/policy/facts.h"
+#include "node/engine/sharing/exchange/dialogue.h"
 #include "node/formats/json/document.h"
-#include "node/engine/ingest/reader.h"
-#include "node/engine/policy/agreements.h"
-#include "node/engine/exchange/exchange.h"
-#include "node/engine/objects/object.h"
+#include "node/engine/sharing/ingest/reader.h"
+#include "node/engine/base/policy/agreements.h"
+#include "node/engine/sharing/exchange/exchange.h"
+#include "node/engine/holdings/objects/object.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

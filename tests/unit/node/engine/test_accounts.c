@@ -1,9 +1,9 @@
 /* Console users: their file, the rate limit on logins, and the sessions by which the engine identifies them. */
 #include "node/access/login_limits.h"
 #include "node/base/dir.h"
-#include "node/engine/policy/accounts.h"
-#include "node/engine/policy/principals.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/policy/accounts.h"
+#include "node/engine/base/policy/principals.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "tests/unit/support/store_fixture.h"
 #include "tests/unit/support/fixture_engine.h"
 #include "node/access/login_turn.h"

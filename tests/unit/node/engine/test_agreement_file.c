@@ -1,5 +1,5 @@
 /* agreement_file: the example that ships is read, and each mistake is named with its place. */
-#include "node/engine/policy/agreement_file.h"
+#include "node/engine/base/policy/agreement_file.h"
 
 #include "node/base/dir.h"
 #include "node/formats/yaml/yaml_tree.h"

@@ -1,7 +1,7 @@
 /* A consumer that gets a withdrawal also learns whether another agency still asserts the value, if it may know that. */
-#include "node/engine/recall/withdrawals/asserted.h"
+#include "node/engine/holdings/recall/withdrawals/asserted.h"
 
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "tests/unit/support/fixture_gossip.h"
 #include "tests/unit/support/fixture_engine.h"
 #include "tests/unit/support/store_fixture.h"

@@ -1,11 +1,11 @@
 /* A recalled object does not return by itself, whether with a new timestamp, from a list, or after a restart. It returns if it is
    published on purpose or with new content. */
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "tests/unit/support/store_fixture.h"
 #include "tests/unit/support/fixture_engine.h"
-#include "node/engine/objects/recall_text.h"
-#include "node/engine/objects/ends.h"
-#include "node/engine/memory/memory.h"
+#include "node/engine/holdings/objects/recall_text.h"
+#include "node/engine/holdings/objects/ends.h"
+#include "node/engine/base/memory/memory.h"
 #include "node/store/keys.h"
 #include "node/store/read_failures.h"
 

@@ -1,6 +1,6 @@
 /* A set of keys that collide often, against a plain table, with a consumer that follows it by positions. */
 #include "crypto/random.h"
-#include "node/engine/blocking/blockset.h"
+#include "node/engine/holdings/blocking/blockset.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,11 +1,11 @@
 /* Under which terms consumers were last told: who comes under the same ones goes on, who comes under others gets a fence, once, also after a
    restart; a name that was never seen gets one too, and the one that changed longest ago is forgotten when there are too many. */
-#include "node/engine/runtime/runtime.h"
-#include "node/engine/query/consumers.h"
+#include "node/engine/base/runtime/runtime.h"
+#include "node/engine/serving/query/consumers.h"
 #include "tests/unit/support/store_fixture.h"
 #include "tests/unit/support/fixture_engine.h"
-#include "node/engine/query/subscriptions.h"
-#include "node/engine/recall/withdrawals/tombstones.h"
+#include "node/engine/serving/query/subscriptions.h"
+#include "node/engine/holdings/recall/withdrawals/tombstones.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

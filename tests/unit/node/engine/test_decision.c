@@ -1,5 +1,5 @@
 /* The rules of delivery, one in each row. */
-#include "node/engine/delivery/decision.h"
+#include "node/engine/sharing/delivery/decision.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

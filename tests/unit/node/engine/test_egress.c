@@ -1,5 +1,5 @@
 /* egress: a cached decision for similar objects equals the one that the policy would make. */
-#include "node/engine/blocking/egress.h"
+#include "node/engine/holdings/blocking/egress.h"
 
 #include "crypto/random.h"
 

@@ -2,7 +2,7 @@
    speak for another, and both sides end in the same state. */
 #include "tests/unit/node/engine/exchange_requests.h"
 
-#include "node/engine/inquiries/inquiries.h"
+#include "node/engine/sharing/inquiries/inquiries.h"
 
 static int setup(void **state) {
     (void)state;

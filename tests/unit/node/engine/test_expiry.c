@@ -1,12 +1,12 @@
 /* An expired object is given to no reader or export, and the next sweep erases it, even if the clock was set back in between. */
 #include "crypto/units.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "node/base/clock.h"
-#include "node/engine/blocking/egress.h"
+#include "node/engine/holdings/blocking/egress.h"
 #include "tests/unit/support/fixture_gossip.h"
 #include "tests/unit/support/fixture_engine.h"
 #include "tests/unit/support/store_fixture.h"
-#include "node/engine/recall/recalls.h"
+#include "node/engine/holdings/recall/recalls.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

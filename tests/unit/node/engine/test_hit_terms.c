@@ -1,9 +1,9 @@
 /* What the policy file and agreements say about hit/no-hit. */
-#include "node/engine/policy/hit_terms.h"
+#include "node/engine/base/policy/hit_terms.h"
 
-#include "node/engine/policy/agreement_file.h"
-#include "node/engine/policy/policy_file.h"
-#include "node/engine/policy/policy_gain.h"
+#include "node/engine/base/policy/agreement_file.h"
+#include "node/engine/base/policy/policy_file.h"
+#include "node/engine/base/policy/policy_gain.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,6 +1,6 @@
 /* What is on its way into blocks: each version for each audience once, until it is taken out or all have arrived. */
 #include "node/control/protocol.h"
-#include "node/engine/ownlog/inflight.h"
+#include "node/engine/base/ownlog/inflight.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -4,7 +4,7 @@
 
    COMITY_SEEDS=20000 tries that many seeds; a failure names its seed, and COMITY_SEED=N repeats it. */
 #include "gossip/statements/introduction.h"
-#include "node/engine/trust/introductions.h"
+#include "node/engine/sharing/trust/introductions.h"
 #include "node/identity/trust_files.h"
 #include "tests/unit/support/fixture_agencies.h"
 #include "tests/unit/support/fixture_gossip.h"

@@ -1,8 +1,8 @@
 /* The disclosure ledger in a store: rows are numbered as batches are committed, each is durable with its batch or not at all, and a broken
    chain is found and located, while erased details do it no harm. */
 #include "gossip/codec/pack.h"
-#include "node/engine/ledger/ledger_check.h"
-#include "node/engine/ledger/ledger_details.h"
+#include "node/engine/base/ledger/ledger_check.h"
+#include "node/engine/base/ledger/ledger_details.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/document.h"
 #include "node/formats/json/document_open.h"

@@ -1,16 +1,16 @@
 /* Logs of the store that the core hears of while it runs: they go on where they were left, as one branch, with the proof of their fork; and
    what is stored stays one branch. */
 #include "gossip/records/fork.h"
-#include "node/engine/trust/dials.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/trust/dials.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "node/store/store_private.h"
 #include "tests/unit/support/fixture_gossip.h"
 #include "tests/unit/support/fixture_engine.h"
 #include "tests/unit/support/store_fixture.h"
 #include "node/engine/engine.h"
-#include "node/engine/ingest/logs.h"
-#include "node/engine/ingest/reader.h"
-#include "node/engine/recall/recalls.h"
+#include "node/engine/sharing/ingest/logs.h"
+#include "node/engine/sharing/ingest/reader.h"
+#include "node/engine/holdings/recall/recalls.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

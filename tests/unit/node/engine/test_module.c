@@ -1,6 +1,6 @@
 /* A module needs only its own declarations and a row: the row gives it state in each engine and connection, and wakes the loop for
    it. */
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/runtime/runtime.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -36,12 +36,9 @@ static void other_work(struct engine *engine) {
     if (other_timer_of(engine)->wake_ms) engine_wake_at(engine, other_timer_of(engine)->wake_ms);
 }
 
-static const struct module early[] = {
+static const struct module table[] = {
     {.name = "timer", .state = {&timer_slot, sizeof(struct timer)}, .work = timer_work, .due_ms = timer_due_ms},
     {.name = "without state"},
-    {0},
-};
-static const struct module late[] = {
     {.name = "cache", .state = {&cache_slot, 0}, .client = {&visit_slot, sizeof(struct visit)}},
     {.name = "other timer",
      .state = {&other_timer_slot, sizeof(struct timer)},
@@ -50,8 +47,7 @@ static const struct module late[] = {
      .busy = other_busy},
     {0},
 };
-static const struct module *const levels[] = {early, late, NULL};
-static const struct modules modules = {.levels = levels};
+static const struct modules modules = {.table = table};
 
 static struct engine *engine_make(void) {
     struct engine *engine = calloc(1, sizeof *engine);

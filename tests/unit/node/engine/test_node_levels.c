@@ -1,9 +1,9 @@
 /* The protocol features that partners' nodes say they support are stored for any number of nodes, and loaded again at the start. */
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "tests/unit/support/store_fixture.h"
 #include "tests/unit/support/fixture_engine.h"
-#include "node/engine/ownlog/node_levels.h"
-#include "node/engine/runtime/rows.h"
+#include "node/engine/base/ownlog/node_levels.h"
+#include "node/engine/base/runtime/rows.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,9 +1,9 @@
 /* A certificate appears on the list of open matters two weeks before it expires, and not earlier. */
-#include "node/engine/health/node_matters.h"
+#include "node/engine/operation/health/node_matters.h"
 
 #include "crypto/units.h"
-#include "node/engine/matters/matters.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/serving/matters/matters.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "node/identity/genesis.h"
 #include "tests/unit/support/fixture_crypto.h"
 #include "tests/unit/support/fixture_engine.h"

@@ -1,7 +1,7 @@
 /* The policy file: every refusal names file, line, column and what to write; the examples that ship are good; what is shown parses to the
    same again. */
 #include "gossip/policy/policy_rule.h"
-#include "node/engine/policy/policy_file.h"
+#include "node/engine/base/policy/policy_file.h"
 #include "node/formats/yaml/yaml_table.h"
 
 #include <setjmp.h>

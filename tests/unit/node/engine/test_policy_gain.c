@@ -1,7 +1,7 @@
 /* Tests undoing the permissions that one change of the policy file added. */
-#include "node/engine/policy/policy_difference.h"
-#include "node/engine/policy/policy_file.h"
-#include "node/engine/policy/policy_gain.h"
+#include "node/engine/base/policy/policy_difference.h"
+#include "node/engine/base/policy/policy_file.h"
+#include "node/engine/base/policy/policy_gain.h"
 #include "node/formats/yaml/yaml_table.h"
 
 #include <setjmp.h>

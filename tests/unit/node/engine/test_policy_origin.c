@@ -1,5 +1,5 @@
 /* The policy file names catalogues, identities and sources. An invalid identity is refused with its line and column. */
-#include "node/engine/policy/policy_file.h"
+#include "node/engine/base/policy/policy_file.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

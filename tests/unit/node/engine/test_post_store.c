@@ -1,12 +1,12 @@
 /* What became of posts: kept a day and not longer, told to their own user only, there again after a restart, and bounded. */
 #include "crypto/units.h"
-#include "node/engine/runtime/request_answers.h"
+#include "node/engine/base/runtime/request_answers.h"
 #include "node/control/requests_processes.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "tests/unit/support/store_fixture.h"
 #include "tests/unit/support/fixture_engine.h"
-#include "node/engine/tools/post_store.h"
-#include "node/engine/ledger/ledger.h"
+#include "node/engine/serving/tools/post_store.h"
+#include "node/engine/base/ledger/ledger.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

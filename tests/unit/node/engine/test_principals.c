@@ -2,7 +2,7 @@
    cannot be read. */
 #include "node/base/dir.h"
 #include "node/curve/curve_key.h"
-#include "node/engine/policy/principals.h"
+#include "node/engine/base/policy/principals.h"
 #include "node/hook/settings/hook_settings.h"
 #include "tests/unit/support/fixture_engine.h"
 

@@ -1,10 +1,10 @@
 /* Quarantine entries: what creates and removes one, what a decision does, and that all of it is stored. */
 #include "crypto/units.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "tests/unit/support/store_fixture.h"
 #include "tests/unit/support/fixture_engine.h"
-#include "node/engine/blocking/quarantine.h"
-#include "node/engine/blocking/neverblock.h"
+#include "node/engine/holdings/blocking/quarantine.h"
+#include "node/engine/holdings/blocking/neverblock.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,5 +1,5 @@
 /* ranks: a rank survives as a note, and a sharer can only lower one. */
-#include "node/engine/objects/ranks.h"
+#include "node/engine/holdings/objects/ranks.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

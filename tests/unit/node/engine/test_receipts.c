@@ -1,11 +1,11 @@
 /* What readers say of a recalled block: both of their receipts count, in whatever order they come, also while one is on its way to the disk. */
-#include "node/engine/migrations/recalled_import.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/operation/migrations/recalled_import.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "tests/unit/support/fixture_gossip.h"
 #include "tests/unit/support/fixture_engine.h"
 #include "tests/unit/support/store_fixture.h"
-#include "node/engine/recall/recalls.h"
-#include "node/engine/recall/receipts/receipts.h"
+#include "node/engine/holdings/recall/recalls.h"
+#include "node/engine/holdings/recall/receipts/receipts.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

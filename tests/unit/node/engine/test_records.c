@@ -1,5 +1,5 @@
 /* records: rows outlive the store's closing, none fills the others' places; and when: moments as people give them. */
-#include "node/engine/runtime/records.h"
+#include "node/engine/base/runtime/records.h"
 #include "node/formats/text/when.h"
 #include "node/store/keys.h"
 #include "tests/unit/support/store_fixture.h"

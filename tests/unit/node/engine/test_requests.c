@@ -4,12 +4,12 @@
 #include "node/control/requests_objects.h"
 #include "node/client/link.h"
 #include "node/curve/curve_key.h"
-#include "node/engine/approval/approval.h"
-#include "node/engine/policy/principals.h"
+#include "node/engine/operation/approval/approval.h"
+#include "node/engine/base/policy/principals.h"
 #include "node/engine/requests.h"
 #include "tests/unit/support/fixture_engine.h"
 #include "tests/unit/support/store_fixture.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "node/engine/server.h"
 
 #include <poll.h>
@@ -132,7 +132,7 @@ static bool refused(const struct request *request) {
 static void every_request_with_every_role(void **state) {
     (void)state;
     size_t count = 0;
-    for (const struct request *request = requests; request->type != 0; request++, count++) {
+    for (const struct request *request = requests_all(); request->type != 0; request++, count++) {
         for (size_t i = 0; i < sizeof permitted / sizeof *permitted; i++) {
             bool may = listed(permitted[i].names, request->name);
             const bool needs_right =
@@ -152,7 +152,7 @@ static void every_request_with_every_role(void **state) {
 static void the_api_has_only_the_daily_work(void **state) {
     (void)state;
     size_t count = 0;
-    for (const struct request *request = requests; request->type != 0; request++) {
+    for (const struct request *request = requests_all(); request->type != 0; request++) {
         if (!(request->roles & BY_API)) continue;
         count++;
         if (request_right(request) & ~(unsigned)RIGHTS_TOKEN) fail_msg("no token has the right for '%s'", request->name);
@@ -170,10 +170,10 @@ static void the_api_has_only_the_daily_work(void **state) {
    found. */
 static void rows_are_distinct(void **state) {
     (void)state;
-    for (const struct request *row = requests; row->type != 0; row++) {
+    for (const struct request *row = requests_all(); row->type != 0; row++) {
         assert_in_range(row->type, FRAME_ASK_PUBLISH, FRAME_CLIENT_LAST);
         assert_true(row->type != FRAME_ASK_AS && row->type != FRAME_ANSWER_DONE && row->type != FRAME_ANSWER_ERROR);
-        for (const struct request *other = requests; other < row; other++)
+        for (const struct request *other = requests_all(); other < row; other++)
             if (strcmp(other->name, row->name) == 0 ||
                 (other->type == row->type && (!other->verb || !row->verb || strcmp(other->verb, row->verb) == 0)))
                 fail_msg("'%s' and '%s' have the same name, or the same number and verb", other->name, row->name);
@@ -185,7 +185,7 @@ static void rows_are_distinct(void **state) {
 static void each_effect_waits_by_its_own_word(void **state) {
     (void)state;
     size_t count = 0;
-    for (const struct request *row = requests; row->type != 0; row++) {
+    for (const struct request *row = requests_all(); row->type != 0; row++) {
         if (!row->approval) continue;
         count++;
         approval_when *const when = row->approval->when;
@@ -202,7 +202,7 @@ static void each_effect_waits_by_its_own_word(void **state) {
 /* --- bodies --- */
 
 static bool fits(const char *name, const char *hex) {
-    const struct request *request = requests;
+    const struct request *request = requests_all();
     uint8_t bytes[16];
     while (request->type != 0 && strcmp(request->name, name) != 0) request++;
     assert_true(request->type != 0 && hex_decode(bytes, strlen(hex) / 2, bytes_of_text(hex)));
@@ -216,7 +216,7 @@ static void bodies(void **state) {
     assert_true(fits("search", "90") && fits("search", "919201c401aa") && !fits("search", "9101"));
     /* A login needs a key; only the request for the salt may omit it. */
     assert_true(fits("user salt", "94a473616c74a161a0c400") && !fits("user login", "94a56c6f67696ea161a0c400"));
-    for (const struct request *request = requests; request->type != 0; request++)
+    for (const struct request *request = requests_all(); request->type != 0; request++)
         if (request->table && fits(request->name, "c1")) fail_msg("'%s' takes any body", request->name);
 }
 

@@ -1,5 +1,5 @@
 /* rows: a read has three answers, and a walk stays within its range. tests/world/test_unreadable_rows.c has the failing disk. */
-#include "node/engine/runtime/rows.h"
+#include "node/engine/base/runtime/rows.h"
 #include "node/store/read_failures.h"
 #include "tests/unit/support/store_fixture.h"
 

@@ -1,10 +1,10 @@
 #define _GNU_SOURCE /* memmem */
 /* Sessions of who looks through an outer process: nothing is shown before the row of the begin is on disk; many pages make two rows. */
 #include "node/base/clock.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "tests/unit/support/store_fixture.h"
 #include "tests/unit/support/fixture_engine.h"
-#include "node/engine/ledger/ledger.h"
+#include "node/engine/base/ledger/ledger.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

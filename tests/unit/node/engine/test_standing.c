@@ -1,5 +1,5 @@
 /* An object's standing follows from the set of its facts, in whatever order they came. */
-#include "node/engine/objects/standing.h"
+#include "node/engine/holdings/objects/standing.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

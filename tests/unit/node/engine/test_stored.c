@@ -1,12 +1,12 @@
 /* Each author has one current version of an object, however many versions there are. */
-#include "node/engine/objects/versions.h"
+#include "node/engine/holdings/objects/versions.h"
 
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "tests/unit/support/fixture_gossip.h"
 #include "tests/unit/support/fixture_engine.h"
 #include "tests/unit/support/store_fixture.h"
-#include "node/engine/objects/stored.h"
-#include "node/engine/objects/object.h"
+#include "node/engine/holdings/objects/stored.h"
+#include "node/engine/holdings/objects/object.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,6 +1,6 @@
 /* Where a subscription stands, over restarts: as it was written, and as earlier versions wrote it. */
-#include "node/engine/runtime/runtime.h"
-#include "node/engine/query/subscriptions.h"
+#include "node/engine/base/runtime/runtime.h"
+#include "node/engine/serving/query/subscriptions.h"
 #include "node/store/keys.h"
 #include "tests/unit/support/store_fixture.h"
 #include "tests/unit/support/fixture_engine.h"

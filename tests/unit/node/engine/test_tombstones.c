@@ -1,12 +1,12 @@
 /* The withdrawal list: rows are seen when they are on disk, in order, each once, also over a restart; old ones go; and the places of
    subscriptions in it only move forward, until it does not reach them any more. */
 #include "crypto/units.h"
-#include "node/engine/runtime/runtime.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "node/base/clock.h"
-#include "node/engine/recall/withdrawals/visibility.h"
+#include "node/engine/holdings/recall/withdrawals/visibility.h"
 #include "tests/unit/support/store_fixture.h"
 #include "tests/unit/support/fixture_engine.h"
-#include "node/engine/query/fetch.h"
+#include "node/engine/serving/query/fetch.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,5 +1,5 @@
 /* The set of labels under which a value may be stored never misses a label, and seldom has an extra one. */
-#include "node/engine/objects/value_labels.h"
+#include "node/engine/holdings/objects/value_labels.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

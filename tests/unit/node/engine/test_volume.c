@@ -1,6 +1,6 @@
 /* Detecting a jump in a partner's volume. Uses simulated years of normal partners and of one abnormal partner, and the real lists
    and events of ../shared/data, replayed at one per day. */
-#include "node/engine/blocking/volume.h"
+#include "node/engine/holdings/blocking/volume.h"
 #include "crypto/random.h"
 
 #include <dirent.h>

@@ -1,6 +1,6 @@
 /* Names and dates of birth across systems, scripts and passports: the keys, and that a search finds whatever they do. All people
    are invented. */
-#include "node/engine/ledger/subject_rules.h"
+#include "node/engine/base/ledger/subject_rules.h"
 #include "node/formats/stix/comparison_keys.h"
 #include "node/formats/stix/particular_terms.h"
 #include "node/formats/text/date.h"

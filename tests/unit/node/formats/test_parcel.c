@@ -1,4 +1,4 @@
-/* The sets of cursors in a parcel. tests/world/test_oneway.c has whole parcels. */
+/* The sets of cursors in a parcel. tests/apps/oneway/world/test_oneway.c has whole parcels. */
 #include "node/formats/parcel/parcel.h"
 
 #include <setjmp.h>

@@ -1,0 +1,23 @@
+/* offer_ask: what the requests about communities (offer_ask.c, community_ask.c) share with others. */
+#ifndef NODE_OFFER_ASK_H
+#define NODE_OFFER_ASK_H
+
+#include "node/apps/hits/engine/offers.h"
+#include "node/formats/json/document_map.h"
+
+/* A client for which the values of an offer are being counted. */
+struct offer_count {
+    struct offered offered;
+    struct tag_place place;
+    struct hashtable values;
+    bool in_force;
+};
+CLIENT_STATE(offer_count);
+void offer_ask_left(struct engine *engine, struct client *client);
+
+/* Finds the group in which the client may ask or offer. Sets the client's error message. */
+enum err community_named(struct engine *engine, struct client *client, struct bytes name, struct group_known **out) MUST_USE;
+/* Adds a row for each offer: {group, tlp, filter, internal, cases, values, state}. */
+void offers_put(struct engine *engine, struct document_rows *rows);
+
+#endif

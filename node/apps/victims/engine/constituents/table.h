@@ -1,0 +1,54 @@
+/* table: the one table of constituents. A national team has 200 hospitals and ministries without a node. The table says which
+   networks, AS numbers and domains are whose. It routes the agency's own findings, limits the constituents' tokens, and makes a
+   partner's indicator on one of them news.
+
+   Each constituent is a shared setting (siblings/constituent_grants.h), of which this file keeps a copy for look-ups
+   (policy/constituents.h). table_ask.c changes one constituent, and table_load.c all. links.h has what constituents get. */
+#ifndef NODE_CONSTITUENTS_TABLE_H
+#define NODE_CONSTITUENTS_TABLE_H
+
+#include "node/apps/victims/requests.h"
+#include "node/engine/base/policy/constituents.h"
+
+struct client;
+struct store_batch;
+
+struct constituents_watch {
+    uint64_t grants_seen;
+    uint64_t settle_ms; /* monotonic time at which a sibling's changes count as complete; 0: none has come */
+    uint64_t reads;     /* counts the changes of the table */
+    uint64_t stamp;     /* a hash of all rows */
+};
+MODULE_STATE(constituents_watch);
+
+/* Call after a change at this node. */
+enum err constituents_read(struct engine *engine) MUST_USE;
+void constituents_work(struct engine *engine);
+
+/* The name as a C string, for the ledger. */
+const char *constituent_name_text(char out[static CONSTITUENT_NAME_BYTES_MAX + 1], const struct constituent *row);
+/* Stores the row with this id; null removes it. It sets the serial, and never lowers `unlinked`. */
+enum err constituent_say(struct engine *engine, struct store_batch *batch, const struct client *client, uint64_t id,
+                         const struct constituent *row) MUST_USE;
+
+/* --- for requests. An error comes with its message --- */
+
+/* The table decides who sees findings up to TLP:AMBER of any group, so it is only for those who see all of that themselves. */
+enum err constituents_allowed(struct client *client) MUST_USE;
+/* Checks that too. Null: *err has its message. */
+const struct constituent *constituent_asked(struct engine *engine, struct client *client, struct bytes name, enum err *err);
+/* `place` names the row in a refusal. */
+enum err constituent_of_ask(struct constituent *out, struct client *client, const struct ask_constituent *ask, struct bytes place,
+                            struct arena *arena) MUST_USE;
+/* Refuses a finished table in which two constituents have the same claim. `only`: unless neither has this id; 0: any. */
+enum err constituents_distinct(const struct constituents *table, struct client *client, uint64_t only) MUST_USE;
+
+/* The rows of a file that a client has sent so far. */
+struct constituents_upload {
+    struct constituents table;
+    size_t bytes;
+};
+CLIENT_STATE(constituents_upload);
+void constituents_upload_left(struct engine *engine, struct client *client);
+
+#endif

@@ -1,0 +1,64 @@
+#include "node/engine/base/runtime/runtime.h"
+#include "node/engine/base/runtime/list_rows.h"
+#include "node/formats/json/document_map.h"
+#include "node/engine/base/runtime/carried.h"
+
+#include <string.h>
+
+/* Agencies by id and by the name under which they are pinned; and lists, which may stand as authors. */
+
+const struct list_row *list_row_find(const struct engine *engine, struct list_id list) {
+    const struct list_rows *lists = list_rows_of(engine);
+    for (size_t i = 0; i < lists->count; i++)
+        if (list_same(lists->rows[i].id, list)) return &lists->rows[i];
+    return NULL;
+}
+
+bool author_is_ours(const struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES]) {
+    return memcmp(author, engine->agency_id, AGENCY_ID_BYTES) == 0 || list_is_author(author);
+}
+
+/* A sibling's objects may arrive before the name of their list. */
+static const char *list_author_name(const struct engine *engine, const uint8_t *author) {
+    struct list_id list;
+    memcpy(list.bytes, author, LIST_ID_BYTES);
+    const struct list_row *row = list_row_find(engine, list);
+    return row ? row->author : LIST_AUTHOR_PREFIX "?";
+}
+
+const char *engine_agency_name(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
+    if (memcmp(agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0) return engine->own_name;
+    for (size_t i = 0; i < engine->name_count; i++)
+        if (memcmp(engine->names[i].agency_id, agency_id, AGENCY_ID_BYTES) == 0) return engine->names[i].name;
+    const char *carried = carried_author_name(engine, agency_id);
+    if (carried) return carried;
+    return list_is_author(agency_id) ? list_author_name(engine, agency_id) : CONTROL_NAMELESS;
+}
+
+const struct agency *engine_agency(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
+    for (size_t i = 0; i < gossip_agency_count(engine->gossip); i++)
+        if (memcmp(gossip_agency(engine->gossip, i)->id, agency_id, AGENCY_ID_BYTES) == 0) return gossip_agency(engine->gossip, i);
+    return NULL;
+}
+
+bool engine_agency_of_name(const struct engine *engine, struct bytes name, uint8_t agency_id[static AGENCY_ID_BYTES]) {
+    for (size_t i = 0; i < engine->name_count; i++) {
+        if (!bytes_equal_text(name, engine->names[i].name)) continue;
+        memcpy(agency_id, engine->names[i].agency_id, AGENCY_ID_BYTES);
+        return true;
+    }
+    if (!bytes_equal_text(name, engine->own_name)) return false;
+    memcpy(agency_id, engine->agency_id, AGENCY_ID_BYTES);
+    return true;
+}
+
+struct document_key agency_key(const struct engine *engine, const char *key, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
+    const bool named = engine_agency(engine, agency_id) || list_is_author(agency_id) || carried_author_name(engine, agency_id);
+    return named ? KEY(key, engine_agency_name(engine, agency_id)) : KEY_HEX(key, agency_id, AGENCY_ID_BYTES);
+}
+
+bool engine_agency_by_policy(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
+    for (size_t i = 0; i < engine->name_count; i++)
+        if (memcmp(engine->names[i].agency_id, agency_id, AGENCY_ID_BYTES) == 0) return engine->names[i].by_policy;
+    return false;
+}

@@ -1,0 +1,90 @@
+#include "node/engine/holdings/recall/withdrawals/notices.h"
+
+#include "crypto/units.h"
+#include "gossip/codec/schema_table.h"
+#include "node/engine/base/runtime/runtime.h"
+#include "node/engine/holdings/recall/recalls.h"
+#include "node/formats/values/stixid.h"
+#include "node/store/keys.h"
+
+#include <string.h>
+
+#define KEPT_MS (365 * DAY_MS)
+/* if a recall has at most this many objects, a notice (who recalled the object, and why) is kept for each; for a larger recall
+   only for its first object and its reports */
+#define OBJECTS_MAX 256
+#define EACH_MAX    4096
+
+SCHEMA(object_notice, IS(1), STR(id, 1, ITEM_ID_BYTES_MAX), FIXED(agency_id), UINT(cause, RECALL_BY_AUTHOR, RECALL_BY_ERASURE),
+       UINT(time_ms), STR(reason, 0, RECALL_REASON_BYTES_MAX));
+
+static struct records *notices(const struct engine *engine) { return (struct records *)(uintptr_t)&recalls_of(engine)->notices; }
+
+static bool over(const void *context, struct bytes value) {
+    const uint64_t *now_ms = context;
+    struct object_notice notice;
+    return !object_notice_read(&notice, value) || !now_ms || notice.time_ms + KEPT_MS < *now_ms;
+}
+
+enum err notices_load(struct engine *engine) {
+    struct records *records = notices(engine);
+    const uint64_t now_ms = engine_wall_ms(engine);
+    records->max = RECORDS_MAX;
+    records->each_max = EACH_MAX;
+    enum err err = records_load(records, engine->store, ROW_RECALL_NOTICE, engine->agency_id);
+    struct object_notice notice;
+    for (size_t i = 0; i < records->count; i++)
+        if (object_notice_read(&notice, records_at(records, i))) records->rows[i].mark = store_id_mark(engine->store, notice.id);
+    struct store_batch *batch = err == OK ? store_batch_new(engine->store) : NULL;
+    for (size_t i = records->count; batch && i > 0; i--)
+        if (over(&now_ms, records_at(records, i - 1))) records_drop(records, batch, i - 1);
+    if (batch) store_commit(engine->store, batch, 0);
+    return err;
+}
+
+static size_t find(const struct engine *engine, struct bytes id, struct object_notice *out) {
+    const struct records *records = notices(engine);
+    const uint64_t mark = store_id_mark(engine->store, id);
+    for (size_t i = records->count; i > 0; i--)
+        if (records->rows[i - 1].mark == mark && object_notice_read(out, records_at(records, i - 1)) && bytes_equal(out->id, id))
+            return i - 1;
+    return SIZE_MAX;
+}
+
+bool notices_find(const struct engine *engine, struct bytes id, struct object_notice *out) {
+    return find(engine, id, out) != SIZE_MAX;
+}
+
+static void keep(struct engine *engine, struct store_batch *batch, const struct object_notice *notice) {
+    const struct records_cause cause = {notice->agency_id, over, NULL};
+    struct object_notice held;
+    const size_t at = find(engine, notice->id, &held);
+    struct records *records = notices(engine);
+    const enum err err = records_keep(records, batch, at, object_notice_schema(), notice, &cause);
+    if (err == OK && at == SIZE_MAX) records->rows[records->count - 1].mark = store_id_mark(engine->store, notice->id);
+    if (err == ERR_MEMORY) engine_fail(engine, "out of memory for the notice of a recall");
+}
+
+void notices_take(struct engine *engine, struct store_batch *batch, const struct page_head *head,
+                  const struct recall_notice *notice) {
+    struct object_notice told = {.cause = notice->cause, .time_ms = notice->time_ms};
+    struct pack_reader ids = pack_reader_of(notice->ids.values);
+    if (notice->cause == RECALL_BY_EXPIRY) return;
+    memcpy(told.agency_id, head->agency_id, AGENCY_ID_BYTES);
+    if (notice->cause != RECALL_BY_ERASURE) told.reason = notice->reason;
+    for (uint32_t i = 0; i < notice->ids.count; i++) {
+        told.id = pack_read_str(&ids);
+        const bool kept = notice->ids.count <= OBJECTS_MAX || i == 0 || bytes_equal_text(stixid_type(told.id), "report");
+        if (told.id.size > 0 && kept) keep(engine, batch, &told);
+    }
+    if (notice->ids.count > OBJECTS_MAX) return;
+    /* A recall dated in the future waits before it is carried out. Have all such recalls by this author examined again, because
+       they may concern older versions of the object that the recall notice names. */
+    for (size_t i = 0; i < recalls_of(engine)->count; i++) {
+        struct recall_waiting *waiting = &recalls_of(engine)->waiting[i];
+        struct gossip_log_view log;
+        if (waiting->dated_ms != 0 && gossip_log_find(engine->gossip, waiting->node_id, &log) &&
+            memcmp(log.agency_id, head->agency_id, AGENCY_ID_BYTES) == 0)
+            waiting->traced = false;
+    }
+}

@@ -1,5 +1,0 @@
-#include "node/engine/objects/sighting_row.h"
-
-#include "gossip/codec/schema_table.h"
-
-SCHEMA_OF(sighting_row, sighting_told, FIXED(node_id), PACKED(sighting, sighting), FIXED(agency_id), BOOL(tell));
