@@ -2,6 +2,8 @@
 #ifndef CRYPTO_ERR_H
 #define CRYPTO_ERR_H
 
+#include <stdcountof.h> /* for every file */
+
 /* A result that matters cannot be dropped. */
 #define MUST_USE __attribute__((warn_unused_result))
 

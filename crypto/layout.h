@@ -21,7 +21,7 @@ struct layout {
     static const struct layout *name(void) {                                                                                       \
         typedef struct T record;                                                                                                   \
         static const struct layout_field fields[] = {__VA_ARGS__};                                                                 \
-        static const struct layout layout = {fields, sizeof fields / sizeof *fields};                                              \
+        static const struct layout layout = {fields, countof(fields)};                                                             \
         return &layout;                                                                                                            \
     }                                                                                                                              \
     struct T

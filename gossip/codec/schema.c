@@ -395,9 +395,7 @@ static void value_describe(struct buf *out, const struct schema_field *field) {
     if (field->kind == SCHEMA_PACKED) buf_put_text(out, "bin of ");
     if (field->of) schema_describe(out, field->of());
     if (field->own || field->of) return;
-    buf_put_text(out, field->line                                                        ? "line"
-                      : field->kind < sizeof kinds / sizeof *kinds && kinds[field->kind] ? kinds[field->kind]
-                                                                                         : "bin");
+    buf_put_text(out, field->line ? "line" : field->kind < countof(kinds) && kinds[field->kind] ? kinds[field->kind] : "bin");
     if (field->width > 0) buf_put_decimal(out, 8 * field->width);
     if (field->unit > 0) buf_put_format(out, " of %u", field->unit);
     if (least == most && most > 0) buf_put_format(out, " %llu", (unsigned long long)most);

@@ -109,7 +109,7 @@
     const struct schema *text##_schema(void) {                                                                                     \
         typedef struct T record;                                                                                                   \
         static const struct schema_field fields[] = {__VA_ARGS__};                                                                 \
-        static const struct schema schema = {#text, form, sizeof(record), least, check, fields, sizeof fields / sizeof *fields};   \
+        static const struct schema schema = {#text, form, sizeof(record), least, check, fields, countof(fields)};                  \
         return &schema;                                                                                                            \
     }                                                                                                                              \
     struct T

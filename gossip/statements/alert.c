@@ -8,5 +8,5 @@ SCHEMA(alert_receipt, IS(1), STR(id, 1, ITEM_ID_BYTES_MAX), FIXED(author), UINT(
 const char *alert_kind_name(uint64_t number) {
     static const char *const names[] = {NULL,      "wanted",          "missing",        "identify", "unidentified-remains",
                                         "warning", "imminent-threat", "modus-operandi", "assets"};
-    return number < sizeof names / sizeof *names ? names[number] : NULL;
+    return number < countof(names) ? names[number] : NULL;
 }

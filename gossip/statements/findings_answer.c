@@ -9,5 +9,5 @@ SCHEMA(findings_answer, IS(1), FIXED(author), UINT(notification, 1), UINT(at_ms,
 
 const char *finding_state_name(uint64_t number) {
     static const char *const names[] = {NULL, "open", "handled", "not-ours"};
-    return number < sizeof names / sizeof *names ? names[number] : NULL;
+    return number < countof(names) ? names[number] : NULL;
 }

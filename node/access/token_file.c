@@ -8,7 +8,7 @@
 #define REFUSE(err, ...) (snprintf(why, TOKEN_FILE_WHY_BYTES, __VA_ARGS__), (err))
 
 static const enum access_file FILES[] = {ACCESS_TOKENS, ACCESS_CONSTITUENTS};
-#define FILE_COUNT (sizeof FILES / sizeof *FILES)
+#define FILE_COUNT countof(FILES)
 
 enum access_file token_file_of(const struct token *token) { return token->about.size > 0 ? ACCESS_CONSTITUENTS : ACCESS_TOKENS; }
 

@@ -104,7 +104,7 @@ static const struct token_tool {
 };
 
 const struct token_tool *token_tool_find(struct bytes name) {
-    for (size_t i = 0; i < sizeof tools / sizeof *tools; i++)
+    for (size_t i = 0; i < countof(tools); i++)
         if (name.size == strlen(tools[i].name) && strncasecmp((const char *)name.data, tools[i].name, name.size) == 0)
             return &tools[i];
     return NULL;

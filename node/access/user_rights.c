@@ -15,7 +15,7 @@ static const char *const names[] = {"records", "share",    "requests",     "deci
                                     "pin",     "accounts", "confirm",      "cases",   "hold",     "pass-on",
                                     "join",    "amend",    "privacy",      "suspend", "policy",   "case-export",
                                     "tags",    "ask",      "constituents", "routes",  "grounds"};
-#define NAME_COUNT (sizeof names / sizeof *names)
+#define NAME_COUNT countof(names)
 static_assert(RIGHTS_ALL == (1u << NAME_COUNT) - 1, "each right has a name");
 
 const char *user_right_name(enum user_right right) {

@@ -29,7 +29,7 @@ static unsigned percent_of(const struct scale *scale, struct bytes grade) {
 struct grading grading_of(const struct marks *marks) {
     struct grading worst = {.source = 100};
     for (size_t i = 0; i < marks->grade_count; i++)
-        for (size_t k = 0; k < sizeof schemes / sizeof *schemes; k++) {
+        for (size_t k = 0; k < countof(schemes); k++) {
             if (!bytes_equal_text(marks->grades[i].scheme, schemes[k].name)) continue;
             const unsigned source = percent_of(&schemes[k].source, marks->grades[i].source);
             const unsigned information = percent_of(&schemes[k].information, marks->grades[i].information);

@@ -2,9 +2,9 @@
 #ifndef NODE_APPS_H
 #define NODE_APPS_H
 
+#include "crypto/err.h"
 #include "node/apps/app.h"
 
-#include <stdcountof.h>
 #include <stddef.h>
 
 extern const struct app *const apps[]; /* the lowest first; ends with null */

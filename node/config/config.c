@@ -92,7 +92,7 @@ static bool url_read(struct yaml_tree *tree, const struct yaml_node *node, void 
 }
 
 static const char *const units[] = {"", "KiB", "MiB", "GiB", "TiB"};
-#define UNIT_COUNT (sizeof units / sizeof *units)
+#define UNIT_COUNT countof(units)
 
 static bool size_read(struct yaml_tree *tree, const struct yaml_node *node, void *member) {
     size_t digits = strspn(node->text, "0123456789"), unit = 0;

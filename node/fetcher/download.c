@@ -73,7 +73,7 @@ bool download_credentials(char out[static DOWNLOAD_CREDENTIALS_BYTES], const str
 static bool is_header(const char *line) {
     static const char *const names[] = {
         "authorization:", "auth-key:", "x-api-key:", "x-apikey:", "x-otx-api-key:", "x-auth-token:"};
-    for (size_t i = 0; i < sizeof names / sizeof *names; i++)
+    for (size_t i = 0; i < countof(names); i++)
         if (strncasecmp(line, names[i], strlen(names[i])) == 0) return true;
     return line[0] && strchr(line, ':')[1] == ' ';
 }
@@ -210,7 +210,7 @@ static struct curl_slist *headers_make(struct download *download) {
                                      {"If-None-Match", seen ? seen->etag : NULL},
                                      {"If-Modified-Since", seen && !seen->etag[0] ? seen->modified : NULL}};
     struct curl_slist *first = NULL;
-    for (size_t i = 0; i < sizeof wanted / sizeof *wanted; i++) {
+    for (size_t i = 0; i < countof(wanted); i++) {
         if (!wanted[i][1] || !wanted[i][1][0]) continue;
         snprintf(download->lines[i], HEADER_BYTES, "%s: %s", wanted[i][0], wanted[i][1]);
         download->headers[i] = (struct curl_slist){download->lines[i], first};

@@ -57,7 +57,7 @@ static bool sandbox_enter_gathering(const struct fetcher_wish *wish, char *why) 
     size_t first = 2;
     if (wish->certificate[0]) files[--first] = wish->certificate;
     if (wish->key[0]) files[--first] = wish->key;
-    return sandbox_enter_folders(ROLE_FETCH, files + first, sizeof files / sizeof *files - first, why) == OK;
+    return sandbox_enter_folders(ROLE_FETCH, files + first, countof(files) - first, why) == OK;
 }
 
 void gather(const struct fetcher_job *job, int fd, struct event_cache *cache, struct gathered *out) {

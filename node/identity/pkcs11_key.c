@@ -33,7 +33,7 @@ static CK_ULONG wanted_write(const struct pkcs11_token *token, CK_ATTRIBUTE out[
     static const CK_ATTRIBUTE_TYPE names[] = {CKA_LABEL, CKA_ID};
     CK_ULONG count = 0;
     out[count++] = ATTRIBUTE(CKA_CLASS, private_half);
-    for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+    for (size_t i = 0; i < countof(names); i++) {
         const CK_ATTRIBUTE *named = p11_kit_uri_get_attribute(token->url, names[i]);
         if (named) out[count++] = *named;
     }
@@ -58,7 +58,7 @@ bool pkcs11_point_parse(uint8_t out[static SIGN_PUBLIC_BYTES], struct bytes valu
         size_t size;
         const char *bytes;
     } heads[] = {{0, ""}, {2, "\x04\x20"}, {3, "\x03\x21\x00"}, {12, "\x30\x2a\x30\x05\x06\x03\x2b\x65\x70\x03\x21\x00"}};
-    for (size_t i = 0; i < sizeof heads / sizeof *heads; i++) {
+    for (size_t i = 0; i < countof(heads); i++) {
         if (value.size != heads[i].size + SIGN_PUBLIC_BYTES || memcmp(value.data, heads[i].bytes, heads[i].size) != 0) continue;
         memcpy(out, value.data + heads[i].size, SIGN_PUBLIC_BYTES);
         return true;
@@ -84,7 +84,7 @@ static enum err public_find(struct pkcs11_key *key, char problem[static PKCS11_P
     CK_OBJECT_HANDLE found[2];
     CK_ULONG count = 0;
     if (point_read(key, key->handle, CKA_PUBLIC_KEY_INFO) || point_read(key, key->handle, CKA_EC_POINT)) return OK;
-    for (size_t i = 0; count == 0 && i < sizeof pairings / sizeof *pairings; i++) {
+    for (size_t i = 0; count == 0 && i < countof(pairings); i++) {
         CK_ATTRIBUTE wanted[] = {ATTRIBUTE(CKA_CLASS, class), pairings[i][0], pairings[i][1]};
         if (wanted[1].ulValueLen == 0 || wanted[2].ulValueLen == 0) continue;
         CK_RV answer = objects_find(token, wanted, wanted[1].type == wanted[2].type ? 2 : 3, found, 2, &count);

@@ -21,7 +21,7 @@ static const struct range ranges[] = {
 };
 
 static unsigned kind_ipv4(uint32_t address) {
-    for (size_t i = 0; i < sizeof ranges / sizeof *ranges; i++)
+    for (size_t i = 0; i < countof(ranges); i++)
         if (((address ^ ranges[i].first) >> (32 - ranges[i].bits)) == 0) return ranges[i].kind;
     return ADDRESS_PUBLIC;
 }

@@ -49,7 +49,7 @@ void confined_enter(int input, int output) {
         {"/etc/fonts", LANDLOCK_READ, true},
         {"/dev/null", LANDLOCK_READ | LANDLOCK_WRITE, false},
     };
-    const struct sandbox_program wish = {paths, sizeof paths / sizeof *paths, .network = false, .cpu_seconds = CONFINED_SECONDS};
+    const struct sandbox_program wish = {paths, countof(paths), .network = false, .cpu_seconds = CONFINED_SECONDS};
     static bool entered; /* by this process, or by one that forked it */
     char why[256];
     if (!entered) mapped = memory_mapped();

@@ -58,7 +58,7 @@ static enum general general_of(enum err err) {
 /* --- the table --- */
 
 const struct refusal_row *refusal_row_at(size_t index) {
-    for (size_t part = 0; part < sizeof parts / sizeof *parts; part++)
+    for (size_t part = 0; part < countof(parts); part++)
         for (const struct refusal_row *row = parts[part]; row->id; row++)
             if (index-- == 0) return row;
     EACH_APP_ROW (row, refusals, id)
@@ -67,7 +67,7 @@ const struct refusal_row *refusal_row_at(size_t index) {
 }
 
 static const struct refusal_row *row_of(struct bytes id) {
-    for (size_t part = 0; part < sizeof parts / sizeof *parts; part++)
+    for (size_t part = 0; part < countof(parts); part++)
         for (const struct refusal_row *row = parts[part]; row->id; row++)
             if (bytes_equal_text(id, row->id)) return row;
     EACH_APP_ROW (row, refusals, id)

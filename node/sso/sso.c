@@ -210,7 +210,7 @@ static bool start(struct sso *sso, char why[static YAML_TREE_ERROR_MAX]) {
         return false;
     if (!https_load(why)) return false;
     const char *const files[] = {authorities_of(sso), LIBCURL_NAME_FILES};
-    return sandbox_enter_folders(ROLE_SSO, files, sizeof files / sizeof *files, why) == OK;
+    return sandbox_enter_folders(ROLE_SSO, files, countof(files), why) == OK;
 }
 
 int sso_main(int parent_fd) {

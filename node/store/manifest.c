@@ -194,7 +194,7 @@ static enum err current_read(const char *folder, uint64_t *number) {
 static enum err remains_find(const char *folder, const struct watermark *mark) {
     static const char *const suffixes[] = {TABLE_SUFFIX, BLOB_SUFFIX, LOG_SUFFIX};
     enum err err = mark->known ? ERR_CORRUPT : OK;
-    for (size_t i = 0; err == OK && i < sizeof suffixes / sizeof *suffixes; i++) {
+    for (size_t i = 0; err == OK && i < countof(suffixes); i++) {
         struct file_numbers files;
         err = file_numbers_list(&files, folder, "", suffixes[i]);
         if (err == OK && files.count > 0) err = ERR_CORRUPT;

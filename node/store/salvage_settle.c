@@ -81,7 +81,7 @@ static void identity_settle(struct settling *settling, const uint8_t *store_key)
 static bool is_findings_index(struct bytes key) {
     static const struct row_kind *const kinds[] = {ROW_INDEXED,     ROW_INDEXED_TERMS, ROW_FINDINGS_BY,
                                                    ROW_FINDINGS_OF, ROW_FINDINGS_NAME, ROW_FINDINGS_UNNAMED};
-    for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++)
+    for (size_t i = 0; i < countof(kinds); i++)
         if (bytes_begins(key, kinds[i]->prefix)) return true;
     return false;
 }

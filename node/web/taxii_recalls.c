@@ -53,8 +53,8 @@ static bool on_recall(void *context, const struct web_record *gone) {
     char time[MOMENT_TEXT_BYTES];
     struct buf text = {0};
     size_t type = 0;
-    while (type < sizeof required / sizeof *required && !bytes_equal_text(gone->item->type, required[type][0])) type++;
-    if (type == sizeof required / sizeof *required || !id_is_plain(gone->item->id)) return true;
+    while (type < countof(required) && !bytes_equal_text(gone->item->type, required[type][0])) type++;
+    if (type == countof(required) || !id_is_plain(gone->item->id)) return true;
     moment_text(time, gone->item->modified_ms);
     buf_put_format(&text, "{\"type\":\"%s\",\"spec_version\":\"2.1\",", required[type][0]);
     template_put(&text, "\"id\":\"$I\",\"created\":\"$T\",\"modified\":\"$T\",\"revoked\":true,", gone->item->id, time);

@@ -154,7 +154,7 @@ static void headers_make(struct making *making, const struct export_counts *coun
         snprintf(limit + strlen(limit), WEB_LIST_HEADER_BYTES - strlen(limit), ", lowest-score=%u", counts->limit.score);
     if (counts->limit.covered > 0)
         snprintf(limit + strlen(limit), WEB_LIST_HEADER_BYTES - strlen(limit), ", covered=%zu", counts->limit.covered);
-    for (size_t i = 0; i < sizeof told / sizeof *told; i++) {
+    for (size_t i = 0; i < countof(told); i++) {
         const size_t at = strlen(left_out);
         if (counts->left_out[told[i]] == 0) continue;
         snprintf(left_out + at, WEB_LIST_HEADER_BYTES - at, "%s%s=%" PRIu64, at > 0 ? ", " : "", export_reason_name(told[i]),

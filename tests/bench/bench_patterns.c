@@ -21,7 +21,7 @@ static const char *const forms[] = {
     "([file:name = 'a@.dll'] FOLLOWEDBY [windows-registry-key:key = 'HKLM\\\\Software\\\\x@']) WITHIN 300 SECONDS",
     "[process:command_line MATCHES 'x@\\\\.exe -[a-z]+ @$']",
 };
-#define FORMS (sizeof forms / sizeof *forms)
+#define FORMS countof(forms)
 
 /* This thread's processor time, which is meaningful even on a shared machine. */
 static uint64_t cpu_us(void) {

@@ -37,7 +37,7 @@ static bool table_print(const char *name, struct community_parameters parameters
            parameters.members, seeds, "colluders");
     for (int i = 0; i < 2 * METHODS; i++) printf(" %12s", methods[i % METHODS]);
     printf("\n%10s %-38s %s\n", "", "ordinary claims", "the colluders' targets");
-    for (size_t i = 0; i < sizeof colluders / sizeof *colluders && 2 * colluders[i] < parameters.members; i++) {
+    for (size_t i = 0; i < countof(colluders) && 2 * colluders[i] < parameters.members; i++) {
         struct accuracy of[2] = {0};
         parameters.colluders = colluders[i];
         if (!succeeded(accuracy_measure(of, parameters, seeds))) return false;
@@ -79,7 +79,7 @@ static bool bursts_print(struct community_parameters parameters, unsigned seeds)
     static const uint32_t colluders[] = {0, 3, 5, 10};
     printf("\n%u reports of one of %u members: part that counts as false, on average and at most\n", parameters.targets,
            parameters.members);
-    for (size_t i = 0; i < sizeof colluders / sizeof *colluders && 2 * colluders[i] < parameters.members; i++) {
+    for (size_t i = 0; i < countof(colluders) && 2 * colluders[i] < parameters.members; i++) {
         double sum = 0, most = 0;
         parameters.colluders = colluders[i];
         parameters.burst = i == 0 ? BURST_FALSE : BURST_FRAMED;
@@ -109,7 +109,7 @@ static bool parameter_set(struct community_parameters *parameters, const char *t
                  PARAMETER(error, false),    PARAMETER(error_max, false), PARAMETER(hard, false),   PARAMETER(busy, false),
                  PARAMETER(copiers, false),  PARAMETER(copied, false),    PARAMETER(targets, true), PARAMETER(attend, false),
                  PARAMETER(disguise, false), PARAMETER(denies, false)};
-    for (size_t i = 0; i < sizeof known / sizeof *known; i++) {
+    for (size_t i = 0; i < countof(known); i++) {
         size_t size = strlen(known[i].name);
         if (strncmp(text, known[i].name, size) != 0 || text[size] != '=') continue;
         double value = strtod(text + size + 1, NULL);

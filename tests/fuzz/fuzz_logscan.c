@@ -25,7 +25,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     held = held && valueset_add_with_search_key(&set, (struct observable){OBSERVABLE_DOMAIN, bytes_of_text(NAME)});
     held = held && valueset_add_with_search_key(&set, (struct observable){OBSERVABLE_IPV4, bytes_of(all_ipv4, sizeof all_ipv4)});
     held = held && valueset_add_with_search_key(&set, (struct observable){OBSERVABLE_IPV6, bytes_of(all_ipv6, sizeof all_ipv6)});
-    for (size_t i = 0; i < sizeof urls / sizeof *urls; i++)
+    for (size_t i = 0; i < countof(urls); i++)
         held = held && valueset_add_with_search_key(&set, (struct observable){OBSERVABLE_URL, bytes_of_text(urls[i])});
     if (!held) abort();
     struct logscan scan = {.set = &set, .found = on_found, .met = size % 2 ? on_met : NULL, .context = &found};

@@ -36,7 +36,7 @@ static void valid_json_read(struct bytes text) {
     assert(references_each(text, on_reference, NULL) == OK);
     restated_plain(&plain, text);
     item.text = text;
-    for (size_t i = 0; i < sizeof types / sizeof *types; i++) {
+    for (size_t i = 0; i < countof(types); i++) {
         item.type = bytes_of_text(types[i]);
         if (!stixcheck_valid(check, &item, 0, reason)) assert(reason[0] != 0);
     }

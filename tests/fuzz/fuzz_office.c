@@ -21,10 +21,10 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     static const char *const names[] = {"word/document.xml",        "xl/workbook.xml",      "xl/_rels/workbook.xml.rels",
                                         "xl/worksheets/sheet1.xml", "xl/sharedStrings.xml", "xl/styles.xml",
                                         "word/styles.xml",          "docProps/custom.xml"};
-    struct zipped_part parts[sizeof names / sizeof *names];
+    struct zipped_part parts[countof(names)];
     struct buf made = {0}, text = {0};
     size_t count = 0;
-    for (size_t at = 0; at < size && count < sizeof names / sizeof *names; at += parts[count++].text.size + 1) {
+    for (size_t at = 0; at < size && count < countof(names); at += parts[count++].text.size + 1) {
         const uint8_t *end = memchr(data + at, '~', size - at);
         parts[count] = (struct zipped_part){names[count], bytes_of(data + at, end ? (size_t)(end - data) - at : size - at), 0};
     }

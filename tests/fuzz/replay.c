@@ -40,7 +40,7 @@ static void input_replay(const struct target *target, const char *path) {
 }
 
 int main(void) {
-    const size_t count = sizeof targets / sizeof *targets;
+    const size_t count = countof(targets);
     if (sodium_init() < 0) return 1;
     printf("1..%zu\n", count);
     for (size_t i = 0; i < count; i++) {

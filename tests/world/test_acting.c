@@ -16,7 +16,7 @@
 
 #include <cmocka.h>
 
-#define COUNT(array) (sizeof(array) / sizeof *(array))
+#define COUNT(array) (countof(array))
 
 static void policy_set(struct world *world, size_t node, const char *settings) {
     char text[400];

@@ -64,7 +64,7 @@ static void a_persons_file_and_comments_stay_outside(void **state) {
     object_send(world, tie);
     world_must(world, B, "comment add " PERSON_ID(1) " --text 'has moved house'");
     const char *const kept[] = {PART, "mugshot", "related-to", "a good likeness", "has moved house"};
-    for (size_t i = 0; i < sizeof kept / sizeof *kept; i++)
+    for (size_t i = 0; i < countof(kept); i++)
         if (inside(&diode, kept[i])) fail_msg("%s has crossed", kept[i]);
     assert_says(world, B, "why " PICTURE " oneway", "hook.personal");
     /* The end of the record does not set its photograph free, and does not erase an older one. */

@@ -78,7 +78,7 @@ static void withheld_objects_stay_unnamed(void **state) {
     publish(world, A, TWIN, "domain-name:value = 'covert.example'", "--tlp amber --to b");
     assert_true(world_holds(world, B, "covert.example"));
     static const char *const lines[] = {"get 3f1c9a52", "why 3f1c9a52 local", "why covert.example local"};
-    for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) {
+    for (size_t i = 0; i < countof(lines); i++) {
         assert_int_equal(world_ask(world, B, "%s", lines[i]), 1);
         assert_null(strstr(world_blamed(world), TWIN));
     }
@@ -125,7 +125,7 @@ static void earlier_names(void **state) {
         {"token add t1 --max-label green --until 2099-01-01T00:00:00Z", "token list --json", "token remove t1"},
         {"token add t1 --tlp-max green --until 2099-01-01T00:00:00Z", "token list --json", "token remove t1"},
         {"group create g2 --tlp-max green --until 2099-01-01T00:00:00Z", "group show g2 --json", "group close g2"}};
-    for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) {
+    for (size_t i = 0; i < countof(lines); i++) {
         world_must(world, A, "%s", lines[i][0]);
         assert_true(says(world, A, lines[i][1], "2099-01-01T") && strstr(world_said(world), "TLP:GREEN"));
         world_must(world, A, "%s", lines[i][2]);
@@ -133,7 +133,7 @@ static void earlier_names(void **state) {
     static const char *const gone[][2] = {{"token add t --expires 1d", "'--until'"}, {"group create g --ends 1d", "'--until'"},
                                           {"group task g --due 1d", "'--deadline'"}, {"recall --query x", "'--filter'"},
                                           {"evidence hold --query x", "'--filter'"}, {"get x --save y", "'--out'"}};
-    for (size_t i = 0; i < sizeof gone / sizeof *gone; i++)
+    for (size_t i = 0; i < countof(gone); i++)
         if (world_ask(world, A, "%s", gone[i][0]) != 2 || !strstr(world_blamed(world), gone[i][1]))
             fail_msg("%s", world_blamed(world));
     world_must(world, A, "token add t2 --until 2099-01-01"); /* the end of that day, as for a group */
@@ -155,7 +155,7 @@ static void repeated_options(void **state) {
                                           "token add t --collections green --collections all",
                                           "token add t --until 1d --until 30d",
                                           "user add u --role analyst --role officer"};
-    for (size_t i = 0; i < sizeof refused / sizeof *refused; i++) {
+    for (size_t i = 0; i < countof(refused); i++) {
         assert_int_equal(world_ask(world, A, "%s", refused[i]), 2);
         assert_non_null(strstr(world_blamed(world), "given twice"));
     }

@@ -21,7 +21,7 @@
 
 #include <cmocka.h>
 
-#define COUNT(array) (sizeof(array) / sizeof *(array))
+#define COUNT(array) (countof(array))
 #define ID(digit)    "indicator--3f1c9a52-7b0e-4d68-9c41-5e2a8d7b600" #digit
 
 #define ALERT(digit) "x-comity-alert--3f1c9a52-7b0e-4d68-9c41-5e2a8d7b600" #digit

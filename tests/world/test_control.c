@@ -25,7 +25,7 @@ static bool endless(const char *name, struct bytes body) {
     static const char *const names[] = {"watch", "held", "hook attach", "hook reload"};
     struct ask_feed feed;
     if (strcmp(name, "feed") == 0) return ask_feed_read(&feed, body) && feed.follow;
-    for (size_t i = 0; i < sizeof names / sizeof *names; i++)
+    for (size_t i = 0; i < countof(names); i++)
         if (strcmp(name, names[i]) == 0) return true;
     return false;
 }

@@ -214,7 +214,7 @@ static void test_no_matter_after_a_narrowing(void **state) {
 /* The author has permitted one version. A later one may say more, with or without a stricter label. */
 static void test_permission_for_an_earlier_version(void **state) {
     const char *const later[][2] = {{"1", "red"}, {"1", "amber"}, {"0", "red"}};
-    for (size_t i = 0; i < sizeof later / sizeof *later; i++) {
+    for (size_t i = 0; i < countof(later); i++) {
         char options[300];
         struct world *world = *state = story_begin(3, 9, "");
         (void)snprintf(options, sizeof options, "--tlp %s --to b --personal " GROUNDS, later[i][1]);

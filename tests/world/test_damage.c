@@ -48,7 +48,7 @@ static const char *const way_names[] = {"a flipped bit", "overwritten bytes", "c
    tests/unit/node/store/test_inspection.c. */
 static const char *const kinds[] = {"pages",   "meta",      "entries",       "payloads", "places",   "blocks",      "due",
                                     "default", BLOB_SUFFIX, MANIFEST_PREFIX, "CURRENT",  LOG_SUFFIX, WATERMARK_FILE};
-#define KINDS (sizeof kinds / sizeof *kinds)
+#define KINDS countof(kinds)
 
 static const char *path_of(struct world *world, size_t node, const char *name) {
     static char path[DIR_PATH_MAX];
@@ -149,7 +149,7 @@ static unsigned answers_check(struct world *world) {
     static const char *const found[] = {"search theirs0.example", "search theirs70.example", "search theirs199.example",
                                         "search ours60.example", "case find watched.example"};
     unsigned errors = 0;
-    for (size_t i = 0; i < sizeof found / sizeof *found; i++) {
+    for (size_t i = 0; i < countof(found); i++) {
         const int code = world_ask(world, A, "%s", found[i]);
         if (code == 1) fail_msg("%s: not found", found[i]);
         errors += code != 0;

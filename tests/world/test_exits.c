@@ -18,7 +18,7 @@
 
 #include <cmocka.h>
 
-#define COUNT(array) (sizeof(array) / sizeof *(array))
+#define COUNT(array) (countof(array))
 #define DOORS_MAX    12
 
 /* --- the table --- */

@@ -445,7 +445,7 @@ static void test_origin_is_the_signer(void **state) {
         {ACCESS_TOKENS, 1, 1, bytes_of_text(KEY_OF("pair")), bytes_of_text(TOKEN_OF("pair") "\n" TOKEN_OF("smuggled")), false},
         {ACCESS_TOKENS, UINT64_MAX, 1, bytes_of_text(KEY_OF("eternal")), bytes_of_text(TOKEN_OF("eternal")), false}};
     id_of(id, world, stolen);
-    for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) line_plant(world, stolen, &lines[i]);
+    for (size_t i = 0; i < countof(lines); i++) line_plant(world, stolen, &lines[i]);
     assert_string_equal(grant(world, A, "silent", "node"), id);
     assert_false(says(world, A, "token list", "smuggled") || says(world, A, "token list", "eternal"));
     revoke_at_a(world, stolen, "--stolen");

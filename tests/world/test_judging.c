@@ -76,7 +76,7 @@ static void special_urls(void **unused) {
     char command[200], expected[100];
     (void)unused;
     struct world *world = world_open(2, 3);
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         lines_publish(world, B, cases[i].url);
         snprintf(command, sizeof command, "search '%s' --explain --json", cases[i].url);
         snprintf(expected, sizeof expected, "\"verdict_reason\":\"%s\"", cases[i].reason);

@@ -131,7 +131,7 @@ static void a_revocation_by_mistake(void **state) {
         unsigned records;
     } steps[] = {{"node renew", 4},  {"root charter", 4}, {"node renew", 5},
                  {"root rotate", 4}, {"node renew", 5},   {"root charter", 5}};
-    for (size_t i = 0; i < sizeof steps / sizeof *steps; i++) {
+    for (size_t i = 0; i < countof(steps); i++) {
         world_must(world, A, "%s", steps[i].line);
         world_run(world, MINUTE);
         const char *records = strstr(world_must(world, A, "root show"), "\n");
@@ -178,7 +178,7 @@ static void a_backup_with_the_newest_card(void **state) {
     (void)snprintf(key, sizeof key, "%s", own_key(world, "root.key"));
     world_run(world, MINUTE);
     world_must(world, A, "backup %s", backup);
-    for (size_t i = 0; i < sizeof changes / sizeof *changes; i++) {
+    for (size_t i = 0; i < countof(changes); i++) {
         world_must(world, A, "%s", changes[i]);
         world_run(world, MINUTE);
         (void)snprintf(card, sizeof card, "%s", world_file(world, "newest.card", world_must(world, A, "card")));

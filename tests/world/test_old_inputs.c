@@ -258,7 +258,7 @@ static void test_an_added_node_knows_what_was_overruled(void **state) {
         {"a row that counts again", true, "--tlp green", NULL, "--tlp green", false},
         {"a label that counts again", false, "--tlp green", "--tlp amber", "--tlp green", false},
     };
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+    for (size_t i = 0; i < countof(rows); i++) {
         struct world *world = *state = world_open(3, 28);
         const char *text = rows[i].list ? "stix.example\n" : indicator("2024-03-01", "");
         char how[192], id[64];

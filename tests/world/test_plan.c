@@ -152,7 +152,7 @@ static bool question_takes(const struct question *question, const struct sight *
 static uint64_t readers_of(struct engine *engine, const struct object_view *view) {
     static const enum policy_exit exits[] = {POLICY_LOCAL, POLICY_CONSOLE, POLICY_TAXII, POLICY_BLOCKING};
     uint64_t readers = 0;
-    for (size_t i = 0; i < sizeof exits / sizeof *exits; i++)
+    for (size_t i = 0; i < countof(exits); i++)
         for (enum tlp tlp = TLP_CLEAR; tlp <= TLP_RED; tlp++)
             for (int grouped = 0; grouped < 2; grouped++) {
                 struct sight sight;

@@ -109,7 +109,7 @@ static void test_changes(void **state) {
 static void test_bad_files(void **state) {
     struct world *world = *state = world_open(2, 83);
     static const char *const bad[] = {"", "c2hvcnQ=\n", "AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA=\n", "no key\n"};
-    for (size_t i = 0; i < sizeof bad / sizeof *bad; i++)
+    for (size_t i = 0; i < countof(bad); i++)
         world_refused(world, A, "not a pre-shared key", "trust psk b --file %s", world_file(world, "bad.key", bad[i]));
     assert_int_equal(world_ask(world, A, "trust psk nobody --create %s", key_path(world, "nobody.key")), 1);
     assert_non_null(strstr(world_blamed(world), "nobody is not trusted here"));

@@ -45,7 +45,7 @@ static void text_put(struct buf *out, const char *text) {
 static const char *scene(struct world *world) {
     struct buf text = {0};
     text_put(&text, "{`type`:`bundle`,`id`:`bundle--@9`,`objects`:[");
-    for (size_t i = 0; i < sizeof objects / sizeof *objects; i++) {
+    for (size_t i = 0; i < countof(objects); i++) {
         text_put(&text, i ? "," : "");
         text_put(&text, objects[i]);
     }
@@ -66,7 +66,7 @@ static void test_links(void **state) {
     const char *said = world_must(world, B, "related start.example --all");
     static const char *const found[] = {"\t203.0.113.9\t",  "\tdrop.example\t",     "\tgate.example\t",
                                         "\tlast.example\t", "malware <Bad>&Co (a)", "report R (a)"};
-    for (size_t i = 0; i < sizeof found / sizeof *found; i++)
+    for (size_t i = 0; i < countof(found); i++)
         if (!strstr(said, found[i])) fail_msg("'%s' is not in\n%s", found[i], said);
     assert_null(strstr(said, "alone.example"));
     said = world_must(world, B, "related start.example --json");
@@ -123,7 +123,7 @@ static void test_meaningless(void **state) {
                                             {"ip-dst", "192.168.1.1", "true"}, {"domain", "wikipedia.org", "true"}};
     (void)state;
     struct world *world = world_open(2, 1);
-    for (unsigned i = 0; i < sizeof shared / sizeof *shared; i++) {
+    for (unsigned i = 0; i < countof(shared); i++) {
         for (unsigned side = 0; side < 2; side++) {
             char attributes[1024];
             const char digit = "0123456789ab"[2 * i + side];

@@ -46,7 +46,7 @@ static void test_in_force_at_once(void **state) {
     assert_true(says(world, A, "status --json", "\"policy_changed\":false"));
     assert_true(says(world, A, "ledger show --kind act --json", "\"act\":\"policy\""));
     static const char *const bad[] = {"version: 1\nexit: {}\n", ""};
-    for (size_t i = 0; i < sizeof bad / sizeof *bad; i++) {
+    for (size_t i = 0; i < countof(bad); i++) {
         policy_write(world, A, bad[i]);
         world_refused(world, A, DIR_POLICY ":", "reload");
         assert_false(amber_may_go(world, A));
@@ -217,7 +217,7 @@ static void test_never_block(void **state) {
     policy_write(world, A, GREEN_AT_MOST);
     static const char *const bad[] = {"one.example.net!\n", "two.example.net one.example.net\n",
                                       "two.example.net, one.example.net!\n", "block anyway two.example.net, three.example.net\n"};
-    for (size_t i = 0; i < sizeof bad / sizeof *bad; i++) {
+    for (size_t i = 0; i < countof(bad); i++) {
         file_write(world_dir(world, A), "never-block.txt", bad[i]);
         world_refused(world, A, "never-block.txt:1", "reload");
         world_refused(world, A, "never-block.txt:1", "never-block reload");
@@ -238,7 +238,7 @@ static void test_settings_apart(void **state) {
     file_write(world_dir(world, A), DIR_SOURCE, note);
     world_must(world, A, "policy check"); /* the folder has none, so the directory's counts */
     static const char *const checks[][2] = {{DIR_CONFIG, "check-config"}, {DIR_POLICY, "policy check"}, {DIR_HOOKS, "hook check"}};
-    for (size_t i = 0; i < sizeof checks / sizeof *checks; i++) {
+    for (size_t i = 0; i < countof(checks); i++) {
         file_write(folder, checks[i][0], "nonsense: 1\n");
         world_refused(world, A, folder, "%s", checks[i][1]);
     }

@@ -8,7 +8,7 @@
 
 #include <stdlib.h>
 
-#define COUNT(array) (sizeof(array) / sizeof *(array))
+#define COUNT(array) (countof(array))
 #define CATALOGUE    "node/languages/en.json"
 
 static struct row {

@@ -121,7 +121,7 @@ static void test_one_report(void **state) {
                 {"", "--grading uk-3x5x2:2AP", 90}};
     (void)state;
     struct world *world = world_open(2, 3);
-    for (unsigned i = 0; i < sizeof rows / sizeof *rows; i++) {
+    for (unsigned i = 0; i < countof(rows); i++) {
         char value[32];
         (void)snprintf(value, sizeof value, "n%u.example", i);
         indicator_publish(world, A, i, rows[i].more, rows[i].options);

@@ -185,7 +185,7 @@ static void tell(uint64_t seed) {
     world_run(story.world, 5 * SECOND);
     void (*const deeds[])(struct story *) = {publish, publish, publish, recall, change_group, line, line, crash, look};
     for (size_t i = 0; i < STEPS; i++) {
-        deeds[pick(&story, sizeof deeds / sizeof *deeds)](&story);
+        deeds[pick(&story, countof(deeds))](&story);
         world_run(story.world, pick(&story, 4) == 0 ? pick(&story, MINUTE) : pick(&story, 200));
     }
     settle(&story);

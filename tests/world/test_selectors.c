@@ -11,7 +11,7 @@
 
 #include <cmocka.h>
 
-#define COUNT(array) (sizeof(array) / sizeof *(array))
+#define COUNT(array) (countof(array))
 
 /* An unknown name ends the command with 1, like any argument that names nothing; a wrong field with 3. */
 #define REFUSED(world, why, ...) refused(world, world_ask(world, A, __VA_ARGS__), why)

@@ -50,7 +50,7 @@ static const char *const doors[] = {
     "request answer REQUEST --partly --text 'It talks to " SECRET "'",
     "request answer REQUEST --purpose defence --text 'It talks to " SECRET "'",
 };
-#define DOORS (sizeof doors / sizeof *doors)
+#define DOORS countof(doors)
 
 static const char *line_of(size_t door, const char *request) {
     static char line[400];
@@ -184,7 +184,7 @@ static void every_field_of_an_object_is_judged(void **state) {
         "\"x_file\":{\"payload_bin\":\"c2VlIHF1aWV0LXJlbGF5LmV4YW1wbGUub3JnCg==\"}",
         "\"description\":\"Beacons to other-quiet-relay.example.org\"", /* another name */
     };
-    const size_t count = sizeof members / sizeof *members;
+    const size_t count = countof(members);
     char request[40], text[700];
     struct world *world = scene(13, "red", request);
     (void)state;

@@ -63,7 +63,7 @@ static bool is_in(const char *names, const char *name) {
 }
 
 static const struct scene *scene_of(const char *name) {
-    for (size_t i = 0; i < sizeof LIKE_OTHERS / sizeof *LIKE_OTHERS; i++)
+    for (size_t i = 0; i < countof(LIKE_OTHERS); i++)
         if (strcmp(LIKE_OTHERS[i].request, name) == 0) name = LIKE_OTHERS[i].like;
     for (size_t i = 0; i < scene_count; i++)
         if (is_in(scenes[i].requests, name)) return &scenes[i];

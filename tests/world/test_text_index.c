@@ -159,7 +159,7 @@ static unsigned filters_fill(struct world *world, uint8_t hash[static HASH_BYTES
                                     bytes_of(&held->labels, sizeof held->labels),
                                     bytes_of(engine->labels.spans, STORE_STRETCH_CURSORS / LABELMAP_SPAN)};
     memset(hash, 0, HASH_BYTES);
-    for (size_t i = 0; i < sizeof filters / sizeof *filters; i++) hash_of(hash, "filters", bytes_of(hash, HASH_BYTES), filters[i]);
+    for (size_t i = 0; i < countof(filters); i++) hash_of(hash, "filters", bytes_of(hash, HASH_BYTES), filters[i]);
     return turns;
 }
 

@@ -19,7 +19,7 @@
 
 #include <cmocka.h>
 
-#define COUNT(array) (sizeof(array) / sizeof *(array))
+#define COUNT(array) (countof(array))
 #define CLIENT_KEY   "rq:rM>}U?@Lns47E1%kR.o@n%FcmmsL/@{H8]yf7"
 #define EVERYTHING   "discussions,tasks,alerts,requests,personal-data,protected-persons,hidden-groups"
 

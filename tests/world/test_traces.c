@@ -119,7 +119,7 @@ static void test_permissions(void **state) {
     world_must(world, A, "recall %s --reason 'old'", recalled);
     world_must(world, A, "ledger erase second.example --reason 'order 5'");
     world_run(world, 15 * MINUTE);
-    for (size_t i = 0; i < sizeof nodes / sizeof *nodes; i++) {
+    for (size_t i = 0; i < countof(nodes); i++) {
         assert_false(has(world, nodes[i], "Brombach"));
         assert_false(has(world, nodes[i], NAME));
         const char *list = world_must(world, nodes[i], "permission list --json");

@@ -19,7 +19,7 @@
 
 #include <cmocka.h>
 
-#define COUNT(array) (sizeof(array) / sizeof *(array))
+#define COUNT(array) (countof(array))
 #define INCOMPLETE   5 /* the exit code */
 
 /* --- a's disk --- */

@@ -16,7 +16,7 @@
 
 #include <cmocka.h>
 
-#define COUNT(array) (sizeof(array) / sizeof *(array))
+#define COUNT(array) (countof(array))
 #define DAMAGE       "Corruption: block checksum mismatch"
 #define REAL(name)   ((typeof(name) *)dlsym(RTLD_NEXT, #name))
 

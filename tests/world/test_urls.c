@@ -10,7 +10,7 @@
 
 #include <cmocka.h>
 
-#define COUNT(array) (sizeof(array) / sizeof *(array))
+#define COUNT(array) (countof(array))
 #define SEEDS        4
 #define SPELLINGS    150
 

@@ -125,7 +125,7 @@ static void matters_check(struct world *world, size_t node, unsigned week) {
     for (const char *at = world_must(world, node, "matter list --json"); (at = strstr(at, key));) {
         bool known = false;
         at += strlen(key);
-        for (size_t i = 0; i < sizeof expected / sizeof *expected; i++)
+        for (size_t i = 0; i < countof(expected); i++)
             known |=
                 strncmp(at, expected[i].id, strlen(expected[i].id)) == 0 && week >= expected[i].from && week < expected[i].until;
         if (!known) fail_msg("week %u, node %zu: %s", week, node, world_must(world, node, "matter list"));

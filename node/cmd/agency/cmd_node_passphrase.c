@@ -11,7 +11,7 @@
 /* The key files whose passphrase is changed, in this order. The node's own key comes last, so that an interrupted change resumes
    when the command is repeated with the same two passphrases. */
 static const char *const files[] = {DIR_ROOT_KEY, DIR_OPS_KEY, DIR_NODE_NEXT, DIR_FORMER_KEY, DIR_NODE_KEY};
-#define FILES (sizeof files / sizeof *files)
+#define FILES countof(files)
 
 struct change {
     struct passphrase before, after;

@@ -12,7 +12,7 @@
 #include <unistd.h>
 
 static const char *const names[] = {DIR_ROOT_KEY, DIR_ROOT_NEXT};
-#define KEYS (sizeof names / sizeof *names)
+#define KEYS countof(names)
 
 /* Leaves `out` without keys if the file is not here, or only names a token. `other` may have the passphrase already. */
 static enum outcome key_take(struct signer *out, const struct invocation *invocation, const char *name,

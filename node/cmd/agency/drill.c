@@ -171,7 +171,7 @@ enum outcome drill_run(const struct invocation *invocation) {
     command_show();
     child = fork();
     if (child == 0) _exit((int)drill_do(invocation, invocation->argument_count > 0 ? invocation->arguments[0] : path, temporary));
-    for (size_t i = 0; child > 0 && i < sizeof signals / sizeof *signals; i++) (void)signal(signals[i], signal_pass);
+    for (size_t i = 0; child > 0 && i < countof(signals); i++) (void)signal(signals[i], signal_pass);
     const bool ended = child > 0 && waitpid(child, &status, 0) == child && WIFEXITED(status);
     if (folder_remove(temporary) != OK)
         return command_fail(invocation, OUTCOME_INTERNAL, "%s is left, with keys: remove it", temporary);

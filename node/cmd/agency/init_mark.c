@@ -22,7 +22,7 @@ static bool is_temporary(const char *name, const char *file) {
 
 static bool init_writes(const char *name) {
     static const char *const made[] = {DIR_CARD, DIR_NODE_SIGNING, DIR_NODE_KEY, DIR_OPS_KEY, DIR_ROOT_KEY, DIR_ROOT_NEXT};
-    for (size_t i = 0; i < sizeof made / sizeof *made; i++)
+    for (size_t i = 0; i < countof(made); i++)
         if (strcmp(name, made[i]) == 0 || is_temporary(name, made[i])) return true;
     return is_temporary(name, DIR_CONFIG);
 }

@@ -151,7 +151,7 @@ void help_whole(FILE *out, const struct command *command) { page_print(out, &(st
 void help_first(FILE *out, const struct command *command, const char *word) {
     struct page page = {.command = command};
     if (word) page.verb = grammar_verb(command, word);
-    for (size_t i = 0; i < sizeof mains / sizeof *mains; i++)
+    for (size_t i = 0; i < countof(mains); i++)
         if (strcmp(mains[i].command, command->name) == 0) page.options = mains[i].options;
     page_print(out, &page);
     if (page.options)

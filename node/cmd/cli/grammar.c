@@ -82,7 +82,7 @@ struct bytes grammar_argument(const struct command_form *form, size_t index) {
 const char *grammar_usage(char out[static GRAMMAR_TEXT_BYTES], const struct command_form *form) {
     const char *const parts[] = {form->verb ? form->verb : "", form->arguments, form->options};
     out[0] = 0;
-    for (size_t i = 0; i < sizeof parts / sizeof *parts; i++) {
+    for (size_t i = 0; i < countof(parts); i++) {
         const size_t used = strlen(out);
         if (*parts[i]) snprintf(out + used, GRAMMAR_TEXT_BYTES - used, "%s%s", used > 0 ? " " : "", parts[i]);
     }
@@ -108,7 +108,7 @@ static const struct command_form *form_called(const struct command *command, con
 
 static const struct command_form *form_meant(const struct command *command, const char *typed, bool only_understood) {
     const struct command_form *form = form_called(command, typed);
-    for (size_t i = 0; !form && i < sizeof synonyms / sizeof *synonyms; i++)
+    for (size_t i = 0; !form && i < countof(synonyms); i++)
         if ((synonyms[i].understood || !only_understood) && grammar_names(synonyms[i].words, bytes_of_text(typed)))
             form = form_called(command, synonyms[i].verb);
     return form;

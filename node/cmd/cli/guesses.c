@@ -27,7 +27,7 @@ static const char *const options[] = {
 };
 
 const char *guess_command(const char *typed) {
-    for (size_t i = 0; i < sizeof commands / sizeof *commands; i++)
+    for (size_t i = 0; i < countof(commands); i++)
         if (grammar_names(commands[i].words, bytes_of_text(typed))) return commands[i].command;
     return NULL;
 }
@@ -39,7 +39,7 @@ static const char *option_called(const struct command *command, const char *verb
 }
 
 const char *guess_option(const struct command *command, const char *verb, struct bytes typed) {
-    for (size_t i = 0; i < sizeof options / sizeof *options; i++) {
+    for (size_t i = 0; i < countof(options); i++) {
         if (!grammar_names(options[i], typed)) continue;
         for (struct bytes rest = bytes_of_text(options[i]), word; grammar_word(&word, &rest, " ");) {
             const char *name = option_called(command, verb, word);

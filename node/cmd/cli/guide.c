@@ -251,7 +251,7 @@ static bool has(const struct step *step, const char *word) {
 
 bool guide_knows(const char *word) {
     const size_t size = strlen(word);
-    for (size_t i = 0; size > 0 && i < sizeof STEPS / sizeof *STEPS; i++)
+    for (size_t i = 0; size > 0 && i < countof(STEPS); i++)
         for (const char *at = STEPS[i].words; *at; at += strspn(at, " ")) {
             const size_t length = strcspn(at, " ");
             if (length == size && strncasecmp(at, word, size) == 0) return true;
@@ -277,13 +277,13 @@ static int hits(const struct step *step, int count, char **words, int *asked) {
    half. */
 bool guide_print(FILE *out, int count, char **words) {
     int best = 0, asked = 0;
-    for (size_t i = 0; i < sizeof STEPS / sizeof *STEPS; i++) {
+    for (size_t i = 0; i < countof(STEPS); i++) {
         const int found = hits(&STEPS[i], count, words, &asked);
         if (found > best) best = found;
     }
     if (count > 0 && (best == 0 || 2 * best < asked)) return false;
     if (best < asked) fprintf(out, "No step has all of these words. The nearest ones:\n\n");
-    for (size_t i = 0; i < sizeof STEPS / sizeof *STEPS; i++) {
+    for (size_t i = 0; i < countof(STEPS); i++) {
         if (hits(&STEPS[i], count, words, &asked) != best) continue;
         help_wrap(out, bytes_of_text(STEPS[i].what), 0, 0);
         help_shell_line(out, "", STEPS[i].command, 4);

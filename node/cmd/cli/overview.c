@@ -33,7 +33,7 @@ void overview_first(FILE *out, const struct command *const *table) {
                  "To start, make a node with `init` and `run` (as a service: `comity-setup`), and `invite` a partner.\n\n"
                  "Usage: comity COMMAND [--dir DIR] [OPTIONS] [ARGUMENTS]\n\nCommands:\n");
     for (; *table; table++)
-        for (size_t i = 0; i < sizeof first_week / sizeof *first_week; i++)
+        for (size_t i = 0; i < countof(first_week); i++)
             if (strcmp(first_week[i], (*table)->name) == 0) row_print(out, (*table)->name, (*table)->summary);
     fprintf(out, "\n"
                  "comity help --all        all commands, the node's directory, and exit codes\n"
@@ -46,7 +46,7 @@ void overview_first(FILE *out, const struct command *const *table) {
 void overview_print(FILE *out, const struct command *const *table) {
     fprintf(out, "Usage: comity COMMAND [--dir DIR] [OPTIONS] [ARGUMENTS]\n\nCommands:\n");
     for (; *table; table++) {
-        for (size_t i = 0; i < sizeof groups / sizeof *groups; i++)
+        for (size_t i = 0; i < countof(groups); i++)
             if (strcmp(groups[i].first, (*table)->name) == 0) fprintf(out, "%s%s\n", i > 0 ? "\n" : "", groups[i].title);
         row_print(out, (*table)->name, (*table)->summary);
     }

@@ -16,7 +16,7 @@ static const char *const limiting[] = {
 
 static bool limits(const struct command_option *option) {
     if (strcmp(option->argument, "TOOL") == 0) return false; /* `token add --for` only chooses what is printed */
-    for (size_t i = 0; i < sizeof limiting / sizeof *limiting; i++)
+    for (size_t i = 0; i < countof(limiting); i++)
         if (strcmp(option->name, limiting[i]) == 0) return true;
     return false;
 }

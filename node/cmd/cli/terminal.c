@@ -58,7 +58,7 @@ static void styled_put(struct buf *out, const char *style, struct bytes text) {
 }
 
 static const char *style_of(struct bytes cell) {
-    for (size_t i = 0; terminal.colour && i < sizeof styles / sizeof *styles; i++)
+    for (size_t i = 0; terminal.colour && i < countof(styles); i++)
         for (struct bytes words = bytes_of_text(styles[i].words), word; grammar_word(&word, &words, "|");)
             if (bytes_equal(word, cell)) return styles[i].style;
     return NULL;
@@ -77,7 +77,7 @@ static const char *const names[][2] = {
 };
 
 static void key_name(struct buf *out, struct bytes key) {
-    for (size_t i = 0; i < sizeof names / sizeof *names; i++)
+    for (size_t i = 0; i < countof(names); i++)
         if (bytes_equal_text(key, names[i][0])) key = bytes_of_text(names[i][1]);
     for (size_t i = 0; i < key.size; i++) buf_put_u8(out, key.data[i] == '_' ? ' ' : key.data[i]);
 }

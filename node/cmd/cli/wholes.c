@@ -47,7 +47,7 @@ static void account_print(struct bytes verb, struct bytes document) {
     const uint64_t left = document_number(document, "left_count");
     struct buf out = {0};
     size_t at = 0;
-    while (at + 1 < sizeof deeds / sizeof *deeds && !bytes_equal_text(verb, deeds[at].verb)) at++;
+    while (at + 1 < countof(deeds) && !bytes_equal_text(verb, deeds[at].verb)) at++;
     buf_put_format(&out, "%" PRIu64 " object%s %s", count, count == 1 ? "" : "s", deeds[at].done);
     if (known > 0) buf_put_format(&out, "; %" PRIu64 " %s", known, deeds[at].known);
     if (left > 0) buf_put_format(&out, "; %" PRIu64 " left out", left);

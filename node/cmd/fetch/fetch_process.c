@@ -43,7 +43,7 @@
 #define CPU_SECONDS   3600
 #define REFUSALS_MAX  5 /* that the account keeps */
 #define NOTES_MAX     6
-#define COUNT(array)  (sizeof(array) / sizeof *(array))
+#define COUNT(array)  (countof(array))
 
 struct fetching {
     char encoding[ENCODING_NAME_BYTES]; /* that the server names; "": none */

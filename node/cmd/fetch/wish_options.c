@@ -61,7 +61,7 @@ static enum outcome files_read(const struct invocation *invocation, struct fetch
 static enum outcome proxy_read(const struct invocation *invocation, struct fetcher_wish *wish) {
     static const char *const schemes[] = {"http://", "socks5://", "socks5h://"};
     const char *text = command_value(invocation, "proxy");
-    for (size_t i = 0; text && i < sizeof schemes / sizeof *schemes; i++)
+    for (size_t i = 0; text && i < countof(schemes); i++)
         if (strncmp(text, schemes[i], strlen(schemes[i])) == 0 && strlen(text) < sizeof wish->proxy)
             snprintf(wish->proxy, sizeof wish->proxy, "%s", text);
     if (!text || wish->proxy[0]) return OUTCOME_SUCCESS;
@@ -130,9 +130,9 @@ static enum outcome report_read(const struct invocation *invocation, struct fetc
     const char *value;
     struct marks marks;
     wish->kind = FETCHER_REPORT;
-    for (size_t i = 0; i < sizeof foreign / sizeof *foreign; i++)
+    for (size_t i = 0; i < countof(foreign); i++)
         if (command_has(invocation, foreign[i])) return command_usage(invocation, "--%s does not apply with --notify", foreign[i]);
-    for (size_t i = 0; i < sizeof passed / sizeof *passed; i++)
+    for (size_t i = 0; i < countof(passed); i++)
         for (size_t at = 0; (value = command_value_at(invocation, passed[i], at)) != NULL; at++)
             word_add(wish, words, passed[i], value);
     return words->failed ? command_usage(invocation, "an option is too long") : marking_options(invocation, &marks);
@@ -143,7 +143,7 @@ static enum outcome never_block_read(const struct invocation *invocation, struct
     static const char *const foreign[] = {"notify", "to",     "format",  "column",    "layout",
                                           "rows",   "member", "max-age", "valid-for", "encoding"};
     wish->kind = FETCHER_NEVER_BLOCK;
-    for (size_t i = 0; i < sizeof foreign / sizeof *foreign; i++)
+    for (size_t i = 0; i < countof(foreign); i++)
         if (command_has(invocation, foreign[i]))
             return command_usage(invocation, "--%s does not apply with --never-block", foreign[i]);
     return OUTCOME_SUCCESS;
@@ -173,7 +173,7 @@ static enum outcome reading_read(const struct invocation *invocation, const stru
     if (wish->words.count == 0)
         return command_usage(
             invocation, "--format %s: unknown; valid values: those of `comity publish`, misp-feed, misp-server and taxii", format);
-    for (size_t i = 0; i < sizeof passed / sizeof *passed; i++)
+    for (size_t i = 0; i < countof(passed); i++)
         for (size_t at = 0; (value = command_value_at(invocation, passed[i], at)) != NULL; at++)
             word_add(wish, words, passed[i], value);
     /* Old events are not even downloaded. */

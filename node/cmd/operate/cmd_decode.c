@@ -29,7 +29,7 @@ static enum err bytes_read(struct buf *out, const char *path) {
     struct buf text = {0};
     enum err err = dir_read_given(&text, path, FILE_BYTES_MAX);
     bool done = err != OK;
-    for (size_t i = 0; !done && i < sizeof armours / sizeof *armours; i++) {
+    for (size_t i = 0; !done && i < countof(armours); i++) {
         done = armour_read(out, armours[i], bytes_of_buf(&text)) == OK;
         if (!done) buf_clear(out);
     }

@@ -79,7 +79,7 @@ static enum outcome erase_elsewhere(struct client *client, struct bytes act, str
 
 static void act_words(struct buf *out, struct bytes act) {
     static const char *const facts[] = {"by", "name", "about", "value", "reason", "text"};
-    for (size_t i = 0; i < sizeof facts / sizeof *facts; i++) print_fact(out, facts[i], act, facts[i]);
+    for (size_t i = 0; i < countof(facts); i++) print_fact(out, facts[i], act, facts[i]);
 }
 
 static enum err act_document(struct buf *out, struct bytes act) {

@@ -38,7 +38,7 @@ const char *low_port_setting(const struct config *config, unsigned *port) {
                                        {"web.metrics", config->web_metrics},
                                        {"live.listen", config->live_listen},
                                        {"live.pub", config->live_pub}};
-    for (size_t i = 0; i < sizeof settings / sizeof *settings; i++) {
+    for (size_t i = 0; i < countof(settings); i++) {
         const char *colon = strrchr(settings[i][1], ':');
         *port = colon ? (unsigned)strtoul(colon + 1, NULL, 10) : 0;
         if (*port == 0 || *port >= PORT_OF_ANYBODY || !forbidden(*port)) continue;

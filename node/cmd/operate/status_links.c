@@ -25,7 +25,7 @@ struct saying {
 
 static struct name_list *line_of(struct saying *saying, struct bytes cause) {
     static const char *const absent[] = {"refused", "no-route", "no-answer", "ended", "dialling", "waits", "dial-out"};
-    for (size_t i = 0; i < sizeof absent / sizeof *absent; i++)
+    for (size_t i = 0; i < countof(absent); i++)
         if (bytes_equal_text(cause, absent[i])) return &saying->absent;
     return bytes_equal_text(cause, reach_word(REACH_NOT_ADMITTED)) ? &saying->refusing : NULL;
 }

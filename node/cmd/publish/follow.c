@@ -157,7 +157,7 @@ static enum outcome gather(struct follow *follow) {
 static enum outcome options_check(const struct invocation *invocation, enum intake_format *format) {
     static const char *const for_files[] = {"file", "misp-feed", "dry-run", "remember", "column", "layout"};
     if (strcmp(invocation->command->name, "publish") != 0) return command_usage(invocation, "--follow is for `comity publish`");
-    for (size_t i = 0; i < sizeof for_files / sizeof *for_files; i++)
+    for (size_t i = 0; i < countof(for_files); i++)
         if (command_has(invocation, for_files[i]))
             return command_usage(invocation, "--%s is for files, and does not go with --follow", for_files[i]);
     const enum outcome outcome = input_format(invocation, format);

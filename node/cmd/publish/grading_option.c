@@ -22,7 +22,7 @@ static struct bytes letter(const char *valid, const char **at) {
 enum outcome grading_option(const struct invocation *invocation, struct marks *out) {
     const char *text = command_value(invocation, "grading"), *colon = text ? strrchr(text, ':') : NULL;
     if (!text) return OUTCOME_SUCCESS;
-    for (size_t i = 0; i < sizeof SCHEMES / sizeof *SCHEMES; i++) {
+    for (size_t i = 0; i < countof(SCHEMES); i++) {
         size_t size = colon ? (size_t)(colon - text) : 0;
         if (colon ? strlen(SCHEMES[i].name) != size || strncmp(text, SCHEMES[i].name, size) != 0 : i > 0) continue;
         const char *at = colon ? colon + 1 : text;

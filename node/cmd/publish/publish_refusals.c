@@ -112,7 +112,7 @@ static void agency_text(struct buf *out, struct bytes document) {
                  {"known", "known_named", "known already"}};
     char agency[256];
     log_escape(agency, sizeof agency, document_string(document, "agency"));
-    for (size_t i = 0; i < sizeof fates / sizeof *fates; i++) {
+    for (size_t i = 0; i < countof(fates); i++) {
         const uint64_t count = document_number(document, fates[i].key);
         struct buf names = {0};
         if (count == 0) continue;

@@ -22,7 +22,7 @@ enum outcome value_option_run(const struct invocation *invocation, enum outcome 
     const char *value;
     if (!command_has(invocation, "value")) return run(invocation);
     if (invocation->argument_count > 0) return command_usage(invocation, "give a FILE or --value, not both");
-    for (size_t i = 0; i < sizeof for_files / sizeof *for_files; i++)
+    for (size_t i = 0; i < countof(for_files); i++)
         if (command_has(invocation, for_files[i])) return command_usage(invocation, "--%s does not go with --value", for_files[i]);
     for (size_t i = 0; (value = command_value_at(invocation, "value", i)); i++)
         if (!*value || *value == '#' || strpbrk(value, "\r\n")) return command_usage(invocation, "--value takes one value");

@@ -11,7 +11,7 @@
 
 static void row_words(void *out, struct bytes row) {
     static const char *const keys[] = {"tag", "subject", "tlp", "by"};
-    for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
+    for (size_t i = 0; i < countof(keys); i++) {
         char safe[1600];
         log_escape(safe, sizeof safe, document_string(row, keys[i]));
         buf_put_format(out, "%s\t", safe);

@@ -140,7 +140,7 @@ static void end_put(struct buf *ends, uint8_t kind, struct bytes text) {
 }
 
 static void on_reference(void *context, struct bytes id, enum reference_kind kind) {
-    for (size_t i = 0; i < sizeof general / sizeof *general; i++)
+    for (size_t i = 0; i < countof(general); i++)
         if (id.size > strlen(general[i]) && memcmp(id.data, general[i], strlen(general[i])) == 0) return;
     if (kind != REFERENCE_HOST) end_put(context, 0, id);
 }
@@ -188,8 +188,7 @@ static uint32_t object_take(struct related_look *look, const struct answer *answ
         struct related_node *read = &look->related.nodes[node];
         /* until now the graph node may have shown only the object's id; give it the object's display name */
         read->label = arena_copy(&look->arena, bytes_of_buf(&label));
-        for (size_t i = 0; i < sizeof asserting / sizeof *asserting; i++)
-            read->asserts |= bytes_equal_text(item->type, asserting[i]);
+        for (size_t i = 0; i < countof(asserting); i++) read->asserts |= bytes_equal_text(item->type, asserting[i]);
         const bool correlated = !property_uncorrelated(item->text);
         if (correlated && !particular_terms(item, on_term, &ends)) look->related.failed = true;
         const size_t terms = ends.size;

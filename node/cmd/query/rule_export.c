@@ -178,8 +178,7 @@ static enum outcome options_read(const struct work *work, struct ask_feed *ask) 
     for (size_t i = 0; i < invocation->given_count; i++) {
         const char *name = invocation->command->options[invocation->given[i].option].name;
         bool known = work->format->language == RULE_YARA && strcmp(name, "external") == 0;
-        for (size_t k = 0; k < sizeof own / sizeof *own - (work->format->language != RULE_SURICATA); k++)
-            known |= strcmp(name, own[k]) == 0;
+        for (size_t k = 0; k < countof(own) - (work->format->language != RULE_SURICATA); k++) known |= strcmp(name, own[k]) == 0;
         if (!known) return command_usage(invocation, "--%s is not for %s", name, work->format->name);
     }
     for (size_t i = 0; command_value_at(invocation, "external", i); i++) {

@@ -335,7 +335,7 @@ enum outcome search_many(struct client *client, struct document_rows *values) {
     match_cases_free(&many.cases);
     struct buf *const buffers[] = {&text,      &many.lookups, &many.texts, &many.filter, &many.pasted.values,
                                    &many.body, &many.values,  &many.out};
-    for (size_t i = 0; i < sizeof buffers / sizeof *buffers; i++) buf_free(buffers[i]);
+    for (size_t i = 0; i < countof(buffers); i++) buf_free(buffers[i]);
     arena_free(&many.arena);
     textfile_close(&file);
     return outcome == OUTCOME_SUCCESS && many.found == 0 ? OUTCOME_NOT_FOUND : outcome;

@@ -44,7 +44,7 @@ static bool full_name(const struct person_wanted *wanted) { return wanted->named
 static bool called_so(const struct person_wanted *wanted, const struct item *item) {
     static const char *const keys[] = {"name", "display_name"};
     uint8_t room[ITEM_VALUE_BYTES_MAX];
-    for (size_t i = 0; person_record_type(item->type) && i < sizeof keys / sizeof *keys; i++)
+    for (size_t i = 0; person_record_type(item->type) && i < countof(keys); i++)
         if (person_mentioned(wanted, jsonpick_string(item->text, keys[i], room, sizeof room))) return true;
     return false;
 }

@@ -18,8 +18,7 @@ static void object_write(const struct invocation *invocation, struct buf *out, c
         {"text", "description"},  {"purpose", "purpose"}, {"legal-basis", "legal_basis"}, {"case", "case"}};
     struct json_out json = json_out_of(out);
     own_object_begin(&json, REQUEST_OBJECT_TYPE, uuid, now_ms);
-    for (size_t i = 0; i < sizeof options / sizeof *options; i++)
-        own_object_text(&json, options[i][1], command_value(invocation, options[i][0]));
+    for (size_t i = 0; i < countof(options); i++) own_object_text(&json, options[i][1], command_value(invocation, options[i][0]));
     json_out_object_end(&json);
 }
 

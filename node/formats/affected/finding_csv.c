@@ -6,7 +6,7 @@
 #include "node/formats/values/address.h"
 
 static const char *const FIXED[] = {"seen", "ip", "port", "hostname", "account", "asn", "country", "taxonomy", "type"};
-#define FIXED_COUNT (sizeof FIXED / sizeof *FIXED)
+#define FIXED_COUNT countof(FIXED)
 
 void finding_csv_free(struct finding_csv *table) {
     arena_free(&table->arena);

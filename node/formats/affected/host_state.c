@@ -80,7 +80,7 @@ static struct bytes malware_of(const struct finding *row) {
                                            "vulnerability",
                                            "tag",
                                            "classification.identifier"};
-    for (size_t i = 0; i < sizeof headings / sizeof *headings; i++) {
+    for (size_t i = 0; i < countof(headings); i++) {
         const size_t size = strlen(headings[i]);
         for (const struct finding_column *column = row->columns; column < row->columns + row->column_count; column++)
             if (column->name.size == size && strncasecmp((const char *)column->name.data, headings[i], size) == 0)

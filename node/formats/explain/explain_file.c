@@ -236,7 +236,7 @@ static const struct {
 
 /* Guesses the kind of a file without a magic number: an entry starts with its version and type, a message with a short array. */
 static const char *kind_guess(struct bytes file) {
-    for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++)
+    for (size_t i = 0; i < countof(kinds); i++)
         if (kinds[i].magic && file.size >= 8 && memcmp(file.data, kinds[i].magic, 8) == 0) return kinds[i].kind;
     if (file.size >= 2 && file.data[0] >= 0x91 && file.data[0] <= 0x96 && wire_schema(file.data[1])) return "message";
     if (file.size > ENTRY_HEADER_BYTES && file.data[0] == 1 && file.data[1] >= 1 && file.data[1] <= ENTRY_TYPE_LAST &&
@@ -249,9 +249,9 @@ static const char *kind_guess(struct bytes file) {
 bool explain_file(struct explain *explain, const char *kind, struct bytes file) {
     explain->start = file.data;
     if (!kind) kind = kind_guess(file);
-    for (size_t i = 0; kind && i < sizeof kinds / sizeof *kinds; i++)
+    for (size_t i = 0; kind && i < countof(kinds); i++)
         if (strcmp(kinds[i].kind, kind) == 0) return kinds[i].explain(explain, file);
-    for (size_t i = 0; kind && i < sizeof statements / sizeof *statements; i++)
+    for (size_t i = 0; kind && i < countof(statements); i++)
         if (strcmp(statements[i].type, kind) == 0) return one(explain, statements[i].schema(), file);
     return explain_wrong(explain, file.data, "file", "%s; --as says what it is: " EXPLAIN_KINDS,
                          kind ? "there is no such kind" : "it does not begin like any Comity file");

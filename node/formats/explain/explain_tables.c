@@ -40,7 +40,7 @@ static const struct schema bodies[] = {
 };
 
 const struct schema *explain_entry_body(unsigned type) {
-    return type < sizeof bodies / sizeof *bodies && bodies[type].name ? &bodies[type] : NULL;
+    return type < countof(bodies) && bodies[type].name ? &bodies[type] : NULL;
 }
 
 const struct schema explain_card_head = LAYOUT("card", ID("CMTYCARD", 8), N(1, "version", 1, 1),

@@ -100,13 +100,13 @@ static bool type_flawed(const struct test *test) {
                values = test->scene->use != FILTER_FOR_OBJECTS;
     unsigned kinds = 0;
     if (is_pattern(test) || bytes_equal_text(test->text, "indicator")) return false;
-    for (size_t i = 0; i < sizeof types / sizeof *types; i++) {
+    for (size_t i = 0; i < countof(types); i++) {
         if (bytes_equal_text(test->text, types[i].name))
             return (blocks_none || (values && test->node->value_count == 1 && is_absent(test))) &&
                    misplaced(test, "kind", bytes_of_text(types[i].kind));
         suggestion_offer(&near, "", types[i].name);
     }
-    for (size_t i = 0; i < sizeof other_types / sizeof *other_types; i++) suggestion_offer(&near, "", other_types[i]);
+    for (size_t i = 0; i < countof(other_types); i++) suggestion_offer(&near, "", other_types[i]);
     if (filter_kinds_read(&kinds, test->text)) return misplaced(test, "kind", test->text);
     if (near.best && near.distance == 0) return blocks_none && misplaced(test, "type", bytes_of_text("indicator"));
     /* Anybody may begin to send a type of their own. */

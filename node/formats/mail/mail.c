@@ -322,7 +322,7 @@ static void senders_read(struct reading *reading, GMimeMessage *message, bool fo
         if (strcasecmp(field.name, "Return-Path") == 0 && !strchr(field.value, '='))
             buf_put_format(&reading->text, "Return-Path: %s\n\n", field.value);
     }
-    for (size_t i = 0; i < sizeof types / sizeof *types; i++)
+    for (size_t i = 0; i < countof(types); i++)
         addresses_put(reading, reading->g->g_mime_message_get_addresses(message, types[i]), false);
     if (origin.size > 0) buf_put_format(&reading->text, "Sent from %.*s\n\n", (int)origin.size, (const char *)origin.data);
     if (!forwards || reading->text.size == start) return;

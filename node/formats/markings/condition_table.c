@@ -300,4 +300,4 @@ const struct condition condition_table[] = {
     {"keep until", MEMBER(retain_until_ms), &as_time, "retain_until", "retain_until", 7},
     {"unclear", MEMBER(unknown), &as_remark, "unknown_marking", NULL, 0},
 };
-const size_t condition_count = sizeof condition_table / sizeof *condition_table;
+const size_t condition_count = countof(condition_table);

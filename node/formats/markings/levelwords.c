@@ -94,7 +94,7 @@ static const char *const shared_names[] = {
    consists of such a phrase is treated as free text. */
 static const char *const house_names[] = {"internal use", "internal only", "company internal"};
 
-#define COUNT(list) (sizeof(list) / sizeof *(list))
+#define COUNT(list) (countof(list))
 
 static enum scheme_said level_add(struct marks *marks, const struct named *name) {
     for (size_t i = 0; i < marks->level_count; i++)

@@ -166,14 +166,14 @@ enum pap markdefs_pap_of(struct bytes id) {
     size_t at = markdefs_find(id);
     if (at < MARKDEFS_COUNT) return markdefs[at].pap;
     if (id.size != MARKDEFS_ID_BYTES || !same(id.data, PREFIX, PREFIX_BYTES)) return PAP_NONE;
-    for (size_t i = 0; i < sizeof published / sizeof *published; i++)
+    for (size_t i = 0; i < countof(published); i++)
         if (same(id.data + PREFIX_BYTES, published[i].uuid, MARKDEFS_ID_BYTES - PREFIX_BYTES)) return published[i].pap;
     return PAP_NONE;
 }
 
 bool markdefs_statement(struct bytes id) {
     if (id.size != MARKDEFS_ID_BYTES || !same(id.data, PREFIX, PREFIX_BYTES)) return false;
-    for (size_t i = 0; i < sizeof statements / sizeof *statements; i++)
+    for (size_t i = 0; i < countof(statements); i++)
         if (same(id.data + PREFIX_BYTES, statements[i], MARKDEFS_ID_BYTES - PREFIX_BYTES)) return true;
     return false;
 }

@@ -20,7 +20,7 @@ static bool among(const char *words, const char *const *list, size_t count) {
         if (strcmp(words, list[i]) == 0) return true;
     return false;
 }
-#define AMONG(words, list) among(words, list, sizeof(list) / sizeof *(list))
+#define AMONG(words, list) among(words, list, countof(list))
 
 /* --- TLP and PAP colours --- */
 
@@ -45,14 +45,14 @@ static enum tlp colour_first(const char *words, const char **rest) {
                    {"clear", TLP_CLEAR},
                    {"green", TLP_GREEN},
                    {"red", TLP_RED}};
-    for (size_t i = 0; i < sizeof fillers / sizeof *fillers; i++) {
+    for (size_t i = 0; i < countof(fillers); i++) {
         const char *behind = past(words, fillers[i]);
         if (behind && *behind) {
             words = behind;
             i = (size_t)-1;
         }
     }
-    for (size_t i = 0; i < sizeof colours / sizeof *colours; i++)
+    for (size_t i = 0; i < countof(colours); i++)
         if ((*rest = past(words, colours[i].word))) return colours[i].tlp;
     return TLP_NONE;
 }

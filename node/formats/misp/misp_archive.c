@@ -130,7 +130,7 @@ void misp_archive_free(struct misp_archive *archive) {
     hashtable_free(&archive->nodes);
     hashtable_free(&archive->taken);
     struct buf *const all[] = {&archive->open, &archive->closed, &archive->parts, &archive->file, &archive->reports};
-    for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) buf_free(all[i]);
+    for (size_t i = 0; i < countof(all); i++) buf_free(all[i]);
 }
 
 /* --- a thing's members --- */

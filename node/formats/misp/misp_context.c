@@ -211,7 +211,7 @@ void misp_context_put(struct json_out *json, const struct misp_event *event, con
                       const struct misp_object *object) {
     const struct misp_span spans[] = {attribute->tags, object ? object->tags : (struct misp_span){0}, event->tags};
     bool open = false;
-    for (size_t k = 0; k < sizeof spans / sizeof *spans; k++)
+    for (size_t k = 0; k < countof(spans); k++)
         for (size_t i = 0; i < spans[k].count; i++) cluster_put(json, event, &event->all_tags[spans[k].first + i], &open);
     if (open) json_out_array_end(json);
     open = false;

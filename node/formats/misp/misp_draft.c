@@ -104,7 +104,7 @@ static void restrictions_put(struct applying *work, uint32_t taken, uint32_t for
     json_out_key(&work->json, "Tag");
     json_out_array(&work->json);
     EACH(tag, first_of(work, taken, "Tag")) jsontree_out(&work->json, work->tree, tag);
-    for (size_t i = 0; i < sizeof drafts / sizeof *drafts; i++) {
+    for (size_t i = 0; i < countof(drafts); i++) {
         EACH(tag, first_of(work, drafts[i], "Tag")) {
             const struct bytes name = text_of(work, tag, "name");
             struct marks marks = {0};

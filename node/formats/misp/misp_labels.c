@@ -21,7 +21,7 @@ const char *misp_label_of(struct misp_put *put, enum tlp event_tlp, enum tlp giv
     const char *first = NULL;
     const struct bytes values[] = {event->distribution, put->object ? put->object->distribution : bytes_of(NULL, 0),
                                    put->attribute->distribution};
-    for (size_t i = 0; i < sizeof values / sizeof *values; i++) {
+    for (size_t i = 0; i < countof(values); i++) {
         enum tlp one = TLP_NONE;
         const char *bar = misp_distribution_bar(values[i], &one);
         if (bar && !misp_distribution_keeps_back(bar)) return bar;
@@ -62,7 +62,7 @@ bool misp_marks_find(struct misp *misp, struct misp_put *put) {
         misp->marks.purposes.count = 0;
         misp->marks.legal_basis = bytes_of(NULL, 0);
     }
-    for (size_t k = 0; k < sizeof spans / sizeof *spans; k++)
+    for (size_t k = 0; k < countof(spans); k++)
         for (size_t i = spans[k].first; i < spans[k].first + spans[k].count; i++) {
             struct marks said = {0};
             if (event->all_tags[i].leaves) continue;

@@ -65,7 +65,7 @@ enum misp_stay misp_role(const struct misp_attribute *attribute, const struct mi
     const struct bytes none = bytes_of(NULL, 0);
     const struct bytes fields[FIELD_COUNT] = {attribute->type, attribute->category, attribute->relation,
                                               object ? object->name : none, object ? object->meta_category : none};
-    for (size_t i = 0; i < sizeof roles / sizeof *roles; i++)
+    for (size_t i = 0; i < countof(roles); i++)
         for (const char *const *name = roles[i].names; fields[roles[i].field].size > 0 && *name; name++)
             if (bytes_same_any_case(fields[roles[i].field], *name)) return roles[i].stay;
     return MISP_GOES;

@@ -33,9 +33,9 @@ static int key_tells(struct bytes key) {
         "Event",           "response",        "Attribute",          "Object", "Orgc", "orgc_id", "analysis", "Org",
         "threat_level_id", "attribute_count", "event_creator_email"};
     static const char *const others[] = {"type", "spec_version", "objects"};
-    for (size_t i = 0; i < sizeof misp / sizeof *misp; i++)
+    for (size_t i = 0; i < countof(misp); i++)
         if (bytes_equal_text(key, misp[i])) return 1;
-    for (size_t i = 0; i < sizeof others / sizeof *others; i++)
+    for (size_t i = 0; i < countof(others); i++)
         if (bytes_equal_text(key, others[i])) return -1;
     return 0;
 }

@@ -42,7 +42,7 @@ static void hive_put(struct buf *out, struct bytes key) {
         for (end = at; end < key.size && isalnum(key.data[end]);) end++;
         end += end == at;
         struct bytes word = bytes_of(key.data + at, end - at);
-        for (size_t i = 0; i < sizeof hives / sizeof *hives; i++)
+        for (size_t i = 0; i < countof(hives); i++)
             if (bytes_equal_text(word, hives[i].usual)) word = bytes_of_text(hives[i].full);
         buf_put(out, word);
     }
@@ -71,8 +71,8 @@ static void properties_put(struct buf *out, const char *form, const struct misp_
 
 static bool put_form(struct json_out *json, const char *name, const struct misp_value *value) {
     size_t i = 0;
-    while (i < sizeof forms / sizeof *forms && strcmp(forms[i].name, name) != 0) i++;
-    if (i == sizeof forms / sizeof *forms) return false;
+    while (i < countof(forms) && strcmp(forms[i].name, name) != 0) i++;
+    if (i == countof(forms)) return false;
     char id[SCOID_BYTES_MAX] = "";
     struct buf properties = {0};
     properties_put(&properties, forms[i].properties, value);

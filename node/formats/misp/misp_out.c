@@ -210,7 +210,7 @@ static bool terms_find(struct misp_out *out) {
         out->closed &= marklabel_read(out->whole.all_tags[i].name, &(struct marks){0}, &(enum tlp){TLP_NONE}) != SCHEME_UNKNOWN;
     out->closed &= !all[0]->lacking && !all[1]->lacking && !all[2]->lacking;
     enum tlp least = out->head.given;
-    for (size_t i = 0; i < sizeof all / sizeof *all; i++) {
+    for (size_t i = 0; i < countof(all); i++) {
         struct marks marks = {0};
         out->stored.failed |= all[i]->marks.size > 0 && marks_decode(&marks, bytes_of_buf(&all[i]->marks)) != OK;
         personal = marks.personal && !out->terms.personal && i > 0;
@@ -466,13 +466,13 @@ struct misp_out *misp_out_new(const struct misp_out_ask *ask) {
 void misp_out_free(struct misp_out *out) {
     if (!out) return;
     struct loaded *const loaded[] = {&out->head, &out->object, &out->part};
-    for (size_t i = 0; i < sizeof loaded / sizeof *loaded; i++) {
+    for (size_t i = 0; i < countof(loaded); i++) {
         buf_free(&loaded[i]->marks);
         buf_free(&loaded[i]->members);
         buf_free(&loaded[i]->references);
     }
     struct buf *const bufs[] = {&out->event, &out->text, &out->marks, &out->encoded, &out->references, &out->chosen};
-    for (size_t i = 0; i < sizeof bufs / sizeof *bufs; i++) buf_free(bufs[i]);
+    for (size_t i = 0; i < countof(bufs); i++) buf_free(bufs[i]);
     misp_out_free(out->targets);
     misp_reader_free(out->reader);
     stix_free(out->stix);

@@ -124,8 +124,8 @@ unsigned misp_select_strictness(const struct jsontree *tree, uint32_t event) {
 uint64_t misp_select_version(const struct jsontree *tree, uint32_t row) {
     static const char *const keys[] = {"timestamp",        "published",       "publish_timestamp", "distribution",
                                        "sharing_group_id", "attribute_count", "sighting_timestamp"};
-    uint8_t numbers[sizeof keys / sizeof *keys][8], hash[HASH_BYTES];
-    for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) put_be64(numbers[i], misp_select_number(tree, row, keys[i]));
+    uint8_t numbers[countof(keys)][8], hash[HASH_BYTES];
+    for (size_t i = 0; i < countof(keys); i++) put_be64(numbers[i], misp_select_number(tree, row, keys[i]));
     hash_of(hash, "comity-misp-row", bytes_of(numbers, sizeof numbers), bytes_of(NULL, 0));
     uint64_t version = get_be64(hash);
     for (uint32_t tag = tag_first(tree, row); tag; tag = jsontree_at(tree, tag)->next) {

@@ -27,7 +27,7 @@ static void on_open(void *context, const char *name, const char **attributes) {
     if (xml_is(name, "s") || xml_is(name, "tab") || xml_is(name, "annotation") || xml_is(name, "note"))
         buf_put_u8(reading->out, ' ');
     if (!attributes[0]) return;
-    for (size_t i = 0; i < sizeof worded / sizeof *worded; i++) aside_put(reading, xml_attribute(attributes, worded[i]));
+    for (size_t i = 0; i < countof(worded); i++) aside_put(reading, xml_attribute(attributes, worded[i]));
     if (xml_is(xml_attribute(attributes, "TargetMode"), "External")) aside_put(reading, xml_attribute(attributes, "Target"));
     if (xml_is(name, "sheet") || xml_is(name, "table") || xml_is(name, "cmAuthor") || xml_is(name, "author"))
         aside_put(reading, xml_attribute(attributes, "name"));

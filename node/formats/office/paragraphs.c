@@ -119,7 +119,7 @@ static void link_put(struct reading *reading, struct bytes target) {
 static void field_read(struct reading *reading, struct bytes code) {
     static const char *const leading[] = {"HYPERLINK", "INCLUDEPICTURE", "INCLUDETEXT"};
     while (code.size > 0 && code.data[0] <= ' ') code = bytes_of(code.data + 1, code.size - 1);
-    for (size_t i = 0; i < sizeof leading / sizeof *leading; i++) {
+    for (size_t i = 0; i < countof(leading); i++) {
         size_t at = strlen(leading[i]), end;
         if (code.size <= at || strncasecmp((const char *)code.data, leading[i], at) != 0) continue;
         while (at < code.size && code.data[at] <= ' ') at++;
@@ -263,7 +263,7 @@ static enum err other_read(struct reading *reading, struct package *package, con
                  {"xl/drawings/", SIGHT_BODY},        {"xl/diagrams/data", SIGHT_BODY},     {"xl/charts/chart", SIGHT_BODY},
                  {"docprops/core", SIGHT_PROPERTIES}, {"docprops/custom", SIGHT_PROPERTIES}};
     struct conversion *out = reading->out;
-    for (size_t i = 0; i < sizeof parts / sizeof *parts; i++)
+    for (size_t i = 0; i < countof(parts); i++)
         if (package_named(part, parts[i].start, ".xml")) return part_read(reading, package, part, parts[i].sight);
     if (out->purpose != CONVERSION_TABLES &&
         (package_named(part, "word/_rels/", ".rels") || package_named(part, "xl/worksheets/_rels/", ".rels") ||

@@ -17,7 +17,7 @@
 /* Keys without which a rule detects the same. */
 static const char *const optional[] = {"tags",   "falsepositives", "references", "related", "fields",   "scope", "level",
                                        "status", "description",    "author",     "license", "taxonomy", "date",  "modified"};
-#define OPTIONAL_COUNT (sizeof optional / sizeof *optional)
+#define OPTIONAL_COUNT countof(optional)
 
 /* --- lines --- */
 

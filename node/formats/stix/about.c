@@ -53,7 +53,7 @@ void about_particulars(const struct item *item, particular_visit *visit, void *c
 bool about_alert_of_person(const struct item *item) {
     static const char *const kinds[] = {"wanted", "missing", "identify", "unidentified-remains", "warning"};
     uint8_t room[32];
-    for (size_t i = 0; bytes_equal_text(item->type, ALERT_TYPE) && i < sizeof kinds / sizeof *kinds; i++)
+    for (size_t i = 0; bytes_equal_text(item->type, ALERT_TYPE) && i < countof(kinds); i++)
         if (bytes_equal_text(jsonpick_string(item->text, "alert_kind", room, sizeof room), kinds[i])) return true;
     return false;
 }

@@ -140,7 +140,7 @@ void mentions_prose(struct buf *out, struct bytes words) {
     out->failed |= jsontree_init(&tree) != OK;
     if (out->failed) return;
     if (jsontree_add(&tree, words, &root, &fault) == OK && jsontree_at(&tree, root)->kind == JSONTREE_OBJECT)
-        for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) prose_add(out, jsontree_string(&tree, root, keys[i]));
+        for (size_t i = 0; i < countof(keys); i++) prose_add(out, jsontree_string(&tree, root, keys[i]));
     else if (pack_utf8_valid(words))
         prose_add(out, words);
     jsontree_free(&tree);

@@ -141,6 +141,6 @@ void message_replied(const struct item *item, message_visit *visit, void *contex
     } else if (news_read(&news, item)) {
         request_visit(&listening, news.id);
     } else {
-        for (size_t i = 0; i < sizeof paths / sizeof *paths; i++) member_visit(&listening, item, paths[i]);
+        for (size_t i = 0; i < countof(paths); i++) member_visit(&listening, item, paths[i]);
     }
 }

@@ -81,7 +81,7 @@ static void on_comparison(void *context, const struct pattern_comparison *compar
 static enum person_field declared(const struct jsontree *tree, uint32_t object) {
     static const char *const keys[] = {"object_relation", "x_misp_type", "type"};
     enum person_field field = PERSON_FIELD_NONE;
-    for (size_t i = 0; i < sizeof keys / sizeof *keys && field == PERSON_FIELD_NONE; i++)
+    for (size_t i = 0; i < countof(keys) && field == PERSON_FIELD_NONE; i++)
         field = person_field_of(jsontree_string(tree, object, keys[i]));
     return field;
 }
@@ -135,7 +135,7 @@ static void persons_tell(struct reading *reading, const struct item *item, uint3
     } else if (identity || bytes_equal_text(item->type, "threat-actor") || person_field_of(item->type) == PERSON_FULL_NAME) {
         field_read(reading, PERSON_FULL_NAME, name);
     }
-    for (size_t i = 0; i < sizeof reading->parts / sizeof *reading->parts; i++) {
+    for (size_t i = 0; i < countof(reading->parts); i++) {
         if (reading->parts[i].size == 0) continue;
         if (size > 0) joined[size++] = ' ';
         memcpy(joined + size, reading->parts[i].data, reading->parts[i].size);

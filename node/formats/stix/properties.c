@@ -33,7 +33,7 @@ struct bytes property_event(struct bytes text, uint8_t room[static UUID_CHARS]) 
 void property_event_names(struct property_event_names *out, struct bytes text) {
     struct jsonpick_member members[] = {{.key = "uuid", .room = out->uuid_room, .room_bytes = sizeof out->uuid_room},
                                         {.key = "info", .room = out->title_room, .room_bytes = sizeof out->title_room}};
-    jsonpick_strings(text, EVENT, members, sizeof members / sizeof *members);
+    jsonpick_strings(text, EVENT, members, countof(members));
     out->uuid = uuid_valid(members[0].string) ? members[0].string : bytes_of(NULL, 0);
     out->title = members[1].string;
 }

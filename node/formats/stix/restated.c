@@ -10,7 +10,7 @@
 /* The keys of timestamps that a conversion to STIX sets to the time of the conversion if the source gives none; they then equal
    `created`. */
 static const char *const moments[] = {"\"valid_from\"", "\"first_observed\"", "\"last_observed\""};
-#define MOMENTS (sizeof moments / sizeof *moments)
+#define MOMENTS countof(moments)
 
 /* JSON members that are ignored when two texts converted from a MISP event are compared: those that a MISP export writes for every
    event, and those that change whenever any part of the event does. Such texts (misp_put.c) use these keys for nothing else.
@@ -26,7 +26,7 @@ static const struct {
 /* Members that earlier releases did not write (misp_context.h). They are ignored too, but restated_same_context compares them. */
 static const char *const contexts[] = {"\"galaxy_clusters\":[", "\"object_references\":[", "\"repeated_tags\":[",
                                        "\"object_details\":{"};
-#define CONTEXTS (sizeof contexts / sizeof *contexts)
+#define CONTEXTS countof(contexts)
 
 /* Returns the offset after the string that begins at `at`. */
 static size_t string_end(struct bytes text, size_t at) {
@@ -73,7 +73,7 @@ static bool passes(struct bytes text, struct bytes created, size_t key, size_t c
     if (is(text, key, colon, "\"created\"")) return true;
     for (size_t i = 0; i < MOMENTS; i++)
         if (is(text, key, colon, moments[i])) return bytes_equal(bytes_of(text.data + colon + 1, end - colon - 1), created);
-    for (size_t i = 0; i < sizeof passing / sizeof *passing; i++)
+    for (size_t i = 0; i < countof(passing); i++)
         if (is(text, key, colon, passing[i].key)) return !passing[i].value || is(text, colon + 1, end, passing[i].value);
     return false;
 }

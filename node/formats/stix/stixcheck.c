@@ -86,7 +86,7 @@ static bool among(const char *const *names, size_t count, const char *name) {
     return false;
 }
 
-#define AMONG(names, name) among(names, sizeof(names) / sizeof *(names), name)
+#define AMONG(names, name) among(names, countof(names), name)
 
 static void on_open(void *context, bool object) {
     struct stixcheck *check = context;
@@ -180,7 +180,7 @@ static bool satisfied(const struct stixcheck *check, const char *demand) {
 }
 
 static const struct demand *demand_of(struct bytes type) {
-    for (size_t i = 0; i < sizeof demands / sizeof *demands; i++)
+    for (size_t i = 0; i < countof(demands); i++)
         if (bytes_equal_text(type, demands[i].type)) return &demands[i];
     return NULL;
 }

@@ -16,7 +16,7 @@
 static bool is_evidence(struct bytes key) {
     static const char *const names[] = {"additional_header_fields", "document_info_dict", "exif_tags", "request_header",
                                         "environment_variables"};
-    for (size_t i = 0; i < sizeof names / sizeof *names; i++)
+    for (size_t i = 0; i < countof(names); i++)
         if (bytes_equal_text(key, names[i])) return true;
     return false;
 }

@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define COUNT(array) (sizeof(array) / sizeof *(array))
+#define COUNT(array) (countof(array))
 #define ALIASES_MAX  64
 #define WORDS_MAX    128
 /* The most words of a MISP event's title that are indexed. The limit is lower than for other objects, because every attribute of

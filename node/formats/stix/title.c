@@ -41,7 +41,7 @@ static const char *finish(struct title *out, struct bytes text, size_t most) {
 
 const char *title_of_type(struct title *out, struct bytes type) {
     static const char *const prefixes[] = {"x-", "comity-", "misp-", "mitre-", "opencti-"};
-    for (size_t i = 0; i < sizeof prefixes / sizeof *prefixes; i++)
+    for (size_t i = 0; i < countof(prefixes); i++)
         if (bytes_begins(type, prefixes[i])) type = after(type, strlen(prefixes[i]));
     finish(out, type.size > 0 ? type : bytes_of_text("object"), TITLE_BYTES_MAX);
     for (char *dash = out->text; (dash = strchr(dash, '-'));) *dash = ' ';
@@ -145,7 +145,7 @@ static void words_try(struct draft *draft, const char *const *keys) {
 
 static void prose_try(struct draft *draft) {
     static const char *const keys[] = {"abstract", "description", "content", "explanation", "x_misp_comment"};
-    for (size_t i = 0; i < sizeof keys / sizeof *keys && draft->text.size == 0; i++) headline_put(draft, member(draft, keys[i]));
+    for (size_t i = 0; i < countof(keys) && draft->text.size == 0; i++) headline_put(draft, member(draft, keys[i]));
 }
 
 static void values_try(struct draft *draft, const struct item *item) {

@@ -20,7 +20,7 @@ static bool cosmetic(struct bytes line) {
     if (!any_of(line, "#$")) return false;
     while (at < line.size && (isalnum(line.data[at]) || line.data[at] >= 0x80 || any_of(bytes_of(line.data + at, 1), ".,-_~*")))
         at++;
-    for (size_t i = 0; any_of(bytes_of(line.data, at), ".") && i < sizeof marks / sizeof *marks; i++)
+    for (size_t i = 0; any_of(bytes_of(line.data, at), ".") && i < countof(marks); i++)
         if (bytes_begins(behind(line, at), marks[i])) return true;
     return false;
 }

@@ -147,13 +147,13 @@ static const struct word {
 };
 
 void column_words(struct buf *out) {
-    for (size_t i = 0; i < sizeof words / sizeof *words; i++) buf_put_format(out, "%s%s", i > 0 ? ", " : "", words[i].word);
+    for (size_t i = 0; i < countof(words); i++) buf_put_format(out, "%s%s", i > 0 ? ", " : "", words[i].word);
     buf_put_text(out, "; for people: name");
     for (enum person_field field = 1; field < PERSON_FIELD_COUNT; field++) buf_put_format(out, ", %s", person_field_word(field));
 }
 
 const char *column_word_at(size_t index) {
-    const size_t count = sizeof words / sizeof *words;
+    const size_t count = countof(words);
     if (index < count) return words[index].word;
     return index - count + 1 < PERSON_FIELD_COUNT ? person_field_word((enum person_field)(index - count + 1)) : NULL;
 }
@@ -162,7 +162,7 @@ const char *column_word(char out[static COLUMN_WORD_BYTES], struct column column
     size_t size = 0;
     if (column.use == COLUMN_PERSON) return person_field_word(column.field);
     out[0] = 0;
-    for (const struct word *word = words; word < words + sizeof words / sizeof *words; word++) {
+    for (const struct word *word = words; word < words + countof(words); word++) {
         if (word->use != column.use || (word->kinds & ~column.kinds) || (word->use == COLUMN_VALUE && !column.kinds)) continue;
         size += (size_t)snprintf(out + size, COLUMN_WORD_BYTES - size, "%s%s", size > 0 ? "+" : "", word->word);
         column.kinds &= ~word->kinds;
@@ -183,7 +183,7 @@ static bool kinds_joined(struct bytes word, struct column *out) {
 
 bool column_of_word(struct bytes word, struct column *out) {
     if (word.size > 0 && memchr(word.data, '+', word.size)) return kinds_joined(word, out);
-    for (size_t i = 0; i < sizeof words / sizeof *words; i++)
+    for (size_t i = 0; i < countof(words); i++)
         if (bytes_equal_text(word, words[i].word)) {
             *out = (struct column){.use = words[i].use, .kinds = words[i].kinds, .exact = true};
             return true;
@@ -196,7 +196,7 @@ bool column_of_word(struct bytes word, struct column *out) {
 const char *column_text(struct column column) {
     if (column.use == COLUMN_VALUE) return kindwords_text(column.kinds);
     if (column.use == COLUMN_PERSON) return person_field_text(column.field);
-    for (size_t i = 0; i < sizeof words / sizeof *words; i++)
+    for (size_t i = 0; i < countof(words); i++)
         if (words[i].use == column.use) return words[i].text;
     return "unknown";
 }

@@ -66,7 +66,7 @@ static bool same(const char *name, const char *folded) {
 }
 
 bool column_named(const char *folded, struct column *out) {
-    for (size_t i = 0; i < sizeof columns / sizeof *columns && folded[0]; i++)
+    for (size_t i = 0; i < countof(columns) && folded[0]; i++)
         for (const char *at = columns[i].names; at; at = strchr(at + 1, '|'))
             if (at[1] == folded[0] && same(at + 1, folded)) {
                 *out = (struct column){.use = columns[i].use, .kinds = columns[i].kinds, .exact = !columns[i].cells};

@@ -21,7 +21,7 @@ static bool names_later_day(struct bytes name) {
     static const char *const words[] = {"last", "updated", "modified", "reported", "added"};
     char folded[32];
     const bool whole = fold(folded, sizeof folded, name, true);
-    for (size_t i = 0; whole && i < sizeof words / sizeof *words; i++)
+    for (size_t i = 0; whole && i < countof(words); i++)
         if (strstr(folded, words[i])) return true;
     return false;
 }

@@ -37,7 +37,7 @@ static const char *recorded(const struct table *table, const struct tablecells *
         addresses += 2 * (seen->kinds[OBSERVABLE_IPV4] + seen->kinds[OBSERVABLE_IPV6]) > seen->filled;
         dates += 2 * seen->dates > seen->filled;
     }
-    for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++)
+    for (size_t i = 0; i < countof(kinds); i++)
         if (known_fits(known_section(kinds[i]), &header, "")) return kinds[i];
     /* Scanners keep their verdicts in nested members. */
     header.count = 0;

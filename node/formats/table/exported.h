@@ -6,7 +6,7 @@
 
 static inline bool table_exported(const struct table *table) {
     static const char *const names[] = {"value", "kind", "label", "author", "id"};
-    for (size_t i = 0; i < sizeof names / sizeof *names; i++)
+    for (size_t i = 0; i < countof(names); i++)
         if (i == table->count || !bytes_equal_text(table->columns[i].name, names[i])) return false;
     return true;
 }

@@ -8,7 +8,7 @@
 bool hostsfile_nowhere(struct bytes word) {
     static const char *const nowhere[] = {"0.0.0.0",     "127.0.0.1", "::",      "::1",     "255.255.255.255",
                                           "fe80::1%lo0", "ff02::1",   "ff02::2", "ff00::0", "fe00::0"};
-    for (size_t i = 0; i < sizeof nowhere / sizeof *nowhere; i++)
+    for (size_t i = 0; i < countof(nowhere); i++)
         if (bytes_equal_text(word, nowhere[i])) return true;
     return false;
 }

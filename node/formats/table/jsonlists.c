@@ -78,7 +78,7 @@ bool jsonlists_possible(struct bytes head) {
     while (second < head.size && head.data[second] <= ' ') second++;
     if (head.size == 0 || (head.data[0] != '{' && head.data[0] != '[')) return false;
     if (second < head.size && head.data[second] != '"' && head.data[second] != '{') return false;
-    for (size_t i = 0; i < sizeof stix / sizeof *stix; i++)
+    for (size_t i = 0; i < countof(stix); i++)
         if (holds(head, stix[i])) return false;
     for (const uint8_t *at = head.data; (at = memmem(at, head.size - (size_t)(at - head.data), "--", 2)) != NULL; at++)
         if (head.data + head.size - at > 16 && at[10] == '-' && at[15] == '-') return false; /* an id */

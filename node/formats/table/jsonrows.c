@@ -395,7 +395,7 @@ size_t jsonrows_object_size(struct bytes text) {
 static bool key_of_others(struct bytes key) {
     static const char *const keys[] = {"objects",  "spec_version", "pattern",    "Event",
                                        "response", "Attribute",    "extensions", "created_by_ref"};
-    for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
+    for (size_t i = 0; i < countof(keys); i++)
         if (bytes_equal_text(key, keys[i])) return true;
     return false;
 }

@@ -96,7 +96,7 @@ static bool among(const char *word, size_t size, const char *const *list) {
 }
 
 static unsigned noun(const char *word, size_t size) {
-    for (size_t i = 0; i < sizeof nouns / sizeof *nouns; i++)
+    for (size_t i = 0; i < countof(nouns); i++)
         if (strlen(nouns[i].word) == size && memcmp(nouns[i].word, word, size) == 0) return nouns[i].kinds;
     return 0;
 }
@@ -104,7 +104,7 @@ static unsigned noun(const char *word, size_t size) {
 /* Joins "sha 256" and "e mail" into one word each. */
 static void join(char *words) {
     static const char *const pairs[] = {"sha 1", "sha 256", "sha 512", "md 5", "e mail", "ip v4", "ip v6"};
-    for (size_t i = 0; i < sizeof pairs / sizeof *pairs; i++) {
+    for (size_t i = 0; i < countof(pairs); i++) {
         char *at = strstr(words, pairs[i]);
         size_t size = strlen(pairs[i]);
         if (!at || (at > words && at[-1] != ' ') || (at[size] != 0 && at[size] != ' ')) continue;
@@ -188,7 +188,7 @@ enum kindwords_said kindwords_type(struct bytes type, unsigned *kinds) {
     *kinds = 0;
     if (!words_of(words, type)) return KINDWORDS_UNKNOWN;
     if ((*kinds = fingerprint_kind(type, words)) != 0) return KINDWORDS_KINDS;
-    for (size_t i = 0; i < sizeof alone / sizeof *alone; i++)
+    for (size_t i = 0; i < countof(alone); i++)
         if (strcmp(words, alone[i].word) == 0) {
             *kinds = alone[i].kinds;
             return KINDWORDS_KINDS;
@@ -275,7 +275,7 @@ const char *kindwords_text(unsigned kinds) {
     };
     const enum tlsprint print = kinds_print(kinds);
     if (kinds == KINDS_PRINT(print) && tlsprint_kind(print)->plural) return tlsprint_kind(print)->plural;
-    for (size_t i = 0; i < sizeof texts / sizeof *texts; i++)
+    for (size_t i = 0; i < countof(texts); i++)
         if (texts[i].kinds == kinds) return texts[i].word;
     return "values of any kind";
 }

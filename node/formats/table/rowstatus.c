@@ -59,7 +59,7 @@ enum rowstatus rowstatus_of_name(const char *folded) {
     static const char *const fronts[] = {"x opencti ", "x ", "is ", "indicator ", "ioc "};
     static const char *const ends[] = {" at", " on", " date", " flag"};
     char name[WORDS_BYTES];
-    for (size_t i = 0; i < sizeof fronts / sizeof *fronts; i++)
+    for (size_t i = 0; i < countof(fronts); i++)
         if (strncmp(folded, fronts[i], strlen(fronts[i])) == 0) folded += strlen(fronts[i]);
     if (snprintf(name, sizeof name, "%s", folded) >= (int)sizeof name) return ROWSTATUS_NONE;
     if (among("|status|state|verdict|disposition|reputation|assessment|judgement|judgment|zustand|statut|estado|", name))
@@ -68,7 +68,7 @@ enum rowstatus rowstatus_of_name(const char *folded) {
               name))
         return ROWSTATUS_FOR;
     if (among("|expired|disabled|deprecated|legitimate|clean|fp|whitelist|allowlist|", name)) return ROWSTATUS_AGAINST;
-    for (size_t i = 0; i < sizeof ends / sizeof *ends; i++)
+    for (size_t i = 0; i < countof(ends); i++)
         if (strlen(name) > strlen(ends[i]) && strcmp(name + strlen(name) - strlen(ends[i]), ends[i]) == 0)
             name[strlen(name) - strlen(ends[i])] = 0;
     const bool against = among(certain, name) || among("|benign|harmless|false positive|falsepositive|whitelisted|allowlisted|"
@@ -80,7 +80,7 @@ enum rowstatus rowstatus_of_name(const char *folded) {
 /* A cross or an empty box, where a tick would say yes. */
 static bool is_cross(struct bytes cell) {
     static const char *const crosses[] = {"\u274c", "\u274e", "\u2715", "\u2716", "\u2717", "\u2718", "\u2610", "\u00d7", ":x:"};
-    for (size_t i = 0; i < sizeof crosses / sizeof *crosses; i++)
+    for (size_t i = 0; i < countof(crosses); i++)
         if (cell.size >= strlen(crosses[i]) && memcmp(cell.data, crosses[i], strlen(crosses[i])) == 0) return true;
     return false;
 }

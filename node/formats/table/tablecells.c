@@ -64,7 +64,7 @@ bool tablecells_empty(struct bytes cell) {
     if (cell.size >= sizeof folded || (word && first != 'n' && first != 'u' && first != 'd')) return false;
     if (first >= '0' && first <= '9') return false;
     if (!fold(folded, sizeof folded, cell, false)) return false;
-    for (size_t i = 0; i < sizeof nothing / sizeof *nothing; i++)
+    for (size_t i = 0; i < countof(nothing); i++)
         if (strcmp(folded, nothing[i]) == 0) return true;
     return false;
 }

@@ -52,7 +52,7 @@ static bool chosen(const struct table_column *column, size_t index, const struct
 
 static bool names_former(const struct column_choice *choice) {
     static const char *const names[] = {COLUMNS_FORMER};
-    for (size_t i = 0; i < sizeof names / sizeof *names; i++)
+    for (size_t i = 0; i < countof(names); i++)
         if (column_choice_names(choice, bytes_of_text(names[i]), false)) return true;
     return false;
 }

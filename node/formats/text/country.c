@@ -67,7 +67,7 @@ static const struct country countries[] = {
     {"NP", "NPL", "977", "0"}, {"TJ", "TJK", "992", ""},  {"TM", "TKM", "993", "8"}, {"AZ", "AZE", "994", "0"},
     {"GE", "GEO", "995", "0"}, {"KG", "KGZ", "996", "0"}, {"UZ", "UZB", "998", "8"},
 };
-#define COUNTRIES_END (countries + sizeof countries / sizeof *countries)
+#define COUNTRIES_END (countries + countof(countries))
 
 const struct country *country_of(const char *nation) {
     for (const struct country *country = countries; *nation && country < COUNTRIES_END; country++)

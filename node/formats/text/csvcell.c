@@ -5,7 +5,7 @@
 /* Some locales' spreadsheets treat the full-width forms of = + - @ like the ASCII ones. */
 static bool wide_operator(struct bytes text) {
     static const char *const operators[] = {"\xef\xbc\x9d", "\xef\xbc\x8b", "\xef\xbc\x8d", "\xef\xbc\xa0"};
-    for (size_t i = 0; text.size >= 3 && i < sizeof operators / sizeof *operators; i++)
+    for (size_t i = 0; text.size >= 3 && i < countof(operators); i++)
         if (memcmp(text.data, operators[i], 3) == 0) return true;
     return false;
 }

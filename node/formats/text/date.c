@@ -90,7 +90,7 @@ static bool worded(struct reader *reader, struct day *out) {
     if (!month_first && left(&trial) && letter(*trial.at)) month_first = (out->month = month_word(&trial)) > 0;
     blanks(&trial);
     if (number(&trial, 2, &out->day) == 0) return false;
-    for (size_t i = 0; i < sizeof endings / sizeof *endings; i++)
+    for (size_t i = 0; i < countof(endings); i++)
         if (trial.end - trial.at >= 2 && memcmp(trial.at, endings[i], 2) == 0) trial.at += 2;
     (void)take(&trial, '.');
     blanks(&trial);
@@ -227,7 +227,7 @@ static struct bytes plain_of(uint8_t room[static TEXT_BYTES_MAX], struct bytes t
         for (size_t i = 0; point >= 0x80 && i < length; i++) room[size++] = text.data[at + i];
     }
     text = blanks_off(bytes_of(room, size));
-    for (size_t i = 0; text.size > 0 && !digit(text.data[text.size - 1]) && i < sizeof years / sizeof *years; i++)
+    for (size_t i = 0; text.size > 0 && !digit(text.data[text.size - 1]) && i < countof(years); i++)
         if (text.size > strlen(years[i]) && memcmp(text.data + text.size - strlen(years[i]), years[i], strlen(years[i])) == 0)
             return blanks_off(bytes_of(text.data, text.size - strlen(years[i])));
     return text;

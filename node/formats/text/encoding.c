@@ -59,7 +59,7 @@ bool encoding_declared(char out[static ENCODING_NAME_BYTES], struct bytes text) 
 }
 
 /* A converter's code stays loaded while one of them is open, and so these are never closed. */
-static iconv_t held[sizeof code_pages / sizeof *code_pages + sizeof common_names / sizeof *common_names];
+static iconv_t held[countof(code_pages) + countof(common_names)];
 
 static void code_pages_load(void) {
     for (size_t i = 0; code_pages[i]; i++) (void)converter_open(&held[i], code_pages[i]);
@@ -68,8 +68,7 @@ static void code_pages_load(void) {
 void encoding_load(bool common) {
     static pthread_once_t once = PTHREAD_ONCE_INIT;
     pthread_once(&once, code_pages_load);
-    for (size_t i = 0; common && common_names[i]; i++)
-        (void)converter_open(&held[sizeof code_pages / sizeof *code_pages + i], common_names[i]);
+    for (size_t i = 0; common && common_names[i]; i++) (void)converter_open(&held[countof(code_pages) + i], common_names[i]);
 }
 
 /* --- converting --- */
@@ -120,7 +119,7 @@ static void begin(struct encoding *encoding, struct bytes head, bool last) {
                  {"\0\0\xfe\xff", "UTF-32BE", 4},
                  {"\xff\xfe", "UTF-16LE", 2},
                  {"\xfe\xff", "UTF-16BE", 2}};
-    for (size_t i = 0; i < sizeof marks / sizeof *marks; i++) {
+    for (size_t i = 0; i < countof(marks); i++) {
         const bool whole = head.size >= marks[i].size;
         if ((!whole && last) || memcmp(head.data, marks[i].mark, whole ? marks[i].size : head.size) != 0) continue;
         if (whole) converter_begin(encoding, marks[i].name);

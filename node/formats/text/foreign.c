@@ -41,7 +41,7 @@ static const struct {
 };
 
 const char *foreign_binary(struct bytes head) {
-    for (size_t i = 0; i < sizeof binaries / sizeof *binaries; i++)
+    for (size_t i = 0; i < countof(binaries); i++)
         if (head.size >= binaries[i].size && memcmp(head.data, binaries[i].start, binaries[i].size) == 0) return binaries[i].reason;
     if (decompress_format(head)) return "this is packed twice: unpack it first";
     bool tar =
@@ -133,7 +133,7 @@ const char *foreign_json(struct bytes head) {
     static const char *const none[] = {"null", "false", "0", "\"\"", NULL};
     head = foreign_start(head);
     if (!bytes_begins_any_case(head, "{") || memchr(head.data + 1, '{', head.size - 1)) return NULL;
-    for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
+    for (size_t i = 0; i < countof(keys); i++) {
         const uint8_t *key = memmem(head.data, head.size, keys[i], strlen(keys[i]));
         if (!key) continue;
         const size_t end = (size_t)(key - head.data) + strlen(keys[i]);
@@ -197,7 +197,7 @@ static bool timed(struct bytes line) {
 static bool file_named(struct bytes line) {
     static const char *const endings[] = {".exe", ".dll", ".sys", ".bat", ".ps1", ".vbs", ".js",  ".lnk",  ".scr", ".bin",
                                           ".dat", ".tmp", ".apk", ".rar", ".pdf", ".doc", ".xls", ".docx", ".xlsx"};
-    for (size_t i = 0; i < sizeof endings / sizeof *endings && !memchr(line.data, ' ', line.size); i++)
+    for (size_t i = 0; i < countof(endings) && !memchr(line.data, ' ', line.size); i++)
         if (line.size > strlen(endings[i]) &&
             bytes_begins_any_case(bytes_of(line.data + line.size - strlen(endings[i]), strlen(endings[i])), endings[i]))
             return true;

@@ -162,7 +162,7 @@ static void on_base(void *parser, const xmlChar *element, const xmlChar **attrib
 static void page_mend(struct buf *out, struct bytes page, bool mail) {
     static const char *const pairs[][2] = {{"&colon;", ":"}, {"&period;", "."}, {"&sol;", "/"}, {"&commat;", "@"},
                                            {"<a/", "<a "},   {"<![", "<if "},   {"<!-->", ""},  {"<!--[if", "<if "}};
-    const size_t count = sizeof pairs / sizeof *pairs - !mail;
+    const size_t count = countof(pairs) - !mail;
     for (size_t taken; page.size > 0; page = bytes_of(page.data + taken, page.size - taken)) {
         size_t i = page.data[0] == '&' || page.data[0] == '<' ? 0 : count;
         while (i < count && !bytes_begins_any_case(page, pairs[i][0])) i++;

@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <sys/param.h>
 
-#define COUNT(table) (sizeof(table) / sizeof *(table))
+#define COUNT(table) (countof(table))
 /* most letters with two pronunciations that vary independently in one word; any later ones vary together with the last of these */
 #define CHOICES_MAX 3
 

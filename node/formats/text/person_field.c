@@ -173,7 +173,7 @@ enum person_field person_field_of(struct bytes name) {
     static const char *const prefixes[] = {"x ", "misp ", "opencti ", "comity "};
     char room[NAME_BYTES], *folded = room;
     if (!fold_scripts(room, sizeof room, name, true)) return PERSON_FIELD_NONE;
-    for (size_t i = 0; i < sizeof prefixes / sizeof *prefixes; i++)
+    for (size_t i = 0; i < countof(prefixes); i++)
         if (strncmp(folded, prefixes[i], strlen(prefixes[i])) == 0) folded += strlen(prefixes[i]);
     /* strips a trailing number, as in the column name "Phone 2" */
     for (size_t size = strlen(folded); size > 0 && strchr(" 0123456789", folded[size - 1]);) folded[--size] = 0;

@@ -77,7 +77,7 @@ static struct escape entity(struct bytes text) {
     uint32_t code;
     const uint8_t *end = memchr(text.data, ';', text.size < 10 ? text.size : 10);
     size_t size = end ? (size_t)(end - text.data) + 1 : 0;
-    for (size_t i = 0; end && i < sizeof known / sizeof *known; i++)
+    for (size_t i = 0; end && i < countof(known); i++)
         if (bytes_begins(text, known[i].name)) return character(size, (uint8_t)known[i].text);
     if (size < 4 || text.data[1] != '#') return (struct escape){0};
     size_t first = (text.data[2] | 0x20) == 'x' ? 3 : 2;

@@ -49,7 +49,7 @@ void wrapped_plain(struct buf *out, struct bytes text) {
         return;
     }
     /* All lines in the first code page, so that they keep their neighbours; then only those that differ. */
-    for (size_t i = 0; i < sizeof pages / sizeof *pages; i++) {
+    for (size_t i = 0; i < countof(pages); i++) {
         struct encoding encoding = {.name = pages[i]};
         for (struct bytes rest = text; rest.size > 0;) {
             const struct bytes line = fields_split(&rest, '\n');

@@ -51,7 +51,7 @@ static const struct abbreviation {
 };
 
 static const struct abbreviation *abbreviation_of(struct bytes word) {
-    for (size_t i = 0; i < sizeof ABBREVIATIONS / sizeof *ABBREVIATIONS; i++)
+    for (size_t i = 0; i < countof(ABBREVIATIONS); i++)
         if (bytes_same_any_case(word, ABBREVIATIONS[i].word)) return &ABBREVIATIONS[i];
     return NULL;
 }

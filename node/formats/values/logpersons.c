@@ -64,7 +64,7 @@ static void on_person(void *context, struct bytes term) {
 /* Airlines write the title onto the given name: "EXAMPLE/ANNAMRS". False: the word has none. */
 static bool title_off(struct name_word *word, struct bytes line) {
     static const char *const titles[] = {"mr", "mrs", "ms", "miss", "mstr"};
-    for (size_t i = 0; word->at > line.data && word->at[-1] == '/' && i < sizeof titles / sizeof *titles; i++) {
+    for (size_t i = 0; word->at > line.data && word->at[-1] == '/' && i < countof(titles); i++) {
         const size_t size = strlen(titles[i]);
         if (word->size < size + 2 || strcmp(word->latin + word->size - size, titles[i]) != 0) continue;
         word->size -= size;

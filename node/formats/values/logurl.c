@@ -18,7 +18,7 @@
 #define PORTS_MAX     16
 
 static const char *const schemes[] = {"http://", "https://"};
-#define SCHEME_COUNT (sizeof schemes / sizeof *schemes)
+#define SCHEME_COUNT countof(schemes)
 
 static const uint8_t *end_of(struct bytes text) { return text.data + text.size; }
 static bool among(uint8_t byte, const char *marks) { return byte && strchr(marks, byte); }
@@ -103,11 +103,11 @@ static struct bytes url_make(struct logline *line, const char *scheme, struct by
     const struct bytes parts[] = {
         bytes_of_text(scheme), bytes_of("[", ipv6), host, bytes_of("]", ipv6), bytes_of(":", port.size > 0), port, capped(path)};
     size_t size = 0;
-    for (size_t i = 0; i < sizeof parts / sizeof *parts; i++) size += parts[i].size;
+    for (size_t i = 0; i < countof(parts); i++) size += parts[i].size;
     arena_reset(&line->scan->arena);
     uint8_t *url = arena_take(&line->scan->arena, 3 * size), *at = url;
     line->scan->failed |= !url;
-    for (size_t i = 0; url && i < sizeof parts / sizeof *parts; i++)
+    for (size_t i = 0; url && i < countof(parts); i++)
         for (size_t k = 0; k < parts[i].size; k++) {
             if (parts[i].data[k] == ' ')
                 at = mempcpy(at, "%20", 3);

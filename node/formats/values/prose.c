@@ -211,7 +211,7 @@ const char *prose_aside(enum prose_heading section, struct observable value, boo
 size_t prose_struck_size(struct bytes text) {
     static const char *const marks[][2] = {{"~~", "~~"}, {"<del>", "</del>"}, {"<s>", "</s>"}, {"<strike>", "</strike>"}};
     if (text.size < 5 || (text.data[0] != '~' && text.data[0] != '<') || text.data[2] == '~') return 0;
-    for (size_t i = 0; i < sizeof marks / sizeof *marks; i++) {
+    for (size_t i = 0; i < countof(marks); i++) {
         if (!bytes_begins(text, marks[i][0])) continue;
         const uint8_t *start = text.data + strlen(marks[i][0]), *last = text.data + text.size;
         const uint8_t *end = memmem(start, (size_t)(last - start), marks[i][1], i == 0 ? 2 : 1); /* no tag may stand between */

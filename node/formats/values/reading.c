@@ -33,7 +33,7 @@ static bool top_special(const char *top) {
                                         "home",    "corp", "lan",     "intranet",  "private", "zil",      "libre", "geek",
                                         "o",       "chan", "pirate",  "dyn",       "gopher",  "indy",     "oss",   "null",
                                         "parody",  "neo",  "bbs",     "cyb",       "ku"};
-    for (size_t i = 0; i < sizeof names / sizeof *names; i++)
+    for (size_t i = 0; i < countof(names); i++)
         if (strcmp(top, names[i]) == 0) return true;
     return false;
 }

@@ -35,7 +35,7 @@ static bool octet_read(uint8_t *out, struct bytes text) {
 
 static bool dashed(struct range *out, struct bytes text) {
     static const char *const dashes[] = {"-", "\xe2\x80\x93", "\xe2\x80\x94", " to "};
-    for (size_t i = 0; i < sizeof dashes / sizeof *dashes; i++) {
+    for (size_t i = 0; i < countof(dashes); i++) {
         const uint8_t *dash = memmem(text.data, text.size, dashes[i], strlen(dashes[i]));
         if (!dash) continue;
         const uint8_t *behind = dash + strlen(dashes[i]);

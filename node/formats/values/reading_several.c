@@ -26,7 +26,7 @@ static const uint8_t *separators_skip(const uint8_t *at, const uint8_t *end) {
     static const char *const longer[] = {"\u3001", "\uff0c", "\uff1b", "<br>", "<br/>", "<br />", "**", "mailto:"};
     while (at < end) {
         size_t size = *at <= ' ' || among(*at, ",;|\"'`<>[]");
-        for (size_t i = 0; i < sizeof longer / sizeof *longer; i++)
+        for (size_t i = 0; i < countof(longer); i++)
             if ((size_t)(end - at) >= strlen(longer[i]) && memcmp(at, longer[i], strlen(longer[i])) == 0) size = strlen(longer[i]);
         if (size == 0) break;
         at += size;

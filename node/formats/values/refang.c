@@ -98,7 +98,7 @@ struct bytes observable_refang(struct bytes text, struct arena *arena) {
     uint8_t *out = arena_take(arena, text.size);
     if (out == NULL) return text;
     size_t size = 0, i = 0;
-    const size_t count = sizeof fangs / sizeof *fangs;
+    const size_t count = countof(fangs);
     bool begins_one[256] = {}; /* the text may be a whole file, and few of its bytes begin a fang */
     for (size_t fang = 0; fang < count; fang++) begins_one[ascii_lower((uint8_t)fangs[fang].from[0])] = true;
     while (i < text.size) {
@@ -118,7 +118,7 @@ struct bytes observable_refang(struct bytes text, struct arena *arena) {
 }
 
 size_t observable_spaced_fang_size(struct bytes text) {
-    size_t fang = 0, i = 0, count = sizeof fangs / sizeof *fangs;
+    size_t fang = 0, i = 0, count = countof(fangs);
     while (i < text.size && blank(text.data[i])) i++;
     struct bytes rest = bytes_of(text.data + i, text.size - i);
     while (fang < count && !(fangs[fang].blanks && bytes_begins_any_case(rest, fangs[fang].from))) fang++;

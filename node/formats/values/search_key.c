@@ -21,7 +21,7 @@ static struct bytes hive_cut(struct bytes text, uint8_t *room) {
                  {"hkey_classes_root\\", "hkcr"},
                  {"hkey_users\\", "hku"},
                  {"hkey_current_config\\", "hkcc"}};
-    for (size_t i = 0; text.size > 5 && text.data[4] == '_' && i < sizeof hives / sizeof *hives; i++) {
+    for (size_t i = 0; text.size > 5 && text.data[4] == '_' && i < countof(hives); i++) {
         size_t full = strlen(hives[i].full), usual = strlen(hives[i].usual);
         if (text.size < full || memcmp(text.data, hives[i].full, full) != 0) continue;
         /* size of the Windows registry key without its hive (such as HKEY_USERS), from the first backslash on */

@@ -43,7 +43,7 @@ bool stixid_observable(struct bytes type) {
         "windows-registry-key",
         "x509-certificate",
     };
-    for (size_t i = 0; i < sizeof types / sizeof *types; i++)
+    for (size_t i = 0; i < countof(types); i++)
         if (bytes_equal_text(type, types[i])) return true;
     return false;
 }

@@ -67,7 +67,7 @@ static void label_read(struct unwrap *unwrap) {
     size_t digits = 0, end = line_next(unwrap, unwrap->line);
     if (end - unwrap->line > LINE_BYTES_MAX) end = unwrap->line + LINE_BYTES_MAX;
     for (size_t at = unwrap->line; at < end; at++)
-        for (size_t i = 0; i < sizeof labels / sizeof *labels && strchr("mMsS", unwrap->text[at]); i++) {
+        for (size_t i = 0; i < countof(labels) && strchr("mMsS", unwrap->text[at]); i++) {
             const size_t size = strlen(labels[i].name);
             if (end - at < size || strncasecmp((const char *)unwrap->text + at, labels[i].name, size) != 0) continue;
             unwrap->digits = digits == 0 || digits == labels[i].digits ? labels[i].digits : 0;

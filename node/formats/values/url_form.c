@@ -20,7 +20,7 @@ static const struct {
 } schemes[] = {{"http", ":80"}, {"https", ":443"}, {"ftp", ":21"}, {"ws", ":80"}, {"wss", ":443"}};
 
 static const char *usual_port(struct bytes scheme) {
-    for (size_t i = 0; i < sizeof schemes / sizeof *schemes; i++)
+    for (size_t i = 0; i < countof(schemes); i++)
         if (bytes_equal_text(scheme, schemes[i].scheme)) return schemes[i].port;
     return NULL;
 }

@@ -84,7 +84,7 @@ static bool stars_undo(struct buf *out, struct bytes rest) {
 static bool layer_undo(struct buf *out, struct bytes link) {
     const struct bytes host = valueset_url_host(link);
     buf_clear(out);
-    for (size_t i = 0; i < sizeof filters / sizeof *filters; i++) {
+    for (size_t i = 0; i < countof(filters); i++) {
         if (!below(host, filters[i].host)) continue;
         const struct bytes path = between(end_of(host), end_of(link));
         const uint8_t *slash = memrchr(link.data, '/', link.size);

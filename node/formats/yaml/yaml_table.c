@@ -33,7 +33,7 @@ static const struct unit {
     uint64_t ms;
 } units[] = {
     {" day", " days", 86400000}, {" hour", " hours", 3600000}, {" minute", " minutes", 60000}, {" second", " seconds", 1000}};
-#define UNIT_COUNT (sizeof units / sizeof *units)
+#define UNIT_COUNT countof(units)
 
 struct duration_text {
     char text[40];

@@ -117,7 +117,7 @@ void yaml_list_add(char list[static YAML_LIST_BYTES], const char *separator, con
     const struct yaml_table *name(void) {                                                                                          \
         typedef struct T record;                                                                                                   \
         static const struct yaml_field fields[] = __VA_ARGS__;                                                                     \
-        static const struct yaml_table table = {what, whole, fields, sizeof fields / sizeof *fields};                              \
+        static const struct yaml_table table = {what, whole, fields, countof(fields)};                                             \
         return &table;                                                                                                             \
     }                                                                                                                              \
     struct T

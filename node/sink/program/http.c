@@ -22,7 +22,7 @@ static int on_progress(void *context, curl_off_t to_get, curl_off_t got, curl_of
 static struct curl_slist *headers_of(const char *type, const char *authorization) {
     const char *const lines[] = {type, "Expect:", authorization};
     struct curl_slist *list = NULL;
-    for (size_t i = 0; i < sizeof lines / sizeof *lines && lines[i]; i++) {
+    for (size_t i = 0; i < countof(lines) && lines[i]; i++) {
         struct curl_slist *longer = curl_slist_append(list, lines[i]);
         if (!longer) curl_slist_free_all(list);
         if (!longer) return NULL;

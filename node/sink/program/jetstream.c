@@ -54,7 +54,7 @@ static bool stream_check(struct cluster *cluster) {
     char subjects[SUBJECT_BYTES];
     snprintf(subjects, sizeof subjects, "%s.>", cluster->settings->subject);
     static const char *const bars[] = {"deny_delete", "deny_purge", "sealed"};
-    for (size_t i = 0; i < sizeof bars / sizeof *bars; i++) {
+    for (size_t i = 0; i < countof(bars); i++) {
         const uint32_t at = cluster_member(tree, config, bars[i]);
         if (at && jsontree_at(tree, at)->kind == JSONTREE_TRUE)
             return cluster_fail(cluster,
@@ -138,7 +138,7 @@ static bool subject_read(const struct cluster *cluster, const char *subject, con
 static bool place_read(const char *reply, uint64_t *sequence, uint64_t *time_ms) {
     const char *words[16];
     size_t count = 0;
-    for (const char *at = reply; at && count < sizeof words / sizeof *words; at = strchr(at + 1, '.')) words[count++] = at + 1;
+    for (const char *at = reply; at && count < countof(words); at = strchr(at + 1, '.')) words[count++] = at + 1;
     if (count != 9 && count < 11) return false;
     const size_t first = count == 9 ? 5 : 7;
     *sequence = strtoull(words[first], NULL, 10);

@@ -215,7 +215,7 @@ static const struct {
                 {"422", "Unprocessable", "The input has the described form, but the node cannot take it."},
                 {"429", "TooMany", "The token has made too many requests. Nothing was done."},
                 {"503", "Unavailable", "The node cannot answer now."}};
-#define REFUSALS (sizeof refusals / sizeof *refusals)
+#define REFUSALS countof(refusals)
 
 static void operation_put(struct describing *describing, const struct api_subject *subject, const struct api_operation *operation) {
     struct json_out *json = &describing->json;

@@ -78,7 +78,7 @@ static void test_vectors(void **state) {
     (void)state;
     assert_hex(key.secret, "e6f73f344b79b379f1a0dd37e07ff62e38d9f71345ce62ae3a9bc60b04ccd909");
     assert_hex(key.public_key, "c803e2cc6b05fc15064549b5920659ca4a77b2cca6f04f6b357009335476ad4e");
-    for (const struct vector *vector = vectors; vector < vectors + sizeof vectors / sizeof *vectors; vector++) {
+    for (const struct vector *vector = vectors; vector < vectors + countof(vectors); vector++) {
         const struct decoded blinds = unhex(vector->blinds), nonce = unhex(vector->nonce);
         uint8_t blinded[2 * VOPRF_POINT_BYTES], evaluated[sizeof blinded], proof[VOPRF_PROOF_BYTES], output[VOPRF_OUTPUT_BYTES];
         for (size_t at = 0; at < blinds.size; at += VOPRF_POINT_BYTES) {
@@ -134,7 +134,7 @@ static void test_bad_points(void **state) {
     bad[2][VOPRF_POINT_BYTES - 1] |= 0x80;
     assert_true(voprf_points_valid(good_point));
     assert_false(voprf_points_valid(bytes_of(good.data, 0)) || voprf_points_valid(bytes_of(good.data, good.size - 1)));
-    for (size_t i = 0; i < sizeof bad / sizeof *bad; i++) {
+    for (size_t i = 0; i < countof(bad); i++) {
         const struct bytes point = bytes_of(bad[i], VOPRF_POINT_BYTES);
         assert_false(voprf_points_valid(point));
         assert_int_equal(voprf_answer(out, out_proof, &key, point, scalar.data), ERR_KEY);

@@ -47,7 +47,7 @@ static void test_median(void **state) {
         {{30, 30, 0, 0, 0, NOBODY}, 40, true, true},
     };
     (void)state;
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         struct clocks clocks = {0};
         hear(&clocks, cases[i].days, START_MS);
         assert_int_equal(look(&clocks, 0, 0, cases[i].partners), cases[i].confirmed);
@@ -108,7 +108,7 @@ static void test_resume(void **state) {
         bool confirmed;
     } cases[] = {{0, 0, true}, {60000, 0, true}, {30 * DAY_MS, 0, false}, {-HOUR_MS, 0, false}, {0, HOUR_MS, false}};
     (void)state;
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         struct clocks clocks = {0};
         uint64_t clock_ms = NOW_MS + (uint64_t)cases[i].ahead_ms;
         assert_false(clocks_evaluate(&clocks, clock_ms, START_MS + 5 * HOUR_MS, 3));
@@ -136,7 +136,7 @@ static void test_law(void **state) {
         int erased; /* the expected erasure cutoff; like `ours` and `theirs`, in days from now */
     } cases[] = {{30, {0, 0, 0, NOBODY}, 0}, {-30, {0, 0, 0, NOBODY}, 0}, {30, {0, 0, NOBODY}, 0}, {-30, {0, 0, NOBODY}, -30}};
     (void)state;
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         struct clocks clocks = {0};
         size_t partners = 0;
         while (cases[i].theirs[partners] != NOBODY) partners++;
@@ -164,7 +164,7 @@ static void test_earliest(void **state) {
                  {60, {30, 0, 0, NOBODY}, 0, false}, {60, {30, 0, NOBODY}, 0, false},  {60, {0, 90, NOBODY}, 0, false},
                  {-30, {0, NOBODY}, -30, false},     {0, {0, 0, 30, NOBODY}, 0, true}, {0, {30, -30, 0, NOBODY}, 0, true}};
     (void)state;
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         struct clocks clocks = {0};
         size_t partners = 0;
         while (cases[i].theirs[partners] != NOBODY) partners++;
@@ -201,7 +201,7 @@ static void test_renewal(void **state) {
         {80, -60, true, true}, {80, 0, false, false}, {90, 0, false, true},  {10, 70, false, false}, {95, -60, true, true},
     };
     (void)state;
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         struct clocks clocks = {0};
         uint64_t clock_ms = NOW_MS + (uint64_t)cases[i].ahead * DAY_MS, begun_ms = NOW_MS - (uint64_t)cases[i].days * DAY_MS;
         struct agency_node node = {.not_before_ms = begun_ms, .not_after_ms = begun_ms + 90 * DAY_MS};

@@ -15,7 +15,7 @@ static void fresh_make(struct buf *fresh, size_t count) {
 static void test_sizes_are_padded(void **state) {
     static const size_t sizes[][2] = {{0, 256}, {1, 256}, {256, 256}, {257, 512}, {4097, 4608}, {100000, 106496}};
     (void)state;
-    for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {
+    for (size_t i = 0; i < countof(sizes); i++) {
         struct buf tags = {0}, fresh = {0};
         fresh_make(&fresh, sizes[i][0]);
         assert_int_equal(hit_filter_append(&tags, &fresh, &draw), OK);

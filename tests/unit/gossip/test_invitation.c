@@ -82,7 +82,7 @@ static void test_code_bad(void **state) {
     struct invitation_code code = sample(9), back;
     char text[INVITATION_CODE_BYTES];
     unsigned found = 0, tried = 0;
-    for (size_t i = 0; i < sizeof bad / sizeof *bad; i++) assert_int_not_equal(read_text(&back, bad[i]), OK);
+    for (size_t i = 0; i < countof(bad); i++) assert_int_not_equal(read_text(&back, bad[i]), OK);
     invitation_code_write(text, &code);
     for (char *at = strrchr(text, '/') + 1; *at; at++) {
         const char was = *at;

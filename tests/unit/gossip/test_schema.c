@@ -181,7 +181,7 @@ static const struct {
 
 static void test_map(void **state) {
     (void)state;
-    for (size_t i = 0; i < sizeof maps / sizeof *maps; i++) {
+    for (size_t i = 0; i < countof(maps); i++) {
         uint8_t bytes[32];
         const struct bytes text = bytes_of(bytes, strlen(maps[i].hex) / 2);
         struct said said;
@@ -259,7 +259,7 @@ static const struct schema *schema_at(size_t i) {
     static const char *const ruled[] = {"agreement", "roster", "standing"};
     static struct schema free;
     const struct schema *schema = schema_listed(i);
-    for (size_t k = 0; k < sizeof ruled / sizeof *ruled; k++)
+    for (size_t k = 0; k < countof(ruled); k++)
         if (strcmp(schema->name, ruled[k]) == 0) {
             free = *schema;
             free.sound = NULL;

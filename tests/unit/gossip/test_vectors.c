@@ -84,7 +84,7 @@ static void chains(void) {
                        agency.nodes[i].revoked ? "true" : "false");
     }
     buf_put_text(&vectors, "], \"seeds\": {");
-    for (size_t i = 0; i < sizeof seeds / sizeof *seeds; i++) {
+    for (size_t i = 0; i < countof(seeds); i++) {
         uint8_t seed[32];
         char digits[65];
         fixture_seed(seed, seeds[i]);
@@ -246,7 +246,7 @@ static void messages(void) {
                                           "910fc0", "9202c4020102", "93cc10c40000", "9212c40f000102030405060708090a0b0c0d0e"};
     uint8_t bytes[64];
     struct message message;
-    for (size_t i = 0; i < sizeof refused / sizeof *refused; i++) {
+    for (size_t i = 0; i < countof(refused); i++) {
         size_t size = strlen(refused[i]) / 2;
         assert_true(hex_decode(bytes, size, bytes_of_text(refused[i])));
         enum err err = wire_decode(&message, bytes_of(bytes, size));

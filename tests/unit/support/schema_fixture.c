@@ -37,7 +37,7 @@ static struct bytes text_between(struct schema_fixture *fixture, const struct sc
     random_bytes(&fixture->random, at, size);
     const bool text = field->kind == SCHEMA_STR || field->kind == SCHEMA_NAME || field->kind == SCHEMA_CHARS;
     for (size_t i = 0; text && i < size;) {
-        const char *letter = letters[at[i] % (field->kind == SCHEMA_NAME ? 3 : sizeof letters / sizeof *letters)];
+        const char *letter = letters[at[i] % (field->kind == SCHEMA_NAME ? 3 : countof(letters))];
         if (field->line && *letter == '\n') letter = ".";
         size_t bytes = strlen(letter) <= size - i ? strlen(letter) : 1;
         memcpy(at + i, bytes == strlen(letter) ? letter : "x", bytes);

@@ -11,7 +11,7 @@ SCHEMAS(SCHEMAS_DECLARE)
 
 #define SCHEMAS_NAME(name) name##_schema,
 static const struct schema *(*const schemas[])(void) = {SCHEMAS(SCHEMAS_NAME)};
-#define SCHEMAS_NAMED      (sizeof schemas / sizeof *schemas)
+#define SCHEMAS_NAMED      countof(schemas)
 #define SCHEMAS_COUNT      (SCHEMAS_NAMED + MESSAGE_SAID)
 #define SCHEMAS_STRUCT_MAX 32768 /* size of the largest record's struct */
 

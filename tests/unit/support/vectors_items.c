@@ -109,15 +109,15 @@ static void items(void) {
                                      {OBSERVABLE_SHA512, bytes_of(hash, 64)},
                                      {OBSERVABLE_TEXT, bytes_of_text("Any text")}};
     memcpy(item.observables, all, sizeof all);
-    item.observable_count = sizeof all / sizeof *all;
+    item.observable_count = countof(all);
     enum err err = marks_write(&marked, &marks);
     assert(err == OK);
     item.marks = bytes_of_buf(&marked);
     item.revoked = true;
     item_vector(&item);
-    for (size_t i = 0; i < sizeof observables_refused / sizeof *observables_refused; i++)
+    for (size_t i = 0; i < countof(observables_refused); i++)
         item_refused("99 01 a178 00 00 01 c2 c40179 a17a", observables_refused[i]);
-    for (size_t i = 0; i < sizeof items_refused / sizeof *items_refused; i++) item_refused("", items_refused[i]);
+    for (size_t i = 0; i < countof(items_refused); i++) item_refused("", items_refused[i]);
     buf_free(&marked);
 }
 
@@ -166,7 +166,7 @@ static void marks_refused(void) {
         "8102 98a16a0000 00 00000000",   /* an exchange policy with eight fields instead of nine */
         "810f03",                        /* an unknown recipient of sightings */
     };
-    for (size_t i = 0; i < sizeof refused / sizeof *refused; i++) {
+    for (size_t i = 0; i < countof(refused); i++) {
         uint8_t bytes[64];
         char digits[129];
         size_t size = 0;

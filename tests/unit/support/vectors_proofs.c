@@ -154,7 +154,7 @@ static void recall_vector(uint64_t seq, struct bytes body) {
 static void recalls(void) {
     static const uint32_t items[][3] = {{0, 0, 0}, {0, 7, 8}, {31, 100, 4095}};
     struct buf body = {0};
-    for (size_t i = 0; i < sizeof items / sizeof *items; i++) {
+    for (size_t i = 0; i < countof(items); i++) {
         struct recall recall = {.block = 3, .replacement = i ? 5 : 0};
         for (size_t j = 0; j < 3; j++) recall_mark(&recall, items[i][j]);
         buf_clear(&body);
@@ -172,7 +172,7 @@ static void recalls(void) {
         size_t at;
         uint8_t value;
     } faults[] = {{0, 2}, {1, 1}, {9, 0}, {17, 2}, {19, 3}, {21, 0}};
-    for (size_t i = 0; i < sizeof faults / sizeof *faults;
+    for (size_t i = 0; i < countof(faults);
          i++) { /* faults in: version, zero byte, block count, position of the replacement, length, final zero */
         uint8_t before = body.data[faults[i].at];
         body.data[faults[i].at] = faults[i].value;
@@ -212,7 +212,7 @@ static void proofs(void) {
     /* Each case changes one byte: in the version, the entry, its signature, the salt, the path or the item. One more case lacks a
        byte. */
     const size_t behind = encoded.size - item.size, places[] = {1, 60, 260, behind - 70, behind - 10, encoded.size - 1};
-    for (size_t i = 0; i < sizeof places / sizeof *places; i++) {
+    for (size_t i = 0; i < countof(places); i++) {
         encoded.data[places[i]] ^= 1;
         proof_vector(&chain, &agency, bytes_of_buf(&encoded), bytes_of_buf(&item));
         encoded.data[places[i]] ^= 1;

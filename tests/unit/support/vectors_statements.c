@@ -214,7 +214,7 @@ static void standings(void) {
         size_t from_end;
         uint8_t value;
     } faults[] = {{1, 0}, {1, 3}, {2 + 2 * 34, 0xc2}};
-    for (size_t i = 0; i < sizeof faults / sizeof *faults;
+    for (size_t i = 0; i < countof(faults);
          i++) { /* faults: no threshold, a threshold above the number of admins, no list of admins */
         uint8_t *at = encoded.data + encoded.size - faults[i].from_end, before = *at;
         *at = faults[i].value;
@@ -437,7 +437,7 @@ static void shares(void) {
     };
     fixture_agency(&chain, &author, AUTHOR);
     fixture_agency(&other_chain, &other, OTHER);
-    for (size_t i = 0; i < sizeof all / sizeof *all; i++) share_vector(&all[i], &author, &chain, &other);
+    for (size_t i = 0; i < countof(all); i++) share_vector(&all[i], &author, &chain, &other);
     buf_free(&chain);
     buf_free(&other_chain);
 }

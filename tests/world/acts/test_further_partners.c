@@ -152,7 +152,7 @@ static void test_a_corrected_value_is_read_like_a_new_one(void **state) {
     struct world *world = *state = world_open(2, 6);
     publish(world, "192.0.2.77\n", "--tlp green --to b");
     const struct talk_id value = talk_id_of(world, A, "192.0.2.77");
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+    for (size_t i = 0; i < countof(rows); i++) {
         assert_int_equal(world_ask(world, A, "correct %s --set pattern=[%s] --reason typo", value.text, rows[i].typed),
                          rows[i].blocked ? 0 : 3);
         char quoted[64];

@@ -152,7 +152,7 @@ static void test_nobody_is_asked_without_need(void **state) {
                 {"one.example\n", "--to b"},
                 {"one.example\ntwo.example\n", "--to d"},
                 {"one.example\ntwo.example\n", "--to b,c"}};
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+    for (size_t i = 0; i < countof(rows); i++) {
         struct world *world = *state = world_open(4, 6);
         char how[64];
         assert_int_equal(publish(world, "one.example\ntwo.example\n", "--tlp green --to b,c"), 0);

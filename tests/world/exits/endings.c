@@ -135,8 +135,7 @@ static void recall(struct scene *scene) {
 
 static void erase(struct scene *scene) {
     static const char *const values[] = {PARTNERS, OURS, RECORD, AFFECTED};
-    for (size_t i = 0; i < sizeof values / sizeof *values; i++)
-        world_must(scene->world, B, "ledger erase %s --reason 'order 5'", values[i]);
+    for (size_t i = 0; i < countof(values); i++) world_must(scene->world, B, "ledger erase %s --reason 'order 5'", values[i]);
 }
 
 /* The user's session does not last that long. */
@@ -202,7 +201,7 @@ const struct ending_row endings[] = {
     [RIGHT] = {"right", "the user, token or list is removed, the exit is closed, or the recipient is suspended", rights_remove},
     [THEFT] = {"theft", "the node that wrote the data is revoked as stolen, from before it did so", theft},
 };
-static_assert(sizeof endings / sizeof *endings == ENDINGS, "each ending needs its row");
+static_assert(countof(endings) == ENDINGS, "each ending needs its row");
 
 void scene_end(struct scene *scene) {
     endings[scene->ending].happen(scene);

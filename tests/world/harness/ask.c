@@ -91,7 +91,7 @@ static void root_keys_bring(const char *dir, const char *copy) {
 static bool is_siblings_turn(struct world *world, size_t node, const char *command) {
     static const char *const acts[] = {"publish", "correct", "recall", "share", "tag", "constituent"};
     if (node != A || world->sibling == 0 || !world->nodes[A].engine) return false;
-    for (size_t i = 0; i < sizeof acts / sizeof *acts; i++)
+    for (size_t i = 0; i < countof(acts); i++)
         if (strcmp(command, acts[i]) == 0) return world->turn++ % 2 == 1;
     return false;
 }

@@ -109,7 +109,7 @@ bool net_linked(const struct world *world, size_t one, size_t other) {
 /* The bytes are left out: a ledger's hash, which nodes tell each other, depends on process ids and paths. */
 static void digest_add(struct world *world, size_t from, size_t size) {
     const uint64_t words[] = {world->now_ms, from, size, world->link_next};
-    for (size_t i = 0; i < sizeof words / sizeof *words; i++) world->digest = (world->digest ^ words[i]) * 0x100000001b3u;
+    for (size_t i = 0; i < countof(words); i++) world->digest = (world->digest ^ words[i]) * 0x100000001b3u;
 }
 
 static void send(struct world *world, size_t from, const struct frame *frame) {

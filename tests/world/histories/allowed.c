@@ -234,5 +234,5 @@ const struct known allowed_histories[] = {
      "start d1; unpin b1 a; settle; settle; pin b1 a; poll; settle; poll", CURED},
 };
 /* clang-format on */
-const size_t allowed_count = sizeof allowed_histories / sizeof *allowed_histories;
-static_assert(sizeof allowed_histories / sizeof *allowed_histories <= KNOWN_MAX, "raise KNOWN_MAX");
+const size_t allowed_count = countof(allowed_histories);
+static_assert(countof(allowed_histories) <= KNOWN_MAX, "raise KNOWN_MAX");

@@ -266,7 +266,7 @@ static const struct theme {
     {slow, 2, 30},      {absence, 1, 30}, {list, 2, 50},     {reload, 1, 30},     {request, 2, 25}, {suspension, 3, 30},
     {agreement, 2, 20}, {theft, 2, 20},   {withdraw, 4, 35}, {unreadable, 4, 25},
 };
-#define THEMES (sizeof themes / sizeof *themes)
+#define THEMES countof(themes)
 
 /* `outside`: the agencies that are no members at first. */
 static void group_begin(struct generator *g, unsigned outside) {
@@ -368,7 +368,7 @@ static void themes_mix(struct generator *g) {
 static void acts_take(struct generator *g, unsigned count) {
     static void (*const acts[])(struct generator * g) = {recall,  recall, recall, erase, correct, withdraw,
                                                          version, ending, resend, share, roster,  tie};
-    while (count-- > 0) turn_take(g, acts[below(g, sizeof acts / sizeof *acts)]);
+    while (count-- > 0) turn_take(g, acts[below(g, countof(acts))]);
 }
 
 /* Three objects in one block, which the partner may get later as a copy. Returns the step that asks for that copy. */

@@ -581,9 +581,9 @@ const struct known known_histories[] = {
      "settle; publish c1 o0 green a value; correct c1 o0", CURED},
 };
 /* clang-format on */
-const size_t known_count = sizeof known_histories / sizeof *known_histories;
-static_assert(sizeof known_histories / sizeof *known_histories <= KNOWN_MAX, "raise KNOWN_MAX");
+const size_t known_count = countof(known_histories);
+static_assert(countof(known_histories) <= KNOWN_MAX, "raise KNOWN_MAX");
 
 /* A change of generator.c gives these seeds other histories. */
 const unsigned known_seeds[] = {200, 201, 202, 203, 205, 207, 210, 211, 212, 213, 215, 216, 217, 218, 219, 220, 221, 222, 224, 225};
-const size_t known_seed_count = sizeof known_seeds / sizeof *known_seeds;
+const size_t known_seed_count = countof(known_seeds);

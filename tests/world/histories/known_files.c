@@ -12,5 +12,5 @@ const struct known file_histories[] = {
      "crash b1 6; file b1 o1 amber ac parts", CURED},
 };
 /* clang-format on */
-const size_t file_count = sizeof file_histories / sizeof *file_histories;
-static_assert(sizeof file_histories / sizeof *file_histories <= KNOWN_MAX, "raise KNOWN_MAX");
+const size_t file_count = countof(file_histories);
+static_assert(countof(file_histories) <= KNOWN_MAX, "raise KNOWN_MAX");

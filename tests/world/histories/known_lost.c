@@ -404,5 +404,5 @@ const struct known lost_histories[] = {
      "publish a1 o01 amber bc plain; settle; stop a2; recall a1 o0 id; revoke-unheard a1; resend a2 o0 bc first", CURED},
 };
 /* clang-format on */
-const size_t lost_count = sizeof lost_histories / sizeof *lost_histories;
-static_assert(sizeof lost_histories / sizeof *lost_histories <= KNOWN_MAX, "raise KNOWN_MAX");
+const size_t lost_count = countof(lost_histories);
+static_assert(countof(lost_histories) <= KNOWN_MAX, "raise KNOWN_MAX");

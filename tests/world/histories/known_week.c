@@ -32,4 +32,4 @@ const struct known week_histories[] = {
      "issue a1 green b bundle; poll; amend a1 o0 bundle; amend a1 o1 bundle; retract a1 o1 bundle; poll", CURED},
 };
 /* clang-format on */
-const size_t week_count = sizeof week_histories / sizeof *week_histories;
+const size_t week_count = countof(week_histories);

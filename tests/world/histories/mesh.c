@@ -69,7 +69,7 @@ static int ask_once(struct run *run, unsigned slot, const char *line) {
     world->give_up_ms = 0;
     static const char *const looks[] = {"feed", "status", "card", "export", "search", "get", "user list"};
     bool reads = code == 0 && strncmp(line, "verify", 6) == 0;
-    for (size_t i = 0; i < sizeof looks / sizeof *looks; i++) reads |= code < 2 && strncmp(line, looks[i], strlen(looks[i])) == 0;
+    for (size_t i = 0; i < countof(looks); i++) reads |= code < 2 && strncmp(line, looks[i], strlen(looks[i])) == 0;
     if (run->trace > (reads ? 999 : 0))
         printf("      %s$ %s -> %d %.*s%.*s\n", slot_names[slot], line, code, run->trace, world_said(world), run->trace,
                world_blamed(world));

@@ -56,7 +56,7 @@ static void child_begin(int trace) {
     /* Each command's buffers are used again, and not fetched from the kernel page by page. */
     (void)mallopt(M_MMAP_THRESHOLD, 600 << 10);
     (void)mallopt(M_TRIM_THRESHOLD, 1 << 30);
-    for (size_t i = 0; i < sizeof deaths / sizeof *deaths; i++)
+    for (size_t i = 0; i < countof(deaths); i++)
         (void)sigaction(deaths[i], &(struct sigaction){.sa_handler = last_words, .sa_flags = (int)SA_RESETHAND}, NULL);
 }
 

@@ -16,7 +16,7 @@ static struct step hindrance(const struct step *step, unsigned slot) {
     static const enum how harms[] = {HOW_PAGES, HOW_SOME, HOW_INDEX};
     const unsigned fields[] = {slot, step->kind, step->slot, step->objects, step->to, step->whom, step->how};
     uint64_t dice = 0;
-    for (size_t i = 0; i < sizeof fields / sizeof *fields; i++) dice = (dice + (dice >> 32) + fields[i] + 1) * 0x9e3779b97f4a7c15u;
+    for (size_t i = 0; i < countof(fields); i++) dice = (dice + (dice >> 32) + fields[i] + 1) * 0x9e3779b97f4a7c15u;
     const enum step_kind kind = kinds[(dice >> 32) % 5];
     return (struct step){
         .kind = kind, .slot = slot, .how = harms[(dice >> 40) % 3], .number = kind == STEP_CRASH ? 1 + (dice >> 48) % 8 : 0};

@@ -58,7 +58,7 @@ static void turn_take(struct planner *p, struct step *issue) {
                                            STEP_EDIT,    STEP_TOGGLE, STEP_TOGGLE, STEP_AMEND,   STEP_AMEND,   STEP_RETRACT,
                                            STEP_RETRACT, STEP_ASK,    STEP_ASK,    STEP_ASK,     STEP_PASS,    STEP_PASS,
                                            STEP_ATTEND,  STEP_POLL,   STEP_ADMIT};
-    struct step step = {.kind = kinds[below(p, sizeof kinds / sizeof *kinds)], .how = issue->how};
+    struct step step = {.kind = kinds[below(p, countof(kinds))], .how = issue->how};
     step.objects = BIT(chance(p, 50) ? 1 : below(p, ENTRIES));
     if (step.kind == STEP_AMEND || step.kind == STEP_RETRACT || step.kind == STEP_ATTEND) step.slot = any_author(p);
     if (step.kind == STEP_ISSUE) {

@@ -11,7 +11,7 @@
 #include "tests/world/helpers/askers.h"
 #include "tests/world/parts.h"
 
-#define COUNT(array) (sizeof(array) / sizeof *(array))
+#define COUNT(array) (countof(array))
 #define SETTLE       (5 * SECOND)
 #define PLACE_BYTES  100
 #define TERMS        "--purpose investigation --legal-basis order-7"

@@ -69,7 +69,7 @@ static void test_export(void **unused) {
     assert_int_equal(code, 1);
     /* These fields are the exporter's own unsigned claims. Each must stay on its line of the output, after all signed data. */
     static const char *const claims[] = {"author", "received", "via", "withdrawn", "to"};
-    for (size_t i = 0; i < sizeof claims / sizeof *claims; i++) {
+    for (size_t i = 0; i < countof(claims); i++) {
         char from[64], to[128];
         const bool null = strcmp(claims[i], "withdrawn") == 0;
         snprintf(from, sizeof from, null ? "\"%s\":null" : "\"%s\":\"", claims[i]);

@@ -78,12 +78,12 @@ static void export_finds_wrapped_words(void **state) {
     victim_add(world);
     world_must(world, A, "case open K-2 --tlp green " GROUNDS);
     world_must(world, A, "case add K-2 --value 'Ilse Kranich 1970-01-02' --value 'Otto Brandner 1979-01-30' --role witness");
-    for (size_t i = 0; i < sizeof hers / sizeof *hers; i++)
+    for (size_t i = 0; i < countof(hers); i++)
         world_must(world, A, "case add K-1 %s --file", world_file(world, hers[i][0], hers[i][1]));
     world_must(world, A, "case add K-1 %s --file",
                world_file(world, "order.rtf", "{\\rtf1 Search Otto Brandner, born 30.01.1979, and ask Ilse.}"));
     const char *text = archive(world, "");
-    for (size_t i = 0; i < sizeof hers / sizeof *hers; i++) lacks(text, hers[i][0]);
+    for (size_t i = 0; i < countof(hers); i++) lacks(text, hers[i][0]);
     has(text, "and ask Ilse");
     lacks(text, "could not be searched");
     world_close(world);

@@ -312,7 +312,7 @@ static void test_searches_under_other_spellings(void **unused) {
                                                {"Jane.Doe@mail.example", "JANE.doe@mail.example"},
                                                {"'+43 660 555 01 23'", "+436605550123"}};
     struct world *world = world_open(2, 32);
-    for (size_t i = 0; i < sizeof spellings / sizeof *spellings; i++) {
+    for (size_t i = 0; i < countof(spellings); i++) {
         world_ask(world, A, "search %s", spellings[i][0]);
         world_run(world, 2 * SECOND);
         world_ask(world, A, "ledger subject %s --json", spellings[i][1]);
@@ -344,7 +344,7 @@ static void test_reason_for_looking(void **unused) {
     world_must(world, A, "ledger subject evil.example --reason 'her letter of 3 May'");
     world_must(world, A, "feed --reason 'case K-8'");
     static const char *const others[] = {"today", "alert list", "subscription test --filter 'kind = domain'"};
-    for (size_t i = 0; i < sizeof others / sizeof *others; i++) {
+    for (size_t i = 0; i < countof(others); i++) {
         world_refused(world, A, "reason_for_looking", "%s", others[i]);
         world_must(world, A, "%s --reason 'case K-9'", others[i]);
     }

@@ -62,12 +62,12 @@ static void only_rows_about_persons_are_personal(void **state) {
             PERSONAL);
     static const char *const open[] = {"till.example", "45.80.3.3", "45.80.5.5", "relay.example"};
     static const char *const closed[] = {"clerk@mail.example", "45.80.4.4", "45.80.6.6", "45.80.7.7", "home.example"};
-    for (size_t i = 0; i < sizeof open / sizeof *open; i++) {
+    for (size_t i = 0; i < countof(open); i++) {
         if (!firewall_has(world, open[i])) fail_msg("the firewall lacks %s", open[i]);
         talk_has(world_must(world, A, "search %s --json", open[i]), "retain_until");
         talk_lacks(world_said(world), "verdict_lacking");
     }
-    for (size_t i = 0; i < sizeof closed / sizeof *closed; i++) {
+    for (size_t i = 0; i < countof(closed); i++) {
         if (firewall_has(world, closed[i])) fail_msg("the firewall has %s", closed[i]);
         talk_has(world_must(world, A, "search %s", closed[i]), "token wall needs --gets personal-data");
     }
@@ -138,7 +138,7 @@ static void shared_services_and_private_addresses_are_no_secrets(void **state) {
             "--tlp green --to c");
     static const char *const guarded[] = {"https://www.rentry.co/k3x9", "http://10.0.0.0/gate", "https://lair.example/b",
                                           "mask.github.io"};
-    for (size_t i = 0; i < sizeof guarded / sizeof *guarded; i++)
+    for (size_t i = 0; i < countof(guarded); i++)
         world_refused(world, A, "derived.held", "publish --value %s --tlp green --to c", guarded[i]);
     world_close(world);
 }

@@ -52,7 +52,7 @@ static void notes_are_found_by_one_word(void **state) {
     has(text, "No answer");
     says(text, "others=[Then", 0); /* her own name is not listed as another */
     static const char *const others[] = {"drove off", "informer", "boats"};
-    for (size_t i = 0; i < sizeof others / sizeof *others; i++) says(text, others[i], 0);
+    for (size_t i = 0; i < countof(others); i++) says(text, others[i], 0);
     world_must(world, A, "ledger erase '" HER "' --reason DS-8 --yes --linked");
     world_run(world, MINUTE);
     text = archive(world, "");
@@ -84,9 +84,9 @@ static void files_are_searched(void **state) {
     says(text, "closeness=unread", 2);
     static const char *const hers[] = {"plan.pdf", "text=Mrs Lindqvist opened", "four minutes", "two parcels",
                                        "scan.pdf", "letter.missed.files"};
-    for (size_t i = 0; i < sizeof hers / sizeof *hers; i++) has(text, hers[i]);
+    for (size_t i = 0; i < countof(hers); i++) has(text, hers[i]);
     static const char *const others[] = {"source.txt", "informs", "boats"};
-    for (size_t i = 0; i < sizeof others / sizeof *others; i++) says(text, others[i], 0);
+    for (size_t i = 0; i < countof(others); i++) says(text, others[i], 0);
     has(world_must(world, A, "ledger subject '" HER "'"), "not searched: the content of files");
 
     has(strstr(world_must(world, A, "ledger erase +436645550171 --dry-run"), "would stay, linked"), "calls.txt");

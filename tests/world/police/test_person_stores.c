@@ -146,7 +146,7 @@ static void the_console_erases_the_ticked_note(void **state) {
     asker_of_user(&dora, world, A, "dora");
     assert_int_equal(asker_do(&dora, "privacy find", "{\"name\":\"" HOME "\"}"), OK);
     static const char *const said[] = {"cursors=[]", "remedy=comity never-block remove", "letter.missed.staff"};
-    for (size_t i = 0; i < sizeof said / sizeof *said; i++) has(asker_said(), said[i]);
+    for (size_t i = 0; i < countof(said); i++) has(asker_said(), said[i]);
 
     world_must(world, A, "ledger subject 'shop of " NAME "' --json");
     const uint64_t number = strtoull(strstr(world_said(world), "\"cursor\":") + strlen("\"cursor\":"), nullptr, 10);

@@ -64,8 +64,7 @@ static void test_table_of_suspects(void **unused) {
     (void)unused;
     struct world *world = world_of_police(1);
     assert_int_equal(publish(world, suspects), 0);
-    for (size_t i = 0; i < sizeof asked / sizeof *asked; i++)
-        assert_has(world_must(world, B, "search '%s' --json", asked[i]), "1980-03-04");
+    for (size_t i = 0; i < countof(asked); i++) assert_has(world_must(world, B, "search '%s' --json", asked[i]), "1980-03-04");
     assert_has(world_must(world, B, "search 'Mohamed El Hakeem 1965-11-17' --json"),
                "\"closeness\":\"same-consonants\",\"born\":\"same\"");
     assert_int_equal(world_ask(world, B, "search 'Mohamed El Hakeem 1975-11-17' --json"), 1);
@@ -159,7 +158,7 @@ static void test_ledger_after_recall(void **unused) {
                                            {"Mohamed El Hakeem", "\"similar\":true"},
                                            {"Muhammad al-Hakim 1975-01-01", "\"similar\":true"},
                                            {"Maria Sample", "\"blocks\":[]"}};
-    for (size_t i = 0; i < sizeof asked / sizeof *asked; i++) {
+    for (size_t i = 0; i < countof(asked); i++) {
         assert_int_equal(world_ask(world, A, "ledger subject '%s' --json", asked[i][0]), 1);
         assert_has(strstr(world_said(world), "\"blocks\""), asked[i][1]);
     }

@@ -226,7 +226,7 @@ static void test_hold_outlasts_recall(void **state) {
     has(world_must(world, B, "evidence hold " OTHER_REPORT " --whole --order 'order 8'"), "1 were on hold already");
     world_run(world, 10 * SECOND);
     static const char *const ids[] = {REPORT, PART(1), PART(2), LINK, MALWARE};
-    for (size_t i = 0; i < sizeof ids / sizeof *ids; i++) world_must(world, A, "recall %s --reason over", ids[i]);
+    for (size_t i = 0; i < countof(ids); i++) world_must(world, A, "recall %s --reason over", ids[i]);
     world_run(world, MINUTE);
     assert_false(world_finds(world, B, "one.example"));
     const char *file = world_must(world, sibling, "evidence export " REPORT " --whole");

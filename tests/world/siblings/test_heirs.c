@@ -105,7 +105,7 @@ static void lost_revoke(struct world *world, size_t node, const char *lost, int 
 static void test_a_restored_node_that_is_alone_recalls_also_the_versions_that_it_lacks(void **state) {
     (void)state;
     static const char *const names[] = {"reef.example", "7d2e41b8", "--filter 'type = indicator'"};
-    for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+    for (size_t i = 0; i < countof(names); i++) {
         struct world *world = world_open(2, 10);
         char lost[2 * NODE_ID_BYTES + 1];
         hex_encode(lost, bytes_of(world->nodes[A].engine->node_id, NODE_ID_BYTES));

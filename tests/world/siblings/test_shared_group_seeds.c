@@ -65,7 +65,7 @@ static void demand(struct story *story, bool holds, const char *what, size_t nod
 /* Picks a node of a or b; SIZE_MAX if the picked one is not running. */
 static size_t admin_node(struct story *story) {
     static const size_t admins[] = {A, B, 4, 5};
-    size_t node = admins[pick(story, sizeof admins / sizeof *admins)];
+    size_t node = admins[pick(story, countof(admins))];
     return world_crashed(story->world, node) ? SIZE_MAX : node;
 }
 
@@ -217,7 +217,7 @@ static void tell(uint64_t seed) {
     void (*const deeds[])(struct story *) = {publish, publish, recall, change_group, change_group, change_group, close_group,
                                              tool,    tool,    line,   line,         line,         crash};
     for (size_t i = 0; i < STEPS; i++) {
-        deeds[pick(&story, sizeof deeds / sizeof *deeds)](&story);
+        deeds[pick(&story, countof(deeds))](&story);
         world_run(story.world, pick(&story, 4) == 0 ? pick(&story, MINUTE) : pick(&story, SECOND));
     }
     settle(&story);

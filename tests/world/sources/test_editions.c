@@ -446,7 +446,7 @@ static void test_bad_editions_change_nothing(void **state) {
     struct world *world = world_open(2, 15);
     char *whole = values_of(30, 0, false, 0);
     edition(world, A, "daily", "--tlp green --to b", whole);
-    for (size_t i = 0; i < sizeof editions / sizeof *editions; i++) {
+    for (size_t i = 0; i < countof(editions); i++) {
         world_refused(world, A, editions[i].why, "publish %s --edition daily --to b %s", world_file(world, "bad", editions[i].text),
                       editions[i].how);
         world_run(world, 5 * SECOND);

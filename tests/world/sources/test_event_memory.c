@@ -321,9 +321,9 @@ static void test_a_state_is_compared_again_when_the_nodes_meet(void **state) {
     world_heal(world, B, second);
     world_run(world, 5 * MINUTE);
     const int stay[] = {1, 2, 13, 21, 23, 80}, end[] = {3, 24, 31, 33};
-    for (size_t i = 0; i < sizeof stay / sizeof *stay; i++)
+    for (size_t i = 0; i < countof(stay); i++)
         if (!blocks(world, B, stay[i])) fail_msg("%d has ended", stay[i]);
-    for (size_t i = 0; i < sizeof end / sizeof *end; i++)
+    for (size_t i = 0; i < countof(end); i++)
         if (blocks(world, B, end[i])) fail_msg("%d stays", end[i]);
     world_run(world, 30 * MINUTE);
     assert_false(keeps_states(world, A) || keeps_states(world, second));

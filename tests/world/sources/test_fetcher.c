@@ -15,7 +15,7 @@
 
 #include <cmocka.h>
 
-#define COUNT(array) (sizeof(array) / sizeof *(array))
+#define COUNT(array) (countof(array))
 
 static enum err publish_begin(struct asker *asker, const char *list, const char *to, enum tlp tlp) {
     struct buf names = {0};

@@ -209,7 +209,7 @@ static void test_a_list_is_removed_whatever_became_of_its_recipients(void **stat
     (void)state;
     static const char *const cases[][2] = {
         {"b,c", "trust suspend b"}, {"b", "trust suspend b"}, {"group:op", "trust suspend b"}, {"group:op", "group close op"}};
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         struct world *world = world_open(3, 7);
         world_must(world, A, "group create op");
         world_must(world, A, "group add op b");

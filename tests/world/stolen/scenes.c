@@ -464,4 +464,4 @@ const struct scene scenes[] = {
      NULL},
     {"hit answer-here", {0}, {"t: hit answer-here"}, "a: hit status", "-This node answers", NULL},
 };
-const size_t scene_count = sizeof scenes / sizeof *scenes;
+const size_t scene_count = countof(scenes);

@@ -236,7 +236,7 @@ static const struct {
 
 static bool call_take(struct call call) {
     const size_t size = strcspn(call.rest, " ");
-    for (size_t i = 0; i < sizeof IN_C / sizeof *IN_C; i++) {
+    for (size_t i = 0; i < countof(IN_C); i++) {
         if (!bytes_equal_text(bytes_of(call.rest, size), IN_C[i].name)) continue;
         call.rest += size + (call.rest[size] != 0);
         return IN_C[i].take(&call);

@@ -116,7 +116,7 @@ int main(int argc, char **argv) {
     printf("%8s  %-28s %8s %8s %12s %9s %9s\n", "agencies", "", "keys", "epochs", "text entries", "payloads", "all");
     row_print(agencies, "measured", measured(world));
     const unsigned sizes[] = {agencies, 40, 200};
-    for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {
+    for (size_t i = 0; i < countof(sizes); i++) {
         row_print(sizes[i], "calculated", calculated(sizes[i], days, PAIRS_IN_PAYLOAD));
         row_print(sizes[i], "calculated, readers of 0.2.0", calculated(sizes[i], days, PAIRS_IN_ENTRY));
     }

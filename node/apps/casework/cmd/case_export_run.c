@@ -40,7 +40,7 @@ static void reason_cell(struct buf *out, struct bytes row, struct bytes document
     const struct bytes reason = document_string(row, "reason");
     (void)document;
     if (bytes_equal_text(reason, "protected")) buf_put(out, document_string(row, "role"));
-    for (size_t i = 0; i < sizeof words / sizeof *words; i++)
+    for (size_t i = 0; i < countof(words); i++)
         if (bytes_equal_text(reason, words[i][0])) buf_put_text(out, words[i][1]);
 }
 

@@ -29,7 +29,7 @@ static enum outcome open_run(const struct invocation *invocation) {
     for (size_t i = 0; i < invocation->given_count; i++) {
         const char *option = invocation->command->options[invocation->given[i].option].name;
         bool known = false;
-        for (size_t k = 0; k < sizeof taken / sizeof *taken; k++) known |= strcmp(option, taken[k]) == 0;
+        for (size_t k = 0; k < countof(taken); k++) known |= strcmp(option, taken[k]) == 0;
         if (!known) return command_usage(invocation, "--%s describes records: give it to `comity case add`", option);
         if (!pack_utf8_valid(bytes_of_text(invocation->given[i].value)))
             return command_usage(invocation, "--%s is not UTF-8", option);

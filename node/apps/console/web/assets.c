@@ -19,7 +19,7 @@ const char *console_file_type(const char *name) {
                                            {".svg", "image/svg+xml"},
                                            {".png", "image/png"}};
     const char *ending = strrchr(name, '.');
-    for (size_t i = 0; ending && i < sizeof types / sizeof *types; i++)
+    for (size_t i = 0; ending && i < countof(types); i++)
         if (strcmp(ending, types[i][0]) == 0) return types[i][1];
     return NULL;
 }
@@ -34,13 +34,13 @@ void console_file_describe(struct console_file *file) {
 }
 
 static void files_load(void) {
-    for (size_t i = 0; i < sizeof files / sizeof *files; i++) console_file_describe(&files[i]);
+    for (size_t i = 0; i < countof(files); i++) console_file_describe(&files[i]);
 }
 
 const struct console_file *console_file_find(const char *name) {
     static pthread_once_t loaded = PTHREAD_ONCE_INIT;
     pthread_once(&loaded, files_load);
-    for (size_t i = 0; i < sizeof files / sizeof *files; i++)
+    for (size_t i = 0; i < countof(files); i++)
         if (strcmp(files[i].name, name) == 0) return &files[i];
     return NULL;
 }

@@ -220,7 +220,7 @@ static void converted_answer(struct console_ask *ask, struct buf *out, void (*an
 static enum MHD_Result question(struct web_request *request, const char *name) {
     struct console_ask ask = {.request = request, .web = request->web};
     struct buf out = {0};
-    size_t at = 0, slot, count = sizeof questions / sizeof *questions;
+    size_t at = 0, slot, count = countof(questions);
     while (at < count && strcmp(questions[at].name, name) != 0) at++;
     session_read(&ask);
     if (strcmp(request->method, "POST") != 0 || !web_header(request, "Comity-Console")) {

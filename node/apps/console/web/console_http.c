@@ -21,7 +21,7 @@ static const char *const headers[] = {
 
 static bool headers_add(struct MHD_Response *response, const char *content_policy) {
     bool good = MHD_add_response_header(response, "Content-Security-Policy", content_policy) == MHD_YES;
-    for (size_t i = 0; i < sizeof headers / sizeof *headers; i += 2)
+    for (size_t i = 0; i < countof(headers); i += 2)
         good = good && MHD_add_response_header(response, headers[i], headers[i + 1]) == MHD_YES;
     return good;
 }

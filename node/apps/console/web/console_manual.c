@@ -37,7 +37,7 @@ void console_manual_read(void) {
     char program[PATH_MAX] = "", folder[PATH_MAX + 32], sign[PATH_MAX + 64];
     if (readlink("/proc/self/exe", program, sizeof program - 1) <= 0 || !strrchr(program, '/')) return;
     *strrchr(program, '/') = 0;
-    for (size_t i = 0; file_count == 0 && i < sizeof places / sizeof *places; i++) {
+    for (size_t i = 0; file_count == 0 && i < countof(places); i++) {
         snprintf(folder, sizeof folder, "%s/%s", program, places[i]);
         /* Anybody may read these files, so another folder of this name must not pass for the manual. */
         snprintf(sign, sizeof sign, "%s/comity-manual.js", folder);

@@ -193,7 +193,7 @@ static void look_up(struct api_call *call) {
 
 static const char *class_word(uint64_t number) {
     static const char *const words[] = {"report", "actor", "campaign", "malware", "technique", "other"};
-    return number < sizeof words / sizeof *words ? words[number] : NULL;
+    return number < countof(words) ? words[number] : NULL;
 }
 
 #define A_REPORT "report--0c7b5b88-8ff7-4a4d-aa9d-feb398cd0061"

@@ -118,7 +118,7 @@ static const char *fate_words(struct bytes fate) {
         {"earlier", "It was not passed on: the object is part of a list, or was published with an earlier release.\n"},
         {"held", "It was not passed on: no other reader may have it, or the author's node has no room.\n"},
     };
-    for (size_t i = 0; i < sizeof words / sizeof *words; i++)
+    for (size_t i = 0; i < countof(words); i++)
         if (bytes_equal_text(fate, words[i][0])) return words[i][1];
     return "";
 }

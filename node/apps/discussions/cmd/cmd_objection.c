@@ -22,7 +22,7 @@ static void row_words(void *out, struct bytes row) {
     if (document_flag(row, "former_member")) buf_put_text(out, "This agency is no longer a member of the group.\n");
     if (!bytes_equal_text(document_string(row, "state"), "unknown")) print_facts(out, row, "state, because: answer");
     if (bytes_equal_text(document_string(row, "state"), "open")) {
-        for (size_t i = 0; i < sizeof effects / sizeof *effects; i++)
+        for (size_t i = 0; i < countof(effects); i++)
             if (bytes_equal_text(document_string(row, "effect"), effects[i].effect))
                 buf_put_format(out, "`comity objection accept %.*s` %s.\n", (int)id.size, (const char *)id.data, effects[i].words);
         if (bytes_equal_text(document_string(row, "effect"), "by-hand"))
@@ -54,7 +54,7 @@ static void untold_cell(struct buf *out, struct bytes row, struct bytes document
                                              {"suspended", "no: it is suspended here"},
                                              {"policy", "no: the policy refuses these words to it"}};
     (void)document;
-    for (size_t i = 0; i < sizeof reasons / sizeof *reasons; i++)
+    for (size_t i = 0; i < countof(reasons); i++)
         if (bytes_equal_text(document_string(row, "untold"), reasons[i][0])) buf_put_text(out, reasons[i][1]);
 }
 

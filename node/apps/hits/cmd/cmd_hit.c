@@ -256,7 +256,7 @@ static enum outcome listing_run(const struct invocation *invocation, enum listin
     struct buf partners = {0};
     if (hit_to_group(invocation))
         return command_usage(invocation, "a group gets one offer, of the own archive: leave out CASE, and name cases with --cases");
-    for (size_t i = 0; mode == LISTING_OFFERED && i < sizeof of_groups / sizeof *of_groups; i++)
+    for (size_t i = 0; mode == LISTING_OFFERED && i < countof(of_groups); i++)
         if (command_has(invocation, of_groups[i]))
             return command_usage(invocation, "--%s belongs to --to group:NAME, without CASE", of_groups[i]);
     if (mode != LISTING_NONE && !command_has(invocation, "to"))

@@ -45,9 +45,9 @@ static enum outcome collect(struct client *client, const struct link_question *q
 
 static void line_put(void *context, struct bytes row) {
     static const char *const keys[] = {"heard", "kind", "node", "id", "points"};
-    for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
+    for (size_t i = 0; i < countof(keys); i++) {
         document_cell(context, row, keys[i]);
-        buf_put_u8(context, i + 1 < sizeof keys / sizeof *keys ? ' ' : '\n');
+        buf_put_u8(context, i + 1 < countof(keys) ? ' ' : '\n');
     }
 }
 

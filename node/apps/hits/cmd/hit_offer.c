@@ -23,7 +23,7 @@ static void gap_put(void *out, struct bytes row) {
         {"own-host", "about your own or your constituents' hosts"},
         {"restricted", "whose value you may not publish to this group"},
     };
-    for (size_t i = 0; i < sizeof words / sizeof *words; i++)
+    for (size_t i = 0; i < countof(words); i++)
         if (bytes_equal_text(document_string(row, "reason"), words[i][0]))
             print_line(out, "left out", "%llu %s", (unsigned long long)document_number(row, "objects"), words[i][1]);
 }

@@ -63,7 +63,7 @@ static const struct outcome_words {
 
 static const struct outcome_words *words_of(enum hit_outcome outcome) {
     size_t at = 0;
-    while (at + 1 < sizeof outcomes / sizeof *outcomes && outcomes[at].outcome != (unsigned)outcome) at++;
+    while (at + 1 < countof(outcomes) && outcomes[at].outcome != (unsigned)outcome) at++;
     return &outcomes[at];
 }
 

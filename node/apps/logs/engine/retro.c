@@ -30,7 +30,7 @@ struct retro_day *retro_day_find(struct retro *retro, uint32_t day) {
 static struct retro_day *day_add(struct retro *retro, uint32_t day, const uint8_t *key) {
     static const uint8_t purpose[] = "comity-observed-values";
     size_t at = retro->day_count;
-    if (at == sizeof retro->days / sizeof *retro->days) return NULL;
+    if (at == countof(retro->days)) return NULL;
     while (at > 0 && retro->days[at - 1].day > day) at--;
     memmove(&retro->days[at + 1], &retro->days[at], (retro->day_count++ - at) * sizeof *retro->days);
     retro->days[at] = (struct retro_day){.day = day};

@@ -306,7 +306,7 @@ void retro_matters(struct engine *engine, const struct matter_visitor *visitor) 
         matter_cause(&matter, sum.days == 1 ? "seen.day" : "seen.days", "%.*s, which %s reports, was seen here %s",
                      (int)seen.value.size, (const char *)seen.value.data, engine_agency_name(engine, seen.author), when);
         const uint64_t parts[] = {sum.first_day, sum.last_day, sum.days, observed_often(sum.times)};
-        for (size_t at = 0; at < sizeof parts / sizeof *parts; at++) matter_value(&matter, "%llu", (unsigned long long)parts[at]);
+        for (size_t at = 0; at < countof(parts); at++) matter_value(&matter, "%llu", (unsigned long long)parts[at]);
         if (matter_word_good(seen.value))
             matter_command(&matter, "comity search %.*s", (int)seen.value.size, (const char *)seen.value.data);
         else

@@ -48,7 +48,7 @@ enum err unindexed_read(struct engine *engine, bool *whole) {
                         .before = store_cursor_end(engine->store),
                         .past_damage = true,
                         .items_max = STEP_ITEMS};
-    struct plan plan = {.types = types, .type_count = sizeof types / sizeof *types, .where = misp_where};
+    struct plan plan = {.types = types, .type_count = countof(types), .where = misp_where};
     struct misp_back_reader *reader = misp_back_new();
     struct object_view view;
     bool good = reader != NULL;

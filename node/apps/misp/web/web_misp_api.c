@@ -276,7 +276,7 @@ static const char *below_base(const char *url) {
 
 bool web_misp_api_takes(const char *url) {
     url = below_base(url);
-    for (const struct route *route = routes; route < routes + sizeof routes / sizeof *routes; route++) {
+    for (const struct route *route = routes; route < routes + countof(routes); route++) {
         const size_t controller = strcspn(route->path + 1, "/") + 2;
         if (strncmp(url, route->path, controller) == 0) return true;
     }
@@ -285,7 +285,7 @@ bool web_misp_api_takes(const char *url) {
 
 enum MHD_Result web_misp_api(struct web_request *request) {
     const char *url = below_base(request->url);
-    for (const struct route *route = routes; route < routes + sizeof routes / sizeof *routes; route++) {
+    for (const struct route *route = routes; route < routes + countof(routes); route++) {
         if (strncmp(url, route->path, strlen(route->path)) != 0) continue;
         const char *rest = url + strlen(route->path);
         if (strncmp(rest, ".json", 5) == 0) rest += 5;

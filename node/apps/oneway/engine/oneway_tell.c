@@ -110,7 +110,7 @@ void oneway_metrics(const struct engine *engine, struct metrics *out) {
         {"comity_oneway_stale", "1 if recalled objects may still be here: a store is damaged, or a new series is not whole."}};
     const struct inward *inward = inward_of(engine);
     const struct outward *outward = outward_of(engine);
-    for (size_t family = 0; family < sizeof families / sizeof *families; family++) {
+    for (size_t family = 0; family < countof(families); family++) {
         metrics_family(out, METRIC_GAUGE, families[family][0], families[family][1]);
         for (const struct inward_link *link = inward->links; link < inward->links + inward->count; link++) {
             const uint64_t values[] = {link->inventory.total,   inward_lacking(link),

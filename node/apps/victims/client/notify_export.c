@@ -22,7 +22,7 @@ void notify_export_csv(struct buf *out, const struct finding_csv *table, struct 
     static const char *const keys[] = {"notification", "id", "agency", "tlp", "state"};
     struct told_finding told;
     told_finding_read(&told, row);
-    for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
+    for (size_t i = 0; i < countof(keys); i++) {
         csvcell_put(out, document_string(row, keys[i]));
         buf_put_u8(out, ',');
     }

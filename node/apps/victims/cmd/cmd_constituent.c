@@ -81,7 +81,7 @@ static enum outcome row_send(const struct invocation *invocation, struct bytes h
     static const char *const keys[] = {"networks", "asns", "domains", "sector", "contact", "language"};
     struct ask_constituent ask = {.verb = asked_text(invocation->arguments[0]), .name = name_of(invocation)};
     struct bytes *const fields[] = {&ask.networks, &ask.asns, &ask.domains, &ask.sector, &ask.contact, &ask.language};
-    for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
+    for (size_t i = 0; i < countof(keys); i++) {
         const char *given = command_value(invocation, keys[i]);
         *fields[i] = given ? bytes_of_text(given) : document_string(held, keys[i]);
         if (!pack_utf8_valid(*fields[i])) return command_usage(invocation, "--%s: give it in UTF-8", keys[i]);

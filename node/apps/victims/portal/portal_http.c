@@ -62,7 +62,7 @@ static enum MHD_Result respond(struct visit *visit, unsigned status, const char 
     visit->held = body->size;
     visit->portal->held += body->size;
     bool good = MHD_add_response_header(response, "Content-Type", type) == MHD_YES;
-    for (size_t i = 0; i < sizeof HEADERS / sizeof *HEADERS; i++)
+    for (size_t i = 0; i < countof(HEADERS); i++)
         good = good && MHD_add_response_header(response, HEADERS[i][0], HEADERS[i][1]) == MHD_YES;
     for (; more && *more; more += 2) good = good && MHD_add_response_header(response, more[0], more[1]) == MHD_YES;
     const enum MHD_Result result = good ? MHD_queue_response(visit->connection, status, response) : MHD_NO;

@@ -24,7 +24,7 @@ const char portal_style[] =
     "button{font:inherit;padding:.5rem 1rem;margin:0 .6rem .6rem 0}dt{font-weight:bold}dd{margin:0 0 .8rem}\n";
 
 static const char *const STATES[] = {"back-again", "open", "no-longer-seen", "fixed"};
-#define STATE_COUNT (sizeof STATES / sizeof *STATES)
+#define STATE_COUNT countof(STATES)
 
 const char *portal_language_code(enum portal_language language) { return language == PORTAL_GERMAN ? "de" : "en"; }
 
@@ -139,8 +139,7 @@ static void form_put(struct buf *out, const struct portal_view *view, const stru
     buf_put_format(out, "<p>%s</p>\n", WORDS("intro"));
     address_put(out, "<form method=\"post\" action=\"./", view, view->language);
     buf_put_text(out, "\"><div class=\"wide\"><table><thead><tr>");
-    for (size_t i = 0; i < sizeof headings / sizeof *headings; i++)
-        buf_put_format(out, "<th scope=\"col\">%s</th>", WORDS(headings[i]));
+    for (size_t i = 0; i < countof(headings); i++) buf_put_format(out, "<th scope=\"col\">%s</th>", WORDS(headings[i]));
     buf_put_text(out, "</tr></thead><tbody>\n");
     for (size_t i = 0; i < count; i++) line_put(out, view, &lines[i]);
     buf_put_text(out, "</tbody></table></div>\n");
@@ -209,7 +208,7 @@ void portal_csv(struct buf *out, struct bytes answer) {
         csvcell_put(out, lines[i].host);
         buf_put_u8(out, ',');
         if (port != 0) buf_put_format(out, "%" PRIu64, port);
-        for (size_t key = 0; key < sizeof keys / sizeof *keys; key++) {
+        for (size_t key = 0; key < countof(keys); key++) {
             buf_put_u8(out, ',');
             csvcell_put(out, document_string(lines[i].document, keys[key]));
         }

@@ -37,7 +37,7 @@ static const struct {
 };
 
 const char *portal_words(const char *id, enum portal_language language) {
-    for (size_t i = 0; i < sizeof WORDS / sizeof *WORDS; i++)
+    for (size_t i = 0; i < countof(WORDS); i++)
         if (strcmp(WORDS[i].id, id) == 0) return WORDS[i].text[language];
     return "";
 }

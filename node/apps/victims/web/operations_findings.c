@@ -325,7 +325,7 @@ static void table_write(struct buf *out, struct tabling *tabling) {
     buf_put_text(out, "row,tlp,state,");
     finding_csv_header(out, &tabling->table);
     for (struct bytes packed; (packed = pack_read_bin(&rows)).size > 0;) {
-        for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
+        for (size_t i = 0; i < countof(keys); i++) {
             csvcell_put(out, document_string(packed, keys[i]));
             buf_put_u8(out, ',');
         }

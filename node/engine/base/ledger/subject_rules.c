@@ -71,7 +71,7 @@ enum subject_match subject_in_row(const struct subject_meanings *meanings, struc
 enum subject_match subject_in_reason(const struct subject_meanings *meanings, struct bytes details) {
     static const char *const keys[] = {"about", "reason"};
     enum subject_match match = SUBJECT_ABSENT;
-    for (size_t i = 0; i < sizeof keys / sizeof *keys && match != SUBJECT_EXACT; i++) {
+    for (size_t i = 0; i < countof(keys) && match != SUBJECT_EXACT; i++) {
         const struct bytes text = ledger_details_str(details, keys[i]);
         const enum person_closeness closeness =
             text.size > 0 ? person_find(&meanings->wanted, text, bytes_of(NULL, 0)).closeness : PERSON_ABSENT;

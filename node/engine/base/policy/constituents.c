@@ -73,7 +73,7 @@ enum err constituents_add(struct constituents *table, const struct constituent *
     struct bytes *const texts[] = {&copy.name, &copy.sector, &copy.contact, &copy.language, &copy.claims};
     if (!rows) return ERR_MEMORY;
     table->rows = rows;
-    for (size_t i = 0; i < sizeof texts / sizeof *texts; i++) {
+    for (size_t i = 0; i < countof(texts); i++) {
         const size_t size = texts[i]->size;
         *texts[i] = size > 0 ? arena_copy(&table->texts, *texts[i]) : bytes_of_text("");
         if (texts[i]->size != size) return ERR_MEMORY;

@@ -35,7 +35,7 @@ const char *giving_user_beyond(const struct engine *engine, const struct princip
 static bool tokens_see_more(const struct policy_settings *policy) {
     static const enum policy_exit exits[] = {POLICY_TAXII, POLICY_LIVE, POLICY_LIST, POLICY_BLOCKING};
     const struct policy_exit_limits *console = &policy->exits[POLICY_CONSOLE];
-    for (size_t i = 0; i < sizeof exits / sizeof *exits; i++) {
+    for (size_t i = 0; i < countof(exits); i++) {
         const struct policy_exit_limits *limits = &policy->exits[exits[i]];
         const bool wider = console->closed || limits->pap_max > console->pap_max || (console->world && !limits->world);
         if (wider && !limits->closed) return true;

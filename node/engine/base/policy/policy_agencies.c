@@ -45,7 +45,7 @@ static const char *const *levels_known(const char *authority) {
                  {"FR", {"NON PROTEGE", "DIFFUSION RESTREINTE", "SECRET", "TRES SECRET"}},
                  {"DE", {"VS-NfD", "VS-VERTRAULICH", "GEHEIM", "STRENG GEHEIM"}},
                  {"US", {"U", "R", "C", "S", "TS"}}};
-    for (size_t i = 0; i < sizeof known / sizeof *known; i++)
+    for (size_t i = 0; i < countof(known); i++)
         if (strcmp(known[i].name, authority) == 0) return known[i].levels;
     return NULL;
 }

@@ -25,7 +25,7 @@ static struct secrecy of_marks(struct engine *engine, const struct item *item, c
     object.foreign = memcmp(author, engine->agency_id, AGENCY_ID_BYTES) != 0;
     /* ignore the object's expiry: data derived from it, such as the record that it ended, must still be shown afterwards */
     object.valid_until_ms = 0;
-    for (size_t i = 0; i < sizeof exits / sizeof *exits; i++) {
+    for (size_t i = 0; i < countof(exits); i++) {
         policy_context_fill(&facts, engine, exits[i], NULL);
         const struct policy_facts *reading = reading_facts(engine, &facts, &marks, author, grant);
         policy_decide(&verdict, &object, &reading->reader, &reading->context);

@@ -11,7 +11,7 @@ static const struct {
              {BY_SSO, "sso"},       {BY_FETCH, "fetch"},  {BY_API, "token"},     {BY_PORTAL, "portal"}};
 
 const char *principal_role_name(enum principal_role role) {
-    for (size_t i = 0; i < sizeof names / sizeof *names; i++)
+    for (size_t i = 0; i < countof(names); i++)
         if (names[i].role == role) return names[i].name;
     return "unknown";
 }

@@ -195,7 +195,7 @@ static struct quarantine_entry *doubted_find(struct quarantine_source *source, e
 static enum quarantine_reason doubt_of(struct engine *engine, const struct quarantine_object *object, struct observable value) {
     static const enum quarantine_reason reasons[] = {QUARANTINE_FLAGGED, QUARANTINE_PROFILE, QUARANTINE_WIDE};
     if (memcmp(object->author, engine->agency_id, AGENCY_ID_BYTES) == 0) return 0;
-    for (size_t i = 0; i < sizeof reasons / sizeof *reasons; i++) {
+    for (size_t i = 0; i < countof(reasons); i++) {
         if (!quarantine_doubts(engine, object, value, reasons[i])) continue;
         const struct quarantine_source *source = source_find(quarantine_of(engine), object->author);
         if (!source || !always(source, reasons[i])) return reasons[i];

@@ -30,7 +30,7 @@ void item_summary(struct buf *out, const struct item *item) {
     static const char *const members[] = {"name", "value", "pattern", "abstract", "description", "content", "relationship_type"};
     uint8_t room[2 * ITEM_VALUE_BYTES_MAX];
     struct bytes text = {0};
-    for (size_t i = 0; text.size == 0 && i < sizeof members / sizeof *members; i++)
+    for (size_t i = 0; text.size == 0 && i < countof(members); i++)
         text = jsonpick_string(item->text, members[i], room, sizeof room);
     const bool cut = text.size > SUMMARY_BYTES;
     if (cut) text.size = SUMMARY_BYTES;

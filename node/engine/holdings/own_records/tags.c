@@ -270,7 +270,7 @@ enum err tag_stands(struct engine *engine, const struct tag *tag, bool *stands) 
 static bool is_plain(struct bytes text) {
     static const char *const more[] = {"labels", "confidence", "extensions." MISP_EXTENSION ".attribute.comment",
                                        "extensions." MISP_EXTENSION ".event"};
-    for (size_t i = 0; i < sizeof more / sizeof *more; i++)
+    for (size_t i = 0; i < countof(more); i++)
         if (jsonpick_exists(text, more[i])) return false;
     return jsonpick_exists(text, "extensions." MISP_EXTENSION ".attribute.to_ids");
 }

@@ -140,7 +140,7 @@ static const char *const TEXTS[][2] = {
 };
 
 const char *letter_words(const char *id) {
-    for (size_t i = 0; i < sizeof TEXTS / sizeof *TEXTS; i++)
+    for (size_t i = 0; i < countof(TEXTS); i++)
         if (strcmp(id, TEXTS[i][0]) == 0) return TEXTS[i][1];
     return "";
 }

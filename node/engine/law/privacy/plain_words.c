@@ -49,7 +49,7 @@ static const char TECHNICAL[] =
     "MD5 SHA-1 SHA-256 SHA-512 payload_bin x_comity_parts x_comity_corrected x_comity_changed x_comity_changed_earlier";
 
 const char *plain_type(struct bytes type) {
-    for (size_t i = 0; i < sizeof TYPES / sizeof *TYPES; i++)
+    for (size_t i = 0; i < countof(TYPES); i++)
         if (bytes_equal_text(type, TYPES[i][0])) return TYPES[i][1];
     return "letter.type.unknown";
 }
@@ -61,7 +61,7 @@ bool plain_property(struct buf *out, struct bytes key) {
     const enum person_field field = person_field_of(key);
     (void)snprintf(name, sizeof name, "%.*s", (int)key.size, (const char *)key.data);
     if (name[0] && (fold_find(TECHNICAL, name) || text_ends(name, "_ref") || text_ends(name, "_refs"))) return false;
-    for (size_t i = 0; i < sizeof PROPERTIES / sizeof *PROPERTIES; i++) {
+    for (size_t i = 0; i < countof(PROPERTIES); i++) {
         if (strcmp(name, PROPERTIES[i][0]) != 0) continue;
         buf_put_format(out, "{%s}", PROPERTIES[i][1]);
         return true;
@@ -70,7 +70,7 @@ bool plain_property(struct buf *out, struct bytes key) {
         letter_code_put(out, "letter.field.", bytes_of_text(person_field_word(field)), bytes_of_text(person_fields[field].plain));
         return true;
     }
-    for (size_t i = 0; i < sizeof prefixes / sizeof *prefixes; i++)
+    for (size_t i = 0; i < countof(prefixes); i++)
         if (strncmp(at, prefixes[i], strlen(prefixes[i])) == 0) at += strlen(prefixes[i]);
     char words[sizeof name] = "";
     for (size_t i = 0; at[i]; i++) words[i] = (char)(at[i] == '_' ? ' ' : at[i]);

@@ -347,7 +347,7 @@ void privacy_left(struct engine *engine, struct client *client) {
     struct buf *const buffers[] = {&search->value,         &search->links,  &search->permissions,
                                    &search->silent.values, &search->frames, &search->frames_elsewhere,
                                    &search->unread};
-    for (size_t i = 0; i < sizeof buffers / sizeof *buffers; i++) buf_free(buffers[i]);
+    for (size_t i = 0; i < countof(buffers); i++) buf_free(buffers[i]);
     free(search);
     privacy_asked_of(client)->search = NULL;
 }

@@ -120,7 +120,7 @@ enum err privacy_tell(struct privacy_search *search) {
         more |= rows.values.size > LIST_BYTES_MAX;
         if (rows.values.size <= LIST_BYTES_MAX && letter_lists(&facts, held)) row_put(&rows, client, &facts, held);
     }
-    for (size_t i = 0; i < sizeof buffers / sizeof *buffers; i++) failed |= buffers[i]->failed;
+    for (size_t i = 0; i < countof(buffers); i++) failed |= buffers[i]->failed;
     ledger_access(engine, client, "subject ended");
     ledger_client_of(client)->look.shown += rows.count;
     const bool fits = letter.size <= LETTER_BYTES_MAX && pack_utf8_valid(bytes_of_buf(&letter));
@@ -130,6 +130,6 @@ enum err privacy_tell(struct privacy_search *search) {
               KEY("letter", fits ? bytes_of_buf(&letter) : bytes_of_text("")), KEY("missed", bytes_of_buf(&missed)),
               KEY("more", more), KEY("neutral", bytes_of_buf(&neutral)), KEY("police", limits.police),
               KEY("records", limits.records), KEY("siblings", search->siblings), KEY("silent", &search->silent));
-    for (size_t i = 0; i < sizeof buffers / sizeof *buffers; i++) buf_free(buffers[i]);
+    for (size_t i = 0; i < countof(buffers); i++) buf_free(buffers[i]);
     return failed ? ERR_MEMORY : OK;
 }

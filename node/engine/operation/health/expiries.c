@@ -32,7 +32,7 @@ static const struct {
     {"group-members", expiry_members, 0, 0},
     {"access", expiry_access, 0, 0},
 };
-#define KIND_COUNT (sizeof kinds / sizeof *kinds)
+#define KIND_COUNT countof(kinds)
 
 bool expiry_near(const struct expiry_look *look, uint64_t begins_ms, uint64_t ends_ms, struct matter *out) {
     const uint64_t life_ms = ends_ms > begins_ms ? ends_ms - begins_ms : 0;

@@ -111,7 +111,7 @@ void expiry_access(const struct expiry_look *look) {
                  {"user", users ? users->count : 0, USERS_MAX},
                  {"trust", gossip_agency_count(look->engine->gossip), LIMIT_AGENCIES}};
     struct matter matter;
-    for (size_t i = 0; i < sizeof lists / sizeof *lists; i++) {
+    for (size_t i = 0; i < countof(lists); i++) {
         if (!expiry_fills(lists[i].used, lists[i].max, &matter)) continue;
         matter_id(&matter, MATTER_PROBLEM, "%s-places", lists[i].command);
         matter_cause(&matter, "limit.access", "`comity %s list` has %zu of at most %zu entries: remove those that are not needed",

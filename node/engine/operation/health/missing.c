@@ -253,7 +253,7 @@ void missing_figures(const struct engine *engine, struct metrics *out) {
         {"comity_partner_not_direct", "1 for each partner with which no link is possible, because both sides only dial out."},
         {"comity_partner_silent_seconds", "For each partner that cannot be dialled and is not heard: the time since it was."},
     };
-    for (size_t family = 0; family < sizeof families / sizeof *families; family++) {
+    for (size_t family = 0; family < countof(families); family++) {
         metrics_family(out, METRIC_GAUGE, families[family].name, families[family].help);
         for (size_t i = 0, named = 0; i < engine->name_count && named < OWED_FIGURES_MAX; i++) {
             const struct health health = health_of(engine, engine->names[i].agency_id);

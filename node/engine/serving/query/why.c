@@ -309,7 +309,7 @@ static void egress_put(struct engine *engine, enum policy_exit exit, const struc
     verdict->allow = false;
     verdict->rule = rule;
     snprintf(verdict->reason, sizeof verdict->reason, "this exit keeps it back");
-    for (size_t i = 0; i < sizeof reasons / sizeof *reasons; i++)
+    for (size_t i = 0; i < countof(reasons); i++)
         if (strcmp(rule, reasons[i][0]) == 0) snprintf(verdict->reason, sizeof verdict->reason, "%s", reasons[i][1]);
 }
 

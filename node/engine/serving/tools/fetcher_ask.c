@@ -86,7 +86,7 @@ static void row_put(const struct engine *engine, struct document_rows *rows, boo
         KEY("refusals", &remarks[FETCHER_REFUSAL]), KEY("refused", list.refused), KEY("runs", list.runs),
         KEY("stale", (bool)(unchanged_s(engine) > STALE_S)), KEY("state", state), KEY("to", to),
         KEY("unchanged_s", unchanged_s(engine)), KEY("url", whole ? list.wish.url : origin.text), KEY_IF(cut, KEY("url_cut", cut)));
-    for (size_t i = 0; i < sizeof remarks / sizeof *remarks; i++) buf_free(&remarks[i].values);
+    for (size_t i = 0; i < countof(remarks); i++) buf_free(&remarks[i].values);
 }
 
 static enum err rows_reply(struct client *client, const struct frame *frame, struct document_rows *rows) {
@@ -147,7 +147,7 @@ void fetcher_metrics(struct engine *engine, struct metrics *out) {
         {"comity_fetch_failures", "Attempts to fetch the list that have failed in a row."},
         {"comity_fetch_objects", "Objects in the list's last edition."}};
     const size_t count = fetched_lists_of(engine)->rows.count;
-    for (size_t family = 0; family < sizeof families / sizeof *families; family++) {
+    for (size_t family = 0; family < countof(families); family++) {
         metrics_family(out, METRIC_GAUGE, families[family][0], families[family][1]);
         for (size_t i = 0; i < count; i++) {
             if (!fetched_list_at(engine, i, &list)) continue;

@@ -160,7 +160,7 @@ static enum err texts_judge(struct engine *engine, struct client *client, const 
                             const struct ask_group_profile *ask) {
     const struct bytes claims[] = {ask->email, ask->phone, ask->networks, ask->domains};
     enum err err = outgoing_to_group(engine, client, ask->name, known->id, ask->team, TLP_GREEN, ask->own_source);
-    for (size_t i = 0; err == OK && i < sizeof claims / sizeof *claims; i++)
+    for (size_t i = 0; err == OK && i < countof(claims); i++)
         err = outgoing_to_group(engine, client, ask->name, known->id, claims[i], TLP_AMBER, ask->own_source);
     return err;
 }

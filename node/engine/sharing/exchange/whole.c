@@ -313,7 +313,7 @@ const char *whole_act_name(const char *name, const struct frame *frame) {
                                            {"whole hold", "evidence hold"},
                                            {"whole release", "evidence release"},
                                            {"whole export", "evidence export"}};
-    for (size_t i = 0; i < sizeof alone / sizeof *alone; i++)
+    for (size_t i = 0; i < countof(alone); i++)
         if (strcmp(name, alone[i][0]) == 0 && !whole_lists(((const struct ask_whole *)frame->record)->id)) return alone[i][1];
     return name;
 }

@@ -319,7 +319,7 @@ static void words_find(struct engine *engine, const uint8_t *id) {
     uint64_t *cursors;
     size_t count;
     uuid_text(text, id);
-    for (size_t type = 0; type < sizeof types / sizeof *types; type++) {
+    for (size_t type = 0; type < countof(types); type++) {
         snprintf(name, sizeof name, "%s--%s", types[type], text);
         if (store_find_id_all(engine->store, bytes_of_text(name), &cursors, &count) != OK) count = 0;
         for (size_t i = 0; i < count; i++)

@@ -58,7 +58,7 @@ static bool value_take(struct buf *out, struct bytes pattern) {
     static const char *const paths[] = {"[ipv4-addr:value", "[ipv6-addr:value",  "[domain-name:value",
                                         "[url:value",       "[email-addr:value", "[file:hashes."};
     size_t at = 0;
-    for (size_t i = 0; i < sizeof paths / sizeof *paths; i++)
+    for (size_t i = 0; i < countof(paths); i++)
         if (pattern.size > strlen(paths[i]) && memcmp(pattern.data, paths[i], strlen(paths[i])) == 0) at = strlen(paths[i]);
     if (at == 0) return false;
     while (at < pattern.size && !strchr(" =!<>", pattern.data[at])) at++;

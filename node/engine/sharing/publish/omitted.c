@@ -66,7 +66,7 @@ bool omitted_all_may(const struct engine *engine, const struct publication *publ
     static const char *const rules[] = {"recipients.none",     "reader.label",    "agreement.missing", "agreement.over",
                                         "agreement.direction", "agreement.label", "agreement.purpose", "agreement.retention"};
     const struct list_row *row = fetched_row(engine, publication);
-    for (size_t i = 0; row && row->count > 0 && tlp == publication->tlp && i < sizeof rules / sizeof *rules; i++)
+    for (size_t i = 0; row && row->count > 0 && tlp == publication->tlp && i < countof(rules); i++)
         if (strcmp(refusal->rule, rules[i]) == 0) return true;
     return false;
 }

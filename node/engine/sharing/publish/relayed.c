@@ -36,7 +36,7 @@ static bool gives_context(struct bytes type) {
                                         "language-content",
                                         "marking-definition",
                                         "extension-definition"};
-    return among(type, types, sizeof types / sizeof *types) || stixid_observable(type) ||
+    return among(type, types, countof(types)) || stixid_observable(type) ||
            (bytes_begins(type, "x-") && !bytes_begins(type, "x-comity"));
 }
 
@@ -45,7 +45,7 @@ static void property_note(void *context, struct bytes name, struct bytes before,
     static const char *const harmless[] = {"x_comity_correction", "x_comity_corrected", "x_comity_changed", "x_comity_roles"};
     (void)before;
     (void)after;
-    *(bool *)context |= bytes_begins(name, "x_comity_") && !among(name, harmless, sizeof harmless / sizeof *harmless);
+    *(bool *)context |= bytes_begins(name, "x_comity_") && !among(name, harmless, countof(harmless));
 }
 
 const char *relayed_left_out(const struct item *item, bool own_author, bool made_here) {

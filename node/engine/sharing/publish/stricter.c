@@ -259,7 +259,7 @@ static void schemes_judge(const struct look *look, struct observable url, const 
     const struct bytes scheme = bytes_of(url.value.data, colon ? (size_t)(colon - url.value.data) : 0);
     const size_t rest = url.value.size - scheme.size;
     value_judge(look, url, whole);
-    for (size_t i = 0; colon && !decided(look) && i < sizeof schemes / sizeof *schemes; i++) {
+    for (size_t i = 0; colon && !decided(look) && i < countof(schemes); i++) {
         const size_t size = strlen(schemes[i]);
         if (bytes_equal_text(scheme, schemes[i]) || size + rest > sizeof room) continue;
         memcpy(room, schemes[i], size);

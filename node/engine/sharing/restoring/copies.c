@@ -40,7 +40,7 @@ enum err copy_jobs_drop(struct engine *engine) {
     enum err err = OK;
     if (!restored_beside(engine)) return OK;
     struct dropping dropping = {.batch = store_batch_new(engine->store)};
-    for (size_t i = 0; err == OK && i < sizeof JOBS / sizeof *JOBS; i++) {
+    for (size_t i = 0; err == OK && i < countof(JOBS); i++) {
         dropping.kind = JOBS[i];
         err = rows_each(engine->store, ROW_RANGE_AS(JOBS[i]), job_drop, &dropping);
     }

@@ -136,7 +136,7 @@ static const struct grant_kind KINDS[] = {
 static const struct grant_kind UNKNOWN = {.name = "", .name_of = line_name, .take_back = grant_whole_back};
 
 const struct grant_kind *grant_kind_of(uint64_t kind) {
-    for (size_t i = 0; i < sizeof KINDS / sizeof *KINDS; i++)
+    for (size_t i = 0; i < countof(KINDS); i++)
         if (KINDS[i].kind == kind) return &KINDS[i];
     EACH_APP_ROW (row, grants, name)
         if (row->kind == kind) return row;

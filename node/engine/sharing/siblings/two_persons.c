@@ -12,7 +12,7 @@
 /* The acts for which the policy can require a second person's approval. The order is fixed: an act's index is its bit in the stored
    set of such acts. */
 static const char *const acts[] = {"sign", "close", "erase"};
-#define ACT_COUNT (sizeof acts / sizeof *acts)
+#define ACT_COUNT countof(acts)
 
 static uint64_t bits_of(const struct policy_names *names) {
     uint64_t bits = 0;

@@ -110,7 +110,7 @@ const char *misreports_popular(const struct engine *engine, const struct item *i
     for (size_t i = 0; i < item->observable_count; i++) {
         struct lists_verdict verdict = neverblock_judge(engine, item->observables[i]);
         found = NULL;
-        for (size_t k = 0; k < sizeof lists / sizeof *lists && verdict.word == LISTS_STOPPED; k++)
+        for (size_t k = 0; k < countof(lists) && verdict.word == LISTS_STOPPED; k++)
             if (strcmp(verdict.list, lists[k]) == 0) found = lists[k];
         if (!found) return NULL;
     }

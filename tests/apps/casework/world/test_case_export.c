@@ -24,18 +24,18 @@ static void victim_stays_out_with_all_hers(void **state) {
     world_run(world, SETTLE);
 
     const char *text = archive(world, "");
-    for (size_t i = 0; i < sizeof hers / sizeof *hers; i++) lacks(text, hers[i]);
+    for (size_t i = 0; i < countof(hers); i++) lacks(text, hers[i]);
     static const char *const rest[] = {"Otto Brandner",   "drove off",    "+436645550199",
                                        "orders a search", "a rented one", "SHA256SUMS.sig"};
-    for (size_t i = 0; i < sizeof rest / sizeof *rest; i++) has(text, rest[i]);
+    for (size_t i = 0; i < countof(rest); i++) has(text, rest[i]);
     has(world_blamed(world), her.text);
     text = world_must(world, A, "case export K-1");
-    for (size_t i = 0; i < sizeof hers / sizeof *hers; i++) lacks(text, hers[i]);
+    for (size_t i = 0; i < countof(hers); i++) lacks(text, hers[i]);
     has(text, "drove off");
 
     snprintf(option, sizeof option, "--record %s", her.text);
     text = archive(world, option);
-    for (size_t i = 0; i < sizeof hers / sizeof *hers; i++) has(text, hers[i]);
+    for (size_t i = 0; i < countof(hers); i++) has(text, hers[i]);
     says(text, "iban:" IBAN "</h3>", 0);
 
     world_must(world, A, "case find twice --json");
@@ -75,7 +75,7 @@ static void unsearched_file_needs_its_tick(void **state) {
     world_must(world, A, "case add K-1 --text 'Von wegen: Brandners van is red.'");
     const char *text = archive(world, "");
     static const char *const hers[] = {"the shame", "scanned page", "Tochter", "at school"};
-    for (size_t i = 0; i < sizeof hers / sizeof *hers; i++) lacks(text, hers[i]);
+    for (size_t i = 0; i < countof(hers); i++) lacks(text, hers[i]);
     has(text, "van is red");
     has(text, "could not be searched for protected persons, and were not chosen: 1");
     world_must(world, A, "case find scan.pdf --json");
@@ -94,8 +94,8 @@ static void stray_number_needs_its_tick(void **state) {
     (void)state;
     struct world *world = world_of_case(2, 32);
     char option[400];
-    for (size_t i = 0; i < sizeof stray / sizeof *stray; i++) world_must(world, A, "case add K-1 --text '%s'", stray[i]);
-    for (size_t i = 0; i < sizeof harmless / sizeof *harmless; i++) world_must(world, A, "case add K-1 --text '%s'", harmless[i]);
+    for (size_t i = 0; i < countof(stray); i++) world_must(world, A, "case add K-1 --text '%s'", stray[i]);
+    for (size_t i = 0; i < countof(harmless); i++) world_must(world, A, "case add K-1 --text '%s'", harmless[i]);
     world_must(world, A, "case add K-1 --value GB82WEST12345698765432 --value boss@fraud.example");
     world_must(world, A, "case add K-1 %s --file", world_file(world, "calls.txt", "Second line: 0664 555 0177"));
     const struct word request = asked(world, A, "--text 'Whose is it?' --about +436645550188");
@@ -106,10 +106,10 @@ static void stray_number_needs_its_tick(void **state) {
 
     const struct word her = victim_add(world);
     const char *text = archive(world, "");
-    for (size_t i = 0; i < sizeof stray / sizeof *stray; i++) lacks(text, stray[i]);
-    for (size_t i = 0; i < sizeof harmless / sizeof *harmless; i++) has(text, harmless[i]);
+    for (size_t i = 0; i < countof(stray); i++) lacks(text, stray[i]);
+    for (size_t i = 0; i < countof(harmless); i++) has(text, harmless[i]);
     static const char *const more[] = {"5550188", "555 0177", "widow"};
-    for (size_t i = 0; i < sizeof more / sizeof *more; i++) lacks(text, more[i]);
+    for (size_t i = 0; i < countof(more); i++) lacks(text, more[i]);
     has(told(world, "case export", K1), "number=0664 555 0188");
 
     world_must(world, A, "case find 'Call back' --json");
@@ -133,7 +133,7 @@ static void record_that_stays_out_explains_nothing(void **state) {
                              ",\"description\":\"A driver\",\"abstract\":\"Calls 0664 555 0155\""));
     const char *text = archive(world, "");
     static const char *const numbers[] = {"555 0166", "555 0188", "555 0155"};
-    for (size_t i = 0; i < sizeof numbers / sizeof *numbers; i++) lacks(text, numbers[i]);
+    for (size_t i = 0; i < countof(numbers); i++) lacks(text, numbers[i]);
     has(archive(world, "--record " PERSON_ID(1)), "He rang from");
     world_close(world);
 }
@@ -186,7 +186,7 @@ static void group_leaves_a_line(void **state) {
     const char *text = strstr(archive(world, ""), "<!DOCTYPE");
     static const char *const parts[] = {"<dt>For</dt><dd>b<", "<dt>Deadline", "<dt>Time of action", "<dd>done<",
                                         "Result</h3>\n<pre>Two laptops"};
-    for (size_t i = 0; i < sizeof parts / sizeof *parts; i++) has(text, parts[i]);
+    for (size_t i = 0; i < countof(parts); i++) has(text, parts[i]);
     says(text, "<h3>Task", 2);
 
     world_must(world, A, "group close kestrel --dry-run");

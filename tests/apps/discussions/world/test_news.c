@@ -310,7 +310,7 @@ static void constituency_is_reported(void **state) {
     values_send(world, "45.11.0.1\nsteward.example\nhttps://other.example/ward.example\n", "green");
     indicator_send(world, "2020-01-01", "a.ward.example", "benign");
     says(news_at(world, B), "\"kind\"", 0);
-    for (size_t i = 0; i < sizeof ours / sizeof *ours; i++) {
+    for (size_t i = 0; i < countof(ours); i++) {
         values_send(world, ours[i], "green");
         says(news_at(world, B), "\"kind\":\"reported\"", 1);
         assert_string_equal(word_after(world_said(world), "\"value\":\"").text, ours[i]);

@@ -22,7 +22,7 @@ static void each_kind_joins_the_report(void **state) {
     (void)state;
     struct world *world = world_open(3, 1);
     const struct talk_id report = talk_report(world, "--tlp amber --to b,c " PERSONAL);
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+    for (size_t i = 0; i < countof(rows); i++) {
         snprintf(text, sizeof text, "--value '%s' --text Theirs", rows[i][0]);
         const struct talk_id proposal = talk_say(world, B, "propose", report, text);
         world_must(world, A, "comment accept %s", proposal.text);

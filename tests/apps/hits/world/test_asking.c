@@ -195,7 +195,7 @@ static void test_twenty(void **state) {
     assert_true(key_of(world, C) == keys[0] && key_of(world, D) == keys[1]);
 
     world_start(world, OFF);
-    for (size_t i = 0; i < sizeof asked / sizeof *asked; i++) {
+    for (size_t i = 0; i < countof(asked); i++) {
         const unsigned holders[] = {0, 1u << C | 1u << DIALLER, 1u << D, 1u << D, 1u << E | 1u << EXPELLED};
         assert_true(stores(world, ASKER, asked[i]));
         assert_false(within(&tap.wire, asked[i]) || within(&tap.heard, asked[i]));
@@ -230,7 +230,7 @@ static void test_what_is_offered(void **state) {
     world_publish(world, C, "told-in-confidence.example", "amber", "b");
     world_publish(world, C, "from-a-partner.example", "green", "b");
     world_publish(world, B, "in-another-list.example", "green", "self");
-    for (size_t i = 0; i < sizeof events / sizeof *events; i++) keep(world, B, events[i]);
+    for (size_t i = 0; i < countof(events); i++) keep(world, B, events[i]);
     keep(world, B, (struct kept){12, "email-src", "sender@mail.example", NULL, NULL, NULL});
     world_must(world, B, "case open lark");
     world_must(world, B, "case add lark --value in-a-case.example");
@@ -240,7 +240,7 @@ static void test_what_is_offered(void **state) {
     assert_int_equal(ask(world, A, "amber.example"), UNANSWERED);
     for (size_t wide = 0; wide < 2; wide++) {
         world_must(world, B, "hit offer --to group:net %s", wide ? "--internal --cases lark" : "");
-        for (size_t i = 0; i < sizeof events / sizeof *events; i++)
+        for (size_t i = 0; i < countof(events); i++)
             if (ask(world, A, events[i].value) != (i < 2 + wide ? YES : NO)) fail_msg("%s: %s", events[i].value, world_said(world));
         assert_int_equal(ask(world, A, "in-a-case.example"), wide ? YES : NO);
     }

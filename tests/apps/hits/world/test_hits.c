@@ -186,14 +186,14 @@ static void test_nothing_is_disclosed(void **state) {
     assert_true(taps[A].parts == 4 && taps[B].heard.size > 4 * HIT_POINTS_STEP * VOPRF_POINT_BYTES);
     static const char *const asked[] = {"Zwetschke", "19710709", "6605550999", OTHER_IBAN, "asked.example"};
     static const char *const listed[] = {"Образцов", "1980-03-04", "555 0123", IBAN, "listed.example", "heron"};
-    for (size_t i = 0; i < sizeof asked / sizeof *asked; i++) assert_true(knows(world, A, asked[i]) && !knows(world, B, asked[i]));
-    for (size_t i = 0; i < sizeof listed / sizeof *listed; i++) assert_false(knows(world, A, listed[i]));
+    for (size_t i = 0; i < countof(asked); i++) assert_true(knows(world, A, asked[i]) && !knows(world, B, asked[i]));
+    for (size_t i = 0; i < countof(listed); i++) assert_false(knows(world, A, listed[i]));
     assert_true(knows(world, B, IBAN) && !knows(world, B, "lark"));
     assert_true(log_head(world, A) == heads[A] && log_head(world, B) == heads[B]);
     assert_int_equal(count_of(world_must(world, B, "ledger show --json"), "hit answered"), 4);
     world_must(world, A, "ledger show --json");
     assert_true(count_of(world_said(world), "hit asked") == 4 && count_of(world_said(world), "hit result") == 4);
-    for (size_t i = 0; i < sizeof asked / sizeof *asked; i++) assert_false(said(world, asked[i]));
+    for (size_t i = 0; i < countof(asked); i++) assert_false(said(world, asked[i]));
     world_close(world);
 }
 
@@ -281,7 +281,7 @@ static void test_dishonest_holder(void **state) {
     tap(world, A);
     tap(world, B);
     taps[A].twice = taps[B].twice = true;
-    for (size_t i = 0; i < sizeof damages / sizeof *damages; i++) {
+    for (size_t i = 0; i < countof(damages); i++) {
         taps[A].damaged = damages[i].damaged;
         taps[A].damaged_at = damages[i].damaged_at;
         assert_int_equal(ask(world, A, IBAN), UNANSWERED);
@@ -571,6 +571,6 @@ int main(void) {
         world_test(test_console_user),
     };
     const int failed = cmocka_run_group_tests(tests, NULL, NULL);
-    for (size_t i = 0; i < sizeof taps / sizeof *taps; i++) buf_free(&taps[i].heard);
+    for (size_t i = 0; i < countof(taps); i++) buf_free(&taps[i].heard);
     return failed;
 }

@@ -26,7 +26,7 @@ static void a_text_is_found_in_every_column(void **state) {
     uint8_t room[ADDRESS_IPV6_BYTES];
     (void)state;
     finding_place(&row, room, bytes_of_text("192.0.2.7"), bytes_of_text("PT"));
-    for (size_t i = 0; i < sizeof tried / sizeof *tried; i++) {
+    for (size_t i = 0; i < countof(tried); i++) {
         const struct finding_choice choice = {.words = bytes_of_text(tried[i].words)};
         struct finding_filter filter;
         assert_int_equal(finding_filter_open(&filter, NULL, &choice), OK);

@@ -69,7 +69,7 @@ static void test_a_load_applies_whole_or_not_at_all(void **state) {
     struct world *world = world_open(1, 2);
     char text[300];
     assert_int_equal(load(world, HEADER LAB, ""), 0);
-    for (size_t i = 0; i < sizeof faults / sizeof *faults; i++) {
+    for (size_t i = 0; i < countof(faults); i++) {
         snprintf(text, sizeof text, HEADER WATER "%s\n", faults[i].row);
         assert_int_equal(load(world, text, "--yes"), 3);
         if (!strstr(world_blamed(world), faults[i].why)) fail_msg("%s: %s", faults[i].row, world_blamed(world));
@@ -147,7 +147,7 @@ static void test_the_table_needs_the_right_and_the_sight_of_all_findings(void **
                  {"--max-label amber --may constituents", OK}};
     (void)state;
     struct world *world = world_open(1, 5);
-    for (size_t i = 0; i < sizeof users / sizeof *users; i++) {
+    for (size_t i = 0; i < countof(users); i++) {
         struct asker asker;
         char name[] = {'u', (char)('0' + i), 0};
         world_must(world, A, "user add %s --role analyst %s", name, users[i].how);

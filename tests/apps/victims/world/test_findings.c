@@ -401,7 +401,7 @@ static void test_a_constituent_gets_its_rows_and_nothing_else(void **state) {
     assert_int_equal(occurrences(constituent_rows(world, B), "inside"), 2);
     assert_null(strstr(asker_said(), "outside"));
     asker_of_api(&school, world, B, "school");
-    for (size_t i = 0; i < sizeof others / sizeof *others; i++) assert_int_equal(asker_do(&school, others[i], "{}"), ERR_DENIED);
+    for (size_t i = 0; i < countof(others); i++) assert_int_equal(asker_do(&school, others[i], "{}"), ERR_DENIED);
     assert_int_equal(asker_do(&school, "notify rows", "{\"id\":\"%s\"}", id), ERR_DENIED);
     assert_int_equal(asker_do(&school, "notify mark", "{\"id\":\"%s\",\"state\":2}", id), ERR_DENIED);
     asker_close(&school);

@@ -250,8 +250,7 @@ static const struct row_kind *const INDEX[] = {ROW_INDEXED, ROW_INDEXED_TERMS, R
 static void index_take_away(struct world *world) {
     struct store *store = world->nodes[B].engine->store;
     struct store_batch *batch = store_batch_new(store);
-    for (size_t i = 0; i < sizeof INDEX / sizeof *INDEX; i++)
-        assert_int_equal(rows_each(store, ROW_RANGE_AS(INDEX[i]), row_drop, batch), OK);
+    for (size_t i = 0; i < countof(INDEX); i++) assert_int_equal(rows_each(store, ROW_RANGE_AS(INDEX[i]), row_drop, batch), OK);
     rows_drop(batch, ROW_KEY(ROW_FINDINGS_UNNAMED));
     store_commit(store, batch, 0);
     store_wait(store);
@@ -283,7 +282,7 @@ static void test_the_index_answers_and_is_made_for_an_old_store(void **state) {
     assert_says(world, B, "notify wave --per sector --csv", "orks,16,16,0,0,0,0\r\n(no constituent),152,");
     days_pass(world, 31);
     world_run(world, 5 * MINUTE);
-    for (size_t i = 0; i < sizeof INDEX / sizeof *INDEX; i++) assert_false(has_rows(world, ROW_RANGE_AS(INDEX[i])));
+    for (size_t i = 0; i < countof(INDEX); i++) assert_false(has_rows(world, ROW_RANGE_AS(INDEX[i])));
     world_close(world);
 }
 

@@ -57,7 +57,7 @@ static void test_a_mail_comes_when_there_is_news_and_weekly(void **state) {
     assert_has(mails, "To: it@docks.example\r\n");
     assert_has(mails, "To: desk@docks.example\r\n");
     static const char *const secrets[] = {"10.1.0.5", "oader", "infected", "school"};
-    for (size_t i = 0; i < sizeof secrets / sizeof *secrets; i++) assert_lacks(mails, secrets[i]);
+    for (size_t i = 0; i < countof(secrets); i++) assert_lacks(mails, secrets[i]);
     const struct portal_link first = portal_link_in(mails);
     assert_false(world_holds(world, B, first.text));
 
@@ -111,7 +111,7 @@ static void test_the_page_shows_only_what_is_the_constituents(void **state) {
     assert_has(page, "Docks &#60;&#38;&#62; Co");
     assert_has(page, ",10.1.0.5,50123,malicious-code,infected-system,");
     static const char *const hidden[] = {"10.2.0.5", "10.1.0.7", "10.1.0.8", "sinkhole", "sinkproto", "<b>", "<script"};
-    for (size_t i = 0; i < sizeof hidden / sizeof *hidden; i++) assert_lacks(page, hidden[i]);
+    for (size_t i = 0; i < countof(hidden); i++) assert_lacks(page, hidden[i]);
 
     /* One constituent's link answers nothing for another. */
     const struct portal_key key = portal_key_of(page, "10.1.0.5");
@@ -172,7 +172,7 @@ static void test_a_link_ends_for_good(void **state) {
         {"constituent remove school", "constituent add school --networks 10.2.0.0/24 --contact head@school.example"}};
     (void)state;
     struct world *world = served(5);
-    for (size_t i = 0; i < sizeof endings / sizeof *endings; i++) {
+    for (size_t i = 0; i < countof(endings); i++) {
         const struct portal_link link = link_of(world, B, "school");
         world_must(world, B, "constituent edit school --domains school.example");
         assert_non_null(portal_shown(world, B, link));

@@ -118,7 +118,7 @@ static void test_files(void **state) {
         {"# Entries: 3\nAT,c\nDE,c\n", "announces 3 entries"},
         {"Network,Member\n192.0.2.0/24,\n", "give an entry and a member"},
         {"Network,ASN,Team\n192.0.2.0/24,64500,b\n", "several columns"}};
-    for (size_t i = 0; i < sizeof bad / sizeof *bad; i++) {
+    for (size_t i = 0; i < countof(bad); i++) {
         assert_int_equal(load(world, A, bad[i][0], ""), 3);
         if (!strstr(world_blamed(world), bad[i][1])) fail_msg("%s", world_blamed(world));
     }
@@ -133,7 +133,7 @@ static void test_files(void **state) {
         {"Kunde;Netz;Zust\nFirma A;192.0.2.0/25;b\nFirma B;AS64499;b\n", ""},
         {"Network,ASN,Team\n192.0.2.0/25,64499,b\n", "--column network=entry --column asn=entry"},
         {"{\"routes\":[{\"member\":\"b\",\"networks\":[\"192.0.2.0/25\",\"AS64499\"]}]}", ""}};
-    for (size_t i = 0; i < sizeof forms / sizeof *forms; i++) {
+    for (size_t i = 0; i < countof(forms); i++) {
         if (load(world, A, forms[i][0], forms[i][1]) != 0) fail_msg("%zu: %s", i, world_blamed(world));
         assert_says(world, A, "notify routes net b", "192.0.2.0/25");
         assert_says(world, A, "notify routes net b", "AS64499");

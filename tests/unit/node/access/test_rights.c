@@ -46,7 +46,7 @@ static const struct {
 
 static void test_take_back(void **state) {
     (void)state;
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         struct buf left = {0};
         rights_take_back(&left, cases[i].file, bytes_of_text(cases[i].now ? cases[i].now : cases[i].after),
                          bytes_of_text(cases[i].before), bytes_of_text(cases[i].after));

@@ -23,7 +23,7 @@ static void vectors(void **state) {
     } rows[] = {{59, 94287082},         {1111111109, 7081804},  {1111111111, 14050471},
                 {1234567890, 89005924}, {2000000000, 69279037}, {20000000000, 65353130}};
     (void)state;
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+    for (size_t i = 0; i < countof(rows); i++) {
         assert_int_equal(totp_code(secret, rows[i].seconds / 30, 8), rows[i].code);
         assert_int_equal(totp_code(secret, rows[i].seconds / 30, 6), rows[i].code % 1000000);
     }
@@ -54,7 +54,7 @@ static void each_code_counts_once(void **state) {
 static void spelling(void **state) {
     static const char *const wrong[] = {"", "81804", "0081804", "08180x", "+81804", "081804\n"};
     (void)state;
-    for (size_t i = 0; i < sizeof wrong / sizeof *wrong; i++)
+    for (size_t i = 0; i < countof(wrong); i++)
         assert_int_equal(totp_check(&(struct totp_guard){0}, secret, bytes_of_text(wrong[i]), 1111111109000), ERR_SIGNATURE);
     assert_int_equal(totp_check(&(struct totp_guard){0}, secret, bytes_of_text(" 081 804"), 1111111109000), OK);
 }

@@ -44,7 +44,7 @@ static unsigned judged_false(const struct community_parameters *parameters, uint
 static void test_framed(void **state) {
     static const uint32_t colluders[] = {3, 5, 10};
     (void)state;
-    for (size_t i = 0; i < sizeof colluders / sizeof *colluders; i++)
+    for (size_t i = 0; i < countof(colluders); i++)
         for (unsigned variant = 0; variant < 8; variant++) {
             struct community_parameters parameters = *community_family("voting");
             parameters.seed = 100 * i + variant;

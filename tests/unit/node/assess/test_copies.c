@@ -51,7 +51,7 @@ static void test_lists(void **state) {
     struct random random;
     (void)state;
     random_init_seed(&random, seed);
-    for (size_t row = 0; row < sizeof rows / sizeof *rows; row++) {
+    for (size_t row = 0; row < countof(rows); row++) {
         struct copies copies;
         size_t count = 0, passed_on = 0;
         /* The last source publishes last, but its reports arrive first. */
@@ -77,7 +77,7 @@ static void test_one_value(void **state) {
     struct copies copies;
     (void)state;
     for (uint32_t i = 0; i < 2 * EACH; i++) list[i] = (struct copies_report){0, i / EACH, 1000 + i, 1 + i, false};
-    assert_int_equal(copies_find(&copies, list, sizeof list / sizeof *list, 2), OK);
+    assert_int_equal(copies_find(&copies, list, countof(list), 2), OK);
     assert_int_equal(copies.count, 1);
     assert_true(!copies_have(&copies, 0, EACH) && copies_have(&copies, 1, EACH + 1) && copies_have(&copies, 1, 2ull * EACH));
     copies_free(&copies);

@@ -30,7 +30,7 @@ static void test_unseen(void **state) {
     static const uint32_t seen[] = {0xa0,   0xe9,   0x416,  0x5d0,  0x627,  0x2010, 0x2014,
                                     0x20ac, 0x4e2d, 0xac00, 0xfe0f, 0xfffd, 0x1f600};
     char text[16], safe[64], shown[32];
-    for (size_t i = 0; i < sizeof unseen / sizeof *unseen; i++) {
+    for (size_t i = 0; i < countof(unseen); i++) {
         struct buf out = {0};
         size_t size = 1 + utf8(text + 1, unseen[i]);
         text[0] = 'a';
@@ -47,7 +47,7 @@ static void test_unseen(void **state) {
         assert_true(bytes_equal_text(bytes_of_buf(&out), shown));
         buf_free(&out);
     }
-    for (size_t i = 0; i < sizeof seen / sizeof *seen; i++) {
+    for (size_t i = 0; i < countof(seen); i++) {
         struct buf out = {0};
         utf8(text, seen[i]);
         log_escape(safe, sizeof safe, bytes_of_text(text));

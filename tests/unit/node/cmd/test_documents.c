@@ -131,7 +131,7 @@ static void test_workbook_labels(void **state) {
         {TABS("name='B'"), FIRST, SHEET(SECOND, ""), "xl/drawings/drawing1.xml",
          "<d><a:p><a:r><a:t>TLP:</a:t></a:r><a:r><a:t>RED</a:t></a:r></a:p></d>"},
     };
-    for (size_t i = 0; i < sizeof books / sizeof *books; i++) {
+    for (size_t i = 0; i < countof(books); i++) {
         if (!strstr(published(books[i]), "first.example TLP:RED") || strstr(string_of(&values), "GREEN"))
             fail_msg("%zu: %s", i, string_of(&text));
         assert_int_equal(book_read(books[i], CONVERSION_REPORT), OK);
@@ -189,7 +189,7 @@ static void test_numbers(void **state) {
                  {"0.85", "0%", false, "85%"},
                  {"26062", "0 \"days\"", false, "26062"},
                  {"26062", "[Red]0", false, "26062"}};
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         buf_clear(&text);
         cell_number_put(&text, bytes_of_text(cases[i].stored), cell_format_of(cases[i].code), cases[i].from_1904);
         assert_string_equal(string_of(&text), cases[i].shown);
@@ -244,7 +244,7 @@ static void test_refusals(void **state) {
     buf_free(&endless);
     static const char *const sheets[] = {SHEET(ROW("<c t='s'><v>7</v></c>"), ""), "<worksheet>",
                                          SHEET(ROW("<c r='ZZZZ1'><v>1</v></c>"), "")};
-    for (size_t i = 0; i < sizeof sheets / sizeof *sheets; i++) {
+    for (size_t i = 0; i < countof(sheets); i++) {
         assert_int_equal(book_read((struct book){TABS("name='B'"), FIRST, sheets[i], NULL, NULL}, CONVERSION_TABLES), ERR_FORMAT);
         assert_non_null(strstr(reason, "damaged"));
     }
@@ -300,7 +300,7 @@ static void test_wrapped_links(void **state) {
          "http://a.example/ "},
         {"https://turn.example/?url=http%3A%2F%2Fa.example", "https://turn.example/?url=http%3A%2F%2Fa.example "},
         {"From: pay@lure.example\n> To: desk@office.example\n", "pay@lure.example "}};
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         assert_int_equal(file_read(bytes_of_text(cases[i][0]), CONVERSION_REPORT), OK);
         assert_string_equal(extracted(), cases[i][1]);
     }
@@ -319,7 +319,7 @@ static void test_forwarded_mail(void **state) {
         "Bank &lt;help@bank-check.example&gt;<br><b>An:</b> ulla@inbox.example</div>"
         "<p>Dear Ulla Probe, <a href='https://bank-check.example/in'>log in</a>"};
     (void)state;
-    for (size_t i = 0; i < sizeof mails / sizeof *mails; i++) {
+    for (size_t i = 0; i < countof(mails); i++) {
         assert_int_equal(file_read(bytes_of_text(mails[i]), CONVERSION_REPORT), OK);
         struct report report = {.all = true};
         assert_int_equal(report_read(&report, bytes_of_buf(&text)), OK);

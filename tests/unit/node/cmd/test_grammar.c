@@ -37,7 +37,7 @@ static void arguments(void **state) {
         {"add", 9, true, "VALUE..."}, {"status", 1, false, ""},  {"find", 3, true, ""},  {"find", 4, false, ""},
     };
     char usage[GRAMMAR_TEXT_BYTES];
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+    for (size_t i = 0; i < countof(rows); i++) {
         const struct command_form *form = grammar_form(&noun, rows[i].verb);
         assert_int_equal(grammar_fits(form, rows[i].count), rows[i].fits);
         assert_true(bytes_equal_text(grammar_argument(form, rows[i].count - 1), rows[i].last));
@@ -57,7 +57,7 @@ static void verbs(void **state) {
         {"edit", "", "open"},       {"fnid", "", "find"},
         {"sing", "", ""},           {"", "", ""},
     };
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+    for (size_t i = 0; i < countof(rows); i++) {
         const char *understood = grammar_verb(&noun, rows[i][0]), *suggested = grammar_verb_near(&noun, rows[i][0]);
         assert_string_equal(understood ? understood : "", rows[i][1]);
         assert_string_equal(suggested ? suggested : "", rows[i][2]);

@@ -27,7 +27,7 @@ static void test_each_fault_costs_one_entry(void **state) {
     struct ruleset set = {.language = RULE_YARA};
     char why[RULE_WHY_BYTES];
     (void)state;
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+    for (size_t i = 0; i < countof(rows); i++) {
         assert_int_equal(ruleset_add(&set, &(struct ruleset_entry){.label.tlp = TLP_GREEN}), OK);
         buf_put_text(&set.entries[i].text, rows[i].text);
         buf_put_text(&set.entries[i].names, rows[i].names);

@@ -55,7 +55,7 @@ static const struct {
 
 static void test_the_rules(void **state) {
     (void)state;
-    for (size_t i = 0; i < sizeof RULES / sizeof *RULES; i++) {
+    for (size_t i = 0; i < countof(RULES); i++) {
         const struct delivery_decision decision = delivery_decide(&RULES[i].facts);
         if (decision.owed != RULES[i].decision.owed || decision.later != RULES[i].decision.later) fail_msg("%s", RULES[i].rule);
     }

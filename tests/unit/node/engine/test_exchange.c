@@ -519,7 +519,7 @@ static void bytes_of_the_release(void **state) {
         statements_of(fixture_agencies[i].engine)->first = statements_of(fixture_agencies[i].engine)->next;
         assert_int_equal(agreement_does(i, "list", bytes_of(NULL, 0), &answer), OK);
         buf_put(&all, answer);
-        for (size_t k = 0; k < sizeof kept / sizeof *kept; k++) fixture_rows(&all, i, kept[k]);
+        for (size_t k = 0; k < countof(kept); k++) fixture_rows(&all, i, kept[k]);
         buf_put(&all, listed(i, FRAME_ASK_REQUEST));
         buf_put(&all, listed(i, FRAME_ASK_PERMISSION));
     }

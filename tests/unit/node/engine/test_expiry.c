@@ -139,8 +139,8 @@ static void sweep(void) {
 static bool leaves_all(uint64_t cursor) {
     static const enum policy_exit exits[] = {POLICY_TAXII, POLICY_LIVE, POLICY_HOOK, POLICY_STIX, POLICY_LIST};
     size_t count = 0;
-    for (size_t i = 0; i < sizeof exits / sizeof *exits; i++) count += leaves(cursor, exits[i]);
-    assert_true(count == 0 || count == sizeof exits / sizeof *exits);
+    for (size_t i = 0; i < countof(exits); i++) count += leaves(cursor, exits[i]);
+    assert_true(count == 0 || count == countof(exits));
     return count > 0;
 }
 

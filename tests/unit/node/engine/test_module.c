@@ -106,7 +106,7 @@ static void a_request_to_wake_lasts_one_round_whichever_module_makes_it(void **s
     struct engine *engine = engine_make();
     timer_of(engine)->due_ms = other_timer_of(engine)->due_ms = UINT64_MAX;
     const uint64_t rounds[][3] = {{300, 700, 300}, {700, 400, 400}, {0, 900, 900}, {0, 0, UINT64_MAX}};
-    for (size_t i = 0; i < sizeof rounds / sizeof *rounds; i++) {
+    for (size_t i = 0; i < countof(rounds); i++) {
         timer_of(engine)->wake_ms = rounds[i][0];
         other_timer_of(engine)->wake_ms = rounds[i][1];
         modules_round_begin(engine);

@@ -62,7 +62,7 @@ static void rows_of_every_release(void **state) {
     fixture_setup(&fixture, 0);
     fixture_engine(&engine);
     engine.store = fixture.store;
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+    for (size_t i = 0; i < countof(rows); i++) {
         const uint8_t node_id[NODE_ID_BYTES] = {7, (uint8_t)i};
         struct store_batch *batch = store_batch_new(engine.store);
         rows_put(batch, ROW_KEY(ROW_FEATURES, node_id), rows[i].value);

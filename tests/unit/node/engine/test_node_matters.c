@@ -59,7 +59,7 @@ static void certificates(void **state) {
     engine->clock = &clock;
     engine->settings.web_ends_ms = FIXTURE_NOW_MS + 30 * DAY_MS;
     principal_of_login(&login, 1000);
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+    for (size_t i = 0; i < countof(rows); i++) {
         const struct matters_question question = {.principal = &login, .limit = 10};
         struct matters matters = {0};
         day = rows[i].day;

@@ -57,7 +57,7 @@ static void check(const char *before, const char *after, const char *now, const 
 /* Undoing a change removes what it allowed and keeps what it restricted. A later, unrelated change stays either way. */
 static void test_widening_goes_and_restricting_stays(void **state) {
     (void)state;
-    for (size_t i = 0; i < sizeof pairs / sizeof *pairs; i++) {
+    for (size_t i = 0; i < countof(pairs); i++) {
         char narrow[512], wide[512];
         snprintf(narrow, sizeof narrow, "%sscore: {seen: 7}\n", pairs[i][0]);
         snprintf(wide, sizeof wide, "%sscore: {seen: 7}\n", pairs[i][1]);
@@ -84,7 +84,7 @@ static void test_difference(void **state) {
     (void)state;
     policy_difference(&text, bytes_of_text(V1 "min_sources: 2\n"), bytes_of_text(""));
     assert_true(bytes_equal_text(bytes_of_buf(&text), "+ min_sources: 1; - min_sources: 2"));
-    for (size_t i = 0; i < sizeof pairs / sizeof *pairs; i++) {
+    for (size_t i = 0; i < countof(pairs); i++) {
         buf_clear(&text);
         policy_difference(&text, bytes_of_text(pairs[i][0]), bytes_of_text(pairs[i][0]));
         assert_int_equal(text.size, 0);

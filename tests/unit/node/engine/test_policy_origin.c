@@ -46,7 +46,7 @@ static void others_are_refused(void **state) {
     };
     char message[POLICY_FILE_ERROR_MAX];
     (void)state;
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+    for (size_t i = 0; i < countof(rows); i++) {
         assert_int_equal(parsed(&settings, rows[i].yaml, message), ERR_SYNTAX);
         assert_non_null(strstr(message, rows[i].place));
     }

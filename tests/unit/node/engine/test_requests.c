@@ -133,7 +133,7 @@ static void every_request_with_every_role(void **state) {
     (void)state;
     size_t count = 0;
     for (const struct request *request = requests_all(); request->type != 0; request++, count++) {
-        for (size_t i = 0; i < sizeof permitted / sizeof *permitted; i++) {
+        for (size_t i = 0; i < countof(permitted); i++) {
             bool may = listed(permitted[i].names, request->name);
             const bool needs_right =
                 permitted[i].role == BY_API || ((permitted[i].role & BY_USERS) != 0 && request_right(request) != 0);

@@ -103,7 +103,7 @@ static void permute(void *out, const void *list, size_t count, size_t size, size
 
 static void test_every_order(void **state) {
     (void)state;
-    for (const struct story *story = STORIES; story < STORIES + sizeof STORIES / sizeof *STORIES; story++) {
+    for (const struct story *story = STORIES; story < STORIES + countof(STORIES); story++) {
         struct version versions[FACTS_MAX];
         struct end ends[FACTS_MAX];
         size_t count = 0, end_count = 0;

@@ -86,7 +86,7 @@ static void test_partners(void **state) {
     static struct replay replay;
     (void)state;
     for (uint8_t seed = 1; seed <= 5; seed++)
-        for (size_t i = 0; i < sizeof partners / sizeof *partners; i++) {
+        for (size_t i = 0; i < countof(partners); i++) {
             const uint8_t start[RANDOM_SEED_BYTES] = {seed};
             struct random random;
             random_init_seed(&random, start);

@@ -89,7 +89,7 @@ static void times_rise(void **state) {
     buf_clear(&out);
     assert_int_equal(time_of(exported(&out, apart, NULL, 0)), TOLD_S + 560); /* an attribute came later */
     buf_clear(&out);
-    const char *text = exported(&out, together, gone, sizeof gone / sizeof *gone);
+    const char *text = exported(&out, together, gone, countof(gone));
     assert_int_equal(time_of(text), TOLD_S + 591);
     buf_free(&out);
 }

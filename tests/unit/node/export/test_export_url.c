@@ -35,7 +35,7 @@ static void test_requests(void **state) {
         {"http://one.example/?a%2f\xc3\xa9", "one.example", "/?a%2F%C3%A9", "/?a/\xc3\xa9", 0, true},
     };
     static struct export_url url;
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         assert_int_equal(export_url_read(&url, bytes_of_text(cases[i].url)), EXPORT_FITS);
         const struct url_comparable *form = &url.form;
         bool same = bytes_equal_text(form->host, cases[i].host) && form->port == cases[i].port &&
@@ -52,10 +52,8 @@ static void test_none(void **state) {
     static const char *const schemes[] = {"mailto:a@b", "ftp://one.example/", "://x", ""};
     static const char *const names[] = {"http:///x", "http://[::1/x", "http://u@/x", "http://:80/", "http://one.example:8x/"};
     static struct export_url url;
-    for (size_t i = 0; i < sizeof schemes / sizeof *schemes; i++)
-        assert_int_equal(export_url_read(&url, bytes_of_text(schemes[i])), EXPORT_SCHEME);
-    for (size_t i = 0; i < sizeof names / sizeof *names; i++)
-        assert_int_equal(export_url_read(&url, bytes_of_text(names[i])), EXPORT_NAME);
+    for (size_t i = 0; i < countof(schemes); i++) assert_int_equal(export_url_read(&url, bytes_of_text(schemes[i])), EXPORT_SCHEME);
+    for (size_t i = 0; i < countof(names); i++) assert_int_equal(export_url_read(&url, bytes_of_text(names[i])), EXPORT_NAME);
 }
 
 /* The longest value fits, even if every byte is escaped. */

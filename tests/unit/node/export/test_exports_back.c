@@ -30,7 +30,7 @@ static const struct {
     {OBSERVABLE_EMAIL, "+box@three.example.org"},
     {OBSERVABLE_MD5, MD5},
 };
-#define VALUE_COUNT (sizeof values / sizeof *values)
+#define VALUE_COUNT countof(values)
 
 static enum err sink_open(void *context, const char *name) {
     (void)context;
@@ -82,7 +82,7 @@ static void test_back(void **state) {
     (void)state;
     static const struct export_format *const formats[] = {&export_list,     &export_csv,  &export_hosts,   &export_rpz,
                                                           &export_nftables, &export_zeek, &export_suricata};
-    for (size_t i = 0; i < sizeof formats / sizeof *formats; i++) {
+    for (size_t i = 0; i < countof(formats); i++) {
         struct taking taking;
         struct buf text = {0};
         size_t expected = 0;
@@ -122,7 +122,7 @@ static void test_conditions(void **state) {
     (void)state;
     assert_int_equal(marks_names_add(&marks.purposes, bytes_of_text("investigation")), OK);
     assert_int_equal(marks_write(&encoded, &marks), OK);
-    for (size_t i = 0; i < sizeof formats / sizeof *formats; i++) {
+    for (size_t i = 0; i < countof(formats); i++) {
         struct taking taking;
         struct buf text = {0};
         taking_init(&taking);

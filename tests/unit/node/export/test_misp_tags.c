@@ -12,8 +12,8 @@ static void made_tags_are_no_authors(void **state) {
                                        "COMITY:purpose=\"fraud\"", "de-vs:einstufung=\"vs-nfd\""};
     static const char *const given[] = {"", "c2", "comity", "misp-galaxy:threat-actor=\"Sofacy\"", "x-tlp:red"};
     (void)state;
-    for (size_t i = 0; i < sizeof made / sizeof *made; i++) assert_false(misp_tag_is_authors(bytes_of_text(made[i])));
-    for (size_t i = 0; i < sizeof given / sizeof *given; i++) assert_true(misp_tag_is_authors(bytes_of_text(given[i])));
+    for (size_t i = 0; i < countof(made); i++) assert_false(misp_tag_is_authors(bytes_of_text(made[i])));
+    for (size_t i = 0; i < countof(given); i++) assert_true(misp_tag_is_authors(bytes_of_text(given[i])));
 }
 
 int main(void) {

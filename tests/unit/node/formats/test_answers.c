@@ -30,14 +30,13 @@ static void test_found(void **state) {
         {"", "anything", id, "red"},
         {"", "House", "", NULL},
     };
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+    for (size_t i = 0; i < countof(rows); i++) {
         const struct answer *found = answers_find(&answers, b(rows[i].source), b(rows[i].name), b(rows[i].id));
         if ((found != NULL) != (rows[i].meaning != NULL) || (found && !bytes_equal_text(found->meaning, rows[i].meaning)))
             fail_msg("row %zu", i);
     }
     static const char *const bad[] = {"", "TLP:PURPLE", "yes", ":x", "x:", "secret"};
-    for (size_t i = 0; i < sizeof bad / sizeof *bad; i++)
-        assert_int_equal(answers_add(&answers, b(""), b("x"), b(bad[i]), false), ERR_RANGE);
+    for (size_t i = 0; i < countof(bad); i++) assert_int_equal(answers_add(&answers, b(""), b("x"), b(bad[i]), false), ERR_RANGE);
     assert_int_equal(answers_add(&answers, b(""), b(""), b("none"), false), ERR_RANGE);
     assert_int_equal(answers_add(&answers, b(""), b("a\nb"), b("none"), false), ERR_RANGE);
     assert_int_equal(answers.count, 4);
@@ -67,7 +66,7 @@ static void test_file(void **state) {
         {"version: 1\nmarkings: x\n", "markings"},
         {"version: 1\nmarkings: [[x]]\n", ":2:12: a section is expected"},
     };
-    for (size_t i = 0; i < sizeof bad / sizeof *bad; i++) {
+    for (size_t i = 0; i < countof(bad); i++) {
         assert_int_equal(answers_file_read(&answers, b(bad[i].yaml), message), ERR_SYNTAX);
         if (!strstr(message, ANSWERS_FILE) || !strstr(message, bad[i].message)) fail_msg("%s", message);
         assert_int_equal(answers.count, 2);
@@ -132,7 +131,7 @@ static void test_intake(void **state) {
     taking.options.unsure = on_unsure;
     taking.options.answered = on_answered;
     taking.options.source = b("daily");
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+    for (size_t i = 0; i < countof(rows); i++) {
         struct answers answers = {0};
         size_t definitions = rows[i].input[0] == '[';
         told[0] = 0;

@@ -83,7 +83,7 @@ static void test_answers(void **state) {
          BLOCKABLE_VALUES},
         {PATTERN(ONE) ",\"x_other\":{\"revoked\":true,\"attribute\":{\"to_ids\":false},\"labels\":[\"benign\"]}", BLOCKABLE_VALUES},
     };
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         const struct blockable *found = read_object("indicator", cases[i].properties, INDEXED("one.example"));
         if (found->answer != cases[i].answer) fail_msg("%s: %d", cases[i].properties, found->answer);
         assert_int_equal(blockable_names(found, 0), cases[i].answer == BLOCKABLE_VALUES);
@@ -130,7 +130,7 @@ static void test_times(void **state) {
          false, false, true},
     };
     static const uint64_t moments[] = {1750000000000, NOW, 1805000000000};
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         const struct blockable *found = read_object("indicator", cases[i].properties, INDEXED("one.example"));
         const bool expected[] = {cases[i].before, cases[i].now, cases[i].after};
         assert_int_equal(found->answer, BLOCKABLE_VALUES);
@@ -211,7 +211,7 @@ static void test_conjunctions(void **state) {
         {PATTERN("[file:hashes.MD5 = '" MD5 "' AND file:parent_directory_ref.path = '/tmp']"), 0},
         {PATTERN("[file:hashes.MD5 = '" MD5 "'] AND [file:hashes.'SHA-1' = '" SHA1 "']"), 0},
     };
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         const struct blockable *found =
             read_object("indicator", cases[i].properties, INDEXED("192.0.2.9", "one.example", MD5, SHA1));
         size_t named = 0;

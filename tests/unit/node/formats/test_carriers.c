@@ -231,17 +231,17 @@ static void carriers_check(const struct carrier *carriers, size_t count) {
 
 static void test_logs(void **state) {
     (void)state;
-    carriers_check(logs, sizeof logs / sizeof *logs);
+    carriers_check(logs, countof(logs));
 }
 
 static void test_reports(void **state) {
     (void)state;
-    carriers_check(reports, sizeof reports / sizeof *reports);
+    carriers_check(reports, countof(reports));
 }
 
 static void test_lists(void **state) {
     (void)state;
-    carriers_check(lists, sizeof lists / sizeof *lists);
+    carriers_check(lists, countof(lists));
 }
 
 int main(void) {

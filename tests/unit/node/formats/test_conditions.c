@@ -81,11 +81,11 @@ static void test_bad(void **state) {
     static const char *const tags[] = {"comity:x=\"y\"", "comity:handling=\"\"", "comity:handling=\"H1", "comity:case"};
     enum tlp tlp = TLP_NONE;
     (void)state;
-    for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) {
+    for (size_t i = 0; i < countof(lines); i++) {
         struct marks marks = {0};
         if (conditions_line_read(&marks, bytes_of_text(lines[i]))) fail_msg("%s was understood", lines[i]);
     }
-    for (size_t i = 0; i < sizeof tags / sizeof *tags; i++) {
+    for (size_t i = 0; i < countof(tags); i++) {
         struct marks marks = {0};
         assert_int_equal(marklabel_read(bytes_of_text(tags[i]), &marks, &tlp), SCHEME_UNKNOWN);
     }
@@ -119,7 +119,7 @@ static void test_stricter(void **state) {
          "handling H1; purpose d; basis e; case f; grading B2 (admiralty)", false},
     };
     (void)state;
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+    for (size_t i = 0; i < countof(rows); i++) {
         struct marks earlier = {0}, later = {0};
         assert_true(conditions_line_read(&earlier, bytes_of_text(rows[i].earlier)));
         assert_true(conditions_line_read(&later, bytes_of_text(rows[i].later)));

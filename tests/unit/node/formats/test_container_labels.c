@@ -96,7 +96,7 @@ static void test_order_does_not_matter(void **state) {
         {"[" HOLDER("report", 2, REF("tool", 1), ",\"object_marking_refs\":[\"SECRET\"]") "," TOOL(1, "") "]",
          "refused: object_marking_refs: \"SE, tool 1=TLP:GREEN ?"},
     };
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
+    for (size_t i = 0; i < countof(cases); i++)
         for (size_t chunk = 7; chunk < 8000; chunk *= 10) {
             take(cases[i].input, TLP_GREEN, chunk);
             if (strcmp(found, cases[i].expected) != 0) fail_msg("case %zu: %s\nexpected %s", i, found, cases[i].expected);

@@ -51,7 +51,7 @@ static void test_sections(void **state) {
         {"## Files\n" TABLE, "domain:a.example ", 0},
         {"| Field | Value |\n|---|---|\n| File name | bill.zip |\n| C2 | a.zip |\n", "domain:a.zip ", 1},
     };
-    rows_check(rows, sizeof rows / sizeof *rows);
+    rows_check(rows, countof(rows));
 }
 
 static void test_fingerprints(void **state) {
@@ -66,7 +66,7 @@ static void test_fingerprints(void **state) {
         {MD5 "  # loader with a stolen certificate\n" SHA1 " # imphash " MD5 "\n", "md5:" MD5 " sha1:" SHA1 " ", 0},
         {"SHA1 Fingerprint=" PAIRS "\n", "x509 sha1:" SHA1 " ", 0},
     };
-    rows_check(rows, sizeof rows / sizeof *rows);
+    rows_check(rows, countof(rows));
 }
 
 static void test_surroundings(void **state) {
@@ -83,7 +83,7 @@ static void test_surroundings(void **state) {
         {"domain,active\na.example,\u2705\nb.example,\u274c\n", "domain:a.example ", 1},
         {"192.0.2.0/255.255.255.0\n", "ipv4:192.0.2.0/24 ", 0},
     };
-    rows_check(rows, sizeof rows / sizeof *rows);
+    rows_check(rows, countof(rows));
 }
 
 static void test_pasted(void **state) {
@@ -94,7 +94,7 @@ static void test_pasted(void **state) {
     } rows[] = {{"192.0.2.0/255.255.255.0", "192.0.2.0/24", 1},
                 {"http://a.example/x.exe,192.0.2.1", "192.0.2.1", 2},
                 {"http://a.example/x?to=a,192.0.2.1", "", 0}};
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+    for (size_t i = 0; i < countof(rows); i++) {
         struct pasted pasted = {0};
         const size_t size = strlen(rows[i].last) + 1;
         assert_int_equal(pasted_read(&pasted, bytes_of_text(rows[i].text)), OK);

@@ -36,7 +36,7 @@ static void test_texts(void **state) {
     };
     struct arena arena = {0};
     (void)state;
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
+    for (size_t i = 0; i < countof(cases); i++)
         same(cases[i][0], credentials_hide(bytes_of_text(cases[i][0]), &arena), cases[i][cases[i][1] != NULL]);
     arena_free(&arena);
 }
@@ -58,7 +58,7 @@ static void test_accounts(void **state) {
         {"ftp://kim:hunter2@c.example:21/", "kim", "c.example"},
     };
     (void)state;
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         const struct credentials_login login = credentials_login(bytes_of_text(cases[i][0]));
         same(cases[i][0], login.account, cases[i][1]);
         same(cases[i][0], login.site, cases[i][2]);

@@ -32,7 +32,7 @@ static void test_cells(void **state) {
         {"http://one.example/a;=2", "\"http://one.example/a;=2\""},
         {"one, \"two\"", "\"one, \"\"two\"\"\""},
     };
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         struct buf out = {0};
         csvcell_put(&out, bytes_of_text(cases[i].text));
         if (!bytes_equal_text(bytes_of_buf(&out), cases[i].cell))

@@ -32,8 +32,8 @@ static void test_forms(void **state) {
     };
     static const char *const evenings[] = {"2030-12-31T21:41:00Z", "2030-12-31 21:41",          "2030-12-31 21:41:00 UTC",
                                            "Dec 31, 2030 9:41 PM", "2030-12-31T22:41:00+01:00", "31.12.2030 21:41"};
-    for (size_t i = 0; i < sizeof days / sizeof *days; i++) check(days[i], DATE_ORDER_UNKNOWN, DATE_GOOD, DECEMBER_31_MS);
-    for (size_t i = 0; i < sizeof evenings / sizeof *evenings; i++) check(evenings[i], DATE_ORDER_UNKNOWN, DATE_GOOD, EVENING_MS);
+    for (size_t i = 0; i < countof(days); i++) check(days[i], DATE_ORDER_UNKNOWN, DATE_GOOD, DECEMBER_31_MS);
+    for (size_t i = 0; i < countof(evenings); i++) check(evenings[i], DATE_ORDER_UNKNOWN, DATE_GOOD, EVENING_MS);
 }
 
 static void test_months_by_name(void **state) {
@@ -43,17 +43,15 @@ static void test_months_by_name(void **state) {
                                             "31 de dezembro de 2030", "31 december 2030",        "31 grudnia 2030"};
     static const char *const februaries[] = {"1. Februar 2030", "1er février 2030", "1 febrero 2030",
                                              "1 febbraio 2030", "1 fev 2030",       "1 lutego 2030"};
-    for (size_t i = 0; i < sizeof decembers / sizeof *decembers; i++)
-        check(decembers[i], DATE_ORDER_UNKNOWN, DATE_GOOD, DECEMBER_31_MS);
-    for (size_t i = 0; i < sizeof februaries / sizeof *februaries; i++)
-        check(februaries[i], DATE_ORDER_UNKNOWN, DATE_GOOD, FEBRUARY_1_MS);
+    for (size_t i = 0; i < countof(decembers); i++) check(decembers[i], DATE_ORDER_UNKNOWN, DATE_GOOD, DECEMBER_31_MS);
+    for (size_t i = 0; i < countof(februaries); i++) check(februaries[i], DATE_ORDER_UNKNOWN, DATE_GOOD, FEBRUARY_1_MS);
 }
 
 static void test_unclear(void **state) {
     (void)state;
     static const char *const none[] = {"",           "tomorrow", "31 jui 2030", "31 Foo 2030", "31. Dezember",
                                        "2030-02-30", "30-12-31", "32.12.2030",  "31 De 2030"};
-    for (size_t i = 0; i < sizeof none / sizeof *none; i++) check(none[i], DATE_ORDER_UNKNOWN, DATE_NONE, 0);
+    for (size_t i = 0; i < countof(none); i++) check(none[i], DATE_ORDER_UNKNOWN, DATE_NONE, 0);
     check("01/02/2030", DATE_ORDER_UNKNOWN, DATE_UNCLEAR, 0);
     check("01/02/2030", DATE_DAY_FIRST, DATE_GOOD, FEBRUARY_1_MS);
     check("02/01/2030", DATE_MONTH_FIRST, DATE_GOOD, FEBRUARY_1_MS);
@@ -111,7 +109,7 @@ static void test_zones(void **state) {
     struct date_told told;
     struct zone zone;
     (void)state;
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         zone = zone_words_heading(bytes_of_text(cases[i][0]));
         assert_int_equal(date_read(&told, bytes_of_text(cases[i][1]), DATE_ORDER_UNKNOWN, &zone), DATE_GOOD);
         same_moment(cases[i][1], told.zoned && !told.twice ? told.ms : 0, cases[i][2]);
@@ -135,7 +133,7 @@ static void test_lines_of_logs(void **state) {
                                            {"2030-11-20 a.example", "2030-11-20T00:00:00Z"},
                                            {"10.0.0.1 12:00:00 a.example", NULL}};
     (void)state;
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
+    for (size_t i = 0; i < countof(cases); i++)
         same_moment(cases[i][0], line_time_of(&(struct line_time){0}, bytes_of_text(cases[i][0]), EVENING_MS + 9 * DAY_MS),
                     cases[i][1]);
 }

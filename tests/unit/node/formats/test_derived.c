@@ -38,7 +38,7 @@ static const struct {
     {RELATION("5", "tool--" UUID "9", VALUE_ID), '5', DERIVED_REFERENCE, 0},
     {RELATION("6", "indicator--" UUID "3", "tool--" UUID "9"), '6', NULL, 2},
 };
-#define OBJECT_COUNT (sizeof objects / sizeof *objects)
+#define OBJECT_COUNT countof(objects)
 
 struct looked {
     struct derived derived;
@@ -165,7 +165,7 @@ static void only_marked_containers_are_awaited(void **state) {
         {REPORT("object_refs", ",\"revoked\":7"), true},
     };
     (void)state;
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+    for (size_t i = 0; i < countof(rows); i++) {
         struct derived derived = {0};
         char text[2048];
         snprintf(text, sizeof text, "[" INDICATOR("3", "open.test", "") ",%s]", rows[i].report);

@@ -94,7 +94,7 @@ static void test_files(void **state) {
                                          "value;Gr\xf6\xdf"
                                          "e\r\none.example;gro\xdf\r\n192.0.2.71;\x80\x81\r\n",
                                          "# f\xfcr alle\none.example # \xcf\xe5\xf2\xfa\xf0\n192.0.2.71\n"};
-    for (size_t i = 0; i < sizeof inputs / sizeof *inputs; i++)
+    for (size_t i = 0; i < countof(inputs); i++)
         for (size_t piece = 1; piece < 40; piece += 3) {
             taking_run(&taking, bytes_of_text(inputs[i]), piece);
             assert_int_equal(taking.refusal_count, 0);
@@ -135,7 +135,7 @@ static void test_windows_names(void **state) {
     static const char *const dated[] = {
         "Lage;;\r\nDom\xe4ne;G\xfcltig bis;Nr\r\none.example;31.12.2020;1\r\ntwo.example;31.12.2031;2\r\n",
         "value;Wa\xbfny do\none.example;31.12.2020\ntwo.example;31.12.2031\n"};
-    for (size_t i = 0; i < sizeof dated / sizeof *dated; i++) {
+    for (size_t i = 0; i < countof(dated); i++) {
         taking_run_text(&taking, dated[i]);
         assert_true(taking.refusal_count == 1 && taking.item_count == 1);
         assert_non_null(strstr(taking.items[0].text, "\"valid_until\":\"2032-01-01"));
@@ -145,14 +145,14 @@ static void test_windows_names(void **state) {
     static const char *const red[] = {"value;Clasificaci\xf3n\none.example;TLP:RED\n",
                                       "# value;Clasificaci\xf3n\none.example;TLP:RED\n", "one.example # TLP:\xa0RED\n",
                                       "value;Nr\none.example;TLP:RED - f\xfcr uns\n"};
-    for (size_t i = 0; i < sizeof red / sizeof *red; i++) {
+    for (size_t i = 0; i < countof(red); i++) {
         taking_run_text(&taking, red[i]);
         if (taking.item_count != 1 || taking.items[0].tlp != TLP_RED) fail_msg("%s", red[i]);
     }
     static const char *const headed[] = {"VS-NUR F\xdcR DEN DIENSTGEBRAUCH;\nvalue;note\none.example;x\n",
                                          "# VS-NUR F\xdcR DEN DIENSTGEBRAUCH\none.example\ntwo.example\n",
                                          "# Zastrze\xbfone\none.example\ntwo.example\n"};
-    for (size_t i = 0; i < sizeof headed / sizeof *headed; i++) {
+    for (size_t i = 0; i < countof(headed); i++) {
         taking_run_text(&taking, headed[i]);
         if (taking.item_count == 0 || taking.items[0].marks.size == 0) fail_msg("%s", headed[i]);
     }

@@ -80,7 +80,7 @@ static void test_card(void **state) {
         const char *field;
     } cases[] = {{8, "card.version"},    {9, "card.chain"},       {15, "record[0].version"},
                  {16, "record[0].kind"}, {17, "record[0].suite"}, {60, "chain"}};
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         card.data[cases[i].at] ^= 0x40;
         const char *problem = problem_of("card", bytes_of_buf(&card));
         if (!problem || !strstr(problem, cases[i].field))

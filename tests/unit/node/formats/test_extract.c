@@ -96,7 +96,7 @@ static void test_html_lures(void **state) {
         {"<a href=http://f.example/>https://bank.example</a>", "http://f.example/", "bank.example"},
     };
     struct buf out = {0};
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++, buf_clear(&out)) {
+    for (size_t i = 0; i < countof(cases); i++, buf_clear(&out)) {
         assert_int_equal(html_text(&out, bytes_of_text(cases[i][0]), (struct html_reading){.mail = true}), OK);
         buf_put_u8(&out, 0);
         const char *text = (const char *)out.data;
@@ -187,7 +187,7 @@ static void test_reports(void **state) {
          "a.example 203.0.113.7 http://b.example/x.bin "},
         {"at\u00a0a.example\u3000and\u200b b.exam\u00adple", "a.example b.example "},
     };
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         struct buf out = {0};
         assert_int_equal(extract_text(bytes_of_text(cases[i].text), on_indicator, &out), OK);
         buf_put_u8(&out, 0);
@@ -224,7 +224,7 @@ static void test_masked_contact(void **state) {
         {"See https://vendor.example/x on the site bad[.]example.", ""},
     };
     (void)state;
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+    for (size_t i = 0; i < countof(rows); i++) {
         struct buf out = {0};
         assert_int_equal(extract_text(bytes_of_text(rows[i][0]), on_taken, &out), OK);
         buf_put_u8(&out, 0);

@@ -76,8 +76,8 @@ static void test_malformed_parts_are_refused(void **state) {
     char text[400];
     struct finding row;
     (void)state;
-    for (size_t i = 0; i < sizeof parts / sizeof *parts; i++) assert_int_equal(part_open(bytes_of_text(parts[i])), ERR_FORMAT);
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+    for (size_t i = 0; i < countof(parts); i++) assert_int_equal(part_open(bytes_of_text(parts[i])), ERR_FORMAT);
+    for (size_t i = 0; i < countof(rows); i++) {
         snprintf(text, sizeof text, HEAD ",\"columns\":[\"tag\"],\"rows\":[{%s}]}", rows[i]);
         assert_int_equal(part_open(bytes_of_text(text)), OK);
         if (finding_reader_row(&reader, 0, &row)) fail_msg("%s", rows[i]);

@@ -80,7 +80,7 @@ static void test_the_side_of_the_victim(void **state) {
     };
     char text[400];
     (void)state;
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         snprintf(text, sizeof text, "timestamp,%s%s", cases[i].head, sides);
         has(rows(cases[i].file, text), cases[i].wanted);
     }
@@ -135,7 +135,7 @@ static void test_what_the_file_states_holds(void **state) {
                                          "time,city,timezone,ip\n2026-11-03 13:05:06,Graz,Europe/Vienna,192.0.2.1\n"};
     const struct findings_options options = {.zone = "Asia/Tokyo"};
     (void)state;
-    for (size_t i = 0; i < sizeof tables / sizeof *tables; i++) {
+    for (size_t i = 0; i < countof(tables); i++) {
         has(rows_of(options, tables[i]), AT ",192.0.2.1,");
         assert_int_equal(summary.skipped, 0);
     }
@@ -157,7 +157,7 @@ static void test_no_password_leaves(void **state) {
         "time.source,source.account,extra\n" AT ",a@shop.example,\"{\"\"password\"\":\"\"hunter2\"\"}\"\n" AT ",b,{hunter2\n",
     };
     (void)state;
-    for (size_t i = 0; i < sizeof inputs / sizeof *inputs; i++) {
+    for (size_t i = 0; i < countof(inputs); i++) {
         assert_string_equal(rows(NULL, inputs[i]), AT ",,,,a@shop.example,,,other,undetermined,\r\n");
         assert_null(strstr(summary.reason, "hunter2"));
     }
@@ -239,7 +239,7 @@ static void test_intelmq_gets_its_fields_back(void **state) {
                               "time.source,classification.type,source.ip,source.url,source.reverse_dns,destination.fqdn,"
                               "source.abuse_contact,source.geolocation.latitude\n" AT
                               ",blacklist,192.0.2.1,http://shop.example/x,dsl.isp.example,c2.example,abuse@isp.example,48.2\n");
-    for (size_t i = 0; i < sizeof fields / sizeof *fields; i++) has(got, fields[i]);
+    for (size_t i = 0; i < countof(fields); i++) has(got, fields[i]);
     assert_null(strstr(got, "extra."));
 }
 

@@ -33,7 +33,7 @@ static void finds_the_member_at_a_path(void **state) {
     };
     uint8_t room[8];
     (void)state;
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+    for (size_t i = 0; i < countof(rows); i++) {
         const struct bytes text = bytes_of_text(rows[i].text);
         struct jsonpick_member member = {.key = "b", .room = room, .room_bytes = sizeof room};
         jsonpick_strings(text, "a", &member, 1);

@@ -232,7 +232,7 @@ static void travel(bool old) {
     struct buf file = {0};
     holding->old = old;
     hold_all(holding);
-    for (size_t i = 0; i < sizeof formats / sizeof *formats; i++) {
+    for (size_t i = 0; i < countof(formats); i++) {
         exported(holding, formats[i], &file);
         back_in(holding, formats[i], &file);
     }

@@ -39,7 +39,7 @@ static void a_legend_is_no_label(void **state) {
          TLP_RED},
     };
     (void)state;
-    for (size_t i = 0; i < sizeof texts / sizeof *texts; i++) {
+    for (size_t i = 0; i < countof(texts); i++) {
         struct textlabel label = {0};
         (void)textlabel_read(&label, bytes_of_text(texts[i].text));
         if (label.tlp != texts[i].tlp) fail_msg("%s gives %s", texts[i].text, tlp_name(label.tlp));

@@ -111,8 +111,8 @@ static void test_formats(void **state) {
     };
     struct valueset set;
     assert_true(valueset_init(&set, 42));
-    for (size_t i = 0; i < sizeof held / sizeof *held; i++) hold(&set, held[i]);
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) expect(&set, cases[i].line, cases[i].wanted);
+    for (size_t i = 0; i < countof(held); i++) hold(&set, held[i]);
+    for (size_t i = 0; i < countof(cases); i++) expect(&set, cases[i].line, cases[i].wanted);
     valueset_free(&set);
 }
 
@@ -136,7 +136,7 @@ static void test_random(void **state) {
             unsigned i = (unsigned)rand() % 20000;
             snprintf(text, sizeof text, i % 4 == 0 || i % 4 == 1 ? "10.%u.%u.7" : "n%u.example", i % 4 < 2 ? i / 250 : i, i % 250);
             buf_put_text(&line, text);
-            buf_put_text(&line, marks[(unsigned)rand() % (sizeof marks / sizeof *marks)]);
+            buf_put_text(&line, marks[(unsigned)rand() % countof(marks)]);
             if (i % 2 == 0) buf_put_format(&wanted, "%s ", text);
         }
         buf_put_u8(&line, 0);
@@ -176,7 +176,7 @@ static void test_met(void **state) {
     };
     struct valueset set;
     assert_true(valueset_init(&set, 7));
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         struct buf met = {0};
         struct logscan scan = {.set = &set, .found = on_held, .met = on_met, .context = &met};
         logscan_lines(&scan, bytes_of_text(cases[i].line));
@@ -257,8 +257,8 @@ static void test_as_programs_write(void **state) {
     };
     struct valueset set;
     assert_true(valueset_init(&set, 42));
-    for (size_t i = 0; i < sizeof held / sizeof *held; i++) hold(&set, held[i]);
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) expect(&set, cases[i].line, cases[i].wanted);
+    for (size_t i = 0; i < countof(held); i++) hold(&set, held[i]);
+    for (size_t i = 0; i < countof(cases); i++) expect(&set, cases[i].line, cases[i].wanted);
     valueset_free(&set);
 }
 

@@ -131,7 +131,7 @@ static void texts(void **state) {
         {"{ }", TLP_AMBER, PAP_NONE, "{ }"},
         {"\"{\"", TLP_AMBER, PAP_NONE, "\"{\""},
     };
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) check(cases[i].text, cases[i].tlp, cases[i].pap, cases[i].wanted);
+    for (size_t i = 0; i < countof(cases); i++) check(cases[i].text, cases[i].tlp, cases[i].pap, cases[i].wanted);
 }
 
 /* Stripping the label references restores the text from before the label was written. */
@@ -146,7 +146,7 @@ static void stripped(void **state) {
         {"{" REFS "[1," GREEN "]}", "{" REFS "[1," GREEN "]}"},
         {"{" REFS "[" GREEN ",1]}", "{" REFS "[" GREEN ",1]}"},
     };
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         struct buf out = {0};
         markrefs_strip(&out, bytes_of_text(cases[i][0]));
         if (!bytes_equal_text(bytes_of_buf(&out), cases[i][1])) fail_msg("%s became %.*s", cases[i][0], (int)out.size, out.data);

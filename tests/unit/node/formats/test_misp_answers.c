@@ -23,7 +23,7 @@ static void test_bare_event(void **state) {
     };
     struct taking taking;
     taking_init(&taking);
-    for (size_t i = 0; i < sizeof inputs / sizeof *inputs; i++)
+    for (size_t i = 0; i < countof(inputs); i++)
         for (size_t chunk = 1; chunk < 300; chunk += 149) {
             taking.options.format = INTAKE_AUTO;
             taking_run(&taking, bytes_of_text(inputs[i]), chunk);
@@ -91,7 +91,7 @@ static void test_whose_expiration(void **state) {
     struct taking taking;
     char text[600];
     taking_init(&taking);
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+    for (size_t i = 0; i < countof(rows); i++) {
         snprintf(text, sizeof text,
                  "{\"Event\":{\"uuid\":\"" EVENT "\",\"info\":\"i\",\"orgc_id\":\"7\",\"Attribute\":[{\"uuid\":\"" FIRST
                  "\",\"type\":\"domain\",\"to_ids\":true,\"value\":\"m7.example\",\"timestamp\":\"1600000000\",\"Sighting\":["

@@ -154,7 +154,7 @@ static void test_labels(void **state) {
         {EVENT("\"published\":false,", VALUE, ""), TLP_NONE, TLP_NONE},
     };
     struct lab *lab = *state;
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+    for (size_t i = 0; i < countof(rows); i++) {
         lab->kept.options.tlp = rows[i].given;
         load(lab, bytes_of_text(rows[i].event), ALL);
         const char *id = lab->kept.items[0].id;
@@ -182,7 +182,7 @@ static void test_same_as_published(void **state) {
     struct lab *lab = *state;
     struct buf text = {0};
     lab->kept.options.tlp = lab->sent.options.tlp = TLP_GREEN;
-    for (size_t i = 0; i < sizeof paths / sizeof *paths && shared_file(&text, paths[i]); i++) {
+    for (size_t i = 0; i < countof(paths) && shared_file(&text, paths[i]); i++) {
         size_t next = 0;
         load(lab, bytes_of_buf(&text), (struct misp_wanted){.drafts = true});
         for (size_t k = 0; k < lab->kept.item_count; k++) {

@@ -13,7 +13,7 @@
 
 #include <cmocka.h>
 
-#define COUNT(table) (sizeof(table) / sizeof *(table))
+#define COUNT(table) (countof(table))
 
 /* The specimen of ICAO Doc 9303, as a passport and as an identity card. */
 #define PASSPORT_1 "P<UTOERIKSSON<<ANNA<MARIA<<<<<<<<<<<<<<<<<<<"

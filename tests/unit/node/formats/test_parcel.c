@@ -21,7 +21,7 @@ static void test_sets_of_cursors(void **unused) {
     parcel_cursors_write(&text, &set);
     assert_int_equal(parcel_cursors_read(&read, bytes_of_buf(&text)), OK);
     assert_true(spans_equal(&read, &set));
-    for (size_t i = 0; i < sizeof wrong / sizeof *wrong; i++) {
+    for (size_t i = 0; i < countof(wrong); i++) {
         spans_free(&read);
         assert_int_equal(parcel_cursors_read(&read, bytes_of_text(wrong[i])), ERR_FORMAT);
     }

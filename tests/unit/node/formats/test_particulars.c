@@ -55,7 +55,7 @@ static void test_normal_forms(void **state) {
         {IDENTIFIER_DOCUMENT, "unknown", NULL},
     };
     (void)state;
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+    for (size_t i = 0; i < countof(rows); i++) {
         struct identifier identifier;
         const char *fault = identifier_read(&identifier, rows[i].kind, bytes_of_text(rows[i].written));
         if ((fault == NULL) != (rows[i].normal != NULL)) fail_msg("%s: %s", rows[i].written, fault ? fault : "accepted");
@@ -91,7 +91,7 @@ static void test_objects(void **state) {
     };
     static struct item item = {.observables = {{OBSERVABLE_TEXT, {(const uint8_t *)"x", 1}}}, .observable_count = 1};
     (void)state;
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+    for (size_t i = 0; i < countof(rows); i++) {
         struct buf told = {0};
         item.type = bytes_of_text(rows[i][0]);
         item.text = bytes_of_text(rows[i][1]);
@@ -168,7 +168,7 @@ static void test_no_keys(void **state) {
     assert_int_equal(keys_of("Anna Example").count, 0);
     assert_int_equal(keys_of("Anna 1980").count, 0);
     assert_int_equal(keys_of("phone:0660 5550123").count, 0);
-    for (size_t i = 0; i < sizeof refused / sizeof *refused; i++)
+    for (size_t i = 0; i < countof(refused); i++)
         assert_non_null(particulars_of_text(bytes_of_text(refused[i]), on_particular, NULL));
 }
 

@@ -49,7 +49,7 @@ static void expect(const struct expectation *cases, size_t count, const struct o
         if (found != cases[i].verdict) fail_msg("%s: %d, not %d (%s)", cases[i].pattern, found, cases[i].verdict, fault.reason);
     }
 }
-#define EXPECT(cases, observed) expect(cases, sizeof(cases) / sizeof *(cases), observed)
+#define EXPECT(cases, observed) expect(cases, countof(cases), observed)
 
 /* One observation of a mail, a download and its file. */
 static const char scene[] =
@@ -145,7 +145,7 @@ static void test_refused(void **state) {
         {"[a:b.c.d.e.f.g.h.i.j.k.l.m.n = 1]", "a path with more than 12 steps", 1},
         {"[a:b = 1] AND", "it ends where '[' or '(' is expected", 13},
     };
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         assert_int_not_equal(pattern_plan_make(&plan, bytes_of_text(cases[i].pattern), PATTERN_21, &fault), OK);
         assert_string_equal(fault.reason, cases[i].reason);
         assert_int_equal(fault.offset, cases[i].offset);
@@ -209,7 +209,7 @@ static void test_observations(void **state) {
         {"a10", "[x:n='a'] START t'2026-01-01T00:00:09Z' STOP t'2026-01-01T00:00:10Z'", 0},
         {"a10-20", "[x:n='a'] START t'2026-01-01T00:00:12Z' STOP t'2026-01-01T00:00:13Z'", 1},
     };
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         struct observed observed;
         observe_names(&observed, cases[i].names);
         int found = verdict(cases[i].pattern, &observed);
@@ -322,7 +322,7 @@ static void test_compile_cost(void **state) {
                                          "[a-\\\\E\xf4\x8f\xbf\xbd]"};
     struct buf pattern = {0};
     (void)state;
-    for (size_t i = 0; i < sizeof ranges / sizeof *ranges; i++) {
+    for (size_t i = 0; i < countof(ranges); i++) {
         buf_clear(&pattern);
         buf_put_text(&pattern, "[x:n MATCHES '(?si)");
         for (unsigned k = 0; k < 50; k++) buf_put_text(&pattern, ranges[i]);

@@ -42,7 +42,7 @@ static void test_spellings(void **state) {
     };
     char text[200];
     (void)state;
-    for (size_t i = 0; i < 2 * (sizeof pairs / sizeof *pairs); i++) {
+    for (size_t i = 0; i < 2 * countof(pairs); i++) {
         const char *wanted = pairs[i / 2][i % 2], *written = pairs[i / 2][1 - i % 2];
         snprintf(text, sizeof text, "{\"type\":\"identity\",\"name\":\"%s\"}", written);
         if (closeness(wanted, text, "identity") < PERSON_CONSONANTS) fail_msg("%s does not find the record of %s", wanted, written);
@@ -87,7 +87,7 @@ static void test_closeness(void **state) {
         {"W12345X", "W-12345 XY", "note", PERSON_ABSENT},
     };
     (void)state;
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+    for (size_t i = 0; i < countof(rows); i++) {
         const enum person_closeness got = closeness(rows[i].wanted, rows[i].text, rows[i].type);
         if (got != rows[i].closeness) fail_msg("%s in %s: %s", rows[i].wanted, rows[i].text, person_closeness_name(got));
         assert_int_equal(person_exact_in(bytes_of_text(rows[i].text), bytes_of_text(rows[i].wanted)), got == PERSON_EXACT);
@@ -111,7 +111,7 @@ static void test_caveats(void **state) {
     static const char *const limited[] = {"សុខ ដារា", "山田太郎", "0660 5550123", "Anna Example 03/04/1980"};
     struct person_wanted wanted;
     (void)state;
-    for (size_t i = 0; i < sizeof limited / sizeof *limited; i++) {
+    for (size_t i = 0; i < countof(limited); i++) {
         person_wanted_of(&wanted, bytes_of_text(limited[i]));
         assert_non_null(person_caveat(&wanted));
     }
@@ -137,7 +137,7 @@ static void test_found(void **state) {
         {"Robert Lind", "{\"text\":\"first\\nRobert\\tLind\"}"},
     };
     (void)state;
-    for (size_t i = 0; i < sizeof pairs / sizeof *pairs; i++)
+    for (size_t i = 0; i < countof(pairs); i++)
         if (!found(pairs[i][0], pairs[i][1])) fail_msg("%s is not found in %s", pairs[i][0], pairs[i][1]);
 }
 

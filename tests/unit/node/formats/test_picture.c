@@ -32,7 +32,7 @@ static const struct {
 
 static void test_types_and_sizes(void **state) {
     (void)state;
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+    for (size_t i = 0; i < countof(rows); i++) {
         const char *type = picture_type(bytes_of(rows[i].content, rows[i].size));
         assert_string_equal(type ? type : "", rows[i].type);
         assert_int_equal(picture_pixels(bytes_of(rows[i].content, rows[i].size)), rows[i].pixels);

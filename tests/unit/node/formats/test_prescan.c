@@ -76,14 +76,14 @@ static void finds_labels_and_references(void **state) {
         {"{\"object_refs\":[]}", true, false, false},
     };
     (void)state;
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++)
+    for (size_t i = 0; i < countof(rows); i++)
         for (size_t before = 0; before < 6000; before += before < 100 ? 7 : 997) {
             struct prescan prescan = looked(rows[i].text, before, 9000);
             assert_int_equal(prescan.refers, rows[i].refers);
             assert_int_equal(prescan_mixed(&prescan, TLP_GREEN), rows[i].mixed_green);
             assert_int_equal(prescan_mixed(&prescan, TLP_NONE), rows[i].mixed_none);
         }
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++)
+    for (size_t i = 0; i < countof(rows); i++)
         for (size_t before = FILL - 250; before < FILL + 50; before++) {
             struct prescan prescan = halved(rows[i].text, before);
             assert_int_equal(prescan.refers, rows[i].refers);
@@ -136,7 +136,7 @@ static void object_put(struct buf *out, unsigned number, uint64_t *seed) {
                    "{\"type\":\"tool\",\"spec_version\":\"2.1\",\"id\":\"tool--3a1c5e7f-9b2d-4f60-8a1c-%012u\",\"name\":\"t\","
                    "\"created\":\"2026-01-01T00:00:00.000Z\",\"modified\":\"2026-01-01T00:00:00.000Z\"",
                    number);
-    for (size_t i = 0; i < sizeof members / sizeof *members; i++) {
+    for (size_t i = 0; i < countof(members); i++) {
         const char *member = members[i][below(seed, 5)];
         if (!member || below(seed, 5) != 0) continue;
         buf_put_u8(out, ',');

@@ -82,7 +82,7 @@ static void test_published(void **state) {
          "mple\xe2\x80\xaf",
          "domain:b.example"},
     };
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         const char *found = read_as(cases[i].kind, cases[i].text);
         if (strncmp(found, cases[i].expected, strlen(cases[i].expected)) != 0 ||
             (*found != '!' && strcmp(found, cases[i].expected) != 0))
@@ -115,7 +115,7 @@ static void paths_make(char *plain, char *odd) {
                                             {"B.txt", "B%2Etxt"}, {"%20", "%20"}, {"q", "q"}};
     unsigned count = chance(5);
     for (unsigned i = 0; i < count; i++) {
-        unsigned piece = chance(sizeof pieces / sizeof *pieces);
+        unsigned piece = chance(countof(pieces));
         plain += sprintf(plain, "/%s", pieces[piece][0]);
         odd += sprintf(odd, "%s/%s", chance(4) == 0 ? "/." : chance(4) == 0 ? "/gone/.." : "", pieces[piece][1]);
     }
@@ -133,7 +133,7 @@ static void test_urls_meet(void **state) {
                                             {"http://me:Pw@u7.example", "http://me:Pw@u7.example:"}};
     for (unsigned i = 0; i < 3000; i++) {
         char path[200], odd[400], a[400], b[600];
-        const char *const *front = fronts[chance(sizeof fronts / sizeof *fronts)];
+        const char *const *front = fronts[chance(countof(fronts))];
         const char *query = chance(2) ? "" : "?k=/../%2e";
         paths_make(path, odd);
         int size = snprintf(a, sizeof a, "%s", front[0]);
@@ -163,7 +163,7 @@ static void test_found(void **state) {
                                         "::ffff:203.0.113.9",    "203.0.113.9",           "v.example",
                                         "https://v.example:443", "ftp://v.example/x",     "2001:db8::9",
                                         "V@v.example",           "http://v.example/a/..", "hxxp://v[.]example/"};
-    for (size_t i = 0; i < sizeof texts / sizeof *texts; i++) {
+    for (size_t i = 0; i < countof(texts); i++) {
         struct observable guesses[OBSERVABLE_CANDIDATES_MAX];
         struct reading reading;
         const char *reason;
@@ -185,7 +185,7 @@ static void test_found(void **state) {
     struct observable guesses[OBSERVABLE_CANDIDATES_MAX];
     static const char *const older[] = {"http://v.example", "http://v.example:80", "http://v.example:80/", "http://v.example/"};
     size_t count = observable_guess(guesses, bytes_of_text("http://v.example/"), &arena);
-    for (size_t i = 0; i < sizeof older / sizeof *older; i++) {
+    for (size_t i = 0; i < countof(older); i++) {
         bool found = false;
         for (size_t at = 0; at < count; at++)
             found |= same(guesses[at], (struct observable){OBSERVABLE_URL, bytes_of_text(older[i])});
@@ -256,7 +256,7 @@ static void test_lines(void **state) {
     struct taking taking;
     taking_init(&taking);
     taking.options.format = INTAKE_LIST;
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+    for (size_t i = 0; i < countof(rows); i++) {
         char input[200], found[600] = "";
         snprintf(input, sizeof input, "good.example\n%s\n", rows[i].line);
         taking_run_text(&taking, input);
@@ -321,7 +321,7 @@ static void test_foreign(void **state) {
     };
     struct taking taking;
     taking_init(&taking);
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++)
+    for (size_t i = 0; i < countof(rows); i++)
         for (size_t chunk = 1; chunk < 200; chunk += 66) {
             taking.options.format = INTAKE_AUTO;
             taking_run(&taking, bytes_of_text(rows[i].input), chunk);

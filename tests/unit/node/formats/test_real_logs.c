@@ -38,7 +38,7 @@ static const struct sign {
     {"https://secure.example/login", "secure.example", "", LOGSCAN_NO_PATH},
     {"120.0.0.0", "", "", LOGSCAN_SURE}, /* only ever a version */
 };
-#define SIGN_COUNT (sizeof signs / sizeof *signs)
+#define SIGN_COUNT countof(signs)
 
 static struct observable values[SIGN_COUNT];
 

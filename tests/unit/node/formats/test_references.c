@@ -39,7 +39,7 @@ static void finds_every_reference(void **state) {
         {"{\"sample_refs\":[\"" A "\",[\"" B "\"]],\"other\":[\"" C "\"]}", A " "},
     };
     (void)state;
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+    for (size_t i = 0; i < countof(rows); i++) {
         char found[400] = "";
         assert_int_equal(references_each(bytes_of_text(rows[i].text), on_reference, found), OK);
         assert_string_equal(found, rows[i].found);
@@ -67,7 +67,7 @@ static void the_index_has_every_other_object_that_is_named(void **state) {
          true},
     };
     (void)state;
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+    for (size_t i = 0; i < countof(rows); i++) {
         const struct item item = {.type = bytes_of_text(rows[i].type), .id = bytes_of_text(A), .text = bytes_of_text(rows[i].text)};
         if (references_include(&item, bytes_of_text(rows[i].id)) != rows[i].indexed) fail_msg("row %zu", i);
     }

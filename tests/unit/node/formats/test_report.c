@@ -56,7 +56,7 @@ static void test_refused_texts(void **state) {
     static const char *const cases[][2] = {{STORY "Sie nutzten gr\xfcn[.]example.\n", "line 2: this is not UTF-8"},
                                            {"\n\n\xc8\xe2\xe0\xed: 203.0.113[.]5\n", "line 3: this is not UTF-8"},
                                            {"<html><body>" STORY, "web page"}};
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         struct report report = {0};
         assert_int_equal(report_read(&report, bytes_of_text(cases[i][0])), ERR_FORMAT);
         assert_non_null(strstr(report.reason, cases[i][1]));
@@ -71,7 +71,7 @@ static void test_other_markings(void **state) {
                                         "TLP:PURPLE\n" STORY};
     struct taking taking;
     taking_init(&taking);
-    for (size_t i = 0; i < sizeof texts / sizeof *texts; i++) {
+    for (size_t i = 0; i < countof(texts); i++) {
         publish(&taking, texts[i], false);
         if (taking.item_count != 2 || taking.items[1].marks.size == 0) fail_msg("%s", texts[i]);
     }
@@ -113,7 +113,7 @@ static void test_untaken(void **state) {
         {"It starts /opt/harbour/run.sh.", "/opt/harbour/run.sh", UNTAKEN_PATH},
         {"As of 2026-01-04, 14 clinics and 12345678901 files; see hxxp://a[.]example/files/x and b@c.example", NULL, UNTAKEN_KINDS},
     };
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+    for (size_t i = 0; i < countof(rows); i++) {
         struct report report = {0};
         assert_int_equal(report_read(&report, bytes_of_text(rows[i].text)), OK);
         for (enum untaken_kind kind = 0; kind < UNTAKEN_KINDS; kind++)

@@ -51,7 +51,7 @@ static void pairs(void **state) {
         {"{\"labels\":[\"tlp:green", "{\"labels\":[\"tlp:gree", false, true},
         {"{\"modified\":", "{\"timestamp\":", false, true},
     };
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
+    for (size_t i = 0; i < countof(cases); i++)
         for (unsigned converted = 0; converted < 2; converted++) {
             bool wanted = converted ? cases[i].converted : cases[i].plain;
             struct bytes a = bytes_of_text(cases[i].a), b = bytes_of_text(cases[i].b);

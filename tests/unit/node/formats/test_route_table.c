@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#define COUNT(array) (sizeof(array) / sizeof *(array))
+#define COUNT(array) (countof(array))
 
 enum { NONE = -1, TIE = -2 };
 

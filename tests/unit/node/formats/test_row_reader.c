@@ -60,7 +60,7 @@ static void test_a_spreadsheet_changes_nothing(void **state) {
         "{'count':2,'all':[{'net':'45.1.0.1','team':'north'},{'net':'45.1.0.2','team':'south'}]}",
     };
     (void)state;
-    for (size_t i = 0; i < sizeof tables / sizeof *tables; i++)
+    for (size_t i = 0; i < countof(tables); i++)
         assert_string_equal(rows(tables[i], "", false), "net=45.1.0.1 team=north;net=45.1.0.2 team=south;");
     assert_string_equal(rows("net,team\n45.1.0.1,north,x\n45.1.0.2,south\n", "", false), "skip 2;net=45.1.0.2 team=south;");
     assert_string_equal(rows("AT,north\n45.1.0.2,south,x\n", "", true), "=AT =north;=45.1.0.2 =south =x;");
@@ -90,7 +90,7 @@ static void test_labels_outside_the_cells_count(void **state) {
         "[{'net':'45.1.0.1','notes':[{'a':1},{'by':'marking-definition--e828b379-4e03-4974-9ac4-e53a884c97c1'}]}]",
     };
     (void)state;
-    for (size_t i = 0; i < sizeof inputs / sizeof *inputs; i++) {
+    for (size_t i = 0; i < countof(inputs); i++) {
         assert_non_null(strstr(rows(inputs[i], "", false), "net=45.1.0.1"));
         assert_int_equal(reader.label.tlp, TLP_RED);
     }

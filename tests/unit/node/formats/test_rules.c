@@ -9,7 +9,7 @@
 
 #include <cmocka.h>
 
-#define COUNT(array)           (sizeof(array) / sizeof *(array))
+#define COUNT(array)           (countof(array))
 #define SIGMA(head, detection) "title: T\n" head "logsource: {product: x}\ndetection:\n" detection
 #define SEARCH                 "  s1:\n    Host: 192.0.2.1\n  condition: s1\n"
 #define ALERT(options)         "alert tcp any any -> any any (" options ")"

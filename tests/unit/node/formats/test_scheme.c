@@ -70,7 +70,7 @@ static void test_tags(void **state) {
         {"malware_classification:malware-category=\"Ransomware\"", "-"},
         {"misp-galaxy:threat-actor=\"Confidential\"", "-"},
     };
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+    for (size_t i = 0; i < countof(rows); i++) {
         struct marks marks = {0};
         enum tlp tlp = TLP_NONE;
         enum scheme_said said = scheme_tag(bytes_of_text(rows[i].text), &marks, &tlp);
@@ -109,7 +109,7 @@ static void test_values(void **state) {
         {"object_marking_refs", "marking-definition--6a7f1b5e-0d0a-4b42-8f0c-1c9f4c1d2e3f", "?"},
         {"description", "TLP:RED", "-"},
     };
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+    for (size_t i = 0; i < countof(rows); i++) {
         struct marks marks = {0};
         enum tlp tlp = TLP_NONE;
         enum scheme_said said =
@@ -138,7 +138,7 @@ static void test_statements(void **state) {
         {"For internal use only", "?"},
         {"custom", "?"},
     };
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+    for (size_t i = 0; i < countof(rows); i++) {
         struct marks marks = {0};
         enum tlp tlp = TLP_NONE;
         enum scheme_said said = scheme_statement(bytes_of_text(rows[i].text), &marks, &tlp);

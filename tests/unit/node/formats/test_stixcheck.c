@@ -58,7 +58,7 @@ static void demands(void **state) {
     struct stixcheck *check = stixcheck_new();
     (void)state;
     assert_non_null(check);
-    const size_t count = sizeof rows / sizeof *rows;
+    const size_t count = countof(rows);
     for (size_t turn = 0; turn < 2 * count; turn++) { /* the second pass uses the cache of valid shapes */
         const size_t i = turn % count;
         char reason[STIXCHECK_REASON_BYTES];

@@ -24,7 +24,7 @@ static void ids_tell(void **state) {
     assert_true(stixid_observable(bytes_of_text("ipv4-addr")));
     assert_false(stixid_observable(bytes_of_text("indicator")));
     static const char *const none[] = {"", "--", "indicator", "indicator--1", WHO, "indicator-" WHO, "--" WHO};
-    for (size_t i = 0; i < sizeof none / sizeof *none; i++) {
+    for (size_t i = 0; i < countof(none); i++) {
         assert_int_equal(stixid_type(bytes_of_text(none[i])).size, 0);
         assert_false(stixid_named(bytes_of_text(none[i])));
     }
@@ -51,7 +51,7 @@ static void texts_tell(void **state) {
     };
     uint8_t room[UUID_CHARS];
     (void)state;
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++)
+    for (size_t i = 0; i < countof(rows); i++)
         if (!bytes_equal_text(rows[i].read(bytes_of_text(rows[i].text), room), rows[i].uuid)) fail_msg("row %zu", i);
 }
 

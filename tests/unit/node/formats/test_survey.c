@@ -39,7 +39,7 @@ static void test_labels(void **state) {
         {"one.example # a TLP:CLEAR blog has it\ntwo.example # C2 server (TLP:RED)\n", TLP_GREEN, TLP_RED},
         {"domain,tlp\none.example,\ntwo.example,TLP:AMBER\n,TLP:RED\n", TLP_GREEN, TLP_AMBER},
     };
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         publish(bytes_of_text(cases[i].text), INTAKE_AUTO);
         if (taking.item_count != 2 || taking.items[0].tlp != cases[i].first || taking.items[1].tlp != cases[i].second)
             fail_msg("%s", cases[i].text);
@@ -57,7 +57,7 @@ static void test_a_list_is_as_long_as_it_says(void **state) {
                  {"# Entries : 2 subnets, 512 unique IPs\n45.1.0.0/24\n45.2.0.0/24\n", 2},
                  {"# Entries : 512 unique IPs\n45.1.0.0/23\n", 1},
                  {"# Records: 3\ndomain,comment\none.example,seen in a mail\n", 0}};
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         publish(bytes_of_text(cases[i].text), i == 0 ? INTAKE_LIST : INTAKE_AUTO);
         if (taking.item_count != cases[i].items || taking_refused(&taking, "cut short") != (cases[i].items == 0))
             fail_msg("%s", cases[i].text);
@@ -81,7 +81,7 @@ static void test_a_legend_in_comments(void **state) {
                  {"# TLP:RED\n" LEGEND "one.example\n", TLP_RED},
                  {"# TLP:GREEN\none.example\n" LEGEND "# TLP:AMBER\n", TLP_AMBER}};
     (void)state;
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         publish(bytes_of_text(cases[i].text), INTAKE_AUTO);
         assert_int_equal(taking.item_count, 1);
         assert_int_equal(taking.items[0].tlp, cases[i].tlp);
@@ -101,7 +101,7 @@ static void test_other_kinds(void **state) {
         {"403 Forbidden\n192.0.2.77\n", "error page"},
         {"Received: by a\nFrom: b\n\nlure.example\n", "mail"},
     };
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         publish(bytes_of_text(cases[i][0]), INTAKE_AUTO);
         if (taking.item_count > 0 || taking.refusal_count != 1 || !taking_refused(&taking, cases[i][1]))
             fail_msg("%s", cases[i][0]);
@@ -120,7 +120,7 @@ static void test_error_in_json(void **state) {
                  {"{\"message\":\"too many\",\"documentation_url\":\"https://docs.example/limits\"}\n", 0},
                  {"{\"ip\":\"192.0.2.9\",\"error\": null,\"note\":\"error\"}\n", 1},
                  {"{\"ip\":\"192.0.2.9\",\"error\":\"slow\"}\n{\"ip\":\"192.0.2.10\",\"error\":\"\"}\n", 2}};
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         publish(bytes_of_text(cases[i].text), INTAKE_AUTO);
         if (taking.item_count != cases[i].taken || taking_refused(&taking, "error page") != (cases[i].taken == 0))
             fail_msg("%s", cases[i].text);
@@ -145,7 +145,7 @@ static void test_mostly_unreadable(void **state) {
                  {"", "??", 4000, 4001, false},
                  {"value,type\n", "no value,", 3, 10, false},
                  {"value,type\n", "abc,mutex", 1, 20, true}};
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         struct buf text = {0};
         buf_put_text(&text, cases[i].head);
         for (unsigned n = 0; n < cases[i].good; n++)

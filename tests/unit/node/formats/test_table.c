@@ -80,7 +80,7 @@ static void test_names(void **state) {
         {"type,value\ndomain|ip,one.example|192.0.2.63\nfilename|md5,a.exe|" MD5 "\nregkey|value,HKLM|x\n",
          "2 domain:one.example; 2 ipv4:192.0.2.63; 3 md5:" MD5 "; 4 refused; "},
     };
-    layouts_check(layouts, sizeof layouts / sizeof *layouts);
+    layouts_check(layouts, countof(layouts));
 }
 
 /* Column names in other languages work too, and a victim's domain is not taken as the attacker's. */
@@ -98,17 +98,17 @@ static void test_languages(void **state) {
         {"wskaźnik\ttyp\tważny do\none.example\tdomena\t2020-12-31\ntwo.example\tdomena\t\n", "2 refused; 3 domain:two.example; "},
         {"Correo electrónico,Válido hasta\nphish@one.example,\n", "2 email:phish@one.example; "},
     };
-    layouts_check(layouts, sizeof layouts / sizeof *layouts);
+    layouts_check(layouts, countof(layouts));
     static const char *const levels[] = {"Einstufung",  "Niveau de classification", "CLASIFICACIÓN", "Classifica di segretezza",
                                          "Rubricering", "Klauzula tajności"};
-    for (size_t i = 0; i < sizeof levels / sizeof *levels; i++) {
+    for (size_t i = 0; i < countof(levels); i++) {
         char input[200];
         snprintf(input, sizeof input, "value;%s\none.example;TLP:RED\ntwo.example;Zastrzeżone\n", levels[i]);
         taking_run_text(&taking, input);
         if (taking.item_count < 1 || taking.items[0].tlp != TLP_RED) fail_msg("%s", levels[i]);
     }
     static const char *const stamps[] = {"ZASTRZEŻONE", "ŚCIŚLE TAJNE", "DŮVĚRNÉ"};
-    for (size_t i = 0; i < sizeof stamps / sizeof *stamps; i++) {
+    for (size_t i = 0; i < countof(stamps); i++) {
         char input[200];
         snprintf(input, sizeof input, "# %s\none.example\ntwo.example\n", stamps[i]);
         taking_run_text(&taking, input);
@@ -127,7 +127,7 @@ static void test_words_in_cells(void **state) {
                  {"low", "\"confidence\":15"},
                  {"15", "\"confidence\":15"}};
     char input[200];
-    for (size_t i = 0; i < sizeof cells / sizeof *cells; i++) {
+    for (size_t i = 0; i < countof(cells); i++) {
         snprintf(input, sizeof input, "Domäne;Konfidenz\none.example;%s\n", cells[i].cell);
         taking_run_text(&taking, input);
         if (taking.item_count != 1 || !strstr(taking.items[0].text, cells[i].told)) fail_msg("%s", cells[i].cell);
@@ -155,7 +155,7 @@ static void test_labels_anywhere(void **state) {
         {"value;Remark\none.example;TLP:pink\ntwo.example;x\nthree.example;y\n", TLP_NONE},
         {"value;Remark\none.example;A campaign\ntwo.example;Another\nthree.example;TLP:RED\n", TLP_NONE},
     };
-    for (size_t i = 0; i < sizeof tables / sizeof *tables; i++) {
+    for (size_t i = 0; i < countof(tables); i++) {
         taking_run_text(&taking, tables[i].input);
         if (taking.item_count == 0 || taking.items[0].tlp != tables[i].tlp) fail_msg("%s", tables[i].input);
     }
@@ -179,7 +179,7 @@ static void test_places(void **state) {
         {"Our findings,About them\none.example,C2\n192.0.2.66,C2\n", "2 domain:one.example; 3 ipv4:192.0.2.66; "},
         {"; a list\n198.51.100.0/25 ; NET1\n203.0.113.0/25 ; NET2\n", "2 ipv4:198.51.100.0/25; 3 ipv4:203.0.113.0/25; "},
     };
-    layouts_check(layouts, sizeof layouts / sizeof *layouts);
+    layouts_check(layouts, countof(layouts));
 }
 
 /* A bad cell affects only itself: the other values of its row are published. */
@@ -194,7 +194,7 @@ static void test_bad_cells(void **state) {
          "2 refused; 3 domain:two.example; 4 domain:three.example; 5 domain:four.example; "},
     };
     char found[1024];
-    for (size_t i = 0; i < sizeof layouts / sizeof *layouts; i++) {
+    for (size_t i = 0; i < countof(layouts); i++) {
         taking_run_text(&taking, layouts[i].input);
         outcome(found, sizeof found);
         assert_string_equal(found, layouts[i].expected);
@@ -218,14 +218,14 @@ static void test_expiry_in_any_spelling(void **state) {
                                        "acme_valid_till",       "Blocked until",       "Ablaufzeitpunkt"};
     static const char *const others[] = {"domain_expiration_date", "CertExpiry", "whois expires"};
     char text[160], found[160];
-    for (size_t i = 0; i < sizeof ends / sizeof *ends; i++) {
+    for (size_t i = 0; i < countof(ends); i++) {
         snprintf(text, sizeof text, "domain,%s\nold.example,2019-02-03\nnew.example,2031-04-03\n", ends[i]);
         taking_run_text(&taking, text);
         outcome(found, sizeof found);
         assert_string_equal(found, "2 refused; 3 domain:new.example; ");
         assert_true(taking.items[0].valid_until_ms == 1933027200000);
     }
-    for (size_t i = 0; i < sizeof others / sizeof *others; i++) {
+    for (size_t i = 0; i < countof(others); i++) {
         snprintf(text, sizeof text, "domain,%s\nold.example,2019-02-03\n", others[i]);
         taking_run_text(&taking, text);
         assert_int_equal(taking.item_count, 1);
@@ -248,7 +248,7 @@ static void test_scans_and_resolutions_ask(void **state) {
         {"domain,type,value\na.example,A,192.0.2.8\nb.example,A,192.0.2.9\nc.example,MX,mx.example\n", "resolutions"},
         {"ip_address,last_resolved\n192.0.2.8,2026-01-02\n", "resolutions"},
     };
-    for (size_t i = 0; i < sizeof asked / sizeof *asked; i++) {
+    for (size_t i = 0; i < countof(asked); i++) {
         taking_run_text(&taking, asked[i][0]);
         if (taking.item_count > 0 || !taking_refused(&taking, asked[i][1])) fail_msg("not asked: %s", asked[i][0]);
         assert_true(taking_refused(&taking, "`comity lint --save-layout`"));
@@ -257,7 +257,7 @@ static void test_scans_and_resolutions_ask(void **state) {
         {"type,value,cve\nip,192.0.2.8,CVE-2026-1111\n", "2 ipv4:192.0.2.8; "},
         {"ip,severity,title,reliability\n192.0.2.8,high,Loader,A\n", "2 ipv4:192.0.2.8; "},
     };
-    layouts_check(plain, sizeof plain / sizeof *plain);
+    layouts_check(plain, countof(plain));
 }
 
 /* An ambiguous table is reported with the option that resolves it, and that option works. */
@@ -324,7 +324,7 @@ static void test_names_like_domains(void **state) {
         {"one.example,TLP:RED\ntwo.example,TLP:GREEN\n", "1 domain:one.example; 2 domain:two.example; "},
         {"domain,my-host.example\nip,203.0.113.4\n", "1 domain:my-host.example; 2 ipv4:203.0.113.4; "},
     };
-    layouts_check(layouts, sizeof layouts / sizeof *layouts);
+    layouts_check(layouts, countof(layouts));
     taking_run_text(&taking, "domain,vendor.cloud,tlp\none.example,x,amber\n");
     assert_int_equal(taking.item_count, 1);
     assert_int_equal(taking.items[0].tlp, TLP_AMBER);
@@ -347,7 +347,7 @@ static void test_reports(void **state) {
         {"- " MD5 " invoice.zip\n- sha1:" SHA1 "\n- SHA-256 hash: " SHA256 " - run.sh\nsha256:" MD5 "\n",
          "1 md5:" MD5 "; 2 sha1:" SHA1 "; 3 sha256:" SHA256 "; 4 refused; "},
     };
-    layouts_check(layouts, sizeof layouts / sizeof *layouts);
+    layouts_check(layouts, countof(layouts));
     taking.options.format = INTAKE_LIST;
     taking_run_text(&taking, layouts[0].input);
     assert_int_equal(taking.item_count, 2);
@@ -386,7 +386,7 @@ static void test_whole_rows(void **state) {
         {"md5,note\n" MD5 " " SHA1 ",x\n" MD5 ",x\n", "2 refused; 3 md5:" MD5 "; "},
         {"ioc,note\nsha256:" SHA256 ",x\n" MD5 " a.zip,x\n", "2 sha256:" SHA256 "; 3 refused; "},
     };
-    layouts_check(layouts, sizeof layouts / sizeof *layouts);
+    layouts_check(layouts, countof(layouts));
     taking_run_text(&taking, "domain,note\none.example,x\n#two.example,x\n");
     assert_int_equal(taking.item_count, 1);
     assert_int_equal(taking.note_count, 1);
@@ -400,7 +400,7 @@ static void test_lists_with_code(void **state) {
          "1 domain:one.example; 2 refused; 3 refused; 4 refused; 5 refused; 6 refused; "},
         {"url,open(a)\none.example\n192.0.2.1\n", "2 domain:one.example; 3 ipv4:192.0.2.1; "},
     };
-    layouts_check(layouts, sizeof layouts / sizeof *layouts);
+    layouts_check(layouts, countof(layouts));
 }
 
 /* A line of values and separators gives each of them, and nothing that is made of two. */
@@ -416,7 +416,7 @@ static void test_enumerations(void **state) {
         {"domain\tnote\n['one.example', 'two[.]example']\tx\none.example, !two.example\ty\n",
          "2 domain:one.example; 2 domain:two.example; 3 refused; "},
     };
-    layouts_check(layouts, sizeof layouts / sizeof *layouts);
+    layouts_check(layouts, countof(layouts));
 }
 
 #define JA4 "t13d1516h2_8daaf6152771_b186095e22b6"
@@ -444,7 +444,7 @@ static void test_fingerprints(void **state) {
         {"# signed with a stolen certificate\n" SHA1 "\n", {file}},
         {"md5,ssl\n" MD5 ",yes\n", {file}},
     };
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         size_t count = 0;
         taking_run_text(&taking, cases[i].input);
         for (; count < 3 && cases[i].paths[count]; count++)
@@ -470,7 +470,7 @@ static void test_markdown(void **state) {
         {"| Domain | Status |\n|-|-|\n| one.example<br>two.example | active |\n| three.example | revoked |\n",
          "3 domain:one.example; 3 domain:two.example; 4 refused; "},
     };
-    layouts_check(layouts, sizeof layouts / sizeof *layouts);
+    layouts_check(layouts, countof(layouts));
     taking_run_text(&taking, "**TLP:RED**\n\n| Domain |\n|-|\n| one.example |\n");
     assert_int_equal(taking.item_count, 1);
     assert_int_equal(taking.items[0].tlp, TLP_RED);
@@ -489,7 +489,7 @@ static void test_ad_blockers(void **state) {
          "||f.example/kit/a.php$all\n@@||g.example^\n",
          "2 refused; 3 refused; 4 refused; 5 url:http://f.example/kit/a.php; 6 refused; "},
     };
-    layouts_check(layouts, sizeof layouts / sizeof *layouts);
+    layouts_check(layouts, countof(layouts));
 }
 
 /* A host beside a path is a page, not the whole site. A path on a disk is no such path. */
@@ -505,7 +505,7 @@ static void test_pages(void **state) {
         {"domain,path\nc2.example,C:\\a.exe\n", "2 domain:c2.example; "},
         {"Archive hashes\nscan_7.zip\n" MD5 "\n", "2 refused; 3 md5:" MD5 "; "},
     };
-    layouts_check(layouts, sizeof layouts / sizeof *layouts);
+    layouts_check(layouts, countof(layouts));
 }
 
 #define IBAN "DE89370400440532013000"
@@ -527,7 +527,7 @@ static void test_other_scripts(void **state) {
     const struct marks personal = {.personal = true};
     uint32_t born;
     taking.options.marks = &personal;
-    for (size_t i = 0; i < sizeof tables / sizeof *tables; i++) {
+    for (size_t i = 0; i < countof(tables); i++) {
         taking_run_text(&taking, tables[i]);
         const char *text = taking.item_count == 1 ? taking.items[0].text : "";
         if (!strstr(text, "\"name\":\"A B\"") || !strstr(text, "1971-05-09")) fail_msg("%s%s", tables[i], text);

@@ -21,7 +21,7 @@ static unsigned random_below(unsigned limit) { /* xorshift64* random generator *
     state_now ^= state_now >> 27;
     return (unsigned)((state_now * 2685821657736338717ull) >> 33) % limit;
 }
-#define PICK(list) ((list)[random_below(sizeof(list) / sizeof *(list))])
+#define PICK(list) ((list)[random_below(countof(list))])
 
 enum field { VALUE, TYPE, NOTE, UNTIL, CONFIDENCE, OTHER, FIELD_COUNT };
 

@@ -10,7 +10,7 @@
 #include <stdio.h>
 #include <cmocka.h>
 
-#define COUNT(list) (sizeof(list) / sizeof *(list))
+#define COUNT(list) (countof(list))
 #define LEGEND      "TLP:RED is for you alone.\nTLP:AMBER is for your unit.\nTLP:GREEN is for peers.\nTLP:CLEAR is for all.\n"
 
 static struct taking taking;

@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#define COUNT(table) (sizeof(table) / sizeof *(table))
+#define COUNT(table) (countof(table))
 
 static void key_keep(void *context, struct bytes key) {
     buf_put_u8(context, (uint8_t)key.size);

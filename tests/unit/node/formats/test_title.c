@@ -45,7 +45,7 @@ static void every_object_has_words(void **state) {
     };
     struct title title;
     (void)state;
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) assert_string_equal(titled(&title, rows[i][0], rows[i][1]), rows[i][2]);
+    for (size_t i = 0; i < countof(rows); i++) assert_string_equal(titled(&title, rows[i][0], rows[i][1]), rows[i][2]);
 }
 
 static void values_stand_for_a_missing_name(void **state) {

@@ -11,7 +11,7 @@
 
 #include <cmocka.h>
 
-#define COUNT(array) (sizeof(array) / sizeof *(array))
+#define COUNT(array) (countof(array))
 
 static struct observable url_of(const char *text) { return (struct observable){OBSERVABLE_URL, bytes_of_text(text)}; }
 

@@ -113,7 +113,7 @@ static void test_what_is_published(void **state) {
         {"src_ip,dst_ip\n45.1.0.1,45.6.6.6\n", NULL, "dst_ip=ip", "45.6.6.6 ", false},
     };
     (void)state;
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         const char *values = published(cases[i].text, cases[i].file, cases[i].choice);
         if (strcmp(values, cases[i].values) != 0 || taking_refused(&taking, "`comity notify`") != cases[i].names_notify ||
             taking_refused(&taking, "=none"))
@@ -136,7 +136,7 @@ static void test_a_format_has_its_own_markings(void **state) {
     } cases[] = {{"public", TLP_GREEN}, {"need-to-know", TLP_AMBER}, {"internal", TLP_RED}};
     char text[200];
     (void)state;
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         snprintf(text, sizeof text,
                  "[{'time':'2026-12-01T03:00:00Z','source':'a.b','category':'cnc','restriction':'%s','ip':'45.6.6.6'}]",
                  cases[i].word);

@@ -134,7 +134,7 @@ static void test_mistakes(void **state) {
     char message[YAML_TREE_ERROR_MAX];
     struct house house;
     (void)state;
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+    for (size_t i = 0; i < countof(rows); i++) {
         assert_false(read_text(&house, rows[i].yaml, message));
         assert_string_equal(message, rows[i].message);
     }

@@ -17,7 +17,7 @@ static void test_encodings(void **state) {
         {"name: a\r\n", 9},
         {"\xff\xfen\0a\0m\0e\0:\0 \0a\0\n\0", 18},
     };
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+    for (size_t i = 0; i < countof(rows); i++) {
         struct yaml_tree tree;
         assert_int_equal(yaml_tree_parse(&tree, bytes_of((const uint8_t *)rows[i].text, rows[i].size), "FILE"), OK);
         const struct yaml_node *name = yaml_tree_find(tree.root, "name");
@@ -37,7 +37,7 @@ static void test_blanks(void **state) {
          "1\nb: 2\n",
          "FILE:1:3: this is not YAML: a no-break space is here; use a plain space"},
     };
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+    for (size_t i = 0; i < countof(rows); i++) {
         struct yaml_tree tree;
         assert_int_equal(yaml_tree_parse(&tree, bytes_of_text(rows[i].text), "FILE"), ERR_SYNTAX);
         assert_string_equal(tree.message, rows[i].message);

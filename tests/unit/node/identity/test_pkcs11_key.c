@@ -91,7 +91,7 @@ static void test_messages(void **state) {
         {"pkcs11:token=agency;object=root?module-path=/nowhere.so", "/nowhere.so", ERR_NOT_FOUND},
         {"pkcs11:token=agency;object=root?pin-value=4711", "PIN", ERR_SYNTAX},
     };
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         struct pkcs11_token token;
         assert_int_equal(pkcs11_open(&token, cases[i].url, problem), cases[i].err);
         assert_non_null(strstr(problem, cases[i].says));
@@ -200,7 +200,7 @@ static void test_made_by_another_tool(void **state) {
                  {"pkcs11:token=safe;object=e", "44", "ee", false}};
     const uint8_t string[SIGN_STRING_BYTES] = {2};
     uint8_t signature[SIGN_BYTES];
-    for (size_t i = 0; i < sizeof pairs / sizeof *pairs; i++) {
+    for (size_t i = 0; i < countof(pairs); i++) {
         struct pkcs11_key key;
         logged_in(&key, pairs[i].url);
         pair_make(&key.token, pairs[i].ids, pairs[i].labels, CK_FALSE, pairs[i].signs);

@@ -37,8 +37,7 @@ static void test_kinds(void **state) {
                 {"tcp://node.example:7100", 0},
                 {"", 0}};
     (void)state;
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++)
-        assert_int_equal(address_kind(bytes_of_text(rows[i].endpoint)), rows[i].kind);
+    for (size_t i = 0; i < countof(rows); i++) assert_int_equal(address_kind(bytes_of_text(rows[i].endpoint)), rows[i].kind);
 }
 
 /* The source address for a loopback destination is a loopback address. */

@@ -15,11 +15,11 @@ static void test_exceptions(void **state) {
                                          "tcp://192.0.2.1:1"};
     static const char *const proxied[] = {"tcp://a.two.example:1", "tcp://xtwo.example:1",    "tcp://winner.example:1",
                                           "tcp://192.0.2.11:1",    "tcp://two.example.org:1", "nonsense"};
-    for (size_t i = 0; i < sizeof direct / sizeof *direct; i++) {
+    for (size_t i = 0; i < countof(direct); i++) {
         assert_true(proxy_bypassed(except, direct[i]));
         assert_false(proxy_bypassed("", direct[i]));
     }
-    for (size_t i = 0; i < sizeof proxied / sizeof *proxied; i++) assert_false(proxy_bypassed(except, proxied[i]));
+    for (size_t i = 0; i < countof(proxied); i++) assert_false(proxy_bypassed(except, proxied[i]));
 }
 
 static void test_kinds_of_targets(void **state) {
@@ -32,7 +32,7 @@ static void test_kinds_of_targets(void **state) {
                  {"tcp://127.1:1", ADDRESS_NOWHERE},        {"tcp://0x7f000001:1", ADDRESS_NOWHERE},
                  {"tcp://2130706433:1", ADDRESS_NOWHERE},   {"tcp://127.0.0.1.:1", ADDRESS_NOWHERE},
                  {"tcp://node.example:0", ADDRESS_NOWHERE}, {"tcp://a;b:1", ADDRESS_NOWHERE}};
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
+    for (size_t i = 0; i < countof(cases); i++)
         assert_int_equal(proxy_target_kind(bytes_of_text(cases[i].endpoint)), cases[i].kind);
 }
 
@@ -72,7 +72,7 @@ static void test_refusals(void **state) {
                  {TEXT("\5\0\5\4"), REACH_PROXY_FAILED},
                  {TEXT("\5\0\5\5"), REACH_REFUSED},
                  {TEXT("\5\0\5\0\0\7\0"), REACH_NO_PROXY}};
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         struct socks socks;
         assert_int_equal(socks_begin(&socks, "tcp://192.0.2.1:1", &(struct proxy_login){0}), OK);
         exchange(&socks, TEXT("\5\1\0"), cases[i].answers);

@@ -104,7 +104,7 @@ static void rules(void **state) {
     struct lists *lists = lists_of(own_file, &result);
     (void)state;
     assert_string_equal(result.problem, "");
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         struct lists_verdict verdict = judge(lists, cases[i].value);
         if (verdict.word != cases[i].word || strcmp(verdict.list, cases[i].list) != 0)
             fail_msg("%s: %d by \"%s\"", cases[i].value, verdict.word, verdict.list);
@@ -156,7 +156,7 @@ static void mistakes(void **state) {
         {"good.test\nd41d8cd98f00b204e9800998ecf8427e\n", "house.txt:2: "},
     };
     (void)state;
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         struct textlist_result result;
         struct lists *lists = lists_of(cases[i].text, &result);
         if (result.refused != 1 || !strstr(result.problem, cases[i].problem)) fail_msg("%s: %s", cases[i].text, result.problem);

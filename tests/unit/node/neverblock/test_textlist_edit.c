@@ -36,7 +36,7 @@ static void test_edits(void **state) {
         {"192.0.2.0/24\n", '-', "192.0.2.1", ERR_NOT_FOUND, NULL},
     };
     (void)state;
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+    for (size_t i = 0; i < countof(rows); i++) {
         struct buf text = {0};
         const char *reason;
         const struct bytes value = bytes_of_text(rows[i].value);

@@ -60,7 +60,7 @@ static void types(void **state) {
          LISTS_FLAGGED},
     };
     (void)state;
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
+    for (size_t i = 0; i < countof(cases); i++)
         for (int refuses = 0; refuses < 2; refuses++) {
             struct lists_writer writer = {0};
             struct misplist_result result;
@@ -87,7 +87,7 @@ static void mistakes(void **state) {
         {"{\"list\":[\"ab\"],\"type\":\"substring\"}", "4 to 255", OK},
     };
     (void)state;
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         struct lists_writer writer = {0};
         struct misplist_result result;
         enum err err = misplist_write(&writer, bytes_of_text(cases[i].json), "x/list.json", "x", true, &result);

@@ -162,7 +162,7 @@ static void test_a_version_that_is_left_out_removes_the_one_before(void **state)
     later[1].verdict = bytes_of_text("context");
     later[2].verdict = bytes_of(NULL, 0);
     later[3].until_ms = NOW_MS;
-    for (size_t i = 0; i < sizeof later / sizeof *later; i++) {
+    for (size_t i = 0; i < countof(later); i++) {
         put(scene, indicator("a", 1, "{}"), false);
         assert_true(has(scene, "a"));
         put(scene, later[i], false);
@@ -221,7 +221,7 @@ static void test_settings(void **state) {
     char message[YAML_TREE_ERROR_MAX];
     struct buf text = {0};
     (void)state;
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         buf_clear(&text);
         buf_put_format(&text, "version: 1\nkey_file: k\nnodes: [{address: 'tcp://a.example:1', key: '%040d'}]\n%s\n", 0,
                        cases[i].text);

@@ -59,7 +59,7 @@ static void claims_are_checked(void **state) {
     };
     struct id_token token;
     (void)state;
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+    for (size_t i = 0; i < countof(rows); i++) {
         const char *fault = fault_of(&token, rows[i].members);
         if (rows[i].fault ? !fault || !strstr(fault, rows[i].fault) : fault != NULL)
             fail_msg("row %zu: %s", i, fault ? fault : "accepted");
@@ -80,7 +80,7 @@ static void groups_and_factor(void **state) {
     };
     struct id_token token;
     (void)state;
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+    for (size_t i = 0; i < countof(rows); i++) {
         assert_null(fault_of(&token, rows[i].members));
         assert_int_equal(token.role, rows[i].role);
         assert_int_equal(token.factor_ms, rows[i].factor_ms);
@@ -108,7 +108,7 @@ static void addresses(void **state) {
                                       "https://a.example/ b", "https://a.example\\@b.example"};
     (void)state;
     assert_true(sso_address_good(bytes_of_text("https://a.example:8443/b@c?p=1")));
-    for (size_t i = 0; i < sizeof bad / sizeof *bad; i++) assert_false(sso_address_good(bytes_of_text(bad[i])));
+    for (size_t i = 0; i < countof(bad); i++) assert_false(sso_address_good(bytes_of_text(bad[i])));
 }
 
 int main(void) {

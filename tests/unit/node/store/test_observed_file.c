@@ -71,7 +71,7 @@ static uint64_t times_in(const struct observed_file *file, uint64_t first, uint6
 static void test_finds(void **state) {
     (void)state;
     static const size_t counts[] = {1, 2, 511, 512, 513, 33000, 100000};
-    for (size_t c = 0; c < sizeof counts / sizeof *counts; c++) {
+    for (size_t c = 0; c < countof(counts); c++) {
         struct random random;
         uint64_t *entries = entries_make(counts[c], c, &random);
         struct observed_file *file = file_make("one", &(struct observed_sources){.entries = entries, .entry_count = counts[c]});
@@ -159,7 +159,7 @@ static void test_fingerprints(void **state) {
         {OBSERVABLE_URL, OBSERVABLE_URL, "http://evil.example/a", "http://me@evil.example/a#top", true},
         {OBSERVABLE_EMAIL, OBSERVABLE_EMAIL, "BOX@evil.example", "Box@evil.example", true},
     };
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         struct arena arena = {0};
         struct observable met, asked;
         struct fingerprint_range range;
@@ -209,7 +209,7 @@ static int begin(void **state) {
 static int end(void **state) {
     (void)state;
     static const char *const names[] = {"one", "a", "b", "c", "all", "d", "cost"};
-    for (size_t i = 0; i < sizeof names / sizeof *names; i++) unlink(path_of(names[i]));
+    for (size_t i = 0; i < countof(names); i++) unlink(path_of(names[i]));
     return rmdir(folder);
 }
 

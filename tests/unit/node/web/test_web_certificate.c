@@ -90,7 +90,7 @@ static void renewed(void **state) {
     assert_false(trusted(bytes_of_buf(&first), bytes_of_buf(&other), "node.example"));
     assert_int_equal(web_certificate_check(bytes_of_text("no certificate"), &names, NOW_S, &again), WEB_CERTIFICATE_FOREIGN);
     struct buf *all[] = {&authority, &key, &first, &second, &again, &other_key, &other};
-    for (size_t i = 0; i < sizeof all / sizeof *all; i++) buf_free(all[i]);
+    for (size_t i = 0; i < countof(all); i++) buf_free(all[i]);
 }
 
 /* An authority with this key as earlier releases made it: for any site. */
@@ -130,7 +130,7 @@ static void limited(void **state) {
     assert_true(trusted(bytes_of(first.data, first.size - earlier.size), bytes_of_buf(&authority), "node.example"));
     assert_false(trusted(bytes_of(second.data, second.size - earlier.size), bytes_of_buf(&authority), "new.example"));
     struct buf *all[] = {&authority, &keys, &earlier, &first, &second, &again};
-    for (size_t i = 0; i < sizeof all / sizeof *all; i++) buf_free(all[i]);
+    for (size_t i = 0; i < countof(all); i++) buf_free(all[i]);
 }
 
 int main(void) {

@@ -86,7 +86,7 @@ static enum err judging_step(struct case_export *work) {
 static void mark_add(struct case_export *work, const struct exhibit *exhibit) {
     const struct bytes parts[] = {exhibit->key, exhibit->title, exhibit->text, exhibit->words, exhibit->encoded};
     uint8_t before[HASH_BYTES];
-    for (size_t i = 0; i < sizeof parts / sizeof *parts; i++) {
+    for (size_t i = 0; i < countof(parts); i++) {
         memcpy(before, work->mark, HASH_BYTES);
         hash_of(work->mark, "comity-exhibit", bytes_of(before, HASH_BYTES), parts[i]);
     }

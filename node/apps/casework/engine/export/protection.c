@@ -339,7 +339,7 @@ static size_t numbers_pass(struct protection *protection, size_t place) {
 bool protection_turn(struct protection *protection) {
     static size_t (*const passes[])(struct protection *, size_t) = {persons_pass, links_pass,      waiting_pass,
                                                                     reasons_pass, explaining_pass, numbers_pass};
-    const unsigned count = sizeof passes / sizeof *passes;
+    const unsigned count = countof(passes);
     if (protection->row != UINT64_MAX) foreign_turn(protection);
     for (size_t work = 0; protection->row == UINT64_MAX && work < TURN_WORK && protection->pass < count;) {
         if (protection->at < list_of(protection)->count) {

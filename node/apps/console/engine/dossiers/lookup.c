@@ -156,7 +156,7 @@ static enum err lookup_end(struct lookup *lookup, uint64_t tag) {
     struct buf *const buffers[] = {&lookup->leads.rows.values,      &lookup->document,       &lookup->normal,
                                    &lookup->timeline.events.values, &lookup->authors.values, &lookup->scores.values,
                                    &lookup->matched.rows.values};
-    for (size_t i = 0; i < sizeof buffers / sizeof *buffers; i++) buf_free(buffers[i]);
+    for (size_t i = 0; i < countof(buffers); i++) buf_free(buffers[i]);
     arena_free(&lookup->arena);
     free(lookup);
     return err == OK ? server_counts(client, tag, NULL, 0) : err;

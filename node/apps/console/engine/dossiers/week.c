@@ -170,7 +170,7 @@ enum err week_ask(struct engine *engine, struct client *client, const struct fra
     }
     free(counting.sums);
     struct buf *const buffers[] = {&counting.listed.values, &counting.concerns, &counting.text, &sums.values};
-    for (size_t i = 0; i < sizeof buffers / sizeof *buffers; i++) buf_free(buffers[i]);
+    for (size_t i = 0; i < countof(buffers); i++) buf_free(buffers[i]);
     document.failed |= reading_end(counting.reading) != OK;
     return server_document(client, frame->tag, &document);
 }

@@ -69,7 +69,7 @@ static const struct wording {
      "Bitte öffnen Sie diesen Link. Er zeigt die Systeme und was zu tun ist, und Sie können dort antworten.\r\n"
      "Er braucht kein Passwort. Geben Sie ihn deshalb nur an die weiter, die diese Systeme betreuen.\r\nEr gilt 14 Tage."},
 };
-#define WORDING_COUNT (sizeof WORDINGS / sizeof *WORDINGS)
+#define WORDING_COUNT countof(WORDINGS)
 static_assert(LINK_DAYS == 14, "the mail says it");
 
 static bool is_wanted(const struct constituent *row, const struct wording *wording) {

@@ -90,7 +90,7 @@ static bool has_code(const struct finding *row, const char *address, struct byte
         snprintf(codes[2], sizeof codes[2], strchr(address, ':') ? "[%s]:%u" : "%s:%u", address, (unsigned)row->port);
     if (row->asn != 0) snprintf(codes[3], sizeof codes[3], "%u", (unsigned)row->asn);
     if (row->asn != 0) snprintf(codes[4], sizeof codes[4], "AS%u", (unsigned)row->asn);
-    for (size_t i = 0; i < sizeof codes / sizeof *codes; i++)
+    for (size_t i = 0; i < countof(codes); i++)
         if (strlen(codes[i]) == words.size && strncasecmp(codes[i], (const char *)words.data, words.size) == 0) return true;
     return false;
 }

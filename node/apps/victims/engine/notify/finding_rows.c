@@ -252,7 +252,7 @@ enum err finding_rows_ask(struct engine *engine, struct client *client, const st
     if (err == OK) {
         const struct bytes asked[] = {ask->id, ask->choice.about, ask->choice.words};
         ledger_access(engine, client, "notify rows");
-        for (size_t i = 0; ask->after == 0 && i < sizeof asked / sizeof *asked; i++)
+        for (size_t i = 0; ask->after == 0 && i < countof(asked); i++)
             if (asked[i].size > 0) ledger_access_asked(engine, client, 0, asked[i]);
         ledger_client_of(client)->look.shown += scan->out.count;
         err = reply(client, frame, KEY("next", scan->next), KEY("rows", &scan->out));

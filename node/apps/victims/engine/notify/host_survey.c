@@ -115,7 +115,7 @@ static bool posting_take(void *context, struct posting posting) {
     if (!finding_sight_indexed(turn->sight, &survey->verdicts, posting.part)) return true;
     while (posting.entries.size > 0 && !turn->failed) {
         size_t count = 0;
-        while (count < sizeof entries / sizeof *entries && posting_next(&posting, &entries[count]))
+        while (count < countof(entries) && posting_next(&posting, &entries[count]))
             if (entries[count].host >= survey->first && entries[count].host <= ~survey->shrunk)
                 hashtable_prefetch(&survey->pairs, pair_key(&entries[count++]));
         for (const struct finding_entry *entry = entries; entry < entries + count; entry++)

@@ -16,7 +16,7 @@
 
 /* The kinds of end, by their numbers in an order. */
 static const enum end_kind KINDS[] = {END_RECALLED, END_RECALLED, END_EXPIRED, END_ERASED, END_DROPPED};
-#define KIND_COUNT (sizeof KINDS / sizeof *KINDS)
+#define KIND_COUNT countof(KINDS)
 
 static enum end_kind kind_of(uint32_t cause) { return KINDS[cause < KIND_COUNT ? cause : 0]; }
 static bool bars(enum end_kind kind) { return kind == END_RECALLED || kind == END_ERASED; }
