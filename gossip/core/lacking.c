@@ -19,7 +19,7 @@ static size_t row_at(const struct lacking *lacking, uint64_t seq) {
 static bool room(struct lacking *lacking) {
     if (lacking->count < lacking->capacity) return true;
     size_t capacity = lacking->capacity ? 2 * lacking->capacity : 16;
-    struct lacking_row *grown = capacity <= LIMIT_LACKING_PER_LOG ? realloc(lacking->rows, capacity * sizeof *grown) : NULL;
+    struct lacking_row *grown = capacity <= LIMIT_LACKING_PER_LOG ? reallocarray(lacking->rows, capacity, sizeof *grown) : NULL;
     if (grown) {
         lacking->rows = grown;
         lacking->capacity = capacity;

@@ -76,7 +76,7 @@ static bool on_copy(void *context, const struct web_record *record) {
     count = lookup->copies[at].count;
     if (count == lookup->copies[at].room) {
         size_t room = count ? 2 * count : 16;
-        struct taxii_copy *grown = realloc(lookup->copies[at].items, room * sizeof *grown);
+        struct taxii_copy *grown = reallocarray(lookup->copies[at].items, room, sizeof *grown);
         lookup->failed |= !grown;
         if (!grown) return false;
         lookup->copies[at].items = grown;

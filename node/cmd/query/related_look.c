@@ -109,7 +109,7 @@ uint32_t related_look_node(struct related_look *look, struct bytes text) {
 static struct related_held *held_of(struct related_look *look, uint32_t node) {
     if (node >= look->held_count) {
         size_t count = 2 * (size_t)node + 64;
-        struct related_held *held = realloc(look->held, count * sizeof *held);
+        struct related_held *held = reallocarray(look->held, count, sizeof *held);
         if (held == NULL) {
             look->related.failed = true;
             return NULL;

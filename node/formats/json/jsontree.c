@@ -7,7 +7,7 @@ static void node_add(struct jsontree *tree, enum jsontree_kind kind, struct byte
     if (tree->count == tree->capacity && !tree->failed) {
         size_t capacity = tree->capacity ? 2 * tree->capacity : 256;
         const size_t most = tree->capacity_max != 0 ? tree->capacity_max : UINT32_MAX;
-        struct jsontree_node *nodes = capacity <= most ? realloc(tree->nodes, capacity * sizeof *nodes) : NULL;
+        struct jsontree_node *nodes = capacity <= most ? reallocarray(tree->nodes, capacity, sizeof *nodes) : NULL;
         tree->failed = nodes == NULL;
         if (nodes != NULL) {
             tree->nodes = nodes;

@@ -38,7 +38,7 @@ static void *grown(void *array, size_t size, size_t count, size_t more, size_t *
     size_t larger = *capacity ? *capacity : 64;
     if (count + more <= *capacity) return array;
     while (larger < count + more) larger *= 2;
-    void *moved = realloc(array, larger * size);
+    void *moved = reallocarray(array, larger, size);
     if (moved) *capacity = larger;
     return moved;
 }

@@ -6,6 +6,7 @@
 #include "node/formats/values/prose.h"
 
 #include <ctype.h>
+#include <stdckdint.h>
 #include <stdlib.h>
 #include <unistr.h>
 
@@ -187,10 +188,11 @@ static void content_place(struct reading *reading, struct sheet_cell *cell) {
     cell->unknown = xml_is(reading->type, "e");
     cell->at = (uint32_t)book->texts.size;
     if (xml_is(reading->type, "s")) {
-        size_t index = 0;
-        for (size_t i = 0; i < content.size && index < UINT32_MAX; i++)
-            if (isdigit(content.data[i])) index = index * 10 + (size_t)(content.data[i] - '0');
-        if (index >= book->ends.size / 4) reading->err = ERR_CORRUPT;
+        uint32_t index = 0;
+        bool large = false;
+        for (size_t i = 0; i < content.size && !large; i++)
+            large = isdigit(content.data[i]) && (ckd_mul(&index, index, 10) || ckd_add(&index, index, content.data[i] - '0'));
+        if (large || index >= book->ends.size / 4) reading->err = ERR_CORRUPT;
         if (reading->err != OK) return;
         cell->struck |= book->struck.data[index];
         cell->at = string_start(book, index);

@@ -47,7 +47,7 @@ static void *grown(struct pattern_match *match, void **list, size_t count, size_
     if (count >= *capacity) {
         size_t more = *capacity ? 2 * *capacity : 64;
         while (more <= count) more *= 2;
-        void *bigger = realloc(*list, more * size);
+        void *bigger = reallocarray(*list, more, size);
         if (bigger == NULL) {
             match->failed = true;
             return NULL;

@@ -4,6 +4,7 @@
 #include <arpa/inet.h>
 #include <ctype.h>
 #include <pcre2.h>
+#include <stdckdint.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -82,12 +83,11 @@ static struct bytes piece_take(struct bytes *text, const char *signs) {
 }
 
 static bool number_read(uint64_t *out, struct bytes text) {
-    *out = 0;
-    for (size_t i = 0; i < text.size; i++) {
-        if (!isdigit(text.data[i]) || *out > UINT32_MAX) return false;
-        *out = *out * 10 + (text.data[i] - '0');
-    }
-    return text.size > 0 && *out <= UINT32_MAX;
+    uint32_t number = 0;
+    for (size_t i = 0; i < text.size; i++)
+        if (!isdigit(text.data[i]) || ckd_mul(&number, number, 10) || ckd_add(&number, number, text.data[i] - '0')) return false;
+    *out = number;
+    return text.size > 0;
 }
 
 /* --- the form --- */

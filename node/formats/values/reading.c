@@ -9,6 +9,7 @@
 
 #include <ctype.h>
 #include <libpsl.h>
+#include <stdckdint.h>
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
@@ -100,9 +101,10 @@ static struct bytes port_take(struct bytes text, struct bytes *port) {
 }
 
 static bool port_valid(struct bytes digits) {
-    unsigned port = 0;
-    for (size_t i = 0; i < digits.size; i++) port = port * 10 + (unsigned)(digits.data[i] - '0');
-    return port <= UINT16_MAX;
+    uint16_t port = 0;
+    for (size_t i = 0; i < digits.size; i++)
+        if (ckd_mul(&port, port, 10) || ckd_add(&port, port, digits.data[i] - '0')) return false;
+    return true;
 }
 
 /* --- all kinds --- */

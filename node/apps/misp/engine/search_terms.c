@@ -30,7 +30,7 @@ static enum err reading_add(struct engine *engine, struct search_terms *terms, s
         if (terms->cursor_room - terms->cursor_count <= count) {
             if (terms->cursor_room >= SEARCH_HOLDERS_MAX) return ERR_LIMIT;
             const size_t room = terms->cursor_room ? 4 * terms->cursor_room : 256;
-            uint64_t *cursors = realloc(terms->cursors, room * sizeof *cursors);
+            uint64_t *cursors = reallocarray(terms->cursors, room, sizeof *cursors);
             if (!cursors) return ERR_MEMORY;
             terms->cursors = cursors;
             terms->cursor_room = room;

@@ -17,7 +17,7 @@ static void pair_link(struct multimap *map, size_t index) {
 static bool grow(struct multimap *map) {
     const size_t capacity = map->capacity ? 2 * map->capacity : 64;
     uint32_t *buckets = capacity < UINT32_MAX ? calloc(capacity, sizeof *buckets) : NULL;
-    struct multimap_pair *pairs = buckets ? realloc(map->pairs, capacity * sizeof *pairs) : NULL;
+    struct multimap_pair *pairs = buckets ? reallocarray(map->pairs, capacity, sizeof *pairs) : NULL;
     if (!pairs) {
         free(buckets);
         return false;

@@ -145,7 +145,7 @@ static bool turns_note(const struct engine *engine, struct blocklist *list, cons
     if (next_ms == 0) return true;
     if (span >= list->span_count) {
         const size_t count = 2 * span + 1;
-        uint64_t *grown = realloc(list->turns_ms, count * sizeof *grown);
+        uint64_t *grown = reallocarray(list->turns_ms, count, sizeof *grown);
         if (!grown) return false;
         memset(grown + list->span_count, 0, (count - list->span_count) * sizeof *grown);
         list->turns_ms = grown;
