@@ -36,7 +36,9 @@ static inline bool bytes_equal_text(struct bytes a, const char *text) { return b
 int bytes_compare(struct bytes a, struct bytes b); /* memcmp order, shorter first */
 
 void buf_init(struct buf *buf, size_t size_max);
-void buf_free(struct buf *buf);  /* releases and zero-initialises; keeps size_max */
+void buf_free(struct buf *buf); /* releases and zero-initialises; keeps size_max */
+/* Frees a local buffer on every way out of its block: `SCOPED struct buf text = {0};`. Never copy such a struct. */
+#define SCOPED [[gnu::cleanup(buf_free)]]
 void buf_clear(struct buf *buf); /* size 0, keeps memory, clears `failed` */
 bool buf_reserve(struct buf *buf, size_t more);
 uint8_t *buf_grow(struct buf *buf, size_t more); /* appends `more` bytes to be filled; null on failure */

@@ -147,10 +147,9 @@ static enum err fixed_read(uint8_t *at, const struct schema_field *field, struct
 /* --- writing --- */
 
 static bool packed_write(struct buf *out, const struct schema *schema, const void *record) {
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     bool fits = schema_write(&text, schema, record) == OK;
     pack_write_bin(out, bytes_of_buf(&text));
-    buf_free(&text);
     return fits;
 }
 

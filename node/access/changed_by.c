@@ -9,7 +9,7 @@
 
 enum err changed_by_note(const char *dir, enum access_file kind, uint32_t login) {
     char own[32];
-    struct buf file = {0};
+    SCOPED struct buf file = {0};
     struct bytes line;
     size_t number = 0;
     bool known = false;
@@ -19,12 +19,11 @@ enum err changed_by_note(const char *dir, enum access_file kind, uint32_t login)
     buf_put_format(&file, "%s\n", own);
     if (err == OK || err == ERR_NOT_FOUND) err = buf_result(&file);
     if (err == OK && !known) err = dir_write(dir, CHANGED_BY_FILE, bytes_of_buf(&file), 0600);
-    buf_free(&file);
     return err;
 }
 
 enum err changed_by_take(const char *dir, changed_by_visit *visit, void *context) {
-    struct buf file = {0};
+    SCOPED struct buf file = {0};
     struct bytes line;
     size_t number = 0;
     enum err err = dir_read(&file, dir, CHANGED_BY_FILE, FILE_BYTES_MAX);
@@ -34,6 +33,5 @@ enum err changed_by_take(const char *dir, changed_by_visit *visit, void *context
             visit(context, (enum access_file)kind, (uint32_t)login);
     }
     if (err == OK) err = dir_remove(dir, CHANGED_BY_FILE);
-    buf_free(&file);
     return err == ERR_NOT_FOUND ? OK : err;
 }

@@ -28,16 +28,15 @@ static enum err file_read(struct buf *text, const char *dir, enum access_file fi
 }
 
 enum err token_file_append(struct buf *all, const char *dir, enum access_file file, char why[static TOKEN_FILE_WHY_BYTES]) {
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     enum err err = file_read(&text, dir, file, why);
     if (err == OK && all->size > 0 && all->data[all->size - 1] != '\n') buf_put_u8(all, '\n');
     if (err == OK) buf_put(all, bytes_of_buf(&text));
-    buf_free(&text);
     return err == OK && all->failed ? REFUSE(ERR_MEMORY, "%s", err_text(ERR_MEMORY)) : err;
 }
 
 enum err token_file_read(struct tokens *out, struct buf *text, const char *dir, char why[static TOKEN_FILE_WHY_BYTES]) {
-    struct buf own = {0};
+    SCOPED struct buf own = {0};
     enum err err = OK;
     if (!text) text = &own;
     *out = (struct tokens){0};
@@ -45,7 +44,6 @@ enum err token_file_read(struct tokens *out, struct buf *text, const char *dir, 
     if (err == OK && (err = tokens_parse(out, bytes_of_buf(text), &(size_t){0})) != OK)
         err = REFUSE(ERR_CORRUPT, "%.500s/" DIR_TOKENS " and " TOKENS_CONSTITUENTS_FILE " together: %s; remove some lines", dir,
                      err_text(err));
-    buf_free(&own);
     return err;
 }
 
@@ -53,7 +51,7 @@ enum err token_file_read(struct tokens *out, struct buf *text, const char *dir, 
 static enum err rewrite(const char *dir, enum access_file file, struct bytes without, struct bytes added,
                         char why[static TOKEN_FILE_WHY_BYTES]) {
     const char *name = access_kind(file)->name;
-    struct buf text = {0}, changed = {0};
+    SCOPED struct buf text = {0}, changed = {0};
     enum err err = file_read(&text, dir, file, why);
     access_without(&changed, bytes_of_buf(&text), without);
     buf_put(&changed, added);
@@ -61,8 +59,6 @@ static enum err rewrite(const char *dir, enum access_file file, struct bytes wit
         err = changed.failed ? ERR_MEMORY : dir_write(dir, name, bytes_of_buf(&changed), 0600);
         if (err != OK) err = REFUSE(ERR_IO, "%.500s/%s: %s; nothing was changed", dir, name, err_text(err));
     }
-    buf_free(&text);
-    buf_free(&changed);
     return err;
 }
 
@@ -70,7 +66,7 @@ enum err token_file_add(const char *dir, const struct token *token, char why[sta
     const int size = (int)token->name.size;
     const char *name = (const char *)token->name.data;
     struct tokens tokens;
-    struct buf text = {0}, line = {0};
+    SCOPED struct buf text = {0}, line = {0};
     enum err err = token_file_read(&tokens, &text, dir, why);
     token_write(&line, token);
     /* Each node of the agency may issue one token of a name. */
@@ -82,8 +78,6 @@ enum err token_file_add(const char *dir, const struct token *token, char why[sta
             REFUSE(ERR_IO, "%.500s/" DIR_TOKENS ": %s; nothing was changed", dir, err_text(line.failed ? ERR_MEMORY : ERR_TOO_BIG));
     if (err == OK) err = rewrite(dir, token_file_of(token), bytes_of(NULL, 0), bytes_of_buf(&line), why);
     tokens_free(&tokens);
-    buf_free(&text);
-    buf_free(&line);
     return err;
 }
 

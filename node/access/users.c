@@ -132,7 +132,7 @@ void users_remove(struct users *users, struct bytes name) {
 
 bool user_groups_set(struct user *user, struct bytes groups) {
     struct token token;
-    struct buf scope = {0};
+    SCOPED struct buf scope = {0};
     const bool all = bytes_equal_text(groups, "*");
     buf_put_text(&scope, all ? "*" : "all");
     while (!all && groups.size > 0 && !bytes_equal_text(groups, "-")) {
@@ -141,7 +141,6 @@ bool user_groups_set(struct user *user, struct bytes groups) {
     }
     const bool good = !scope.failed && collections_parse(&token, bytes_of_buf(&scope)) == OK;
     if (good) snprintf(user->scope, sizeof user->scope, "%.*s", (int)scope.size, (const char *)scope.data);
-    buf_free(&scope);
     return good;
 }
 

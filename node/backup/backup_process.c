@@ -21,13 +21,11 @@ struct process {
 };
 
 static bool tell(struct process *process, enum backup_step step) {
-    struct buf body = {0};
+    SCOPED struct buf body = {0};
     process->saving.report.step = step;
     process->told_ms = clock_monotonic_ms();
-    const bool told = backup_report_write(&body, &process->saving.report) == OK &&
-                      channel_send(&process->parent, FRAME_BACKUP, 0, bytes_of_buf(&body)) == OK;
-    buf_free(&body);
-    return told;
+    return backup_report_write(&body, &process->saving.report) == OK &&
+           channel_send(&process->parent, FRAME_BACKUP, 0, bytes_of_buf(&body)) == OK;
 }
 
 static void beat(void *context) {

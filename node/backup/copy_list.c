@@ -55,13 +55,12 @@ static enum err folder_add(struct buf *list, const char *folder, size_t base, in
 
 enum err copy_list_digest(uint8_t out[static HASH_BYTES], const char *files, const char *copy) {
     char store[DIR_PATH_MAX];
-    struct buf list = {0};
+    SCOPED struct buf list = {0};
     enum err err = folder_add(&list, files, strlen(files), 0);
     if (err == OK) err = dir_path(store, copy, DIR_STORE);
     if (err == OK && access(store, F_OK) == 0) err = folder_add(&list, store, strlen(copy), 1);
     if (err == OK) err = buf_result(&list);
     hash_of(out, "comity-copy-list", bytes_of_buf(&list), bytes_of(NULL, 0));
-    buf_free(&list);
     return err;
 }
 
@@ -75,8 +74,7 @@ enum err copy_list_seal_write(const char *copy, const struct backup_seal *seal) 
 }
 
 void copy_list_seal_read(struct backup_list_seal *out, const char *copy) {
-    struct buf file = {0};
+    SCOPED struct buf file = {0};
     out->set = dir_read(&file, copy, COPY_LIST_SEAL, sizeof out->bytes) == OK && file.size == sizeof out->bytes;
     if (out->set) memcpy(out->bytes, file.data, sizeof out->bytes);
-    buf_free(&file);
 }

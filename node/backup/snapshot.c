@@ -87,12 +87,11 @@ static enum err parse(struct snapshot *out, struct bytes text) {
 }
 
 enum err snapshot_read(struct snapshot *out, const char *subfolder, const char *name) {
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     *out = (struct snapshot){0};
     enum err err = dir_read(&text, subfolder, name, LIST_BYTES_MAX);
     if (err == OK) err = parse(out, bytes_of_buf(&text));
     if (err != OK) snapshot_free(out);
-    buf_free(&text);
     return err;
 }
 
@@ -111,25 +110,22 @@ static void text_put(struct buf *text, const struct snapshot *snapshot, bool wit
 }
 
 enum err snapshot_digest(uint8_t out[static HASH_BYTES], const struct snapshot *snapshot) {
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     text_put(&text, snapshot, false);
     hash_of(out, "comity-snapshot-list", bytes_of_buf(&text), bytes_of(NULL, 0));
-    const enum err err = buf_result(&text);
-    buf_free(&text);
-    return err;
+    return buf_result(&text);
 }
 
 enum err snapshot_write(const struct snapshot *snapshot, const char *subfolder, const char *name) {
     char hex[2 * HASH_BYTES + 1];
     uint8_t sum[HASH_BYTES];
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     text_put(&text, snapshot, snapshot->seal.set);
     crypto_generichash(sum, sizeof sum, text.data, text.size, NULL, 0);
     hex_encode(hex, bytes_of(sum, sizeof sum));
     buf_put_format(&text, "%s\n", hex);
     enum err err = buf_result(&text);
     if (err == OK) err = dir_write(subfolder, name, bytes_of_buf(&text), 0600);
-    buf_free(&text);
     return err;
 }
 

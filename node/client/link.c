@@ -12,7 +12,7 @@
 /* --- sending requests --- */
 
 enum err link_send(struct link *link, const struct link_question *question) {
-    struct buf written = {0};
+    SCOPED struct buf written = {0};
     const struct schema *schema = question->schema ? question->schema : ask_nothing_schema();
     enum err err = question->body ? buf_result(question->body) : schema_write(&written, schema, question->record);
     struct bytes body = bytes_of_buf(question->body ? question->body : &written);
@@ -20,7 +20,6 @@ enum err link_send(struct link *link, const struct link_question *question) {
     if (err == OK && link->pool) err = channel_queue(&link->channel, FRAME_ASK_AS, 0, link->as);
     if (err == OK) err = channel_send(&link->channel, question->type, ++link->asked, body);
     if (written.data) secret_wipe(written.data, written.size); /* wipe the encoded request, because it may contain secret keys */
-    buf_free(&written);
     return err;
 }
 

@@ -60,7 +60,7 @@ static bool event_tell(struct publish_send *send, const struct misp_event *event
                             .source = list_set(send->options.list) ? 0 : send->feed,
                             .draft = draft,
                             .certain = send->certain};
-    struct buf uuids = {0};
+    SCOPED struct buf uuids = {0};
     uint64_t told[2] = {0};
     uint8_t uuid[UUID_BYTES];
     if (!uuid_take(ask.uuid, send, event->uuid)) return true;
@@ -71,7 +71,6 @@ static bool event_tell(struct publish_send *send, const struct misp_event *event
     for (size_t at = 0; at < event->reports.size; at += UUID_CHARS)
         if (uuid_take(uuid, send, bytes_of(event->reports.data + at, UUID_CHARS))) buf_put_raw(&uuids, uuid, UUID_BYTES);
     (void)uuids_send(send, &ask, &uuids, told, 2); /* the event's first item finds a failure */
-    buf_free(&uuids);
     send->events.repeated = told[1] != 0;
     return told[0] == 0;
 }

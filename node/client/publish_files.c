@@ -137,7 +137,7 @@ static void reading_judge(struct verdict *out, const struct publish_send *send, 
 static enum err piece_send(struct publish_send *send, const struct held_piece *piece, struct bytes words, bool decides,
                            struct verdict *verdict) {
     struct item item = item_of(piece);
-    struct buf text = {};
+    SCOPED struct buf text = {};
     file_words_add(&text, item.text, words);
     item.text = bytes_of_buf(&text);
     enum err err = decides && !publish_send_drain(send) ? ERR_CLOSED : buf_result(&text);
@@ -145,7 +145,6 @@ static enum err piece_send(struct publish_send *send, const struct held_piece *p
     if (err == OK) err = publish_send_item(send, &item, &piece->place, bytes_of_buf(&piece->answers));
     if (err == OK && decides && !publish_send_drain(send)) err = ERR_CLOSED;
     if (decides && refusals_of(send) > refused) *verdict = (struct verdict){RULE_TORN, TORN};
-    buf_free(&text);
     return err;
 }
 

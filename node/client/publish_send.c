@@ -72,7 +72,7 @@ static void early_keep(struct buf *early, const struct items_row *row, const str
 }
 
 static void raised_note(struct publish_send *send, const struct item *item, enum tlp tlp) {
-    struct buf name = {0};
+    SCOPED struct buf name = {0};
     const size_t size = strlen(send->raised_examples);
     if (send->raised++ >= EXAMPLES_MAX) return;
     if (item->observable_count == 1)
@@ -83,7 +83,6 @@ static void raised_note(struct publish_send *send, const struct item *item, enum
     log_escape(shown, sizeof shown, bytes_of_buf(&name));
     snprintf(send->raised_examples + size, sizeof send->raised_examples - size, "%s%s as %s", size > 0 ? ", " : "", shown,
              tlp_name(tlp));
-    buf_free(&name);
 }
 
 /* False: it is a verdict. */

@@ -19,12 +19,10 @@ const struct yaml_field *config_field(const char *name) {
 }
 
 enum err config_values(struct yaml_tree *out, const struct config *config) {
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     *out = (struct yaml_tree){0};
     yaml_table_print(&text, config_table(), config);
-    const enum err err = text.failed ? ERR_MEMORY : yaml_tree_parse(out, bytes_of_buf(&text), "settings");
-    buf_free(&text);
-    return err;
+    return text.failed ? ERR_MEMORY : yaml_tree_parse(out, bytes_of_buf(&text), "settings");
 }
 
 static const struct yaml_node *node_find(const struct yaml_tree *tree, const char *name) {
@@ -81,7 +79,7 @@ static bool edited_put(struct buf *out, struct bytes yaml, const struct yaml_tre
         return true;
     }
     const size_t at = offset_of(yaml, node), skipped = strlen(name) + strlen(": ");
-    struct buf line = {0};
+    SCOPED struct buf line = {0};
     size_t size;
     if (!written_size(&size, bytes_of(yaml.data + at, yaml.size - at), node)) return false;
     line_put(&line, name, value);
@@ -90,7 +88,6 @@ static bool edited_put(struct buf *out, struct bytes yaml, const struct yaml_tre
     if (!line.failed) buf_put_raw(out, line.data + skipped, line.size - skipped - 1);
     buf_put_raw(out, yaml.data + at + size, yaml.size - at - size);
     out->failed |= line.failed;
-    buf_free(&line);
     return true;
 }
 

@@ -16,7 +16,7 @@ static int is_layout(const struct dirent *entry) { return entry->d_name[0] != '.
 void layout_folder_pack(struct buf *out, const char *dir) {
     char folder[DIR_PATH_MAX];
     struct dirent **entries = NULL;
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     if (dir_path(folder, dir, LAYOUTS_FOLDER) != OK || access(folder, F_OK) != 0) return;
     const int count = scandir(folder, &entries, is_layout, alphasort);
     if (count < 0) layouts_pack(out, "", bytes_of(NULL, 0), dir_err_of(errno));
@@ -30,7 +30,6 @@ void layout_folder_pack(struct buf *out, const char *dir) {
         free(entries[i]);
     }
     free(entries);
-    buf_free(&text);
 }
 
 enum err layout_folder_keep(const char *dir, const char *list, struct bytes yaml) {

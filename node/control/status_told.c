@@ -51,7 +51,7 @@ static void line_put(struct buf *out, const char *heading, struct buf *text) {
 
 void status_lines(struct buf *out, struct schema_list list) {
     struct pack_reader reader = pack_reader_of(list.values);
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     for (struct status_told one; schema_next(&one, status_told_schema(), &reader);) {
         head_put(&text, &one);
         line_put(out, is_alert(&one) ? "ALERT" : bytes_equal_text(one.type, "task") ? "task" : "request", &text);
@@ -64,7 +64,6 @@ void status_lines(struct buf *out, struct schema_list list) {
         part_put(&text, "; ", one.conditions);
         line_put(out, "", &text);
     }
-    buf_free(&text);
 }
 
 void status_words(struct buf *out, const char *before, struct schema_list list) {

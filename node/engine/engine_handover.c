@@ -32,13 +32,12 @@ static bool file_put(struct buf *out, const char *path) {
 }
 
 void engine_program_note(void) {
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     program_known = file_put(&text, "/proc/self/exe");
     (void)file_put(&text, suffixes_path());
     buf_put_text(&text, psl_builtin_sha1sum());
     program_known = program_known && !text.failed;
     hash_of(program, "comity-program", bytes_of_buf(&text), bytes_of(NULL, 0));
-    buf_free(&text);
 }
 
 /* Appends a sum, because the order of the agencies is that of their pinning, and after a start that of their files. */
@@ -58,7 +57,7 @@ static void agencies_put(struct buf *out, const struct engine *engine) {
 
 /* The counts show whether objects have come or gone while the modules were loaded. False: unknown. */
 static bool circumstances_hash(uint8_t out[static HASH_BYTES], struct engine *engine) {
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     struct store_counts counts;
     store_counts(engine->store, &counts);
     buf_put_raw(&text, program, sizeof program);
@@ -71,9 +70,7 @@ static bool circumstances_hash(uint8_t out[static HASH_BYTES], struct engine *en
     buf_put_u64(&text, tombstones_of(engine)->last);
     buf_put_u64(&text, tombstones_of(engine)->fences[POLICY_BLOCKING]);
     hash_of(out, "comity-circumstances", bytes_of_buf(&text), lists_compact(neverblock_of(engine)->lists));
-    const bool known = program_known && !text.failed && !engine->replaying;
-    buf_free(&text);
-    return known;
+    return program_known && !text.failed && !engine->replaying;
 }
 
 /* Has an object ended of which the modules have not heard yet? */

@@ -62,7 +62,7 @@ static void input_forget(struct engine *engine, struct client *client) {
 
 enum err publish_ask(struct engine *engine, struct client *client, const struct frame *frame) {
     struct publication *publication = &publishing_of(client)->publication;
-    struct buf rows = {0}, body = {0};
+    SCOPED struct buf rows = {0}, body = {0};
     input_break(engine, client);
     if (client->process == ROLE_WEB) parts_forget(client); /* the last publication was another user's */
     input_forget(engine, client);
@@ -87,8 +87,6 @@ enum err publish_ask(struct engine *engine, struct client *client, const struct 
     } else {
         publisher_drop(engine, publication);
     }
-    buf_free(&rows);
-    buf_free(&body);
     return err;
 }
 
@@ -194,7 +192,7 @@ static enum err items_done(struct engine *engine, struct client *client) {
     const enum err err = route_frame_end(engine, client);
     if (err != OK) return not_kept(engine, client, err);
     uint64_t counts[3] = {publishing->frame_accepted, publishing->frame_known, publishing->frame_refused};
-    struct buf body = {0};
+    SCOPED struct buf body = {0};
     publication->accepted += counts[0];
     publication->known += counts[1];
     publication->refused += counts[2];
@@ -202,7 +200,6 @@ static enum err items_done(struct engine *engine, struct client *client) {
     buf_put(&body, bytes_of_buf(&publishing->answer));
     server_answer(client, FRAME_ANSWER_ITEMS, publishing->frame.tag, bytes_of_buf(&body));
     server_counts(client, publishing->frame.tag, counts, 3);
-    buf_free(&body);
     publishing->stalled = false;
     return OK;
 }
@@ -254,7 +251,7 @@ static void remark_tell(struct client *client, const char *remark, const char *t
 static enum err stand_in_take(struct engine *engine, struct client *client, const struct item *item, struct bytes encoded,
                               unsigned flags, struct item_verdict *verdict) {
     const struct publishing *publishing = publishing_of(client);
-    struct buf carried = {0};
+    SCOPED struct buf carried = {0};
     struct item taken;
     enum err err = OK;
     if (outdated_carry(engine, &publishing->publication, item, flags, &carried)) {
@@ -266,7 +263,6 @@ static enum err stand_in_take(struct engine *engine, struct client *client, cons
         err = part_take(engine, client, encoded, flags | CONTROL_ITEM_AGAIN, verdict);
     if (err == OK && verdict->err == OK && item_decode(&taken, encoded) == OK && taken.tlp != item->tlp)
         remark_tell(client, CONTROL_REMARK_LABEL, tlp_name(taken.tlp));
-    buf_free(&carried);
     return err;
 }
 
@@ -280,7 +276,7 @@ static enum err entry_take(struct engine *engine, struct client *client, struct 
     const struct publication *publication = &publishing_of(client)->publication;
     const bool insists = flags & CONTROL_ITEM_AGAIN;
     struct item item;
-    struct buf right = {0}, anew = {0};
+    SCOPED struct buf right = {0}, anew = {0};
     enum err err = insists ? OK : part_take(engine, client, encoded, flags, verdict);
     if (!insists && (err != OK || !is_passed_over(verdict))) return err;
     const bool good = item_decode(&item, encoded) == OK;
@@ -295,8 +291,6 @@ static enum err entry_take(struct engine *engine, struct client *client, struct 
         if (passed_over && corrected && err == OK && !right.failed)
             remark_tell(client, CONTROL_REMARK_CORRECTED, (const char *)right.data);
     }
-    buf_free(&right);
-    buf_free(&anew);
     return err;
 }
 

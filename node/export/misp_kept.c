@@ -130,7 +130,7 @@ static void tags_given(struct misp_kept *kept, const struct misp_held *part, con
    head says one. */
 static void tags_put(struct misp_kept *kept, const struct misp_held *part, const struct misp_thing *thing, struct json_out *out) {
     const struct jsontree *tree = &kept->stored.tree;
-    struct buf text = {0}, list = {0};
+    SCOPED struct buf text = {0}, list = {0};
     struct json_out terms = json_out_of(&text), json = json_out_of(&list);
     struct hashtable own = {0}, *known = bytes_equal_text(part->type, MISP_HEAD_TYPE) ? &kept->tagged : &own;
     struct item item;
@@ -153,8 +153,6 @@ static void tags_put(struct misp_kept *kept, const struct misp_held *part, const
     }
     out->out->failed |= list.failed || text.failed;
     hashtable_free(&own);
-    buf_free(&text);
-    buf_free(&list);
 }
 
 struct bytes misp_kept_members(struct export *work, struct misp_kept *kept, const struct misp_held *part, struct json_out *json) {

@@ -87,7 +87,7 @@ static void condition_add(void *context, const char *name, struct bytes text) {
 
 void misp_tags(struct json_out *json, const struct item *item, enum tlp tlp, const struct misp_own_tags *own) {
     struct marks marks;
-    struct buf conditions = {0};
+    SCOPED struct buf conditions = {0};
     struct tagging tagging = {.json = json_out_of(&conditions), .own = own};
     const struct markrefs_label label = markrefs_label_of(item, tlp);
     const enum misp_tag_form form = own ? own->form : MISP_TAG_OF_FILE;
@@ -105,5 +105,4 @@ void misp_tags(struct json_out *json, const struct item *item, enum tlp tlp, con
         json_out_array_end(json);
     }
     json->out->failed |= conditions.failed;
-    buf_free(&conditions);
 }

@@ -53,17 +53,14 @@ void event_cache_keep_rest(struct event_cache *cache) {
 
 bool event_cache_read(const struct event_cache *cache, const struct event_cached *entry, struct buf *out) {
     const struct bytes record = entry ? entry->record : bytes_of(NULL, 0);
-    struct buf packed = {0};
+    SCOPED struct buf packed = {0};
     if (record.size <= HEAD_BYTES + NONCE_BYTES + TAG_BYTES) return false;
     const size_t sealed = record.size - HEAD_BYTES - NONCE_BYTES, size = get_be32(record.data + UUID_CHARS + 8);
     buf_clear(out);
-    const bool good =
-        buf_grow(&packed, sealed - TAG_BYTES) &&
-        crypto_aead_xchacha20poly1305_ietf_decrypt(packed.data, NULL, NULL, record.data + HEAD_BYTES + NONCE_BYTES, sealed,
-                                                   record.data, HEAD_BYTES, record.data + HEAD_BYTES, cache->key) == 0 &&
-        buf_grow(out, size) && ZSTD_decompress(out->data, size, packed.data, packed.size) == size;
-    buf_free(&packed);
-    return good;
+    return buf_grow(&packed, sealed - TAG_BYTES) &&
+           crypto_aead_xchacha20poly1305_ietf_decrypt(packed.data, NULL, NULL, record.data + HEAD_BYTES + NONCE_BYTES, sealed,
+                                                      record.data, HEAD_BYTES, record.data + HEAD_BYTES, cache->key) == 0 &&
+           buf_grow(out, size) && ZSTD_decompress(out->data, size, packed.data, packed.size) == size;
 }
 
 void event_cache_put(struct event_cache *cache, const char *name, uint64_t version, struct bytes text) {

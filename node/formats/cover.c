@@ -119,14 +119,12 @@ static void content_put(struct buf *out, const struct cover *cover, const struct
 }
 
 enum err cover_deliver(const struct cover *cover, const struct intake_options *options, const struct cover_words *words) {
-    struct buf content = {0};
+    SCOPED struct buf content = {0};
     struct marks marks = {.legal_basis = options->marks ? options->marks->legal_basis : bytes_of(NULL, 0)};
     if (words->title.size == 0 || cover->count == 0 || cover->parts.failed) return buf_result(&cover->parts);
     const enum tlp tlp = cover_terms(cover, &marks);
     content_put(&content, cover, words);
     const struct made made = {
         .type = "report", .name = bytes_of_buf(&content), .members = bytes_of_buf(&content), .tlp = tlp, .marks = &marks};
-    const enum err err = content.failed ? ERR_MEMORY : made_deliver(&made, options, (struct intake_place){.line = 1});
-    buf_free(&content);
-    return err;
+    return content.failed ? ERR_MEMORY : made_deliver(&made, options, (struct intake_place){.line = 1});
 }

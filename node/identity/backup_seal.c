@@ -149,13 +149,12 @@ static enum err path_write(const char *path, struct bytes content) {
 }
 
 enum err backup_seal_copy(const void *seal, const char *from, const char *to) {
-    struct buf sealed = {0};
+    SCOPED struct buf sealed = {0};
     const int fd = open(from, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
     if (fd < 0) return errno == ELOOP ? ERR_FORMAT : dir_err_of(errno);
     enum err err = backup_seal_file(&sealed, seal, fd, strrchr(from, '/') + 1);
     close(fd);
     if (err == OK) err = sealed.size > 0 ? path_write(to, bytes_of_buf(&sealed)) : folder_file_copy(from, to, 0600);
-    buf_free(&sealed);
     return err;
 }
 

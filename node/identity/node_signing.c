@@ -11,7 +11,7 @@ bool node_signing_in_token(const struct keyfile *keys) {
 }
 
 enum err node_signing_public(uint8_t out[static SIGN_PUBLIC_BYTES], const char *dir, const struct keyfile *keys) {
-    struct buf file = {0};
+    SCOPED struct buf file = {0};
     struct keyref ref;
     if (!node_signing_in_token(keys)) {
         sign_public_of_seed(out, keys->sign_seed);
@@ -20,6 +20,5 @@ enum err node_signing_public(uint8_t out[static SIGN_PUBLIC_BYTES], const char *
     enum err err = dir_read(&file, dir, DIR_NODE_SIGNING, KEYFILE_BYTES_MAX);
     if (err == OK) err = keyref_read(&ref, bytes_of_buf(&file));
     if (err == OK) memcpy(out, ref.public_key, SIGN_PUBLIC_BYTES);
-    buf_free(&file);
     return err;
 }

@@ -15,7 +15,7 @@ static enum err record_sign(struct buf *chain, const struct buf *body, struct si
 }
 
 enum err rotation_charter(struct buf *chain, struct agency *agency, struct sign_key key, uint64_t now_ms) {
-    struct buf body = {0}, record = {0}, joined = {0};
+    SCOPED struct buf body = {0}, record = {0}, joined = {0};
     struct agency after;
     enum err err = agency_draft_charter(&body, agency, now_ms);
     if (err == OK) err = record_sign(&record, &body, key);
@@ -27,9 +27,6 @@ enum err rotation_charter(struct buf *chain, struct agency *agency, struct sign_
         *agency = after;
         err = buf_result(chain);
     }
-    buf_free(&body);
-    buf_free(&record);
-    buf_free(&joined);
     return err;
 }
 
@@ -70,7 +67,7 @@ static void surviving_settle(struct agency_root_draft *draft, const struct agenc
 }
 
 enum err rotation_follow(struct request *request, struct agency_root_draft *draft, unsigned *restored) {
-    struct buf base = {0};
+    SCOPED struct buf base = {0};
     struct agency *at = malloc(sizeof *at);
     enum err err = at ? base_write(&base, at, request) : ERR_MEMORY;
     if (err == OK && at->record_count > 0) {
@@ -78,13 +75,12 @@ enum err rotation_follow(struct request *request, struct agency_root_draft *draf
         memcpy(request->agency.head, at->head, HASH_BYTES);
         surviving_settle(draft, at, &request->agency, restored);
     }
-    buf_free(&base);
     free(at);
     return err;
 }
 
 enum err rotation_seal(struct request *request, struct sign_key key, unsigned restored, uint64_t now_ms) {
-    struct buf chain = {0}, body = {0};
+    SCOPED struct buf chain = {0}, body = {0};
     struct agency after;
     enum err err = base_write(&chain, &after, request);
     after = request->agency;
@@ -105,7 +101,5 @@ enum err rotation_seal(struct request *request, struct sign_key key, unsigned re
         request->agency = after;
         err = buf_result(&request->chain);
     }
-    buf_free(&chain);
-    buf_free(&body);
     return err;
 }

@@ -54,14 +54,12 @@ static bool text_mentions(struct bytes text, const char *name) {
 }
 
 bool trust_name_in_policy(const char *dir, const char *name) {
-    struct buf file = {0};
+    SCOPED struct buf file = {0};
     const enum err err = dir_read(&file, dir, DIR_POLICY, POLICY_BYTES_MAX);
     size_t size = 0;
     for (size_t i = 0; i < file.size; i++) /* so that UTF-16 reads as ASCII */
         if (file.data[i] != 0) file.data[size++] = file.data[i];
-    const bool mentioned = err == OK ? text_mentions(bytes_of(file.data, size), name) : err != ERR_NOT_FOUND;
-    buf_free(&file);
-    return mentioned;
+    return err == OK ? text_mentions(bytes_of(file.data, size), name) : err != ERR_NOT_FOUND;
 }
 
 enum err trust_admit(struct trust_admission *admission) {

@@ -17,7 +17,7 @@ static enum err path_of(char folder[static DIR_PATH_MAX], char file_name[static 
 
 void trust_origin_read(struct trust_origin *out, const char *dir, const char *name) {
     char folder[DIR_PATH_MAX], path[DIR_PATH_MAX], file_name[TRUST_NAME_BYTES_MAX + 8];
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     *out = (struct trust_origin){0};
     if (path_of(folder, file_name, dir, name) == OK && dir_path(path, folder, file_name) == OK &&
         dir_read_given(&text, path, 2 * CARD_BYTES_MAX) == OK) {
@@ -31,7 +31,6 @@ void trust_origin_read(struct trust_origin *out, const char *dir, const char *na
         }
         out->by_policy = card && strstr(at, ACCEPTED) != NULL;
     }
-    buf_free(&text);
 }
 
 void trust_origin_put(struct buf *out, const struct trust_origin *origin) {
@@ -41,13 +40,12 @@ void trust_origin_put(struct buf *out, const struct trust_origin *origin) {
 
 enum err trust_origin_write(const char *dir, const char *name, const struct card_file *file, const struct trust_origin *origin) {
     char folder[DIR_PATH_MAX], file_name[TRUST_NAME_BYTES_MAX + 8];
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     enum err err = path_of(folder, file_name, dir, name);
     trust_origin_put(&text, origin);
     if (err == OK) err = dir_make(folder);
     if (err == OK) err = card_armour(&text, bytes_of_buf(&file->binary));
     if (err == OK) err = dir_write(folder, file_name, bytes_of_buf(&text), 0600);
-    buf_free(&text);
     return err;
 }
 

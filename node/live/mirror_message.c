@@ -18,7 +18,7 @@ SCHEMA(mirror_page, WORD("page"), UINT(position.cursor), UINT(position.gone), BO
 static struct bytes verdict_name(enum verdict_reason reason) { return bytes_of_text(verdict_word_name(verdict_word_of(reason))); }
 
 static uint32_t values_write(struct buf *out, struct bytes reasons, const struct item *item, const struct blockable *blockable) {
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     uint32_t count = 0;
     for (size_t i = 0; i < reasons.size && i < item->observable_count; i++) {
         const enum verdict_reason reason = (enum verdict_reason)reasons.data[i];
@@ -33,14 +33,13 @@ static uint32_t values_write(struct buf *out, struct bytes reasons, const struct
                                                        bytes_of_text(verdict_reason_name(reason))});
         count++;
     }
-    buf_free(&text);
     return count;
 }
 
 void mirror_object_write(struct buf *out, const struct live_object *object, const struct page_record *record,
                          const struct item *item, const struct blockable *blockable) {
     struct marks marks;
-    struct buf values = {0}, text = {0};
+    SCOPED struct buf values = {0}, text = {0};
     const enum verdict_reason reason = record->verdict.own;
     buf_put(&text, object->text);
     oneline(&text, 0);
@@ -64,6 +63,4 @@ void mirror_object_write(struct buf *out, const struct live_object *object, cons
     }
     out->failed |= values.failed || text.failed;
     mirror_put_write(out, &put);
-    buf_free(&values);
-    buf_free(&text);
 }

@@ -22,7 +22,7 @@ static bool line_take(struct proxy_login *out, struct bytes line) {
 }
 
 enum err proxy_login_read(struct proxy_login *out, const char *path, char problem[static PROXY_LOGIN_PROBLEM_MAX]) {
-    struct buf file = {0};
+    SCOPED struct buf file = {0};
     *out = (struct proxy_login){0};
     if (!*path) return OK;
     enum err err = dir_read_path(&file, path, 2 * sizeof *out);
@@ -30,6 +30,5 @@ enum err proxy_login_read(struct proxy_login *out, const char *path, char proble
     (void)snprintf(problem, PROXY_LOGIN_PROBLEM_MAX, "proxy.login: %.256s: %s", path,
                    err == ERR_SYNTAX ? "write one line, USER:PASSWORD, with 1 to 255 bytes for each" : err_text(err));
     if (file.data) secret_wipe(file.data, file.capacity);
-    buf_free(&file);
     return err;
 }

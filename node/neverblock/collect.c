@@ -116,7 +116,7 @@ static bool text_take(struct work *work, const char *path, const struct textlist
     char date[LISTS_DATE_BYTES_MAX + 1];
     struct textlist_options options = *given;
     struct textlist_result result = {0};
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     enum err err = dir_read_path(&text, path, bytes_max);
     bool found = err != ERR_NOT_FOUND;
     if (found && err != OK) unread(work, true, path, err);
@@ -131,14 +131,13 @@ static bool text_take(struct work *work, const char *path, const struct textlist
             buf_put_format(problems_of(work, options.own), "%s%s\n", result.problem, more);
         }
     }
-    buf_free(&text);
     return found && err == OK;
 }
 
 static void suffixes_take(struct work *work) {
     const char *path = suffixes_path();
     char date[LISTS_DATE_BYTES_MAX + 1];
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     if (!path) {
         buf_put_text(&work->problems->notes, "no public suffix list is installed: install the package publicsuffix\n");
         return;
@@ -147,7 +146,6 @@ static void suffixes_take(struct work *work) {
     date_of(date, path);
     if (err == OK) err = suffixes_write(work->writer, bytes_of_buf(&text), date);
     if (err != OK) unread(work, false, path, err);
-    buf_free(&text);
 }
 
 /* Adds one MISP warninglist to the never-block lists. Reads it from FOLDER/NAME/list.json, as in misp-warninglists/lists, or from
@@ -155,7 +153,7 @@ static void suffixes_take(struct work *work) {
 static void warninglist_take(struct work *work, const char *name, bool refuses, bool named) {
     char path[DIR_PATH_MAX];
     struct misplist_result result = {0};
-    struct buf json = {0};
+    SCOPED struct buf json = {0};
     const char *folder = work->source->warninglists->folder;
     snprintf(path, sizeof path, "%s/%s/list.json", folder, name);
     enum err err = dir_read_path(&json, path, MISPLIST_BYTES_MAX);
@@ -170,7 +168,6 @@ static void warninglist_take(struct work *work, const char *name, bool refuses, 
     if (err == ERR_SYNTAX || result.refused > 0) buf_put_format(problems_of(work, named && err != OK), "%s\n", result.problem);
     if (result.silent && named)
         buf_put_format(&work->problems->notes, "%s: contains neither names nor addresses, so it has no effect\n", path);
-    buf_free(&json);
 }
 
 static int names_compare(const void *a, const void *b) { return strcmp(*(char *const *)a, *(char *const *)b); }
@@ -235,7 +232,7 @@ enum err collect_join(struct lists **out, struct bytes compact, const char *dir)
     const struct textlist_options options = {.file = COLLECT_SHARED, .list = COLLECT_SHARED, .own = true};
     struct textlist_result result;
     struct lists_writer shared = {0};
-    struct buf all = {0}, file = {0};
+    SCOPED struct buf all = {0}, file = {0};
     buf_put(&all, compact);
     if (dir_read(&file, dir, COLLECT_SHARED, COLLECT_OWN_BYTES_MAX) == OK)
         textlist_write(&shared, bytes_of_buf(&file), &options, &result);
@@ -248,8 +245,6 @@ enum err collect_join(struct lists **out, struct bytes compact, const char *dir)
         all.data[size - 1] = 0;
         err = lists_read(out, bytes_of(all.data, size));
     }
-    buf_free(&all);
-    buf_free(&file);
     buf_free(&shared.out);
     return err;
 }

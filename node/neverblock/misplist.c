@@ -146,13 +146,12 @@ static struct bytes lower(struct arena *arena, struct bytes text) {
 }
 
 static void regex_take(struct reading *reading, struct bytes entry) {
-    struct buf pattern = {0};
+    SCOPED struct buf pattern = {0};
     const char *reason;
     if (misplist_regex(&pattern, entry, &reason) && pattern.size <= 255)
         put(reading, LISTS_REGEX, (struct observable){OBSERVABLE_TEXT, bytes_of_buf(&pattern)});
     else
         refuse(reading, entry, pattern.size > 255 ? "the expression is longer than 255 bytes" : reason);
-    buf_free(&pattern);
 }
 
 static void entry_take(struct reading *reading, struct bytes entry) {

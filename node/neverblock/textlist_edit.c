@@ -125,7 +125,7 @@ enum err textlist_remove(struct buf *text, struct bytes value, const char **reas
 
 enum err textlist_each(struct bytes text, textlist_visitor *each, void *context) {
     struct arena arena = {0};
-    struct buf spelled = {0};
+    SCOPED struct buf spelled = {0};
     if (bytes_begins(text, "\xef\xbb\xbf")) text = bytes_of(text.data + 3, text.size - 3);
     while (text.size > 0 && !spelled.failed) {
         struct bytes note = fields_split(&text, '\n'), values = fields_split(&note, '#'), freed;
@@ -146,6 +146,5 @@ enum err textlist_each(struct bytes text, textlist_visitor *each, void *context)
     }
     const enum err err = buf_result(&spelled);
     arena_free(&arena);
-    buf_free(&spelled);
     return err;
 }

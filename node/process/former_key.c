@@ -8,12 +8,11 @@
 #include <string.h>
 
 void former_key_load(struct keyfile *key, const char *path, struct bytes passphrase) {
-    struct buf file = {0};
+    SCOPED struct buf file = {0};
     enum err err = dir_read_path(&file, path, KEYFILE_BYTES_MAX);
     if (err == OK) err = keyfile_open(key, bytes_of_buf(&file), passphrase);
     if (err != OK && err != ERR_NOT_FOUND) log_warn(DIR_FORMER_KEY " is not used: %s", err_text(err));
     if (file.data) secret_wipe(file.data, file.capacity);
-    buf_free(&file);
 }
 
 static enum err curve_give(const struct keyfile *key, struct channel *engine, uint64_t tag) {

@@ -11,13 +11,12 @@
 /* The file has the time in ms since 1970, a space, the reason and a newline. */
 
 void laststop_write(const char *dir, uint64_t at_ms, const char *why) {
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     if (!why[0]) return;
     buf_put_format(&text, "%" PRIu64 " %.*s\n", at_ms, LASTSTOP_WHY_MAX - 1, why);
     enum err err = buf_result(&text);
     if (err == OK) err = dir_write(dir, DIR_STOPPED, bytes_of_buf(&text), 0600);
     if (err != OK) log_debug("%s/" DIR_STOPPED ": %s", dir, err_text(err));
-    buf_free(&text);
 }
 
 void laststop_forget(const char *dir) {
@@ -26,7 +25,7 @@ void laststop_forget(const char *dir) {
 }
 
 bool laststop_read(const char *dir, struct laststop *out) {
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     char *end = NULL;
     *out = (struct laststop){0};
     bool good = dir_read(&text, dir, DIR_STOPPED, LASTSTOP_WHY_MAX + 64) == OK;
@@ -40,6 +39,5 @@ bool laststop_read(const char *dir, struct laststop *out) {
         snprintf(out->why, sizeof out->why, "%s", end + 1);
         out->why[strcspn(out->why, "\n")] = 0;
     }
-    buf_free(&text);
     return good && out->why[0];
 }

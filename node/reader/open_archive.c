@@ -46,7 +46,7 @@ static struct bytes text_of(const char *text) { return bytes_of_text(text ? text
 
 /* The size that an entry claims refuses most bombs before anything is unpacked. */
 static void data_read(struct opening *opening, struct archive *archive, struct bytes container, struct bytes name, uint64_t size) {
-    struct buf content = {};
+    SCOPED struct buf content = {};
     la_ssize_t got = 0;
     bool fits = size <= opening->bytes_left || opening_spend(opening, container, size);
     while (fits && buf_reserve(&content, PIECE_BYTES) &&
@@ -57,7 +57,6 @@ static void data_read(struct opening *opening, struct archive *archive, struct b
     if (content.failed) fits = opening_spend(opening, container, UINT64_MAX);
     if (got < 0) opening_fault(opening, container, FILE_DAMAGED);
     opening_member(opening, name, bytes_of(content.data, fits ? content.size : 0));
-    buf_free(&content);
 }
 
 /* A compressed file is named after its content, and gzip also keeps the name that the content had. */

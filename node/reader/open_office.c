@@ -38,7 +38,7 @@ static enum err member_read(struct office *office, const struct package_member *
     static const char *const textless[] = {"/theme/", "settings.xml", "calcchain.xml", "meta-inf/", "[content_types]",
                                            "fonts/",  "manifest.rdf", "mimetype",      NULL};
     static const char *const binary[] = {"vbaproject", "printersettings", "activex", "layout-cache", NULL};
-    struct buf content = {};
+    SCOPED struct buf content = {};
     const bool xml = package_named(member, "", ".xml") || package_named(member, "", ".rels") || package_named(member, "", ".fpage");
     const bool read = (office->word && package_named(member, "word/document", ".xml")) ||
                       (office->workbook && package_named(member, "xl/worksheets/", ".xml"));
@@ -50,13 +50,12 @@ static enum err member_read(struct office *office, const struct package_member *
         opening_strings(office->opening, bytes_of_buf(&content));
     else
         opening_member(office->opening, member->name, bytes_of_buf(&content));
-    buf_free(&content);
     return err;
 }
 
 /* Has it a body, and not one letter in it? */
 static bool is_wordless(struct package *package) {
-    struct buf text = {};
+    SCOPED struct buf text = {};
     bool body = false, worded = false;
     for (const struct package_member *part = package->members; !worded && part < package->members + package->count; part++) {
         if (!package_named(part, "word/document", ".xml") && !package_named(part, "ppt/slides/slide", ".xml") &&
@@ -67,7 +66,6 @@ static bool is_wordless(struct package *package) {
         worded = markup_text(&text, package, part, false) != OK;
         for (size_t at = 0; !worded && at < text.size; at++) worded = isalpha(text.data[at]) || text.data[at] >= 0x80;
     }
-    buf_free(&text);
     return body && !worded;
 }
 

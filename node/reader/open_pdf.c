@@ -48,7 +48,7 @@ static uint64_t number_first(struct bytes line) {
 /* A page with a picture and no word was scanned, unless it is a cover. A blank page is no fault while most others have words.
    In pdftotext's table a row of level 1 begins a page, and one of level 5 is a word. */
 static void pages_judge(struct opening *opening, struct bytes name, int file, struct bytes table) {
-    struct buf worded = {}, pictures = {};
+    SCOPED struct buf worded = {}, pictures = {};
     size_t count = 0;
     while (table.size > 0) {
         const struct bytes row = fields_split(&table, '\n');
@@ -66,26 +66,23 @@ static void pages_judge(struct opening *opening, struct bytes name, int file, st
         scan |= worded.size < COVERED_PAGES_LEAST || (page > 1 && page < worded.size);
     }
     if (scan) opening_fault(opening, name, FILE_SCAN);
-    buf_free(&worded);
-    buf_free(&pictures);
 }
 
 /* Appends the words. With `judges`, pages without any may be a fault. */
 static enum err pages_read(struct opening *opening, struct bytes name, struct bytes content, bool judges, struct buf *out) {
-    struct buf table = {};
+    SCOPED struct buf table = {};
     const int file = memfd_create("pdf", MFD_CLOEXEC);
     enum err err = file >= 0 && write(file, content.data, content.size) == (ssize_t)content.size ? OK : ERR_MEMORY;
     if (err == OK) err = RUN(&table, file, OPENING_BYTES_MAX, "pdftotext", "-q", "-tsv", "-enc", "UTF-8", INPUT, "-");
     if (err == OK) pdf_words_text(out, bytes_of_buf(&table));
     if (err == OK && judges) pages_judge(opening, name, file, bytes_of_buf(&table));
-    buf_free(&table);
     if (file >= 0) close(file);
     return err == OK ? buf_result(out) : err;
 }
 
 void open_pdf(struct opening *opening, struct bytes name, struct bytes content) {
     struct conversion shown = {}, all = {};
-    struct buf revealed = {};
+    SCOPED struct buf revealed = {};
     enum err err = pages_read(opening, name, content, true, &shown.text);
     if (err == ERR_CORRUPT && memmem(content.data, content.size, "/Encrypt", 8)) opening_fault(opening, name, FILE_LOCKED);
     /* Bookmarks follow the pages, whose banner tells whether they are the headings of a legend. */
@@ -95,5 +92,4 @@ void open_pdf(struct opening *opening, struct bytes name, struct bytes content) 
     opening_conversion(opening, name, &shown, err == OK ? buf_result(&shown.text) : err);
     if (revealed.size > 0)
         opening_conversion(opening, name, &all, pages_read(opening, name, bytes_of_buf(&revealed), false, &all.text));
-    buf_free(&revealed);
 }

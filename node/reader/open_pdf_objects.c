@@ -91,7 +91,7 @@ static void member_put(struct buf *out, const struct walk *walk, qpdf_oh owner, 
 
 /* A property or a field may be named TLP, and have only the colour. */
 static void colour_read(struct walk *walk, const struct visit *visit, struct bytes value) {
-    struct buf line = {};
+    SCOPED struct buf line = {};
     if (strcmp(visit->key, "/V") == 0)
         member_put(&line, walk, visit->owner, "/T");
     else
@@ -104,11 +104,10 @@ static void colour_read(struct walk *walk, const struct visit *visit, struct byt
         opening_text(walk->opening, walk->name, bytes_of_buf(&line), false);
     }
     if (line.failed) walk->err = ERR_MEMORY;
-    buf_free(&line);
 }
 
 static void string_read(struct walk *walk, const struct visit *visit) {
-    struct buf copy = {};
+    SCOPED struct buf copy = {};
     text_put(&copy, walk, visit->object);
     const struct bytes text = bytes_of_buf(&copy);
     if (foreign_noise(text)) {
@@ -123,11 +122,10 @@ static void string_read(struct walk *walk, const struct visit *visit) {
         colour_read(walk, visit, text);
     }
     if (copy.failed) walk->err = ERR_MEMORY;
-    buf_free(&copy);
 }
 
 static void stream_read(struct walk *walk, const struct visit *visit) {
-    struct buf name = {};
+    SCOPED struct buf name = {};
     QPDF_BOOL decoded = QPDF_FALSE;
     unsigned char *data = NULL;
     size_t size = 0;
@@ -142,7 +140,6 @@ static void stream_read(struct walk *walk, const struct visit *visit) {
     else
         walk->err = ERR_TOO_BIG;
     free(data);
-    buf_free(&name);
 }
 
 /* Most objects are numbers, and names of types. */

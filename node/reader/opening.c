@@ -48,7 +48,7 @@ static bool holds(struct bytes text, const char *part) { return text.size > 0 &&
 /* --- faults --- */
 
 void opening_fault(struct opening *opening, struct bytes name, enum file_fault fault) {
-    struct buf plain = {};
+    SCOPED struct buf plain = {};
     if (fault == FILE_READ || opening->fault != FILE_READ) return;
     opening->opaque |= opening->programs > 0;
     if (opening->programs > 0) return;
@@ -57,7 +57,6 @@ void opening_fault(struct opening *opening, struct bytes name, enum file_fault f
     text_cut_copy(opening->member, sizeof opening->member, bytes_of_buf(&plain));
     for (size_t size = strlen(opening->member); !pack_utf8_valid(bytes_of(opening->member, size));) opening->member[--size] = 0;
     opening->member[strcspn(opening->member, "\n")] = 0;
-    buf_free(&plain);
 }
 
 enum file_fault opening_fault_of(enum err err) {
@@ -106,7 +105,7 @@ static struct bytes colour_take(struct bytes *text) {
 
 /* Reads "TLP:" at a line's end with its colour. A seam would show too little to tell a marking from a legend of all labels. */
 static void label_read(struct opening *opening, struct bytes name, struct bytes text, bool document) {
-    struct buf joined = {};
+    SCOPED struct buf joined = {};
     const bool cut = holds(text, "TLP:\n") || holds(text, "PAP:\n") || holds(text, "TLP\n") || holds(text, "TLP: \n");
     while (cut && text.size > 0) {
         const struct bytes line = fields_split(&text, '\n');
@@ -124,7 +123,6 @@ static void label_read(struct opening *opening, struct bytes name, struct bytes 
     }
     file_text_label(&opening->label, name, cut ? bytes_of_buf(&joined) : text, document);
     if (joined.failed) opening_fault(opening, name, FILE_LARGE);
-    buf_free(&joined);
 }
 
 /* Takes and frees a text, with the words that its lines' ends cut. */
@@ -157,7 +155,7 @@ static bool is_pdf(struct bytes content) { return bytes_begins(foreign_start(con
 
 /* Reads the files that stand in the text as Base64, and appends such texts. */
 static void base64_read(struct opening *opening, struct bytes name, struct bytes text, struct buf *texts) {
-    struct buf run = {};
+    SCOPED struct buf run = {};
     while (wrapped_base64(&run, &text)) {
         const struct bytes data = bytes_of_buf(&run);
         const bool file =
@@ -173,7 +171,6 @@ static void base64_read(struct opening *opening, struct bytes name, struct bytes
         if (piece) opening->opaque = opaque;
         if (run.failed) opening_fault(opening, name, FILE_LARGE);
     }
-    buf_free(&run);
 }
 
 /* Makes `text` plain again, after a decoder has written it. */

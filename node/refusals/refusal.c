@@ -102,7 +102,7 @@ static void text_put(struct buf *out, struct bytes text, size_t later) {
 }
 
 void refusal_make(struct refusal *out, const char *id, const struct document_key *values) {
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     uint32_t count = 0;
     while (values[count].name) count++;
     const size_t map = document_open(&document);
@@ -115,7 +115,6 @@ void refusal_make(struct refusal *out, const char *id, const struct document_key
     }
     document_close(&document, map);
     refusal_take(out, bytes_of_text(document.failed ? "" : id), bytes_of_buf(&document));
-    buf_free(&document);
 }
 
 /* --- reading --- */
@@ -150,12 +149,11 @@ static void sentence_put(struct buf *out, const char *sentence, struct bytes val
 
 void refusal_words(char out[static REFUSAL_WORDS_BYTES], const struct refusal *refusal, enum refusal_reader reader) {
     const struct refusal_row *row = refusal->row;
-    struct buf words = {0};
+    SCOPED struct buf words = {0};
     const char *advice = row && row->advice && reader == REFUSAL_FOR_SHELL ? row->advice : "";
     const bool instead = advice[0] == '=';
     if (row && !instead) sentence_put(&words, row->sentence, refusal_values(refusal));
     sentence_put(&words, advice + instead, refusal_values(refusal));
     snprintf(out, REFUSAL_WORDS_BYTES, "%.*s", (int)words.size, words.size > 0 ? (const char *)words.data : "");
     pack_utf8_mend(out);
-    buf_free(&words);
 }

@@ -44,11 +44,10 @@ void feed_session_close(struct feed_session *session) {
 }
 
 static bool say(struct feed_session *session, const struct schema *schema, uint64_t credit) {
-    struct buf out = {0};
+    SCOPED struct buf out = {0};
     const struct live_ask ask = {.subscription = bytes_of_text(session->subscription), .credit = credit};
     const bool sent = schema_write(&out, schema, &ask) == OK && zmq_send(session->socket, out.data, out.size, ZMQ_DONTWAIT) >= 0;
     if (sent) session->said_ms = clock_monotonic_ms();
-    buf_free(&out);
     return sent;
 }
 

@@ -113,7 +113,7 @@ static void field_put(struct buf *form, const char *name, struct bytes value) {
 /* `response` is the root of the token endpoint's answer. */
 static bool userinfo_fetch(struct sso *sso, uint32_t response, struct buf *out, char why[static WHY_BYTES]) {
     const struct bytes token = jsontree_string(&sso->tree, response, "access_token");
-    struct buf bearer = {0};
+    SCOPED struct buf bearer = {0};
     uint32_t root;
     bool good = token.size > 0;
     for (size_t i = 0; i < token.size; i++) good &= token.data[i] > ' ' && token.data[i] <= '~';
@@ -123,13 +123,12 @@ static bool userinfo_fetch(struct sso *sso, uint32_t response, struct buf *out, 
     good = good && !bearer.failed &&
            fetch(sso, (struct https_request){.url = sso->userinfo_url, .bearer = (const char *)bearer.data}, out, &root, why);
     if (bearer.data) secret_wipe(bearer.data, bearer.capacity);
-    buf_free(&bearer);
     return good;
 }
 
 /* Exchanges a browser's code for a token (RFC 6749, 4.1.3; RFC 7636, 4.5). False: the engine is gone. */
 static bool redeem(struct sso *sso, const struct told_sso_job *job) {
-    struct buf form = {0}, response = {0}, keys = {0}, userinfo = {0};
+    SCOPED struct buf form = {0}, response = {0}, keys = {0}, userinfo = {0};
     struct ask_sso_token told = {.number = job->number};
     char why[WHY_BYTES] = "out of memory", safe[WHY_BYTES];
     uint32_t root, key_root;
@@ -153,10 +152,6 @@ static bool redeem(struct sso *sso, const struct told_sso_job *job) {
     const bool heard = report(sso, QUESTION_OF(SSO, ask_sso_token, &told));
     if (response.data) secret_wipe(response.data, response.capacity);
     jsontree_clear(&sso->tree);
-    buf_free(&form);
-    buf_free(&response);
-    buf_free(&keys);
-    buf_free(&userinfo);
     return heard;
 }
 

@@ -22,7 +22,7 @@ static enum err secret_read(struct buf *out, const char *path, char why[static Y
 }
 
 enum err sso_settings_make(const char *dir, enum log_level level, struct buf *out, char why[static YAML_TREE_ERROR_MAX]) {
-    struct buf text = {0}, secret = {0};
+    SCOPED struct buf text = {0}, secret = {0};
     struct sso_file *file = malloc(sizeof *file);
     enum err err = file ? dir_read(&text, dir, SSO_FILE, SSO_FILE_BYTES_MAX) : ERR_MEMORY;
     const bool absent = err == ERR_NOT_FOUND;
@@ -35,8 +35,6 @@ enum err sso_settings_make(const char *dir, enum log_level level, struct buf *ou
     if (err == OK && file->client_secret_file[0]) err = secret_read(&secret, file->client_secret_file, why);
     if (err == OK) err = sso_settings_write(out, &(struct sso_settings){level, bytes_of_buf(&text), bytes_of_buf(&secret)});
     if (secret.data) secret_wipe(secret.data, secret.capacity);
-    buf_free(&secret);
-    buf_free(&text);
     free(file);
     return absent ? OK : err;
 }

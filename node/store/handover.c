@@ -173,7 +173,7 @@ static void terms_put(struct store *store) {
 static uint64_t terms_take(struct store *store) {
     struct handover *handover = store->handover;
     struct terms_head head;
-    struct buf all = {0};
+    SCOPED struct buf all = {0};
     const uint64_t mark = index_mark(store->index);
     bool good = handover_get(handover, &head, sizeof head) && head.layout == LAYOUT && head.version == particular_terms_version() &&
                 head.mark == mark;
@@ -185,7 +185,6 @@ static uint64_t terms_take(struct store *store) {
     if (good) index_pages_note(store->index, head.page_bytes);
     /* index_add takes all terms or, for want of memory, none. */
     good = good && index_add(store->index, (const void *)all.data, all.size / sizeof(struct term), &head.lengths, head.end) == OK;
-    buf_free(&all);
     if (!good) store_handover_drop(store);
     return good ? head.end : mark;
 }

@@ -176,7 +176,7 @@ static enum err numbered_read(struct manifest *out, const char *folder, uint64_t
 }
 
 static enum err current_read(const char *folder, uint64_t *number) {
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     char name[FILE_NAME_BYTES];
     enum err err = dir_read(&text, folder, MANIFEST_CURRENT, FILE_NAME_BYTES);
     buf_put_u8(&text, 0);
@@ -186,7 +186,6 @@ static enum err current_read(const char *folder, uint64_t *number) {
         *number = text.size > sizeof MANIFEST_PREFIX ? strtoull(line + strlen(MANIFEST_PREFIX), NULL, 10) : 0;
         if (strcmp(line, file_name_of(name, MANIFEST_PREFIX, *number, "\n")) != 0) err = ERR_CORRUPT;
     }
-    buf_free(&text);
     return err == ERR_TOO_BIG ? ERR_CORRUPT : err;
 }
 

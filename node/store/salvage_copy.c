@@ -122,7 +122,7 @@ static struct source *source_first(struct source *sources, size_t count) {
 
 static void family_copy(struct salvaging *work, enum rocks_family family) {
     struct source *sources = calloc(work->list.count + 1, sizeof *sources);
-    struct buf done = {0}; /* the key that was copied last */
+    SCOPED struct buf done = {0}; /* the key that was copied last */
     size_t count = 0;
     if (!sources) salvaging_fail(work, ERR_MEMORY);
     for (size_t i = 0; sources && i < work->list.count; i++)
@@ -138,7 +138,6 @@ static void family_copy(struct salvaging *work, enum rocks_family family) {
         work->salvage->bits_mended += sources[i].table.mended;
         table_file_free(&sources[i].table);
     }
-    buf_free(&done);
     free(sources);
     salvaging_write(work);
 }

@@ -52,7 +52,7 @@ static uint64_t added_guess(struct store *store, uint64_t cursor, uint64_t time_
 static enum err page_make(struct salvage *salvage, struct store *store, const struct salvage_block *block, uint32_t *at,
                           uint32_t end) {
     struct page_head head = {.cursor = block->cursor + *at, .seq = block->seq, .item_first = *at, .expires_ms = block->expires_ms};
-    struct buf plain = {0};
+    SCOPED struct buf plain = {0};
     uint64_t items = 0;
     for (; *at < end && plain.size < PAGE_BYTES && head.item_count < BLOCK_FRAME_ITEMS; (*at)++, head.item_count++) {
         if (block->items[*at].size > 0) {
@@ -78,7 +78,6 @@ static enum err page_make(struct salvage *salvage, struct store *store, const st
         batch->added = (struct store_totals){.items = items, .pages = 1};
     }
     if (plain.data) secret_wipe(plain.data, plain.capacity);
-    buf_free(&plain);
     salvage->items_remade += items;
     return items > 0 ? salvage_commit(store, batch) : OK;
 }
@@ -168,7 +167,7 @@ static enum err dues_make(struct store *store) {
 enum err salvage_pages(struct salvage *salvage, struct store *store, salvage_source *source, void *context) {
     const struct read_mark mark = store_read_mark(store);
     struct salvage_block *block = malloc(sizeof *block);
-    struct buf rows = {0};
+    SCOPED struct buf rows = {0};
     enum err err = block ? rows_list(salvage, store, &rows) : ERR_MEMORY;
     for (size_t at = 0; err == OK && at < rows.size; at += sizeof(struct block_row)) {
         struct block_row row;
@@ -187,7 +186,6 @@ enum err salvage_pages(struct salvage *salvage, struct store *store, salvage_sou
         }
     }
     free(block);
-    buf_free(&rows);
     if (err == OK && salvage->hurt[ROCKS_DUE]) err = dues_make(store);
     return err != OK ? err : store_read_since(store, mark);
 }

@@ -50,12 +50,11 @@ static enum err sealed_get(struct store *store, struct bytes key, struct buf *ou
    frame. */
 void store_batch_summary(struct store_batch *batch, uint64_t span, struct bytes summary) {
     uint8_t raw[KEY_BYTES];
-    struct buf packed = {0};
+    SCOPED struct buf packed = {0};
     const size_t most = ZSTD_compressBound(summary.size);
     uint8_t *room = buf_grow(&packed, most);
     const size_t size = room ? ZSTD_compress(room, most, summary.data, summary.size, PACK_LEVEL) : 0;
     sealed_put(batch, key_of(raw, span), room && !ZSTD_isError(size) ? bytes_of(room, size) : summary);
-    buf_free(&packed);
 }
 
 static enum err summary_unpack(struct buf *out, struct bytes stored) {
@@ -71,10 +70,9 @@ static enum err summary_unpack(struct buf *out, struct bytes stored) {
 
 enum err store_summary(struct store *store, uint64_t span, struct buf *out) {
     uint8_t raw[KEY_BYTES];
-    struct buf stored = {0};
+    SCOPED struct buf stored = {0};
     enum err error = sealed_get(store, key_of(raw, span), &stored);
     if (error == OK) error = summary_unpack(out, bytes_of_buf(&stored));
-    buf_free(&stored);
     return error;
 }
 

@@ -128,7 +128,7 @@ static enum err properties_read(struct table_file *table, struct place place) {
 
 /* The blocks with names: properties, filter, deleted ranges. */
 static enum err named_read(struct table_file *table, struct place place) {
-    struct buf names = {0}, name = {0};
+    SCOPED struct buf names = {0}, name = {0};
     struct bytes value;
     enum err err = block_read(table, place, &names);
     for (struct cursor rows = err == OK ? rows_of(&names) : (struct cursor){0}; err == OK && row_next(&rows, &name, &value);) {
@@ -138,8 +138,6 @@ static enum err named_read(struct table_file *table, struct place place) {
         else if (!table->mend)
             err = block_read(table, place_read(&in), &table->block);
     }
-    buf_free(&names);
-    buf_free(&name);
     return table->mend && err == ERR_CORRUPT ? OK : err;
 }
 

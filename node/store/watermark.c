@@ -15,14 +15,13 @@ FIXED_LAYOUT(mark_layout, watermark, ALWAYS(1, 1, ERR_VERSION), RAW(instance), N
              NUMBER(own_seq, 8), RAW(logs));
 
 void watermark_read(struct watermark *out, const char *folder) {
-    struct buf file = {0};
+    SCOPED struct buf file = {0};
     *out = (struct watermark){0};
     if (dir_read(&file, folder, WATERMARK_FILE, MARK_BYTES) == OK && file.size == MARK_BYTES &&
         get_be32(file.data + FIELDS_BYTES) == crc32c_masked(bytes_of(file.data, FIELDS_BYTES))) {
         struct cursor fields = cursor_of(bytes_of_buf(&file));
         out->known = layout_read(out, mark_layout(), &fields) == OK;
     }
-    buf_free(&file);
 }
 
 static struct bytes encoded(uint8_t out[static MARK_BYTES], const struct watermark *mark) {

@@ -93,14 +93,13 @@ static bool element_put(struct reading *reading, struct buf *out, const struct s
 static bool list_read(struct reading *reading, uint8_t *member, const struct schema_field *field, uint32_t node) {
     const struct jsontree_node *array = jsontree_at(&reading->tree, node);
     struct schema_list list = {0};
-    struct buf values = {0};
+    SCOPED struct buf values = {0};
     bool good = array->kind == JSONTREE_ARRAY;
     for (uint32_t each = array->child; good && each != 0; each = jsontree_at(&reading->tree, each)->next, list.count++)
         good = element_put(reading, &values, field, each);
     if (good && list.count > 0) list.values = arena_copy(&reading->arena, bytes_of_buf(&values));
     good = good && !values.failed && list.values.size == values.size;
     memcpy(member, &list, sizeof list);
-    buf_free(&values);
     return good;
 }
 

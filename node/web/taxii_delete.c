@@ -77,7 +77,7 @@ static void copies_choose(struct deletion *deletion) {
 
 /* Recalls the chosen items. ERR_DENIED: they belong to another agency; deletion->why has the message. */
 static enum err recall(struct web_request *request, const char *id, struct deletion *deletion) {
-    struct buf ids = {0}, cursors = {0};
+    SCOPED struct buf ids = {0}, cursors = {0};
     struct link_end end = {0};
     pack_write_str(&ids, asked_text(id));
     for (size_t i = 0; i < deletion->cursor_count; i++) pack_write_uint(&cursors, deletion->cursors[i]);
@@ -87,8 +87,6 @@ static enum err recall(struct web_request *request, const char *id, struct delet
                                    .cursors = {(uint32_t)deletion->cursor_count, bytes_of_buf(&cursors)}};
     const struct link_question *question = QUESTION_OF(RECALL, ask_recall, &ask, .part = link_document);
     enum err err = ids.failed || cursors.failed ? ERR_MEMORY : web_ask(request->web, &request->user.proof, question, &end, NULL);
-    buf_free(&ids);
-    buf_free(&cursors);
     if (end.why[0]) snprintf(deletion->why, sizeof deletion->why, "%.280s", end.why);
     return err;
 }

@@ -51,7 +51,7 @@ static bool on_recall(void *context, const struct web_record *gone) {
     struct recalls_found *found = context;
     struct web_record record = {.added_us = gone->added_us, .tlp = gone->tlp, .item = &found->item};
     char time[MOMENT_TEXT_BYTES];
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     size_t type = 0;
     while (type < countof(required) && !bytes_equal_text(gone->item->type, required[type][0])) type++;
     if (type == countof(required) || !id_is_plain(gone->item->id)) return true;
@@ -70,7 +70,6 @@ static bool on_recall(void *context, const struct web_record *gone) {
         taxii_page_add(page, &record, start, false);
         if (!page->text.failed) page->entries[page->count - 1].definitions = definitions;
     }
-    buf_free(&text);
     return true;
 }
 

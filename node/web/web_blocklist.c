@@ -71,7 +71,7 @@ enum err web_blocklist_export(struct web_blocklist *list, const struct export_op
 
 enum err web_blocklist_lines(struct web_blocklist *list, struct spool *out) {
     struct blocklist_change change;
-    struct buf value = {0}, lines = {0};
+    SCOPED struct buf value = {0}, lines = {0};
     char digits[17];
     uint8_t room[ITEM_VALUE_BYTES_MAX];
     struct json_out json = json_out_of(&lines);
@@ -93,7 +93,5 @@ enum err web_blocklist_lines(struct web_blocklist *list, struct spool *out) {
     buf_put_format(&lines, "{\"position\":\"%016" PRIx64 "\"}\n", list->told.position);
     out->failed |= lines.failed;
     spool_put(out, bytes_of_buf(&lines));
-    buf_free(&value);
-    buf_free(&lines);
     return list->err != OK ? list->err : spool_result(out);
 }

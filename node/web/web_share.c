@@ -338,7 +338,7 @@ static bool kept_take(struct web_sharing *share) {
 /* --- the steps --- */
 
 void web_layouts_load(struct layouts *layouts, struct web *web) {
-    struct buf packed = {0};
+    SCOPED struct buf packed = {0};
     const struct link_question question = {.type = FRAME_ASK_LAYOUTS, .part = link_bytes, .context = &packed};
     enum err err = web_ask(web, NULL, &question, NULL, NULL);
     if (err == OK) err = buf_result(&packed);
@@ -346,7 +346,6 @@ void web_layouts_load(struct layouts *layouts, struct web *web) {
         layouts_unpack(layouts, bytes_of_buf(&packed));
     else
         snprintf(layouts->fault, sizeof layouts->fault, "the node does not give them: %s", err_text(err));
-    buf_free(&packed);
 }
 
 void web_share_init(struct web_sharing *share, struct web *web) {
@@ -407,7 +406,7 @@ static void remarks_note(struct web_sharing *share) {
 /* Even an input that is only read opens a dry run, so that nobody without the right to share has a file parsed. */
 bool web_share_run(struct web_sharing *share, const struct web_proof *proof) {
     struct publish_send *send = &share->send;
-    struct buf recipients = {0};
+    SCOPED struct buf recipients = {0};
     if (!send->unsent && share->to.size > 0) pack_write_str(&recipients, share->to);
     share->ask.recipients = (struct schema_list){recipients.size > 0, bytes_of_buf(&recipients)};
     share->ask.to_all |= send->unsent;
@@ -420,7 +419,6 @@ bool web_share_run(struct web_sharing *share, const struct web_proof *proof) {
         if (publish_send_end(send) && send->dry && !send->unsent) (void)publish_send_rehearsal(send, &share->rehearsal);
     }
     link_pool_give(send->link);
-    buf_free(&recipients);
     if (publish_send_failed(send) && share->fault == SHARE_FAULT_NONE) failure_take(share);
     remarks_note(share);
     return share->fault == SHARE_FAULT_NONE;

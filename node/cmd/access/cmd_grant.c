@@ -46,7 +46,7 @@ static enum outcome list(const struct invocation *invocation) {
 
 enum err grants_of_node(struct buf *out, const char *dir, const char *node) {
     struct listing listing = {.node = node};
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     struct link_end end;
     const struct link_question question = {ASK(GRANT, ask_verb, asked_text("list")), .timeout_ms = LIST_MS, .part = row_take,
                                            .context = &listing};
@@ -54,13 +54,12 @@ enum err grants_of_node(struct buf *out, const char *dir, const char *node) {
     if (err == OK) err = end.err;
     document_map(&document, KEY("grants", &listing.rows));
     if (err == OK) err = list_words(out, bytes_of_buf(&document));
-    buf_free(&document);
     buf_free(&listing.rows.values);
     return err;
 }
 
 static void done_print(const struct invocation *invocation, const char *name, const char *change, const char *note) {
-    struct buf out = {0};
+    SCOPED struct buf out = {0};
     struct json_out json = json_out_of(&out);
     if (invocation->json) {
         json_out_map(&json, KEY("name", name), KEY("change", change));
@@ -69,7 +68,6 @@ static void done_print(const struct invocation *invocation, const char *name, co
         buf_put_format(&out, "%s is %s%s.\n", name, change, note);
     }
     command_print_buf(&out);
-    buf_free(&out);
 }
 
 static enum outcome decide(const struct invocation *invocation, const char *id) {

@@ -53,7 +53,7 @@ enum outcome user_link_say(const struct invocation *invocation, struct bytes nam
 static enum outcome change(const struct invocation *invocation, const struct link_question *question, const char *said) {
     struct client client = {.link.channel.fd = -1};
     struct bytes done = {0};
-    struct buf out = {0};
+    SCOPED struct buf out = {0};
     if (!fields_name_valid(bytes_of_text(invocation->arguments[1])))
         return command_usage(invocation, "%s: a name is 1 to 64 of letters, digits, dot, dash and underscore",
                              invocation->arguments[1]);
@@ -64,7 +64,6 @@ static enum outcome change(const struct invocation *invocation, const struct lin
         buf_put_format(&out, "%s %s\n", invocation->arguments[1], said);
         command_print_buf(&out);
     }
-    buf_free(&out);
     client_close(&client);
     return outcome;
 }

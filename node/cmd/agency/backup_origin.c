@@ -51,7 +51,7 @@ static bool partner_put(void *list, const char *name, enum err error, const stru
 enum outcome backup_origin_confirm(const struct backup_source *source, const struct invocation *invocation) {
     const char *files = backup_source_files(source);
     char policy[DIR_PATH_MAX];
-    struct buf list = {0};
+    SCOPED struct buf list = {0};
     if (command_has(invocation, "confirm-partners")) return OUTCOME_SUCCESS;
     buf_put_text(&list, "No seal proves that this backup is as the node wrote it. Check its partners against your own records:\n");
     const size_t before = list.size;
@@ -69,6 +69,5 @@ enum outcome backup_origin_confirm(const struct backup_source *source, const str
         (void)fwrite(list.data, 1, list.size, stderr);
         outcome = command_fail(invocation, OUTCOME_REFUSED, "nothing was restored. If that is right, give --confirm-partners");
     }
-    buf_free(&list);
     return outcome;
 }

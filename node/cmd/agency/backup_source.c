@@ -37,7 +37,7 @@ static enum outcome unreadable(const struct invocation *invocation, const char *
 static enum outcome subfolder_find(struct backup_source *source, const struct invocation *invocation) {
     char path[DIR_PATH_MAX], only[DIR_PATH_MAX] = "", moment[MOMENT_TEXT_BYTES];
     uint8_t node_id[NODE_ID_BYTES];
-    struct buf list = {0};
+    SCOPED struct buf list = {0};
     size_t count = 0;
     DIR *listing = opendir(source->path);
     for (const struct dirent *entry; listing && (entry = readdir(listing));) {
@@ -58,7 +58,6 @@ static enum outcome subfolder_find(struct backup_source *source, const struct in
                                      : command_fail(invocation, OUTCOME_REFUSED, "%s has the backups of %zu nodes. Name one:%.*s",
                                                     source->path, count, (int)list.size, (const char *)list.data);
     if (count == 1) memcpy(source->path, only, sizeof only);
-    buf_free(&list);
     return outcome;
 }
 
@@ -109,7 +108,7 @@ void backup_source_unstage(const char *dir) {
 }
 
 enum outcome backup_source_stage(struct backup_source *source, const struct invocation *invocation, const char *dir) {
-    struct buf damaged = {0};
+    SCOPED struct buf damaged = {0};
     const char *name = "";
     enum outcome outcome = OUTCOME_SUCCESS;
     enum err err = strlen(dir) + sizeof BACKUP_SOURCE_STAGED < COMMAND_DIR_MAX ? dir_path(source->staged, dir, BACKUP_SOURCE_STAGED)
@@ -126,13 +125,12 @@ enum outcome backup_source_stage(struct backup_source *source, const struct invo
                                source->path, (int)damaged.size, (const char *)damaged.data);
     else if (err != OK)
         outcome = command_fail(invocation, command_outcome(err), "copying %s/%s to %s: %s", source->path, name, dir, err_text(err));
-    buf_free(&damaged);
     return outcome;
 }
 
 enum outcome backup_source_sound(const struct backup_source *source, const struct invocation *invocation) {
     struct checked checked = {0};
-    struct buf names = {0};
+    SCOPED struct buf names = {0};
     enum outcome outcome = OUTCOME_SUCCESS;
     if (!command_has(invocation, "damaged")) own_files_check(&names, backup_source_files(source), &checked, NULL, NULL);
     if (names.size > 0)
@@ -140,7 +138,6 @@ enum outcome backup_source_sound(const struct backup_source *source, const struc
             command_fail(invocation, OUTCOME_REFUSED,
                          "files of %s are damaged or cannot be read: %.*s. Use another backup, or put sound copies in their place",
                          source->path, (int)names.size, (const char *)names.data);
-    buf_free(&names);
     return outcome;
 }
 

@@ -19,10 +19,9 @@ static enum err words(struct buf *out, struct bytes document) {
 
 enum outcome node_complete(const struct invocation *invocation) {
     const char *verb = command_has(invocation, "confirm") ? "declare-complete" : "complete";
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     enum outcome outcome = client_fetch(invocation, QUESTION(BACKUPS, ask_verb, asked_text(verb)), &document);
     if (outcome == OUTCOME_SUCCESS) outcome = client_document_print(invocation, bytes_of_buf(&document), words);
     if (outcome == OUTCOME_SUCCESS && !document_flag(bytes_of_buf(&document), "complete")) outcome = OUTCOME_NOT_FOUND;
-    buf_free(&document);
     return outcome;
 }

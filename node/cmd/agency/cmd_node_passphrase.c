@@ -28,7 +28,7 @@ static void change_free(struct change *change) {
 }
 
 static enum outcome file_seal(const struct invocation *invocation, struct change *change, const char *name) {
-    struct buf file = {0}, sealed = {0};
+    SCOPED struct buf file = {0}, sealed = {0};
     enum err err = dir_read(&file, invocation->dir, name, KEYFILE_BYTES_MAX);
     /* skip a key that is in a hardware token: it has a PIN instead of a passphrase. A recovery phrase stays too */
     bool there = err != ERR_NOT_FOUND && !keyref_is(bytes_of_buf(&file)) && !keyfile_needs_recovery(bytes_of_buf(&file)),
@@ -46,8 +46,6 @@ static enum outcome file_seal(const struct invocation *invocation, struct change
                            name);
         err = OK;
     }
-    buf_free(&file);
-    buf_free(&sealed);
     if (!there || err == OK) return OUTCOME_SUCCESS;
     return command_fail(invocation, err == ERR_PASSPHRASE ? OUTCOME_REFUSED : OUTCOME_INTERNAL, "%s/%s: %s", invocation->dir, name,
                         err_text(err));

@@ -6,7 +6,7 @@
 
 enum outcome root_passphrase(const struct invocation *invocation) {
     struct signer signer = {0};
-    struct buf out = {0};
+    SCOPED struct buf out = {0};
     char problem[PASSPHRASE_PROBLEM_MAX] = "";
     const char *path = invocation->arguments[1];
     enum outcome outcome = signer_open_file(&signer, invocation, path, 0);
@@ -32,7 +32,6 @@ enum outcome root_passphrase(const struct invocation *invocation) {
         }
         command_print_buf(&out);
     }
-    buf_free(&out);
     signer_close(&signer);
     return outcome;
 }

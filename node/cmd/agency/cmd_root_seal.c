@@ -36,7 +36,7 @@ static bool output_is_dropped(void) {
 
 static void phrase_tell(const struct invocation *invocation, const struct passphrase *phrase) {
     char text[2 * RECOVERY_PHRASE_CHARS];
-    struct buf out = {0};
+    SCOPED struct buf out = {0};
     struct json_out json = json_out_of(&out);
     recovery_phrase_text(text, phrase);
     if (invocation->json) {
@@ -54,7 +54,6 @@ static void phrase_tell(const struct invocation *invocation, const struct passph
     command_flush();
     if (out.data) secret_wipe(out.data, out.capacity);
     secret_wipe(text, sizeof text);
-    buf_free(&out);
 }
 
 /* The old file's blocks are overwritten, as far as the file system does that in place. */

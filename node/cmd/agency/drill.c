@@ -107,7 +107,7 @@ static void told(const struct drill *drill) {
     char moment[MOMENT_TEXT_BYTES], age[HUMAN_BYTES], items[HUMAN_BYTES], rows[HUMAN_BYTES];
     const uint64_t now_ms = clock_wall_ms(),
                    made_ms = drill->source.snapshot.count > 0 ? drill->source.snapshot.time_ms : drill->last_row_ms;
-    struct buf out = {0};
+    SCOPED struct buf out = {0};
     struct json_out json = json_out_of(&out);
     moment_text(moment, made_ms);
     human_span(age, now_ms > made_ms ? now_ms - made_ms : 0);
@@ -133,7 +133,6 @@ static void told(const struct drill *drill) {
     }
     command_print_buf(&out);
     command_show();
-    buf_free(&out);
 }
 
 static enum outcome drill_do(const struct invocation *invocation, const char *path, const char *temporary) {

@@ -89,12 +89,11 @@ static struct sign_key old_signing(struct restoring *restoring) {
 
 /* No backup says where a key in a token is, but the node's own directory does. */
 static enum outcome old_token_open(struct restoring *restoring) {
-    struct buf file = {0};
+    SCOPED struct buf file = {0};
     struct keyref ref;
     if (restoring->how != BESIDE_DIRECTORY || !node_signing_in_token(restoring->old)) return OUTCOME_SUCCESS;
     enum err err = dir_read(&file, restoring->there.dir, DIR_NODE_SIGNING, KEYFILE_BYTES_MAX);
     if (err == OK) err = keyref_read(&ref, bytes_of_buf(&file));
-    buf_free(&file);
     if (err == OK) return token_key_open(&restoring->old_token, restoring->invocation, &ref);
     return command_fail(restoring->invocation, command_outcome(err), "%s/" DIR_NODE_SIGNING ": %s", restoring->there.dir,
                         err_text(err));
@@ -153,7 +152,7 @@ static enum err notes_put(struct restoring *restoring) {
     const struct backup_claim claim = {clock_wall_ms(), claimed_since_ms(restoring->old, restoring->there.dir)};
     struct restored_note note = {.backup_ms = restoring->source.snapshot.time_ms, .beside = is_beside(restoring)};
     struct backup_state state = {0};
-    struct buf mark = {0};
+    SCOPED struct buf mark = {0};
     memcpy(note.node_id, restoring->adding.node.id, NODE_ID_BYTES);
     memcpy(note.lost, restoring->lost ? restoring->lost->id : restoring->source.snapshot.node_id, NODE_ID_BYTES);
     /* The folder was used before, so on this machine an empty one is not taken for it. */
@@ -167,7 +166,6 @@ static enum err notes_put(struct restoring *restoring) {
     if (err == OK) err = backup_state_write(&state, dir);
     if (err == OK && introduces(restoring)) err = former_key_put(restoring);
     if (err == OK && !is_offline(restoring)) err = dir_create(dir, DIR_RESTORED, bytes_of_buf(&mark), 0600);
-    buf_free(&mark);
     return err;
 }
 
@@ -213,7 +211,7 @@ static void name_add(struct buf *names, const char *dir, const char *name) {
 /* Warns of the restored key files that a rotation has replaced since the backup. */
 static void obsolete_tell(const struct invocation *invocation, const struct invocation *there, const struct agency *now) {
     struct card_file old = {0};
-    struct buf names = {0};
+    SCOPED struct buf names = {0};
     const struct agency *then = &old.card.agency;
     if (setup_own_card(there, &old) == OUTCOME_SUCCESS && then->generation != now->generation) {
         name_add(&names, invocation->dir, DIR_ROOT_KEY);
@@ -227,7 +225,6 @@ static void obsolete_tell(const struct invocation *invocation, const struct invo
             "warning: the agency's keys were rotated after this backup, so the restored %.*s are obsolete. Keep the files that "
             "`comity root rotate` wrote: only they can sign now and rotate again",
             (int)names.size, (const char *)names.data);
-    buf_free(&names);
     card_file_free(&old);
 }
 
@@ -270,11 +267,10 @@ static enum outcome source_read(struct restoring *restoring) {
 static enum outcome keys_open(struct restoring *restoring) {
     const struct invocation *invocation = restoring->invocation;
     struct passphrase *passphrase = &restoring->adding.passphrase;
-    struct buf file = {0};
+    SCOPED struct buf file = {0};
     enum outcome outcome = restoring->how == BESIDE_DIRECTORY
                                ? setup_node_key(&restoring->there, &file, passphrase, restoring->old)
                                : backup_source_keys(&restoring->source, &restoring->there, passphrase, restoring->old);
-    buf_free(&file);
     if (outcome == OUTCOME_SUCCESS && restoring->source.unproven) outcome = backup_origin_confirm(&restoring->source, invocation);
     if (outcome == OUTCOME_SUCCESS) outcome = old_token_open(restoring);
     return outcome == OUTCOME_SUCCESS && is_beside(restoring) ? adding_passphrase(invocation, &restoring->adding) : outcome;

@@ -19,7 +19,7 @@ static bool host_good(const char *host) {
 }
 
 static void made_print(const struct invocation *invocation, struct bytes names) {
-    struct buf out = {0};
+    SCOPED struct buf out = {0};
     struct json_out json = json_out_of(&out);
     if (invocation->json) {
         json_out_map(&json, KEY("change", "certificate"), KEY("names", names));
@@ -32,7 +32,6 @@ static void made_print(const struct invocation *invocation, struct bytes names) 
                        invocation->dir, (int)names.size, (const char *)names.data);
     }
     command_print_buf(&out);
-    buf_free(&out);
 }
 
 enum outcome node_certificate(const struct invocation *invocation) {

@@ -65,7 +65,7 @@ static void start_put(struct buf *out, const struct invocation *invocation, cons
 
 void restore_next_tell(const struct invocation *invocation, const struct restore_facts *facts) {
     char moment[MOMENT_TEXT_BYTES], hex[9] = "OLD", revoke[48];
-    struct buf out = {0};
+    SCOPED struct buf out = {0};
     moment_text(moment, facts->backup_ms);
     if (facts->backup_ms != 0) buf_put_format(&out, "It has the state of %.19sZ.\n", moment);
     if (facts->owner->uid != 0) buf_put_format(&out, "%s belongs to the user %s.\n", invocation->dir, facts->owner->name);
@@ -88,11 +88,10 @@ void restore_next_tell(const struct invocation *invocation, const struct restore
     command_put(&out, invocation, facts->owner, "status");
     buf_put_text(&out, " lists who has access, and says when to revoke the old node.\n");
     command_print_buf(&out);
-    buf_free(&out);
 }
 
 void restore_sibling_tell(const struct invocation *invocation, const struct restore_facts *facts) {
-    struct buf out = {0};
+    SCOPED struct buf out = {0};
     buf_put_text(&out,
                  "It has the other node's objects, partners, policy and access, but not its settings, hooks, fetches or ops.key.\n"
                  "\nNext:\n  1. Leave the other node running, and start this one: ");
@@ -108,5 +107,4 @@ void restore_sibling_tell(const struct invocation *invocation, const struct rest
     if (!command_value(invocation, "from"))
         buf_put_text(&out, "  3. Remove the backup from this machine: it has the other node's keys.\n");
     command_print_buf(&out);
-    buf_free(&out);
 }

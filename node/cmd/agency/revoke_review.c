@@ -47,28 +47,26 @@ void revoke_absent_note(const struct invocation *invocation, const uint8_t node_
 
 enum outcome revoke_note_stolen(const struct invocation *invocation, const uint8_t node_id[static NODE_ID_BYTES]) {
     char hex[2 * NODE_ID_BYTES + 1];
-    struct buf file = {0};
+    SCOPED struct buf file = {0};
     hex_encode(hex, bytes_of(node_id, NODE_ID_BYTES));
     enum err err = dir_read(&file, invocation->dir, DIR_STOLEN, DIR_STOLEN_BYTES_MAX - sizeof hex);
     buf_put_format(&file, "%s\n", hex);
     if (err == OK || err == ERR_NOT_FOUND) err = buf_result(&file);
     if (err == OK) err = dir_write(invocation->dir, DIR_STOLEN, bytes_of_buf(&file), 0600);
-    buf_free(&file);
     if (err == OK) return OUTCOME_SUCCESS;
     return command_fail(invocation, OUTCOME_INTERNAL, "writing %s/" DIR_STOLEN ": %s; the node's grants are NOT suspended",
                         invocation->dir, err_text(err));
 }
 
 bool revoke_review_ask(const struct invocation *invocation) {
-    struct buf table = {0};
+    SCOPED struct buf table = {0};
     enum err err = grants_of_node(&table, invocation->dir, NULL);
-    buf_free(&table);
     return err == OK;
 }
 
 void revoke_review(const struct invocation *invocation, const uint8_t node_id[static NODE_ID_BYTES], bool stolen) {
     char hex[2 * NODE_ID_BYTES + 1];
-    struct buf table = {0}, out = {0};
+    SCOPED struct buf table = {0}, out = {0};
     hex_encode(hex, bytes_of(node_id, NODE_ID_BYTES));
     enum err err = grants_of_node(&table, invocation->dir, hex);
     if (err == OK) {
@@ -95,6 +93,4 @@ void revoke_review(const struct invocation *invocation, const uint8_t node_id[st
                    "  agency.secret    the same command with this agency's own name, then `--file FILE` at its other nodes\n",
                    stolen ? "Replace" : "If somebody else may get the revoked node's files, replace");
     if (!invocation->json) command_print_buf(&out);
-    buf_free(&table);
-    buf_free(&out);
 }

@@ -16,12 +16,11 @@ struct waiting {
 };
 
 static enum err waiting_read(struct waiting *out, const struct signer *signer) {
-    struct buf file = {0};
+    SCOPED struct buf file = {0};
     snprintf(out->path, sizeof out->path, "%s.next", signer->path);
     out->keys = secret_new(sizeof *out->keys);
     enum err err = out->keys ? dir_read_path(&file, out->path, KEYFILE_BYTES_MAX) : ERR_MEMORY;
     if (err == OK) err = signer_read(out->keys, &out->ref, bytes_of_buf(&file), passphrase_bytes(&signer->passphrase));
-    buf_free(&file);
     return err == ERR_NOT_FOUND ? OK : err;
 }
 
@@ -62,7 +61,7 @@ static void committed_public(uint8_t out[static SIGN_PUBLIC_BYTES], const struct
 static enum outcome in_token(const struct invocation *invocation, const struct agency *agency, const char *url, const char *path,
                              struct keyref *out) {
     struct token_key token;
-    struct buf file = {0};
+    SCOPED struct buf file = {0};
     enum outcome outcome = token_key_make(&token, invocation, url, out->kind);
     *out = token.ref;
     memcpy(out->agency_id, agency->id, AGENCY_ID_BYTES);
@@ -76,7 +75,6 @@ static enum outcome in_token(const struct invocation *invocation, const struct a
         if (err == OK) err = signer_place(path, ".next", bytes_of_buf(&file));
         if (err != OK) outcome = command_fail(invocation, OUTCOME_INTERNAL, "%s.next: %s", path, err_text(err));
     }
-    buf_free(&file);
     token_key_close(&token);
     return outcome;
 }
@@ -183,7 +181,7 @@ enum outcome root_in_token_make(const struct invocation *invocation, const struc
 
 enum err root_in_token_settle(const struct signer *signer, const struct signer *sealing, const char *root, const char *next) {
     char path[DIR_PATH_MAX + sizeof ".next"];
-    struct buf file = {0}, waiting = {0};
+    SCOPED struct buf file = {0}, waiting = {0};
     struct keyfile *one = secret_new(sizeof *one);
     snprintf(path, sizeof path, "%s.next", signer->path);
     enum err err = one ? dir_read_path(&waiting, path, KEYFILE_BYTES_MAX) : ERR_MEMORY;
@@ -199,7 +197,5 @@ enum err root_in_token_settle(const struct signer *signer, const struct signer *
     if (err == OK) err = signer_place(next, "", bytes_of_buf(&waiting));
     if (err == OK && unlink(path) != 0) err = ERR_IO;
     secret_free(one);
-    buf_free(&file);
-    buf_free(&waiting);
     return err;
 }

@@ -114,11 +114,10 @@ enum outcome token_pin_get(const struct invocation *invocation, const char *name
 
 enum err token_key_write(struct token_key *key, const char *dir, const char *name,
                          const uint8_t agency_id[static AGENCY_ID_BYTES]) {
-    struct buf file = {0};
+    SCOPED struct buf file = {0};
     memcpy(key->ref.agency_id, agency_id, AGENCY_ID_BYTES);
     enum err err = keyref_write(&file, &key->ref);
     if (err == OK) err = dir_create(dir, name, bytes_of_buf(&file), 0600);
-    buf_free(&file);
     return err;
 }
 

@@ -97,12 +97,11 @@ static enum err attachment_run(struct conversion *out, struct job *job) {
 
 static enum err page_run(struct conversion *out, struct job *job) {
     char reason[PACKAGE_REASON_BYTES];
-    struct buf title = {0};
+    SCOPED struct buf title = {0};
     const enum err err = html_text(&out->text, job->data, (struct html_reading){.left = &out->left, .title = &title});
     if (err == ERR_NOT_FOUND) _exit(CONFINED_NOT_INSTALLED);
     (void)textlabel_read(&out->label, bytes_of_buf(&title));
     conversion_label_put(out);
-    buf_free(&title);
     if (err != ERR_UTF8) return err;
     snprintf(reason, sizeof reason, "line %" PRIu64 ": %s", encoding_fault_line(job->data), ENCODING_REFUSAL);
     return package_fail(&job->package, err, reason);
@@ -152,7 +151,7 @@ static enum err output_read(struct job *job, const struct converter *converter, 
 /* pdfinfo writes "Page  Type  URL", and then a line such as "   1  Annotation    https://a.example" for each link. */
 static void pdf_links_put(struct job *job) {
     static const char type[] = "Annotation";
-    struct buf table = {0};
+    SCOPED struct buf table = {0};
     int code = EXIT_FAILURE;
     if (output_read(job, &pdf_links, &table, &code) != OK || code != EXIT_SUCCESS)
         buf_put_text(job->left_out, "left out 1: the links behind its text, which pdfinfo cannot list\n");
@@ -166,7 +165,6 @@ static void pdf_links_put(struct job *job) {
         else
             job->text->size = start;
     }
-    buf_free(&table);
 }
 
 /* Turns what the converter wrote into the text. */

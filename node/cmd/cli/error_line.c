@@ -42,7 +42,7 @@ void error_line_print(enum outcome outcome) {
     const struct noted *last = &noted[outcome];
     const char *text = last->text[0] ? last->text : by_outcome[outcome].text;
     if (!line_wanted || outcome == OUTCOME_SUCCESS || !text) return;
-    struct buf line = {0}, shown = {0};
+    SCOPED struct buf line = {0}, shown = {0};
     struct json_out json = json_out_of(&line);
     json_out_object(&json);
     json_out_keys(&json, KEY("error", text), KEY("id", last->id ? last->id : by_outcome[outcome].id));
@@ -53,6 +53,4 @@ void error_line_print(enum outcome outcome) {
     json_out_line(&json);
     const struct buf *out = log_reveal(&shown, bytes_of_buf(&line)) ? &shown : &line;
     if (!line.failed && !shown.failed) fwrite(out->data, 1, out->size, stderr);
-    buf_free(&shown);
-    buf_free(&line);
 }

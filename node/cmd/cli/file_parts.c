@@ -76,7 +76,7 @@ static void bundle_put(const struct invocation *invocation, struct buf *out, con
 
 enum outcome file_parts_read(const struct invocation *invocation, const char *path, const char *answers, struct buf *out,
                              char id[static FILE_ID_BYTES], struct outer_label *label) {
-    struct buf content = {0}, words = {0};
+    SCOPED struct buf content = {0}, words = {0};
     const int fd = strcmp(path, "-") == 0 ? STDIN_FILENO : open(path, O_RDONLY | O_CLOEXEC);
     enum outcome outcome = OUTCOME_SUCCESS;
     ssize_t got = fd < 0 ? -1 : 1;
@@ -97,8 +97,6 @@ enum outcome file_parts_read(const struct invocation *invocation, const char *pa
     if (outcome == OUTCOME_SUCCESS && (out->failed || content.failed || words.failed))
         outcome = command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
     if (fd > STDIN_FILENO) close(fd);
-    buf_free(&content);
-    buf_free(&words);
     return outcome;
 }
 

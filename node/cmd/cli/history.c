@@ -35,7 +35,7 @@ void history_text(struct buf *out, const char *name, uint64_t objects) {
 }
 
 enum outcome history_run(const struct invocation *invocation, const char *name) {
-    struct buf out = {0};
+    SCOPED struct buf out = {0};
     uint64_t objects = 0;
     enum outcome outcome = history_give(invocation, name, &objects);
     if (outcome != OUTCOME_SUCCESS) return outcome;
@@ -47,6 +47,5 @@ enum outcome history_run(const struct invocation *invocation, const char *name) 
         history_text(&out, name, objects);
     }
     command_print_buf(&out);
-    buf_free(&out);
     return outcome;
 }

@@ -157,7 +157,7 @@ static enum outcome subject_take(struct candidates *found, const struct matter_l
 }
 
 static enum outcome matters_look(struct client *client, struct candidates *found) {
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     struct matter_look look = {.found = found};
     char kind[MATTER_ID_BYTES] = "";
     memcpy(kind, found->typed, strcspn(found->typed, "-"));
@@ -167,7 +167,6 @@ static enum outcome matters_look(struct client *client, struct candidates *found
         document_each(bytes_of_buf(&document), "matters", alike_count, &look);
         outcome = subject_take(found, &look);
     }
-    buf_free(&document);
     return outcome;
 }
 
@@ -214,7 +213,7 @@ static enum err object_take(void *context, const struct frame *frame) {
 static enum outcome objects_look(struct client *client, struct candidates *found) {
     struct observable meanings[OBSERVABLE_CANDIDATES_MAX];
     struct arena arena = {0};
-    struct buf values = {0};
+    SCOPED struct buf values = {0};
     struct ask_meant ask = {.text = bytes_of_text(found->typed)};
     char beginning[ITEM_ID_BYTES_MAX + 1];
     uint64_t next = 0;
@@ -227,7 +226,6 @@ static enum outcome objects_look(struct client *client, struct candidates *found
         outcome = client_counts(client, QUESTION_OF(MEANT, ask_meant, &ask), object_take, found, &next, 1);
         ask.from = next;
     }
-    buf_free(&values);
     arena_free(&arena);
     return outcome;
 }

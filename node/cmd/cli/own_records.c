@@ -77,7 +77,7 @@ static enum err text_take(void *context, struct bytes text) {
 
 static enum err bundle_add(void *context, const struct told_own_record *told, const struct item *item) {
     struct bundling *bundling = context;
-    struct buf encoded = {0};
+    SCOPED struct buf encoded = {0};
     if (bundling->found || !bytes_equal(item->id, bundling->id)) return OK;
     bundling->found = true;
     bundling->part_count += file_object_parts(&bundling->parts, item);
@@ -86,7 +86,6 @@ static enum err bundle_add(void *context, const struct told_own_record *told, co
         err =
             answer_of_item(&bundling->reader, told->number, bytes_of(NULL, 0), item->tlp, told->changed_ms, bytes_of_buf(&encoded));
     if (err == OK) err = export_add(bundling->work, &bundling->reader.answer);
-    buf_free(&encoded);
     return err;
 }
 
@@ -118,7 +117,7 @@ struct schema_list own_records_named(const struct invocation *invocation, const 
 
 enum outcome own_records_bundle(struct client *client, struct bytes legal_basis, struct buf *out) {
     const struct export_options options = {.format = &export_stix, .sink = {out, text_begin, text_take}, .now_ms = clock_wall_ms()};
-    struct buf ids = {0};
+    SCOPED struct buf ids = {0};
     struct bundling bundling = {.work = export_new(&options), .legal_basis = legal_basis};
     enum outcome outcome =
         bundling.work && answer_reader_init(&bundling.reader) == OK ? OUTCOME_SUCCESS : client_lost(client, ERR_MEMORY);
@@ -132,15 +131,12 @@ enum outcome own_records_bundle(struct client *client, struct bytes legal_basis,
     answer_reader_free(&bundling.reader);
     buf_free(&bundling.parts);
     buf_free(&parts);
-    buf_free(&ids);
     return outcome;
 }
 
 enum outcome own_record_replace(struct client *client, struct bytes name, struct bytes encoded) {
-    struct buf items = {0};
+    SCOPED struct buf items = {0};
     pack_write_bin(&items, encoded);
     const struct ask_case_add ask = {name, {1, bytes_of_buf(&items)}};
-    const enum outcome outcome = client_exchange(client, QUESTION_OF(CASE, ask_case_revise, &ask), NULL, NULL, NULL);
-    buf_free(&items);
-    return outcome;
+    return client_exchange(client, QUESTION_OF(CASE, ask_case_revise, &ask), NULL, NULL, NULL);
 }

@@ -56,14 +56,13 @@ struct table {
 };
 
 static void cell_read(char out[static CELL_BYTES_MAX], const struct table *table, const struct column *column, struct bytes row) {
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     if (column->cell)
         column->cell(&text, row, table->document);
     else
         document_cell(&text, row, column->key);
     log_escape(out, CELL_BYTES_MAX, bytes_of_buf(&text));
     if (column->most > 0) cut(out, column->most);
-    buf_free(&text);
 }
 
 static void row_end(const struct table *table, size_t column, const char *text) {
@@ -131,10 +130,9 @@ void print_text(struct buf *out, const char *heading, struct bytes text) {
 }
 
 void print_fact(struct buf *out, const char *heading, struct bytes document, const char *key) {
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     document_cell(&text, document, key);
     if (text.size > 0) print_text(out, heading, bytes_of_buf(&text));
-    buf_free(&text);
 }
 
 void print_facts(struct buf *out, struct bytes document, const char *facts) {

@@ -5,7 +5,7 @@
 #include "node/formats/values/stixid.h"
 
 void recall_notice_put(struct buf *out, const struct invocation *invocation, const char *id) {
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     struct link_end end;
     if (stixid_type(bytes_of_text(id)).size == 0) {
         buf_put_text(
@@ -25,14 +25,11 @@ void recall_notice_put(struct buf *out, const struct invocation *invocation, con
             buf_put(out, reason);
         }
     }
-    buf_free(&document);
 }
 
 enum outcome recall_notice_unreadable(const struct invocation *invocation, const char *id) {
-    struct buf notice = {0};
+    SCOPED struct buf notice = {0};
     recall_notice_put(&notice, invocation, id);
-    const enum outcome outcome = command_fail(invocation, OUTCOME_NOT_FOUND, "no object with the id %s is readable here%.*s", id,
-                                              (int)notice.size, (const char *)notice.data);
-    buf_free(&notice);
-    return outcome;
+    return command_fail(invocation, OUTCOME_NOT_FOUND, "no object with the id %s is readable here%.*s", id, (int)notice.size,
+                        (const char *)notice.data);
 }

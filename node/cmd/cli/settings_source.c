@@ -42,21 +42,19 @@ const char *settings_source_given(const struct invocation *invocation) {
 /* --- the note in the node's directory --- */
 
 static bool note_read(struct source *out, const char *dir) {
-    struct buf note = {0};
+    SCOPED struct buf note = {0};
     const bool found = dir_read(&note, dir, DIR_SOURCE, FILE_COUNT + DIR_PATH_MAX) == OK && note.size > FILE_COUNT + 1;
     for (size_t i = 0; found && i < FILE_COUNT; i++) out->copied[i] = note.data[i] == '1';
     if (found) (void)snprintf(out->path, sizeof out->path, "%.*s", (int)(note.size - FILE_COUNT - 1), note.data + FILE_COUNT + 1);
-    buf_free(&note);
     return found;
 }
 
 static enum err note_write(const struct source *source, const char *dir) {
-    struct buf note = {0};
+    SCOPED struct buf note = {0};
     for (size_t i = 0; i < FILE_COUNT; i++) buf_put_u8(&note, source->files[i].found ? '1' : '0');
     buf_put_format(&note, " %s", source->path);
     enum err err = buf_result(&note);
     if (err == OK) err = dir_write(dir, DIR_SOURCE, bytes_of_buf(&note), 0600);
-    buf_free(&note);
     return err;
 }
 
@@ -115,10 +113,9 @@ static enum outcome hooks_check(const struct invocation *invocation, struct sour
 /* --- copying --- */
 
 static bool copy_differs(const char *dir, const char *name, const struct source_file *file) {
-    struct buf copy = {0};
+    SCOPED struct buf copy = {0};
     const bool same =
         dir_read(&copy, dir, name, FILE_BYTES_MAX) == OK && bytes_equal(bytes_of_buf(&copy), bytes_of_buf(&file->text));
-    buf_free(&copy);
     return !same;
 }
 

@@ -17,7 +17,7 @@ static void row_choose(void *context, struct bytes row) {
 
 static enum outcome rows_print(const struct invocation *invocation, struct bytes document, const struct shown_list *list) {
     struct choice choice = {.field = list->field, .wanted = command_shown(invocation)};
-    struct buf chosen = {0};
+    SCOPED struct buf chosen = {0};
     const size_t listed = document_each(document, list->key, row_choose, &choice);
     const bool cut = document_flag(document, "more") || document_number(document, "count") > listed;
     if (choice.rows.count == 0 && !cut) return command_not_listed(invocation);
@@ -28,16 +28,14 @@ static enum outcome rows_print(const struct invocation *invocation, struct bytes
     document_map(&chosen, KEY("count", (uint64_t)choice.rows.count), KEY(list->key, &choice.rows));
     const enum outcome outcome = client_document_print(invocation, bytes_of_buf(&chosen), list->words);
     buf_free(&choice.rows.values);
-    buf_free(&chosen);
     return outcome;
 }
 
 enum outcome shown_rows_ask(const struct invocation *invocation, const struct link_question *question,
                             const struct shown_list *list) {
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     if (!command_shown(invocation)) return client_print(invocation, question, list->words);
     enum outcome outcome = client_fetch(invocation, question, &document);
     if (outcome == OUTCOME_SUCCESS) outcome = rows_print(invocation, bytes_of_buf(&document), list);
-    buf_free(&document);
     return outcome;
 }

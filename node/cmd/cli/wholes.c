@@ -45,7 +45,7 @@ void wholes_alone_note(const struct invocation *invocation, const char *id) {
 static void account_print(struct bytes verb, struct bytes document) {
     const uint64_t count = document_number(document, "count"), known = document_number(document, "known");
     const uint64_t left = document_number(document, "left_count");
-    struct buf out = {0};
+    SCOPED struct buf out = {0};
     size_t at = 0;
     while (at + 1 < countof(deeds) && !bytes_equal_text(verb, deeds[at].verb)) at++;
     buf_put_format(&out, "%" PRIu64 " object%s %s", count, count == 1 ? "" : "s", deeds[at].done);
@@ -58,11 +58,10 @@ static void account_print(struct bytes verb, struct bytes document) {
     if (left > named) buf_put_format(&out, "and %" PRIu64 " more\n", left - named);
     wholes_grant_notes(&out, document);
     command_print_buf(&out);
-    buf_free(&out);
 }
 
 enum outcome wholes_act(const struct invocation *invocation, const struct ask_whole *ask) {
-    struct buf reply = {0};
+    SCOPED struct buf reply = {0};
     enum outcome outcome = client_fetch(invocation, QUESTION_OF(WHOLE, ask_whole, ask), &reply);
     const struct bytes document = bytes_of_buf(&reply);
     if (outcome == OUTCOME_SUCCESS && invocation->json) outcome = client_document_print(invocation, document, NULL);
@@ -70,6 +69,5 @@ enum outcome wholes_act(const struct invocation *invocation, const struct ask_wh
     if (outcome == OUTCOME_SUCCESS) wholes_missing_note(invocation, document_number(document, "missing"));
     if (outcome == OUTCOME_SUCCESS && document_number(document, "left_count") > 0)
         outcome = command_fail(invocation, OUTCOME_REFUSED, "some parts were left out");
-    buf_free(&reply);
     return outcome;
 }

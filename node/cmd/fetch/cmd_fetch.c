@@ -99,7 +99,7 @@ static enum outcome fetch_await(const struct invocation *invocation, const struc
     const struct link_question show = {ASK(FETCH, ask_named, asked_text("show"), asked_text(invocation->arguments[1]))};
     const bool waits = !command_has(invocation, "no-wait");
     struct client client;
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     enum outcome outcome = client_open(&client, invocation);
     if (outcome == OUTCOME_SUCCESS) outcome = client_document(&client, question, &document);
     struct bytes row = row_of(bytes_of_buf(&document));
@@ -116,7 +116,6 @@ static enum outcome fetch_await(const struct invocation *invocation, const struc
         outcome = command_fail(invocation, OUTCOME_REFUSED,
                                "the list was not fetched; the node tries again, until `comity fetch remove %s`",
                                invocation->arguments[1]);
-    buf_free(&document);
     return outcome;
 }
 
@@ -185,7 +184,7 @@ static enum err removed_words(struct buf *out, struct bytes document) {
 
 static enum outcome list_remove(const struct invocation *invocation) {
     struct client client;
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     enum outcome outcome = client_open(&client, invocation);
     if (outcome == OUTCOME_SUCCESS)
         outcome = client_document(&client, QUESTION(FETCH, ask_named, asked_text("remove"), asked_text(invocation->arguments[1])),
@@ -195,7 +194,6 @@ static enum outcome list_remove(const struct invocation *invocation) {
         outcome = values_end(&client, row);
     if (outcome == OUTCOME_SUCCESS) outcome = client_document_print(invocation, bytes_of_buf(&document), removed_words);
     client_close(&client);
-    buf_free(&document);
     return outcome;
 }
 

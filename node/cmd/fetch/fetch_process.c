@@ -219,14 +219,13 @@ static struct bytes message_next(struct bytes *messages) {
 }
 
 static void error_take(struct ask_fetch_done *done, struct bytes messages) {
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     while (messages.size > 0 && text.size < sizeof done->error) {
         buf_put_text(&text, text.size > 0 ? "; " : "");
         buf_put(&text, message_next(&messages));
     }
     if (text.size == 0) buf_put_text(&text, done->refusal[0] ? done->refusal : "it was not published");
     log_escape(done->error, sizeof done->error, text.failed ? bytes_of_text(err_text(ERR_MEMORY)) : bytes_of_buf(&text));
-    buf_free(&text);
 }
 
 static uint32_t first_of(const struct jsontree *tree, uint32_t object, const char *key) {

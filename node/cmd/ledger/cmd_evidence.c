@@ -30,7 +30,7 @@ struct finding {
 
 /* The content of a file is in its parts, each of which its author signed. */
 static enum outcome parts_ask(struct client *client, struct evidence_file *exporting, const char *id) {
-    struct buf ids = {0};
+    SCOPED struct buf ids = {0};
     uint32_t count = 0;
     enum outcome outcome = file_parts_ids(client, FILE_EVIDENCE, bytes_of_text(id), &ids, &count);
     struct pack_reader reader = pack_reader_of(bytes_of_buf(&ids));
@@ -43,7 +43,6 @@ static enum outcome parts_ask(struct client *client, struct evidence_file *expor
         exporting->missing += versions == 0;
     }
     if (count > 0) json_out_array_end(exporting->json);
-    buf_free(&ids);
     return outcome;
 }
 
@@ -73,11 +72,10 @@ static enum outcome versions_ask(const struct invocation *invocation, struct evi
     if (outcome == OUTCOME_SUCCESS && exporting->count > 0) wholes_alone_note(invocation, id);
     client_close(&client);
     if (outcome != OUTCOME_SUCCESS || exporting->count > 0) return outcome;
-    struct buf notice = {0};
+    SCOPED struct buf notice = {0};
     recall_notice_put(&notice, invocation, id);
     outcome =
         command_fail(invocation, OUTCOME_NOT_FOUND, "%s is not stored here%.*s", id, (int)notice.size, (const char *)notice.data);
-    buf_free(&notice);
     return outcome;
 }
 
@@ -86,7 +84,7 @@ static enum outcome export_object(const struct invocation *invocation) {
     struct evidence_file exporting;
     struct private_file file = {0};
     struct card_file own = {0};
-    struct buf out = {0};
+    SCOPED struct buf out = {0};
     const char *content = command_value(invocation, "out");
     const enum outcome saved = content ? file_parts_save(invocation, FILE_EVIDENCE, id, NULL, content) : OUTCOME_SUCCESS;
     if (content && (saved != OUTCOME_SUCCESS || invocation->argument_count == 2)) return saved;
@@ -114,7 +112,6 @@ static enum outcome export_object(const struct invocation *invocation) {
     }
     card_file_free(&own);
     evidence_file_free(&exporting);
-    buf_free(&out);
     return outcome;
 }
 
@@ -182,7 +179,7 @@ static bool listed(const struct finding *finding, struct bytes id) {
 /* Adds the parts of the files among the objects, also of files that only a hold keeps. */
 static enum outcome parts_add(struct client *client, struct finding *finding) {
     struct pack_reader ids = pack_reader_of(bytes_of_buf(&finding->ids));
-    struct buf parts = {0};
+    SCOPED struct buf parts = {0};
     uint32_t count = 0;
     enum outcome outcome = OUTCOME_SUCCESS;
     for (uint64_t i = 0; i < finding->count && outcome == OUTCOME_SUCCESS; i++)
@@ -194,7 +191,6 @@ static enum outcome parts_add(struct client *client, struct finding *finding) {
         pack_write_str(&finding->ids, id);
         finding->count++;
     }
-    buf_free(&parts);
     return outcome;
 }
 

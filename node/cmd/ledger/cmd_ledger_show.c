@@ -97,7 +97,7 @@ struct left_object {
 static void object_json(struct showing *showing, const struct left_object *object) {
     const struct item *item = object->item;
     struct json_out json = {&showing->objects, showing->held > 0};
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     json_out_object(&json);
     json_out_keys(&json, KEY("type", item->type), KEY("id", item->id), KEY("tlp", tlp_name(item->tlp)),
                   KEY_MOMENT("published", object->published_ms), KEY("passed_on", object->passed_on), KEY("name", object->name));
@@ -111,7 +111,6 @@ static void object_json(struct showing *showing, const struct left_object *objec
     }
     json_out_array_end(&json);
     json_out_object_end(&json);
-    buf_free(&value);
 }
 
 static void object_text(struct showing *showing, const struct left_object *object) {
@@ -196,15 +195,12 @@ static enum outcome to_read(struct showing *showing) {
         return OUTCOME_SUCCESS;
     }
     if (hex_decode(showing->agency_id, sizeof showing->agency_id, bytes_of_text(to))) return OUTCOME_SUCCESS;
-    struct buf known = {0};
+    SCOPED struct buf known = {0};
     trust_names(showing->invocation->dir, &known);
-    enum outcome outcome =
-        command_fail(showing->invocation, OUTCOME_REFUSED,
-                     "--to: no trusted agency is named '%s'; trusted agencies: %.*s\nFor an agency that is no longer "
-                     "trusted, give its id from `comity ledger show --json`",
-                     to, (int)known.size, (const char *)known.data);
-    buf_free(&known);
-    return outcome;
+    return command_fail(showing->invocation, OUTCOME_REFUSED,
+                        "--to: no trusted agency is named '%s'; trusted agencies: %.*s\nFor an agency that is no longer "
+                        "trusted, give its id from `comity ledger show --json`",
+                        to, (int)known.size, (const char *)known.data);
 }
 
 enum outcome ledger_show(const struct invocation *invocation) {

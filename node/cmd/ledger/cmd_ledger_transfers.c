@@ -140,7 +140,7 @@ static enum err report_words(struct buf *out, struct bytes document) {
 static enum outcome report_print(const struct invocation *invocation, const struct report *report,
                                  const struct agency_nodes *nodes) {
     struct document_rows totals = {0}, gaps = {0};
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     for (const struct total *total = report->totals; total < report->totals + report->count; total++)
         document_row(&totals, KEY("agency", total->agency), KEY("exception", total->exception), KEY("legal_basis", total->bases),
                      KEY("month", total->month), KEY("objects", total->objects), KEY("transfers", total->transfers));
@@ -158,7 +158,6 @@ static enum outcome report_print(const struct invocation *invocation, const stru
         outcome = gaps.count > 0 ? OUTCOME_REFUSED : totals.count > 0 ? OUTCOME_SUCCESS : OUTCOME_NOT_FOUND;
     buf_free(&totals.values);
     buf_free(&gaps.values);
-    buf_free(&document);
     return outcome;
 }
 

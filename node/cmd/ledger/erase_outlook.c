@@ -22,14 +22,13 @@ bool erase_outlook_takes(const struct subject_object *held, bool similar) {
 
 static void birth_take(void *context, const struct particular *particular) {
     struct namesake *namesake = context;
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     if (particular->kind != PARTICULAR_PERSON || particular->born == 0 || namesake->count == BIRTHS_MAX) return;
     if (person_find(namesake->wanted, particular->name, bytes_of_text("identity")).closeness == PERSON_ABSENT) return;
     namesake->births[namesake->count++] = particular->born;
     if (namesake->count > 1) return;
     particular_text(&text, particular);
     log_escape(namesake->text, sizeof namesake->text, bytes_of_buf(&text));
-    buf_free(&text);
 }
 
 /* A year alone fits each day of that year. */
@@ -56,20 +55,17 @@ static void person_add(struct namesake persons[static PERSONS_MAX], size_t *coun
 }
 
 static enum outcome persons_refuse(const struct subject *subject, const struct namesake *persons, size_t count) {
-    struct buf list = {0};
+    SCOPED struct buf list = {0};
     for (const struct namesake *person = persons; person < persons + count; person++) {
         const struct subject_object *held = person->held;
         buf_put_format(&list, "\n  %s", person->text);
         if (held)
             buf_put_format(&list, ": %s%s", held->own_record ? "an own record" : "from ", held->own_record ? "" : held->author);
     }
-    const enum outcome outcome =
-        command_fail(subject->invocation, OUTCOME_REFUSED,
-                     "the name fits several persons, and nothing was erased. Give it with the date of birth of one%s:%.*s",
-                     command_has(subject->invocation, "similar") ? ", and without --similar" : "", (int)list.size,
-                     list.size > 0 ? (const char *)list.data : "");
-    buf_free(&list);
-    return outcome;
+    return command_fail(subject->invocation, OUTCOME_REFUSED,
+                        "the name fits several persons, and nothing was erased. Give it with the date of birth of one%s:%.*s",
+                        command_has(subject->invocation, "similar") ? ", and without --similar" : "", (int)list.size,
+                        list.size > 0 ? (const char *)list.data : "");
 }
 
 enum outcome erase_outlook_one_person(const struct subject *subject, bool similar) {

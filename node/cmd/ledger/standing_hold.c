@@ -53,7 +53,7 @@ static void count_note(void *context, struct bytes row) {
 
 enum outcome standing_report(struct client *client, struct bytes name) {
     struct telling telling = {.name = name};
-    struct buf list = {0};
+    SCOPED struct buf list = {0};
     enum outcome outcome = client_exchange(client, QUESTION(EVIDENCE, ask_verb, asked_text("await")), NULL, NULL, NULL);
     if (outcome == OUTCOME_SUCCESS) outcome = client_document(client, QUESTION(EVIDENCE, ask_verb, asked_text("list")), &list);
     if (outcome == OUTCOME_SUCCESS) {
@@ -65,25 +65,22 @@ enum outcome standing_report(struct client *client, struct bytes name) {
                      (const char *)name.data, telling.count);
     }
     buf_free(&telling.out);
-    buf_free(&list);
     return outcome;
 }
 
 enum outcome standing_hold_set(struct client *client, const struct ask_standing_hold *hold) {
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     enum outcome outcome = client_document(client, QUESTION_OF(EVIDENCE, ask_standing_hold, hold), &document);
     if (outcome == OUTCOME_SUCCESS) outcome = standing_report(client, document_string(bytes_of_buf(&document), "hold"));
-    buf_free(&document);
     return outcome;
 }
 
 enum outcome standing_hold_end(struct client *client, struct bytes name) {
     const struct ask_noted ask = {asked_text("end"), name, dealing_value(client->invocation, "reason")};
     const enum outcome outcome = client_exchange(client, QUESTION_OF(EVIDENCE, ask_noted, &ask), NULL, NULL, NULL);
-    struct buf out = {0};
+    SCOPED struct buf out = {0};
     buf_put_format(&out, "%.*s is released\n", (int)name.size, (const char *)name.data);
     if (outcome == OUTCOME_SUCCESS && !client->invocation->json) command_print_buf(&out);
-    buf_free(&out);
     return outcome;
 }
 
@@ -101,7 +98,7 @@ static void meant_note(void *context, struct bytes row) {
 
 enum outcome standing_holds_release(struct client *client, const struct ask_standing_hold *hold, uint64_t *count) {
     struct telling telling = {.hold = hold};
-    struct buf list = {0};
+    SCOPED struct buf list = {0};
     enum outcome outcome = client_document(client, QUESTION(EVIDENCE, ask_verb, asked_text("list")), &list);
     if (outcome == OUTCOME_SUCCESS) (void)document_each(bytes_of_buf(&list), "standing", meant_note, &telling);
     if (telling.count > 1)
@@ -109,6 +106,5 @@ enum outcome standing_holds_release(struct client *client, const struct ask_stan
                                "several orders cover that: release one by its name in `comity evidence list`");
     if (telling.count == 1) outcome = standing_hold_end(client, telling.name);
     *count += telling.count;
-    buf_free(&list);
     return outcome;
 }

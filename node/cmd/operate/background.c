@@ -20,7 +20,7 @@ static void log_print(const char *path, off_t from) {
 }
 
 static void started_print(const struct invocation *invocation, pid_t child) {
-    struct buf out = {0};
+    SCOPED struct buf out = {0};
     struct json_out json = json_out_of(&out);
     char log[COMMAND_DIR_MAX + sizeof "/" BACKGROUND_LOG];
     snprintf(log, sizeof log, "%s/" BACKGROUND_LOG, invocation->dir);
@@ -31,7 +31,6 @@ static void started_print(const struct invocation *invocation, pid_t child) {
         buf_put_format(&out, "The node runs as process %ld, and logs to %s. `comity stop` stops it.\n", (long)child, log);
     }
     command_print_buf(&out);
-    buf_free(&out);
 }
 
 static enum outcome child_await(const struct invocation *invocation, pid_t child, int ready, const char *log, off_t log_start) {

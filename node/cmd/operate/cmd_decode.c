@@ -26,7 +26,7 @@ static bool hex_read(struct buf *out, struct bytes text) {
 
 static enum err bytes_read(struct buf *out, const char *path) {
     static const char *const armours[] = {"CARD", "REQUEST", "ROOT OFFER"};
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     enum err err = dir_read_given(&text, path, FILE_BYTES_MAX);
     bool done = err != OK;
     for (size_t i = 0; !done && i < countof(armours); i++) {
@@ -37,7 +37,6 @@ static enum err bytes_read(struct buf *out, const char *path) {
         buf_clear(out);
         buf_put(out, bytes_of_buf(&text));
     }
-    buf_free(&text);
     return err == OK ? buf_result(out) : err;
 }
 

@@ -159,7 +159,7 @@ static enum outcome show(const struct invocation *invocation) {
     struct client client = {.link.channel.fd = -1};
     struct showing showing = {.json = invocation->json};
     struct ask_held_values ask = {0};
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     enum outcome outcome = entry_read(invocation, invocation->arguments[1], &ask.number);
     if (outcome == OUTCOME_SUCCESS) outcome = client_open(&client, invocation);
     for (bool more = true; more && outcome == OUTCOME_SUCCESS; more = ask.after != 0) {
@@ -170,7 +170,6 @@ static enum outcome show(const struct invocation *invocation) {
         ask.after = document_number(bytes_of_buf(&document), "cursor");
     }
     client_close(&client);
-    buf_free(&document);
     buf_free(&showing.out);
     return outcome;
 }

@@ -90,7 +90,7 @@ static enum err act_document(struct buf *out, struct bytes act) {
 static enum outcome second(const struct invocation *invocation, const char *id) {
     const char *verb = invocation->arguments[0];
     struct client client = {.link.channel.fd = -1};
-    struct buf act = {0}, out = {0};
+    SCOPED struct buf act = {0}, out = {0};
     struct act_reply reply = {0};
     struct bytes done = {0};
     const bool confirms = strcmp(verb, "confirm") == 0;
@@ -110,9 +110,7 @@ static enum outcome second(const struct invocation *invocation, const char *id) 
     buf_put_text(&out, confirms ? "Done: you confirmed it as the second person.\n" : "The action is refused.\n");
     if (outcome == OUTCOME_SUCCESS && !invocation->json) command_print_buf(&out);
     client_close(&client);
-    buf_free(&act);
     buf_free(&reply.document);
-    buf_free(&out);
     return outcome;
 }
 

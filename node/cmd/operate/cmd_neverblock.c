@@ -54,7 +54,7 @@ static void rows_text(struct buf *out, const struct lists *lists) {
 static enum outcome list(const struct invocation *invocation) {
     const bool keep = strcmp(invocation->arguments[0], "reload") == 0;
     struct lists *lists = NULL;
-    struct buf out = {0};
+    SCOPED struct buf out = {0};
     enum outcome outcome = neverblock_make(invocation, keep ? NEVERBLOCK_RELOAD : NEVERBLOCK_LOOK, &lists);
     if (outcome == OUTCOME_SUCCESS) (invocation->json ? rows_json : rows_text)(&out, lists);
     if (outcome == OUTCOME_SUCCESS && keep && !invocation->json)
@@ -62,7 +62,6 @@ static enum outcome list(const struct invocation *invocation) {
     const bool entries = outcome == OUTCOME_SUCCESS && !keep && terminal_present();
     if (entries) buf_put_text(&out, "\nYour own entries:\n");
     command_print_buf(&out);
-    buf_free(&out);
     lists_free(lists);
     return entries ? neverblock_show(invocation) : outcome;
 }
@@ -83,7 +82,7 @@ static struct bytes exempt_parent(const struct lists *lists, struct observable v
 /* The lists that the running node uses; null if none runs. Without usable ones in DIR, it has those that come with the program. */
 static struct lists *running_read(const struct invocation *invocation) {
     struct channel channel;
-    struct buf compact = {0};
+    SCOPED struct buf compact = {0};
     struct lists_writer writer = {0};
     struct lists *lists = NULL;
     if (control_connect(&channel, invocation->dir) != OK) return NULL;
@@ -96,7 +95,6 @@ static struct lists *running_read(const struct invocation *invocation) {
         if (err == OK) err = lists_read(&lists, bytes_of_buf(&writer.out));
     }
     buf_free(&writer.out);
-    buf_free(&compact);
     return err == OK ? lists : NULL;
 }
 
@@ -129,7 +127,7 @@ static void verdict_put(struct buf *out, bool json, const char *text, struct lis
 static enum outcome check(const struct invocation *invocation) {
     struct lists *lists = NULL;
     struct arena arena = {0};
-    struct buf out = {0};
+    SCOPED struct buf out = {0};
     bool stopped = false;
     enum outcome outcome = neverblock_make(invocation, NEVERBLOCK_LOOK, &lists);
     struct lists *running = outcome == OUTCOME_SUCCESS ? running_read(invocation) : NULL;
@@ -146,7 +144,6 @@ static enum outcome check(const struct invocation *invocation) {
                     verdict.word == LISTS_STOPPED ? exempt_parent(lists, value) : bytes_of(NULL, 0));
     }
     command_print_buf(&out);
-    buf_free(&out);
     arena_free(&arena);
     lists_free(running);
     lists_free(lists);

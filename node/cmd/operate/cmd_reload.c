@@ -33,7 +33,7 @@ static void reach_put(struct buf *out, const struct invocation *invocation) {
 }
 
 static void reloaded_print(const struct invocation *invocation, const uint64_t told[static RELOADED_COUNT]) {
-    struct buf out = {0};
+    SCOPED struct buf out = {0};
     if (invocation->json) {
         struct json_out json = json_out_of(&out);
         json_out_map(&json, KEY("policy_changed", (bool)(told[RELOADED_POLICY_CHANGED] != 0)),
@@ -50,7 +50,6 @@ static void reloaded_print(const struct invocation *invocation, const uint64_t t
                        (unsigned long long)told[RELOADED_HOOKS]);
     }
     command_print_buf(&out);
-    buf_free(&out);
 }
 
 static enum outcome run(const struct invocation *invocation) {

@@ -24,11 +24,10 @@ static enum err words(struct buf *out, struct bytes document) {
 
 static enum outcome run(const struct invocation *invocation) {
     const struct link_question question = {.type = FRAME_ASK_SCRUB};
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     enum outcome outcome = client_fetch(invocation, &question, &document);
     if (outcome == OUTCOME_SUCCESS) outcome = client_document_print(invocation, bytes_of_buf(&document), words);
     if (outcome == OUTCOME_SUCCESS && !sound(bytes_of_buf(&document))) outcome = OUTCOME_INTERNAL;
-    buf_free(&document);
     return outcome;
 }
 

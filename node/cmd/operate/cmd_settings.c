@@ -59,7 +59,7 @@ static enum outcome values_print(const struct invocation *invocation, bool expla
     const struct yaml_field *only = NULL;
     struct config config;
     struct yaml_tree values;
-    struct buf out = {0};
+    SCOPED struct buf out = {0};
     char path[DIR_PATH_MAX];
     enum outcome outcome =
         invocation->argument_count > 1 ? field_find(invocation, invocation->arguments[1], &only) : OUTCOME_SUCCESS;
@@ -69,7 +69,6 @@ static enum outcome values_print(const struct invocation *invocation, bool expla
     if (err == OK && explained && only && only->about && !invocation->json) buf_put_format(&out, "# %s\n", only->about);
     if (err == OK) values_put(&out, invocation, values.root, only);
     command_print_buf(&out);
-    buf_free(&out);
     yaml_tree_free(&values);
     return err == OK ? OUTCOME_SUCCESS : command_fail(invocation, OUTCOME_INTERNAL, "%s: %s", path, err_text(err));
 }
@@ -135,14 +134,13 @@ static enum outcome text_check(const struct invocation *invocation, const struct
 
 static enum outcome file_change(const struct invocation *invocation, struct change *change) {
     struct config config;
-    struct buf before = {0};
+    SCOPED struct buf before = {0};
     enum outcome outcome = file_read(invocation, change);
     buf_put(&before, bytes_of_buf(&change->text));
     for (size_t i = 1; outcome == OUTCOME_SUCCESS && i < invocation->argument_count; i += 2)
         outcome = pair_set(invocation, change, invocation->arguments[i], invocation->arguments[i + 1]);
     if (outcome == OUTCOME_SUCCESS) outcome = text_check(invocation, change, &config);
     change->changed = !bytes_equal(bytes_of_buf(&before), bytes_of_buf(&change->text));
-    buf_free(&before);
     if (outcome != OUTCOME_SUCCESS || !change->changed) return outcome;
     const enum err err = dir_write(invocation->dir, DIR_CONFIG, bytes_of_buf(&change->text), change->mode);
     return err == OK ? outcome : command_fail(invocation, command_outcome(err), "%s: %s", change->path, err_text(err));
@@ -158,7 +156,7 @@ static bool restart_needed(const struct invocation *invocation, const struct cha
 
 static void change_print(const struct invocation *invocation, const struct change *change) {
     const bool restart = restart_needed(invocation, change);
-    struct buf out = {0};
+    SCOPED struct buf out = {0};
     if (invocation->json) {
         struct json_out json = json_out_of(&out);
         json_out_object(&json);
@@ -174,7 +172,6 @@ static void change_print(const struct invocation *invocation, const struct chang
             buf_put_text(&out, "The node reads it at its next start.\n");
     }
     command_print_buf(&out);
-    buf_free(&out);
 }
 
 static enum outcome set(const struct invocation *invocation) {

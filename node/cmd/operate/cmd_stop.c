@@ -41,13 +41,11 @@ static bool holds(long pid, int lock) {
 /* Commands such as `rebuild` hold the lock too. */
 static bool is_node(long pid) {
     char path[64];
-    struct buf words = {0};
+    SCOPED struct buf words = {0};
     snprintf(path, sizeof path, "/proc/%ld/cmdline", pid);
     const bool read = dir_read_path(&words, path, 1 << 20) == OK && words.size > 0;
     const uint8_t *end = read ? memchr(words.data, 0, words.size) : NULL;
-    const bool node = end && (size_t)(words.data + words.size - end) >= 5 && memcmp(end + 1, "run", 4) == 0;
-    buf_free(&words);
-    return node;
+    return end && (size_t)(words.data + words.size - end) >= 5 && memcmp(end + 1, "run", 4) == 0;
 }
 
 static enum outcome node_end(const struct invocation *invocation, int lock) {

@@ -262,7 +262,7 @@ static enum outcome lines_send(struct sending *sending, struct bytes lines) {
 static enum outcome run(const struct invocation *invocation) {
     const char *secret = command_value(invocation, "secret");
     struct origin_url origin;
-    struct buf input = {0};
+    SCOPED struct buf input = {0};
     if (!secret) return command_usage(invocation, "give --secret FILE");
     const char *fault = origin_url_read(&origin, invocation->arguments[0]);
     if (fault)
@@ -278,7 +278,6 @@ static enum outcome run(const struct invocation *invocation) {
     if (outcome == OUTCOME_SUCCESS && sending.set_aside > 0)
         buf_put_format(&input, "{\"set_aside\":%" PRIu64 "}\n", sending.set_aside);
     command_print_buf(&input);
-    buf_free(&input);
     return outcome;
 }
 

@@ -60,7 +60,7 @@ static enum outcome value_edit(const struct invocation *invocation, struct buf *
 }
 
 static enum outcome file_edit(const struct invocation *invocation) {
-    struct buf text = {0}, shared = {0};
+    SCOPED struct buf text = {0}, shared = {0};
     enum outcome outcome = file_read(invocation, &text);
     const size_t shared_size = dir_read(&shared, invocation->dir, COLLECT_SHARED, COLLECT_OWN_BYTES_MAX) == OK ? shared.size : 0;
     for (size_t i = 1; outcome == OUTCOME_SUCCESS && i < invocation->argument_count; i++)
@@ -69,8 +69,6 @@ static enum outcome file_edit(const struct invocation *invocation) {
     if (outcome == OUTCOME_SUCCESS && err == OK) err = dir_write(invocation->dir, COLLECT_OWN, bytes_of_buf(&text), 0600);
     if (outcome == OUTCOME_SUCCESS && err == OK && shared.size < shared_size)
         err = dir_write(invocation->dir, COLLECT_SHARED, bytes_of_buf(&shared), 0600);
-    buf_free(&text);
-    buf_free(&shared);
     if (outcome != OUTCOME_SUCCESS || err == OK) return outcome;
     return command_fail(invocation, command_outcome(err), "%s/" COLLECT_OWN ": %s; nothing was changed", invocation->dir,
                         err_text(err));
@@ -127,7 +125,7 @@ static void result_put(struct buf *out, const struct invocation *invocation, con
 
 enum outcome neverblock_edit(const struct invocation *invocation) {
     struct lists *lists = NULL;
-    struct buf out = {0};
+    SCOPED struct buf out = {0};
     int lock = -1;
     if (command_has(invocation, "note") && !note_good(command_value(invocation, "note")))
         return command_usage(invocation, "--note: give one line of at most %d bytes", NOTE_BYTES_MAX);
@@ -142,7 +140,6 @@ enum outcome neverblock_edit(const struct invocation *invocation) {
     for (size_t i = 1; outcome == OUTCOME_SUCCESS && i < invocation->argument_count; i++)
         result_put(&out, invocation, lists, invocation->arguments[i]);
     command_print_buf(&out);
-    buf_free(&out);
     lists_free(lists);
     return outcome;
 }

@@ -27,7 +27,7 @@ static enum err keep(const char *dir, struct bytes compact, struct bytes faults)
 
 static enum outcome make(const struct invocation *invocation, const struct collect_source *source, enum neverblock_aim aim,
                          struct lists **out) {
-    struct buf compact = {0};
+    SCOPED struct buf compact = {0};
     struct collect_problems problems = {0};
     enum err err = collect(&compact, source, &problems);
     if (err == OK) err = buf_result(&problems.faults);
@@ -37,7 +37,6 @@ static enum outcome make(const struct invocation *invocation, const struct colle
         err = keep(invocation->dir, bytes_of_buf(&compact), bytes_of_buf(&problems.faults));
     if (aim != NEVERBLOCK_TRY) problems_say(invocation, bytes_of_buf(&problems.notes));
     problems_say(invocation, bytes_of_buf(&problems.faults));
-    buf_free(&compact);
     buf_free(&problems.faults);
     buf_free(&problems.notes);
     if (err != OK) return command_fail(invocation, command_outcome(err), "the allowlist cannot be made: %s", err_text(err));

@@ -10,7 +10,7 @@
 
 static enum outcome run(const struct invocation *invocation) {
     const char *name = invocation->arguments[0], *to = command_value(invocation, "to"), *note = command_value(invocation, "note");
-    struct buf names = {0}, out = {0};
+    SCOPED struct buf names = {0}, out = {0};
     uint64_t count = 0;
     if (!to) return command_usage(invocation, "--to is missing: name the partners to introduce %s to, or all", name);
     if (note && strlen(note) > INTRODUCTION_NOTE_BYTES)
@@ -26,8 +26,6 @@ static enum outcome run(const struct invocation *invocation) {
             "%s and %llu partner%s are introduced to each other. Each decides for itself: `comity matter` shows it to them.\n",
             name, (unsigned long long)count, count == 1 ? "" : "s");
     if (outcome == OUTCOME_SUCCESS) command_print_buf(&out);
-    buf_free(&names);
-    buf_free(&out);
     return outcome;
 }
 

@@ -115,7 +115,7 @@ static void code_print(struct bytes document) {
 
 static enum outcome run(const struct invocation *invocation) {
     const char *verb = invocation->argument_count > 0 ? invocation->arguments[0] : "";
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     enum outcome outcome;
     if (verb[0]) {
         outcome = verb_ask(invocation, strcmp(verb, "accept") == 0 ? "show" : verb, &document);
@@ -133,7 +133,6 @@ static enum outcome run(const struct invocation *invocation) {
             if (outcome == OUTCOME_SUCCESS) outcome = client_document_print(invocation, bytes_of_buf(&document), words);
         }
     }
-    buf_free(&document);
     return outcome;
 }
 

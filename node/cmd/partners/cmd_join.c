@@ -33,7 +33,7 @@ struct join {
 
 static enum outcome code_get(const struct invocation *invocation, struct invitation_code *code) {
     char problem[INVITATION_PROBLEM_BYTES] = "", line[INVITATION_CODE_BYTES];
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     enum err err = ERR_SYNTAX;
     for (size_t i = 0; i < invocation->argument_count; i++) buf_put_text(&text, invocation->arguments[i]);
     if (text.size > 0) err = invitation_code_read(code, bytes_of_buf(&text), problem);
@@ -45,7 +45,6 @@ static enum outcome code_get(const struct invocation *invocation, struct invitat
         buf_put_text(&text, line);
         err = invitation_code_read(code, bytes_of_buf(&text), problem);
     }
-    buf_free(&text);
     if (err == OK) return OUTCOME_SUCCESS;
     if (!problem[0]) return command_usage(invocation, "CODE is missing: your partner gets it from `comity invite`");
     return command_fail(invocation, OUTCOME_REFUSED, "invalid invitation code: %s.\nIt looks like node.cert.example/XXXX-...-XX",
@@ -186,7 +185,7 @@ static enum outcome pin(struct join *join) {
 }
 
 static void done_print(struct join *join) {
-    struct buf out = {0};
+    SCOPED struct buf out = {0};
     if (join->invocation->json) {
         struct json_out json = json_out_of(&out);
         json_out_object(&json);
@@ -212,7 +211,6 @@ static void done_print(struct join *join) {
                            join->guest.other_count == 1 ? "is" : "are");
     }
     command_print_buf(&out);
-    buf_free(&out);
 }
 
 static enum outcome run(const struct invocation *invocation) {

@@ -141,10 +141,9 @@ enum err guest_link_open(struct guest_link *line) {
 /* --- sending and receiving --- */
 
 enum err guest_link_send(struct guest_link *line, struct invitation_message *message) {
-    struct buf body = {0};
+    SCOPED struct buf body = {0};
     enum err err = invitation_write(&body, line->keys, false, message);
     if (err == OK && zmq_send(line->socket.handle, body.data, body.size, ZMQ_DONTWAIT) < 0) err = ERR_CLOSED;
-    buf_free(&body);
     return err;
 }
 

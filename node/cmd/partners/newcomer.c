@@ -12,13 +12,12 @@
 #define QR_MARGIN 2 /* light border around the QR code, in modules; the standard wants four, but the terminal adds its own margin */
 
 enum outcome newcomer_confirm(const struct invocation *invocation, const struct card *card, const char *name) {
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     char prompt[256], answer[16] = "";
     if (command_has(invocation, "yes")) return OUTCOME_SUCCESS;
     card_text(&text, card, clock_wall_ms());
     buf_put_u8(&text, 0);
     if (!text.failed) fprintf(stderr, "\n%s\n", (const char *)text.data);
-    buf_free(&text);
     snprintf(prompt, sizeof prompt, "Trust this agency as %s? [y/N] ", name);
     if (terminal_ask(prompt, answer, sizeof answer) != OK)
         return command_usage(invocation, "there is no terminal to ask on: --yes trusts without asking");
@@ -34,7 +33,7 @@ void newcomer_removed_note(const struct invocation *invocation, const char *name
 void newcomer_qr(const char *text) {
     static const char *const blocks[] = {"\u2588", "\u2584", "\u2580", " "};
     QRcode *code = isatty(STDOUT_FILENO) ? QRcode_encodeString8bit(text, 0, QR_ECLEVEL_L) : NULL;
-    struct buf out = {0};
+    SCOPED struct buf out = {0};
     if (!code) return;
     for (int y = -QR_MARGIN; y < code->width + QR_MARGIN; y += 2) {
         buf_put_text(&out, "  ");
@@ -50,6 +49,5 @@ void newcomer_qr(const char *text) {
         buf_put_text(&out, "\n");
     }
     command_print_buf(&out);
-    buf_free(&out);
     QRcode_free(code);
 }

@@ -46,7 +46,7 @@ static enum err list_words(struct buf *out, struct bytes document) {
 static enum outcome pin(const struct invocation *invocation, struct client *client, const struct wanted *wanted) {
     const char *as = command_value(invocation, "as");
     char name[TRUST_NAME_BYTES_MAX + 1];
-    struct buf out = {0};
+    SCOPED struct buf out = {0};
     const struct ask_noted ask = {asked_text("take"), asked_text(wanted->fingerprint), asked_text(as)};
     enum outcome outcome = client_exchange(client, QUESTION_OF(INVITE, ask_noted, &ask), NULL, NULL, NULL);
     if (outcome != OUTCOME_SUCCESS) return outcome;
@@ -67,14 +67,13 @@ static enum outcome pin(const struct invocation *invocation, struct client *clie
         buf_put_format(&out, "%s is pinned, introduced by %s.\n", name, wanted->introducers);
     }
     command_print_buf(&out);
-    buf_free(&out);
     return OUTCOME_SUCCESS;
 }
 
 /* For an agency that the policy file pinned: records that a person has now accepted it. */
 static enum outcome confirm(const struct invocation *invocation, const char *name, struct trust_origin *origin) {
     struct card_file file;
-    struct buf out = {0};
+    SCOPED struct buf out = {0};
     bool running = false;
     origin->by_policy = false;
     enum err err = trust_file_read(&file, invocation->dir, name);
@@ -85,7 +84,6 @@ static enum outcome confirm(const struct invocation *invocation, const char *nam
     if (outcome != OUTCOME_SUCCESS) return outcome;
     buf_put_format(&out, "%s was trusted on a partner's word; it is accepted by you now.\n", name);
     command_print_buf(&out);
-    buf_free(&out);
     return outcome;
 }
 
@@ -118,21 +116,19 @@ static void expelled_look(void *context, struct bytes node) {
 
 static bool is_expelled(const struct invocation *invocation, const char *name) {
     struct expelled partner = {name, false};
-    struct buf peers = {0};
+    SCOPED struct buf peers = {0};
     if (client_fetch(invocation, &(struct link_question){.type = FRAME_ASK_PEERS}, &peers) == OUTCOME_SUCCESS)
         document_each(bytes_of_buf(&peers), "nodes", expelled_look, &partner);
-    buf_free(&peers);
     return partner.is;
 }
 
 /* For a partner whose pin is this agency's own, and that a followed group has expelled since. */
 static enum outcome keep(const struct invocation *invocation, const char *name) {
-    struct buf out = {0};
+    SCOPED struct buf out = {0};
     const enum outcome outcome = client_fetch(invocation, QUESTION(GUARD, ask_named, asked_text("resume"), asked_text(name)), &out);
     buf_clear(&out);
     buf_put_format(&out, "%s stays a partner, although a followed group has removed it.\n", name);
     if (outcome == OUTCOME_SUCCESS && !invocation->json) command_print_buf(&out);
-    buf_free(&out);
     return outcome;
 }
 

@@ -18,11 +18,10 @@
 /* --- the file --- */
 
 static enum outcome key_read(const struct invocation *invocation, const char *path, uint8_t key[static PRESHARED_BYTES]) {
-    struct buf file = {0};
+    SCOPED struct buf file = {0};
     enum err err = dir_read_given(&file, path, PRESHARED_FILE_BYTES_MAX);
     const bool good = err == OK && preshared_file_read(key, bytes_of_buf(&file));
     if (file.size > 0) secret_wipe(file.data, file.size);
-    buf_free(&file);
     if (good) return OUTCOME_SUCCESS;
     if (err != OK && err != ERR_TOO_BIG) return setup_unreadable(invocation, path, err);
     return command_fail(invocation, OUTCOME_REFUSED,
@@ -30,10 +29,9 @@ static enum outcome key_read(const struct invocation *invocation, const char *pa
 }
 
 static void key_write(struct private_file *file, const uint8_t key[static PRESHARED_BYTES]) {
-    struct buf line = {0};
+    SCOPED struct buf line = {0};
     preshared_file_write(&line, key);
     private_file_write(file, &line);
-    buf_free(&line);
 }
 
 /* --- the node --- */
@@ -44,7 +42,7 @@ static enum outcome key_give(const struct invocation *invocation, const char *na
 }
 
 static void told(const struct invocation *invocation, const char *name, const char *change, const char *before, const char *after) {
-    struct buf out = {0};
+    SCOPED struct buf out = {0};
     if (invocation->json) {
         struct json_out json = json_out_of(&out);
         json_out_object(&json);
@@ -58,7 +56,6 @@ static void told(const struct invocation *invocation, const char *name, const ch
         buf_put_format(&out, "%s%s%s\n", before, name, after);
     }
     command_print_buf(&out);
-    buf_free(&out);
 }
 
 static enum outcome create(const struct invocation *invocation, const char *name, const char *path) {

@@ -42,7 +42,7 @@ static enum outcome make_run(const struct invocation *invocation) {
     const char *path = invocation->argument_count > 1 ? invocation->arguments[1] : NULL, *change;
     struct ask_correct ask = {.id = asked_text(invocation->arguments[0]),
                               .reason = asked_text(command_value(invocation, "reason"))};
-    struct buf text = {0}, changes = {0}, document = {0};
+    SCOPED struct buf text = {0}, changes = {0}, document = {0};
     if (!path && !command_has(invocation, "set") && !command_has(invocation, "tlp"))
         return command_usage(invocation, "say what is right: --set PROPERTY=VALUE, --tlp LABEL, or a FILE with the whole object");
     if (dealing_label(invocation, "tlp", &ask.tlp) != OUTCOME_SUCCESS) return OUTCOME_USAGE;
@@ -60,9 +60,6 @@ static enum outcome make_run(const struct invocation *invocation) {
     if (outcome == OUTCOME_SUCCESS && correct_rest_find(invocation, &document) != OUTCOME_SUCCESS)
         command_fail(invocation, outcome, "note: the object is corrected, but it is NOT known what else has the wrong data");
     if (outcome == OUTCOME_SUCCESS) outcome = client_document_print(invocation, bytes_of_buf(&document), made_words);
-    buf_free(&document);
-    buf_free(&text);
-    buf_free(&changes);
     return outcome;
 }
 

@@ -169,12 +169,11 @@ static void rows_write(const struct invocation *invocation, const struct report 
 
 /* Null: there is no node, or it has no never-block list. */
 static struct lists *lists_load(const struct invocation *invocation) {
-    struct buf compact = {0};
+    SCOPED struct buf compact = {0};
     struct lists *lists = NULL;
     if (dir_read(&compact, invocation->dir, COLLECT_MADE, LISTS_BYTES_MAX) != OK ||
         lists_read(&lists, bytes_of_buf(&compact)) != OK)
         lists = NULL;
-    buf_free(&compact);
     return lists;
 }
 
@@ -183,7 +182,7 @@ static enum outcome extract(const struct invocation *invocation) {
                             .forwarder = command_has(invocation, "forwarder"),
                             .converted = true,
                             .harmless = is_harmless};
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     enum outcome outcome = text_read(invocation, invocation->arguments[0], &text, &report.label);
     if (outcome == OUTCOME_SUCCESS) {
         report.context = lists_load(invocation);
@@ -202,7 +201,6 @@ static enum outcome extract(const struct invocation *invocation) {
     }
     lists_free(report.context);
     report_free(&report);
-    buf_free(&text);
     return outcome;
 }
 

@@ -143,7 +143,7 @@ static enum outcome recall_run(const struct invocation *invocation) {
     const struct ask_whole_recall ask = {asked_text(invocation->arguments[1]), asked_text(command_value(invocation, "reason")),
                                          command_has(invocation, "erasure"), command_has(invocation, "dry-run")};
     struct client client;
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     enum outcome outcome = recalling_reason(invocation);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     outcome = recalling_open(&client, invocation);
@@ -153,7 +153,6 @@ static enum outcome recall_run(const struct invocation *invocation) {
     if (outcome == OUTCOME_SUCCESS) recalling_unlinked_tell(invocation, bytes_of_buf(&document));
     if (outcome == OUTCOME_SUCCESS) outcome = client_document_print(invocation, bytes_of_buf(&document), recall_words);
     client_close(&client);
-    buf_free(&document);
     return outcome;
 }
 

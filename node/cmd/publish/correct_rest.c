@@ -89,11 +89,10 @@ static enum err carrier_add(struct rest *rest, struct carrier *carrier, struct b
 
 /* Does the item have the wrong data? `mended` then gets its text with the right ones, if that can be made. */
 static bool carries(const struct rest *rest, const struct item *item, struct buf *mended) {
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     const struct bytes words = correction_without_reason(&text, item->text) ? bytes_of_buf(&text) : item->text;
     const bool needed = !item->revoked && mending_needed(&rest->mending, words);
     if (needed && !mending_apply(mended, &rest->mending, words)) buf_clear(mended);
-    buf_free(&text);
     return needed;
 }
 
@@ -124,7 +123,7 @@ static enum outcome objects_find(struct rest *rest, struct bytes value) {
 static void request_take(void *context, struct bytes row) {
     struct rest *rest = context;
     const bool ours = !document_flag(row, "incoming");
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     uint8_t id[UUID_BYTES];
     char name[sizeof INQUIRY_TYPE "--" + UUID_CHARS] = INQUIRY_TYPE "--";
     buf_put(&text, document_string(row, "about"));
@@ -136,7 +135,6 @@ static void request_take(void *context, struct bytes row) {
                           document_string(row, "agency"));
     }
     rest->carriers.failed |= text.failed;
-    buf_free(&text);
 }
 
 static enum err item_keep(void *out, const struct item *item, const struct intake_place *place) {
@@ -156,12 +154,11 @@ static void record_make(struct buf *out, const struct rest *rest, const struct i
                                            .context = out,
                                            .accept = item_keep,
                                            .refuse = intake_refusal_pass};
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     if (!correction_write(&text, &correction)) mended = bytes_of_buf(&text);
     struct intake *intake = intake_new(&options);
     if (!intake || intake_feed(intake, mended) != OK || intake_finish(intake) != OK) buf_clear(out);
     intake_free(intake);
-    buf_free(&text);
 }
 
 static enum err record_take(void *context, const struct told_own_record *told, const struct item *item) {
@@ -187,7 +184,7 @@ static void sought_put(void *out, const struct particular *particular) {
 }
 
 static enum outcome carriers_find(struct rest *rest) {
-    struct buf sought = {0}, requests = {0};
+    SCOPED struct buf sought = {0}, requests = {0};
     (void)!particulars_of_text(rest->mending.wrong, sought_put, &sought);
     const struct bytes value = sought.size > 0 ? bytes_of_buf(&sought) : rest->mending.wrong;
     enum outcome outcome = objects_find(rest, value);
@@ -195,8 +192,6 @@ static enum outcome carriers_find(struct rest *rest) {
         outcome = client_document(&rest->client, QUESTION(REQUEST, ask_number, VERB_REQUEST_LIST), &requests);
     if (outcome == OUTCOME_SUCCESS) (void)document_each(bytes_of_buf(&requests), "requests", request_take, rest);
     if (outcome == OUTCOME_SUCCESS) outcome = own_records_each(&rest->client, bytes_of(NULL, 0), value, record_take, rest);
-    buf_free(&sought);
-    buf_free(&requests);
     return outcome == OUTCOME_SUCCESS && rest->carriers.failed ? client_lost(&rest->client, ERR_MEMORY) : outcome;
 }
 
@@ -236,7 +231,7 @@ static void quoted_put(struct buf *out, const char *before, struct bytes text) {
 
 static void replaced_look(void *context, struct bytes row) {
     struct rest *rest = context;
-    struct buf command = {0};
+    SCOPED struct buf command = {0};
     bool curable = false;
     rest->mending = (struct mending){document_string(row, "wrong"), document_string(row, "right")};
     if (rest->outcome == OUTCOME_SUCCESS) rest->outcome = carriers_find(rest);
@@ -249,12 +244,11 @@ static void replaced_look(void *context, struct bytes row) {
     quoted_put(&command, " --right", rest->mending.right);
     quoted_put(&command, " --reason", dealing_value(rest->client.invocation, "reason"));
     if (curable) document_row(&rest->commands, KEY("command", bytes_of_buf(&command)));
-    buf_free(&command);
 }
 
 enum outcome correct_rest_find(const struct invocation *invocation, struct buf *document) {
     struct rest rest = {.client.link.channel.fd = -1, .corrected = document_string(bytes_of_buf(document), "object")};
-    struct buf more = {0};
+    SCOPED struct buf more = {0};
     if (document_count(bytes_of_buf(document), "replaced") == 0) return OUTCOME_SUCCESS;
     rest.outcome = rest_open(&rest, invocation);
     if (rest.outcome == OUTCOME_SUCCESS) (void)document_each(bytes_of_buf(document), "replaced", replaced_look, &rest);
@@ -262,7 +256,6 @@ enum outcome correct_rest_find(const struct invocation *invocation, struct buf *
     if (rest.outcome == OUTCOME_SUCCESS && (more.failed || document_merge(document, bytes_of_buf(&more)) != OK))
         rest.outcome = client_lost(&rest.client, ERR_MEMORY);
     rest_close(&rest);
-    buf_free(&more);
     return rest.outcome;
 }
 
@@ -281,7 +274,7 @@ void correct_rest_words(struct buf *out, struct bytes document) {
 
 static enum outcome remedy_apply(struct rest *rest, struct carrier *carrier) {
     const struct bytes reason = dealing_value(rest->client.invocation, "reason"), id = bytes_of_text(carrier->id);
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     enum outcome outcome = OUTCOME_REFUSED;
     if (carrier->remedy == REMEDY_REVISE)
         return own_record_replace(&rest->client, bytes_of_text(carrier->where), bytes_of_buf(&carrier->mended));
@@ -300,7 +293,6 @@ static enum outcome remedy_apply(struct rest *rest, struct carrier *carrier) {
             .cause = RECALL_BY_AUTHOR, .reason = reason, .ids = {carrier->part_count + 1, bytes_of_buf(&carrier->parts)}};
         outcome = client_document(&rest->client, QUESTION_OF(RECALL, ask_recall, &ask), &document);
     }
-    buf_free(&document);
     return outcome;
 }
 

@@ -225,12 +225,11 @@ void edition_run_free(struct edition_run *run) { buf_free(&run->marks); }
 /* --- its end --- */
 
 enum outcome edition_end(struct edition_run *run, struct client *client) {
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     const enum outcome outcome = client_document(client, QUESTION(EDITION_END, ask_nothing), &document);
     run->ended = outcome == OUTCOME_SUCCESS;
     run->left = document_number(bytes_of_buf(&document), "ended");
     run->shared = document_number(bytes_of_buf(&document), "shared");
-    buf_free(&document);
     return outcome;
 }
 

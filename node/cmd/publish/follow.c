@@ -51,7 +51,7 @@ static void signals_take(void) {
 static void passed_over(struct follow *follow, const struct stream_part *part, const char *reason) {
     const uint64_t last = follow->lines.lines_before + part->lines, byte = follow->lines.bytes_before;
     const unsigned refused = reason != NULL;
-    struct buf out = {0};
+    SCOPED struct buf out = {0};
     struct json_out json = json_out_of(&out);
     follow->refused |= reason != NULL;
     if (!list_section_aside(&follow->section)) follow->resume_line = last + 1;
@@ -73,7 +73,6 @@ static void passed_over(struct follow *follow, const struct stream_part *part, c
         publish_part_text(&out, last, follow->resume_line);
     }
     command_print_buf(&out);
-    buf_free(&out);
 }
 
 /* Publishes consecutive lines of the stream. If it succeeds but *durable is false, a fault in one line stopped the reading of the
@@ -168,13 +167,11 @@ static enum outcome options_check(const struct invocation *invocation, enum inta
 
 /* A missing node or a wrong recipient shows before a line is taken from the stream. */
 static enum outcome recipients_check(const struct invocation *invocation, const struct audience_request *request) {
-    struct buf audience = {0}, out = {0};
+    SCOPED struct buf audience = {0}, out = {0};
     const enum outcome outcome = audience_check(invocation, request, &audience);
     if (outcome == OUTCOME_SUCCESS && !invocation->json) audience_text(&out, bytes_of_buf(&audience), request);
     command_print_buf(&out);
     command_show();
-    buf_free(&audience);
-    buf_free(&out);
     return outcome;
 }
 

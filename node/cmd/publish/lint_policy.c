@@ -111,10 +111,9 @@ static void decide(const struct linting *linting, const struct item *item, struc
 static enum err on_accept(void *context, const struct item *item, const struct intake_place *place) {
     struct linting *linting = context;
     struct verdict verdict = {.rule = ""};
-    struct buf references = {0};
+    SCOPED struct buf references = {0};
     char reason[DERIVED_REASON_BYTES];
     const char *rule = derived_refuses(&linting->derived, item, place, &references, reason);
-    buf_free(&references);
     if (!rule) decide(linting, item, &verdict);
     object_tell(linting, place, item->id, !rule && verdict.allow, bytes_of_text(rule ? rule : verdict.rule),
                 bytes_of_text(rule ? reason : verdict.reason));

@@ -125,14 +125,13 @@ static bool line_ask(const char *prompt, char *out, size_t room) {
 }
 
 static void question_put(const struct marking_question *question) {
-    struct buf out = {0};
+    SCOPED struct buf out = {0};
     buf_put_text(&out, "\n");
     what_put(&out, question);
     buf_put_text(&out, " appears on ");
     where_put(&out, question);
     buf_put_text(&out, ".\nThis node does not know what it means: " MEANINGS ". Enter leaves these objects out.\n");
     if (!out.failed) fprintf(stderr, "%.*s", (int)out.size, (const char *)out.data);
-    buf_free(&out);
 }
 
 static enum outcome keep_ask(const struct invocation *invocation, const struct marking_question *question,
@@ -192,18 +191,17 @@ static enum outcome option_read(const struct invocation *invocation, const char 
 }
 
 enum outcome marking_answers(const struct invocation *invocation, struct answers *out) {
-    struct buf yaml = {0};
+    SCOPED struct buf yaml = {0};
     const char *text;
     *out = (struct answers){0};
     enum outcome outcome = file_read(invocation, &yaml, out);
     for (size_t i = 0; outcome == OUTCOME_SUCCESS && (text = command_value_at(invocation, "marking", i)); i++)
         outcome = option_read(invocation, text, out);
-    buf_free(&yaml);
     return outcome;
 }
 
 enum outcome marking_answers_keep(const struct invocation *invocation, struct bytes source, const struct answer *answer) {
-    struct buf yaml = {0};
+    SCOPED struct buf yaml = {0};
     struct answers known = {0};
     enum outcome outcome = setup_owner(invocation);
     if (outcome == OUTCOME_SUCCESS) outcome = file_read(invocation, &yaml, &known);
@@ -219,7 +217,6 @@ enum outcome marking_answers_keep(const struct invocation *invocation, struct by
             outcome = command_fail(invocation, command_outcome(err), "%s/%s: %s", invocation->dir, ANSWERS_FILE, err_text(err));
     }
     answers_free(&known);
-    buf_free(&yaml);
     return outcome;
 }
 

@@ -20,22 +20,20 @@ struct neverblock_warning {
 
 struct neverblock_warning *neverblock_warning_new(const char *dir) {
     struct neverblock_warning *neverblock_warning = calloc(1, sizeof *neverblock_warning);
-    struct buf compact = {0};
+    SCOPED struct buf compact = {0};
     enum err err = neverblock_warning ? dir_read(&compact, dir, COLLECT_MADE, LISTS_BYTES_MAX) : ERR_MEMORY;
     if (err == OK) err = lists_read(&neverblock_warning->lists, bytes_of_buf(&compact));
-    buf_free(&compact);
     if (err == OK) return neverblock_warning;
     free(neverblock_warning);
     return NULL;
 }
 
 static void hit_note(struct hit *hit, struct observable value) {
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     if (hit->count++ > 0) return;
     observable_text(&text, value);
     size_t size = text.size < sizeof hit->value ? text.size : sizeof hit->value - 1;
     if (size > 0) memcpy(hit->value, text.data, size);
-    buf_free(&text);
 }
 
 void neverblock_warning_item(struct neverblock_warning *neverblock_warning, const struct item *item) {

@@ -8,7 +8,7 @@
 
 enum outcome own_object_id(const struct invocation *invocation, struct bytes words, uint64_t now_ms,
                            char out[static UUID_CHARS + 1]) {
-    struct buf name = {0};
+    SCOPED struct buf name = {0};
     uint8_t uuid[UUID_BYTES], own[AGENCY_ID_BYTES];
     enum outcome outcome = setup_own_id(invocation, own);
     buf_put_u64(&name, now_ms);
@@ -17,7 +17,6 @@ enum outcome own_object_id(const struct invocation *invocation, struct bytes wor
         uuid_v5(uuid, own, bytes_of_buf(&name));
         uuid_text(out, uuid);
     }
-    buf_free(&name);
     return outcome;
 }
 
@@ -58,7 +57,7 @@ void own_object_begin(struct json_out *json, const char *type, const char *uuid,
 
 enum outcome own_object_publish(const struct invocation *invocation, struct publish_task task, struct buf *object, const char *said,
                                 const char *uuid) {
-    struct buf line = {0};
+    SCOPED struct buf line = {0};
     task.data = bytes_of_buf(object);
     enum outcome outcome =
         object->failed ? command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY)) : publish_run(invocation, &task);
@@ -66,7 +65,6 @@ enum outcome own_object_publish(const struct invocation *invocation, struct publ
         buf_put_format(&line, "%s--%s\n", said, uuid);
         command_print_buf(&line);
     }
-    buf_free(&line);
     buf_free(object);
     return outcome;
 }

@@ -74,7 +74,7 @@ void publish_report_corrected(struct publish_send *send, const struct intake_pla
                               struct bytes right) {
     struct work *work = (struct work *)send;
     struct json_out json = json_out_of(&work->corrected);
-    struct buf wrong = {0};
+    SCOPED struct buf wrong = {0};
     char safe[2][256];
     if (work->corrected_count++ >= (work->invocation->json ? STILL_RECALLED_NAMED_MAX : STILL_LISTED_MAX)) return;
     observable_text(&wrong, row->observables[0]);
@@ -87,7 +87,6 @@ void publish_report_corrected(struct publish_send *send, const struct intake_pla
     else
         buf_put_format(&work->corrected, "NOT sent: %s was corrected to %s, which stands for it. `--again %.*s` sends it.\n",
                        safe[0], safe[1], (int)row->id.size, (const char *)row->id.data);
-    buf_free(&wrong);
 }
 
 static void corrected_text(const struct work *work, struct buf *out) {
@@ -176,7 +175,7 @@ static void report_json(const struct work *work) {
     const struct publish_send *send = &work->send;
     const struct publish_part *part = work->task->part;
     const struct bytes audience = bytes_of_buf(&send->audience);
-    struct buf out = {0};
+    SCOPED struct buf out = {0};
     struct json_out json = json_out_of(&out);
     json_out_object(&json);
     if (part)
@@ -227,7 +226,6 @@ static void report_json(const struct work *work) {
     json_out_object_end(&json);
     json_out_line(&json);
     command_print_buf(&out);
-    buf_free(&out);
 }
 
 void publish_report_progress(struct work *work) {
@@ -318,7 +316,7 @@ static void report_text(const struct work *work) {
     const struct publish_send *send = &work->send;
     const struct publish_part *part = work->task->part;
     const bool none = !part && !send->cut && send->counts.accepted + send->counts.known + send->counts.refused == 0;
-    struct buf out = {0};
+    SCOPED struct buf out = {0};
     if (work->left_out > 0) buf_put_format(&out, "... and %" PRIu64 " more refusals; --verbose lists all\n", work->left_out);
     if (work->task->talk && (part || !marking_talk_asks(work->invocation, work->task->path)))
         marking_questions_text(&work->task->talk->questions, &out);
@@ -344,7 +342,6 @@ static void report_text(const struct work *work) {
         buf_put_format(&out, "%s contains nothing to publish: is it the right file, and complete?\n", work->path);
     (send->dry ? dry_end_text : end_text)(work, &out);
     command_print_buf(&out);
-    buf_free(&out);
 }
 
 void publish_report(const struct work *work, enum outcome outcome) {

@@ -9,12 +9,10 @@
 #include <string.h>
 
 static enum outcome kind_refuse(const struct invocation *invocation, const char *option, const char *kind) {
-    struct buf valid = {0};
+    SCOPED struct buf valid = {0};
     column_words(&valid);
-    const enum outcome outcome = command_usage(invocation, "--column %s: %s is not a kind; valid values: %.*s", option, kind,
-                                               (int)valid.size, valid.size > 0 ? (const char *)valid.data : "");
-    buf_free(&valid);
-    return outcome;
+    return command_usage(invocation, "--column %s: %s is not a kind; valid values: %.*s", option, kind, (int)valid.size,
+                         valid.size > 0 ? (const char *)valid.data : "");
 }
 
 enum outcome table_options(const struct invocation *invocation, struct column_choices *out, struct layouts *layouts) {

@@ -48,14 +48,11 @@ static void line_put(struct buf *out, const struct related *related, uint32_t no
 }
 
 static enum outcome verdict_fetch(struct related_look *look, uint32_t node, struct told_verdict *told) {
-    struct buf list = {0};
+    SCOPED struct buf list = {0};
     const struct bytes key = look->related.nodes[node].key;
     const struct observable value = {(enum observable_kind)key.data[0], bytes_of(key.data + 1, key.size - 1)};
     const struct ask_values ask = {observables_list(&list, &value, 1)};
-    const enum outcome outcome =
-        client_exchange(&look->client, QUESTION_OF(VERDICT, ask_values, &ask, TOLD(told_verdict, told)), NULL, NULL, NULL);
-    buf_free(&list);
-    return outcome;
+    return client_exchange(&look->client, QUESTION_OF(VERDICT, ask_values, &ask, TOLD(told_verdict, told)), NULL, NULL, NULL);
 }
 
 static void line_json(struct buf *out, const struct related *related, uint32_t node, enum verdict_reason verdict) {

@@ -26,7 +26,7 @@ static void row_pass(void *context, struct bytes values) {
 
 enum outcome rule_list_each(struct client *client, document_visit *visit, void *context) {
     struct listing listing = {command_value(client->invocation, "from"), visit, context};
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     enum outcome outcome;
     uint64_t after = 0;
     do {
@@ -35,7 +35,6 @@ enum outcome rule_list_each(struct client *client, document_visit *visit, void *
         if (outcome == OUTCOME_SUCCESS) document_each(bytes_of_buf(&document), "rules", row_pass, &listing);
         after = document_number(bytes_of_buf(&document), "cursor");
     } while (outcome == OUTCOME_SUCCESS && after != 0);
-    buf_free(&document);
     return outcome;
 }
 
@@ -193,7 +192,7 @@ static enum outcome decide_run(const struct invocation *invocation) {
         return command_usage(invocation, "name the rules, or give --waiting --from NAME for all that wait of one partner");
     const bool releases = strcmp(invocation->arguments[0], "release") == 0;
     struct choice choice = {invocation, .waiting = all, .fresh = all && releases};
-    struct buf packed = {0};
+    SCOPED struct buf packed = {0};
     enum outcome outcome = choose(&choice);
     struct bytes rows = bytes_of_buf(&choice.rows.values);
     uint64_t decided = 0, count = 0;
@@ -208,7 +207,6 @@ static enum outcome decide_run(const struct invocation *invocation) {
     buf_clear(&packed);
     document_map(&packed, KEY("released", releases), KEY("rules", decided));
     if (outcome == OUTCOME_SUCCESS) outcome = client_document_print(invocation, bytes_of_buf(&packed), decided_words);
-    buf_free(&packed);
     return choice_end(&choice, outcome);
 }
 

@@ -48,7 +48,7 @@ static void source_put(void *context, struct bytes source) {
 }
 
 static enum outcome run(const struct invocation *invocation) {
-    struct buf document = {0}, out = {0};
+    SCOPED struct buf document = {0}, out = {0};
     struct listing listing = {.out = &out};
     if (invocation->argument_count > 0) listing.name = bytes_of_text(invocation->arguments[0]);
     enum outcome outcome = client_fetch(invocation, QUESTION(SOURCES, ask_nothing), &document);
@@ -64,8 +64,6 @@ static enum outcome run(const struct invocation *invocation) {
         command_print_buf(&out);
         if (listing.found == 0 && listing.name.size > 0) outcome = OUTCOME_NOT_FOUND;
     }
-    buf_free(&document);
-    buf_free(&out);
     return outcome;
 }
 

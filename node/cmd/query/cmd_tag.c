@@ -33,7 +33,7 @@ static void row_keep(void *rows, struct bytes row) {
 static enum outcome list(struct client *client) {
     const struct invocation *invocation = client->invocation;
     struct document_rows rows = {0};
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     enum outcome outcome;
     uint64_t after = 0;
     do {
@@ -46,7 +46,6 @@ static enum outcome list(struct client *client) {
         document_each(bytes_of_buf(&document), "tags", row_keep, &rows);
         after = document_number(bytes_of_buf(&document), "cursor");
     } while (outcome == OUTCOME_SUCCESS && after != 0);
-    buf_free(&document);
     return client_rows_print(invocation, outcome, "tags", &rows, tag_words);
 }
 
@@ -57,7 +56,7 @@ struct changes {
 };
 
 static enum outcome steps_ask(struct client *client, struct ask_tag ask, struct changes *sum) {
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     enum outcome outcome;
     do {
         buf_clear(&document);
@@ -68,14 +67,13 @@ static enum outcome steps_ask(struct client *client, struct ask_tag ask, struct 
         sum->changed += document_number(bytes_of_buf(&document), "changed_unknown");
         ask.after = document_number(bytes_of_buf(&document), "cursor");
     } while (outcome == OUTCOME_SUCCESS && ask.after != 0);
-    buf_free(&document);
     return outcome;
 }
 
 static enum outcome change(struct client *client, const char *filter) {
     const struct invocation *invocation = client->invocation;
     const bool removes = command_has(invocation, "remove");
-    struct buf tags = {0}, subject = {0}, told = {0};
+    SCOPED struct buf tags = {0}, subject = {0}, told = {0};
     struct changes sum = {0};
     for (size_t i = 0; i < invocation->argument_count; i++)
         pack_write_str(i == 0 && !filter ? &subject : &tags, asked_text(invocation->arguments[i]));
@@ -93,9 +91,6 @@ static enum outcome change(struct client *client, const char *filter) {
                                                                 : "has this value or id, and it is no address, name, URL or hash");
     document_map(&told, KEY("changed", sum.changed), KEY("subjects", sum.subjects + sum.values));
     if (outcome == OUTCOME_SUCCESS) outcome = client_document_print(invocation, bytes_of_buf(&told), NULL);
-    buf_free(&tags);
-    buf_free(&subject);
-    buf_free(&told);
     return outcome;
 }
 

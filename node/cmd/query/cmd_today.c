@@ -38,7 +38,7 @@ static void concern_words(void *context, struct bytes row) {
 }
 
 static enum err words(struct buf *out, struct bytes document) {
-    struct buf concerns = {0};
+    SCOPED struct buf concerns = {0};
     buf_put_format(out,
                    "%" PRIu64 " objects arrived in the last %" PRIu64 " hours, %" PRIu64 " in the period before; %" PRIu64
                    " were published, %" PRIu64 " before\n",
@@ -49,7 +49,6 @@ static enum err words(struct buf *out, struct bytes document) {
     document_each(document, "sources", source_words, out);
     document_each(document, "concerns", concern_words, &concerns);
     buf_put(out, bytes_of_buf(&concerns));
-    buf_free(&concerns);
     if (document_number(document, "concerns_more") > 0)
         buf_put_format(out, "and %" PRIu64 " more\n", document_number(document, "concerns_more"));
     return buf_result(out);

@@ -202,7 +202,7 @@ static enum err document_take(void *document, const struct frame *frame) {
 
 enum outcome match_cases_status(struct match_cases *cases) {
     struct match_record *list = (void *)cases->found.data;
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     enum outcome outcome = cases->found.failed ? client_lost(cases->client, ERR_MEMORY) : OUTCOME_SUCCESS;
     arena_reset(&cases->statuses);
     for (size_t i = 0; outcome == OUTCOME_SUCCESS && i < found_count(cases); i++) {
@@ -213,7 +213,6 @@ enum outcome match_cases_status(struct match_cases *cases) {
         if (outcome == OUTCOME_SUCCESS && bytes_equal(document_string(bytes_of_buf(&document), "id"), list[i].id))
             list[i].status = arena_copy(&cases->statuses, document_string(bytes_of_buf(&document), "status"));
     }
-    buf_free(&document);
     return outcome;
 }
 
@@ -252,7 +251,7 @@ static void case_count(void *records, struct bytes row) { *(uint64_t *)records +
 
 void match_cases_left_out(struct client *client, const char *how) {
     struct link_question question = *QUESTION(CASE, ask_verb, asked_text("list"));
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     struct link_end end = {0};
     uint64_t records = 0;
     question.part = document_take;
@@ -260,5 +259,4 @@ void match_cases_left_out(struct client *client, const char *how) {
     const bool known = link_ask(&client->link, &question, &end) == OK && end.err == OK;
     if (known) document_each(bytes_of_buf(&document), "cases", case_count, &records);
     if (!known || records > 0) command_fail(client->invocation, OUTCOME_SUCCESS, "note: own records were not compared; %s", how);
-    buf_free(&document);
 }

@@ -37,11 +37,10 @@ struct related_held {
 
 /* The node's never-block lists, or the shipped ones if this user cannot read them. */
 static enum err lists_load(struct lists **out, const char *dir) {
-    struct buf compact = {0};
+    SCOPED struct buf compact = {0};
     struct lists_writer writer = {0};
     enum err err = dir_read(&compact, dir, COLLECT_MADE, LISTS_BYTES_MAX);
     if (err == OK) err = lists_read(out, bytes_of_buf(&compact));
-    buf_free(&compact);
     if (err == OK) return OK;
     shipped_write(&writer, true);
     err = lists_write_end(&writer);
@@ -89,14 +88,13 @@ static struct observable as_typed(const struct related_look *look, struct observ
 
 static uint32_t value_node(struct related_look *look, struct observable value) {
     uint8_t key[1 + ITEM_VALUE_BYTES_MAX];
-    struct buf label = {0};
+    SCOPED struct buf label = {0};
     value = as_typed(look, value);
     key[0] = (uint8_t)value.kind;
     memcpy(key + 1, value.value.data, value.value.size);
     observable_text(&label, value);
     uint32_t node =
         label.failed ? 0 : related_node(&look->related, false, bytes_of(key, 1 + value.value.size), bytes_of_buf(&label));
-    buf_free(&label);
     return node;
 }
 
@@ -179,7 +177,7 @@ static void label_put(struct related_look *look, struct buf *out, const struct a
 
 static uint32_t object_take(struct related_look *look, const struct answer *answer) {
     const struct item *item = &answer->item;
-    struct buf ends = {0}, label = {0};
+    SCOPED struct buf ends = {0}, label = {0};
     size_t names = 0, hosted_names = 0;
     label_put(look, &label, answer);
     uint32_t node = related_node(&look->related, true, item->id, bytes_of_buf(&label));
@@ -205,8 +203,6 @@ static uint32_t object_take(struct related_look *look, const struct answer *answ
                                       names ? (double)hosted_names / (double)names : 0};
         look->related.failed = look->related.failed || ends.failed || label.failed || held->ends.size != ends.size;
     }
-    buf_free(&ends);
-    buf_free(&label);
     return node;
 }
 
@@ -264,10 +260,8 @@ static enum outcome ask(struct asking asking, const struct link_question *questi
 }
 
 static enum outcome search(struct asking asking, struct observable value) {
-    struct buf list = {0};
-    enum outcome outcome = ask(asking, QUESTION(SEARCH, ask_values, observables_list(&list, &value, 1)));
-    buf_free(&list);
-    return outcome;
+    SCOPED struct buf list = {0};
+    return ask(asking, QUESTION(SEARCH, ask_values, observables_list(&list, &value, 1)));
 }
 
 /* Finds the objects that refer to this id, and adds them as neighbours of the graph node that is being looked up. */

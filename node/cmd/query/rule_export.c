@@ -84,7 +84,7 @@ static enum outcome file_write(struct work *work) {
     const char *path = command_value(work->invocation, "out"), *config = command_value(work->invocation, "test-with");
     char why[RULE_WHY_BYTES] = "";
     struct outfile file = {.fd = -1};
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     enum err err = ruleset_join(&work->set);
     if (err == OK && work->set.language == RULE_YARA) err = rule_judge_yara(&work->set, why);
     if (err == OK && config) err = rule_judge_suricata(&work->set, config, why);
@@ -97,7 +97,6 @@ static enum outcome file_write(struct work *work) {
     outfile_label(&file, label_written(&work->set));
     if (err == OK) err = outfile_place(&file);
     outfile_drop(&file);
-    buf_free(&text);
     command_show();
     if (err == OK) return OUTCOME_SUCCESS;
     return command_fail(work->invocation, command_outcome(err), "%s: %s; the old file is unchanged",
@@ -147,7 +146,7 @@ static void report_text(const struct work *work, struct counts counts) {
 }
 
 static void report_json(const struct work *work, struct counts counts) {
-    struct buf out = {0};
+    SCOPED struct buf out = {0};
     struct json_out json = json_out_of(&out);
     json_out_object(&json);
     json_out_keys(&json, KEY("format", work->format->name), KEY("objects", work->set.count + work->idle),
@@ -166,7 +165,6 @@ static void report_json(const struct work *work, struct counts counts) {
     json_out_object_end(&json);
     json_out_line(&json);
     command_print_buf(&out);
-    buf_free(&out);
 }
 
 /* --- the command line --- */

@@ -121,10 +121,9 @@ static enum err joined_judge(struct ruleset *set, struct buf *output, char *why)
 }
 
 enum err rule_judge_yara(struct ruleset *set, char why[static RULE_WHY_BYTES]) {
-    struct buf output = {0};
+    SCOPED struct buf output = {0};
     enum err err = each_judge(set, &output, why);
     if (err == OK) err = joined_judge(set, &output, why);
-    buf_free(&output);
     return err;
 }
 
@@ -176,7 +175,7 @@ static int entry_remove(const char *path, const struct stat *status, int type, s
 
 enum err rule_judge_suricata(struct ruleset *set, const char *config, char why[static RULE_WHY_BYTES]) {
     char folder[4096];
-    struct buf output = {0}, entries = {0};
+    SCOPED struct buf output = {0}, entries = {0};
     snprintf(folder, sizeof folder, "%s/comity-rules-XXXXXX", getenv("TMPDIR") ? getenv("TMPDIR") : "/tmp");
     const struct judging judging = {set, 0, config, mkdtemp(folder), memfd_create("rules", MFD_CLOEXEC)};
     enum err err = judging.folder && judging.rules >= 0 ? OK : ERR_IO;
@@ -194,7 +193,5 @@ enum err rule_judge_suricata(struct ruleset *set, const char *config, char why[s
                                                   : "`suricata -T` fails and names no rule: try it with that configuration");
     if (judging.rules >= 0) close(judging.rules);
     if (judging.folder) (void)nftw(folder, entry_remove, 8, FTW_DEPTH | FTW_PHYS);
-    buf_free(&output);
-    buf_free(&entries);
     return err;
 }

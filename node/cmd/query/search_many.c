@@ -125,12 +125,11 @@ static struct bytes text_of(const struct many *many, const struct lookup *lookup
 }
 
 static void records_json(const struct many *many, struct json_out *json) {
-    struct buf records = {0};
+    SCOPED struct buf records = {0};
     match_cases_json(&many->cases, &records);
     json_out_key(json, "records");
     json_out_raw(json, bytes_of_buf(&records));
     json->out->failed |= records.failed;
-    buf_free(&records);
 }
 
 static void count_print(struct many *many, const struct lookup *lookup, const struct lookup *answered) {

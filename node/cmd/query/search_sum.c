@@ -43,13 +43,12 @@ void search_sum_free(struct search_sum *sum) {
 
 /* Notes an author whose confidence is scaled down in the score, because others contradicted it or it recalled many objects. */
 static void doubt_add(struct search_sum *sum, const struct answer *answer) {
-    struct buf line = {0};
+    SCOPED struct buf line = {0};
     buf_put_text(&line, "  the confidence of ");
     buf_put(&line, answer->author);
     buf_put_format(&line, " is weighted at %u %%: `comity source` shows why\n", answer->trust);
     if (!line.failed && (sum->doubts.size == 0 || !memmem(sum->doubts.data, sum->doubts.size, line.data, line.size)))
         buf_put(&sum->doubts, bytes_of_buf(&line));
-    buf_free(&line);
 }
 
 void search_sum_add(struct search_sum *sum, const struct answer *answer) {
@@ -108,7 +107,7 @@ static void objection_put(void *context, struct bytes row) {
     struct objecting *objecting = context;
     const struct bytes kind = document_string(row, "kind"), state = document_string(row, "state");
     const struct bytes claims = document_string(row, "claims");
-    struct buf line = {0};
+    SCOPED struct buf line = {0};
     if (bytes_equal_text(kind, "proposal") || bytes_equal_text(state, "accepted")) return;
     if (objecting->count++ >= OBJECTIONS_SHOWN || !objecting->out) return;
     buf_put(&line, document_string(row, "agency"));
@@ -118,7 +117,6 @@ static void objection_put(void *context, struct bytes row) {
     buf_put_format(objecting->out, "%-13s", "objection");
     buf_put(objecting->out, bytes_of_buf(&line));
     buf_put_u8(objecting->out, '\n');
-    buf_free(&line);
 }
 
 static uint64_t objections_put(const struct search_sum *sum, struct buf *out) {
@@ -159,7 +157,7 @@ void search_sum_put(struct search_sum *sum, bool explain, struct buf *out) {
 
 void search_sum_json(struct search_sum *sum, struct buf *out) {
     struct json_out json = json_out_of(out);
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     score_end(&sum->of.score);
     observable_text(&value, sum->value);
     json_out_object(&json);
@@ -184,5 +182,4 @@ void search_sum_json(struct search_sum *sum, struct buf *out) {
     json_out_array_end(&json);
     json_out_object_end(&json);
     json_out_line(&json);
-    buf_free(&value);
 }

@@ -159,7 +159,7 @@ static void request_take(void *context, struct bytes row) {
 
 static enum outcome requests_ask(struct search_texts *search) {
     struct document_rows rows = {0};
-    struct buf document = {0}, texts = {0};
+    SCOPED struct buf document = {0}, texts = {0};
     enum outcome outcome;
     pack_write_str(&texts, asked_text(search->value));
     struct ask_known ask = {asked_text("requests"), {1, bytes_of_buf(&texts)}, 0};
@@ -179,8 +179,6 @@ static enum outcome requests_ask(struct search_texts *search) {
         command_print_buf(&search->out);
     }
     buf_free(&rows.values);
-    buf_free(&document);
-    buf_free(&texts);
     return outcome;
 }
 
@@ -191,7 +189,7 @@ static enum outcome requests_ask(struct search_texts *search) {
 static enum outcome records_ask(struct search_texts *search) {
     const struct bytes value = asked_text(search->value);
     struct document_rows rows = {0};
-    struct buf found = {0};
+    SCOPED struct buf found = {0};
     enum outcome outcome = value.size > 0 ? own_records_rows(search->client, bytes_of(NULL, 0), value, &rows) : OUTCOME_SUCCESS;
     if (rows.count > 0 && search->client->invocation->json) {
         command_fail(search->client->invocation, outcome, "note: own records mention it, too: `comity case find VALUE --json`");
@@ -202,7 +200,6 @@ static enum outcome records_ask(struct search_texts *search) {
         command_print_buf(&search->out);
     }
     buf_free(&rows.values);
-    buf_free(&found);
     return outcome;
 }
 

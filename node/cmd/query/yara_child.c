@@ -119,7 +119,7 @@ static bool global_misspell(struct buf *text) {
 
 void yara_child_judge(const struct ruleset *set) {
     struct rule_fault fault = {0}, misspelt = {0};
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     ruleset_put(&text, set);
     const size_t expected = roll_call_put(&text, set);
     if (expected > 0 && compile(&text, &fault) != expected + 1)
@@ -128,5 +128,4 @@ void yara_child_judge(const struct ruleset *set) {
         rule_broken(&fault, "YARA finds a global rule in it, which would bind the rules of others");
     confined_write(bytes_of_text(fault.why));
     confined_write(bytes_of_text("\n"));
-    buf_free(&text);
 }

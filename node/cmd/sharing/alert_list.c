@@ -21,7 +21,7 @@ static void alert_whole(struct buf *out, const struct answer *answer) {
     static const char *const names[] = {"alert_kind", "about", "valid_until", "description"}, *const headings[] = {"kind", "about",
                                                                                                                    "until", "text"};
     static char safe[4 * ALERT_TEXT_BYTES + 1]; /* static, because it is too large for the stack */
-    struct buf conditions = {0};
+    SCOPED struct buf conditions = {0};
     struct object_texts alert = {.names = names, .count = 4};
     answer_conditions(&conditions, answer);
     if (conditions.size > 0) print_text(out, "conditions", bytes_of_buf(&conditions));
@@ -31,7 +31,6 @@ static void alert_whole(struct buf *out, const struct answer *answer) {
         if (alert.texts[i].size > 0) buf_put_format(out, "%-9s %s\n", headings[i], safe);
     }
     object_texts_free(&alert);
-    buf_free(&conditions);
 }
 
 enum outcome alert_list(const struct invocation *invocation) {
@@ -48,14 +47,13 @@ enum outcome alert_list(const struct invocation *invocation) {
 /* Prints the alert in full, and notifies its author that somebody has seen it. */
 enum outcome alert_show(const struct invocation *invocation) {
     const char *id = invocation->arguments[1];
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     uint64_t count = 0;
     enum outcome outcome = client_objects(invocation, QUESTION(GET, ask_get, .id = asked_text(id)), alert_whole, &count, 1);
     if (outcome == OUTCOME_SUCCESS && count == 0)
         outcome = command_fail(invocation, OUTCOME_NOT_FOUND, "no alert with the id %s is readable here", id);
     if (outcome == OUTCOME_SUCCESS)
         outcome = client_fetch(invocation, QUESTION(REQUEST, ask_numbered, VERB_ALERT_SEEN, bytes_of_text(id)), &document);
-    buf_free(&document);
     return outcome;
 }
 

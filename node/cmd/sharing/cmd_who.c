@@ -26,7 +26,7 @@ static enum err claims_words(struct buf *out, struct bytes document) {
 
 static enum outcome run(const struct invocation *invocation) {
     const char *value = invocation->arguments[0];
-    struct buf answer = {0};
+    SCOPED struct buf answer = {0};
     enum outcome outcome = client_fetch(invocation, QUESTION(GROUP, ask_named, asked_text("who"), asked_text(value)), &answer);
     const struct bytes document = bytes_of_buf(&answer);
     if (outcome == OUTCOME_SUCCESS && !document_flag(document, "understood"))
@@ -34,7 +34,6 @@ static enum outcome run(const struct invocation *invocation) {
             command_usage(invocation, "%s: give an address, a network, an AS number, a domain, a URL or a country's code", value);
     if (outcome == OUTCOME_SUCCESS) outcome = client_document_print(invocation, document, claims_words);
     if (outcome == OUTCOME_SUCCESS && document_count(document, "claims") == 0) outcome = OUTCOME_NOT_FOUND;
-    buf_free(&answer);
     return outcome;
 }
 

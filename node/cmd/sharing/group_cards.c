@@ -129,7 +129,7 @@ static enum outcome card_pin(struct client *client, const struct card_file *file
     const char *group = client->invocation->arguments[1];
     const struct ask_group_card ask = {bytes_of_text(group), bytes_of_buf(&file->binary)};
     char hex[2 * AGENCY_ID_BYTES + 1], fingerprint[AGENCY_FINGERPRINT_CHARS + 1];
-    struct buf answer = {0};
+    SCOPED struct buf answer = {0};
     const enum outcome outcome = client_document(client, QUESTION_OF(GROUP, ask_group_card, &ask), &answer);
     const struct bytes place = document_string(bytes_of_buf(&answer), "place");
     hex_encode(hex, bytes_of(file->card.agency.id, AGENCY_ID_BYTES));
@@ -143,7 +143,6 @@ static enum outcome card_pin(struct client *client, const struct card_file *file
             client->invocation, OUTCOME_SUCCESS,
             "note: %s was removed from the group, and its card is passed over. To admit it again: `comity group add %s %s`",
             file->card.agency.name, group, fingerprint);
-    buf_free(&answer);
     return outcome;
 }
 

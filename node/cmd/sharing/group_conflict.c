@@ -18,7 +18,7 @@ enum outcome group_change_confirm(const struct invocation *invocation) {
 }
 
 enum outcome group_conflict(const struct invocation *invocation) {
-    struct buf document = {0}, names = {0};
+    SCOPED struct buf document = {0}, names = {0};
     const char *name = invocation->arguments[1];
     enum outcome outcome =
         client_fetch(invocation, QUESTION(GROUP, ask_named, bytes_of_text("show"), bytes_of_text(name)), &document);
@@ -30,7 +30,5 @@ enum outcome group_conflict(const struct invocation *invocation) {
                      name, (int)names.size, (const char *)names.data);
         outcome = group_change_confirm(invocation);
     }
-    buf_free(&document);
-    buf_free(&names);
     return outcome;
 }

@@ -16,13 +16,12 @@ void group_directory_fetch(const struct invocation *invocation, struct buf *docu
     struct link_question question = *QUESTION(GROUP, ask_named, asked_text("directory"), asked_text(invocation->arguments[1]));
     struct client client = {.link.channel.fd = -1};
     struct link_end end = {0};
-    struct buf more = {0};
+    SCOPED struct buf more = {0};
     question.part = link_document;
     question.context = &more;
     if (client_open(&client, invocation) == OUTCOME_SUCCESS && link_ask(&client.link, &question, &end) == OK)
         (void)!document_merge(document, bytes_of_buf(&more));
     client_close(&client);
-    buf_free(&more);
 }
 
 static void heard_cell(struct buf *out, struct bytes row, struct bytes document) {

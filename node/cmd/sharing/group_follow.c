@@ -57,7 +57,7 @@ enum outcome group_unfollow(const struct invocation *invocation) {
 }
 
 enum outcome group_invite(const struct invocation *invocation) {
-    struct buf answer = {0};
+    SCOPED struct buf answer = {0};
     enum outcome outcome =
         client_fetch(invocation, QUESTION(GROUP, ask_named, asked_text("invite"), asked_text(invocation->arguments[1])), &answer);
     const struct bytes document = bytes_of_buf(&answer), fingerprint = document_string(document, "fingerprint");
@@ -70,14 +70,13 @@ enum outcome group_invite(const struct invocation *invocation) {
                      "comity group join FILE --fingerprint %.*s --tlp-max LABEL",
                      (int)fingerprint.size, (const char *)fingerprint.data);
     }
-    buf_free(&answer);
     return outcome;
 }
 
 enum outcome group_join_by_file(const struct invocation *invocation) {
     const char *path = invocation->arguments[1], *fingerprint = command_value(invocation, "fingerprint");
     struct textfile file = {.bytes_max = 2 * GROUP_FILE_BYTES_MAX};
-    struct buf text = {0}, binary = {0};
+    SCOPED struct buf text = {0}, binary = {0};
     if (!fingerprint || !command_has(invocation, "tlp-max"))
         return command_usage(invocation, "with a group's file, give --fingerprint FP, as an admin told it to you, and --tlp-max "
                                          "LABEL: the highest TLP label for the agencies that the roster pins");
@@ -94,7 +93,5 @@ enum outcome group_join_by_file(const struct invocation *invocation) {
         outcome = follow_ask(invocation, fingerprint, bytes_of_buf(&binary));
     textfile_close(&file);
     if (file.fd > STDIN_FILENO) close(file.fd);
-    buf_free(&text);
-    buf_free(&binary);
     return outcome;
 }

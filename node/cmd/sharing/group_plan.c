@@ -69,7 +69,7 @@ enum outcome group_plan(const struct invocation *invocation) {
     struct client client = {.link.channel.fd = -1};
     struct plan plan = {.invocation = invocation};
     struct client_answers reports = {&client, report_note, &plan}, tasks = {&client, task_print, &plan};
-    struct buf filter = {0};
+    SCOPED struct buf filter = {0};
     buf_put_format(&filter, "group = %s", invocation->arguments[1]);
     const struct ask_feed ask = {
         .type = bytes_of_text(TASK_TYPE), .exit = POLICY_LOCAL, .filter = bytes_of_buf(&filter), .subscription = bytes_of_text("")};
@@ -82,7 +82,6 @@ enum outcome group_plan(const struct invocation *invocation) {
         command_fail(invocation, OUTCOME_SUCCESS, "no task is known here: `comity group task %s --text TEXT` creates one",
                      invocation->arguments[1]);
     client_close(&client);
-    buf_free(&filter);
     buf_free(&plan.reports);
     buf_free(&plan.out);
     return outcome;

@@ -67,10 +67,9 @@ static enum outcome marks_find(const struct invocation *invocation, struct buf *
         command_has(invocation, "purpose") ? dealing_value(invocation, "purpose") : document_string(document, "purpose");
     if (!command_has(invocation, "tlp") && tlp_parse(&most, document_string(document, "tlp_max")) && most < *label) *label = most;
     if (marks->retain_until_ms == 0) marks->retain_until_ms = document_number(document, "retain_until_ms");
-    struct buf encoded = {0};
+    SCOPED struct buf encoded = {0};
     const bool good = (purpose.size == 0 || marks_names_add(&marks->purposes, purpose) == OK) &&
                       (marks_empty(marks) || marks_write(&encoded, marks) == OK);
-    buf_free(&encoded);
     return good ? OUTCOME_SUCCESS
                 : command_usage(invocation, "a task's --purpose and --legal-basis have at most %d bytes and no control characters",
                                 MARKS_NAME_BYTES_MAX);

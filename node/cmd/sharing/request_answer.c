@@ -24,7 +24,7 @@ struct answered {
 };
 
 static enum outcome answered_find(const struct invocation *invocation, struct answered *out) {
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     enum outcome outcome = client_fetch(
         invocation, QUESTION(REQUEST, ask_numbered, VERB_REQUEST_ASKER, bytes_of_text(invocation->arguments[1])), &document);
     if (outcome == OUTCOME_SUCCESS) {
@@ -38,7 +38,6 @@ static enum outcome answered_find(const struct invocation *invocation, struct an
         outcome = good ? file_parts_marks_read(invocation, bytes_of_buf(&document), out->encoded, &out->marks)
                        : command_fail(invocation, OUTCOME_INTERNAL, "the node's answer cannot be read");
     }
-    buf_free(&document);
     return outcome;
 }
 
@@ -106,7 +105,7 @@ enum outcome request_answer_make(const struct invocation *invocation, struct req
     struct answered answered = {0};
     struct marks marks = {0};
     struct outer_label label = {0};
-    struct buf file = {0}, records = {0}, note = {0};
+    SCOPED struct buf file = {0}, records = {0}, note = {0};
     struct audience_request request = {.to = answered.asker};
     const char *path = invocation->argument_count > 2 ? invocation->arguments[2] : NULL;
     enum outcome outcome = words_read(invocation, &out->words);
@@ -158,8 +157,5 @@ enum outcome request_answer_make(const struct invocation *invocation, struct req
     if (outcome == OUTCOME_SUCCESS && out->ids.left_out > 0)
         command_fail(invocation, OUTCOME_SUCCESS, "note: the answer names the first %d objects only; all were published",
                      PUBLISH_IDS_MAX);
-    buf_free(&file);
-    buf_free(&records);
-    buf_free(&note);
     return outcome;
 }

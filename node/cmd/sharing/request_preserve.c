@@ -34,7 +34,7 @@ static enum err preserved_words(struct buf *out, struct bytes document) {
 enum outcome request_preserve(const struct invocation *invocation) {
     struct client client = {.link.channel.fd = -1};
     struct ask_preserve ask = {.id = asked_text(invocation->arguments[1])};
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     enum outcome outcome = standing_options(invocation, &ask.hold);
     if (outcome == OUTCOME_SUCCESS) outcome = period_read(invocation, &ask.period_ms);
     if (outcome == OUTCOME_SUCCESS) outcome = client_open(&client, invocation);
@@ -42,6 +42,5 @@ enum outcome request_preserve(const struct invocation *invocation) {
     if (outcome == OUTCOME_SUCCESS) outcome = client_document_print(invocation, bytes_of_buf(&document), preserved_words);
     if (outcome == OUTCOME_SUCCESS) outcome = standing_report(&client, document_string(bytes_of_buf(&document), "hold"));
     client_close(&client);
-    buf_free(&document);
     return outcome;
 }

@@ -225,7 +225,7 @@ enum constituent_fault constituent_make(struct constituent *out, const struct co
                                         struct bytes *culprit) {
     const struct bytes name = bytes_trimmed_of(typed->name, SPACES), sector = bytes_trimmed_of(typed->sector, SPACES);
     struct claiming claiming = {.arena = arena, .culprit = culprit};
-    struct buf contact = {0}, claims = {0};
+    SCOPED struct buf contact = {0}, claims = {0};
     *out = (struct constituent){.id = constituent_id(name)};
     if (!name_good(*culprit = name) || name.size == 0) return CONSTITUENT_BAD_NAME;
     if (!name_good(*culprit = sector)) return CONSTITUENT_BAD_SECTOR;
@@ -239,8 +239,6 @@ enum constituent_fault constituent_make(struct constituent *out, const struct co
                       text_keep(&out->sector, arena, sector) && text_keep(&out->contact, arena, bytes_of_buf(&contact)) &&
                       (fault != CONSTITUENT_GOOD || text_keep(&out->claims, arena, bytes_of_buf(&claims)));
     route_table_free(&claiming.table);
-    buf_free(&contact);
-    buf_free(&claims);
     return fault == CONSTITUENT_GOOD && !kept ? CONSTITUENT_NO_MEMORY : fault;
 }
 

@@ -65,7 +65,7 @@ static void fixed_put(struct buf *out, const struct finding *row) {
 
 void finding_csv_row(struct buf *out, const struct finding_csv *table, const struct finding *row) {
     struct bytes cells[FINDING_CSV_NAMES_MAX];
-    struct buf more = {0};
+    SCOPED struct buf more = {0};
     memset(cells, 0, table->count * sizeof *cells);
     for (size_t i = 0, at = 0; i < row->column_count; i++) {
         const struct finding_column *column = &row->columns[i];
@@ -86,5 +86,4 @@ void finding_csv_row(struct buf *out, const struct finding_csv *table, const str
     }
     buf_put_text(out, "\r\n");
     out->failed |= more.failed;
-    buf_free(&more);
 }

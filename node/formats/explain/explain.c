@@ -144,7 +144,7 @@ static bool field_explain(struct explain *explain, const struct schema *schema, 
     const bool layout = schema->form == SCHEMA_LAYOUT;
     const struct schema one = {schema->name, layout ? SCHEMA_LAYOUT : SCHEMA_ARRAY, sizeof record, 0, NULL, field, 1};
     const char *name = field->name ? field->name : "version";
-    struct buf whole = {0}, value = {0}, wanted = {0};
+    SCOPED struct buf whole = {0}, value = {0}, wanted = {0};
     if (!layout) pack_write_array(&whole, 1);
     buf_put(&whole, text);
     enum err err = whole.failed ? ERR_MEMORY : schema_read(record, &one, bytes_of_buf(&whole));
@@ -162,9 +162,6 @@ static bool field_explain(struct explain *explain, const struct schema *schema, 
     } else if (value.size > 0) {
         explain_line(explain, text.data, name, "%.*s", (int)value.size, (const char *)value.data);
     }
-    buf_free(&whole);
-    buf_free(&value);
-    buf_free(&wanted);
     return err == OK;
 }
 

@@ -3,12 +3,11 @@
 #include "node/base/moment.h"
 
 static void hex_write(struct buf *out, struct bytes bytes) {
-    struct buf digits = {0};
+    SCOPED struct buf digits = {0};
     char *text = (char *)buf_grow(&digits, 2 * bytes.size + 1);
     if (text) hex_encode(text, bytes);
     pack_write_str(out, bytes_of(text, text ? 2 * bytes.size : 0));
     out->failed = out->failed || !text;
-    buf_free(&digits);
 }
 
 static void value_write(struct buf *out, const struct document_key *key) {

@@ -133,7 +133,7 @@ static void token_hide(void *context, const struct valuescan_token *token) {
 
 /* Changes the text from `start` on. */
 static void person_hide(struct buf *text, size_t start, struct bytes name) {
-    struct buf hidden = {0};
+    SCOPED struct buf hidden = {0};
     struct bytes rest = bytes_of(text->data + start, text->size - start);
     for (const uint8_t *at; (at = memmem(rest.data, rest.size, name.data, name.size)) != NULL; rest = from(rest, at + name.size)) {
         buf_put_raw(&hidden, rest.data, (size_t)(at - rest.data));
@@ -143,7 +143,6 @@ static void person_hide(struct buf *text, size_t start, struct bytes name) {
     text->size = start;
     buf_put(text, bytes_of_buf(&hidden));
     text->failed |= hidden.failed;
-    buf_free(&hidden);
 }
 
 uint64_t mail_sides_hide(const struct mail_sides *sides, struct buf *out, struct bytes text) {

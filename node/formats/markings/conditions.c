@@ -28,19 +28,17 @@ static struct marks limits_of(const struct marks *marks) {
 bool conditions_stricter(const struct marks *marks, const struct marks *than) {
     const struct marks more = limits_of(marks);
     struct marks both = limits_of(than);
-    struct buf before = {0}, after = {0};
+    SCOPED struct buf before = {0}, after = {0};
     if (marks_empty(&more) || marks_empty(&both)) return !marks_empty(&more);
     const bool same = marks_write(&before, &both) == OK && marking_merge(&both, &more) && marks_write(&after, &both) == OK &&
                       bytes_equal(bytes_of_buf(&before), bytes_of_buf(&after));
-    buf_free(&before);
-    buf_free(&after);
     return !same;
 }
 
 /* --- text --- */
 
 void conditions_each(const struct marks *marks, conditions_visit *visit, void *context) {
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     for (const struct condition *row = condition_table; row < ROWS_END; row++) {
         const size_t count = row->form->count ? row->form->count(member_of(marks, row)) : 1;
         for (size_t i = 0; i < count; i++) {
@@ -49,7 +47,6 @@ void conditions_each(const struct marks *marks, conditions_visit *visit, void *c
             buf_clear(&text);
         }
     }
-    buf_free(&text);
 }
 
 /* Appends one condition of use, as name and text, to a line of conditions. Semicolons separate the conditions, so a semicolon in
@@ -61,11 +58,10 @@ static void line_add(void *context, const char *name, struct bytes text) {
 }
 
 void conditions_line(struct buf *out, const struct marks *marks) {
-    struct buf line = {0};
+    SCOPED struct buf line = {0};
     conditions_each(marks, line_add, &line);
     buf_put(out, bytes_of_buf(&line));
     out->failed |= line.failed;
-    buf_free(&line);
 }
 
 /* Reads "NAME TEXT" or, from a tag, NAME="TEXT without its last quote. In a tag, a dash may stand for a blank in the name. */

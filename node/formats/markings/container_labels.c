@@ -76,7 +76,7 @@ static enum err label_number(struct container_labels *holders, struct bytes mark
 /* Combines two labels so that the restrictions of both apply. */
 static enum err labels_join(struct container_labels *holders, uint32_t a, uint32_t b, uint32_t *out) {
     struct marks into, more;
-    struct buf encoded = {0};
+    SCOPED struct buf encoded = {0};
     *out = a ? a : b;
     if (a == b || a == 0 || b == 0) return OK;
     struct container_labels_marks one = holders->labels[a - 1], other = holders->labels[b - 1];
@@ -89,7 +89,6 @@ static enum err labels_join(struct container_labels *holders, uint32_t a, uint32
     if (!marking_merge(&into, &more)) into = (struct marks){.unknown = bytes_of_text(MARKING_CONTRADICTION)};
     enum err err = marks_write(&encoded, &into);
     if (err == OK) err = label_number(holders, bytes_of_buf(&encoded), bytes_of(NULL, 0), bytes_of(NULL, 0), out);
-    buf_free(&encoded);
     if (err != ERR_TOO_BIG && err != ERR_RANGE) return err;
     holders->full = true;
     return OK;

@@ -52,13 +52,12 @@ void outer_label_path(struct outer_label *outer, struct bytes path) {
 }
 
 void outer_label_tell(const struct outer_label *outer, const struct intake_options *options) {
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     if (!options->note || !adds(&outer->label, options->tlp, options->marks)) return;
     textlabel_put(&text, &outer->label);
     buf_put_format(&text, " stands in %s, and covers all of it%c", outer->where, 0);
     const struct intake_place start = {.line = 1, .sheet = options->sheet};
     if (!text.failed) options->note(options->context, &start, (const char *)text.data);
-    buf_free(&text);
 }
 
 bool outer_label_apply(const struct outer_label *outer, struct intake_options *options, struct marks *room,

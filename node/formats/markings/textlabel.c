@@ -176,7 +176,7 @@ struct bytes textlabel_legible(struct buf *room, struct bytes line) {
 enum levels { LEVELS_NONE, LEVELS_IN_CAPITALS, LEVELS_IN_ANY_CASE };
 
 static bool lines_read(struct textlabel *label, struct bytes text, enum levels levels) {
-    struct buf room = {0};
+    SCOPED struct buf room = {0};
     struct legend legend = {.text = text};
     bool said = false, first = true;
     for (size_t at = 0, size; at < text.size; at += size + 1) {
@@ -192,7 +192,6 @@ static bool lines_read(struct textlabel *label, struct bytes text, enum levels l
     label->colours |= colours;
     for (enum tlp tlp = TLP_CLEAR; tlp <= TLP_RED; tlp++)
         if (colours >> tlp & 1) label->tlp = tlp_stricter(label->tlp, tlp);
-    buf_free(&room);
     return said;
 }
 
@@ -247,14 +246,13 @@ static bool readme_read(struct textlabel *label, struct bytes text) {
 }
 
 bool textlabel_readme(struct textlabel *label, struct bytes text) {
-    struct buf shown = {0};
+    SCOPED struct buf shown = {0};
     bool said = readme_read(label, text);
     if (text.size == 0 || !memchr(text.data, '<', text.size)) return said;
     /* Tags may stand inside a marking: "<b>TLP:</b> RED". */
     html_untagged(&shown, text);
     if (shown.failed) unknown_note(label, bytes_of_text("too large to read"));
     said |= shown.failed || readme_read(label, bytes_of_buf(&shown));
-    buf_free(&shown);
     return said;
 }
 
@@ -386,11 +384,10 @@ static void part_read(struct textlabel *label, enum scheme_name scheme, struct b
 bool textlabel_value(struct textlabel *label, enum scheme_name scheme, struct bytes name, struct bytes value) {
     /* A URL may have a comma in it. */
     const bool url = scheme == SCHEME_NAME_NONE && bytes_begins_any_case(value, "http") && !memchr(value.data, ' ', value.size);
-    struct buf room = {0};
+    SCOPED struct buf room = {0};
     value = textlabel_legible(&room, value);
     for (struct bytes part; !url && scheme_part(&value, &part);)
         if (part.size > 0) part_read(label, scheme, name, part);
-    buf_free(&room);
     return textlabel_said(label);
 }
 

@@ -5,13 +5,12 @@
 enum err without_case(struct buf *out, const struct item *item, struct bytes legal_basis) {
     struct item copy = *item;
     struct marks marks;
-    struct buf encoded = {0};
+    SCOPED struct buf encoded = {0};
     enum err err = marks_decode(&marks, item->marks);
     marks.case_ref = bytes_of(NULL, 0);
     if (legal_basis.size > 0) marks.legal_basis = legal_basis;
     if (err == OK && !marks_empty(&marks)) err = marks_write(&encoded, &marks);
     copy.marks = bytes_of_buf(&encoded);
     if (err == OK) err = item_encode(out, &copy);
-    buf_free(&encoded);
     return err;
 }

@@ -214,13 +214,12 @@ static void file_make(struct misp_archive *archive, const struct misp_put *put, 
 
 /* Makes the file of an attachment or sample. Returns why there is none; null: there is. */
 static const char *attachment_make(struct misp_archive *archive, const struct misp_put *put, struct bytes data) {
-    struct buf content = {0};
+    SCOPED struct buf content = {0};
     size_t size = 0;
     uint8_t *room = buf_grow(&content, data.size);
     const bool read = room && sodium_base642bin(room, data.size, (const char *)data.data, data.size, " \r\n", &size, NULL,
                                                 sodium_base64_VARIANT_ORIGINAL) == 0;
     if (read && size > 0 && size <= FILE_PARTS_BYTES_MAX) file_make(archive, put, put->attribute->value, bytes_of(room, size));
-    buf_free(&content);
     if (!read) return "data: the attachment is not valid base64; export the event again";
     return size > FILE_PARTS_BYTES_MAX ? "data: the attachment is larger than 32 MiB, and only its attribute is kept" : NULL;
 }

@@ -87,7 +87,7 @@ static void list_go_on(struct json_out *json, const char *key, bool *open) {
 
 static void cluster_put(struct json_out *json, const struct misp_event *event, const struct misp_tag *tag, bool *open) {
     struct bytes value, code;
-    struct buf tactics = {0};
+    SCOPED struct buf tactics = {0};
     const enum subject_class class = tag->leaves && tag->cluster > 0 ? subject_of_tag(tag->name, &value, &code) : SUBJECT_NONE;
     if (class == SUBJECT_NONE) return;
     const struct misp_cluster *cluster = &event->clusters[tag->cluster - 1];
@@ -99,7 +99,6 @@ static void cluster_put(struct json_out *json, const struct misp_event *event, c
                      KEY_IF(tactics.size > 0, KEY("tactics", bytes_of_buf(&tactics))));
     }
     json->out->failed |= tactics.failed;
-    buf_free(&tactics);
 }
 
 /* --- references --- */

@@ -65,7 +65,7 @@ static const char *cluster_put(struct misp *misp, const struct jsontree *tree, s
 
 static enum err clusters_take(struct misp *misp, const struct jsontree *tree, uint32_t root) {
     const struct bytes galaxy = jsontree_string(tree, root, "type");
-    struct buf tag = {0};
+    SCOPED struct buf tag = {0};
     struct bytes name, code;
     enum err err = OK;
     if (galaxy.size > 0) buf_put_format(&tag, "misp-galaxy:%.*s=\"x\"", (int)galaxy.size, (const char *)galaxy.data);
@@ -78,7 +78,6 @@ static enum err clusters_take(struct misp *misp, const struct jsontree *tree, ui
         if (why) misp_refuse(misp, bytes_of(NULL, 0), why);
         if (!why && (err = misp_deliver(misp)) != OK) break;
     }
-    buf_free(&tag);
     return err;
 }
 

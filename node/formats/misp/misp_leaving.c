@@ -86,7 +86,7 @@ enum err misp_form_find(struct misp_put *put, bool may_block, struct arena *aren
     const struct misp_attribute *attribute = put->attribute;
     const enum person_field field = misp_person_field(attribute->type, attribute->relation);
     struct identifier identifier;
-    struct buf probe = {0};
+    SCOPED struct buf probe = {0};
     const char *why = *invalid = NULL;
     put->type = misp_type_find(attribute->type);
     /* STIX has no observables for identifiers, so they are indicators with or without to_ids. */
@@ -113,7 +113,6 @@ enum err misp_form_find(struct misp_put *put, bool may_block, struct arena *aren
         put->form = MISP_INDICATOR;
     else if (misp_type_observables(&probe, put->type, &put->value))
         put->form = MISP_OBSERVED;
-    buf_free(&probe);
     return OK;
 }
 

@@ -74,7 +74,7 @@ static bool put_form(struct json_out *json, const char *name, const struct misp_
     while (i < countof(forms) && strcmp(forms[i].name, name) != 0) i++;
     if (i == countof(forms)) return false;
     char id[SCOID_BYTES_MAX] = "";
-    struct buf properties = {0};
+    SCOPED struct buf properties = {0};
     properties_put(&properties, forms[i].properties, value);
     if (!scoid_properties(id, forms[i].type, bytes_of_buf(&properties))) json->out->failed = true;
     json_out_key(json, "0");
@@ -82,7 +82,6 @@ static bool put_form(struct json_out *json, const char *name, const struct misp_
     buf_put_u8(json->out, ',');
     buf_put(json->out, bytes_of_buf(&properties));
     json_out_object_end(json);
-    buf_free(&properties);
     return true;
 }
 
@@ -137,13 +136,12 @@ static struct bytes blanks_escaped(struct bytes text, struct arena *arena) {
 static bool put_called_url(struct json_out *json, struct bytes text) {
     struct arena arena = {0};
     struct observable value;
-    struct buf plain = {0};
+    SCOPED struct buf plain = {0};
     const char *reason;
     bool read = observable_of_list(&value, blanks_escaped(text, &arena), &arena, &reason) == OK;
     if (read) observable_text(&plain, value);
     read = read && put_value(json, 0, (struct observable){value.kind, bytes_of_buf(&plain)});
     if (plain.failed) json->out->failed = true;
-    buf_free(&plain);
     arena_free(&arena);
     return read;
 }

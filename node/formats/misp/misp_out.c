@@ -294,7 +294,7 @@ static enum err target_judge(struct misp_out *out, struct bytes uuid, struct mis
 static enum err references_find(struct misp_out *out) {
     const struct jsontree *tree = &out->stored.tree;
     struct misp_outgoing head, target;
-    struct buf marks = {0};
+    SCOPED struct buf marks = {0};
     out->linked = true;
     buf_clear(&out->references);
     arena_reset(&out->referenced);
@@ -326,7 +326,6 @@ static enum err references_find(struct misp_out *out) {
         marks.failed |= reference.target.size == 0;
     }
     err = marks.failed || out->references.failed ? ERR_MEMORY : err;
-    buf_free(&marks);
     return err;
 }
 
@@ -386,7 +385,7 @@ static struct misp_tag *tags_set(struct misp_out *out) {
 /* The stored marks have what the operator's answers said of its tags, so they take the place of those that were just read. */
 static enum err on_item(void *context, const struct item *item, const struct intake_place *) {
     struct misp_out *out = context;
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     out->item = *item;
     out->item.marks = bytes_of_buf(&out->marks);
     buf_put(&text, item->text);
@@ -395,7 +394,6 @@ static enum err on_item(void *context, const struct item *item, const struct int
     if (item->tlp == TLP_NONE) out->item.tlp = TLP_AMBER_STRICT;
     out->stored.failed |= text.failed;
     if (item_encode(&out->encoded, &out->item) != OK) buf_clear(&out->encoded);
-    buf_free(&text);
     return OK;
 }
 

@@ -238,7 +238,7 @@ static bool has_wildcard(struct bytes text) {
 /* Gives a network or *.name the spelling that misp_query_outers has for it. False: out of memory. */
 static bool inside_read(struct misp_query *query, struct misp_term *term) {
     struct observable outer;
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     const bool possible = term->text.data[0] == '*' || memchr(term->text.data, '/', term->text.size);
     if (!possible || !within_read(&outer, term->text, &query->tree.arena)) return true;
     if (outer.kind == OBSERVABLE_DOMAIN)
@@ -249,9 +249,7 @@ static bool inside_read(struct misp_query *query, struct misp_term *term) {
     observable_text(&text, outer);
     term->text = arena_copy(&query->tree.arena, bytes_of_buf(&text));
     term->inside = true;
-    const bool good = !text.failed && term->text.size == text.size;
-    buf_free(&text);
-    return good;
+    return !text.failed && term->text.size == text.size;
 }
 
 static enum err term_add(const struct reading *reading, struct misp_term term) {

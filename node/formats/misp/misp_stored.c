@@ -53,7 +53,7 @@ struct misp_thing misp_stored_part(struct misp_stored *stored, struct bytes text
 void misp_stored_closed(struct misp_stored *stored, struct misp_thing *thing) {
     const struct bytes id = listed(&stored->tree, thing, MISP_REST_TYPE "--");
     struct file_content file = {0};
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     struct item item;
     if (id.size == 0) return;
     const struct misp_thing rest =
@@ -67,7 +67,6 @@ void misp_stored_closed(struct misp_stored *stored, struct misp_thing *thing) {
     }
     thing->lacking = !thing->closed;
     stored->failed |= text.failed || file.content.failed;
-    buf_free(&text);
     file_content_free(&file);
 }
 

@@ -12,13 +12,12 @@ static const uint8_t space[UUID_BYTES] = {0x1d, 0x4f, 0x8c, 0x0e, 0x37, 0x55, 0x
 #define HALF_CHARS 18 /* number of characters that a UUID's first 8 bytes take in its text form */
 
 void misp_made_bytes(uint8_t out[static UUID_BYTES], const char *what, struct bytes a, struct bytes b) {
-    struct buf name = {0};
+    SCOPED struct buf name = {0};
     buf_put_text(&name, what);
     buf_put_u32(&name, (uint32_t)a.size);
     buf_put(&name, a);
     buf_put(&name, b);
     uuid_v5(out, space, bytes_of_buf(&name));
-    buf_free(&name);
 }
 
 void misp_made_uuid(char out[static UUID_CHARS + 1], const char *what, struct bytes a, struct bytes b) {

@@ -124,7 +124,7 @@ static uint32_t string_start(const struct sheet_book *book, size_t index) {
 /* "&C&"Arial,Bold"&12TLP:RED" has codes for place, font, size and colour. */
 static void header_read(struct reading *reading) {
     const struct bytes text = bytes_of_buf(&reading->content);
-    struct buf plain = {0}, lines = {0};
+    SCOPED struct buf plain = {0}, lines = {0};
     for (size_t at = 0; at < text.size; at++) {
         const bool code = text.data[at] == '&' && at + 1 < text.size;
         const uint8_t c = text.data[at += code];
@@ -145,8 +145,6 @@ static void header_read(struct reading *reading) {
     buf_put(&reading->book->banners, bytes_of_buf(&lines));
     buf_put_text(&reading->book->banners, "\n\n");
     if (plain.failed || lines.failed) reading->err = ERR_MEMORY;
-    buf_free(&plain);
-    buf_free(&lines);
     content_end(reading);
 }
 

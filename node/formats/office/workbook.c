@@ -147,7 +147,7 @@ static enum err tab_read(struct workbook *workbook, size_t index) {
 
 /* Puts the lines about the whole workbook in front of its tables. */
 static void remarks_put(struct conversion *out) {
-    struct buf head = {0};
+    SCOPED struct buf head = {0};
     buf_put_format(&head, "%s\f%c0 ", WORKBOOK_BEGIN, WORKBOOK_LABEL);
     textlabel_put(&head, &out->label);
     buf_put_u8(&head, '\n');
@@ -159,7 +159,6 @@ static void remarks_put(struct conversion *out) {
         memmove(out->text.data + head.size, out->text.data, out->text.size - head.size);
         memcpy(out->text.data, head.data, head.size);
     }
-    buf_free(&head);
 }
 
 enum err workbook_read(struct conversion *out, struct package *package) {

@@ -116,14 +116,13 @@ enum err envelope_close(struct buf *file, struct bytes text, const struct link_k
 }
 
 bool envelope_split(struct envelope *out, struct bytes file) {
-    struct buf line = {0};
+    SCOPED struct buf line = {0};
     if (file.size <= LAST_BYTES || file.size > PARCEL_BYTES_MAX) return false;
     out->body = bytes_of(file.data, file.size - LAST_BYTES);
     const uint8_t *last = file.data + out->body.size;
     if (!hex_decode(out->signature, SIGN_BYTES, bytes_of(last + sizeof LAST_BEGIN - 1, 2ul * SIGN_BYTES))) return false;
     last_line_put(&line, out->signature); /* one spelling only */
     const bool good = bytes_equal(bytes_of_buf(&line), bytes_of(last, LAST_BYTES));
-    buf_free(&line);
     if (good) hash_of(out->hash, "comity-parcel", out->body, bytes_of(NULL, 0));
     return good;
 }

@@ -238,7 +238,7 @@ static bool like(struct bytes pattern, struct bytes value, uint64_t *budget) {
 
 bool pattern_like(struct bytes pattern, struct bytes value, bool binary, uint64_t *budget) {
     uint8_t *made_pattern, *made_value = NULL;
-    struct buf wide = {0};
+    SCOPED struct buf wide = {0};
     pattern = normal(pattern, &made_pattern);
     /* convert a binary value to UTF-8, taking each byte as the character with that code point */
     for (size_t i = 0; binary && i < value.size; i++) {
@@ -248,7 +248,6 @@ bool pattern_like(struct bytes pattern, struct bytes value, bool binary, uint64_
     if (binary) value = bytes_of_buf(&wide);
     value = normal(value, &made_value);
     bool fits = !wide.failed && like(pattern, value, budget);
-    buf_free(&wide);
     free(made_pattern);
     free(made_value);
     return fits;

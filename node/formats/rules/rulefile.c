@@ -27,7 +27,7 @@ static enum intake_format active_format(struct bytes head) {
 
 /* A large set may begin with more disabled rules than the head has room for. They show its language as well. */
 static enum intake_format disabled_format(struct bytes head) {
-    struct buf joined = {0}, enabled = {0};
+    SCOPED struct buf joined = {0}, enabled = {0};
     uint64_t lines = 0;
     bool comments = true;
     if (yara_disabled(head)) return INTAKE_YARA;
@@ -40,8 +40,6 @@ static enum intake_format disabled_format(struct bytes head) {
         buf_put_u8(&enabled, '\n');
     }
     const enum intake_format format = comments && enabled.size > 0 ? active_format(bytes_of_buf(&enabled)) : INTAKE_AUTO;
-    buf_free(&joined);
-    buf_free(&enabled);
     return format == INTAKE_YARA ? INTAKE_AUTO : format; /* YARA has no such comments */
 }
 

@@ -168,7 +168,7 @@ static void suricata_rule_join(struct joining *joining, struct ruleset_entry *en
 
 /* A pattern from MISP may have several rules. */
 static void suricata_join(struct joining *joining, struct ruleset_entry *entry) {
-    struct buf joined = {0};
+    SCOPED struct buf joined = {0};
     uint64_t lines = 0;
     for (struct bytes text = entry->pattern; text.size > 0;) {
         suricata_line(&joined, &text, &lines);
@@ -177,7 +177,6 @@ static void suricata_join(struct joining *joining, struct ruleset_entry *entry) 
     }
     if (joining->writing && entry->text.size == 0) rule_broken(&entry->fault, "it has no rule");
     joining->failed |= joined.failed;
-    buf_free(&joined);
 }
 
 static int entry_compare(const void *one, const void *other) {

@@ -119,7 +119,7 @@ static bool header_read(struct bytes header[static 7], struct bytes *line) {
 }
 
 bool suricata_likely(struct bytes head) {
-    struct buf joined = {0};
+    SCOPED struct buf joined = {0};
     struct bytes header[7];
     uint64_t lines = 0;
     bool found = false;
@@ -128,7 +128,6 @@ bool suricata_likely(struct bytes head) {
         struct bytes line = bytes_of_buf(&joined);
         found = line.size > 0 && header_read(header, &line);
     }
-    buf_free(&joined);
     return found;
 }
 
@@ -317,7 +316,7 @@ static bool rule_take(struct suricata_rule *out, struct buf *joined, struct byte
 bool suricata_only_alerts(struct bytes text) {
     struct suricata_rule rule;
     struct option option;
-    struct buf joined = {0};
+    SCOPED struct buf joined = {0};
     bool only = true;
     while (only && rule_take(&rule, &joined, &text)) {
         only = rule_word_in(rule.header[0], "alert pass config");
@@ -326,7 +325,6 @@ bool suricata_only_alerts(struct bytes text) {
                    rule_word_in(piece_take(&option.value, ","), "set isset isnotset noalert");
     }
     only = only && !joined.failed;
-    buf_free(&joined);
     return only;
 }
 
@@ -343,7 +341,7 @@ static void content_spell(struct buf *out, struct bytes text) {
 void suricata_spelled(struct buf *out, struct bytes text) {
     struct suricata_rule rule;
     struct option option;
-    struct buf joined = {0};
+    SCOPED struct buf joined = {0};
     while (rule_take(&rule, &joined, &text)) {
         buf_put_format(out, " %.*s %.*s ", (int)rule.header[2].size, (const char *)rule.header[2].data, (int)rule.header[5].size,
                        (const char *)rule.header[5].data);
@@ -355,5 +353,4 @@ void suricata_spelled(struct buf *out, struct bytes text) {
         }
     }
     out->failed |= joined.failed;
-    buf_free(&joined);
 }

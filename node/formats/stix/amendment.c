@@ -21,7 +21,7 @@ static void field_put(struct document_rows *rows, enum person_field field, struc
 
 static void particular_put(void *context, const struct particular *particular) {
     struct listing *listing = context;
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     char date[DATE_BIRTH_BYTES];
     if (particular->kind == PARTICULAR_IDENTIFIER) {
         field_put(listing->rows, particular->field, bytes_of_text(particular->identifier.value));
@@ -35,7 +35,6 @@ static void particular_put(void *context, const struct particular *particular) {
         if (particular->born != 0) field_put(listing->rows, PERSON_BORN, bytes_of_text(date_birth_text(date, particular->born)));
     }
     listing->rows->values.failed |= text.failed || listing->name.failed;
-    buf_free(&text);
 }
 
 void amendment_fields(struct document_rows *out, const struct item *record) {

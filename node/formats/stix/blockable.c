@@ -123,7 +123,7 @@ static int compare(struct observable a, struct observable b) {
    run a release with another normal form. */
 static bool same_in_our_form(struct blockable_reader *reader, struct observable indexed, struct observable wanted) {
     struct observable ours;
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     const char *reason;
     bool same = false;
     if (indexed.kind != wanted.kind || indexed.kind < OBSERVABLE_DOMAIN || indexed.kind > OBSERVABLE_EMAIL) return false;
@@ -131,7 +131,6 @@ static bool same_in_our_form(struct blockable_reader *reader, struct observable 
     observable_text(&text, indexed);
     if (!text.failed && observable_normalise(&ours, wanted.kind, bytes_of_buf(&text), &reader->arena, &reason) == OK)
         same = compare(ours, wanted) == 0;
-    buf_free(&text);
     return same;
 }
 

@@ -108,7 +108,7 @@ static void observable_put(struct buf *key, struct observable value) {
 
 const char *comparison_keys(const struct particular *particular, const struct country *home, comparison_visit *visit,
                             void *context) {
-    struct buf key = {0};
+    SCOPED struct buf key = {0};
     if (particular->kind == PARTICULAR_PERSON) return person_keys(particular, visit, context);
     if (national(particular)) return national_keys(particular, home, visit, context);
     buf_put_format(&key, "%d/", COMPARISON_VERSION);
@@ -118,6 +118,5 @@ const char *comparison_keys(const struct particular *particular, const struct co
         observable_put(&key, particular->observable);
     const bool failed = key.failed;
     if (!failed) visit(context, &(struct comparison_key){kind_of(particular), COMPARISON_SAME_VALUE, bytes_of_buf(&key)});
-    buf_free(&key);
     return failed ? "out of memory" : NULL;
 }

@@ -294,7 +294,7 @@ static void field_name_put(void *json, struct bytes field, struct bytes before, 
 
 /* The names stay with the correction, because a recipient may have lost the wrong version by the time somebody reads it. */
 static const char *fields_put(struct buf *out, size_t start, const struct correction *correction) {
-    struct buf names = {0};
+    SCOPED struct buf names = {0};
     struct json_out json = json_out_of(&names);
     json_out_array(&json);
     const bool compared =
@@ -307,7 +307,6 @@ static const char *fields_put(struct buf *out, size_t start, const struct correc
     buf_put(out, bytes_of_buf(&names));
     buf_put_u8(out, '}');
     out->failed |= names.failed;
-    buf_free(&names);
     return !compared ? "the corrected object is nested too deeply" : differs ? NULL : "nothing differs from the published version";
 }
 

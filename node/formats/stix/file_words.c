@@ -50,7 +50,7 @@ static bool parts_name(struct bytes name, size_t at) { return at == name.size ||
 
 /* Tries each run of the name's words: as it is, and with dots, for which tools write "198-51-100-77" or "evil_example". */
 void file_words_of_name(struct buf *out, struct bytes name) {
-    struct buf runs = {0};
+    SCOPED struct buf runs = {0};
     if (name.size > NAME_BYTES_MAX) name = bytes_of(name.data + name.size - NAME_BYTES_MAX, NAME_BYTES_MAX);
     for (size_t start = 0; start < name.size; start++) {
         if (parts_name(name, start) || (start > 0 && !parts_name(name, start - 1))) continue;
@@ -65,7 +65,6 @@ void file_words_of_name(struct buf *out, struct bytes name) {
     }
     words_find(out, bytes_of_buf(&runs), named_in_text);
     out->failed |= runs.failed;
-    buf_free(&runs);
 }
 
 static size_t share_start(struct bytes words, size_t index, size_t count) {
@@ -127,7 +126,7 @@ static bool may_be_artifact(struct bytes encoded) {
 enum err file_words_take(struct bytes *encoded, struct buf *room, struct buf *words) {
     const size_t skip = strlen(BEGINNING);
     struct item item;
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     buf_clear(words);
     if (!may_be_artifact(*encoded) || item_decode(&item, *encoded) != OK) return OK;
     if (!file_words_in(item.text)) return OK;
@@ -141,6 +140,5 @@ enum err file_words_take(struct bytes *encoded, struct buf *room, struct buf *wo
     buf_clear(room);
     if (err == OK) err = text.failed ? ERR_MEMORY : item_encode(room, &item);
     if (err == OK) *encoded = bytes_of_buf(room);
-    buf_free(&text);
     return err;
 }

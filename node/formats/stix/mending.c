@@ -25,7 +25,7 @@ enum { CLASS_PERSON = 1, CLASS_OBSERVABLE, CLASS_IDENTIFIER };
 
 static void datum_take(void *out, const struct particular *particular) {
     struct datum *datum = out;
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     if (particular->kind == PARTICULAR_PERSON) {
         *datum = (struct datum){.class = CLASS_PERSON, .born = particular->born};
         buf_put(&text, particular->name);
@@ -37,7 +37,6 @@ static void datum_take(void *out, const struct particular *particular) {
         observable_text(&text, particular->observable);
     }
     (void)snprintf(datum->text, sizeof datum->text, "%.*s", (int)text.size, text.size > 0 ? (const char *)text.data : "");
-    buf_free(&text);
 }
 
 static bool datum_read(struct datum *out, struct bytes text) {
@@ -204,7 +203,7 @@ static void replace(struct buf *text, const struct datum *wrong, bool date, cons
 
 bool mending_apply(struct buf *out, const struct mending *mending, struct bytes text) {
     struct datum wrong, right;
-    struct buf mended = {0};
+    SCOPED struct buf mended = {0};
     char date[DATE_BIRTH_BYTES];
     if (!datum_read(&wrong, mending->wrong) || !datum_read(&right, mending->right)) return false;
     buf_put(&mended, text);
@@ -214,6 +213,5 @@ bool mending_apply(struct buf *out, const struct mending *mending, struct bytes 
         replace(&mended, &wrong, true, date_birth_text(date, right.born));
     const bool good = !mended.failed && !mending_needed(mending, bytes_of_buf(&mended));
     if (good) buf_put(out, bytes_of_buf(&mended));
-    buf_free(&mended);
     return good && !out->failed;
 }

@@ -56,7 +56,7 @@ static bool is_wanted(const struct noting *noting, struct bytes run, size_t word
 
 static void on_particular(void *context, const struct particular *particular) {
     const struct noting *noting = context;
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     const enum observable_kind kind = particular->observable.kind;
     if (particular->kind == PARTICULAR_OBSERVABLE && kind >= OBSERVABLE_MD5 && kind <= OBSERVABLE_SHA512) return;
     particular_text(&text, particular);
@@ -64,18 +64,16 @@ static void on_particular(void *context, const struct particular *particular) {
         list_add(&noting->out->particulars, bytes_of_buf(&text));
     else
         other_add(noting, bytes_of_buf(&text));
-    buf_free(&text);
 }
 
 static void on_identifier(void *context, const struct identifier_found *found) {
     const struct particular particular = {.kind = PARTICULAR_IDENTIFIER, .identifier = found->identifier};
     struct noting *noting = context;
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     if (found->guessed || found->cut || found->text.data < noting->number_end) return;
     noting->number_end = found->text.data + found->text.size;
     particular_text(&text, &particular);
     other_add(noting, bytes_of_buf(&text));
-    buf_free(&text);
 }
 
 /* --- names in running text --- */
@@ -179,14 +177,12 @@ static bool has_caseless_letter(struct bytes text) {
 }
 
 bool mentions_anybody(struct bytes json) {
-    struct buf prose = {0};
+    SCOPED struct buf prose = {0};
     struct bytes name;
     size_t at = 0;
     mentions_prose(&prose, json);
     const struct bytes text = bytes_of_buf(&prose);
-    const bool names = prose.failed || (text.size > 0 && (name_next(text, &at, &name) > 0 || has_caseless_letter(text)));
-    buf_free(&prose);
-    return names;
+    return prose.failed || (text.size > 0 && (name_next(text, &at, &name) > 0 || has_caseless_letter(text)));
 }
 
 void mentions_free(struct mentions *mentions) {

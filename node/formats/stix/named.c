@@ -171,10 +171,9 @@ static void line_read(struct naming *naming, struct bytes text, bool escaped) {
     words_read(naming, text);
     if ((has & (BRACKET | ESCAPE)) && is_defanged(text)) words_read(naming, observable_refang(text, &naming->texts));
     if (!(has & PERCENT)) return;
-    struct buf parameter = {0};
+    SCOPED struct buf parameter = {0};
     while (unescape_parameter(&parameter, &text)) words_read(naming, bytes_of_buf(&parameter));
     naming->failed |= parameter.failed;
-    buf_free(&parameter);
 }
 
 void named_in_text(struct naming *naming, struct bytes text) {

@@ -101,7 +101,7 @@ void person_record_name(struct buf *out, const struct person_record *record) {
 /* --- STIX --- */
 
 void person_record_members(struct json_out *json, const struct person_record *record) {
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     person_record_name(&text, record);
     json_out_keys(json, KEY("name", bytes_of_buf(&text)), KEY("identity_class", "individual"));
     json->out->failed |= text.failed;
@@ -114,7 +114,6 @@ void person_record_members(struct json_out *json, const struct person_record *re
     }
     if (text.size > 0) json_out_keys(json, KEY("contact_information", bytes_of_buf(&text)));
     json->out->failed |= text.failed;
-    buf_free(&text);
     roles_member(json, roles_held(record));
 }
 

@@ -142,7 +142,7 @@ static void lasting_put(struct buf *out, struct bytes text) {
 }
 
 static void plain_put(struct buf *out, struct bytes text, bool converted) {
-    struct buf unlabelled = {0};
+    SCOPED struct buf unlabelled = {0};
     if (!converted) {
         markrefs_strip(out, text);
         return;
@@ -150,7 +150,6 @@ static void plain_put(struct buf *out, struct bytes text, bool converted) {
     markrefs_strip(&unlabelled, text);
     lasting_put(out, bytes_of_buf(&unlabelled));
     out->failed |= unlabelled.failed;
-    buf_free(&unlabelled);
 }
 
 void restated_plain(struct buf *out, struct bytes text) { plain_put(out, text, true); }
@@ -190,15 +189,13 @@ static bool same_but_moments(struct bytes a, struct bytes b) {
 }
 
 bool restated_same(struct bytes a, struct bytes b, bool converted) {
-    struct buf plain_a = {0}, plain_b = {0};
+    SCOPED struct buf plain_a = {0}, plain_b = {0};
     if (bytes_equal(a, b) || (converted && same_but_moments(a, b))) return true;
     plain_put(&plain_a, a, converted);
     plain_put(&plain_b, b, converted);
     bool same = !plain_a.failed && !plain_b.failed && bytes_equal(bytes_of_buf(&plain_a), bytes_of_buf(&plain_b));
     if (!same && !plain_a.failed && !plain_b.failed && !converted)
         same = json_equal(bytes_of_buf(&plain_a), bytes_of_buf(&plain_b));
-    buf_free(&plain_a);
-    buf_free(&plain_b);
     return same;
 }
 
@@ -237,21 +234,17 @@ static void endless_put(struct buf *out, struct bytes text) {
 }
 
 void restated_plain_but_end(struct buf *out, struct bytes text) {
-    struct buf endless = {0};
+    SCOPED struct buf endless = {0};
     endless_put(&endless, text);
     restated_plain(out, bytes_of_buf(&endless));
     out->failed |= endless.failed;
-    buf_free(&endless);
 }
 
 bool restated_same_but_end(struct bytes a, struct bytes b) {
-    struct buf plain_a = {0}, plain_b = {0};
+    SCOPED struct buf plain_a = {0}, plain_b = {0};
     endless_put(&plain_a, a);
     endless_put(&plain_b, b);
-    const bool same = !plain_a.failed && !plain_b.failed && restated_same(bytes_of_buf(&plain_a), bytes_of_buf(&plain_b), true);
-    buf_free(&plain_a);
-    buf_free(&plain_b);
-    return same;
+    return !plain_a.failed && !plain_b.failed && restated_same(bytes_of_buf(&plain_a), bytes_of_buf(&plain_b), true);
 }
 
 void restated_begin(uint8_t *text, size_t size, struct bytes before) {

@@ -44,12 +44,10 @@ void roles_member(struct json_out *json, unsigned roles) {
 }
 
 bool roles_set(struct buf *out, struct bytes text, unsigned roles) {
-    struct buf list = {0};
+    SCOPED struct buf list = {0};
     struct json_out json = json_out_of(&list);
     if (roles != 0) list_put(&json, roles);
-    const bool good = !list.failed && correction_member_set(out, text, ROLES_KEY, bytes_of_buf(&list));
-    buf_free(&list);
-    return good;
+    return !list.failed && correction_member_set(out, text, ROLES_KEY, bytes_of_buf(&list));
 }
 
 void roles_text(struct buf *out, unsigned roles) {

@@ -134,7 +134,7 @@ static enum err hold(struct stix *stix, struct bytes id, const struct container_
 
 enum err stixlabel_hold(struct stix *stix) {
     struct container_label label = {.tlp = stix->item.tlp};
-    struct buf encoded = {0};
+    SCOPED struct buf encoded = {0};
     enum err err = OK;
     if (stix->object.refs.size == 0) return OK;
     if (stix->item.marks.size > 0) {
@@ -152,13 +152,12 @@ enum err stixlabel_hold(struct stix *stix) {
         label.unsure_id = stix->unclear.list[0].id;
     }
     if (err == OK) err = hold(stix, stix->item.id, &label, stix->item.tlp != TLP_NONE);
-    buf_free(&encoded);
     return err;
 }
 
 enum err stixlabel_hold_refused(struct stix *stix) {
     const struct stixobject *object = &stix->object;
-    struct buf encoded = {0};
+    SCOPED struct buf encoded = {0};
     struct container_label label = {.tlp = tlp_stricter(object->tlp_object, tlp_stricter(object->tlp_granular, object->label_tlp))};
     if (object->refs.size == 0) return OK;
     enum err err = OK;
@@ -167,6 +166,5 @@ enum err stixlabel_hold_refused(struct stix *stix) {
         label.marks = bytes_of_buf(&encoded);
     }
     if (err == OK) err = hold(stix, object->values[STIX_ID].text, &label, true);
-    buf_free(&encoded);
     return err;
 }

@@ -46,10 +46,8 @@ static bool tag_objects(struct bytes cell) {
 static size_t reading_objects(struct bytes cell, void *reading) { return rowstatus_objects(*(enum rowstatus *)reading, cell); }
 
 static bool cell_objects(enum rowstatus reading, struct bytes cell) {
-    struct buf room = {0};
-    const bool objects = rowstatus_objects(reading, encoding_legible(&room, cell, reading_objects, &reading));
-    buf_free(&room);
-    return objects;
+    SCOPED struct buf room = {0};
+    return rowstatus_objects(reading, encoding_legible(&room, cell, reading_objects, &reading));
 }
 
 const struct csvstatus_column *csvstatus_objects(const struct csvstatus *statuses, const struct csvrow *row) {

@@ -11,23 +11,21 @@
 static enum err id_make(char out[static ITEM_ID_BYTES_MAX + 1], const struct made *made, const struct intake_options *options) {
     uint8_t space[UUID_BYTES], uuid[UUID_BYTES];
     char text[UUID_CHARS + 1];
-    struct buf name = {0};
+    SCOPED struct buf name = {0};
     buf_put_format(&name, "%s:", made->type);
     buf_put(&name, made->name);
     generate_space(space, options->agency_id);
     uuid_v5(uuid, space, bytes_of_buf(&name));
     uuid_text(text, uuid);
     snprintf(out, ITEM_ID_BYTES_MAX + 1, "%s--%s", made->type, text);
-    const enum err err = buf_result(&name);
-    buf_free(&name);
-    return err;
+    return buf_result(&name);
 }
 
 enum err made_deliver(const struct made *made, const struct intake_options *options, struct intake_place place) {
     char id[ITEM_ID_BYTES_MAX + 1], now[MOMENT_TEXT_BYTES], from[MOMENT_TEXT_BYTES];
     const bool report = strcmp(made->type, "report") == 0;
     struct marks marks = options->marks ? *options->marks : (struct marks){0};
-    struct buf text = {0}, packed = {0};
+    SCOPED struct buf text = {0}, packed = {0};
     struct item *item = calloc(1, sizeof *item);
     enum err err = item ? id_make(id, made, options) : ERR_MEMORY;
     if (made->marks) unknown_markings_merge(&marks, made->marks);
@@ -52,8 +50,6 @@ enum err made_deliver(const struct made *made, const struct intake_options *opti
     place.converted = made->converted;
     place.generated = !made->converted;
     if (err == OK) err = options->accept(options->context, item, &place);
-    buf_free(&text);
-    buf_free(&packed);
     free(item);
     return err;
 }

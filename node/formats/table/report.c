@@ -55,12 +55,11 @@ static size_t values_count(struct bytes line, void *total) {
 
 /* The first line that is not UTF-8, and in which some code page shows a value; 0: there is none. */
 static uint64_t undecoded_line(struct bytes text) {
-    struct buf room = {0};
+    SCOPED struct buf room = {0};
     uint64_t line = 0;
     size_t values = 0;
     if (encoding_unmarked_wide(text)) return 1;
     for (; text.size > 0 && values == 0; line++) (void)encoding_legible(&room, fields_split(&text, '\n'), values_count, &values);
-    buf_free(&room);
     return values > 0 ? line : 0;
 }
 
@@ -105,7 +104,7 @@ struct bytes report_sentence(const struct report *report, const struct report_ro
 }
 
 void report_table(struct buf *out, const struct report *report, bool sentences) {
-    struct buf marking = {0}, value = {0};
+    SCOPED struct buf marking = {0}, value = {0};
     if (textlabel_beyond(&report->label, TLP_CLEAR)) textlabel_put(&marking, &report->label);
     buf_put_format(out, "value%s%s\n", sentences ? ",description" : "", marking.size > 0 ? ",marking" : "");
     for (size_t i = 0; i < report->count; i++) {
@@ -124,6 +123,4 @@ void report_table(struct buf *out, const struct report *report, bool sentences) 
         buf_put_u8(out, '\n');
     }
     out->failed |= marking.failed;
-    buf_free(&marking);
-    buf_free(&value);
 }

@@ -132,10 +132,8 @@ static size_t reading_says_victim(struct bytes cell, void *context) {
 }
 
 static bool cell_says_victim(struct bytes cell) {
-    struct buf room = {0};
-    const bool says = says_victim(encoding_legible(&room, cell, reading_says_victim, NULL));
-    buf_free(&room);
-    return says;
+    SCOPED struct buf room = {0};
+    return says_victim(encoding_legible(&room, cell, reading_says_victim, NULL));
 }
 
 static bool filled_of(const struct table *table, const struct csvrow *row, unsigned kinds) {

@@ -193,7 +193,7 @@ enum err html_text(struct buf *out, struct bytes page, struct html_reading how) 
     struct walking walking = {.how = how, .out = out, .shown = SIZE_MAX, .struck = SIZE_MAX};
     char declared[ENCODING_NAME_BYTES];
     struct encoding encoding = {.name = declared};
-    struct buf mended = {0};
+    SCOPED struct buf mended = {0};
     if (!(true XML_FUNCTIONS(XML_FOUND))) return ERR_NOT_FOUND;
     if (!pack_utf8_valid(page) && encoding_declared(declared, bytes_of(page.data, MIN(page.size, 4 * HEAD_BYTES))))
         page = encoding_whole(&encoding, page);
@@ -208,7 +208,6 @@ enum err html_text(struct buf *out, struct bytes page, struct html_reading how) 
     if (how.left) left_out_add(how.left, "passages that are struck through", walking.struck_count);
     good = good && !encoding.text.failed && !mended.failed && !walking.targets.failed && !walking.base.failed;
     encoding_free(&encoding);
-    buf_free(&mended);
     buf_free(&walking.targets);
     buf_free(&walking.base);
     return !good ? ERR_MEMORY : !valid ? ERR_UTF8 : buf_result(out);

@@ -66,11 +66,10 @@ static bool arguments_read(struct sink *sink, int count, char **words) {
 }
 
 static bool settings_read(struct sink *sink) {
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     char message[YAML_TREE_ERROR_MAX] = "";
     enum err err = dir_read_path(&text, sink->path, YAML_TREE_BYTES_MAX);
     if (err == OK) err = sink_settings_parse(&sink->settings, bytes_of_buf(&text), sink->path, message);
-    buf_free(&text);
     if (err != OK && message[0]) log_fatal("%s", message);
     if (err != OK && !message[0]) log_fatal("%s cannot be read: %s", sink->path, err_text(err));
     return err == OK;
@@ -118,11 +117,10 @@ static enum exit_code run(struct sink *sink) {
 
 static enum exit_code verify(struct sink *sink) {
     struct verification verification;
-    struct buf out = {0};
+    SCOPED struct buf out = {0};
     if (!verify_run(&sink->follower, &verification)) return EXIT_UNREACHED;
     verify_report(&out, &sink->follower, &verification, sink->json);
     const bool written = !out.failed && fwrite(out.data, 1, out.size, stdout) == out.size && fflush(stdout) == 0;
-    buf_free(&out);
     return !written ? EXIT_INTERNAL : verify_equal(&verification) ? EXIT_GOOD : EXIT_DIFFERENT;
 }
 

@@ -37,7 +37,7 @@ static void metrics_write(struct buf *out, const struct sink_gauges *gauges) {
 
 static enum MHD_Result on_request(void *context, struct MHD_Connection *connection, const char *url, const char *method,
                                   const char *version, const char *upload, size_t *upload_size, void **request) {
-    struct buf out = {0};
+    SCOPED struct buf out = {0};
     const bool known = strcmp(url, "/metrics") == 0 && strcmp(method, "GET") == 0;
     (void)version;
     (void)upload;
@@ -45,7 +45,6 @@ static enum MHD_Result on_request(void *context, struct MHD_Connection *connecti
     *upload_size = 0;
     if (known) metrics_write(&out, context);
     struct MHD_Response *response = out.failed ? NULL : MHD_create_response_from_buffer(out.size, out.data, MHD_RESPMEM_MUST_COPY);
-    buf_free(&out);
     if (!response) return MHD_NO;
     MHD_add_response_header(response, "Content-Type", "text/plain; version=0.0.4");
     const enum MHD_Result result = MHD_queue_response(connection, known ? MHD_HTTP_OK : MHD_HTTP_NOT_FOUND, response);

@@ -288,7 +288,7 @@ const char *id_token_claims(struct id_token *out, struct bytes claims, const str
 }
 
 const char *id_token_check(struct id_token *out, struct bytes token, const struct id_token_expected *expected) {
-    struct buf head = {0}, claims = {0}, signature = {0}, text = {0};
+    SCOPED struct buf head = {0}, claims = {0}, signature = {0}, text = {0};
     struct jsontree tree;
     struct bytes rest = token;
     *out = (struct id_token){.role = SIZE_MAX};
@@ -303,9 +303,5 @@ const char *id_token_check(struct id_token *out, struct bytes token, const struc
     }
     if (!fault) fault = id_token_claims(out, bytes_of_buf(&claims), expected);
     jsontree_free(&tree);
-    buf_free(&head);
-    buf_free(&claims);
-    buf_free(&signature);
-    buf_free(&text);
     return fault;
 }

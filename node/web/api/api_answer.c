@@ -135,7 +135,7 @@ void api_answer(struct api_call *call, struct bytes told) {
     struct jsontree tree;
     struct jsonwalk_fault fault;
     uint32_t root = 0;
-    struct buf more = {0};
+    SCOPED struct buf more = {0};
     enum err err = jsontree_init(&tree);
     if (freed_lines().size > 0) {
         buf_put(&more, told);
@@ -149,5 +149,4 @@ void api_answer(struct api_call *call, struct bytes told) {
         (void)api_failed(call,
                          &(struct link_end){.err = ERR_INTERNAL, .why = "the node has answered, but its answer is unreadable"});
     jsontree_free(&tree);
-    buf_free(&more);
 }

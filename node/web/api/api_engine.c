@@ -76,7 +76,7 @@ bool api_ask_documents(struct api_call *call, const struct link_question *questi
 bool api_ask_row_parts(struct api_call *call, link_part *part, void *context) {
     const struct api_operation *operation = call->operation;
     struct request_json made = {0};
-    struct buf members = {0};
+    SCOPED struct buf members = {0};
     struct json_out json = json_out_of(&members);
     json_out_object(&json);
     api_input_members(call, &json);
@@ -86,7 +86,6 @@ bool api_ask_row_parts(struct api_call *call, link_part *part, void *context) {
     if (err != OK) good = api_failed(call, &(struct link_end){.err = err, .why = "the members of this input do not go together"});
     good = good && api_ask(call, &(struct link_question){.type = made.type, .body = &made.body, .part = part, .context = context});
     buf_free(&made.body);
-    buf_free(&members);
     return good;
 }
 
@@ -95,7 +94,7 @@ bool api_ask_row(struct api_call *call, struct json_out *told) {
 }
 
 static void act(struct api_call *call) {
-    struct buf told = {0}, freed = {0};
+    SCOPED struct buf told = {0}, freed = {0};
     struct json_out json = json_out_of(&told);
     freed_listen(&freed);
     if (call->operation->make)
@@ -103,8 +102,6 @@ static void act(struct api_call *call) {
     else if (api_ask_row(call, &json))
         api_answer(call, bytes_of_buf(&told));
     freed_listen(NULL);
-    buf_free(&freed);
-    buf_free(&told);
 }
 
 void api_run(struct api_call *call) {

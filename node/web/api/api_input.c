@@ -70,7 +70,7 @@ static bool list_good(struct api_call *call, const struct api_field *field, cons
 }
 
 static bool field_refuse(struct api_call *call, const struct api_field *field) {
-    struct buf wanted = {0};
+    SCOPED struct buf wanted = {0};
     if (field->many) buf_put_format(&wanted, "an array of %d to %" PRIu32 " items, each ", !field->optional, field->count_max);
     if (field->kind == API_FLAG) buf_put_text(&wanted, "true or false");
     if (field->kind == API_TIME) buf_put_text(&wanted, "a time such as 2027-01-31T12:00:00Z");
@@ -83,7 +83,6 @@ static bool field_refuse(struct api_call *call, const struct api_field *field) {
         if (field->word(number)) buf_put_format(&wanted, "%s%s", count++ == 0 ? "one of " : ", ", field->word(number));
     (void)api_refuse(call, MHD_HTTP_BAD_REQUEST, "api.member-invalid", WITH(member, field->name),
                      WITH(wanted, bytes_of_buf(&wanted)));
-    buf_free(&wanted);
     return false;
 }
 
@@ -99,7 +98,7 @@ static enum MHD_Result parameter_put(void *json, enum MHD_ValueKind kind, const 
 }
 
 static bool parameters_read(struct api_call *call, struct bytes path_part) {
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     struct json_out json = json_out_of(&text);
     struct jsonwalk_fault fault;
     json_out_object(&json);
@@ -108,7 +107,6 @@ static bool parameters_read(struct api_call *call, struct bytes path_part) {
     MHD_get_connection_values(call->request->connection, MHD_GET_ARGUMENT_KIND, parameter_put, &json);
     json_out_object_end(&json);
     const enum err err = jsontree_add(&call->input, bytes_of_buf(&text), &call->parameters, &fault);
-    buf_free(&text);
     return err == OK || api_refuse(call, MHD_HTTP_BAD_REQUEST, "api.parameter-repeated");
 }
 

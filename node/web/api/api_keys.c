@@ -37,7 +37,7 @@ static enum MHD_Result parameter_put(void *text, enum MHD_ValueKind kind, const 
 
 /* The key itself is not stored, and goes into the digest. So the store tells nobody whether a guessed body was sent. */
 static void hashes_make(struct ask_once *out, const struct api_call *call, struct bytes key) {
-    struct buf head = {0};
+    SCOPED struct buf head = {0};
     uint8_t hash[HASH_BYTES];
     hash_of(out->key, "comity-api-key", bytes_of(call->request->user.token.hash, HASH_BYTES), key);
     buf_put(&head, key);
@@ -45,7 +45,6 @@ static void hashes_make(struct ask_once *out, const struct api_call *call, struc
     MHD_get_connection_values(call->request->connection, MHD_GET_ARGUMENT_KIND, parameter_put, &head);
     hash_of(hash, "comity-api-call", bytes_of_buf(&head), bytes_of(NULL, 0));
     hash_of(out->digest, "comity-api-input", bytes_of(hash, sizeof hash), bytes_of_buf(&call->request->body));
-    buf_free(&head);
 }
 
 /* A refusal has done nothing, so its key is free again. After any other failure nobody knows, and the key stays unfinished. If the
@@ -63,7 +62,7 @@ void api_once(struct api_call *call, const char *header, void (*act)(struct api_
     const struct bytes key = key_read(header);
     struct ask_once once = {.verb = asked_text(call->operation->resumable ? "resume" : "begin")};
     struct link_end end = {0};
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     if (key.size == 0) {
         (void)api_refuse(call, MHD_HTTP_BAD_REQUEST, "api.header-invalid", WITH(header, "Idempotency-Key"),
                          WITH(bytes, API_KEY_BYTES_MAX));
@@ -88,5 +87,4 @@ void api_once(struct api_call *call, const char *header, void (*act)(struct api_
         end_tell(call, &once);
     }
     (void)running_swap(once.key, NULL);
-    buf_free(&document);
 }

@@ -149,7 +149,7 @@ void api_objects_newest(struct api_call *call, struct bytes filter) {
 
 void api_objects_with(struct api_call *call, const struct observable *values, size_t count, struct observable outer) {
     struct told_verdict told = {0};
-    struct buf list = {0};
+    SCOPED struct buf list = {0};
     struct page *page = page_begin(call);
     if (!page) return;
     const struct ask_look ask = {bytes_of_text("value"), observables_list(&list, values, count)};
@@ -164,5 +164,4 @@ void api_objects_with(struct api_call *call, const struct observable *values, si
         incomplete = list.failed || newest_add(call, page, inside, UINT64_MAX) != 0;
     }
     page_end(page, 0, incomplete);
-    buf_free(&list);
 }

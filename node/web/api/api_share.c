@@ -31,7 +31,7 @@ static bool refuse(struct api_call *call, const char *text) {
 
 static bool marks_take(struct api_call *call, struct marks *marks) {
     const struct jsontree_node *purposes = api_given(call, "purposes");
-    struct buf scratch = {0};
+    SCOPED struct buf scratch = {0};
     bool good = api_text(call, "pap").size == 0 || pap_parse(&marks->pap, api_text(call, "pap"));
     for (uint32_t each = purposes ? purposes->child : 0; good && each != 0; each = jsontree_at(&call->input, each)->next)
         good = marks_names_add(&marks->purposes, jsontree_at(&call->input, each)->text) == OK;
@@ -39,7 +39,6 @@ static bool marks_take(struct api_call *call, struct marks *marks) {
     marks->retain_until_ms = api_number(call, "retain_until");
     marks->personal = api_flag(call, "personal");
     good = good && (marks_empty(marks) || marks_write(&scratch, marks) == OK);
-    buf_free(&scratch);
     return good || refuse(call, "a purpose and the legal basis have 1 to 64 bytes, and no control characters");
 }
 
@@ -110,7 +109,7 @@ static bool took_effect(const struct web_sharing *share) {
 }
 
 static void nothing_refuse(struct api_call *call, const struct web_sharing *share, struct web_share_row refused) {
-    struct buf reason = {0};
+    SCOPED struct buf reason = {0};
     if (share->send.torn && refused.value.size > 0)
         buf_put_format(&reason, "a report goes whole, and %.*s cannot: ", (int)refused.value.size,
                        (const char *)refused.value.data);
@@ -123,7 +122,6 @@ static void nothing_refuse(struct api_call *call, const struct web_sharing *shar
                                                                  : "the input has no object");
     (void)api_refuse(call, MHD_HTTP_UNPROCESSABLE_CONTENT, "api.nothing-published", WITH(reason, bytes_of_buf(&reason)),
                      WITH(rule, refused.reason.size > 0 ? refused.rule : bytes_of_text("input")));
-    buf_free(&reason);
 }
 
 static void rows_answer(struct api_call *call, struct web_sharing *share, const char *id) {

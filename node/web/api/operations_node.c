@@ -83,7 +83,7 @@ static void matters_list(struct api_call *call) {
     struct ask_matters ask = {api_text(call, "kind"), api_number(call, "limit"), api_number(call, "cursor"),
                               bytes_of_text(call->cursor)};
     struct told_matters end = {0};
-    struct buf told = {0};
+    SCOPED struct buf told = {0};
     struct json_out json = json_out_of(&told);
     char next[API_CURSOR_BYTES];
     (void)fields_split(&ask.id, ' ');
@@ -97,7 +97,6 @@ static void matters_list(struct api_call *call) {
     json_out_keys(&json, KEY_IF(end.more, KEY("cursor", next)));
     json_out_object_end(&json);
     if (good) api_answer(call, bytes_of_buf(&told));
-    buf_free(&told);
 }
 
 /* --- partners and groups --- */
@@ -212,7 +211,7 @@ static void linked_count(void *count, struct bytes row) { *(uint64_t *)count += 
 
 static void status_get(struct api_call *call) {
     const struct token *token = &call->request->user.token;
-    struct buf told = {0}, ignored = {0};
+    SCOPED struct buf told = {0}, ignored = {0};
     struct json_out json = json_out_of(&told), others = json_out_of(&ignored);
     uint64_t linked = 0;
     bool good = api_ask_documents(call, QUESTION(REACH, ask_verb, asked_text("partners")), &others);
@@ -232,8 +231,6 @@ static void status_get(struct api_call *call) {
     json_out_array_end(&json);
     json_out_object_end(&json);
     if (good) api_answer(call, bytes_of_buf(&told));
-    buf_free(&told);
-    buf_free(&ignored);
 }
 
 static const struct api_operation operations[] = {

@@ -149,7 +149,7 @@ static void publish(struct api_call *call) {
     const struct bytes content = api_text(call, "content"), encoded = api_text(call, "content_base64");
     char name[ENCODING_NAME_BYTES];
     struct encoding encoding = {0};
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     api_joined(&text, call, "values", '\n');
     const bool listed = text.size > 0;
     if (listed) buf_put_u8(&text, '\n');
@@ -167,7 +167,6 @@ static void publish(struct api_call *call) {
     else
         api_share(call, content.size > 0 ? content : bytes_of_buf(&text), !listed,
                   listed ? bytes_of_text("list") : api_text(call, "format"), "");
-    buf_free(&text);
 }
 
 static const struct api_field share_in_fields[] = {
@@ -276,7 +275,7 @@ static const struct api_field parts_out_fields[] = {
 SHAPE(parts_out, "PublicationObjectPage", "The objects of a publication.");
 
 static void parts_list(struct api_call *call) {
-    struct buf told = {0};
+    SCOPED struct buf told = {0};
     struct json_out json = json_out_of(&told);
     const uint64_t next = api_number(call, "cursor") + api_number(call, "limit");
     if (api_ask_row(call, &json)) {
@@ -286,7 +285,6 @@ static void parts_list(struct api_call *call) {
         json_out_object_end(&json);
         api_answer(call, bytes_of_buf(&told));
     }
-    buf_free(&told);
 }
 
 /* --- recalls and corrections --- */
@@ -459,7 +457,7 @@ static void alert_send(struct api_call *call) {
     const uint64_t now_ms = clock_wall_ms(), until_ms = api_number(call, "valid_until");
     uint8_t random[UUID_BYTES], uuid[UUID_BYTES];
     char id[sizeof ALERT_TYPE "--" + UUID_CHARS] = ALERT_TYPE "--";
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     struct json_out json = json_out_of(&text);
     const bool says =
         bytes_equal_text(api_text(call, "kind"), "warning") && (api_flag(call, "personal") || api_flag(call, "no_person"));
@@ -474,7 +472,6 @@ static void alert_send(struct api_call *call) {
                  KEY_IF(api_text(call, "about").size > 0, KEY("about", api_text(call, "about"))),
                  KEY("description", api_text(call, "text")));
     api_share(call, bytes_of_buf(&text), false, bytes_of_text("stix"), id);
-    buf_free(&text);
 }
 
 #define SHARES .right = RIGHT_SHARE, .writes = true

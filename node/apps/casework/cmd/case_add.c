@@ -83,11 +83,10 @@ static void on_leave_out(void *context, const struct intake_place *place, const 
 
 static void on_layout(void *context, const struct table *table) {
     struct adding *adding = context;
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     adding->exported = table_exported(table);
     if (adding->dry && !adding->invocation->json && !table->refused) table_options_text(&text, table);
     command_print_buf(&text);
-    buf_free(&text);
 }
 
 static enum err on_accept(void *context, const struct item *item, const struct intake_place *place) {
@@ -191,7 +190,7 @@ static enum outcome identity_write(struct adding *adding, struct buf *out, const
 
 static enum outcome value_add(struct adding *adding, const char *value) {
     struct typed typed = {.home = home_of(adding->invocation)};
-    struct buf object = {0};
+    SCOPED struct buf object = {0};
     const bool personal = adding->marks.personal;
     char normal[IDENTIFIER_BYTES];
     const bool handle = value_kind_handle(normal, bytes_of_text(value));
@@ -210,7 +209,6 @@ static enum outcome value_add(struct adding *adding, const char *value) {
     adding->marks.personal = personal;
     buf_free(&typed.text);
     buf_free(&typed.name);
-    buf_free(&object);
     return outcome;
 }
 
@@ -219,7 +217,7 @@ static enum outcome note_add(struct adding *adding) {
     const struct invocation *invocation = adding->invocation;
     const char *text = command_value(invocation, "text"), *about = command_value(invocation, "about");
     const char *linked = command_value(invocation, "linked-to");
-    struct buf words = {0}, object = {0};
+    SCOPED struct buf words = {0}, object = {0};
     struct json_out json = json_out_of(&object);
     buf_put_format(&words, "%s%s%s%s%s%s", text ? text : "", text && (about || linked) ? "; " : "", linked ? linked : "",
                    linked && about ? " " : "", about ? "concerns " : "", about ? about : "");
@@ -231,13 +229,11 @@ static enum outcome note_add(struct adding *adding) {
     adding->path = "the note";
     adding->options.format = INTAKE_STIX;
     if (outcome == OUTCOME_SUCCESS) outcome = input_add(adding, -1, bytes_of_buf(&object));
-    buf_free(&words);
-    buf_free(&object);
     return outcome;
 }
 
 static enum outcome file_add(struct adding *adding, const char *path) {
-    struct buf bundle = {0};
+    SCOPED struct buf bundle = {0};
     int fd = -1;
     adding->path = strcmp(path, "-") == 0 ? "standard input" : path;
     enum outcome outcome = file_parts_option(adding->invocation, path, NULL, &bundle, NULL);
@@ -245,7 +241,6 @@ static enum outcome file_add(struct adding *adding, const char *path) {
     if (outcome == OUTCOME_SUCCESS && bundle.size == 0) outcome = setup_input(adding->invocation, path, &fd);
     if (outcome == OUTCOME_SUCCESS) outcome = input_add(adding, fd, bytes_of_buf(&bundle));
     if (fd > STDIN_FILENO) close(fd);
-    buf_free(&bundle);
     return outcome;
 }
 
@@ -304,7 +299,7 @@ static enum err dry_words(struct buf *out, struct bytes document) {
 
 enum outcome case_add(const struct invocation *invocation) {
     struct adding adding = {.invocation = invocation, .client.link.channel.fd = -1, .dry = command_has(invocation, "dry-run")};
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     enum outcome outcome = options_read(&adding);
     if (outcome == OUTCOME_SUCCESS && !adding.dry) outcome = client_open(&adding.client, invocation);
     if (outcome == OUTCOME_SUCCESS && !adding.dry) outcome = label_find(&adding);
@@ -326,7 +321,6 @@ enum outcome case_add(const struct invocation *invocation) {
     if (adding.added + adding.known + adding.refused > 0)
         (void)client_document_print(invocation, bytes_of_buf(&document), adding.dry ? dry_words : result_words);
     client_close(&adding.client);
-    buf_free(&document);
     layouts_free(&adding.layouts);
     buf_free(&adding.batch);
     buf_free(&adding.item);

@@ -50,7 +50,7 @@ static enum err items_words(struct buf *out, struct bytes document) {
 }
 
 static void left_out_tell(const struct invocation *invocation, struct bytes rows) {
-    struct buf why = {0};
+    SCOPED struct buf why = {0};
     for (struct bytes row; (row = document_value(rows)).size > 0; rows = bytes_of(rows.data + row.size, rows.size - row.size)) {
         const struct bytes key = document_string(row, "key"), kind = document_string(row, "kind");
         if (bytes_equal_text(document_string(row, "reason"), "chosen")) continue;
@@ -60,7 +60,6 @@ static void left_out_tell(const struct invocation *invocation, struct bytes rows
         command_fail(invocation, OUTCOME_SUCCESS, "note: left out (%.*s); to include it: --record %.*s", (int)why.size,
                      (const char *)why.data, (int)key.size, (const char *)key.data);
     }
-    buf_free(&why);
 }
 
 static enum outcome form_read(const struct invocation *invocation, const char *path, struct ask_case_export *ask) {
@@ -80,7 +79,7 @@ static enum outcome form_read(const struct invocation *invocation, const char *p
 enum outcome case_export_run(const struct invocation *invocation) {
     struct client client = {.link.channel.fd = -1};
     struct exporting exporting = {0};
-    struct buf with = {0}, without = {0};
+    SCOPED struct buf with = {0}, without = {0};
     const char *path = invocation->argument_count > 2 ? invocation->arguments[2] : "-";
     struct ask_case_export ask = {.name = asked_text(invocation->arguments[1]),
                                   .records = own_records_named(invocation, "record", &with),
@@ -95,8 +94,6 @@ enum outcome case_export_run(const struct invocation *invocation) {
     if (outcome == OUTCOME_SUCCESS)
         outcome = client_exchange(&client, QUESTION_OF(CASE, ask_case_export, &ask), part_take, &exporting, NULL);
     client_close(&client);
-    buf_free(&with);
-    buf_free(&without);
     if (preview) return client_rows_print(invocation, outcome, "items", &exporting.items, items_words);
     if (outcome == OUTCOME_SUCCESS) left_out_tell(invocation, bytes_of_buf(&exporting.items.values));
     buf_free(&exporting.items.values);

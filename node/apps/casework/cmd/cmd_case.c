@@ -49,7 +49,7 @@ static enum outcome close_run(const struct invocation *invocation) {
 static enum outcome erase_foresee(const struct invocation *invocation, struct buf *out) {
     struct client client = {.link.channel.fd = -1};
     struct document_rows rows = {0};
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     if (name_of(invocation).size == 0) return command_usage(invocation, "the case's name is empty, or not UTF-8");
     enum outcome outcome = client_open(&client, invocation);
     if (outcome == OUTCOME_SUCCESS) outcome = own_records_rows(&client, name_of(invocation), bytes_of(NULL, 0), &rows);
@@ -59,17 +59,15 @@ static enum outcome erase_foresee(const struct invocation *invocation, struct bu
     buf_put_format(out, "The case would be erased at all nodes of this agency, with its %" PRIu32 " record%s.\n", rows.count,
                    rows.count == 1 ? "" : "s");
     buf_free(&rows.values);
-    buf_free(&document);
     return outcome;
 }
 
 static enum outcome erase_run(const struct invocation *invocation) {
     const struct bytes reason = asked_text(command_value(invocation, "reason"));
-    struct buf outlook = {0};
+    SCOPED struct buf outlook = {0};
     if (reason.size == 0) return command_usage(invocation, "give a reason: --reason TEXT; the audit log records it");
     enum outcome outcome = consent_wanted(invocation) ? erase_foresee(invocation, &outlook) : OUTCOME_SUCCESS;
     if (outcome == OUTCOME_SUCCESS) outcome = consent_ask(invocation, bytes_of_buf(&outlook), "Erase the case for good?");
-    buf_free(&outlook);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     return client_print(invocation, QUESTION(CASE, ask_noted, asked_text("erase"), name_of(invocation), reason), NULL);
 }

@@ -47,7 +47,7 @@ static bool is_named(struct bytes ids, struct bytes id) {
 static enum err record_take(void *context, const struct frame *frame) {
     struct bundling *bundling = context;
     struct told_own_record told;
-    struct buf encoded = {0};
+    SCOPED struct buf encoded = {0};
     struct item item;
     if (frame->type != FRAME_ANSWER_HELD || !told_own_record_read(&told, frame->body)) return ERR_FORMAT;
     if (bundling->err != OK || item_decode(&item, told.encoded) != OK || !is_named(bundling->ids, item.id)) return OK;
@@ -56,7 +56,6 @@ static enum err record_take(void *context, const struct frame *frame) {
         err = answer_of_item(&bundling->reader, told.number, bytes_of(NULL, 0), item.tlp, told.changed_ms, bytes_of_buf(&encoded));
     bundling->err = err == OK ? export_add(bundling->work, &bundling->reader.answer) : err;
     bundling->written++;
-    buf_free(&encoded);
     return OK;
 }
 

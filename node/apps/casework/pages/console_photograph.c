@@ -45,7 +45,7 @@ static enum err object_take(void *context, const struct frame *frame) {
 
 /* False: it is not there, or the response is a refusal. */
 static bool object_ask(struct console_ask *ask, struct photograph *photograph, struct bytes id, struct buf *out) {
-    struct buf list = {0};
+    SCOPED struct buf list = {0};
     const struct ask_look look = {bytes_of_text("value"), observables_list(&list, &(struct observable){.value = id}, 1)};
     photograph->id = id;
     photograph->found = false;
@@ -53,7 +53,6 @@ static bool object_ask(struct console_ask *ask, struct photograph *photograph, s
         console_engine(ask, QUESTION_OF(LOOK, ask_look, &look, .part = object_take, .context = photograph), NULL, out);
     if (asked && photograph->err != OK)
         console_refuse(ask, out, console_status(photograph->err), photograph->err, err_text(photograph->err));
-    buf_free(&list);
     return ask->status == 0 && photograph->found;
 }
 

@@ -126,7 +126,7 @@ static void record_correct(struct console_ask *ask, struct buf *out) {
 static void records_add(struct console_ask *ask, struct buf *out) {
     struct ask_case_add asked = {.name = console_text(ask, "case")};
     struct adding adding = {0};
-    struct buf done = {0};
+    SCOPED struct buf done = {0};
     uint64_t counts[3];
     if (!console_engine(ask, QUESTION_OF(CASE, ask_case_add, &asked), NULL, out)) return;
     const char *problem = text_read(&adding, ask, says_personal(ask));
@@ -141,14 +141,13 @@ static void records_add(struct console_ask *ask, struct buf *out) {
     }
     buf_free(&adding.items);
     buf_free(&adding.item);
-    buf_free(&done);
 }
 
 static void values_offer(struct console_ask *ask, struct buf *out) {
     struct ask_case_add asked = {.name = console_text(ask, "case")};
     struct adding adding = {0};
     struct report report = {0};
-    struct buf label = {0};
+    SCOPED struct buf label = {0};
     if (!console_engine(ask, QUESTION_OF(CASE, ask_case_add, &asked), NULL, out)) return;
     const char *problem = text_read(&adding, ask, true);
     struct json_out json = json_out_of(out);
@@ -162,7 +161,6 @@ static void values_offer(struct console_ask *ask, struct buf *out) {
     json_out_object_end(&json);
     out->failed |= label.failed;
     report_free(&report);
-    buf_free(&label);
     buf_free(&adding.items);
     buf_free(&adding.item);
 }

@@ -50,17 +50,16 @@ static enum err part_take(void *context, const struct frame *frame) {
 }
 
 static void archive_put(struct json_out *json, struct bytes file) {
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     const size_t size = sodium_base64_ENCODED_LEN(file.size, sodium_base64_VARIANT_ORIGINAL);
     char *room = (char *)buf_grow(&text, size);
     if (room)
         json_out_keys(json, KEY("archive", sodium_bin2base64(room, size, file.data, file.size, sodium_base64_VARIANT_ORIGINAL)));
     json->out->failed |= !room;
-    buf_free(&text);
 }
 
 static void answer(struct api_call *call, struct taking *taking) {
-    struct buf told = {0};
+    SCOPED struct buf told = {0};
     struct json_out json = json_out_of(&told);
     struct pack_reader reader = pack_reader_of(bytes_of_buf(&taking->last));
     json_out_array_end(&taking->json);
@@ -79,7 +78,6 @@ static void answer(struct api_call *call, struct taking *taking) {
         (void)api_refuse(call, MHD_HTTP_UNPROCESSABLE_CONTENT, "export.large");
     else
         (void)api_failed(call, &(struct link_end){.err = taking->err});
-    buf_free(&told);
 }
 
 static bool archive_more(struct api_call *call, struct json_out *json) {

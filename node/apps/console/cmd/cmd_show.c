@@ -40,13 +40,12 @@ static enum err tags_put(void *out, const struct frame *frame) {
 
 /* The subject of a dossier need not be a stored object, so a refusal means that it has no tags. */
 static enum outcome tags_print(struct showing *showing, struct bytes subject, enum outcome outcome) {
-    struct buf out = {0};
+    SCOPED struct buf out = {0};
     struct link_end end;
     const struct ask_tags ask = {subject, bytes_of_text("")};
     if (outcome != OUTCOME_SUCCESS || showing->client.invocation->json) return outcome;
     const enum err err = link_ask(&showing->client.link, QUESTION_OF(TAG, ask_tags, &ask, .part = tags_put, .context = &out), &end);
     command_print_buf(&out);
-    buf_free(&out);
     return err == OK && end.err == ERR_NOT_FOUND ? OUTCOME_SUCCESS : client_ended(&showing->client, err, &end);
 }
 
@@ -72,14 +71,13 @@ static enum err wave_add(struct showing *showing, const struct dossier *dossier,
 static enum outcome dossier_print(struct showing *showing, struct bytes id) {
     const struct invocation *invocation = showing->client.invocation;
     struct dossier dossier = {0};
-    struct buf out = {0};
+    SCOPED struct buf out = {0};
     enum err err = dossier_gather(&dossier, id, engine_ask, showing);
     if (err == OK) (invocation->json ? dossier_json : dossier_text)(&out, &dossier);
     if (err == OK && !invocation->json) err = wave_add(showing, &dossier, &out);
     if (err == OK && invocation->json) buf_put_u8(&out, '\n');
     if (err == OK) err = buf_result(&out);
     if (err == OK) command_print_buf(&out);
-    buf_free(&out);
     dossier_free(&dossier);
     if (err == ERR_NOT_FOUND) return command_fail(invocation, OUTCOME_NOT_FOUND, "no object here has this id");
     if (err == OK) return tags_print(showing, id, showing->outcome);
@@ -196,7 +194,7 @@ static void place_print(const struct invocation *invocation, struct bytes text) 
     uint8_t address[ADDRESS_IPV6_BYTES];
     char why[GEO_WHY_BYTES];
     struct geo geo = {0};
-    struct buf out = {0};
+    SCOPED struct buf out = {0};
     const size_t size = address_ipv4(address, text) ? 4 : address_ipv6(address, text) ? 16 : 0;
     if (invocation->json || size == 0 || address[size] != 8 * size) return;
     if (geo_open(&geo, invocation->dir, P_tmpdir, why) != OK) command_fail(invocation, OUTCOME_SUCCESS, "note: %s", why);
@@ -204,7 +202,6 @@ static void place_print(const struct invocation *invocation, struct bytes text) 
     if (place.asn != 0) buf_put_format(&out, "Network: AS%" PRIu32 "\n", place.asn);
     if (place.country[0]) buf_put_format(&out, "Country: %s\n", place.country);
     if (out.size > 0) command_print_buf(&out);
-    buf_free(&out);
     geo_close(&geo);
 }
 
@@ -224,7 +221,7 @@ static enum outcome show(struct showing *showing, struct bytes text) {
 
 static enum outcome run(const struct invocation *invocation) {
     struct showing showing = {.client.invocation = invocation};
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     for (size_t i = 0; i < invocation->argument_count; i++)
         buf_put_format(&text, "%s%s", i > 0 ? " " : "", invocation->arguments[i]);
     enum outcome outcome = text.size > 0 && pack_utf8_valid(bytes_of_buf(&text))
@@ -236,7 +233,6 @@ static enum outcome run(const struct invocation *invocation) {
     }
     buf_free(&showing.document);
     buf_free(&showing.value);
-    buf_free(&text);
     return outcome;
 }
 

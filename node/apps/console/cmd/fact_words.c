@@ -19,7 +19,7 @@ size_t fact_count(struct bytes document) {
 
 /* A victim is no attacker, so it is no find. */
 static enum outcome facts_print(struct client *client, struct bytes value) {
-    struct buf document = {0}, out = {0};
+    SCOPED struct buf document = {0}, out = {0};
     const enum outcome outcome = client_document(client, QUESTION(KNOWN, ask_known_value, value), &document);
     if (outcome == OUTCOME_SUCCESS && !client->invocation->json) {
         fact_words(&out, bytes_of_buf(&document));
@@ -27,8 +27,6 @@ static enum outcome facts_print(struct client *client, struct bytes value) {
     } else if (outcome == OUTCOME_SUCCESS && fact_count(bytes_of_buf(&document)) > 0) {
         command_fail(client->invocation, outcome, "note: it also has findings, a constituent or tags: `comity show VALUE --json`");
     }
-    buf_free(&document);
-    buf_free(&out);
     return outcome;
 }
 

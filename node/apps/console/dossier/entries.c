@@ -54,26 +54,24 @@ static uint32_t first_of(const struct dossier_object *object, const char *key) {
 }
 
 struct bytes entries_tactics(struct dossier *dossier, const struct dossier_object *object) {
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     for (uint32_t at = first_of(object, "kill_chain_phases"); at; at = jsontree_at(object->tree, at)->next) {
         const struct bytes phase = jsontree_string(object->tree, at, "phase_name");
         if (phase.size > 0 && text.size > 0) buf_put_u8(&text, ' ');
         for (size_t i = 0; i < phase.size; i++) buf_put_u8(&text, phase.data[i] == ' ' ? '-' : phase.data[i]);
     }
     const struct bytes tactics = entries_kept(dossier, bytes_of_buf(&text), TEXT_BYTES);
-    buf_free(&text);
     return tactics;
 }
 
 static struct bytes values_text(struct dossier *dossier, const struct item *item) {
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     for (size_t i = 0; i < item->observable_count && i < TITLE_VALUES; i++) {
         if (i > 0) buf_put_text(&text, ", ");
         observable_text(&text, item->observables[i]);
     }
     if (item->observable_count > TITLE_VALUES) buf_put_text(&text, ", …");
     const struct bytes values = arena_copy(&dossier->arena, bytes_of_buf(&text));
-    buf_free(&text);
     return values;
 }
 
@@ -103,11 +101,10 @@ struct dossier_entry *entries_new(struct dossier *dossier, const struct answer *
 }
 
 static void head_fill(struct dossier *dossier, struct dossier_entry *entry, const struct dossier_object *object) {
-    struct buf json = {0};
+    SCOPED struct buf json = {0};
     answer_json(&json, object->answer);
     entry->json = json.failed ? bytes_of(NULL, 0) : arena_copy(&dossier->arena, bytes_of(json.data, json.size - 1));
     entry->key = bytes_of(NULL, 0);
-    buf_free(&json);
 }
 
 struct dossier_entry *entries_add(struct dossier *dossier, const struct dossier_object *object, enum dossier_section section) {

@@ -67,7 +67,7 @@ static enum err frame_take(void *context, const struct frame *frame) {
 static void fetch(struct gathering *gathering, enum observable_kind kind, const struct bytes *terms, size_t count,
                   object_take *take) {
     struct observable values[DOSSIER_ASKED_MAX];
-    struct buf list = {0};
+    SCOPED struct buf list = {0};
     gathering->take = take;
     for (size_t at = 0, size; at < count && gathering->err == OK; at += size) {
         struct told_gathered told = {0};
@@ -86,7 +86,6 @@ static void fetch(struct gathering *gathering, enum observable_kind kind, const 
             gathering->dossier->cut |= told.cut;
         } while (told.before != 0 && gathering->err == OK);
     }
-    buf_free(&list);
 }
 
 /* --- what is done with an object --- */
@@ -265,7 +264,7 @@ static void catalogue_take(struct gathering *gathering, const struct dossier_obj
 /* Fetches the wanted ids that were not asked for before, and counts those that do not come. */
 static void wanted_fetch(struct gathering *gathering) {
     struct dossier *dossier = gathering->dossier;
-    struct buf ids = {0}, come = {0};
+    SCOPED struct buf ids = {0}, come = {0};
     const size_t before = dossier->count;
     list_sort(&gathering->wanted);
     list_sort(&gathering->asked);
@@ -280,16 +279,13 @@ static void wanted_fetch(struct gathering *gathering) {
     list_sort(&come);
     for (size_t i = 0; i < list_count(&ids) && !dossier->cut; i++) dossier->missing += !sorted_has(&come, list_items(&ids)[i]);
     if (ids.failed || come.failed || gathering->asked.failed) gathering->err = ERR_MEMORY;
-    buf_free(&ids);
-    buf_free(&come);
 }
 
 static void tags_complete(struct gathering *gathering) {
-    struct buf keys = {0};
+    SCOPED struct buf keys = {0};
     for (size_t i = 0; i < gathering->tags.count; i++)
         list_add(gathering, &keys, gathering->dossier->entries[gathering->tags.places[i]].key);
     fetch(gathering, OBSERVABLE_TEXT, list_items(&keys), list_count(&keys), catalogue_take);
-    buf_free(&keys);
 }
 
 static void gather(struct gathering *gathering) {

@@ -62,14 +62,13 @@ static const struct dossier_entry *end_find(const struct end *ends, size_t count
 }
 
 struct bytes entries_sentence(struct dossier *dossier, struct bytes from, struct bytes verb, struct bytes to) {
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     buf_put(&text, from);
     buf_put_u8(&text, ' ');
     buf_put(&text, verb);
     buf_put_u8(&text, ' ');
     buf_put(&text, to);
     const struct bytes kept = arena_copy(&dossier->arena, bytes_of_buf(&text));
-    buf_free(&text);
     return kept;
 }
 

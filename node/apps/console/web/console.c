@@ -200,7 +200,7 @@ static void console_body_take(struct web_request *request, struct bytes piece) {
 static void converted_answer(struct console_ask *ask, struct buf *out, void (*answer)(struct console_ask *ask, struct buf *out)) {
     char name[ENCODING_NAME_BYTES];
     struct encoding encoding = {0};
-    struct buf freed = {0};
+    SCOPED struct buf freed = {0};
     struct console_field *text = ask->fields;
     while (text < ask->fields + ask->field_count && !bytes_equal_text(text->name, "text")) text++;
     if (!encoding_choose(&encoding, name, console_field(ask, "encoding"))) {
@@ -213,7 +213,6 @@ static void converted_answer(struct console_ask *ask, struct buf *out, void (*an
     if (!encoding.text.failed) answer(ask, out);
     if (ask->status == 0) freed_add(out);
     freed_listen(NULL);
-    buf_free(&freed);
     encoding_free(&encoding);
 }
 

@@ -64,7 +64,7 @@ static bool sets_credentials(struct bytes request) {
 
 void console_do(struct console_ask *ask, struct buf *out) {
     struct request_json made;
-    struct buf documents = {0};
+    SCOPED struct buf documents = {0};
     struct link_end end;
     if (sets_credentials(console_field(ask, "request"))) {
         console_refuse_as(ask, out, MHD_HTTP_NOT_FOUND, ERR_NOT_FOUND, "console.credentials");
@@ -81,7 +81,6 @@ void console_do(struct console_ask *ask, struct buf *out) {
     if (console_reasoned_ask(ask, link, &question, &end, out)) reply_put(ask, out, bytes_of_buf(&documents), end.done);
     console_link_give(ask, link, out);
     buf_free(&made.body);
-    buf_free(&documents);
 }
 
 /* --- evidence --- */
@@ -96,7 +95,7 @@ static enum err version_take(void *file, const struct frame *frame) {
 static void evidence_put(struct console_ask *ask, struct evidence_file *file, struct bytes id, struct buf *out) {
     const struct web_settings *settings = &ask->web->settings;
     struct json_out json = json_out_of(out);
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     if (file->count == 0) {
         console_refuse_as(ask, out, MHD_HTTP_NOT_FOUND, ERR_NOT_FOUND, "why.unknown");
         return;
@@ -106,7 +105,6 @@ static void evidence_put(struct console_ask *ask, struct evidence_file *file, st
                  KEY("objects", file->whole.objects), KEY("missing", file->whole.missing),
                  KEY("cut", (bool)(file->whole.after != 0)));
     out->failed |= text.failed;
-    buf_free(&text);
 }
 
 /* Ends early, with `whole.after` set, if the content of files would make the export too large for a browser. */

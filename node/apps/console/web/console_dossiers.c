@@ -42,7 +42,7 @@ void console_value(struct console_ask *ask, struct buf *out) {
 
 void console_values(struct console_ask *ask, struct buf *out) {
     const struct bytes text = console_text(ask, "values");
-    struct buf list = {0};
+    SCOPED struct buf list = {0};
     uint32_t count = 0;
     for (size_t at = 0, size; at < text.size && count <= DOSSIER_ASKED_MAX; at += size + 1, count++) {
         const uint8_t *end = memchr(text.data + at, '\n', text.size - at);
@@ -53,7 +53,6 @@ void console_values(struct console_ask *ask, struct buf *out) {
         console_refuse(ask, out, MHD_HTTP_SERVICE_UNAVAILABLE, ERR_MEMORY, err_text(ERR_MEMORY));
     else
         console_documents(ask, QUESTION(DOSSIER, ask_texts, {count, bytes_of_buf(&list)}), out);
-    buf_free(&list);
 }
 
 static void line_put(void *json, struct bytes line, bool valued) { json_out_map(json, KEY("text", line), KEY("valued", valued)); }

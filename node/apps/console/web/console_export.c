@@ -114,7 +114,7 @@ static enum err object_take(void *context, const struct frame *frame) {
 
 static bool objects_fetch(struct exporting *exporting, bool whole) {
     const size_t all = exporting->cursors.size / 8;
-    struct buf list = {0};
+    SCOPED struct buf list = {0};
     bool good = true;
     for (size_t at = 0; at < all && good && exporting->err == OK;) {
         const size_t count = all - at < DOSSIER_EXPORTED_MAX ? all - at : DOSSIER_EXPORTED_MAX;
@@ -128,7 +128,6 @@ static bool objects_fetch(struct exporting *exporting, bool whole) {
         exporting->sum.withheld += told.withheld;
         at += told.done > 0 ? told.done : count;
     }
-    buf_free(&list);
     buf_clear(&exporting->cursors);
     return good;
 }

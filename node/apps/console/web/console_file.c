@@ -112,7 +112,7 @@ static bool label_bind(struct attaching *attaching, struct file_bundle *file, st
 }
 
 static bool bundle_make(struct attaching *attaching, struct file_bundle file, struct buf *out, char id[static FILE_ID_BYTES]) {
-    struct buf content = {0}, words = {0};
+    SCOPED struct buf content = {0}, words = {0};
     if (!console_content(&content, attaching->content) && !content.failed)
         refuse_as(attaching, ERR_FORMAT, "file.torn");
     else if (!content.failed && (content.size == 0 || content.size > FILE_PARTS_BYTES_MAX))
@@ -121,9 +121,7 @@ static bool bundle_make(struct attaching *attaching, struct file_bundle file, st
     const bool bound = !content.failed && attaching->ask->status == 0 && label_bind(attaching, &file, &words);
     file.words = bytes_of_buf(&words);
     if (bound) file_bundle_write(out, &file, id);
-    buf_free(&words);
     if (content.failed || out->failed) refuse(attaching, ERR_MEMORY, err_text(ERR_MEMORY));
-    buf_free(&content);
     return attaching->ask->status == 0;
 }
 
@@ -188,7 +186,7 @@ static void partner_attach(struct attaching *attaching, struct file_bundle file,
     static const struct publish_door door = {.told = on_told};
     struct publish_send *send = &attaching->send;
     const struct link_end *end = &send->batches.end;
-    struct buf recipients = {0};
+    SCOPED struct buf recipients = {0};
     enum err err = OK;
     pack_write_str(&recipients, console_text(attaching->ask, "to"));
     const struct ask_publish asked = {.tlp = send->options.tlp,
@@ -207,7 +205,6 @@ static void partner_attach(struct attaching *attaching, struct file_bundle file,
         if (!send->cut) err = publish_send_read(send);
         (void)publish_send_end(send);
     }
-    buf_free(&recipients);
     if (publish_send_failed(send) && attaching->ask->status == 0)
         console_refused(attaching->ask, attaching->out, send->batches.lost != OK ? send->batches.lost : end->err, end);
     if (err != OK || (send->torn && !attaching->refusal[0]))
@@ -220,7 +217,7 @@ static enum err line_read(struct attaching *attaching, struct bytes line, const 
     const struct bytes linked = console_text(attaching->ask, "linked"), uuid = fields_split(&line, ' ');
     struct file_bundle file = {.linked = {linked}, .now_ms = options->now_ms};
     struct intake_options bound = *options;
-    struct buf bundle = {0};
+    SCOPED struct buf bundle = {0};
     char id[FILE_ID_BYTES];
     attaching->content = fields_split(&line, ' ');
     if (dry && attaching->content.size == 0) attaching->content = bytes_of_text(STAND_IN);
@@ -235,7 +232,6 @@ static enum err line_read(struct attaching *attaching, struct bytes line, const 
     const struct bytes text = bytes_of_buf(&bundle);
     bound.marks = attaching->send.options.marks;
     if (err == OK) err = intake_read(&bound, intake_input_of(&text), NULL);
-    buf_free(&bundle);
     return err;
 }
 
@@ -254,7 +250,7 @@ void console_file_attach(struct console_ask *ask, struct buf *out) {
     struct attaching attaching = {
         .ask = ask, .out = out, .content = console_field(ask, "content"), .case_name = console_text(ask, "case")};
     struct file_bundle file;
-    struct buf bundle = {0};
+    SCOPED struct buf bundle = {0};
     char id[FILE_ID_BYTES];
     attaching.send.options = (struct intake_options){.format = INTAKE_STIX, .now_ms = clock_wall_ms()};
     memcpy(attaching.send.options.agency_id, ask->web->settings.agency_id, AGENCY_ID_BYTES);
@@ -268,7 +264,6 @@ void console_file_attach(struct console_ask *ask, struct buf *out) {
     }
     console_link_give(ask, attaching.send.link, out);
     publish_send_free(&attaching.send);
-    buf_free(&bundle);
     buf_free(&attaching.frame);
     buf_free(&attaching.item);
 }

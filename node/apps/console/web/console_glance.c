@@ -7,7 +7,7 @@
 #include "node/formats/json/document.h"
 
 void console_glance(struct console_ask *ask, struct buf *out) {
-    struct buf user = {0}, ended = {0};
+    SCOPED struct buf user = {0}, ended = {0};
     const struct link_question self = {ASK(USER, ask_verb, asked_text("self")), .part = link_document, .context = &user};
     const struct link_question since = {ASK(NEWS, ask_verb_number, asked_text("ended"), console_number(ask, "since", 0)),
                                         .part = link_document, .context = &ended};
@@ -18,6 +18,4 @@ void console_glance(struct console_ask *ask, struct buf *out) {
         struct pack_reader reader = pack_reader_of(bytes_of_buf(&user));
         out->failed |= document_json(&json, &reader) != OK;
     }
-    buf_free(&user);
-    buf_free(&ended);
 }

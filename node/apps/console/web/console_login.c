@@ -86,24 +86,22 @@ void console_session_set(struct console_ask *ask, struct buf *done, struct buf *
    used up. So the connection counts as known while the attempt runs. */
 static void enter(struct console_ask *ask, const uint8_t *link, struct buf *out) {
     uint8_t key[USERS_SECRET_BYTES];
-    struct buf done = {0};
+    SCOPED struct buf done = {0};
     web_request_known(ask->request, web_address_key(ask->request));
     if (key_derive(ask, link, "passphrase", key, out) && question(ask, link, key, &done, out)) console_session_set(ask, &done, out);
     web_limiter_doubt(ask->web->door, web_guest_of(ask->request), clock_monotonic_ms());
     sodium_memzero(key, sizeof key);
-    buf_free(&done);
 }
 
 /* Responds with what the login page says to strangers. */
 void console_front(struct console_ask *ask, struct buf *out) {
-    struct buf told = {0};
+    SCOPED struct buf told = {0};
     struct json_out json = json_out_of(out);
     const struct link_question offer = {ASK(SSO, ask_verb, asked_text("offer")), .part = link_document, .context = &told};
     if (console_engine_alone(ask, &offer, NULL, out))
         json_out_map(&json, KEY("agency", document_string(bytes_of_buf(&told), "agency")),
                      KEY("console", document_string(bytes_of_buf(&told), "console")),
                      KEY("provider", document_string(bytes_of_buf(&told), "provider")));
-    buf_free(&told);
 }
 
 void console_login(struct console_ask *ask, struct buf *out) { enter(ask, NULL, out); }
@@ -150,7 +148,7 @@ void console_passphrase(struct console_ask *ask, struct buf *out) {
 
 void console_own_passphrase(struct console_ask *ask, struct buf *out) {
     char address[CONSOLE_ADDRESS_BYTES];
-    struct buf done = {0};
+    SCOPED struct buf done = {0};
     console_address(ask->request, address);
     struct ask_own_passphrase change = {.address = bytes_of_text(address)};
     if (long_enough(ask, "new", out) && key_derive(ask, NULL, "passphrase", change.key, out) &&
@@ -158,7 +156,6 @@ void console_own_passphrase(struct console_ask *ask, struct buf *out) {
         console_engine(ask, QUESTION_OF(FACTOR, ask_own_passphrase, &change), &done, out))
         console_session_set(ask, &done, out);
     sodium_memzero(&change, sizeof change);
-    buf_free(&done);
 }
 
 /* Ends one of the user's sessions by its number; 0: all of them. */
@@ -171,14 +168,13 @@ void console_logout(struct console_ask *ask, struct buf *out) {
 
 void console_enrol(struct console_ask *ask, struct buf *out) {
     char address[CONSOLE_ADDRESS_BYTES];
-    struct buf done = {0};
+    SCOPED struct buf done = {0};
     console_address(ask->request, address);
     struct ask_enrol enrol = {.code = console_text(ask, "code"), .address = bytes_of_text(address)};
     if (key_derive(ask, NULL, "passphrase", enrol.key, out) &&
         console_engine(ask, QUESTION_OF(FACTOR, ask_enrol, &enrol), &done, out))
         console_session_set(ask, &done, out);
     sodium_memzero(enrol.key, sizeof enrol.key);
-    buf_free(&done);
 }
 
 /* Responds with the QR code of the field `text`: a string for each row, in which 1 is a dark module. */
@@ -222,7 +218,7 @@ void console_sso_begin(struct console_ask *ask, struct buf *out) {
 
 void console_sso_finish(struct console_ask *ask, struct buf *out) {
     char address[CONSOLE_ADDRESS_BYTES];
-    struct buf done = {0};
+    SCOPED struct buf done = {0};
     console_address(ask->request, address);
     struct ask_sso_finish finish = {.state = console_text(ask, "state"),
                                     .code = console_text(ask, "code"),
@@ -235,5 +231,4 @@ void console_sso_finish(struct console_ask *ask, struct buf *out) {
         console_session_set(ask, &done, out);
         console_cookie_write(ask, CONSOLE_SSO, bytes_of(NULL, 0), 0);
     }
-    buf_free(&done);
 }

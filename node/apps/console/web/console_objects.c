@@ -147,7 +147,7 @@ static void found_put(struct objects *objects, struct observable first, size_t p
 }
 
 void console_search(struct console_ask *ask, struct buf *out) {
-    struct buf list = {0}, done = {0};
+    SCOPED struct buf list = {0}, done = {0};
     struct objects *objects = objects_new(ask, out);
     struct answer_score score = {0};
     /* the first possible interpretation of the search text as a value; kind 0: the text is an object id */
@@ -171,8 +171,6 @@ void console_search(struct console_ask *ask, struct buf *out) {
         if (console_engine(ask, &asked, &done, out)) found_put(objects, first, parts, bytes_of_buf(&done), out);
     }
     answer_score_free(&score);
-    buf_free(&list);
-    buf_free(&done);
     objects_free(objects);
 }
 
@@ -206,7 +204,7 @@ void console_newest(struct console_ask *ask, struct buf *out) {
     }
     struct objects *objects = objects_new(ask, out);
     struct arena arena = {0};
-    struct buf filter = {0};
+    SCOPED struct buf filter = {0};
     bool good = objects != NULL && filter_make(ask, objects, &arena, &filter);
     if (good) buf_put_text(out, "{\"objects\":[");
     if (limit == 0 || limit > 200) limit = 200;
@@ -223,6 +221,5 @@ void console_newest(struct console_ask *ask, struct buf *out) {
     } while (good && told[1] != 0 && objects->count < limit && clock_monotonic_ms() < until_ms);
     if (good) buf_put_format(out, "],\"looked\":%llu,\"before\":%llu}", (unsigned long long)looked, (unsigned long long)told[1]);
     if (objects) objects_free(objects);
-    buf_free(&filter);
     arena_free(&arena);
 }

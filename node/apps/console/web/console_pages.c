@@ -9,7 +9,7 @@
 #include "node/formats/json/document.h"
 
 void console_document(struct console_ask *ask, const struct link_question *question, struct buf *out) {
-    struct buf told = {0};
+    SCOPED struct buf told = {0};
     struct link_question asked = *question;
     asked.part = link_document;
     asked.context = &told;
@@ -19,11 +19,10 @@ void console_document(struct console_ask *ask, const struct link_question *quest
         if (document_json(&json, &reader) != OK || pack_done(&reader) != OK)
             console_refuse_as(ask, out, MHD_HTTP_INTERNAL_SERVER_ERROR, ERR_FORMAT, "console.answer-unreadable");
     }
-    buf_free(&told);
 }
 
 void console_documents(struct console_ask *ask, const struct link_question *question, struct buf *out) {
-    struct buf told = {0};
+    SCOPED struct buf told = {0};
     struct link_question asked = *question;
     asked.part = link_document;
     asked.context = &told;
@@ -36,7 +35,6 @@ void console_documents(struct console_ask *ask, const struct link_question *ques
         json_out_array_end(&json);
         if (err != OK) console_refuse_as(ask, out, MHD_HTTP_INTERNAL_SERVER_ERROR, ERR_FORMAT, "console.answer-unreadable");
     }
-    buf_free(&told);
 }
 
 /* Responds with the current user, or with an empty object if nobody is logged in, which is not an error. */
@@ -80,7 +78,7 @@ void console_work(struct console_ask *ask, struct buf *out) {
 
 /* Responds with {"peers": the nodes and links of the mesh, "links": why some links are missing}. */
 void console_mesh(struct console_ask *ask, struct buf *out) {
-    struct buf peers = {0}, links = {0};
+    SCOPED struct buf peers = {0}, links = {0};
     console_document(ask, QUESTION(PEERS, ask_nothing), &peers);
     if (ask->status == 0) console_document(ask, QUESTION(LINKS, ask_flag, true), &links);
     if (ask->status != 0) {
@@ -93,8 +91,6 @@ void console_mesh(struct console_ask *ask, struct buf *out) {
         buf_put(out, bytes_of_buf(&links));
         buf_put_text(out, "}");
     }
-    buf_free(&peers);
-    buf_free(&links);
 }
 
 void console_ledger(struct console_ask *ask, struct buf *out) {

@@ -36,7 +36,7 @@ static enum err frame_take(void *context, const struct frame *frame) {
 
 static bool ids_ask(struct fetching *fetching, struct console_ask *ask, struct buf *out) {
     struct observable terms[DOSSIER_ASKED_MAX];
-    struct buf list = {0};
+    SCOPED struct buf list = {0};
     bool good = true;
     for (size_t at = 0, size; at < fetching->count && good; at += size) {
         struct told_gathered told = {0};
@@ -50,7 +50,6 @@ static bool ids_ask(struct fetching *fetching, struct console_ask *ask, struct b
             good = console_engine(ask, &question, NULL, out);
         } while (good && told.before != 0);
     }
-    buf_free(&list);
     return good;
 }
 
@@ -87,28 +86,26 @@ static void json_put(struct buf *out, const struct answer *answer) {
 }
 
 void console_objects(struct console_ask *ask, struct buf *out) {
-    struct buf objects = {0};
+    SCOPED struct buf objects = {0};
     if (objects_fetch(ask, console_text(ask, "ids"), json_put, &objects, out)) {
         buf_put_u8(out, '[');
         buf_put(out, bytes_of_buf(&objects));
         buf_put_u8(out, ']');
     }
-    buf_free(&objects);
 }
 
 /* --- a new version --- */
 
 static void own_put(struct buf *out, const struct answer *answer) {
-    struct buf item = {0};
+    SCOPED struct buf item = {0};
     if (!answer->evidence.own) return;
     out->failed |= item_encode(&item, &answer->item) != OK;
     pack_write_bin(out, bytes_of_buf(&item));
-    buf_free(&item);
 }
 
 static bool content_fetch(struct console_report *report, struct console_ask *ask, struct buf *out) {
     struct pack_reader reader = pack_reader_of(bytes_of_buf(&report->kept));
-    struct buf packed = {0}, ids = {0};
+    SCOPED struct buf packed = {0}, ids = {0};
     uint32_t count = 0;
     for (struct item item; reader.cursor.left > 0 && item_decode(&item, pack_read_bin(&reader)) == OK;)
         count += file_object_parts(&packed, &item);
@@ -117,11 +114,8 @@ static bool content_fetch(struct console_report *report, struct console_ask *ask
         buf_put(&ids, pack_read_str(&reader));
         buf_put_u8(&ids, ',');
     }
-    const bool good = packed.failed || ids.failed ? refuse_as(ask, out, ERR_MEMORY, "general.failed")
-                                                  : objects_fetch(ask, bytes_of_buf(&ids), own_put, &report->content, out);
-    buf_free(&packed);
-    buf_free(&ids);
-    return good;
+    return packed.failed || ids.failed ? refuse_as(ask, out, ERR_MEMORY, "general.failed")
+                                       : objects_fetch(ask, bytes_of_buf(&ids), own_put, &report->content, out);
 }
 
 bool console_report_load(struct console_report *report, struct console_ask *ask, enum tlp *tlp, struct marks *marks,

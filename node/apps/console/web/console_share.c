@@ -55,7 +55,7 @@ static bool marks_take(struct sharing *sharing) {
                        basis = console_text(ask, "legal_basis");
     struct intake_options *options = &sharing->share.send.options;
     struct marks *marks = &sharing->marks;
-    struct buf scratch = {0};
+    SCOPED struct buf scratch = {0};
     bool good = digits.size <= 2 * sizeof sharing->encoded && hex_decode(sharing->encoded, digits.size / 2, digits) &&
                 marks_decode(marks, bytes_of(sharing->encoded, digits.size / 2)) == OK;
     if (good && !console_report_load(&sharing->written, sharing->ask, &options->tlp, marks, sharing->out)) return false;
@@ -70,7 +70,6 @@ static bool marks_take(struct sharing *sharing) {
         options->marks = marks;
         good = marks_write(&scratch, marks) == OK;
     }
-    buf_free(&scratch);
     return good || refuse_as(sharing, ERR_RANGE, "share.grounds");
 }
 
@@ -111,7 +110,7 @@ static enum err files_read(struct sharing *sharing) {
     struct publish_send *send = &sharing->share.send;
     struct intake_options bound = send->options;
     struct marks marks = bound.marks ? *bound.marks : (struct marks){0};
-    struct buf encoded = {0}; /* the marks may not point into the cover, which grows */
+    SCOPED struct buf encoded = {0}; /* the marks may not point into the cover, which grows */
     bound.tlp = tlp_stricter(bound.tlp, cover_terms(&send->cover, &marks));
     marks.group = bytes_of(NULL, 0);
     enum err err = marks_empty(&marks) ? OK : marks_write(&encoded, &marks);
@@ -125,7 +124,6 @@ static enum err files_read(struct sharing *sharing) {
     sharing->share.attaching = false;
     send->covers = true;
     send->cut |= err != OK;
-    buf_free(&encoded);
     return err;
 }
 

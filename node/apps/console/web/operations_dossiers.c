@@ -154,13 +154,12 @@ static const struct api_field lookup_out_fields[] = {
 SHAPE(lookup_out, "LookupPage", "One item for each value, in their order.");
 
 static void community_put(struct api_call *call, struct json_out *json) {
-    struct buf texts = {0};
+    SCOPED struct buf texts = {0};
     uint32_t count = 0;
     for (uint32_t each = api_given(call, "values")->child; each != 0; each = jsontree_at(&call->input, each)->next, count++)
         pack_write_str(&texts, jsontree_at(&call->input, each)->text);
     json_out_key(json, "question");
     (void)api_ask_documents(call, QUESTION(HIT, ask_community, api_text(call, "ask"), {count, bytes_of_buf(&texts)}), json);
-    buf_free(&texts);
 }
 
 static void look_up(struct api_call *call) {
@@ -292,7 +291,7 @@ static bool dossier_part_ask(void *call, const struct link_question *question) {
 
 static void dossier_get(struct api_call *call) {
     struct dossier dossier = {0};
-    struct buf told = {0};
+    SCOPED struct buf told = {0};
     const enum err err = dossier_gather(&dossier, api_text(call, "id"), dossier_part_ask, call);
     for (size_t i = 0; i < dossier.count; i++) dossier.entries[i].json = bytes_of(NULL, 0); /* no field has the stored JSON */
     if (err == OK) dossier_json(&told, &dossier);
@@ -301,7 +300,6 @@ static void dossier_get(struct api_call *call) {
         (void)api_refuse(call, MHD_HTTP_NOT_FOUND, "object.unknown", WITH(id, api_text(call, "id")));
     if (err != OK && call->status == 0) (void)api_failed(call, &(struct link_end){.err = err});
     dossier_free(&dossier);
-    buf_free(&told);
 }
 
 static const struct api_operation lookups[] = {

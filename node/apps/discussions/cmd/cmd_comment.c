@@ -18,7 +18,7 @@ static void name_put(void *context, struct bytes value) {
 }
 
 static void recipient_words(struct buf *out, struct bytes document) {
-    struct buf names = {0};
+    SCOPED struct buf names = {0};
     print_facts(out, document, "comment: id, label: tlp, to, passed on to us by: via");
     if (document_string(document, "to").size == 0) buf_put_text(out, "It stays within this agency.\n");
     if (document_string(document, "alone_rule").size > 0) {
@@ -29,7 +29,6 @@ static void recipient_words(struct buf *out, struct bytes document) {
         if (document_number(document, "unpinned") > 0) print_facts(out, document, "members left out as not pinned here: unpinned");
         buf_put_text(out, "They learn this agency's name with it.\n");
     }
-    buf_free(&names);
 }
 
 static enum err sent_words(struct buf *out, struct bytes document) {
@@ -74,7 +73,7 @@ enum outcome comment_write_run(const struct invocation *invocation, bool dispute
                                     .unblock = command_has(invocation, "unblock") || (typed && !harmless),
                                     .harmless = asked_text(harmless ? harmless : typed),
                                     .keeps = keeps};
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     if (keeps && (harmless || command_has(invocation, "unblock")))
         return command_usage(invocation, "--keep-blocking contradicts --harmless and --unblock");
     if (!plans && (ask.text.size == 0 || !pack_utf8_valid(ask.text)))
@@ -84,7 +83,6 @@ enum outcome comment_write_run(const struct invocation *invocation, bool dispute
     if (!plans) return client_print(invocation, QUESTION_OF(COMMENT, ask_comment, &ask), sent_words);
     enum outcome outcome = client_fetch(invocation, QUESTION_OF(COMMENT, ask_comment, &ask), &document);
     if (outcome == OUTCOME_SUCCESS) outcome = plan_print(invocation, bytes_of_buf(&document));
-    buf_free(&document);
     return outcome;
 }
 
@@ -96,11 +94,10 @@ enum outcome comment_harmless_keep(const struct invocation *invocation, const ch
                                     .harmless = asked_text(value),
                                     .disputes = true,
                                     .inside = true};
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     enum outcome outcome = client_fetch(invocation, QUESTION_OF(COMMENT, ask_comment, &ask), &document);
     if (outcome == OUTCOME_SUCCESS && !invocation->json)
         outcome = client_document_print(invocation, bytes_of_buf(&document), sent_words);
-    buf_free(&document);
     return outcome;
 }
 

@@ -78,7 +78,7 @@ static void count_one(void *count, struct bytes row) {
 }
 
 static enum outcome answer_run(const struct invocation *invocation) {
-    struct buf further = {0}, document = {0};
+    SCOPED struct buf further = {0}, document = {0};
     size_t left = 0;
     for (size_t i = 2; i < invocation->argument_count; i++) pack_write_str(&further, asked_text(invocation->arguments[i]));
     const struct ask_objection_answer ask = {.verb = asked_text(invocation->arguments[0]),
@@ -92,8 +92,6 @@ static enum outcome answer_run(const struct invocation *invocation) {
                                : client_fetch(invocation, QUESTION_OF(OBJECTION, ask_objection_answer, &ask), &document);
     if (outcome == OUTCOME_SUCCESS) outcome = client_document_print(invocation, bytes_of_buf(&document), answered_words);
     if (outcome == OUTCOME_SUCCESS) (void)document_each(bytes_of_buf(&document), "left", count_one, &left);
-    buf_free(&further);
-    buf_free(&document);
     return left > 0 ? OUTCOME_REFUSED : outcome;
 }
 

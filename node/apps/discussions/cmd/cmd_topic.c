@@ -42,7 +42,7 @@ static enum err show_words(struct buf *out, struct bytes document) {
 
 static enum outcome show_run(const struct invocation *invocation) {
     const struct ask_comments ask = {asked_text(invocation->arguments[1]), dealing_value(invocation, "from"), {0}};
-    struct buf document = {0}, ids = {0}, unused = {0};
+    SCOPED struct buf document = {0}, ids = {0}, unused = {0};
     enum outcome outcome = client_fetch(invocation, QUESTION_OF(COMMENT, ask_comments, &ask), &document);
     const struct bytes topic = document_string(bytes_of_buf(&document), "topic");
     if (outcome == OUTCOME_SUCCESS && topic.size == 0)
@@ -51,9 +51,6 @@ static enum outcome show_run(const struct invocation *invocation) {
     pack_write_str(&ids, topic);
     if (outcome == OUTCOME_SUCCESS)
         outcome = client_fetch(invocation, QUESTION(NEWS, ask_news_read, false, {1, bytes_of_buf(&ids)}), &unused);
-    buf_free(&document);
-    buf_free(&ids);
-    buf_free(&unused);
     return outcome;
 }
 
@@ -69,7 +66,7 @@ static enum err posted_words(struct buf *out, struct bytes document) {
 
 /* The node holds a post with files back until it has accepted them all. */
 static enum outcome post(const struct invocation *invocation, const struct link_question *question, struct attachments *files) {
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     char to[2 * ITEM_ID_BYTES_MAX];
     enum tlp tlp = TLP_NONE;
     enum outcome outcome = client_fetch(invocation, question, &document);
@@ -80,7 +77,6 @@ static enum outcome post(const struct invocation *invocation, const struct link_
         if (outcome != OUTCOME_SUCCESS) command_fail(invocation, outcome, "nothing was sent");
     }
     if (outcome == OUTCOME_SUCCESS) outcome = client_document_print(invocation, sent, posted_words);
-    buf_free(&document);
     return outcome;
 }
 
@@ -96,7 +92,7 @@ static enum outcome start_run(const struct invocation *invocation) {
                                   .text = dealing_value(invocation, "text"),
                                   .own_source = dealing_value(invocation, "own-source")};
     struct attachments files = {0};
-    struct buf encoded = {0};
+    SCOPED struct buf encoded = {0};
     struct marks marks;
     enum outcome outcome = words_check(invocation);
     if (outcome == OUTCOME_SUCCESS) outcome = dealing_label(invocation, "tlp", &ask.tlp);
@@ -108,7 +104,6 @@ static enum outcome start_run(const struct invocation *invocation) {
     ask.files = attachments_ids(&files);
     if (outcome == OUTCOME_SUCCESS) outcome = post(invocation, QUESTION_OF(COMMENT, ask_topic_start, &ask), &files);
     attachments_free(&files);
-    buf_free(&encoded);
     return outcome;
 }
 

@@ -209,21 +209,20 @@ static void partner_count(void *context, struct bytes row) {
 /* Prints a question's results. "Not found" needs every partner's answer about every value. */
 static enum outcome question_print(const struct invocation *invocation, const struct link_question *question) {
     struct verdicts verdicts = {0};
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     enum outcome outcome = client_fetch(invocation, question, &document);
     if (outcome == OUTCOME_SUCCESS) outcome = client_document_print(invocation, bytes_of_buf(&document), question_words);
     if (outcome == OUTCOME_SUCCESS) {
         if (document_each(bytes_of_buf(&document), "partners", partner_count, &verdicts) == 0) verdicts.unanswered = true;
         outcome = verdicts.hit ? OUTCOME_SUCCESS : verdicts.unanswered ? OUTCOME_REFUSED : OUTCOME_NOT_FOUND;
     }
-    buf_free(&document);
     return outcome;
 }
 
 static enum outcome ask_run(const struct invocation *invocation) {
     const char *wait = command_value(invocation, "wait");
     struct ask_hit ask = {.case_name = asked_text(invocation->arguments[1])};
-    struct buf values = {0}, partners = {0};
+    SCOPED struct buf values = {0}, partners = {0};
     uint64_t seconds = WAIT_SECONDS;
     if (wait && !when_units_parse(&seconds, bytes_of_text(wait), 1000, HIT_WAIT_MS_MAX / 1000))
         return command_usage(invocation, "--wait takes 0 to %d seconds", HIT_WAIT_MS_MAX / 1000);
@@ -235,8 +234,6 @@ static enum outcome ask_run(const struct invocation *invocation) {
         ask.wait_ms = seconds * 1000;
         outcome = question_print(invocation, QUESTION_OF(HIT, ask_hit, &ask));
     }
-    buf_free(&values);
-    buf_free(&partners);
     return outcome;
 }
 

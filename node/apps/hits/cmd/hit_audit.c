@@ -33,11 +33,10 @@ static void row_collect(void *context, struct bytes row) {
 /* Asks once. *count: the rows of the reply; *next, which may be null: where it says to go on. */
 static enum outcome collect(struct client *client, const struct link_question *question, struct collected *collected, size_t *count,
                             uint64_t *next) {
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     const enum outcome outcome = client_document(client, question, &document);
     *count = outcome == OUTCOME_SUCCESS ? document_each(bytes_of_buf(&document), "questions", row_collect, collected) : 0;
     if (next && *count > 0) *next = document_number(bytes_of_buf(&document), "next");
-    buf_free(&document);
     return outcome;
 }
 
@@ -94,7 +93,7 @@ static bool line_read(struct ask_hit_check *out, uint8_t points[static HIT_POINT
 
 static enum outcome file_audit(struct client *client, const char *path, struct collected *collected) {
     uint8_t points[HIT_POINTS_MAX * VOPRF_POINT_BYTES];
-    struct buf file = {0};
+    SCOPED struct buf file = {0};
     struct bytes line;
     size_t number = 0, count;
     const enum err err = dir_read_given(&file, path, FILE_BYTES_MAX);
@@ -108,7 +107,6 @@ static enum outcome file_audit(struct client *client, const char *path, struct c
                                      "without --json",
                                      path, number);
     }
-    buf_free(&file);
     return outcome;
 }
 

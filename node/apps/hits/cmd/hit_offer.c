@@ -55,7 +55,7 @@ enum outcome hit_offer_run(const struct invocation *invocation) {
                             .group = dealing_value(invocation, "to"),
                             .filter = dealing_value(invocation, "filter"),
                             .internal = command_has(invocation, "internal")};
-    struct buf cases = {0};
+    SCOPED struct buf cases = {0};
     if (!hit_to_group(invocation)) return command_usage(invocation, "give --to group:NAME, or a CASE and --to its partners");
     if (ask.filter.size > OFFER_FILTER_BYTES_MAX)
         return command_usage(invocation, "--filter takes at most %d bytes", OFFER_FILTER_BYTES_MAX);
@@ -65,7 +65,6 @@ enum outcome hit_offer_run(const struct invocation *invocation) {
         ask.cases = dealing_list(&cases);
         outcome = client_print(invocation, QUESTION_OF(HIT, ask_offer, &ask), offer_words);
     }
-    buf_free(&cases);
     return outcome;
 }
 

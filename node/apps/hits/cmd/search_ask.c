@@ -130,7 +130,7 @@ static void gap_count(void *context, struct bytes gap) {
 enum outcome search_ask(struct client *client, const struct document_rows *values, enum outcome own) {
     const struct invocation *invocation = client->invocation;
     const struct schema_list texts = {(uint32_t)values->count, bytes_of_buf(&values->values)};
-    struct buf asked = {0}, answers = {0};
+    SCOPED struct buf asked = {0}, answers = {0};
     struct verdicts verdicts = {0};
     if (values->values.failed) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
     enum outcome outcome =
@@ -151,8 +151,6 @@ enum outcome search_ask(struct client *client, const struct document_rows *value
         if (own != OUTCOME_SUCCESS && !verdicts.yes)
             outcome = verdicts.no && !verdicts.open && skipped == 0 ? OUTCOME_NOT_FOUND : OUTCOME_REFUSED;
     }
-    buf_free(&asked);
-    buf_free(&answers);
     return outcome;
 }
 

@@ -16,10 +16,9 @@ SCHEMA(answerer_seen, IS(1), FIXED(node_id), UINT(generation), UINT(spent_day));
 
 enum err answerer_load(struct engine *engine) {
     struct answerer *answerer = answerer_of(engine);
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     enum err err = rows_get(engine->store, ROW_KEY(ROW_HIT_ANSWERER), &value, &answerer->stored);
     if (answerer->stored && !answerer_seen_read(&answerer->seen, bytes_of_buf(&value))) err = ERR_CORRUPT;
-    buf_free(&value);
     return err;
 }
 

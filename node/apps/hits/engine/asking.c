@@ -100,7 +100,7 @@ static enum err points_make(struct engine *engine, struct flight *flight, struct
 
 static enum err question_keep(struct engine *engine, struct store_batch *batch, struct question_plan *plan, struct flight *flight) {
     struct hit_asked *asked = &plan->asked;
-    struct buf references = {0};
+    SCOPED struct buf references = {0};
     char by[PRINCIPAL_TEXT_BYTES] = "";
     enum err err = OK;
     if (plan->client) principal_text(by, &plan->client->principal);
@@ -127,7 +127,6 @@ static enum err question_keep(struct engine *engine, struct store_batch *batch, 
     memcpy(trace.digest, asked->digest, HASH_BYTES);
     if (err == OK) err = rows_put_record(batch, ROW_KEY(ROW_HIT_ASKED, asked->id), hit_trace_schema(), &trace);
     asked->by = asked->subjects = bytes_of(NULL, 0);
-    buf_free(&references);
     return err;
 }
 

@@ -148,7 +148,7 @@ static void trace_audit(struct engine *engine, struct document_rows *rows, const
     char hex[2 * MAX(CASE_ID_BYTES, NODE_ID_BYTES) + 1];
     uint8_t digest[HASH_BYTES];
     struct hit_trace trace;
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     hit_points_digest(digest, ask->points);
     const enum err err = rows_get(engine->store, ROW_KEY(ROW_HIT_ASKED, ask->id), &value, NULL);
     if (err != OK) {
@@ -168,7 +168,6 @@ static void trace_audit(struct engine *engine, struct document_rows *rows, const
                  hex);
     }
     row_put(rows, &row);
-    buf_free(&value);
 }
 
 enum err hit_ask_check(struct engine *engine, struct client *client, const struct frame *frame) {

@@ -68,7 +68,7 @@ static void values_read(struct engine *engine, const struct ask_community *ask, 
 static enum err members_ask(struct engine *engine, struct client *client, const struct group_known *known,
                             struct hit_values *values) {
     struct hit_waiting *waiting = hit_waiting_of(client);
-    struct buf members = {0};
+    SCOPED struct buf members = {0};
     size_t at = 0;
     for (const uint8_t *id; (id = community_next(engine, known, &at));) buf_put_raw(&members, id, AGENCY_ID_BYTES);
     enum err err = buf_result(&members);
@@ -77,7 +77,6 @@ static enum err members_ask(struct engine *engine, struct client *client, const 
     if (err == OK) err = day_case_open(engine, waiting->case_id);
     const struct hit_asked asked = {.partners = bytes_of_buf(&members), .group = bytes_of(known->id, HASH_BYTES)};
     if (err == OK) err = hit_questions_send(engine, client, values, asked);
-    buf_free(&members);
     return err;
 }
 

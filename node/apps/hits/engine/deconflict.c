@@ -209,7 +209,7 @@ static enum err group_ask(struct group *group) {
     struct question_plan plan = {
         .case_id = group->pairs[0]->case_id, .values = group->values.list, .value_count = group->values.count};
     struct store_batch *batch = store_batch_new(engine->store);
-    struct buf partners = {0};
+    SCOPED struct buf partners = {0};
     plan.asked = (struct hit_asked){
         .use = HIT_DECONFLICTION, .begins = group->pairs[0]->passes[group->kind].began_ms == 0, .until = group->place};
     random_bytes(&engine->random, plan.asked.id, HIT_GROUP_BYTES);
@@ -220,7 +220,6 @@ static enum err group_ask(struct group *group) {
     plan.asked.partners = bytes_of_buf(&partners);
     enum err err = partners.failed || group->values.failed ? ERR_MEMORY : asking_send(engine, batch, &plan);
     store_commit(engine->store, batch, 0);
-    buf_free(&partners);
     return err;
 }
 

@@ -161,7 +161,7 @@ static enum comparison_grade grade_of(const struct find *find) {
 void find_put(const struct engine *engine, struct document_rows *rows, const struct find *find) {
     const char *agency = AGENCY(engine, find->found.agency_id);
     const char *request_kind = find->found.kind <= COMPARISON_EMAIL ? "record-check" : "more-information";
-    struct buf command = {0};
+    SCOPED struct buf command = {0};
     buf_put_text(&command, "comity request send");
     option_put(&command, "to", bytes_of_text(agency));
     option_put(&command, "kind", bytes_of_text(request_kind));
@@ -177,7 +177,6 @@ void find_put(const struct engine *engine, struct document_rows *rows, const str
                  KEY("request_kind", request_kind), KEY("text", REQUEST_TEXT), KEY("tlp", tlp_name(find->secrecy.tlp)),
                  KEY("value", find->text));
     rows->values.failed |= command.failed;
-    buf_free(&command);
 }
 
 /* Reports the hits of one case at one partner, which begin at *at, as one matter. */

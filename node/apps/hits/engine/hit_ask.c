@@ -131,7 +131,7 @@ enum err hit_ask(struct engine *engine, struct client *client, const struct fram
     const struct ask_hit *ask = frame->record;
     struct hit_waiting *waiting = hit_waiting_of(client);
     struct hit_values values = {0};
-    struct buf partners = {0};
+    SCOPED struct buf partners = {0};
     struct case_file file;
     enum err err = case_asked(engine, client, ask->case_name, &file);
     if (err != OK) return err;
@@ -143,7 +143,6 @@ enum err hit_ask(struct engine *engine, struct client *client, const struct fram
     if (err == OK) err = values_read(engine, client, ask, &file, &values);
     if (err == OK) err = hit_questions_send(engine, client, &values, (struct hit_asked){.partners = bytes_of_buf(&partners)});
     hit_values_cut(&values, 0);
-    buf_free(&partners);
     if (err != OK) return err;
     const uint64_t wait_ms = client->principal.role == BY_LOGIN ? ask->wait_ms : MIN(ask->wait_ms, USER_WAIT_MS);
     return hit_answers_await(engine, client, frame->tag, wait_ms);

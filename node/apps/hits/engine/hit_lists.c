@@ -88,7 +88,7 @@ static struct list_member member_of(const struct engine *engine, const struct li
 static void members_assign(struct engine *engine, struct hit_lists *lists) {
     const struct listings *listings = listings_of(engine);
     struct list_member *members = calloc(listings->case_count + 1, sizeof *members);
-    struct buf audience = {0};
+    SCOPED struct buf audience = {0};
     size_t count = 0, kept = 0;
     lists->overflow = !members;
     for (size_t i = 0; i < lists->count; i++) {
@@ -115,7 +115,6 @@ static void members_assign(struct engine *engine, struct hit_lists *lists) {
     free(lists->members);
     lists->members = members;
     lists->member_count = count;
-    buf_free(&audience);
 }
 
 bool hit_lists_have_room(const struct engine *engine, const uint8_t case_id[static CASE_ID_BYTES], struct bytes partners) {

@@ -72,14 +72,13 @@ const char *hit_outcome_text(enum hit_outcome outcome) { return words_of(outcome
 
 enum err hit_note_put(struct engine *engine, struct store_batch *batch, const struct hit_note *note) {
     struct case_row row = {.kind = note->kind, .about = note->about};
-    struct buf body = {0};
+    SCOPED struct buf body = {0};
     memcpy(row.case_id, note->case_id, CASE_ID_BYTES);
     memcpy(row.key, note->key, CASE_KEY_BYTES);
     enum err err = schema_write(&body, note->schema, note->record);
     row.body = bytes_of_buf(&body);
     if (err == OK) err = case_row_put(engine, batch, &row);
     if (body.size > 0) secret_wipe(body.data, body.size);
-    buf_free(&body);
     return err;
 }
 

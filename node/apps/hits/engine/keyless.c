@@ -29,13 +29,12 @@ static void gap_note(struct examining *examining, const char *reason, struct byt
 static void particular_examine(void *context, const struct particular *particular) {
     struct examining *examining = context;
     const char *why = comparison_gap(particular, examining->home);
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     if (!why) return;
     const char *reason = particular->kind == PARTICULAR_PERSON ? "person" : examining->home ? "too-long" : "no-country";
     particular_text(&text, particular);
     gap_note(examining, reason, bytes_of_buf(&text), why);
     if (examining->shown) examining->shown->rows.values.failed |= text.failed;
-    buf_free(&text);
 }
 
 /* False: out of memory. */

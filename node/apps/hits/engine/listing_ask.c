@@ -24,7 +24,7 @@
 static void pair_put(struct engine *engine, struct document_rows *rows, const struct listed_partner *partner) {
     const struct listed_case *listed = listed_case_of(engine, partner->case_id);
     struct case_file file;
-    struct buf state = {0};
+    SCOPED struct buf state = {0};
     struct verdict verdict;
     enum hit_outcome why;
     if (!case_of_id(engine, partner->case_id, &file)) return;
@@ -41,7 +41,6 @@ static void pair_put(struct engine *engine, struct document_rows *rows, const st
                  KEY("left_out", listed->left_out), KEY("mode", listing_mode_name(partner->mode)),
                  KEY("reason", refuses ? verdict.reason : ""), KEY("refused", partner->refused),
                  KEY("rule", refuses ? verdict.rule : ""), KEY("state", bytes_of_buf(&state)));
-    buf_free(&state);
 }
 
 /* Adds what one case, or (null) every case, does towards each partner. Returns the number of rows that did not fit. */
@@ -116,7 +115,7 @@ static int id_compare(const void *one, const void *other) { return memcmp(one, o
 
 static bool has_room(const struct engine *engine, const struct case_file *file, enum listing_mode mode, const struct buf *named) {
     const struct listings *listings = listings_of(engine);
-    struct buf audience = {0};
+    SCOPED struct buf audience = {0};
     if (listing_offers(mode)) buf_put(&audience, bytes_of_buf(named));
     for (const struct listed_partner *partner = listings->partners; partner < listings->partners + listings->partner_count;
          partner++)
@@ -124,9 +123,7 @@ static bool has_room(const struct engine *engine, const struct case_file *file, 
             !ids_have_agency(bytes_of_buf(named), partner->agency_id))
             buf_put_raw(&audience, partner->agency_id, AGENCY_ID_BYTES);
     if (audience.size > 0) qsort(audience.data, audience.size / AGENCY_ID_BYTES, AGENCY_ID_BYTES, id_compare);
-    const bool room = audience.size == 0 || hit_lists_have_room(engine, file->id, bytes_of_buf(&audience));
-    buf_free(&audience);
-    return room;
+    return audience.size == 0 || hit_lists_have_room(engine, file->id, bytes_of_buf(&audience));
 }
 
 static enum err listing_check(struct engine *engine, struct client *client, const struct case_file *file, enum listing_mode mode,
@@ -164,7 +161,7 @@ static enum err listing_set(struct engine *engine, struct client *client, const 
     const uint8_t *case_id = file->id;
     struct store_batch *batch = store_batch_new(engine->store);
     char by[PRINCIPAL_TEXT_BYTES], hex[2 * CASE_ID_BYTES + 1];
-    struct buf about = {0};
+    SCOPED struct buf about = {0};
     enum err err = OK;
     principal_text(by, &client->principal);
     hex_encode(hex, bytes_of(case_id, CASE_ID_BYTES));
@@ -191,7 +188,6 @@ static enum err listing_set(struct engine *engine, struct client *client, const 
     ledger_act_of(engine, batch, client, "hit list", about.failed ? "" : (const char *)about.data, secrecy);
     store_commit(engine->store, batch, 0);
     engine_settle(engine);
-    buf_free(&about);
     return err;
 }
 
@@ -232,7 +228,7 @@ static enum err records_check(struct engine *engine, struct client *client, cons
 
 enum err hit_ask_list(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_hit_list *ask = frame->record;
-    struct buf named = {0};
+    SCOPED struct buf named = {0};
     struct case_file file;
     modules_catch_up(engine);
     enum err err = case_asked(engine, client, ask->case_name, &file);
@@ -245,6 +241,5 @@ enum err hit_ask_list(struct engine *engine, struct client *client, const struct
         modules_catch_up(engine);
         err = offers_answer(engine, client, frame, file.id);
     }
-    buf_free(&named);
     return err;
 }

@@ -118,7 +118,7 @@ static enum err cases_read(struct engine *engine, struct client *client, const s
 static enum err count_open(struct engine *engine, struct client *client, const struct ask_offer *ask) {
     struct offer_count *count = offer_count_of(client);
     struct offer_terms terms = {ask->label_max == TLP_NONE ? TLP_AMBER : ask->label_max, ask->internal, ask->filter, {0}};
-    struct buf cases = {0}, encoded = {0};
+    SCOPED struct buf cases = {0}, encoded = {0};
     struct selection selection;
     struct group_known *known;
     offer_ask_left(engine, client);
@@ -137,8 +137,6 @@ static enum err count_open(struct engine *engine, struct client *client, const s
     if (err == OK) err = offer_terms_write(&encoded, &terms);
     if (err == OK) err = offered_open(&count->offered, known->id, bytes_of_buf(&encoded));
     count->offered.tlp = terms.label_max;
-    buf_free(&cases);
-    buf_free(&encoded);
     return err;
 }
 

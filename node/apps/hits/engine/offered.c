@@ -103,14 +103,13 @@ void offered_doubt(struct offered *offered) {
 }
 
 void offered_ended(struct offered *offered, const struct item *candidate) {
-    struct buf keys = {0};
+    SCOPED struct buf keys = {0};
     enum comparison_kind kind;
     struct bytes key;
     offered_keys(&keys, candidate);
     for (struct bytes left = bytes_of_buf(&keys); !keys.failed && tag_keys_next(&left, &kind, &key);)
         keys.failed = hashtable_note(&offered->ended, hashtable_hash(key)) == ERR_MEMORY;
     if (keys.failed) offered_doubt(offered);
-    buf_free(&keys);
 }
 
 /* False: the object's values have to be judged, and nothing was added. */

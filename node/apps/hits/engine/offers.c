@@ -105,7 +105,7 @@ static void news_send(struct engine *engine, const struct offer *offer, struct s
 static void news_work(struct engine *engine, struct offer *offer) {
     const uint8_t *key = offer->list->now->filters[COMPARISON_DOMAIN].head.public_key;
     const uint64_t now_ms = engine_monotonic_ms(engine);
-    struct buf heads = {0};
+    SCOPED struct buf heads = {0};
     uint32_t count = 0;
     bool waits = false;
     if (memcmp(offer->told, key, VOPRF_POINT_BYTES) != 0) offer->news_ms = MIN(offer->news_ms, now_ms);
@@ -116,7 +116,6 @@ static void news_work(struct engine *engine, struct offer *offer) {
         if (err == OK) count += hit_filter_write(&heads, &offer->list->now->filters[kind].head) == OK;
     }
     if (!waits && !heads.failed) news_send(engine, offer, (struct schema_list){count, bytes_of_buf(&heads)});
-    buf_free(&heads);
     if (waits) return;
     memcpy(offer->told, key, VOPRF_POINT_BYTES);
     offer->news_ms = now_ms + HOUR_MS;
@@ -211,14 +210,13 @@ void offers_look(struct engine *engine) {
 /* --- changes of the objects --- */
 
 static bool may_be_listed(const struct offer *offer, const struct item *item) {
-    struct buf keys = {0};
+    SCOPED struct buf keys = {0};
     enum comparison_kind kind;
     struct bytes key;
     offered_keys(&keys, item);
     bool listed = keys.failed;
     for (struct bytes left = bytes_of_buf(&keys); !listed && tag_keys_next(&left, &kind, &key);)
         listed = tag_list_may_have(offer->list, kind, key);
-    buf_free(&keys);
     return listed;
 }
 

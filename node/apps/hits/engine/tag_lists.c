@@ -304,13 +304,12 @@ void tag_lists_work(struct engine *engine) {
 /* --- sealing --- */
 
 static enum err additions_append(struct engine *engine, struct tag_filter *filter) {
-    struct buf fresh = {0};
+    SCOPED struct buf fresh = {0};
     for (struct listed_tag *row = NULL; (row = hashtable_each(&filter->listed, row));)
         if (!(row->key & LISTED_SEALED)) buf_put_u64(&fresh, row->tag);
     const enum err err = hit_filter_append(&filter->tags, &fresh, &engine->random);
     for (struct listed_tag *row = NULL; err == OK && (row = hashtable_each(&filter->listed, row));) row->key |= LISTED_SEALED;
     filter->grown = err != OK;
-    buf_free(&fresh);
     return err;
 }
 

@@ -21,13 +21,12 @@
 
 static void day_put(void *context, struct bytes value) {
     char values[HUMAN_BYTES], bytes[HUMAN_BYTES];
-    struct buf day = {0};
+    SCOPED struct buf day = {0};
     document_cell(&day, value, "day");
     human_count(values, document_number(value, "values"));
     human_size(bytes, document_number(value, "bytes"));
     buf_put_format(context, "  %.*s  %s values, %s\n", day.size < 10 ? (int)day.size : 10, day.data ? (const char *)day.data : "",
                    values, bytes);
-    buf_free(&day);
 }
 
 static enum err state_words(struct buf *out, struct bytes document) {
@@ -60,7 +59,7 @@ static enum outcome show(const struct invocation *invocation) {
 static enum outcome look_one(const struct invocation *invocation, const char *value) {
     struct observable candidates[OBSERVABLE_CANDIDATES_MAX];
     struct arena arena = {0};
-    struct buf values = {0}, document = {0};
+    SCOPED struct buf values = {0}, document = {0};
     size_t count = observable_guess(candidates, bytes_of_text(value), &arena);
     const struct ask_look ask = {bytes_of_text("look"), observables_list(&values, candidates, count)};
     enum outcome outcome = count > 0 ? client_fetch(invocation, QUESTION_OF(OBSERVED, ask_look, &ask), &document)
@@ -68,8 +67,6 @@ static enum outcome look_one(const struct invocation *invocation, const char *va
     if (outcome == OUTCOME_SUCCESS) outcome = client_document_print(invocation, bytes_of_buf(&document), look_words);
     if (outcome == OUTCOME_SUCCESS && document_number(bytes_of_buf(&document), "days") == 0) outcome = OUTCOME_NOT_FOUND;
     arena_free(&arena);
-    buf_free(&values);
-    buf_free(&document);
     return outcome;
 }
 
@@ -77,7 +74,7 @@ static enum outcome look_one(const struct invocation *invocation, const char *va
    any was seen. */
 static enum outcome look(const struct invocation *invocation) {
     struct pasted pasted = {0};
-    struct buf title = {0};
+    SCOPED struct buf title = {0};
     enum outcome outcome = OUTCOME_NOT_FOUND;
     bool seen = false;
     if (pasted_read(&pasted, bytes_of_text(invocation->arguments[1])) != OK)
@@ -92,7 +89,6 @@ static enum outcome look(const struct invocation *invocation) {
         seen = seen || outcome == OUTCOME_SUCCESS;
     }
     buf_free(&pasted.values);
-    buf_free(&title);
     return seen && outcome == OUTCOME_NOT_FOUND ? OUTCOME_SUCCESS : outcome;
 }
 

@@ -46,7 +46,7 @@ static enum err values_take(void *context, const struct frame *frame) {
    After a batch that the node could not read whole it goes on, and the next call begins at that batch. */
 static enum outcome values_read(struct match_held *held) {
     uint64_t told[2] = {held->after, 1};
-    struct buf values = {0};
+    SCOPED struct buf values = {0};
     const struct link_question heard = {.part = values_take, .context = &values};
     enum outcome outcome = OUTCOME_SUCCESS;
     bool whole = true;
@@ -65,7 +65,6 @@ static enum outcome values_read(struct match_held *held) {
         if (err == OK && whole) held->after = told[0];
         buf_clear(&values);
     }
-    buf_free(&values);
     return err == OK ? outcome : client_lost(&held->client, err);
 }
 
@@ -251,9 +250,8 @@ enum outcome match_held_ask(struct match_held *held, struct observable value) {
     memcpy(answer->value, key, size);
     answer->size = size;
     held->answer_count++;
-    struct buf list = {0};
+    SCOPED struct buf list = {0};
     enum err err = link_send(&held->client.link, QUESTION(SEARCH, ask_values, observables_list(&list, &value, 1)));
-    buf_free(&list);
     if (err != OK) return client_lost(&held->client, err);
     held->asked[held->asked_count++] = answer;
     return held->asked_count == MATCH_ASKED_MAX ? match_held_settle(held) : OUTCOME_SUCCESS;

@@ -30,7 +30,7 @@ static void settings_set(struct engine *engine, const struct client *client, con
     struct retro *retro = retro_of(engine);
     const struct retro_settings settings = {purpose, days, days > 0 ? engine_wall_ms(engine) : 0};
     struct store_batch *batch = store_batch_new(engine->store);
-    struct buf row = {0};
+    SCOPED struct buf row = {0};
     char about[OBSERVED_PURPOSE_BYTES + 32];
     if (retro_settings_write(&row, &settings) != OK) {
         engine_fail(engine, "out of memory for the settings of `comity observed`");
@@ -48,7 +48,6 @@ static void settings_set(struct engine *engine, const struct client *client, con
         /* make the next sweep run at once; it deletes the remembered days that are outside the new retention period */
         retro->swept_day = 0;
     }
-    buf_free(&row);
 }
 
 enum err retro_ask_start(struct engine *engine, struct client *client, const struct frame *frame) {

@@ -53,7 +53,7 @@ enum err retro_look(const struct engine *engine, struct observable value, struct
 
 static void seen_offer(struct person_query *query, struct observable value, const struct retro_sum *sum) {
     char first[MOMENT_TEXT_BYTES], last[MOMENT_TEXT_BYTES];
-    struct buf line = {};
+    SCOPED struct buf line = {};
     moment_text(first, sum->first_day * DAY_MS);
     moment_text(last, sum->last_day * DAY_MS);
     observable_text(&line, value);
@@ -62,7 +62,6 @@ static void seen_offer(struct person_query *query, struct observable value, cons
     if (line.failed) query->err = ERR_MEMORY;
     (void)person_entry_goes(query, &(struct person_entry){"x-comity-seen-here", TLP_AMBER_STRICT, bytes_of_buf(&line),
                                                           .remedy = "comity observed erase DAY"});
-    buf_free(&line);
 }
 
 enum err retro_person(struct person_query *query) {
@@ -100,7 +99,7 @@ static void seen_add(struct looking *looking, const struct object_view *view, st
     struct engine *engine = looking->engine;
     struct records *rows = &seen_here_of(engine)->rows;
     struct marks marks;
-    struct buf text = {0}, row = {0};
+    SCOPED struct buf text = {0}, row = {0};
     char about[ITEM_ID_BYTES_MAX + 1];
     if (!looking->batch) looking->batch = store_batch_new(engine->store);
     observable_text(&text, value);
@@ -131,8 +130,6 @@ static void seen_add(struct looking *looking, const struct object_view *view, st
         ledger_act(engine, looking->batch, NULL, "observed seen", about);
         retro_of(engine)->seen_total++;
     }
-    buf_free(&text);
-    buf_free(&row);
 }
 
 /* Finds the lowest IPv4 address from `from` on that was seen in the network. False: there is none. */
@@ -223,7 +220,7 @@ static void dormant_add(struct retro *retro, uint64_t cursor) {
 static void dormant_look(struct looking *looking, uint64_t now_ms) {
     struct retro *retro = retro_of(looking->engine);
     struct object_view view;
-    struct buf copy = {0};
+    SCOPED struct buf copy = {0};
     if (now_ms < retro->dormant_due_ms) return;
     retro->dormant_due_ms = now_ms + DORMANT_MS;
     if (retro->dormant_at >= retro->dormant_count) retro->dormant_at = 0;
@@ -236,7 +233,6 @@ static void dormant_look(struct looking *looking, uint64_t now_ms) {
         else
             dormant_drop(retro, retro->dormant_at);
     }
-    buf_free(&copy);
 }
 
 static void position_keep(struct looking *looking, uint64_t now_ms) {

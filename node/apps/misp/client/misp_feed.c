@@ -26,7 +26,7 @@ static enum err piece_ask(struct writing *writing, struct buf *out) {
 }
 
 static enum err file_write(struct writing *writing, enum misp_feed_file file, const char *name) {
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     enum err err = writing->sink->open(writing->sink->context, name);
     writing->ask.file = file;
     for (bool more = true; err == OK && more; more = writing->told.more) {
@@ -34,7 +34,6 @@ static enum err file_write(struct writing *writing, enum misp_feed_file file, co
         err = piece_ask(writing, &text);
         if (err == OK && text.size > 0) err = writing->sink->write(writing->sink->context, bytes_of_buf(&text));
     }
-    buf_free(&text);
     return err;
 }
 
@@ -63,7 +62,7 @@ static enum err feed_write(const struct export_wish *wish, const struct export_s
         .distribution = wish->distribution,
         .choice = {wish->tlp_max, wish->kinds, wish->type, wish->author, wish->filter, wish->subscription}};
     struct writing writing = {.wish = wish, .sink = sink, .ask = ask};
-    struct buf manifest = {0};
+    SCOPED struct buf manifest = {0};
     char name[UUID_CHARS + 8];
     struct misp_manifest listed = {0};
     enum err err = manifest_ask(&writing, &manifest, &listed);
@@ -77,7 +76,6 @@ static enum err feed_write(const struct export_wish *wish, const struct export_s
     if (err == OK) err = sink->open(sink->context, "manifest.json");
     if (err == OK) err = sink->write(sink->context, bytes_of_buf(&manifest));
     misp_manifest_free(&listed);
-    buf_free(&manifest);
     return err;
 }
 

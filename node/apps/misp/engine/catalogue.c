@@ -145,7 +145,7 @@ static uint64_t row_pass(struct pack_reader *reader) {
 
 enum err catalogue_rows_read(struct engine *engine, const struct misp_catalogue *catalogue, const struct misp_head *event,
                              const struct found *among, struct misp_rows *out) {
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     *out = (struct misp_rows){0};
     enum err err = rows_need(engine->store, ROW_KEY(ROW_MISP_ROWS, catalogue->view.key, event->number), &value);
     size_t at = 0;
@@ -164,7 +164,6 @@ enum err catalogue_rows_read(struct engine *engine, const struct misp_catalogue 
         err = !grown ? ERR_MEMORY : schema_next(&out->list[out->count++], misp_row_schema(), &reader) ? OK : ERR_CORRUPT;
         rest = reader.cursor;
     }
-    buf_free(&value);
     return err == ERR_NOT_FOUND ? ERR_CORRUPT : err;
 }
 
@@ -277,7 +276,7 @@ static bool rows_sum(const struct engine *engine, const struct misp_catalogue *c
 /* Adds the event's changes to the store's batch. Returns false if the event has no attribute rows left and is therefore deleted. */
 static bool event_write(struct engine *engine, struct misp_catalogue *catalogue, struct store_batch *batch,
                         struct misp_head *event) {
-    struct buf rows = {0}, head = {0};
+    SCOPED struct buf rows = {0}, head = {0};
     const struct row_key head_key = ROW_KEY(ROW_MISP_EVENT, catalogue->view.key, event->number);
     const struct row_key rows_key = ROW_KEY(ROW_MISP_ROWS, catalogue->view.key, event->number);
     const bool pruned = event->rows && rows_sum(engine, catalogue, event, &rows), stays = !event->rows || rows.size > 0;
@@ -289,8 +288,6 @@ static bool event_write(struct engine *engine, struct misp_catalogue *catalogue,
         rows_drop(batch, head_key);
         rows_drop(batch, rows_key);
     }
-    buf_free(&rows);
-    buf_free(&head);
     return stays;
 }
 

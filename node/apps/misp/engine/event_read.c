@@ -43,7 +43,7 @@ uint64_t event_time_s(const struct misp_head *event, const struct misp_audience 
 
 static void facts_write(struct json_out *json, const struct misp_head *event, const struct misp_back *said) {
     char date[MOMENT_TEXT_BYTES], extends[UUID_CHARS + 1];
-    struct buf info = {0};
+    SCOPED struct buf info = {0};
     moment_text(date, event->arrived_s * 1000);
     uuid_text(extends, event->extends);
     buf_put(&info, said->event_info);
@@ -55,7 +55,6 @@ static void facts_write(struct json_out *json, const struct misp_head *event, co
                   KEY("analysis", said->analysis.size > 0 ? said->analysis : bytes_of_text("2")));
     if (extended.size > 0) json_out_keys(json, KEY("extends_uuid", extended));
     json->out->failed |= info.failed;
-    buf_free(&info);
 }
 
 /* Makes up a title for an event whose objects supply none. */
@@ -70,7 +69,7 @@ static void title_make(struct buf *out, const struct engine *engine, const struc
 }
 
 static void report_tags_put(struct offer *offer, struct misp_head *event) {
-    struct buf tags = {0};
+    SCOPED struct buf tags = {0};
     report_tags(&tags, offer);
     if (tags.size > 0) event->tags_withdrawn = tombstones_of(offer->engine)->last + 1;
     for (struct pack_reader reader = pack_reader_of(bytes_of_buf(&tags)); !tags.failed && reader.cursor.left > 0;) {
@@ -80,13 +79,12 @@ static void report_tags_put(struct offer *offer, struct misp_head *event) {
         misp_tag(&(struct json_out){&event->api_tags, .comma = true}, tag, MISP_TAG_OF_API);
     }
     event->facts.failed |= tags.failed;
-    buf_free(&tags);
 }
 
 static void facts_read(struct offer *offer, struct misp_head *event) {
     struct json_out facts = json_out_of(&event->facts), tags = json_out_of(&event->tags);
     struct misp_back said = {0};
-    struct buf title = {0};
+    SCOPED struct buf title = {0};
     uint8_t name[TITLE_BYTES];
     buf_clear(&event->facts);
     buf_clear(&event->tags);
@@ -105,7 +103,6 @@ static void facts_read(struct offer *offer, struct misp_head *event) {
     tags.comma = true;
     misp_write_event_tags(&tags, &said, MISP_TAG_OF_FILE);
     misp_write_event_tags(&(struct json_out){&event->api_tags, .comma = true}, &said, MISP_TAG_OF_API);
-    buf_free(&title);
 }
 
 /* Returns the TLP labels that a MISP event or attribute had earlier, to be sent as deleted tags; 0 once the change of label is old.

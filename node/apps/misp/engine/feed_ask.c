@@ -27,7 +27,7 @@
    clear, and a filter may name a value. */
 static enum err view_name(struct misp_view *view, const struct engine *engine, const struct principal *principal,
                           const struct misp_choice *choice, const struct subscription *subscription) {
-    struct buf name = {0};
+    SCOPED struct buf name = {0};
     buf_put_u32(&name, principal->role);
     buf_put_u8(&name, (uint8_t)view->reads);
     buf_put_u8(&name, (uint8_t)(view->scope.any << 1 | view->scope.only));
@@ -40,7 +40,6 @@ static enum err view_name(struct misp_view *view, const struct engine *engine, c
     if (subscription) buf_put_text(&name, subscription->filter);
     view->filters = store_id_mark(engine->store, bytes_of_buf(&name));
     if (err == OK) err = buf_result(&name);
-    buf_free(&name);
     return err;
 }
 

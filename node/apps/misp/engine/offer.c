@@ -271,7 +271,7 @@ static enum misp_event_kind run_name(struct offer *offer, const struct origin *f
 /* `first` is needed only if `out` has no report. */
 static void made_place(struct offer *offer, const struct origin *first, struct offer_place *out) {
     const struct object_view *object = &offer->object.view;
-    struct buf name = {0};
+    SCOPED struct buf name = {0};
     if (out->report) buf_put(&name, offer->other.view.item.id);
     out->event.kind = out->report ? MISP_EVENT_REPORT : run_name(offer, first, &name);
     buf_put(&name, group_of(&object->item));
@@ -279,7 +279,6 @@ static void made_place(struct offer *offer, const struct origin *first, struct o
     buf_put_u8(&name, (uint8_t)out->event.kind);
     if (name.failed) engine_fail(offer->engine, "out of memory for an event of the MISP feed");
     misp_made_bytes(out->event.uuid, "event of the feed", bytes_of(object->author, AGENCY_ID_BYTES), bytes_of_buf(&name));
-    buf_free(&name);
 }
 
 /* Picks the UUID of the feed's event for an object that was published from a MISP event. The first author to use an event UUID

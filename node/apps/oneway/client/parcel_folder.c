@@ -37,7 +37,7 @@ static enum err file_write(struct outfile *file, const struct parcel_folder *fol
 
 enum err parcel_folder_write(const struct parcel_folder *folder, struct parcel_writer *writer, bool all, bool *more,
                              char why[static PARCEL_WHY_BYTES]) {
-    struct buf parcel = {0};
+    SCOPED struct buf parcel = {0};
     struct outfile file = {.fd = -1};
     struct told_parcel told = {0};
     const struct ask_parcel_next ask = {all, writer->lost};
@@ -59,7 +59,6 @@ enum err parcel_folder_write(const struct parcel_folder *folder, struct parcel_w
         *more = err == OK && told.more;
         if (err != OK) outfile_problem(why, PARCEL_WHY_BYTES, folder->path, err, file.too_open);
     }
-    buf_free(&parcel);
     return err;
 }
 
@@ -165,7 +164,7 @@ static enum err file_read(const struct parcel_folder *folder, struct parcel_read
                           char why[static PARCEL_WHY_BYTES]) {
     char path[DIR_PATH_MAX];
     struct stat facts;
-    struct buf file = {0};
+    SCOPED struct buf file = {0};
     if (dir_path(path, folder->path, name) != OK || lstat(path, &facts) != 0 || !S_ISREG(facts.st_mode)) return OK;
     const uint64_t mark = mark_of(name, &facts);
     enum err err = OK, read = OK;
@@ -183,7 +182,6 @@ static enum err file_read(const struct parcel_folder *folder, struct parcel_read
                                          : err_text(read));
     }
     if (err == OK && read != ERR_IO && read != ERR_MEMORY) buf_put_u64(marks, mark);
-    buf_free(&file);
     return err;
 }
 

@@ -25,7 +25,7 @@ static void key_file_free(struct buf *file) {
 /* --- key --- */
 
 static void key_tell(const struct invocation *invocation, const struct link_key *key, const char *path, bool made) {
-    struct buf out = {0};
+    SCOPED struct buf out = {0};
     struct json_out json = json_out_of(&out);
     char mark[LINK_KEY_MARK_BYTES];
     link_key_mark(mark, key);
@@ -41,7 +41,6 @@ static void key_tell(const struct invocation *invocation, const struct link_key 
             path, made ? "new key" : "key", mark, key->name);
     }
     command_print_buf(&out);
-    buf_free(&out);
 }
 
 /* The file is made first, so that no key is replaced for nothing. */
@@ -120,13 +119,12 @@ static enum err remove_words(struct buf *out, struct bytes document) {
 }
 
 static enum outcome remove_link(const struct invocation *invocation) {
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     uint64_t keys;
     enum outcome outcome = client_fetch(
         invocation, QUESTION(PARCEL, ask_named, asked_text("remove"), asked_text(invocation->arguments[1])), &document);
     if (outcome == OUTCOME_SUCCESS) outcome = client_once(invocation, QUESTION(PARCEL, ask_verb, asked_text("settle")), &keys, 1);
     if (outcome == OUTCOME_SUCCESS) outcome = client_document_print(invocation, bytes_of_buf(&document), remove_words);
-    buf_free(&document);
     return outcome;
 }
 
@@ -195,7 +193,7 @@ static void refused(void *context, const char *name, const char *reason) {
 static void lacking_add(void *lacking, struct bytes row) { *(uint64_t *)lacking += document_number(row, "lacking"); }
 
 static void read_tell(const struct invocation *invocation, const struct parcel_reader *reader, struct bytes document) {
-    struct buf out = {0};
+    SCOPED struct buf out = {0};
     struct json_out json = json_out_of(&out);
     uint64_t lacking = 0;
     document_each(document, "oneway_in", lacking_add, &lacking);
@@ -210,14 +208,13 @@ static void read_tell(const struct invocation *invocation, const struct parcel_r
                        reader->removed, lacking);
     }
     command_print_buf(&out);
-    buf_free(&out);
 }
 
 static enum outcome read_folder(const struct invocation *invocation) {
     struct reading reading = {.reader = {.refused = refused, .context = &reading}};
     const struct parcel_reader *reader = &reading.reader;
     const struct parcel_folder folder = {invocation->arguments[1], ask, &reading};
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     char why[PARCEL_WHY_BYTES] = "";
     enum outcome outcome = client_open(&reading.client, invocation);
     const enum err err = outcome == OUTCOME_SUCCESS ? parcel_folder_read(&folder, &reading.reader, why) : OK;
@@ -232,7 +229,6 @@ static enum outcome read_folder(const struct invocation *invocation) {
     if (outcome == OUTCOME_SUCCESS) read_tell(invocation, reader, bytes_of_buf(&document));
     client_close(&reading.client);
     parcel_reader_forget(&reading.reader);
-    buf_free(&document);
     return outcome == OUTCOME_SUCCESS && reader->refusals > 0 ? OUTCOME_REFUSED : outcome;
 }
 

@@ -116,14 +116,13 @@ static enum err repair_follow(struct engine *engine) {
 /* --- the module --- */
 
 static enum err sets_load(struct engine *engine, struct inward_link *link) {
-    struct buf sets = {0};
+    SCOPED struct buf sets = {0};
     enum err err = rows_need(engine->store, ROW_KEY(ROW_INWARD_SETS, link->row.key.name), &sets);
     struct cursor in = cursor_of(bytes_of_buf(&sets));
     if (err == OK) err = oneway_set_read(&link->inventory, &in);
     if (err == OK) err = oneway_set_read(&link->former, &in);
     for (size_t i = 0; err == OK && i < INWARD_CAUSES; i++) err = oneway_set_read(&link->leaving[i], &in);
     if (err == OK) err = placement_read(&link->placed, cursor_take(&in, in.left));
-    buf_free(&sets);
     return err == ERR_NOT_FOUND ? pages_adopt(engine, link) : err;
 }
 

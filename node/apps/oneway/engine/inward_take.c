@@ -316,7 +316,7 @@ static struct inward_link *signer_of(struct inward *inward, const struct envelop
 static enum err file_take(struct engine *engine, struct client *client, struct bytes file, struct told_parcel_read *told) {
     struct envelope envelope;
     struct parcel parcel = {0};
-    struct buf room = {0};
+    SCOPED struct buf room = {0};
     struct bytes text;
     struct inward_link *link = envelope_split(&envelope, file) ? signer_of(inward_of(engine), &envelope) : NULL;
     told->outcome = PARCEL_UNSIGNED;
@@ -332,7 +332,6 @@ static enum err file_take(struct engine *engine, struct client *client, struct b
     else if (err != ERR_MEMORY)
         err = OK;
     parcel_free(&parcel);
-    buf_free(&room);
     return err;
 }
 

@@ -85,7 +85,7 @@ static void renewed(struct engine *engine, struct span block, struct bytes items
 static enum err link_load(void *context, const struct stored_row *row) {
     struct engine *engine = context;
     struct outward *outward = outward_of(engine);
-    struct buf sets = {0};
+    SCOPED struct buf sets = {0};
     if (outward->count == CARRIED_LINKS_MAX) return ERR_CORRUPT;
     struct outward_link *link = &outward->links[outward->count++];
     if (!outward_row_read(&link->row, row->value)) return ERR_CORRUPT;
@@ -94,7 +94,6 @@ static enum err link_load(void *context, const struct stored_row *row) {
     if (err == OK) err = oneway_set_read(&link->sent, &in);
     if (err == OK) err = oneway_set_read(&link->crossed, &in);
     if (err == OK) err = oneway_set_read(&link->personal, &in);
-    buf_free(&sets);
     return err == ERR_NOT_FOUND ? OK : err;
 }
 
@@ -171,7 +170,7 @@ enum err outward_ask_key(struct engine *engine, struct client *client, const str
     const struct ask_parcel_key *ask = frame->record;
     struct outward *outward = outward_of(engine);
     struct outward_link *link = outward_find(engine, ask->name);
-    struct buf file = {0};
+    SCOPED struct buf file = {0};
     const uint64_t made = !link || ask->replace;
     if (!link_name_valid(ask->name))
         return server_refuse_as(client, ERR_RANGE, "oneway.hook-name", WITH(most, LINK_NAME_BYTES_MAX));
@@ -188,7 +187,6 @@ enum err outward_ask_key(struct engine *engine, struct client *client, const str
     if (err == OK)
         server_record(client, FRAME_ANSWER_KEPT, frame->tag, told_bytes_schema(), &(struct told_bytes){bytes_of_buf(&file)});
     if (file.data) secret_wipe(file.data, file.size);
-    buf_free(&file);
     return err == OK ? server_counts(client, frame->tag, &made, 1) : err;
 }
 

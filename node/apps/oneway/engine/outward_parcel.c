@@ -180,7 +180,7 @@ static enum err file_make(struct making *making, const struct outward_row *row) 
                                .unread = link->stock.unread,
                                .erased = link->stock.erased,
                                .expired = link->stock.expired};
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     memcpy(head.link, row->key.link, PARCEL_LINK_BYTES);
     enum err err = names_make(&head, making);
     if (err == OK) parcel_head_write(&text, &head);
@@ -191,7 +191,6 @@ static enum err file_make(struct making *making, const struct outward_row *row) 
         err =
             envelope_close(&making->file, bytes_of_buf(&text), &row->key, row->seed, hook->clear ? NULL : &making->engine->random);
     free(head.names);
-    buf_free(&text);
     return err;
 }
 

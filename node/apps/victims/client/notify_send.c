@@ -128,7 +128,7 @@ static enum err begin(struct notify_send *send, bool dry_run, struct buf *label)
     struct intake_options terms = {.tlp = send->ask.tlp != TLP_NONE ? send->ask.tlp : TLP_AMBER, .marks = &send->marks};
     struct ask_notify_begin ask = send->ask;
     struct marks room;
-    struct buf marks = {0};
+    SCOPED struct buf marks = {0};
     outer_label_add(&send->label, &send->summary.label, "the report", bytes_of(NULL, 0));
     char reason[INTAKE_REASON_BYTES];
     if (!outer_label_apply(&send->label, &terms, &room, reason)) {
@@ -146,7 +146,6 @@ static enum err begin(struct notify_send *send, bool dry_run, struct buf *label)
     ask.marks = bytes_of_buf(&marks);
     if (err == OK)
         err = result(send, link_ask(send->link, QUESTION_OF(NOTIFY, ask_notify_begin, &ask, .part = link_document), &send->end));
-    buf_free(&marks);
     return err;
 }
 
@@ -179,14 +178,13 @@ static void party_count(void *count, struct bytes member) {
 /* All recipients read the sender's words. So these may name an affected host only if the whole report is one member's. */
 static enum err words_check(struct stream *stream) {
     struct notify_send *send = stream->send;
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     if (!finding_others_named(&stream->affected, &(struct finding){0}, send->ask.text)) return OK;
     stream->pass = PROBING;
     const enum err err = rows_send(stream, &document);
     const struct bytes told = bytes_of_buf(&document);
     uint64_t parties = document_number(told, "unrouted") + document_number(told, "tied") + document_number(told, "unread");
     document_each(told, "members", party_count, &parties);
-    buf_free(&document);
     if (err != OK || parties <= 1) return err;
     send->summary.place = (struct intake_place){0};
     snprintf(send->summary.reason, sizeof send->summary.reason,

@@ -35,7 +35,7 @@ static enum err list_words(struct buf *out, struct bytes document) {
 static enum outcome list(const struct invocation *invocation) {
     struct ask_constituents ask = {.search = name_of(invocation)};
     struct document_rows rows = {0};
-    struct buf page = {0};
+    SCOPED struct buf page = {0};
     struct client client;
     enum outcome outcome = client_open(&client, invocation);
     if (outcome != OUTCOME_SUCCESS) return outcome;
@@ -46,7 +46,6 @@ static enum outcome list(const struct invocation *invocation) {
         ask.from = document_number(bytes_of_buf(&page), "cursor");
     } while (outcome == OUTCOME_SUCCESS && ask.from != 0);
     client_close(&client);
-    buf_free(&page);
     return client_rows_print(invocation, outcome, "constituents", &rows, list_words);
 }
 
@@ -57,12 +56,11 @@ static enum err row_words(struct buf *out, struct bytes row) {
 }
 
 static enum outcome row_fetch(const struct invocation *invocation, struct document_rows *row) {
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     const struct ask_constituents ask = {.name = name_of(invocation)};
     if (ask.name.size == 0) return command_usage(invocation, "give the constituent's name, in UTF-8");
     const enum outcome outcome = client_fetch(invocation, QUESTION_OF(CONSTITUENT, ask_constituents, &ask), &document);
     (void)document_each(bytes_of_buf(&document), "constituents", row_keep, row);
-    buf_free(&document);
     return outcome;
 }
 

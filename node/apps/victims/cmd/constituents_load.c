@@ -55,7 +55,7 @@ static enum err row_put(struct buf *out, const struct constituent_cells *cells) 
 static enum outcome table_send(struct client *client, const struct constituent_file *file, const char *verb, uint64_t removals,
                                struct buf *answer) {
     enum outcome outcome = OUTCOME_SUCCESS;
-    struct buf piece = {0};
+    SCOPED struct buf piece = {0};
     uint32_t count = 0;
     for (size_t i = 0; outcome == OUTCOME_SUCCESS && i < file->count; i++) {
         if (row_put(&piece, &file->rows[i]) != OK) outcome = command_fail(client->invocation, OUTCOME_INTERNAL, "out of memory");
@@ -66,7 +66,6 @@ static enum outcome table_send(struct client *client, const struct constituent_f
         buf_clear(&piece);
         count = 0;
     }
-    buf_free(&piece);
     buf_clear(answer);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     return client_document(client, QUESTION(CONSTITUENT, ask_verb_number, asked_text(verb), removals), answer);
@@ -100,7 +99,7 @@ static enum outcome table_load(struct client *client, const struct constituent_f
 
 enum outcome constituents_load(const struct invocation *invocation) {
     struct constituent_file file = {0};
-    struct buf answer = {0}, more = {0};
+    SCOPED struct buf answer = {0}, more = {0};
     struct client client;
     enum outcome outcome = file_read(invocation, invocation->arguments[1], &file);
     if (outcome == OUTCOME_SUCCESS && (outcome = client_open(&client, invocation)) == OUTCOME_SUCCESS) {
@@ -112,7 +111,5 @@ enum outcome constituents_load(const struct invocation *invocation) {
         outcome = command_fail(invocation, OUTCOME_INTERNAL, "out of memory");
     if (outcome == OUTCOME_SUCCESS) outcome = client_document_print(invocation, bytes_of_buf(&answer), loaded_words);
     constituent_file_free(&file);
-    buf_free(&answer);
-    buf_free(&more);
     return outcome;
 }

@@ -217,7 +217,7 @@ static enum outcome source_send(struct sending *sending, struct source *source) 
     struct notify_send *send = &sending->send;
     struct marks room;
     struct client client;
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     if (!source_apply(source, sending->path, &(struct intake_options){0}, &room, &sending->choices))
         return command_fail(sending->invocation, OUTCOME_REFUSED, "%s: %s", sending->path, source->reason);
     enum outcome outcome = client_open(&client, sending->invocation);
@@ -238,7 +238,6 @@ static enum outcome source_send(struct sending *sending, struct source *source) 
     if (err == OK && outcome == OUTCOME_SUCCESS && send->options.layout)
         outcome = layout_saving_end(&sending->saving, sending->invocation);
     client_close(&client);
-    buf_free(&document);
     return outcome != OUTCOME_SUCCESS ? outcome : printed;
 }
 

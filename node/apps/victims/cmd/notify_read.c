@@ -96,7 +96,7 @@ static enum outcome rows_read(const struct invocation *invocation, struct readin
     struct ask_notify_rows ask = {.id = asked_text(invocation->argument_count > 1 ? invocation->arguments[1] : ""),
                                   .from = asked_text(command_value(invocation, "from"))};
     struct client client;
-    struct buf page = {0};
+    SCOPED struct buf page = {0};
     enum outcome outcome = choice_read(&ask.choice, invocation);
     if (outcome == OUTCOME_SUCCESS) outcome = client_open(&client, invocation);
     if (outcome != OUTCOME_SUCCESS) return outcome;
@@ -111,7 +111,6 @@ static enum outcome rows_read(const struct invocation *invocation, struct readin
     } while (ask.after != 0 && (reading->most == 0 || reading->count < reading->most));
     reading->more = ask.after != 0;
     client_close(&client);
-    buf_free(&page);
     return outcome;
 }
 
@@ -135,7 +134,7 @@ static enum err rows_words(struct buf *out, struct bytes document) {
 
 enum outcome notify_rows(const struct invocation *invocation) {
     struct reading reading = {.visit = invocation->json ? row_json : row_keep, .most = invocation->json ? 0 : TABLE_ROWS};
-    struct buf document = {0}, status = {0};
+    SCOPED struct buf document = {0}, status = {0};
     reading.json = json_out_of(&reading.out);
     if (invocation->json) buf_put_text(&reading.out, "{\"rows\":[");
     enum outcome outcome = rows_read(invocation, &reading);
@@ -153,8 +152,6 @@ enum outcome notify_rows(const struct invocation *invocation) {
         if (outcome == OUTCOME_SUCCESS) outcome = client_document_print(invocation, bytes_of_buf(&document), rows_words);
     }
     buf_free(&reading.out);
-    buf_free(&document);
-    buf_free(&status);
     return outcome == OUTCOME_SUCCESS && reading.count == 0 ? OUTCOME_NOT_FOUND : outcome;
 }
 
@@ -198,7 +195,7 @@ static enum err marked_words(struct buf *out, struct bytes document) {
 enum outcome notify_mark(const struct invocation *invocation) {
     struct ask_notify_mark ask = {
         .id = asked_text(invocation->arguments[1]), .from = asked_text(command_value(invocation, "from")), .state = FINDING_OPEN};
-    struct buf ids = {0}, document = {0};
+    SCOPED struct buf ids = {0}, document = {0};
     while (finding_state_name(ask.state) && strcmp(finding_state_name(ask.state), invocation->arguments[2]) != 0) ask.state++;
     if (!finding_state_name(ask.state))
         return command_usage(invocation, "%s: give handled, not-ours or open", invocation->arguments[2]);
@@ -211,7 +208,5 @@ enum outcome notify_mark(const struct invocation *invocation) {
     if (outcome == OUTCOME_SUCCESS && (matched == 0 || matched < ask.choice.rows.count))
         outcome = command_fail(invocation, OUTCOME_NOT_FOUND,
                                "not all rows were found; `comity notify rows` shows their ids, and --about chooses by address");
-    buf_free(&ids);
-    buf_free(&document);
     return outcome;
 }

@@ -18,7 +18,7 @@ enum outcome notify_wave(const struct invocation *invocation) {
     const struct ask_notify_wave ask = {problem_of(invocation)};
     const char *by = command_value(invocation, "per");
     const bool csv = command_has(invocation, "csv");
-    struct buf answer = {0}, out = {0};
+    SCOPED struct buf answer = {0}, out = {0};
     if (by && !wave_has_view(by)) return command_usage(invocation, "--per %s: give day, sector or problem", by);
     if (csv && invocation->json) return command_usage(invocation, "give --csv or --json, not both");
     enum outcome outcome = client_fetch(invocation, QUESTION_OF(NOTIFY, ask_notify_wave, &ask), &answer);
@@ -31,8 +31,6 @@ enum outcome notify_wave(const struct invocation *invocation) {
     if (out.failed) outcome = command_fail(invocation, OUTCOME_INTERNAL, "out of memory");
     command_print_buf(&out);
     if (outcome == OUTCOME_SUCCESS && document_number(document, "hosts") == 0) outcome = OUTCOME_NOT_FOUND;
-    buf_free(&answer);
-    buf_free(&out);
     return outcome;
 }
 
@@ -57,7 +55,7 @@ enum outcome notify_hosts(const struct invocation *invocation) {
     struct ask_notify_hosts ask = {problem_of(invocation), asked_text(command_value(invocation, "constituent")),
                                    asked_text(command_value(invocation, "state")), 0, invocation->json ? 0 : TABLE_ROWS};
     struct document_rows hosts = {0};
-    struct buf page = {0}, document = {0};
+    SCOPED struct buf page = {0}, document = {0};
     enum outcome outcome;
     do {
         buf_clear(&page);
@@ -72,7 +70,5 @@ enum outcome notify_hosts(const struct invocation *invocation) {
     if (outcome == OUTCOME_SUCCESS && document.failed) outcome = command_fail(invocation, OUTCOME_INTERNAL, "out of memory");
     if (outcome == OUTCOME_SUCCESS) outcome = client_document_print(invocation, bytes_of_buf(&document), hosts_words);
     buf_free(&hosts.values);
-    buf_free(&page);
-    buf_free(&document);
     return outcome == OUTCOME_SUCCESS && !found ? OUTCOME_NOT_FOUND : outcome;
 }

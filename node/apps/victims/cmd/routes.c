@@ -39,7 +39,7 @@ static void entry_keep(void *context, struct bytes row) {
 enum outcome routes_list(const struct invocation *invocation) {
     struct ask_routes_list ask = {routes_group(invocation), member_of(invocation), asked_text("")};
     struct document_rows rows = {0};
-    struct buf page = {0};
+    SCOPED struct buf page = {0};
     enum outcome outcome;
     if (invocation->argument_count == 2) return client_print(invocation, QUESTION_OF(ROUTES, ask_routes_list, &ask), members_words);
     ask.limit = ROUTES_PAGE_MAX;
@@ -49,7 +49,6 @@ enum outcome routes_list(const struct invocation *invocation) {
         (void)document_each(bytes_of_buf(&page), "entries", entry_keep, &rows);
         ask.from = document_number(bytes_of_buf(&page), "next");
     } while (outcome == OUTCOME_SUCCESS && ask.from > 0);
-    buf_free(&page);
     return client_rows_print(invocation, outcome, "entries", &rows, entries_words);
 }
 
@@ -89,14 +88,12 @@ static enum err review_words(struct buf *out, struct bytes document) {
 }
 
 static enum outcome entries_ask(const struct invocation *invocation, const char *verb, const char *code, client_words *words) {
-    struct buf entries = {0};
+    SCOPED struct buf entries = {0};
     for (size_t i = 3; i < invocation->argument_count; i++) buf_put_format(&entries, "%s\n", invocation->arguments[i]);
     const struct ask_routes ask = {asked_text(verb), routes_group(invocation), member_of(invocation), bytes_of_buf(&entries),
                                    asked_text(code)};
-    const enum outcome outcome = entries.failed ? command_fail(invocation, OUTCOME_INTERNAL, "out of memory")
-                                                : client_print(invocation, QUESTION_OF(ROUTES, ask_routes, &ask), words);
-    buf_free(&entries);
-    return outcome;
+    return entries.failed ? command_fail(invocation, OUTCOME_INTERNAL, "out of memory")
+                          : client_print(invocation, QUESTION_OF(ROUTES, ask_routes, &ask), words);
 }
 
 enum outcome routes_review(const struct invocation *invocation) {

@@ -70,7 +70,7 @@ static enum outcome member_send(struct client *client, const struct route_file *
     const struct route_table *table = registry ? file->table.registry : &file->table;
     struct ask_routes_put ask = {routes_group(client->invocation), asked_text(file->names[member]), registry};
     enum outcome outcome = OUTCOME_SUCCESS;
-    struct buf piece = {0};
+    SCOPED struct buf piece = {0};
     for (size_t i = 0; table && outcome == OUTCOME_SUCCESS && i < table->count; i++) {
         if (table->entries[i].member == member) {
             route_scope_text(&piece, &table->entries[i].scope);
@@ -82,7 +82,6 @@ static enum outcome member_send(struct client *client, const struct route_file *
         outcome = client_counts(client, QUESTION_OF(ROUTES, ask_routes_put, &ask), NULL, NULL, NULL, 0);
         buf_clear(&piece);
     }
-    buf_free(&piece);
     return outcome;
 }
 
@@ -106,7 +105,7 @@ static enum err loaded_words(struct buf *out, struct bytes document) {
 
 static enum outcome table_send(const struct invocation *invocation, const struct route_file *file) {
     const struct bytes verb = asked_text(command_has(invocation, "dry-run") ? "compare" : "load");
-    struct buf answer = {0}, more = {0};
+    SCOPED struct buf answer = {0}, more = {0};
     struct client client;
     enum outcome outcome = client_open(&client, invocation);
     if (outcome != OUTCOME_SUCCESS) return outcome;
@@ -119,8 +118,6 @@ static enum outcome table_send(const struct invocation *invocation, const struct
     if (outcome == OUTCOME_SUCCESS && document_merge(&answer, bytes_of_buf(&more)) != OK)
         outcome = command_fail(invocation, OUTCOME_INTERNAL, "out of memory");
     if (outcome == OUTCOME_SUCCESS) outcome = client_document_print(invocation, bytes_of_buf(&answer), loaded_words);
-    buf_free(&answer);
-    buf_free(&more);
     return outcome;
 }
 

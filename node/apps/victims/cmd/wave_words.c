@@ -49,7 +49,7 @@ struct tabling {
 /* A count that the row does not have is an empty cell. */
 static void csv_row(void *context, struct bytes row) {
     const struct tabling *tabling = context;
-    struct buf cell = {0};
+    SCOPED struct buf cell = {0};
     for (const char *at = tabling->header; *at; at += strcspn(at, ","), at += *at == ',') {
         char key[20] = "";
         memcpy(key, at, strcspn(at, ","));
@@ -68,7 +68,6 @@ static void csv_row(void *context, struct bytes row) {
         tabling->out->failed |= cell.failed;
     }
     buf_put_text(tabling->out, "\r\n");
-    buf_free(&cell);
 }
 
 static void view_put(struct buf *out, struct bytes document, const struct view *view) {

@@ -28,7 +28,7 @@ static void mail_send(void *context, struct bytes mail) {
 /* Asks once for each constituent that is due. */
 static enum err pass(struct hook_work *work, char why[static HOOK_WHY_BYTES]) {
     struct ask_verb_number ask = {asked_text("mail"), 0};
-    struct buf answer = {0};
+    SCOPED struct buf answer = {0};
     enum err err = OK;
     for (bool more = true; err == OK && more;) {
         struct mailing mailing = {.work = work};
@@ -43,7 +43,6 @@ static enum err pass(struct hook_work *work, char why[static HOOK_WHY_BYTES]) {
             err = hook_ask(work, QUESTION(CONSTITUENT, ask_verb_number, asked_text("mail failed"), ask.number), why);
         if (mailing.over || !hook_pause(work, 0, false)) err = ERR_CLOSED;
     }
-    buf_free(&answer);
     return err;
 }
 

@@ -60,11 +60,10 @@ static void file_put(struct saving *saving, bool csv) {
     if (csv && !rows_read(saving, row_learn)) return;
     if (csv) notify_export_header(&saving->file, &saving->table);
     if (!rows_read(saving, csv ? row_csv : row_intelmq)) return;
-    struct buf shown = {0};
+    SCOPED struct buf shown = {0};
     const struct buf *file = log_reveal(&shown, bytes_of_buf(&saving->file)) ? &shown : &saving->file;
     json_out_map(&json, KEY("file", bytes_of_buf(file)), KEY("written", saving->rows));
     saving->out->failed |= saving->file.failed || saving->table.failed || shown.failed;
-    buf_free(&shown);
 }
 
 void console_findings(struct console_ask *ask, struct buf *out) {

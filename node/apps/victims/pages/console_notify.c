@@ -110,7 +110,7 @@ static bool file_take(struct notifying *notifying) {
 static void response_put(struct notifying *notifying, struct buf *document) {
     const struct findings_summary *summary = &notifying->send.summary;
     struct json_out json = json_out_of(notifying->out);
-    struct buf more = {0};
+    SCOPED struct buf more = {0};
     document_map(&more, KEY("layout", summary->source ? summary->source : ""), KEY("offers", summary->offers),
                  KEY("others_left_out", notifying->send.others_left_out), KEY("undetermined", summary->undetermined),
                  KEY("unreadable", summary->skipped), KEY("unreadable_line", summary->place.line),
@@ -119,12 +119,11 @@ static void response_put(struct notifying *notifying, struct buf *document) {
     notifying->out->failed |= document_merge(document, bytes_of_buf(&more)) != OK;
     struct pack_reader reader = pack_reader_of(bytes_of_buf(document));
     notifying->out->failed |= document_json(&json, &reader) != OK;
-    buf_free(&more);
 }
 
 static void table_send(struct notifying *notifying) {
     struct notify_send *send = &notifying->send;
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     const enum err err = notify_send(send, &document);
     if (err == OK)
         response_put(notifying, &document);
@@ -134,7 +133,6 @@ static void table_send(struct notifying *notifying) {
         console_refuse(notifying->ask, notifying->out, MHD_HTTP_BAD_REQUEST, err, send->summary.reason);
     else
         console_refuse(notifying->ask, notifying->out, console_status(err), err, err_text(err));
-    buf_free(&document);
 }
 
 /* A dry run is begun first, so that nobody without the right to share has a file parsed. */

@@ -171,7 +171,7 @@ static void advice_put(struct buf *out, const struct portal_view *view, const st
 void portal_page(struct buf *out, const struct portal_view *view) {
     const struct bytes head = portal_head(view->answer);
     const enum portal_language other = view->language == PORTAL_GERMAN ? PORTAL_ENGLISH : PORTAL_GERMAN;
-    struct buf lines = {0};
+    SCOPED struct buf lines = {0};
     const size_t count = lines_read(&lines, view->answer);
     top_put(out, view->language);
     address_put(out, "<nav><a href=\"./", view, other);
@@ -189,14 +189,13 @@ void portal_page(struct buf *out, const struct portal_view *view) {
     if (count > 0) advice_put(out, view, (const void *)lines.data, count);
     buf_put_text(out, "</main></body></html>\n");
     out->failed |= lines.failed;
-    buf_free(&lines);
 }
 
 /* --- CSV --- */
 
 void portal_csv(struct buf *out, struct bytes answer) {
     static const char *const keys[] = {"class", "type", "problem", "state"};
-    struct buf room = {0};
+    SCOPED struct buf room = {0};
     const size_t count = lines_read(&room, answer);
     const struct line *lines = (const void *)room.data;
     buf_put_text(out, "seen,host,port,taxonomy,type,problem,state\r\n");
@@ -215,5 +214,4 @@ void portal_csv(struct buf *out, struct bytes answer) {
         buf_put_text(out, "\r\n");
     }
     out->failed |= room.failed;
-    buf_free(&room);
 }

@@ -10,7 +10,7 @@
 static enum outcome portal_settings_make(const struct invocation *invocation, const struct config *config, enum log_level level,
                                          struct buf *out) {
     struct web_settings portal = {.log_level = level};
-    struct buf certificate = {0}, key = {0};
+    SCOPED struct buf certificate = {0}, key = {0};
     char text[CONFIG_TEXT_MAX + 8], problem[WEB_IDENTITY_PROBLEM_MAX];
     if (!config->portal_listen[0] || !config->portal_url[0]) return OUTCOME_SUCCESS;
     snprintf(text, sizeof text, "tcp://%s", config->portal_listen);
@@ -23,8 +23,6 @@ static enum outcome portal_settings_make(const struct invocation *invocation, co
     if (outcome == OUTCOME_SUCCESS && web_settings_write(out, &portal) != OK)
         outcome = command_fail(invocation, OUTCOME_INTERNAL, "settings of the constituents' page: %s", err_text(ERR_MEMORY));
     if (key.data) secret_wipe(key.data, key.capacity);
-    buf_free(&key);
-    buf_free(&certificate);
     return outcome;
 }
 

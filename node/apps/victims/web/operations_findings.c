@@ -472,7 +472,7 @@ static bool posting_read(struct posting *posting, struct api_call *call) {
 static void sent_answer(struct api_call *call, const struct posting *posting, struct bytes document) {
     const struct notify_send *send = &posting->send;
     struct pack_reader reader = pack_reader_of(document);
-    struct buf told = {0};
+    SCOPED struct buf told = {0};
     struct json_out json = json_out_of(&told);
     told.failed |= document_json(&json, &reader) != OK;
     json = api_told_reopen(&told);
@@ -481,13 +481,12 @@ static void sent_answer(struct api_call *call, const struct posting *posting, st
                   KEY("unsent", bytes_of_buf(&posting->unsent)));
     json_out_object_end(&json);
     api_answer(call, bytes_of_buf(&told));
-    buf_free(&told);
 }
 
 static void send_make(struct api_call *call) {
     const struct bytes report = api_text(call, "report");
     struct posting *posting = calloc(1, sizeof *posting);
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     if (!posting) (void)api_failed(call, &(struct link_end){.err = ERR_MEMORY});
     if (posting && posting_read(posting, call) && columns_read(posting, call)) {
         struct notify_send *send = &posting->send;
@@ -506,7 +505,6 @@ static void send_make(struct api_call *call) {
             (void)api_failed(call, &(struct link_end){.err = send->lost != OK ? ERR_CLOSED : err});
         buf_free(&posting->unsent);
     }
-    buf_free(&document);
     if (posting) layouts_free(&posting->layouts);
     free(posting);
 }

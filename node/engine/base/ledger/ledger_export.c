@@ -16,14 +16,13 @@ void ledger_put_details(struct json_out *json, const struct disclosure_record *r
 
 void ledger_export_begin(struct buf *out, const struct ledger_export *export, const struct card *own, uint64_t now_ms) {
     struct json_out json = json_out_of(out);
-    struct buf released = {0}; /* the agency's chain in the form that every release of the auditor's tool can read */
+    SCOPED struct buf released = {0}; /* the agency's chain in the form that every release of the auditor's tool can read */
     const struct bytes chain = agency_released(&released, own->chain) ? bytes_of_buf(&released) : own->chain;
     json_out_map(&json, KEY("comity_ledger", 1u), KEY_HEX("agency", own->agency.id, AGENCY_ID_BYTES), KEY("name", own->agency.name),
                  KEY_MOMENT("exported", now_ms), KEY_TIME("since", export->since_ms),
                  export->until_ms != UINT64_MAX ? KEY_MOMENT("until", export->until_ms) : KEY_NIL("until"),
                  KEY_HEX("chain", chain.data, chain.size));
     json_out_line(&json);
-    buf_free(&released);
 }
 
 void ledger_export_row(struct buf *out, struct ledger_export *export, uint64_t number, const struct disclosure_record *record,

@@ -62,12 +62,11 @@ struct particular_match ledger_match(const struct person_wanted *wanted, const s
 /* --- one bounded step of the scan --- */
 
 struct schema_list ledger_scan_question(struct buf *out, uint64_t cursor, struct bytes value) {
-    struct buf question = {0};
+    SCOPED struct buf question = {0};
     buf_put_u64(&question, cursor);
     buf_put(&question, value);
     const struct observable asked = {(enum observable_kind)LEDGER_SCAN_KIND, bytes_of_buf(&question)};
     struct schema_list list = observables_list(out, &asked, 1);
-    buf_free(&question);
     return list;
 }
 
@@ -107,7 +106,7 @@ enum err ledger_scan_turn(struct engine *engine, struct bytes question, struct l
     uint64_t cursor = get_be64(question.data);
     scan->value = bytes_of(question.data + LEDGER_SCAN_HEAD_BYTES, question.size - LEDGER_SCAN_HEAD_BYTES);
     person_wanted_of(&wanted, scan->value);
-    struct buf scratch = {0};
+    SCOPED struct buf scratch = {0};
     enum err err = OK;
     struct text_index_scan index = {.engine = engine, .where = wanted_where, .wanted = &wanted};
     for (size_t bytes = 0; bytes < TURN_BYTES && scan->found < TURN_FOUND && !text_index_tired(&index);) {
@@ -122,7 +121,6 @@ enum err ledger_scan_turn(struct engine *engine, struct bytes question, struct l
         cursor = page.head.cursor > end ? page.head.cursor : end;
     }
     scan->read += index.texts_passed;
-    buf_free(&scratch);
     scan->next = err == OK ? cursor : 0;
     return err == ERR_NOT_FOUND ? OK : err;
 }

@@ -107,14 +107,13 @@ static void item_mark(struct marking *marking, const struct item *item) {
     struct share_facts facts;
     struct marks marks;
     struct inquiry inquiry;
-    struct buf scratch = {0};
+    SCOPED struct buf scratch = {0};
     if (item->marks.size == 0 || marks_decode(&marks, item->marks) != OK || (!marks.personal && !marks.police)) return;
     mark_put(marking, 0, item->id);
     if (bytes_equal_text(item->type, SHARE_TYPE) && share_read(&facts, &original, item->text) == OK) item = &original;
     for (size_t i = 0; i < item->observable_count; i++) value_mark(marking, item->observables[i]);
     marking->failed |= !particulars_of_item(item, particular_mark, marking);
     identifier_scan(ledger_words(item, &scratch), IDENTIFIERS_EVIDENT, written_mark, marking);
-    buf_free(&scratch);
     if (!bytes_equal_text(item->type, INQUIRY_TYPE) || !inquiry_read(&inquiry, item->text) || inquiry.about_text.size == 0) return;
     mark_put(marking, OBSERVABLE_TEXT, inquiry.about_text);
     /* a request may be about any text, so it is no error if the text names no person or identifier */

@@ -56,7 +56,7 @@ struct visited {
 };
 
 static bool found_goes(struct person_query *query, struct person_found found) {
-    struct buf encoded = {};
+    SCOPED struct buf encoded = {};
     found.number = number_of(found.item->id);
     struct visited *visited = hashtable_find(&query->visited, found.number);
     if (visited) return visited->goes;
@@ -66,7 +66,6 @@ static bool found_goes(struct person_query *query, struct person_found found) {
     const bool goes = query->err == OK && query->visit(query->context, &found) && !found.stays && query->eraser;
     if (visited) visited->goes = goes;
     query->erased += goes;
-    buf_free(&encoded);
     return goes;
 }
 
@@ -77,7 +76,7 @@ bool person_item_goes(struct person_query *query, const struct item *item) {
 /* The value may have been typed in another form, such as defanged. Null: the text has none of its normal forms. */
 static const struct observable *meaning_in(struct person_query *query, struct bytes text) {
     const struct observable *found = nullptr;
-    struct buf normal = {};
+    SCOPED struct buf normal = {};
     for (const struct observable *each = query->asked.list; !found && each < query->asked.list + query->asked.count; each++) {
         if (each->kind == 0 || each->kind == OBSERVABLE_TEXT) continue;
         buf_clear(&normal);
@@ -85,7 +84,6 @@ static const struct observable *meaning_in(struct person_query *query, struct by
         if (normal.failed) query->err = ERR_MEMORY;
         if (!normal.failed && person_exact_in(text, bytes_of_buf(&normal))) found = each;
     }
-    buf_free(&normal);
     return found;
 }
 
@@ -120,15 +118,13 @@ bool person_entry_goes(struct person_query *query, const struct person_entry *en
     const bool wanted = closeness == PERSON_EXACT || person_item_chosen(query, bytes_of_text(id));
     if (closeness == PERSON_ABSENT && !wanted) return false;
 
-    struct buf text = {};
+    SCOPED struct buf text = {};
     text_put(&text, entry, id, line.size > LINE_BYTES_MAX ? person_excerpt(&query->wanted, line) : line);
     if (text.failed) query->err = ERR_MEMORY;
     struct item item = {
         .type = bytes_of_text(entry->type), .id = bytes_of_text(id), .tlp = entry->tlp, .text = bytes_of_buf(&text)};
     if (meaning) item.observables[item.observable_count++] = *meaning;
-    const bool goes = found_goes(query, (struct person_found){.item = &item, .wanted = wanted, .stays = entry->remedy != nullptr});
-    buf_free(&text);
-    return goes;
+    return found_goes(query, (struct person_found){.item = &item, .wanted = wanted, .stays = entry->remedy != nullptr});
 }
 
 /* --- all stores --- */

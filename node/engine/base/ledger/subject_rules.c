@@ -40,9 +40,8 @@ enum subject_match subject_in_kept(const struct item *item, struct bytes value) 
 }
 
 enum subject_match subject_in_item(const struct item *item, const struct person_wanted *wanted) {
-    struct buf scratch = {0};
+    SCOPED struct buf scratch = {0};
     const enum person_closeness closeness = ledger_match(wanted, item, &scratch).closeness;
-    buf_free(&scratch);
     if (closeness == PERSON_EXACT || bytes_equal(item->id, wanted->value)) return SUBJECT_EXACT;
     return closeness == PERSON_ABSENT ? SUBJECT_ABSENT : SUBJECT_SIMILAR_NAME;
 }

@@ -20,10 +20,9 @@ uint64_t text_index_version(void) {
 }
 
 bool text_index_head_load(struct store *store, uint64_t stretch, struct text_index_head *out) {
-    struct buf part = {0};
+    SCOPED struct buf part = {0};
     const bool read = store_stretch(store, (struct stretch_part){stretch, TEXT_INDEX_HEAD}, &part) == OK &&
                       text_index_head_read(out, bytes_of_buf(&part));
-    buf_free(&part);
     return read && out->version == text_index_version();
 }
 

@@ -77,7 +77,7 @@ enum err copied_put(struct engine *engine, struct store_batch *batch, const stru
 
 void copied_keep(struct engine *engine, struct store_batch *batch, const struct draft *draft) {
     struct item_place original, copy = {.seq = draft->seq};
-    struct buf twins = {0};
+    SCOPED struct buf twins = {0};
     if (draft->for_siblings && gossip_agency(engine->gossip, 0)->node_count < 2) return;
     memcpy(copy.node_id, engine->node_id, NODE_ID_BYTES);
     for (; copy.index < draft->originals.size / sizeof original; copy.index++) {
@@ -86,7 +86,6 @@ void copied_keep(struct engine *engine, struct store_batch *batch, const struct 
         buf_put_raw(&twins, &twin, sizeof twin);
     }
     const enum err err = copied_put(engine, batch, &twins, !draft->for_siblings);
-    buf_free(&twins);
     if (err != OK)
         engine_event(engine, LOG_RECALL_FAILED, NULL, "the agency's other nodes will not know of the copies in block %llu: %s",
                      (unsigned long long)draft->seq, err_text(err));

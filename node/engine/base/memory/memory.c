@@ -100,13 +100,12 @@ static enum err fact_write(struct memory *memory, struct store_batch *batch, con
                            const struct memory_fact *fact, bool listed) {
     const struct store_key key = key_of(META_FACT, place_name(place));
     const struct store_key list_key = key_of(META_FACT_PLACE, bytes_of(place->bytes, place->size));
-    struct buf stored = {0};
+    SCOPED struct buf stored = {0};
     buf_put_u64(&stored, fact->until_ms);
     buf_put(&stored, fact->value);
     const struct bytes value = bytes_of_buf(&stored), nothing = bytes_of_text("");
     const bool written = !stored.failed && (listed || unwritten_set(&memory->unwritten, batch, list_key.text, &nothing)) &&
                          unwritten_set(&memory->unwritten, batch, key.text, &value);
-    buf_free(&stored);
     return written ? OK : ERR_MEMORY;
 }
 
@@ -114,7 +113,7 @@ static enum err fact_merge(struct engine *engine, struct store_batch *batch, con
                            bool *changed) {
     struct memory *memory = memory_of(engine);
     struct memory_fact held;
-    struct buf stored = {0};
+    SCOPED struct buf stored = {0};
     *changed = false;
     if (fact->key.size > MEMORY_KEY_BYTES_MAX || fact->value.size > MEMORY_VALUE_BYTES_MAX ||
         fact->hint.size > MEMORY_HINT_BYTES_MAX)
@@ -130,7 +129,6 @@ static enum err fact_merge(struct engine *engine, struct store_batch *batch, con
     if (*changed && replaces) fact_count(memory, &place, &held, false);
     if (*changed) fact_count(memory, &place, fact, true);
     memory->changes += *changed;
-    buf_free(&stored);
     return err;
 }
 
@@ -144,10 +142,9 @@ enum err memory_put(struct engine *engine, struct store_batch *batch, const stru
 
 enum err memory_put_record(struct engine *engine, struct store_batch *batch, uint8_t kind, struct bytes key,
                            const struct schema *schema, const void *record) {
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     enum err err = schema_write(&value, schema, record);
     if (err == OK) err = memory_put(engine, batch, &(struct memory_fact){.kind = kind, .key = key, .value = bytes_of_buf(&value)});
-    buf_free(&value);
     return err;
 }
 
@@ -163,7 +160,7 @@ enum err memory_learn(struct engine *engine, struct store_batch *batch, const st
 
 enum err memory_get(const struct engine *engine, uint8_t kind, struct bytes key, struct buf *value) {
     struct memory_fact fact;
-    struct buf stored = {0};
+    SCOPED struct buf stored = {0};
     if (key.size > MEMORY_KEY_BYTES_MAX) return ERR_RANGE;
     if (memory_count(engine, kind) == 0) return ERR_NOT_FOUND;
     const struct place place = place_of(kind, key);
@@ -172,7 +169,6 @@ enum err memory_get(const struct engine *engine, uint8_t kind, struct bytes key,
         buf_put(value, fact.value);
         err = buf_result(value);
     }
-    buf_free(&stored);
     return err;
 }
 
@@ -218,7 +214,7 @@ enum err memory_each(const struct engine *engine, uint8_t kind, struct bytes pre
 static bool place_visit(void *context, const char *key, struct bytes value) {
     struct walk *walk = context;
     struct memory_fact fact;
-    struct buf stored = {0};
+    SCOPED struct buf stored = {0};
     struct place place;
     (void)value;
     const enum err err =
@@ -226,7 +222,6 @@ static bool place_visit(void *context, const char *key, struct bytes value) {
     const bool going =
         err == OK ? walk->visit_place(walk->context, bytes_of(place.bytes, place.size), &fact) : err == ERR_NOT_FOUND;
     if (err != ERR_NOT_FOUND) walk->err = err;
-    buf_free(&stored);
     return going;
 }
 

@@ -74,7 +74,7 @@ static enum err audience_put(struct engine *engine, struct store_batch *batch, c
 }
 
 enum err sent_audience_of_all(struct engine *engine, struct store_batch *batch, struct sent_audience *out) {
-    struct buf rows = {0};
+    SCOPED struct buf rows = {0};
     for (size_t i = 0; i < gossip_agency_count(engine->gossip); i++) {
         const struct agency *agency = gossip_agency(engine->gossip, i);
         for (size_t k = 0; k < agency->node_count; k++) {
@@ -83,9 +83,7 @@ enum err sent_audience_of_all(struct engine *engine, struct store_batch *batch, 
             buf_put_raw(&rows, agency->id, AGENCY_ID_BYTES);
         }
     }
-    const enum err err = audience_put(engine, batch, &rows, out);
-    buf_free(&rows);
-    return err;
+    return audience_put(engine, batch, &rows, out);
 }
 
 struct import {
@@ -101,7 +99,7 @@ static bool epoch_import(void *context, const struct stored_row *row) {
     const uint64_t seq = row->numbers[0];
     struct sent_epoch epoch = {.strength = (uint8_t)slots_of_epoch(engine, seq)};
     uint8_t key[EPOCH_KEY];
-    struct buf rows = {0};
+    SCOPED struct buf rows = {0};
     for (size_t at = 0; at + NODE_ID_BYTES <= row->value.size; at += NODE_ID_BYTES) {
         struct gossip_log_view log;
         buf_put_raw(&rows, row->value.data + at, NODE_ID_BYTES);
@@ -113,7 +111,6 @@ static bool epoch_import(void *context, const struct stored_row *row) {
         import->err =
             memory_put_record(engine, NULL, FACT_EPOCH, epoch_key(key, import->node_id, seq), sent_epoch_schema(), &epoch);
     if (import->err == OK) import->last = seq;
-    buf_free(&rows);
     return import->err == OK;
 }
 
@@ -239,7 +236,7 @@ enum err sent_audience_readers(struct engine *engine, const struct sent_audience
 }
 
 static enum err epoch_of_block(struct engine *engine, const uint8_t *node_id, uint64_t seq, uint64_t *epoch) {
-    struct buf bytes = {0};
+    SCOPED struct buf bytes = {0};
     struct entry entry;
     struct block_body body;
     bool verified;
@@ -247,14 +244,13 @@ static enum err epoch_of_block(struct engine *engine, const uint8_t *node_id, ui
     if (err == OK) err = entry_parse(&entry, bytes_of_buf(&bytes));
     if (err == OK) err = entry.type == ENTRY_BLOCK ? block_body_read(&body, entry.body) : ERR_NOT_FOUND;
     if (err == OK) *epoch = body.epoch_seq;
-    buf_free(&bytes);
     return err;
 }
 
 enum err sent_readers(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq, struct sent_readers *out) {
     struct sent_epochs *own = memcmp(node_id, engine->node_id, NODE_ID_BYTES) == 0 ? sent_epochs_of(engine) : NULL;
     struct sent_epoch epoch = {0};
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     uint8_t key[EPOCH_KEY];
     uint64_t epoch_seq = 0;
     out->count = 0;
@@ -268,7 +264,6 @@ enum err sent_readers(struct engine *engine, const uint8_t node_id[static NODE_I
         if (known != OK) err = known;
     }
     out->strength = epoch.strength;
-    buf_free(&value);
     return err;
 }
 
@@ -331,10 +326,8 @@ uint64_t sent_heir_accepted_ms(const struct engine *engine, const uint8_t heir[s
 bool sent_heir_before(const struct engine *engine, const uint8_t heir[static NODE_ID_BYTES], const uint8_t by[static NODE_ID_BYTES],
                       uint64_t seq) {
     struct sent_heir row;
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     uint8_t key[MEMORY_KEY_BYTES_MAX];
     const enum err err = memory_get(engine, FACT_HEIR, heir_key(key, heir, by), &value);
-    const bool before = err == OK && sent_heir_read(&row, bytes_of_buf(&value)) ? row.seq < seq : err != ERR_NOT_FOUND;
-    buf_free(&value);
-    return before;
+    return err == OK && sent_heir_read(&row, bytes_of_buf(&value)) ? row.seq < seq : err != ERR_NOT_FOUND;
 }

@@ -87,7 +87,7 @@ bool owed_row_read(struct owed_row *out, struct bytes row) {
 static void row_keep(struct engine *engine, struct store_batch *batch, const struct owed_list *list, uint64_t number,
                      unsigned flags, struct bytes word, const struct span *runs, size_t count) {
     struct owed_row head = {.flags = flags, .word_bytes = (uint32_t)word.size};
-    struct buf row = {0};
+    SCOPED struct buf row = {0};
     memcpy(head.agency_id, list->agency_id, AGENCY_ID_BYTES);
     schema_write(&row, owed_row_schema(), &head);
     buf_put(&row, word);
@@ -97,7 +97,6 @@ static void row_keep(struct engine *engine, struct store_batch *batch, const str
     }
     rows_put(batch, ROW_KEY(ROW_OWED, list->agency_id, number), bytes_of_buf(&row));
     if (row.failed) engine_fail(engine, "out of memory for the objects owed to an agency");
-    buf_free(&row);
 }
 
 /* Adds ranges of store positions to the last stored row of the objects that an agency must still get. Publications are stored

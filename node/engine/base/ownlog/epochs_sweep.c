@@ -72,18 +72,15 @@ static bool needed(struct engine *engine, const struct entry *epoch, uint64_t no
 
 bool epochs_needed(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq, uint64_t now_ms,
                    epochs_block_test *spare) {
-    struct buf bytes = {0};
+    SCOPED struct buf bytes = {0};
     struct entry entry;
     bool verified;
-    bool use = store_entry(engine->store, node_id, seq, &bytes, &verified) == OK &&
-               entry_parse(&entry, bytes_of_buf(&bytes)) == OK && entry.time_ms + PUBLISHER_EXPIRE_MS + BLOCKS_MS > now_ms &&
-               needed(engine, &entry, now_ms, spare);
-    buf_free(&bytes);
-    return use;
+    return store_entry(engine->store, node_id, seq, &bytes, &verified) == OK && entry_parse(&entry, bytes_of_buf(&bytes)) == OK &&
+           entry.time_ms + PUBLISHER_EXPIRE_MS + BLOCKS_MS > now_ms && needed(engine, &entry, now_ms, spare);
 }
 
 static void row_look(struct engine *engine, const struct swept_epoch *row, uint64_t now_ms) {
-    struct buf bytes = {0};
+    SCOPED struct buf bytes = {0};
     struct entry entry;
     const uint8_t *node_id = row->node_id;
     bool verified;
@@ -98,7 +95,6 @@ static void row_look(struct engine *engine, const struct swept_epoch *row, uint6
     /* The first release did not store epoch secrets. Ask the key process for this epoch's secret now, while the prekey that opens
        the epoch still exists. */
     if (use && !row->secret && memcmp(node_id, engine->node_id, NODE_ID_BYTES) != 0) epochs_arrived(engine, &entry);
-    buf_free(&bytes);
 }
 
 void epochs_sweep(struct engine *engine, uint64_t now_ms) {

@@ -16,16 +16,13 @@
    between equal objects: once the whole object has that part's label, no part is stricter than the rest. */
 static bool same_marks(struct bytes a, struct bytes b) {
     struct marks marks_a, marks_b;
-    struct buf plain_a = {0}, plain_b = {0};
+    SCOPED struct buf plain_a = {0}, plain_b = {0};
     if (bytes_equal(a, b)) return true;
     if (marks_decode(&marks_a, a) != OK || marks_decode(&marks_b, b) != OK) return false;
     marks_a.selector = marks_b.selector = bytes_of(NULL, 0);
-    bool same = (marks_empty(&marks_a) || marks_write(&plain_a, &marks_a) == OK) &&
-                (marks_empty(&marks_b) || marks_write(&plain_b, &marks_b) == OK) &&
-                bytes_equal(bytes_of_buf(&plain_a), bytes_of_buf(&plain_b));
-    buf_free(&plain_a);
-    buf_free(&plain_b);
-    return same;
+    return (marks_empty(&marks_a) || marks_write(&plain_a, &marks_a) == OK) &&
+           (marks_empty(&marks_b) || marks_write(&plain_b, &marks_b) == OK) &&
+           bytes_equal(bytes_of_buf(&plain_a), bytes_of_buf(&plain_b));
 }
 
 bool novelty_same_terms(const struct item *one, const struct item *other) {

@@ -43,7 +43,7 @@ void ledger_out(struct engine *engine, struct store_batch *batch, const struct d
     const bool answers = cause->answers[0][0] != 0, by = cause->by[0] != 0, cases = cause->cases[0][0] != 0;
     const bool grounds = cause->grounds[0][0] != 0, values = cause->personal > 0 && draft->block;
     uint8_t salt[DISCLOSURE_SALT_BYTES];
-    struct buf marks = {0};
+    SCOPED struct buf marks = {0};
     random_bytes(&engine->random, salt, sizeof salt);
     const uint64_t left_out = values ? ledger_values_put(&marks, salt, draft->block) : 0;
     const size_t map = document_open(&details);
@@ -70,6 +70,5 @@ void ledger_out(struct engine *engine, struct store_batch *batch, const struct d
     if (left_out > 0) document_put_uint(&details, "unmarked", left_out);
     document_close(&details, map);
     details.failed |= marks.failed;
-    buf_free(&marks);
     ledger_row_put(engine, batch, DISCLOSURE_OUT, &details, salt);
 }

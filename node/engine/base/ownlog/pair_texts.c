@@ -37,25 +37,22 @@ static void settle(struct engine *engine, bool *written) {
 
 /* Has the key process search a KEM_TEXTS body. False: the body is malformed. */
 static bool search(struct engine *engine, const uint8_t *agency_id, const uint8_t *node_id, uint64_t seq, struct bytes texts) {
-    struct buf frame = {0};
+    SCOPED struct buf frame = {0};
     if (pair_check(texts) != OK) return false;
     buf_put_raw(&frame, agency_id, AGENCY_ID_BYTES);
     buf_put_raw(&frame, node_id, NODE_ID_BYTES);
     buf_put(&frame, texts);
     if (!frame.failed) engine_to_key(engine, FRAME_KEY_PAIR, key_tag(KEY_TAG_PAIR, seq), bytes_of_buf(&frame));
-    buf_free(&frame);
     return true;
 }
 
 /* Is this date earlier than the first entry of this node's log? Nobody knew a key of this node then. */
 static bool before_this_node(struct engine *engine, uint64_t time_ms) {
-    struct buf bytes = {0};
+    SCOPED struct buf bytes = {0};
     struct entry first;
     bool verified;
     const enum err err = store_entry(engine->store, engine->node_id, 1, &bytes, &verified);
-    const bool before = err == OK && entry_parse(&first, bytes_of_buf(&bytes)) == OK && time_ms + DAY_MS < first.time_ms;
-    buf_free(&bytes);
-    return before;
+    return err == OK && entry_parse(&first, bytes_of_buf(&bytes)) == OK && time_ms + DAY_MS < first.time_ms;
 }
 
 void pair_texts_entry(struct engine *engine, struct store_batch *batch, const struct entry *entry) {
@@ -103,7 +100,7 @@ void pair_texts_found(struct engine *engine, uint64_t seq, struct bytes body) {
 
 static bool search_again(void *context, const struct stored_row *row) {
     struct engine *engine = context;
-    struct buf bytes = {0}, payload = {0};
+    SCOPED struct buf bytes = {0}, payload = {0};
     struct entry entry;
     const uint8_t *node_id = row->id;
     bool verified;
@@ -113,8 +110,6 @@ static bool search_again(void *context, const struct stored_row *row) {
     stored = stored && store_entry(engine->store, node_id, seq, &bytes, &verified) == OK;
     if (stored && entry_parse(&entry, bytes_of_buf(&bytes)) == OK)
         (void)search(engine, entry.agency_id, node_id, seq, in_payload ? bytes_of_buf(&payload) : entry.body);
-    buf_free(&bytes);
-    buf_free(&payload);
     return true;
 }
 
@@ -138,12 +133,11 @@ static bool text_give(void *context, const struct stored_row *row) {
 }
 
 void pair_texts_give(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], struct buf *out) {
-    struct buf texts = {0};
+    SCOPED struct buf texts = {0};
     settle(engine, &pair_texts_of(engine)->texts_written);
     if (rows_each(engine->store, ROW_RANGE(ROW_PAIR_TEXT, node_id), text_give, &texts) != OK) buf_clear(&texts);
     buf_put_u8(out, (uint8_t)(texts.size / PAIR_GIVEN_BYTES));
     buf_put(out, bytes_of_buf(&texts));
-    buf_free(&texts);
 }
 
 struct looking {

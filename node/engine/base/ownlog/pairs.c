@@ -87,13 +87,12 @@ static struct pair_key *key_find(const struct engine *engine, const uint8_t *nod
 void pairs_prekey_entry(struct engine *engine, const struct entry *entry) {
     struct pair_key *known = key_find(engine, entry->node_id);
     struct prekey before;
-    struct buf body = {0};
+    SCOPED struct buf body = {0};
     if (known && rows_get_or_halt(engine, ROW_KEY(ROW_PREKEY, entry->node_id), &body) &&
         prekey_read(&before, bytes_of_buf(&body)) == OK && before.id == known->prekey_id) {
         memcpy(known->prekey_public, before.public_key, PREKEY_PUBLIC_BYTES);
         known->replaced = true;
     }
-    buf_free(&body);
 }
 
 void pairs_prekey_before(struct engine *engine, struct epoch_reader *reader) {
@@ -196,11 +195,9 @@ size_t pairs_count(const struct engine *engine) {
 
 static bool key_told(struct engine *engine, uint32_t prekey_id) {
     struct epoch_reader self = {.prekey_id = prekey_id};
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     memcpy(self.node_id, engine->node_id, NODE_ID_BYTES);
-    bool told = kem_key(engine, &self, &value);
-    buf_free(&value);
-    return told;
+    return kem_key(engine, &self, &value);
 }
 
 bool pairs_look(struct engine *engine) {

@@ -30,7 +30,7 @@ bool prekeys_due(struct engine *engine, const struct prekey *newest, uint64_t no
 static void ages_keep(struct engine *engine) {
     struct prekeys *prekeys = prekeys_of(engine);
     struct store_batch *batch = store_batch_new(engine->store);
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     buf_put_u64(&value, prekeys->together_ms);
     for (size_t i = 0; i < prekeys->count; i++) {
         buf_put_u32(&value, prekeys->noted[i].id);
@@ -38,7 +38,6 @@ static void ages_keep(struct engine *engine) {
     }
     if (!value.failed) rows_put(batch, ROW_KEY(ROW_PREKEY_TIME), bytes_of_buf(&value));
     store_commit(engine->store, batch, 0);
-    buf_free(&value);
     prekeys->kept_ms = prekeys->together_ms;
 }
 
@@ -87,7 +86,7 @@ uint32_t prekeys_minute(struct engine *engine, uint64_t monotonic_ms, bool toget
 
 enum err prekeys_load(struct engine *engine) {
     struct prekeys *prekeys = prekeys_of(engine);
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     bool found;
     const enum err err = rows_get(engine->store, ROW_KEY(ROW_PREKEY_TIME), &value, &found);
     struct cursor cursor = cursor_of(bytes_of_buf(&value));
@@ -96,6 +95,5 @@ enum err prekeys_load(struct engine *engine) {
         prekeys->noted[prekeys->count].id = cursor_u32(&cursor);
         prekeys->noted[prekeys->count++].at_ms = cursor_u64(&cursor);
     }
-    buf_free(&value);
     return found ? rows_get_numbers(engine->store, ROW_KEY(ROW_PREKEY_GONE), prekeys->gone, 2, NULL) : err;
 }

@@ -30,7 +30,7 @@ void publisher_known_free(struct engine *engine) {
 static enum err readers_put(struct engine *engine, uint64_t block, struct buf *out) {
     struct entry entry;
     struct block_body body;
-    struct buf readers = {0};
+    SCOPED struct buf readers = {0};
     bool verified;
     buf_clear(&engine->scratch_entry);
     enum err err = store_entry(engine->store, engine->node_id, block, &engine->scratch_entry, &verified);
@@ -39,7 +39,6 @@ static enum err readers_put(struct engine *engine, uint64_t block, struct buf *o
     if (err != OK) return err;
     err = rows_need(engine->store, ROW_KEY(ROW_AUDIENCE, body.epoch_seq), &readers);
     buf_put(out, bytes_of_buf(&readers));
-    buf_free(&readers);
     return err == OK ? buf_result(out) : err;
 }
 

@@ -67,7 +67,7 @@ static enum err node_keep(struct engine *engine, struct store_batch *batch, cons
 
 bool say_keep(struct engine *engine, struct store_batch *batch, const struct statement *statement, struct bytes record,
               enum err *err) {
-    struct buf nodes = {0};
+    SCOPED struct buf nodes = {0};
     bool all = statement->text.size < LIMIT_SAY_BYTES / 2 && says_of(engine);
     for (size_t i = 0; all && i < statement->agency_count; i++)
         all = nodes_add(engine, &nodes, statement->agencies + i * AGENCY_ID_BYTES, statement);
@@ -75,7 +75,6 @@ bool say_keep(struct engine *engine, struct store_batch *batch, const struct sta
     *err = nodes.failed ? ERR_MEMORY : OK;
     for (size_t at = 0; all && *err == OK && at < nodes.size; at += NODE_ID_BYTES)
         *err = node_keep(engine, batch, nodes.data + at, record);
-    buf_free(&nodes);
     return all;
 }
 
@@ -90,7 +89,7 @@ uint64_t say_queued(const struct engine *engine, const uint8_t node_id[static NO
    if `gone` is set, drops them. */
 static void queue_leave(struct engine *engine, struct say_queue *queue, bool gone) {
     struct store_batch *batch = store_batch_new(engine->store);
-    struct buf record = {0};
+    SCOPED struct buf record = {0};
     unsigned moved = 0;
     bool found;
     for (unsigned i = 0; i < WINDOW && queue->first < queue->next; i++) {
@@ -106,7 +105,6 @@ static void queue_leave(struct engine *engine, struct say_queue *queue, bool gon
     }
     queue->at = queue->first;
     queue->open = 0;
-    buf_free(&record);
     /* Commit only if a message has left the queue: empty commits would keep the store from ever becoming idle. */
     if (moved > 0)
         store_commit(engine->store, batch, 0);
@@ -141,7 +139,7 @@ static enum err record_drop(struct engine *engine, struct row_key key) {
    damaged or too old. */
 static enum err record_send(struct engine *engine, const struct say_queue *queue, uint64_t number) {
     struct event event = {.kind = EVENT_SAY, .say = {.node_id = queue->node_id, .number = number}};
-    struct buf record = {0}, sealed = {0};
+    SCOPED struct buf record = {0}, sealed = {0};
     struct bytes item;
     unsigned needs;
     const struct row_key key = ROW_KEY(ROW_LINK_STATEMENT, queue->node_id, number);
@@ -160,8 +158,6 @@ static enum err record_send(struct engine *engine, const struct say_queue *queue
     }
     event.say.item = bytes_of_buf(&sealed);
     if (err == OK) engine_must_step(engine, &event);
-    buf_free(&record);
-    buf_free(&sealed);
     return err;
 }
 
@@ -309,12 +305,11 @@ static void item_take(struct engine *engine, const uint8_t *node_id, uint64_t nu
 /* Decrypts and handles a statement that a peer sent directly over a link. ERR_BUSY: retry after the key process has replied. A
    statement that cannot be decrypted is not lost: the peer sends it again. */
 static enum err message_take(struct engine *engine, const uint8_t *node_id, uint64_t number, struct bytes sealed, bool again) {
-    struct buf item = {0};
+    SCOPED struct buf item = {0};
     const struct meter meter = meter_start(node_id);
     enum err err = say_open(engine, node_id, number, sealed, again, &item);
     if (err == OK) item_take(engine, node_id, number, bytes_of_buf(&item));
     meter_stop(engine, &meter, sealed.size);
-    buf_free(&item);
     return err;
 }
 

@@ -106,7 +106,7 @@ static enum err slot_fill(struct engine *engine, struct epoch_reader *reader, un
 static enum err session_make(struct engine *engine, const uint8_t *node_id, struct epoch_reader *reader, unsigned strength) {
     struct epoch_author self;
     struct sign_subject subject;
-    struct buf body = {0};
+    SCOPED struct buf body = {0};
     uint8_t secret[EPOCH_SECRET_BYTES];
     size_t bad;
     memcpy(self.agency_id, engine->agency_id, AGENCY_ID_BYTES);
@@ -125,7 +125,6 @@ static enum err session_make(struct engine *engine, const uint8_t *node_id, stru
         engine_sign(engine, tag_of(engine, session), &subject);
     }
     secret_wipe(secret, sizeof secret);
-    buf_free(&body);
     return err == OK ? ERR_BUSY : err;
 }
 
@@ -171,7 +170,7 @@ enum err say_seal(struct engine *engine, const uint8_t node_id[static NODE_ID_BY
 static enum err session_take(struct engine *engine, const uint8_t *node_id, const uint8_t *opening) {
     struct gossip_log_view log;
     struct sign_subject subject;
-    struct buf frame = {0};
+    SCOPED struct buf frame = {0};
     const struct agency *agency = gossip_log_find(engine->gossip, node_id, &log) ? engine_agency(engine, log.agency_id) : NULL;
     const struct agency_node *node = agency ? agency_node_find(agency, node_id) : NULL;
     if (!node || epoch_check(bytes_of(opening, EPOCH_BYTES)) != OK) return ERR_FORMAT;
@@ -190,7 +189,6 @@ static enum err session_take(struct engine *engine, const uint8_t *node_id, cons
     else
         engine_to_key(engine, FRAME_KEY_OPEN, tag_of(engine, session), bytes_of_buf(&frame));
     if (frame.size > 0) secret_wipe(frame.data, frame.size);
-    buf_free(&frame);
     return ERR_BUSY;
 }
 

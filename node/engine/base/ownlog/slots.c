@@ -207,23 +207,21 @@ void slots_keep(struct store_batch *batch, uint64_t seq, unsigned strength) {
 }
 
 static unsigned stored_or(struct engine *engine, uint64_t seq, unsigned otherwise) {
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     const bool known = rows_get_or_halt(engine, ROW_KEY(ROW_STRENGTH, seq), &value) && value.size == 1;
     const unsigned strength = known ? value.data[0] & STRENGTH_ALL : otherwise;
-    buf_free(&value);
     return strength;
 }
 
 unsigned slots_of_epoch(struct engine *engine, uint64_t epoch) { return stored_or(engine, epoch, STRENGTH_X25519); }
 
 unsigned slots_of_block(struct engine *engine, uint64_t block) {
-    struct buf bytes = {0};
+    SCOPED struct buf bytes = {0};
     struct entry entry;
     struct block_body body;
     bool verified;
     const bool found = store_entry(engine->store, engine->node_id, block, &bytes, &verified) == OK &&
                        entry_parse(&entry, bytes_of_buf(&bytes)) == OK && entry.type == ENTRY_BLOCK &&
                        block_body_read(&body, entry.body) == OK;
-    buf_free(&bytes);
     return found ? slots_of_epoch(engine, body.epoch_seq) & stored_or(engine, block, STRENGTH_ALL) : STRENGTH_X25519;
 }

@@ -30,7 +30,7 @@ struct accounts {
 /* Loads DIR/web.users and DIR/web.rights. If either cannot be read, nobody can log in. */
 static void file_read(struct engine *engine) {
     struct accounts *accounts = accounts_of(engine);
-    struct buf file = {0};
+    SCOPED struct buf file = {0};
     const char *name = DIR_USERS;
     size_t line = 0;
     users_free(&accounts->users);
@@ -45,7 +45,6 @@ static void file_read(struct engine *engine) {
         barred_lines_drop(engine, ACCESS_RIGHTS, &file);
     }
     if (err == OK && !user_rights_read(&accounts->users, bytes_of_buf(&file), &line)) err = ERR_SYNTAX;
-    buf_free(&file);
     accounts->unreadable = err != OK && err != ERR_NOT_FOUND;
     if (accounts->unreadable)
         engine_event(engine, LOG_TOKENS_BAD, NULL,
@@ -57,13 +56,12 @@ static void file_read(struct engine *engine) {
 static void provider_read(struct engine *engine) {
     struct sso_file *provider = &accounts_of(engine)->provider;
     char message[YAML_TREE_ERROR_MAX];
-    struct buf file = {0};
+    SCOPED struct buf file = {0};
     if (dir_read(&file, engine->settings.dir, SSO_FILE, SSO_FILE_BYTES_MAX) == OK &&
         sso_file_parse(provider, bytes_of_buf(&file), message) != OK) {
         engine_notice(engine, "single sign-on is off: %s", message);
         provider->issuer[0] = 0;
     }
-    buf_free(&file);
 }
 
 const struct sso_file *accounts_provider(const struct engine *engine) {
@@ -143,7 +141,7 @@ struct login_limits *accounts_limits(struct engine *engine) {
 }
 
 enum err accounts_save(struct engine *engine) {
-    struct buf file = {0}, rights = {0};
+    SCOPED struct buf file = {0}, rights = {0};
     users_write(&file, &accounts_of(engine)->users);
     user_rights_write(&rights, &accounts_of(engine)->users);
     enum err err = rights.failed ? ERR_MEMORY : buf_result(&file);
@@ -151,8 +149,6 @@ enum err accounts_save(struct engine *engine) {
     if (err == OK) err = dir_write(engine->settings.dir, USER_RIGHTS_FILE, bytes_of_buf(&rights), 0600);
     if (err == OK) err = dir_write(engine->settings.dir, DIR_USERS, bytes_of_buf(&file), 0600);
     if (file.data) sodium_memzero(file.data, file.size);
-    buf_free(&file);
-    buf_free(&rights);
     return err;
 }
 

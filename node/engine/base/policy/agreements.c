@@ -74,10 +74,9 @@ static enum err list_add(struct engine *engine, struct agreement_known *known) {
 }
 
 static enum err agreement_keep(struct store_batch *batch, const struct agreement_known *known) {
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     enum err err = agreement_kept_write(&value, known);
     if (err == OK) rows_put(batch, ROW_KEY(ROW_AGREEMENT, known->id), bytes_of_buf(&value));
-    buf_free(&value);
     return err;
 }
 

@@ -43,14 +43,13 @@ enum err completeness_admit(const struct engine *engine, struct client *client) 
 }
 
 void completeness_warn(const struct engine *engine, struct client *client) {
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     if (!(client->principal.role & (BY_LOGIN | BY_API)) || completeness_gets_all(engine, &client->principal)) return;
     document_map(&document, KEY("incomplete", (bool)true));
     if (document.failed)
         client->closing = true;
     else
         server_answer(client, FRAME_ANSWER_DOCUMENT, 0, bytes_of_buf(&document));
-    buf_free(&document);
 }
 
 const char *completeness_barred(const struct engine *engine) {

@@ -32,7 +32,7 @@ enum err tool_marks_gather(struct buf *out, const struct engine *engine) {
     struct hook_file *hooks = calloc(1, sizeof *hooks);
     struct tokens tokens = {0};
     struct live_clients clients = {0};
-    struct buf file = {0};
+    SCOPED struct buf file = {0};
     size_t line;
     if (!hooks) return ERR_MEMORY;
     bool whole = file_read(&file, engine, DIR_TOKENS, TOKENS_FILE_BYTES_MAX) == OK &&
@@ -50,7 +50,6 @@ enum err tool_marks_gather(struct buf *out, const struct engine *engine) {
     live_clients_free(&clients);
     hook_file_free(hooks);
     free(hooks);
-    buf_free(&file);
     return whole ? buf_result(out) : ERR_IO;
 }
 

@@ -143,14 +143,13 @@ static void token_settle(struct engine *engine, const struct token *token, bool 
 }
 
 static void tokens_settle(struct engine *engine, bool before) {
-    struct buf file = {0};
+    SCOPED struct buf file = {0};
     struct tokens tokens = {0};
     size_t line;
     enum err err = dir_read(&file, engine->settings.dir, DIR_TOKENS, TOKENS_FILE_BYTES_MAX);
     if (err == OK) err = tokens_parse(&tokens, bytes_of_buf(&file), &line);
     for (size_t i = 0; err == OK && i < tokens.count; i++) token_settle(engine, &tokens.items[i], before);
     tokens_free(&tokens);
-    buf_free(&file);
 }
 
 void group_names_tokens(struct engine *engine) { tokens_settle(engine, false); }

@@ -180,7 +180,7 @@ SCHEMA_SHORT(group_more, 4, NULL, IS(1), BIN(ending), UINT(left_ms), BIN(agreed)
 static enum err more_keep(struct store_batch *batch, const struct group_known *known) {
     const struct membership *told = &known->membership;
     bool ending = known->group && (told->standing.closed || told->word_count > 0);
-    struct buf saved = {0}, value = {0};
+    SCOPED struct buf saved = {0}, value = {0};
     const struct row_key key = ROW_KEY(ROW_GROUP_MORE, known->id);
     if (!ending && known->left_ms == 0 && known->agreed.size == 0 && known->linked_ms == 0 && known->pass_old_until == 0 &&
         known->lost_version == 0 && known->leavers.size == 0) {
@@ -199,8 +199,6 @@ static enum err more_keep(struct store_batch *batch, const struct group_known *k
                                     .leavers = bytes_of_buf(&known->leavers)};
     if (err == OK) err = group_more_write(&value, &more);
     if (err == OK) rows_put(batch, key, bytes_of_buf(&value));
-    buf_free(&saved);
-    buf_free(&value);
     return err;
 }
 
@@ -221,7 +219,7 @@ SCHEMA(group_row, IS(1), BOOL(roster), FIXED(introducer), FIXED(told), BOOL(over
        UINT(pass_old_until), BIN(newcomers, 0, GROUPS_NEWCOMERS_MAX *AGENCY_ID_BYTES), BIN(part));
 
 enum err group_keep(struct store_batch *batch, const struct group_known *known) {
-    struct buf value = {0}, part = {0};
+    SCOPED struct buf value = {0}, part = {0};
     if (known->carried) return OK;
     enum err err = known->group ? group_save(&part, known->group) : membership_save(&part, &known->membership);
     struct group_row row = {.roster = known->group != NULL, .over = known->over, .purge_from = known->purge_from};
@@ -233,8 +231,6 @@ enum err group_keep(struct store_batch *batch, const struct group_known *known) 
     memcpy(row.told, known->told, HASH_BYTES);
     if (err == OK) err = group_row_write(&value, &row);
     if (err == OK) rows_put(batch, ROW_KEY(ROW_GROUP, known->id), bytes_of_buf(&value));
-    buf_free(&value);
-    buf_free(&part);
     return err == OK ? more_keep(batch, known) : err;
 }
 

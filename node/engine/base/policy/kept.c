@@ -29,13 +29,12 @@ void kept_head(const struct engine *engine, struct page_head *head, const struct
 struct bytes kept_mark(struct list_id list, struct bytes encoded, struct buf *scratch) {
     struct item item;
     struct marks marks;
-    struct buf map = {0};
+    SCOPED struct buf map = {0};
     if (!list_kept(list) || item_decode(&item, encoded) != OK || marks_decode(&marks, item.marks) != OK) return encoded;
     marks.kept = bytes_of(list.bytes, LIST_ID_BYTES);
     enum err err = marks_write(&map, &marks);
     item.marks = bytes_of_buf(&map);
     buf_clear(scratch);
     if (err == OK) err = item_encode(scratch, &item);
-    buf_free(&map);
     return err == OK ? bytes_of_buf(scratch) : bytes_of(NULL, 0);
 }

@@ -257,7 +257,7 @@ static bool quorum_read(struct yaml_tree *tree, const struct yaml_node *node, vo
 
 static void quorum_write(struct json_out *json, const void *record, bool yaml) {
     const struct policy_introductions *introductions = record;
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     (void)yaml;
     buf_put_format(&text, "%u of [", introductions->accept);
     for (size_t i = 0; i < introductions->by.count; i++) buf_put_format(&text, "%s%s", i ? ", " : "", introductions->by.names[i]);
@@ -266,7 +266,6 @@ static void quorum_write(struct json_out *json, const void *record, bool yaml) {
         json_out_string(json, bytes_of_buf(&text));
     else
         json_out_null(json);
-    buf_free(&text);
 }
 
 YAML_TABLE(policy_introductions_table, policy_introductions, "setting of introductions", NULL,

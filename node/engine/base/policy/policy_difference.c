@@ -15,7 +15,7 @@
 static bool lines_put(struct buf *out, struct bytes file) {
     struct policy_settings *settings = policy_text_parse(file);
     struct bytes keys[DEPTH_MAX] = {0};
-    struct buf printed = {0};
+    SCOPED struct buf printed = {0};
     if (!settings) return false;
     yaml_table_print(&printed, policy_table(), settings);
     for (struct bytes rest = bytes_of_buf(&printed); rest.size > 0;) {
@@ -32,7 +32,6 @@ static bool lines_put(struct buf *out, struct bytes file) {
         }
     }
     const bool whole = !printed.failed && !out->failed;
-    buf_free(&printed);
     policy_text_free(settings);
     return whole;
 }
@@ -54,13 +53,11 @@ static void lacking_put(struct buf *out, size_t start, char sign, struct bytes l
 
 void policy_difference(struct buf *out, struct bytes before, struct bytes after) {
     const size_t start = out->size;
-    struct buf old = {0}, new = {0};
+    SCOPED struct buf old = {0}, new = {0};
     if (lines_put(&old, before) && lines_put(&new, after)) {
         lacking_put(out, start, '+', bytes_of_buf(&new), bytes_of_buf(&old));
         lacking_put(out, start, '-', bytes_of_buf(&old), bytes_of_buf(&new));
     } else {
         buf_put_text(out, "the change cannot be shown: one of the two files is invalid");
     }
-    buf_free(&old);
-    buf_free(&new);
 }

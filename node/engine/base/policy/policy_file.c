@@ -382,7 +382,7 @@ static void quorum_mask(char *text) {
 
 enum err policy_file_parse(struct policy_settings *out, struct bytes yaml, const char *file_name,
                            char message[static POLICY_FILE_ERROR_MAX]) {
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     policy_settings_default(out);
     buf_put(&text, yaml);
     buf_put_u8(&text, 0);
@@ -390,7 +390,6 @@ enum err policy_file_parse(struct policy_settings *out, struct bytes yaml, const
     if (!text.failed) quorum_mask((char *)text.data);
     enum err err =
         text.failed ? ERR_MEMORY : yaml_table_parse(out, policy_table(), bytes_of(text.data, yaml.size), file_name, message);
-    buf_free(&text);
     if (err == OK) return OK;
     policy_file_free(out);
     policy_settings_default(out);
@@ -404,7 +403,7 @@ void policy_file_free(struct policy_settings *settings) {
 }
 
 enum err policy_file_read(struct policy_settings *out, const char *path, char message[static POLICY_FILE_ERROR_MAX]) {
-    struct buf yaml = {0};
+    SCOPED struct buf yaml = {0};
     message[0] = 0;
     policy_settings_default(out);
     enum err err = dir_read_given(&yaml, path, YAML_TREE_BYTES_MAX);
@@ -412,7 +411,6 @@ enum err policy_file_read(struct policy_settings *out, const char *path, char me
         err = policy_file_parse(out, bytes_of_buf(&yaml), path, message);
     else
         snprintf(message, POLICY_FILE_ERROR_MAX, "%s: %s", path, err_text(err));
-    buf_free(&yaml);
     return err;
 }
 

@@ -294,17 +294,15 @@ void policy_text_free(struct policy_settings *settings) {
 }
 
 static bool prints_as(const struct policy_settings *settings, const struct buf *text) {
-    struct buf own = {0};
+    SCOPED struct buf own = {0};
     yaml_table_print(&own, policy_table(), settings);
-    const bool same = !own.failed && !text->failed && bytes_equal(bytes_of_buf(&own), bytes_of_buf(text));
-    buf_free(&own);
-    return same;
+    return !own.failed && !text->failed && bytes_equal(bytes_of_buf(&own), bytes_of_buf(text));
 }
 
 void policy_file_take_back(struct buf *out, struct bytes now, struct bytes before, struct bytes after) {
     struct policy_settings *narrowed = policy_text_parse(now), *earlier = policy_text_parse(before);
     struct policy_settings *changed = policy_text_parse(after), *read_again = NULL;
-    struct buf unchanged = {0}, text = {0};
+    SCOPED struct buf unchanged = {0}, text = {0};
     struct bytes result = before;
     if (narrowed) yaml_table_print(&unchanged, policy_table(), narrowed);
     if (narrowed && earlier && changed && policy_take_back(narrowed, earlier, changed) == OK) {
@@ -316,8 +314,6 @@ void policy_file_take_back(struct buf *out, struct bytes now, struct bytes befor
             result = bytes_of_buf(&text);
     }
     buf_put(out, result);
-    buf_free(&unchanged);
-    buf_free(&text);
     policy_text_free(narrowed);
     policy_text_free(earlier);
     policy_text_free(changed);

@@ -53,7 +53,7 @@ static void file_read(struct engine *engine, const char *name, size_t bytes_max,
 
 void principals_tokens(struct engine *engine, struct buf *told) {
     struct principals *principals = known(engine);
-    struct buf file = {0};
+    SCOPED struct buf file = {0};
     char why[TOKEN_FILE_WHY_BYTES];
     size_t line;
     if (!principals) return;
@@ -75,7 +75,6 @@ void principals_tokens(struct engine *engine, struct buf *told) {
         token_mark(token.hash, principals->tokens.items[i].hash);
         token_write(told, &token);
     }
-    buf_free(&file);
 }
 
 void principals_clients(struct engine *engine, struct buf *told) {

@@ -17,10 +17,9 @@ void server_later(struct client *client, uint64_t tag, client_go_on *go_on) {
 
 static enum err error_queue(struct client *client, uint64_t tag, enum err error, const char *text) {
     const struct told_error told = {.err = error, .text = bytes_of_text(text)};
-    struct buf body = {0};
+    SCOPED struct buf body = {0};
     enum err err = told_error_write(&body, &told);
     if (err == OK) err = channel_queue(&client->channel, FRAME_ANSWER_ERROR, tag, bytes_of_buf(&body));
-    buf_free(&body);
     return err;
 }
 
@@ -73,21 +72,19 @@ void server_answer(struct client *client, enum frame_type type, uint64_t tag, st
 }
 
 enum err server_counts(struct client *client, uint64_t tag, const uint64_t *counts, uint32_t count) {
-    struct buf body = {0};
+    SCOPED struct buf body = {0};
     pack_write_array(&body, count);
     for (uint32_t i = 0; i < count; i++) pack_write_uint(&body, counts[i]);
     server_answer(client, FRAME_ANSWER_DONE, tag, bytes_of_buf(&body));
-    buf_free(&body);
     return OK;
 }
 
 void server_record(struct client *client, enum frame_type type, uint64_t tag, const struct schema *schema, const void *record) {
-    struct buf body = {0};
+    SCOPED struct buf body = {0};
     if (schema_write(&body, schema, record) == OK)
         server_answer(client, type, tag, bytes_of_buf(&body));
     else
         client->closing = true; /* out of memory, or an internal error: do not leave the client waiting */
-    buf_free(&body);
 }
 
 enum err server_bytes(struct client *client, enum frame_type type, uint64_t tag, struct bytes bytes) {

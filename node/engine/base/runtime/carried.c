@@ -93,17 +93,15 @@ const char *carried_link_name(const struct engine *engine, const uint8_t node_id
 
 void carried_left_put(struct engine *engine, struct store_batch *batch, struct bytes id, const char *link) {
     struct carried_left left = {.withdrawn_ms = engine_wall_ms(engine)};
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     snprintf(left.link, sizeof left.link, "%s", link);
     if (schema_write(&value, carried_left_schema(), &left) == OK)
         rows_put(batch, ROW_KEY(ROW_OUTWARD_LEFT, store_id_mark(engine->store, id)), bytes_of_buf(&value));
-    buf_free(&value);
 }
 
 enum err carried_left_get(struct engine *engine, struct bytes id, struct carried_left *out) {
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     enum err err = rows_need(engine->store, ROW_KEY(ROW_OUTWARD_LEFT, store_id_mark(engine->store, id)), &value);
     if (err == OK) err = schema_read(out, carried_left_schema(), bytes_of_buf(&value));
-    buf_free(&value);
     return err;
 }

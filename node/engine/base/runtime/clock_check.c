@@ -54,11 +54,10 @@ static void reason_write(struct clock_check *check) {
 }
 
 static void last_load(struct engine *engine, struct clock_check *check, struct clocks *clocks) {
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     /* Without its last readings the clock has to prove itself anew. */
     if (rows_get(engine->store, ROW_KEY(ROW_CLOCK_CHECK), &value, NULL) != OK) buf_clear(&value);
     if (value.size == sizeof check->kept) memcpy(check->kept, value.data, sizeof check->kept);
-    buf_free(&value);
     if (check->kept[0] != KEPT_NOT)
         clocks_resume(clocks, get_be64(check->kept + 1), get_be64(check->kept + 9), check->kept[0] == KEPT_BY_PERSON);
     clocks->waited_ms = get_be64(check->kept + 17);

@@ -13,10 +13,9 @@ static enum err answer_of(enum err read, bool *found) {
 }
 
 enum err rows_need(struct store *store, struct row_key key, struct buf *value) {
-    struct buf unwanted = {0};
+    SCOPED struct buf unwanted = {0};
     const enum err read = store_meta(store, key.text, value ? value : &unwanted);
     if (unwanted.size > 0) secret_wipe(unwanted.data, unwanted.size);
-    buf_free(&unwanted);
     return read;
 }
 
@@ -29,11 +28,10 @@ enum err rows_get_settled(struct store *store, struct row_key key, struct buf *v
 }
 
 enum err rows_get_numbers(struct store *store, struct row_key key, uint64_t *numbers, size_t count, bool *found) {
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     enum err read = rows_need(store, key, &value);
     if (read == OK && value.size != 8 * count) read = store_read_note(store, ERR_CORRUPT);
     for (size_t i = 0; read == OK && i < count; i++) numbers[i] = get_be64(value.data + 8 * i);
-    buf_free(&value);
     return answer_of(read, found);
 }
 
@@ -101,10 +99,9 @@ void rows_put_numbers(struct store_batch *batch, struct row_key key, const uint6
 }
 
 enum err rows_put_record(struct store_batch *batch, struct row_key key, const struct schema *schema, const void *record) {
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     const enum err err = schema_write(&value, schema, record);
     if (err == OK) rows_put(batch, key, bytes_of_buf(&value));
-    buf_free(&value);
     return err;
 }
 

@@ -50,12 +50,11 @@ void engine_to_key(struct engine *engine, enum frame_type type, uint64_t tag, st
 }
 
 void engine_sign(struct engine *engine, uint64_t tag, const struct sign_subject *subject) {
-    struct buf body = {0};
+    SCOPED struct buf body = {0};
     if (schema_write(&body, key_sign_schema(), subject) == OK)
         engine_to_key(engine, FRAME_KEY_SIGN, tag, bytes_of_buf(&body));
     else
         engine_fail(engine, "out of memory for a signature");
-    buf_free(&body);
 }
 
 void engine_to_net(struct engine *engine, enum frame_type type, uint64_t tag, struct bytes body) {

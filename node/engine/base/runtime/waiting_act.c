@@ -35,12 +35,11 @@ bool waiting_act_by_user(const struct waiting_act *act) { return strncmp(act->by
 enum err waiting_act_put(struct engine *engine, struct store_batch *batch, const struct waiting_act *act,
                          const uint8_t number[static 8]) {
     char hex[17];
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     enum err err = waiting_acts_room(engine, batch, act->at_ms);
     if (err == OK) err = waiting_act_write(&value, act);
     hex_encode(hex, bytes_of(number, 8));
     if (err == OK) rows_put(batch, ROW_KEY(ROW_PENDING_ACT, hex), bytes_of_buf(&value));
-    buf_free(&value);
     return err;
 }
 

@@ -119,7 +119,7 @@ static enum err rows_make(struct claims *claims, struct engine *engine, uint64_t
     struct walk walk = {
         .engine = engine, .depth = WALK_UNVERIFIED, .after = after, .before = claims->last + 1, .past_damage = true};
     struct object_view view;
-    struct buf head = {0};
+    SCOPED struct buf head = {0};
     uint64_t page_cursor = 0;
     buf_clear(&claims->rows);
     buf_put_u8(&claims->rows, CLAIMS_VERSION);
@@ -130,7 +130,6 @@ static enum err rows_make(struct claims *claims, struct engine *engine, uint64_t
         page_cursor = view.head.cursor;
         row_put(claims, &view, &head);
     }
-    buf_free(&head);
     const enum err err = walk_end(&walk);
     if (!walk.done) claims->last = walk.after;
     *whole = *whole && walk.done;

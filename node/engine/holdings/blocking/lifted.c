@@ -31,11 +31,10 @@ static void done_put(struct engine *engine) {
 
 enum err lifted_load(struct engine *engine) {
     struct lifted *lifted = lifted_of(engine);
-    struct buf rules = {0};
+    SCOPED struct buf rules = {0};
     const enum err err = rows_get(engine->store, ROW_KEY(ROW_LIFTED), &rules, NULL);
     const bool done = bytes_equal_text(bytes_of_buf(&rules), RULES);
     lifted->earliest = rules.size == 0;
-    buf_free(&rules);
     if (err != OK || done) return err;
     lifted->end = claims_end(engine);
     lifted->due = lifted->end > 0;
@@ -132,14 +131,13 @@ static void counts_tell(struct engine *engine, const uint64_t *counts, size_t fi
                                                       [LIFTED_DATED] = "too old by their own dates (stale_after)",
                                                       [ENTERED_SIGHTED] = "stale, but sighted lately",
                                                       [ENTERED_OBJECTED] = "that our objections do not call harmless"};
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     for (size_t i = first; i < end; i++)
         if (counts[i] > 0) buf_put_format(&text, "%s%" PRIu64 " %s", text.size > 0 ? ", " : "", counts[i], causes[i]);
     const bool wait = first == 0 && counts[LIFTED_WIDE] + counts[LIFTED_PROFILE] + counts[LIFTED_SUSPENDED] > 0;
     if (text.size > 0 && !text.failed)
         engine_notice(engine, "with this upgrade, values have %s the block lists: %.*s%s", moved, (int)text.size,
                       (const char *)text.data, wait ? ". `comity held` lists those that wait for you" : "");
-    buf_free(&text);
 }
 
 static enum err turn(struct engine *engine, struct lifted *lifted) {

@@ -41,7 +41,7 @@ struct lists_verdict neverblock_explain(const struct engine *engine, struct obse
 
 uint32_t neverblock_why(const struct engine *engine, enum policy_exit exit, const struct item *item, struct buf *out,
                         struct verdict *verdict) {
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     uint32_t count = 0;
     size_t stopped = 0;
     for (size_t i = 0; exit == POLICY_BLOCKING && i < item->observable_count; i++) {
@@ -59,7 +59,6 @@ uint32_t neverblock_why(const struct engine *engine, enum policy_exit exit, cons
         snprintf(verdict->reason, sizeof verdict->reason, "all its values are on the allowlist: %.*s",
                  (int)(text.size < 200 ? text.size : 200), text.failed ? "" : (const char *)text.data);
     }
-    buf_free(&text);
     return count;
 }
 
@@ -83,26 +82,24 @@ static enum err shipped_read(struct lists **out, const struct engine *engine) {
 }
 
 static enum err made_read(struct lists **out, const struct engine *engine) {
-    struct buf compact = {0};
+    SCOPED struct buf compact = {0};
     enum err err = dir_read(&compact, engine->settings.dir, COLLECT_MADE, LISTS_BYTES_MAX);
     if (err == OK) err = collect_join(out, bytes_of_buf(&compact), engine->settings.dir);
-    buf_free(&compact);
     return err;
 }
 
 enum err neverblock_file_read(struct lists **out, const struct engine *engine, const char *name) {
-    struct buf compact = {0};
+    SCOPED struct buf compact = {0};
     *out = NULL;
     enum err err = dir_read(&compact, engine->settings.dir, name, LISTS_BYTES_MAX);
     if (err == OK) err = lists_read(out, bytes_of_buf(&compact));
-    buf_free(&compact);
     return err;
 }
 
 /* True if any stored object has this name or address, or its front page. */
 static bool host_held(struct engine *engine, struct observable value) {
     uint64_t cursor;
-    struct buf url = {0};
+    SCOPED struct buf url = {0};
     const bool six = value.kind == OBSERVABLE_IPV6;
     bool found = store_find_value(engine->store, value, &cursor, 1) > 0 || store_find_result(engine->store) != OK;
     for (int secure = 0; secure < 2 && !found; secure++) {
@@ -113,7 +110,6 @@ static bool host_held(struct engine *engine, struct observable value) {
         found =
             url.failed || store_find_value(engine->store, (struct observable){OBSERVABLE_URL, bytes_of_buf(&url)}, &cursor, 1) > 0;
     }
-    buf_free(&url);
     return found;
 }
 
@@ -212,7 +208,7 @@ static void on_gone(void *context, struct observable value) {
 }
 
 static void partners_keep(struct engine *engine, uint64_t now_ms) {
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     struct store_batch *batch = store_batch_new(engine->store);
     partners_write(&value, &neverblock_of(engine)->partners);
     if (!value.failed) {
@@ -222,7 +218,6 @@ static void partners_keep(struct engine *engine, uint64_t now_ms) {
     } else {
         store_batch_free(batch);
     }
-    buf_free(&value);
 }
 
 /* Records the addresses of the currently linked partners, so that they are never blocked: the addresses of the links, and the
@@ -249,13 +244,12 @@ static void partners_look(struct engine *engine) {
 
 static void open_kept(struct engine *engine) {
     struct neverblock *neverblock = neverblock_of(engine);
-    struct buf kept = {0};
+    SCOPED struct buf kept = {0};
     struct lists *told;
     bool found;
     if (rows_get(engine->store, ROW_KEY(ROW_PARTNER_ADDRESSES), &kept, &found) != OK ||
         (found && partners_read(&neverblock->partners, bytes_of_buf(&kept)) != OK))
         engine_notice(engine, "the partner addresses stored for the allowlist are damaged: the current addresses are used");
-    buf_free(&kept);
     enum err err = neverblock_file_read(&told, engine, NEVERBLOCK_TOLD);
     if (err != OK || !bytes_equal(lists_compact(told), lists_compact(neverblock->lists))) lists_changed(engine, told);
     lists_free(told);

@@ -25,7 +25,7 @@ static bool is_other(void *name, const struct lists_about *list, enum lists_matc
 static enum err fetched_write(struct engine *engine, const struct lists *before, const char *name, const struct lists *edition) {
     struct lists_writer writer = {0};
     struct lists *joined = NULL;
-    struct buf all = {0};
+    SCOPED struct buf all = {0};
     lists_copy(&writer, before, is_other, (void *)(uintptr_t)name);
     enum err err = lists_write_end(&writer);
     if (edition) { /* it has to fit beside all other lists */
@@ -40,7 +40,6 @@ static enum err fetched_write(struct engine *engine, const struct lists *before,
     if (err == OK && !(before && bytes_equal(lists_compact(before), bytes_of_buf(&writer.out))))
         err = dir_write(engine->settings.dir, COLLECT_FETCHED, bytes_of_buf(&writer.out), 0600);
     lists_free(joined);
-    buf_free(&all);
     buf_free(&writer.out);
     neverblock_fresh(engine);
     return err;

@@ -53,10 +53,9 @@ static bool always(const struct quarantine_source *source, enum quarantine_reaso
 /* --- entries --- */
 
 void quarantine_put(struct store_batch *batch, const struct quarantine_entry *entry) {
-    struct buf row = {0};
+    SCOPED struct buf row = {0};
     quarantine_row_write(&row, entry);
     rows_put(batch, ROW_KEY(ROW_QUARANTINE, entry->number), bytes_of_buf(&row));
-    buf_free(&row);
 }
 
 /* Deletes a quarantine entry. The entry may contain an observable's value, so the store is also told to erase the entry's old bytes
@@ -446,12 +445,11 @@ struct quarantine_sums quarantine_sums(const struct engine *engine) {
 /* --- on disk --- */
 
 void quarantine_volume_put(struct store_batch *batch, struct quarantine_source *source) {
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     buf_put_raw(&value, source->agency_id, AGENCY_ID_BYTES);
     volume_write(&value, &source->volume);
     rows_put(batch, ROW_KEY(ROW_VOLUME, source->agency_id), bytes_of_buf(&value));
     source->counted = false;
-    buf_free(&value);
 }
 
 static enum err volume_load(void *context, const struct stored_row *row) {

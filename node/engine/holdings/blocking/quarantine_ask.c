@@ -26,12 +26,11 @@
 /* --- reasons --- */
 
 void quarantine_value_text(char *out, size_t size, const struct quarantine_entry *entry) {
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     const struct observable value = {.kind = (enum observable_kind)entry->kind,
                                      .value = bytes_of(entry->value, entry->value_bytes)};
     if (entry->kind != 0) observable_text(&text, value);
     snprintf(out, size, "%.*s", (int)text.size, text.size > 0 ? (const char *)text.data : "");
-    buf_free(&text);
 }
 
 void quarantine_why(const struct engine *engine, char out[static QUARANTINE_WHY_BYTES], const struct quarantine_verdict *verdict) {
@@ -84,11 +83,10 @@ static struct walk range_walk(struct engine *engine, const struct quarantine_ent
 }
 
 static void example_put(struct examples *examples, const struct item *item) {
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     if (item->observable_count > 0) observable_text(&text, item->observables[0]);
     document_map(&examples->rows, KEY("id", item->id), KEY("value", bytes_of_buf(&text)));
     examples->count++;
-    buf_free(&text);
 }
 
 /* Collects the first objects in the quarantine entry's range of cursors, as examples to show with the entry. */
@@ -175,7 +173,7 @@ enum err quarantine_ask_list(struct engine *engine, struct client *client, const
     const uint64_t after = ((const struct ask_verb_number *)frame->record)->number;
     struct told_quarantine end = {.number = after};
     struct quarantine_entry *entry;
-    struct buf body = {0};
+    SCOPED struct buf body = {0};
     size_t budget = QUARANTINE_CENSUS_ITEMS, sent = 0;
     accounts_look(engine, client, "held");
     for (uint32_t at = after > UINT32_MAX ? UINT32_MAX : (uint32_t)after;
@@ -188,7 +186,6 @@ enum err quarantine_ask_list(struct engine *engine, struct client *client, const
         server_answer(client, FRAME_ANSWER_DOCUMENT, frame->tag, bytes_of_buf(&body));
         end = (struct told_quarantine){at, ++sent == LIST_MAX};
     }
-    buf_free(&body);
     server_record(client, FRAME_ANSWER_DONE, frame->tag, told_quarantine_schema(), &end);
     return OK;
 }
@@ -211,7 +208,7 @@ static enum err entry_named(struct engine *engine, struct client *client, uint64
 static void object_put(struct engine *engine, const struct client *client, struct document_rows *rows,
                        const struct quarantine_entry *entry, const struct object_view *view) {
     struct document_rows values = {0};
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     if (!object_shown(engine, &client->principal, view)) return;
     if (!quarantine_entry_holds(engine, entry, &(struct quarantine_object){&view->head, view->author, view->cursor, &view->item}))
         return;
@@ -225,7 +222,6 @@ static void object_put(struct engine *engine, const struct client *client, struc
     }
     document_row(rows, KEY("id", view->item.id), KEY("tlp", tlp_name(view->item.tlp)), KEY("values", &values));
     buf_free(&values.values);
-    buf_free(&text);
 }
 
 enum err quarantine_ask_values(struct engine *engine, struct client *client, const struct frame *frame) {

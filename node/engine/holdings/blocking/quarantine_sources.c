@@ -75,7 +75,7 @@ static enum err survey_reset(struct engine *engine) {
 
 /* The row has the terms, and behind them the day on which a report goes stale. */
 enum err quarantine_terms_tell(struct engine *engine) {
-    struct buf told = {0}, now = {0};
+    SCOPED struct buf told = {0}, now = {0};
     enum err err = rows_get(engine->store, ROW_KEY(ROW_QUARANTINE_TERMS), &told, NULL);
     terms_put(&now, &engine->policy);
     stale_terms_put(&now, engine);
@@ -90,8 +90,6 @@ enum err quarantine_terms_tell(struct engine *engine) {
         store_commit(engine->store, batch, 0);
     }
     if (err == OK && (due || !same)) quarantine_of(engine)->fence = true;
-    buf_free(&told);
-    buf_free(&now);
     return err;
 }
 

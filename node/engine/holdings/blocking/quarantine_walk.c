@@ -36,7 +36,7 @@ void quarantine_rescan(struct engine *engine) {
 static void lists_look(struct engine *engine) {
     struct quarantine_walk *walk = &quarantine_of(engine)->walk;
     const struct lists *lists = neverblock_of(engine)->lists;
-    struct buf counted = {0};
+    SCOPED struct buf counted = {0};
     const uint64_t stamp = neverblock_of(engine)->stamp + constituency_stamp(engine);
     if (walk->lists_known && walk->stamp == stamp) return;
     walk->lists_known = true;
@@ -53,7 +53,6 @@ static void lists_look(struct engine *engine) {
     static const uint8_t none[HASH_BYTES];
     struct bytes before = found ? bytes_of_buf(&counted) : bytes_of(none, HASH_BYTES);
     if (err != OK || walk->flags || !bytes_equal(before, bytes_of(walk->lists, HASH_BYTES))) quarantine_rescan(engine);
-    buf_free(&counted);
 }
 
 enum err quarantine_walk_load(struct engine *engine) {

@@ -32,7 +32,7 @@ static struct bytes key_of(uint8_t out[static END_HASH_BYTES], const struct engi
 static enum err decision_get(uint8_t out[static DECISION_BYTES], struct engine *engine, const struct object_view *view,
                              const struct rule *rule) {
     uint8_t hash[END_HASH_BYTES];
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     enum err err = OK;
     memset(out, 0, DECISION_BYTES);
     for (size_t key = 0; err == OK && key < end_table_of(engine)->key_count && memory_count(engine, FACT_RULE) > 0; key++) {
@@ -42,7 +42,6 @@ static enum err decision_get(uint8_t out[static DECISION_BYTES], struct engine *
         if (err == OK && memcmp(value.data, out, DECISION_BYTES) > 0) memcpy(out, value.data, DECISION_BYTES);
         if (err == ERR_NOT_FOUND) err = OK;
     }
-    buf_free(&value);
     return err;
 }
 
@@ -103,7 +102,7 @@ static bool word_read(struct observable *out, uint8_t network[static 17], struct
 }
 
 void rule_gate_protected(struct buf *out, const struct engine *engine, const struct rule *rule) {
-    struct buf spelled = {0};
+    SCOPED struct buf spelled = {0};
     struct arena arena = {0};
     if (!only_alerts(rule)) suricata_spelled(&spelled, rule->pattern);
     for (struct bytes text = bytes_of_buf(&spelled); text.size > 0 && out->size < PROTECTED_BYTES; arena_reset(&arena)) {
@@ -117,7 +116,6 @@ void rule_gate_protected(struct buf *out, const struct engine *engine, const str
     if (out->size >= PROTECTED_BYTES) buf_put_text(out, " ...");
     out->failed |= spelled.failed;
     arena_free(&arena);
-    buf_free(&spelled);
 }
 
 bool rule_gate_passes(struct engine *engine, const struct object_view *view, enum rule_language language) {

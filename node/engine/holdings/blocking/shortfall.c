@@ -40,7 +40,7 @@ static unsigned causes_of(struct engine *engine, const struct token *token, cons
 }
 
 static void why_write(char *out, size_t room, unsigned causes) {
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     if (causes & GETS_ALL) buf_put_text(&text, " and --gets ");
     gets_put(&text, causes & GETS_ALL, ",");
     if (causes & LACKS_LABEL) buf_put_text(&text, " and a higher --tlp-max");
@@ -48,7 +48,6 @@ static void why_write(char *out, size_t room, unsigned causes) {
     const size_t skipped = strlen(" and ");
     out[0] = 0;
     if (text.size > skipped) snprintf(out, room, "needs %.*s", (int)(text.size - skipped), (const char *)text.data + skipped);
-    buf_free(&text);
 }
 
 /* --- one value --- */

@@ -46,25 +46,21 @@ bool sight_shows(const struct sight *sight, const struct object_view *view) {
 
 bool sight_folds(const struct sight *sight, const struct object_view *view, bool by_id) {
     struct object_view original;
-    struct buf copy = {0};
+    SCOPED struct buf copy = {0};
     const bool folds = sight->folds && originals_of(sight->engine, view, &original) &&
                        (!by_id || bytes_equal(original.item.id, view->item.id)) &&
                        object_copy_at(sight->engine, &original, &copy, original.cursor) == OK && sight_allows(sight, &original);
-    buf_free(&copy);
     return folds;
 }
 
 static bool version_allowed(const struct sight *sight, const struct object_view *view, bool corrected_too) {
     struct object_view current;
-    struct buf copy = {0};
+    SCOPED struct buf copy = {0};
     if (!sight_allows(sight, view)) return false;
     if (!versions_superseded(sight->engine, view)) return true;
     const struct stored_version *counting = stored_current(stored_versions(sight->engine, view->item.id), view->author);
-    const bool allowed = counting && object_copy_at(sight->engine, &current, &copy, counting->cursor) == OK &&
-                         sight_allows(sight, &current) &&
-                         (corrected_too || !correction_may_be(current.item.text) || !correction_is(current.item.text));
-    buf_free(&copy);
-    return allowed;
+    return counting && object_copy_at(sight->engine, &current, &copy, counting->cursor) == OK && sight_allows(sight, &current) &&
+           (corrected_too || !correction_may_be(current.item.text) || !correction_is(current.item.text));
 }
 
 bool sight_shows_version(const struct sight *sight, const struct object_view *view) {

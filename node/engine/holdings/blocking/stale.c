@@ -86,7 +86,7 @@ bool stale_is(struct engine *engine, const struct object_view *view, const struc
 /* Is a value of the object stale, that would not be if it was in use at `used_ms`? */
 static bool revives(struct engine *engine, uint64_t cursor, uint64_t used_ms) {
     struct object_view view;
-    struct buf copy = {0};
+    SCOPED struct buf copy = {0};
     bool found = false;
     const bool stored = object_copy_at(engine, &view, &copy, cursor) == OK && claim_possible(&view.item);
     for (size_t i = 0; stored && !found && i < view.item.observable_count; i++) {
@@ -94,7 +94,6 @@ static bool revives(struct engine *engine, uint64_t cursor, uint64_t used_ms) {
         if (i > 0 && kind == view.item.observables[i - 1].kind) continue;
         found = end_day(used_ms, stale_days(&engine->policy, kind)) > today(engine) && stale_is(engine, &view, NULL, kind);
     }
-    buf_free(&copy);
     return found;
 }
 

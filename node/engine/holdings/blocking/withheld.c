@@ -15,12 +15,11 @@
 
 /* Is `id` a part of this file, or a file of this post? */
 static bool holds(const struct item *holder, struct bytes id) {
-    struct buf ids = {0};
+    SCOPED struct buf ids = {0};
     const uint32_t count = file_object_parts(&ids, holder) + comment_files(&ids, holder);
     struct pack_reader reader = pack_reader_of(bytes_of_buf(&ids));
     bool found = ids.failed;
     for (uint32_t i = 0; i < count && !found; i++) found = bytes_equal(pack_read_str(&reader), id);
-    buf_free(&ids);
     return found;
 }
 

@@ -61,10 +61,9 @@ static void filter_put(struct engine *engine, const uint8_t *hash, enum end_home
 /* --- this node's own rows --- */
 
 static struct row_key end_key(const struct engine *engine, const uint8_t *hash, const struct end *end) {
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     end_write(&value, end);
     const uint64_t mark = store_id_mark(engine->store, bytes_of_buf(&value));
-    buf_free(&value);
     return ROW_KEY(ROW_END, hash, mark);
 }
 
@@ -239,11 +238,10 @@ static void old_hash(uint8_t out[static END_HASH_BYTES], uint64_t id_mark) {
 
 /* Hashes the item's text without its times. */
 static void content_hash(struct engine *engine, uint8_t out[static HASH_BYTES], const struct item *item) {
-    struct buf plain = {0};
+    SCOPED struct buf plain = {0};
     restated_plain(&plain, item->text);
     if (plain.failed) engine_fail(engine, NO_MEMORY);
     hash_of(out, "comity-returning", bytes_of_buf(&plain), bytes_of(NULL, 0));
-    buf_free(&plain);
 }
 
 static uint64_t said_under(const struct engine *engine, size_t key, const uint8_t content[static HASH_BYTES]) {
@@ -314,13 +312,12 @@ bool ends_erased(struct engine *engine, const uint8_t author[static AGENCY_ID_BY
 /* --- adding --- */
 
 static bool row_keep(struct engine *engine, struct store_batch *batch, const uint8_t *hash, const struct end *end) {
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     if (!table_put(engine, batch, hash, end, HOME_ROW, NULL)) return false;
     if (end_write(&value, end) != OK) engine_fail(engine, NO_MEMORY);
     const struct bytes row = bytes_of_buf(&value);
     row_set(engine, batch, end_key(engine, hash, end).text, &row);
     until_note(end_table_of(engine), end);
-    buf_free(&value);
     return true;
 }
 
@@ -338,7 +335,7 @@ static void share_until(struct engine *engine, struct store_batch *batch, struct
                         struct bytes hint, uint64_t until_ms) {
     const bool of_one = !author_is_ours(engine, name.author) && !erasing_takes_two(engine);
     uint8_t hash[END_HASH_BYTES];
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     ends_hash(engine, ends_key(engine, batch), name, hash);
     if (of_one)
         row_keep(engine, batch, hash, end);
@@ -348,7 +345,6 @@ static void share_until(struct engine *engine, struct store_batch *batch, struct
     const struct memory_fact fact = {
         .kind = of_one ? MEMORY_END_OF_ONE : MEMORY_END, .value = bytes_of_buf(&value), .until_ms = until_ms, .hint = hint};
     fact_put(engine, batch, fact, bytes_of(hash, sizeof hash));
-    buf_free(&value);
 }
 
 void ends_share(struct engine *engine, struct store_batch *batch, struct object_name name, const struct end *end,

@@ -90,7 +90,7 @@ bool holders_refused(const struct engine *engine, const struct stored_version *v
 enum err holders_copies(const struct engine *engine, struct stored_versions stored, const struct stored_version *version,
                         struct buf *places) {
     struct item_place place = holders_first_place(engine, version);
-    struct buf all = {0};
+    SCOPED struct buf all = {0};
     enum err err = copied_to(engine, &place, &all);
     /* A copy leads to its original, that to the copies for partners, and these to the copies that were made of them. */
     for (size_t at = 0; err == OK && at < all.size; at += sizeof place) {
@@ -102,13 +102,12 @@ enum err holders_copies(const struct engine *engine, struct stored_versions stor
         if (!is_stored(stored, &place) && !revocation_hides(engine, place.node_id, place.seq))
             buf_put_raw(places, &place, sizeof place);
     }
-    buf_free(&all);
     return err != OK ? err : buf_result(places);
 }
 
 static void copies_add(struct engine *engine, struct holders *holders, struct stored_versions stored,
                        const struct stored_version *version) {
-    struct buf places = {0};
+    SCOPED struct buf places = {0};
     struct item_place place;
     holders->unknown |= holders_copies(engine, stored, version, &places) != OK;
     for (size_t at = 0; at + sizeof place <= places.size; at += sizeof place) {
@@ -116,7 +115,6 @@ static void copies_add(struct engine *engine, struct holders *holders, struct st
         if (!reshare_was_recalled(engine, place.node_id, place.seq, place.index))
             readers_add(engine, holders, address_of(engine, place.node_id, place.seq));
     }
-    buf_free(&places);
 }
 
 static void shown_note(struct engine *engine, struct holders *holders, const struct stored_version *version,

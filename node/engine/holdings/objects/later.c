@@ -21,7 +21,7 @@ static bool sealed_to(struct engine *engine, const uint8_t *node_id, uint64_t bl
 /* Was the version sealed to the agency, or a copy of it that another node has made? */
 static bool went_to(struct engine *engine, struct stored_versions stored, const struct stored_version *version,
                     const struct agency *agency) {
-    struct buf places = {0};
+    SCOPED struct buf places = {0};
     struct item_place place;
     bool went = sealed_to(engine, version->node_id, version->seq, agency);
     if (!went && holders_copies(engine, stored, version, &places) != OK) buf_clear(&places);
@@ -29,7 +29,6 @@ static bool went_to(struct engine *engine, struct stored_versions stored, const 
         memcpy(&place, places.data + at, sizeof place);
         went = sealed_to(engine, place.node_id, place.seq, agency);
     }
-    buf_free(&places);
     return went;
 }
 

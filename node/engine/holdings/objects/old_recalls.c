@@ -11,14 +11,13 @@
 #define VALUE_BYTES 16 /* `modified`, and the hash of the content; empty: the object was published again on purpose */
 
 enum err old_recall_get(struct engine *engine, uint64_t id_mark, struct end *out) {
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     enum err err = rows_need(engine->store, ROW_KEY(ROW_RECALLED_VERSION, id_mark), &value);
     if (err == OK && value.size != VALUE_BYTES) err = ERR_NOT_FOUND;
     if (err == OK) {
         const uint64_t said = get_be64(value.data + 8);
         *out = (struct end){END_RECALLED, get_be64(value.data), END_ALL, END_UNDATED, said ? said : END_SAID_NOTHING, TLP_NONE};
     }
-    buf_free(&value);
     return err;
 }
 

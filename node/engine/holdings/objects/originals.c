@@ -119,12 +119,11 @@ bool originals_head(struct engine *engine, const struct object_view *part, struc
 }
 
 static bool lists(const struct item *owner, struct bytes id) {
-    struct buf ids = {0};
+    SCOPED struct buf ids = {0};
     bool found = false;
     (void)(misp_archive_parts(&ids, owner) + file_object_parts(&ids, owner));
     for (struct pack_reader each = pack_reader_of(bytes_of_buf(&ids)); !ids.failed && !found && each.cursor.left > 0;)
         found = bytes_equal(pack_read_str(&each), id);
-    buf_free(&ids);
     return found;
 }
 

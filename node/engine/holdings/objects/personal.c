@@ -184,11 +184,10 @@ static void named_visit(const struct spread *spread, struct bytes id, void (*fur
 static void subject_spread(const struct spread *spread, const struct item *subject);
 
 static void file_spread(const struct spread *spread, const struct item *file) {
-    struct buf parts = {0};
+    SCOPED struct buf parts = {0};
     const uint32_t count = file_object_parts(&parts, file);
     struct pack_reader ids = pack_reader_of(bytes_of_buf(&parts));
     for (uint32_t i = 0; i < count && !parts.failed; i++) named_visit(spread, pack_read_str(&ids), NULL);
-    buf_free(&parts);
     subject_spread(spread, file);
 }
 

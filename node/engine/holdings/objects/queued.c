@@ -22,7 +22,7 @@ static void prefix_put(uint8_t out[static PREFIX_BYTES], const uint8_t *node_id,
 static enum err block_put(struct engine *engine, struct store_batch *batch, uint8_t kind, struct queued *queued,
                           struct recall *marked) {
     uint8_t key[PREFIX_BYTES + HASH_BYTES];
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     if (marked->map_bytes == 0) return OK;
     queued->map = bytes_of(marked->map, marked->map_bytes);
     enum err err = queued_write(&value, queued);
@@ -30,7 +30,6 @@ static enum err block_put(struct engine *engine, struct store_batch *batch, uint
     prefix_put(key, queued->node_id, queued->seq);
     hash_of(key + PREFIX_BYTES, "comity-queued", fact.value, bytes_of(NULL, 0));
     if (err == OK) err = memory_put(engine, batch, &fact);
-    buf_free(&value);
     *marked = (struct recall){0};
     return err;
 }

@@ -21,10 +21,9 @@ enum err recall_row_read(struct recall_row *out, struct bytes value) {
 
 enum err recall_row_get(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t block,
                         struct recall_row *out) {
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     enum err err = rows_need(engine->store, ROW_KEY(ROW_RECALL, node_id, block), &value);
     if (err == OK) err = recall_row_read(out, bytes_of_buf(&value));
-    buf_free(&value);
     return err;
 }
 
@@ -36,30 +35,27 @@ bool recall_row_find(struct engine *engine, const uint8_t node_id[static NODE_ID
 
 void recall_row_put(struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t block,
                     const struct recall_row *row) {
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     schema_write(&value, recall_row_schema(), row);
     recall_write(&value, &row->recall);
     if (!value.failed) rows_put(batch, ROW_KEY(ROW_RECALL, node_id, block), bytes_of_buf(&value));
-    buf_free(&value);
 }
 
 enum err recall_unheld_get(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t block, struct recall *out) {
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     bool found;
     enum err err = rows_get(engine->store, ROW_KEY(ROW_LOST_UNHELD, node_id, block), &value, &found);
     if (found && recall_read(out, INT64_MAX, bytes_of_buf(&value)) != OK) err = ERR_CORRUPT;
     if (err != OK || !found) *out = (struct recall){.block = block};
-    buf_free(&value);
     return err;
 }
 
 void recall_unheld_put(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                        const struct recall *recall) {
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     recall_write(&value, recall);
     if (value.failed) engine_fail(engine, "out of memory for a recall");
     rows_put(batch, ROW_KEY(ROW_LOST_UNHELD, node_id, recall->block), bytes_of_buf(&value));
-    buf_free(&value);
 }
 
 enum err recall_block_readers(struct engine *engine, uint64_t block, struct buf *out) {
@@ -76,7 +72,7 @@ enum err recall_block_readers(struct engine *engine, uint64_t block, struct buf 
 
 bool recall_place_find(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t block,
                        struct recall_place *out) {
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     *out = (struct recall_place){.holder = block, .own = true};
     if (store_block(engine->store, node_id, block, &out->cursor, &out->items)) return true;
     if (rows_get_or_halt(engine, ROW_KEY(ROW_ALIAS, node_id, block), &value)) {
@@ -85,7 +81,6 @@ bool recall_place_find(struct engine *engine, const uint8_t node_id[static NODE_
         out->holder = cursor_u64(&cursor);
         while (cursor.left >= 2 && out->map_count < BLOCK_ITEMS_MAX) out->map[out->map_count++] = cursor_u16(&cursor);
     }
-    buf_free(&value);
     return !out->own && store_block(engine->store, node_id, out->holder, &out->cursor, &out->items);
 }
 
@@ -120,7 +115,7 @@ static uint32_t index_before(const struct recall *recall, uint32_t behind) {
 /* A replacement's RECALL is the next entry. */
 uint64_t recall_first_block(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq,
                             uint32_t *index) {
-    struct buf bytes = {0};
+    SCOPED struct buf bytes = {0};
     struct entry entry;
     struct recall recall;
     bool verified;
@@ -132,7 +127,6 @@ uint64_t recall_first_block(const struct engine *engine, const uint8_t node_id[s
         seq = recall.block;
         if (index) *index = index_before(&recall, *index);
     }
-    buf_free(&bytes);
     return seq;
 }
 
@@ -158,14 +152,13 @@ void recall_remains_owe(struct engine *engine, struct store_batch *batch, const 
 }
 
 bool revocation_doubts(const struct engine *engine, const struct tombstone_cut_known *cut, uint64_t seq) {
-    struct buf bytes = {0};
+    SCOPED struct buf bytes = {0};
     struct entry entry;
     /* a log entry that is not stored here has no known date, so assume that it is recent enough for the node's revocation to hide
        it */
     bool verified, recent = true;
     if (store_entry(engine->store, cut->node_id, seq, &bytes, &verified) == OK && entry_parse(&entry, bytes_of_buf(&bytes)) == OK)
         recent = entry.time_ms >= cut->since_ms;
-    buf_free(&bytes);
     return recent;
 }
 

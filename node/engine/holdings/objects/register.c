@@ -235,18 +235,17 @@ static void fact_put(struct engine *engine, struct store_batch *batch, uint8_t k
 }
 
 void register_put(struct engine *engine, uint64_t id, const struct publication_head *head, const struct part *parts, size_t count) {
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     uint8_t key[8];
     put_be64(key, id);
     value.failed = publication_head_write(&value, head) != OK;
     fact_put(engine, NULL, FACT_PUBLICATION, bytes_of(key, sizeof key), &value);
     register_parts_put(engine, NULL, id, head->time_ms, parts, count);
-    buf_free(&value);
 }
 
 void register_parts_put(struct engine *engine, struct store_batch *batch, uint64_t id, uint64_t time_ms, const struct part *parts,
                         size_t count) {
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     uint8_t key[8 + HASH_BYTES];
     put_be64(key, id);
     for (size_t first = 0; first < count; first += PARTS_PER_FACT) {
@@ -259,7 +258,6 @@ void register_parts_put(struct engine *engine, struct store_batch *batch, uint64
         put_be64(key + 16, time_ms);
         fact_put(engine, batch, FACT_PUBLICATION_PARTS, bytes_of(key, PARTS_KEY_BYTES), &value);
     }
-    buf_free(&value);
 }
 
 enum err register_comments_put(struct engine *engine, uint64_t id, enum comments_to to) {
@@ -272,22 +270,20 @@ enum err register_comments_put(struct engine *engine, uint64_t id, enum comments
 }
 
 enum err register_comments(const struct engine *engine, uint64_t id, enum comments_to *out) {
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     uint8_t key[8];
     put_be64(key, id);
     const enum err err = memory_get(engine, FACT_PUBLICATION_COMMENTS, bytes_of(key, sizeof key), &value);
     *out = err != OK                                                 ? COMMENTS_UNSAID
            : value.size == 1 && value.data[0] == COMMENTS_TO_READERS ? COMMENTS_TO_READERS
                                                                      : COMMENTS_TO_AUTHOR;
-    buf_free(&value);
     return err == ERR_NOT_FOUND ? OK : err;
 }
 
 void register_recall(struct engine *engine, struct store_batch *batch, uint64_t id) {
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     uint8_t key[8];
     put_be64(key, id);
     buf_put_u64(&value, engine_wall_ms(engine));
     fact_put(engine, batch, FACT_PUBLICATION_RECALLED, bytes_of(key, sizeof key), &value);
-    buf_free(&value);
 }

@@ -60,7 +60,7 @@ static void marks_note(struct engine *engine, struct bytes roll) {
 }
 
 bool roll_call(struct engine *engine, uint64_t stretch) {
-    struct buf roll = {0};
+    SCOPED struct buf roll = {0};
     const uint64_t first = stretch * STORE_STRETCH_CURSORS;
     const bool usable = store_stretch(engine->store, (struct stretch_part){stretch, ROLL_PART}, &roll) == OK &&
                         roll.size >= MARKS_AT && get_be32(roll.data) == version();
@@ -75,6 +75,5 @@ bool roll_call(struct engine *engine, uint64_t stretch) {
         labelmap_known(&engine->labels, first, first + STORE_STRETCH_CURSORS);
         marks_note(engine, bytes_of_buf(&roll));
     }
-    buf_free(&roll);
     return usable;
 }

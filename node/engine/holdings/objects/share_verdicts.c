@@ -14,7 +14,7 @@ struct share_verdict {
 /* Computes the cache key for the verification of a share: a hash of the share's text, of who passed it to whom and when (`way`),
    and of the parts of the author's chain that proof_verify reads. False: out of memory. */
 static bool key_of(uint8_t out[static HASH_BYTES], struct bytes text, const struct agency *author, const struct share_way *way) {
-    struct buf inputs = {0};
+    SCOPED struct buf inputs = {0};
     buf_put_raw(&inputs, way->via, AGENCY_ID_BYTES);
     buf_put_raw(&inputs, way->reader, AGENCY_ID_BYTES);
     buf_put_u8(&inputs, way->admitted);
@@ -30,7 +30,6 @@ static bool key_of(uint8_t out[static HASH_BYTES], struct bytes text, const stru
     }
     const bool whole = !inputs.failed;
     if (whole) hash_of(out, "comity-share-verdict", bytes_of_buf(&inputs), text);
-    buf_free(&inputs);
     return whole;
 }
 

@@ -63,7 +63,7 @@ static void notes_remove(void *context, const struct mending *mending) {
 }
 
 enum err own_record_revised(struct buf *out, const struct case_row *row, struct item right) {
-    struct buf encoded = {0};
+    SCOPED struct buf encoded = {0};
     struct marks marks;
     struct item held;
     enum err err = item_decode(&held, row->body);
@@ -74,14 +74,13 @@ enum err own_record_revised(struct buf *out, const struct case_row *row, struct 
     if (!marks_empty(&marks)) err = marks_write(&encoded, &marks);
     right.marks = bytes_of_buf(&encoded);
     if (err == OK) err = item_encode(out, &right);
-    buf_free(&encoded);
     return err;
 }
 
 enum err own_record_revise(struct engine *engine, struct store_batch *batch, const struct client *client, struct case_row row,
                            struct item right) {
     struct outdating outdating = {engine, batch, row.case_id, OK};
-    struct buf body = {0}, before = {0};
+    SCOPED struct buf body = {0}, before = {0};
     struct item held;
     const struct case_row replaced = row;
     buf_put(&before, row.body);
@@ -90,8 +89,6 @@ enum err own_record_revise(struct engine *engine, struct store_batch *batch, con
     if (err == OK) err = item_decode(&held, bytes_of_buf(&before));
     if (err == OK) err = own_record_put(engine, batch, client, &row, &replaced);
     if (err == OK) err = mendings_of(&held, &right, notes_remove, &outdating) ? outdating.err : ERR_MEMORY;
-    buf_free(&body);
-    buf_free(&before);
     return err;
 }
 
@@ -100,7 +97,7 @@ static enum err revision_hold(struct engine *engine, const struct client *client
                               const struct item *right, char matter[static MATTER_BYTES]) {
     struct waiting_act act = {.name = "case revise", .at_ms = engine_wall_ms(engine), .type = FRAME_ASK_CASE};
     const struct secrecy secrecy = own_record_secrecy(engine, record);
-    struct buf encoded = {0}, items = {0}, body = {0};
+    SCOPED struct buf encoded = {0}, items = {0}, body = {0};
     char number[17], row[REQUEST_ABOUT_BYTES + 64];
     acting_of(engine)->held = false;
     enum err err = item_encode(&encoded, right);
@@ -114,9 +111,6 @@ static enum err revision_hold(struct engine *engine, const struct client *client
     if (err == OK) err = waiting_act_keep(engine, &act, number);
     if (err == OK) snprintf(matter, MATTER_BYTES, WAITING_ACT_PREFIX "%s", number);
     if (err == OK) ledger_act_of(engine, NULL, client, "ask for a second person", row, secrecy);
-    buf_free(&encoded);
-    buf_free(&items);
-    buf_free(&body);
     return err;
 }
 
@@ -125,7 +119,7 @@ enum err own_records_correct(struct engine *engine, const struct client *client,
     struct store_batch *batch = NULL;
     struct own_record record;
     struct case_row row;
-    struct buf ids = {0};
+    SCOPED struct buf ids = {0};
     uint8_t key[CASE_KEY_BYTES];
     own_record_key(key, right->id);
     for (uint32_t at = 0; case_row_of_cases(engine, &at, &row);) buf_put_raw(&ids, row.case_id, CASE_ID_BYTES);
@@ -145,6 +139,5 @@ enum err own_records_correct(struct engine *engine, const struct client *client,
     }
     if (batch) store_commit(engine->store, batch, 0);
     engine_settle(engine);
-    buf_free(&ids);
     return err;
 }

@@ -44,11 +44,10 @@ static size_t changes_list(struct buf *out, const struct engine *engine, const s
 }
 
 void case_history_keys(struct buf *out, const struct engine *engine, const struct case_row *record) {
-    struct buf list = {0};
+    SCOPED struct buf list = {0};
     for (size_t i = changes_list(&list, engine, record); i-- > 0;)
         buf_put_raw(out, ((const struct dated *)(const void *)list.data)[i].key, CASE_KEY_BYTES);
     out->failed |= list.failed;
-    buf_free(&list);
 }
 
 static struct bytes body_of(const struct engine *engine, const struct case_row *record, uint64_t kind, const uint8_t *key) {
@@ -76,14 +75,13 @@ static enum err change_put(struct engine *engine, struct store_batch *batch, con
                            const struct case_row *record, struct bytes earlier, uint64_t at_ms) {
     const char *first = acting_of(engine)->first;
     char who[PRINCIPAL_TEXT_BYTES];
-    struct buf body = {0};
+    SCOPED struct buf body = {0};
     uint8_t seed[CASE_KEY_BYTES];
     principal_text(who, &client->principal);
     random_bytes(&engine->random, seed, sizeof seed);
     const struct case_change change = {bytes_of_text(first[0] ? first : who), bytes_of_text(first[0] ? who : ""), at_ms};
     enum err err = case_change_write(&body, &change);
     if (err == OK) err = pair_put(engine, batch, record, bytes_of(seed, sizeof seed), bytes_of_buf(&body), earlier);
-    buf_free(&body);
     return err;
 }
 
@@ -101,7 +99,7 @@ static enum err entered_carry(struct engine *engine, struct store_batch *batch, 
 enum err case_history_add(struct engine *engine, struct store_batch *batch, const struct client *client,
                           const struct case_row *before, const uint8_t key[static CASE_KEY_BYTES]) {
     struct case_row record;
-    struct buf list = {0};
+    SCOPED struct buf list = {0};
     if (!case_row_find(engine, before->case_id, CASE_ROW_RECORD, key, &record)) return ERR_NOT_FOUND;
     const size_t count = changes_list(&list, engine, before);
     const struct dated *changes = (const void *)list.data;
@@ -114,14 +112,13 @@ enum err case_history_add(struct engine *engine, struct store_batch *batch, cons
     if (err == OK) err = entered_carry(engine, batch, before, &record);
     const uint64_t at_ms = MAX(MAX(engine_wall_ms(engine), record.changed_ms), count > 0 ? changes[0].at_ms + 1 : 0);
     if (err == OK) err = change_put(engine, batch, client, &record, before->body, at_ms);
-    buf_free(&list);
     return err == ERR_FULL ? OK : err; /* the record has changed, and is shown without the rest */
 }
 
 enum err own_record_put(struct engine *engine, struct store_batch *batch, const struct client *client, const struct case_row *row,
                         const struct case_row *before) {
     struct case_row earlier = before ? *before : (struct case_row){0};
-    struct buf body = {0};
+    SCOPED struct buf body = {0};
     struct item item;
     buf_put(&body, earlier.body);
     earlier.body = bytes_of_buf(&body);
@@ -130,7 +127,6 @@ enum err own_record_put(struct engine *engine, struct store_batch *batch, const 
     if (err == OK && !before && own_record_listed(&item)) err = case_entered_put(engine, batch, client, row);
     /* The parts of a file change only with it. */
     if (err == OK && before && own_record_listed(&item)) err = case_history_add(engine, batch, client, &earlier, row->key);
-    buf_free(&body);
     return err;
 }
 
@@ -155,7 +151,7 @@ static void change_row(struct document_rows *out, const struct case_change *chan
 
 uint64_t case_history_rows(struct document_rows *out, struct engine *engine, const struct client *client,
                            const struct case_row *record) {
-    struct buf list = {0};
+    SCOPED struct buf list = {0};
     struct own_record earlier;
     struct case_change change;
     struct case_row row;
@@ -170,6 +166,5 @@ uint64_t case_history_rows(struct document_rows *out, struct engine *engine, con
             change_row(out, &change, kept ? &earlier.item : NULL);
     }
     out->values.failed |= list.failed;
-    buf_free(&list);
     return seen;
 }

@@ -53,7 +53,7 @@ void case_holds_keep(struct engine *engine, struct store_batch *batch, const str
     const struct standing_holds *standing = standing_holds_of(engine);
     const struct case_row *row = &entry->row;
     struct evidence_copy copy;
-    struct buf room = {0};
+    SCOPED struct buf room = {0};
     struct item item;
     struct hold hold;
     uint64_t number;
@@ -71,7 +71,6 @@ void case_holds_keep(struct engine *engine, struct store_batch *batch, const str
                 err = hold_copy_put(engine, batch, number, CASE_CURSOR | entry->number, &copy, cause);
         if (err != OK) engine_fail(engine, "evidence cannot be kept: %s", err_text(err));
     }
-    buf_free(&room);
 }
 
 void case_holds_replaced(struct engine *engine, struct store_batch *batch, const struct case_entry *entry,
@@ -100,7 +99,7 @@ size_t case_holds_copies(struct engine *engine, struct bytes name, hold_copy_vis
     const struct bytes id = hold_object(name, NULL);
     struct evidence_copy copy;
     struct case_row file;
-    struct buf room = {0};
+    SCOPED struct buf room = {0};
     struct item item;
     uint8_t key[CASE_KEY_BYTES];
     size_t count = 0;
@@ -112,7 +111,6 @@ size_t case_holds_copies(struct engine *engine, struct bytes name, hold_copy_vis
             visit(context, CASE_CURSOR | entry->number, &copy, 0, TOMBSTONE_RECALL);
         count++;
     }
-    buf_free(&room);
     return count;
 }
 

@@ -14,11 +14,10 @@ SCHEMA(case_tie, IS(1), UINT(kind, CASE_TIE_REQUEST, CASE_TIE_GROUP), STR(id, 1,
 
 enum err case_note_put(struct engine *engine, struct store_batch *batch, struct case_row row, const struct schema *schema,
                        const void *note) {
-    struct buf body = {0};
+    SCOPED struct buf body = {0};
     enum err err = schema_write(&body, schema, note);
     row.body = bytes_of_buf(&body);
     if (err == OK) err = case_row_put(engine, batch, &row);
-    buf_free(&body);
     return err;
 }
 

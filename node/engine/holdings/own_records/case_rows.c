@@ -201,7 +201,7 @@ static void entry_drop(struct case_rows *rows, struct store_batch *batch, struct
 /* Stores the row in the place of any other with its case, kind and key. */
 static enum err row_store(struct engine *engine, struct store_batch *batch, const struct case_row *row, uint8_t from) {
     struct case_rows *rows = table_of(engine, row->kind);
-    struct buf encoded = {0};
+    SCOPED struct buf encoded = {0};
     const struct case_entry *held = case_entry_find(engine, row->case_id, row->kind, row->key);
     const uint64_t number = rows->next, replaced = held ? held->number : 0;
     enum err err = case_row_write(&encoded, row);
@@ -218,7 +218,6 @@ static enum err row_store(struct engine *engine, struct store_batch *batch, cons
         if (replaced) entry_drop(rows, batch, entry_at(rows, replaced));
         rows->changes++;
     }
-    buf_free(&encoded);
     return err;
 }
 
@@ -234,7 +233,7 @@ static struct case_row removal_of(const struct case_row *row, uint64_t at_ms) {
 /* Removes the rows that are about a removed record. */
 static enum err dependants_remove(struct engine *engine, struct store_batch *batch, const struct case_row *record) {
     const uint64_t hash = place_hash(engine, record->case_id, KIND_ABOUT, record->key);
-    struct buf numbers = {0};
+    SCOPED struct buf numbers = {0};
     struct case_row row;
     uint64_t number;
     for (uint32_t at = 0; multimap_next(&case_rows_of(engine)->index, hash, &at, &number);) buf_put_u64(&numbers, number);
@@ -244,7 +243,6 @@ static enum err dependants_remove(struct engine *engine, struct store_batch *bat
         const struct case_row removal = removal_of(&row, record->changed_ms);
         err = row_store(engine, batch, &removal, 0);
     }
-    buf_free(&numbers);
     return err;
 }
 

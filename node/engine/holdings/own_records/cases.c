@@ -97,13 +97,12 @@ static bool retention_shortened(const struct engine *engine, const uint8_t *case
 
 enum err case_put(struct engine *engine, struct store_batch *batch, const struct case_file *file) {
     struct case_row row = {.kind = CASE_ROW_CASE};
-    struct buf body = {0};
+    SCOPED struct buf body = {0};
     case_id_of(row.case_id, engine, file->name);
     enum err err = case_file_write(&body, file);
     if (err == OK && retention_shortened(engine, row.case_id, file->retain_until_ms)) err = acting_destroys(engine);
     row.body = bytes_of_buf(&body);
     if (err == OK) err = case_row_put(engine, batch, &row);
-    buf_free(&body);
     return err;
 }
 
@@ -177,7 +176,7 @@ static bool tag_record_of(const struct case_row *row, struct own_record *out) {
 }
 
 static bool description_item_of(const struct case_row *row, struct own_record *out) {
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     struct json_out json = json_out_of(&text);
     memcpy(out->id, CASE_DESCRIPTION_TYPE "--", sizeof CASE_DESCRIPTION_TYPE + 1);
     uuid_text(out->id + sizeof CASE_DESCRIPTION_TYPE + 1, row->case_id);
@@ -188,7 +187,6 @@ static bool description_item_of(const struct case_row *row, struct own_record *o
                               .id = bytes_of_text(out->id),
                               .modified_ms = row->changed_ms,
                               .text = bytes_of(out->text, text.size)};
-    buf_free(&text);
     return good;
 }
 
@@ -220,28 +218,26 @@ bool own_record_read_by(struct engine *engine, const struct principal *principal
 
 enum err own_record_encode(struct buf *out, const struct own_record *record) {
     struct item item = record->item;
-    struct buf marks = {0};
+    SCOPED struct buf marks = {0};
     enum err err = marks_write(&marks, &record->marks);
     item.marks = bytes_of_buf(&marks);
     if (err == OK) err = item_encode(out, &item);
-    buf_free(&marks);
     return err;
 }
 
 enum err case_description_remove(struct engine *engine, struct store_batch *batch, const struct case_row *row, bool late) {
     struct case_file file;
-    struct buf body = {0};
+    SCOPED struct buf body = {0};
     if (!file_of(row, &file)) return ERR_NOT_FOUND;
     file.text = bytes_of_text("");
     enum err err = acting_destroys(engine);
     if (err == OK) err = late ? case_file_write(&body, &file) : case_put(engine, batch, &file);
     if (err == OK && late) err = case_row_amend(engine, batch, row, bytes_of_buf(&body));
-    buf_free(&body);
     return err;
 }
 
 enum err own_record_remove(struct engine *engine, struct store_batch *batch, const struct case_row *row) {
-    struct buf parts = {0};
+    SCOPED struct buf parts = {0};
     struct item item;
     uint8_t key[CASE_KEY_BYTES];
     const uint32_t count = item_decode(&item, row->body) == OK ? file_object_parts(&parts, &item) : 0;
@@ -251,18 +247,16 @@ enum err own_record_remove(struct engine *engine, struct store_batch *batch, con
         own_record_key(key, pack_read_str(&ids));
         err = case_row_remove(engine, batch, row->case_id, CASE_ROW_RECORD, key);
     }
-    buf_free(&parts);
     return err == OK || err == ERR_NOT_FOUND ? case_row_remove(engine, batch, row->case_id, CASE_ROW_RECORD, row->key) : err;
 }
 
 struct secrecy own_record_secrecy(struct engine *engine, const struct own_record *record) {
     struct item item = {.type = record->item.type, .id = record->item.id, .tlp = record->item.tlp};
-    struct buf marks = {0};
+    SCOPED struct buf marks = {0};
     struct secrecy secrecy = case_secrecy(&record->file);
     const bool written = marks_write(&marks, &record->marks) == OK;
     item.marks = bytes_of_buf(&marks);
     secrecy_join(&secrecy, written ? secrecy_of_item(engine, &item, engine->agency_id, NULL) : secrecy_unknown());
-    buf_free(&marks);
     if (record->tag.id.size == 0) return secrecy;
     secrecy_join(&secrecy, record->tag.secrecy);
     secrecy_join(&secrecy, object_secrecy_of_id(engine, record->tag.id, record->tag.author)); /* it may be stricter by now */

@@ -184,7 +184,7 @@ static void more_put(struct person_status *out) {
 
 void status_add(struct person_status *out, const struct engine *engine, struct status_told row, const struct item *item,
                 const uint8_t author[static AGENCY_ID_BYTES]) {
-    struct buf conditions = {0}, text = {0};
+    SCOPED struct buf conditions = {0}, text = {0};
     struct marks marks;
     if (out->count >= STATUS_ROWS_MAX) {
         more_put(out);
@@ -201,8 +201,6 @@ void status_add(struct person_status *out, const struct engine *engine, struct s
     if (partner_shunned(engine, author)) row.standing = bytes_of_text(partner_shunned(engine, author));
     row_put(out, &row);
     out->rows.failed |= conditions.failed || text.failed;
-    buf_free(&conditions);
-    buf_free(&text);
 }
 
 static void person_name(void *out, const struct particular *particular) {
@@ -225,7 +223,7 @@ static void notice_put(struct person_status *out, const struct sight *sight, con
     const struct item *item = &view->item;
     uint8_t about[ITEM_VALUE_BYTES_MAX], kind[64], until[64];
     uint8_t *text = malloc(item->text.size + 1);
-    struct buf name = {0};
+    SCOPED struct buf name = {0};
     struct task task;
     struct status_told row = {.type = bytes_of_text("alert"), .id = item->id, .about = about_text(item, about), .tie = tie};
     out->rows.failed |= !text;
@@ -241,7 +239,6 @@ static void notice_put(struct person_status *out, const struct sight *sight, con
     if (references_is_id(row.about)) record_name(&name, sight, row.about, view->author);
     if (name.size > 0) row.about = bytes_of_buf(&name);
     status_add(out, sight->engine, row, item, view->author);
-    buf_free(&name);
     free(text);
 }
 

@@ -38,7 +38,7 @@ enum err own_record_check(struct engine *engine, struct client *client, const st
 /* Replaces the record of `row` by `item`, which gets its label and marks. With another id, it is a new record, unless the case has
    that already. */
 enum err own_record_rewrite(struct engine *engine, struct client *client, struct case_row row, struct item item) {
-    struct buf body = {0};
+    SCOPED struct buf body = {0};
     struct case_row revised = row, held;
     struct own_record other;
     enum err err = own_record_revised(&body, &row, item);
@@ -55,7 +55,6 @@ enum err own_record_rewrite(struct engine *engine, struct client *client, struct
     if (batch && !stays && !known) err = own_record_put(engine, batch, client, &revised, &row);
     if (batch && known) err = case_history_add(engine, batch, client, &row, revised.key);
     if (batch && !stays && err == OK) err = own_record_remove(engine, batch, &row);
-    buf_free(&body);
     return batch ? case_commit(engine, client, batch, err) : err;
 }
 

@@ -52,7 +52,7 @@ void status_shown_free(struct status_shown *shown) {
 
 void own_record_row_put(struct buf *out, const struct sight *sight, const struct case_row *row, const struct own_record *record,
                         enum subject_match match, bool whole) {
-    struct buf summary = {0}, conditions = {0}, role = {0};
+    SCOPED struct buf summary = {0}, conditions = {0}, role = {0};
     struct document_rows roles = {0};
     struct status_shown status = {0};
     const struct item *item = &record->item;
@@ -71,9 +71,6 @@ void own_record_row_put(struct buf *out, const struct sight *sight, const struct
         KEY_IF(whole && item->text.size <= TEXT_BYTES_MAX && pack_utf8_valid(item->text), KEY("text", item->text)),
         KEY("title", TITLE_OF(item)), KEY("tlp", tlp_name(item->tlp)), KEY("type", item->type), VALUE_KIND_KEY(value_kind));
     out->failed |= summary.failed || conditions.failed;
-    buf_free(&summary);
-    buf_free(&conditions);
-    buf_free(&role);
     buf_free(&roles.values);
     status_shown_free(&status);
 }
@@ -150,7 +147,7 @@ bool walk_one(struct walk *walk, struct engine *engine, uint64_t cursor, struct 
 static enum err record_send(const struct sight *sight, struct client *client, const struct frame *frame, uint64_t number,
                             const struct case_row *row, const struct own_record *record, enum subject_match match) {
     const bool encoded = ((const struct ask_case_records *)frame->record)->encoded;
-    struct buf body = {0};
+    SCOPED struct buf body = {0};
     enum err err = encoded ? own_record_encode(&body, record) : OK;
     if (!encoded) own_record_row_put(&body, sight, row, record, match, true);
     if (err == OK) err = buf_result(&body);
@@ -158,7 +155,6 @@ static enum err record_send(const struct sight *sight, struct client *client, co
                                          row->kind == CASE_ROW_EARLIER};
     if (err == OK && encoded) server_record(client, FRAME_ANSWER_HELD, frame->tag, told_own_record_schema(), &told);
     if (err == OK && !encoded) server_answer(client, FRAME_ANSWER_DOCUMENT, frame->tag, bytes_of_buf(&body));
-    buf_free(&body);
     return err;
 }
 
@@ -265,7 +261,7 @@ static void similar_look_up(struct holdings *holdings, struct bytes subject) {
 
 void case_holdings_put(struct engine *engine, struct client *client, struct buf *out, struct bytes subject) {
     struct document_rows records = {0}, stored = {0};
-    struct buf listed = {0};
+    SCOPED struct buf listed = {0};
     struct case_sought sought;
     struct own_record record;
     struct case_row row;
@@ -287,5 +283,4 @@ void case_holdings_put(struct engine *engine, struct client *client, struct buf 
     case_sought_free(&sought);
     buf_free(&records.values);
     buf_free(&stored.values);
-    buf_free(&listed);
 }

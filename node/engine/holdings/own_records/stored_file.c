@@ -22,7 +22,7 @@ bool stored_file_part(const struct stored_file *place, struct bytes id, struct i
 }
 
 enum err stored_file_read(const struct stored_file *place, const struct item *file, struct file_content *out) {
-    struct buf room = {0};
+    SCOPED struct buf room = {0};
     struct item part;
     enum err err = bytes_equal_text(file->type, "file") ? file_content_take(out, file) : OK;
     if (err == OK && out->count == 0) err = ERR_NOT_FOUND;
@@ -30,6 +30,5 @@ enum err stored_file_read(const struct stored_file *place, const struct item *fi
     for (uint32_t i = 0; err == OK && i < out->count; i++)
         err = stored_file_part(place, pack_read_str(&ids), &part, &room) ? file_content_take(out, &part) : ERR_TRUNCATED;
     if (room.failed) err = ERR_MEMORY;
-    buf_free(&room);
     return err == OK && !file_content_whole(out) ? ERR_TRUNCATED : err;
 }

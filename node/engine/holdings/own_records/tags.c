@@ -304,7 +304,7 @@ static void key_choose(struct engine *engine, const struct principal *principal,
 enum err tag_put(struct engine *engine, struct store_batch *batch, const struct principal *principal, struct tag_subject subject,
                  struct tag tag, uint64_t *changed) {
     struct case_row row = {.kind = CASE_ROW_TAG};
-    struct buf secrecy = {0}, body = {0};
+    SCOPED struct buf secrecy = {0}, body = {0};
     struct tag held;
     uint8_t text[TAG_BYTES_MAX], pin[PIN_BYTES];
     const struct bytes name = small(text, name_of(tag.text));
@@ -324,8 +324,6 @@ enum err tag_put(struct engine *engine, struct store_batch *batch, const struct 
     row.body = bytes_of_buf(&body);
     if (err == OK) err = case_row_put(engine, batch, &row);
     *changed += err == OK;
-    buf_free(&secrecy);
-    buf_free(&body);
     return err;
 }
 

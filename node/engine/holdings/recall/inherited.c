@@ -87,7 +87,7 @@ static enum err row_adopt(void *context, const struct stored_row *stored) {
     struct engine *engine = adopting->engine;
     struct recall_row row;
     struct own_recall recalled;
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     if (recall_row_read(&row, stored->value) != OK || row.noted_ms + PUBLISHER_EXPIRE_MS < engine_wall_ms(engine)) return OK;
     if (recall_only_here(engine, adopting->node_id, &row)) return OK;
     struct own_block block = {.seq = row.recall.block};
@@ -99,7 +99,6 @@ static enum err row_adopt(void *context, const struct stored_row *stored) {
         err = sent_audience_of_all(engine, adopting->batch, &recalled.told);
     if (err == OK) err = recalled_put(engine, adopting->batch, block, &recalled);
     if (err == OK) recall_due_add(engine, block, &recalled, true);
-    buf_free(&text);
     return err;
 }
 

@@ -53,7 +53,7 @@ static int note_compare(const void *a, const void *b) { return memcmp(a, b, NOTE
 /* Sends the recall of a lost node's block to one agency, or to all if `only` is null, because this node may not know who the
    block's readers are. */
 static enum err recall_send(struct engine *engine, struct store_batch *batch, struct bytes text, const struct agency *only) {
-    struct buf agencies = {0};
+    SCOPED struct buf agencies = {0};
     for (size_t i = 1; i < gossip_agency_count(engine->gossip); i++) {
         const struct agency *agency = gossip_agency(engine->gossip, i);
         if (!only || agency == only) buf_put_raw(&agencies, agency->id, AGENCY_ID_BYTES);
@@ -67,19 +67,16 @@ static enum err recall_send(struct engine *engine, struct store_batch *batch, st
     enum err err = buf_result(&agencies);
     if (err == OK && (!only || only == gossip_agency(engine->gossip, 0) || agencies.size > 0))
         err = recipients_say(engine, batch, &statement);
-    buf_free(&agencies);
     return err;
 }
 
 static enum err text_write(struct buf *out, const uint8_t *node_id, const struct recall *recall, enum recall_cause cause) {
     struct lost_recall lost = {.cause = cause};
-    struct buf body = {0};
+    SCOPED struct buf body = {0};
     memcpy(lost.node_id, node_id, NODE_ID_BYTES);
     recall_write(&body, recall);
     lost.recall = bytes_of_buf(&body);
-    const enum err err = body.failed ? ERR_MEMORY : lost_recall_write(out, &lost);
-    buf_free(&body);
-    return err;
+    return body.failed ? ERR_MEMORY : lost_recall_write(out, &lost);
 }
 
 struct repeating {
@@ -98,24 +95,22 @@ static enum recall_cause cause_told(enum recall_cause cause, struct bytes reason
 static enum recall_cause cause_again(struct engine *engine, const uint8_t *node_id, uint64_t seq) {
     struct own_block block = {.seq = seq};
     struct own_recall recalled;
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     memcpy(block.node_id, node_id, NODE_ID_BYTES);
     enum recall_cause cause = RECALL_BY_AUTHOR;
     if (recalled_get(engine, block, &recalled, &text) == OK) cause = cause_told(cause, recalled.reason);
-    buf_free(&text);
     return cause;
 }
 
 static enum err row_repeat(void *context, const struct stored_row *stored) {
     const struct repeating *repeating = context;
     struct recall_row row;
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     if (recall_row_read(&row, stored->value) != OK || row.withdrawn_ms < repeating->since_ms) return OK;
     if (!recall_for_lost(repeating->engine, repeating->node_id, &row)) return OK;
     const enum recall_cause cause = cause_again(repeating->engine, repeating->node_id, row.recall.block);
     enum err err = text_write(&text, repeating->node_id, &row.recall, cause);
     if (err == OK) err = recall_send(repeating->engine, repeating->batch, bytes_of_buf(&text), repeating->partner);
-    buf_free(&text);
     return err;
 }
 
@@ -134,7 +129,7 @@ enum err lost_recall_repeat(struct engine *engine, struct store_batch *batch, co
    same block. */
 static void waiting_put(struct engine *engine, struct store_batch *batch, const uint8_t *by, uint64_t seq, const uint8_t *node_id,
                         uint64_t block, struct bytes text) {
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     buf_put_raw(&value, by, NODE_ID_BYTES);
     buf_put(&value, text);
     buf_put_u64(&value, seq);
@@ -142,18 +137,16 @@ static void waiting_put(struct engine *engine, struct store_batch *batch, const 
         engine_fail(engine, "out of memory for a recall");
     else
         rows_put(batch, ROW_KEY(ROW_LOST_RECALL, node_id, block, store_id_mark(engine->store, text)), bytes_of_buf(&value));
-    buf_free(&value);
     recalls_of(engine)->lost_due = true;
 }
 
 /* Recalls the items selected in `recall` from one block of a lost node. */
 static enum err block_make(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, const struct recall *recall,
                            enum recall_cause cause) {
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     enum err err = text_write(&text, node_id, recall, cause);
     if (err == OK) err = recall_send(engine, batch, bytes_of_buf(&text), NULL);
     if (err == OK) waiting_put(engine, batch, engine->node_id, 0, node_id, recall->block, bytes_of_buf(&text));
-    buf_free(&text);
     return err;
 }
 
@@ -333,15 +326,12 @@ void lost_recall_came(struct engine *engine, const struct page_head *head) {
 
 /* Has the block expired, so that none of its items can still arrive? */
 static bool has_expired(struct engine *engine, const uint8_t *node_id, uint64_t block) {
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     struct entry entry;
     struct block_body body;
     bool verified;
-    const bool expired = store_entry(engine->store, node_id, block, &text, &verified) == OK &&
-                         entry_parse(&entry, bytes_of_buf(&text)) == OK && entry.type == ENTRY_BLOCK &&
-                         block_body_read(&body, entry.body) == OK && body.expires_ms <= engine_wall_ms(engine);
-    buf_free(&text);
-    return expired;
+    return store_entry(engine->store, node_id, block, &text, &verified) == OK && entry_parse(&entry, bytes_of_buf(&text)) == OK &&
+           entry.type == ENTRY_BLOCK && block_body_read(&body, entry.body) == OK && body.expires_ms <= engine_wall_ms(engine);
 }
 
 bool lost_recall_needless(struct engine *engine, const uint8_t *agency_id, const uint8_t *node_id, uint64_t block) {

@@ -19,7 +19,7 @@ void erasing_record(struct erasing *erasing) {
                       err_text(err));
     if (err != OK || held) erasing->asked.rows = (struct schema_list){0};
     const struct schema_list numbers = erasing->asked.rows;
-    struct buf details = {0}, commitments = {0};
+    SCOPED struct buf details = {0}, commitments = {0};
     struct pack_reader rows = pack_reader_of(numbers.values);
     random_bytes(&erasing->engine->random, salt, sizeof salt);
     for (size_t i = 0; i < erasing->candidate_count; i++) {
@@ -37,8 +37,6 @@ void erasing_record(struct erasing *erasing) {
     document_close(&details, map);
     if (details.failed || commitments.failed) erasing->err = ERR_MEMORY;
     store_batch_disclosure(erasing->batch, DISCLOSURE_ERASE, engine_wall_ms(erasing->engine), salt, bytes_of_buf(&details));
-    buf_free(&details);
-    buf_free(&commitments);
     log_event(LOG_ADMIN_ACT, LOG_FIELDS(LOG_TEXT("act", "erase"), LOG_NUMBER("uid", client->uid), LOG_NUMBER("pid", client->pid)),
               "user %u: erase", (unsigned)client->uid);
 }

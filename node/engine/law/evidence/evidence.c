@@ -92,7 +92,7 @@ static void document_give(struct exporting *exporting, const struct buf *documen
 
 static void chain_answer(struct exporting *exporting, const uint8_t *agency_id) {
     const struct gossip *gossip = exporting->engine->gossip;
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     if (memcmp(exporting->told, agency_id, AGENCY_ID_BYTES) == 0) return;
     memcpy(exporting->told, agency_id, AGENCY_ID_BYTES);
     for (size_t i = 0; i < gossip_agency_count(gossip); i++) {
@@ -103,7 +103,6 @@ static void chain_answer(struct exporting *exporting, const uint8_t *agency_id) 
         document_close(&document, map);
         document_give(exporting, &document);
     }
-    buf_free(&document);
 }
 
 static bool leaf_of(struct bytes encoded, uint8_t leaf[static HASH_BYTES]) {
@@ -118,7 +117,7 @@ static void version_answer(struct exporting *exporting, const struct evidence_co
                            enum tombstone_cause cause) {
     static const uint8_t nobody[AGENCY_ID_BYTES];
     struct engine *engine = exporting->engine;
-    struct buf document = {0}, consents = {0};
+    SCOPED struct buf document = {0}, consents = {0};
     uint8_t leaf[HASH_BYTES];
     const bool passed_on = memcmp(copy->via, nobody, sizeof nobody) != 0;
     uint32_t count = leaf_of(copy->proof, leaf) ? consents_put(engine, &consents, copy, leaf) : 0;
@@ -137,8 +136,6 @@ static void version_answer(struct exporting *exporting, const struct evidence_co
     document.failed |= consents.failed;
     document_give(exporting, &document);
     exporting->count++;
-    buf_free(&document);
-    buf_free(&consents);
 }
 
 /* --- export --- */
@@ -151,11 +148,10 @@ bool evidence_of_request(struct bytes id) {
 
 static enum err stored_answer(struct exporting *exporting, uint64_t cursor) {
     struct evidence_copy copy;
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     const enum err err = evidence_copy_make(exporting->engine, cursor, &value);
     if (err == OK && evidence_copy_read(&copy, bytes_of_buf(&value))) version_answer(exporting, &copy, 0, TOMBSTONE_RECALL);
     buf_put_u64(&exporting->live, cursor);
-    buf_free(&value);
     return err;
 }
 
@@ -324,7 +320,7 @@ static void copy_count(void *context, uint64_t cursor, const struct evidence_cop
 
 enum err evidence_list_ask(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct records *records = &recalls_of(engine)->holds;
-    struct buf rows = {0};
+    SCOPED struct buf rows = {0};
     struct document_rows standing_rows = {0};
     uint32_t count = 0;
     standing_list(engine, &standing_rows);
@@ -352,7 +348,6 @@ enum err evidence_list_ask(struct engine *engine, struct client *client, const s
     reply(client, frame, KEY("count", records->count), KEY("holds", ((struct schema_list){count, bytes_of_buf(&rows)})),
           KEY("standing", &standing_rows));
     buf_free(&standing_rows.values);
-    buf_free(&rows);
     return OK;
 }
 

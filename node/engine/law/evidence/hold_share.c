@@ -8,10 +8,9 @@
 #include "node/engine/holdings/recall/recalls.h"
 
 void hold_told(struct engine *engine, const struct hold *hold) {
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     hold_write(&text, &(struct hold){hold->id, hold->order, hold->by, .since_ms = hold->since_ms});
     if (!text.failed) access_say(engine, ACCESS_HOLD, hold->id, bytes_of_buf(&text), false);
-    buf_free(&text);
 }
 
 void hold_lift_told(struct engine *engine, struct bytes id) { access_say(engine, ACCESS_HOLD, id, bytes_of(NULL, 0), false); }

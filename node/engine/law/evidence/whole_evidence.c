@@ -31,7 +31,7 @@ static struct bytes id_at(const struct whole *whole, size_t at) { return bytes_o
 
 static enum err parts_hold(struct engine *engine, const struct whole *whole, struct hold hold, struct whole_account *account) {
     struct store_batch *batch = store_batch_new(engine->store);
-    struct buf set = {0};
+    SCOPED struct buf set = {0};
     enum err err = OK;
     prove_many_begin(engine);
     for (size_t i = 0; err == OK && i < whole->count; i++) {
@@ -50,7 +50,6 @@ static enum err parts_hold(struct engine *engine, const struct whole *whole, str
         hold.id = id_at(whole, get_be64(set.data + at));
         hold_told(engine, &hold);
     }
-    buf_free(&set);
     return err;
 }
 
@@ -99,7 +98,7 @@ static enum err others_find(struct engine *engine, struct bytes id, struct buf *
 static enum err lifted_find(struct engine *engine, const struct whole *whole, struct bytes id, struct buf *lifted,
                             struct whole_account *account) {
     struct whole_ids others = {0};
-    struct buf texts = {0};
+    SCOPED struct buf texts = {0};
     struct bytes order = {0};
     struct hold hold;
     uint64_t number;
@@ -117,7 +116,6 @@ static enum err lifted_find(struct engine *engine, const struct whole *whole, st
         account->count += !stays && !whole->parts[i].content;
     }
     buf_free(&others.list);
-    buf_free(&texts);
     return err == OK ? buf_result(lifted) : err;
 }
 
@@ -125,7 +123,7 @@ enum err whole_ask_release(struct engine *engine, struct client *client, const s
     const struct ask_whole *ask = frame->record;
     struct whole whole = {.kept = true};
     struct whole_account account = {0};
-    struct buf lifted = {0};
+    SCOPED struct buf lifted = {0};
     engine_settle(engine);
     enum err err = whole_asked(&whole, engine, client, ask, ask->other);
     if (err == OK) err = lifted_find(engine, &whole, ask->id, &lifted, &account);
@@ -137,7 +135,6 @@ enum err whole_ask_release(struct engine *engine, struct client *client, const s
         err = server_refuse_as(client, err, "hold.whole-release-later");
     if (err == OK) err = reply(client, frame, WHOLE_ACCOUNT_KEYS(&account, &whole, ask->id));
     buf_free(&account.left.values);
-    buf_free(&lifted);
     whole_free(&whole);
     return err;
 }
@@ -224,7 +221,7 @@ enum err whole_ask_holds(struct engine *engine, struct client *client, const str
 /* --- export --- */
 
 static enum err step_export(struct engine *engine, struct client *client, uint64_t tag, const struct whole *whole, size_t *at) {
-    struct buf marker = {0};
+    SCOPED struct buf marker = {0};
     document_map(&marker, KEY("content", (bool)true));
     enum err err = buf_result(&marker);
     prove_many_begin(engine);
@@ -236,7 +233,6 @@ static enum err step_export(struct engine *engine, struct client *client, uint64
         err = evidence_versions_answer(engine, client, tag, id_at(whole, *at), &versions);
     }
     prove_many_end(engine);
-    buf_free(&marker);
     return err;
 }
 

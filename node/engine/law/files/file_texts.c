@@ -239,7 +239,7 @@ static void reading_store(struct engine *engine) {
     const struct file_reading *reading = &texts->job.reading;
     struct pack_reader ids = pack_reader_of(bytes_of_buf(&texts->job.file.ids));
     struct file *file = file_of(engine, texts->job.number);
-    struct buf head = {};
+    SCOPED struct buf head = {};
     buf_put_raw(&head, (const uint8_t[]){FILE_READING_VERSION, reading->fault, reading->opaque}, 3);
     buf_put_u64(&head, file->mark);
     for (uint32_t i = 0; i < texts->job.file.count; i++) buf_put_u64(&head, store_id_mark(engine->store, pack_read_str(&ids)));
@@ -254,7 +254,6 @@ static void reading_store(struct engine *engine) {
         file->opaque = reading->opaque;
         file->stored = true;
     }
-    buf_free(&head);
     job_end(texts);
 }
 
@@ -390,7 +389,7 @@ bool file_text_find(struct file_text *out, const struct stored_file *place, cons
 }
 
 void file_text_load(struct file_text *text, const struct stored_file *place, const struct item *file) {
-    struct buf ids = {}, room = {};
+    SCOPED struct buf ids = {}, room = {};
     struct item part;
     if (text->number == 0) return;
     const uint32_t count = place->principal ? file_object_parts(&ids, file) : 0;
@@ -403,6 +402,4 @@ void file_text_load(struct file_text *text, const struct stored_file *place, con
     if (err == OK) err = file_text_unpack(&text->text, bytes_of_buf(&room));
     if (err != OK) buf_free(&text->text);
     text->unread |= err != OK;
-    buf_free(&ids);
-    buf_free(&room);
 }

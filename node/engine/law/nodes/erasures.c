@@ -100,7 +100,7 @@ enum err erasure_take(struct engine *engine, struct store_batch *batch, struct e
 void erasure_done(struct engine *engine, struct store_batch *batch, struct erasures *erasures,
                   const uint8_t id[static QUESTION_ID_BYTES], const uint8_t node_id[static NODE_ID_BYTES]) {
     struct erasure erasure;
-    struct buf left = {0};
+    SCOPED struct buf left = {0};
     const size_t at = row_find(erasures, id, &erasure);
     if (at == SIZE_MAX || erasure.value.size > 0) return;
     for (size_t i = 0; i < erasure.left.size; i += NODE_ID_BYTES)
@@ -112,7 +112,6 @@ void erasure_done(struct engine *engine, struct store_batch *batch, struct erasu
     } else if (left.failed || records_keep(&erasures->records, batch, at, erasure_schema(), &erasure, NULL) != OK) {
         engine_notice(engine, "out of memory for an erasure");
     }
-    buf_free(&left);
 }
 
 /* --- erasures that this node carries out --- */
@@ -143,7 +142,7 @@ static void found(void *context, const struct subject_look *look, const struct f
 /* Starts erasing the data that the search found, by making the same request that `comity ledger erase` sends to its node. */
 static void erase(struct engine *engine, struct erasures *erasures, struct bytes reason) {
     struct subject_look *look = erasures->look;
-    struct buf body = {0}, values = {0};
+    SCOPED struct buf body = {0}, values = {0};
     (void)ask_erase_write(&body, &(struct ask_erase){.values = observables_list(&values, look->meanings.list, look->meanings.count),
                                                      .rows = {erasures->row_count, bytes_of_buf(&erasures->rows)},
                                                      .reason = reason,
@@ -153,8 +152,6 @@ static void erase(struct engine *engine, struct erasures *erasures, struct bytes
     erasures->erasing = true;
     erasures->rounds++;
     server_end(&look->client, frame.tag, ledger_erase_ask(engine, &look->client, &frame));
-    buf_free(&body);
-    buf_free(&values);
 }
 
 /* Returns the index of the first erasure that is due for a search. SIZE_MAX: none is; *due_ms is then when the next will be. */

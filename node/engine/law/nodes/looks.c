@@ -128,7 +128,7 @@ static bool transfer_put(void *context, uint64_t number, const struct disclosure
     static const uint8_t no_salt[DISCLOSURE_SALT_BYTES];
     struct cursor period = cursor_of(bytes_of_buf(&looks->waiting[0].value));
     const uint64_t since_ms = cursor_u64(&period), until_ms = cursor_u64(&period);
-    struct buf details = {0}, body = {0};
+    SCOPED struct buf details = {0}, body = {0};
     struct disclosure_row row;
     const bool readable =
         record->row_state == DISCLOSURE_GOOD && disclosure_row_read(&row, bytes_of(record->row, sizeof record->row)) == OK;
@@ -146,8 +146,6 @@ static bool transfer_put(void *context, uint64_t number, const struct disclosure
                                          .details = bytes_of_buf(&details)};
     looks->answer.failed |= details.failed || told_ledger_row_write(&body, &told) != OK;
     frame_put(looks, FRAME_ANSWER_LEDGER, bytes_of_buf(&body));
-    buf_free(&details);
-    buf_free(&body);
     return true;
 }
 
@@ -182,7 +180,7 @@ static enum err begin(struct engine *engine, struct looks *looks) {
 }
 
 static void summary_put(struct engine *engine, struct looks *looks) {
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     if (looks->ledger) {
         ledger_check_document(&document, &looks->ledger->check);
     } else if (looks->next_row > 0) {
@@ -195,7 +193,6 @@ static void summary_put(struct engine *engine, struct looks *looks) {
     }
     frame_put(looks, FRAME_ANSWER_DOCUMENT, bytes_of_buf(&document));
     looks->answer.failed |= document.failed;
-    buf_free(&document);
 }
 
 void looks_work(struct engine *engine, struct looks *looks) {

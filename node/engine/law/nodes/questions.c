@@ -130,12 +130,11 @@ static enum err erasure_hold(struct engine *engine, struct store_batch *batch, c
     memcpy(held.id, erasure->id, sizeof held.id);
     memcpy(held.node_id, erasure->node_id, sizeof held.node_id);
     struct waiting_act act = {.name = "erase for another node", .at_ms = engine_wall_ms(engine), .type = FRAME_ASK_ERASE_FOR_NODE};
-    struct buf body = {0};
+    SCOPED struct buf body = {0};
     snprintf(act.by, sizeof act.by, "node %.*s", (int)held.by.size, (const char *)held.by.data);
     enum err err = ask_erase_for_node_write(&body, &held);
     act.body = bytes_of_buf(&body);
     if (err == OK) err = waiting_act_put(engine, batch, &act, held.id);
-    buf_free(&body);
     return err;
 }
 
@@ -210,7 +209,7 @@ void node_answer_take(struct engine *engine, struct store_batch *batch, const st
 enum err node_answer_erasure(struct engine *engine, struct store_batch *batch, const uint8_t id[static QUESTION_ID_BYTES],
                              const uint8_t node_id[static NODE_ID_BYTES], bool over) {
     struct node_answer answer = {.parts = over};
-    struct buf document = {0}, text = {0};
+    SCOPED struct buf document = {0}, text = {0};
     document_map(&document, KEY("erased", (bool)true));
     pack_write_uint(&text, FRAME_ANSWER_DOCUMENT);
     pack_write_bin(&text, bytes_of_buf(&document));
@@ -218,8 +217,6 @@ enum err node_answer_erasure(struct engine *engine, struct store_batch *batch, c
     answer.text = bytes_of(text.data, over ? text.size : 0);
     enum err err = document.failed || text.failed ? ERR_MEMORY : OK;
     if (err == OK) err = nodes_say(engine, batch, ANSWER_TYPE, node_answer_schema(), &answer, node_id, ABSENCE_MS_MAX);
-    buf_free(&document);
-    buf_free(&text);
     return err;
 }
 
@@ -233,12 +230,11 @@ static void frame_give(struct client *client, const struct question *question, e
 }
 
 static void node_put(struct client *client, const struct question *question, const uint8_t *node_id, bool here, const char *why) {
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     document_map(&document, KEY("answered", (bool)!why), KEY("here", here), KEY_HEX("node", node_id, NODE_ID_BYTES),
                  KEY("why", why ? why : ""));
     if (document.failed) client->closing = true;
     frame_give(client, question, FRAME_ANSWER_DOCUMENT, bytes_of_buf(&document));
-    buf_free(&document);
 }
 
 /* A node that began as a copy has the ledger of its sibling up to then. Has this node, or one that has answered, the same row? */
@@ -254,7 +250,7 @@ static bool row_repeats(struct engine *engine, struct question *question, struct
 }
 
 static void answer_pass_on(struct engine *engine, struct client *client, struct question *question, const struct asked *asked) {
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     for (uint64_t i = 0; i < asked->part_count; i++) {
         buf_put(&text, bytes_of_buf(&asked->parts[i]));
         text.failed |= asked->parts[i].failed;
@@ -270,7 +266,6 @@ static void answer_pass_on(struct engine *engine, struct client *client, struct 
     }
     /* close the client's connection if a node's answer cannot be passed on in full, since an incomplete answer is useless */
     if (text.failed || pack_failed(&reader)) client->closing = true;
-    buf_free(&text);
 }
 
 static bool linked(const struct engine *engine, const uint8_t *node_id) {
@@ -357,7 +352,7 @@ static enum err nodes_tell(struct engine *engine, struct store_batch *batch, con
     const bool erase = told->what == QUESTION_ERASE;
     struct erasure erasure = {.since_ms = engine_wall_ms(engine), .by = told->by, .reason = told->reason};
     const uint64_t lasts_ms = erase ? ABSENCE_MS_MAX : QUESTION_LASTS_MS;
-    struct buf left = {0};
+    SCOPED struct buf left = {0};
     enum err err = OK;
     for (size_t i = 0; i < question->count && err == OK; i++) {
         const uint8_t *node_id = question->asked[i].node_id;
@@ -368,7 +363,6 @@ static enum err nodes_tell(struct engine *engine, struct store_batch *batch, con
     memcpy(erasure.node_id, engine->node_id, sizeof erasure.node_id);
     erasure.left = bytes_of_buf(&left);
     if (err == OK && erase && left.size > 0) err = erasure_begin(engine, batch, questions_of(engine)->erasures, &erasure);
-    buf_free(&left);
     return err;
 }
 
@@ -411,7 +405,7 @@ enum err nodes_subject_ask(struct engine *engine, struct client *client, struct 
 
 /* Sends the result of this node's own check once it is complete, and then asks the other nodes. */
 static enum err own_check_go_on(struct engine *engine, struct client *client) {
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     if (engine_monotonic_ms(engine) >= own_check_of(client)->until_ms) {
         own_check_left(engine, client);
         return server_refuse_as(client, ERR_TIMEOUT, "ledger.too-long");
@@ -422,7 +416,6 @@ static enum err own_check_go_on(struct engine *engine, struct client *client) {
     if (err == OK) ledger_check_document(&document, &own_check_of(client)->look->check);
     if (err == OK) err = buf_result(&document);
     if (err == OK) server_answer(client, FRAME_ANSWER_DOCUMENT, client->tag, bytes_of_buf(&document));
-    buf_free(&document);
     own_check_left(engine, client);
     if (err != OK) return server_refuse_as(client, err, "ledger.unchecked", WITH(why, err_text(err)));
     server_later(client, client->tag, NULL);

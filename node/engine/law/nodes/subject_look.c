@@ -109,7 +109,7 @@ static void answers_take(struct subject_look *look, uint64_t *counts, size_t cou
 /* --- the requests --- */
 
 static void index_turn(struct engine *engine, struct subject_look *look) {
-    struct buf list = {0};
+    SCOPED struct buf list = {0};
     uint64_t counts[2] = {0};
     const struct ask_values ask = {observables_list(&list, look->meanings.list, look->meanings.count)};
     const struct frame frame = {.type = FRAME_ASK_SUBJECT, .record = &ask, .fd = -1};
@@ -117,11 +117,10 @@ static void index_turn(struct engine *engine, struct subject_look *look) {
     answers_take(look, counts, 2);
     look->more = counts[1] != 0;
     look->part = SUBJECT_TEXTS;
-    buf_free(&list);
 }
 
 static void texts_turn(struct engine *engine, struct subject_look *look) {
-    struct buf list = {0};
+    SCOPED struct buf list = {0};
     uint64_t counts[4] = {0};
     const struct ask_values ask = {ledger_scan_question(&list, look->next, bytes_of_buf(&look->value))};
     const struct frame frame = {.type = FRAME_ASK_SUBJECT, .record = &ask, .fd = -1};
@@ -130,7 +129,6 @@ static void texts_turn(struct engine *engine, struct subject_look *look) {
     look->next = counts[2];
     look->read += counts[3];
     if (look->next == 0) look->part = SUBJECT_KEPT;
-    buf_free(&list);
 }
 
 struct keeping {
@@ -147,7 +145,7 @@ static void kept_visit(void *context, uint64_t cursor, const struct evidence_cop
     struct subject_look *look = keeping->look;
     struct told_held told = {.cursor = cursor, .arrived_ms = copy->received_ms, .encoded = copy->item};
     struct proof proof;
-    struct buf body = {0};
+    SCOPED struct buf body = {0};
     (void)cause;
     if (told.encoded.size == 0 && proof_decode(&proof, copy->proof) == OK) told.encoded = proof.item;
     if (gone_ms == 0 || item_decode(&item, told.encoded) != OK) return;
@@ -157,7 +155,6 @@ static void kept_visit(void *context, uint64_t cursor, const struct evidence_cop
         if (told_held_write(&body, &told) == OK)
             look->found(look->context, look, &(struct frame){.type = FRAME_ANSWER_KEPT, .body = bytes_of_buf(&body), .fd = -1});
     }
-    buf_free(&body);
 }
 
 static void kept_turn(struct engine *engine, struct subject_look *look) {
@@ -173,13 +170,12 @@ static bool entry_visit(void *context, const struct person_found *found) {
     struct subject_look *look = keeping->look;
     struct told_held told = {
         .cursor = found->number, .author = bytes_of_text(keeping->engine->own_name), .encoded = found->encoded};
-    struct buf body = {};
+    SCOPED struct buf body = {};
     memcpy(told.agency_id, keeping->engine->agency_id, AGENCY_ID_BYTES);
     if (told_held_write(&body, &told) == OK)
         look->found(look->context, look, &(struct frame){.type = FRAME_ANSWER_HELD, .body = bytes_of_buf(&body), .fd = -1});
     else
         look->err = ERR_MEMORY;
-    buf_free(&body);
     return false;
 }
 

@@ -79,7 +79,7 @@ static bool doubt_end(void *context, const struct erasure_thing *thing) {
 
 enum err erase_order_foresee(struct privacy_search *search) {
     const struct findings *findings = &search->person;
-    struct buf values = {0}, request = {0};
+    SCOPED struct buf values = {0}, request = {0};
     struct document_rows cursors = {0};
     bool doubts = false;
     for (const struct subject_object *held = findings->held; held < findings->held + findings->count; held++) {
@@ -93,8 +93,6 @@ enum err erase_order_foresee(struct privacy_search *search) {
                                     .cursors = {cursors.count, bytes_of_buf(&cursors.values)}};
     enum err err = values.failed || cursors.values.failed ? ERR_MEMORY : ask_erase_write(&request, &erase);
     if (err == OK && doubts) err = ledger_erase_try(search->engine, bytes_of_buf(&request), doubt_end, search);
-    buf_free(&values);
-    buf_free(&request);
     buf_free(&cursors.values);
     return err;
 }

@@ -41,7 +41,7 @@ void erase_shown_describe(struct buf *out, const struct engine *engine, struct c
                           const struct item *item) {
     struct mentions mentions;
     struct marks marks;
-    struct buf scratch = {0};
+    SCOPED struct buf scratch = {0};
     const struct privacy_search *search = privacy_asked_of(client)->search;
     mentions_of(&mentions, wanted, search ? bytes_of_buf(&search->links) : bytes_of(NULL, 0), item, ledger_words(item, &scratch));
     if (marks_decode(&marks, item->marks) != OK) marks = (struct marks){0};
@@ -52,7 +52,6 @@ void erase_shown_describe(struct buf *out, const struct engine *engine, struct c
                   VALUE_KIND_KEY(value_kind));
     out->failed |= mentions.text.failed;
     mentions_free(&mentions);
-    buf_free(&scratch);
 }
 
 /* --- one thing that would go --- */
@@ -113,7 +112,7 @@ static bool thing_takes(void *context, const struct erasure_thing *thing) {
     struct previewing *previewing = context;
     struct secrecy secrecy;
     struct item item;
-    struct buf scratch = {0};
+    SCOPED struct buf scratch = {0};
     uint8_t mark[ERASURE_MARK_BYTES];
     erasure_mark(mark, previewing->engine, thing);
     const bool takes = (!previewing->ordered || ids_have(bytes_of_buf(&previewing->marks), mark, sizeof mark)) &&
@@ -123,7 +122,6 @@ static bool thing_takes(void *context, const struct erasure_thing *thing) {
     if (takes) row_put(previewing, thing, &item, mark);
     if (takes && previewing->taken) previewing->taken(previewing->context, thing);
     previewing->rows->values.failed |= scratch.failed;
-    buf_free(&scratch);
     return takes;
 }
 
@@ -134,7 +132,7 @@ static enum err request_make(struct previewing *previewing) {
     const struct subject_meanings *meanings = &previewing->sought.meanings;
     struct pack_reader marks = pack_reader_of(ask->marks.values);
     struct pack_reader chosen = pack_reader_of(ask->cursors.values);
-    struct buf values = {0}, cursors = {0};
+    SCOPED struct buf values = {0}, cursors = {0};
     uint8_t mark[ERASURE_MARK_BYTES];
     for (uint32_t i = 0; i < ask->marks.count; i++)
         if (hex_decode(mark, sizeof mark, pack_read_str(&marks))) buf_put_raw(&previewing->marks, mark, sizeof mark);
@@ -146,10 +144,7 @@ static enum err request_make(struct previewing *previewing) {
                                     .reason = ask->reason.size > 0 ? ask->reason : bytes_of_text("preview"),
                                     .cursors = {ask->cursors.count + ask->records.count, bytes_of_buf(&cursors)}};
     const bool failed = values.failed || cursors.failed || previewing->marks.failed;
-    const enum err err = failed ? ERR_MEMORY : ask_erase_write(&previewing->request, &erase);
-    buf_free(&values);
-    buf_free(&cursors);
-    return err;
+    return failed ? ERR_MEMORY : ask_erase_write(&previewing->request, &erase);
 }
 
 static enum err preview_run(struct previewing *previewing) {

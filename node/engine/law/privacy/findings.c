@@ -75,7 +75,7 @@ static struct subject_object *held_add(struct findings *findings, const struct t
     struct subject_object *held = held_new(findings);
     struct item item;
     struct marks marks;
-    struct buf scratch = {0};
+    SCOPED struct buf scratch = {0};
     uint8_t hash[HASH_BYTES];
     bool passed_on;
     if (!held) return NULL;
@@ -93,7 +93,6 @@ static struct subject_object *held_add(struct findings *findings, const struct t
     held->stays = person_entry_remedy((uint8_t[PERSON_REMEDY_BYTES]){}, told->cursor, told->encoded).size > 0;
     hash_of(hash, "comity-letter", finding_object(held, &item, &passed_on) ? item.id : bytes_of(NULL, 0), bytes_of(NULL, 0));
     held->thing = get_be64(hash);
-    buf_free(&scratch);
     return held;
 }
 
@@ -286,10 +285,9 @@ static void link_add(struct links *links, struct bytes text) {
 }
 
 static void identifier_link(void *links, const struct particular *particular) {
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     if (particular->kind != PARTICULAR_PERSON) particular_text(&text, particular);
     if (text.size > 0) link_add(links, bytes_of_buf(&text));
-    buf_free(&text);
 }
 
 /* Notes, files and answers seldom give a date of birth. */

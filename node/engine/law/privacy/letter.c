@@ -102,7 +102,7 @@ static void on_string(void *context, struct bytes value) {
     if (moment_parse(&ms, value)) value.size = sizeof "2026-01-31" - 1;
     if (reference) value = bytes_of_text("{letter.value.record}");
     if (value.size == 0 || letter->passed_over || said_before(letter, value)) return;
-    struct buf name = {0};
+    SCOPED struct buf name = {0};
     if (letter->earlier) buf_put_text(&name, "{letter.line.earlier} ");
     buf_put(&name, bytes_of_buf(&letter->key));
     buf_put_u8(&name, 0);
@@ -115,7 +115,6 @@ static void on_string(void *context, struct bytes value) {
         letter_text_put(out, value);
     line_end(out, letter->reason);
     out->failed |= name.failed;
-    buf_free(&name);
 }
 
 static void on_scalar(void *context, enum jsonwalk_scalar scalar, struct bytes number) {
@@ -136,7 +135,7 @@ static void words_put(struct letter *letter, const struct item *item) {
     struct jsonwalk_fault fault;
     struct inquiry inquiry;
     struct title kind;
-    struct buf scratch = {0};
+    SCOPED struct buf scratch = {0};
     const size_t before = letter->out.size;
     const struct bytes words = ledger_words(item, &scratch);
     letter->task = bytes_equal_text(item->type, TASK_TYPE);
@@ -150,7 +149,6 @@ static void words_put(struct letter *letter, const struct item *item) {
         letter->out.size = before;
         member_put(letter, "description", words);
     }
-    buf_free(&scratch);
 }
 
 /* --- one object --- */
@@ -209,7 +207,7 @@ static void onward_add(void *context, struct bytes row) {
     struct onward *onward = context;
     const struct bytes state = document_string(row, "state"), reader = document_string(row, "reader");
     const struct bytes by = document_string(row, "agency");
-    struct buf one = {0};
+    SCOPED struct buf one = {0};
     if (!bytes_equal(document_string(row, "object"), onward->id) || !document_flag(row, "incoming")) return;
     if (bytes_equal_text(state, "asked") || bytes_equal_text(state, "denied")) return;
     buf_put_format(&one, "%.*s ({letter.value.permitted|%.*s})", (int)reader.size, (const char *)reader.data, (int)by.size,
@@ -218,7 +216,6 @@ static void onward_add(void *context, struct bytes row) {
     for (size_t at = 0; at + one.size <= onward->words.size; at++)
         again |= (at == 0 || onward->words.data[at - 1] == ' ') && memcmp(onward->words.data + at, one.data, one.size) == 0;
     if (!again) buf_put_format(&onward->words, "%s%.*s", onward->words.size > 0 ? "; " : "", (int)one.size, (const char *)one.data);
-    buf_free(&one);
 }
 
 bool letter_lists_with(const struct letter_facts *facts, const struct subject_object *held, const struct subject_object *other) {
@@ -231,18 +228,17 @@ bool letter_lists_with(const struct letter_facts *facts, const struct subject_ob
 
 void letter_readers(struct buf *out, const struct letter_facts *facts, const struct subject_object *held) {
     const struct findings *findings = facts->findings;
-    struct buf ids = {0};
+    SCOPED struct buf ids = {0};
     names_add(facts, out, &ids, bytes_of_buf(&held->readers));
     for (const struct subject_object *one = findings->held; one < findings->held + findings->count && !held->own_record; one++)
         if (one->readers.size > 0 && letter_lists_with(facts, held, one)) names_add(facts, out, &ids, bytes_of_buf(&one->readers));
     out->failed |= ids.failed;
-    buf_free(&ids);
 }
 
 static void readers_put(struct letter *letter, const struct subject_object *held, const struct item *item,
                         const struct marks *marks) {
     struct onward onward = {.id = item->id};
-    struct buf readers = {0};
+    SCOPED struct buf readers = {0};
     letter_readers(&readers, letter->facts, held);
     /* An own record gets the line "given to" only if no agency got any data on the subject. What was sent from the record is a
        separate object, which is listed with its own recipients, or has been erased. */
@@ -257,7 +253,6 @@ static void readers_put(struct letter *letter, const struct subject_object *held
     else if (readers.size > 0 && marks->group.size > 0)
         own_line_put(&letter->out, "{letter.line.passed}", bytes_of_text("{letter.value.members}"), "{letter.why.operation}");
     letter->out.failed |= readers.failed || onward.words.failed;
-    buf_free(&readers);
     buf_free(&onward.words);
 }
 
@@ -293,7 +288,7 @@ static void earlier_put(struct letter *letter, const struct subject_object *held
 static void object_put(struct letter *letter, const struct subject_object *held, unsigned number) {
     struct item item;
     struct marks marks;
-    struct buf purposes = {0};
+    SCOPED struct buf purposes = {0};
     bool passed_on;
     if (!finding_object(held, &item, &passed_on) || marks_decode(&marks, item.marks) != OK) return;
     letter->reason = reason_of(letter, held, &item, &marks);
@@ -326,7 +321,6 @@ static void object_put(struct letter *letter, const struct subject_object *held,
         own_line_put(&letter->out, "{letter.line.until}", bytes_of_text("{letter.value.end}"), "{letter.why.end}");
     readers_put(letter, held, &item, &marks);
     buf_put_text(&letter->out, "</table>\n");
-    buf_free(&purposes);
 }
 
 /* --- the page --- */
@@ -363,16 +357,15 @@ static size_t objects_put(struct letter *letter, bool named) {
 
 void letter_gone_to(struct buf *out, const struct letter_facts *facts) {
     const struct findings *findings = facts->findings;
-    struct buf ids = {0};
+    SCOPED struct buf ids = {0};
     for (const struct subject_object *held = findings->held; held < findings->held + findings->count; held++)
         if (held->named) buf_put(&ids, bytes_of_buf(&held->readers));
     names_add(facts, out, &ids, bytes_of_buf(&findings->readers));
     out->failed |= ids.failed;
-    buf_free(&ids);
 }
 
 static void gone_put(struct letter *letter) {
-    struct buf names = {0};
+    SCOPED struct buf names = {0};
     letter_gone_to(&names, letter->facts);
     if (names.size > 0) {
         buf_put_text(&letter->out, "<h2>{letter.gone}</h2>\n<table>\n");
@@ -380,7 +373,6 @@ static void gone_put(struct letter *letter) {
         buf_put_text(&letter->out, "</table>\n");
     }
     letter->out.failed |= names.failed;
-    buf_free(&names);
 }
 
 static void head_put(struct buf *out, const struct letter_facts *facts) {

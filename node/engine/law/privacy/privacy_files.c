@@ -63,7 +63,7 @@ static enum file_finding text_judge(struct reading *reading, uint64_t scope, str
 
 /* Lists the file with the passage as its member `content`, so that the page and the letter show why it was found. */
 static void file_list(struct findings *findings, struct told_held told, struct bytes passage, enum file_finding how) {
-    struct buf text = {0}, encoded = {0};
+    SCOPED struct buf text = {0}, encoded = {0};
     struct json_out json = json_out_of(&text);
     struct item item;
     const uint8_t *brace =
@@ -77,16 +77,13 @@ static void file_list(struct findings *findings, struct told_held told, struct b
         if (!text.failed && item_encode(&encoded, &item) == OK) told.encoded = bytes_of_buf(&encoded);
     }
     findings_file(findings, &told, how);
-    buf_free(&text);
-    buf_free(&encoded);
 }
 
 /* Unread files are listed last, so that they take no other finding's place. */
 static void unread_keep(struct privacy_search *search, const struct told_held *told) {
-    struct buf encoded = {};
+    SCOPED struct buf encoded = {};
     search->person.memory_failed |= told_held_write(&encoded, told) != OK;
     if (search->unread_count++ <= search->person.most) pack_write_bin(&search->unread, bytes_of_buf(&encoded));
-    buf_free(&encoded);
 }
 
 static void unread_list(struct privacy_search *search) {
@@ -148,7 +145,7 @@ static void filed_note(struct privacy_search *search) {
 
 enum err privacy_case_files_turn(struct privacy_search *search) {
     struct reading reading = {.search = search};
-    struct buf encoded = {0};
+    SCOPED struct buf encoded = {0};
     struct own_record record;
     struct case_row row;
     for (; reading.work < TURN_WORK; reading.work += ITEM_WORK) {
@@ -171,7 +168,6 @@ enum err privacy_case_files_turn(struct privacy_search *search) {
         search->next--;
         break;
     }
-    buf_free(&encoded);
     return OK;
 }
 
@@ -179,7 +175,7 @@ enum err privacy_stored_files_turn(struct privacy_search *search) {
     struct walk walk = {.engine = search->engine, .depth = WALK_CURRENT, .after = search->next, .items_max = TURN_WORK / ITEM_WORK};
     struct plan plan = file_texts_plan();
     struct reading reading = {.search = search};
-    struct buf encoded = {0};
+    SCOPED struct buf encoded = {0};
     struct object_view view;
     plan_walk(&plan, &walk);
     while (reading.work < TURN_WORK && walk_next(&walk, &view)) {
@@ -198,7 +194,6 @@ enum err privacy_stored_files_turn(struct privacy_search *search) {
     }
     const enum err err = walk_end(&walk);
     plan_free(&plan);
-    buf_free(&encoded);
     search->next = walk.after;
     if (walk.done) unread_list(search);
     if (walk.done) search->step = PRIVACY_FOUND;

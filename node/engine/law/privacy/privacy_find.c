@@ -107,7 +107,7 @@ static void row_take(struct privacy_search *search, struct findings *findings, c
 
 static void row_keep(struct privacy_search *search, uint64_t number, const struct disclosure_record *record) {
     struct disclosure_row row;
-    struct buf body = {0};
+    SCOPED struct buf body = {0};
     if (record->row_state != DISCLOSURE_GOOD || record->details_state != DISCLOSURE_GOOD) return;
     if (disclosure_row_read(&row, bytes_of(record->row, sizeof record->row)) != OK) return;
     if (findings_in_row(&search->person, &row, record) == SUBJECT_ABSENT &&
@@ -116,7 +116,6 @@ static void row_keep(struct privacy_search *search, uint64_t number, const struc
     const struct told_ledger_row told = ledger_record_told(number, record);
     search->frames.failed |= told_ledger_row_write(&body, &told) != OK;
     privacy_keep(&search->frames, FRAME_ANSWER_LEDGER, bytes_of_buf(&body));
-    buf_free(&body);
 }
 
 static bool row_here(void *context, uint64_t number, const struct disclosure_record *record) {
@@ -176,22 +175,19 @@ static enum err siblings_ask(struct privacy_search *search) {
     search->step = asks ? PRIVACY_SIBLINGS : PRIVACY_NEXT;
     if (!asks) return OK;
     const struct findings *findings = current(search);
-    struct buf known = {0};
+    SCOPED struct buf known = {0};
     for (size_t i = 0; i < findings->count && i < QUESTION_KNOWN_MAX; i++) buf_put_u64(&known, findings->held[i].version);
-    const enum err err = nodes_subject_ask(search->engine, search->client, findings->value, bytes_of_buf(&known), sibling_heard);
-    buf_free(&known);
-    return err;
+    return nodes_subject_ask(search->engine, search->client, findings->value, bytes_of_buf(&known), sibling_heard);
 }
 
 /* --- own records, which are the same at all nodes --- */
 
 static void record_take(struct privacy_search *search, const struct case_row *row, const struct own_record *record, bool exact) {
-    struct buf encoded = {0};
+    SCOPED struct buf encoded = {0};
     search->person.memory_failed |= own_record_encode(&encoded, record) != OK;
     const struct told_own_record told = {search->next, row->changed_ms, exact, bytes_of_buf(&encoded),
                                          row->kind == CASE_ROW_EARLIER};
     findings_record(current(search), &told, search->engine->own_name);
-    buf_free(&encoded);
 }
 
 static enum err records_turn(struct privacy_search *search) {
@@ -266,11 +262,10 @@ static void names_note(struct privacy_search *search, uint64_t scope, const stru
 
 /* What has the whole name or a similar one is listed already, and may be a namesake's. */
 static bool has_only_word(struct privacy_search *search, uint64_t scope, const struct item *item) {
-    struct buf scratch = {0};
+    SCOPED struct buf scratch = {0};
     struct bytes words = ledger_words(item, &scratch);
     const bool has = name_owners_find(&search->names, scope, &words) != NAME_OWNER_NONE;
     search->person.memory_failed |= scratch.failed;
-    buf_free(&scratch);
     return has && subject_in_kept(item, search->person.value) == SUBJECT_ABSENT;
 }
 

@@ -26,7 +26,7 @@ static bool frames_send(struct privacy_search *search) {
 enum err privacy_hand(struct privacy_search *search, bool *ended) {
     const struct findings *findings = &search->person;
     struct client *client = search->client;
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     if (search->handed == 0) {
         findings_sort(&search->person);
         buf_put(&search->frames, bytes_of_buf(&search->frames_elsewhere));
@@ -43,7 +43,6 @@ enum err privacy_hand(struct privacy_search *search, bool *ended) {
         search->handed++;
         if ((err = buf_result(&document)) == OK) server_answer(client, FRAME_ANSWER_HELD, client->tag, bytes_of_buf(&document));
     }
-    buf_free(&document);
     *ended = err == OK && search->handed > findings->count && frames_send(search);
     return *ended ? server_counts(client, client->tag, NULL, 0) : err;
 }

@@ -59,7 +59,7 @@ static void row_put(struct document_rows *rows, struct client *client, const str
                     const struct subject_object *held) {
     const struct findings *findings = facts->findings;
     struct document_rows cursors = {0}, records = {0};
-    struct buf readers = {0};
+    SCOPED struct buf readers = {0};
     uint8_t remedy[PERSON_REMEDY_BYTES];
     struct item item;
     bool passed_on;
@@ -87,7 +87,6 @@ static void row_put(struct document_rows *rows, struct client *client, const str
     rows->values.failed |= readers.failed;
     buf_free(&cursors.values);
     buf_free(&records.values);
-    buf_free(&readers);
 }
 
 enum err privacy_tell(struct privacy_search *search) {

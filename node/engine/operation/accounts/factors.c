@@ -51,7 +51,7 @@ const char *factor_kind(const struct engine *engine, const struct user *user) {
 static enum err keep(struct engine *engine, const struct factor *factor) {
     uint8_t key[HASH_BYTES];
     struct access_line line;
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     key_of(key, factor);
     enum err err = factor_write(&text, factor);
     if (err == OK) access_say(engine, ACCESS_FACTOR, bytes_of(key, sizeof key), bytes_of_buf(&text), false);
@@ -59,7 +59,6 @@ static enum err keep(struct engine *engine, const struct factor *factor) {
     const bool kept =
         access_said(engine, ACCESS_FACTOR, bytes_of(key, sizeof key), &line) && bytes_equal(line.text, bytes_of_buf(&text));
     if (text.data) sodium_memzero(text.data, text.size);
-    buf_free(&text);
     return err == OK && !kept ? ERR_FULL : err;
 }
 

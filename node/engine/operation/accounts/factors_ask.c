@@ -24,7 +24,7 @@ static enum err asking_of(struct engine *engine, struct client *client, struct a
 
 enum err factors_ask_offer(struct engine *engine, struct client *client, const struct frame *frame) {
     struct asking asking;
-    struct buf key = {0}, uri = {0};
+    SCOPED struct buf key = {0}, uri = {0};
     enum err err = asking_of(engine, client, &asking);
     if (err != OK) return err;
     random_bytes(&engine->random, asking.session->offered, TOTP_SECRET_BYTES);
@@ -32,8 +32,6 @@ enum err factors_ask_offer(struct engine *engine, struct client *client, const s
     totp_uri(&uri, asking.session->offered, engine->own_name, bytes_of_text(asking.user->name));
     err = key.failed || uri.failed ? ERR_MEMORY
                                    : reply(client, frame, KEY("key", bytes_of_buf(&key)), KEY("uri", bytes_of_buf(&uri)));
-    buf_free(&key);
-    buf_free(&uri);
     return err;
 }
 

@@ -57,7 +57,7 @@ static void profile_describe(struct buf *out, struct bytes state) {
 
 static void row_send(const struct engine *engine, struct client *client, const struct listed *row) {
     char name[ORIGIN_NAME_BYTES];
-    struct buf rights = {0}, now = {0}, document = {0};
+    SCOPED struct buf rights = {0}, now = {0}, document = {0};
     origin_grant_name(name, engine, row->kind, row->key);
     if (access_kind(row->kind)) rights_describe(&rights, (enum access_file)row->kind, row->text);
     /* Only a change that widens access is recorded, so a token that was restricted since has no row of its own. */
@@ -78,9 +78,6 @@ static void row_send(const struct engine *engine, struct client *client, const s
                  KEY_TIME("since", row->at_ms), KEY("state", row->state));
     if (document.failed) client->closing = true;
     server_answer(client, FRAME_ANSWER_DOCUMENT, client->tag, bytes_of_buf(&document));
-    buf_free(&rights);
-    buf_free(&now);
-    buf_free(&document);
 }
 
 /* Lists one grant of access for `comity grant list`: sends a row for each recorded change that widened it, with who made that
@@ -120,7 +117,7 @@ struct decisions_listing {
 
 static void decisions_send(void *context, const struct decisions *some) {
     const struct decisions_listing *listing = context;
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     char count[40], advice[80];
     snprintf(count, sizeof count, "%" PRIu64 " in all", some->count);
     snprintf(advice, sizeof advice, "see `%s`", some->rule.command);
@@ -133,7 +130,6 @@ static void decisions_send(void *context, const struct decisions *some) {
                                                  : "no origin"));
     if (document.failed) listing->client->closing = true;
     server_answer(listing->client, FRAME_ANSWER_DOCUMENT, listing->client->tag, bytes_of_buf(&document));
-    buf_free(&document);
 }
 
 /* Decisions that are no grants of access are listed only after a theft. */

@@ -57,7 +57,7 @@ enum err sso_ask_begin(struct engine *engine, struct client *client, const struc
     const struct sso_file *file;
     uint8_t secret[SSO_SECRET_BYTES], challenge[crypto_hash_sha256_BYTES];
     char text[DERIVED_BYTES];
-    struct buf url = {0};
+    SCOPED struct buf url = {0};
     enum err err = file_of(engine, client, &file);
     if (err != OK) return err;
     if (!login_url[0]) return server_refuse_as(client, ERR_IO, "sso.unreachable", WITH(provider, file->name));
@@ -82,7 +82,6 @@ enum err sso_ask_begin(struct engine *engine, struct client *client, const struc
         server_record(client, FRAME_ANSWER_DONE, frame->tag, told_sso_begun_schema(),
                       &(struct told_sso_begun){bytes_of(secret, sizeof secret), bytes_of_buf(&url)});
     err = buf_result(&url);
-    buf_free(&url);
     return err;
 }
 

@@ -46,15 +46,13 @@ static enum err hold(struct engine *engine, struct client *client, int *lock) {
 static void added_send(struct client *client, const struct frame *frame, const struct token *token, const char *text) {
     const struct ask_token *ask = frame->record;
     const struct token_tool *tool = token_tool_find(ask->tool);
-    struct buf settings = {0}, document = {0};
+    SCOPED struct buf settings = {0}, document = {0};
     if (tool) token_settings_write(&settings, tool, token, text, ask->address);
     document_map(&document, KEY("settings", bytes_of_buf(&settings)), KEY("token", text));
     client->closing |= document.failed;
     server_answer(client, FRAME_ANSWER_DOCUMENT, frame->tag, bytes_of_buf(&document));
     if (settings.data) sodium_memzero(settings.data, settings.size);
     if (document.data) sodium_memzero(document.data, document.size);
-    buf_free(&settings);
-    buf_free(&document);
 }
 
 /* Binds the token to the constituent that now has the id which the request names. `room` gets its new `about`. */

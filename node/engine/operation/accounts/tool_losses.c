@@ -74,7 +74,7 @@ static void row_add(void *rows, const struct loss *loss) {
     const bool hook = strcmp(loss->kind, "hook") == 0;
     const int size = (int)loss->name.size;
     struct document_rows lost = {0};
-    struct buf remedy = {0};
+    SCOPED struct buf remedy = {0};
     for (unsigned i = 0; i < GETS_COUNT; i++)
         if (loss->lost >> i & 1) pack_write_str(&lost.values, bytes_of_text(gets_name(i)));
     lost.count = (uint32_t)__builtin_popcount(loss->lost);
@@ -90,7 +90,6 @@ static void row_add(void *rows, const struct loss *loss) {
     document_row((struct document_rows *)rows, KEY("kind", loss->kind), KEY("lost", &lost), KEY("name", loss->name),
                  KEY("remedy", bytes_of_buf(&remedy)));
     buf_free(&lost.values);
-    buf_free(&remedy);
 }
 
 enum err tool_losses_ask(struct engine *engine, struct client *client, const struct frame *frame) {

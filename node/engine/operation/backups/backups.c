@@ -133,14 +133,13 @@ static void job_fail(struct engine *engine, enum backup_problem problem, const c
 static void job_send(struct engine *engine) {
     struct backups *backups = backups_of(engine);
     struct backup_job job = backups->job;
-    struct buf body = {0};
+    SCOPED struct buf body = {0};
     job.serial = backups->state.serial;
     memcpy(job.node_id, engine->node_id, NODE_ID_BYTES);
     backups->heard_ms = engine_monotonic_ms(engine);
     enum err err = backup_job_write(&body, &job);
     if (err == OK) err = channel_send(&engine->child.parent, FRAME_BACKUP, backups->jobs, bytes_of_buf(&body));
     if (err != OK) job_fail(engine, BACKUP_FAILED, err_text(err));
-    buf_free(&body);
 }
 
 static void job_begin(struct engine *engine, uint64_t now_ms) {

@@ -14,19 +14,16 @@
 FIXED_LAYOUT(checked_layout, checked, ALWAYS(1, 1, ERR_VERSION), NUMBER(scrubbed_ms, 8), NUMBER(damaged, 1), RAW(keys));
 
 void checked_read(struct checked *out, const char *dir) {
-    struct buf file = {0};
+    SCOPED struct buf file = {0};
     const enum err err = dir_read(&file, dir, CHECKED_FILE, 1024);
     struct cursor in = cursor_of(bytes_of_buf(&file));
     if (err != OK || layout_read(out, checked_layout(), &in) != OK) *out = (struct checked){0};
-    buf_free(&file);
 }
 
 enum err checked_write(const struct checked *checked, const char *dir) {
-    struct buf file = {0};
+    SCOPED struct buf file = {0};
     layout_write(&file, checked_layout(), checked);
-    const enum err err = file.failed ? ERR_MEMORY : dir_write(dir, CHECKED_FILE, bytes_of_buf(&file), 0600);
-    buf_free(&file);
-    return err;
+    return file.failed ? ERR_MEMORY : dir_write(dir, CHECKED_FILE, bytes_of_buf(&file), 0600);
 }
 
 static bool opens(struct bytes file) {

@@ -25,7 +25,7 @@ static uint64_t after_pause(uint64_t used, uint64_t per_day, uint64_t pause_ms) 
 }
 
 enum err allowances_load(struct engine *engine) {
-    struct buf record = {0};
+    SCOPED struct buf record = {0};
     enum err err = rows_get(engine->store, ROW_KEY(ROW_ALLOWANCES), &record, NULL);
     struct cursor cursor = cursor_of(bytes_of_buf(&record));
     const uint64_t saved_ms = cursor_u64(&cursor), now_ms = engine_wall_ms(engine);
@@ -37,7 +37,6 @@ enum err allowances_load(struct engine *engine) {
         used.work_us = after_pause(cursor_u64(&cursor), work_limit_us(engine), pause_ms);
         gossip_charge(engine->gossip, node_id, used);
     }
-    buf_free(&record);
     /* if the saved usage cannot be read, carry on: every partner then starts with its daily allowances unused */
     return err == ERR_MEMORY ? err : OK;
 }
@@ -45,7 +44,7 @@ enum err allowances_load(struct engine *engine) {
 static uint64_t parts_of(uint64_t used, uint64_t per_day) { return used / (per_day / PARTS + 1); }
 
 static void usage_keep(struct engine *engine) {
-    struct buf record = {0};
+    SCOPED struct buf record = {0};
     uint64_t sum = 0;
     buf_put_u64(&record, engine_wall_ms(engine));
     for (size_t i = 1; i < gossip_agency_count(engine->gossip); i++) {
@@ -66,7 +65,6 @@ static void usage_keep(struct engine *engine) {
         store_commit(engine->store, batch, 0);
         allowances_of(engine)->saved = sum;
     }
-    buf_free(&record);
 }
 
 void allowances_work(struct engine *engine) {

@@ -194,7 +194,7 @@ static bool agency_linked(const struct engine *engine, const uint8_t *agency_id,
 static void rows_put(const struct engine *engine, struct buf *out, bool all, bool cut_off, bool advises) {
     size_t count = gossip_log_count(engine->gossip);
     uint32_t rows = 0, more = 0;
-    struct buf list = {0};
+    SCOPED struct buf list = {0};
     for (size_t i = 0; i < count; i++) {
         struct gossip_peer_view view;
         struct missing missing;
@@ -214,7 +214,6 @@ static void rows_put(const struct engine *engine, struct buf *out, bool all, boo
     }
     document_put_list(out, "unlinked", rows, bytes_of_buf(&list));
     if (list.failed) out->failed = true;
-    buf_free(&list);
     document_put_uint(out, "unlinked_more", more);
 }
 

@@ -27,7 +27,7 @@ static void subfolders_add(struct buf *folders, const char *folder) {
 /* Looks in the node's directory and below it. */
 static void keys_look(struct root_keys *keys, const char *dir) {
     char folder[DIR_PATH_MAX];
-    struct buf folders = {0};
+    SCOPED struct buf folders = {0};
     buf_put_raw(&folders, dir, strlen(dir) + 1);
     keys->next[0] = 0;
     for (size_t at = 0, count = 0; at < folders.size && count < FOLDERS_MAX; at += strlen(folder) + 1, count++) {
@@ -38,7 +38,6 @@ static void keys_look(struct root_keys *keys, const char *dir) {
         }
         subfolders_add(&folders, folder);
     }
-    buf_free(&folders);
 }
 
 /* A command that was cut off, or whose quotes a path ends, would do something else. */

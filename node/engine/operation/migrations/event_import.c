@@ -61,7 +61,7 @@ static bool line_read(struct event_state *out, struct buf *attributes, struct by
 
 static enum err file_import(struct engine *engine, struct bytes text) {
     struct store_batch *batch = store_batch_new(engine->store);
-    struct buf attributes = {0};
+    SCOPED struct buf attributes = {0};
     enum err err = OK;
     if (!bytes_equal_text(fields_split(&text, '\n'), HEAD)) text.size = 0;
     while (err == OK && text.size > 0) {
@@ -71,12 +71,11 @@ static enum err file_import(struct engine *engine, struct bytes text) {
         if (err == OK) err = event_memory_merge(engine, batch, &event);
     }
     store_commit(engine->store, batch, 0);
-    buf_free(&attributes);
     return err == OK ? store_durable(engine->store) : err;
 }
 
 enum err event_import(struct engine *engine) {
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     char name[sizeof MISP_EVENTS_FOLDER + 8];
     for (unsigned i = 0; i < FILES; i++) {
         snprintf(name, sizeof name, MISP_EVENTS_FOLDER "/%02x", i);
@@ -87,6 +86,5 @@ enum err event_import(struct engine *engine) {
         if (err != OK && err != ERR_NOT_FOUND)
             log_warn("%s cannot be moved into the store (%s): the next start tries again", name, err_text(err));
     }
-    buf_free(&text);
     return rows_load(engine->store, ROW_RANGE(ROW_EVENT_PUBLISHED), row_import, engine);
 }

@@ -161,7 +161,7 @@ static enum err values_label(struct turn *turn, struct item item, enum tlp *out)
 static enum err published_judge(struct turn *turn, const struct object_view *view, enum tlp least) {
     struct engine *engine = turn->engine;
     struct holders holders = {0};
-    struct buf readers = {0};
+    SCOPED struct buf readers = {0};
     enum tlp needs = least > view->item.tlp ? least : TLP_NONE;
     holders_of(engine, stored_versions(engine, view->item.id), view->item.modified_ms, NULL, &holders);
     for (size_t i = 0; i < engine->name_count; i++)
@@ -171,7 +171,6 @@ static enum err published_judge(struct turn *turn, const struct object_view *vie
     const enum err err = readers.failed ? ERR_BUSY : asks ? partners_ask(turn, &view->item, bytes_of_buf(&readers), &needs) : OK;
     if (err == OK && needs != TLP_NONE) left_weak_add(engine, turn->batch, view, needs, bytes_of_buf(&readers));
     holders_free(&holders);
-    buf_free(&readers);
     return err;
 }
 
@@ -233,7 +232,7 @@ static enum err kept_judge(struct turn *turn, const struct object_view *view) {
 
 static void result_tell(struct engine *engine, const struct kept_progress *progress) {
     struct tokens tokens = {0};
-    struct buf file = {0}, text = {0};
+    SCOPED struct buf file = {0}, text = {0};
     size_t losers = 0, line;
     /* The web process may not have been given its tokens yet. */
     enum err err = dir_read(&file, engine->settings.dir, DIR_TOKENS, TOKENS_FILE_BYTES_MAX);
@@ -250,8 +249,6 @@ static void result_tell(struct engine *engine, const struct kept_progress *progr
                   "with this upgrade, %" PRIu64 " kept objects get the stricter label of their event or of a partner's value%.*s",
                   progress->raised, (int)text.size, text.data ? (const char *)text.data : "");
     tokens_free(&tokens);
-    buf_free(&file);
-    buf_free(&text);
 }
 
 static void objects_turn(struct engine *engine, struct kept_labels *labels) {

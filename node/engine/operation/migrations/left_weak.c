@@ -35,7 +35,7 @@ void left_weak_free(struct engine *engine) { hashtable_free(&left_weak_of(engine
 
 void left_weak_add(struct engine *engine, struct store_batch *batch, const struct object_view *view, enum tlp needs,
                    struct bytes readers) {
-    struct buf names = {0};
+    SCOPED struct buf names = {0};
     if (hashtable_find(&left_weak_of(engine)->objects, key_of(view->cursor))) return;
     if (cursor_note(left_weak_of(engine), view->cursor, view->item.id) != OK)
         engine_fail(engine, "out of memory for objects under weak labels");
@@ -45,7 +45,6 @@ void left_weak_add(struct engine *engine, struct store_batch *batch, const struc
     log_warn("%.*s has left as %s%.*s, although it is restricted under %s", (int)view->item.id.size,
              (const char *)view->item.id.data, tlp_name(view->item.tlp), (int)names.size,
              names.data ? (const char *)names.data : "", tlp_name(needs));
-    buf_free(&names);
 }
 
 void left_weak_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object) {
@@ -61,14 +60,13 @@ void left_weak_withdrawn(struct engine *engine, struct store_batch *batch, const
 static void title_find(struct engine *engine, struct weak_name *name) {
     struct walk walk = {.engine = engine, .depth = WALK_CURRENT};
     struct object_view view;
-    struct buf title = {0};
+    SCOPED struct buf title = {0};
     walk_find(&walk, found_id(bytes_of_text(name->id)));
     while (title.size == 0 && walk_next(&walk, &view))
         if (bytes_equal_text(view.item.id, name->id) && view.item.observable_count > 0)
             observable_text(&title, view.item.observables[0]);
     walk_leave(&walk);
     text_cut_copy(name->title, sizeof name->title, title.size > 0 ? bytes_of_buf(&title) : bytes_of_text(name->id));
-    buf_free(&title);
 }
 
 void left_weak_work(struct engine *engine) {

@@ -24,12 +24,11 @@ struct import {
 
 static struct own_block block_of(const struct import *import, uint64_t number) {
     struct own_block block = {.seq = number};
-    struct buf lost = {0};
+    SCOPED struct buf lost = {0};
     const bool other = number >> 63 && rows_get_or_halt(import->engine, ROW_KEY(ROW_LOST_RECALLED, number), &lost) &&
                        lost.size == NODE_ID_BYTES + 8;
     memcpy(block.node_id, other ? lost.data : import->node_id, NODE_ID_BYTES);
     if (other) block.seq = get_be64(lost.data + NODE_ID_BYTES);
-    buf_free(&lost);
     return block;
 }
 
@@ -38,7 +37,7 @@ static enum err block_import(const struct import *import, uint64_t number, bool 
     struct engine *engine = import->engine;
     const struct own_block block = block_of(import, number);
     struct recall_row row;
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     enum err err = recall_row_get(engine, block.node_id, block.seq, &row);
     if (err != OK) return err;
     struct own_recall recalled = {.time_ms = row.noted_ms, .by_seq = row.by, .named = named, .reason = reason};
@@ -54,7 +53,6 @@ static enum err block_import(const struct import *import, uint64_t number, bool 
         recalled.source = secrecy_unknown();
     if (own.state == RECALL_ERASED && rows_get_or_halt(engine, ROW_KEY(ROW_HOLDS_OF_BLOCK, block.node_id, block.seq), NULL))
         own.state = RECALL_KEPT;
-    buf_free(&value);
     if (block.seq != number) err = sent_audience_of_all(engine, NULL, &recalled.told);
     if (err == OK) err = recalled_put(engine, NULL, block, &recalled);
     return err == OK ? receipt_keep(engine, NULL, block, &own) : err;

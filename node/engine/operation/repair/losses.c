@@ -21,13 +21,12 @@ SCHEMA(loss, IS(1), FIXED(node_id), FIXED(agency_id), UINT(block), UINT(awaited)
        BOOL(asked), BIN(barred, 0, BLOCK_ITEMS_MAX / 8));
 
 void loss_put(struct store_batch *batch, const struct loss *loss) {
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     const struct row_key key = ROW_KEY(ROW_LOST_PAGES, loss->node_id, loss->block);
     if (loss->count == 0)
         rows_drop(batch, key);
     else if (loss_write(&value, loss) == OK)
         rows_put(batch, key, bytes_of_buf(&value));
-    buf_free(&value);
 }
 
 static void row_put(struct store_batch *batch, const struct loss_row *row) {

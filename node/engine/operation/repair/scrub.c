@@ -89,7 +89,7 @@ static void read_step(struct engine *engine, uint64_t now_ms) {
 
 static void mend_step(struct engine *engine, uint64_t now_ms) {
     struct scrub *scrub = scrub_of(engine);
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     engine_settle(engine);
     const enum err err = store_mend(engine->store, &scrub->inspection.found);
     damage_text(&text, &scrub->inspection.found, 4);
@@ -106,7 +106,6 @@ static void mend_step(struct engine *engine, uint64_t now_ms) {
     } else {
         pass_end(engine, now_ms);
     }
-    buf_free(&text);
 }
 
 void scrub_work(struct engine *engine) {

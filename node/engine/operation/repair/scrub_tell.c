@@ -24,7 +24,7 @@ void scrub_matters(struct engine *engine, const struct matter_visitor *visitor) 
     struct scrub *scrub = scrub_of(engine);
     struct matter matter = {.source = secrecy_of_agency(), .urgent = true};
     struct damage known;
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     /* Only while one of these is open, so that it closes as soon as it is settled. */
     if ((scrub->aside || scrub->files.size > 0) && visitor->now_ms - scrub->files_looked_ms >= LOOK_AGAIN_MS)
         scrub_files_look(engine, false);
@@ -57,7 +57,6 @@ void scrub_matters(struct engine *engine, const struct matter_visitor *visitor) 
                      "while it is there: remove it once the lost data is back or given up");
         tell(visitor, &matter, "aside", "rm -r " DIR_STORE STORE_ASIDE_SUFFIX);
     }
-    buf_free(&text);
 }
 
 void scrub_metrics(struct engine *engine, struct metrics *out) {

@@ -56,10 +56,9 @@ struct acknowledgement *acknowledgements_find(const struct acknowledgements *ack
 }
 
 void acknowledgement_put(struct store_batch *batch, const struct acknowledgement *acknowledgement) {
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     acknowledgement_write(&value, acknowledgement);
     rows_put(batch, matter_key(acknowledgement->id), bytes_of_buf(&value));
-    buf_free(&value);
 }
 
 void acknowledgement_drop(struct store_batch *batch, const char *id) { rows_drop(batch, matter_key(id)); }

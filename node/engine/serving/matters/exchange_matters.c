@@ -35,7 +35,7 @@ static void grant_command(const struct engine *engine, struct matter *matter, co
     const struct bytes id = whole->id;
     char hex[2][2 * AGENCY_ID_BYTES + 1];
     const char *asker = reply_agency(engine, row->head.other, hex[0]), *reader = reply_agency(engine, row->permit.reader, hex[1]);
-    struct buf command = {0};
+    SCOPED struct buf command = {0};
     buf_put_format(&command, "comity permission grant %.*s", (int)id.size, (const char *)id.data);
     if (whole->objects.count > 1) buf_put_text(&command, " --whole");
     if (whole->objects.count > 1 || others_wait(engine, row)) buf_put_format(&command, " --for %s --to %s", asker, reader);
@@ -44,7 +44,6 @@ static void grant_command(const struct engine *engine, struct matter *matter, co
         matter_command(matter, "%.*s", (int)command.size, (const char *)command.data);
     else
         matter_command(matter, "comity permission list");
-    buf_free(&command);
 }
 
 struct telling {

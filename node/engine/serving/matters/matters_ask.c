@@ -52,7 +52,7 @@ static void row_put(struct engine *engine, const struct client *client, struct b
     const bool user = (client->principal.role & BY_ENTITLED) != 0, valued = user || client->principal.role == BY_TOKEN;
     if (user) text_read(engine, client, &shown);
     bool about = memcmp(matter->agency_id, none, AGENCY_ID_BYTES) != 0;
-    struct buf values = {0}, acts = {0};
+    SCOPED struct buf values = {0}, acts = {0};
     for (size_t at = 0; valued && at < matter->values_size; at += strlen(matter->values + at) + 1)
         pack_write_str(&values, bytes_of_text(matter->values + at));
     document_map(out, KEY("acknowledged_by", row->acknowledged.by), KEY("acknowledged_ms", row->acknowledged.at_ms),
@@ -66,8 +66,6 @@ static void row_put(struct engine *engine, const struct client *client, struct b
                  KEY("tlp", tlp_name(matter->source.tlp)), KEY("urgent", matter->urgent),
                  KEY_IF(valued, KEY("values", ((struct schema_list){matter->value_count, bytes_of_buf(&values)}))));
     out->failed |= values.failed || acts.failed;
-    buf_free(&acts);
-    buf_free(&values);
 }
 
 /* --- list --- */
@@ -199,11 +197,10 @@ void matters_forget(struct engine *engine) {
 
 static void nodes_tell(struct engine *engine, const struct matter *matter, struct acknowledgement said) {
     char key[MATTER_ID_BYTES];
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     said.seen = 0; /* `key` already identifies what the person saw */
     if (matter_common(key, matter) && acknowledgement_write(&text, &said) == OK)
         access_say(engine, ACCESS_MATTER, bytes_of_text(key), bytes_of_buf(&text), false);
-    buf_free(&text);
 }
 
 enum err matters_ask_acknowledge(struct engine *engine, struct client *client, const struct frame *frame) {

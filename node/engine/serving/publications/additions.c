@@ -26,7 +26,7 @@ enum err addition_make(struct engine *engine, const struct item *item, const str
                        struct buf *parts) {
     uint8_t room[ITEM_ID_BYTES_MAX];
     const struct bytes further = addition_part_of(subject->text, room);
-    struct buf id = {0}, text = {0};
+    SCOPED struct buf id = {0}, text = {0};
     struct json_out json = json_out_of(&id);
     struct item marked = *item;
     json_out_string(&json, further.size > 0 ? further : subject->id);
@@ -34,15 +34,12 @@ enum err addition_make(struct engine *engine, const struct item *item, const str
     marked.text = bytes_of_buf(&text);
     const struct part part = {recalled_mark(engine, NULL, item->id), part_version(item)};
     buf_put_raw(parts, &part, sizeof part);
-    const enum err err = written ? item_encode(out, &marked) : ERR_MEMORY;
-    buf_free(&id);
-    buf_free(&text);
-    return err;
+    return written ? item_encode(out, &marked) : ERR_MEMORY;
 }
 
 void additions_register(struct engine *engine, struct bytes subject_id, const struct part *parts, size_t count) {
     const struct inclusions found = register_of_object(engine, subject_id);
-    struct buf ids = {0}, value = {0};
+    SCOPED struct buf ids = {0}, value = {0};
     for (size_t i = 0; i < found.count; i++) buf_put_u64(&ids, found.list[i].id);
     for (size_t at = 0; at < ids.size; at += 8) {
         struct publication_head head;
@@ -53,8 +50,6 @@ void additions_register(struct engine *engine, struct bytes subject_id, const st
         register_put(engine, id, &head, parts, count);
     }
     if (ids.failed) engine_fail(engine, "out of memory for a publication");
-    buf_free(&ids);
-    buf_free(&value);
 }
 
 /* --- the rows --- */

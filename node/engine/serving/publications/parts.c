@@ -117,7 +117,7 @@ static void notes_enter(struct engine *engine, struct client *client) {
     struct note *notes = (struct note *)(void *)parts->notes.data;
     const size_t count = parts->notes.size / sizeof *notes;
     struct publication_head head, before;
-    struct buf readers = {0}, value = {0};
+    SCOPED struct buf readers = {0}, value = {0};
     if (count == 0) return;
     parts_head_make(engine, &publishing_of(client)->publication, &head, &readers);
     const bool reported = !parts->covered && parts->report != 0 && register_open(engine) == OK;
@@ -138,8 +138,6 @@ static void notes_enter(struct engine *engine, struct client *client) {
     if (publication_grouped(&head) && (id == 0 || parts->closed) &&
         register_comments_put(engine, parts->last, parts->closed ? COMMENTS_TO_AUTHOR : COMMENTS_TO_READERS) != OK)
         engine_notice(engine, "the register of publications cannot be written, so it lacks who reads the comments on one");
-    buf_free(&readers);
-    buf_free(&value);
     buf_free(&parts->notes);
     *parts = (struct parts){.continues = parts->last, .last = parts->last, .closed = parts->closed};
 }

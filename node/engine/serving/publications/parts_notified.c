@@ -22,7 +22,7 @@ void parts_notified(struct engine *engine, uint64_t id, const struct item *part,
                     const char *by) {
     static const uint8_t nobody[1 + HASH_BYTES] = {EXCLUSION_BUT_TO};
     struct publication_head head = {0};
-    struct buf value = {0}, readers = {0};
+    SCOPED struct buf value = {0}, readers = {0};
     const enum err err = register_head(engine, id, &head, &value);
     const bool lacks = memcmp(to, engine->agency_id, AGENCY_ID_BYTES) != 0 && !ids_have(head.readers, to, REGISTER_READER_BYTES);
     if (err == ERR_NOT_FOUND || (err == OK && (by || (lacks && !head.others)))) {
@@ -39,6 +39,4 @@ void parts_notified(struct engine *engine, uint64_t id, const struct item *part,
         register_put(engine, id, &head, NULL, 0);
         memory_work(engine);
     }
-    buf_free(&value);
-    buf_free(&readers);
 }

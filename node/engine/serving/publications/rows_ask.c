@@ -131,7 +131,7 @@ static void row_keys_put(struct engine *engine, struct client *client, struct bu
     struct object_view view;
     struct marks marks;
     struct document_rows types = {0}, to = {0};
-    struct buf readers = {0}, title = {0}, cover = {0}, reason = {0};
+    SCOPED struct buf readers = {0}, title = {0}, cover = {0}, reason = {0};
     struct title heading = {""};
     char id[ITEM_ID_BYTES_MAX + 1] = "";
     uint8_t author[AGENCY_ID_BYTES];
@@ -163,10 +163,6 @@ static void row_keys_put(struct engine *engine, struct client *client, struct bu
                   KEY("time_ms", entry ? head.time_ms : row->time_ms), KEY("title", bytes_of_buf(&title)), KEY("to", &to),
                   KEY("to_all", head.everybody), KEY("types", &types));
     out->failed |= title.failed || cover.failed || reason.failed;
-    buf_free(&reason);
-    buf_free(&readers);
-    buf_free(&title);
-    buf_free(&cover);
     buf_free(&types.values);
     buf_free(&to.values);
 }
@@ -354,13 +350,12 @@ static void later_find(struct engine *engine, const struct row *row, struct hold
 static void sighters_note(struct answers *answers, const struct object_view *view) {
     struct sightings_told sightings;
     struct sighter_told told;
-    struct buf sighters = {0};
+    SCOPED struct buf sighters = {0};
     sighting_totals(answers->engine, &sightings, &sighters, view, TLP_NONE);
     struct pack_reader reader = pack_reader_of(sightings.by.values);
     for (uint32_t i = 0; i < sightings.by.count && schema_next(&told, sighter_told_schema(), &reader); i++)
         for (size_t k = 0; k < answers->engine->name_count && told.counts[SIGHTING_SEEN] > 0; k++)
             answers->by_name[k].seen |= bytes_equal_text(told.name, answers->engine->names[k].name);
-    buf_free(&sighters);
 }
 
 /* Notes the readers of the part's recalled versions: a later version may have left them out. */
@@ -500,7 +495,7 @@ static enum err readers_put(struct engine *engine, const struct client *client, 
     struct answers answers = {engine, row->id, .by_name = calloc(engine->name_count + 1, sizeof *answers.by_name)};
     struct publication_head head;
     struct holders later = {0};
-    struct buf readers = {0};
+    SCOPED struct buf readers = {0};
     const bool recalled = row->id != 0 && register_find(engine, row->id, NULL)->recalled_ms != 0;
     enum err err = !answers.by_name ? ERR_MEMORY : recalled ? answers_gather(&answers) : OK;
     if (err == OK && !sorting_head(engine, row, &head, &readers)) err = ERR_CORRUPT;
@@ -535,7 +530,6 @@ static enum err readers_put(struct engine *engine, const struct client *client, 
                      KEY_IF(through, KEY("through", through ? through : "")));
     }
     holders_free(&later);
-    buf_free(&readers);
     buf_free(&answers.blocks);
     free(answers.by_name);
     return err;
@@ -547,7 +541,7 @@ static void objects_put(struct engine *engine, const struct sorting *sorting, co
                         struct document_rows *out) {
     const struct member *members = (const void *)sorting->members.data;
     struct object_view view;
-    struct buf name = {0};
+    SCOPED struct buf name = {0};
     for (uint64_t i = ask->offset; i < sorting->members.size / sizeof *members && out->count < limit_of(ask->limit); i++) {
         if (object_view_at(engine, &view, members[i].cursor) != OK) continue;
         buf_clear(&name);
@@ -556,7 +550,6 @@ static void objects_put(struct engine *engine, const struct sorting *sorting, co
         document_row(out, KEY("heading", TITLE_OF(&view.item)), KEY("id", view.item.id), KEY("label", tlp_name(members[i].tlp)),
                      KEY("name", bytes_of_buf(&name)), KEY("type", view.item.type), VALUE_KIND_KEY(value_kind));
     }
-    buf_free(&name);
 }
 
 static enum err show_answer(struct engine *engine, struct client *client, const struct ask_publication *ask) {

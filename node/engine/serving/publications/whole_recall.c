@@ -66,7 +66,7 @@ static enum err stay_queue(struct step *step, const struct stay *stay, size_t *f
     struct page_head page;
     struct item item;
     struct bytes encoded;
-    struct buf agencies = {0}, head = {0}, only = {0};
+    SCOPED struct buf agencies = {0}, head = {0}, only = {0};
     enum err err = store_item(step->engine->store, stay->cursor, &page, &item, &encoded);
     if (err != OK) return err;
     buf_put_raw(&agencies, step->engine->agency_id, AGENCY_ID_BYTES);
@@ -93,9 +93,6 @@ static enum err stay_queue(struct step *step, const struct stay *stay, size_t *f
     }
     if (err == OK && out) outbox_record_item(out, OUTBOX_ITEM_KEPT, encoded);
     if (err == OK && out) *first = (size_t)(out - step->records) + 1;
-    buf_free(&agencies);
-    buf_free(&only);
-    buf_free(&head);
     return err != OK ? err : out ? buf_result(out) : ERR_MEMORY;
 }
 
@@ -263,7 +260,7 @@ static bool handed_load(void *context, const struct memory_fact *fact) {
 
 enum err whole_recall_repeat(struct engine *engine, uint64_t id) {
     struct whole_job job = {.id = id, .reason = bytes_of_text(SIBLINGS_REASON), .repeated = true};
-    struct buf running = {0};
+    SCOPED struct buf running = {0};
     bool found;
     enum err err = rows_get(engine->store, ROW_KEY(ROW_WHOLE_RECALL, id), &running, &found);
     if (err == OK && found && !whole_job_read(&job, bytes_of_buf(&running))) err = ERR_CORRUPT;
@@ -275,7 +272,6 @@ enum err whole_recall_repeat(struct engine *engine, uint64_t id) {
         whole_recalls_of(engine)->due = true;
         engine_wake_at(engine, 0);
     }
-    buf_free(&running);
     return err;
 }
 
@@ -321,7 +317,7 @@ void whole_recalls_work(struct engine *engine) {
     struct whole_recalls *recalls = whole_recalls_of(engine);
     struct step step = {.engine = engine};
     struct whole_job job;
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     ending_of(engine)->more_made = false;
     if (recalls->heard && !recalls->due) keepers_look(engine);
     if (!recalls->due) return;
@@ -354,7 +350,6 @@ void whole_recalls_work(struct engine *engine) {
     buf_free(&step.keepers);
     buf_free(&step.found);
     staying_free(&step.staying);
-    buf_free(&value);
 }
 
 enum err whole_recalls_load(struct engine *engine) {
@@ -500,7 +495,7 @@ static enum err request_turn(struct engine *engine, struct client *client, const
     struct publication_asking *asking = publication_asking_of(client);
     struct sorting *sorting = asking->sorting;
     struct publication_head head;
-    struct buf readers = {0};
+    SCOPED struct buf readers = {0};
     enum err err = register_open(engine);
     if (err == OK && !sorting->done) err = sorting_turn(sorting, engine, &client->principal);
     if (err != OK || !sorting->done) return err != OK ? err : ERR_BUSY;
@@ -516,7 +511,6 @@ static enum err request_turn(struct engine *engine, struct client *client, const
     if (err == OK) err = parts_check(engine, client, row, head.first_ms);
     if (err == OK) err = members_weigh(engine, client, (struct recalled_publication){row->id, &head, ask->erasure});
     if (err == OK && !ask->dry_run) err = job_begin(engine, client, ask, head);
-    buf_free(&readers);
     return err;
 }
 

@@ -19,11 +19,10 @@ static void key_put(struct buf *out, const struct quarantine_entry *entry) {
 
 static void decided_here(struct engine *engine, const struct quarantine_entry *entry) {
     uint8_t said[SAID_BYTES] = {(uint8_t)entry->state};
-    struct buf key = {0};
+    SCOPED struct buf key = {0};
     put_be64(said + 1, entry->decided_ms);
     key_put(&key, entry);
     if (!key.failed) access_say(engine, ACCESS_HELD, bytes_of_buf(&key), bytes_of(said, sizeof said), false);
-    buf_free(&key);
 }
 
 /* Looks for a newer decision on this quarantine entry that a sibling node has shared. A decision made before the entry existed at
@@ -34,10 +33,9 @@ static bool decided_there(const struct engine *engine, const struct quarantine_e
                                                                              [QUARANTINE_RELEASED] = QUARANTINE_RELEASE,
                                                                              [QUARANTINE_ALWAYS] = QUARANTINE_RELEASE_ALWAYS};
     struct access_line line;
-    struct buf key = {0};
+    SCOPED struct buf key = {0};
     key_put(&key, entry);
     bool said = access_said(engine, ACCESS_HELD, bytes_of_buf(&key), &line) && line.text.size == SAID_BYTES;
-    buf_free(&key);
     enum quarantine_state state = said ? (enum quarantine_state)line.text.data[0] : QUARANTINE_STATE_END;
     if (state == 0 || state >= QUARANTINE_STATE_END || state == entry->state || line.changed_ms <= entry->decided_ms) return false;
     if (entry->kind == 0 && state != QUARANTINE_ALWAYS && line.changed_ms < entry->since_ms) return false;

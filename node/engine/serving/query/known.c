@@ -171,7 +171,7 @@ static void notes_put(struct knowing *knowing, const struct inquiry_row *row, st
 
 static enum err request_search(struct knowing *knowing, const struct inquiry_row *row) {
     static const char *const asked[] = {"about", "text", "case", NULL}, *const answered[] = {"reason", "delay", NULL};
-    struct buf document = {0}, notes = {0}, found = {0};
+    SCOPED struct buf document = {0}, notes = {0}, found = {0};
     struct document_rows places = {0};
     bool answer = true;
     dialogue_inquiries.put(knowing->engine, &document, row);
@@ -194,10 +194,7 @@ static enum err request_search(struct knowing *knowing, const struct inquiry_row
         knowing->rows.count++;
     }
     buf_free(&places.values);
-    buf_free(&found);
     knowing->compared += knowing->count;
-    buf_free(&document);
-    buf_free(&notes);
     return err;
 }
 
@@ -239,7 +236,7 @@ static enum err corrections_search(struct knowing *knowing, struct sought_text *
     const struct subject_meanings *meanings = &text->sought.meanings;
     struct object_view view;
     struct sight sight;
-    struct buf listed = {0};
+    SCOPED struct buf listed = {0};
     enum err err = OK;
     sight_of_person(&sight, knowing->engine, &knowing->client->principal);
     for (const struct observable *value = meanings->list; err == OK && value < meanings->list + meanings->count; value++) {
@@ -252,7 +249,6 @@ static enum err corrections_search(struct knowing *knowing, struct sought_text *
         knowing->compared += 1 + walk.looked;
         err = walk_end(&walk);
     }
-    buf_free(&listed);
     return err;
 }
 

@@ -47,7 +47,7 @@ static bool item_is(const struct item *item, struct observable asked) {
    if it is the newest version and the client may read it. */
 static void object_name(struct asking *asking, const struct object_view *view) {
     struct engine *engine = asking->engine;
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     char plain[ITEM_ID_BYTES_MAX + 1];
     if (!sight_shows(&asking->sight, view)) return;
     const struct list_id list = list_of_block(engine, view->head.node_id, view->head.seq);
@@ -57,7 +57,6 @@ static void object_name(struct asking *asking, const struct object_view *view) {
                  KEY("plain", relatives_turn(plain, view->item.id, list)), KEY("type", view->item.type));
     server_answer(asking->client, FRAME_ANSWER_DOCUMENT, asking->tag, bytes_of_buf(&document));
     asking->named++;
-    buf_free(&document);
 }
 
 /* Sends the client the ids of the objects that have the value or id. ERR_TOO_BIG: they are too many to choose from. */

@@ -54,7 +54,7 @@ static void body_put(struct engine *engine, struct buf *body, const struct objec
         told_object_write(body, &told);
         return;
     }
-    struct buf sighters = {0}, doubters = {0};
+    SCOPED struct buf sighters = {0}, doubters = {0};
     const struct source_record *source = sources_record(engine, view->author, level);
     told.trust = source ? source->trust : 100;
     told.voice = source ? source->voice : 0;
@@ -62,21 +62,18 @@ static void body_put(struct engine *engine, struct buf *body, const struct objec
     sources_evidence(engine, view, level, &told.evidence, &doubters);
     told_counted_write(body, &told);
     body->failed = body->failed || sighters.failed || doubters.failed;
-    buf_free(&doubters);
-    buf_free(&sighters);
 }
 
 static void counted_put(const struct sight *sight, struct buf *body, const struct object_view *view, struct schema_list status) {
     struct engine *engine = sight->engine;
     struct object_view copy;
-    struct buf room = {0};
+    SCOPED struct buf room = {0};
     /* Partners report their sightings of the copy that is folded into this object. */
     const bool shared = sight->folds && list_is_author(view->author) && originals_copy(engine, view->item.id, &copy) &&
                         object_copy_at(engine, &copy, &room, copy.cursor) == OK && sight_allows(sight, &copy) &&
                         sight_folds(sight, &copy, false);
     body_put(engine, body, view, shared ? &copy : NULL, true, sources_level(engine, sight_exit(sight), sight->labels, sight->scope),
              status);
-    buf_free(&room);
 }
 
 void query_object_counted(const struct sight *sight, struct buf *body, const struct object_view *view) {

@@ -16,7 +16,7 @@ static void alias_write(struct engine *engine, struct buf *out, group_owner owne
 }
 
 enum err query_groups(struct engine *engine, struct client *client, const struct frame *frame) {
-    struct buf body = {0}, rows = {0};
+    SCOPED struct buf body = {0}, rows = {0};
     const struct principal *principal = &client->principal;
     uint32_t count = 0;
     for (size_t i = 0; i < groups_of(engine)->count; i++) {
@@ -34,7 +34,5 @@ enum err query_groups(struct engine *engine, struct client *client, const struct
     buf_put(&body, bytes_of_buf(&rows));
     server_answer(client, FRAME_ANSWER_GROUPS, frame->tag, bytes_of_buf(&body));
     server_counts(client, frame->tag, NULL, 0);
-    buf_free(&rows);
-    buf_free(&body);
     return OK;
 }

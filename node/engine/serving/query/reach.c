@@ -84,7 +84,7 @@ enum err reach_ask_planned(struct engine *engine, struct client *client, const s
     struct refusal refusal;
     struct marks marks;
     struct document_rows rows = {0};
-    struct buf audience = {0};
+    SCOPED struct buf audience = {0};
     if (marks_decode(&marks, ask->marks) != OK) return server_refuse_as(client, ERR_FORMAT, "object.marks-malformed");
     struct publication *publication = calloc(1, sizeof *publication);
     if (!publication) return ERR_MEMORY;
@@ -101,7 +101,6 @@ enum err reach_ask_planned(struct engine *engine, struct client *client, const s
                     : server_refuse_with(client, err, &refusal);
     publisher_drop(engine, publication);
     free(publication);
-    buf_free(&audience);
     buf_free(&rows.values);
     return err;
 }
@@ -213,7 +212,7 @@ static void object_put(struct engine *engine, const struct principal *principal,
                        const struct object_view *view) {
     struct stored stored = {.engine = engine, .id = id, .cursor = view->cursor, .own = same(view->author, engine->agency_id)};
     struct document_rows rows = {0};
-    struct buf sighters = {0}, encoded = {0};
+    SCOPED struct buf sighters = {0}, encoded = {0};
     struct marks marks;
     const enum tlp tlp = stored.tlp = view->item.tlp;
     for (unsigned each = TLP_CLEAR; each <= TLP_RED; each++)
@@ -236,8 +235,6 @@ static void object_put(struct engine *engine, const struct principal *principal,
                   KEY_HEX("marks", encoded.data, encoded.size), KEY("own", stored.own));
     out->failed |= encoded.failed;
     buf_free(&rows.values);
-    buf_free(&sighters);
-    buf_free(&encoded);
 }
 
 /* --- a recall --- */

@@ -23,14 +23,13 @@ static struct bytes name_cut(struct bytes name) {
 }
 
 static void row_put(struct document_rows *rows, struct engine *engine, const struct object_view *view, const struct rule *rule) {
-    struct buf protected = {0};
+    SCOPED struct buf protected = {0};
     rule_gate_protected(&protected, engine, rule);
     document_row(rows, KEY("author", AGENCY(engine, view->author)), KEY("cursor", view->cursor), KEY("id", view->item.id),
                  KEY("label", tlp_name(view->item.tlp)), KEY("language", rule_language_name(rule->language)),
                  KEY("name", name_cut(rule->name)), KEY("never_block", bytes_of_buf(&protected)),
                  KEY("state", rule_state_name(rule_gate_state(engine, view, rule))));
     rows->values.failed |= protected.failed;
-    buf_free(&protected);
 }
 
 enum err rules_ask_list(struct engine *engine, struct client *client, const struct frame *frame) {

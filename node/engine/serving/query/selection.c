@@ -19,7 +19,7 @@ unsigned selection_labels(enum tlp tlp_max) {
 
 /* The filter is parsed alone first, so that an error has its place in the user's own text. */
 static enum err asked_read(struct filter **out, const struct engine *engine, const struct selector *selector, struct refusal *why) {
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     uint8_t id[AGENCY_ID_BYTES];
     char digits[2 * AGENCY_ID_BYTES + 1];
     enum err err = selector->filter.size > 0 ? filter_read(out, selector->filter, why) : OK;
@@ -37,7 +37,6 @@ static enum err asked_read(struct filter **out, const struct engine *engine, con
     filter_free(*out);
     *out = NULL;
     err = text.failed ? ERR_MEMORY : filter_read(out, bytes_of_buf(&text), why);
-    buf_free(&text);
     return err;
 }
 
@@ -116,13 +115,11 @@ bool selection_matches(const struct selection *selection, const struct sight *si
                                      .score = on_score,
                                      .context = &sight};
     const struct group_known *known = group_of(engine, subject.item);
-    struct buf tags = {0};
+    SCOPED struct buf tags = {0};
     if (selection->tagger) tags_lines(&tags, engine, selection->tagger, view);
     subject.tags = bytes_of_buf(&tags);
-    const bool taken = !tags.failed && takes(engine, selection->own, &subject, selection->own_names, known) &&
-                       takes(engine, selection->asked, &subject, selection->asked_names, known);
-    buf_free(&tags);
-    return taken;
+    return !tags.failed && takes(engine, selection->own, &subject, selection->own_names, known) &&
+           takes(engine, selection->asked, &subject, selection->asked_names, known);
 }
 
 uint64_t selection_turn_ms(const struct selection *selection, const struct object_view *view, uint64_t now_ms) {

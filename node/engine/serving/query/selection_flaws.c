@@ -78,7 +78,7 @@ static bool stored(void *context, const char *field, struct bytes value) {
     struct selection selection = {0};
     struct filter_problem problem;
     struct object_view view;
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     struct sight sight;
     filter_and(&text, field, "=", value);
     bool found = text.failed || filter_parse(&selection.asked, bytes_of_buf(&text), &problem) != OK;
@@ -89,7 +89,6 @@ static bool stored(void *context, const char *field, struct bytes value) {
     found |= walk_end(&walk) != OK;
     plan_free(&plan);
     selection_free(&selection);
-    buf_free(&text);
     return found;
 }
 

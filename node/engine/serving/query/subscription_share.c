@@ -16,11 +16,10 @@ static bool shared(const char *name) { return strncmp(name, HOOK_PLACE_PREFIX, s
 static void tell(struct engine *engine, const struct subscription *subscription, bool removed, bool first) {
     const struct kept_subscription kept = {bytes_of_text(subscription->name), bytes_of_text(subscription->filter),
                                            subscription->tlp_max, subscription->exit, subscription->created_ms};
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     if (!shared(subscription->name)) return;
     if (removed || kept_subscription_write(&text, &kept) == OK)
         access_say(engine, ACCESS_SUBSCRIPTION, kept.name, bytes_of_buf(&text), first);
-    buf_free(&text);
 }
 
 void subscription_shared(struct engine *engine, const struct subscription *subscription, bool removed) {

@@ -181,7 +181,7 @@ static bool named_act(struct tagging *tagging, struct client *client, struct byt
 
 static void row_put(void *context, const struct case_entry *entry, const struct tag *tag) {
     struct tagging *tagging = context;
-    struct buf subject = {0};
+    SCOPED struct buf subject = {0};
     const enum err err = hashtable_note(&tagging->listed, hashtable_hash(bytes_of(&entry->number, sizeof entry->number)));
     if (err == ERR_EXISTS) return;
     if (tag->value.kind != 0) observable_text(&subject, tag->value);
@@ -189,7 +189,6 @@ static void row_put(void *context, const struct case_entry *entry, const struct 
     document_row(&tagging->rows, KEY("by", tag->by), KEY("subject", tag->value.kind != 0 ? bytes_of_buf(&subject) : tag->id),
                  KEY("tag", tag->text), KEY("time_ms", entry->row.changed_ms),
                  KEY("tlp", tlp_name(tag_secrecy(tagging->engine, tag).tlp)));
-    buf_free(&subject);
 }
 
 static void bare_put(void *tagging, const struct case_entry *entry, const struct tag *tag) {
@@ -268,11 +267,10 @@ static void change(struct tagging *tagging, struct tag_subject subject, struct t
 static void cursors_act(struct tagging *tagging) {
     struct pack_reader cursors = pack_reader_of(tagging->ask->cursors.values);
     struct object_view view;
-    struct buf copy = {0};
+    SCOPED struct buf copy = {0};
     for (uint32_t i = 0; i < tagging->ask->cursors.count; i++)
         if (object_copy_at(tagging->engine, &view, &copy, pack_read_uint(&cursors)) == OK && sight_shows(&tagging->sight, &view))
             object_act(tagging, &view);
-    buf_free(&copy);
 }
 
 /* Returns the cursor behind which the next step goes on; 0: there is none. */

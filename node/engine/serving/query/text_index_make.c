@@ -108,12 +108,11 @@ static bool draft_begin(struct engine *engine, struct text_index_draft *draft, u
 static enum err pages_add(struct engine *engine, struct text_index_draft *draft, uint64_t end) {
     struct walk walk = {.engine = engine, .depth = WALK_STORED, .after = draft->after, .before = end, .bytes_max = TURN_BYTES};
     struct object_view view;
-    struct buf scratch = {0};
+    SCOPED struct buf scratch = {0};
     while (walk_next(&walk, &view)) {
         roll_add(&draft->roll, engine, &view);
         if (walk_unwrap(&view)) item_add(engine, draft, &view, &scratch);
     }
-    buf_free(&scratch);
     const enum err err = walk_end(&walk);
     draft->after = walk.done ? end - 1 : walk.after;
     return err == OK && !walk.done ? ERR_BUSY : err;

@@ -13,7 +13,7 @@ static void cursor_note(void *cursors, const struct page_head *head, uint64_t cu
 
 /* Old versions are not sent, since the newest may contain other words. */
 enum err query_texts(struct engine *engine, struct client *client, const struct frame *frame, struct bytes question, bool folds) {
-    struct buf cursors = {0};
+    SCOPED struct buf cursors = {0};
     struct ledger_scan scan = {.take = cursor_note, .context = &cursors};
     struct object_view view;
     struct sight sight;
@@ -33,6 +33,5 @@ enum err query_texts(struct engine *engine, struct client *client, const struct 
     walk_leave(&walk);
     found_events_free(&events);
     ledger_scan_looked(engine, client, "search", &scan);
-    buf_free(&cursors);
     return ledger_scan_answer(client, frame->tag, &scan, err);
 }

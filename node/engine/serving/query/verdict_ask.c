@@ -16,10 +16,9 @@
 #include <string.h>
 
 static void detail_set(struct value_verdict *verdict, const char *words, struct observable wider) {
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     observable_text(&text, wider);
     if (!text.failed) snprintf(verdict->detail, sizeof verdict->detail, "%s %.*s", words, (int)text.size, (const char *)text.data);
-    buf_free(&text);
 }
 
 /* If the wider value is blocked, names it in the verdict's detail. */

@@ -19,11 +19,10 @@ struct finding {
 };
 
 static void part_send(struct finding *finding) {
-    struct buf body = {0};
+    SCOPED struct buf body = {0};
     document_map(&body, KEY("objects", &finding->rows));
     if (finding->err == OK) finding->err = buf_result(&body);
     if (finding->err == OK) server_answer(finding->client, FRAME_ANSWER_DOCUMENT, finding->tag, bytes_of_buf(&body));
-    buf_free(&body);
     buf_free(&finding->rows.values);
     finding->rows.count = 0;
 }

@@ -23,10 +23,9 @@
 
 static void file_send(struct engine *engine, struct client *client, enum frame_type type,
                       void (*read)(struct engine *engine, struct buf *told)) {
-    struct buf file = {0};
+    SCOPED struct buf file = {0};
     read(engine, &file);
     server_answer(client, type, watching_of(client)->tag, file.failed ? bytes_of(NULL, 0) : bytes_of_buf(&file));
-    buf_free(&file);
     watching_of(client)->unsaid += (watching_of(client)->files & CONTROL_WATCH_SAYS) != 0;
 }
 

@@ -141,7 +141,7 @@ static bool is_hindered(struct engine *engine, const uint8_t *agency_id) {
 
 static void copies_add(struct engine *engine, const uint8_t *agency_id, struct stored_versions stored,
                        const struct stored_version *version, struct found_sent *found) {
-    struct buf places = {0};
+    SCOPED struct buf places = {0};
     struct item_place place;
     if (holders_copies(engine, stored, version, &places) != OK) found->best = MAX(found->best, SENT_UNKNOWN);
     for (size_t at = 0; at + sizeof place <= places.size; at += sizeof place) {
@@ -151,7 +151,6 @@ static void copies_add(struct engine *engine, const uint8_t *agency_id, struct s
         sent_add(found, sent_block(engine, place.node_id, place.seq, agency_id), version->version.tlp);
         found->strength &= strength_of(engine, &head);
     }
-    buf_free(&places);
 }
 
 /* Adds what the agency's other nodes have copied or queued, which is not stored here. */
@@ -331,7 +330,7 @@ static void decision_put(struct engine *engine, struct buf *out, const struct ta
     if (target->exit) egress_put(engine, exit, view, &verdict);
     held_put(engine, held, &verdict);
     if (exit == POLICY_ONEWAY) gate_explain(engine, view, &verdict);
-    struct buf stopped = {0};
+    SCOPED struct buf stopped = {0};
     uint32_t stopped_count = neverblock_why(engine, exit, item, &stopped, &verdict);
     if (exit == POLICY_BLOCKING) verdict_put(view, &verdict);
     const size_t map = document_open(out);
@@ -343,7 +342,6 @@ static void decision_put(struct engine *engine, struct buf *out, const struct ta
     if (sent->ask[0]) document_put_text(out, "sent_known_at", sent->ask);
     if (sent->other_label != TLP_NONE) document_put_text(out, "sent_label", tlp_name(sent->other_label));
     document_close(out, map);
-    buf_free(&stopped);
 }
 
 /* Writes the policy's decision on the object for each pinned agency; local outputs are not evaluated. */

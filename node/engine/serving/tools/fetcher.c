@@ -106,13 +106,12 @@ static void job_end(struct engine *engine, const struct ask_fetch_done *done) {
     job_forget(engine);
     if (index == SIZE_MAX) return;
     result_take(engine, &list, done);
-    struct buf words = {0};
+    SCOPED struct buf words = {0};
     if (list.columns == FETCHED_GUESSED && done->published && done->layout.size == 0) list.columns = FETCHED_SETTLED;
     if (list.columns == FETCHED_GUESSED && done->published) reading_keep(&list, done->layout, &words);
     if (again) list.pause_ms = 0;
     list.certain &= again;
     const enum err err = fetched_list_keep(engine, index, &list);
-    buf_free(&words);
     if (err != OK) engine_fail(engine, "the state of a fetched list cannot be stored: %s", err_text(err));
 }
 
@@ -164,7 +163,7 @@ enum err fetcher_ask_done(struct engine *engine, struct client *client, const st
 static void job_begin(struct engine *engine, const struct fetched_list *list) {
     static struct fetcher_job job;
     struct fetched_lists *all = fetched_lists_of(engine);
-    struct buf settings = {0};
+    SCOPED struct buf settings = {0};
     job = (struct fetcher_job){.log_level = engine->settings.log_level, .wish = list->wish, .certain = list->certain};
     const uint64_t age_ms = engine_wall_ms(engine) - list->published_ms, valid_ms = list->wish.valid_for_ms;
     job.seen = list->seen;
@@ -184,7 +183,6 @@ static void job_begin(struct engine *engine, const struct fetched_list *list) {
         job_fail(engine, "none of its recipients is pinned any more: add it again with --replace");
     else if (fetcher_job_write(&settings, &job) != OK || !parent_tell(engine, bytes_of_buf(&settings)))
         job_fail(engine, "the fetch process cannot be started");
-    buf_free(&settings);
 }
 
 /* Of the lists that are due, the one that was tried longest ago begins. */

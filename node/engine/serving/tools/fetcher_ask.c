@@ -240,7 +240,7 @@ static enum err kept_reply(struct engine *engine, struct client *client, const s
 enum err fetcher_ask_add(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_fetch_add *ask = frame->record;
     const char *problem = wish_problem(&ask->wish, ask->to);
-    struct buf ids = {0};
+    SCOPED struct buf ids = {0};
     if (!list_name_valid(ask->name)) return server_refuse_as(client, ERR_FORMAT, "fetch.name");
     if (problem) return server_refuse_as(client, ERR_RANGE, "fetch.address", WITH(why, problem));
     const size_t index = fetched_list_find(engine, ask->name, &list);
@@ -267,7 +267,6 @@ enum err fetcher_ask_add(struct engine *engine, struct client *client, const str
         if (!cached) cache_remove(engine, list.name);
         err = kept_reply(engine, client, frame, index, ask->name);
     }
-    buf_free(&ids);
     return err;
 }
 

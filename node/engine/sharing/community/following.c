@@ -42,7 +42,7 @@ bool following_governs(const struct engine *engine, const struct group_known *kn
 
 void following_decide(struct engine *engine, const struct group_known *known, enum tlp label_max, uint64_t decided_ms) {
     const struct roster *roster = &known->group->roster;
-    struct buf members = {0}, former = {0}, text = {0};
+    SCOPED struct buf members = {0}, former = {0}, text = {0};
     for (size_t i = 0; group_belongs(engine, known) && i < roster->member_count; i++) {
         const uint8_t *id = roster->members[i].agency_id;
         buf_put_raw(group_place(known->group, id) == ROSTER_MEMBER ? &members : &former, id, FOLLOWS_ID_BYTES);
@@ -52,9 +52,6 @@ void following_decide(struct engine *engine, const struct group_known *known, en
         access_say(engine, ACCESS_FOLLOW, bytes_of(known->id, HASH_BYTES), bytes_of_buf(&text), false);
     origins_asked_end(engine, ACCESS_FOLLOW);
     suspensions_partners_list(engine);
-    buf_free(&members);
-    buf_free(&former);
-    buf_free(&text);
 }
 
 /* --- pinning --- */
@@ -107,7 +104,7 @@ static bool is_due(const struct engine *engine, const struct group_known *known,
 /* Counts the additions that no person has seen: those that are due, and those pinned within a day by this node's clock. */
 static size_t additions_count(const struct engine *engine, const struct group_known *known, const struct follow_terms *terms) {
     const struct roster *roster = &known->group->roster;
-    struct buf own = {0};
+    SCOPED struct buf own = {0};
     size_t count = 0;
     signed_list(engine, known->group, &own);
     for (const struct roster_member *member = roster->members; member < roster->members + roster->member_count; member++) {
@@ -116,7 +113,6 @@ static size_t additions_count(const struct engine *engine, const struct group_kn
                            introductions_pinned_ms(engine, member->agency_id) + DAY_MS > engine_wall_ms(engine);
         count += fresh || is_due(engine, known, member->agency_id);
     }
-    buf_free(&own);
     return count;
 }
 
@@ -126,7 +122,7 @@ static size_t members_pin(struct engine *engine, const struct group_known *known
     const bool too_many = additions_count(engine, known, terms) > FOLLOWS_CHANGES_MAX;
     char name[TRUST_NAME_BYTES_MAX + 1], problem[TRUST_PROBLEM_MAX];
     struct name_list pinned = {0};
-    struct buf card = {0};
+    SCOPED struct buf card = {0};
     for (size_t i = 0; i < roster->member_count && pinned.count < PINS_MAX; i++) {
         const struct roster_member *member = &roster->members[i];
         struct following_waiter waiter = {.why = FOLLOWING_REFUSED};
@@ -148,7 +144,6 @@ static size_t members_pin(struct engine *engine, const struct group_known *known
         buf_put_raw(&following_of(engine)->waiters, &waiter, sizeof waiter);
     }
     if (pinned.count > 0) engine_notice(engine, "group %s: pinned %s", group_name(known), pinned.text);
-    buf_free(&card);
     return pinned.count;
 }
 

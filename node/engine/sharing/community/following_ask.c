@@ -200,7 +200,7 @@ static enum err admin_card(const struct engine *engine, size_t index, struct buf
 
 enum err following_ask_file(struct engine *engine, struct client *client, const struct frame *frame) {
     char fingerprint[AGENCY_FINGERPRINT_CHARS + 1];
-    struct buf handovers = {0}, cards = {0}, card = {0}, binary = {0}, text = {0};
+    SCOPED struct buf handovers = {0}, cards = {0}, card = {0}, binary = {0}, text = {0};
     struct group_known *known;
     struct roster proven;
     enum err err = leading(engine, client, ((const struct ask_named *)frame->record)->name, &known);
@@ -230,10 +230,5 @@ enum err following_ask_file(struct engine *engine, struct client *client, const 
     if (err == OK)
         err =
             reply(client, frame, KEY("file", bytes_of_buf(&text)), KEY("fingerprint", fingerprint), KEY("name", group_name(known)));
-    buf_free(&handovers);
-    buf_free(&cards);
-    buf_free(&card);
-    buf_free(&binary);
-    buf_free(&text);
     return err;
 }

@@ -116,13 +116,12 @@ static enum err return_encode(struct buf *out, const struct group *group, const 
 static enum err return_sign(struct engine *engine, struct store_batch *batch, struct group_known *known, const struct step *theft) {
     const struct roster before = known->group->roster;
     struct roster dated = before;
-    struct buf version = {0};
+    SCOPED struct buf version = {0};
     if (dated.time_ms > engine_wall_ms(engine)) dated.time_ms = theft->before.time_ms; /* the thief's clock is no witness */
     theft_reject(known->group, theft->version);
     enum err err = group_walk(known->group);
     if (err == OK) err = return_encode(&version, known->group, theft, &dated);
     if (err == OK) err = group_take(known->group, engine->agency_id, bytes_of_buf(&version));
-    buf_free(&version);
     group_changed(engine, batch, known, &before);
     engine_notice(engine, "group %s: the stolen node's change of its admins is taken back, with all later additions", before.name);
     return err == ERR_EXISTS ? OK : err;

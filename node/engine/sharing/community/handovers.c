@@ -109,15 +109,13 @@ void handovers_arrived(struct engine *engine, struct store_batch *batch, const s
 }
 
 static bool vote_put(struct engine *engine, const struct handover_row *row, struct buf *votes) {
-    struct buf proof = {0}, card = {0};
+    SCOPED struct buf proof = {0}, card = {0};
     struct proof_facts facts;
     enum err err = prove_item(engine, row->cursor, &proof, &facts);
     for (size_t i = 0; err == OK && i < gossip_agency_count(engine->gossip); i++)
         if (memcmp(gossip_agency(engine->gossip, i)->id, row->signer, AGENCY_ID_BYTES) == 0)
             err = card_write(&card, gossip_agency_chain(engine->gossip, i), bytes_of(NULL, 0));
     if (err == OK) err = handover_vote_write(votes, &(struct handover_vote){bytes_of_buf(&proof), bytes_of_buf(&card)});
-    buf_free(&proof);
-    buf_free(&card);
     return err == OK;
 }
 
@@ -125,18 +123,15 @@ static bool vote_put(struct engine *engine, const struct handover_row *row, stru
 static bool handover_make(struct engine *engine, struct store_batch *batch, struct group_known *known, const struct roster *last,
                           const struct group_version *version) {
     struct handover handover = {.first = bytes_of_buf(&known->group->first)};
-    struct buf votes = {0}, encoded = {0};
+    SCOPED struct buf votes = {0}, encoded = {0};
     struct handover_row row;
     for (size_t i = 0; i < rows_of(engine)->count && handover.votes.count < last->threshold; i++)
         if (row_of_group(engine, i, known, &row) && memcmp(row.hash, version->hash, HASH_BYTES) == 0 &&
             roster_admin(last, row.signer) >= 0)
             handover.votes.count += vote_put(engine, &row, &votes);
     handover.votes.values = bytes_of_buf(&votes);
-    const bool made = handover.votes.count == last->threshold && handover_write(&encoded, &handover) == OK &&
-                      handovers_take(engine, batch, known, bytes_of_buf(&encoded)) == OK;
-    buf_free(&votes);
-    buf_free(&encoded);
-    return made;
+    return handover.votes.count == last->threshold && handover_write(&encoded, &handover) == OK &&
+           handovers_take(engine, batch, known, bytes_of_buf(&encoded)) == OK;
 }
 
 static const struct group_version *in_force_after(const struct group *group, uint64_t number) {

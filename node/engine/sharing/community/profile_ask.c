@@ -62,7 +62,7 @@ static enum err claims_read(struct client *client, struct schema_list *list, enu
     } kinds[] = {{"networks", "a network, such as 192.0.2.0/24", PROFILE_NETWORKS_MAX},
                  {"asns", "an AS number, such as AS64496", PROFILE_ASNS_MAX},
                  {"domains", "a domain, such as gov.example", PROFILE_DOMAINS_MAX}};
-    struct buf values = {0};
+    SCOPED struct buf values = {0};
     enum err err = OK;
     if (!text.data) return OK;
     list->count = 0;
@@ -81,7 +81,6 @@ static enum err claims_read(struct client *client, struct schema_list *list, enu
     }
     list->values = arena_copy(arena, bytes_of_buf(&values));
     if (err == OK && (values.failed || list->values.size != values.size)) err = ERR_MEMORY;
-    buf_free(&values);
     return err;
 }
 
@@ -128,7 +127,7 @@ static enum err profile_reply(struct engine *engine, struct client *client, cons
                               const struct group_known *known, const uint8_t *agency_id) {
     struct document_rows networks = {0};
     struct profile profile;
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     const bool has = profile_of(engine, known, agency_id, &profile);
     struct pack_reader reader = pack_reader_of(profile.networks.values);
     for (uint32_t i = 0; i < profile.networks.count; i++) {
@@ -145,7 +144,6 @@ static enum err profile_reply(struct engine *engine, struct client *client, cons
               KEY("name", profile.name), KEY("networks", &networks), KEY("phone", profile.phone), KEY("release", profile.release),
               KEY_TIME("signed", has ? profile.at_ms : 0));
     buf_free(&networks.values);
-    buf_free(&text);
     return err;
 }
 
@@ -170,7 +168,7 @@ enum err profile_ask(struct engine *engine, struct client *client, const struct 
     struct profile profile = {0}, check;
     struct group_known *known;
     struct arena arena = {0};
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     enum err err = profiled_group(engine, client, ask->name, &known);
     if (err != OK) return err;
     if (group_phase(known, engine_wall_ms(engine)) == ROSTER_OVER ||
@@ -188,7 +186,6 @@ enum err profile_ask(struct engine *engine, struct client *client, const struct 
     if (err == OK) err = profile_set(engine, &check);
     if (err == OK) profiles_tell(engine, known);
     arena_free(&arena);
-    buf_free(&text);
     return err == OK ? profile_reply(engine, client, frame, known, engine->agency_id) : err;
 }
 
@@ -262,7 +259,7 @@ static void claim_note(struct claimant *claimant, size_t width, struct buf *text
 
 /* A network fits if it contains the sought one, or lies in it. */
 static void claims_fit(struct claimant *claimant, const struct profile *profile, const struct sought *sought) {
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     struct pack_reader reader = pack_reader_of(profile->networks.values);
     for (uint32_t i = 0; sought->network.kind != 0 && i < profile->networks.count; i++) {
         const struct observable claim = network_of(pack_read_bin(&reader));
@@ -285,7 +282,6 @@ static void claims_fit(struct claimant *claimant, const struct profile *profile,
     }
     buf_put(&text, profile->country);
     claim_note(claimant, sought->country && bytes_equal_text(profile->country, sought->country->two), &text);
-    buf_free(&text);
 }
 
 static int claimants_order(const void *a, const void *b) {
@@ -339,7 +335,7 @@ enum err who_ask(struct engine *engine, struct client *client, const struct fram
     const uint64_t now_ms = engine_wall_ms(engine);
     struct document_rows rows = {0};
     struct arena arena = {0};
-    struct buf found = {0};
+    SCOPED struct buf found = {0};
     struct sought sought;
     struct profile profile;
     bool overlap = false;
@@ -358,7 +354,6 @@ enum err who_ask(struct engine *engine, struct client *client, const struct fram
     const enum err err = reply(client, frame, KEY("claims", &rows), KEY("overlap", overlap), KEY("profiles", profiles),
                                KEY("understood", understood));
     arena_free(&arena);
-    buf_free(&found);
     buf_free(&rows.values);
     return err;
 }

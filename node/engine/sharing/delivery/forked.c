@@ -21,14 +21,13 @@
 
 /* Returns the first sequence number at which the log of this node's earlier key has two different entries; 0: no fork is known. */
 static uint64_t fork_seq(struct engine *engine, const uint8_t *old_node) {
-    struct buf proof = {0};
+    SCOPED struct buf proof = {0};
     struct message message;
     struct fork fork;
     uint64_t seq = 0;
     if (rows_get_or_halt(engine, ROW_KEY(ROW_FORK, old_node), &proof) && wire_decode(&message, bytes_of_buf(&proof)) == OK &&
         message.kind == MESSAGE_FORK && fork_read(&fork, message.fork.runs[0], message.fork.runs[1]) == OK)
         seq = fork.seq;
-    buf_free(&proof);
     return seq;
 }
 
@@ -42,15 +41,13 @@ LAYOUT(forked_row, IS8(1), IDS16(readers, NODE_ID_BYTES), U64(cursor), U32(items
 
 static void block_keep(struct engine *engine, struct store_batch *batch, const uint8_t *old_node, uint64_t seq,
                        const struct block_body *body) {
-    struct buf readers = {0}, value = {0};
+    SCOPED struct buf readers = {0}, value = {0};
     struct forked_row row;
     if (store_block(engine->store, old_node, seq, &row.cursor, &row.items) &&
         rows_get_or_halt(engine, ROW_KEY(ROW_AUDIENCE, body->epoch_seq), &readers)) {
         row.readers = bytes_of_buf(&readers);
         if (forked_row_write(&value, &row) == OK) rows_put(batch, ROW_KEY(ROW_FORKED, seq), bytes_of_buf(&value));
     }
-    buf_free(&readers);
-    buf_free(&value);
 }
 
 enum err forked_keep(struct engine *engine, const uint8_t old_node[static NODE_ID_BYTES]) {

@@ -234,7 +234,7 @@ struct queue_adopting {
 /* Was the item copied or refused? If copies cannot be read, it is sent once more. */
 static bool has_left_queue(struct engine *engine, const struct queued *queued, uint32_t index) {
     struct item_place place = {.seq = queued->seq, .index = index};
-    struct buf places = {0};
+    SCOPED struct buf places = {0};
     bool copied = false;
     memcpy(place.node_id, queued->node_id, NODE_ID_BYTES);
     if (queued_refused(engine, &place, queued->agency_id, queued->head)) return true;
@@ -243,7 +243,6 @@ static bool has_left_queue(struct engine *engine, const struct queued *queued, u
         memcpy(&place, places.data + at, sizeof place);
         copied = sent_to_agency(engine, &address_of(engine, place.node_id, place.seq)->readers, queued->agency_id);
     }
-    buf_free(&places);
     return copied;
 }
 
@@ -327,7 +326,7 @@ static bool blocks_visit(struct engine *engine, const uint8_t *node_id, uint64_t
                          makeup_visit *visit, void *context) {
     struct block_body body;
     struct entry entry;
-    struct buf bytes = {0};
+    SCOPED struct buf bytes = {0};
     bool verified, read = true;
     for (uint64_t seq = last; seq >= first && !engine->stopping; seq--) {
         buf_clear(&bytes);
@@ -336,7 +335,6 @@ static bool blocks_visit(struct engine *engine, const uint8_t *node_id, uint64_t
         if (entry.type != ENTRY_BLOCK || block_body_read(&body, entry.body) != OK || block_has_texts(&body, seq)) continue;
         if (!is_replaced(engine, node_id, seq)) visit(context, &entry, &body);
     }
-    buf_free(&bytes);
     return read;
 }
 
@@ -359,12 +357,10 @@ struct returned {
 
 /* The agency's memory counts the heir of any heir as a reader. But only those in an epoch's own record are given its secret. */
 static bool can_open(struct engine *engine, const uint8_t *node_id, uint64_t seq, const uint8_t *reader) {
-    struct buf readers = {0};
+    SCOPED struct buf readers = {0};
     if (memcmp(node_id, engine->node_id, NODE_ID_BYTES) != 0)
         return sent_to_node(&address_of(engine, node_id, seq)->readers, reader);
-    const bool reads = recall_block_readers(engine, seq, &readers) == OK && ids_have_node(bytes_of_buf(&readers), reader);
-    buf_free(&readers);
-    return reads;
+    return recall_block_readers(engine, seq, &readers) == OK && ids_have_node(bytes_of_buf(&readers), reader);
 }
 
 /* Did the objects at returned->place first go to the agency, so lately that it may not have fetched them? */

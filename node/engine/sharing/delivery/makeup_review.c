@@ -164,7 +164,7 @@ static void run_file(struct reviewing *reviewing) {
 static bool copies_open(const struct reviewing *reviewing, uint64_t cursor) {
     struct engine *engine = reviewing->engine;
     struct item_place place = recall_first_place(engine, item_place_of(&reviewing->head, cursor));
-    struct buf places = {0};
+    SCOPED struct buf places = {0};
     bool open = false;
     if (copied_to(engine, &place, &places) != OK) buf_clear(&places);
     for (size_t at = 0; at < places.size && !open; at += sizeof place) {
@@ -172,7 +172,6 @@ static bool copies_open(const struct reviewing *reviewing, uint64_t cursor) {
         const struct addressed *original = address_of(engine, place.node_id, place.seq);
         open = original->has_address && original->address.withheld.size == 0 && original->address.refused.size == 0;
     }
-    buf_free(&places);
     return open;
 }
 

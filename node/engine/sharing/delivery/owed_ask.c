@@ -26,7 +26,8 @@
 static uint64_t everybody_add(struct engine *engine, struct store_batch *batch, const uint8_t *agency_id) {
     const struct owed_list *list = owed_list_of(engine, OWED_EVERYBODY);
     const struct owed_terms terms = {.reason = OWED_EARLIER, .named = true};
-    struct buf runs = {0}; /* a copy of the ranges of store positions, because owed_add may reallocate the list that holds them */
+    SCOPED struct buf runs = {
+        0}; /* a copy of the ranges of store positions, because owed_add may reallocate the list that holds them */
     uint64_t total = list ? list->spans.total : 0;
     if (list) buf_put_raw(&runs, list->spans.list, list->spans.count * sizeof(struct span));
     if (runs.failed) engine_fail(engine, "out of memory for the list of objects owed to an agency");
@@ -34,7 +35,6 @@ static uint64_t everybody_add(struct engine *engine, struct store_batch *batch, 
     for (size_t at = 0; at < count; at += ROW_RUNS_MAX)
         owed_add(engine, batch, agency_id, terms, (const struct span *)(const void *)runs.data + at,
                  count - at < ROW_RUNS_MAX ? count - at : ROW_RUNS_MAX);
-    buf_free(&runs);
     return total;
 }
 

@@ -331,7 +331,7 @@ static enum err later_send(struct engine *engine, uint64_t cursor) {
     struct page_head head;
     struct item item;
     struct bytes encoded;
-    struct buf copy = {0};
+    SCOPED struct buf copy = {0};
     bool ended = false;
     enum err err = store_item(engine->store, cursor, &head, &item, &encoded);
     if (err == OK) buf_put(&copy, encoded); /* its page may leave the cache */
@@ -339,7 +339,6 @@ static enum err later_send(struct engine *engine, uint64_t cursor) {
     if (err == OK) err = end_find(engine, &head, cursor, &item, &ended);
     if (err == OK && !ended) sent_find(engine, &item, cursor);
     if (err == OK && !ended) err = copy_send(engine, &item, bytes_of_buf(&copy), cursor);
-    buf_free(&copy);
     return err;
 }
 

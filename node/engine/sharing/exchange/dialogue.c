@@ -176,14 +176,13 @@ static const struct dialogue_message *message_of(const struct engine *engine, st
 /* Returns the statement's time by its author's clock, but no later than its arrival here. Using the author's time keeps an old
    statement that arrived late, and is then passed to sibling nodes, from overriding a newer one. */
 static uint64_t said_ms(struct engine *engine, const struct statement_seen *seen) {
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     struct entry entry;
     bool verified, ours = memcmp(seen->node_id, engine->node_id, NODE_ID_BYTES) == 0;
     uint64_t ms = seen->arrived_ms;
     if (!ours && store_entry(engine->store, seen->node_id, seen->seq, &text, &verified) == OK &&
         entry_parse(&entry, bytes_of_buf(&text)) == OK && entry.time_ms < ms)
         ms = entry.time_ms;
-    buf_free(&text);
     return ms;
 }
 

@@ -6,7 +6,7 @@
 void dialogue_copies(const struct engine *engine, const struct dialogue *dialogue, dialogue_copy_visit *visit, void *context) {
     const struct records *records = dialogue_records(engine, dialogue);
     union dialogue_any row;
-    struct buf essence = {0};
+    SCOPED struct buf essence = {0};
     for (size_t i = 0; (i = dialogue_next(engine, dialogue, i, NULL, 0, &row)) != SIZE_MAX; i++) {
         /* leave the time of the last state change out of the comparison, because it differs between nodes */
         if (dialogue->states) row.head.at_ms = 0;
@@ -14,7 +14,6 @@ void dialogue_copies(const struct engine *engine, const struct dialogue *dialogu
         buf_clear(&essence);
         if (schema_write(&essence, dialogue->row(), &row) == OK) visit(context, records_at(records, i), bytes_of_buf(&essence));
     }
-    buf_free(&essence);
 }
 
 /* In this dialogue (a kind of exchange between agencies), can an exchange get from state `from` to the different state `to`, in one

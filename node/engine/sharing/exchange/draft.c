@@ -125,7 +125,7 @@ enum err draft_add(struct engine *engine, struct client *client, struct publicat
 
 enum err draft_publish(struct engine *engine, struct bytes text, const struct draft_terms *terms, struct bytes to) {
     struct publication *publication = calloc(1, sizeof *publication);
-    struct buf encoded = {0};
+    SCOPED struct buf encoded = {0};
     struct item_verdict verdict = {0};
     char refusal[INTAKE_REASON_BYTES];
     if (!publication) return ERR_MEMORY;
@@ -136,7 +136,6 @@ enum err draft_publish(struct engine *engine, struct bytes text, const struct dr
     outbox_wake_at(engine, engine_monotonic_ms(engine));
     publisher_drop(engine, publication);
     free(publication);
-    buf_free(&encoded);
     return err;
 }
 

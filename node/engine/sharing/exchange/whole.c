@@ -44,12 +44,11 @@ static void reference_lead(void *context, struct bytes id, enum reference_kind k
 }
 
 enum err whole_leads(const struct item *item, bool head, whole_visit *visit, void *context) {
-    struct buf ids = {0};
+    SCOPED struct buf ids = {0};
     const uint32_t count = file_object_parts(&ids, item);
     enum err err = buf_result(&ids);
     struct pack_reader reader = pack_reader_of(bytes_of_buf(&ids));
     for (uint32_t i = 0; err == OK && i < count; i++) visit(context, pack_read_str(&reader), true);
-    buf_free(&ids);
     const bool leads = bytes_equal_text(item->type, "observed-data") ||
                        (head ? whole_lists(item->id) : bytes_equal_text(item->type, "relationship"));
     /* A partner may have signed a text that is no JSON. */

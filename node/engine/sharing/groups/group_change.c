@@ -64,7 +64,7 @@ void group_change_read(struct group_change *out, const struct group *group, cons
 void group_change_words(const struct engine *engine, const struct group_known *known, const struct group_change *change,
                         char words[static MATTER_CAUSE_BYTES], char command[static MATTER_COMMAND_BYTES]) {
     static const char *const verbs[] = {"leave as it is", "add", "remove", "close", "admins"};
-    struct buf said = {0}, typed = {0};
+    SCOPED struct buf said = {0}, typed = {0};
     struct name_list names = {0};
     bool strangers = false;
     const char *name = group_name(known), *word = GROUP_WORD(engine, known);
@@ -100,8 +100,6 @@ void group_change_words(const struct engine *engine, const struct group_known *k
         buf_put_format(&typed, by_cards ? "comity group add %s --cards FOLDER --fingerprints FILE" : "comity group show %s", word);
     }
     snprintf(command, MATTER_COMMAND_BYTES, "%.*s", (int)typed.size, typed.data ? (const char *)typed.data : "");
-    buf_free(&said);
-    buf_free(&typed);
 }
 
 bool group_version_signed(const struct group_version *version, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
@@ -167,7 +165,7 @@ static enum err version_make(const struct group_known *known, const struct group
 enum err group_change_sign(struct engine *engine, struct store_batch *batch, struct group_known *known,
                            const struct group_change *change, uint64_t now_ms, size_t *at, bool *in_force) {
     struct group *group = known->group;
-    struct buf version = {0};
+    SCOPED struct buf version = {0};
     struct roster before = group->roster;
     uint8_t hash[HASH_BYTES];
     memcpy(hash, group->hash, HASH_BYTES);
@@ -183,6 +181,5 @@ enum err group_change_sign(struct engine *engine, struct store_batch *batch, str
         if (change->kind == GROUP_ADD) err = group_link_say(engine, batch, known, change->ids[0], change->count);
     }
     if (!*in_force && err == OK) err = group_tell(engine, batch, known, &before, bytes_of_buf(&version));
-    buf_free(&version);
     return err;
 }

@@ -93,13 +93,12 @@ static struct concern *place_for(struct concerns *concerns, uint64_t mark, uint1
 }
 
 static void row_fill(struct concern *row, struct observable value, const struct item *item, const char *list) {
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     observable_text(&text, value);
     size_t size = text.size < sizeof row->value ? text.size : sizeof row->value - 1;
     while (size > 0 && size < text.size && (text.data[size] & 0xc0) == 0x80) size--; /* do not cut inside a character */
     if (size > 0) memcpy(row->value, text.data, size);
     row->value[size] = 0;
-    buf_free(&text);
     snprintf(row->id, sizeof row->id, "%.*s", (int)item->id.size, (const char *)item->id.data);
     snprintf(row->list, sizeof row->list, "%s", list);
 }

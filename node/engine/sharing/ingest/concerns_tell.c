@@ -92,7 +92,7 @@ static void row_put(struct engine *engine, struct buf *out, const struct shown *
 
 void concerns_put(struct engine *engine, struct buf *out, uint64_t from_ms, const struct principal *principal) {
     struct showing *showing = calloc(1, sizeof *showing);
-    struct buf rows = {0};
+    SCOPED struct buf rows = {0};
     uint32_t count = 0;
     size_t at = 0;
     if (showing) {
@@ -108,7 +108,6 @@ void concerns_put(struct engine *engine, struct buf *out, uint64_t from_ms, cons
     }
     document_put_list(out, "concerns", count, bytes_of_buf(&rows));
     document_put_uint(out, "concerns_more", showing ? showing->count - at : 0);
-    buf_free(&rows);
     free(showing);
 }
 

@@ -65,7 +65,7 @@ static bool block_again(void *context, uint64_t seq, bool verified, struct bytes
    needed. ERR_BUSY: more blocks remain to be read. ERR_NOT_FOUND: retry later. */
 static enum err given_take(struct engine *engine, const struct given *given) {
     const uint8_t *node_id = given->node_id;
-    struct buf bytes = {0};
+    SCOPED struct buf bytes = {0};
     struct entry entry;
     bool verified;
     struct rereading rereading = {.engine = engine, .epoch = given->epoch};
@@ -74,7 +74,6 @@ static enum err given_take(struct engine *engine, const struct given *given) {
     err = store_entry(engine->store, node_id, rereading.epoch, &bytes, &verified);
     if (err == OK) err = entry_parse(&entry, bytes_of_buf(&bytes));
     if (err == OK) rereading.until_ms = entry.time_ms + AUTHOR_EPOCH_MS + DAY_MS / 12;
-    buf_free(&bytes);
     rereading.next = late_epochs_of(engine)->next > 0 ? late_epochs_of(engine)->next : rereading.epoch + 1;
     if (err == OK) err = store_entries(engine->store, node_id, rereading.next, block_again, &rereading);
     late_epochs_of(engine)->next = rereading.next;

@@ -7,7 +7,7 @@
 
 static bool terms_take(struct inquiry_row *row, const struct inquiry_row *earlier, uint8_t room[static MARKS_BYTES_MAX]) {
     struct marks marks, before;
-    struct buf encoded = {0};
+    SCOPED struct buf encoded = {0};
     row->tlp = tlp_stricter(row->tlp, inquiry_row_tlp(earlier));
     if (row->inquiry.purpose.size == 0) row->inquiry.purpose = earlier->inquiry.purpose;
     if (row->inquiry.legal_basis.size == 0) row->inquiry.legal_basis = earlier->inquiry.legal_basis;
@@ -17,7 +17,6 @@ static bool terms_take(struct inquiry_row *row, const struct inquiry_row *earlie
     if (!bytes_equal(row->inquiry.legal_basis, earlier->inquiry.legal_basis)) before.legal_basis = bytes_of(NULL, 0);
     const bool good = marking_derive(&marks, &before) && (marks_empty(&marks) || marks_write(&encoded, &marks) == OK);
     if (good && encoded.size > 0) row->marks = bytes_of(memcpy(room, encoded.data, encoded.size), encoded.size);
-    buf_free(&encoded);
     return good;
 }
 

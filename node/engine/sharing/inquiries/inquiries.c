@@ -180,7 +180,7 @@ static void put(struct engine *engine, struct buf *out, const void *from) {
     bool overdue = !state->over && !preserved && now_ms > due_ms;
     bool answered = row->head.state == INQUIRY_ANSWERED || row->head.state == INQUIRY_PARTLY_ANSWERED;
     bool late = answered && row->head.at_ms > due_ms;
-    struct buf conditions = {0};
+    SCOPED struct buf conditions = {0};
     struct marks marks;
     const bool marked = row->marks.size > 0 && marks_decode(&marks, row->marks) == OK;
     if (marked) conditions_line(&conditions, &marks);
@@ -207,7 +207,6 @@ static void put(struct engine *engine, struct buf *out, const void *from) {
                   KEY_IF(row->wished_ms > due_ms, KEY("wished_until_ms", row->wished_ms)));
     if (marked) conditions_terms_put(out, &marks);
     document_close(out, map);
-    buf_free(&conditions);
 }
 
 static struct secrecy secrecy_of(struct engine *engine, const void *from) {

@@ -65,11 +65,9 @@ static enum err marks_of(struct marks *marks, const struct inquiry_row *row) {
 /* The marks that a request was given or has inherited are judged as they will be sent: a follow-up's personal data get their end of
    retention only then, and nobody may see them without one. */
 static bool sender_sees(struct engine *engine, const struct client *client, struct inquiry_row row, const struct marks *marks) {
-    struct buf encoded = {0};
+    SCOPED struct buf encoded = {0};
     if (row.marks.size > 0 && marks_write(&encoded, marks) == OK) row.marks = bytes_of_buf(&encoded);
-    const bool shown = dialogue_shown(engine, client, &dialogue_inquiries, &row);
-    buf_free(&encoded);
-    return shown;
+    return dialogue_shown(engine, client, &dialogue_inquiries, &row);
 }
 
 static enum err send(struct engine *engine, struct client *client, const struct frame *frame, struct inquiry_row *row) {

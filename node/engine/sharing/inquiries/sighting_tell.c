@@ -93,7 +93,7 @@ static enum err row_tell(struct engine *engine, struct store_batch *batch, const
     struct marks marks;
     /* `members` collects the recipients that are non-admins of a hidden group, who must not learn which agency reported the
        sighting */
-    struct buf nodes = {0}, readers = {0}, members = {0};
+    SCOPED struct buf nodes = {0}, readers = {0}, members = {0};
     const bool own = memcmp(row->agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0;
     bool reads = own; /* is the agency that reported the sighting one of the object's readers? */
     nodes_find(engine, row->sighting.object_id, &nodes);
@@ -112,9 +112,6 @@ static enum err row_tell(struct engine *engine, struct store_batch *batch, const
     const struct sighting_told nameless = sighting_nameless(engine, row);
     if (err == OK && found && reads) err = readers_tell(engine, batch, row, &view.item, &readers);
     if (err == OK && found && reads) err = readers_tell(engine, batch, &nameless, &view.item, &members);
-    buf_free(&nodes);
-    buf_free(&readers);
-    buf_free(&members);
     return err;
 }
 

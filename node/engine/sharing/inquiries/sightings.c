@@ -258,7 +258,7 @@ void sighting_uuid(uint8_t out[static INQUIRY_ID_BYTES], const struct sighting *
 static enum err count_say(struct engine *engine, const struct object_view *view, enum sighting_kind kind, uint64_t count,
                           uint64_t *total, struct dialogue_person *person) {
     struct marks marks;
-    struct buf id = {0};
+    SCOPED struct buf id = {0};
     /* copy the id, because the view's item is loaded again below, which invalidates pointers into it */
     buf_put(&id, view->item.id);
     struct sighting_told row = {.sighting = {.object_id = bytes_of_buf(&id), .kind = kind}}, held;
@@ -294,7 +294,6 @@ static enum err count_say(struct engine *engine, const struct object_view *view,
     if (err == OK) err = dialogue_say(engine, batch, &said);
     if (err == OK) err = dialogue_keep(engine, batch, &dialogue_sightings, at, engine->agency_id, &row);
     exchanges_of(engine)->telling = exchanges_of(engine)->telling || row.tell;
-    buf_free(&id);
     buf_free(&said.encoded);
     return dialogue_commit(engine, batch, err);
 }

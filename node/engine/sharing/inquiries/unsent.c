@@ -41,7 +41,7 @@ static enum err notes_update(const struct engine *engine, struct buf *record) {
 enum err unsent_apply(const struct engine *engine, struct inquiry_row *row) {
     struct unsent *unsent = unsent_of(engine);
     struct unsent_note note;
-    struct buf record = {0};
+    SCOPED struct buf record = {0};
     char uuid[UUID_CHARS + 1];
     bool waits = false;
     uuid_text(uuid, row->inquiry.id);
@@ -59,7 +59,6 @@ enum err unsent_apply(const struct engine *engine, struct inquiry_row *row) {
         if (item.text.data) dialogue_foresee(engine, &item, row);
         if (!item.text.data) err = ERR_MEMORY;
     }
-    buf_free(&record);
     return err != OK || waits ? err : ERR_NOT_FOUND;
 }
 

@@ -229,7 +229,7 @@ static bool is_further_form(struct engine *engine, struct client *client, uint64
 static void further_forms_add(struct engine *engine, struct client *client, const struct sender *user, const struct item *current) {
     struct correcting *correcting = correcting_of(client);
     const struct stored_versions stored = stored_versions(engine, current->id);
-    struct buf cursors = {0}, encoded = {0};
+    SCOPED struct buf cursors = {0}, encoded = {0};
     struct item before;
     for (size_t i = 0; i < stored.count; i++)
         if (stored.list[i].version.modified_ms == current->modified_ms && holders_own(engine, &stored.list[i]))
@@ -238,8 +238,6 @@ static void further_forms_add(struct engine *engine, struct client *client, cons
         if (!is_further_form(engine, client, get_be64(cursors.data + at), current, &encoded)) continue;
         if (item_decode(&before, bytes_of_buf(&encoded)) == OK) form_try(engine, correcting, user, &before, &correcting->item);
     }
-    buf_free(&cursors);
-    buf_free(&encoded);
 }
 
 /* --- partners with an older version --- */
@@ -273,7 +271,7 @@ static void older_find(struct engine *engine, struct correcting *correcting, con
 static bool older_form_add(struct engine *engine, struct client *client, const struct sender *user, const struct item *current,
                            uint64_t cursor, struct bytes reason) {
     struct correcting *correcting = correcting_of(client);
-    struct buf encoded = {0}, text = {0}, made = {0};
+    SCOPED struct buf encoded = {0}, text = {0}, made = {0};
     struct object_view view;
     struct item older, corrected;
     char why[INTAKE_REASON_BYTES];
@@ -292,9 +290,6 @@ static bool older_form_add(struct engine *engine, struct client *client, const s
         if (correct_text_make(engine, &made, &older, correction, correcting->raised, why) == OK)
             form_try(engine, correcting, user, &older, &made);
     }
-    buf_free(&encoded);
-    buf_free(&text);
-    buf_free(&made);
     return err != ERR_NOT_FOUND || raised;
 }
 
@@ -365,7 +360,7 @@ static void readers_tell(struct engine *engine, struct correcting *correcting, c
 
 /* Collects the leaves by which a permission may name the corrected version. Afterwards that version may be recalled. */
 static enum err leaves_find(struct engine *engine, const struct item *before, struct buf *leaves) {
-    struct buf proof = {0};
+    SCOPED struct buf proof = {0};
     uint64_t *cursors;
     size_t count;
     const enum err err = store_find_id_all(engine->store, before->id, &cursors, &count);
@@ -379,7 +374,6 @@ static enum err leaves_find(struct engine *engine, const struct item *before, st
         if (prove_item(engine, cursors[i], &proof, &facts) == OK) buf_put_raw(leaves, facts.leaf, HASH_BYTES);
     }
     free(cursors);
-    buf_free(&proof);
     return err == OK ? buf_result(leaves) : err;
 }
 
@@ -396,7 +390,7 @@ static enum err permissions_renew(struct engine *engine, const struct item *item
     struct permission_row row;
     struct object_view view;
     struct proof_facts facts;
-    struct buf proof = {0}, renewed = {0};
+    SCOPED struct buf proof = {0}, renewed = {0};
     struct store_batch *batch = store_batch_new(engine->store);
     enum err err = object_view_newest(engine, &view, item->id, engine->agency_id);
     if (err == OK) err = prove_item(engine, view.cursor, &proof, &facts);
@@ -420,8 +414,6 @@ static enum err permissions_renew(struct engine *engine, const struct item *item
             &(struct dialogue_said){.type = PERMIT_GRANT_TYPE, .message = &grant, .to = grant.grantee, .tlp = item->tlp});
         document_row(onward, KEY("agency", AGENCY(engine, grant.reader)), KEY("through", AGENCY(engine, grant.grantee)));
     }
-    buf_free(&proof);
-    buf_free(&renewed);
     return dialogue_commit(engine, batch, err);
 }
 

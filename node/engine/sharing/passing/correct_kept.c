@@ -45,7 +45,7 @@ enum err correct_kept_version(struct engine *engine, const struct correcting *co
     struct correction correction = {.text = ask->text, .changes = ask->changes, .reason = ask->reason, .modified_ms = modified_ms};
     const enum tlp tlp = correct_text_label(engine, ask->text, tlp_stricter(ask->tlp, before->tlp));
     const char *fault = NULL;
-    struct buf amended = {0};
+    SCOPED struct buf amended = {0};
     if (correct_kept_archived(correcting)) {
         fault = ask->text.size > 0
                     ? "a part of the own MISP archive is corrected with --set, or in MISP"
@@ -54,9 +54,7 @@ enum err correct_kept_version(struct engine *engine, const struct correcting *co
         correction.changes = (struct schema_list){0};
     }
     if (fault) snprintf(why, INTAKE_REASON_BYTES, "%s", fault);
-    const enum err err = fault ? ERR_DENIED : correct_text_make(engine, out, before, correction, tlp, why);
-    buf_free(&amended);
-    return err;
+    return fault ? ERR_DENIED : correct_text_make(engine, out, before, correction, tlp, why);
 }
 
 enum err correct_kept_add(struct engine *engine, struct correcting *correcting, const struct sender *user, struct bytes corrected) {
@@ -75,14 +73,13 @@ enum err correct_kept_original(struct engine *engine, struct client *client, con
                                const struct sender *user, const struct item *kept) {
     struct correcting *correcting = correcting_of(client);
     char why[INTAKE_REASON_BYTES];
-    struct buf made = {0};
+    SCOPED struct buf made = {0};
     const uint64_t modified_ms = MAX(correcting->forms[correcting->form_count - 1].modified_ms, kept->modified_ms + 1);
     enum err err = correct_kept_version(engine, correcting, ask, kept, modified_ms, &made, why);
     if (err == OK)
         err = correct_kept_add(engine, correcting, user, bytes_of_buf(&made));
     else if (err == ERR_DENIED)
         err = correct_kept_archived(correcting) ? server_refuse_as(client, err, "correction.invalid", WITH(why, why)) : OK;
-    buf_free(&made);
     return err;
 }
 

@@ -89,10 +89,9 @@ static bool string_set(struct buf *text, const char *key, struct bytes value) {
 /* Does the list's indicator have the value as it was typed, and of the same kind? */
 static bool is_as_typed(const struct item *listed, const struct item *corrected, struct bytes typed) {
     uint8_t room[PATTERN_BYTES];
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     const bool same =
         value_take(&value, jsonpick_string(listed->text, "pattern", room, sizeof room)) && bytes_equal(bytes_of_buf(&value), typed);
-    buf_free(&value);
     return same && listed->observable_count > 0 && corrected->observable_count > 0 &&
            listed->observables->kind == corrected->observables->kind;
 }
@@ -100,7 +99,7 @@ static bool is_as_typed(const struct item *listed, const struct item *corrected,
 /* If a list would make another value of the changed one, `mended` gets the object with that. False: corrected->why is set. */
 static bool value_judge(struct engine *engine, struct reading *corrected, const struct item *before, struct buf *mended) {
     uint8_t rooms[2][PATTERN_BYTES];
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     struct reading listed = {0};
     const struct bytes text = corrected->item.text, pattern = jsonpick_string(text, "pattern", rooms[0], PATTERN_BYTES);
     const bool changed = !bytes_equal(pattern, jsonpick_string(before->text, "pattern", rooms[1], PATTERN_BYTES));
@@ -115,26 +114,24 @@ static bool value_judge(struct engine *engine, struct reading *corrected, const 
     }
     memcpy(corrected->why, listed.why, sizeof corrected->why);
     buf_free(&listed.encoded);
-    buf_free(&value);
     return !corrected->why[0];
 }
 
 /* --- the object --- */
 
 static bool corrected_read(struct reading *out, struct engine *engine, const struct correction *correction, enum tlp tlp) {
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     const char *why = correction_write(&text, correction);
     if (why) snprintf(out->why, sizeof out->why, "%s", why);
     if (!why && text_read(out, engine, INTAKE_STIX, bytes_of_buf(&text), tlp) && out->item.tlp > tlp)
         snprintf(out->why, sizeof out->why, "its text asks for a stricter label: give that with --tlp");
-    buf_free(&text);
     return !out->why[0];
 }
 
 enum err correct_text_make(struct engine *engine, struct buf *out, const struct item *before, struct correction correction,
                            enum tlp tlp, char why[static INTAKE_REASON_BYTES]) {
     struct reading reading = {0};
-    struct buf mended = {0};
+    SCOPED struct buf mended = {0};
     tlp = tlp_stricter(tlp, before->tlp);
     correction.before = before->text;
     correction.relabels = tlp > before->tlp;
@@ -152,6 +149,5 @@ enum err correct_text_make(struct engine *engine, struct buf *out, const struct 
     const enum err err = good ? item_encode(out, &reading.item) : ERR_DENIED;
     memcpy(why, reading.why, sizeof reading.why);
     buf_free(&reading.encoded);
-    buf_free(&mended);
     return err;
 }

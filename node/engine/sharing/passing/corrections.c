@@ -127,7 +127,7 @@ static bool passed_on_anyway(const struct engine *engine, const struct object_vi
 /* Turns a version that has arrived into what is to be done about it. `again`: it has been looked at before. */
 static void version_look(struct engine *engine, struct store_batch *batch, struct correction_row row, bool again) {
     struct object_view view;
-    struct buf readers = {0};
+    SCOPED struct buf readers = {0};
     uint8_t sender[AGENCY_ID_BYTES];
     if (object_view_at(engine, &view, row.cursor) != OK || memcmp(view.author, engine->agency_id, AGENCY_ID_BYTES) == 0) return;
     memcpy(row.author, view.author, AGENCY_ID_BYTES);
@@ -153,7 +153,6 @@ static void version_look(struct engine *engine, struct store_batch *batch, struc
         secrecy_join(&row.secrecy, secrecy);
         row_renew(engine, batch, engine->agency_id, row);
     }
-    buf_free(&readers);
 }
 
 /* While an own share waited to be written, later versions may have come, or its source may have gone. */
@@ -166,7 +165,7 @@ static void arrival_look(struct engine *engine, struct store_batch *batch, struc
         return;
     }
     const struct stored_version own = *share;
-    struct buf later = {0};
+    SCOPED struct buf later = {0};
     bool sourced = memcmp(own.node_id, engine->node_id, NODE_ID_BYTES) != 0;
     for (const struct stored_version *each = stored.list; each < stored.list + stored.count; each++) {
         if (memcmp(each->author, own.author, AGENCY_ID_BYTES) != 0 || memcmp(each->node_id, own.node_id, NODE_ID_BYTES) == 0)
@@ -179,7 +178,6 @@ static void arrival_look(struct engine *engine, struct store_batch *batch, struc
         row.cursor = get_be64(later.data + at);
         version_look(engine, batch, row, true);
     }
-    buf_free(&later);
     if (!sourced) reshare_take_back(engine, batch, own.author, row.id, own.version.modified_ms + 1, NULL);
 }
 

@@ -64,15 +64,13 @@ static enum err part_read(struct turn *turn, struct bytes id, struct object_view
 /* --- copies --- */
 
 static enum err copy_send(struct turn *turn, const struct item *item) {
-    struct buf line = {0}, document = {0};
+    SCOPED struct buf line = {0}, document = {0};
     markrefs_put(&line, item->text, markrefs_label_of(item, item->tlp), NULL);
     conditions_put(&line, 0, item->marks);
     document_map(&document, KEY("text", bytes_of_buf(&line)));
     const enum err err = line.failed ? ERR_MEMORY : buf_result(&document);
     if (err == OK) server_answer(turn->client, FRAME_ANSWER_DOCUMENT, turn->client->tag, bytes_of_buf(&document));
     ledger_client_of(turn->client)->look.shown++;
-    buf_free(&line);
-    buf_free(&document);
     return err;
 }
 
@@ -92,7 +90,7 @@ static void restricted_note(struct kept_sharing *sharing, const char *id, const 
 static enum err content_send(struct turn *turn, struct bytes id, bool file) {
     struct object_view view;
     struct misp_outgoing made;
-    struct buf pieces = {0};
+    SCOPED struct buf pieces = {0};
     enum err err = part_read(turn, id, &view);
     const bool opened = err == OK;
     if (err == OK && file) (void)file_object_parts(&pieces, &view.item);
@@ -100,7 +98,6 @@ static enum err content_send(struct turn *turn, struct bytes id, bool file) {
     if (err == OK && made.stay == MISP_GOES) err = copy_send(turn, made.item);
     for (struct pack_reader each = pack_reader_of(bytes_of_buf(&pieces)); err == OK && each.cursor.left > 0;)
         err = content_send(turn, pack_read_str(&each), false);
-    buf_free(&pieces);
     return file && err == ERR_NOT_FOUND && !opened ? OK : err;
 }
 

@@ -31,13 +31,12 @@ const char *permission_useless(struct engine *engine, uint64_t cursor, const str
     struct page_head head;
     struct item item;
     struct bytes encoded;
-    struct buf copy = {0};
+    SCOPED struct buf copy = {0};
     if (cursor == 0 || store_item(engine->store, cursor, &head, &item, &encoded) != OK) return ENDED;
     buf_put(&copy, encoded); /* other pages are read */
     const bool good = item_decode(&item, bytes_of_buf(&copy)) == OK && bytes_equal(item.id, grant->object_id) &&
                       memcmp(head.agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0;
     const char *why = good ? item_useless(engine, &head, cursor, &item, grant->grantee, grant->reader) : ENDED;
-    buf_free(&copy);
     return why;
 }
 

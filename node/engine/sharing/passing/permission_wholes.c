@@ -81,7 +81,7 @@ static enum err whole_finish(struct joining *joining, struct bytes id) {
     const struct entry_of *first = &joining->entries[joining->members[0]];
     struct permission_whole whole = {.id = id, .row = &first->row, .number = first->number};
     struct object_view view;
-    struct buf ids = {0};
+    SCOPED struct buf ids = {0};
     enum err err = OK;
     for (size_t i = 0; err == OK && i < joining->member_count; i++) {
         const struct entry_of *entry = &joining->entries[joining->members[i]];
@@ -97,7 +97,6 @@ static enum err whole_finish(struct joining *joining, struct bytes id) {
     if (err == OK) err = buf_result(&ids);
     if (err == OK) joining->wholes->visit(joining->wholes->context, &whole);
     joining->member_count = 0;
-    buf_free(&ids);
     return err;
 }
 
@@ -184,7 +183,7 @@ static void whole_tell(void *context, const struct permission_whole *whole) {
     const char *lapsed = permission_lapse(engine, row);
     struct object_view view;
     struct title title = {""};
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     struct bytes name = {0};
     uint8_t room[TITLE_BYTES_MAX];
     if (object_view_newest_for(engine, &view, row->permit.object_id, author_of(engine, row), &listing->client->principal) == OK) {
@@ -200,7 +199,6 @@ static void whole_tell(void *context, const struct permission_whole *whole) {
                  KEY("title", name.size > 0 ? name : bytes_of_text("")), KEY("until_ms", row->permit.until_ms));
     listing->failed |= document.failed;
     if (!document.failed) server_answer(listing->client, FRAME_ANSWER_DOCUMENT, listing->tag, bytes_of_buf(&document));
-    buf_free(&document);
 }
 
 enum err permission_wholes_ask(struct engine *engine, struct client *client, const struct frame *frame) {

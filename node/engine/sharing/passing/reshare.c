@@ -310,7 +310,7 @@ static bool row_passed(struct engine *engine, size_t index, const uint8_t *autho
 void reshare_outdated(struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES], struct bytes id, uint64_t modified_ms,
                       bool any, struct buf *readers) {
     struct share_row row;
-    struct buf agencies = {0}, older = {0}, current = {0};
+    SCOPED struct buf agencies = {0}, older = {0}, current = {0};
     struct reshared version;
     for (size_t i = 0; (i = row_next(engine, i, id)) != SIZE_MAX; i++)
         if (row_passed(engine, i, author, id, any, &row, &version, &agencies))
@@ -321,22 +321,18 @@ void reshare_outdated(struct engine *engine, const uint8_t author[static AGENCY_
         if (!ids_have_agency(bytes_of_buf(&current), reader) && !ids_have_agency(bytes_of_buf(readers), reader))
             buf_put_raw(readers, reader, AGENCY_ID_BYTES);
     }
-    buf_free(&agencies);
-    buf_free(&older);
-    buf_free(&current);
 }
 
 struct reshared reshare_of_reader(struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES], struct bytes id,
                                   const uint8_t reader[static AGENCY_ID_BYTES]) {
     struct share_row row;
-    struct buf agencies = {0};
+    SCOPED struct buf agencies = {0};
     struct reshared version, last = {0};
     for (size_t i = 0; (i = row_next(engine, i, id)) != SIZE_MAX; i++) {
         if (!row_passed(engine, i, author, id, true, &row, &version, &agencies)) continue;
         if (agencies.failed) engine_fail(engine, "out of memory for a correction");
         if (ids_have_agency(bytes_of_buf(&agencies), reader) && version.modified_ms >= last.modified_ms) last = version;
     }
-    buf_free(&agencies);
     return last;
 }
 
@@ -344,14 +340,13 @@ void reshare_take_back(struct engine *engine, struct store_batch *batch, const u
                        struct bytes id, uint64_t modified_ms, const uint8_t *reader) {
     const bool pinned = reader && engine_agency(engine, reader);
     struct share_row row;
-    struct buf agencies = {0};
+    SCOPED struct buf agencies = {0};
     for (size_t i = 0; (i = row_next(engine, i, id)) != SIZE_MAX; i++) {
         struct reshared version;
         if (!row_passed(engine, i, author, id, true, &row, &version, &agencies) || version.modified_ms >= modified_ms) continue;
         if (pinned && !ids_have_agency(bytes_of_buf(&agencies), reader)) continue;
         row_take_back(engine, batch, i, &row);
     }
-    buf_free(&agencies);
 }
 
 bool reshare_taking_back(struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES], struct bytes id) {

@@ -25,7 +25,7 @@ static enum err refuse(const struct sharing *sharing, struct client *client, con
 /* A file goes with all its content, or not at all. `piece` then tells why not. */
 static enum err content_share(const struct sharing *file, struct sharing *piece, struct engine *engine, struct store_batch *batch,
                               const uint8_t *reader) {
-    struct buf ids = {0};
+    SCOPED struct buf ids = {0};
     struct object_view view;
     (void)file_object_parts(&ids, &file->item);
     enum err err = buf_result(&ids);
@@ -37,7 +37,6 @@ static enum err content_share(const struct sharing *file, struct sharing *piece,
         if (err == ERR_EXISTS) err = OK;
     }
     if (err != OK && piece->lacks) piece->lacks = "its author's permission does not cover the file's content";
-    buf_free(&ids);
     return err;
 }
 

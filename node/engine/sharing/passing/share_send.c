@@ -88,7 +88,7 @@ enum err sharing_say(const struct sharing *sharing, struct engine *engine, struc
                      const uint8_t *readers, size_t reader_count, enum carriage carriage) {
     const struct share share = {
         .shared_ms = engine_wall_ms(engine), .object = bytes_of_buf(&sharing->proof), .permission = permission};
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     enum err err = share_encode(&text, &share);
     if (err == OK && text.size > STATEMENT_OBJECT_BYTES_MAX) err = ERR_TOO_BIG;
     const struct statement statement = {.type = SHARE_TYPE,
@@ -101,7 +101,6 @@ enum err sharing_say(const struct sharing *sharing, struct engine *engine, struc
                                         .cause = &sharing->cause};
     if (err == OK && batch)
         err = reader_count == 1 ? statement_publish(engine, batch, &statement) : recipients_say(engine, batch, &statement);
-    buf_free(&text);
     return err;
 }
 
@@ -156,7 +155,7 @@ static enum err reader_judge(struct sharing *sharing, struct engine *engine, con
 }
 
 enum err sharing_to(struct sharing *sharing, struct engine *engine, struct store_batch *batch, const uint8_t *reader) {
-    struct buf permission = {0};
+    SCOPED struct buf permission = {0};
     sharing->lacks = NULL;
     sharing->askable = false;
     enum err err = reader_judge(sharing, engine, reader, &permission);
@@ -166,7 +165,6 @@ enum err sharing_to(struct sharing *sharing, struct engine *engine, struct store
             refuse(sharing, err, "share.send",
                    err == ERR_TOO_BIG ? "the object is too large to be passed on with its proofs" : err_text(err));
     }
-    buf_free(&permission);
     return err;
 }
 

@@ -100,7 +100,7 @@ static const char *reason_of(const struct passing *passing) {
 static enum err part_show(struct passing *passing, const struct whole_part *part, uint64_t tag) {
     struct engine *engine = passing->engine;
     struct object_view view;
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     const bool judged = passing->reader_count > 0;
     enum err err = judged ? judge(passing, part, passing->readers[0], NULL) : OK;
     if (err == OK) err = object_view_at(engine, &view, part->cursor);
@@ -113,7 +113,6 @@ static enum err part_show(struct passing *passing, const struct whole_part *part
                  KEY("type", view.item.type));
     err = buf_result(&document);
     if (err == OK) server_answer(passing->client, FRAME_ANSWER_DOCUMENT, tag, bytes_of_buf(&document));
-    buf_free(&document);
     return err;
 }
 

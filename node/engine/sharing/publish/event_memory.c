@@ -268,7 +268,7 @@ static enum err parts_write(struct writing *writing) {
 static enum err change_write(struct engine *engine, struct store_batch *batch, const struct change *change,
                              struct bytes attributes) {
     struct writing writing = {.engine = engine, .batch = batch, .wanted = attributes};
-    struct buf room = {0}, fresh = {0};
+    SCOPED struct buf room = {0}, fresh = {0};
     struct event_state held;
     bool found;
     mark_make(writing.key, engine, ends_key(engine, batch), change->uuid);
@@ -281,8 +281,6 @@ static enum err change_write(struct engine *engine, struct store_batch *batch, c
     if (err == OK) err = fresh.failed ? ERR_MEMORY : parts_write(&writing);
     if (err == OK) err = head_write(&writing, change);
     buf_free(&writing.facts.parts);
-    buf_free(&room);
-    buf_free(&fresh);
     return err;
 }
 
@@ -310,7 +308,7 @@ enum err event_memory_write(struct engine *engine, struct store_batch *batch, co
 }
 
 enum err event_memory_merge(struct engine *engine, struct store_batch *batch, const struct event_state *event) {
-    struct buf room = {0}, all = {0};
+    SCOPED struct buf room = {0}, all = {0};
     struct event_state known;
     bool found;
     enum err err = event_memory_get(engine, event->uuid, &known, &room, &found);
@@ -322,8 +320,6 @@ enum err event_memory_merge(struct engine *engine, struct store_batch *batch, co
     buf_put(&all, event->attributes);
     event_uuids_sort(&all, 0);
     if (err == OK) err = all.failed ? ERR_MEMORY : change_write(engine, batch, &change, bytes_of_buf(&all));
-    buf_free(&room);
-    buf_free(&all);
     return err;
 }
 

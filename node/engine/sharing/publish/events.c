@@ -59,10 +59,9 @@ static enum err timestamp_before(struct engine *engine, const struct events *eve
                                  uint64_t *out, bool *found) {
     const struct latest *latest = hashtable_find(&events->latest, hashtable_hash(bytes_of(uuid, UUID_BYTES)));
     struct event_state before = {.timestamp = latest ? latest->timestamp : 0};
-    struct buf room = {0};
+    SCOPED struct buf room = {0};
     *found = latest != NULL;
     const enum err err = latest ? OK : event_memory_get(engine, uuid, &before, &room, found);
-    buf_free(&room);
     *out = before.timestamp;
     return err;
 }

@@ -183,7 +183,7 @@ static void event_fold(struct settling *work, struct event_state *state, const s
 /* Takes all states of one event that the input has. A draft of an event that was never published is not worth remembering. */
 static enum err event_settle(struct settling *work, const struct event_sent *sent, size_t count) {
     struct event_state before, state;
-    struct buf stored = {0}, room = {0};
+    SCOPED struct buf stored = {0}, room = {0};
     bool found;
     enum err err = event_memory_get(work->engine, sent->uuid, &before, &stored, &found);
     bool known = found;
@@ -205,8 +205,6 @@ static enum err event_settle(struct settling *work, const struct event_sent *sen
     if (found && (!same || (work->events->certain && !work->again))) buf_put_raw(&work->changed, sent->uuid, UUID_BYTES);
     if (err == OK) buf_put(&work->present, state.attributes);
     buf_put_raw(&work->settled, sent->uuid, UUID_BYTES);
-    buf_free(&stored);
-    buf_free(&room);
     return err;
 }
 
@@ -238,7 +236,7 @@ static void feed_look(void *context, const struct event_state *event) {
 }
 
 static void event_leave(struct settling *work, struct event_state *event) {
-    struct buf awaited = {0};
+    SCOPED struct buf awaited = {0};
     awaited_put(&awaited, work, event, bytes_of(NULL, 0));
     buf_put(&work->missed, event->attributes);
     buf_put_raw(&work->settled, event->uuid, UUID_BYTES);
@@ -250,12 +248,11 @@ static void event_leave(struct settling *work, struct event_state *event) {
         event_memory_put(&work->memory, event);
     else
         event_memory_drop(&work->memory, event->uuid);
-    buf_free(&awaited);
 }
 
 static enum err feed_compare(struct settling *work) {
     struct events *events = work->events;
-    struct buf room = {0};
+    SCOPED struct buf room = {0};
     event_uuids_sort(&events->listed, 0);
     work->feed_had = work->settled.size / UUID_BYTES;
     enum err err = event_memory_each(work->engine, feed_look, work);
@@ -273,7 +270,6 @@ static enum err feed_compare(struct settling *work) {
         event_leave(work, &event);
     }
     event_uuids_sort(&work->settled, 0);
-    buf_free(&room);
     return err;
 }
 
@@ -341,7 +337,7 @@ static enum err chosen_recall(struct settling *work, struct schema_list ids) {
 static enum err gone_recall(struct settling *work) {
     struct pack_reader gone = pack_reader_of(bytes_of_buf(&work->events->gone));
     struct hashtable seen = {0};
-    struct buf chosen = {0};
+    SCOPED struct buf chosen = {0};
     enum err err = OK;
     while (err == OK && gone.cursor.left > 0) {
         uint32_t count = 0;
@@ -356,7 +352,6 @@ static enum err gone_recall(struct settling *work) {
         err = chosen.failed ? ERR_MEMORY : chosen_recall(work, (struct schema_list){count, bytes_of_buf(&chosen)});
     }
     hashtable_free(&seen);
-    buf_free(&chosen);
     return err;
 }
 
@@ -377,7 +372,7 @@ static void copies_follow(struct settling *work, struct store_batch *batch) {
 static enum err state_note(const struct settling *work, struct store_batch *batch, const struct event_sent *sent) {
     const struct events *events = work->events;
     struct recheck state = {.timestamp = sent->timestamp, .draft = sent->draft, .certain = events->certain};
-    struct buf gone = {0};
+    SCOPED struct buf gone = {0};
     char text[MISP_ID_BYTES];
     memcpy(state.uuid, sent->uuid, UUID_BYTES);
     state.attributes = bytes_of(sent->size ? events->attributes.data + sent->at : NULL, sent->size);
@@ -387,9 +382,7 @@ static enum err state_note(const struct settling *work, struct store_batch *batc
             if (hashtable_find(&events->unseen, hashtable_hash(id))) pack_write_str(&gone, id);
         }
     state.gone = bytes_of_buf(&gone);
-    const enum err err = gone.failed ? ERR_MEMORY : rechecks_put(work->engine, batch, work->client, &state);
-    buf_free(&gone);
-    return err;
+    return gone.failed ? ERR_MEMORY : rechecks_put(work->engine, batch, work->client, &state);
 }
 
 /* --- the request --- */

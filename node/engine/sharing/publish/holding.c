@@ -233,7 +233,7 @@ static bool has_url_at(const struct item *item, struct observable host) {
 
 static enum err urls_note(struct tally *tally, struct observable host, unsigned labels) {
     struct engine *engine = tally->ask->engine;
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     observable_text(&text, host);
     struct hosted hosted = {
         {.engine = engine, .where = hosted_where, .wanted = &hosted}, {OBSERVABLE_DOMAIN, bytes_of_buf(&text)}, labels};
@@ -243,7 +243,6 @@ static enum err urls_note(struct tally *tally, struct observable host, unsigned 
         if ((labels >> view.item.tlp & 1) && has_url_at(&view.item, host) && !holder_of(engine, &view).own)
             object_note(tally, &view, false);
     const enum err err = walk_end(&walk), written = buf_result(&text);
-    buf_free(&text);
     return err != OK ? err : written;
 }
 

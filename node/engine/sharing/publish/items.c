@@ -49,7 +49,7 @@ bool items_key_missing(const struct item_verdict *verdict) {
 /* Refuses an item that does not fit into a block when it is compressed. */
 static void size_judge(struct engine *engine, const struct item *item, struct bytes encoded, struct item_verdict *verdict) {
     static char reason[POLICY_REASON_BYTES];
-    struct buf packed = {0};
+    SCOPED struct buf packed = {0};
     struct block *block = encoded.size > SURELY_FITS_BYTES ? publisher_block_take(engine) : NULL;
     const bool too_big = block && block_add(block, encoded) == ERR_TOO_BIG;
     publisher_block_give(engine, block);
@@ -59,7 +59,6 @@ static void size_judge(struct engine *engine, const struct item *item, struct by
              BLOCK_PAYLOAD_BYTES_MAX / 1024,
              jsonpick_exists(item->text, "object_refs") ? "split it into objects that list at most 10,000 others each"
                                                         : "split it, or publish its content with `comity publish --file`");
-    buf_free(&packed);
     refuse(verdict, ERR_TOO_BIG, "size", reason);
 }
 
@@ -439,7 +438,7 @@ enum err items_publish(struct engine *engine, struct publication *publication, s
     owing_note(publication);
     if (verdict->err != OK) return items_undecided(verdict);
     if (publication->lacks.size > 0 || verdict->ends) return OK;
-    struct buf version = {0};
+    SCOPED struct buf version = {0};
     if ((flags & CONTROL_ITEM_GENERATED) && publisher_of(engine)->before != 0) version_begin(engine, &version, &item, encoded);
     publication->rank = verdict->older ? ranks_of_older(engine, &item) : (struct rank){0};
     err = item_put(engine, publication, &item, version.size > 0 ? bytes_of_buf(&version) : encoded, flags, carriage, verdict);
@@ -451,7 +450,6 @@ enum err items_publish(struct engine *engine, struct publication *publication, s
         ledger_basis_answer(&builder->cause, publication->answers);
         outdated_note(engine, &item, flags);
     }
-    buf_free(&version);
     return err;
 }
 

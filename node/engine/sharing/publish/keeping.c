@@ -33,7 +33,7 @@ static bool is_held(const struct item_verdict *verdict) {
 enum err keeping_take(keeping_taker *take, struct engine *engine, struct client *client, struct bytes encoded, unsigned flags,
                       struct item_verdict *verdict) {
     const struct publication *publication = &publishing_of(client)->publication;
-    struct buf raised = {0};
+    SCOPED struct buf raised = {0};
     enum tlp tlp = TLP_NONE;
     enum err err = take(engine, client, encoded, flags, verdict);
     while (err == OK && verdict->err == ERR_DENIED && verdict->needs > tlp && keeping_is(publication)) {
@@ -46,6 +46,5 @@ enum err keeping_take(keeping_taker *take, struct engine *engine, struct client 
             "it names what a partner has restricted, and your MISP does not count as a source. If you have that value "
             "from elsewhere, publish it once with --own-source";
     if (err == OK && verdict->err == OK && !publication->user.fetches) verdict->raised = tlp;
-    buf_free(&raised);
     return err;
 }

@@ -81,7 +81,7 @@ void kept_follow_free(struct engine *engine) {
 void kept_follow_note(struct engine *engine, struct store_batch *batch, const struct kept_change *change) {
     struct kept_follow *follow = kept_follow_of(engine);
     const uint64_t now_ms = engine_monotonic_ms(engine);
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     if (schema_write(&value, kept_change_schema(), change) != OK) engine_fail(engine, "out of memory for a kept object's change");
     const uint64_t hash = hashtable_hash(bytes_of_buf(&value));
     if (follow->done == follow->next) follow->latest_ms = now_ms + WAIT_MS_MAX;
@@ -89,7 +89,6 @@ void kept_follow_note(struct engine *engine, struct store_batch *batch, const st
     if (hash != follow->last) rows_put(batch, ROW_KEY(ROW_KEPT_CHANGE, follow->next++), bytes_of_buf(&value));
     follow->last = hash;
     engine_wake_at(engine, follow->due_ms);
-    buf_free(&value);
 }
 
 /* A list's next edition changes only the list, unless it has MISP events. */
@@ -138,7 +137,7 @@ static enum err relabel(struct following *work, struct item item, enum tlp tlp) 
     struct engine *engine = work->engine;
     struct publication *publication = &kept_follow_of(engine)->publication;
     struct item_verdict verdict;
-    struct buf encoded = {0};
+    SCOPED struct buf encoded = {0};
     item.tlp = tlp;
     enum err err = item_encode(&encoded, &item);
     if (work->change.spares && hashtable_note(&kept_follow_of(engine)->spared, form_mark(&item)) == ERR_MEMORY) err = ERR_MEMORY;
@@ -149,7 +148,6 @@ static enum err relabel(struct following *work, struct item item, enum tlp tlp) 
         err = items_publish(engine, publication, bytes_of_buf(&encoded), CONTROL_ITEM_AGAIN, &verdict);
     if (err == OK && verdict.err != OK && verdict.err != ERR_EXISTS)
         engine_notice(engine, "a part of a kept object cannot take its stricter label: %s", verdict.reason);
-    buf_free(&encoded);
     return err;
 }
 
@@ -158,7 +156,7 @@ static enum err part_raise(struct following *work, struct bytes id, enum tlp lea
     struct engine *engine = work->engine;
     struct walk walk = {.engine = engine, .depth = WALK_CURRENT};
     struct object_view view;
-    struct buf ids = {0};
+    SCOPED struct buf ids = {0};
     enum err err = object_view_newest(engine, &view, id, work->change.author);
     if (err != OK || depth > OWNERS_MAX) return err == ERR_NOT_FOUND ? OK : err;
     const enum tlp tlp = tlp_stricter(view.item.tlp, least);
@@ -176,7 +174,6 @@ static enum err part_raise(struct following *work, struct bytes id, enum tlp lea
     if (err == OK) err = read == OK ? buf_result(&ids) : read;
     for (struct pack_reader each = pack_reader_of(bytes_of_buf(&ids)); err == OK && each.cursor.left > 0;)
         err = part_raise(work, pack_read_str(&each), tlp, depth + 1);
-    buf_free(&ids);
     return err;
 }
 
@@ -390,7 +387,7 @@ static void parts_withhold(struct engine *engine, const char *why) {
 
 void kept_follow_work(struct engine *engine) {
     struct kept_follow *follow = kept_follow_of(engine);
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     const char *why;
     if (follow->done == follow->next) return;
     if (!publisher_open(engine, &why)) parts_withhold(engine, why);
@@ -419,7 +416,6 @@ void kept_follow_work(struct engine *engine) {
     follow->failed = err != OK && err != ERR_BUSY;
     if (follow->failed) follow->due_ms = follow->latest_ms = engine_monotonic_ms(engine) + STORED_RETRY_MS;
     engine_wake_at(engine, err == OK ? 0 : engine_monotonic_ms(engine) + 100);
-    buf_free(&value);
 }
 
 bool kept_follow_wait(struct engine *engine, struct kept_wait *wait) {

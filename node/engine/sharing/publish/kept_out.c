@@ -83,7 +83,7 @@ enum err kept_out_judge(struct kept_out *out, const struct item *part, const str
 
 bool kept_out_releases(struct engine *engine, uint64_t cursor, const struct item *item) {
     struct object_view kept;
-    struct buf room = {0};
+    SCOPED struct buf room = {0};
     struct misp_outgoing now = {.stay = MISP_NO_PART};
     struct kept_out out;
     bool closed = false;
@@ -98,7 +98,6 @@ bool kept_out_releases(struct engine *engine, uint64_t cursor, const struct item
         closed = judge(&out, &kept.item, item, false, &now) == OK;
         kept_out_close(&out);
     }
-    buf_free(&room);
     return closed && now.stay == MISP_GOES && now.tlp != TLP_NONE && now.tlp <= item->tlp;
 }
 

@@ -46,7 +46,7 @@ bool kept_part_takes(struct engine *engine, struct bytes encoded, unsigned flags
     uint8_t rooms[2][UUID_CHARS];
     struct object_view stored;
     struct item item;
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     if (!(flags & CONTROL_ITEM_CONVERTED) || item_decode(&item, encoded) != OK) return true;
     if (!stored_find(engine, &item, &stored)) return true;
     if (bytes_equal(item.text, stored.item.text) || !misp_archive_has(&item) || !misp_archive_has(&stored.item)) return true;
@@ -59,21 +59,19 @@ bool kept_part_takes(struct engine *engine, struct bytes encoded, unsigned flags
     const bool keeps = misp_archive_file_keep(&text, item.text, stored.item.text);
     item.text = bytes_of_buf(&text);
     if (keeps && (text.failed || item_encode(out, &item) != OK)) engine_fail(engine, "out of memory for a publication");
-    buf_free(&text);
     return true;
 }
 
 static void content_visit(struct engine *engine, const uint8_t *author, struct bytes id, bool file, kept_content_visit *visit,
                           void *context) {
     struct object_view view;
-    struct buf pieces = {0};
+    SCOPED struct buf pieces = {0};
     if (object_view_newest(engine, &view, id, author) != OK) return;
     if (file) (void)file_object_parts(&pieces, &view.item);
     if (pieces.failed) engine_fail(engine, "out of memory for a publication");
     visit(context, view.encoded);
     for (struct pack_reader each = pack_reader_of(bytes_of_buf(&pieces)); !pieces.failed && each.cursor.left > 0;)
         content_visit(engine, author, pack_read_str(&each), false, visit, context);
-    buf_free(&pieces);
 }
 
 void kept_part_content(struct engine *engine, struct bytes encoded, kept_content_visit *visit, void *context) {

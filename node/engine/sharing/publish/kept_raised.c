@@ -30,7 +30,7 @@ struct bytes kept_raised(struct engine *engine, struct bytes encoded) {
     uint8_t author[AGENCY_ID_BYTES];
     char head[MISP_ID_BYTES];
     struct item item;
-    struct buf tagged = {0};
+    SCOPED struct buf tagged = {0};
     if (item_decode(&item, encoded) != OK || !misp_archive_has(&item)) return encoded;
     kept_author(author, engine, &item);
     misp_id(head, MISP_HEAD, property_event(item.text, (uint8_t[UUID_CHARS]){0}));
@@ -44,6 +44,5 @@ struct bytes kept_raised(struct engine *engine, struct bytes encoded) {
     item.tlp = tlp;
     buf_clear(scratch);
     const enum err err = item_encode(scratch, &item);
-    buf_free(&tagged);
     return err == OK ? bytes_of_buf(scratch) : bytes_of(NULL, 0);
 }

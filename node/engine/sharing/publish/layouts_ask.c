@@ -4,9 +4,7 @@
 #include "node/engine/base/runtime/runtime.h"
 
 enum err layouts_ask(struct engine *engine, struct client *client, const struct frame *frame) {
-    struct buf packed = {0};
+    SCOPED struct buf packed = {0};
     layout_folder_pack(&packed, engine->settings.dir);
-    const enum err err = packed.failed ? ERR_MEMORY : server_bytes(client, FRAME_ANSWER_KEPT, frame->tag, bytes_of_buf(&packed));
-    buf_free(&packed);
-    return err;
+    return packed.failed ? ERR_MEMORY : server_bytes(client, FRAME_ANSWER_KEPT, frame->tag, bytes_of_buf(&packed));
 }

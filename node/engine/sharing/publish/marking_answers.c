@@ -7,12 +7,11 @@
 #include "node/engine/sharing/publish/publishing.h"
 
 enum err marking_answers_ask(struct engine *engine, struct client *client, const struct frame *frame) {
-    struct buf file = {0};
+    SCOPED struct buf file = {0};
     enum err err = dir_read(&file, engine->settings.dir, ANSWERS_FILE, ANSWERS_FILE_BYTES_MAX);
     err = err == OK || err == ERR_NOT_FOUND
               ? server_bytes(client, FRAME_ANSWER_KEPT, frame->tag, bytes_of_buf(&file))
               : server_refuse_as(client, err, "marking.answers-unreadable", WITH(file, ANSWERS_FILE), WITH(why, err_text(err)));
-    buf_free(&file);
     return err;
 }
 

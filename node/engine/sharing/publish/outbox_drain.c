@@ -105,7 +105,7 @@ void outbox_round_close(struct engine *engine) {
    it belongs to the next round. */
 static bool ids_new(struct inflight *ids, struct bytes items) {
     struct cursor cursor = cursor_of(items);
-    struct buf marks = {0};
+    SCOPED struct buf marks = {0};
     struct items_row row;
     struct item item;
     bool all_new = true;
@@ -116,7 +116,6 @@ static bool ids_new(struct inflight *ids, struct bytes items) {
         buf_put_u64(&marks, mark);
     }
     for (size_t at = 0; all_new && at < marks.size; at += 8) (void)inflight_add(ids, get_be64(marks.data + at));
-    buf_free(&marks);
     return all_new;
 }
 
@@ -170,12 +169,11 @@ static bool round_gather(struct engine *engine) {
     struct outbox *outbox = outbox_of(engine);
     struct outbox_round *round = &outbox->round;
     struct inflight ids = {0};
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     memcpy(ids.key, outbox->recent.marks.key, sizeof ids.key);
     round->end = outbox->first;
     while (round->end < outbox->next && round->bytes < ROUND_BYTES && record_gather(engine, &ids, &value)) round->end++;
     inflight_free(&ids);
-    buf_free(&value);
     if (round->end == outbox->first) round->end = 0;
     return round->end != 0 && !engine->stopping;
 }

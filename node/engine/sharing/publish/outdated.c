@@ -157,13 +157,12 @@ bool outdated_anew(struct engine *engine, const struct publication *publication,
     struct item anew = *row;
     anew.id = bytes_of_text(id);
     if (!(flags & CONTROL_ITEM_AGAIN) && !stored_current(stored_versions(engine, anew.id), engine->agency_id)) return false;
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     buf_put(&text, row->text);
     if (!text.failed) memcpy(text.data + (at - row->text.data), id, anew.id.size);
     anew.text = bytes_of_buf(&text);
     const bool made = !text.failed && item_encode(out, &anew) == OK;
     if (text.failed || out->failed) engine_fail(engine, "out of memory for a publication");
-    buf_free(&text);
     return made;
 }
 
@@ -272,7 +271,7 @@ static void description_take(void *text, struct bytes property, struct bytes bef
 static void description_carry(struct engine *engine, struct stored_versions stored, const struct stored_version *current,
                               const struct item *row, struct buf *text) {
     struct item wrong;
-    struct buf before = {0};
+    SCOPED struct buf before = {0};
     bool differs = true;
     if (uncorrected_find(engine, stored, current, &wrong)) {
         differs = false;
@@ -281,7 +280,6 @@ static void description_carry(struct engine *engine, struct stored_versions stor
     if (!differs || (correction_changed(bytes_of_buf(text), "description") && jsonpick_exists(row->text, "description"))) return;
     buf_put(&before, bytes_of_buf(text));
     if (before.failed || !correction_changes(bytes_of_buf(&before), row->text, description_take, text)) text->failed = true;
-    buf_free(&before);
 }
 
 bool outdated_carry(struct engine *engine, const struct publication *publication, const struct item *input, unsigned flags,
@@ -289,7 +287,7 @@ bool outdated_carry(struct engine *engine, const struct publication *publication
     const bool row = flags & CONTROL_ITEM_GENERATED;
     uint8_t author[AGENCY_ID_BYTES];
     struct item corrected;
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     if (!row && !(flags & CONTROL_ITEM_CONVERTED)) return false;
     kept_author(author, engine, input);
     const struct stored_versions stored = stored_versions(engine, input->id);
@@ -314,7 +312,6 @@ bool outdated_carry(struct engine *engine, const struct publication *publication
         written && (lacked || novelty_of(&corrected, &carried, flags, false) != NOVELTY_NONE || !correction_is(corrected.text));
     const bool made = news && item_encode(out, &carried) == OK;
     if (text.failed || out->failed) engine_fail(engine, "out of memory for a publication");
-    buf_free(&text);
     return made;
 }
 

@@ -28,7 +28,7 @@ enum form { FORM_DATED, FORM_ROW, FORM_ENTRY };
 /* False: the item has no such form. */
 static bool form_hash(struct engine *engine, uint8_t out[static HASH_BYTES], const struct item *item, enum form kind) {
     uint64_t date_ms = item->modified_ms;
-    struct buf form = {0};
+    SCOPED struct buf form = {0};
     if (kind == FORM_ENTRY && !novelty_entry_ms(item, CONTROL_ITEM_CONVERTED, &date_ms)) return false;
     buf_put(&form, item->id);
     if (kind == FORM_ROW)
@@ -40,7 +40,6 @@ static bool form_hash(struct engine *engine, uint8_t out[static HASH_BYTES], con
         hash_of(out, "comity-overruled-entry", bytes_of_buf(&form), bytes_of(NULL, 0));
     else
         hash_of(out, "comity-overruled", bytes_of_buf(&form), item->marks);
-    buf_free(&form);
     return true;
 }
 
@@ -54,14 +53,13 @@ static struct bytes key_of(uint8_t out[static END_HASH_BYTES], const struct engi
 static struct overruling form_get(struct engine *engine, const uint8_t form[static HASH_BYTES]) {
     uint8_t hash[END_HASH_BYTES];
     struct overruling latest = {0}, each;
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     for (size_t key = 0; key < end_table_of(engine)->key_count; key++) {
         buf_clear(&value);
         const enum err err = memory_get(engine, FACT_OVERRULED, key_of(hash, engine, key, form), &value);
         if (err != OK && err != ERR_NOT_FOUND) (void)store_read_note(engine->store, err);
         if (err == OK && overruling_read(&each, bytes_of_buf(&value)) && each.at_ms > latest.at_ms) latest = each;
     }
-    buf_free(&value);
     return latest;
 }
 

@@ -12,7 +12,7 @@
    list. The entries of other agencies stay in the list. */
 static void notes_take(struct engine *engine, struct store_batch *batch, struct publication *publication) {
     struct buf *notes = &publication->owing;
-    struct buf runs = {0};
+    SCOPED struct buf runs = {0};
     struct owed_note *all = (struct owed_note *)(void *)notes->data;
     uint8_t agency_id[AGENCY_ID_BYTES];
     size_t kept = 0;
@@ -38,7 +38,6 @@ static void notes_take(struct engine *engine, struct store_batch *batch, struct 
     if (err != OK)
         engine_event(engine, LOG_STORE_DAMAGED, NULL, "the agency's other nodes will not know which objects wait here for %s: %s",
                      engine_agency_name(engine, agency_id), err_text(err));
-    buf_free(&runs);
 }
 
 enum err owed_keep(struct engine *engine, struct publication *publication) {

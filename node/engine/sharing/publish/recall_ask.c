@@ -290,13 +290,12 @@ static struct versions_found versions_add(struct recalling *recalling, struct by
 
 /* The same value in other lists. To recall what is only kept here takes nothing from a partner. */
 static enum err relatives_add(struct recalling *recalling, struct bytes id, bool published) {
-    struct buf ids = {0};
+    SCOPED struct buf ids = {0};
     if (is_general(recalling->ask)) relatives_find(recalling->engine, id, &ids);
     struct pack_reader each = pack_reader_of(bytes_of_buf(&ids));
     enum err err = buf_result(&ids);
     while (err == OK && each.cursor.left > 0)
         err = versions_add(recalling, pack_read_str(&each), published || recalling->ask->cause == RECALL_BY_ERASURE, true).err;
-    buf_free(&ids);
     return err;
 }
 

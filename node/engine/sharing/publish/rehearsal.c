@@ -34,7 +34,7 @@ void rehearsal_free(struct rehearsal *rehearsal) {
 /* `agency_id` null: every recipient. */
 static void fate_add(struct rehearsal *rehearsal, const uint8_t *agency_id, enum fate fate, const struct item *item) {
     struct fates *fates = agency_id ? hashtable_put(&rehearsal->agencies, sizeof *fates, get_be64(agency_id)) : &rehearsal->common;
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     if (agency_id && !fates) {
         rehearsal->failed = true;
         return;
@@ -44,7 +44,6 @@ static void fate_add(struct rehearsal *rehearsal, const uint8_t *agency_id, enum
     const bool named = value.size > 0 && value.size <= NAME_BYTES_MAX && pack_utf8_valid(bytes_of_buf(&value));
     pack_write_str(&fates->names[fate], named ? bytes_of_buf(&value) : item->id);
     rehearsal->failed |= fates->names[fate].failed;
-    buf_free(&value);
 }
 
 /* Tells the holders of the agency's object apart: `staying` are the recipients of its next version, and the others lose it if it
@@ -53,7 +52,7 @@ static void holders_note(struct engine *engine, struct client *client, struct by
     struct rehearsal *rehearsal = &publishing_of(client)->rehearsal;
     struct holders holders = {0};
     struct object_view view;
-    struct buf encoded = {0};
+    SCOPED struct buf encoded = {0};
     struct item item;
     if (object_view_newest(engine, &view, id, engine->agency_id) != OK || !object_shown(engine, &client->principal, &view)) return;
     buf_put(&encoded, view.encoded);
@@ -66,7 +65,6 @@ static void holders_note(struct engine *engine, struct client *client, struct by
         if (stays || ends) fate_add(rehearsal, holder, stays ? FATE_REPLACED : FATE_RECALLED, &item);
     }
     holders_free(&holders);
-    buf_free(&encoded);
 }
 
 void rehearsal_ends(struct engine *engine, struct client *client, struct bytes id) {
@@ -185,7 +183,7 @@ static enum err agency_tell(struct engine *engine, struct client *client, uint64
     const struct rehearsal *rehearsal = &publishing->rehearsal;
     const bool recipient = ids_have_agency(bytes_of_buf(&publishing->publication.agencies), id);
     struct fates fates = {0};
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     fates_add(&fates, hashtable_find(&rehearsal->agencies, get_be64(id)), rehearsal->torn);
     if (recipient) fates_add(&fates, &rehearsal->common, rehearsal->torn);
     document_map(&document, KEY("agency", engine_agency_name(engine, id)), FATE_KEYS("goes", FATE_GOES),
@@ -198,7 +196,6 @@ static enum err agency_tell(struct engine *engine, struct client *client, uint64
     if (err == OK && (recipient || fates.counts[FATE_RECALLED] > 0))
         server_answer(client, FRAME_ANSWER_DOCUMENT, tag, bytes_of_buf(&document));
     fates_free(&fates);
-    buf_free(&document);
     return err;
 }
 

@@ -42,7 +42,7 @@ static struct bytes key_of(uint8_t out[static KEY_BYTES], const struct engine *e
 /* A restriction that was never put is not lifted. */
 static enum err fact_lift(struct engine *engine, struct store_batch *batch, struct bytes key) {
     struct restriction held;
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     enum err err = memory_get(engine, FACT_RESTRICTED, key, &value);
     if (err == OK && restriction_read(&held, bytes_of_buf(&value)) && held.secrecy.tlp != TLP_NONE) {
         buf_clear(&value);
@@ -51,7 +51,6 @@ static enum err fact_lift(struct engine *engine, struct store_batch *batch, stru
                                          .until_ms = engine_wall_ms(engine) + LIFTED_MS};
         if (err == OK) err = memory_put(engine, batch, &fact);
     }
-    buf_free(&value);
     return err == ERR_NOT_FOUND ? OK : err;
 }
 

@@ -134,14 +134,13 @@ __attribute__((format(printf, 3, 4))) static void refuse(const struct look *look
 }
 
 static const char *shown(char out[static SHOWN_BYTES + 1], struct observable name) {
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     if (name.kind)
         observable_text(&text, name);
     else
         buf_put(&text, name.value);
     snprintf(out, SHOWN_BYTES + 1, "%.*s", (int)text.size, text.size > 0 ? (const char *)text.data : "");
     pack_utf8_mend(out);
-    buf_free(&text);
     return out;
 }
 
@@ -468,11 +467,10 @@ static void answer_judge(const struct look *look) {
 /* Names the freed values to the client whose request is running (node/client/freed.h). A publication's items have verdicts. */
 static void freed_tell(struct engine *engine, const char *freed) {
     const struct acting *acting = acting_of(engine);
-    struct buf document = {};
+    SCOPED struct buf document = {};
     if (!acting->client || !acting->request || acting->request->type == FRAME_ASK_ITEMS) return;
     document_map(&document, KEY("freed", freed));
     if (!document.failed) server_answer(acting->client, FRAME_ANSWER_DOCUMENT, 0, bytes_of_buf(&document));
-    buf_free(&document);
 }
 
 void stricter_judge(struct engine *engine, const struct stricter_question *question, struct stricter_answer *out) {

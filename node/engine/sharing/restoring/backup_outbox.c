@@ -17,10 +17,9 @@
 
 /* This node's row has two numbers, and another node's has one. */
 static bool noted_read(struct engine *engine, const uint8_t *node_id, uint64_t *numbers, size_t count) {
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     const bool noted = rows_get_or_halt(engine, ROW_KEY(ROW_REPLAY, node_id), &value) && value.size == 8 * count;
     for (size_t i = 0; noted && i < count; i++) numbers[i] = get_be64(value.data + 8 * i);
-    buf_free(&value);
     return noted;
 }
 

@@ -25,7 +25,7 @@ SCHEMA(gaps_kept, IS(1), FIXED(node_id), UINT(restored_ms), RECORD(heir, heir), 
 enum err gaps_load(struct engine *engine) {
     struct gaps *gaps = gaps_of(engine);
     struct gaps_kept kept;
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     enum err err = rows_get(engine->store, ROW_KEY(ROW_GAPS), &value, NULL);
     if (err == OK && gaps_kept_read(&kept, bytes_of_buf(&value)) && memcmp(kept.node_id, engine->node_id, NODE_ID_BYTES) == 0) {
         gaps->restored_ms = kept.restored_ms;
@@ -33,7 +33,6 @@ enum err gaps_load(struct engine *engine) {
         buf_put_raw(&gaps->rows, kept.rows.data, kept.rows.size / GAP_ROW_BYTES * GAP_ROW_BYTES);
         err = buf_result(&gaps->rows);
     }
-    buf_free(&value);
     return err;
 }
 
@@ -47,14 +46,13 @@ static void gaps_keep(struct engine *engine, struct store_batch *batch) {
     const struct gaps *gaps = gaps_of(engine);
     struct gaps_kept kept = {.restored_ms = gaps->restored_ms, .heir = gaps->heir, .rows = bytes_of_buf(&gaps->rows)};
     struct store_batch *used = batch ? batch : store_batch_new(engine->store);
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     memcpy(kept.node_id, engine->node_id, NODE_ID_BYTES);
     if (!gaps->rows.failed && gaps_kept_write(&value, &kept) == OK)
         rows_put(used, ROW_KEY(ROW_GAPS), bytes_of_buf(&value));
     else
         engine_fail(engine, "out of memory for what a restored node lacks");
     if (!batch) store_commit(engine->store, used, 0);
-    buf_free(&value);
 }
 
 /* Points at the node's enum gap; null: it has no row. */

@@ -22,13 +22,12 @@
 /* --- at the restored node --- */
 
 void heirs_mark_put(struct buf *out, const struct heir *heir) {
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     if (heir_write(&text, heir) == OK) {
         buf_put_text(out, MARK);
         for (size_t i = 0; i < text.size; i++) buf_put_format(out, "%02x", text.data[i]);
         buf_put_text(out, "\n");
     }
-    buf_free(&text);
 }
 
 bool heirs_mark_read(struct heir *heir, const char *mark) {
@@ -169,7 +168,7 @@ struct inheriting {
 static bool audience_grow(void *context, const struct stored_row *row) {
     const struct inheriting *inheriting = context;
     struct event event = {.kind = EVENT_AUDIENCE};
-    struct buf grown = {0};
+    SCOPED struct buf grown = {0};
     if (!ids_have_node(row->value, inheriting->lost) || ids_have_node(row->value, inheriting->node_id)) return true;
     buf_put(&grown, row->value);
     buf_put_raw(&grown, inheriting->node_id, NODE_ID_BYTES);
@@ -177,7 +176,6 @@ static bool audience_grow(void *context, const struct stored_row *row) {
     event.audience.epoch_seq = row->numbers[0];
     event.audience.readers = bytes_of_buf(&grown);
     engine_must_step(inheriting->engine, &event);
-    buf_free(&grown);
     return true;
 }
 

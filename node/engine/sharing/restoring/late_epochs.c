@@ -59,7 +59,7 @@ void late_epochs_owe(struct engine *engine, struct store_batch *batch, const uin
 
 void late_epochs_prekey(struct engine *engine, struct store_batch *batch, const struct entry *entry) {
     struct prekey prekey, before = {0};
-    struct buf held = {0};
+    SCOPED struct buf held = {0};
     if (prekey_read(&prekey, entry->body) != OK || memcmp(entry->node_id, engine->node_id, NODE_ID_BYTES) == 0) return;
     if (engine_wall_ms(engine) < prekey.created_ms + LATE_MS) return;
     /* Another node's new prekey has arrived late, so that node is sent our epoch secrets again. Look up its previous prekey: our
@@ -67,7 +67,6 @@ void late_epochs_prekey(struct engine *engine, struct store_batch *batch, const 
     if (rows_get(engine->store, ROW_KEY(ROW_PREKEY, entry->node_id), &held, NULL) != OK ||
         prekey_read(&before, bytes_of_buf(&held)) != OK)
         before.created_ms = 0;
-    buf_free(&held);
     if (before.created_ms < prekey.created_ms) late_epochs_owe(engine, batch, entry->node_id, before.created_ms, 0);
 }
 
@@ -114,7 +113,7 @@ static void strengths_lower(const struct secrets_send *send, unsigned needs) {
 }
 
 static void secrets_flush(struct secrets_send *send) {
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     struct gossip_log_view log = {0};
     unsigned needs = STRENGTH_X25519;
     if (send->epochs.size == 0 || send->err != OK) return;
@@ -132,7 +131,6 @@ static void secrets_flush(struct secrets_send *send) {
     if (send->err == OK) send->err = statement_publish(send->engine, send->batch, &statement);
     if (send->err == OK) strengths_lower(send, needs);
     if (text.size > 0) secret_wipe(text.data, text.size);
-    buf_free(&text);
     secret_wipe(send->epochs.data, send->epochs.size);
     buf_clear(&send->epochs);
 }
@@ -175,15 +173,13 @@ struct secrets_debt {
 /* Is the secret of this node's epoch owed to the node? Not if the epoch is older than the debt, or was sealed to others. */
 static enum err is_owed(const struct secrets_debt *debt, uint64_t epoch, bool *owed) {
     struct engine *engine = debt->send.engine;
-    struct buf bytes = {0}, readers = {0};
+    SCOPED struct buf bytes = {0}, readers = {0};
     struct entry entry;
     bool verified;
     enum err err = store_entry(engine->store, engine->node_id, epoch, &bytes, &verified);
     if (err == OK && entry_parse(&entry, bytes_of_buf(&bytes)) == OK && entry.time_ms >= debt->since_ms)
         err = rows_get(engine->store, ROW_KEY(ROW_AUDIENCE, epoch), &readers, NULL);
     *owed = err == OK && ids_have_node(bytes_of_buf(&readers), debt->send.node_id);
-    buf_free(&bytes);
-    buf_free(&readers);
     return err == ERR_NOT_FOUND ? OK : err;
 }
 

@@ -90,7 +90,7 @@ static enum err node_ask(struct engine *engine, const struct level_row *node, st
 
 static void lost_look(struct engine *engine, uint64_t now_ms) {
     struct lost_epochs *lost = &late_epochs_of(engine)->lost;
-    struct buf logs = {0}, text = {0};
+    SCOPED struct buf logs = {0}, text = {0};
     uint64_t last = 0;
     store_wait(engine->store);
     logs_look(engine, &logs, &last);
@@ -104,17 +104,13 @@ static void lost_look(struct engine *engine, uint64_t now_ms) {
     enum err err = logs.size > 0 ? lost_ask_write(&text, &ask) : ERR_NOT_FOUND;
     for (; err == OK && lost->asked < node_levels_of(engine)->count; lost->asked++)
         err = node_ask(engine, &node_levels_of(engine)->rows[lost->asked], bytes_of_buf(&text));
-    buf_free(&logs);
-    buf_free(&text);
 }
 
 static bool secrets_lacking(struct engine *engine) {
-    struct buf logs = {0};
+    SCOPED struct buf logs = {0};
     uint64_t last = 0;
     logs_look(engine, &logs, &last);
-    const bool lacking = logs.size > 0;
-    buf_free(&logs);
-    return lacking;
+    return logs.size > 0;
 }
 
 static bool gap_known(struct engine *engine) {
@@ -180,7 +176,7 @@ void lost_epochs_given(struct engine *engine, struct store_batch *batch, const s
     struct lost_given given;
     uint8_t agency_id[AGENCY_ID_BYTES];
     struct sent_reader reader = {0};
-    struct buf unserved = {0};
+    SCOPED struct buf unserved = {0};
     if (!lost_given_read(&given, seen->item->text) || !agency_node_find(gossip_agency(engine->gossip, 0), given.node_id)) return;
     memcpy(reader.node_id, seen->node_id, NODE_ID_BYTES);
     memcpy(reader.agency_id, seen->agency_id, AGENCY_ID_BYTES);
@@ -202,7 +198,6 @@ void lost_epochs_given(struct engine *engine, struct store_batch *batch, const s
         memcpy(block.node_id, given.node_id, NODE_ID_BYTES);
         lost_recall_lacked(engine, batch, block, seen->node_id);
     }
-    buf_free(&unserved);
 }
 
 /* --- the restored node's partners --- */

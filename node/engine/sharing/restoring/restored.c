@@ -25,12 +25,11 @@ SCHEMA_SHORT(restored_note, 5, NULL, IS(1), FIXED(node_id), FIXED(lost), UINT(ba
 
 enum err restored_note_put(const struct restored_note *note, const char *dir) {
     char folder[DIR_PATH_MAX];
-    struct buf file = {0};
+    SCOPED struct buf file = {0};
     enum err err = dir_path(folder, dir, DIR_BACKUPS);
     if (err == OK) err = dir_make(folder);
     if (err == OK) err = restored_note_write(&file, note);
     if (err == OK) err = dir_write(folder, NOTE_FILE, bytes_of_buf(&file), 0600);
-    buf_free(&file);
     return err;
 }
 
@@ -62,16 +61,15 @@ static bool note_read(struct restored_note *note, struct buf *file, const struct
 
 bool restored_beside(const struct engine *engine) {
     struct restored_note note;
-    struct buf file = {0};
+    SCOPED struct buf file = {0};
     const bool beside = note_read(&note, &file, engine) && note.beside;
-    buf_free(&file);
     return beside;
 }
 
 enum err restored_load(struct engine *engine) {
     struct restored *restored = restored_of(engine);
     struct restored_note note;
-    struct buf file = {0};
+    SCOPED struct buf file = {0};
     restored->is = note_read(&note, &file, engine);
     if (restored->is) {
         const bool nameless = sodium_is_zero(note.lost, NODE_ID_BYTES);
@@ -82,7 +80,6 @@ enum err restored_load(struct engine *engine) {
         if (note.backup_ms == 0) restored->note.backup_ms = last_row_ms(engine);
         if (nameless || note.backup_ms == 0) keep(engine);
     }
-    buf_free(&file);
     return buf_result(&restored->heard);
 }
 

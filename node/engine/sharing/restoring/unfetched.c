@@ -35,7 +35,7 @@ static struct log_mark *mark_of(struct unfetched *unfetched, const uint8_t *node
 
 enum err unfetched_load(struct engine *engine) {
     struct unfetched *unfetched = unfetched_of(engine);
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     const enum err err = rows_get(engine->store, ROW_KEY(ROW_UNFETCHED), &value, NULL);
     if (err != OK)
         engine_event(engine, LOG_STORE_DAMAGED, NULL, "it is no longer known which payloads were fetched: %s", err_text(err));
@@ -44,7 +44,6 @@ enum err unfetched_load(struct engine *engine) {
         struct log_mark *log = mark_of(unfetched, value.data + at);
         if (log) log->mark = get_be64(value.data + at + NODE_ID_BYTES);
     }
-    buf_free(&value);
     return buf_result(&unfetched->logs);
 }
 
@@ -53,14 +52,13 @@ void unfetched_free(struct engine *engine) { buf_free(&unfetched_of(engine)->log
 /* A mark that is stored late costs at most a needless request. */
 static void marks_keep(struct engine *engine, struct store_batch *batch) {
     struct unfetched *unfetched = unfetched_of(engine);
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     buf_put_u64(&value, unfetched->since_ms);
     for (size_t i = 0; i < mark_count(unfetched); i++) {
         buf_put_raw(&value, marks(unfetched)[i].node_id, NODE_ID_BYTES);
         buf_put_u64(&value, marks(unfetched)[i].mark);
     }
     if (!value.failed) rows_put(batch, ROW_KEY(ROW_UNFETCHED), bytes_of_buf(&value));
-    buf_free(&value);
     unfetched->moved = false;
     unfetched->keep_ms = engine_monotonic_ms(engine) + KEEP_MS;
 }

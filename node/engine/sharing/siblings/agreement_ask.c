@@ -42,7 +42,7 @@ static struct bytes words_join(struct buf *out, const struct bytes *words, size_
 
 static void clause_put(const struct engine *engine, struct document_rows *clauses, const struct agreement *agreement) {
     const struct agreement_clause *clause = &agreement->clauses[clauses->count];
-    struct buf kinds = {0}, purposes = {0};
+    SCOPED struct buf kinds = {0}, purposes = {0};
     char retention[40] = "";
     uint64_t hours = clause->retention_ms / (3600 * 1000);
     if (hours > 0)
@@ -52,8 +52,6 @@ static void clause_put(const struct engine *engine, struct document_rows *clause
                  KEY("purposes", words_join(&purposes, clause->purposes, clause->purpose_count)),
                  KEY("reshare", agreement_reshare_name(clause->reshare)), KEY("retention", retention),
                  KEY("retention_hours", hours), PARTY("to", clause->to));
-    buf_free(&kinds);
-    buf_free(&purposes);
 }
 
 static enum err known_send(struct engine *engine, struct client *client, const struct frame *frame,
@@ -61,7 +59,7 @@ static enum err known_send(struct engine *engine, struct client *client, const s
     const struct agreement *agreement = &known->agreement;
     const struct agreement_state *state = &known->state;
     struct document_rows clauses = {0}, levels = {0}, parties = {0};
-    struct buf hits = {0};
+    SCOPED struct buf hits = {0};
     for (size_t i = 0; i < agreement->clause_count; i++) clause_put(engine, &clauses, agreement);
     for (const struct agreement_level *level = agreement->levels; level < agreement->levels + agreement->level_count; level++)
         if (!bytes_equal_text(level->authority, AGREEMENT_HIT_NO_HIT))
@@ -81,7 +79,6 @@ static enum err known_send(struct engine *engine, struct client *client, const s
     buf_free(&clauses.values);
     buf_free(&levels.values);
     buf_free(&parties.values);
-    buf_free(&hits);
     return OK;
 }
 

@@ -156,7 +156,7 @@ static enum err version_note(struct engine *engine, struct store_batch *batch, c
 static enum err link_note(struct engine *engine, struct store_batch *batch, const struct group_link *link,
                           const struct origin *origin) {
     const struct bytes key = bytes_of(link->group_id, HASH_BYTES);
-    struct buf before = {0}, after = {0};
+    SCOPED struct buf before = {0}, after = {0};
     struct origin_row row;
     uint64_t latest_ms = 0;
     buf_put_raw(&before, NO_LINK, HASH_BYTES);
@@ -169,10 +169,7 @@ static enum err link_note(struct engine *engine, struct store_batch *batch, cons
     buf_put_raw(&after, link->agreement.size == HASH_BYTES ? link->agreement.data : NO_LINK, HASH_BYTES);
     buf_put(&after, link->case_ref);
     const struct grant_change change = {ACCESS_GROUP_LINK, key, link->at_ms, bytes_of_buf(&before), bytes_of_buf(&after)};
-    const enum err err = before.failed || after.failed ? ERR_MEMORY : bond_note(engine, batch, &change, origin);
-    buf_free(&before);
-    buf_free(&after);
-    return err;
+    return before.failed || after.failed ? ERR_MEMORY : bond_note(engine, batch, &change, origin);
 }
 
 static enum err statement_note(struct engine *engine, struct store_batch *batch, const struct item *item,

@@ -86,7 +86,7 @@ enum err label_grant_state(struct buf *out, const struct engine *engine, struct 
 
 enum err label_grant_impose(struct engine *engine, struct bytes key, struct bytes state, const char *by) {
     struct case_row row;
-    struct buf body = {0};
+    SCOPED struct buf body = {0};
     (void)by;
     if (state.size != 1 || state.data[0] > TLP_RED || !labelled_find(engine, key, &row)) return ERR_NOT_FOUND;
     struct store_batch *batch = store_batch_new(engine->store);
@@ -94,7 +94,6 @@ enum err label_grant_impose(struct engine *engine, struct bytes key, struct byte
     row.body = bytes_of_buf(&body);
     if (err == OK) err = case_row_put(engine, batch, &row);
     store_commit(engine->store, batch, 0);
-    buf_free(&body);
     return err;
 }
 

@@ -148,7 +148,7 @@ static void hash_note(struct telling *telling, uint64_t one) {
 static void record_put(void *context, unsigned kind, struct bytes value, struct bytes essence) {
     struct telling *telling = context;
     uint64_t one = hash(kind, essence);
-    struct buf record = {0};
+    SCOPED struct buf record = {0};
     hash_note(telling, one);
     if (telling->sums && telling->sums[one % SUMS] == telling->ours[one % SUMS]) return;
     if (telling->unheard && heard_of(agreements_of(telling->engine)->records, one)) return;
@@ -163,7 +163,6 @@ static void record_put(void *context, unsigned kind, struct bytes value, struct 
         pack_write_bin(&telling->pages[*page - 1], bytes_of_buf(&record));
         telling->counts[*page - 1]++;
     }
-    buf_free(&record);
 }
 
 static bool telling_begin(struct telling *telling, struct engine *engine) {
@@ -377,7 +376,7 @@ static void ask(struct engine *engine) {
                                   .agencies = partners[0]};
     uint64_t sums[SUMS] = {0};
     struct common_ask asked = {.fresh = answer_needed(engine)};
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     common_records_each(engine, sum_visit, sums);
     for (size_t i = 0; i < SUMS; i++) put_be64(asked.sums + 8 * i, sums[i]);
     enum err err = common_ask_write(&text, &asked);
@@ -386,7 +385,6 @@ static void ask(struct engine *engine) {
         memcpy(partners[statement.agency_count++], gossip_agency(engine->gossip, i)->id, AGENCY_ID_BYTES);
     if (err == OK && agreements_of(engine)->awaited && statement.agency_count > 0) err = recipients_say(engine, NULL, &statement);
     if (err != OK) engine_notice(engine, "this agency's other nodes cannot be asked for its common records: %s", err_text(err));
-    buf_free(&text);
 }
 
 /* Counts this agency's other nodes. *known: all their prekeys have arrived; a node cannot read data sealed before that. */

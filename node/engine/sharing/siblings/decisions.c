@@ -32,11 +32,10 @@ static struct note_key note_key(const struct engine *engine, enum table table, u
 
 /* Fills `out` with zeros if there is no such note. */
 static enum err note_get(const struct engine *engine, struct note_key key, uint8_t *out, size_t size) {
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     const enum err err = unwritten_get(&memory_of(engine)->unwritten, engine->store, key.text, &value);
     memset(out, 0, size);
     if (err == OK && value.size == size) memcpy(out, value.data, size);
-    buf_free(&value);
     return err == ERR_NOT_FOUND ? OK : err;
 }
 
@@ -46,16 +45,13 @@ static enum err note_put(struct engine *engine, struct store_batch *batch, struc
 }
 
 static bool is_suspended(const struct theft_rule *rule, struct bytes value) {
-    struct buf form = {0};
-    const bool same = rule->suspend && rule->suspend(&form, value) && bytes_equal(bytes_of_buf(&form), value);
-    buf_free(&form);
-    return same;
+    SCOPED struct buf form = {0};
+    return rule->suspend && rule->suspend(&form, value) && bytes_equal(bytes_of_buf(&form), value);
 }
 
 static bool only_restricts(const struct theft_rule *rule, struct bytes value) {
-    struct buf form = {0};
+    SCOPED struct buf form = {0};
     const bool widens = rule->suspend && rule->suspend(&form, value);
-    buf_free(&form);
     return !widens;
 }
 
@@ -185,26 +181,23 @@ static bool decision_look(struct search *search, struct note_key note, struct by
 
 static bool fact_look(void *context, const struct memory_fact *fact) {
     struct search *search = context;
-    struct buf form = {0};
+    SCOPED struct buf form = {0};
     if (decision_look(search, note_key(search->engine, FACTS, fact->kind, fact->key), fact->key, fact->value, &form)) {
         const struct memory_fact suspended = {fact->kind, fact->key, bytes_of_buf(&form), .until_ms = fact->until_ms};
         const enum err err = memory_put(search->engine, NULL, &suspended);
         if (err != OK) search->err = err;
     }
-    buf_free(&form);
     return true;
 }
 
 static void setting_look(struct search *search, const struct access_line *line) {
-    struct buf form = {0}, key = {0};
+    SCOPED struct buf form = {0}, key = {0};
     if (decision_look(search, note_key(search->engine, SETTINGS, (unsigned)line->file, line->key), line->key, line->text, &form)) {
         buf_put(&key, line->key);
         const enum err err =
             key.failed ? ERR_MEMORY : access_impose(search->engine, line->file, bytes_of_buf(&key), bytes_of_buf(&form), false);
         if (err != OK) search->err = err;
     }
-    buf_free(&form);
-    buf_free(&key);
 }
 
 static void kind_end(struct search *search) {

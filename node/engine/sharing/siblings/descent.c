@@ -34,7 +34,7 @@ static void sources_put(const struct engine *engine, struct buf *nodes, struct a
 
 enum err descent_note(struct engine *engine, struct store_batch *batch, const struct origin_row *made) {
     struct origin_row row = *made;
-    struct buf nodes = {0};
+    SCOPED struct buf nodes = {0};
     /* "user anna", or "user anna or login 1000" if it is not known which of them made the change */
     for (struct bytes words = bytes_of_text(made->origin.by); words.size > 0;) {
         const struct bytes role = fields_split(&words, ' ');
@@ -49,7 +49,6 @@ enum err descent_note(struct engine *engine, struct store_batch *batch, const st
         memcpy(row.origin.node_id, nodes.data + at, NODE_ID_BYTES);
         if (memcmp(row.origin.node_id, made->origin.node_id, NODE_ID_BYTES) != 0) err = origin_add(engine, batch, &row);
     }
-    buf_free(&nodes);
     return err;
 }
 
@@ -57,7 +56,7 @@ enum err descent_note(struct engine *engine, struct store_batch *batch, const st
 enum err descent_complete(struct engine *engine) {
     const struct records *rows = &origins_of(engine)->rows;
     struct store_batch *batch = store_batch_new(engine->store);
-    struct buf copy = {0};
+    SCOPED struct buf copy = {0};
     struct origin_row row;
     enum err err = OK;
     for (size_t i = 0, count = rows->count; err == OK && i < count; i++) {
@@ -67,7 +66,6 @@ enum err descent_complete(struct engine *engine) {
         if (err == OK && origin_row_read(&row, bytes_of_buf(&copy)) && !row.inherited) err = descent_note(engine, batch, &row);
     }
     store_commit(engine->store, batch, 0);
-    buf_free(&copy);
     return err;
 }
 

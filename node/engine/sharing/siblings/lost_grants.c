@@ -38,7 +38,7 @@ static uint64_t grant_mark(const struct engine *engine, const struct grant_chang
 
 static void set_aside(struct engine *engine, struct store_batch *batch, unsigned kind, struct bytes value,
                       const struct grant_change *change, const struct origin *origin) {
-    struct buf record = {0}, row = {0};
+    SCOPED struct buf record = {0}, row = {0};
     common_record_write(&record, kind, value);
     enum err err = buf_result(&record);
     if (err == OK) err = lost_grant_write(&row, &(struct lost_grant){*origin, bytes_of_buf(&record)});
@@ -48,8 +48,6 @@ static void set_aside(struct engine *engine, struct store_batch *batch, unsigned
                          store_id_mark(engine->store, bytes_of_buf(&row))),
                  bytes_of_buf(&row));
     if (err != OK) engine_notice(engine, "the origin of a change of access cannot be recorded: %s", err_text(err));
-    buf_free(&record);
-    buf_free(&row);
 }
 
 static void name_once(struct lost_grants_walk *walk, struct store_batch *batch, struct bytes value,

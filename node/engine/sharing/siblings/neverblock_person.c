@@ -50,13 +50,12 @@ static enum err line_copy(struct reading *reading, struct buf *out, struct bytes
 
 /* A command may have changed the file since it was read. */
 static enum err file_replace(const char *dir, struct bytes before, struct bytes after) {
-    struct buf now = {};
+    SCOPED struct buf now = {};
     int lock = -1;
     enum err err = access_hold(&lock, dir, false);
     if (err == OK) err = dir_read(&now, dir, COLLECT_OWN, COLLECT_OWN_BYTES_MAX);
     if (err == OK) err = bytes_equal(bytes_of_buf(&now), before) ? dir_write(dir, COLLECT_OWN, after, 0600) : ERR_BUSY;
     access_let_go(&lock);
-    buf_free(&now);
     return err;
 }
 
@@ -70,7 +69,7 @@ static bool kept_elsewhere(const char *dir) {
 
 static enum err file_search(struct reading *reading) {
     const char *dir = reading->query->engine->settings.dir;
-    struct buf file = {}, kept = {};
+    SCOPED struct buf file = {}, kept = {};
     enum err err = dir_read(&file, dir, COLLECT_OWN, COLLECT_OWN_BYTES_MAX);
     /* The sandbox follows no link out of the directory. The gap of the settings names that. */
     if (err == ERR_NOT_FOUND || (err == ERR_DENIED && reading->note_remedy)) err = OK;
@@ -82,8 +81,6 @@ static enum err file_search(struct reading *reading) {
     }
     if (err == OK) err = buf_result(&kept);
     if (err == OK && kept.size < file.size) err = file_replace(dir, bytes_of_buf(&file), bytes_of_buf(&kept));
-    buf_free(&file);
-    buf_free(&kept);
     return err;
 }
 
@@ -91,7 +88,7 @@ static enum err file_search(struct reading *reading) {
 static enum err settings_search(struct reading *reading) {
     struct engine *engine = reading->query->engine;
     struct access_line line;
-    struct buf key = {};
+    SCOPED struct buf key = {};
     enum err err = OK;
     for (size_t i = 0; err == OK && access_each(engine, ACCESS_NEVER_BLOCK, &i, &line); i++) {
         if (line.text.size == 0) continue;
@@ -103,7 +100,6 @@ static enum err settings_search(struct reading *reading) {
         buf_put(&key, line.key);
         err = key.failed ? ERR_MEMORY : access_impose(engine, ACCESS_NEVER_BLOCK, bytes_of_buf(&key), bytes_of(&state, 1), true);
     }
-    buf_free(&key);
     return err;
 }
 

@@ -93,23 +93,20 @@ enum err origin_add(struct engine *engine, struct store_batch *batch, const stru
 
 void origins_forget_gone(struct engine *engine, struct store_batch *batch, uint64_t kind) {
     struct origin_row row;
-    struct buf state = {0};
+    SCOPED struct buf state = {0};
     for (size_t i = origins_of(engine)->rows.count; i-- > 0;) {
         buf_clear(&state);
         if (!origin_at(engine, i, &row) || row.change.kind != kind) continue;
         if (grant_state(&state, engine, kind, row.change.key) == OK && state.size == 0)
             records_drop(&origins_of(engine)->rows, batch, i);
     }
-    buf_free(&state);
 }
 
 /* Does the state `now` still have something that the change added? */
 static bool is_in_force(const struct grant_change *change, struct bytes now) {
-    struct buf narrowed = {0};
+    SCOPED struct buf narrowed = {0};
     origin_take_back(&narrowed, change, now);
-    const bool differs = narrowed.failed || !bytes_equal(bytes_of_buf(&narrowed), now);
-    buf_free(&narrowed);
-    return differs;
+    return narrowed.failed || !bytes_equal(bytes_of_buf(&narrowed), now);
 }
 
 bool origin_widens(const struct grant_change *change) { return is_in_force(change, change->after); }
@@ -244,7 +241,7 @@ static bool alone(const struct engine *engine) {
 
 enum err origin_say(struct engine *engine, struct store_batch *batch, unsigned kind, const struct schema *schema, const void *row,
                     const char *by) {
-    struct buf value = {0}, record = {0};
+    SCOPED struct buf value = {0}, record = {0};
     struct change_said said = {0};
     const struct statement statement = {
         .type = ORIGIN_TYPE, .schema = change_said_schema(), .record = &said, .tlp = TLP_AMBER_STRICT, .carriage = CARRIAGE_RELAY};
@@ -255,8 +252,6 @@ enum err origin_say(struct engine *engine, struct store_batch *batch, unsigned k
     said.record = bytes_of_buf(&record);
     if (err == OK) err = buf_result(&record);
     if (err == OK) err = statement_publish(engine, batch, &statement);
-    buf_free(&value);
-    buf_free(&record);
     return err;
 }
 

@@ -56,7 +56,7 @@ void profile_grant_take_back(struct buf *out, const struct grant_change *change,
 enum err profile_grant_note(struct engine *engine, struct store_batch *batch, const struct profile *profile,
                             const uint8_t node_id[static NODE_ID_BYTES]) {
     const struct bytes key = bytes_of(profile->group_id, HASH_BYTES);
-    struct buf before = {0}, after = {0};
+    SCOPED struct buf before = {0}, after = {0};
     struct origin origin = {0};
     struct profile held;
     if (profile_find(engine, profile->group_id, engine->agency_id, &held) != SIZE_MAX && held.at_ms >= profile->at_ms) return OK;
@@ -65,13 +65,11 @@ enum err profile_grant_note(struct engine *engine, struct store_batch *batch, co
     if (err == OK) err = state_write(&after, *profile);
     const struct grant_change change = {ACCESS_PROFILE, key, profile->at_ms, bytes_of_buf(&before), bytes_of_buf(&after)};
     if (err == OK && !bytes_equal(change.before, change.after)) err = origin_note(engine, batch, &change, &origin);
-    buf_free(&before);
-    buf_free(&after);
     return err;
 }
 
 enum err profile_grants_renew(struct engine *engine) {
-    struct buf state = {0};
+    SCOPED struct buf state = {0};
     enum err err = OK;
     for (size_t i = 0; err == OK && i < groups_of(engine)->count; i++) {
         const struct group_known *known = groups_of(engine)->list[i];
@@ -81,6 +79,5 @@ enum err profile_grants_renew(struct engine *engine) {
         err = profile_grant_state(&state, engine, key);
         if (err == OK) err = profile_grant_impose(engine, key, bytes_of_buf(&state), "");
     }
-    buf_free(&state);
     return err;
 }

@@ -180,7 +180,7 @@ const struct dialogue dialogue_access = {
 
 enum err access_take(struct engine *engine, struct store_batch *batch, struct bytes value, const struct origin *origin) {
     struct access_line said, held = {0};
-    struct buf before = {0};
+    SCOPED struct buf before = {0};
     if (!access_line_read(&said, value)) return ERR_FORMAT;
     if (said.file == ACCESS_STOLEN && origin && !suspensions_report_by(said.key, origin->node_id)) return OK;
     const bool recorded = origin_kind_recorded(said.file), known = access_said(engine, said.file, said.key, &held);
@@ -202,7 +202,6 @@ enum err access_take(struct engine *engine, struct store_batch *batch, struct by
     if (err == OK && taken && access_said(engine, said.file, said.key, &held) && held.generation == said.generation &&
         held.changed_ms == said.changed_ms)
         err = change_note(engine, batch, bytes_of_buf(&before), &held, origin);
-    buf_free(&before);
     return err;
 }
 
@@ -317,7 +316,7 @@ static void removals_note(struct looking *looking, struct bytes file, unsigned k
    the new versions of those lines. False: there are no such changes. */
 static bool others_put(struct looking *looking, struct buf *out, struct bytes file, unsigned key_fields) {
     struct access_line line;
-    struct buf rest = {0};
+    SCOPED struct buf rest = {0};
     bool some = false;
     for (struct bytes text = file; text.size > 0;) {
         struct bytes one = fields_split(&text, '\n'), behind = text, next = fields_split(&behind, '\n');
@@ -335,7 +334,6 @@ static bool others_put(struct looking *looking, struct buf *out, struct bytes fi
     }
     buf_put(out, bytes_of_buf(&rest));
     out->failed |= rest.failed;
-    buf_free(&rest);
     return some;
 }
 
@@ -352,7 +350,7 @@ static bool file_look(struct looking *looking, const struct access_kind *kind) {
     const char *dir = looking->engine->settings.dir;
     const struct access_line mark = {.file = looking->file};
     struct access_line held;
-    struct buf file = {0}, changed = {0};
+    SCOPED struct buf file = {0}, changed = {0};
     struct bytes line, text;
     enum err err = dir_read(&file, dir, kind->name, kind->bytes_max);
     looking->first = row_find(looking->engine, looking->file, mark.key, &held) == SIZE_MAX;
@@ -374,8 +372,6 @@ static bool file_look(struct looking *looking, const struct access_kind *kind) {
         engine_notice(looking->engine, "changes to %s from another node of this agency cannot be applied here: %s", kind->name,
                       err_text(err));
     }
-    buf_free(&file);
-    buf_free(&changed);
     return written;
 }
 

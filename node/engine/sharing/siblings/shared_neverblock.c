@@ -119,7 +119,7 @@ static bool is_plain(struct bytes entry) {
 /* Tells what was removed here, and writes the others' entries. */
 static enum err shared_write(struct looking *looking) {
     struct access_line line;
-    struct buf text = {0}, entry = {0};
+    SCOPED struct buf text = {0}, entry = {0};
     char note[4 * NOTE_BYTES];
     for (size_t i = 0; access_each(looking->engine, ACCESS_NEVER_BLOCK, &i, &line); i++) {
         if (!in_force(&line) || has(&looking->in_own, line.key) || !is_plain(line.key)) continue;
@@ -138,8 +138,6 @@ static enum err shared_write(struct looking *looking) {
         bytes_equal(bytes_of_buf(&text), bytes_of_buf(&looking->shared)) && (looking->shared_found || looking->in_own.count == 0);
     enum err err = buf_result(&text);
     if (err == OK && !same) err = dir_write(looking->engine->settings.dir, COLLECT_SHARED, bytes_of_buf(&text), 0600);
-    buf_free(&text);
-    buf_free(&entry);
     return err;
 }
 

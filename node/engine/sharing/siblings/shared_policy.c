@@ -106,7 +106,7 @@ static enum policy_fate heard(struct engine *engine, const struct access_line *l
 
 static void file_tell(struct engine *engine, struct bytes file) {
     uint8_t here[HASH_BYTES], there[HASH_BYTES];
-    struct buf before = {0}, text = {0};
+    SCOPED struct buf before = {0}, text = {0};
     struct access_line line;
     struct told_policy told = {0};
     bool first = !rows_get_or_halt(engine, ROW_KEY(ROW_POLICY_HASH), &before) || before.size != HASH_BYTES;
@@ -124,17 +124,14 @@ static void file_tell(struct engine *engine, struct bytes file) {
             access_say(engine, ACCESS_POLICY, bytes_of_text(DIR_POLICY), bytes_of_buf(&text), first);
         here_put(engine, here);
     }
-    buf_free(&before);
-    buf_free(&text);
 }
 
 void policy_tell(struct engine *engine) {
-    struct buf file = {0};
+    SCOPED struct buf file = {0};
     enum err err = dir_read(&file, engine->settings.dir, DIR_POLICY, FILE_BYTES);
     /* The policy's `two_persons` lists the acts that need a second person's approval. Do not send the policy file to the sibling
        nodes if it removes an act from that list and two persons have not yet confirmed the removal. */
     if ((err == OK || err == ERR_NOT_FOUND) && !two_persons_contested(engine)) file_tell(engine, bytes_of_buf(&file));
-    buf_free(&file);
 }
 
 enum err policy_impose(struct engine *engine, struct bytes file) {

@@ -26,11 +26,10 @@ static bool sound(const void *record) { return ((const struct waiting_block *)re
 SCHEMA_WITH(waiting_block, 0, sound, IS(1), FIXED(node_id), UINT(seq), UINT(told_ms), BIN(readers));
 
 static void waiting_tell(const struct copy_visitor *visitor, struct bytes value, const struct waiting_block *waiting) {
-    struct buf essence = {0};
+    SCOPED struct buf essence = {0};
     buf_put_raw(&essence, waiting->node_id, NODE_ID_BYTES);
     buf_put_u64(&essence, waiting->seq);
     if (!essence.failed) visitor->visit(visitor->context, value, bytes_of_buf(&essence));
-    buf_free(&essence);
 }
 
 static bool held_tell(void *context, const struct stored_row *row) {
@@ -66,12 +65,10 @@ enum err sister_block_take(struct engine *engine, struct store_batch *batch, str
 
 static bool was_told(struct engine *engine, const uint8_t *node_id, uint64_t seq, const uint8_t *reader) {
     struct waiting_block waiting;
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     /* No payload goes to a node that is not known to be its reader. That node asks again. */
     if (rows_get(engine->store, ROW_KEY(ROW_SISTER_BLOCK, node_id, seq), &value, NULL) != OK) buf_clear(&value);
-    const bool told = waiting_block_read(&waiting, bytes_of_buf(&value)) && ids_have_node(waiting.readers, reader);
-    buf_free(&value);
-    return told;
+    return waiting_block_read(&waiting, bytes_of_buf(&value)) && ids_have_node(waiting.readers, reader);
 }
 
 bool sister_reads(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq,

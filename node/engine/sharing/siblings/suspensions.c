@@ -135,7 +135,7 @@ static bool is_revoked(const struct engine *engine, const uint8_t *node_id) {
 static enum err row_settle(struct engine *engine, struct store_batch *batch, size_t at, struct origin_row *row,
                            const struct origin *decider) {
     const struct grant_change *change = &row->change;
-    struct buf state = {0}, narrowed = {0};
+    SCOPED struct buf state = {0}, narrowed = {0};
     struct origin_row other;
     /* A bond stands, so nothing else would say who has confirmed it. */
     const bool stands = origin_kind_stands(change->kind);
@@ -147,8 +147,6 @@ static enum err row_settle(struct engine *engine, struct store_batch *batch, siz
         origin_take_back(&narrowed, change, bytes_of_buf(&state));
         adopted = narrowed.failed || !bytes_equal(bytes_of_buf(&narrowed), bytes_of_buf(&state));
     }
-    buf_free(&state);
-    buf_free(&narrowed);
     row->origin = *decider;
     row->inherited = row->reviewed = false;
     if (adopted) return records_keep(&origins_of(engine)->rows, batch, at, origin_row_schema(), row, NULL);
@@ -235,7 +233,7 @@ static enum err changes_mark(struct engine *engine, const struct suspension *sus
 static enum err suspend(struct engine *engine, const struct origin_row *first) {
     uint8_t key_bytes[SUSPENSION_KEY_BYTES] = {0};
     const struct bytes key = bytes_of(key_bytes, sizeof key_bytes);
-    struct buf grant = {0}, held = {0}, left = {0}, text = {0};
+    SCOPED struct buf grant = {0}, held = {0}, left = {0}, text = {0};
     struct suspension suspension = {.kind = first->change.kind, .origin = first->origin, .at_ms = first->at_ms};
     key_of(key_bytes, first);
     buf_put(&grant, first->change.key);
@@ -250,10 +248,6 @@ static enum err suspend(struct engine *engine, const struct origin_row *first) {
         err = grant_impose(engine, suspension.kind, suspension.key, bytes_of_buf(&left), "a suspension", true);
     }
     if (err == OK) err = changes_mark(engine, &suspension, key);
-    buf_free(&grant);
-    buf_free(&held);
-    buf_free(&left);
-    buf_free(&text);
     return err;
 }
 
@@ -303,7 +297,7 @@ static bool is_stolen(const struct engine *engine, const struct agency *own, con
 
 /* `comity node revoke --stolen` writes the node's id to a file, so that it also works while this node is stopped. */
 static void file_take(struct engine *engine) {
-    struct buf file = {0};
+    SCOPED struct buf file = {0};
     struct bytes line;
     uint8_t node_id[NODE_ID_BYTES];
     size_t number = 0;
@@ -314,7 +308,6 @@ static void file_take(struct engine *engine) {
     if (err == OK) store_wait(engine->store);
     if (err == OK) err = dir_remove(engine->settings.dir, DIR_STOLEN);
     if (err != OK && err != ERR_NOT_FOUND) engine_notice(engine, "the file \"" DIR_STOLEN "\" cannot be used: %s", err_text(err));
-    buf_free(&file);
 }
 
 static bool file_exists(const struct engine *engine, const char *name) {
@@ -360,13 +353,12 @@ static bool grants_review(struct engine *engine, const uint8_t *node_id, bool *f
    thief may have made any of them. Each node keeps the acknowledgements that were made locally. */
 static void acknowledgements_void(struct engine *engine) {
     struct access_line line;
-    struct buf key = {0};
+    SCOPED struct buf key = {0};
     for (size_t i = 0; access_each(engine, ACCESS_MATTER, &i, &line); i++) {
         buf_clear(&key);
         buf_put(&key, line.key);
         if (line.text.size > 0 && !key.failed) access_say(engine, ACCESS_MATTER, bytes_of_buf(&key), bytes_of(NULL, 0), false);
     }
-    buf_free(&key);
 }
 
 static void decisions_count(void *context, const struct decisions *some) {
@@ -462,7 +454,7 @@ enum err suspension_end(struct engine *engine, const struct client *client, stru
     uint8_t hash[HASH_BYTES];
     struct access_line line;
     struct suspension suspension;
-    struct buf text = {0}, state = {0};
+    SCOPED struct buf text = {0}, state = {0};
     if (access_said(engine, ACCESS_SUSPENDED, key, &line)) buf_put(&text, line.text);
     enum err err = entry_read(&suspension, bytes_of_buf(&text)) ? OK : ERR_NOT_FOUND;
     principal_text(by, &client->principal);
@@ -479,7 +471,5 @@ enum err suspension_end(struct engine *engine, const struct client *client, stru
         suspensions_partners_list(engine);
         store_wait(engine->store);
     }
-    buf_free(&text);
-    buf_free(&state);
     return err;
 }

@@ -86,11 +86,10 @@ void two_persons_list(const struct engine *engine, char out[static TWO_PERSONS_L
 
 enum err two_persons_end(struct engine *engine, struct bytes list) {
     struct two_persons *state = two_persons_of(engine);
-    struct buf file = {0};
+    SCOPED struct buf file = {0};
     const uint64_t ended = bits_in_force(engine, list);
     if (ended == 0) return ERR_NOT_FOUND;
     const bool read = policy_here(&file, engine) == OK && file_bits(&state->in_file, bytes_of_buf(&file));
-    buf_free(&file);
     if (!read || (ended & state->in_file)) return ERR_DENIED;
     enum err err = enforce(engine, state->in_force & ~ended);
     if (err == OK) policy_tell(engine);

@@ -125,16 +125,15 @@ static enum err renewal_say(struct engine *engine, const struct renewal *renewal
 
 static void bits_raise(struct engine *engine, struct store_batch *batch, const uint8_t *agency_id, const uint8_t *node_id,
                        const struct renewal *renewal, uint32_t minute) {
-    struct buf minutes = {0};
+    SCOPED struct buf minutes = {0};
     for (size_t i = 0; i < 8 * renewal->items.size; i++)
         buf_put_u32(&minutes, renewal->items.data[i / 8] >> i % 8 & 1 ? minute : 0);
     renewals_raise(engine, batch, agency_id, node_id, renewal->seq, &minutes);
-    buf_free(&minutes);
 }
 
 static enum err note_send(struct engine *engine, struct renewals *renewals, const struct note *note) {
     uint8_t hash[HASH_BYTES];
-    struct buf readers = {0};
+    SCOPED struct buf readers = {0};
     const uint64_t now_ms = engine_wall_ms(engine);
     struct renewal renewal = {.seq = note->seq, .listed_ms = now_ms, .items = bytes_of_buf(&note->items)};
     if (memcmp(note->node_id, engine->node_id, NODE_ID_BYTES) != 0) memcpy(renewal.node_id, note->node_id, NODE_ID_BYTES);
@@ -150,7 +149,6 @@ static enum err note_send(struct engine *engine, struct renewals *renewals, cons
         bits_raise(engine, batch, engine->agency_id, note->node_id, &renewal, (uint32_t)(now_ms / MINUTE_MS));
         store_commit(engine->store, batch, 0);
     }
-    buf_free(&readers);
     return err;
 }
 

@@ -36,10 +36,9 @@ static bool has_value(const struct item *item, struct observable value) {
 
 /* Another version of the indicator may have met the logs with another value. */
 static bool was_observed(const struct worth_tally *tally, struct observable value) {
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     observable_text(&text, value);
     const bool observed = hashtable_find(&tally->observed, hashtable_hash(bytes_of_buf(&text))) != NULL;
-    buf_free(&text);
     return observed;
 }
 

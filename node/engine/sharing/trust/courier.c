@@ -96,7 +96,7 @@ static bool dial_begin(struct engine *engine, const struct agency *agency, const
 }
 
 static bool listen_begin(struct engine *engine, const struct agency *agency, const struct agency_node *node) {
-    struct buf body = {0};
+    SCOPED struct buf body = {0};
     if (node->endpoint_count > 0 || !engine->settings.advertise[0] || !restored_unheard(engine, agency)) return false;
     call_begin(engine, &courier_of(engine)->in, agency, node);
     buf_put_raw(&body, courier_of(engine)->curve + CURVE_KEY_BYTES, CURVE_KEY_BYTES);
@@ -104,7 +104,6 @@ static bool listen_begin(struct engine *engine, const struct agency *agency, con
     buf_put_u8(&body, 1); /* the guest is in no hurry */
     if (!body.failed) engine_to_net(engine, FRAME_NET_INVITE, 0, bytes_of_buf(&body));
     if (body.data) secret_wipe(body.data, body.capacity);
-    buf_free(&body);
     return true;
 }
 

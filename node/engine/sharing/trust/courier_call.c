@@ -74,7 +74,7 @@ static bool nodes_covered(const struct agency *ours, const struct agency *theirs
 }
 
 static void outdated_note(struct engine *engine, const struct courier_call *call, struct bytes chain) {
-    struct buf binary = {0}, card = {0};
+    SCOPED struct buf binary = {0}, card = {0};
     char folder[DIR_PATH_MAX];
     courier_of(engine)->outdated = true;
     memcpy(courier_of(engine)->newer_at, call->agency_id, AGENCY_ID_BYTES);
@@ -83,8 +83,6 @@ static void outdated_note(struct engine *engine, const struct courier_call *call
     if (err == OK) err = dir_path(folder, engine->settings.dir, DIR_BACKUPS);
     if (err == OK) err = dir_write(folder, "newest.card", bytes_of_buf(&card), 0600);
     if (err != OK) engine_notice(engine, "the agency's newest card cannot be written: %s", err_text(err));
-    buf_free(&binary);
-    buf_free(&card);
 }
 
 /* False: nothing is sent. */

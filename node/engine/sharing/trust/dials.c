@@ -94,7 +94,7 @@ void dials_close(struct engine *engine, uint64_t tag) {
 }
 
 static void address_dial(struct engine *engine, struct dial *dial) {
-    struct buf body = {0};
+    SCOPED struct buf body = {0};
     dial->again_ms = 0;
     buf_reserve(&body, sizeof *dial); /* so that no copy of a secret key is left behind */
     if (dial->guest) buf_put_raw(&body, dial->guest_keys, sizeof dial->guest_keys);
@@ -104,7 +104,6 @@ static void address_dial(struct engine *engine, struct dial *dial) {
     if (dial->walk.proxied) buf_put_format(&body, " %s", dial->endpoint);
     if (!body.failed) engine_to_net(engine, dial->guest ? FRAME_NET_JOIN : FRAME_NET_DIAL, dial->tag, bytes_of_buf(&body));
     if (body.data) secret_wipe(body.data, body.capacity);
-    buf_free(&body);
 }
 
 static enum address_step step_of(const struct dials *dials, struct dial *dial, const struct frame *frame) {

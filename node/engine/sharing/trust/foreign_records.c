@@ -130,7 +130,7 @@ SCHEMA(foreign_kept, IS(1), UINT(accounted), RECORDS(records, foreign_record));
 static void review_keep(struct engine *engine) {
     const struct foreign_records *records = foreign_records_of(engine);
     struct store_batch *batch = store_batch_new(engine->store);
-    struct buf value = {0}, list = {0};
+    SCOPED struct buf value = {0}, list = {0};
     for (size_t i = 0; i < records->count; i++) foreign_record_write(&list, &records->list[i]);
     const struct foreign_kept kept = {records->accounted, {(uint32_t)records->count, bytes_of_buf(&list)}};
     if (list.failed || foreign_kept_write(&value, &kept) != OK) {
@@ -141,8 +141,6 @@ static void review_keep(struct engine *engine) {
         store_commit(engine->store, batch, 0);
         store_wait(engine->store);
     }
-    buf_free(&value);
-    buf_free(&list);
 }
 
 static enum err kept_read(struct foreign_records *out, struct bytes value) {

@@ -423,7 +423,7 @@ enum err introduction_ask_send(struct engine *engine, struct client *client, con
 static void newcomer_put(struct buf *out, const struct engine *engine, const struct newcomer *newcomer) {
     char fingerprint[AGENCY_FINGERPRINT_CHARS + 1];
     char name[TRUST_NAME_BYTES_MAX + 1];
-    struct buf card = {0};
+    SCOPED struct buf card = {0};
     trust_name_derive(name, newcomer->name);
     const bool named =
         follows_tie(engine, newcomer->agency_id).label_max != TLP_NONE && !newcomer->removed && pin_name_reserved(engine, name);
@@ -432,7 +432,6 @@ static void newcomer_put(struct buf *out, const struct engine *engine, const str
     document_map(out, KEY("agency", newcomer->name), KEY("card", bytes_of_buf(&card)), KEY("fingerprint", fingerprint),
                  KEY("introduced_by", newcomer->names), KEY("note", newcomer->note),
                  KEY("policy_name", named ? name : name_awaited(engine, newcomer)), KEY_TIME("since", newcomer->since_ms));
-    buf_free(&card);
 }
 
 enum err introduction_ask_list(struct engine *engine, struct client *client, const struct frame *frame) {

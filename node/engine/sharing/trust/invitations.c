@@ -37,10 +37,9 @@ static void listener_ask(struct engine *engine) {
 }
 
 static void say(struct engine *engine, struct invitation_message *message) {
-    struct buf body = {0};
+    SCOPED struct buf body = {0};
     if (invitation_write(&body, &invitation_of(engine)->keys, true, message) == OK)
         engine_to_net(engine, FRAME_NET_HOST, 0, bytes_of_buf(&body));
-    buf_free(&body);
 }
 
 static void say_kind(struct engine *engine, enum invitation_kind kind, const char *text) {
@@ -235,7 +234,7 @@ void invitation_on_net(struct engine *engine, const struct frame *frame) {
 
 static enum err show(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct invitation *invitation = invitation_of(engine);
-    struct buf card = {0};
+    SCOPED struct buf card = {0};
     char fingerprint[AGENCY_FINGERPRINT_CHARS + 1] = "";
     /* Whoever has the code of an invitation that was accepted in advance gets pinned. Console users can read this reply without a
        second factor, so only the command line is shown such a code. */
@@ -248,7 +247,6 @@ static enum err show(struct engine *engine, struct client *client, const struct 
           KEY("listening", invitation->listening), KEY("name", came ? invitation->name : ""), KEY("open", invitation->open),
           KEY("problem", invitation->problem), KEY("title", came ? invitation->guest.card.agency.name : ""),
           KEY("used", invitation->used));
-    buf_free(&card);
     return OK;
 }
 

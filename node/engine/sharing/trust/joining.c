@@ -98,14 +98,13 @@ void joining_work(struct engine *engine) {
 /* `answer_ms` 0: the answer takes a person. */
 static void say(struct engine *engine, struct invitation_message message, uint64_t answer_ms) {
     struct joining *joining = joining_of(engine);
-    struct buf body = {0};
+    SCOPED struct buf body = {0};
     const enum err err = invitation_write(&body, &joining->keys, false, &message);
     joining->answer_ms = answer_ms ? engine_monotonic_ms(engine) + answer_ms : 0;
     if (err == OK)
         engine_to_net(engine, FRAME_NET_SEND, joining->link, bytes_of_buf(&body));
     else
         fail(engine, "node", err_text(err));
-    buf_free(&body);
 }
 
 /* Says what comes next, after any answer of the host and after a new connection. */

@@ -51,7 +51,7 @@ static bool name_in_force(const struct policy_settings *policy, const char *name
 }
 
 bool pin_name_addressed(const struct engine *engine, const char *name) {
-    struct buf file = {0};
+    SCOPED struct buf file = {0};
     struct tokens tokens = {0};
     size_t line;
     enum err err = dir_read(&file, engine->settings.dir, DIR_TOKENS, TOKENS_FILE_BYTES_MAX);
@@ -61,7 +61,6 @@ bool pin_name_addressed(const struct engine *engine, const char *name) {
         for (struct bytes rest = tokens.items[i].recipients; !addressed && rest.size > 0;)
             addressed = bytes_equal_text(fields_split(&rest, ','), name);
     tokens_free(&tokens);
-    buf_free(&file);
     return addressed;
 }
 

@@ -54,7 +54,7 @@ static void value_put(void *out, struct bytes field) {
 
 static void record_words(struct buf *out, const struct item *item) {
     struct document_rows fields = {0};
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     uint8_t *room = malloc(item->text.size + 1);
     const size_t before = out->size;
     if (!bytes_equal_text(item->type, "file")) amendment_fields(&fields, item);
@@ -67,13 +67,12 @@ static void record_words(struct buf *out, const struct item *item) {
     if (out->size == before) buf_put_text(out, TITLE_OF(item));
     out->failed |= !room || document.failed;
     free(room);
-    buf_free(&document);
     buf_free(&fields.values);
 }
 
 static void case_act_words(struct buf *out, const struct case_act *act) {
     struct item typed = act->typed;
-    struct buf room = {0};
+    SCOPED struct buf room = {0};
     record_words(out, &act->record.item);
     if (typed.type.size == 0) return;
     buf_put_text(out, " → ");
@@ -81,7 +80,6 @@ static void case_act_words(struct buf *out, const struct case_act *act) {
         record_words(out, &typed);
     else
         out->failed = true;
-    buf_free(&room);
 }
 
 enum err shows_retention(struct engine *engine, struct client *client, const struct waiting_act *act, struct act_shown *out) {

@@ -142,7 +142,7 @@ enum err case_ask_erase(struct engine *engine, struct client *client, const stru
 
 /* Reads a record that is added. It keeps the roles of the one that it replaces, in `room`: only `case mark` takes one away. */
 static enum err record_take(const struct engine *engine, struct case_row *row, struct item *item, struct buf *room) {
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     struct case_row held;
     struct item before;
     enum err err = item_decode(item, row->body);
@@ -156,19 +156,16 @@ static enum err record_take(const struct engine *engine, struct case_row *row, s
     if (item->marks.size == 0) item->marks = before.marks;
     buf_clear(room);
     if (err == OK) err = item_encode(room, item);
-    buf_free(&text);
     row->body = bytes_of_buf(room);
     return err == OK ? item_decode(item, row->body) : err;
 }
 
 static bool marks_within(struct bytes added, struct bytes held) {
     struct marks joined, more;
-    struct buf encoded = {0};
-    const bool within = added.size == 0 ||
-                        (marks_decode(&joined, held) == OK && marks_decode(&more, added) == OK && marking_merge(&joined, &more) &&
-                         marks_write(&encoded, &joined) == OK && bytes_equal(bytes_of_buf(&encoded), held));
-    buf_free(&encoded);
-    return within;
+    SCOPED struct buf encoded = {0};
+    return added.size == 0 ||
+           (marks_decode(&joined, held) == OK && marks_decode(&more, added) == OK && marking_merge(&joined, &more) &&
+            marks_write(&encoded, &joined) == OK && bytes_equal(bytes_of_buf(&encoded), held));
 }
 
 /* True if the case has this record already, or a later version of it. A copy may have stricter terms from its source. */
@@ -187,11 +184,10 @@ static bool is_known(const struct engine *engine, const struct case_row *row, co
 static enum err overwriting_check(struct engine *engine, struct client *client, struct case_row row) {
     struct case_row held;
     struct item item;
-    struct buf room = {0};
+    SCOPED struct buf room = {0};
     const enum err err = record_take(engine, &row, &item, &room);
     const bool overwrites =
         err == OK && case_row_find(engine, row.case_id, CASE_ROW_RECORD, row.key, &held) && !is_known(engine, &row, &item);
-    buf_free(&room);
     if (overwrites && client->principal.role != BY_LOGIN) return server_refuse_as(client, ERR_EXISTS, "record.other-version");
     return overwrites ? acting_destroys(engine) : err;
 }
@@ -201,7 +197,7 @@ enum err case_ask_add(struct engine *engine, struct client *client, const struct
     struct case_row row = {.kind = CASE_ROW_RECORD};
     struct case_file file;
     struct item item;
-    struct buf room = {0};
+    SCOPED struct buf room = {0};
     uint64_t counts[3] = {0};
     enum err err = case_asked(engine, client, ask->name, &file);
     if (err != OK) return err;
@@ -230,7 +226,6 @@ enum err case_ask_add(struct engine *engine, struct client *client, const struct
         if (err == OK && !entered) err = case_sources_put(engine, batch, client, &row, ask->exported);
         counts[known]++;
     }
-    buf_free(&room);
     err = case_commit(engine, client, batch, err);
     return err == OK ? server_counts(client, frame->tag, counts, 3) : err;
 }

@@ -60,7 +60,7 @@ enum err case_sources_put(struct engine *engine, struct store_batch *batch, cons
                           const struct case_row *record, bool exported) {
     struct case_row row;
     struct case_source source;
-    struct buf sources = {0};
+    SCOPED struct buf sources = {0};
     struct item item;
     uint8_t hash[HASH_BYTES];
     enum err err = item_decode(&item, record->body);
@@ -79,7 +79,6 @@ enum err case_sources_put(struct engine *engine, struct store_batch *batch, cons
         memcpy(row.key, hash, CASE_KEY_BYTES);
         err = case_row_put(engine, batch, &row);
     }
-    buf_free(&sources);
     return err;
 }
 
@@ -112,7 +111,7 @@ static enum source_state source_look(struct object_view *view, struct engine *en
 /* Replaces `out` by the copy with its source's label, marks and roles added. Marks that contradict each other make it TLP:RED. */
 static enum err terms_take(struct buf *out, struct item copy, const struct item *source) {
     struct marks marks, inherited;
-    struct buf encoded = {0}, text = {0};
+    SCOPED struct buf encoded = {0}, text = {0};
     const unsigned had = roles_of(copy.text), roles = had | roles_of(source->text);
     const bool joined = marks_decode(&marks, copy.marks) == OK && marks_decode(&inherited, source->marks) == OK &&
                         marking_derive(&marks, &inherited) && (marks_empty(&marks) || marks_write(&encoded, &marks) == OK);
@@ -120,10 +119,7 @@ static enum err terms_take(struct buf *out, struct item copy, const struct item 
     if (joined) copy.marks = bytes_of_buf(&encoded);
     if (roles != had && roles_set(&text, copy.text, roles)) copy.text = bytes_of_buf(&text);
     buf_clear(out);
-    const enum err err = text.failed ? ERR_MEMORY : item_encode(out, &copy);
-    buf_free(&encoded);
-    buf_free(&text);
-    return err;
+    return text.failed ? ERR_MEMORY : item_encode(out, &copy);
 }
 
 /* Of several sources, the one with the weakest label gives its terms. Returns whether the record was removed. */
@@ -132,7 +128,7 @@ static bool copy_follow(struct engine *engine, struct store_batch *batch, struct
     struct object_view view;
     struct case_source source;
     struct case_row row;
-    struct buf body = {0};
+    SCOPED struct buf body = {0};
     struct item copy;
     enum tlp weakest = TLP_NONE;
     bool lives = false;
@@ -151,7 +147,6 @@ static bool copy_follow(struct engine *engine, struct store_batch *batch, struct
     record.body = bytes_of_buf(&body);
     if (err == OK && changed) err = case_row_put(engine, batch, &record);
     if (err != OK) case_copies_of(engine)->all_ms = engine_monotonic_ms(engine) + STORED_RETRY_MS;
-    buf_free(&body);
     return err == OK && !lives;
 }
 

@@ -31,7 +31,7 @@ void own_record_whole_put(struct buf *out, struct engine *engine, const struct c
                           const struct own_record *record) {
     struct document_rows fields = {0}, changes = {0};
     struct case_person entered = {.at_ms = row->changed_ms};
-    struct buf more = {0};
+    SCOPED struct buf more = {0};
     struct sight sight;
     sight_of_person(&sight, engine, &client->principal);
     own_record_row_put(out, &sight, row, record, SUBJECT_ABSENT, false);
@@ -45,7 +45,6 @@ void own_record_whole_put(struct buf *out, struct engine *engine, const struct c
                   KEY_IF(pack_utf8_valid(record->item.text), KEY("text", record->item.text)));
     document_close(&more, map);
     out->failed |= more.failed || document_merge(out, bytes_of_buf(&more)) != OK;
-    buf_free(&more);
     buf_free(&fields.values);
     buf_free(&changes.values);
 }
@@ -70,7 +69,7 @@ static void meeting_put(const struct sight *sight, struct document_rows *rows, c
     struct engine *engine = sight->engine;
     struct status_shown status = {0};
     struct walk walk;
-    struct buf theirs = {0}, ours = {0};
+    SCOPED struct buf theirs = {0}, ours = {0};
     struct object_view view;
     struct item item;
     if (!walk_one(&walk, engine, meeting->cursor, &view) || item_decode(&item, row->body) != OK) {
@@ -85,8 +84,6 @@ static void meeting_put(const struct sight *sight, struct document_rows *rows, c
                  KEY("new", (bool)!seen), KEY("object", view.item.id), KEY("object_summary", bytes_of_buf(&theirs)),
                  KEY("object_title", TITLE_OF(&view.item)), KEY("record", item.id), KEY("record_summary", bytes_of_buf(&ours)),
                  KEY("record_title", TITLE_OF(&item)));
-    buf_free(&theirs);
-    buf_free(&ours);
     status_shown_free(&status);
     walk_leave(&walk);
 }

@@ -53,7 +53,7 @@ static bool row_put(struct buf *out, struct engine *engine, const struct client 
 
 enum err case_ask_timeline(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct case_rows *rows = case_rows_of(engine);
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     struct case_file file;
     uint64_t counts[2] = {0}, bytes = 0;
     enum err err = case_asked(engine, client, ((const struct ask_named *)frame->record)->name, &file);
@@ -69,7 +69,6 @@ enum err case_ask_timeline(struct engine *engine, struct client *client, const s
         err = buf_result(&document);
         if (err == OK) server_answer(client, FRAME_ANSWER_DOCUMENT, frame->tag, bytes_of_buf(&document));
     }
-    buf_free(&document);
     if (err != OK) return err;
     case_look_note(engine, client, file.name, counts[0]);
     return server_counts(client, frame->tag, counts, 2);

@@ -288,14 +288,13 @@ static bool tie_having(struct engine *engine, struct bytes id, uint32_t *at, uin
 
 /* All nodes of the agency make the same row. One that a user has taken out stays out. */
 static void follow_up_tie(struct engine *engine, struct store_batch *batch, struct case_row row, struct case_tie tie) {
-    struct buf body = {0};
+    SCOPED struct buf body = {0};
     own_record_key(row.key, tie.id);
     if (case_entry_find(engine, row.case_id, NOTE_TIE, row.key)) return;
     enum err err = case_tie_write(&body, &tie);
     row.body = bytes_of_buf(&body);
     if (err == OK) err = case_row_put(engine, batch, &row);
     if (err != OK) engine_notice(engine, "a follow-up cannot be filed under its case: %s", err_text(err));
-    buf_free(&body);
 }
 
 /* A request that follows a filed one between the same two agencies is filed too, whichever of them sends it. */
@@ -305,7 +304,7 @@ static void follow_up_file(struct engine *engine, struct store_batch *batch, con
     struct case_file file;
     struct case_tie tie;
     struct case_row row;
-    struct buf cases = {0};
+    SCOPED struct buf cases = {0};
     uint8_t key[CASE_KEY_BYTES];
     char id[2 * INQUIRY_ID_BYTES + 1];
     if (!bytes_equal_text(object->item->type, INQUIRY_TYPE) || !inquiry_read(&inquiry, object->item->text)) return;
@@ -329,7 +328,6 @@ static void follow_up_file(struct engine *engine, struct store_batch *batch, con
         tie.at_ms = inquiry.asked_ms;
         follow_up_tie(engine, batch, row, tie);
     }
-    buf_free(&cases);
 }
 
 void filed_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object) {
@@ -356,7 +354,7 @@ static void end_store(struct engine *engine, struct store_batch *batch, struct c
                             .cause = object->cause,
                             .secrecy = filed_end_secrecy(engine, object),
                             .at_ms = engine_wall_ms(engine)};
-    struct buf body = {0};
+    SCOPED struct buf body = {0};
     memcpy(end.tie, row.key, CASE_KEY_BYTES);
     memcpy(end.author, object->author, AGENCY_ID_BYTES);
     enum err err = filed_end_write(&body, &end);
@@ -365,7 +363,6 @@ static void end_store(struct engine *engine, struct store_batch *batch, struct c
     end_key(row.key, end.tie, object->item->id);
     if (err == OK) err = case_row_put(engine, batch, &row);
     if (err != OK) engine_notice(engine, "a case's timeline cannot note that something has ended: %s", err_text(err));
-    buf_free(&body);
 }
 
 void filed_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object) {
@@ -450,12 +447,11 @@ struct noting {
 static void whole_note(void *context, const struct piece *piece) {
     struct noting *noting = context;
     uint8_t key[CASE_KEY_BYTES];
-    struct buf line = {0};
+    SCOPED struct buf line = {0};
     struct case_row row;
     end_key(key, noting->tied->key, piece->id);
     noting->noted |= piece->kind == PIECE_WHOLE && case_row_find(noting->engine, noting->tied->case_id, NOTE_END, key, &row) &&
                      filed_end_put(&line, noting->engine, noting->client, &row);
-    buf_free(&line);
 }
 
 bool filed_end_noted(struct engine *engine, const struct client *client, const struct case_row *row, const struct case_tie *tie) {
@@ -466,13 +462,12 @@ bool filed_end_noted(struct engine *engine, const struct client *client, const s
 
 struct secrecy filed_end_secrecy(struct engine *engine, const struct withdrawn *object) {
     struct item item = *object->item;
-    struct buf encoded = {0};
+    SCOPED struct buf encoded = {0};
     struct marks marks;
     if (marks_decode(&marks, item.marks) == OK && marks.retain_until_ms != 0) {
         marks.retain_until_ms = MAX(marks.retain_until_ms, engine_wall_ms(engine) + MINUTE_MS);
         if (marks_write(&encoded, &marks) == OK) item.marks = bytes_of_buf(&encoded);
     }
     const struct secrecy secrecy = secrecy_of_item(engine, &item, object->author, NULL);
-    buf_free(&encoded);
     return secrecy;
 }

@@ -119,7 +119,7 @@ static enum err telling_step(struct case_export *work) {
     const bool preview = work->ask.form == CASE_EXPORT_PREVIEW;
     const bool paged = preview && client->principal.role != BY_LOGIN; /* each page judges the whole case anew */
     const size_t count = exhibits_ordered(&work->exhibits);
-    struct buf row = {0};
+    SCOPED struct buf row = {0};
     ledger_access(work->engine, client, preview ? "case show" : "case export");
     ledger_access_asked(work->engine, client, OBSERVABLE_TEXT, work->ask.name);
     bool full = false;
@@ -139,7 +139,6 @@ static enum err telling_step(struct case_export *work) {
         full = paged && (work->rank - work->ask.after >= PREVIEW_MAX || work->told > PREVIEW_BYTES);
     }
     const enum err err = buf_result(&row);
-    buf_free(&row);
     if (err != OK || (work->rank < count && !full)) return err;
     work->step = preview ? SENDING : WRITING;
     return preview ? OK : case_files_begin(&work->files, work->ask.language);

@@ -109,7 +109,7 @@ static enum err proofs_turn(struct case_files *files) {
     struct exhibits *exhibits = files->finding->exhibits;
     struct evidence_file file;
     struct exhibit *exhibit, *first = NULL;
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     char path[PATH_BYTES];
     size_t root = EXHIBIT_NONE;
     if (!files->head.proves) files->rank = exhibits_ordered(exhibits);
@@ -139,7 +139,6 @@ static enum err proofs_turn(struct case_files *files) {
         err = file_add(files, path, &text);
     }
     evidence_file_free(&file);
-    buf_free(&text);
     return err;
 }
 
@@ -158,17 +157,16 @@ static enum err bundle_write(void *text, struct bytes more) {
 static enum err bundle_add(struct case_files *files, const struct item *item, const struct exhibit *exhibit) {
     const struct bytes basis = bytes_of_text(exhibit->basis_withheld ? EXHIBIT_WITHHELD : "");
     const uint64_t time_ms = exhibit->time_ms;
-    struct buf encoded = {0};
+    SCOPED struct buf encoded = {0};
     const bool named = files->finding->exhibits->list[0].reason == REASON_NONE;
     enum err err = named && basis.size == 0 ? item_encode(&encoded, item) : without_case(&encoded, item, basis);
     if (err == OK) err = answer_of_item(&files->reader, files->rank, bytes_of(NULL, 0), item->tlp, time_ms, bytes_of_buf(&encoded));
     if (err == OK) err = export_add(files->bundle, &files->reader.answer);
-    buf_free(&encoded);
     return err;
 }
 
 static enum err record_add(struct case_files *files, const struct exhibit *exhibit) {
-    struct buf ids = {0}, room = {0};
+    SCOPED struct buf ids = {0}, room = {0};
     struct item item;
     if (!exhibit_item(exhibit, &item)) return ERR_CORRUPT;
     const uint32_t count = files->archive ? 0 : file_object_parts(&ids, &item);
@@ -178,8 +176,6 @@ static enum err record_add(struct case_files *files, const struct exhibit *exhib
     for (uint32_t i = 0; err == OK && i < count; i++)
         if (stored_file_part(&stored, pack_read_str(&reader), &item, &room)) err = bundle_add(files, &item, exhibit);
     if (room.failed) err = ERR_MEMORY;
-    buf_free(&ids);
-    buf_free(&room);
     return err;
 }
 
@@ -199,7 +195,7 @@ static enum err records_turn(struct case_files *files) {
 /* --- the index --- */
 
 static enum err index_turn(struct case_files *files) {
-    struct buf row = {0};
+    SCOPED struct buf row = {0};
     enum err err = OK;
     size_t place;
     if (files->rank == 0) case_index_begin(&files->index, &files->head);
@@ -212,7 +208,6 @@ static enum err index_turn(struct case_files *files) {
         err = row.failed ? ERR_MEMORY : document_json(&json, &reader);
         case_index_add(&files->index, place);
     }
-    buf_free(&row);
     if (err != OK || !is_through(files)) return err;
     buf_put_text(&files->text, files->text.size == 0 ? "[]\n" : "\n]\n");
     case_index_end(&files->index);

@@ -33,13 +33,12 @@ static void text_put(struct buf *out, struct bytes text) {
 
 /* An id without a text stands for its value, or else for its last word. */
 static void word_put(struct case_index *index, struct bytes id, struct bytes value) {
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     size_t last = id.size;
     while (last > 0 && id.data[last - 1] != '.') last--;
     phrasebook_put(&text, &index->phrasebook, id, value);
     text_put(&index->page, text.size > 0 ? bytes_of_buf(&text) : value.size > 0 ? value : bytes_of(id.data + last, id.size - last));
     index->page.failed |= text.failed;
-    buf_free(&text);
 }
 
 static void element_put(struct case_index *index, const char *tag, const char *id, const char *value) {
@@ -122,7 +121,7 @@ static void missing_put(struct case_index *index, const struct case_index_head *
 
 void case_index_begin(struct case_index *index, const struct case_index_head *head) {
     const struct exhibit *name = &index->exhibits->list[0];
-    struct buf by = {0};
+    SCOPED struct buf by = {0};
     buf_put_format(&index->page, "<!DOCTYPE html>\n<html lang=\"%s\"><head>%s", index->phrasebook.language, HEAD);
     title_put(index, "title", name);
     buf_put_text(&index->page, "</head><body>\n");
@@ -138,7 +137,6 @@ void case_index_begin(struct case_index *index, const struct case_index_head *he
     element_put(index, "p", "export.conditions", "");
     missing_put(index, head);
     index->page.failed |= by.failed;
-    buf_free(&by);
 }
 
 void case_index_add(struct case_index *index, size_t place) {

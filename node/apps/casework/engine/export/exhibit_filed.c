@@ -24,7 +24,7 @@
 
 size_t exhibit_object_add(struct exhibit_finding *finding, const struct object_view *view, struct exhibit exhibit) {
     struct exhibits *exhibits = finding->exhibits;
-    struct buf key = {0}, encoded = {0};
+    SCOPED struct buf key = {0}, encoded = {0};
     struct marks marks;
     FACT(exhibits, "source", .value = bytes_of_text(AGENCY(finding->engine, view->author)), .time_ms = view->head.arrived_ms);
     if (marks_decode(&marks, view->item.marks) == OK) exhibits_conditions(exhibits, &marks);
@@ -35,10 +35,7 @@ size_t exhibit_object_add(struct exhibit_finding *finding, const struct object_v
     exhibit.key = bytes_of_buf(&key);
     exhibit.encoded = bytes_of_buf(&encoded);
     exhibit.cursor = view->cursor;
-    const size_t place = exhibits_add(exhibits, exhibit);
-    buf_free(&key);
-    buf_free(&encoded);
-    return place;
+    return exhibits_add(exhibits, exhibit);
 }
 
 /* --- what is gone --- */
@@ -125,7 +122,7 @@ static bool request_add(struct exhibit_finding *finding, const struct case_tie *
     struct engine *engine = finding->engine;
     struct exhibits *exhibits = finding->exhibits;
     struct inquiry_row wanted = {0}, row;
-    struct buf shown = {0};
+    SCOPED struct buf shown = {0};
     struct marks marks;
     if (!hex_decode(wanted.inquiry.id, INQUIRY_ID_BYTES, tie->id)) return false;
     if (dialogue_find(engine, &dialogue_inquiries, &wanted, &row) == SIZE_MAX) return false;
@@ -151,7 +148,6 @@ static bool request_add(struct exhibit_finding *finding, const struct case_tie *
     objects_add(finding, place, row.inquiry.attached, asker);
     if (place != EXHIBIT_NONE) answer_add(finding, place, &row, asked);
     exhibits->failed |= shown.failed;
-    buf_free(&shown);
     return true;
 }
 
@@ -160,7 +156,7 @@ static bool request_add(struct exhibit_finding *finding, const struct case_tie *
 static void recipients_add(struct exhibit_finding *finding, const struct row *row) {
     struct engine *engine = finding->engine;
     struct publication_head head;
-    struct buf readers = {0};
+    SCOPED struct buf readers = {0};
     if (finding->sorting->own && sorting_head(engine, row, &head, &readers)) {
         const struct group_known *group = publication_grouped(&head) ? groups_find(engine, head.group_id) : NULL;
         if (group) FACT(finding->exhibits, "export.sent.to", .value = bytes_of_text(group_name(group)), .typed = true);
@@ -169,7 +165,6 @@ static void recipients_add(struct exhibit_finding *finding, const struct row *ro
             if (publication_reaches(&head, engine->names[i].agency_id, NULL) == REACH_NAMED)
                 FACT(finding->exhibits, "export.sent.to", .value = bytes_of_text(engine->names[i].name));
     }
-    buf_free(&readers);
 }
 
 static void parts_turn(struct exhibit_finding *finding) {
@@ -280,7 +275,7 @@ static enum err tasks_turn(struct exhibit_finding *finding, const uint8_t group_
 
 static enum err group_turn(struct exhibit_finding *finding, const struct case_row *tied, const struct case_tie *tie) {
     uint8_t id[HASH_BYTES];
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     const struct group_known *known = hex_decode(id, sizeof id, tie->id) ? groups_find(finding->engine, id) : NULL;
     if (known && finding->parent != EXHIBIT_NONE) return tasks_turn(finding, id);
     if (!known) {
@@ -296,7 +291,6 @@ static enum err group_turn(struct exhibit_finding *finding, const struct case_ro
     }
     if (!known || finding->parent == EXHIBIT_NONE) finding->tie = 0;
     finding->exhibits->failed |= document.failed;
-    buf_free(&document);
     return OK;
 }
 

@@ -51,20 +51,18 @@ static enum seeing record_read(const struct exhibit_finding *finding, const stru
 
 static size_t record_add(struct exhibit_finding *finding, const struct own_record *record, struct exhibit exhibit) {
     struct marks marks = record->marks;
-    struct buf encoded = {0};
+    SCOPED struct buf encoded = {0};
     marks.case_ref = bytes_of(NULL, 0);
     if (exhibit.kind == EXHIBIT_RECORD) exhibits_conditions(finding->exhibits, &marks);
     finding->exhibits->failed |= own_record_encode(&encoded, record) != OK;
     exhibit.encoded = bytes_of_buf(&encoded);
     memcpy(exhibit.author, finding->engine->agency_id, AGENCY_ID_BYTES);
-    const size_t place = exhibits_add(finding->exhibits, exhibit);
-    buf_free(&encoded);
-    return place;
+    return exhibits_add(finding->exhibits, exhibit);
 }
 
 /* Gives the record a fact for each change or, once it has a place, a child for each earlier text. */
 static void changes_add(struct exhibit_finding *finding, const struct case_row *record, size_t place) {
-    struct buf keys = {0};
+    SCOPED struct buf keys = {0};
     struct own_record earlier;
     struct case_change change;
     struct case_row row, text;
@@ -85,7 +83,6 @@ static void changes_add(struct exhibit_finding *finding, const struct case_row *
                                     .heading = bytes_of_text("export.earlier"), .hidden = seeing == WITHHELD});
     }
     finding->exhibits->failed |= keys.failed;
-    buf_free(&keys);
 }
 
 static void record_take(struct exhibit_finding *finding, const struct case_row *row) {
@@ -112,11 +109,10 @@ static size_t record_place(const struct exhibit_finding *finding, const uint8_t 
 /* --- what has ended, and what partners know --- */
 
 static void end_take(struct exhibit_finding *finding, const struct case_row *row) {
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     if (filed_end_put(&document, finding->engine, finding->client, row))
         exhibit_end_add(finding, bytes_of(row->key, CASE_KEY_BYTES), bytes_of_buf(&document));
     finding->exhibits->failed |= document.failed;
-    buf_free(&document);
 }
 
 static void hit_take(struct exhibit_finding *finding, const struct case_row *row) {

@@ -41,12 +41,11 @@ struct bytes exhibits_keep(struct exhibits *exhibits, struct bytes bytes) {
 }
 
 struct bytes exhibits_word(struct exhibits *exhibits, const char *list, struct bytes word) {
-    struct buf id = {0};
+    SCOPED struct buf id = {0};
     buf_put_text(&id, list);
     buf_put(&id, word);
     const struct bytes kept = exhibits_keep(exhibits, bytes_of_buf(&id));
     exhibits->failed |= id.failed;
-    buf_free(&id);
     return kept;
 }
 
@@ -82,7 +81,7 @@ void exhibits_deed(struct exhibits *exhibits, const char *name, struct bytes by,
 
 void exhibits_conditions(struct exhibits *exhibits, const struct marks *marks) {
     struct marks rest = *marks;
-    struct buf line = {0};
+    SCOPED struct buf line = {0};
     for (size_t i = 0; i < marks->purposes.count; i++)
         FACT(exhibits, "case.purpose", .value = marks->purposes.names[i], .typed = true);
     FACT(exhibits, "case.basis", .value = marks->legal_basis, .typed = true);
@@ -101,7 +100,6 @@ void exhibits_conditions(struct exhibits *exhibits, const struct marks *marks) {
     conditions_line(&line, &rest);
     FACT(exhibits, "conditions", .value = bytes_of_buf(&line), .typed = true);
     exhibits->failed |= line.failed;
-    buf_free(&line);
 }
 
 /* --- what an item says --- */
@@ -118,7 +116,7 @@ static void kind_split(struct exhibits *exhibits, struct exhibit *exhibit) {
 
 static void particulars_add(struct exhibits *exhibits, const struct exhibit *exhibit, const struct item *item) {
     struct document_rows fields = {0};
-    struct buf seen = {0};
+    SCOPED struct buf seen = {0};
     uint8_t room[ITEM_VALUE_BYTES_MAX];
     amendment_fields(&fields, item);
     for (struct bytes rest = bytes_of_buf(&fields.values), row, last = {0}; (row = document_value(rest)).size > 0; last = row) {
@@ -136,7 +134,6 @@ static void particulars_add(struct exhibits *exhibits, const struct exhibit *exh
     FACT(exhibits, "requests.about", .value = about_text(item, room), .typed = true);
     exhibits->failed |= fields.values.failed || seen.failed;
     buf_free(&fields.values);
-    buf_free(&seen);
 }
 
 static struct bytes text_of(struct exhibits *exhibits, const struct item *item) {
@@ -256,7 +253,7 @@ void exhibits_facts_add(struct exhibits *exhibits, size_t place) {
 void exhibits_basis_withhold(struct exhibits *exhibits, size_t place, const struct item *item, struct bytes basis) {
     struct exhibit *exhibit = &exhibits->list[place];
     struct bytes rest = exhibit->facts.values;
-    struct buf encoded = {0};
+    SCOPED struct buf encoded = {0};
     for (uint32_t i = 0; i < exhibit->facts.count; i++) {
         const struct bytes fact = document_value(rest);
         rest = bytes_of(rest.data + fact.size, rest.size - fact.size);
@@ -278,7 +275,6 @@ void exhibits_basis_withhold(struct exhibits *exhibits, size_t place, const stru
     exhibit->words = exhibits_keep(exhibits, bytes_of_buf(&exhibits->words));
     exhibit->basis_withheld = true;
     facts_clear(exhibits);
-    buf_free(&encoded);
 }
 
 size_t exhibit_root(const struct exhibits *exhibits, size_t place) {
@@ -301,7 +297,7 @@ static int ranked_compare(const void *one, const void *other) {
 }
 
 void exhibits_sort(struct exhibits *exhibits) {
-    struct buf roots = {0}, stack = {0};
+    SCOPED struct buf roots = {0}, stack = {0};
     for (size_t place = 0; place < exhibits->count; place++) {
         const struct exhibit *exhibit = &exhibits->list[place];
         if (exhibit->parent == EXHIBIT_NONE)
@@ -319,8 +315,6 @@ void exhibits_sort(struct exhibits *exhibits) {
             buf_put_u64(&stack, child);
     }
     exhibits->failed |= roots.failed || stack.failed || exhibits->order.failed;
-    buf_free(&roots);
-    buf_free(&stack);
 }
 
 size_t exhibits_at(const struct exhibits *exhibits, size_t rank) {
@@ -335,7 +329,7 @@ void exhibit_put(struct buf *out, const struct exhibits *exhibits, size_t place,
     const struct exhibit *exhibit = &exhibits->list[place];
     const struct exhibit *named = exhibit->names == EXHIBIT_NONE ? NULL : &exhibits->list[exhibit->names];
     struct bytes text = exhibit->text;
-    struct buf roles = {0};
+    SCOPED struct buf roles = {0};
     struct document_rows listed = {0};
     unsigned depth = 0;
     for (size_t at = exhibit->parent; at != EXHIBIT_NONE; at = exhibits->list[at].parent) depth++;
@@ -352,6 +346,5 @@ void exhibit_put(struct buf *out, const struct exhibits *exhibits, size_t place,
                  KEY("role", bytes_of_buf(&roles)), KEY("roles", &listed), KEY("text", text), KEY("title", exhibit->title),
                  KEY("tlp", exhibit->tlp == TLP_NONE ? "" : tlp_name(exhibit->tlp)), KEY("unread", exhibit->unread));
     out->failed |= roles.failed;
-    buf_free(&roles);
     buf_free(&listed.values);
 }

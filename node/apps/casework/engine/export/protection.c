@@ -100,7 +100,7 @@ static void value_note(void *context, const struct particular *particular) {
     const struct noting *noting = context;
     struct protection *protection = noting->protection;
     struct sought sought = {.owner = noting->owner};
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     if (particular->kind == PARTICULAR_PERSON)
         buf_put(&text, particular->name);
     else
@@ -112,7 +112,6 @@ static void value_note(void *context, const struct particular *particular) {
     if (!stays && particular->kind == PARTICULAR_PERSON) name_owners_note(&protection->names, 0, particular->name, noting->owner);
     if (!stays && particular->kind == PARTICULAR_PERSON) telltales_birth(&protection->telltales, particular->born, noting->owner);
     list_of(protection)->failed |= text.failed || protection->values.failed;
-    buf_free(&text);
 }
 
 static void item_note(struct protection *protection, const struct item *item, size_t owner) {
@@ -313,7 +312,7 @@ static size_t numbers_pass(struct protection *protection, size_t place) {
     struct exhibits *exhibits = list_of(protection);
     struct exhibit *exhibit = &exhibits->list[place];
     struct file_text file = {};
-    struct buf prose = {0};
+    SCOPED struct buf prose = {0};
     struct item item = {0};
     if (exhibit->reason != REASON_NONE || !protects_anybody(protection) || is_ticked(protection, exhibit)) return 0;
     const bool has_item = exhibit_item(exhibit, &item);
@@ -332,7 +331,6 @@ static size_t numbers_pass(struct protection *protection, size_t place) {
     const size_t work = exhibit->text.size + 2 * file.text.size;
     exhibits->failed |= prose.failed;
     file_text_free(&file);
-    buf_free(&prose);
     return work;
 }
 

@@ -260,7 +260,7 @@ static void object_take(struct scan *scan, const struct object_view *view, const
     if (is_inner(scan, view) || sight_folds(sight, view, false)) return;
     const char *value_kind = value_kind_of_item(&view->item);
     const struct principal *principal = &listing->reading->client->principal;
-    struct buf tags = {0};
+    SCOPED struct buf tags = {0};
     if (principal->rights & RIGHT_TAGS) tags_lines(&tags, sight->engine, principal, view);
     scan->rows.values.failed |= tags.failed;
     document_row(&scan->rows, KEY("arrived_ms", view->head.arrived_ms),
@@ -268,7 +268,6 @@ static void object_take(struct scan *scan, const struct object_view *view, const
                  KEY("id", view->item.id), KEY("kind", shelf_kind_name(name.kind)),
                  KEY_IF(tags.size > 0, KEY("tags", bytes_of_buf(&tags))), KEY("title", TITLE_OF(&view->item)),
                  KEY("tlp", tlp_name(view->item.tlp)), KEY("type", view->item.type), VALUE_KIND_KEY(value_kind));
-    buf_free(&tags);
 }
 
 /* Lists the objects of one run that lie between these cursors, and sets `more` if the reply is full. */
@@ -303,7 +302,7 @@ static uint64_t group_place(const struct listing *listing, const struct sorted *
 /* The shelves that sort alike make a group, whose objects are listed in the order of their arrival. */
 static void groups_list(struct scan *scan, const struct sorted *shelves, size_t shelf_count) {
     struct listing *listing = scan->listing;
-    struct buf joined = {0};
+    SCOPED struct buf joined = {0};
     bool passing = listing->ask->place.size > 0;
     for (size_t at = 0, size; at < shelf_count && !listing->more; at += size) {
         const struct sorted *group = &shelves[at];
@@ -320,7 +319,6 @@ static void groups_list(struct scan *scan, const struct sorted *shelves, size_t 
             run_list(scan, runs[scan->upwards ? i : count - 1 - i], after, before, &((const struct shelf *)group->what)->name);
     }
     if (joined.failed) listing->reading->err = ERR_MEMORY;
-    buf_free(&joined);
 }
 
 /* --- the requests --- */

@@ -66,7 +66,7 @@ static void on_found(void *context, struct bytes line, struct observable held, e
 static void row_add(struct matched *matched, struct reading *reading, struct observable value, enum logscan_doubt doubt) {
     uint8_t authors[AUTHORS_MAX][AGENCY_ID_BYTES];
     struct document_rows names = {0};
-    struct buf id = {0}, text = {0};
+    SCOPED struct buf id = {0}, text = {0};
     struct value_verdict verdict = {0};
     size_t found = 0;
     struct walk walk;
@@ -97,8 +97,6 @@ static void row_add(struct matched *matched, struct reading *reading, struct obs
                  KEY("verdict_reason", verdict_reason_name(verdict.reason)));
     if (id.failed || text.failed) reading->err = ERR_MEMORY;
     buf_free(&names.values);
-    buf_free(&id);
-    buf_free(&text);
 }
 
 void matched_find(struct matched *matched, struct reading *reading, struct bytes text, const struct observable *known,

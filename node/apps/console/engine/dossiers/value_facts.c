@@ -79,7 +79,7 @@ static int latest_first(const void *a, const void *b) {
 /* The index has the findings that were sent to this agency under their hosts. */
 static enum err host_find(struct asking *asking) {
     struct host_survey survey = {0};
-    struct buf pairs = {0};
+    SCOPED struct buf pairs = {0};
     enum err err = OK;
     host_survey_of_host(&survey, asking->engine, asking->value);
     for (size_t turn = 0; err == OK && !survey.passed && turn < SURVEY_TURNS; turn++)
@@ -93,7 +93,6 @@ static enum err host_find(struct asking *asking) {
     if (count > 1) qsort(pairs.data, count, sizeof *sorted, latest_first);
     for (size_t i = 0; err == OK && i < count && has_room(asking, &asking->facts->findings); i++)
         err = pair_put(asking, &sorted[i]);
-    buf_free(&pairs);
     host_survey_free(&survey);
     return err;
 }
@@ -156,12 +155,11 @@ static void constituent_put(struct asking *asking) {
         if (bytes.data[at] == '@') host.domain = bytes_of(bytes.data + at + 1, bytes.size - at - 1);
     const struct constituent *row = host.address.size + host.domain.size > 0 ? constituent_of_host(asking->engine, &host) : NULL;
     if (!row) return;
-    struct buf contact = {0};
+    SCOPED struct buf contact = {0};
     constituent_contact_text(&contact, row->contact);
     document_row(&asking->facts->constituents.rows, KEY("contact", bytes_of_buf(&contact)), KEY("name", row->name),
                  KEY("sector", row->sector));
     asking->facts->constituents.rows.values.failed |= contact.failed;
-    buf_free(&contact);
 }
 
 static void cases_find(struct asking *asking, struct bytes text) {

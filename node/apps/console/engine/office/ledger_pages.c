@@ -155,7 +155,7 @@ static bool row_take(void *context, uint64_t number, const struct disclosure_rec
     struct document_rows fields = {0};
     struct thing thing = {0};
     thing_read(reading, &thing, &row, details);
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     if (details.size > 0) ledger_details_line(&text, details, agency_named, reading->engine);
     if (details.size > 0) fields.count = ledger_details_fields(&fields.values, details, agency_named, reading->engine);
     const size_t map = document_open(out);
@@ -167,7 +167,6 @@ static bool row_take(void *context, uint64_t number, const struct disclosure_rec
     if (row.kind == DISCLOSURE_ACT && details.size > 0) ledger_details_facts(out, details);
     document_close(out, map);
     buf_free(&fields.values);
-    buf_free(&text);
     return true;
 }
 

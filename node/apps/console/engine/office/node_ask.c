@@ -49,7 +49,7 @@ enum err office_ask_node(struct engine *engine, struct client *client, const str
 }
 
 enum err office_ask_policy(struct engine *engine, struct client *client, const struct frame *frame) {
-    struct buf file = {0};
+    SCOPED struct buf file = {0};
     enum err err = policy_here(&file, engine);
     if (err == OK && !pack_utf8_valid(bytes_of_buf(&file))) err = ERR_FORMAT;
     accounts_look(engine, client, "policy");
@@ -57,6 +57,5 @@ enum err office_ask_policy(struct engine *engine, struct client *client, const s
         err = reply(client, frame, KEY("changed", ledger_policy_changed(engine)), KEY("text", bytes_of_buf(&file)));
     else
         err = server_refuse_as(client, err, "policy.unreadable", WITH(why, err_text(err)));
-    buf_free(&file);
     return err;
 }

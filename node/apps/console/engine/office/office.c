@@ -32,7 +32,7 @@ static uint64_t members_of(const struct group_known *known) {
 
 /* Lists the active groups whose objects the requesting user may see. */
 static void groups_put(const struct engine *engine, const struct principal *principal, struct buf *out) {
-    struct buf rows = {0};
+    SCOPED struct buf rows = {0};
     uint32_t count = 0;
     for (size_t i = 0; i < groups_of(engine)->count; i++) {
         const struct group_known *known = groups_of(engine)->list[i];
@@ -45,7 +45,6 @@ static void groups_put(const struct engine *engine, const struct principal *prin
         count++;
     }
     document_put_list(out, "groups", count, bytes_of_buf(&rows));
-    buf_free(&rows);
 }
 
 /* --- recalls --- */

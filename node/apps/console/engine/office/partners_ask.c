@@ -89,7 +89,7 @@ static void partner_send(struct engine *engine, struct client *client, uint64_t 
     const struct source_record *record = sources_record(engine, agency->id, sources_level_of_principal(engine, asker));
     const struct health health = health_of(engine, agency->id);
     struct document_rows agreements = {0}, groups = {0}, carriers = {0};
-    struct buf document = {0};
+    SCOPED struct buf document = {0};
     char fingerprint[AGENCY_FINGERPRINT_CHARS + 1];
     agency_fingerprint(fingerprint, agency->id);
     if (inside) agreements_add(engine, &agreements, agency->id);
@@ -106,7 +106,6 @@ static void partner_send(struct engine *engine, struct client *client, uint64_t 
                  KEY("title", agency->name), KEY("trust", record ? record->trust : 100), SOURCE_WORTH_KEYS(record));
     client->closing |= document.failed;
     server_answer(client, FRAME_ANSWER_DOCUMENT, tag, bytes_of_buf(&document));
-    buf_free(&document);
     buf_free(&agreements.values);
     buf_free(&groups.values);
     buf_free(&carriers.values);

@@ -25,28 +25,25 @@
 /* --- a value in place of a wrong one --- */
 
 static void change_put(struct buf *changes, const char *property, struct bytes value) {
-    struct buf change = {0};
+    SCOPED struct buf change = {0};
     buf_put_format(&change, "%s=", property);
     buf_put(&change, value);
     pack_write_str(changes, bytes_of_buf(&change));
     changes->failed |= change.failed;
-    buf_free(&change);
 }
 
 static bool is_named_by_value(const struct item *item) {
     uint8_t room[ITEM_VALUE_BYTES_MAX];
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     observable_text(&value, item->observables[0]);
-    const bool same = bytes_equal(jsonpick_string(item->text, "name", room, sizeof room), bytes_of_buf(&value));
-    buf_free(&value);
-    return same;
+    return bytes_equal(jsonpick_string(item->text, "name", room, sizeof room), bytes_of_buf(&value));
 }
 
 enum err proposal_replace(struct engine *engine, struct client *client, const struct frame *frame,
                           const struct comment_subject *subject, struct bytes value, struct proposal_words words) {
     const struct item *wrong = &subject->item;
     uint8_t room[4 * ITEM_VALUE_BYTES_MAX];
-    struct buf changes = {0}, encoded = {0};
+    SCOPED struct buf changes = {0}, encoded = {0};
     struct draft_terms terms;
     struct item right;
     if (!comment_subject_has_one_value(subject)) return server_refuse_as(client, ERR_DENIED, "proposal.not-acceptable");
@@ -64,8 +61,6 @@ enum err proposal_replace(struct engine *engine, struct client *client, const st
         asked.record = &correct;
         err = changes.failed ? ERR_MEMORY : correction_ask_make(engine, client, &asked);
     }
-    buf_free(&changes);
-    buf_free(&encoded);
     return err;
 }
 
@@ -102,16 +97,15 @@ static bool parts_write(struct buf *out, const struct adding *adding) {
 
 static enum err part_add(struct engine *engine, struct client *client, struct adding *adding, const struct item *item,
                          unsigned flags) {
-    struct buf encoded = {0};
+    SCOPED struct buf encoded = {0};
     enum err err = addition_make(engine, item, adding->subject, &encoded, &adding->parts);
     if (err == OK) err = draft_add(engine, client, &adding->publication, bytes_of_buf(&encoded), flags);
-    buf_free(&encoded);
     return err;
 }
 
 static enum err indicator_add(struct engine *engine, struct client *client, struct adding *adding, struct bytes value,
                               struct proposals_added *out) {
-    struct buf encoded = {0};
+    SCOPED struct buf encoded = {0};
     struct item item;
     enum err err = draft_make(engine, client, INTAKE_LIST, value, &adding->terms, &encoded, &item);
     if (err == OK) err = part_add(engine, client, adding, &item, CONTROL_ITEM_GENERATED);
@@ -121,7 +115,6 @@ static enum err indicator_add(struct engine *engine, struct client *client, stru
         snprintf(out->object, sizeof out->object, "%.*s", (int)item.id.size, (const char *)item.id.data);
         if (id.size == 0) err = ERR_MEMORY;
     }
-    buf_free(&encoded);
     return err;
 }
 
@@ -129,7 +122,7 @@ static enum err indicator_add(struct engine *engine, struct client *client, stru
 static enum err report_add(struct engine *engine, struct client *client, struct adding *adding) {
     const struct item *before = adding->subject;
     struct draft_terms terms = {.tlp = before->tlp};
-    struct buf parts = {0}, time = {0}, listed = {0}, text = {0}, encoded = {0};
+    SCOPED struct buf parts = {0}, time = {0}, listed = {0}, text = {0}, encoded = {0};
     struct json_out json = json_out_of(&time);
     struct item report;
     json_out_time(&json, MAX(engine_wall_ms(engine), before->modified_ms + 1));
@@ -139,11 +132,6 @@ static enum err report_add(struct engine *engine, struct client *client, struct 
                       correction_member_set(&text, bytes_of_buf(&listed), "modified", bytes_of_buf(&time));
     enum err err = good ? draft_make(engine, client, INTAKE_STIX, bytes_of_buf(&text), &terms, &encoded, &report) : ERR_MEMORY;
     if (err == OK) err = part_add(engine, client, adding, &report, 0);
-    buf_free(&parts);
-    buf_free(&time);
-    buf_free(&listed);
-    buf_free(&text);
-    buf_free(&encoded);
     return err;
 }
 

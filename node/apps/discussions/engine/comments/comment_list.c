@@ -49,7 +49,7 @@ static void row_put(struct listing *listing, const struct said *said, const stru
     /* The title is that of the present version, which this comment does not dispute. */
     const bool earlier = comment->disputes && !accepted && correction_made_ms(said->subject.item.text) > said->item.modified_ms;
     const size_t before = listing->rows.size;
-    struct buf ids = {0};
+    SCOPED struct buf ids = {0};
     for (size_t i = 0; i < comment->file_count; i++) pack_write_str(&ids, comment->files[i]);
     const struct schema_list files = {ids.failed ? 0 : (uint32_t)comment->file_count, bytes_of_buf(&ids)};
     document_map(&listing->rows, KEY("about", comment->about), KEY("accepted", accepted),
@@ -63,7 +63,6 @@ static void row_put(struct listing *listing, const struct said *said, const stru
                  KEY("value", bytes_of_buf(&said->value_text)), VALUE_KIND_KEY(value_kind_of(said->value)));
     buf_put_u64(&listing->rows, listing->rows.size - before);
     listing->count++;
-    buf_free(&ids);
 }
 
 struct dated {
@@ -80,7 +79,7 @@ static int latest_first(const void *one, const void *other) {
 static void rows_find(struct listing *listing, struct client *client, struct said *said) {
     struct engine *engine = listing->engine;
     const struct records *rows = &remarks_of(engine)->rows;
-    struct buf found = {0};
+    SCOPED struct buf found = {0};
     struct remark row;
     for (size_t i = 0; i < rows->count; i++)
         if (inflight_has(&listing->wanted, rows->rows[i].mark) && remarks_at(engine, i, &row) && row.kind == REMARK_COMMENT)
@@ -94,7 +93,6 @@ static void rows_find(struct listing *listing, struct client *client, struct sai
         if (!listing->cut) row_put(listing, said, &row);
     }
     listing->rows.failed |= found.failed;
-    buf_free(&found);
 }
 
 static enum err rows_answer(const struct listing *listing, struct client *client, const struct frame *frame) {

@@ -156,17 +156,15 @@ static enum err item_make(struct engine *engine, struct client *client, struct s
     struct comment *comment = &sending->comment;
     uint8_t random[UUID_BYTES];
     char uuid[UUID_CHARS + 1];
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     random_bytes(&engine->random, random, sizeof random);
     request_object_uuid(uuid, random);
     snprintf(sending->id, sizeof sending->id, "%s--%s", comment_type(comment), uuid);
     if (!comment->addressed) comment->by = bytes_of_text(sending->publication.user.by);
     comment_write(&text, comment, sending->id, engine_wall_ms(engine));
-    const enum err err = text.failed ? ERR_MEMORY
-                                     : draft_make(engine, client, INTAKE_STIX, bytes_of_buf(&text), &sending->terms,
-                                                  &sending->encoded, &sending->item);
-    buf_free(&text);
-    return err;
+    return text.failed
+               ? ERR_MEMORY
+               : draft_make(engine, client, INTAKE_STIX, bytes_of_buf(&text), &sending->terms, &sending->encoded, &sending->item);
 }
 
 /* Makes the item for the object's readers. If one is refused, the comment is left as it was. */

@@ -73,7 +73,7 @@ enum change { TERMS_SAME, TERMS_STRICTER, TERMS_CONTRADICT };
    with its subject anyway, and is listed only for those who see both. */
 static enum change terms_join(struct draft_terms *out, const struct said *said) {
     struct marks subject;
-    struct buf before = {0}, after = {0};
+    SCOPED struct buf before = {0}, after = {0};
     out->tlp = tlp_stricter(said->item.tlp, said->subject.item.tlp);
     if (marks_decode(&out->marks, said->item.marks) != OK || marks_decode(&subject, said->subject.item.marks) != OK)
         return TERMS_SAME;
@@ -84,8 +84,6 @@ static enum change terms_join(struct draft_terms *out, const struct said *said) 
     const bool joined = marking_derive(&out->marks, &subject);
     const bool restricted = written && joined && !marks_empty(&out->marks) && marks_write(&after, &out->marks) == OK &&
                             !bytes_equal(bytes_of_buf(&before), bytes_of_buf(&after));
-    buf_free(&before);
-    buf_free(&after);
     if (out->marks.group.size == 0) out->marks.group = group;
     return !joined ? TERMS_CONTRADICT : restricted || out->tlp > said->item.tlp ? TERMS_STRICTER : TERMS_SAME;
 }
@@ -94,27 +92,20 @@ static enum change terms_join(struct draft_terms *out, const struct said *said) 
 static bool version_write(struct buf *out, const struct said *said) {
     struct comment inside = said->comment;
     char id[ITEM_ID_BYTES_MAX + 1] = "";
-    struct buf text = {0}, date = {0};
+    SCOPED struct buf text = {0}, date = {0};
     struct json_out json = json_out_of(&date);
     memcpy(id, said->item.id.data, said->item.id.size);
     inside.addressed = false;
     inside.readers = bytes_of(NULL, 0);
     comment_write(&text, &inside, id, said->item.modified_ms + 1);
     json_out_string(&json, said->comment.created);
-    const bool good =
-        !text.failed && !date.failed && correction_member_set(out, bytes_of_buf(&text), "created", bytes_of_buf(&date));
-    buf_free(&text);
-    buf_free(&date);
-    return good;
+    return !text.failed && !date.failed && correction_member_set(out, bytes_of_buf(&text), "created", bytes_of_buf(&date));
 }
 
 /* Puts the internal comment's next version into the outbox. ERR_DENIED: it cannot have these terms. */
 static enum err version_publish(struct engine *engine, const struct said *said, const struct draft_terms *terms) {
-    struct buf text = {0};
-    const enum err err =
-        version_write(&text, said) ? draft_publish(engine, bytes_of_buf(&text), terms, bytes_of(NULL, 0)) : ERR_MEMORY;
-    buf_free(&text);
-    return err;
+    SCOPED struct buf text = {0};
+    return version_write(&text, said) ? draft_publish(engine, bytes_of_buf(&text), terms, bytes_of(NULL, 0)) : ERR_MEMORY;
 }
 
 static bool has_earlier(struct engine *engine, const struct said *said) {

@@ -45,7 +45,7 @@ enum err hearers_find(struct hearers *hearers, struct engine *engine, const stru
                       const struct comment_subject *subject) {
     const bool own = agency_is_own(engine, subject->author);
     const struct roster *roster = &known->group->roster;
-    struct buf readers = {0};
+    SCOPED struct buf readers = {0};
     const enum err err = own ? hearers_of_own(engine, subject, &readers) : OK;
     for (const struct roster_member *member = roster->members; member < roster->members + roster->member_count; member++) {
         const uint8_t *id = member->agency_id;
@@ -56,7 +56,6 @@ enum err hearers_find(struct hearers *hearers, struct engine *engine, const stru
         if (pinned && !agency_is_own(engine, id) && (!own || ids_have_agency(bytes_of_buf(&readers), id)))
             buf_put_raw(&hearers->agencies, id, AGENCY_ID_BYTES);
     }
-    buf_free(&readers);
     return err != OK ? err : hearers->digits.failed ? ERR_MEMORY : buf_result(&hearers->agencies);
 }
 
@@ -97,7 +96,7 @@ uint32_t hearers_names(const struct hearers *hearers, const struct engine *engin
 }
 
 void hearers_record(const struct hearers *hearers, struct engine *engine, const struct client *client, struct bytes comment_id) {
-    struct buf about = {0};
+    SCOPED struct buf about = {0};
     buf_put(&about, comment_id);
     for (size_t at = 0; at < hearers->agencies.size; at += AGENCY_ID_BYTES)
         buf_put_format(&about, "%s %s", at == 0 ? " for" : ",", AGENCY(engine, hearers->agencies.data + at));
@@ -106,5 +105,4 @@ void hearers_record(const struct hearers *hearers, struct engine *engine, const 
         engine_fail(engine, "out of memory for the audit log");
     else
         ledger_act(engine, NULL, client, "comment readers", (const char *)about.data);
-    buf_free(&about);
 }

@@ -43,12 +43,11 @@ static enum err publications_find(struct engine *engine, const struct comment_su
 }
 
 enum fate_of_comment onward_setting(struct engine *engine, const struct comment_subject *subject) {
-    struct buf ids = {0};
+    SCOPED struct buf ids = {0};
     enum comments_to most = COMMENTS_UNSAID, each;
     enum err err = publications_find(engine, subject, &ids);
     for (size_t at = 0; err == OK && at < ids.size; at += 8)
         if ((err = register_comments(engine, get_be64(ids.data + at), &each)) == OK && each > most) most = each;
-    buf_free(&ids);
     if (err != OK) return COMMENT_WAITS;
     return most == COMMENTS_TO_READERS ? COMMENT_PASSED : most == COMMENTS_TO_AUTHOR ? COMMENT_CLOSED : COMMENT_EARLIER;
 }
@@ -56,7 +55,7 @@ enum fate_of_comment onward_setting(struct engine *engine, const struct comment_
 enum err onward_ask_close(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_named *ask = frame->record;
     struct said *said = said_new();
-    struct buf ids = {0};
+    SCOPED struct buf ids = {0};
     bool is_comment;
     engine_settle(engine);
     enum err err = said ? said_named(said, engine, client, ask->name, bytes_of_text(engine->own_name), &is_comment) : ERR_MEMORY;
@@ -65,7 +64,6 @@ enum err onward_ask_close(struct engine *engine, struct client *client, const st
     for (size_t at = 0; err == OK && at < ids.size; at += 8)
         err = register_comments_put(engine, get_be64(ids.data + at), COMMENTS_TO_AUTHOR);
     if (err == OK) err = reply(client, frame, KEY("closed", said->subject.item.id));
-    buf_free(&ids);
     said_free(said);
     return err;
 }
@@ -76,7 +74,7 @@ enum err onward_ask_close(struct engine *engine, struct client *client, const st
 static enum err comment_pass(struct engine *engine, struct store_batch *batch, const struct said *said, struct bytes readers) {
     struct sharing sharing = {0};
     struct object_view view;
-    struct buf passed = {0};
+    SCOPED struct buf passed = {0};
     enum err err = object_view_newest(engine, &view, said->item.id, said->agency_id);
     if (err == OK) err = sharing_open(&sharing, engine, &view);
     sharing.leaving.for_group = true;
@@ -88,7 +86,6 @@ static enum err comment_pass(struct engine *engine, struct store_batch *batch, c
     if (err == OK)
         err = sharing_say(&sharing, engine, batch, bytes_of(NULL, 0), passed.data, passed.size / AGENCY_ID_BYTES,
                           policy_carriage(said->item.tlp));
-    buf_free(&passed);
     sharing_free(&sharing);
     return err;
 }
@@ -105,11 +102,10 @@ static enum fate_of_comment fate_make(struct engine *engine, struct store_batch 
     const enum fate_of_comment setting = onward_setting(engine, &said->subject);
     if (setting != COMMENT_PASSED) return setting;
     if (!fits_subject(engine, said) || share_rows_of(engine)->count >= SHARES_MAX) return COMMENT_HELD;
-    struct buf readers = {0};
+    SCOPED struct buf readers = {0};
     enum err err = hearers_of_own(engine, &said->subject, &readers);
     if (err == OK) err = ids_have_agency(bytes_of_buf(&readers), said->agency_id) ? OK : ERR_DENIED;
     if (err == OK) err = comment_pass(engine, batch, said, bytes_of_buf(&readers));
-    buf_free(&readers);
     return err == OK ? COMMENT_PASSED : err == ERR_DENIED || err == ERR_TOO_BIG ? COMMENT_HELD : COMMENT_WAITS;
 }
 

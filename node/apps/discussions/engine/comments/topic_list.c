@@ -88,7 +88,7 @@ enum err topics_ask_list(struct engine *engine, struct client *client, const str
     const struct bytes name = ((const struct ask_topics *)frame->record)->group;
     struct group_known *known = NULL;
     struct threads threads;
-    struct buf found = {0};
+    SCOPED struct buf found = {0};
     enum err err = name.size > 0 ? group_named(engine, client, name, &known) : OK;
     if (err != OK) return err;
     if (known && group_hidden(known)) return server_refuse_as(client, ERR_DENIED, "topic.hidden-group");
@@ -105,7 +105,6 @@ enum err topics_ask_list(struct engine *engine, struct client *client, const str
     }
     if (err == OK) err = found.failed ? ERR_MEMORY : topics_answer(engine, client, frame, &found, said);
     threads_free(&threads);
-    buf_free(&found);
     said_free(said);
     return err;
 }

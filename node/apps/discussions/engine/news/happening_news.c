@@ -54,7 +54,7 @@ static void version_tell(struct news_desk *desk, const struct news_lead *lead, s
 static void reported_tell(struct news_desk *desk, const struct news_lead *lead, struct news *news) {
     const struct records *rows = &happenings_of(desk->engine)->rows;
     struct happening row, other;
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     if (!row_take(desk, lead, news, &row) || !news_subject_take(desk, news, row.id, row.author)) return;
     const struct observable *value = concerns_names_us(desk->engine, &desk->said->subject.item);
     if (!value) return;
@@ -66,7 +66,6 @@ static void reported_tell(struct news_desk *desk, const struct news_lead *lead, 
     news->value = bytes_of_buf(&text);
     news->agency = AGENCY(desk->engine, row.author);
     desk->show(desk, news);
-    buf_free(&text);
 }
 
 static struct bytes task_text(const struct news_desk *desk, uint8_t room[static TASK_TEXT_BYTES]) {

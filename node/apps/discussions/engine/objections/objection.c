@@ -158,12 +158,11 @@ static void leads_gather(const struct engine *engine, const struct finding_state
 }
 
 uint64_t objections_digest(const struct engine *engine) {
-    struct buf leads = {0};
+    SCOPED struct buf leads = {0};
     uint64_t sum = 0;
     leads_gather(engine, NULL, true, &leads);
     for (const struct lead *lead = (const void *)leads.data; lead && (const uint8_t *)lead < leads.data + leads.size; lead++)
         sum += lead->object * (2 * lead->at_ms + 1) | 1;
-    buf_free(&leads);
     return sum;
 }
 
@@ -340,7 +339,7 @@ static void bundle_tell(struct finding_state *state, const struct bundle *bundle
 
 enum err objections_find(struct engine *engine, struct objection_search *search) {
     struct finding_state state = {.engine = engine, .search = search, .said = said_new()};
-    struct buf bundles = {0};
+    SCOPED struct buf bundles = {0};
     enum err err = state.said ? names_take(&state) : ERR_MEMORY;
     if (err == OK) leads_gather(engine, &state, search->ours, &state.leads);
     bundles_make(&state.leads, &bundles);
@@ -356,7 +355,6 @@ enum err objections_find(struct engine *engine, struct objection_search *search)
     inflight_free(&state.sightings);
     buf_free(&state.leads);
     buf_free(&state.answers);
-    buf_free(&bundles);
     said_free(state.said);
     return err;
 }
@@ -366,7 +364,7 @@ enum err objections_find(struct engine *engine, struct objection_search *search)
 bool objection_claimed(const struct engine *engine, const struct client *client, const struct objection *objection,
                        struct profile_claim *out) {
     const struct item *item = &objection->subject->item;
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     bool claims = false;
     for (size_t i = 0; i < item->observable_count && !claims && objection->kind != OBJECTION_PROPOSAL; i++) {
         buf_clear(&text);
@@ -374,7 +372,6 @@ bool objection_claimed(const struct engine *engine, const struct client *client,
         claims = profile_claims(engine, objection->agency_id, bytes_of_buf(&text), out) &&
                  (!client || scope_takes(&client->principal.scope, bytes_of(out->group_id, HASH_BYTES)));
     }
-    buf_free(&text);
     if (!claims) out->text[0] = 0;
     return claims;
 }

@@ -42,7 +42,7 @@ static enum err comment_put(struct declining *declining, const struct comment *c
     struct publication *publication = &declining->publication;
     char uuid[UUID_CHARS + 1], id[sizeof "note--" + UUID_CHARS];
     uint8_t random[UUID_BYTES];
-    struct buf text = {0}, encoded = {0};
+    SCOPED struct buf text = {0}, encoded = {0};
     struct item item;
     random_bytes(&engine->random, random, sizeof random);
     request_object_uuid(uuid, random);
@@ -60,8 +60,6 @@ static enum err comment_put(struct declining *declining, const struct comment *c
         (void)!news_read_put(engine, &client->principal, news_key("comment", engine->agency_id, item.id, 0),
                              engine_wall_ms(engine));
     publisher_drop(engine, publication);
-    buf_free(&text);
-    buf_free(&encoded);
     return err;
 }
 
@@ -71,7 +69,7 @@ static enum err agency_decline(struct declining *declining, const struct chosen 
     const struct comment_subject *subject = &declining->said->subject;
     struct comment comment = {.about = subject->item.id, .text = declining->ask->reason};
     struct draft_terms terms;
-    struct buf ids = {0};
+    SCOPED struct buf ids = {0};
     enum err err = draft_terms_of(&terms, declining->client, &subject->item);
     if (err != OK) return err;
     for (size_t i = 0; i < count; i++) {
@@ -94,7 +92,6 @@ static enum err agency_decline(struct declining *declining, const struct chosen 
     for (size_t i = 0; err == OK && i < count; i++)
         document_row(&declining->declined, KEY("agency", list->concealed ? GROUP_MEMBER_NAMELESS : AGENCY(engine, list->agency_id)),
                      KEY("id", list[i].id), KEY("untold", untold ? untold : ""));
-    buf_free(&ids);
     return err;
 }
 

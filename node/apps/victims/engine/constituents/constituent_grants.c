@@ -18,11 +18,9 @@ bool constituent_grant_good(struct bytes key, struct bytes text) {
 }
 
 bool constituent_grant_drops(struct bytes before, struct bytes after) {
-    struct buf gone = {0};
+    SCOPED struct buf gone = {0};
     route_lines_without(&gone, row_of(before).claims, row_of(after).claims);
-    const bool drops = gone.size > 0 || gone.failed;
-    buf_free(&gone);
-    return drops;
+    return gone.size > 0 || gone.failed;
 }
 
 void constituent_grant_name(char out[static ORIGIN_NAME_BYTES], const struct engine *engine, struct bytes key) {
@@ -36,15 +34,13 @@ void constituent_grant_name(char out[static ORIGIN_NAME_BYTES], const struct eng
 void constituent_grant_take_back(struct buf *out, const struct grant_change *change, struct bytes now) {
     const struct constituent before = row_of(change->before), after = row_of(change->after);
     struct constituent row = row_of(now);
-    struct buf claims = {0}, contact = {0};
+    SCOPED struct buf claims = {0}, contact = {0};
     if (row.id == 0 || (before.id == 0 && after.id != 0)) return;
     route_grant_take_back(&claims, &(struct grant_change){.before = before.claims, .after = after.claims}, row.claims);
     route_grant_take_back(&contact, &(struct grant_change){.before = before.contact, .after = after.contact}, row.contact);
     row.claims = bytes_of_buf(&claims);
     row.contact = bytes_of_buf(&contact);
     out->failed |= claims.failed || contact.failed || constituent_write(out, &row) != OK;
-    buf_free(&claims);
-    buf_free(&contact);
 }
 
 void constituent_grant_describe(struct buf *out, const struct engine *, struct bytes, struct bytes text) {

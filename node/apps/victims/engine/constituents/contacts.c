@@ -35,7 +35,7 @@ static struct bytes contact_id(char out[static CONTACT_ID_BYTES], const struct c
 
 static bool contact_goes(struct searching *searching, const struct constituent *row) {
     char id[CONTACT_ID_BYTES];
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     struct json_out json = json_out_of(&text);
     contact_id(id, row, searching->address);
     json_out_map(&json, KEY("type", CONTACT_TYPE), KEY("id", id), KEY("name", row->name), KEY("value", searching->address));
@@ -46,9 +46,7 @@ static bool contact_goes(struct searching *searching, const struct constituent *
                               .observable_count = 1,
                               .text = bytes_of_buf(&text)};
     searching->err = buf_result(&text);
-    const bool goes = searching->err == OK && person_item_goes(searching->query, &item);
-    buf_free(&text);
-    return goes;
+    return searching->err == OK && person_item_goes(searching->query, &item);
 }
 
 /* True: the row has the address, which is to go. The row is then without it, until the next call. */
@@ -73,7 +71,7 @@ static bool state_loses(struct searching *searching, struct bytes *state, struct
 
 static void origins_search(struct searching *searching, struct store_batch *batch) {
     struct records *rows = &origins_of(searching->engine)->rows;
-    struct buf before = {0}, after = {0};
+    SCOPED struct buf before = {0}, after = {0};
     struct origin_row row;
     for (size_t i = 0; searching->err == OK && i < rows->count; i++) {
         if (!origin_at(searching->engine, i, &row) || row.change.kind != ACCESS_CONSTITUENT) continue;
@@ -81,22 +79,19 @@ static void origins_search(struct searching *searching, struct store_batch *batc
         if ((state_loses(searching, &row.change.after, &after) || earlier) && batch)
             searching->err = records_keep(rows, batch, i, origin_row_schema(), &row, NULL);
     }
-    buf_free(&before);
-    buf_free(&after);
 }
 
 /* A suspended change with the address is discarded, so that nobody confirms it. */
 static void suspensions_search(struct searching *searching, const struct client *eraser) {
     struct access_line line;
     struct suspension held;
-    struct buf room = {0};
+    SCOPED struct buf room = {0};
     uint8_t key[SUSPENSION_KEY_BYTES];
     for (size_t i = 0; searching->err == OK && suspension_next(searching->engine, &i, &line, &held); i++) {
         if (held.kind != ACCESS_CONSTITUENT || !state_loses(searching, &held.held, &room) || !eraser) continue;
         memcpy(key, line.key.data, sizeof key);
         searching->err = suspension_end(searching->engine, eraser, bytes_of(key, sizeof key), false);
     }
-    buf_free(&room);
 }
 
 static enum err address_search(struct searching *searching, const struct client *eraser) {
@@ -128,7 +123,7 @@ static enum err contact_search(struct person_query *query, struct bytes address)
 /* The row's name and claims. Also appends those of its addresses that were chosen, a line each. */
 static void row_offer(struct person_query *query, const struct constituent *row, struct buf *chosen) {
     char id[CONTACT_ID_BYTES];
-    struct buf line = {};
+    SCOPED struct buf line = {};
     struct person_entry entry = {"x-comity-constituent", TLP_AMBER_STRICT, row->name, .remedy = "comity constituent remove NAME"};
     (void)person_entry_goes(query, &entry);
     entry.remedy = "comity constituent edit NAME";
@@ -146,18 +141,16 @@ static void row_offer(struct person_query *query, const struct constituent *row,
             buf_put_format(chosen, "%.*s\n", (int)address.size, (const char *)address.data);
     }
     chosen->failed |= line.failed;
-    buf_free(&line);
 }
 
 enum err constituents_person(struct person_query *query) {
     const struct constituents *table = constituents_of(query->engine);
-    struct buf chosen = {};
+    SCOPED struct buf chosen = {};
     for (size_t i = 0; i < table->count; i++) row_offer(query, &table->rows[i], &chosen);
     enum err err = buf_result(&chosen);
     for (size_t i = 0; err == OK && i < query->asked.count; i++)
         if (query->asked.list[i].kind == OBSERVABLE_EMAIL) err = contact_search(query, query->asked.list[i].value);
     for (struct bytes rest = bytes_of_buf(&chosen); err == OK && rest.size > 0;)
         err = contact_search(query, fields_split(&rest, '\n'));
-    buf_free(&chosen);
     return err;
 }

@@ -124,7 +124,7 @@ enum err constituent_link_open(const struct constituent **out, struct engine *en
 }
 
 enum err constituents_ask_link(struct engine *engine, struct client *client, const struct frame *frame) {
-    struct buf url = {0};
+    SCOPED struct buf url = {0};
     enum err err;
     const struct constituent *row = constituent_asked(engine, client, ((const struct ask_named *)frame->record)->name, &err);
     if (!row) return err;
@@ -134,7 +134,6 @@ enum err constituents_ask_link(struct engine *engine, struct client *client, con
     store_commit(engine->store, batch, 0);
     if (err == OK)
         err = reply(client, frame, KEY("link", bytes_of_buf(&url)), KEY("until_ms", engine_wall_ms(engine) + LINK_DAYS * DAY_MS));
-    buf_free(&url);
     return err;
 }
 

@@ -124,7 +124,7 @@ static enum err due_judge(bool *due, struct engine *engine, const struct constit
 
 static enum err mails_make(struct document_rows *out, struct engine *engine, struct client *client, const struct constituent *row) {
     struct store_batch *batch = store_batch_new(engine->store);
-    struct buf url = {0}, text = {0};
+    SCOPED struct buf url = {0}, text = {0};
     char name[CONSTITUENT_NAME_BYTES_MAX + 1];
     struct constituent_post *post = constituent_link_make(&url, engine, batch, row);
     for (struct bytes rest = row->contact; post && rest.size > 0;) {
@@ -141,8 +141,6 @@ static enum err mails_make(struct document_rows *out, struct engine *engine, str
     }
     store_commit(engine->store, batch, 0);
     engine_settle(engine);
-    buf_free(&url);
-    buf_free(&text);
     return post ? OK : ERR_MEMORY;
 }
 

@@ -73,13 +73,12 @@ static enum err row_write(struct buf *out, struct engine *engine, struct constit
 enum err constituent_say(struct engine *engine, struct store_batch *batch, const struct client *client, uint64_t id,
                          const struct constituent *row) {
     uint8_t key[CONSTITUENT_KEY_BYTES];
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     put_be64(key, id);
     enum err err = row ? row_write(&text, engine, *row) : OK;
     origins_asked_by(engine, ACCESS_CONSTITUENT, client);
     if (err == OK) err = access_say_in(engine, batch, ACCESS_CONSTITUENT, bytes_of(key, sizeof key), bytes_of_buf(&text));
     origins_asked_end(engine, ACCESS_CONSTITUENT);
-    buf_free(&text);
     return err;
 }
 

@@ -14,7 +14,7 @@ static const char *const MAILERS[] = {[MAILER_NONE] = "", [MAILER_HERE] = "here"
 
 static void row_put(struct buf *out, struct engine *engine, const struct constituent *row) {
     const struct constituent_post *post = constituent_post_find(engine, row->id);
-    struct buf networks = {0}, asns = {0}, domains = {0}, contact = {0};
+    SCOPED struct buf networks = {0}, asns = {0}, domains = {0}, contact = {0};
     char id[CONSTITUENT_ID_BYTES];
     constituent_id_text(id, row->id);
     constituent_claims_text(&networks, row->claims, ROUTE_IPV4, ROUTE_IPV6);
@@ -26,10 +26,6 @@ static void row_put(struct buf *out, struct engine *engine, const struct constit
                  KEY("domains", bytes_of_buf(&domains)), KEY("mailed_ms", post ? post->mailed_ms : 0),
                  KEY("mail_failed", (bool)(post && post->failed)));
     out->failed |= networks.failed || asns.failed || domains.failed || contact.failed;
-    buf_free(&networks);
-    buf_free(&asns);
-    buf_free(&domains);
-    buf_free(&contact);
 }
 
 /* --- listing --- */

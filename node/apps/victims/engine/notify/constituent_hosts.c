@@ -81,7 +81,7 @@ enum err constituent_hosts_each(struct engine *engine, uint64_t constituent, siz
     struct finding_sight sight;
     struct listing listing = {.most = most};
     struct finding_reader reader = {0};
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     enum err err = pairs_each(engine, &sight, constituent, pair_list, &listing);
     listing_cut(&listing);
     if (err == OK) err = buf_result(&listing.pairs);
@@ -105,7 +105,6 @@ enum err constituent_hosts_each(struct engine *engine, uint64_t constituent, siz
     *total = listing.total;
     finding_reader_free(&reader);
     buf_free(&listing.pairs);
-    buf_free(&text);
     return err;
 }
 

@@ -191,11 +191,10 @@ enum err finding_entry_read(struct finding_reader *reader, const struct item *it
 }
 
 uint32_t finding_essence_key(struct engine *engine, const uint8_t *author, const struct finding *row) {
-    struct buf essence = {0};
+    SCOPED struct buf essence = {0};
     buf_put_raw(&essence, author, AGENCY_ID_BYTES);
     finding_essence(&essence, row);
     if (essence.failed) engine_fail(engine, "out of memory for findings");
     const uint64_t key = store_id_mark(engine->store, bytes_of_buf(&essence));
-    buf_free(&essence);
     return (uint32_t)(key >> 32);
 }

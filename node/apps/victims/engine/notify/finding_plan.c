@@ -72,14 +72,13 @@ static void rows_order(struct finding_plan *plan, uint64_t end) {
 
 enum err finding_plan_make(struct finding_plan *plan, struct engine *engine, const struct finding_filter *filter, uint64_t cursor) {
     struct planning planning = {.plan = plan, .since_ms = filter->choice->since_ms, .end = UINT64_MAX};
-    struct buf terms = {0};
+    SCOPED struct buf terms = {0};
     enum err err = terms_choose(&terms, engine, filter) ? buf_result(&terms) : ERR_NOT_FOUND;
     for (size_t at = 0; err == OK && at < terms.size; at += sizeof(uint64_t)) {
         const size_t room = TURN_ROWS - MIN(rows_of(plan), TURN_ROWS);
         planning.most = rows_of(plan) + MAX(TERM_ROWS, room / 2);
         err = postings_each(engine, ROW_FINDINGS_BY, *(const uint64_t *)(void *)(terms.data + at), cursor, posting_plan, &planning);
     }
-    buf_free(&terms);
     if (err != OK) return err;
     unindexed_plan(&planning, engine, cursor, filter->constituent != 0);
     rows_order(plan, planning.end);

@@ -36,7 +36,7 @@ static const struct item *rest_of(struct resting *resting, struct bytes places, 
 /* The member has been granted these rows already, also those that needed an exception. */
 static enum err record_put(struct buf *records, const struct engine *engine, const struct item *rest, const uint8_t *to) {
     uint8_t agencies[2 * AGENCY_ID_BYTES], only[1 + AGENCY_ID_BYTES] = {EXCLUSION_BUT_TO};
-    struct buf record = {0}, encoded = {0};
+    SCOPED struct buf record = {0}, encoded = {0};
     struct marks marks;
     memcpy(agencies, engine->agency_id, AGENCY_ID_BYTES);
     memcpy(agencies + AGENCY_ID_BYTES, to, AGENCY_ID_BYTES);
@@ -53,8 +53,6 @@ static enum err record_put(struct buf *records, const struct engine *engine, con
     if (err == OK) err = buf_result(&record);
     if (err == OK) buf_put_u32(records, (uint32_t)record.size);
     if (err == OK) buf_put(records, bytes_of_buf(&record));
-    buf_free(&record);
-    buf_free(&encoded);
     return err == OK ? buf_result(records) : err;
 }
 

@@ -101,7 +101,7 @@ static enum err answer_put(struct engine *engine, struct store_batch *batch, con
     const uint64_t key = notification_key(engine, answer->author, answer->notification);
     const uint64_t latest_ms = engine_wall_ms(engine) + NOTIFY_LONGEST_MS;
     const bool marks = answer->marked.count > 0;
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     buf_put_u64(&value, until_ms != 0 && until_ms < latest_ms ? until_ms : latest_ms);
     buf_put_raw(&value, speaker, AGENCY_ID_BYTES);
     findings_answer_write(&value, answer);
@@ -111,7 +111,6 @@ static enum err answer_put(struct engine *engine, struct store_batch *batch, con
         const uint64_t hash = fnv_add(FNV_START, bytes_of(value.data + 8, marks ? value.size - 8 : AGENCY_ID_BYTES));
         rows_put(batch, ROW_KEY(ROW_FINDINGS_ANSWER, key, marks ? answer->at_ms : answer->received, hash), bytes_of_buf(&value));
     }
-    buf_free(&value);
     return err;
 }
 
@@ -181,7 +180,7 @@ static bool go_together(const struct saying *a, const struct saying *b) {
 static enum err statement_say(struct engine *engine, struct store_batch *batch, const struct saying **next,
                               const struct saying *end) {
     const struct saying *first = *next, *each = first;
-    struct buf marked = {0};
+    SCOPED struct buf marked = {0};
     uint32_t count = 0;
     while (each < end && go_together(each, first) && count < ANSWER_PARTS) {
         const uint64_t cursor = each->answer.cursor;
@@ -206,7 +205,6 @@ static enum err statement_say(struct engine *engine, struct store_batch *batch, 
         err = finding_states_say(engine, batch, notification, at_ms, (struct schema_list){count, bytes_of_buf(&marked)});
         notification_touch(engine, first->notification);
     }
-    buf_free(&marked);
     return err;
 }
 

@@ -183,7 +183,7 @@ static void days_put(struct document_rows *rows, const struct waving *waving) {
 
 static void sectors_put(struct document_rows *rows, const struct engine *engine, const struct waving *waving) {
     const struct sector_line *others = hashtable_find(&waving->sectors, 1);
-    struct buf lines = {0};
+    SCOPED struct buf lines = {0};
     lines_sort(&lines, &waving->sectors);
     for (size_t at = 0; at < lines.size; at += sizeof(struct sector_line)) {
         const struct sector_line *sector = (const struct sector_line *)(void *)(lines.data + at);
@@ -194,11 +194,10 @@ static void sectors_put(struct document_rows *rows, const struct engine *engine,
     }
     if (others) document_row(rows, KEY("sector", ""), KEY("constituents", (bool)false), LINE_KEYS(&others->line));
     rows->values.failed |= lines.failed;
-    buf_free(&lines);
 }
 
 static enum err problems_put(struct document_rows *rows, const struct finding_sight *sight, struct waving *waving) {
-    struct buf lines = {0};
+    SCOPED struct buf lines = {0};
     lines_sort(&lines, &waving->problems);
     enum err err = buf_result(&lines);
     for (size_t at = 0; err == OK && at < lines.size && rows->count < PROBLEMS_SHOWN; at += sizeof(struct problem_line)) {
@@ -211,7 +210,6 @@ static enum err problems_put(struct document_rows *rows, const struct finding_si
                          KEY_IF(finding_problem_port(&row), KEY("port", row.port)), LINE_KEYS(&problem->line));
         if (err == ERR_NOT_FOUND) err = OK;
     }
-    buf_free(&lines);
     return err;
 }
 
@@ -263,7 +261,7 @@ static enum err host_put(struct document_rows *rows, const struct finding_sight 
     const uint64_t *owners;
     struct problem_name name;
     struct finding row;
-    struct buf host = {0};
+    SCOPED struct buf host = {0};
     char id[REGISTER_ID_CHARS + 1] = "";
     const enum err err = surveyed_read(pair, sight, &waving->reader, &row, &name);
     if (err != OK) return err == ERR_NOT_FOUND ? OK : err;
@@ -282,7 +280,6 @@ static enum err host_put(struct document_rows *rows, const struct finding_sight 
                  KEY("constituent", owner ? owner->name : bytes_of(NULL, 0)),
                  KEY("sector", owner ? owner->sector : bytes_of(NULL, 0)));
     rows->values.failed |= host.failed;
-    buf_free(&host);
     return OK;
 }
 

@@ -53,7 +53,7 @@ enum err notifications_ask_list(struct engine *engine, struct client *client, co
     struct finding_sight sight;
     struct object_view view;
     struct document_rows rows = {0};
-    struct buf all = {0};
+    SCOPED struct buf all = {0};
     uint64_t last = 0;
     bool more = false;
     enum err err = finding_sight_open(&sight, engine, client, true);
@@ -75,7 +75,6 @@ enum err notifications_ask_list(struct engine *engine, struct client *client, co
     rows.values.failed |= all.failed;
     err = reply(client, frame, KEY("cursor", more ? last : 0), KEY("more", more), KEY("notifications", &rows));
     buf_free(&rows.values);
-    buf_free(&all);
     return err;
 }
 

@@ -260,7 +260,7 @@ static void disowned_keep(struct engine *engine, struct notification *notificati
 
 enum err notifications_count(struct engine *engine) {
     struct notifications *state = notifications_of(engine);
-    struct buf members = {0};
+    SCOPED struct buf members = {0};
     enum err err = OK;
     state->counted |= state->count_ms == 0;
     if (state->count_ms == 0) return OK;
@@ -281,7 +281,6 @@ enum err notifications_count(struct engine *engine) {
                 finding_states_receipt(engine, &counted);
         }
     }
-    buf_free(&members);
     state->counted |= err == OK;
     state->count_ms = err == OK ? 0 : engine_monotonic_ms(engine) + RETRY_MS;
     return err;

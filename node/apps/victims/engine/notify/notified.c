@@ -8,12 +8,11 @@
 #define TURN_ROWS 2048
 
 struct notified notified_of(struct engine *engine, const uint8_t *to, const struct finding *row) {
-    struct buf essence = {0};
+    SCOPED struct buf essence = {0};
     buf_put_raw(&essence, to, AGENCY_ID_BYTES);
     finding_essence(&essence, row);
     if (essence.failed) engine_fail(engine, "out of memory for findings");
     const struct notified notified = {row->seen_ms / DAY_MS, store_id_mark(engine->store, bytes_of_buf(&essence))};
-    buf_free(&essence);
     return notified;
 }
 

@@ -128,7 +128,7 @@ enum err notify_member_add(struct engine *engine, struct client *client, struct 
 
 /* All nodes of the agency give a source's day the same number. One that was recalled is not continued. */
 enum err notify_number_choose(struct engine *engine, struct notify_run *run) {
-    struct buf name = {0};
+    SCOPED struct buf name = {0};
     uint8_t hash[HASH_BYTES];
     enum err err;
     run->number = register_id_new(engine);
@@ -143,6 +143,5 @@ enum err notify_number_choose(struct engine *engine, struct notify_run *run) {
         buf_put_u8(&name, 0);
         err = name.failed ? ERR_MEMORY : register_recalled(engine, run->number);
     } while (err == OK);
-    buf_free(&name);
     return err == ERR_NOT_FOUND ? OK : err;
 }

@@ -87,7 +87,7 @@ static enum err table_read(struct engine *engine, struct notify_run *run) {
 /* The group is judged as for a publication to all its members. */
 static enum err group_choose(struct engine *engine, struct client *client, struct notify_run *run) {
     struct publication *publication = calloc(1, sizeof *publication);
-    struct buf expression = {0}, rows = {0};
+    SCOPED struct buf expression = {0}, rows = {0};
     struct refusal refusal;
     if (!publication) return ERR_MEMORY;
     publication->user = run->user;
@@ -107,8 +107,6 @@ static enum err group_choose(struct engine *engine, struct client *client, struc
     run->terms.marks.group = bytes_of(run->group_id, HASH_BYTES);
     publisher_drop(engine, publication);
     free(publication);
-    buf_free(&expression);
-    buf_free(&rows);
     return err;
 }
 
@@ -316,7 +314,7 @@ enum err notify_ask_send(struct engine *engine, struct client *client, const str
     struct pack_reader rows = pack_reader_of(ask->rows.values);
     struct finding_column columns[FINDING_COLUMNS_MAX];
     struct notify_run *run;
-    struct buf fates = {0};
+    SCOPED struct buf fates = {0};
     enum err err = run_resume(engine, client, &run);
     for (uint32_t i = 0; err == OK && i < ask->rows.count; i++) {
         struct finding row;
@@ -328,7 +326,6 @@ enum err notify_ask_send(struct engine *engine, struct client *client, const str
     }
     err = request_end(engine, client, err == OK ? buf_result(&fates) : err);
     if (err == OK) document_map(&notifying_of(client)->reply, KEY("fates", bytes_of_buf(&fates)));
-    buf_free(&fates);
     if (err != OK) return err;
     if (run->ask.dry_run || !outbox_crowded(engine)) return server_document(client, frame->tag, &notifying_of(client)->reply);
     server_later(client, frame->tag, send_go_on);

@@ -29,7 +29,7 @@ enum err route_claims_read(struct route_claims *out, const struct engine *engine
 }
 
 void route_claims_cover(struct buf *out, const struct route_claims *claims, struct bytes lines) {
-    struct buf changed = {0}, gone = {0};
+    SCOPED struct buf changed = {0}, gone = {0};
     struct route_table table = {0};
     struct arena arena = {0};
     struct route_scope scope;
@@ -47,28 +47,24 @@ void route_claims_cover(struct buf *out, const struct route_claims *claims, stru
     out->failed |= changed.failed || gone.failed;
     route_table_free(&table);
     arena_free(&arena);
-    buf_free(&changed);
-    buf_free(&gone);
 }
 
 void route_claims_waiting(struct buf *out, const struct route_claims *claims, const struct route_parts *parts,
                           const uint8_t *agency_id) {
-    struct buf held = {0};
+    SCOPED struct buf held = {0};
     if (claims->lines.size == 0) return;
     route_parts_lines(&held, parts, agency_id, ROUTE_FROM_CLAIM);
     route_parts_lines(&held, parts, agency_id, ROUTE_FROM_FILE);
     route_lines_without(out, bytes_of_buf(&claims->lines), bytes_of_buf(&held));
     out->failed |= held.failed;
-    buf_free(&held);
 }
 
 uint64_t route_claims_count(const struct engine *engine, const struct group_known *known, const struct route_parts *parts,
                             const uint8_t *agency_id) {
     struct route_claims claims;
-    struct buf lines = {0};
+    SCOPED struct buf lines = {0};
     if (route_claims_read(&claims, engine, known, agency_id) == OK) route_claims_waiting(&lines, &claims, parts, agency_id);
     const uint64_t count = route_lines_count(bytes_of_buf(&lines));
     route_claims_free(&claims);
-    buf_free(&lines);
     return count;
 }

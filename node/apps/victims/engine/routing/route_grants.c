@@ -33,11 +33,10 @@ void route_grant_name(char out[static ORIGIN_NAME_BYTES], const struct engine *e
 }
 
 void route_grant_take_back(struct buf *out, const struct grant_change *change, struct bytes now) {
-    struct buf added = {0};
+    SCOPED struct buf added = {0};
     route_lines_without(&added, change->after, change->before);
     route_lines_without(out, now, bytes_of_buf(&added));
     out->failed |= added.failed;
-    buf_free(&added);
 }
 
 void route_grant_describe(struct buf *out, const struct engine *engine, struct bytes key, struct bytes lines) {

@@ -15,7 +15,7 @@ struct waiting {
 
 enum err routes_read(struct routes *out, const struct engine *engine, const struct group_known *known) {
     struct route_parts parts;
-    struct buf lines = {0};
+    SCOPED struct buf lines = {0};
     *out = (struct routes){0};
     enum err err = route_parts_read(&parts, engine, known->id);
     for (size_t i = 0; err == OK && i < parts.count; i++) {
@@ -35,7 +35,6 @@ enum err routes_read(struct routes *out, const struct engine *engine, const stru
     for (size_t i = 0; err == OK && known->group && i < known->group->roster.member_count; i++)
         out->waiting += route_claims_count(engine, known, &parts, known->group->roster.members[i].agency_id);
     free(parts.list);
-    buf_free(&lines);
     return err == OK ? route_table_finish(&out->table) : err;
 }
 
@@ -53,7 +52,7 @@ void routing_arrived(struct engine *engine, struct store_batch *batch, const str
 static enum err part_prune(struct engine *engine, const struct route_part *part) {
     const struct group_known *known = groups_find(engine, part->key.group_id);
     struct profile profile;
-    struct buf kept = {0};
+    SCOPED struct buf kept = {0};
     if (!known) return OK;
     if (!known->over) {
         if (part->key.source != ROUTE_FROM_CLAIM || !routing_reaches(engine, known, part->key.agency_id)) return OK;
@@ -61,16 +60,14 @@ static enum err part_prune(struct engine *engine, const struct route_part *part)
         if (profile.at_ms <= get_be64(part->key.at_ms)) return OK;
         route_part_in_force(&kept, engine, known, part);
     }
-    const enum err err = route_part_narrow(engine, NULL, part, &kept);
-    buf_free(&kept);
-    return err;
+    return route_part_narrow(engine, NULL, part, &kept);
 }
 
 /* Only an agency that routes by a group's claims is told of new ones. */
 static enum err waiting_note(struct engine *engine, const struct group_known *known) {
     struct waiting waiting = {.mark = FNV_START};
     struct route_parts parts;
-    struct buf lines = {0};
+    SCOPED struct buf lines = {0};
     bool reviews = false;
     enum err err = route_parts_read(&parts, engine, known->id);
     for (size_t i = 0; i < parts.count; i++) reviews |= parts.list[i].key.source == ROUTE_FROM_CLAIM;
@@ -85,7 +82,6 @@ static enum err waiting_note(struct engine *engine, const struct group_known *kn
     waiting.claims = route_lines_count(bytes_of_buf(&lines));
     waiting.mark = fnv_add(fnv_add(waiting.mark, bytes_of(known->id, HASH_BYTES)), bytes_of_buf(&lines));
     if (waiting.claims > 0) buf_put_raw(&routing_of(engine)->waiting, &waiting, sizeof waiting);
-    buf_free(&lines);
     free(parts.list);
     return err;
 }

@@ -67,7 +67,7 @@ static void member_list(struct listing *listing, const uint8_t *agency_id) {
     const char *agency = AGENCY(listing->engine, agency_id);
     const bool member = routing_reaches(listing->engine, listing->known, agency_id);
     uint64_t counts[ROUTE_SOURCE_COUNT] = {0}, all = 0;
-    struct buf lines = {0};
+    SCOPED struct buf lines = {0};
     if (listing->ask->member.size > 0 && !bytes_equal_text(listing->ask->member, agency)) return;
     for (size_t i = 0; i < listing->parts.count; i++) {
         const struct route_part *part = &listing->parts.list[i];
@@ -83,7 +83,6 @@ static void member_list(struct listing *listing, const uint8_t *agency_id) {
         document_row(&listing->members, KEY("agency", agency), KEY("claim", counts[ROUTE_FROM_CLAIM]),
                      KEY("file", counts[ROUTE_FROM_FILE]), KEY("member", member), KEY("registry", counts[ROUTE_FROM_REGISTRY]),
                      KEY("waiting", route_claims_count(listing->engine, listing->known, &listing->parts, agency_id)));
-    buf_free(&lines);
 }
 
 enum err routing_ask_list(struct engine *engine, struct client *client, const struct frame *frame) {
@@ -114,7 +113,7 @@ enum err routing_ask_list(struct engine *engine, struct client *client, const st
 enum err routing_ask_unroute(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_routes *ask = frame->record;
     struct route_parts parts = {0};
-    struct buf typed = {0}, held = {0}, rest = {0};
+    SCOPED struct buf typed = {0}, held = {0}, rest = {0};
     struct group_known *known;
     uint64_t removed = 0;
     enum err err = group_to_act_on(engine, client, ask->group, group_has_us, &known);
@@ -137,8 +136,5 @@ enum err routing_ask_unroute(struct engine *engine, struct client *client, const
         err = route_part_narrow(engine, client, part, &rest);
     }
     free(parts.list);
-    buf_free(&typed);
-    buf_free(&held);
-    buf_free(&rest);
     return err == OK ? reply(client, frame, KEY("removed", removed)) : err;
 }

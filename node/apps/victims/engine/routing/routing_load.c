@@ -67,7 +67,7 @@ enum err routing_ask_put(struct engine *engine, struct client *client, const str
 }
 
 static enum err wanted_compare(struct routing_wanted *wanted, const struct route_parts *parts) {
-    struct buf held = {0};
+    SCOPED struct buf held = {0};
     size_t count = 0;
     for (size_t i = 0; i < parts->count; i++) count += same_owner(&parts->list[i].key, &wanted->key);
     route_parts_lines(&held, parts, wanted->key.agency_id, (enum route_source)wanted->key.source);
@@ -75,13 +75,12 @@ static enum err wanted_compare(struct routing_wanted *wanted, const struct route
     route_lines_without(&wanted->removed, bytes_of_buf(&held), bytes_of_buf(&wanted->lines));
     wanted->anew = wanted->added.size > 0 && count > SMALL_PARTS_MAX + 2 * held.size / ROUTING_PART_BYTES;
     const bool failed = held.failed || wanted->added.failed || wanted->removed.failed;
-    buf_free(&held);
     return failed ? ERR_MEMORY : OK;
 }
 
 static enum err wanted_apply(struct engine *engine, struct client *client, const struct routing_wanted *wanted,
                              const struct route_parts *parts) {
-    struct buf kept = {0};
+    SCOPED struct buf kept = {0};
     enum err err = route_parts_add(engine, client, wanted->key, bytes_of_buf(wanted->anew ? &wanted->lines : &wanted->added));
     for (size_t i = 0; err == OK && i < parts->count; i++) {
         if (!same_owner(&parts->list[i].key, &wanted->key)) continue;
@@ -90,7 +89,6 @@ static enum err wanted_apply(struct engine *engine, struct client *client, const
             route_lines_without(&kept, parts->list[i].lines, bytes_of_buf(&wanted->removed));
         err = route_part_narrow(engine, client, &parts->list[i], &kept);
     }
-    buf_free(&kept);
     return err;
 }
 

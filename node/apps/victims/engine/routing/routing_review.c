@@ -47,7 +47,7 @@ static bool is_asked_for(const struct review *review, uint32_t member) {
 
 static enum err member_read(struct review *review, const struct route_parts *parts, uint32_t member) {
     const uint8_t *agency_id = member_id(review, member);
-    struct buf held = {0}, waiting = {0};
+    SCOPED struct buf held = {0}, waiting = {0};
     struct route_claims claims;
     enum err err = route_claims_read(&claims, review->engine, review->known, agency_id);
     review->at_ms[member] = claims.at_ms;
@@ -65,8 +65,6 @@ static enum err member_read(struct review *review, const struct route_parts *par
         document_row(&review->too_wide, KEY("agency", AGENCY(review->engine, agency_id)), KEY("claim", line));
     }
     route_claims_free(&claims);
-    buf_free(&held);
-    buf_free(&waiting);
     return err;
 }
 

@@ -46,12 +46,11 @@ static void item_add(struct engine *engine, struct store_batch *batch, const str
                                 .source = secrecy_of_item(engine, object, engine->agency_id, NULL),
                                 /* The reason for an erasure may name the person. */
                                 .reason = cause == RECALL_BY_ERASURE ? bytes_of_text("it was erased") : reason};
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     memcpy(item.node_id, place->node_id, NODE_ID_BYTES);
     if (awaited_item_write(&value, &item) != OK) engine_fail(engine, "out of memory for a recall");
     rows_put(batch, ROW_KEY(ROW_AWAITED_RECALL, awaited_of(engine)->next), bytes_of_buf(&value));
     row_put(engine, awaited_of(engine)->next, &item);
-    buf_free(&value);
 }
 
 void awaited_add(struct engine *engine, struct store_batch *batch, const struct item_place *place, const struct item *object,
@@ -61,7 +60,7 @@ void awaited_add(struct engine *engine, struct store_batch *batch, const struct 
 
 enum err awaited_copies(struct engine *engine, struct store_batch *batch, struct stored_versions stored,
                         const struct stored_version *version, struct awaited_end end) {
-    struct buf places = {0};
+    SCOPED struct buf places = {0};
     struct item_place place;
     struct page_head head;
     struct item item;
@@ -78,7 +77,6 @@ enum err awaited_copies(struct engine *engine, struct store_batch *batch, struct
             item_add(engine, batch, &place, &item, RECALL_BY_EXPIRY, recall_ground_text(GROUND_LEFT_LIST), UNTIL_LINKED);
         }
     }
-    buf_free(&places);
     return err;
 }
 

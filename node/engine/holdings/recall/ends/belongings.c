@@ -43,7 +43,7 @@ static void name_add(struct belongings *belongings, struct engine *engine, struc
 
 void belongings_add(struct belongings *belongings, struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES],
                     const struct item *whole) {
-    struct buf content = {0};
+    SCOPED struct buf content = {0};
     struct inquiry request;
     uint32_t count = file_object_parts(&content, whole) + comment_files(&content, whole) + misp_archive_parts(&content, whole);
     count += about_alert_files(&content, whole);
@@ -55,7 +55,6 @@ void belongings_add(struct belongings *belongings, struct engine *engine, const 
     struct pack_reader ids = pack_reader_of(bytes_of_buf(&content));
     for (uint32_t i = 0; i < count; i++) name_add(belongings, engine, (struct object_name){author, pack_read_str(&ids)});
     belongings->ids.failed |= content.failed;
-    buf_free(&content);
 }
 
 enum err belongings_event(struct belongings *belongings, struct engine *engine, struct bytes head) {

@@ -31,10 +31,9 @@ static void job_write(struct engine *engine, struct buf *out, struct object_name
 
 void ending_one(struct engine *engine, struct store_batch *batch, struct object_name name, uint64_t cursor, enum recall_cause cause,
                 struct ending_reason reason) {
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     job_write(engine, &value, name, cursor, cause, reason);
     rows_put(batch, ROW_KEY(ROW_ENDING, ending_of(engine)->next++), bytes_of_buf(&value));
-    buf_free(&value);
     engine_wake_at(engine, 0);
 }
 

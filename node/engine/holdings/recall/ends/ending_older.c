@@ -169,7 +169,7 @@ static void part_expire(struct engine *engine, struct store_batch *batch, struct
 
 /* An alert's photographs have no date of their own. Each node ends them when the alert expires there. */
 static void files_expire(struct engine *engine, struct store_batch *batch, const uint8_t *author, const struct item *alert) {
-    struct buf files = {0}, parts = {0};
+    SCOPED struct buf files = {0}, parts = {0};
     struct object_view view;
     uint32_t count = about_alert_files(&files, alert);
     for (struct pack_reader ids = pack_reader_of(bytes_of_buf(&files)); count > 0 && !files.failed; count--) {
@@ -182,8 +182,6 @@ static void files_expire(struct engine *engine, struct store_batch *batch, const
         part_expire(engine, batch, file);
     }
     if (files.failed || parts.failed) engine_fail(engine, "out of memory for an alert's files");
-    buf_free(&files);
-    buf_free(&parts);
 }
 
 void ending_follows(struct engine *engine, struct store_batch *batch, const struct arrived *object, enum tombstone_cause cause) {

@@ -66,21 +66,19 @@ static bool row_read(struct left_row *row, struct recall *marks, struct bytes va
 
 /* A row that is absent counts as empty. */
 static bool row_get(struct engine *engine, struct row_key key, struct left_row *row, struct recall *marks) {
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     const bool found = rows_get_or_halt(engine, key, &value) && row_read(row, marks, bytes_of_buf(&value));
     if (!found) *row = (struct left_row){0};
     if (!found) *marks = (struct recall){0};
-    buf_free(&value);
     return found;
 }
 
 static void row_put(struct engine *engine, struct store_batch *batch, struct row_key key, struct left_row row,
                     const struct recall *marks) {
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     row.map = bytes_of(marks->map, marks->map_bytes);
     if (left_row_write(&value, &row) != OK) engine_fail(engine, "out of memory for objects that have left a list");
     rows_put(batch, key, bytes_of_buf(&value));
-    buf_free(&value);
 }
 
 void left_remove(struct engine *engine, struct store_batch *batch, const struct page_head *head, const struct recall_place *place,
@@ -195,7 +193,7 @@ void left_hide(struct engine *engine, struct store_batch *batch, const uint8_t n
                const struct recall_place *place, const struct recall *marked) {
     struct left_row row;
     struct recall hidden;
-    struct buf copy = {0};
+    SCOPED struct buf copy = {0};
     struct telling telling = {.engine = engine, .batch = batch};
     const struct row_key key = ROW_KEY(ROW_LEFT, node_id, place->holder);
     (void)row_get(engine, key, &row, &hidden);
@@ -216,7 +214,6 @@ void left_hide(struct engine *engine, struct store_batch *batch, const uint8_t n
     }
     buf_free(&telling.agencies);
     buf_free(&telling.ids);
-    buf_free(&copy);
 }
 
 /* --- a node is retired --- */

@@ -121,14 +121,12 @@ static bool is_news(struct engine *engine, uint64_t older_cursor, uint64_t later
     struct page_head head;
     struct item older, later;
     struct bytes encoded;
-    struct buf copy = {0};
+    SCOPED struct buf copy = {0};
     if (store_item(engine->store, older_cursor, &head, &older, &encoded) != OK) return true;
     buf_put(&copy, encoded); /* its page may leave the cache */
-    const bool news =
-        item_decode(&older, bytes_of_buf(&copy)) != OK || store_item(engine->store, later_cursor, &head, &later, &encoded) != OK ||
-        novelty_of(&older, &later, CONTROL_ITEM_CONVERTED, false) == NOVELTY_CONTENT || later_restricts(&older, &later);
-    buf_free(&copy);
-    return news;
+    return item_decode(&older, bytes_of_buf(&copy)) != OK ||
+           store_item(engine->store, later_cursor, &head, &later, &encoded) != OK ||
+           novelty_of(&older, &later, CONTROL_ITEM_CONVERTED, false) == NOVELTY_CONTENT || later_restricts(&older, &later);
 }
 
 static bool replaces(struct engine *engine, const struct holders *older, const struct holders *later) {

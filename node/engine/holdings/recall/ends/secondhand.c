@@ -52,7 +52,7 @@ static void failure_tell(struct engine *engine, enum err err) {
 static void shares_tell(struct engine *engine, struct store_batch *batch, struct object_name name, uint64_t modified_ms,
                         struct row_key key, uint64_t leaves) {
     const struct stored_versions stored = stored_versions(engine, name.id);
-    struct buf cursors = {0}; /* telling reads other versions */
+    SCOPED struct buf cursors = {0}; /* telling reads other versions */
     struct row_key its;
     for (const struct stored_version *each = stored.list; each < stored.list + stored.count; each++) {
         const struct version *version = &each->version;
@@ -63,7 +63,6 @@ static void shares_tell(struct engine *engine, struct store_batch *batch, struct
     }
     if (cursors.failed) engine_fail(engine, "out of memory for a recall");
     for (size_t at = 0; at < cursors.size; at += 8) tombstones_hidden(engine, batch, get_be64(cursors.data + at), TOMBSTONE_RECALL);
-    buf_free(&cursors);
 }
 
 /* Ends a share whose author has recalled it, and the versions before. A forged share must not end anything. */

@@ -42,7 +42,7 @@ enum err evidence_copy_make(struct engine *engine, uint64_t cursor, struct buf *
     struct proof_facts facts;
     struct page_head head;
     struct bytes encoded;
-    struct buf proof = {0}, kept = {0};
+    SCOPED struct buf proof = {0}, kept = {0};
     enum err err = store_item(engine->store, cursor, &head, &item, &encoded);
     if (err != OK) return err;
     copy.received_ms = head.arrived_ms;
@@ -61,20 +61,17 @@ enum err evidence_copy_make(struct engine *engine, uint64_t cursor, struct buf *
     }
     if (err == OK) err = evidence_copy_write(out, &copy);
     if (kept.failed) err = ERR_MEMORY;
-    buf_free(&proof);
-    buf_free(&kept);
     return err;
 }
 
 static enum err copy_keep(struct engine *engine, struct store_batch *batch, uint64_t number, uint64_t cursor) {
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     const struct row_key key = ROW_KEY(ROW_HOLD_COPY, number, cursor);
     bool kept;
     if (rows_get(engine->store, key, NULL, &kept) != OK) kept = false; /* an unreadable copy is made anew */
     if (kept) return OK;
     enum err err = evidence_copy_make(engine, cursor, &value);
     if (err == OK) rows_put(batch, key, bytes_of_buf(&value));
-    buf_free(&value);
     return err;
 }
 
@@ -207,7 +204,7 @@ enum err hold_set(struct engine *engine, struct store_batch *batch, const struct
 enum err hold_cover(struct engine *engine, struct store_batch *batch, struct bytes id,
                     const uint8_t standing[static STANDING_ID_BYTES], uint64_t cursor) {
     struct hold hold;
-    struct buf under = {0};
+    SCOPED struct buf under = {0};
     const size_t at = hold_index(engine, id, &hold);
     if (at == SIZE_MAX)
         return hold_set(engine, batch,
@@ -221,7 +218,6 @@ enum err hold_cover(struct engine *engine, struct store_batch *batch, struct byt
     hold.under = bytes_of_buf(&under);
     enum err err = buf_result(&under);
     if (err == OK && !covered) err = row_keep(engine, batch, at, &hold);
-    buf_free(&under);
     return err == OK && cursor != 0 ? copy_keep(engine, batch, holds(engine)->rows[at].number, cursor) : err;
 }
 
@@ -234,11 +230,10 @@ static void gone_put(struct engine *engine, struct store_batch *batch, uint64_t 
 
 enum err hold_copy_put(struct engine *engine, struct store_batch *batch, uint64_t number, uint64_t place,
                        const struct evidence_copy *copy, enum tombstone_cause cause) {
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     const enum err err = evidence_copy_write(&value, copy);
     if (err == OK) rows_put(batch, ROW_KEY(ROW_HOLD_COPY, number, place), bytes_of_buf(&value));
     if (err == OK) gone_put(engine, batch, number, place, cause);
-    buf_free(&value);
     return err;
 }
 
@@ -364,7 +359,7 @@ static void block_erase(const struct lifting *lifting, const uint8_t *node_id, u
 
 static bool held_drop(void *context, const struct stored_row *row) {
     const struct lifting *lifting = context;
-    struct buf left = {0};
+    SCOPED struct buf left = {0};
     for (size_t at = 0; at + 8 <= row->value.size; at += 8)
         if (!is_lifted(lifting, row->value.data + at)) buf_put_raw(&left, row->value.data + at, 8);
     if (left.size > 0 && left.size < row->value.size) rows_put(lifting->batch, row->key, bytes_of_buf(&left));
@@ -372,7 +367,6 @@ static bool held_drop(void *context, const struct stored_row *row) {
         rows_drop(lifting->batch, row->key);
         block_erase(lifting, row->id, row->numbers[0]);
     }
-    buf_free(&left);
     return true;
 }
 
@@ -396,7 +390,7 @@ static enum err numbers_lift(struct lifting *lifting) {
 }
 
 enum err holds_lift(struct engine *engine, struct store_batch *batch, const struct bytes *ids, size_t count) {
-    struct buf numbers = {0};
+    SCOPED struct buf numbers = {0};
     struct hold hold;
     enum err err = OK;
     for (size_t i = 0; i < count; i++)
@@ -416,12 +410,11 @@ enum err holds_lift(struct engine *engine, struct store_batch *batch, const stru
         qsort(numbers.data, lifted, sizeof(uint64_t), number_compare);
         err = numbers_lift(&(struct lifting){engine, batch, (const uint64_t *)(void *)numbers.data, lifted});
     }
-    buf_free(&numbers);
     return err;
 }
 
 enum err holds_uncover(struct engine *engine, struct store_batch *batch, hold_ended *ended, bool *changed) {
-    struct buf numbers = {0}, left = {0};
+    SCOPED struct buf numbers = {0}, left = {0};
     struct hold hold;
     enum err err = OK;
     for (size_t at = 0; err == OK && at < holds(engine)->count; at++) {
@@ -441,8 +434,6 @@ enum err holds_uncover(struct engine *engine, struct store_batch *batch, hold_en
     if (err == OK && numbers.size > 0)
         err =
             numbers_lift(&(struct lifting){engine, batch, (const uint64_t *)(void *)numbers.data, numbers.size / sizeof(uint64_t)});
-    buf_free(&numbers);
-    buf_free(&left);
     return err;
 }
 
@@ -459,14 +450,13 @@ static enum err copy_tell(void *context, const struct stored_row *row) {
     const struct copies *copies = context;
     const uint64_t cursor = row->numbers[1];
     struct evidence_copy copy;
-    struct buf gone = {0};
+    SCOPED struct buf gone = {0};
     if (!evidence_copy_read(&copy, row->value)) return OK;
     const enum err err = rows_get(copies->engine->store, ROW_KEY(ROW_HOLD_REMOVAL, copies->number, cursor), &gone, NULL);
     const bool left = gone.size == 9;
     if (err == OK)
         copies->visit(copies->context, cursor, &copy, left ? get_be64(gone.data + 1) : 0,
                       left ? (enum tombstone_cause)gone.data[0] : TOMBSTONE_RECALL);
-    buf_free(&gone);
     return err;
 }
 

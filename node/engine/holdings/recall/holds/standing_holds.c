@@ -118,7 +118,7 @@ static bool same_hold(const struct standing_hold *one, const struct standing_hol
 enum err standing_hold_add(struct engine *engine, const struct standing_hold *hold, uint8_t id[static STANDING_ID_BYTES]) {
     const struct standing_holds *holds = standing_holds_of(engine);
     struct standing_row tried = {0};
-    struct buf value = {0};
+    SCOPED struct buf value = {0};
     for (size_t i = 0; i < holds->count; i++) {
         memcpy(id, holds->rows[i].id, STANDING_ID_BYTES);
         if (same_hold(&holds->rows[i].hold, hold)) return OK;
@@ -129,7 +129,6 @@ enum err standing_hold_add(struct engine *engine, const struct standing_hold *ho
     if (err == OK) err = row_read(&tried, bytes_of_buf(&value));
     if (err == OK) err = fact_put(engine, id, bytes_of_buf(&value));
     row_free(&tried);
-    buf_free(&value);
     return err;
 }
 
@@ -146,7 +145,7 @@ enum err standing_hold_release(struct engine *engine, const uint8_t id[static ST
 static bool has_subject(const struct item *item, struct bytes subject) {
     struct subject_meanings meanings = {0};
     struct person_wanted wanted;
-    struct buf scratch = {0};
+    SCOPED struct buf scratch = {0};
     uint8_t room[ITEM_VALUE_BYTES_MAX];
     bool has = bytes_equal(about_text(item, room), subject);
     if (subject_meanings_guess(&meanings, subject))
@@ -156,7 +155,6 @@ static bool has_subject(const struct item *item, struct bytes subject) {
     if (has) return true;
     person_wanted_of(&wanted, subject);
     const struct particular_match match = ledger_match(&wanted, item, &scratch);
-    buf_free(&scratch);
     if (match.closeness == PERSON_NO_COUNTRY || (match.closeness != PERSON_ABSENT && match.birth == BIRTH_SAME)) return true;
     return match.closeness >= PERSON_SAME_WORDS && match.birth != BIRTH_DIFFERS;
 }
@@ -182,7 +180,7 @@ static bool covers(struct engine *engine, const struct standing_row *row, struct
 
 void standing_hold_look(struct engine *engine, struct store_batch *batch, struct standing_row *row, struct filter_subject *subject,
                         uint64_t cursor) {
-    struct buf parts = {0};
+    SCOPED struct buf parts = {0};
     if (statement_is(subject->item->type) || !covers(engine, row, subject)) return;
     const uint32_t count = file_object_parts(&parts, subject->item);
     struct pack_reader ids = pack_reader_of(bytes_of_buf(&parts));
@@ -195,7 +193,6 @@ void standing_hold_look(struct engine *engine, struct store_batch *batch, struct
         if (id.size > 0 && id.size <= ITEM_ID_BYTES_MAX) err = hold_cover(engine, batch, hold_name(room, id, in_case), row->id, 0);
     }
     if (err != OK) row->failure = err;
-    buf_free(&parts);
 }
 
 static void object_look(struct engine *engine, struct store_batch *batch, struct standing_row *row,
@@ -258,12 +255,9 @@ static void row_follow(struct engine *engine, struct standing_row *row) {
 
 /* A hold that this node cannot read, or has not heard of since a restore, has not ended. */
 static bool has_ended(const struct engine *engine, const uint8_t id[static STANDING_ID_BYTES]) {
-    struct buf value = {0};
-    const bool ended = !row_find(engine, id) &&
-                       memory_get(engine, FACT_STANDING_HOLD, bytes_of(id, STANDING_ID_BYTES), &value) == OK && value.size > 0 &&
-                       value.data[0] == RELEASED;
-    buf_free(&value);
-    return ended;
+    SCOPED struct buf value = {0};
+    return !row_find(engine, id) && memory_get(engine, FACT_STANDING_HOLD, bytes_of(id, STANDING_ID_BYTES), &value) == OK &&
+           value.size > 0 && value.data[0] == RELEASED;
 }
 
 static void ended_lift(struct engine *engine) {

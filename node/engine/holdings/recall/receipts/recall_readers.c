@@ -178,19 +178,18 @@ bool recall_is_void(struct engine *engine, struct own_block block) {
     struct gossip_log_view log;
     struct own_recall recalled;
     struct recall_row row;
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     const bool settled = store_pending(engine->store) == 0; /* must be read before the lookup */
     const bool noted = recalled_get(engine, block, &recalled, &text) == OK && recalled.told.count == 0;
     const bool all_written = memcmp(block.node_id, engine->node_id, NODE_ID_BYTES) == 0 && publisher_of(engine)->count == 0;
     const bool passed =
         noted && gossip_log_find(engine->gossip, block.node_id, &log) && (all_written || log.head >= recalled.by_seq);
-    buf_free(&text);
     return settled && passed && recall_row_get(engine, block.node_id, block.seq, &row) == ERR_NOT_FOUND;
 }
 
 enum err recall_readers(struct engine *engine, struct own_block block, recall_reader_visit *visit, void *context) {
     struct listing listing = {.engine = engine, .block = block, .visit = visit, .context = context};
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     enum err err = recalled_get(engine, block, &listing.recalled, &text), found = OK;
     if (err == OK) err = receipts_each(engine, block, receipt_add, &listing);
     if (err == OK && listing.failed) err = ERR_MEMORY;
@@ -211,6 +210,5 @@ enum err recall_readers(struct engine *engine, struct own_block block, recall_re
     if (err == OK) others_tell(&listing, found == OK);
     sent_readers_free(&listing.readers);
     free(listing.receipts);
-    buf_free(&text);
     return err;
 }

@@ -92,11 +92,10 @@ static void lagging_put(struct status *status, unsigned lags) {
 /* The object is erased and its id with it, so the reason and the time tell the operator which recall a block stands for. */
 static enum err due_put(struct status *status, const struct recall_due *due) {
     struct own_recall recalled;
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     const bool known = recalled_get(status->engine, due->block, &recalled, &text) == OK;
     document_row(&status->recalls, KEY("block", due->block.seq), KEY("reason", known ? recalled.reason : bytes_of_text("")),
                  KEY("recalled_ms", due->noted_ms));
-    buf_free(&text);
     return block_put(status, due->block, due->noted_ms);
 }
 
@@ -132,7 +131,7 @@ static enum err stored_await(struct engine *engine, struct bytes id, struct obje
 
 /* A request's copy and attachments are in other blocks, which have readers and receipts of their own. */
 static enum err parts_get(struct engine *engine, struct bytes id, struct object_recall *recall) {
-    struct buf parts = {0};
+    SCOPED struct buf parts = {0};
     bool ended = false;
     enum err err = belongings_remembered(engine, id, &parts);
     struct pack_reader ids = pack_reader_of(bytes_of_buf(&parts));
@@ -141,7 +140,6 @@ static enum err parts_get(struct engine *engine, struct bytes id, struct object_
         err = part.size > 0 ? object_recall_get(engine, part, recall) : ERR_CORRUPT;
         if (err == OK) err = stored_await(engine, part, recall, &ended);
     }
-    buf_free(&parts);
     return err;
 }
 

@@ -234,7 +234,7 @@ struct gathering {
 static void from_add(struct gathering *gathering, struct own_block block, const struct recalled_object *object) {
     struct object_recall *recall = gathering->recall;
     struct own_recall recalled;
-    struct buf text = {0};
+    SCOPED struct buf text = {0};
     if (has_block(recall, block)) return;
     enum err err = recalled_get(gathering->engine, block, &recalled, &text);
     struct recalled_from *grown = err == OK ? array_room(recall->blocks, recall->count, &recall->capacity, sizeof *grown) : NULL;
@@ -249,7 +249,6 @@ static void from_add(struct gathering *gathering, struct own_block block, const 
         object_recall_await(recall, block.node_id); /* the fact of the block is still on its way */
     else
         gathering->err = err;
-    buf_free(&text);
 }
 
 static bool version_of_fact(const struct memory_fact *fact, struct own_block *block, struct recalled_version *out) {
