@@ -24,6 +24,6 @@ static inline bool agency_is_charter(struct bytes record) {
 }
 
 /* Reads a charter's body and advances the cursor past it. Keys are not validated; node ids are filled in. */
-enum err agency_charter_read(struct agency_charter *out, struct cursor *cursor) MUST_USE;
+enum err agency_charter_read(struct agency_charter *out, struct cursor *cursor);
 
 #endif

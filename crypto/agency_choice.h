@@ -16,7 +16,7 @@ enum agency_choice {
 /* Chooses between the stored chain `held` and a received one; both must be verified and of one agency. If the chain to keep differs
    from the stored one, it is appended to `out`: the winner's records, with the newest charter of the two chains that belongs to it.
    ERR_MEMORY, ERR_TOO_BIG. */
-enum err agency_choose(struct buf *out, enum agency_choice *choice, struct bytes held, struct bytes other) MUST_USE;
+enum err agency_choose(struct buf *out, enum agency_choice *choice, struct bytes held, struct bytes other);
 
 /* The number of leading records that both chains share, not counting charters. */
 uint32_t agency_common(struct bytes one, struct bytes two);
@@ -31,10 +31,10 @@ bool agency_released(struct buf *out, struct bytes chain);
 bool agency_released_accepts(struct buf *out, struct bytes chain);
 /* Appends only the chain's ROOT records, to shorten a full chain: with a new ROOT record and its charter added, they form a valid
    chain that has room for new records. Earlier releases of Comity cannot read such a chain. */
-enum err agency_roots(struct buf *out, struct bytes chain) MUST_USE;
+enum err agency_roots(struct buf *out, struct bytes chain);
 /* Returns the chain's charter (the root-signed list of nodes) without its length prefix; empty if it has none. */
 struct bytes agency_charter_of(struct bytes chain);
 /* Appends the chain with this charter instead of its present one. ERR_CHAIN: the charter belongs to another chain. */
-enum err agency_with_charter(struct buf *out, struct bytes chain, struct bytes charter) MUST_USE;
+enum err agency_with_charter(struct buf *out, struct bytes chain, struct bytes charter);
 
 #endif

@@ -4,7 +4,7 @@
 
 #include <stdcountof.h> /* for every file */
 
-/* A result that matters cannot be dropped. */
+/* For a result of another type that must not be dropped. */
 #define MUST_USE __attribute__((warn_unused_result))
 
 #define ERR_LIST(X)                                                                                                                \
@@ -46,12 +46,15 @@
     X(ERR_INTERNAL, "internal error")                                                                                              \
     X(ERR_UNCONFIRMED, "its nodes are new and have not been confirmed here")
 
-enum err {
+/* No function may drop one in silence: `(void)` says that it does not matter. */
+/* clang-format off */
+enum [[nodiscard]] err {
 #define ERR_AS_ENUM(name, text) name,
     ERR_LIST(ERR_AS_ENUM)
 #undef ERR_AS_ENUM
-        ERR_COUNT
+    ERR_COUNT
 };
+/* clang-format on */
 
 /* The text of an error; never null, also for a number outside the list. */
 const char *err_text(enum err error);

@@ -35,7 +35,7 @@ void layout_write(struct buf *out, const struct layout *layout, const void *reco
 /* Encodes a record like layout_write, but into an array of exactly the encoded size instead of a buffer. */
 void layout_put(uint8_t *out, const struct layout *layout, const void *record);
 /* Decodes one record. Returns ERR_TRUNCATED, or the error of the first constant field that has a wrong value. */
-enum err layout_read(void *record, const struct layout *layout, struct cursor *in) MUST_USE;
+enum err layout_read(void *record, const struct layout *layout, struct cursor *in);
 
 /* Reads a struct member of 1, 2, 4 or 8 bytes as a number. */
 uint64_t layout_number(const void *member, size_t size);

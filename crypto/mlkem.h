@@ -24,7 +24,7 @@ void mlkem_public_of_seed(uint8_t out[static MLKEM_PUBLIC_BYTES], const uint8_t 
 /* Encapsulates: makes a shared secret and its ciphertext for a public key. `random` is 32 fresh random bytes. ERR_KEY: a
    coefficient of the key is out of range (FIPS 203, 7.2). */
 enum err mlkem_seal(uint8_t ciphertext[static MLKEM_CIPHERTEXT_BYTES], uint8_t shared[static MLKEM_SHARED_BYTES],
-                    const uint8_t public_key[static MLKEM_PUBLIC_BYTES], const uint8_t random[static 32]) MUST_USE;
+                    const uint8_t public_key[static MLKEM_PUBLIC_BYTES], const uint8_t random[static 32]);
 
 /* Decapsulates, and never fails: a ciphertext that was altered or made for another key yields a secret that nobody else has
    (implicit rejection). */

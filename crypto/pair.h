@@ -23,14 +23,14 @@ struct pair {
 /* Makes an ML-KEM secret for each of 1 to PAIR_TEXTS_MAX readers, and appends the body of the log entry that carries their
    ciphertexts. ERR_KEY: a reader's key is invalid, and nothing was appended. */
 enum err pair_seal(struct buf *body, const struct epoch_author *author, const struct pair *pairs, size_t count,
-                   struct random *random) MUST_USE;
+                   struct random *random);
 
 /* Is a payload of this size ML-KEM ciphertexts? A sealed payload's size is a multiple of 32, and theirs never is. */
 static inline bool pair_sized(size_t bytes) { return bytes > PAIR_HEAD_BYTES && (bytes - PAIR_HEAD_BYTES) % PAIR_TEXT_BYTES == 0; }
 static_assert(PAIR_HEAD_BYTES % 8 != 0 && PAIR_TEXT_BYTES % 8 == 0, "ciphertexts and sealed payloads differ in size");
 
 /* Checks the format of the body of a log entry with ML-KEM ciphertexts, without decrypting anything. */
-enum err pair_check(struct bytes body) MUST_USE;
+enum err pair_check(struct bytes body);
 /* Finds the ML-KEM ciphertext for this prekey of the reader in a log entry's body; null if there is none. The body must have passed
    pair_check. */
 const uint8_t *pair_find(struct bytes body, const struct epoch_author *author, const struct epoch_reader *reader,

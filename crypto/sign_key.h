@@ -19,6 +19,6 @@ struct sign_key {
 struct sign_key sign_key_of_seed(const uint8_t seed[static SIGN_SEED_BYTES]);
 
 /* Signs the data described by `subject` with the key. This can fail if the key is external, such as in a hardware token. */
-enum err sign_key_make(uint8_t out[static SIGN_BYTES], const struct sign_subject *subject, const struct sign_key *key) MUST_USE;
+enum err sign_key_make(uint8_t out[static SIGN_BYTES], const struct sign_subject *subject, const struct sign_key *key);
 
 #endif

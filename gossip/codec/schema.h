@@ -102,9 +102,9 @@ struct schema_list {
 enum err schema_write(struct buf *out, const struct schema *schema, const void *record);
 /* Decodes a record; its texts and binary fields point into `text`. After ERR_FORMAT, ERR_VERSION or ERR_RANGE, `out` is not
    valid. */
-enum err schema_read(void *out, const struct schema *schema, struct bytes text) MUST_USE;
+enum err schema_read(void *out, const struct schema *schema, struct bytes text);
 /* Like schema_read, for only the next record in the reader. */
-enum err schema_take(void *out, const struct schema *schema, struct pack_reader *reader) MUST_USE;
+enum err schema_take(void *out, const struct schema *schema, struct pack_reader *reader);
 /* Decodes the next record of a sequence. Returns false at the end or at an invalid record, and then marks the reader as failed. */
 bool schema_next(void *out, const struct schema *schema, struct pack_reader *reader) MUST_USE;
 /* True if all fields of the record are empty, so that it would be encoded as an empty map. */

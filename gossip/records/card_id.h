@@ -5,6 +5,6 @@
 #include "crypto/agency.h"
 
 /* Takes the text of a card's file. Checks its sum and its first record, from which the id is made, and no further signature. */
-enum err card_id(uint8_t out[static AGENCY_ID_BYTES], struct bytes text) MUST_USE;
+enum err card_id(uint8_t out[static AGENCY_ID_BYTES], struct bytes text);
 
 #endif

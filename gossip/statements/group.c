@@ -505,9 +505,9 @@ enum err group_save(struct buf *out, const struct group *group) {
     for (size_t i = 0; i < group->version_count; i++) {
         const struct group_version *version = group->versions[i];
         const struct bytes signers = bytes_of(version->signers, version->signer_count * AGENCY_ID_BYTES);
-        group_vote_write(&versions, &(struct group_vote){bytes_of_buf(&version->bytes), signers, version->aside,
-                                                         bytes_of(version->node_id, version->heard_ms ? NODE_ID_BYTES : 0),
-                                                         version->heard_ms});
+        (void)group_vote_write(&versions, &(struct group_vote){bytes_of_buf(&version->bytes), signers, version->aside,
+                                                               bytes_of(version->node_id, version->heard_ms ? NODE_ID_BYTES : 0),
+                                                               version->heard_ms});
     }
     saved.versions.values = bytes_of_buf(&versions);
     enum err err = versions.failed ? ERR_MEMORY : group_saved_write(out, &saved);

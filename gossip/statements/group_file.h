@@ -17,7 +17,6 @@ SCHEMA_FOR(group_file);
 
 /* Reads and checks the file's content. ERR_FORMAT; ERR_DENIED: the group is hidden, or a card is not that of an admin after the
    last hand-over; the errors of card_read and handover_verify. */
-enum err group_file_open(struct group_file *out, struct roster *first, uint8_t group_id[static HASH_BYTES],
-                         struct bytes binary) MUST_USE;
+enum err group_file_open(struct group_file *out, struct roster *first, uint8_t group_id[static HASH_BYTES], struct bytes binary);
 
 #endif

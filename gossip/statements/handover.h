@@ -34,13 +34,13 @@ struct handover_facts {
 };
 
 /* Reads the roster that it is about, and verifies nothing. ERR_FORMAT, and the errors of roster_decode. */
-enum err handover_open(struct handover_facts *out, const struct handover *handover) MUST_USE;
+enum err handover_open(struct handover_facts *out, const struct handover *handover);
 /* Verifies that the threshold of `before`'s admins published that roster. `pins` may be null. ERR_CHAIN: another group's, or not
    later than `before`. ERR_DENIED: too few admins, or the group is hidden. The errors of card_read and proof_verify. */
 enum err handover_verify(struct handover_facts *out, const struct handover *handover, const struct roster *before,
-                         const struct handover_pins *pins) MUST_USE;
+                         const struct handover_pins *pins);
 /* Gives the group a verified hand-over. The errors of group_take. */
-enum err handover_apply(struct group *group, const struct handover_facts *facts) MUST_USE;
+enum err handover_apply(struct group *group, const struct handover_facts *facts);
 
 /* Do the two have other admins, or another threshold? */
 bool handover_lies_between(const struct roster *before, const struct roster *next);

@@ -97,7 +97,7 @@ static inline uint64_t hit_tag_withdrawal(uint64_t tag) { return ~tag; }
 
 /* Appends `fresh` tags to a filter's tags as one run: without repetitions, filled up with random tags, and sorted, so that the run
    shows neither the order of listing nor the exact number. `fresh` is emptied. ERR_FULL, ERR_MEMORY: `tags` is unchanged. */
-enum err hit_filter_append(struct buf *tags, struct buf *fresh, struct random *random) MUST_USE;
+enum err hit_filter_append(struct buf *tags, struct buf *fresh, struct random *random);
 void hit_filter_digest(uint8_t out[static HASH_BYTES], struct bytes tags);
 void hit_filter_subject(struct sign_subject *out, const struct hit_filter *filter, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 /* Looks up at most 64 tags, and returns the set of those that the filter has, and has not withdrawn since. */

@@ -29,8 +29,7 @@ struct invitation_code {
 void invitation_code_write(char out[static INVITATION_CODE_BYTES], const struct invitation_code *code);
 /* Parses a code as people type or paste it: lower case, spaces and line breaks anywhere, O for 0, I and L for 1. On ERR_SYNTAX, the
    problem is described. */
-enum err invitation_code_read(struct invitation_code *out, struct bytes text,
-                              char problem[static INVITATION_PROBLEM_BYTES]) MUST_USE;
+enum err invitation_code_read(struct invitation_code *out, struct bytes text, char problem[static INVITATION_PROBLEM_BYTES]);
 
 /* --- keys that both sides derive from the code --- */
 
@@ -71,7 +70,6 @@ SCHEMA_FOR(invitation_message);
 enum err invitation_write(struct buf *out, const struct invitation_keys *keys, bool by_host, struct invitation_message *message);
 /* Decodes a message and verifies its checksum. ERR_FORMAT, ERR_RANGE: it is malformed. ERR_HASH: it is not from the other side, or
    its sender does not know the code. */
-enum err invitation_read(struct invitation_message *out, const struct invitation_keys *keys, bool by_host,
-                         struct bytes bytes) MUST_USE;
+enum err invitation_read(struct invitation_message *out, const struct invitation_keys *keys, bool by_host, struct bytes bytes);
 
 #endif

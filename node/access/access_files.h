@@ -72,7 +72,7 @@ const struct access_kind *access_kind(uint64_t file);
 
 /* Locks all access files. A caller that reads a file in order to rewrite it holds this lock meanwhile. Without `wait`, returns
    ERR_BUSY if the lock is taken. Release it with access_let_go, which may be called more than once. */
-enum err access_hold(int *fd, const char *dir, bool wait) MUST_USE;
+enum err access_hold(int *fd, const char *dir, bool wait);
 void access_let_go(int *fd);
 
 /* Takes the next line off `text`, the contents of an access file; false at the end. *elsewhere: the line was received from another

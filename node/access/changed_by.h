@@ -8,10 +8,10 @@
 
 #define CHANGED_BY_FILE "changed-by" /* file name in the node's directory */
 
-enum err changed_by_note(const char *dir, enum access_file kind, uint32_t login) MUST_USE;
+enum err changed_by_note(const char *dir, enum access_file kind, uint32_t login);
 /* Callback for each line of DIR/changed-by, which says which login changed which kind of grant while the node was stopped. The file
    is deleted after it has been read. */
 typedef void changed_by_visit(void *context, enum access_file kind, uint32_t login);
-enum err changed_by_take(const char *dir, changed_by_visit *visit, void *context) MUST_USE;
+enum err changed_by_take(const char *dir, changed_by_visit *visit, void *context);
 
 #endif

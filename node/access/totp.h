@@ -27,8 +27,7 @@ uint64_t totp_wait_ms(const struct totp_guard *guard, uint64_t now_ms);
 /* Judges a typed code, which may contain spaces, and updates the guard. The codes of the step before and after the present one
    count too. ERR_LIMIT: the attempt has to wait, and was not judged. ERR_EXISTS: the code is right, but was used already.
    ERR_SIGNATURE: it is wrong. */
-enum err totp_check(struct totp_guard *guard, const uint8_t secret[static TOTP_SECRET_BYTES], struct bytes typed,
-                    uint64_t now_ms) MUST_USE;
+enum err totp_check(struct totp_guard *guard, const uint8_t secret[static TOTP_SECRET_BYTES], struct bytes typed, uint64_t now_ms);
 
 /* Appends the secret in base 32 (RFC 4648), as a person types it into an app. */
 void totp_secret_text(struct buf *out, const uint8_t secret[static TOTP_SECRET_BYTES]);

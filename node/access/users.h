@@ -52,14 +52,14 @@ struct users {
 
 /* Parses the file of console users. Fails with ERR_SYNTAX (*line is the bad line's number), ERR_EXISTS (a name appears twice),
    ERR_LIMIT or ERR_MEMORY. Release with users_free, also after an error. */
-enum err users_parse(struct users *out, struct bytes file, size_t *line) MUST_USE;
+enum err users_parse(struct users *out, struct bytes file, size_t *line);
 void users_free(struct users *users);
 void users_write(struct buf *out, const struct users *users);
 
 struct user *users_of_name(const struct users *users, struct bytes name); /* null if no user has this name */
 struct user *users_of_link(const struct users *users, const uint8_t link[static HASH_BYTES], uint64_t now_ms);
 /* Adds a user to the console's users. Fails with ERR_EXISTS (the name is taken), ERR_LIMIT (too many users) or ERR_MEMORY. */
-enum err users_add(struct users *users, const struct user *user) MUST_USE;
+enum err users_add(struct users *users, const struct user *user);
 void users_remove(struct users *users, struct bytes name);
 
 /* Sets the user's collections from a list of groups: "*" for all, "-" or nothing for none, or names with commas between. False: it

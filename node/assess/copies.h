@@ -33,7 +33,7 @@ struct copies {
 
 /* Finds the reports that were copied from another source: sets their `passed_on`, and lists their runs in `out`. `reports` must be
    sorted by claim. Fails with ERR_MEMORY. */
-enum err copies_find(struct copies *out, struct copies_report *reports, size_t count, uint32_t source_count) MUST_USE;
+enum err copies_find(struct copies *out, struct copies_report *reports, size_t count, uint32_t source_count);
 void copies_free(struct copies *copies);
 /* True if the source's report at this cursor lies in a run that was copied from another source. This also works for reports that
    were not in the sample given to copies_find. */

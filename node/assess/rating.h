@@ -34,7 +34,7 @@ struct rating {
 
 /* Counts how often each source was confirmed and contradicted by other sources, and writes one rating per source to `out`.
    ERR_MEMORY; ERR_RANGE: too many sources, or the votes are out of range or not sorted. */
-enum err rating_count(struct rating *out, const struct votes *votes) MUST_USE;
+enum err rating_count(struct rating *out, const struct votes *votes);
 /* Returns the trust in a source: the percentage by which the confidence of its reports is scaled. `taken_back`: the number of
    reports that the source withdrew itself. */
 unsigned rating_trust(struct rating rating, uint64_t taken_back);

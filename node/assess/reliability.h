@@ -22,7 +22,7 @@ struct reliability {
 
 /* Estimates from the votes which claims are true, what each source's vote is worth, and which sources form factions. `out` keeps a
    pointer to the votes. Fails like rating_count. */
-enum err reliability_estimate(struct reliability *out, const struct votes *votes) MUST_USE;
+enum err reliability_estimate(struct reliability *out, const struct votes *votes);
 void reliability_free(struct reliability *reliability);
 
 #endif

@@ -9,8 +9,8 @@
 #define COPY_LIST_SEAL "comity-backup.seal"
 
 /* Of the store in `copy`, and of all other files in `files`, which is the copy or has them from there. */
-enum err copy_list_digest(uint8_t out[static HASH_BYTES], const char *files, const char *copy) MUST_USE;
-enum err copy_list_seal_write(const char *copy, const struct backup_seal *seal) MUST_USE;
+enum err copy_list_digest(uint8_t out[static HASH_BYTES], const char *files, const char *copy);
+enum err copy_list_seal_write(const char *copy, const struct backup_seal *seal);
 void copy_list_seal_read(struct backup_list_seal *out, const char *copy); /* not set if there is none */
 
 #endif

@@ -45,16 +45,16 @@ struct snapshot {
 };
 
 /* ERR_NOT_FOUND. ERR_VERSION: it is another kind of backup. ERR_CORRUPT. Free it in any case. */
-enum err snapshot_read(struct snapshot *out, const char *subfolder, const char *name) MUST_USE;
-enum err snapshot_write(const struct snapshot *snapshot, const char *subfolder, const char *name) MUST_USE;
-enum err snapshot_digest(uint8_t out[static HASH_BYTES], const struct snapshot *snapshot) MUST_USE; /* what is sealed */
-enum err snapshot_add(struct snapshot *snapshot, const struct piece *piece) MUST_USE;
+enum err snapshot_read(struct snapshot *out, const char *subfolder, const char *name);
+enum err snapshot_write(const struct snapshot *snapshot, const char *subfolder, const char *name);
+enum err snapshot_digest(uint8_t out[static HASH_BYTES], const struct snapshot *snapshot); /* what is sealed */
+enum err snapshot_add(struct snapshot *snapshot, const struct piece *piece);
 void snapshot_free(struct snapshot *snapshot);
 
 /* May a list have this path? It must stay below the directory into which it is unpacked. */
 bool piece_path_valid(struct bytes path);
 void piece_name(char out[static PIECE_NAME_BYTES], const struct piece *piece);
-enum err piece_locate(char out[static DIR_PATH_MAX], const char *subfolder, const struct piece *piece) MUST_USE;
+enum err piece_locate(char out[static DIR_PATH_MAX], const char *subfolder, const struct piece *piece);
 
 /* Called after each megabyte or so. */
 struct pulse {
@@ -63,15 +63,13 @@ struct pulse {
 };
 /* Hashes `bytes` of `in` from `offset` on, and appends them to `out` unless that is -1. ERR_CORRUPT: the file ends before. `pulse`
    may be null. */
-enum err piece_pass(uint8_t hash[static HASH_BYTES], int in, uint64_t offset, uint64_t bytes, int out,
-                    const struct pulse *pulse) MUST_USE;
+enum err piece_pass(uint8_t hash[static HASH_BYTES], int in, uint64_t offset, uint64_t bytes, int out, const struct pulse *pulse);
 
 /* Waits for the subfolder's lock, which *fd holds until it is closed. ERR_BUSY: a reader has waited for ten seconds. */
-enum err snapshot_lock(int *fd, const char *subfolder, bool writing) MUST_USE;
+enum err snapshot_lock(int *fd, const char *subfolder, bool writing);
 
 /* Makes the files of the store (`store`), or all others, in the directory `to`, and checks them. ERR_CORRUPT: pieces are missing or
    changed; all else was made, and `damaged` names the first of them. */
-enum err snapshot_unpack(const struct snapshot *snapshot, const char *subfolder, const char *to, bool store,
-                         struct buf *damaged) MUST_USE;
+enum err snapshot_unpack(const struct snapshot *snapshot, const char *subfolder, const char *to, bool store, struct buf *damaged);
 
 #endif

@@ -19,7 +19,7 @@ struct geo_place {
 };
 
 /* Does nothing if it has succeeded before. `scratch` is a folder in which the copies have a name for a moment. */
-enum err geo_open(struct geo *geo, const char *dir, const char *scratch, char why[static GEO_WHY_BYTES]) MUST_USE;
+enum err geo_open(struct geo *geo, const char *dir, const char *scratch, char why[static GEO_WHY_BYTES]);
 /* `address`: 4 or 16 bytes. */
 struct geo_place geo_find(const struct geo *geo, struct bytes address);
 void geo_close(struct geo *geo);

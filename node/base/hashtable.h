@@ -45,7 +45,7 @@ void *hashtable_each(const struct hashtable *table, const void *after);
 void hashtable_prefetch(const struct hashtable *table, uint64_t key);
 
 /* A set is a table of bare keys. ERR_EXISTS: it has the key already. ERR_MEMORY. */
-enum err hashtable_note(struct hashtable *set, uint64_t key) MUST_USE;
+enum err hashtable_note(struct hashtable *set, uint64_t key);
 
 /* An index finds the elements of the user's array by a hash. It keeps only half of each hash, so the user compares what it gets:
        for (const void *at = NULL; hashtable_index_next(&index, hash, &at, &i);) if (same(list[i], wanted)) return &list[i]; */

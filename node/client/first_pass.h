@@ -12,12 +12,12 @@
 
 /* `survey` may be null. ERR_LIMIT: FIRST_PASS_FULL. ERR_IO with errno, ERR_MEMORY. Faults of the input are left to its reading. */
 enum err first_pass(struct derived *derived, struct survey *survey, struct intake_options *options, struct intake_input input,
-                    uint64_t size, bool may_put_off) MUST_USE;
+                    uint64_t size, bool may_put_off);
 /* Makes the full pass that was put off (derived_put_off). After an error, references to objects that it has not reached count as
    leading outside the input. */
 enum err first_pass_whole(struct derived *derived, struct intake_input input);
 /* Adds the input's labels and references to *prescan. Nothing else can start before that ends, so two threads share a large input.
    ERR_IO with errno, ERR_MEMORY. */
-enum err first_pass_prescan(struct prescan *prescan, struct intake_input input, uint64_t size, uint64_t halved_min) MUST_USE;
+enum err first_pass_prescan(struct prescan *prescan, struct intake_input input, uint64_t size, uint64_t halved_min);
 
 #endif

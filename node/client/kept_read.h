@@ -13,7 +13,7 @@ struct kept_read {
 };
 
 /* The results are those of link_ask. */
-enum err kept_read(struct kept_read *out, struct link *link, struct ask_outgoing ask, struct link_end *end) MUST_USE;
+enum err kept_read(struct kept_read *out, struct link *link, struct ask_outgoing ask, struct link_end *end);
 void kept_read_free(struct kept_read *read);
 
 #endif

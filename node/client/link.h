@@ -57,17 +57,17 @@ struct link_end {
 
 /* Sends a request and reads all its replies. OK: `end` has the result. After any other value (ERR_CLOSED, ERR_TIMEOUT, ERR_FORMAT,
    ERR_MEMORY) the connection is unusable, because further frames would match no request; its pool, if any, is marked as broken. */
-enum err link_ask(struct link *link, const struct link_question *question, struct link_end *end) MUST_USE;
+enum err link_ask(struct link *link, const struct link_question *question, struct link_end *end);
 
 /* link_send sends a request and link_answer reads its replies, so that requests can be pipelined (replies come in the same order)
    and a loop need not block. Zero `end` before the first link_answer. ERR_TIMEOUT: no frame arrived for `timeout_ms` (-1: no limit)
    and the reply is incomplete; the next call continues it. */
-enum err link_send(struct link *link, const struct link_question *question) MUST_USE;
-enum err link_answer(struct link *link, const struct link_question *question, struct link_end *end, int timeout_ms) MUST_USE;
+enum err link_send(struct link *link, const struct link_question *question);
+enum err link_answer(struct link *link, const struct link_question *question, struct link_end *end, int timeout_ms);
 
 /* For a request that never ends (FRAME_ASK_WATCH): waits up to `timeout_ms` for the next reply, then passes all available replies
    to `part`. ERR_TIMEOUT: there was none. */
-enum err link_receive(struct link *link, link_part *part, void *context, int timeout_ms) MUST_USE;
+enum err link_receive(struct link *link, link_part *part, void *context, int timeout_ms);
 
 /* A link_part callback for ANSWER_DOCUMENT replies: appends them to `context`, a struct buf, unless it is null. */
 enum err link_document(void *context, const struct frame *frame);
@@ -84,6 +84,6 @@ enum err link_page(void *records, const struct frame *frame);
 
 /* Makes one request to the node in DIR, if it runs: connects, sends, and closes. ERR_CLOSED: no node runs there; ERR_IO: the node
    closed the connection; other errors as for control_connect and link_ask. end->done is empty. */
-enum err link_once(const char *dir, const struct link_question *question, struct link_end *end) MUST_USE;
+enum err link_once(const char *dir, const struct link_question *question, struct link_end *end);
 
 #endif

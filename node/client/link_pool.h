@@ -22,7 +22,7 @@ struct link_pool {
 };
 
 void link_pool_init(struct link_pool *pool, int timeout_ms, enum log_event lost);
-enum err link_pool_open(struct link_pool *pool, struct proc_child *child) MUST_USE;
+enum err link_pool_open(struct link_pool *pool, struct proc_child *child);
 void link_pool_close(struct link_pool *pool);
 
 /* Takes a connection to the engine from the pool, and waits until the client `as` may have one (fair_slots.h). Until link_pool_give
@@ -32,7 +32,7 @@ void link_pool_give(struct link *link);
 /* Makes one complete request. Returns the error of the engine or of `part`; ERR_CLOSED: the pool is broken. `done`, if not null,
    gets a copy of the final reply frame's body; `end` may be null. */
 enum err link_pool_ask(struct link_pool *pool, struct bytes as, const struct link_question *question, struct link_end *end,
-                       struct buf *done) MUST_USE;
+                       struct buf *done);
 /* Passes to `part` the change notifications that have arrived from the engine on the pool's `watch` connection. */
 void link_pool_receive(struct link_pool *pool, link_part *part, void *context);
 

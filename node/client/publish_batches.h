@@ -45,7 +45,7 @@ static inline bool publish_batches_failed(const struct publish_batches *batches)
 /* Queues one item; sends when a batch is full; waits when PUBLISH_BATCHES are on the way. ERR_CLOSED: the publication has failed.
    Other errors are those of items_body_put, and concern this item only. */
 enum err publish_batches_add(struct publish_batches *batches, unsigned flags, const struct item *item,
-                             const struct intake_place *place, struct bytes references, struct bytes answers) MUST_USE;
+                             const struct intake_place *place, struct bytes references, struct bytes answers);
 /* Sends what is queued, and waits for all answers. False, here and below: the publication has failed. */
 bool publish_batches_drain(struct publish_batches *batches);
 /* Makes another request between two batches. Items that are queued and not sent yet come after it. Its reply ends with `count`

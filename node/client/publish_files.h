@@ -26,14 +26,13 @@ struct publish_files {
 void publish_files_free(struct publish_files *files);
 
 /* Takes each object of the input. *taken: it is held or refused; otherwise the caller sends it. */
-enum err publish_files_offer(struct publish_send *send, const struct item *item, const struct intake_place *place,
-                             bool *taken) MUST_USE;
+enum err publish_files_offer(struct publish_send *send, const struct item *item, const struct intake_place *place, bool *taken);
 /* Judges what is held, and sends it. */
-enum err publish_files_end(struct publish_send *send) MUST_USE;
+enum err publish_files_end(struct publish_send *send);
 
 /* --- publish_send.c, for publish_files.c --- */
 enum err publish_send_item(struct publish_send *send, const struct item *item, const struct intake_place *place,
-                           struct bytes answers) MUST_USE;
+                           struct bytes answers);
 void publish_send_item_refuse(struct publish_send *send, const struct item *item, const struct intake_place *place,
                               const char *rule, const char *reason);
 

@@ -152,7 +152,7 @@ static bool refused_here(struct publish_send *send, const struct item *item, con
     const char *rule = derived_refuses(&send->derived, item, place, &send->references, reason);
     if (!rule && place->from.size > 0) {
         pack_write_array(&send->references, 1);
-        reference_write(&send->references, &(struct reference){place->from, false});
+        (void)reference_write(&send->references, &(struct reference){place->from, false});
     }
     if (!rule) return false;
     send->refused_here++;

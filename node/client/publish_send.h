@@ -156,10 +156,10 @@ static inline bool publish_send_whole(const struct publish_send *send) { return 
 /* Begins the publication, and completes `options`. False, here and below: publish_send_failed. */
 bool publish_send_open(struct publish_send *send, const struct ask_publish *ask) MUST_USE;
 /* The first pass over an input, with the results of first_pass. The input is borrowed until it has been read. */
-enum err publish_send_look(struct publish_send *send, struct intake_input input, uint64_t size) MUST_USE;
+enum err publish_send_look(struct publish_send *send, struct intake_input input, uint64_t size);
 /* Reads the input that was looked at, and sends its objects. Fails with ERR_IO, which sets errno, or ERR_MEMORY. A door passes
    further objects to options.accept. */
-enum err publish_send_read(struct publish_send *send) MUST_USE;
+enum err publish_send_read(struct publish_send *send);
 /* Refuses an entry, as a reader of formats does. */
 void publish_send_refuse(struct publish_send *send, const struct intake_place *place, const char *reason);
 /* Waits for all verdicts so far. True: nothing speaks against a whole. */

@@ -8,6 +8,6 @@
    missing folder has none. */
 void layout_folder_pack(struct buf *out, const char *dir);
 /* Saves the layout that keeps a fetched list's earlier reading, if it is a sound one. */
-enum err layout_folder_keep(const char *dir, const char *list, struct bytes yaml) MUST_USE;
+enum err layout_folder_keep(const char *dir, const char *list, struct bytes yaml);
 
 #endif

@@ -98,17 +98,17 @@ struct answer_reader {
 };
 
 /* Prepares a reader for the objects that the engine sends. Fails only with ERR_MEMORY. Release with answer_reader_free. */
-enum err answer_reader_init(struct answer_reader *reader) MUST_USE;
+enum err answer_reader_init(struct answer_reader *reader);
 void answer_reader_free(struct answer_reader *reader);
 
 /* Decodes one object, the body of an ANSWER_OBJECT frame, into reader->answer, whose views point into the body. ERR_FORMAT: the
    body is not in the engine's format. */
-enum err answer_read(struct answer_reader *reader, struct bytes body) MUST_USE;
+enum err answer_read(struct answer_reader *reader, struct bytes body);
 
 /* Like answer_read, which parses an object in the engine's reply, but for an object that is given in parts: its author, arrival
    time and encoded item. The object's sightings are then unknown. */
 enum err answer_of_item(struct answer_reader *reader, uint64_t cursor, struct bytes author, enum tlp tlp, uint64_t arrived_ms,
-                        struct bytes encoded) MUST_USE;
+                        struct bytes encoded);
 
 /* Is the object's text JSON? */
 bool answer_text_is_json(const struct answer *answer);

@@ -19,7 +19,7 @@ SCHEMA(ask_nothing);
 SCHEMA(observable, UINT(kind, 0, UINT8_MAX), BIN(value));
 
 struct schema_list observables_list(struct buf *out, const struct observable *values, size_t count) {
-    for (size_t i = 0; i < count; i++) observable_write(out, &values[i]);
+    for (size_t i = 0; i < count; i++) (void)observable_write(out, &values[i]);
     return (struct schema_list){(uint32_t)count, bytes_of_buf(out)};
 }
 

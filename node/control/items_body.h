@@ -18,8 +18,7 @@
 /* Appends an item with its CONTROL_ITEM_ flags, the ids that it refers to, and the user's answers on what its unknown markings
    mean; `references` and `answers` may be empty. ERR_TOO_BIG: the body has no room for the item. After an error `out` is
    unchanged. */
-enum err items_body_put(struct buf *out, unsigned flags, const struct item *item, struct bytes references,
-                        struct bytes answers) MUST_USE;
+enum err items_body_put(struct buf *out, unsigned flags, const struct item *item, struct bytes references, struct bytes answers);
 
 /* An error of items_body_put for an item that is alone in its body, in words for the publisher. */
 const char *items_body_why(enum err err);

@@ -14,7 +14,7 @@ SCHEMA_OF(metric_sample, metric, STR(suffix), RECORDS(label_list, metric_label),
 
 void metrics_family(struct metrics *out, enum metric_type type, const char *name, const char *help) {
     const struct metric family = {.type = type, .name = bytes_of_text(name), .help = bytes_of_text(help)};
-    schema_write(&out->rows, metric_family_schema(), &family);
+    (void)schema_write(&out->rows, metric_family_schema(), &family);
     out->count++;
 }
 
@@ -22,9 +22,9 @@ static void sample(struct metrics *out, const char *suffix, const char *label, c
                    unsigned decimals) {
     struct metric figure = {.suffix = bytes_of_text(suffix), .value = value, .decimals = decimals};
     struct buf labels = {0};
-    if (label) metric_label_write(&labels, &(struct metric_label){bytes_of_text(label), bytes_of_text(label_value)});
+    if (label) (void)metric_label_write(&labels, &(struct metric_label){bytes_of_text(label), bytes_of_text(label_value)});
     figure.label_list = (struct schema_list){label != NULL, bytes_of_buf(&labels)};
-    schema_write(&out->rows, metric_sample_schema(), &figure);
+    (void)schema_write(&out->rows, metric_sample_schema(), &figure);
     out->rows.failed |= labels.failed;
     out->count++;
     buf_free(&labels);

@@ -15,7 +15,7 @@ SCHEMA_OF(post_status_away, post_status, IS(2), BOOL(complete), UINT(asked_ms), 
           BIN(away, 1), RECORDS(rows, post_row));
 
 void post_status_write(struct buf *out, const struct post_status *status) {
-    schema_write(out, status->away.size > 0 ? post_status_away_schema() : post_status_schema(), status);
+    (void)schema_write(out, status->away.size > 0 ? post_status_away_schema() : post_status_schema(), status);
 }
 
 size_t post_row_bytes_max(const struct post_row *row) {

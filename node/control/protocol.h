@@ -86,6 +86,6 @@ enum control_live {
 
 /* Client side. Connects to DIR's engine; ERR_CLOSED when no node runs there, ERR_DENIED without the right, ERR_TOO_BIG when the
    socket's path does not fit a socket address. */
-enum err control_connect(struct channel *out, const char *dir) MUST_USE;
+enum err control_connect(struct channel *out, const char *dir);
 
 #endif

@@ -6,6 +6,6 @@
 
 /* Makes the folders that the engine writes, starts its scribe (node/process/scribe.h), and enters the sandbox. `dir` is borrowed
    until scribe_stop. */
-enum err engine_confine(const char *dir, char why[static 256]) MUST_USE;
+enum err engine_confine(const char *dir, char why[static 256]);
 
 #endif

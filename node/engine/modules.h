@@ -11,7 +11,7 @@ extern const struct module modules_memory[], modules_ends[], modules_log[], modu
 const struct modules *engine_modules(void);         /* the core's and the applications' */
 extern const struct message_type engine_messages[]; /* messages.c */
 
-enum err learners_load(struct engine *engine) MUST_USE;       /* learners.c */
-enum err person_answers_load(struct engine *engine) MUST_USE; /* person_answers.c */
+enum err learners_load(struct engine *engine);       /* learners.c */
+enum err person_answers_load(struct engine *engine); /* person_answers.c */
 
 #endif

@@ -83,7 +83,7 @@ enum err publish_ask(struct engine *engine, struct client *client, const struct 
         pack_write_array(&body, (uint32_t)publication->rows);
         buf_put(&body, bytes_of_buf(&rows));
         server_answer(client, FRAME_ANSWER_AUDIENCE, frame->tag, bytes_of_buf(&body));
-        server_counts(client, frame->tag, NULL, 0);
+        (void)server_counts(client, frame->tag, NULL, 0);
     } else {
         publisher_drop(engine, publication);
     }
@@ -124,8 +124,8 @@ static bool item_barred(const struct engine *engine, const struct client *client
 
 static void item_told(struct client *client, const struct item_verdict *verdict) {
     struct publishing *publishing = publishing_of(client);
-    told_item_write(&publishing->answer, &(struct told_item){publishing->item_index, verdict->err, bytes_of_text(verdict->rule),
-                                                             bytes_of_text(verdict->reason)});
+    (void)told_item_write(&publishing->answer, &(struct told_item){publishing->item_index, verdict->err,
+                                                                   bytes_of_text(verdict->rule), bytes_of_text(verdict->reason)});
     publishing->answer_count++;
     if (verdict->err == ERR_EXISTS && strcmp(verdict->rule, CONTROL_RULE_RECALLED) == 0) publishing->route.torn = true;
     if (verdict->err == ERR_EXISTS)
@@ -199,7 +199,7 @@ static enum err items_done(struct engine *engine, struct client *client) {
     pack_write_array(&body, publishing->answer_count);
     buf_put(&body, bytes_of_buf(&publishing->answer));
     server_answer(client, FRAME_ANSWER_ITEMS, publishing->frame.tag, bytes_of_buf(&body));
-    server_counts(client, publishing->frame.tag, counts, 3);
+    (void)server_counts(client, publishing->frame.tag, counts, 3);
     publishing->stalled = false;
     return OK;
 }
@@ -469,7 +469,7 @@ static enum err commit_go_on(struct engine *engine, struct client *client) {
                   publication->refused_rule);
     publication->refused_rule[0] = 0;
     uint64_t counts[4] = {publication->accepted, publication->known, publication->refused, last_cursor(engine)};
-    server_counts(client, client->tag, counts, 4);
+    (void)server_counts(client, client->tag, counts, 4);
     publication->accepted = publication->known = publication->refused = 0;
     return OK;
 }

@@ -10,6 +10,6 @@ struct frame;
 
 /* Sets the sender and recipients of the client's publication, and appends a row for each recipient. Refuses the request if the
    client may not publish so, or not now. */
-enum err publish_audience_take(struct engine *engine, struct client *client, const struct frame *frame, struct buf *rows) MUST_USE;
+enum err publish_audience_take(struct engine *engine, struct client *client, const struct frame *frame, struct buf *rows);
 
 #endif

@@ -8,7 +8,7 @@ struct client;
 struct engine;
 struct frame;
 
-enum err server_init(struct engine *engine) MUST_USE;
+enum err server_init(struct engine *engine);
 void server_free(struct engine *engine);
 void server_accept(struct engine *engine);
 /* Accepts a connection from the web, live or hook process, passed in FRAME_PEER. */

@@ -7,7 +7,7 @@
 struct engine;
 
 /* Opens the store; loads the agencies' key records, the logs and the epochs into the gossip core. */
-enum err upkeep_open(struct engine *engine, char why[static 256]) MUST_USE;
+enum err upkeep_open(struct engine *engine, char why[static 256]);
 void upkeep_tick(struct engine *engine);
 void upkeep_new_prekey(struct engine *engine, struct bytes body);
 void upkeep_key_file(struct engine *engine, struct bytes file);

@@ -22,6 +22,6 @@ struct export_cut {
    covers. `below`: the format blocks all names below a listed one. `rows` are sorted, before and after; merged networks are in
    `arena`. ERR_MEMORY. */
 enum err export_limit_apply(const struct export_limit *limit, bool below, struct export_rows *rows, struct arena *arena,
-                            struct export_cut *out) MUST_USE;
+                            struct export_cut *out);
 
 #endif

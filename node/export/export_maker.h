@@ -26,6 +26,6 @@ struct export_maker {
 };
 
 /* Writes the files of such a format. Any other format has none. */
-enum err export_made(const struct export *work, const struct export_wish *wish) MUST_USE;
+enum err export_made(const struct export *work, const struct export_wish *wish);
 
 #endif

@@ -36,6 +36,6 @@ void cover_drop(struct cover *cover, struct bytes id);
 /* Adds the restrictions of all parts to *marks, which then points into the cover, and returns their strictest label. */
 enum tlp cover_terms(const struct cover *cover, struct marks *marks);
 /* Passes the report to options->accept, unless there is no title or no part. Returns the result of that, or ERR_MEMORY. */
-enum err cover_deliver(const struct cover *cover, const struct intake_options *options, const struct cover_words *words) MUST_USE;
+enum err cover_deliver(const struct cover *cover, const struct intake_options *options, const struct cover_words *words);
 
 #endif

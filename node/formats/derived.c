@@ -204,7 +204,7 @@ static void on_reference(void *context, struct bytes id, enum reference_kind kin
         found->id[id.size] = 0;
     }
     if (kind == REFERENCE_CREATOR || found->count == REFERENCES_MAX) return;
-    reference_write(&found->derived->packed, &(struct reference){id, tlp != TLP_NONE});
+    (void)reference_write(&found->derived->packed, &(struct reference){id, tlp != TLP_NONE});
     found->count++;
 }
 

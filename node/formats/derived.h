@@ -46,7 +46,7 @@ void derived_free(struct derived *derived);
 
 /* Prepares to check a new input for objects that mention something with a stricter label, and discards the state of the previous
    input. `head`: the input's first bytes (all of it, or at least 64 KB). Fails with ERR_MEMORY. */
-enum err derived_begin(struct derived *derived, const struct intake_options *options, struct bytes head) MUST_USE;
+enum err derived_begin(struct derived *derived, const struct intake_options *options, struct bytes head);
 /* True if the input's format allows a quick scan for labels (derived_prescan). If not, skip that scan and call
    derived_wants_full_pass at once. */
 bool derived_wants_prescan(const struct derived *derived);
@@ -63,8 +63,8 @@ bool derived_put_off(struct derived *derived);
    like intake_feed and intake_finish, but report no objects and skip bad ones. The caller must handle an error only if it is
    ERR_MEMORY, or if derived->full is set (the input is too large to check); any other error is a fault in the input, which
    publishing will report. */
-enum err derived_feed(struct derived *derived, struct bytes chunk) MUST_USE;
-enum err derived_finish(struct derived *derived) MUST_USE;
+enum err derived_feed(struct derived *derived, struct bytes chunk);
+enum err derived_finish(struct derived *derived);
 
 /* After derived_put_off. If the input has no label, its containers may still have other marks, such as PAP, in more forms than a
    quick scan knows. This parses the containers alone, and so may spare all other objects a second reading. */

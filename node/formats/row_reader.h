@@ -9,6 +9,6 @@
 
 /* ERR_SYNTAX: the input cannot be read to its end; reader->reason and reader->place say why. A callback says so with
    row_sink_fail. Also ERR_IO, ERR_MEMORY and what `row` returns. */
-enum err row_reader_read(struct row_reader *reader, struct intake_input input) MUST_USE;
+enum err row_reader_read(struct row_reader *reader, struct intake_input input);
 
 #endif

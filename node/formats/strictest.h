@@ -17,7 +17,7 @@ struct strictest {
 
 void strictest_free(struct strictest *strictest); /* frees the table, but keeps the hash key for reuse */
 /* Records the object's label for its id, and with `values` also for its values. ERR_LIMIT: more than STRICTEST_MAX; ERR_MEMORY. */
-enum err strictest_note(struct strictest *strictest, const struct item *item, bool values) MUST_USE;
+enum err strictest_note(struct strictest *strictest, const struct item *item, bool values);
 
 /* Returns the strictest label that the input gives to the object with this id, or to the value whose STIX observable has this id.
    TLP_NONE: the input has neither. */

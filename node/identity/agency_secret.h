@@ -15,7 +15,7 @@ void preshared_file_write(struct buf *out, const uint8_t key[static PRESHARED_BY
 
 /* Reads the directory's secret into `key`. If the directory has none yet, the given `key` becomes its secret. ERR_FORMAT: the file
    holds no key. Errors of files. After an error `key` is unchanged. */
-enum err agency_secret_get(uint8_t key[static PRESHARED_BYTES], const char *dir) MUST_USE;
-enum err agency_secret_replace(const char *dir, const uint8_t key[static PRESHARED_BYTES]) MUST_USE;
+enum err agency_secret_get(uint8_t key[static PRESHARED_BYTES], const char *dir);
+enum err agency_secret_replace(const char *dir, const uint8_t key[static PRESHARED_BYTES]);
 
 #endif

@@ -34,15 +34,15 @@ struct backup_seal {
 /* Have the keys of the node in `dir` a passphrase? */
 bool backup_seal_wanted(const char *dir);
 /* Writes BACKUP_SEAL_FILE, unless it fits this store key already. */
-enum err backup_seal_keep(const char *dir, const uint8_t store_key[static 32]) MUST_USE;
+enum err backup_seal_keep(const char *dir, const uint8_t store_key[static 32]);
 /* ERR_KEY: a seal is wanted, and its file is missing or damaged; out->on is false then. */
-enum err backup_seal_load(struct backup_seal *out, const char *dir) MUST_USE;
+enum err backup_seal_load(struct backup_seal *out, const char *dir);
 
 /* Appends what a backup has in place of the open file `fd`, whose path in the node's directory is `path`; or nothing, if the file
    goes in as it is. */
-enum err backup_seal_file(struct buf *out, const struct backup_seal *seal, int fd, const char *path) MUST_USE;
+enum err backup_seal_file(struct buf *out, const struct backup_seal *seal, int fd, const char *path);
 /* As folder_file_copy; `seal` is a const struct backup_seal. Not for the store. */
-enum err backup_seal_copy(const void *seal, const char *from, const char *to) MUST_USE;
+enum err backup_seal_copy(const void *seal, const char *from, const char *to);
 
 struct backup_list_seal {
     bool set;
@@ -58,6 +58,6 @@ bool backup_seal_came_with_list(const char *dir);
 
 bool backup_seal_is(struct bytes file);
 /* Decrypts the sealed files below `dir` in place. ERR_CORRUPT: some do not open and stay; `damaged` gets their names. */
-enum err backup_seal_open_all(const char *dir, const uint8_t store_key[static 32], struct buf *damaged) MUST_USE;
+enum err backup_seal_open_all(const char *dir, const uint8_t store_key[static 32], struct buf *damaged);
 
 #endif

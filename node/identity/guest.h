@@ -33,16 +33,16 @@ void guest_free(struct guest *guest);
 
 /* Takes the host's answer to our card, also after a broken connection. ERR_FORMAT: it is another kind of message. ERR_KEY: it is
    not the agency that answered before. Otherwise as card_read. */
-enum err guest_host_take(struct guest *guest, const struct invitation_message *message) MUST_USE;
+enum err guest_host_take(struct guest *guest, const struct invitation_message *message);
 /* Chooses the host's name, `wanted` unless that is empty, and checks that it may be pinned. An error without out->problem is that
    of trust_name_for. */
-enum err guest_host_admit(struct guest *guest, const char *wanted, struct trust_admission *out) MUST_USE;
+enum err guest_host_admit(struct guest *guest, const char *wanted, struct trust_admission *out);
 
 /* Takes the answer to the request for introduced card number `heard`. A card of this agency or of a pinned one is dropped.
    ERR_REVOKED: so is this one, because only a person may pin it (trust_admit); `out` says so, and the caller goes on. */
-enum err guest_other_take(struct guest *guest, const struct invitation_message *message, struct trust_admission *out) MUST_USE;
+enum err guest_other_take(struct guest *guest, const struct invitation_message *message, struct trust_admission *out);
 /* Checks whether an introduced agency may be pinned, under a local name that is still free, because two agencies may call
    themselves the same. */
-enum err guest_other_admit(const struct guest *guest, struct guest_other *other, struct trust_admission *out) MUST_USE;
+enum err guest_other_admit(const struct guest *guest, struct guest_other *other, struct trust_admission *out);
 
 #endif

@@ -16,8 +16,8 @@ struct keyref {
 /* True if the file is a key reference rather than a sealed key. */
 bool keyref_is(struct bytes file);
 /* appends the text of a file that says where a key is in a PKCS#11 token; fails only with ERR_MEMORY */
-enum err keyref_write(struct buf *out, const struct keyref *keyref) MUST_USE;
+enum err keyref_write(struct buf *out, const struct keyref *keyref);
 /* parses a file that says where a key is in a PKCS#11 token. ERR_FORMAT: it is no such file; ERR_SYNTAX: its URL is invalid */
-enum err keyref_read(struct keyref *out, struct bytes file) MUST_USE;
+enum err keyref_read(struct keyref *out, struct bytes file);
 
 #endif

@@ -43,15 +43,15 @@ void pkcs11_url_label(char out[static PKCS11_LABEL_BYTES], const char *url);
 
 /* Finds the single token that the URL matches. After an error, `problem` has the cause and the remedy. ERR_SYNTAX: invalid URL;
    ERR_NOT_FOUND: no such module or token, or several; ERR_MEMORY, ERR_IO. */
-enum err pkcs11_open(struct pkcs11_token *out, const char *url, char problem[static PKCS11_PROBLEM_MAX]) MUST_USE;
+enum err pkcs11_open(struct pkcs11_token *out, const char *url, char problem[static PKCS11_PROBLEM_MAX]);
 enum pkcs11_pin pkcs11_pin_state(const struct pkcs11_token *token);
 /* Logs in to the PKCS#11 token. ERR_PASSPHRASE: the PIN is wrong or locked. `pin` is ignored if the token has its own PIN pad. */
-enum err pkcs11_login(struct pkcs11_token *token, struct bytes pin, char problem[static PKCS11_PROBLEM_MAX]) MUST_USE;
+enum err pkcs11_login(struct pkcs11_token *token, struct bytes pin, char problem[static PKCS11_PROBLEM_MAX]);
 /* True if pkcs11_login_again can supply a PIN: a kept one, or one from the token's PIN pad. */
 bool pkcs11_pin_at_hand(const struct pkcs11_token *token);
 /* Gives the PIN once more, for the signature that was just begun. A PIN that is refused is forgotten, so that it cannot lock the
    token. Errors as pkcs11_login. */
-enum err pkcs11_login_again(struct pkcs11_token *token, char problem[static PKCS11_PROBLEM_MAX]) MUST_USE;
+enum err pkcs11_login_again(struct pkcs11_token *token, char problem[static PKCS11_PROBLEM_MAX]);
 void pkcs11_pin_forget(struct pkcs11_token *token);
 void pkcs11_close(struct pkcs11_token *token);
 

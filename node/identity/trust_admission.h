@@ -21,16 +21,16 @@ struct trust_admission {
 /* Checks whether an agency may be pinned; writes nothing. If no person chose the agency, it is refused with ERR_REVOKED if its pin
    was once removed, with ERR_UNCONFIRMED if the policy mentions its name, and otherwise gets the label limit for introduced
    agencies. Other errors are those of trust_judge. */
-enum err trust_admit(struct trust_admission *admission) MUST_USE;
+enum err trust_admit(struct trust_admission *admission);
 /* Writes the card that trust_admit accepted. A newer card of a pinned agency keeps the note on who introduced it. */
-enum err trust_admitted_write(const struct trust_admission *admission) MUST_USE;
+enum err trust_admitted_write(const struct trust_admission *admission);
 
 /* Does DIR/policy.yaml have this name as a word outside its comments? An agency chooses its own name, so only a person may tie such
    a name to a key. Any place in the file counts, so no new setting can be forgotten here. True also if the file cannot be read. */
 bool trust_name_in_policy(const char *dir, const char *name);
 #define TRUST_NAME_WAITS "the policy file mentions the name %s, so a person has to say which agency gets it"
 
-enum err trust_removal_note(const char *dir, const uint8_t agency_id[static AGENCY_ID_BYTES]) MUST_USE;
+enum err trust_removal_note(const char *dir, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 bool trust_was_removed(const char *dir, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 
 #endif

@@ -20,8 +20,7 @@ void trust_origin_read(struct trust_origin *out, const char *dir, const char *na
 /* Appends the lines "introduced by: ..." and "accepted by: ...", which precede the card in its file. */
 void trust_origin_put(struct buf *out, const struct trust_origin *origin);
 /* Writes the card like trust_file_write, with a new note on who introduced the agency. */
-enum err trust_origin_write(const char *dir, const char *name, const struct card_file *file,
-                            const struct trust_origin *origin) MUST_USE;
+enum err trust_origin_write(const char *dir, const char *name, const struct card_file *file, const struct trust_origin *origin);
 /* Did a followed group pin the agency, and no person has accepted it since? */
 bool trust_origin_by_roster(const struct trust_origin *origin);
 

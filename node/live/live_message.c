@@ -65,7 +65,7 @@ void live_write_object(struct buf *out, const struct live_object *object) {
     oneline(&text, 0);
     written.text = bytes_of_buf(&text);
     out->failed |= text.failed;
-    schema_write(out, live_object_schema(), &written);
+    (void)schema_write(out, live_object_schema(), &written);
     buf_free(&text);
 }
 

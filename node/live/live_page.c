@@ -45,9 +45,9 @@ static void withdrawn_put(struct live *live, struct live_session *session, const
     const struct mirror_drop drop = {session->position, record->agency, item->id, withdrawn.cause,
                                      record->versions & CONTROL_VERSION_HELD ? record->cursor : 0};
     if (session->mirror)
-        mirror_drop_write(&session->queue, &drop);
+        (void)mirror_drop_write(&session->queue, &drop);
     else
-        live_withdrawn_write(&session->queue, &withdrawn);
+        (void)live_withdrawn_write(&session->queue, &withdrawn);
     live_send_done(session, start);
     live->counts[CONTROL_LIVE_WITHDRAWALS]++;
 }
@@ -96,7 +96,7 @@ static void reset_put(struct live *live, struct live_session *session, struct fe
     session->position = session->acknowledged = position;
     session->taken = (struct fetch_position){0};
     size_t start = live_send_begin(session);
-    schema_write(&session->queue, live_reset_schema(), &position);
+    (void)schema_write(&session->queue, live_reset_schema(), &position);
     live_send_done(session, start);
     live->counts[CONTROL_LIVE_RESETS]++;
 }
@@ -105,7 +105,7 @@ static void page_end_put(struct live_session *session, const struct fetch_end *e
     const struct mirror_page page = {session->position, session->ahead, end->terms, end->until_ms > 1 ? end->until_ms : 0,
                                      end->partial};
     size_t start = live_send_begin(session);
-    mirror_page_write(&session->queue, &page);
+    (void)mirror_page_write(&session->queue, &page);
     live_send_done(session, start);
 }
 

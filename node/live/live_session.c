@@ -62,7 +62,7 @@ void live_sessions_drop(struct live *live) {
 
 static void message_put(struct live_session *session, const struct schema *schema) {
     size_t start = live_send_begin(session);
-    schema_write(&session->queue, schema, &session->position);
+    (void)schema_write(&session->queue, schema, &session->position);
     live_send_done(session, start);
     session->said = session->position;
 }

@@ -29,8 +29,8 @@ static uint32_t values_write(struct buf *out, struct bytes reasons, const struct
         out->failed |= text.failed;
         if (!pack_utf8_valid(bytes_of_buf(&text))) continue;
         const char *kind = print != TLSPRINT_NONE ? tlsprint_label(print) : observable_kind_name(item->observables[i].kind);
-        mirror_value_write(out, &(struct mirror_value){bytes_of_text(kind), bytes_of_buf(&text), verdict_name(reason),
-                                                       bytes_of_text(verdict_reason_name(reason))});
+        (void)mirror_value_write(out, &(struct mirror_value){bytes_of_text(kind), bytes_of_buf(&text), verdict_name(reason),
+                                                             bytes_of_text(verdict_reason_name(reason))});
         count++;
     }
     return count;
@@ -62,5 +62,5 @@ void mirror_object_write(struct buf *out, const struct live_object *object, cons
         put.values.values = bytes_of_buf(&values);
     }
     out->failed |= values.failed || text.failed;
-    mirror_put_write(out, &put);
+    (void)mirror_put_write(out, &put);
 }

@@ -127,7 +127,7 @@ static void counts_tell(struct net *net, uint64_t now_ms) {
     if (memcmp(&net->counts, &net->counts_told, sizeof net->counts) == 0) return;
     net->counts_told = net->counts;
     struct buf body = {0};
-    net_counts_write(&body, &net->counts);
+    (void)net_counts_write(&body, &net->counts);
     net_tell(net, FRAME_NET_COUNTS, 0, bytes_of_buf(&body));
     buf_free(&body);
 }

@@ -12,6 +12,6 @@ struct proxy_login {
 };
 
 /* Reads a file of one line, USER:PASSWORD. An empty path gives no login. After an error `problem` says what to do. */
-enum err proxy_login_read(struct proxy_login *out, const char *path, char problem[static PROXY_LOGIN_PROBLEM_MAX]) MUST_USE;
+enum err proxy_login_read(struct proxy_login *out, const char *path, char problem[static PROXY_LOGIN_PROBLEM_MAX]);
 
 #endif

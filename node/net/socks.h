@@ -27,7 +27,7 @@ struct socks {
 };
 
 /* Begins a connection to "tcp://HOST:PORT". ERR_SYNTAX, ERR_RANGE: that is no endpoint. */
-enum err socks_begin(struct socks *socks, const char *target, const struct proxy_login *login) MUST_USE;
+enum err socks_begin(struct socks *socks, const char *target, const struct proxy_login *login);
 /* Processes one byte from the proxy. Call it only while the handshake awaits an answer. */
 void socks_hear(struct socks *socks, uint8_t byte);
 

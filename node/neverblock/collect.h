@@ -40,8 +40,8 @@ struct collect_problems {
 
 /* Gathers all never-block lists and appends them to `compact`, in the form that the engine reads.
    Fails with ERR_MEMORY or ERR_TOO_BIG. */
-enum err collect(struct buf *compact, const struct collect_source *source, struct collect_problems *problems) MUST_USE;
+enum err collect(struct buf *compact, const struct collect_source *source, struct collect_problems *problems);
 /* The lists in force: those in `compact`, then COLLECT_SHARED and COLLECT_FETCHED. Fails like lists_read. */
-enum err collect_join(struct lists **out, struct bytes compact, const char *dir) MUST_USE;
+enum err collect_join(struct lists **out, struct bytes compact, const char *dir);
 
 #endif

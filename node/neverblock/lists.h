@@ -91,11 +91,11 @@ void lists_write_list(struct lists_writer *writer, const struct lists_about *abo
    OBSERVABLE_TEXT. */
 void lists_write_entry(struct lists_writer *writer, enum lists_match match, struct observable value);
 /* Finishes the encoded lists in writer->out, which the caller frees. Fails with ERR_MEMORY or ERR_TOO_BIG. */
-enum err lists_write_end(struct lists_writer *writer) MUST_USE;
+enum err lists_write_end(struct lists_writer *writer);
 
 /* Parses lists that a lists_writer encoded, copying what it keeps. Fails with ERR_FORMAT, ERR_VERSION, ERR_TOO_BIG or
    ERR_MEMORY. */
-enum err lists_read(struct lists **out, struct bytes compact) MUST_USE;
+enum err lists_read(struct lists **out, struct bytes compact);
 struct bytes lists_compact(const struct lists *lists); /* the bytes that the lists were read from */
 /* Calls `visit` for each entry, list by list. */
 typedef void lists_visitor(void *context, const struct lists_about *list, enum lists_match match, struct observable value);

@@ -22,7 +22,7 @@ struct misplist_result {
 /* Converts one warninglist; `name` is its local name. Entries that are not understood are left out and counted. ERR_SYNTAX, with
    result->problem: nothing of the list was written. May also fail with ERR_MEMORY. */
 enum err misplist_write(struct lists_writer *writer, struct bytes json, const char *file, const char *name, bool refuses,
-                        struct misplist_result *result) MUST_USE;
+                        struct misplist_result *result);
 
 /* Converts a regular expression from MISP's form (PCRE between slashes) to a POSIX extended one that matches the same texts. False,
    with the reason, if it uses a feature that POSIX lacks. */

@@ -107,7 +107,7 @@ LAYOUT(partner_kept, U64(seen_ms), U8(value.kind), BIN8(value.value));
 
 void partners_write(struct buf *out, const struct partners *partners) {
     for (size_t i = 0; i < partners->count; i++)
-        partner_kept_write(out, &(struct partner_kept){partners->rows[i].seen_ms, partners_value(partners, i)});
+        (void)partner_kept_write(out, &(struct partner_kept){partners->rows[i].seen_ms, partners_value(partners, i)});
 }
 
 enum err partners_read(struct partners *out, struct bytes value) {

@@ -33,12 +33,12 @@ void partners_expire(struct partners *partners, uint64_t now_ms, void (*gone)(vo
 struct observable partners_value(const struct partners *partners, size_t index);
 /* If the partners' hosts have changed, rebuilds the never-block list of those hosts (partners->lists). Fails only with
    ERR_MEMORY. */
-enum err partners_finish(struct partners *partners) MUST_USE;
+enum err partners_finish(struct partners *partners);
 void partners_free(struct partners *partners);
 
 /* Appends the partners' hosts in the form in which the store keeps them. Each host has: the time when it was last linked (8 bytes),
    the value's kind (1), its length (1), and the value. */
 void partners_write(struct buf *out, const struct partners *partners);
-enum err partners_read(struct partners *out, struct bytes value) MUST_USE;
+enum err partners_read(struct partners *out, struct bytes value);
 
 #endif

@@ -21,6 +21,6 @@ void suffixes_open(void);
 
 /* Writes every suffix, and every parent domain of a suffix, such as amazonaws.com for s3.amazonaws.com: blocking that would block
    everything below the suffix. `date`: the file's date, used if the list has none. ERR_FORMAT: not a public suffix list. Pure. */
-enum err suffixes_write(struct lists_writer *writer, struct bytes text, const char *date) MUST_USE;
+enum err suffixes_write(struct lists_writer *writer, struct bytes text, const char *date);
 
 #endif

@@ -13,7 +13,7 @@
 #define TEXTLIST_PROBLEM_BYTES 320
 
 /* Parses a name (also one without a dot), an address or a network. Anything else gives ERR_SYNTAX with *reason. */
-enum err textlist_value(struct observable *out, struct bytes text, struct arena *arena, const char **reason) MUST_USE;
+enum err textlist_value(struct observable *out, struct bytes text, struct arena *arena, const char **reason);
 
 /* The parts of a line. Is it "# list: NAME"? Is it, without its comment, "block anyway VALUE"? */
 bool textlist_heading(struct bytes line, struct bytes *name);

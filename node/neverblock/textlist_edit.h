@@ -10,12 +10,12 @@
 
 /* Appends the value to the list named `list`, with `note` as its comment, and drops a line that says to block it anyway.
    ERR_EXISTS: the text has it already. */
-enum err textlist_add(struct buf *text, struct bytes value, const char *list, const char *note, const char **reason) MUST_USE;
+enum err textlist_add(struct buf *text, struct bytes value, const char *list, const char *note, const char **reason);
 /* ERR_NOT_FOUND: the text has no entry for exactly this value. */
-enum err textlist_remove(struct buf *text, struct bytes value, const char **reason) MUST_USE;
+enum err textlist_remove(struct buf *text, struct bytes value, const char **reason);
 
 /* Calls `each` for the entries that protect, in their normal spelling and with the comment of their line. */
 typedef void textlist_visitor(void *context, struct bytes entry, struct bytes note);
-enum err textlist_each(struct bytes text, textlist_visitor *each, void *context) MUST_USE;
+enum err textlist_each(struct bytes text, textlist_visitor *each, void *context);
 
 #endif

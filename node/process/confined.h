@@ -17,6 +17,6 @@ void confined_write(struct bytes text);
 [[noreturn]] void confined_run(const char *const *arguments);
 
 /* In the parent: appends all that the child writes. ERR_TOO_BIG, ERR_IO, ERR_MEMORY. */
-enum err confined_read(struct buf *out, int fd, size_t bytes_max) MUST_USE;
+enum err confined_read(struct buf *out, int fd, size_t bytes_max);
 
 #endif

@@ -14,6 +14,6 @@
 /* `key` is guarded memory; its kind stays 0 if there is no such file, or it cannot be opened. */
 void former_key_load(struct keyfile *key, const char *path, struct bytes passphrase);
 /* ERR_NOT_FOUND, ERR_DENIED: nothing was sent, and the request is to be refused. */
-enum err former_key_answer(struct keyfile *key, struct channel *engine, const struct frame *frame) MUST_USE;
+enum err former_key_answer(struct keyfile *key, struct channel *engine, const struct frame *frame);
 
 #endif

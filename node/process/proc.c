@@ -329,7 +329,7 @@ static void hooks_reload(struct parent *parent, uint64_t tag) {
     } else {
         buf_free(&fresh);
     }
-    proc_reloaded_write(&body, &(struct proc_reloaded){error, changed, count, bytes_of_text(why)});
+    (void)proc_reloaded_write(&body, &(struct proc_reloaded){error, changed, count, bytes_of_text(why)});
     if (body.failed || channel_send(&parent->children[ROLE_ENGINE].channel, FRAME_RELOADED, tag, bytes_of_buf(&body)) != OK)
         log_debug("the engine was not told of the hooks");
     buf_free(&body);

@@ -19,7 +19,7 @@ struct scribe_file {
 
 /* Forks the scribe. Call it with one thread, before the sandbox closes. Any other name is ERR_DENIED from then on. If the scribe
    dies, the next change ends the caller too, as a crash would. ERR_IO with errno. */
-enum err scribe_start(const char *dir, const struct scribe_file *files) MUST_USE;
+enum err scribe_start(const char *dir, const struct scribe_file *files);
 /* Between two changes this descriptor becomes readable only when the scribe has died; -1: there is no scribe. */
 int scribe_fd(void);
 /* Says so and ends the caller, whose parent starts it again. */

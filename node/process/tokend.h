@@ -38,8 +38,8 @@ struct tokend_options {
 SCHEMA_FOR(tokend_options);
 
 /* Starts the process and waits until it is ready. On failure, `why` has the reason. ERR_PASSPHRASE: the PIN is wrong or missing. */
-enum err tokend_start(struct tokend *out, const struct tokend_options *options, char why[static TOKEND_WHY_BYTES]) MUST_USE;
-enum err tokend_ask(struct tokend *tokend, uint64_t tag, const struct sign_subject *subject) MUST_USE;
+enum err tokend_start(struct tokend *out, const struct tokend_options *options, char why[static TOKEND_WHY_BYTES]);
+enum err tokend_ask(struct tokend *tokend, uint64_t tag, const struct sign_subject *subject);
 void tokend_stop(struct tokend *tokend);
 
 #endif

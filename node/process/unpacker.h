@@ -44,7 +44,7 @@ void unpacker_stop(void);
 void unpacker_child_limit(void);
 
 /* Appends the child's answer, which is foreign data. Any thread may call it. ERR_TIMEOUT, ERR_TOO_BIG, ERR_IO, ERR_MEMORY. */
-enum err unpacker_ask(const struct unpacker_wish *wish, struct bytes file, struct buf *answer) MUST_USE;
+enum err unpacker_ask(const struct unpacker_wish *wish, struct bytes file, struct buf *answer);
 
 /* The same in steps that never wait. `wish` and `file` are borrowed until unpacker_end, which follows also after an error. */
 struct unpacking {
@@ -52,8 +52,8 @@ struct unpacking {
     struct bytes unsent[2];
     uint64_t until_ms;
 };
-enum err unpacker_begin(struct unpacking *out, const struct unpacker_wish *wish, struct bytes file) MUST_USE;
-enum err unpacker_go_on(struct unpacking *unpacking, struct buf *answer) MUST_USE; /* ERR_BUSY: more is to come */
+enum err unpacker_begin(struct unpacking *out, const struct unpacker_wish *wish, struct bytes file);
+enum err unpacker_go_on(struct unpacking *unpacking, struct buf *answer); /* ERR_BUSY: more is to come */
 void unpacker_end(struct unpacking *unpacking);
 
 #endif

@@ -54,7 +54,7 @@ void file_reading_take(struct file_reading *reading, enum err err);
 void file_reading_judged(const struct file_reading *reading, struct bytes name, struct bytes content, struct outer_label *label,
                          struct buf *words);
 /* Appends the text that a reading's `text` holds. ERR_CORRUPT, ERR_MEMORY. */
-enum err file_text_unpack(struct buf *out, struct bytes packed) MUST_USE;
+enum err file_text_unpack(struct buf *out, struct bytes packed);
 
 /* Why it is unread, such as "its member \"a.pdf\" is a scan". */
 const char *file_fault_words(char out[static FILE_FAULT_WORDS_BYTES], const struct file_reading *reading);

@@ -54,6 +54,6 @@ bool open_office(struct opening *opening, struct bytes name, struct bytes conten
 void open_pdf(struct opening *opening, struct bytes name, struct bytes content);
 /* Appends its bookmarks. If it hides a layer or an annotation, `revealed` gets a PDF that shows them. */
 enum err open_pdf_objects(struct opening *opening, struct bytes name, struct bytes content, struct buf *bookmarks,
-                          struct buf *revealed) MUST_USE;
+                          struct buf *revealed);
 
 #endif

@@ -43,6 +43,6 @@ struct sink_settings {
 
 /* ERR_SYNTAX or ERR_TOO_BIG with the message filled in; ERR_MEMORY. */
 enum err sink_settings_parse(struct sink_settings *out, struct bytes yaml, const char *file_name,
-                             char message[static YAML_TREE_ERROR_MAX]) MUST_USE;
+                             char message[static YAML_TREE_ERROR_MAX]);
 
 #endif

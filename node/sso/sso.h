@@ -18,6 +18,6 @@ struct sso_settings {
 SCHEMA_FOR(sso_settings);
 
 /* Reads DIR/sso.yaml and the client's secret, and appends the process's settings; nothing if there is no such file. */
-enum err sso_settings_make(const char *dir, enum log_level level, struct buf *out, char why[static YAML_TREE_ERROR_MAX]) MUST_USE;
+enum err sso_settings_make(const char *dir, enum log_level level, struct buf *out, char why[static YAML_TREE_ERROR_MAX]);
 
 #endif

@@ -19,7 +19,7 @@ void store_inspected(struct store *store, const struct damage *found, uint64_t e
    MANIFEST, from memory. */
 bool store_mendable(const struct damage *found);
 /* ERR_BUSY: not while a batch or an erasure is under way. After any other error the store acknowledges nothing more. */
-enum err store_mend(struct store *store, const struct damage *found) MUST_USE;
+enum err store_mend(struct store *store, const struct damage *found);
 
 bool store_has_aside(const struct store *store); /* looks at the disk */
 

@@ -28,7 +28,7 @@ void keyring_free(struct keyring *vault);
 void keyring_seal(const struct keyring *vault, struct buf *out, struct bytes name, struct bytes plain);
 /* Decrypts `sealed` and appends the plaintext to `out`. ERR_CORRUPT if the data was not sealed under this `name` with this
    keyring's key. */
-enum err keyring_unseal(const struct keyring *vault, struct buf *out, struct bytes name, struct bytes sealed) MUST_USE;
+enum err keyring_unseal(const struct keyring *vault, struct buf *out, struct bytes name, struct bytes sealed);
 
 /* A keyed 64-bit checksum of a value that is stored in the clear, bound to its key (at most 64 bytes). It detects errors that
    RocksDB's own checksums miss, such as an old block in the right place. */

@@ -33,9 +33,6 @@
 #ifndef APP_ROW_KIND
 #define APP_ROW_KIND ROW_KIND
 #endif
-/* "defined but not used": name that kind in an answer on personal data (ROW_ANSWERED in row_key.h). */
-#pragma GCC diagnostic push
-#pragma GCC diagnostic error "-Wunused-const-variable"
 
 #define META_SEALED "secret/"
 /* The end of the range of "secret/" keys whose database files are rewritten when objects are erased, so that no old copy of an
@@ -451,6 +448,5 @@ APP_ROW(logs, ROW_OBSERVED_PLACE, "secret/observed/place/", PER_NUMBER)
    own log files */
 APP_ROW(logs, ROW_OBSERVED_AT, "observed-at")
 /* clang-format on */
-#pragma GCC diagnostic pop
 
 #endif

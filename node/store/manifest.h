@@ -45,9 +45,9 @@ struct manifest {
 
 /* Reads the MANIFEST in force. ERR_NOT_FOUND: the folder has no store, nor the remains of one. ERR_CORRUPT: a file is missing, cut
    or damaged. ERR_IO, ERR_DENIED. ERR_VERSION: it is whole, but has what this program does not know. Free it in any case. */
-enum err manifest_read(struct manifest *out, const char *folder, const struct watermark *mark) MUST_USE;
+enum err manifest_read(struct manifest *out, const char *folder, const struct watermark *mark);
 /* For a repair: the newest MANIFEST that is whole, whatever CURRENT says, with single flipped bits turned back. */
-enum err manifest_find(struct manifest *out, const char *folder, const struct watermark *mark) MUST_USE;
+enum err manifest_find(struct manifest *out, const char *folder, const struct watermark *mark);
 void manifest_free(struct manifest *manifest);
 
 /* May this write-ahead log have changes that no table has? */

@@ -23,14 +23,14 @@ struct observed_file;
 
 /* Opens a file of fingerprints of observed values. Fails with ERR_NOT_FOUND, ERR_CORRUPT (the file is damaged, or sealed with
    another key), ERR_IO or ERR_MEMORY. */
-enum err observed_file_open(struct observed_file **out, const char *path, const uint8_t key[static OBSERVED_KEY_BYTES]) MUST_USE;
+enum err observed_file_open(struct observed_file **out, const char *path, const uint8_t key[static OBSERVED_KEY_BYTES]);
 void observed_file_close(struct observed_file *file); /* closes the file; accepts null */
 uint64_t observed_file_count(const struct observed_file *file);
 uint64_t observed_file_bytes(const struct observed_file *file);
 
 /* Sets *times to roughly how often the fingerprints from `first` to `last` were seen; 0: never. Only the start of a large range is
    examined. */
-enum err observed_file_find(const struct observed_file *file, uint64_t first, uint64_t last, uint64_t *times) MUST_USE;
+enum err observed_file_find(const struct observed_file *file, uint64_t first, uint64_t last, uint64_t *times);
 
 /* The inputs that are merged into a new file of observed values: existing files, and sorted entries in memory. An entry is a
    value's fingerprint, with a code for how often the value was seen (observed_often) in its low byte. */
@@ -49,6 +49,6 @@ struct observed_sources {
 /* Writes and syncs the file, replacing any old one atomically. ERR_FULL, ERR_IO, ERR_CORRUPT, ERR_MEMORY. Any thread may call it;
    the sources must stay open meanwhile. */
 enum err observed_file_write(const char *path, const uint8_t key[static OBSERVED_KEY_BYTES],
-                             const struct observed_sources *sources) MUST_USE;
+                             const struct observed_sources *sources);
 
 #endif

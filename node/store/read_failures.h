@@ -21,7 +21,7 @@ struct read_mark {
 
 struct read_mark store_read_mark(const struct store *store);
 /* OK if every read since the mark succeeded or found that nothing is stored. Otherwise ERR_CORRUPT, ERR_IO or ERR_MEMORY. */
-enum err store_read_since(const struct store *store, struct read_mark mark) MUST_USE;
+enum err store_read_since(const struct store *store, struct read_mark mark);
 /* The caller has made up for the failures since its mark, so that its own callers need not hear of them. */
 void store_read_excuse(struct store *store, struct read_mark mark);
 /* Counts the result of a read if it is a failure, and returns it. OK and ERR_NOT_FOUND are none. */

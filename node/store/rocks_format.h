@@ -44,7 +44,7 @@ struct file_numbers {
     uint64_t *list;
     size_t count, capacity;
 };
-enum err file_numbers_list(struct file_numbers *out, const char *folder, const char *prefix, const char *suffix) MUST_USE;
+enum err file_numbers_list(struct file_numbers *out, const char *folder, const char *prefix, const char *suffix);
 const char *file_name_of(char out[static FILE_NAME_BYTES], const char *prefix, uint64_t number, const char *suffix);
 
 #endif

@@ -104,7 +104,10 @@ static inline struct row_part row_part_number(uint64_t number) { return (struct 
 
 /* In the file that answers for their personal data, kinds are constants of its own. So a kind that no answer names is unused, and
    does not compile. An application's app.c begins with `#define ANSWERS_FOR_NAME ITS_ROWS`. */
-#define ROW_ANSWERED(name, ...) static const struct row_kind name[1] = {ROW_KIND_OF(__VA_ARGS__, ROW_PART_NONE)};
+#define ROW_ANSWERED(name, ...) \
+    _Pragma("GCC diagnostic push") _Pragma("GCC diagnostic error \"-Wunused-const-variable\"") \
+    static const struct row_kind name[1] = {ROW_KIND_OF(__VA_ARGS__, ROW_PART_NONE)}; /* unused: name it in an answer */ \
+    _Pragma("GCC diagnostic pop")
 #define ITS_ROWS                ~, ROW_ANSWERED
 #define APP_ROW(app, ...)       APP_ROW_BY(ANSWERS_FOR_##app, APP_ROW_KIND, ~)(__VA_ARGS__)
 #define APP_ROW_BY(...)         APP_ROW_SECOND(__VA_ARGS__)

@@ -33,7 +33,7 @@ struct salvage {
 void salvage_free(struct salvage *salvage);
 
 /* `to->path` must not exist. ERR_KEY, ERR_VERSION, ERR_DENIED, ERR_FULL, ERR_IO (of the new store), ERR_MEMORY. */
-enum err salvage_copy(struct salvage *salvage, const char *from, const struct store_options *to, char why[static 256]) MUST_USE;
+enum err salvage_copy(struct salvage *salvage, const char *from, const struct store_options *to, char why[static 256]);
 
 /* A block that lacks pages. */
 struct salvage_block {
@@ -52,11 +52,11 @@ enum salvage_answer {
     SALVAGE_GONE,  /* nobody has its payload any more: its other pages stay */
 };
 typedef enum salvage_answer salvage_source(void *context, struct salvage_block *block);
-enum err salvage_pages(struct salvage *salvage, struct store *store, salvage_source *source, void *context) MUST_USE;
+enum err salvage_pages(struct salvage *salvage, struct store *store, salvage_source *source, void *context);
 
 /* Commits the batch, which may be null for lack of memory, and waits for it. For a store that nobody else writes to. */
-enum err salvage_commit(struct store *store, struct store_batch *batch) MUST_USE;
-enum err salvage_finish(struct store *store) MUST_USE;
+enum err salvage_commit(struct store *store, struct store_batch *batch);
+enum err salvage_finish(struct store *store);
 
 /* Do the stored pages of block `seq` hold these very items, but for withdrawn ones? They do if only its payload was lost. */
 bool store_block_holds(struct store *store, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq, const struct block *block);

@@ -17,7 +17,7 @@ struct stretch_part {
 
 void store_batch_stretch(struct store_batch *batch, struct stretch_part place, struct bytes data);
 /* Appends the part. ERR_NOT_FOUND, ERR_CORRUPT. */
-enum err store_stretch(struct store *store, struct stretch_part place, struct buf *out) MUST_USE;
+enum err store_stretch(struct store *store, struct stretch_part place, struct buf *out);
 /* The stretches whose parts a batch has erased since the last call lie in this range. Zeros: there are none. */
 struct stretch_range {
     uint64_t first, end;

@@ -31,17 +31,17 @@ struct table_file {
 };
 
 /* Reads and checks all but the blocks of records. Call table_file_free in any case. */
-enum err table_file_open(struct table_file *table) MUST_USE;
+enum err table_file_open(struct table_file *table);
 void table_file_free(struct table_file *table);
 
 bool table_file_more(const struct table_file *table); /* is a block left? */
 /* Reads the next block. After an error the one behind it can still be read. */
-enum err table_file_block(struct table_file *table) MUST_USE;
+enum err table_file_block(struct table_file *table);
 /* The block's next record, valid until the next call. */
 bool table_file_record(struct table_file *table, struct table_record *out);
 
 /* For a record of the kind CHANGE_PUT_BLOB: the size of its value, and the value, which replaces the reference in the record. */
 uint64_t table_blob_bytes(const struct table_record *record);
-enum err table_file_blob(struct table_file *table, struct table_record *record) MUST_USE;
+enum err table_file_blob(struct table_file *table, struct table_record *record);
 
 #endif

@@ -26,6 +26,6 @@ struct watermark {
 void watermark_read(struct watermark *out, const char *folder);
 enum err watermark_write(const struct watermark *mark, int fd);
 /* Into the folder of a store that is not open; synced. */
-enum err watermark_put(const struct watermark *mark, const char *folder) MUST_USE;
+enum err watermark_put(const struct watermark *mark, const char *folder);
 
 #endif

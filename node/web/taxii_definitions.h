@@ -28,6 +28,6 @@ unsigned taxii_labels_weaker(const struct web_user *user, unsigned labels);
    fewer definitions. The filter records which definitions were sent, so that pages fetched with `next` do not repeat them. Returns
    the errors of web_page. */
 enum err taxii_definitions_add(struct taxii_page *page, const struct taxii_definitions *others, struct web *web,
-                               struct taxii_filter *filter, unsigned labels, struct told_page_end *end) MUST_USE;
+                               struct taxii_filter *filter, unsigned labels, struct told_page_end *end);
 
 #endif

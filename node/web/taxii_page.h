@@ -33,6 +33,6 @@ void taxii_page_add(struct taxii_page *page, const struct web_record *record, si
 void taxii_page_verdicts(const struct taxii_page *page, struct buf *out);
 /* Removes from a page of TAXII results the object versions that the request's version filter excludes. Where that is not yet known
    for an entry, looks up the object's other versions. Returns the errors of web_page. */
-enum err taxii_page_settle(struct taxii_page *page, struct web *web, const struct taxii_filter *filter, unsigned labels) MUST_USE;
+enum err taxii_page_settle(struct taxii_page *page, struct web *web, const struct taxii_filter *filter, unsigned labels);
 
 #endif

@@ -20,15 +20,15 @@ struct web_blocklist {
 
 /* Asks the engine how the list of values to block has changed since `position`, for these kinds of value (EXPORT_KIND). Position 0
    asks for the whole list. */
-enum err web_blocklist_ask(struct web_blocklist *out, struct web_request *request, unsigned kinds, uint64_t position) MUST_USE;
+enum err web_blocklist_ask(struct web_blocklist *out, struct web_request *request, unsigned kinds, uint64_t position);
 /* Takes out the next change, valid until the next call. False: none is left, or see `err`. */
 bool web_blocklist_next(struct web_blocklist *list, struct blocklist_change *out);
 void web_blocklist_free(struct web_blocklist *list);
 
 /* Writes the engine's reply, which must be the complete list of values to block (told.reset), in the export format that `options`
    names. That format must need only the values, not their objects. */
-enum err web_blocklist_export(struct web_blocklist *list, const struct export_options *options) MUST_USE;
+enum err web_blocklist_export(struct web_blocklist *list, const struct export_options *options);
 /* Appends a reply as JSON lines: {"reset"} if it has all values, then {"block"} or {"unblock"} for each, and {"position"}. */
-enum err web_blocklist_lines(struct web_blocklist *list, struct spool *out) MUST_USE;
+enum err web_blocklist_lines(struct web_blocklist *list, struct spool *out);
 
 #endif

@@ -20,7 +20,7 @@ struct web_names {
 };
 
 /* Creates an authority for these names, and the keys of server and authority. ERR_MEMORY, ERR_INTERNAL. */
-enum err web_certificate_authority(struct buf *authority, struct buf *keys, const struct web_names *names, uint64_t now_s) MUST_USE;
+enum err web_certificate_authority(struct buf *authority, struct buf *keys, const struct web_names *names, uint64_t now_s);
 /* The server's key alone: the first of a file of keys. */
 struct bytes web_certificate_server_key(struct bytes keys);
 
@@ -45,6 +45,6 @@ struct web_authority_faults web_certificate_faults(struct bytes certificates, co
 /* Issues a new TLS certificate for the web server, and appends it to `out`, followed by the certificate of the issuing authority.
    `names` counts only for an unlimited authority. ERR_FORMAT: `keys` lacks the authority's key. ERR_MEMORY, ERR_INTERNAL. */
 enum err web_certificate_renew(struct buf *out, struct bytes authority, struct bytes keys, const struct web_names *names,
-                               uint64_t now_s) MUST_USE;
+                               uint64_t now_s);
 
 #endif

@@ -30,6 +30,6 @@ struct web_list_made {
 };
 
 /* `out` is zeroed, and its body is the caller's also after an error. ERR_NOT_FOUND: the format has no such file. */
-enum err web_list_make(struct web_request *request, struct web_list_wish *wish, struct web_list_made *out) MUST_USE;
+enum err web_list_make(struct web_request *request, struct web_list_wish *wish, struct web_list_made *out);
 
 #endif

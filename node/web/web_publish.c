@@ -257,7 +257,7 @@ static void rows_write(struct buf *out, const struct post *post, bool refused, u
     for (size_t i = 0; count > 0 && i < post->row_count; i++) {
         struct post_row row = row_told(&post->rows[i]);
         if (post_row_refused(&row) != refused) continue;
-        post_row_write(out, &row);
+        (void)post_row_write(out, &row);
         count--;
     }
 }
@@ -287,7 +287,7 @@ static void complete_write(struct buf *out, const struct post *post) {
 /* Writes the provisional status, which applies unless it is replaced. */
 static void interrupted_write(struct buf *out, const struct post *post) {
     struct buf row = {0};
-    post_row_write(&row, &(struct post_row){.message = bytes_of_text(INTERRUPTED)});
+    (void)post_row_write(&row, &(struct post_row){.message = bytes_of_text(INTERRUPTED)});
     const struct post_status status = {.complete = true,
                                        .asked_ms = post->asked_ms,
                                        .total = post->total,

@@ -59,9 +59,9 @@ struct accuracy {
     double right[METHODS], claims;
 };
 /* Adds a community's ordinary claims to of[0], and its targets to of[1]. */
-enum err accuracy_add(struct accuracy of[static 2], const struct community *community) MUST_USE;
+enum err accuracy_add(struct accuracy of[static 2], const struct community *community);
 /* The same for `seeds` communities with these parameters. */
-enum err accuracy_measure(struct accuracy of[static 2], struct community_parameters parameters, unsigned seeds) MUST_USE;
+enum err accuracy_measure(struct accuracy of[static 2], struct community_parameters parameters, unsigned seeds);
 
 /* --- baselines.c: standard methods for comparison; each writes every claim's probability of being true --- */
 void majority(const struct community *community, double *truth);

@@ -1,5 +1,6 @@
 /* Derived data and side effects respect the label, groups and markings of their source. These are the cases that test_comparison.c
    cannot cover. */
+#include "node/apps/console/requests.h"
 #include "node/base/dir.h"
 #include "node/control/items_body.h"
 #include "node/control/requests.h"

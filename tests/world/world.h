@@ -13,6 +13,7 @@
 #ifndef TESTS_WORLD_H
 #define TESTS_WORLD_H
 
+#include <stdcountof.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -141,7 +141,7 @@ struct asked_finding {
     struct schema_list cells; /* names and values in turn */
 };
 SCHEMA_FOR(asked_finding);
-enum err asked_finding_put(struct buf *out, const struct finding *row, struct buf *scratch) MUST_USE;
+enum err asked_finding_put(struct buf *out, const struct finding *row, struct buf *scratch);
 /* False: it is no valid row. */
 bool asked_finding_next(struct finding *out, struct finding_column columns[static FINDING_COLUMNS_MAX],
                         struct pack_reader *reader) MUST_USE;

@@ -6,6 +6,6 @@
 
 /* Appends a table of the access that `node` (its id in hexadecimal; null: any node) granted, and of grants whose origin is not
    recorded. ERR_CLOSED: no node runs in `dir`. */
-enum err grants_of_node(struct buf *out, const char *dir, const char *node) MUST_USE;
+enum err grants_of_node(struct buf *out, const char *dir, const char *node);
 
 #endif

@@ -15,7 +15,7 @@ struct held_store {
 /* Holds the store of invocation->dir, for one command at a time. Release it in any case. */
 enum outcome held_store_take(struct held_store *out, const struct invocation *invocation) MUST_USE;
 /* Copies it to `to`, a new folder. ERR_NOT_FOUND: the node has never run. */
-enum err held_store_copy(const struct held_store *held, const char *to) MUST_USE;
+enum err held_store_copy(const struct held_store *held, const char *to);
 void held_store_release(struct held_store *held, const struct invocation *invocation);
 
 #endif

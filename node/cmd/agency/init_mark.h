@@ -7,9 +7,9 @@
 #include "crypto/bytes.h"
 
 /* Removes the files of an init that was killed, if there was one. ERR_BUSY: an init is running there. */
-enum err init_mark_recover(const char *dir) MUST_USE;
+enum err init_mark_recover(const char *dir);
 /* Creates the marker file that shows that `comity init` is running; *fd holds its lock. ERR_EXISTS: another init has created it. */
-enum err init_mark_set(int *fd, const char *dir) MUST_USE;
+enum err init_mark_set(int *fd, const char *dir);
 void init_mark_remove(int fd, const char *dir);
 
 /* Removes the key files and the card that `comity init` writes into `dir`, with their temporary files. */

@@ -23,7 +23,6 @@ enum outcome root_in_token_ops(const struct invocation *invocation, const struct
 /* Ends a rotation of the root key, once the chain has the new ROOT record, by moving the key files. The new root key, in the
    signer's file, goes to the path `root`, sealed under the passphrase of `sealing` unless it is in a PKCS#11 token. Its successor,
    in the file with the suffix ".next", goes to the path `next`. */
-enum err root_in_token_settle(const struct signer *signer, const struct signer *sealing, const char *root,
-                              const char *next) MUST_USE;
+enum err root_in_token_settle(const struct signer *signer, const struct signer *sealing, const char *root, const char *next);
 
 #endif

@@ -28,8 +28,7 @@ enum outcome token_key_make(struct token_key *out, const struct invocation *invo
    the key. The PIN is empty if the key is not in a token, or if no PIN is given. */
 enum outcome token_pin_get(const struct invocation *invocation, const char *name, struct passphrase *out) MUST_USE;
 /* Writes a reference to the token's key in place of a key file. ERR_EXISTS: the file exists. */
-enum err token_key_write(struct token_key *key, const char *dir, const char *name,
-                         const uint8_t agency_id[static AGENCY_ID_BYTES]) MUST_USE;
+enum err token_key_write(struct token_key *key, const char *dir, const char *name, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 void token_key_close(struct token_key *key);
 
 /* Wraps the token's key as a struct sign_key (crypto/sign_key.h), without taking ownership. If signing fails, the token's error

@@ -18,6 +18,6 @@ bool document_file_begins(struct bytes head);
    no file's own bytes. Any error fills in `reason`. */
 enum err document_file_read(struct buf *text, struct buf *left_out, int file, enum conversion_purpose purpose,
                             struct archive_wish *archive, const char *encoding, bool *converted,
-                            char reason[static DOCUMENT_FILE_REASON_BYTES]) MUST_USE;
+                            char reason[static DOCUMENT_FILE_REASON_BYTES]);
 
 #endif

@@ -39,6 +39,6 @@ void print_text(struct buf *out, const char *heading, struct bytes text);
 
 /* Prints an array of the document as a table, or the text `none` if it has no rows. */
 enum err print_list(struct buf *out, struct bytes document, const char *array, const char *columns, const struct print_own *own,
-                    const char *none) MUST_USE;
+                    const char *none);
 
 #endif

@@ -22,7 +22,7 @@ void terminal_heading(struct buf *out, const char *text);
 void terminal_cell(struct buf *out, const char *text);
 /* Appends a document from the node (a map of keys and values) in a generic format, for commands that have no layout of their own
    for it. ERR_FORMAT: the document is malformed. */
-enum err terminal_document(struct buf *out, struct bytes document) MUST_USE;
+enum err terminal_document(struct buf *out, struct bytes document);
 
 /* Declares that the lines with tabs that the command prints from now on are rows of one table. `columns` has each heading with the
    width of its column: "cursor 8, author 20, object". A longer cell is not cut. */

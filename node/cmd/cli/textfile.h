@@ -43,10 +43,10 @@ void textfile_close(struct textfile *file);
 
 /* Reads at most `room` bytes, and waits only if there are none. *got 0: the input has ended; a plain file that grows may be read
    on. The text before an error is handed out first. */
-enum err textfile_read(struct textfile *file, uint8_t *out, size_t room, size_t *got) MUST_USE;
+enum err textfile_read(struct textfile *file, uint8_t *out, size_t room, size_t *got);
 
 /* Appends the whole text. */
-enum err textfile_read_all(struct textfile *file, struct buf *out) MUST_USE;
+enum err textfile_read_all(struct textfile *file, struct buf *out);
 
 /* Adds the label that stands in the name of the file at `path`, or of a folder above it. A link has its target's too. */
 void textfile_path_label(struct outer_label *label, const char *path);

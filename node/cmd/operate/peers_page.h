@@ -4,8 +4,8 @@
 
 #include "crypto/bytes.h"
 
-enum err peers_page(struct buf *out, struct bytes document) MUST_USE;
+enum err peers_page(struct buf *out, struct bytes document);
 /* Formats `comity peers --accounts`: how much of its quotas each partner has used. */
-enum err peers_accounts_page(struct buf *out, struct bytes document) MUST_USE;
+enum err peers_accounts_page(struct buf *out, struct bytes document);
 
 #endif

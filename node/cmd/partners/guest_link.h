@@ -31,10 +31,10 @@ void guest_link_end(struct guest_link *line);
 
 /* Connects to the inviting node. ERR_NOT_FOUND: the name or address does not answer; ERR_KEY: a node answers, but does not know the
    invitation code. `problem` then says what to do. */
-enum err guest_link_open(struct guest_link *line) MUST_USE;
+enum err guest_link_open(struct guest_link *line);
 /* Sends a message to the inviting node. ERR_CLOSED: the connection broke. */
-enum err guest_link_send(struct guest_link *line, struct invitation_message *message) MUST_USE;
+enum err guest_link_send(struct guest_link *line, struct invitation_message *message);
 /* Receives the next message. Fails with ERR_TIMEOUT, ERR_CLOSED, or an error of invitation_read. */
-enum err guest_link_receive(struct guest_link *line, struct invitation_message *out, unsigned timeout_ms) MUST_USE;
+enum err guest_link_receive(struct guest_link *line, struct invitation_message *out, unsigned timeout_ms);
 
 #endif

@@ -36,7 +36,7 @@ static void readers_put(struct buf *key, struct bytes audience) {
     while (audience_rows_next(&rows, &row)) {
         row.notes &= ~(unsigned)AUDIENCE_NO_ML_KEM;
         if (row.away.size == 0) row.away = bytes_of(NULL, 0); /* only the note made the engine write it */
-        audience_row_write(&readers, &row);
+        (void)audience_row_write(&readers, &row);
     }
     buf_put_u32(key, (uint32_t)readers.size);
     buf_put(key, bytes_of_buf(&readers));

@@ -32,7 +32,7 @@ struct source {
 /* Opens an input so that it can be read more than once. A pipe, a compressed file or one in a named encoding is first read to
    its end, into a temporary file in the node's directory. The options --member, --max-size and --encoding apply.
    After any error, source->reason has the message. */
-enum err source_open(struct source *source, int fd, struct bytes data, const struct invocation *invocation) MUST_USE;
+enum err source_open(struct source *source, int fd, struct bytes data, const struct invocation *invocation);
 /* Call before the input at `path` is read. Counts an archive's other files as left out, and applies the label that stands outside
    the text, with the results of outer_label_apply; source->reason has the refusal. Tells `choices` the input's name. */
 bool source_apply(struct source *source, const char *path, struct intake_options *options, struct marks *room,
@@ -45,7 +45,7 @@ void source_close(struct source *source);
 
 /* As read(2), but it fills the buffer unless the input ends. */
 ssize_t source_read(struct source *source, uint8_t *out, size_t size);
-enum err source_again(struct source *source) MUST_USE; /* rewinds to the start */
+enum err source_again(struct source *source); /* rewinds to the start */
 /* Like source_read, at any offset and independent of the read position. Several threads may call it. */
 ssize_t source_read_at(const struct source *source, uint64_t at, uint8_t *out, size_t size);
 struct intake_input source_input(const struct source *source);

@@ -40,11 +40,11 @@ struct stream_lines {
     struct jsontree tree;
 };
 
-enum err stream_lines_init(struct stream_lines *lines, enum intake_format format, enum tlp tlp) MUST_USE;
+enum err stream_lines_init(struct stream_lines *lines, enum intake_format format, enum tlp tlp);
 void stream_lines_free(struct stream_lines *lines);
 
 /* An empty chunk is the end of the stream. ERR_MEMORY. */
-enum err stream_lines_feed(struct stream_lines *lines, struct bytes chunk) MUST_USE;
+enum err stream_lines_feed(struct stream_lines *lines, struct bytes chunk);
 /* The size of the whole lines that wait. */
 size_t stream_lines_waiting(const struct stream_lines *lines);
 /* Has a line begun whose end has not come? */

@@ -47,7 +47,7 @@ struct search {
 
 static void values_pack(struct search *search, const struct observable *values, size_t count) {
     buf_clear(&search->body);
-    ask_look_write(&search->body, &(struct ask_look){asked_text("search"), observables_list(&search->values, values, count)});
+    (void)ask_look_write(&search->body, &(struct ask_look){asked_text("search"), observables_list(&search->values, values, count)});
     buf_clear(&search->values);
 }
 

@@ -186,7 +186,7 @@ enum err rule_judge_suricata(struct ruleset *set, const char *config, char why[s
         if (err == OK && code != 0) err = child_run(suricata_child, &judging, &output, &code);
         if (err == OK && code != 0 && suricata_faults_take(set, bytes_of_buf(&output), &entries) == 0) break;
     }
-    if (err != OK) fail(why, err, "Suricata cannot be run, for want of a temporary folder or of memory");
+    if (err != OK) (void)fail(why, err, "Suricata cannot be run, for want of a temporary folder or of memory");
     if (err == OK && code != 0)
         err = fail(why, ERR_FORMAT,
                    code == CONFINED_NOT_INSTALLED ? "--test-with runs Suricata: install it, and have it on the PATH"

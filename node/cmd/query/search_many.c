@@ -263,7 +263,7 @@ static enum outcome lookup_ask(struct many *many, struct bytes text, size_t part
     }
     buf_clear(&many->body);
     buf_clear(&many->values);
-    ask_values_write(&many->body, &(struct ask_values){observables_list(&many->values, candidates, count)});
+    (void)ask_values_write(&many->body, &(struct ask_values){observables_list(&many->values, candidates, count)});
     /* Queue the request without waiting for its answer. When PIPELINE_MAX requests are unanswered, read half of the answers before
        sending more, so that neither side waits for single answers. */
     const enum err err = channel_queue(&link->channel, FRAME_ASK_SEARCH, ++link->asked, bytes_of_buf(&many->body));

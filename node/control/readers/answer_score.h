@@ -13,7 +13,7 @@ struct answer_score {
 };
 
 /* Prepares `sum` for computing scores of values from objects. Fails only with ERR_MEMORY. */
-enum err answer_score_init(struct answer_score *sum) MUST_USE;
+enum err answer_score_init(struct answer_score *sum);
 void answer_score_free(struct answer_score *sum);
 /* Starts the score of the next value. `terms`, the policy's scoring parameters, is not copied; null: use the defaults. */
 void answer_score_begin(struct answer_score *sum, enum observable_kind kind, const struct policy_score *terms, uint64_t now_ms);

@@ -22,7 +22,7 @@ struct evidence_file {
 };
 
 /* The struct must not move afterwards. ERR_MEMORY; otherwise release it with evidence_file_free. */
-enum err evidence_file_init(struct evidence_file *file) MUST_USE;
+enum err evidence_file_init(struct evidence_file *file);
 void evidence_file_free(struct evidence_file *file);
 /* Takes a frame of the reply; `context` is the struct evidence_file. */
 enum err evidence_file_take(void *context, const struct frame *frame);

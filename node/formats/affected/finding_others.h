@@ -7,7 +7,7 @@
 #include "node/formats/affected/finding.h"
 
 /* `set` is zero-initialised; release it with hashtable_free. */
-enum err finding_others_add(struct hashtable *set, const struct finding *row) MUST_USE;
+enum err finding_others_add(struct hashtable *set, const struct finding *row);
 /* Does the text name one that is not the row's own? */
 bool finding_others_named(const struct hashtable *set, const struct finding *row, struct bytes text);
 /* Leaves those cells in the row that do not. They then lie in `room`. */

@@ -59,7 +59,7 @@ struct finding_reader {
 };
 void finding_reader_free(struct finding_reader *reader);
 /* ERR_FORMAT: it is no well-formed part. ERR_MEMORY. */
-enum err finding_reader_open(struct finding_reader *reader, const struct item *item) MUST_USE;
+enum err finding_reader_open(struct finding_reader *reader, const struct item *item);
 /* `out` is valid until the next call. False: that row is not well formed. */
 bool finding_reader_row(struct finding_reader *reader, size_t index, struct finding *out) MUST_USE;
 
@@ -72,7 +72,7 @@ struct finding_span {
 struct finding_span finding_reader_span(const struct finding_reader *reader, const struct item *item, size_t index);
 /* Reads one row by its spans, and nothing else of the part. No part is open afterwards, and `head` has no text. */
 enum err finding_reader_pick(struct finding_reader *reader, const struct item *item, struct finding_span columns,
-                             struct finding_span row, struct finding *out) MUST_USE;
+                             struct finding_span row, struct finding *out);
 
 /* --- the rest of a part --- */
 

@@ -14,6 +14,6 @@ struct document_look {
 
 /* Prints a document as text, using the callbacks in `look`; with a null `look` it equals document_text. ERR_FORMAT: the document is
    malformed. */
-enum err document_text_as(struct buf *out, struct bytes document, const struct document_look *look) MUST_USE;
+enum err document_text_as(struct buf *out, struct bytes document, const struct document_look *look);
 
 #endif

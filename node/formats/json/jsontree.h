@@ -40,13 +40,13 @@ struct jsontree {
     bool failed;
 };
 
-enum err jsontree_init(struct jsontree *tree) MUST_USE; /* fails only with ERR_MEMORY */
+enum err jsontree_init(struct jsontree *tree); /* fails only with ERR_MEMORY */
 void jsontree_free(struct jsontree *tree);
 void jsontree_clear(struct jsontree *tree); /* forgets all values, and keeps the memory */
 
 /* Parses the JSON text and adds its value to the tree, copying its strings. Returns the errors of jsonwalk_run, and ERR_LIMIT
    beyond 2^32 nodes; the partly read value is then removed. */
-enum err jsontree_add(struct jsontree *tree, struct bytes text, uint32_t *root, struct jsonwalk_fault *fault) MUST_USE;
+enum err jsontree_add(struct jsontree *tree, struct bytes text, uint32_t *root, struct jsonwalk_fault *fault);
 
 static inline const struct jsontree_node *jsontree_at(const struct jsontree *tree, uint32_t node) { return &tree->nodes[node]; }
 /* Returns the index of the object's member with this key; 0 if there is none. */

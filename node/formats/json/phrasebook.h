@@ -11,7 +11,7 @@ struct phrasebook {
 };
 
 /* A language that the program does not have gives English. Call phrasebook_free in any case. ERR_MEMORY. */
-enum err phrasebook_open(struct phrasebook *out, struct bytes language) MUST_USE;
+enum err phrasebook_open(struct phrasebook *out, struct bytes language);
 void phrasebook_free(struct phrasebook *phrasebook);
 /* Empty: there is no text of this id. */
 struct bytes phrasebook_text(const struct phrasebook *phrasebook, struct bytes id);

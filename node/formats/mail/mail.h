@@ -10,6 +10,6 @@
 /* ERR_NOT_FOUND: GMime is not installed. ERR_CORRUPT: a mail has no header. ERR_LIMIT: its parts are nested too deeply. ERR_TOO_BIG
    and ERR_MEMORY are those of out->text. For CONVERSION_TABLES the text is the name of the one attached table or archive, a zero
    byte and its content, and out->label has the labels of subject and body. ERR_FORMAT: there is none, or there are several. */
-enum err mail_read(struct conversion *out, struct bytes file) MUST_USE;
+enum err mail_read(struct conversion *out, struct bytes file);
 
 #endif

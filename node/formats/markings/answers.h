@@ -31,7 +31,7 @@ void answers_free(struct answers *answers);
 
 /* Adds the operator's definition of a marking, or changes the one for the same source and name. ERR_RANGE: the meaning is invalid,
    or a name is empty, too long or has control characters; ERR_LIMIT, ERR_MEMORY. */
-enum err answers_add(struct answers *answers, struct bytes source, struct bytes name, struct bytes meaning, bool fresh) MUST_USE;
+enum err answers_add(struct answers *answers, struct bytes source, struct bytes name, struct bytes meaning, bool fresh);
 
 /* Finds the operator's definition of a marking by its name or id (may be empty), for this source or for any source. One entered
    during this run wins, then one for this very source. Names are compared ignoring case; "Classification: Stufe 3" also matches

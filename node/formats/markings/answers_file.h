@@ -11,7 +11,7 @@
 
 /* Parses markings.yaml and adds its definitions to `out`. ERR_SYNTAX: `message` has the file, line, column and remedy, and nothing
    was added. ERR_MEMORY. */
-enum err answers_file_read(struct answers *out, struct bytes yaml, char message[static ANSWERS_ERROR_BYTES]) MUST_USE;
+enum err answers_file_read(struct answers *out, struct bytes yaml, char message[static ANSWERS_ERROR_BYTES]);
 
 /* Appends the definition of a marking to the text of markings.yaml, which may be empty. The existing text is kept. */
 void answers_file_add(struct buf *yaml, struct bytes source, struct bytes name, struct bytes meaning);

@@ -46,10 +46,10 @@ uint64_t container_labels_key(struct bytes id);
 /* Adds a container, such as a report, with the hashes of the ids that it refers to. `own`: the container has a label of its own;
    otherwise it passes on the label that it inherits. Can return ERR_MEMORY. */
 enum err container_labels_add(struct container_labels *holders, struct bytes id, const uint64_t *refs, size_t ref_count,
-                              const struct container_label *label, bool own) MUST_USE;
+                              const struct container_label *label, bool own);
 
 /* Computes the inherited labels. Call it after all containers were added. ERR_MEMORY. */
-enum err container_labels_settle(struct container_labels *holders) MUST_USE;
+enum err container_labels_settle(struct container_labels *holders);
 
 /* After container_labels_settle: finds the label that an unlabelled object inherits. False: it inherits none. */
 bool container_labels_find(const struct container_labels *holders, struct bytes id, struct container_label *out);

@@ -5,6 +5,6 @@
 #include "gossip/records/item.h"
 
 /* Appends the encoded item without the mark that names a case. `legal_basis`, unless it is empty, replaces the item's own. */
-enum err without_case(struct buf *out, const struct item *item, struct bytes legal_basis) MUST_USE;
+enum err without_case(struct buf *out, const struct item *item, struct bytes legal_basis);
 
 #endif

@@ -14,6 +14,6 @@ bool misp_draft_is(const struct misp_event *event);
 
 /* Appends {"Event": ...}: the event `taken`, without what `draft` takes back. Both are the members "Event" of texts in `tree`.
    ERR_MEMORY. */
-enum err misp_draft_apply(struct buf *out, const struct jsontree *tree, uint32_t taken, uint32_t draft) MUST_USE;
+enum err misp_draft_apply(struct buf *out, const struct jsontree *tree, uint32_t taken, uint32_t draft);
 
 #endif

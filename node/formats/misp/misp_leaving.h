@@ -44,7 +44,7 @@ enum misp_stay misp_role(const struct misp_attribute *attribute, const struct mi
 
 /* After misp_put_begin: sets what an attribute becomes. One without a value to match is MISP_OTHER; *invalid then says why, if that
    is because its value is none of its type. ERR_MEMORY. */
-enum err misp_form_find(struct misp_put *put, bool may_block, struct arena *arena, const char **invalid) MUST_USE;
+enum err misp_form_find(struct misp_put *put, bool may_block, struct arena *arena, const char **invalid);
 
 /* Judges a part with its object and head. If MISP restricts it, *holder is MISP_HEAD, MISP_OBJECT or the part's own form. */
 enum misp_stay misp_leaving(const struct misp_put *put, const struct misp_wanted *wanted, uint64_t now_ms, enum misp_form *holder);

@@ -35,11 +35,11 @@ struct misp_out *misp_out_new(const struct misp_out_ask *ask);
 void misp_out_free(struct misp_out *out);
 
 /* `part` is any object of the list, and need not outlast a call of `find`. Fails only with ERR_MEMORY. */
-enum err misp_out_make(struct misp_out *out, const struct item *part, struct misp_outgoing *result) MUST_USE;
+enum err misp_out_make(struct misp_out *out, const struct item *part, struct misp_outgoing *result);
 /* The same without making the item, which costs far less. */
-enum err misp_out_judge(struct misp_out *out, const struct item *part, struct misp_outgoing *result) MUST_USE;
+enum err misp_out_judge(struct misp_out *out, const struct item *part, struct misp_outgoing *result);
 /* The copy of the file, or of one of its artifacts, that went along with the last part that was made. */
-enum err misp_out_content(struct misp_out *out, const struct item *content, struct misp_outgoing *result) MUST_USE;
+enum err misp_out_content(struct misp_out *out, const struct item *content, struct misp_outgoing *result);
 
 /* Does its own role keep the part home, whatever its object and head say? Without memory it counts as such. */
 bool misp_out_has_role(const struct item *part);

@@ -46,7 +46,7 @@ static inline bool misp_keeps(const struct misp *misp) { return list_kept(misp->
 void misp_refuse(struct misp *misp, struct bytes uuid, const char *reason);
 void misp_withdraw(struct misp *misp, enum misp_form form, struct bytes uuid);
 /* Hands the STIX in misp->text on. */
-enum err misp_deliver(struct misp *misp) MUST_USE;
+enum err misp_deliver(struct misp *misp);
 
 /* --- misp_labels.c --- */
 enum tlp misp_tags_tlp(const struct misp_event *event, struct misp_span tags);
@@ -59,17 +59,17 @@ const char *misp_label_find(const struct misp *misp, struct misp_put *put);
 bool misp_marks_find(struct misp *misp, struct misp_put *put) MUST_USE;
 
 /* --- misp_galaxy.c --- */
-enum err misp_galaxy_take(struct misp *misp, struct bytes text) MUST_USE;
+enum err misp_galaxy_take(struct misp *misp, struct bytes text);
 
 /* --- misp_archive.c --- */
 /* Call with each event's text, once the reader has read it. */
-enum err misp_archive_open(struct misp *misp, struct bytes text) MUST_USE;
+enum err misp_archive_open(struct misp *misp, struct bytes text);
 /* Hands the attribute on as put->form, with all that MISP says about it. */
-enum err misp_archive_attribute(struct misp *misp, struct misp_put *put) MUST_USE;
+enum err misp_archive_attribute(struct misp *misp, struct misp_put *put);
 /* The `parts` of the person that these attributes describe: they end with it. */
 struct bytes misp_archive_person(struct misp *misp, const struct misp_attribute *first, size_t count);
 /* Hands on the event's head, objects and reports. */
-enum err misp_archive_event(struct misp *misp, const struct misp_event *event) MUST_USE;
+enum err misp_archive_event(struct misp *misp, const struct misp_event *event);
 void misp_archive_free(struct misp_archive *archive);
 
 #endif

@@ -78,7 +78,7 @@ struct misp_query {
    Each is a JSON object, or empty. Ages such as "14d" count back from `now_s`. Fails with ERR_SYNTAX or ERR_LIMIT, with the reason
    in out->why, or with ERR_MEMORY. Call misp_query_free in any case. */
 enum err misp_query_read(struct misp_query *out, enum misp_query_kind kind, struct bytes address, struct bytes body,
-                         uint64_t now_s) MUST_USE;
+                         uint64_t now_s);
 void misp_query_free(struct misp_query *query);
 
 struct json_out;

@@ -29,7 +29,7 @@ bool archive_is_tar(struct bytes head);
 /* Appends the text of a tar archive, or of the open ZIP archive `package`, within text->size_max. Rule files and JSON are joined;
    several lists become the sheets of a workbook (workbook.h). An error leaves its reason in `package`, which is zeroed for a
    tar. */
-enum err archive_read(struct buf *text, struct bytes file, struct package *package, struct archive_wish *wish) MUST_USE;
+enum err archive_read(struct buf *text, struct bytes file, struct package *package, struct archive_wish *wish);
 
 /* Call before the text is read with `options`. Counts the other files as left out, and applies the label, with the results of
    outer_label_apply. */

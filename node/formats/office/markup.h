@@ -6,6 +6,6 @@
 #include "node/formats/office/package.h"
 
 /* Appends a line for each paragraph, and for each text outside one. With `attributes`, links and descriptions follow. */
-enum err markup_text(struct buf *out, struct package *package, const struct package_member *part, bool attributes) MUST_USE;
+enum err markup_text(struct buf *out, struct package *package, const struct package_member *part, bool attributes);
 
 #endif

@@ -27,7 +27,7 @@ struct package {
 };
 
 /* Reads the archive's directory. `file` is borrowed. Call package_close also after an error. */
-enum err package_open(struct package *package, struct bytes file) MUST_USE;
+enum err package_open(struct package *package, struct bytes file);
 void package_close(struct package *package);
 
 /* Sets the reason unless there is one, and returns `err`. */
@@ -42,10 +42,10 @@ struct bytes package_comment(struct package *package, const struct package_membe
 
 /* Hands the member's content to `take` piece by piece, until that returns an error. */
 typedef enum err package_take(void *context, struct bytes piece);
-enum err package_read(struct package *package, const struct package_member *member, package_take *take, void *context) MUST_USE;
+enum err package_read(struct package *package, const struct package_member *member, package_take *take, void *context);
 
 /* The most text that may be made of this package, and the error if `text`, which has that limit, has failed. */
 size_t package_text_max(const struct package *package);
-enum err package_text_result(struct package *package, const struct buf *text) MUST_USE;
+enum err package_text_result(struct package *package, const struct buf *text);
 
 #endif

@@ -7,9 +7,9 @@
 #include "node/formats/office/package.h"
 
 /* Reads a Word document: its body, and then paragraphs_others. */
-enum err paragraphs_word(struct conversion *out, struct package *package) MUST_USE;
+enum err paragraphs_word(struct conversion *out, struct package *package);
 
 /* Reads the parts of a workbook that are no sheets. For tables, only their labels count. */
-enum err paragraphs_others(struct conversion *out, struct package *package) MUST_USE;
+enum err paragraphs_others(struct conversion *out, struct package *package);
 
 #endif

@@ -11,6 +11,6 @@ struct rtf_rest {
 };
 
 /* Appends the text as UTF-8. ERR_CORRUPT: groups are left open, or nested too deeply; the text up to there is appended. */
-enum err rtf_text(struct buf *out, struct bytes file, struct rtf_rest *rest) MUST_USE;
+enum err rtf_text(struct buf *out, struct bytes file, struct rtf_rest *rest);
 
 #endif

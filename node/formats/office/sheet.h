@@ -38,11 +38,10 @@ struct sheet {
     uint64_t uncomputed;    /* formulas whose results the file does not have */
 };
 
-enum err sheet_strings_read(struct sheet_book *book, struct package *package, const struct package_member *part) MUST_USE;
+enum err sheet_strings_read(struct sheet_book *book, struct package *package, const struct package_member *part);
 
 /* `sheet` is zeroed, or holds an earlier sheet of this book. The caller frees sheet->cells. */
-enum err sheet_read(struct sheet *sheet, struct sheet_book *book, struct package *package,
-                    const struct package_member *part) MUST_USE;
+enum err sheet_read(struct sheet *sheet, struct sheet_book *book, struct package *package, const struct package_member *part);
 
 static inline struct bytes sheet_text(const struct sheet_book *book, const struct sheet_cell *cell) {
     return bytes_of(book->texts.data + cell->at, cell->size);

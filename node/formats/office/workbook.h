@@ -16,6 +16,6 @@
 
 #define WORKBOOK_PART "xl/workbook.xml"
 
-enum err workbook_read(struct conversion *out, struct package *package) MUST_USE;
+enum err workbook_read(struct conversion *out, struct package *package);
 
 #endif

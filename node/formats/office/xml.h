@@ -13,7 +13,7 @@ struct xml_walker {
 };
 
 /* A part that is not well-formed, has a document type or is nested too deeply is an error. */
-enum err xml_walk(struct package *package, const struct package_member *part, struct xml_walker walker) MUST_USE;
+enum err xml_walk(struct package *package, const struct package_member *part, struct xml_walker walker);
 
 static inline bool xml_is(const char *name, const char *other) { return name[0] == other[0] && strcmp(name, other) == 0; }
 

@@ -13,9 +13,9 @@ struct zip_out {
 };
 
 /* These fail only with ERR_MEMORY. */
-enum err zip_out_open(struct zip_out *zip, struct buf *out, uint64_t made_ms) MUST_USE;
+enum err zip_out_open(struct zip_out *zip, struct buf *out, uint64_t made_ms);
 /* Adds a file that only its owner may read. The path is UTF-8. */
-enum err zip_out_add(struct zip_out *zip, const char *path, struct bytes content) MUST_USE;
+enum err zip_out_add(struct zip_out *zip, const char *path, struct bytes content);
 /* Appends the directory, and frees all. Harmless if it is not open. */
 enum err zip_out_close(struct zip_out *zip);
 

@@ -28,13 +28,13 @@ SCHEMA_FOR(link_key);
 bool link_name_valid(struct bytes name); /* as a hook's: letters, digits, '-' and '_' */
 void link_key_file_write(struct buf *out, const struct link_key *key);
 /* ERR_FORMAT, ERR_VERSION, ERR_KEY, ERR_MEMORY. */
-enum err link_key_file_read(struct link_key *out, struct bytes text) MUST_USE;
+enum err link_key_file_read(struct link_key *out, struct bytes text);
 /* The first digits of the public key, which people compare at both ends. */
 void link_key_mark(char out[static LINK_KEY_MARK_BYTES], const struct link_key *key);
 
 /* Makes the file in an empty buffer. Without `random` it stays clear. ERR_TOO_BIG, ERR_MEMORY. */
 enum err envelope_close(struct buf *file, struct bytes text, const struct link_key *key, const uint8_t seed[static SIGN_SEED_BYTES],
-                        struct random *random) MUST_USE;
+                        struct random *random);
 
 /* A file that nobody vouches for yet. */
 struct envelope {
@@ -44,6 +44,6 @@ struct envelope {
 bool envelope_split(struct envelope *out, struct bytes file) MUST_USE;
 bool envelope_signed(const struct envelope *envelope, const struct link_key *key);
 /* The text of a signed one; it points into the file or into `room`. ERR_DECRYPT, ERR_FORMAT, ERR_TOO_BIG, ERR_MEMORY. */
-enum err envelope_open(struct bytes *text, struct buf *room, const struct envelope *envelope, const struct link_key *key) MUST_USE;
+enum err envelope_open(struct bytes *text, struct buf *room, const struct envelope *envelope, const struct link_key *key);
 
 #endif

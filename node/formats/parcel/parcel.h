@@ -71,7 +71,7 @@ struct parcel_renewal {
 
 void parcel_cursors_write(struct buf *out, const struct spans *cursors);
 /* Into an empty set. ERR_FORMAT, ERR_MEMORY. */
-enum err parcel_cursors_read(struct spans *out, struct bytes text) MUST_USE;
+enum err parcel_cursors_read(struct spans *out, struct bytes text);
 
 /* --- parcel_write.c --- */
 void parcel_head_write(struct buf *out, const struct parcel_head *head);
@@ -94,9 +94,9 @@ struct parcel {
     struct buf scratch;
 };
 /* Reads the first line. ERR_FORMAT, ERR_VERSION, ERR_MEMORY. Release with parcel_free, also after an error. */
-enum err parcel_head_read(struct parcel *out, struct bytes text) MUST_USE;
+enum err parcel_head_read(struct parcel *out, struct bytes text);
 /* Reads all other lines. Every item is then one that item_decode accepts. */
-enum err parcel_rest_read(struct parcel *parcel) MUST_USE;
+enum err parcel_rest_read(struct parcel *parcel);
 void parcel_free(struct parcel *parcel);
 static inline struct bytes parcel_item(const struct parcel *parcel, const struct parcel_object *object) {
     return bytes_of(parcel->items.data + object->at, object->size);

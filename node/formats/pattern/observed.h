@@ -38,16 +38,16 @@ struct observed {
 
 /* Initialises an empty set of observations. `seed` must be random, so that nobody can provoke hash collisions. Fails with
    ERR_MEMORY. */
-enum err observed_init(struct observed *observed, uint64_t seed) MUST_USE;
+enum err observed_init(struct observed *observed, uint64_t seed);
 void observed_free(struct observed *observed);
 
 /* Adds the observations in a JSON text: a bundle, a list of bundles, or one object. Returns the errors of jsonwalk_run. */
-enum err observed_add(struct observed *observed, struct bytes text, struct jsonwalk_fault *fault) MUST_USE;
+enum err observed_add(struct observed *observed, struct bytes text, struct jsonwalk_fault *fault);
 /* Adds one STIX object to the observations: observed-data, or a bare observable, which is treated as one observation that fits any
    time window. */
-enum err observed_add_alone(struct observed *observed, struct bytes text, struct jsonwalk_fault *fault) MUST_USE;
+enum err observed_add_alone(struct observed *observed, struct bytes text, struct jsonwalk_fault *fault);
 /* Prepares the observations for pattern matching; call it after all were added. Fails with ERR_MEMORY. */
-enum err observed_end(struct observed *observed) MUST_USE;
+enum err observed_end(struct observed *observed);
 
 /* Returns the JSON tree node of the object with this id in this observation; 0 if there is none. */
 uint32_t observed_find(const struct observed *observed, const struct observation *observation, struct bytes id);

@@ -26,8 +26,8 @@ void pattern_accounts_free(struct pattern_accounts *accounts);
 
 /* Wrappers of pattern_plan_make and pattern_match_run that limit the work to the author's budget, and charge it there. */
 enum err pattern_account_plan(struct pattern_account *account, struct pattern_plan *plan, struct bytes text,
-                              enum pattern_version version, struct pattern_fault *fault) MUST_USE;
+                              enum pattern_version version, struct pattern_fault *fault);
 enum err pattern_account_run(struct pattern_account *account, struct pattern_match *match, const struct pattern_plan *plan,
-                             const struct observed *observed, bool *fits) MUST_USE;
+                             const struct observed *observed, bool *fits);
 
 #endif

@@ -49,7 +49,7 @@ struct pattern_match {
 
 /* Evaluates a compiled pattern on the observations. ERR_LIMIT: the budget ran out before the answer was known. ERR_MEMORY. */
 enum err pattern_match_run(struct pattern_match *match, const struct pattern_plan *plan, const struct observed *observed,
-                           bool *fits) MUST_USE;
+                           bool *fits);
 void pattern_match_free(struct pattern_match *match);
 
 /* pattern_object.c: true if one object of an observation matches a bracket's content (`part` and its operands). */

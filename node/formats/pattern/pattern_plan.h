@@ -59,8 +59,7 @@ struct pattern_plan {
 /* Compiles a STIX pattern. Returns the errors of pattern_read, and ERR_SYNTAX for what the grammar allows and the specification
    does not: REPEATS 0 TIMES, a set of different types, an invalid regular expression. ERR_LIMIT: compiling would cost too much. The
    text must outlive the plan. */
-enum err pattern_plan_make(struct pattern_plan *plan, struct bytes text, enum pattern_version version,
-                           struct pattern_fault *fault) MUST_USE;
+enum err pattern_plan_make(struct pattern_plan *plan, struct bytes text, enum pattern_version version, struct pattern_fault *fault);
 void pattern_plan_free(struct pattern_plan *plan);
 
 #endif

@@ -40,7 +40,7 @@ struct constituent_file {
 };
 
 /* ERR_SYNTAX: `problem` says why. Release the file in any case. */
-enum err constituent_file_read(struct constituent_file *file, struct intake_input input) MUST_USE;
+enum err constituent_file_read(struct constituent_file *file, struct intake_input input);
 void constituent_file_free(struct constituent_file *file);
 
 #endif

@@ -51,11 +51,10 @@ bool cells_options_check(struct cells_reader *reader) MUST_USE;
 /* Splits NAME=WORD, and returns what affected_word says of WORD. */
 size_t cells_choice_read(const char *choice, struct bytes *name);
 /* `plan` is zeroed or an earlier one. With `whole`, these are all columns of the file, so --column must name one of them. */
-enum err cells_plan_make(struct cells_plan *plan, struct cells_reader *reader, const struct bytes *names, size_t count,
-                         bool whole) MUST_USE;
+enum err cells_plan_make(struct cells_plan *plan, struct cells_reader *reader, const struct bytes *names, size_t count, bool whole);
 /* `cells` has one for each column of the plan. Visits the row's findings, or skips it. */
 enum err cells_row(struct cells_reader *reader, const struct cells_plan *plan, const struct bytes *cells,
-                   const struct intake_place *place) MUST_USE;
+                   const struct intake_place *place);
 void cells_skip(struct cells_reader *reader, const struct intake_place *place, const char *reason);
 
 #endif

@@ -51,7 +51,6 @@ struct findings_summary {
 
 /* Reads the whole input, as often as it is called. ERR_SYNTAX: an option is wrong, or the input is no such report or cannot be read
    to its end. Also ERR_IO, ERR_MEMORY and what `visit` returns. */
-enum err findings_file_read(const struct findings_options *options, struct intake_input input,
-                            struct findings_summary *summary) MUST_USE;
+enum err findings_file_read(const struct findings_options *options, struct intake_input input, struct findings_summary *summary);
 
 #endif

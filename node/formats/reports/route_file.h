@@ -36,12 +36,11 @@ struct route_file {
 
 bool route_file_is_registry(struct bytes text);
 /* Adds the entries of either kind of file, and finishes the table. ERR_SYNTAX, ERR_MEMORY. */
-enum err route_file_read(struct route_file *file, struct bytes text) MUST_USE;
+enum err route_file_read(struct route_file *file, struct bytes text);
 
 /* For route_rows.c, which reads the plain tables: */
-enum err route_rows_read(struct route_file *file, struct bytes text) MUST_USE;
-enum err route_file_refuse(struct route_file *file, struct bytes line, const char *problem) MUST_USE;
-enum err route_file_add(struct route_file *file, struct route_table *table, const struct route_scope *scope,
-                        uint32_t member) MUST_USE;
+enum err route_rows_read(struct route_file *file, struct bytes text);
+enum err route_file_refuse(struct route_file *file, struct bytes line, const char *problem);
+enum err route_file_add(struct route_file *file, struct route_table *table, const struct route_scope *scope, uint32_t member);
 
 #endif

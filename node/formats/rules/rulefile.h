@@ -18,6 +18,6 @@ static inline bool rulefile_reads(enum intake_format format) { return format >= 
 
 /* Returns OK even if rules were refused; ERR_SYNTAX if the whole file was; otherwise what options->accept returned, or
    ERR_MEMORY. */
-enum err rulefile_read(const struct intake_options *options, enum intake_format format, struct bytes text) MUST_USE;
+enum err rulefile_read(const struct intake_options *options, enum intake_format format, struct bytes text);
 
 #endif

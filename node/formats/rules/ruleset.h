@@ -33,10 +33,10 @@ struct ruleset {
 void ruleset_free(struct ruleset *set);
 
 /* Copies the first members of `entry`. ERR_MEMORY. */
-enum err ruleset_add(struct ruleset *set, const struct ruleset_entry *entry) MUST_USE;
+enum err ruleset_add(struct ruleset *set, const struct ruleset_entry *entry);
 /* Orders the entries, and gives each its text or its fault. The caller may then add the faults that the sensor's own program finds.
    ERR_MEMORY. */
-enum err ruleset_join(struct ruleset *set) MUST_USE;
+enum err ruleset_join(struct ruleset *set);
 void ruleset_put(struct buf *out, const struct ruleset *set);
 
 #endif

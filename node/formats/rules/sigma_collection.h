@@ -13,6 +13,6 @@ struct sigma_collection {
 void sigma_collection_free(struct sigma_collection *collection);
 
 /* Takes the file's next document. *rule is the whole rule, valid until the next call; empty: the document is none. ERR_MEMORY. */
-enum err sigma_collection_take(struct sigma_collection *collection, struct bytes document, struct bytes *rule) MUST_USE;
+enum err sigma_collection_take(struct sigma_collection *collection, struct bytes document, struct bytes *rule);
 
 #endif

@@ -36,7 +36,7 @@ bool yara_likely(struct bytes head);
 /* Is the text nothing but comments, with a rule in them? */
 bool yara_disabled(struct bytes head);
 /* A broken rule ends where the next one begins. ERR_MEMORY. Free it in any case. */
-enum err yara_read(struct yara_source *out, struct bytes text, struct budget *budget) MUST_USE;
+enum err yara_read(struct yara_source *out, struct bytes text, struct budget *budget);
 void yara_free(struct yara_source *source);
 
 /* Writes one rule so that it compiles alone: after its imports, the global rules and the rules that it uses, which become private.

@@ -24,7 +24,7 @@ const char *correction_write(struct buf *out, const struct correction *correctio
 /* Appends `other`, a further version of the object, with the changes from `before` to `after`, as far as it said the same as
    `before`. So its readers get nothing that only `before` had. ERR_NOT_FOUND: none concerns it. ERR_DENIED: one concerns it and
    cannot be made. ERR_MEMORY. */
-enum err correction_transfer(struct buf *out, struct bytes other, struct bytes before, struct bytes after) MUST_USE;
+enum err correction_transfer(struct buf *out, struct bytes other, struct bytes before, struct bytes after);
 
 /* Returns the reason of a correction, decoded into `room`; empty if the text is no correction. */
 struct bytes correction_reason(struct bytes text, uint8_t room[static CORRECTION_REASON_BYTES_MAX]);

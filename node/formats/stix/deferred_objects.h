@@ -23,11 +23,11 @@ static inline bool deferred_objects_empty(const struct deferred_objects *aside) 
 }
 
 /* Appends an object to the queue. ERR_LIMIT: the queue is full, and nothing was added. ERR_MEMORY. */
-enum err deferred_objects_add(struct deferred_objects *aside, struct bytes text, const struct intake_place *place) MUST_USE;
+enum err deferred_objects_add(struct deferred_objects *aside, struct bytes text, const struct intake_place *place);
 
 /* The callback for going through all queued objects, always from the first. A result other than OK stops the iteration and is
    returned by it; the iteration may also fail with ERR_MEMORY. */
 typedef enum err deferred_objects_visit(void *context, struct bytes text, const struct intake_place *place);
-enum err deferred_objects_each(const struct deferred_objects *aside, deferred_objects_visit *visit, void *context) MUST_USE;
+enum err deferred_objects_each(const struct deferred_objects *aside, deferred_objects_visit *visit, void *context);
 
 #endif

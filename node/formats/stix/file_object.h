@@ -28,7 +28,7 @@ struct file_content {
 };
 
 /* Takes the file object, and then each of its parts in order. ERR_MEMORY. */
-enum err file_content_take(struct file_content *file, const struct item *item) MUST_USE;
+enum err file_content_take(struct file_content *file, const struct item *item);
 /* Does the content match its author's hash? */
 bool file_content_whole(const struct file_content *file);
 void file_content_free(struct file_content *file);

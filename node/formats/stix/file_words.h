@@ -18,6 +18,6 @@ void file_words_add(struct buf *out, struct bytes text, struct bytes words);
 /* Has the artifact's text that member? Then its file was read. */
 bool file_words_in(struct bytes text);
 /* Replaces `words` by those of the item. If it has any, *encoded becomes the item without them, in `room`. ERR_FORMAT. */
-enum err file_words_take(struct bytes *encoded, struct buf *room, struct buf *words) MUST_USE;
+enum err file_words_take(struct bytes *encoded, struct buf *room, struct buf *words);
 
 #endif

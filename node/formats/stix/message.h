@@ -19,7 +19,7 @@ typedef void message_visit(void *context, struct observable name, enum message_p
 
 bool message_is(const struct item *item);
 /* Visits the values, also defanged ones, and the ids. ERR_MEMORY; ERR_RANGE: its recipient could not read it. */
-enum err message_names(const struct item *item, message_visit *visit, void *context) MUST_USE;
+enum err message_names(const struct item *item, message_visit *visit, void *context);
 /* Visits the ids that the item may have to which this message replies. */
 void message_replied(const struct item *item, message_visit *visit, void *context);
 

@@ -20,7 +20,7 @@ struct naming {
     struct buf plain;
 };
 /* Frees it. ERR_MEMORY: some names may be missing. */
-enum err naming_end(struct naming *naming) MUST_USE;
+enum err naming_end(struct naming *naming);
 
 /* A URL also names its host, and an e-mail address its domain. */
 void named_in_text(struct naming *naming, struct bytes text);

@@ -44,7 +44,7 @@ enum reference_kind {
 /* Called for each id that is found. `id` is valid only during the call. */
 typedef void references_visit(void *context, struct bytes id, enum reference_kind kind);
 /* Visits every string of the text that is an id. Returns the errors of jsonwalk_run; ids before the error were visited. */
-enum err references_each(struct bytes text, references_visit *visit, void *context) MUST_USE;
+enum err references_each(struct bytes text, references_visit *visit, void *context);
 
 /* The state of a search for ids in the events of a jsonwalk. references_events needs it as its context; a reader that walks the
    text anyway passes its events on, and so saves a second walk. Zero-initialise all but the first three members. */

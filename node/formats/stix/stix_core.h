@@ -39,19 +39,19 @@ struct stix {
 };
 
 /* stixlabel.c: stores the meaning of a marking-definition of this stream for the objects that refer to it. */
-enum err stixlabel_learn(struct stix *stix) MUST_USE;
+enum err stixlabel_learn(struct stix *stix);
 
 /* Collects all markings of the STIX object into its item: the TLP label and the encoded marks. *complete is false if the object
    refers to a marking-definition that has not yet appeared in the input. */
-enum err stixlabel_collect(struct stix *stix, bool *complete) MUST_USE;
+enum err stixlabel_collect(struct stix *stix, bool *complete);
 
 /* For a container, such as a report: records that its label applies to the objects that it refers to. Call it after
    stixlabel_collect. */
-enum err stixlabel_hold(struct stix *stix) MUST_USE;
+enum err stixlabel_hold(struct stix *stix);
 
 /* For a container, such as a report, that was refused: records that its label still applies to the objects that it refers to. A
    malformed marking is treated as an unknown marking. */
-enum err stixlabel_hold_refused(struct stix *stix) MUST_USE;
+enum err stixlabel_hold_refused(struct stix *stix);
 
 /* True if the object has no label of its own, and so inherits that of the reports and other containers that refer to it. */
 bool stixlabel_missing(const struct stix *stix);

@@ -11,8 +11,8 @@ struct blockfile;
    understood is refused, and the other lines are still read. */
 struct blockfile *blockfile_new(const struct intake_options *options, uint64_t offset_first);
 void blockfile_free(struct blockfile *file);
-enum err blockfile_feed(struct blockfile *file, struct bytes chunk) MUST_USE;
-enum err blockfile_finish(struct blockfile *file) MUST_USE;
+enum err blockfile_feed(struct blockfile *file, struct bytes chunk);
+enum err blockfile_finish(struct blockfile *file);
 
 /* True if the first line that is not a comment looks like a response policy zone, an nftables set or a Suricata rule. */
 bool blockfile_likely(struct bytes head);

@@ -58,7 +58,7 @@ struct jsoncells_split {
     enum err (*row)(void *context, struct bytes cells, struct bytes list);
     bool asides;
 };
-enum err jsoncells_split(struct bytes packed, const struct jsoncells_split *split) MUST_USE;
+enum err jsoncells_split(struct bytes packed, const struct jsoncells_split *split);
 
 /* What a key says of the values below it, if the key above it says `above`. */
 enum scheme_name jsoncells_scheme(struct bytes key, enum scheme_name above);

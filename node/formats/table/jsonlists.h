@@ -15,6 +15,6 @@ bool jsonlists_possible(struct bytes head);
 bool jsonlists_likely(struct bytes head);
 
 /* Reads the whole text, with the results of intake_finish. */
-enum err jsonlists_read(const struct intake_options *options, struct bytes text) MUST_USE;
+enum err jsonlists_read(const struct intake_options *options, struct bytes text);
 
 #endif

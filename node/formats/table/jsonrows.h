@@ -13,13 +13,13 @@ struct jsonrows;
 /* Create a reader of JSON rows, feed it chunks, and finish it, like csv_new, csv_feed and csv_finish. */
 struct jsonrows *jsonrows_new(const struct intake_options *options, uint64_t offset_first);
 void jsonrows_free(struct jsonrows *rows);
-enum err jsonrows_feed(struct jsonrows *rows, struct bytes chunk) MUST_USE;
-enum err jsonrows_finish(struct jsonrows *rows) MUST_USE;
+enum err jsonrows_feed(struct jsonrows *rows, struct bytes chunk);
+enum err jsonrows_finish(struct jsonrows *rows);
 
 /* For rows that are found inside a larger text. First: the `label` that stands outside them, which is borrowed. Then, in place of
    jsonrows_feed: each row's cells, and those of the objects `around` it. */
 void jsonrows_within(struct jsonrows *rows, const struct textlabel *label);
-enum err jsonrows_row(struct jsonrows *rows, struct bytes cells, struct bytes around, const struct intake_place *place) MUST_USE;
+enum err jsonrows_row(struct jsonrows *rows, struct bytes cells, struct bytes around, const struct intake_place *place);
 
 /* True if the input begins with a JSON object that is evidently a row, and neither STIX nor MISP. Sets *more if the first object
    is incomplete. */

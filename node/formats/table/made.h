@@ -15,6 +15,6 @@ struct made {
 };
 
 /* Passes the object to options->accept, and returns that result. ERR_TOO_BIG, ERR_MEMORY. */
-enum err made_deliver(const struct made *made, const struct intake_options *options, struct intake_place place) MUST_USE;
+enum err made_deliver(const struct made *made, const struct intake_options *options, struct intake_place place);
 
 #endif

@@ -18,7 +18,7 @@ void markdown_free(struct markdown *markdown);
 
 /* Feed the reader a chunk, and end the input, like intake_feed and intake_finish. A table without a column of values is refused,
    and the other tables are still read. */
-enum err markdown_feed(struct markdown *markdown, struct bytes chunk) MUST_USE;
-enum err markdown_finish(struct markdown *markdown) MUST_USE;
+enum err markdown_feed(struct markdown *markdown, struct bytes chunk);
+enum err markdown_finish(struct markdown *markdown);
 
 #endif

@@ -11,7 +11,7 @@ bool persontable_settle(struct table *table, const struct intake_options *option
 
 /* Publishes what the row's columns about people hold, or refuses it. *any is set if they hold anything. */
 enum err persontable_row(struct generate *generate, struct csvsource *reader, const struct csvrow *row,
-                         const struct generate_source *source, struct intake_place place, bool *any) MUST_USE;
+                         const struct generate_source *source, struct intake_place place, bool *any);
 
 /* For a cell of a column of values of any kind: its field, if the row's type or the cell's form shows it to be an identifier. */
 enum person_field persontable_field(const struct csvsource *reader, const struct csvrow *row, struct bytes cell);

@@ -35,7 +35,7 @@ struct report {
 };
 
 /* ERR_FORMAT, with `reason`: it is a web page, or a line with a value is not UTF-8. ERR_MEMORY. */
-enum err report_read(struct report *report, struct bytes text) MUST_USE;
+enum err report_read(struct report *report, struct bytes text);
 void report_free(struct report *report);
 
 bool report_takes(const struct report *report, const struct report_row *row);

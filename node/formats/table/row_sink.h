@@ -44,13 +44,13 @@ void row_sink_refuse(struct row_reader *reader, const struct intake_place *place
 void row_sink_flush(struct row_reader *reader);
 /* Ends the reading, also that of a workbook's other sheets. Returns the error to pass up. */
 #define ROW_SINK_FAILED ERR_FORMAT
-enum err row_sink_fail(struct row_reader *reader, const struct intake_place *place, const char *reason) MUST_USE;
+enum err row_sink_fail(struct row_reader *reader, const struct intake_place *place, const char *reason);
 
 /* What all rows of this table have in common. `names` gets its header, whose labels count. */
 struct table_row row_sink_header(struct row_reader *reader, const struct table *table, struct bytes names[static CSV_COLUMNS_MAX],
                                  const char *file);
 /* `row` has all but its cells. */
-enum err row_sink_csv(struct row_reader *reader, struct table_row *row, const struct csvrow *fields) MUST_USE;
+enum err row_sink_csv(struct row_reader *reader, struct table_row *row, const struct csvrow *fields);
 /* The same for an entry of JSON as packed cells (jsoncells.h). `around`: the cells of the objects around it. */
 struct row_sink_json {
     const struct known *format;
@@ -59,6 +59,6 @@ struct row_sink_json {
     struct buf listed; /* the path of the list that has given rows */
 };
 enum err row_sink_json(struct row_reader *reader, struct row_sink_json *json, struct table_row *row, struct bytes cells,
-                       struct bytes around) MUST_USE;
+                       struct bytes around);
 
 #endif

@@ -11,7 +11,7 @@ size_t rowshape_count(const struct csvrow *row, size_t columns);
 /* Its only cell; empty if it has several. */
 struct bytes rowshape_alone(const struct csvrow *row);
 /* Some of Shadowserver's reports write a quote inside a field as \". Reads the row again from `line`, with these quotes doubled. */
-enum err rowshape_mend(struct csvrow *row, struct buf *line) MUST_USE;
+enum err rowshape_mend(struct csvrow *row, struct buf *line);
 /* Reads the line into `row`. Is one of its cells an address? */
 bool rowshape_has_address(struct csvrow *row, struct bytes line);
 

@@ -22,7 +22,7 @@ void decompress_free(struct decompress *stream); /* frees the decompressor; acce
 
 /* Decompresses: takes bytes off the front of *packed, and writes at most `room` bytes to `out`. If it does neither, it needs more
    input. Fails with ERR_CORRUPT, or with ERR_MEMORY, also if the data needs more memory than the decoder's limit. */
-enum err decompress_step(struct decompress *stream, struct bytes *packed, uint8_t *out, size_t room, size_t *written) MUST_USE;
+enum err decompress_step(struct decompress *stream, struct bytes *packed, uint8_t *out, size_t room, size_t *written);
 
 /* True if the compressed input may end here; false means that it was truncated. */
 bool decompress_whole(const struct decompress *stream);

@@ -23,7 +23,7 @@ struct html_reading {
 /* Appends the text without tags, scripts and styles, with a line end for each block. The addresses to which its links and forms
    lead follow it, one a line. A page that is not UTF-8 is read in the encoding that it declares. ERR_UTF8: it declares none, or has
    other bytes; what libxml2 makes of them is appended all the same. ERR_NOT_FOUND: libxml2 is not installed. */
-enum err html_text(struct buf *out, struct bytes page, struct html_reading how) MUST_USE;
+enum err html_text(struct buf *out, struct bytes page, struct html_reading how);
 
 /* Appends the text with each tag dropped or made a line end. It needs no parser, and is enough to find a marking. */
 void html_untagged(struct buf *out, struct bytes text);

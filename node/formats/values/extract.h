@@ -43,6 +43,6 @@ typedef void extract_found(void *context, const struct extract_value *found);
 
 /* Reports each value once, in the order of the text. A value is what valuescan.h finds and could be published; values that were
    wrapped over lines are joined first (unwrap.h). */
-enum err extract_text(struct bytes text, extract_found *found, void *context) MUST_USE;
+enum err extract_text(struct bytes text, extract_found *found, void *context);
 
 #endif

@@ -13,11 +13,11 @@ struct pasted {
 
 /* Finds the values to look up in a pasted text. `out` must be zeroed, or hold the result of an earlier call. Release it with
    buf_free(&out->values). */
-enum err pasted_read(struct pasted *out, struct bytes text) MUST_USE;
+enum err pasted_read(struct pasted *out, struct bytes text);
 
 /* Visits each line that is more than values, or something else. `valued`: pasted_read takes a value out of it. Empty lines are left
    out. */
 typedef void pasted_line_visit(void *context, struct bytes line, bool valued);
-enum err pasted_other_lines(struct bytes text, pasted_line_visit *visit, void *context) MUST_USE;
+enum err pasted_other_lines(struct bytes text, pasted_line_visit *visit, void *context);
 
 #endif

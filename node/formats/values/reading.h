@@ -29,11 +29,10 @@ struct reading {
    and URLs are always distinguished by their form. A URL without a scheme is an http URL. Results are views into `text` or
    `arena`. */
 enum err reading_value(struct reading *out, enum observable_kind kind, enum reading_purpose purpose, struct bytes text,
-                       struct arena *arena, const char **reason) MUST_USE;
+                       struct arena *arena, const char **reason);
 
 /* Parses one value that the input declares to be this fingerprint. */
-enum err reading_fingerprint(struct reading *out, enum tlsprint print, struct bytes text, struct arena *arena,
-                             const char **reason) MUST_USE;
+enum err reading_fingerprint(struct reading *out, enum tlsprint print, struct bytes text, struct arena *arena, const char **reason);
 
 /* Parses a cell or line that holds two to `room` values, and otherwise only separators. Returns their number; else 0. */
 size_t reading_several(struct reading *out, size_t room, enum reading_purpose purpose, struct bytes text, struct arena *arena);

@@ -47,11 +47,11 @@ void route_table_free(struct route_table *table);
 /* The table of delegations, which is made if there is none. Null: out of memory, which route_table_add then returns. */
 struct route_table *route_table_registry(struct route_table *table);
 /* Copies the name. */
-enum err route_table_add(struct route_table *table, const struct route_scope *scope, uint32_t member) MUST_USE;
+enum err route_table_add(struct route_table *table, const struct route_scope *scope, uint32_t member);
 /* Adds each line that is an entry. */
-enum err route_table_add_lines(struct route_table *table, struct bytes lines, uint32_t member) MUST_USE;
+enum err route_table_add_lines(struct route_table *table, struct bytes lines, uint32_t member);
 /* May be called again, after more entries were added. */
-enum err route_table_finish(struct route_table *table) MUST_USE;
+enum err route_table_finish(struct route_table *table);
 
 /* Of a network, only the first address counts. */
 struct route_answer route_table_find(const struct route_table *table, const struct route_host *host);

@@ -96,7 +96,7 @@ bool yaml_table_read(struct yaml_tree *tree, const struct yaml_node *map, const 
    ERR_TOO_BIG, with the message filled in, or with ERR_MEMORY. Views into the file are valid only during this call, which includes
    the table's `whole` callback. */
 enum err yaml_table_parse(void *record, const struct yaml_table *table, struct bytes yaml, const char *file_name,
-                          char message[static YAML_TREE_ERROR_MAX]) MUST_USE;
+                          char message[static YAML_TREE_ERROR_MAX]);
 /* Reads the value of one YAML node into the member of `record` that `field` describes. yaml_table_read does the same for all fields
    of a table. */
 bool yaml_field_read(struct yaml_tree *tree, const struct yaml_node *node, const struct yaml_field *field, void *record);

@@ -42,7 +42,7 @@ struct sso_file {
 };
 
 /* On an error, `message` has "FILE:LINE:COLUMN: problem and fix". */
-enum err sso_file_parse(struct sso_file *out, struct bytes yaml, char message[static YAML_TREE_ERROR_MAX]) MUST_USE;
+enum err sso_file_parse(struct sso_file *out, struct bytes yaml, char message[static YAML_TREE_ERROR_MAX]);
 
 /* Gives the user the role, label and groups of this row, within the file's limits. */
 void sso_role_give(struct user *user, const struct sso_file *file, const struct sso_role *row);

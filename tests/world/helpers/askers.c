@@ -2,6 +2,7 @@
 
 #include "gossip/records/proof.h"
 #include "node/access/token_file.h"
+#include "node/apps/misp/requests.h"
 #include "node/base/dir.h"
 #include "node/base/moment.h"
 #include "node/control/page_record.h"

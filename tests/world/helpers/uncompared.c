@@ -1,6 +1,7 @@
 #include "tests/world/helpers/uncompared.h"
 
 #include "node/access/user_rights.h"
+#include "node/apps/victims/requests.h"
 #include "node/control/frame.h"
 
 #include <string.h>

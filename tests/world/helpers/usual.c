@@ -20,7 +20,7 @@ void field_text_set(uint8_t *member, const struct schema_field *field, const cha
     }
     buf_clear(list);
     if (field->kind == SCHEMA_RECORD)
-        observable_write(list, &(struct observable){strstr(word, "--") ? 0 : OBSERVABLE_DOMAIN, text});
+        (void)observable_write(list, &(struct observable){strstr(word, "--") ? 0 : OBSERVABLE_DOMAIN, text});
     else
         pack_write_str(list, text);
     one.values = one.count ? bytes_of_buf(list) : bytes_of(NULL, 0);

@@ -1,6 +1,8 @@
 /* Histories that needed no cure: their outcome is a stated limit, or the model or the driver was wrong. */
 #include "tests/world/histories/known.h"
 
+#include <stdcountof.h>
+
 /* clang-format off */
 const struct known allowed_histories[] = {
     {"`only-node`: readers keep what their author has lost after 75 days",

@@ -1,5 +1,7 @@
 #include "tests/world/histories/known.h"
 
+#include <stdcountof.h>
+
 /* clang-format off */
 const struct known known_histories[] = {
     {"narrowing what two nodes published",

@@ -1,6 +1,8 @@
 /* The known faults of files. */
 #include "tests/world/histories/known.h"
 
+#include <stdcountof.h>
+
 /* clang-format off */
 const struct known file_histories[] = {
     {"a file's content goes with its erasure at a reader, and with its recall",

@@ -1,6 +1,8 @@
 /* The known faults that take a lost or revoked node. */
 #include "tests/world/histories/known.h"
 
+#include <stdcountof.h>
+
 /* clang-format off */
 const struct known lost_histories[] = {
     {"a lost node's copy for a further reader, while two other nodes remain",

@@ -1,6 +1,8 @@
 /* The known faults of ordinary weeks (week.h). */
 #include "tests/world/histories/known.h"
 
+#include <stdcountof.h>
+
 /* clang-format off */
 const struct known week_histories[] = {
     {"an event that is raised for fewer readers is recalled at the others, also as an edition",

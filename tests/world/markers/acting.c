@@ -45,7 +45,7 @@ bool listed(const char *list, const char *name) {
 }
 
 static const struct request *request_named(const char *name) {
-    for (const struct request *request = requests; request->type != 0; request++)
+    for (const struct request *request = requests_all(); request->type != 0; request++)
         if (strcmp(request->name, name) == 0) return request;
     fail_msg("'%s' is no request", name);
     return NULL;
@@ -259,7 +259,7 @@ static void step_guess(struct buf *out, const struct request *request) {
 
 static void samples_each(void (*act)(const struct sample *sample)) {
     for (const struct sample *sample = samples; sample < samples + sample_count; sample++) act(sample);
-    for (const struct request *request = requests; request->type != 0; request++) {
+    for (const struct request *request = requests_all(); request->type != 0; request++) {
         struct buf step = {0};
         if (!writes(request) || has_sample(request)) continue;
         fields_find(request);

@@ -247,7 +247,7 @@ static void request_search(const struct question *question) {
    */
 static void requests_search(size_t node, size_t index, bool further) {
     const struct reader *reader = &readers[index];
-    for (const struct request *request = requests; request->type != 0; request++) {
+    for (const struct request *request = requests_all(); request->type != 0; request++) {
         assert_true(request < requests + REQUESTS_MAX);
         if (!reads(request) || !(request->roles & askers[node][index].principal.role) || listed(AUDITS, request->name)) continue;
         if (scene.ending == THEFT && listed(HOLDINGS, request->name)) continue;

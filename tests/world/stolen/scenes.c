@@ -1,5 +1,7 @@
 #include "tests/world/stolen/scenes.h"
 
+#include <stdcountof.h>
+
 #define TERMS               "--purpose investigation --legal-basis order-7 --retain-until 300d"
 #define OPEN(name)          "a: case open " name " " TERMS
 #define SEND(by, value, to) by ": publish <" value "> --tlp amber --to " to

@@ -1,6 +1,8 @@
 #include "tests/world/stolen/steps.h"
 
 #include "node/access/totp.h"
+#include "node/apps/casework/requests.h"
+#include "node/apps/hits/requests.h"
 #include "node/base/dir.h"
 #include "node/client/link.h"
 #include "node/web/request_json.h"

@@ -72,7 +72,7 @@ struct dossier {
 typedef bool dossier_ask(void *context, const struct link_question *question);
 
 /* Fills a zeroed dossier; release it with dossier_free in any case. ERR_NOT_FOUND, ERR_MEMORY; ERR_CLOSED: `ask` failed. */
-enum err dossier_gather(struct dossier *out, struct bytes id, dossier_ask *ask, void *context) MUST_USE;
+enum err dossier_gather(struct dossier *out, struct bytes id, dossier_ask *ask, void *context);
 void dossier_free(struct dossier *dossier);
 
 /* The number of entries from `at` on that belong to one part. */

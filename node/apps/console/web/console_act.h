@@ -37,6 +37,6 @@ bool console_content(struct buf *out, struct bytes text) MUST_USE;
    the field has a random UUID, the content and the name, with a blank between them. In a dry run the content may be empty. Each
    file is linked to the object that the field "linked" names. ERR_FORMAT: `out` has the refusal. */
 struct intake_options;
-enum err console_files_read(struct console_ask *ask, const struct intake_options *options, bool dry, struct buf *out) MUST_USE;
+enum err console_files_read(struct console_ask *ask, const struct intake_options *options, bool dry, struct buf *out);
 
 #endif

@@ -27,11 +27,11 @@ bool console_report_load(struct console_report *report, struct console_ask *ask,
 /* The laxest of `tlp` and the labels of the parts that stay. The engine refuses an item that is laxer than its publication. */
 enum tlp console_report_laxest(const struct console_report *report, enum tlp tlp);
 /* Passes the parts that stay to options->accept, and returns its first error. */
-enum err console_report_kept(const struct console_report *report, const struct intake_options *options) MUST_USE;
+enum err console_report_kept(const struct console_report *report, const struct intake_options *options);
 /* The same for the pieces of the files among them, which a new recipient needs too. */
-enum err console_report_content(const struct console_report *report, const struct intake_options *options) MUST_USE;
+enum err console_report_content(const struct console_report *report, const struct intake_options *options);
 /* Reads the context. Its objects describe the parts in `cover`, so they get the strictest label and restrictions of those. */
-enum err console_report_context(struct bytes context, const struct cover *cover, const struct intake_options *options) MUST_USE;
+enum err console_report_context(struct bytes context, const struct cover *cover, const struct intake_options *options);
 
 /* "objects": takes the field `ids`, and responds with an array of their current versions, as answer_json writes them. */
 console_answer console_objects;

@@ -24,7 +24,7 @@ struct answerer {
 };
 MODULE_STATE(answerer);
 
-enum err answerer_load(struct engine *engine) MUST_USE;
+enum err answerer_load(struct engine *engine);
 void answerer_work(struct engine *engine);
 /* Finds out now which node answers. */
 void answerer_look(struct engine *engine);

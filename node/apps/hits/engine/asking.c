@@ -349,7 +349,7 @@ static void flight_end(struct engine *engine, struct flight *flight) {
     for (size_t i = 0; i < flight->partner_count; i++) {
         struct hit_result *result = &flight->partners[i].result;
         if (result->outcome == HIT_WAITING) result->outcome = HIT_SILENT;
-        hit_result_write(&encoded, result);
+        (void)hit_result_write(&encoded, result);
         const char *word = result->hits ? "hit" : result->outcome == HIT_ANSWERED ? "no hit" : "not answered";
         buf_put_format(&about, "%s %s %s", i ? "," : "", engine_agency_name(engine, result->agency_id), word);
     }

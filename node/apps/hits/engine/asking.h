@@ -73,7 +73,7 @@ struct question_plan {
 };
 /* Stores the question and sends it to those of its partners that may be asked. Commit the batch also after an error, because the
    rows of cases change at once. ERR_FULL, ERR_LIMIT (too many questions are under way), ERR_MEMORY. */
-enum err asking_send(struct engine *engine, struct store_batch *batch, struct question_plan *plan) MUST_USE;
+enum err asking_send(struct engine *engine, struct store_batch *batch, struct question_plan *plan);
 const struct flight *asking_flight(const struct engine *engine, const uint8_t id[static HIT_ID_BYTES]);
 /* Returns what the partner last said about this agency's daily budget for questions of this kind; null if it has said nothing
    yet. */

@@ -37,7 +37,7 @@ void finds_matters(struct engine *engine, const struct matter_visitor *visitor);
 
 /* Records one partner's result: adds its hits, and removes earlier hits that it no longer confirms. */
 enum err finds_note(struct engine *engine, struct store_batch *batch, const uint8_t case_id[static CASE_ID_BYTES],
-                    const struct hit_asked *asked, const struct hit_points *points, const struct hit_result *result) MUST_USE;
+                    const struct hit_asked *asked, const struct hit_points *points, const struct hit_result *result);
 /* The secrecy of a value that was asked under this case; `record`: the key of the own record that it is from, or empty. */
 struct secrecy find_secrecy(struct engine *engine, const struct case_file *file, struct bytes record);
 /* Adds a hit, with its drafted request, to the rows of a document. */

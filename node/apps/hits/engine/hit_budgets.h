@@ -53,7 +53,7 @@ struct hit_budgets {
 };
 MODULE_STATE(hit_budgets);
 
-enum err hit_budgets_load(struct engine *engine) MUST_USE;
+enum err hit_budgets_load(struct engine *engine);
 void hit_budgets_work(struct engine *engine);
 void hit_budgets_free(struct engine *engine);
 struct matter_visitor;
@@ -68,6 +68,6 @@ uint32_t hit_account_budget(const struct engine *engine, const struct hit_accoun
 uint32_t hit_account_left(const struct engine *engine, const struct hit_account *account, enum comparison_kind kind);
 /* Counts a question of so many points. One that the budget does not cover is not charged, but shows that it is exhausted. */
 enum err hit_account_charge(struct engine *engine, struct store_batch *batch, struct hit_account *account,
-                            enum comparison_kind kind, size_t points) MUST_USE;
+                            enum comparison_kind kind, size_t points);
 
 #endif

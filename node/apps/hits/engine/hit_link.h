@@ -32,7 +32,7 @@ enum hit_outcome hit_reach(const struct engine *engine, const uint8_t agency_id[
 void hit_links_keep(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], uint64_t span_ms);
 /* Queues a message. ERR_VERSION: there is no node that would understand it. Otherwise as statement_publish. */
 enum err hit_send(struct engine *engine, struct store_batch *batch, const struct hit_address *to, const char *type,
-                  const struct schema *schema, const void *record) MUST_USE;
+                  const struct schema *schema, const void *record);
 /* Did this message come from another agency, over the link? */
 bool hit_from_partner(const struct engine *engine, const struct statement_seen *seen);
 

@@ -132,7 +132,7 @@ struct hit_note {
     const struct schema *schema;
     const void *record;
 };
-enum err hit_note_put(struct engine *engine, struct store_batch *batch, const struct hit_note *note) MUST_USE;
+enum err hit_note_put(struct engine *engine, struct store_batch *batch, const struct hit_note *note);
 
 /* The points of a question, as far as its subjects are still there. Views are valid until the next change of any case. */
 struct hit_points {
@@ -153,7 +153,7 @@ void hit_points_read(struct hit_points *out, const struct engine *engine, const 
                      const struct hit_asked *asked);
 /* Derives the blinding factor of a point that is not erased, and the point. */
 enum err hit_point_make(uint8_t point[static VOPRF_POINT_BYTES], uint8_t blind[static VOPRF_SCALAR_BYTES],
-                        const struct hit_points *points, const struct hit_asked *asked, size_t index) MUST_USE;
+                        const struct hit_points *points, const struct hit_asked *asked, size_t index);
 void hit_points_digest(uint8_t out[static HASH_BYTES], struct bytes points);
 /* A value in a hit/no-hit question may have several points. Is the point at `index` the first of its value, and has that value not
    been erased? */

@@ -41,8 +41,8 @@ static void key_add(void *context, const struct comparison_key *key) {
     keying->value->kind = key->kind;
     keying->value->key_count++;
     /* Rows have only the grades that release 0.3.0 reads; find_put tells a number without its country by its text. */
-    hit_key_write(&keying->value->keys,
-                  &(struct hit_key){key->grade == COMPARISON_NO_COUNTRY ? COMPARISON_SAME_VALUE : key->grade, key->key});
+    (void)hit_key_write(&keying->value->keys,
+                        &(struct hit_key){key->grade == COMPARISON_NO_COUNTRY ? COMPARISON_SAME_VALUE : key->grade, key->key});
 }
 
 /* A value must fit into one question. A long name loses its rarest keys with the date: those with the year still hit. */

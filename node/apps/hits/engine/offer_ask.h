@@ -16,7 +16,7 @@ CLIENT_STATE(offer_count);
 void offer_ask_left(struct engine *engine, struct client *client);
 
 /* Finds the group in which the client may ask or offer. Sets the client's error message. */
-enum err community_named(struct engine *engine, struct client *client, struct bytes name, struct group_known **out) MUST_USE;
+enum err community_named(struct engine *engine, struct client *client, struct bytes name, struct group_known **out);
 /* Adds a row for each offer: {group, tlp, filter, internal, cases, values, state}. */
 void offers_put(struct engine *engine, struct document_rows *rows);
 

@@ -46,7 +46,7 @@ struct offered {
 };
 
 /* ERR_FORMAT: the terms or their filter are not valid. ERR_MEMORY. Call offered_close in any case. */
-enum err offered_open(struct offered *out, const uint8_t group_id[static HASH_BYTES], struct bytes terms) MUST_USE;
+enum err offered_open(struct offered *out, const uint8_t group_id[static HASH_BYTES], struct bytes terms);
 void offered_close(struct offered *offered);
 tag_source offered_read; /* its owner is a struct offered */
 

@@ -39,7 +39,7 @@ void offers_arrived(struct engine *engine, struct store_batch *batch, const stru
 void offers_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
 struct person_query;
 /* The finder (ledger/person_data.h) finds nothing. It notes an erasure, whose value may have been recalled before. */
-enum err offers_person(struct person_query *query) MUST_USE;
+enum err offers_person(struct person_query *query);
 /* Brings the offers in line with the shared settings and the groups now. */
 void offers_look(struct engine *engine);
 /* Null: there is none, or another node answers. */

@@ -98,7 +98,7 @@ bool tag_list_ready(const struct tag_list *list, uint64_t at_ms);
 /* False only if the list certainly lacks the key. */
 bool tag_list_may_have(const struct tag_list *list, enum comparison_kind kind, struct bytes key);
 /* Completes and signs the filter of one kind. ERR_BUSY: the key process has not answered yet. ERR_FULL, ERR_MEMORY. */
-enum err tag_list_seal(struct engine *engine, struct tag_list *list, enum comparison_kind kind) MUST_USE;
+enum err tag_list_seal(struct engine *engine, struct tag_list *list, enum comparison_kind kind);
 /* The kind whose filter has this key; 0: none. */
 enum comparison_kind tag_list_kind_of(const struct tag_list *list, const uint8_t public_key[static VOPRF_POINT_BYTES]);
 

@@ -124,7 +124,7 @@ static bool passed_over(struct matching *matching, struct match_scan *scan, cons
     struct observable told;
     while (schema_next(&told, observable_schema(), &before))
         if (told.kind == hit->value.kind && bytes_equal(told.value, hit->value.value)) return true;
-    observable_write(last, &hit->value);
+    (void)observable_write(last, &hit->value);
     return false;
 }
 

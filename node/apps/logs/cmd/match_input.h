@@ -27,11 +27,11 @@ struct match_input {
 
 /* Opens the log file at `path` for reading lines. Fails with ERR_IO, ERR_NOT_FOUND or ERR_DENIED, which set errno, or with
    ERR_MEMORY. */
-enum err match_input_open(struct match_input *input, const char *path) MUST_USE;
+enum err match_input_open(struct match_input *input, const char *path);
 void match_input_close(struct match_input *input);
 
 /* Returns the next whole lines; empty if none is available now. After an error, input->text.reason has the message. */
-enum err match_input_next(struct match_input *input, struct bytes *lines) MUST_USE;
+enum err match_input_next(struct match_input *input, struct bytes *lines);
 
 /* Lets reading continue on a followed file that had reached its end. If the file was truncated meanwhile, sets input->cut
    instead. */

@@ -28,7 +28,7 @@ struct match_logs {
 };
 
 /* Opens one more log file; `path` is not copied. Fails like match_input_open, or with ERR_LIMIT if there are too many. */
-enum err match_logs_add(struct match_logs *logs, const char *path) MUST_USE;
+enum err match_logs_add(struct match_logs *logs, const char *path);
 void match_logs_free(struct match_logs *logs);
 
 /* Resumes each log at its end, and adds the new files of logs that were rotated. Returns null or, with errno set, the path of a

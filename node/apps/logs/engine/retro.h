@@ -142,14 +142,14 @@ struct retro {
 };
 MODULE_LATE_STATE(retro);
 
-enum err retro_load(struct engine *engine) MUST_USE;
+enum err retro_load(struct engine *engine);
 void retro_free(struct engine *engine);
 void retro_work(struct engine *engine);
 void retro_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *withdrawn);
 void retro_matters(struct engine *engine, const struct matter_visitor *visitor);
 struct person_query;
 /* The finder (ledger/person_data.h). A day's files are written once, so only a whole day can be erased. */
-enum err retro_person(struct person_query *query) MUST_USE;
+enum err retro_person(struct person_query *query);
 /* Writes the metrics about the values remembered from this agency's logs. */
 void retro_metrics(const struct engine *engine, struct metrics *out);
 /* True while the writer thread is working. For tests, whose simulated clock does not wait for the thread. */
@@ -178,12 +178,12 @@ void retro_write_end(struct engine *engine);
 
 /* --- retro_place.c: read positions in log files --- */
 struct pack_reader;
-enum err retro_places_load(struct engine *engine) MUST_USE;
+enum err retro_places_load(struct engine *engine);
 /* deletes the records of how far log files were read (struct retro_place) that belong to a day that is being deleted */
 void retro_places_end(struct retro *retro, struct store_batch *batch, uint32_t day);
 
 /* retro_look.c: finds when and how often the value appeared in this agency's logs. */
-enum err retro_look(const struct engine *engine, struct observable value, struct retro_sum *out) MUST_USE;
+enum err retro_look(const struct engine *engine, struct observable value, struct retro_sum *out);
 void retro_look_work(struct engine *engine);
 
 #endif

@@ -49,7 +49,7 @@ static struct client *waits(struct engine *engine, const struct retro_given *giv
 static void given_end(struct engine *engine, struct retro_given *given, enum err err) {
     struct client *client = waits(engine, given);
     if (client && err == OK)
-        server_counts(client, given->tag, NULL, 0);
+        (void)server_counts(client, given->tag, NULL, 0);
     else if (client)
         server_end(client, given->tag, server_refuse_as(client, err, "observed.unstored", WITH(why, err_text(err))));
     free(given->entries);

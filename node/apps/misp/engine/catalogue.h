@@ -199,7 +199,7 @@ struct misp_catalogues {
 };
 MODULE_STATE(misp_catalogues);
 
-enum err catalogues_load(struct engine *engine) MUST_USE;
+enum err catalogues_load(struct engine *engine);
 void catalogues_free(struct engine *engine);
 /* Deletes the MISP catalogues (records of what the feed has offered to a reader) that no reader has asked for in a long time. */
 void catalogues_sweep(struct engine *engine);
@@ -207,12 +207,12 @@ void catalogues_sweep(struct engine *engine);
 /* Returns the MISP catalogue for a reader with the rights and filters in `view`, read from disk or newly made. Takes ownership of
    the view's filters, also on an error. ERR_MEMORY, ERR_CORRUPT, ERR_IO. The pointer is valid only in this round of the engine's
    loop; later, use catalogue_find. */
-enum err catalogue_open(struct engine *engine, struct misp_view *view, struct misp_catalogue **out) MUST_USE;
+enum err catalogue_open(struct engine *engine, struct misp_view *view, struct misp_catalogue **out);
 /* Returns the catalogue with this key; null: it is not in memory. */
 struct misp_catalogue *catalogue_find(const struct engine *engine, uint64_t key);
 /* Writes the MISP catalogue's changes to the store, waits until they are on disk, and frees the attribute rows that were loaded.
    After an error the catalogue is no longer in memory. */
-enum err catalogue_save(struct engine *engine, struct misp_catalogue *catalogue) MUST_USE;
+enum err catalogue_save(struct engine *engine, struct misp_catalogue *catalogue);
 /* Returns the timestamp to give to a MISP event or attribute that changes now. It is later than any timestamp that a reader has
    seen, so that the reader notices the change. */
 uint64_t catalogue_stamp(const struct engine *engine, const struct misp_catalogue *catalogue);
@@ -243,6 +243,6 @@ struct misp_row *catalogue_row_add(struct engine *engine, struct misp_catalogue 
 /* Reads a copy of a MISP event's attribute rows from the store into `out`; the caller frees `out->list`, also after an error.
    With `among`, only the rows of those objects. ERR_MEMORY, ERR_CORRUPT, ERR_IO. */
 enum err catalogue_rows_read(struct engine *engine, const struct misp_catalogue *catalogue, const struct misp_head *event,
-                             const struct found *among, struct misp_rows *out) MUST_USE;
+                             const struct found *among, struct misp_rows *out);
 
 #endif

@@ -19,7 +19,7 @@ enum catch_up {
 
 /* Does one bounded step of updating the MISP catalogue from the stored objects. The catalogue is up to date once it includes all
    objects before the cursor `until`. After an error (ERR_MEMORY, ERR_CORRUPT, ERR_IO) the catalogue is no longer in memory. */
-enum err catch_up(struct engine *engine, struct misp_catalogue *catalogue, uint64_t until, enum catch_up *state) MUST_USE;
+enum err catch_up(struct engine *engine, struct misp_catalogue *catalogue, uint64_t until, enum catch_up *state);
 
 /* True if the catalogue has all objects and withdrawals so far. While all objects are compared again, it is complete in this
    sense but not current: a row's to_ids may be outdated, and an object that a wider policy now permits may be missing. */
@@ -31,7 +31,7 @@ bool catch_up_far(const struct engine *engine, const struct misp_catalogue *cata
 /* Is it still being made for the first time, or catching up with more than half of the store? */
 bool catch_up_first(const struct misp_catalogue *catalogue);
 /* Enters only these objects, ahead of their turn, so that a look-up of a value need not wait for the rest. Errors as above. */
-enum err catch_up_objects(struct engine *engine, struct misp_catalogue *catalogue, const uint64_t *cursors, size_t count) MUST_USE;
+enum err catch_up_objects(struct engine *engine, struct misp_catalogue *catalogue, const uint64_t *cursors, size_t count);
 
 /* Background job: keeps up to date the MISP catalogues that tokens use, so that a request for the feed seldom has to wait for an
    update. */

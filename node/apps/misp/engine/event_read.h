@@ -52,7 +52,7 @@ struct event_reading {
     size_t at;
 };
 enum err event_read_begin(struct event_reading *reading, struct engine *engine, const struct misp_catalogue *catalogue,
-                          const struct misp_head *event) MUST_USE;
+                          const struct misp_head *event);
 void event_read_end(struct event_reading *reading);
 /* Reads the attribute of a row that is not deleted into `out`, which is valid until `offer` is used again. The UUID's text goes to
    `uuid`. False: the reader may no longer see the attribute, and the next catch_up will delete the row. */

@@ -26,8 +26,7 @@ CLIENT_STATE(misp_asking);
 
 /* Fills `out` with the rights and filters that select objects for the client's MISP feed: the rights of its principal, narrowed by
    the export options in `choice`. An error comes with a message for the client. */
-enum err misp_view_read(struct misp_view *out, struct engine *engine, struct client *client,
-                        const struct misp_choice *choice) MUST_USE;
+enum err misp_view_read(struct misp_view *out, struct engine *engine, struct client *client, const struct misp_choice *choice);
 /* Sends the text in `out` to the client as part of a MISP reply (ANSWER_KEPT frames), and empties `out`. */
 void misp_text_send(struct client *client, uint64_t tag, struct buf *out);
 void misp_feed_left(struct engine *engine, struct client *client);

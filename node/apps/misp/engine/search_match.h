@@ -31,7 +31,7 @@ struct search {
 
 /* The terms' values must have been looked up. ERR_MEMORY. Call search_end in any case. */
 enum err search_begin(struct search *search, struct engine *engine, const struct misp_catalogue *catalogue,
-                      const struct search_terms *terms) MUST_USE;
+                      const struct search_terms *terms);
 void search_end(struct search *search);
 
 bool search_event(struct search *search, struct misp_head *event);

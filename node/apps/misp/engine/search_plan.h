@@ -7,6 +7,6 @@
 #include "node/apps/misp/engine/search_terms.h"
 
 /* Tries once for these terms, and sets their `cursors` and `indexed` if it succeeds. ERR_MEMORY, ERR_CORRUPT, ERR_IO. */
-enum err search_plan(struct engine *engine, const struct misp_catalogue *catalogue, struct search_terms *terms) MUST_USE;
+enum err search_plan(struct engine *engine, const struct misp_catalogue *catalogue, struct search_terms *terms);
 
 #endif

@@ -38,10 +38,10 @@ struct search_terms {
 
 /* Takes the terms that an earlier request of this search left, or parses them. Errors as misp_query_read. Call search_terms_free in
    any case. */
-enum err search_terms_take(struct engine *engine, const struct ask_misp_search *ask, struct search_terms **out) MUST_USE;
+enum err search_terms_take(struct engine *engine, const struct ask_misp_search *ask, struct search_terms **out);
 /* Looks the values up, unless that was done and no object has arrived since. ERR_LIMIT, ERR_MEMORY, ERR_CORRUPT, ERR_IO. */
-enum err search_terms_find(struct engine *engine, struct search_terms *terms) MUST_USE;
-enum err search_terms_add(struct search_terms *terms, uint64_t cursor) MUST_USE; /* ERR_LIMIT, ERR_MEMORY */
+enum err search_terms_find(struct engine *engine, struct search_terms *terms);
+enum err search_terms_add(struct search_terms *terms, uint64_t cursor); /* ERR_LIMIT, ERR_MEMORY */
 /* Sets *terms to null if the engine keeps them. */
 void search_terms_keep(struct engine *engine, struct search_terms **terms);
 void search_terms_free(struct search_terms *terms);

@@ -14,7 +14,7 @@ MODULE_STATE(unindexed);
 
 void unindexed_free(struct engine *engine);
 /* Takes one step. *whole: all stored objects are in the table. ERR_MEMORY. */
-enum err unindexed_read(struct engine *engine, bool *whole) MUST_USE;
+enum err unindexed_read(struct engine *engine, bool *whole);
 /* Case is ignored, and so is all but the start of a long text. */
 uint64_t unindexed_key(struct bytes value);
 

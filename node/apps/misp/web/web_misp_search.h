@@ -34,13 +34,12 @@ struct web_search {
 
 /* Begins a search. Takes ownership of `address` (the URL's parameters as JSON) and of the request's body. ERR_SYNTAX and ERR_LIMIT
    come with a reason in search->end.why; ERR_MEMORY. */
-enum err web_search_begin(struct web_search *search, struct web_request *request, enum misp_query_kind kind,
-                          struct buf *address) MUST_USE;
+enum err web_search_begin(struct web_search *search, struct web_request *request, enum misp_query_kind kind, struct buf *address);
 /* Replaces `found` by the next piece. It is empty while the token's catalogue lacks objects, because a miss would mean nothing
    then; after a minute of that, ERR_BUSY. */
-enum err web_search_piece(struct web_search *search) MUST_USE;
+enum err web_search_piece(struct web_search *search);
 /* Appends to `text` until it has `bytes` or is complete, or `time_ms` have passed. */
-enum err web_search_write(struct web_search *search, size_t bytes, uint64_t time_ms) MUST_USE;
+enum err web_search_write(struct web_search *search, size_t bytes, uint64_t time_ms);
 /* Counts the memory of a streamed answer against the limits of its token and of the process, until web_search_free. */
 void web_search_charge(struct web_search *search);
 void web_search_free(struct web_search *search);

@@ -25,7 +25,7 @@ struct parcel_writer {
 };
 /* Writes the next parcel if one is due; with `all`, a full round begins. *more: call again at once. */
 enum err parcel_folder_write(const struct parcel_folder *folder, struct parcel_writer *writer, bool all, bool *more,
-                             char why[static PARCEL_WHY_BYTES]) MUST_USE;
+                             char why[static PARCEL_WHY_BYTES]);
 /* Deletes the link's files from before this time, and those that a killed process has left unfinished. */
 void parcel_folder_prune(const struct parcel_folder *folder, const struct parcel_writer *writer, uint64_t before_ms);
 
@@ -55,8 +55,7 @@ struct parcel_reader {
 };
 /* Hands over every plain file whose name does not begin with a dot, and waits until the engine has removed what has left. It never
    writes in the folder. */
-enum err parcel_folder_read(const struct parcel_folder *folder, struct parcel_reader *reader,
-                            char why[static PARCEL_WHY_BYTES]) MUST_USE;
+enum err parcel_folder_read(const struct parcel_folder *folder, struct parcel_reader *reader, char why[static PARCEL_WHY_BYTES]);
 void parcel_reader_forget(struct parcel_reader *reader); /* frees the marks */
 
 #endif

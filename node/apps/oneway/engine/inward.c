@@ -42,8 +42,8 @@ void inward_node_id(uint8_t out[static NODE_ID_BYTES], const struct inward_link 
 void inward_keep(struct engine *engine, struct store_batch *batch, const struct inward_link *link, bool sets) {
     struct buf value = {0}, seen = {0};
     parcel_cursors_write(&seen, &link->seen);
-    inward_stored_write(&value, &(struct inward_stored){link->row, bytes_of_buf(&seen), bytes_of_buf(&link->names),
-                                                        bytes_of_buf(&link->former_names)});
+    (void)inward_stored_write(&value, &(struct inward_stored){link->row, bytes_of_buf(&seen), bytes_of_buf(&link->names),
+                                                              bytes_of_buf(&link->former_names)});
     value.failed |= seen.failed || link->names.failed || link->former_names.failed;
     buf_free(&seen);
     oneway_row_put(engine, batch, ROW_KEY(ROW_INWARD, link->row.key.name), &value);

@@ -53,15 +53,15 @@ struct inward_client {
 };
 CLIENT_STATE(inward_client);
 
-enum err inward_load(struct engine *engine) MUST_USE;
+enum err inward_load(struct engine *engine);
 void inward_free(struct engine *engine);
 void inward_left(struct engine *engine, struct client *client);
 struct inward_link *inward_find(const struct engine *engine, struct bytes name);
 void inward_node_id(uint8_t out[static NODE_ID_BYTES], const struct inward_link *link);
 void inward_keep(struct engine *engine, struct store_batch *batch, const struct inward_link *link, bool sets);
 /* Forgets the series. Its objects become former ones. */
-enum err inward_series_end(struct inward_link *link) MUST_USE;
-enum err inward_remove(struct engine *engine, struct inward_link *link) MUST_USE;
+enum err inward_series_end(struct inward_link *link);
+enum err inward_remove(struct engine *engine, struct inward_link *link);
 void inward_drop(struct engine *engine, struct store_batch *batch, struct inward_link *link);
 
 static inline uint64_t inward_lacking(const struct inward_link *link) { return link->inventory.total - link->placed.total; }

@@ -226,7 +226,7 @@ static enum err head_take(struct taking *taking) {
     link->row.written_ms = head->written_ms;
     link->row.heartbeat_ms = head->heartbeat_ms;
     link->row.heard_ms = taking->now_ms;
-    for (size_t i = 0; i < head->name_count; i++) parcel_name_write(&names, &head->names[i]);
+    for (size_t i = 0; i < head->name_count; i++) (void)parcel_name_write(&names, &head->names[i]);
     const bool renamed = !bytes_equal(bytes_of_buf(&names), bytes_of_buf(&link->names));
     buf_free(&link->names);
     link->names = names;

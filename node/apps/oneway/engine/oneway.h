@@ -29,8 +29,8 @@ void oneway_status(const struct engine *engine, struct buf *document);
 /* --- oneway_rows.c: both ends store a small row and some large sets under the link's name --- */
 void oneway_row_put(struct engine *engine, struct store_batch *batch, struct row_key key, struct buf *value);
 void oneway_set_write(struct buf *out, const struct spans *set);
-enum err oneway_set_read(struct spans *out, struct cursor *in) MUST_USE;
+enum err oneway_set_read(struct spans *out, struct cursor *in);
 /* Commits the batch, and waits until it is on disk. */
-enum err oneway_commit(struct engine *engine, struct store_batch *batch) MUST_USE;
+enum err oneway_commit(struct engine *engine, struct store_batch *batch);
 
 #endif

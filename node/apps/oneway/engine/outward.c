@@ -29,7 +29,7 @@ struct outward_link *outward_find(const struct engine *engine, struct bytes name
 
 void outward_keep(struct engine *engine, struct store_batch *batch, const struct outward_link *link, bool sets) {
     struct buf value = {0};
-    outward_row_write(&value, &link->row);
+    (void)outward_row_write(&value, &link->row);
     oneway_row_put(engine, batch, ROW_KEY(ROW_OUTWARD, link->row.key.name), &value);
     if (!sets) return;
     oneway_set_write(&value, &link->sent);

@@ -40,7 +40,7 @@ struct outward {
 };
 MODULE_STATE(outward);
 
-enum err outward_load(struct engine *engine) MUST_USE;
+enum err outward_load(struct engine *engine);
 void outward_free(struct engine *engine);
 void outward_work(struct engine *engine);
 void outward_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
@@ -51,6 +51,6 @@ struct outward_link *outward_find(const struct engine *engine, struct bytes name
 void outward_keep(struct engine *engine, struct store_batch *batch, const struct outward_link *link, bool sets);
 void outward_series_begin(struct engine *engine, struct outward_link *link);
 void outward_renewals_drop(struct outward_link *link);
-enum err outward_remove(struct engine *engine, struct outward_link *link) MUST_USE;
+enum err outward_remove(struct engine *engine, struct outward_link *link);
 
 #endif

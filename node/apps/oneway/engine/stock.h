@@ -26,7 +26,7 @@ struct stock {
 
 /* Does a bounded piece of work. *current: the inventory is now up to date, and whole but for `unread`; nothing else may be
    sent, for the inner node removes what it does not name. After an error it begins again. */
-enum err stock_turn(struct stock *stock, const struct gate *gate, bool *current) MUST_USE;
+enum err stock_turn(struct stock *stock, const struct gate *gate, bool *current);
 /* The object is being removed. It leaves the inventory even if the withdrawal list gets no row for it. */
 void stock_withdrawn(struct stock *stock, uint64_t cursor);
 size_t stock_author(const struct stock *stock, const uint8_t author[static AGENCY_ID_BYTES]); /* its place; SIZE_MAX: none */

@@ -29,6 +29,6 @@ struct notify_send {
 };
 
 /* Appends the reply of "notify end". ERR_SYNTAX: the report is refused, and `summary.reason` says why. */
-enum err notify_send(struct notify_send *send, struct buf *document) MUST_USE;
+enum err notify_send(struct notify_send *send, struct buf *document);
 
 #endif

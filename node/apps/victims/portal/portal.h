@@ -29,7 +29,7 @@ int portal_main(int parent_fd);
 /* For the parent: reads the files that the configuration names. Without them it keeps a self-signed certificate in DIR, apart
    from the console's. */
 enum err portal_identity(const char *dir, const struct config *config, struct buf *certificate, struct buf *key,
-                         char problem[static WEB_IDENTITY_PROBLEM_MAX]) MUST_USE;
+                         char problem[static WEB_IDENTITY_PROBLEM_MAX]);
 
 /* Null: the server does not start. */
 struct MHD_Daemon *portal_http_start(struct portal *portal, int listener);

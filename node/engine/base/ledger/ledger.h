@@ -158,7 +158,7 @@ bool ledger_witness_due(const struct engine *engine);
 /* --- ledger.c: opening, writing and signing the ledger --- */
 /* Writes the ledger's first row if it is empty, and a row for the node's start. Call once the store is open and the core knows the
    pinned agencies. */
-enum err ledger_open(struct engine *engine) MUST_USE;
+enum err ledger_open(struct engine *engine);
 /* Remembers the hash of the policy file that was just read, for the ledger row that records the node's start. */
 void ledger_policy(struct engine *engine);
 /* At a reload, notes the hash of the policy file for the ledger. `file`: its text; empty: there is no file. True if it differs from
@@ -238,7 +238,7 @@ bool ledger_asked_read(struct observable *out, struct pack_reader *reader) MUST_
    this size. */
 #define LEDGER_MEANINGS_MAX 72 /* what a text may be, and all keys of a name */
 enum err ledger_asked_take(struct observable out[static LEDGER_MEANINGS_MAX], size_t *count, struct client *client,
-                           const struct schema_list *values) MUST_USE;
+                           const struct schema_list *values);
 bool ledger_asked_tells(const struct item *item, struct observable asked);
 size_t ledger_asked_find(struct store *store, struct observable asked, uint64_t *cursors, size_t max);
 

@@ -97,7 +97,8 @@ void ledger_ask_pump(struct engine *engine, struct client *client) {
     if (more && err == OK) return; /* continues when the client has read */
     walk->active = false;
     if (err == OK)
-        server_counts(client, client->tag, (uint64_t[]){walk->count, walk->part == LEDGER_ROWS ? walk->until : walk->next - 1}, 2);
+        (void)server_counts(client, client->tag,
+                            (uint64_t[]){walk->count, walk->part == LEDGER_ROWS ? walk->until : walk->next - 1}, 2);
     else
         server_end(client, client->tag, server_refuse_as(client, err, "ledger.unreadable", WITH(why, err_text(err))));
 }
@@ -107,7 +108,7 @@ void ledger_ask_pump(struct engine *engine, struct client *client) {
 static void sign_answer(struct engine *engine, struct client *client, enum err err) {
     ledger_client_of(client)->sign_waits = false;
     if (err == OK)
-        server_counts(client, client->tag, (uint64_t[]){ledger_of(engine)->signed_number, 0}, 2);
+        (void)server_counts(client, client->tag, (uint64_t[]){ledger_of(engine)->signed_number, 0}, 2);
     else
         server_end(client, client->tag, server_refuse_as(client, err, "ledger.unsigned"));
 }

@@ -34,15 +34,15 @@ struct ledger_scan {
 
 /* Runs one bounded step of a scan of the stored objects' texts; `question` holds the scan's start position and search term.
    ERR_FORMAT: `question` is malformed. */
-enum err ledger_scan_turn(struct engine *engine, struct bytes question, struct ledger_scan *scan) MUST_USE;
+enum err ledger_scan_turn(struct engine *engine, struct bytes question, struct ledger_scan *scan);
 /* Ends a request for one step of a full-text scan: sends the client the numbers of matches and of objects read, and the next
    position; or sends `err` if that is an error. */
-enum err ledger_scan_answer(struct client *client, uint64_t tag, const struct ledger_scan *scan, enum err err) MUST_USE;
+enum err ledger_scan_answer(struct client *client, uint64_t tag, const struct ledger_scan *scan, enum err err);
 /* Records the full-text search in the ledger, if this step of the scan found something. */
 void ledger_scan_looked(struct engine *engine, struct client *client, const char *command, const struct ledger_scan *scan);
 
 /* Runs one bounded step of a full-text scan over the store, and sends the client an ANSWER_HELD frame for each match. */
-enum err ledger_scan(struct engine *engine, struct client *client, const struct frame *frame, struct bytes question) MUST_USE;
+enum err ledger_scan(struct engine *engine, struct client *client, const struct frame *frame, struct bytes question);
 
 /* The object in a share, or else the item itself. False: the share cannot be read. */
 bool ledger_original(struct item *out, const struct item *item) MUST_USE;

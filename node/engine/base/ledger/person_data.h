@@ -88,7 +88,7 @@ struct person_query {
 };
 
 /* Runs all finders. */
-enum err person_data_each(struct person_query *query) MUST_USE;
+enum err person_data_each(struct person_query *query);
 
 bool person_entry_numbered(uint64_t cursor); /* is it the number of an entry? */
 /* For an entry that erasures leave: the command that removes it. Otherwise empty. */

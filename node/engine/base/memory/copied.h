@@ -23,11 +23,11 @@ struct twin {
     struct item_place known, other;
 };
 /* Records the array of these. `for_partner`: `other` is the copy. */
-enum err copied_put(struct engine *engine, struct store_batch *batch, const struct buf *twins, bool for_partner) MUST_USE;
+enum err copied_put(struct engine *engine, struct store_batch *batch, const struct buf *twins, bool for_partner);
 /* Records the originals of an own block's items, in the batch that stores it. */
 void copied_keep(struct engine *engine, struct store_batch *batch, const struct draft *draft);
 /* Appends a struct item_place for each block of another node that has the item too, as far as one fact tells. */
-enum err copied_to(const struct engine *engine, const struct item_place *original, struct buf *places) MUST_USE;
+enum err copied_to(const struct engine *engine, const struct item_place *original, struct buf *places);
 /* Visits the originals of all copies that a node has made for partners, in one pass over the facts. */
 struct copied_run {
     uint64_t copy;          /* the block of the copies */
@@ -37,7 +37,7 @@ struct copied_run {
 };
 typedef void copied_run_visit(void *context, const struct copied_run *run);
 enum err copied_by(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], copied_run_visit *visit,
-                   void *context) MUST_USE;
+                   void *context);
 /* Does the block hold copies? False also if that cannot be read. */
 bool copied_block(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq);
 

@@ -22,7 +22,7 @@ struct list_blocks {
 };
 MODULE_STATE(list_blocks);
 
-enum err list_facts_load(struct engine *engine) MUST_USE;
+enum err list_facts_load(struct engine *engine);
 void list_facts_free(struct engine *engine);
 memory_handler list_facts_learned;
 

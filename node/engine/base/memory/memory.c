@@ -136,7 +136,7 @@ enum err memory_put(struct engine *engine, struct store_batch *batch, const stru
     struct buf *fresh = &memory_of(engine)->fresh;
     bool changed;
     const enum err err = fact_merge(engine, batch, fact, engine->node_id, &changed);
-    if (changed && fresh->size < FRESH_BYTES_MAX) memory_fact_write(fresh, fact);
+    if (changed && fresh->size < FRESH_BYTES_MAX) (void)memory_fact_write(fresh, fact);
     return err;
 }
 

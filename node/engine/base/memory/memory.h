@@ -43,19 +43,19 @@ struct memory_kind {
 /* Adds a fact, unless the table has a greater one. It can be read at once. It becomes durable with `batch`, which is committed in
    this round of the loop; with a null batch, or one that is freed, in the next round. Never waits, so handlers may call it.
    ERR_RANGE: a size is over its limit. ERR_MEMORY, ERR_CORRUPT, ERR_IO. */
-enum err memory_put(struct engine *engine, struct store_batch *batch, const struct memory_fact *fact) MUST_USE;
+enum err memory_put(struct engine *engine, struct store_batch *batch, const struct memory_fact *fact);
 /* The same for a value that is a table of fields, without an end. */
 enum err memory_put_record(struct engine *engine, struct store_batch *batch, uint8_t kind, struct bytes key,
-                           const struct schema *schema, const void *record) MUST_USE;
+                           const struct schema *schema, const void *record);
 /* Appends the value, unless `value` is null. ERR_NOT_FOUND; ERR_MEMORY, ERR_CORRUPT, ERR_IO. */
-enum err memory_get(const struct engine *engine, uint8_t kind, struct bytes key, struct buf *value) MUST_USE;
+enum err memory_get(const struct engine *engine, uint8_t kind, struct bytes key, struct buf *value);
 
 /* Returns false to end the walk. It may get and put facts; `fact` is valid until it returns. */
 typedef bool memory_visit(void *context, const struct memory_fact *fact);
 /* Visits the facts of a kind whose keys begin with `prefix`, by rising key. memory_from begins at the key `from`. */
-enum err memory_each(const struct engine *engine, uint8_t kind, struct bytes prefix, memory_visit *visit, void *context) MUST_USE;
+enum err memory_each(const struct engine *engine, uint8_t kind, struct bytes prefix, memory_visit *visit, void *context);
 enum err memory_from(const struct engine *engine, uint8_t kind, struct bytes prefix, struct bytes from, memory_visit *visit,
-                     void *context) MUST_USE;
+                     void *context);
 uint64_t memory_count(const struct engine *engine, uint8_t kind);
 
 /* --- for memory_sync.c and modules_memory.c --- */
@@ -89,14 +89,14 @@ MODULE_STATE(memory);
 
 /* Like memory_put for a sibling's fact: it is not sent on at once, and the handlers of its kind are called. */
 enum err memory_learn(struct engine *engine, struct store_batch *batch, const struct memory_fact *fact,
-                      const uint8_t from[static NODE_ID_BYTES], bool *changed) MUST_USE;
+                      const uint8_t from[static NODE_ID_BYTES], bool *changed);
 /* Visits the facts whose places begin with `prefix`, by rising place, from the place `from` on. */
 typedef bool memory_visit_place(void *context, struct bytes place, const struct memory_fact *fact);
 enum err memory_places(const struct engine *engine, struct bytes prefix, struct bytes from, memory_visit_place *visit,
-                       void *context) MUST_USE;
+                       void *context);
 
 /* Called before the modules load. learners_load sets `kinds`. */
-enum err memory_load(struct engine *engine) MUST_USE;
+enum err memory_load(struct engine *engine);
 void memory_free(struct engine *engine);
 void memory_work(struct engine *engine);
 bool memory_busy(const struct engine *engine);

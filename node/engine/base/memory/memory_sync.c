@@ -226,7 +226,7 @@ struct answer {
 static bool answer_visit(void *context, struct bytes place, const struct memory_fact *fact) {
     struct answer *answer = context;
     const size_t before = answer->facts.size;
-    memory_fact_write(&answer->facts, fact);
+    (void)memory_fact_write(&answer->facts, fact);
     if (answer->facts.size <= MEMORY_PART_BYTES) return true;
     answer->facts.size = before;
     buf_put(&answer->next, place);

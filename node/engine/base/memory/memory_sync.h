@@ -88,7 +88,7 @@ struct memory_sync {
 };
 MODULE_STATE(memory_sync);
 
-enum err memory_sync_load(struct engine *engine) MUST_USE;
+enum err memory_sync_load(struct engine *engine);
 void memory_sync_work(struct engine *engine);
 void memory_sync_matters(struct engine *engine, const struct matter_visitor *visitor);
 statement_handler memory_news_take, memory_fetch_take, memory_facts_take;

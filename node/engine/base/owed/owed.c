@@ -89,7 +89,7 @@ static void row_keep(struct engine *engine, struct store_batch *batch, const str
     struct owed_row head = {.flags = flags, .word_bytes = (uint32_t)word.size};
     SCOPED struct buf row = {0};
     memcpy(head.agency_id, list->agency_id, AGENCY_ID_BYTES);
-    schema_write(&row, owed_row_schema(), &head);
+    (void)schema_write(&row, owed_row_schema(), &head);
     buf_put(&row, word);
     for (size_t i = 0; i < count; i++) {
         buf_put_u64(&row, runs[i].from);

@@ -60,7 +60,7 @@ struct owed {
 MODULE_STATE(owed);
 
 /* loads the lists of objects that agencies must still get; call once the store is open */
-enum err owed_load(struct engine *engine) MUST_USE;
+enum err owed_load(struct engine *engine);
 void owed_free(struct engine *engine);
 
 /* The one way into the queue: records in `batch` that the agency may lack the objects in these ranges of cursors. */
@@ -97,6 +97,6 @@ bool owed_row_read(struct owed_row *out, struct bytes row);
 void owed_note(struct buf *notes, const uint8_t agency_id[static AGENCY_ID_BYTES], uint64_t cursor);
 /* Stores the ranges of objects that owed_note has collected for agencies that lack them. They reach the disk together with the
    publication's records in the outbox (outbox_durable). */
-enum err owed_keep(struct engine *engine, struct publication *publication) MUST_USE;
+enum err owed_keep(struct engine *engine, struct publication *publication);
 
 #endif

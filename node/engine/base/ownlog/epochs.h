@@ -57,7 +57,7 @@ static inline const uint8_t *epochs_row_secret(struct bytes row) {
     return epochs_row_ours(row) && row.size == 1 + EPOCH_SECRET_BYTES ? row.data + 1 : NULL;
 }
 
-enum err epochs_init(struct engine *engine) MUST_USE;
+enum err epochs_init(struct engine *engine);
 void epochs_free(struct engine *engine);
 /* Called when an EPOCH entry is stored. Asks the key process to open the epoch, now or as soon as there is room. */
 void epochs_arrived(struct engine *engine, const struct entry *entry);
@@ -91,12 +91,12 @@ void epochs_own(struct engine *engine, struct store_batch *batch, uint64_t seq, 
 /* Checks `secret` against the stored EPOCH entry `seq` of this node id. ERR_NOT_FOUND: the entry is not stored. ERR_COMMITMENT: the
    secret belongs to another epoch. */
 enum err epochs_fit(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq,
-                    const uint8_t secret[static EPOCH_SECRET_BYTES], uint8_t agency_id[static AGENCY_ID_BYTES]) MUST_USE;
+                    const uint8_t secret[static EPOCH_SECRET_BYTES], uint8_t agency_id[static AGENCY_ID_BYTES]);
 /* Stores an epoch's secret that another node has sent to this node separately. ERR_NOT_FOUND: the epoch's entry is not stored yet.
    ERR_BUSY: the key process is opening the epoch. ERR_COMMITMENT: the secret belongs to another epoch. Must not be called from
    within a step of the core. */
 enum err epochs_given(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq,
-                      const uint8_t secret[static EPOCH_SECRET_BYTES]) MUST_USE;
+                      const uint8_t secret[static EPOCH_SECRET_BYTES]);
 /* Called once a minute: deletes epoch secrets that are no longer needed, and asks the key process for secrets that are not stored
    yet, while the prekeys that open those epochs still exist. */
 void epochs_sweep(struct engine *engine, uint64_t now_ms);

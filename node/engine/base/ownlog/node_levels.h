@@ -30,7 +30,7 @@ struct node_levels {
 };
 MODULE_STATE(node_levels);
 
-enum err node_levels_load(struct engine *engine) MUST_USE;
+enum err node_levels_load(struct engine *engine);
 void node_levels_free(struct engine *engine);
 /* Call when a link to the node has opened, and for each stored entry of type ENTRY_LEVEL. */
 void node_levels_linked(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);

@@ -41,7 +41,7 @@ struct pairs {
 };
 MODULE_STATE(pairs);
 
-enum err pairs_load(struct engine *engine) MUST_USE;
+enum err pairs_load(struct engine *engine);
 void pairs_free(struct engine *engine);
 
 /* Publishes this node's newest ML-KEM public key if necessary. False: the key cannot be published yet. */
@@ -67,8 +67,7 @@ struct shared_pairs {
 };
 /* Makes secrets for some of the recipient nodes that need one, all of the same form. Basic nodes get PAIRS_IN_ENTRY,
    whatever is preferred. */
-enum err pairs_share(struct engine *engine, struct audience *audience, enum pairs_form preferred,
-                     struct shared_pairs *out) MUST_USE;
+enum err pairs_share(struct engine *engine, struct audience *audience, enum pairs_form preferred, struct shared_pairs *out);
 void pairs_keep(const struct engine *engine, struct store_batch *batch, struct bytes kept);
 
 /* Called when a KEM_KEY entry is stored: keeps the node's ML-KEM public key. */

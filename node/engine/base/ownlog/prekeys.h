@@ -37,7 +37,7 @@ struct prekeys {
 };
 MODULE_STATE(prekeys);
 
-enum err prekeys_load(struct engine *engine) MUST_USE;
+enum err prekeys_load(struct engine *engine);
 /* Is it time to replace `newest`, this node's current short-lived encryption key? */
 bool prekeys_due(struct engine *engine, const struct prekey *newest, uint64_t now_ms);
 /* Called once a minute to add up the time for which this node has been linked to the mesh, which decides when old prekeys expire.

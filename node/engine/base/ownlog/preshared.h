@@ -13,7 +13,7 @@
 #include "node/engine/base/ownlog/statement.h"
 #include "node/engine/base/policy/preshared_keys.h"
 
-enum err preshared_load(struct engine *engine) MUST_USE;
+enum err preshared_load(struct engine *engine);
 void preshared_free(struct engine *engine);
 void preshared_work(struct engine *engine);
 statement_handler preshared_take;
@@ -24,6 +24,6 @@ void preshared_give(const struct engine *engine, const uint8_t agency_id[static 
 /* Replaces the key that is pre-shared with this agency; an empty `wanted` leaves none in use. ERR_NOT_FOUND: `wanted` is empty and
    the agency had no key. ERR_DENIED: the agency's secret cannot be removed. ERR_FULL, ERR_MEMORY, and the errors of
    statement_publish. */
-enum err preshared_set(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], struct bytes wanted) MUST_USE;
+enum err preshared_set(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], struct bytes wanted);
 
 #endif

@@ -253,31 +253,31 @@ MODULE_STATE(publisher);
 /* Returns an empty block for this node's items. Null: out of memory. */
 struct block *publisher_block_take(struct engine *engine);
 void publisher_block_give(struct engine *engine, struct block *block); /* returns a block to the pool; accepts null */
-enum err publisher_init(struct engine *engine) MUST_USE;
+enum err publisher_init(struct engine *engine);
 void publisher_free(struct engine *engine);
 /* Starts a new entry of this node's log. ERR_BUSY: too many entries are in progress, or this node has not caught up with its own
    log yet: try again later. */
-enum err publisher_entry(struct engine *engine, enum entry_type type, struct bytes body) MUST_USE;
+enum err publisher_entry(struct engine *engine, enum entry_type type, struct bytes body);
 /* Prepares to encrypt for these recipients: drafts the log entries that share ML-KEM secrets with recipients that have none yet,
    then sets each recipient's secrets (slots.h). ERR_BUSY: too many log entries are in progress to draft those now. */
-enum err publisher_slots(struct engine *engine, struct audience *audience, enum pairs_form form) MUST_USE;
+enum err publisher_slots(struct engine *engine, struct audience *audience, enum pairs_form form);
 /* Adds an encoded statement to the publication's block, unless it is already published. If the statement carries an object, `cause`
    gives the grounds on which that object may be disclosed. Fails with ERR_BUSY or ERR_MEMORY. */
 enum err publisher_statement(struct engine *engine, struct publication *publication, struct bytes encoded, enum carriage carriage,
-                             const struct ledger_basis *cause) MUST_USE;
+                             const struct ledger_basis *cause);
 /* Adds an item that was published earlier, at store position `before`, to a block of the publication, without any checks. ERR_BUSY,
    ERR_MEMORY. */
 enum err publisher_put(struct engine *engine, struct publication *publication, struct bytes encoded, enum carriage carriage,
-                       uint64_t before) MUST_USE;
+                       uint64_t before);
 /* Checks that `drafts` more log entries with objects can be started. ERR_BUSY: too many are in progress, or not
    publisher_discloses. */
-enum err publisher_room(struct engine *engine, size_t drafts) MUST_USE;
+enum err publisher_room(struct engine *engine, size_t drafts);
 /* Adds an encoded item to the publication's open block for this delivery mode (`carriage`: relayed or direct). */
 enum err publisher_block_put(struct engine *engine, struct publication *publication, enum carriage carriage,
-                             const struct item *item, struct bytes encoded) MUST_USE;
+                             const struct item *item, struct bytes encoded);
 /* Turns the publication's open blocks into log entries. ERR_BUSY: try later. ERR_DENIED: a recipient's keys have changed, and no
    longer meet the policy. */
-enum err publisher_flush(struct engine *engine, struct publication *publication) MUST_USE;
+enum err publisher_flush(struct engine *engine, struct publication *publication);
 void publisher_drop(struct engine *engine, struct publication *publication);
 void publisher_signed(struct engine *engine, uint64_t seq, const uint8_t *signature);
 void witness_work(struct engine *engine);    /* witness.c: publishes a signed checkpoint of the ledger to partners */

@@ -60,7 +60,7 @@ bool recipients_reach_node(const struct engine *engine, const uint8_t agency_id[
 
 static void row(struct publication *publication, struct buf *rows, struct bytes name, uint64_t nodes, const char *away,
                 unsigned notes) {
-    audience_row_write(rows, &(struct audience_row){name, away ? bytes_of_text(away) : bytes_of(NULL, 0), nodes, notes});
+    (void)audience_row_write(rows, &(struct audience_row){name, away ? bytes_of_text(away) : bytes_of(NULL, 0), nodes, notes});
     publication->rows++;
 }
 

@@ -22,7 +22,7 @@ bool recipients_reach_node(const struct engine *engine, const uint8_t agency_id[
    for. An agency is *away* if nothing can be sealed to it now: it has no usable encryption key, its certificates expired, or it is
    frozen. The objects are then sent to it later (node/engine/base/owed/owed.h). `rows` receives the agency's row of
    ANSWER_AUDIENCE, and may be null. ERR_LIMIT, ERR_MEMORY. */
-enum err recipients_add(struct engine *engine, struct publication *publication, size_t index, struct buf *rows) MUST_USE;
+enum err recipients_add(struct engine *engine, struct publication *publication, size_t index, struct buf *rows);
 
 /* Completes the publication's list of recipients; call it after the last one was added. A partner that requires a pre-shared key
    shares no epoch with other partners, so it is taken out of the list here, and is sent a separate copy at once. */
@@ -32,15 +32,15 @@ void recipients_close(struct engine *engine, struct publication *publication);
    receives each agency's row of ANSWER_AUDIENCE. On an error `refusal` says what is wrong: ERR_SYNTAX,
    ERR_NOT_FOUND, ERR_DENIED, ERR_LIMIT. */
 enum err recipients_resolve(struct engine *engine, struct publication *publication, const struct bytes *expressions, size_t count,
-                            struct buf *rows, struct refusal *refusal) MUST_USE;
+                            struct buf *rows, struct refusal *refusal);
 
 /* Queues a statement like statement_publish, but a recipient without a usable key does not delay the others: that recipient gets a
    separate statement, which waits for its key. A partner that requires a pre-shared key also gets a separate one, if the statement
    carries an object. Agencies that are not pinned are left out. */
-enum err recipients_say(struct engine *engine, struct store_batch *batch, const struct statement *statement) MUST_USE;
+enum err recipients_say(struct engine *engine, struct store_batch *batch, const struct statement *statement);
 /* Encodes `record` with `schema` and sends it as a statement of this type to these agencies only, under TLP:AMBER+STRICT. It is
    queued with recipients_say. */
 enum err recipients_tell(struct engine *engine, struct store_batch *batch, const char *type, const struct schema *schema,
-                         const void *record, const uint8_t *agencies, size_t agency_count) MUST_USE;
+                         const void *record, const uint8_t *agencies, size_t agency_count);
 
 #endif

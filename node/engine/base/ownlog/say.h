@@ -76,7 +76,7 @@ uint64_t say_queued(const struct engine *engine, const uint8_t node_id[static NO
 /* Is it a partner's node that only dials out, as this one does? */
 bool say_unlinkable(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);
 
-enum err say_load(struct engine *engine) MUST_USE;
+enum err say_load(struct engine *engine);
 void say_free(struct engine *engine);
 void say_work(struct engine *engine);
 void say_stored(struct engine *engine, uint64_t ticket);

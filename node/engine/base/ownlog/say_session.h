@@ -39,12 +39,12 @@ struct say_session {
    session is being set up. ERR_DENIED: no session with that node is protected by the kinds of keys in `needs`. ERR_NO_PREKEY and
    other errors: nothing can be encrypted for the node. */
 enum err say_seal(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t number, struct bytes item,
-                  unsigned needs, struct buf *out) MUST_USE;
+                  unsigned needs, struct buf *out);
 /* Decrypts a direct message from that node. ERR_BUSY: the session is being opened; retry the message after say_answered. Any other
    error: the message cannot be read, and the sender will repeat it with the encrypted session key. `again`: this is a retry after
    ERR_BUSY, which never replaces a newer session. */
 enum err say_open(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t number, struct bytes sealed,
-                  bool again, struct buf *out) MUST_USE;
+                  bool again, struct buf *out);
 
 /* Makes the next message to this node carry the encrypted session key again. */
 void say_session_again(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);

@@ -100,7 +100,7 @@ static void record_write(struct engine *engine, struct buf *out, const struct st
     const struct statement_record record = {
         statement->only_link ? ONLY_LINK : ALL_TOLD, statement->tlp,         statement->carriage,
         strength_needed(engine, statement),          engine_wall_ms(engine), readers};
-    schema_write(out, statement_record_schema(), &record);
+    (void)schema_write(out, statement_record_schema(), &record);
     ledger_basis_write(out, statement->cause);
     if (statement_item(engine, out, statement) != OK) out->failed = true;
 }

@@ -65,7 +65,7 @@ struct statement {
    client. Everything is copied. ERR_RANGE (type, record, sizes, label), ERR_FULL (the queue is full), ERR_MEMORY;
    ERR_DENIED, with its message, if a text of the running request may not leave (publish/outgoing.h).
    It waits until all its agencies can be sealed to, so use recipients_say for more than one. */
-enum err statement_publish(struct engine *engine, struct store_batch *batch, const struct statement *statement) MUST_USE;
+enum err statement_publish(struct engine *engine, struct store_batch *batch, const struct statement *statement);
 
 /* A statement that arrived in a block, as it is passed to its handler; the block may be this node's own. The pointers are valid
    only during the handler's call. */
@@ -79,7 +79,7 @@ struct statement_seen {
 
 /* Encodes a statement as an item with its own id and appends it to `out`, for a caller that builds the block itself. Fails with
    ERR_RANGE or ERR_MEMORY. */
-enum err statement_item(struct engine *engine, struct buf *out, const struct statement *statement) MUST_USE;
+enum err statement_item(struct engine *engine, struct buf *out, const struct statement *statement);
 
 /* The row of this type in the table of messages; null: there is none. */
 const struct message_type *statement_type(const struct engine *engine, struct bytes type);
@@ -99,20 +99,20 @@ bool statement_take_said(struct engine *engine, struct store_batch *batch, const
    statement_record_item gets the statement's item and the kinds of keys that must protect it; it returns false if the statement is
    too old. statement_again_publish queues the statement for this node's log instead. */
 bool statement_record_item(struct engine *engine, struct bytes record, struct bytes *item, unsigned *needs);
-enum err statement_again_publish(struct engine *engine, struct store_batch *batch, struct bytes record) MUST_USE;
+enum err statement_again_publish(struct engine *engine, struct store_batch *batch, struct bytes record);
 uint64_t statement_record_ms(struct bytes record); /* when it was queued, by the wall clock; 0: it is damaged */
 
 /* Reads the queued statement with this number; `record` holds it. ERR_NOT_FOUND: it has left the queue, or will never be sent. */
-enum err statement_queued(const struct engine *engine, uint64_t number, struct buf *record, struct item *out) MUST_USE;
+enum err statement_queued(const struct engine *engine, uint64_t number, struct buf *record, struct item *out);
 
 /* Removes the queued statements for which `takes` is true, and adds their number to *dropped. Call engine_settle before, and again
    when the batch is committed. Without a batch, `takes` only sees them. */
 typedef bool statement_takes_back(void *context, const struct item *item);
 enum err statement_take_back(struct engine *engine, struct store_batch *batch, statement_takes_back *takes, void *context,
-                             uint64_t *dropped) MUST_USE;
+                             uint64_t *dropped);
 
 /* loads the queue of statements that wait to be published; call once the store is open */
-enum err statement_load(struct engine *engine) MUST_USE;
+enum err statement_load(struct engine *engine);
 void statement_free(struct engine *engine);
 void statement_drain(struct engine *engine); /* continues to pack the queued statements into blocks of this node's log */
 void statement_again(struct engine *engine); /* call when trust or keys change: resolves the queued messages' recipients again */
@@ -121,7 +121,7 @@ void statement_again(struct engine *engine); /* call when trust or keys change: 
 /* Queued statements with a number below `end` wait if they disclose something (restoring/held_outbox.h). 0 ends that. */
 void statement_hold(struct engine *engine, uint64_t end);
 /* As statement_take_back, for those that wait so. */
-enum err statement_held_each(struct engine *engine, struct store_batch *batch, statement_takes_back *takes, void *context) MUST_USE;
+enum err statement_held_each(struct engine *engine, struct store_batch *batch, statement_takes_back *takes, void *context);
 
 struct statements {
     /* the queued statements are numbered from `first` to before `next`, with gaps; if both are equal, the queue is empty */

@@ -50,7 +50,7 @@ SCHEMA_FOR(session);
 
 struct accounts; /* the console's users and their sessions; opaque, get it with accounts_of(engine) */
 
-enum err accounts_load(struct engine *engine) MUST_USE;
+enum err accounts_load(struct engine *engine);
 void accounts_free(struct engine *engine);
 /* Returns the user whose session has this hash, sets the session's number, and may extend the session. Null: expired or unknown. */
 const struct user *accounts_session(struct engine *engine, const uint8_t hash[static HASH_BYTES], bool extends, uint64_t *number);
@@ -75,7 +75,7 @@ struct session *accounts_session_numbered(struct engine *engine, uint64_t number
 void accounts_factor_shown(struct engine *engine, struct session *session, uint64_t at_ms);
 /* Ends one session of this user by its number, or (0) all. Returns how many ended, once the change is on disk. */
 size_t accounts_sessions_end(struct engine *engine, const char *user, uint64_t number);
-enum err accounts_save(struct engine *engine) MUST_USE;
+enum err accounts_save(struct engine *engine);
 /* Reloads DIR/web.users after a change from another node of this agency was written to it. */
 void accounts_again(struct engine *engine);
 

@@ -49,7 +49,7 @@ static inline bool node_is_complete(const struct engine *engine) { return comple
 /* Does the node serve no tool at all? */
 bool completeness_shuts(const struct engine *engine);
 /* Refuses a tool that would take this node's answer for all that the agency has. OK: it is served. */
-enum err completeness_admit(const struct engine *engine, struct client *client) MUST_USE;
+enum err completeness_admit(const struct engine *engine, struct client *client);
 /* Before a request reads objects: tells a command or the API that there are more (node/client/lacking.h). */
 void completeness_warn(const struct engine *engine, struct client *client);
 /* Why nothing new may go to partners; null: it may. */

@@ -15,13 +15,13 @@ struct constituency {
 MODULE_STATE(constituency);
 
 /* Call it whenever one of this agency's profiles has changed or gone. */
-enum err constituency_read(struct engine *engine) MUST_USE;
+enum err constituency_read(struct engine *engine);
 void constituency_free(struct engine *engine);
 uint64_t constituency_stamp(const struct engine *engine); /* changes with the profiles and the table */
 /* `host`: an address, a network or a domain. */
 bool constituency_has(const struct engine *engine, struct observable host);
 
 /* Adds what any agency's profile claims, for member 0. A partner may have sent any bytes; what is no claim is passed over. */
-enum err constituency_add(struct route_table *out, const struct profile *profile) MUST_USE;
+enum err constituency_add(struct route_table *out, const struct profile *profile);
 
 #endif

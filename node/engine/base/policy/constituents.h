@@ -40,11 +40,11 @@ size_t constituents_of_row(const struct engine *engine, const struct finding *ro
 bool constituent_owns(const struct engine *engine, uint64_t id, const struct finding *row);
 
 /* Adds all claims to a routing table, for one member. */
-enum err constituents_route(struct route_table *out, const struct engine *engine, uint32_t member) MUST_USE;
+enum err constituents_route(struct route_table *out, const struct engine *engine, uint32_t member);
 
 /* Builds a table: zero-initialise, add each row, which is copied, and finish. Release it in any case. */
-enum err constituents_add(struct constituents *table, const struct constituent *row) MUST_USE;
-enum err constituents_finish(struct constituents *table) MUST_USE;
+enum err constituents_add(struct constituents *table, const struct constituent *row);
+enum err constituents_finish(struct constituents *table);
 const struct constituent *constituents_row(const struct constituents *table, uint64_t id);
 void constituents_release(struct constituents *table);
 void constituents_free(struct engine *engine);

@@ -19,11 +19,11 @@ struct earlier_tools {
 };
 MODULE_STATE(earlier_tools);
 
-enum err earlier_tools_load(struct engine *engine) MUST_USE;
+enum err earlier_tools_load(struct engine *engine);
 void earlier_tools_free(struct engine *engine);
 
 /* Appends a mark of 8 bytes for each tool in the node's files. An error: those of a file that cannot be read are missing. */
-enum err tool_marks_gather(struct buf *out, const struct engine *engine) MUST_USE;
+enum err tool_marks_gather(struct buf *out, const struct engine *engine);
 uint64_t tool_mark_client(const struct live_client *client);
 uint64_t tool_mark_hook(const struct hook *hook);
 

@@ -13,7 +13,7 @@
 
 /* Call at start-up. An expired agreement blocks the sharing that it covered, unless it expired before this node first ran a release
    that has this rule. Such older agreements block nothing, and are only reported to the operator once. */
-enum err ended_agreements_load(struct engine *engine) MUST_USE;
+enum err ended_agreements_load(struct engine *engine);
 
 bool ended_agreements_has(const struct engine *engine, const struct agreement_known *known, uint64_t now_ms);
 

@@ -46,7 +46,7 @@ struct fetched_lists {
 };
 MODULE_STATE(fetched_lists);
 
-enum err fetched_lists_load(struct engine *engine) MUST_USE;
+enum err fetched_lists_load(struct engine *engine);
 void fetched_lists_free(struct engine *engine);
 
 /* Views of `out` live until the row changes. fetched_list_find returns the row's index, or SIZE_MAX. */
@@ -55,7 +55,7 @@ size_t fetched_list_find(const struct engine *engine, struct bytes name, struct 
 /* Is this author a list for self that this node takes from a MISP server? */
 bool fetched_list_is_misp(const struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES]);
 /* Stores the row at `index`, or with SIZE_MAX as a new one. */
-enum err fetched_list_keep(struct engine *engine, size_t index, const struct fetched_list *list) MUST_USE;
+enum err fetched_list_keep(struct engine *engine, size_t index, const struct fetched_list *list);
 
 /* Reads the operator's recipients into `ids`, to which `list` then points. Returns a name that is unknown, if any. */
 struct bytes fetched_list_to_read(const struct engine *engine, struct bytes to, struct buf *ids, struct fetched_list *list);

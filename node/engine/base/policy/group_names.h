@@ -34,7 +34,7 @@ struct group_names {
 
 /* Loads the bindings of names to groups; call once groups and subscriptions are loaded. A name left unbound by an earlier version
    is bound to the group that has the name now, or had it last. */
-enum err group_names_load(struct engine *engine) MUST_USE;
+enum err group_names_load(struct engine *engine);
 void group_names_free(struct engine *engine);
 /* Binds the group names in new tokens to the groups that have them now. Call after DIR/web.tokens has changed. */
 void group_names_tokens(struct engine *engine);

@@ -93,7 +93,7 @@ struct groups {
 };
 MODULE_STATE(groups);
 
-enum err groups_load(struct engine *engine) MUST_USE; /* loads the groups that this node knows; call once the store is open */
+enum err groups_load(struct engine *engine); /* loads the groups that this node knows; call once the store is open */
 void groups_free(struct engine *engine);
 
 /* This and the following functions return properties of a group, such as its name. They also work for a group whose member list
@@ -121,7 +121,7 @@ bool group_is_named(const struct group_known *known, struct bytes name);
 /* Finds a group by its name, or by at least 8 digits of its id. A whole id matches only that group, whatever other groups are
    called. ERR_NOT_FOUND; ERR_EXISTS: several groups have that name, and
    this agency follows or has joined no single one, nor is a single one active. */
-enum err groups_named(const struct engine *engine, struct bytes name, struct group_known **out) MUST_USE;
+enum err groups_named(const struct engine *engine, struct bytes name, struct group_known **out);
 
 /* Is this agency a member by its own act: it has made the group, or joined it? */
 bool group_chosen(const struct engine *engine, const struct group_known *known);
@@ -131,12 +131,12 @@ uint64_t group_agreed_ms(const struct group_known *known, const uint8_t agency_i
    say it too. */
 bool group_left_by(const struct engine *engine, const struct group_known *known, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 /* Adds the writing of a group's state to the store batch, under the group's store key. */
-enum err group_keep(struct store_batch *batch, const struct group_known *known) MUST_USE;
+enum err group_keep(struct store_batch *batch, const struct group_known *known);
 void group_keep_now(struct engine *engine, const struct group_known *known); /* saves the group's state in a commit of its own */
 /* Does the group count against the limits (places.h)? Not once it is over, or this agency is out of it. */
 bool group_takes_place(const struct engine *engine, const struct group_known *known);
 /* Adds a group to this node's known groups, whatever the limits say. ERR_MEMORY. */
-enum err groups_add(struct engine *engine, struct group_known *known) MUST_USE;
+enum err groups_add(struct engine *engine, struct group_known *known);
 void group_known_free(struct group_known *known);
 
 /* Sets *out to the list of all known groups, each with the status that the reading agency `agency_id` has in it, as input for
@@ -154,7 +154,7 @@ struct bytes groups_mark(const struct engine *engine, const uint8_t *group_id, s
 /* Sends a version of the member list that this node has just signed: to the admins while signatures are missing, to all members
    once it is in force. `before` is the preceding list. Does nothing if there is nothing new to send. */
 enum err group_tell(struct engine *engine, struct store_batch *batch, struct group_known *known, const struct roster *before,
-                    struct bytes version) MUST_USE;
+                    struct bytes version);
 /* Handles a received group message (type GROUPS_TYPE). */
 statement_handler group_hear;
 /* is, or was, this agency a member of the group? */
@@ -167,7 +167,7 @@ struct copy_visitor {
     void *context;
 };
 void group_copies(const struct engine *engine, const struct copy_visitor *visitor);
-enum err group_copy_take(struct engine *engine, struct store_batch *batch, struct bytes value) MUST_USE;
+enum err group_copy_take(struct engine *engine, struct store_batch *batch, struct bytes value);
 /* Reacts to a new member list taking effect: notifies the operator, ends open publications, queues earlier objects for new members,
    and handles the group's end. */
 void group_changed(struct engine *engine, struct store_batch *batch, struct group_known *known, const struct roster *before);
@@ -184,7 +184,7 @@ bool group_pass_pump(struct engine *engine);
 void group_pass_again(const struct engine *engine, struct group_known *known);
 /* Has the objects that arrived since this time go to a member that may have missed them, in all of its groups. */
 enum err group_pass_missed(struct engine *engine, struct store_batch *batch, const uint8_t agency_id[static AGENCY_ID_BYTES],
-                           uint64_t since_ms) MUST_USE;
+                           uint64_t since_ms);
 /* Does this node pass on the object of another own node's share too? Views end, so `share` must be in the caller's memory. */
 bool group_pass_has(struct engine *engine, struct bytes share);
 /* May agency `via` pass objects of the group on to this node's agency without a further permission? A removed member keeps

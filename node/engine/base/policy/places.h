@@ -54,7 +54,7 @@ struct no_room {
 };
 MODULE_STATE(no_room);
 
-enum err places_load(struct engine *engine) MUST_USE;
+enum err places_load(struct engine *engine);
 void places_free(struct engine *engine);
 /* Finds the row with the same kind, id, partner and node. SIZE_MAX: there is none. */
 size_t places_refusal_find(const struct engine *engine, const struct place_refusal *refusal);

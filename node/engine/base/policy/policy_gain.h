@@ -7,8 +7,7 @@
 
 /* Undoes the widening effects of a policy change: narrows `now` wherever `after` permits more than `before`. Settings that are
    neither wider nor narrower when they change, such as an agency's nation or the score, return to `before`. ERR_MEMORY. */
-enum err policy_take_back(struct policy_settings *now, const struct policy_settings *before,
-                          const struct policy_settings *after) MUST_USE;
+enum err policy_take_back(struct policy_settings *now, const struct policy_settings *before, const struct policy_settings *after);
 
 /* Undoes what the policy change from `before` to `after` permitted (policy_take_back), working on the texts of the three policy
    files; an empty text stands for the defaults. Appends the resulting file to `out`: the text of `now` or `before` if it has the

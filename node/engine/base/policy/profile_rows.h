@@ -11,7 +11,7 @@
 
 MODULE_STATE_AS(profile_rows, records);
 
-enum err profiles_load(struct engine *engine) MUST_USE;
+enum err profiles_load(struct engine *engine);
 void profiles_free(struct engine *engine);
 
 /* A profile is valid until any profile changes. */
@@ -19,9 +19,8 @@ bool profile_at(const struct engine *engine, size_t index, struct profile *out);
 /* Returns its index; SIZE_MAX: there is none. */
 size_t profile_find(const struct engine *engine, const uint8_t *group_id, const uint8_t *agency_id, struct profile *out);
 /* Keeps it, unless a later one is held. */
-enum err profile_keep(struct engine *engine, struct store_batch *batch, const uint8_t *agency_id,
-                      const struct profile *profile) MUST_USE;
+enum err profile_keep(struct engine *engine, struct store_batch *batch, const uint8_t *agency_id, const struct profile *profile);
 /* Dates and stores this agency's profile; profiles_tell sends it. */
-enum err profile_set(struct engine *engine, struct profile *profile) MUST_USE;
+enum err profile_set(struct engine *engine, struct profile *profile);
 
 #endif

@@ -24,7 +24,7 @@ struct token_uses {
 };
 MODULE_STATE(token_uses);
 
-enum err token_uses_load(struct engine *engine) MUST_USE;
+enum err token_uses_load(struct engine *engine);
 void token_use_note(struct engine *engine, const struct token *token);
 struct token_use token_use_of(const struct engine *engine, const struct token *token);
 /* From when the tool counts as stopped; 0: it has not pulled regularly. */

@@ -38,12 +38,12 @@ CLIENT_STATE(acting_client);
 
 /* Call before own records are removed or overwritten, or their erasure is brought forward. ERR_UNCONFIRMED: change nothing and
    return this; the request then waits for a second person. ERR_DENIED: the request does not declare it. */
-enum err acting_destroys(struct engine *engine) MUST_USE;
+enum err acting_destroys(struct engine *engine);
 /* For a guard deep below a request, after server_refuse_as: if the request fails, it does so with that refusal, whatever the code
    between makes of the error. Returns `err`. */
 enum err acting_refuse(struct engine *engine, enum err err);
 /* Ends the running request's turn, and returns its result. */
-enum err acting_end(struct engine *engine, enum err err) MUST_USE;
+enum err acting_end(struct engine *engine, enum err err);
 /* The running request, if it does not declare this effect; otherwise null. */
 const struct request *acting_without(const struct engine *engine, enum request_flags effect);
 /* Reports that `request` had an effect that it does not declare; null: nothing to report. */

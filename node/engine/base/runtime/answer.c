@@ -97,7 +97,7 @@ enum err server_document(struct client *client, uint64_t tag, struct buf *docume
         server_error(client, tag, ERR_MEMORY, "%s", err_text(ERR_MEMORY));
     } else {
         server_answer(client, FRAME_ANSWER_DOCUMENT, tag, bytes_of_buf(document));
-        server_counts(client, tag, NULL, 0);
+        (void)server_counts(client, tag, NULL, 0);
     }
     buf_free(document);
     return OK;

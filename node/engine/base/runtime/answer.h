@@ -23,7 +23,7 @@ struct reply_reads {
 void server_turn_begin(struct client *client, struct store *store);
 void server_turn_end(struct client *client);
 /* OK, or why the client's reply so far may lack something. */
-enum err server_missed(const struct client *client) MUST_USE;
+enum err server_missed(const struct client *client);
 
 /* Answers a request. OK: the request was answered, or will be later (server_later). On any other value the caller ends the request
    with an ERROR (server_end). */

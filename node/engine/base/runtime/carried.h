@@ -47,6 +47,6 @@ struct carried_left {
     uint64_t withdrawn_ms;
 };
 void carried_left_put(struct engine *engine, struct store_batch *batch, struct bytes id, const char *link);
-enum err carried_left_get(struct engine *engine, struct bytes id, struct carried_left *out) MUST_USE; /* ERR_NOT_FOUND */
+enum err carried_left_get(struct engine *engine, struct bytes id, struct carried_left *out); /* ERR_NOT_FOUND */
 
 #endif

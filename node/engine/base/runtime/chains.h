@@ -8,6 +8,6 @@
 void chains_keep(struct store_batch *batch, const uint8_t agency[static CHAIN_NAME_BYTES], bool rival, struct bytes chain);
 /* An agency that is pinned again later starts from the card that is pinned then. */
 void chains_forget(struct engine *engine, const uint8_t agency[static CHAIN_NAME_BYTES]);
-enum err chains_load(struct engine *engine) MUST_USE; /* into the core, after the cards */
+enum err chains_load(struct engine *engine); /* into the core, after the cards */
 
 #endif

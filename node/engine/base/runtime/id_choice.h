@@ -21,6 +21,6 @@ struct id_choice {
 bool id_choice_offer(struct id_choice *choice, struct bytes id);
 /* Refuses a request because the typed digits match several ids, and lists those ids. `things` is the plural noun for the message,
    such as "requests". */
-enum err id_choice_refuse(const struct id_choice *choice, struct client *client, const char *things) MUST_USE;
+enum err id_choice_refuse(const struct id_choice *choice, struct client *client, const char *things);
 
 #endif

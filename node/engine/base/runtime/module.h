@@ -142,15 +142,15 @@ struct modules {
     for (const struct module *module = (modules) ? (modules)->table : nullptr; module && module->name; module++)
 
 /* Assigns each module's state its index in struct states, and allocates the state, zeroed. */
-enum err modules_new(struct engine *engine, const struct modules *modules) MUST_USE;
+enum err modules_new(struct engine *engine, const struct modules *modules);
 /* modules_prepare calls each module's `prepare` callback, and modules_load each module's `load` callback. Both stop at the first
    callback that fails. */
-enum err modules_prepare(struct engine *engine) MUST_USE;
-enum err modules_load(struct engine *engine) MUST_USE;
+enum err modules_prepare(struct engine *engine);
+enum err modules_load(struct engine *engine);
 void modules_free(struct engine *engine);                               /* frees the modules' resources */
 void modules_end(struct engine *engine, const struct modules *modules); /* frees the states from modules_new */
 /* Allocate the modules' states for a new connection, and free them at its end. */
-enum err modules_client_new(const struct modules *modules, struct client *client) MUST_USE;
+enum err modules_client_new(const struct modules *modules, struct client *client);
 void modules_client_end(const struct modules *modules, struct client *client);
 void modules_client_left(struct engine *engine, struct client *client);
 void modules_round_begin(struct engine *engine); /* forgets what engine_wake_at was told in the round before */

@@ -36,19 +36,19 @@ struct records {
 
 /* Loads the rows of this kind. `records` must be zeroed, except for limits that differ from the defaults. */
 enum err records_load(struct records *records, struct store *store, const struct row_kind *kind,
-                      const uint8_t own_id[static AGENCY_ID_BYTES]) MUST_USE;
+                      const uint8_t own_id[static AGENCY_ID_BYTES]);
 void records_free(struct records *records);
 
 /* Adds a row. ERR_FULL: this agency has reached its limit, or the table is full; ERR_MEMORY. */
 enum err records_add(struct records *records, struct store_batch *batch, const uint8_t agency_id[static AGENCY_ID_BYTES],
-                     struct bytes value) MUST_USE;
+                     struct bytes value);
 /* Tells whether a row may be dropped. After ERR_FULL, records_make_room drops the agency's oldest row that this callback accepts,
    and returns false if there is none. */
 typedef bool records_may_go(const void *context, struct bytes value);
 bool records_make_room(struct records *records, struct store_batch *batch, const uint8_t agency_id[static AGENCY_ID_BYTES],
                        records_may_go *may_go, const void *context);
 /* Replaces the value of the row at `index`. */
-enum err records_change(struct records *records, struct store_batch *batch, size_t index, struct bytes value) MUST_USE;
+enum err records_change(struct records *records, struct store_batch *batch, size_t index, struct bytes value);
 void records_drop(struct records *records, struct store_batch *batch, size_t index);
 /* Drops all rows that are `gone`, in one pass. */
 void records_sweep(struct records *records, struct store_batch *batch);
@@ -63,7 +63,7 @@ struct records_cause {
 /* Encodes `record` with `schema` (schema.h), and stores it as the table's row at `index`. If `index` is SIZE_MAX, appends a new
    row. */
 enum err records_keep(struct records *records, struct store_batch *batch, size_t index, const struct schema *schema,
-                      const void *record, const struct records_cause *cause) MUST_USE;
+                      const void *record, const struct records_cause *cause);
 
 /* The value of a row; borrowed until the row changes. */
 static inline struct bytes records_at(const struct records *records, size_t index) {

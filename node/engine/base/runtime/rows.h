@@ -23,31 +23,30 @@ struct engine;
 /* --- reading one row. `found` may be null if an absent row is to leave the output as it is --- */
 
 /* Appends the value; `value` may be null. */
-enum err rows_get(struct store *store, struct row_key key, struct buf *value, bool *found) MUST_USE;
+enum err rows_get(struct store *store, struct row_key key, struct buf *value, bool *found);
 /* The same for a caller who gives up what is absent: ERR_BUSY while the row may still be on its way to the disk. */
-enum err rows_get_settled(struct store *store, struct row_key key, struct buf *value, bool *found) MUST_USE;
+enum err rows_get_settled(struct store *store, struct row_key key, struct buf *value, bool *found);
 /* For a row that has to be there: ERR_NOT_FOUND if it is absent. */
-enum err rows_need(struct store *store, struct row_key key, struct buf *value) MUST_USE;
+enum err rows_need(struct store *store, struct row_key key, struct buf *value);
 /* A value of `count` numbers. One of another size is unreadable. */
-enum err rows_get_numbers(struct store *store, struct row_key key, uint64_t *numbers, size_t count, bool *found) MUST_USE;
+enum err rows_get_numbers(struct store *store, struct row_key key, uint64_t *numbers, size_t count, bool *found);
 
 /* --- walking, in the order of the keys. The row is borrowed. A key of another shape is unreadable, and ends the walk --- */
 
 typedef bool rows_visitor(void *context, const struct stored_row *row); /* false: enough */
-enum err rows_each(struct store *store, struct row_range range, rows_visitor *visit, void *context) MUST_USE;
+enum err rows_each(struct store *store, struct row_range range, rows_visitor *visit, void *context);
 /* Begins at the key `from`, which need not exist. */
-enum err rows_each_from(struct store *store, struct row_range range, struct row_key from, rows_visitor *visit,
-                        void *context) MUST_USE;
+enum err rows_each_from(struct store *store, struct row_range range, struct row_key from, rows_visitor *visit, void *context);
 typedef enum err rows_loader(void *context, const struct stored_row *row); /* an error ends the walk, which returns it */
-enum err rows_load(struct store *store, struct row_range range, rows_loader *load, void *context) MUST_USE;
-enum err rows_any(struct store *store, struct row_range range, bool *found) MUST_USE;
+enum err rows_load(struct store *store, struct row_range range, rows_loader *load, void *context);
+enum err rows_any(struct store *store, struct row_range range, bool *found);
 
 /* --- writing --- */
 
 void rows_put(struct store_batch *batch, struct row_key key, struct bytes value);
 void rows_put_numbers(struct store_batch *batch, struct row_key key, const uint64_t *numbers, size_t count);
 /* Puts nothing if the record cannot be encoded. */
-enum err rows_put_record(struct store_batch *batch, struct row_key key, const struct schema *schema, const void *record) MUST_USE;
+enum err rows_put_record(struct store_batch *batch, struct row_key key, const struct schema *schema, const void *record);
 void rows_drop(struct store_batch *batch, struct row_key key);
 /* Drops the row, and the next round of erasure takes its old values out of all files. */
 void rows_erase(struct store_batch *batch, struct row_key key);

@@ -32,9 +32,9 @@ static inline bool waiting_act_over(const struct waiting_act *act, uint64_t now_
 bool waiting_act_by_user(const struct waiting_act *act); /* has a console user asked for it? */
 
 /* Stores the act under a new number, and waits for the disk. ERR_FULL: there is no room for another one. */
-enum err waiting_act_keep(struct engine *engine, const struct waiting_act *act, char number[static 17]) MUST_USE;
+enum err waiting_act_keep(struct engine *engine, const struct waiting_act *act, char number[static 17]);
 /* Adds the act to the batch under a number that the caller chooses, so that an act that arrives twice is kept once. */
 enum err waiting_act_put(struct engine *engine, struct store_batch *batch, const struct waiting_act *act,
-                         const uint8_t number[static 8]) MUST_USE;
+                         const uint8_t number[static 8]);
 
 #endif

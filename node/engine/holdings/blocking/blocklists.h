@@ -64,7 +64,7 @@ MODULE_STATE(blocklists);
 
 /* Finds or creates the blocklist for the principal's labels and groups. Call blocklist_leave after use. ERR_MEMORY; ERR_BUSY: there
    is no room for a new list, because all lists are in use. */
-enum err blocklist_enter(struct engine *engine, const struct principal *principal, struct blocklist **out) MUST_USE;
+enum err blocklist_enter(struct engine *engine, const struct principal *principal, struct blocklist **out);
 void blocklist_leave(struct engine *engine, struct blocklist *list);
 /* The blocklist for these rights as it was last brought up to date; null if nobody has asked for it. */
 const struct blocklist *blocklist_find(const struct engine *engine, const struct principal *principal);
@@ -79,7 +79,7 @@ struct blocklist_goal blocklist_goal(const struct engine *engine, const struct b
 bool blocklist_current(struct engine *engine, struct blocklist *list);
 /* Updates the blocklist for a few milliseconds. OK: the list is as up to date as `goal` demands. ERR_BUSY: call again, not before
    blocklist_frozen_ms. ERR_IO, ERR_CORRUPT, ERR_MEMORY. */
-enum err blocklist_refresh(struct engine *engine, struct blocklist *list, struct blocklist_goal goal) MUST_USE;
+enum err blocklist_refresh(struct engine *engine, struct blocklist *list, struct blocklist_goal goal);
 /* The monotonic time until which the list must not change, because its changes are being sent; 0: it may. */
 uint64_t blocklist_frozen_ms(const struct blocklist *list);
 /* A number that stays the same for as long as the reports of these kinds (bit n: enum observable_kind n) and their verdicts do. */

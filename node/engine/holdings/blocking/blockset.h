@@ -57,7 +57,6 @@ bool blockset_take_over(struct blockset *set, struct handover *handover) MUST_US
 uint64_t blockset_position(const struct blockset *set, unsigned kinds);
 /* Returns the net additions and removals that bring a consumer at `position` up to date. They are sorted by cursor, so removals
    (cursor 0) come first. The caller frees *out. ERR_NOT_FOUND: the position is not in the set's remembered history. ERR_MEMORY. */
-enum err blockset_since(const struct blockset *set, unsigned kinds, uint64_t position, struct blockset_value **out,
-                        size_t *count) MUST_USE;
+enum err blockset_since(const struct blockset *set, unsigned kinds, uint64_t position, struct blockset_value **out, size_t *count);
 
 #endif

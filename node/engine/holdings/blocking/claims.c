@@ -98,18 +98,18 @@ static void row_put(struct claims *claims, const struct object_view *view, const
         buf_put_u16(&claims->copy, (uint16_t)item->observables[i].value.size);
         buf_put(&claims->copy, item->observables[i].value);
     }
-    claim_row_write(&claims->rows, &(struct claim_row){.cursor = view->cursor,
-                                                       .page = bytes_of_buf(page),
-                                                       .tlp = item->tlp,
-                                                       .passed_on = view->via != NULL,
-                                                       .modified_ms = item->modified_ms,
-                                                       .valid_until_ms = item->valid_until_ms,
-                                                       .from_ms = claims->claim.from_ms,
-                                                       .until_ms = claims->claim.until_ms,
-                                                       .dated_ms = claims->claim.dated_ms,
-                                                       .id = item->id,
-                                                       .marks = item->marks,
-                                                       .values = bytes_of_buf(&claims->copy)});
+    (void)claim_row_write(&claims->rows, &(struct claim_row){.cursor = view->cursor,
+                                                             .page = bytes_of_buf(page),
+                                                             .tlp = item->tlp,
+                                                             .passed_on = view->via != NULL,
+                                                             .modified_ms = item->modified_ms,
+                                                             .valid_until_ms = item->valid_until_ms,
+                                                             .from_ms = claims->claim.from_ms,
+                                                             .until_ms = claims->claim.until_ms,
+                                                             .dated_ms = claims->claim.dated_ms,
+                                                             .id = item->id,
+                                                             .marks = item->marks,
+                                                             .values = bytes_of_buf(&claims->copy)});
     claims->rows.failed |= claims->copy.failed || page->failed;
 }
 
@@ -126,7 +126,7 @@ static enum err rows_make(struct claims *claims, struct engine *engine, uint64_t
     while ((claims->rows.size <= ROWS_BYTES_MAX || walk.after <= claims->after) && walk_next(&walk, &view)) {
         if (!claim_possible(&view.item)) continue;
         buf_clear(&head);
-        if (view.head.cursor != page_cursor) claim_page_write(&head, &view.head);
+        if (view.head.cursor != page_cursor) (void)claim_page_write(&head, &view.head);
         page_cursor = view.head.cursor;
         row_put(claims, &view, &head);
     }

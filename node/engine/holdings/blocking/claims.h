@@ -76,7 +76,7 @@ uint64_t claims_end(const struct engine *engine);
 /* Begins an iteration over the indicators that follow store position `after`, up to the end of one span of positions. `after` must
    be below claims_end. Builds and stores the span's summary if it was missing. ERR_CORRUPT, ERR_IO, ERR_MEMORY: the iteration has
    only the indicators that could be read. */
-enum err claims_after(struct claims *claims, struct engine *engine, uint64_t after) MUST_USE;
+enum err claims_after(struct claims *claims, struct engine *engine, uint64_t after);
 bool claims_next(struct claims *claims);
 /* Is the iterator's current indicator one that this node shows, and its author's newest version? */
 bool claims_stands(struct claims *claims, struct engine *engine);
@@ -84,7 +84,7 @@ void claims_free(struct claims *claims);
 
 /* Loads the object at store position `cursor`, like object_view_at. The view points into `copy`, so it stays valid when other pages
    are read. */
-enum err object_copy_at(struct engine *engine, struct object_view *out, struct buf *copy, uint64_t cursor) MUST_USE;
+enum err object_copy_at(struct engine *engine, struct object_view *out, struct buf *copy, uint64_t cursor);
 
 /* Returns a keyed hash of the value, which identifies it in blocklists and other tables in memory; never 0. */
 uint64_t claim_key(const struct engine *engine, struct observable value);

@@ -54,7 +54,7 @@ static uint64_t object_key(const struct engine *engine, const uint8_t *author, s
 
 void lifted_objected(struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES], struct bytes id) {
     struct lifted *lifted = lifted_of(engine);
-    if (lifted->due) (void)!hashtable_note(&lifted->objected, object_key(engine, author, id));
+    if (lifted->due) (void)hashtable_note(&lifted->objected, object_key(engine, author, id));
 }
 
 /* LIFTED_CAUSES: the value's verdict is as it was. */

@@ -35,7 +35,7 @@ struct lifted {
 };
 MODULE_STATE(lifted);
 
-enum err lifted_load(struct engine *engine) MUST_USE;
+enum err lifted_load(struct engine *engine);
 /* This agency has objected to the indicator, or disagrees with it. In 0.7.0 that freed all its values. */
 void lifted_objected(struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES], struct bytes id);
 void lifted_work(struct engine *engine);

@@ -60,9 +60,9 @@ uint32_t neverblock_why(const struct engine *engine, enum policy_exit exit, cons
                         struct verdict *verdict);
 
 /* loads the never-block lists; call before the process enters its sandbox */
-enum err neverblock_load(struct engine *engine) MUST_USE;
+enum err neverblock_load(struct engine *engine);
 /* Reads lists in their compact form from a file in the node's directory. After an error *out is null. */
-enum err neverblock_file_read(struct lists **out, const struct engine *engine, const char *name) MUST_USE;
+enum err neverblock_file_read(struct lists **out, const struct engine *engine, const char *name);
 void neverblock_free(struct engine *engine);
 /* reloads the never-block lists if their file has changed; call before an export begins */
 void neverblock_fresh(struct engine *engine);

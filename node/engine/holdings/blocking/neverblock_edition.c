@@ -121,7 +121,7 @@ static uint32_t entries_of(const struct lists *lists, const char *name) {
 static enum err edition_decide(struct engine *engine, const struct neverblock_edition *edition, char *error) {
     const struct lists_about *about = lists_about(edition->offered, 0);
     struct lists *before;
-    (void)!neverblock_file_read(&before, engine, COLLECT_FETCHED); /* what a damaged file had comes with the next editions */
+    (void)neverblock_file_read(&before, engine, COLLECT_FETCHED); /* what a damaged file had comes with the next editions */
     if (edition->certain)
         error[0] = 0;
     else if (edition->lifted.count > NEVERBLOCK_LIFTS_MAX)

@@ -29,6 +29,6 @@ bool neverblock_edition_turn(struct engine *engine, char error[static FETCHER_ER
 void neverblock_edition_drop(struct engine *engine);
 
 /* The fetched list of this name protects no longer. */
-enum err neverblock_fetched_remove(struct engine *engine, const char *name) MUST_USE;
+enum err neverblock_fetched_remove(struct engine *engine, const char *name);
 
 #endif

@@ -51,7 +51,7 @@ struct overrules {
 };
 MODULE_STATE(overrules);
 
-enum err overrules_load(struct engine *engine) MUST_USE;
+enum err overrules_load(struct engine *engine);
 void overrules_free(struct engine *engine);
 void overrules_work(struct engine *engine);
 void overrules_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
@@ -68,7 +68,7 @@ bool overrules_reach(struct engine *engine, uint64_t goal);
 void overrules_take_value(struct engine *engine, struct observable value);
 /* For who cannot do without the table: OK, or the damage at which it stands still. That counts as a read of the caller's that
    failed. */
-enum err overrules_stalled(struct engine *engine) MUST_USE;
+enum err overrules_stalled(struct engine *engine);
 /* Returns the number of the last reset (fence) of the consumers of blocking exports that this module did not cause. The number
    changes when the policy, the never-block lists or the quarantine change. */
 uint64_t overrules_other_fence(const struct engine *engine);

@@ -44,7 +44,7 @@ void own_word_end(struct engine *engine);
 /* When this agency last objected to this value of the report; 0: it has not. Reads no page. */
 uint64_t own_word_ms(const struct engine *engine, const struct object_view *report, struct observable value);
 
-enum err own_word_load(struct engine *engine) MUST_USE;
+enum err own_word_load(struct engine *engine);
 void own_word_free(struct engine *engine);
 void own_word_work(struct engine *engine);
 void own_word_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);

@@ -122,7 +122,7 @@ struct quarantine_verdict {
 };
 
 /* loads the quarantine's entries from the store; call once the store is open */
-enum err quarantine_load(struct engine *engine) MUST_USE;
+enum err quarantine_load(struct engine *engine);
 /* frees the quarantine's state; also writes its pending changes, so call it before the store is closed */
 void quarantine_free(struct engine *engine);
 void quarantine_pump(struct engine *engine);
@@ -167,7 +167,7 @@ enum quarantine_decision { QUARANTINE_RELEASE, QUARANTINE_RELEASE_ALWAYS, QUARAN
    decision; an entry that is permanently released is no longer stored. ERR_NOT_FOUND: there is no such entry. ERR_EXISTS: the entry
    is already in that state. ERR_MEMORY. */
 enum err quarantine_decide(struct engine *engine, const struct client *client, uint32_t number, enum quarantine_decision decision,
-                           struct quarantine_entry *out) MUST_USE;
+                           struct quarantine_entry *out);
 
 /* --- quarantine_sources.c --- */
 /* The number of agencies that must assert a value before it blocks; 1: any one agency. */
@@ -179,8 +179,8 @@ bool quarantine_confirmed(struct engine *engine, const uint8_t author[static AGE
    blocking (min_sources), so the quarantined objects are counted again. */
 void quarantine_unconfirmed(struct engine *engine, const struct item *item);
 /* Resets the consumers of blocking exports if min_sources, the agencies' weights or the terms of stale.h have changed. */
-enum err quarantine_terms(struct engine *engine) MUST_USE;
-enum err quarantine_terms_tell(struct engine *engine) MUST_USE; /* likewise, but nothing is counted anew */
+enum err quarantine_terms(struct engine *engine);
+enum err quarantine_terms_tell(struct engine *engine); /* likewise, but nothing is counted anew */
 void quarantine_survey(struct engine *engine, uint64_t now_ms);
 
 /* --- quarantine_errors.c --- */
@@ -222,7 +222,7 @@ bool quarantine_suspended_note(struct engine *engine, const struct quarantine_ob
 /* --- quarantine_walk.c --- */
 /* The rules have changed: resets the consumers, and makes the entries for the stored objects in the background. */
 void quarantine_rescan(struct engine *engine);
-enum err quarantine_walk_load(struct engine *engine) MUST_USE;
+enum err quarantine_walk_load(struct engine *engine);
 void quarantine_walk_pump(struct engine *engine, uint64_t now_ms);
 
 /* --- used only by the files of this folder --- */

@@ -87,9 +87,9 @@ struct quarantine_entry {
 };
 SCHEMA_FOR(quarantine_entry);
 static inline void quarantine_row_write(struct buf *out, const struct quarantine_entry *entry) {
-    quarantine_entry_write(out, entry);
+    (void)quarantine_entry_write(out, entry);
 }
-MUST_USE static inline enum err quarantine_row_read(struct quarantine_entry *out, struct bytes value) {
+static inline enum err quarantine_row_read(struct quarantine_entry *out, struct bytes value) {
     return quarantine_entry_read(out, value) ? OK : ERR_FORMAT;
 }
 

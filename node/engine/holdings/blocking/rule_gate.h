@@ -27,7 +27,7 @@ void rule_gate_protected(struct buf *out, const struct engine *engine, const str
 /* Is the object a rule of this language that passes? */
 bool rule_gate_passes(struct engine *engine, const struct object_view *view, enum rule_language language);
 enum err rule_gate_decide(struct engine *engine, struct store_batch *batch, const struct object_view *view, const struct rule *rule,
-                          enum rule_state decision) MUST_USE;
+                          enum rule_state decision);
 /* A theft_suspend (node/engine/sharing/siblings/theft_rules.h). Earlier releases read the suspended form as a refusal. */
 bool rule_gate_suspend(struct buf *out, struct bytes value);
 

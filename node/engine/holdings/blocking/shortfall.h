@@ -19,6 +19,6 @@ struct shortfall {
 /* Counts the values of `all` that the token's list lacks. ERR_BUSY: ask again. ERR_NOT_FOUND: the token pulls no list, or the
    node would have to build a large one that no firewall needs. */
 enum err shortfall_count(struct engine *engine, const struct blocklist *all, const struct token *token, bool small,
-                         struct shortfall *out) MUST_USE;
+                         struct shortfall *out);
 
 #endif

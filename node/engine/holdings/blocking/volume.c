@@ -154,7 +154,7 @@ void volume_release(struct volume *volume, uint32_t today) {
 LAYOUT_OF(volume, volume, IS8(1), U32(newest), U32(contact), U32(settled), U32(released), U32(released_max));
 
 void volume_write(struct buf *out, const struct volume *volume) {
-    schema_write(out, volume_schema(), volume);
+    (void)schema_write(out, volume_schema(), volume);
     for (uint32_t back = 0; back < VOLUME_DAYS && back < volume->newest; back++) {
         uint32_t day = volume->newest - back, count = volume->counts[day % VOLUME_DAYS];
         if (count > 0) {

@@ -107,6 +107,6 @@ void volume_release(struct volume *volume, uint32_t today);
 /* Encodes an agency's daily counts of published values for the store. */
 void volume_write(struct buf *out, const struct volume *volume);
 /* decodes an agency's daily counts from the stored bytes `value`; ERR_FORMAT: they are malformed */
-enum err volume_read(struct volume *out, struct bytes value) MUST_USE;
+enum err volume_read(struct volume *out, struct bytes value);
 
 #endif

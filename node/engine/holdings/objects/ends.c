@@ -62,7 +62,7 @@ static void filter_put(struct engine *engine, const uint8_t *hash, enum end_home
 
 static struct row_key end_key(const struct engine *engine, const uint8_t *hash, const struct end *end) {
     SCOPED struct buf value = {0};
-    end_write(&value, end);
+    (void)end_write(&value, end);
     const uint64_t mark = store_id_mark(engine->store, bytes_of_buf(&value));
     return ROW_KEY(ROW_END, hash, mark);
 }

@@ -60,7 +60,7 @@ struct end_table {
 };
 MODULE_STATE(end_table);
 
-enum err ends_load(struct engine *engine) MUST_USE;
+enum err ends_load(struct engine *engine);
 void ends_free(struct engine *engine);
 void ends_work(struct engine *engine); /* deletes the ends whose time is over */
 
@@ -98,7 +98,7 @@ size_t ends_key(struct engine *engine, struct store_batch *batch);
 
 /* --- for old_recalls.c --- */
 void ends_old_note(struct engine *engine, uint64_t id_mark);
-enum err old_recall_get(struct engine *engine, uint64_t id_mark, struct end *out) MUST_USE; /* ERR_NOT_FOUND: it has none */
-enum err old_recalls_load(struct engine *engine) MUST_USE;
+enum err old_recall_get(struct engine *engine, uint64_t id_mark, struct end *out); /* ERR_NOT_FOUND: it has none */
+enum err old_recalls_load(struct engine *engine);
 
 #endif

@@ -26,7 +26,7 @@ void holders_free(struct holders *holders);
 bool holders_own(const struct engine *engine, const struct stored_version *version);
 /* Appends a struct item_place for each copy of this version that another node has made, and that is not among `held`. */
 enum err holders_copies(const struct engine *engine, struct stored_versions stored, const struct stored_version *version,
-                        struct buf *places) MUST_USE;
+                        struct buf *places);
 /* Gets the holders of the version with this `modified`; with `like`, only under that item's label and marks. Other pages may be
    read, so `like` must be in the caller's memory. */
 void holders_of(struct engine *engine, struct stored_versions stored, uint64_t modified_ms, const struct item *like,

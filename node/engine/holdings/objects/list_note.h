@@ -23,7 +23,7 @@ bool list_note_in_edition(const struct engine *engine, const struct page_head *h
 
 /* The partners' blocks that had a note (ROW_PARTNER_LIST), as a set of marks. */
 MODULE_STATE_AS(partner_lists, hashtable);
-enum err partner_lists_load(struct engine *engine) MUST_USE;
+enum err partner_lists_load(struct engine *engine);
 void partner_lists_free(struct engine *engine);
 
 #endif

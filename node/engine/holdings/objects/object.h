@@ -32,13 +32,13 @@ struct object_view {
    the forwarder's) after that node's last valid entry. An error of share_verify: the item was passed on in a way that its author
    did not allow (ERR_UNKNOWN_AUTHOR: this node does not pin the author); `why` then gives the reason. */
 enum err object_view_of(struct engine *engine, struct object_view *out, const struct page_head *head, uint64_t cursor,
-                        struct bytes encoded, const char **why) MUST_USE;
+                        struct bytes encoded, const char **why);
 /* Loads the object at store position `cursor`. Fails like object_view_of, or with ERR_NOT_FOUND or ERR_CORRUPT. */
-enum err object_view_at(struct engine *engine, struct object_view *out, uint64_t cursor) MUST_USE;
+enum err object_view_at(struct engine *engine, struct object_view *out, uint64_t cursor);
 
 /* The newest version of an object by this author (null: any; ERR_EXISTS if there are several authors). A copy that the author
    published to us is preferred to one that was passed on. ERR_NOT_FOUND. */
-enum err object_view_newest(struct engine *engine, struct object_view *out, struct bytes id, const uint8_t *author) MUST_USE;
+enum err object_view_newest(struct engine *engine, struct object_view *out, struct bytes id, const uint8_t *author);
 
 /* Returns the access restrictions that data derived from this object inherits. */
 struct secrecy object_secrecy(struct engine *engine, const struct object_view *view);
@@ -58,6 +58,6 @@ struct version object_version(struct engine *engine, const struct page_head *hea
                               const struct share_facts *share);
 
 /* Is the author of the share in `out->head` and `out->item` pinned here, and has it allowed this route? Sets `out->facts`. */
-enum err object_share_check(struct engine *engine, struct object_view *out, struct item *original, const char **why) MUST_USE;
+enum err object_share_check(struct engine *engine, struct object_view *out, struct item *original, const char **why);
 
 #endif

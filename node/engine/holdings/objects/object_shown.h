@@ -9,6 +9,6 @@
 bool object_shown(struct engine *engine, const struct principal *principal, const struct object_view *view);
 /* Like object_view_newest, but versions that the principal (null: anybody) may not see count as not stored. */
 enum err object_view_newest_for(struct engine *engine, struct object_view *out, struct bytes id, const uint8_t *author,
-                                const struct principal *principal) MUST_USE;
+                                const struct principal *principal);
 
 #endif

@@ -24,15 +24,15 @@ bool queued_has(const struct queued *queued, uint32_t index);
 
 /* Records that the objects at these cursors wait here for the agency. */
 enum err queued_keep(struct engine *engine, struct store_batch *batch, const uint8_t agency_id[static AGENCY_ID_BYTES],
-                     const struct span *runs, size_t count) MUST_USE;
+                     const struct span *runs, size_t count);
 /* Records that they have left this node's queue unsent. */
 enum err queued_refuse(struct engine *engine, struct store_batch *batch, const uint8_t agency_id[static AGENCY_ID_BYTES],
-                       const struct spans *cursors) MUST_USE;
+                       const struct spans *cursors);
 /* Was the item, at its first place, refused to the agency with these first 8 bytes since it was queued at `head`? That is 0 for
    what has waited since its publication. What cannot be read counts as refused. */
 bool queued_refused(const struct engine *engine, const struct item_place *item, const uint8_t *agency_id, uint64_t head);
 /* Visits what other nodes have queued: the facts by which this item waits or was sent, or all if it is null. */
 typedef void queued_visit(void *context, const struct queued *queued);
-enum err queued_each(const struct engine *engine, const struct item_place *item, queued_visit *visit, void *context) MUST_USE;
+enum err queued_each(const struct engine *engine, const struct item_place *item, queued_visit *visit, void *context);
 
 #endif

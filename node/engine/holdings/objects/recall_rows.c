@@ -36,7 +36,7 @@ bool recall_row_find(struct engine *engine, const uint8_t node_id[static NODE_ID
 void recall_row_put(struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t block,
                     const struct recall_row *row) {
     SCOPED struct buf value = {0};
-    schema_write(&value, recall_row_schema(), row);
+    (void)schema_write(&value, recall_row_schema(), row);
     recall_write(&value, &row->recall);
     if (!value.failed) rows_put(batch, ROW_KEY(ROW_RECALL, node_id, block), bytes_of_buf(&value));
 }

@@ -28,9 +28,8 @@ struct recall_row {
 };
 
 /* Decodes the stored record of a recalled block. ERR_CORRUPT: it is malformed. */
-enum err recall_row_read(struct recall_row *out, struct bytes value) MUST_USE;
-enum err recall_row_get(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t block,
-                        struct recall_row *out) MUST_USE;
+enum err recall_row_read(struct recall_row *out, struct bytes value);
+enum err recall_row_get(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t block, struct recall_row *out);
 /* For callers that change something by the answer: halts the node if the row is unreadable (runtime/rows.h). */
 bool recall_row_find(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t block, struct recall_row *out);
 void recall_row_put(struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t block,
@@ -41,7 +40,7 @@ enum err recall_unheld_get(struct engine *engine, const uint8_t node_id[static N
 void recall_unheld_put(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                        const struct recall *recall);
 /* Gets the concatenated ids of the nodes that a block of this node was encrypted for. Fails with ERR_NOT_FOUND or a store error. */
-enum err recall_block_readers(struct engine *engine, uint64_t block, struct buf *out) MUST_USE;
+enum err recall_block_readers(struct engine *engine, uint64_t block, struct buf *out);
 
 /* Where a block's items are stored: in its own pages or, if the block republishes what was left of a partly recalled block, in the
    pages of that earlier block. */

@@ -61,8 +61,8 @@ void register_recall(struct engine *engine, struct store_batch *batch, uint64_t 
 
 /* Who reads a comment that is meant for the readers of a publication to a group. The numbers are stored, and the greater wins. */
 enum comments_to { COMMENTS_UNSAID = 0, COMMENTS_TO_READERS = 1, COMMENTS_TO_AUTHOR = 2 };
-enum err register_comments_put(struct engine *engine, uint64_t id, enum comments_to to) MUST_USE;
-enum err register_comments(const struct engine *engine, uint64_t id, enum comments_to *out) MUST_USE;
+enum err register_comments_put(struct engine *engine, uint64_t id, enum comments_to to);
+enum err register_comments(const struct engine *engine, uint64_t id, enum comments_to *out);
 
 /* --- reading: an index is made from the facts when it is first needed, and dropped when it has been idle for a while --- */
 
@@ -97,7 +97,7 @@ struct registry {
 MODULE_STATE(registry);
 
 /* Call in each round before the functions below. Their results are valid until the next call of a function of this file. */
-enum err register_open(struct engine *engine) MUST_USE;
+enum err register_open(struct engine *engine);
 /* Null: unknown. `head`, which may be null, points into the register. */
 const struct registered *register_find(const struct engine *engine, uint64_t id, struct publication_head *head);
 struct inclusions register_of_mark(struct engine *engine, uint64_t mark);
@@ -116,11 +116,11 @@ size_t register_marks(const struct engine *engine, struct bytes id, uint64_t out
 uint64_t register_keys(const struct engine *engine);
 
 /* A publication's head, which points into `value`. ERR_NOT_FOUND: unknown. */
-enum err register_head(struct engine *engine, uint64_t id, struct publication_head *head, struct buf *value) MUST_USE;
+enum err register_head(struct engine *engine, uint64_t id, struct publication_head *head, struct buf *value);
 /* OK: it was recalled. ERR_NOT_FOUND: it was not. */
-enum err register_recalled(const struct engine *engine, uint64_t id) MUST_USE;
+enum err register_recalled(const struct engine *engine, uint64_t id);
 /* Like register_head. ERR_NOT_FOUND: unknown, or recalled. */
-enum err register_standing(struct engine *engine, uint64_t id, struct publication_head *head, struct buf *value) MUST_USE;
+enum err register_standing(struct engine *engine, uint64_t id, struct publication_head *head, struct buf *value);
 
 void register_id_text(char out[static REGISTER_ID_CHARS + 1], uint64_t id);
 uint64_t register_id_read(struct bytes text); /* 0: it is none */

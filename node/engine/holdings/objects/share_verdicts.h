@@ -16,7 +16,7 @@ MODULE_STATE(share_verdicts);
 /* Verifies a re-shared object like share_verify, but uses the cached result if there is one. `facts` and `original` must hold what
    share_read returned for `text`. */
 enum err share_verify_once(struct engine *engine, struct share_facts *facts, struct item *original, struct bytes text,
-                           const struct agency *author, const struct share_way *way, const char **why) MUST_USE;
+                           const struct agency *author, const struct share_way *way, const char **why);
 void share_verdicts_free(struct engine *engine);
 
 #endif

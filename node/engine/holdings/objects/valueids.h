@@ -24,7 +24,7 @@ MODULE_STATE(valueids);
 void valueids_free(struct valueids *ids);
 /* Finds the store position of an item that contains the value with this STIX id. ERR_NOT_FOUND; ERR_BUSY: retry, each call
    continues to build the table; ERR_LIMIT: too many values are stored; ERR_MEMORY; ERR_CORRUPT. */
-enum err valueids_find(struct engine *engine, struct bytes id, uint64_t *cursor) MUST_USE;
+enum err valueids_find(struct engine *engine, struct bytes id, uint64_t *cursor);
 /* Discards the table of the stored values' STIX ids so that it is rebuilt; call when an item that the table points to is gone. */
 void valueids_again(struct valueids *ids);
 /* Has valueids_find told a caller to retry since the last call of this function? If so, the engine's loop must not sleep. */

@@ -12,7 +12,7 @@ struct engine;
 struct object_view;
 struct scope;
 
-enum err versions_init(struct engine *engine) MUST_USE;
+enum err versions_init(struct engine *engine);
 void versions_free(struct engine *engine);
 /* at start-up: if the store is large, begins at once the background scan that finds which object ids occur only once */
 void versions_start(struct engine *engine);

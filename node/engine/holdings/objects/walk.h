@@ -30,7 +30,7 @@ struct found {
 };
 /* Adds all cursors under a value (for an address also those of the networks around it), or under an id if the kind is 0. After an
    error some may be missing. */
-enum err found_add(struct found *found, struct engine *engine, struct observable term) MUST_USE;
+enum err found_add(struct found *found, struct engine *engine, struct observable term);
 void found_free(struct found *found);
 static inline struct observable found_id(struct bytes id) { return (struct observable){.value = id}; }
 
@@ -74,7 +74,7 @@ void walk_back(struct walk *walk);
 /* Passes over the rest of the page of the item that was given last. */
 void walk_page_skip(struct walk *walk);
 /* Frees the walk's memory; its position and counts stay valid. ERR_CORRUPT, ERR_IO, ERR_MEMORY. */
-enum err walk_end(struct walk *walk) MUST_USE;
+enum err walk_end(struct walk *walk);
 /* Ends a walk whose caller cannot return an error. The failure stays counted, so a reply or an outer walk still reports it. */
 void walk_leave(struct walk *walk);
 

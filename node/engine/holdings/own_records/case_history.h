@@ -20,10 +20,10 @@ SCHEMA_FOR(case_change);
 /* Stores a record that the client adds or changes. `before` is the record that it replaces (null: none), and may have another key;
    the caller then removes that one. Errors as case_row_put. */
 enum err own_record_put(struct engine *engine, struct store_batch *batch, const struct client *client, const struct case_row *row,
-                        const struct case_row *before) MUST_USE;
+                        const struct case_row *before);
 /* Notes that the record `before` has become the stored record with this key, which gets its history. */
 enum err case_history_add(struct engine *engine, struct store_batch *batch, const struct client *client,
-                          const struct case_row *before, const uint8_t key[static CASE_KEY_BYTES]) MUST_USE;
+                          const struct case_row *before, const uint8_t key[static CASE_KEY_BYTES]);
 
 /* Appends the keys of the record's changes, oldest first. */
 void case_history_keys(struct buf *out, const struct engine *engine, const struct case_row *record);

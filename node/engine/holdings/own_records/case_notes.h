@@ -40,7 +40,7 @@ struct bytes case_owner(const struct engine *engine, const struct case_file *fil
 /* Is it a note or a file, and so part of the case's timeline? */
 bool case_entry_is(const struct item *item);
 enum err case_entered_put(struct engine *engine, struct store_batch *batch, const struct client *client,
-                          const struct case_row *record) MUST_USE;
+                          const struct case_row *record);
 bool case_entered_of(const struct engine *engine, const struct case_row *record, struct case_person *out);
 
 /* Finds the tie of this id, if the client may see it. */
@@ -48,6 +48,6 @@ bool case_tie_find(const struct engine *engine, const struct client *client, con
                    struct case_row *out);
 /* Stores a row whose body is `note`, a record of this table. */
 enum err case_note_put(struct engine *engine, struct store_batch *batch, struct case_row row, const struct schema *schema,
-                       const void *note) MUST_USE;
+                       const void *note);
 
 #endif

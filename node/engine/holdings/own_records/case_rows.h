@@ -75,25 +75,25 @@ struct case_rows {
 MODULE_STATE(case_rows);
 MODULE_STATE_AS(tag_rows, case_rows);
 
-enum err case_rows_load(struct engine *engine) MUST_USE;
+enum err case_rows_load(struct engine *engine);
 void case_rows_free(struct engine *engine);
 void case_rows_work(struct engine *engine);
 
 /* case_row_put, case_row_remove and case_rows_erase ask acting_destroys (node/engine/base/runtime/acting.h) before a record or a
    case is lost, and return its error. */
 /* Stores and dates a row made here; a tag after its `changed_ms`. ERR_NOT_FOUND: no such case. ERR_FULL, ERR_RANGE, ERR_MEMORY. */
-enum err case_row_put(struct engine *engine, struct store_batch *batch, const struct case_row *row) MUST_USE;
+enum err case_row_put(struct engine *engine, struct store_batch *batch, const struct case_row *row);
 /* Replaces a row's body as of its own time, so that any change that this node has yet to hear of wins. */
-enum err case_row_amend(struct engine *engine, struct store_batch *batch, const struct case_row *held, struct bytes body) MUST_USE;
+enum err case_row_amend(struct engine *engine, struct store_batch *batch, const struct case_row *held, struct bytes body);
 /* Removes a row, and the rows that are about it. ERR_NOT_FOUND, ERR_MEMORY. */
 enum err case_row_remove(struct engine *engine, struct store_batch *batch, const uint8_t case_id[static CASE_ID_BYTES],
-                         uint64_t kind, const uint8_t key[static CASE_KEY_BYTES]) MUST_USE;
+                         uint64_t kind, const uint8_t key[static CASE_KEY_BYTES]);
 /* Removes all rows of a case. */
-enum err case_rows_erase(struct engine *engine, struct store_batch *batch, const uint8_t case_id[static CASE_ID_BYTES]) MUST_USE;
+enum err case_rows_erase(struct engine *engine, struct store_batch *batch, const uint8_t case_id[static CASE_ID_BYTES]);
 /* Drops a removed row at this node alone. */
 void case_row_forget(struct engine *engine, struct store_batch *batch, uint64_t number);
 /* Merges a row of another node; `from` as in struct case_entry. A row that loses is no error. */
-enum err case_row_merge(struct engine *engine, struct store_batch *batch, const struct case_row *row, uint8_t from) MUST_USE;
+enum err case_row_merge(struct engine *engine, struct store_batch *batch, const struct case_row *row, uint8_t from);
 
 /* The next three functions pass over removed rows. A null `key` stands for zeros. */
 bool case_row_find(const struct engine *engine, const uint8_t case_id[static CASE_ID_BYTES], uint64_t kind, const uint8_t *key,

@@ -23,7 +23,7 @@ enum subject_match case_sought_in(const struct case_sought *sought, const struct
 /* Visits the own records, earlier texts and descriptions that contain one of the erasure's values or that it names by number, and
    the notes that contain such a value; a record perhaps twice. `visit` may remove the row. */
 enum err case_subject_each(struct engine *engine, const struct ask_erase *asked,
-                           enum err (*visit)(void *context, struct case_row row), void *context) MUST_USE;
+                           enum err (*visit)(void *context, struct case_row row), void *context);
 
 /* Appends the released JSON key `summary`: the object's name, value or pattern, shortened. People are shown title_of instead. */
 void item_summary(struct buf *out, const struct item *item);

@@ -54,7 +54,7 @@ struct case_sync {
 MODULE_STATE(case_sync);
 MODULE_STATE_AS(tag_sync, case_sync);
 
-enum err case_sync_load(struct engine *engine) MUST_USE;
+enum err case_sync_load(struct engine *engine);
 void case_sync_free(struct engine *engine);
 void case_sync_work(struct engine *engine);
 void case_sync_matters(struct engine *engine, const struct matter_visitor *visitor);

@@ -56,8 +56,8 @@ bool case_named(const struct engine *engine, struct bytes name, struct case_file
 /* Gets the next case, the one changed last first. *at is 0 at the start; a change ends the walk. */
 bool case_next(const struct engine *engine, size_t *at, struct case_file *out);
 /* Like case_named, for a client: a case that it may not see is not found. Sets the client's error message. */
-enum err case_asked(struct engine *engine, struct client *client, struct bytes name, struct case_file *out) MUST_USE;
-enum err case_put(struct engine *engine, struct store_batch *batch, const struct case_file *file) MUST_USE;
+enum err case_asked(struct engine *engine, struct client *client, struct bytes name, struct case_file *out);
+enum err case_put(struct engine *engine, struct store_batch *batch, const struct case_file *file);
 /* The secrecy of whatever is derived from the case. */
 struct secrecy case_secrecy(const struct case_file *file);
 /* The secrecy of the case that the body of a request FRAME_ASK_CASE names. */
@@ -70,7 +70,7 @@ void case_name_quoted(char out[static CASE_NAME_BYTES_MAX + 3], struct bytes nam
 /* The label that the row of a case or record itself states; TLP_NONE for other rows. */
 enum tlp case_row_label(const struct case_row *row);
 /* Appends the body of such a row with another label. */
-enum err case_row_relabelled(struct buf *out, const struct case_row *row, enum tlp label) MUST_USE;
+enum err case_row_relabelled(struct buf *out, const struct case_row *row, enum tlp label);
 
 /* An own record as it is shown: with the label, purpose, legal basis, reference and retention that it inherits from its case. An
    earlier text also inherits the label and marks that its record has now. A person's search and erasure read a private tag as a
@@ -89,11 +89,11 @@ bool own_record_read_by(struct engine *engine, const struct principal *principal
                         struct own_record *out);
 void own_record_key(uint8_t out[static CASE_KEY_BYTES], struct bytes id);
 /* Appends the record as an item with its whole marks. */
-enum err own_record_encode(struct buf *out, const struct own_record *record) MUST_USE;
+enum err own_record_encode(struct buf *out, const struct own_record *record);
 /* `late`: by a sibling's order. This node's copy of the case may be out of date, and must not undo what has changed since. */
-enum err case_description_remove(struct engine *engine, struct store_batch *batch, const struct case_row *row, bool late) MUST_USE;
+enum err case_description_remove(struct engine *engine, struct store_batch *batch, const struct case_row *row, bool late);
 /* Removes a record; a file goes with its parts. */
-enum err own_record_remove(struct engine *engine, struct store_batch *batch, const struct case_row *row) MUST_USE;
+enum err own_record_remove(struct engine *engine, struct store_batch *batch, const struct case_row *row);
 struct secrecy own_record_secrecy(struct engine *engine, const struct own_record *record);
 
 #endif

@@ -15,7 +15,7 @@ bool own_record_shown(struct engine *engine, const struct client *client, const 
 bool own_record_listed(const struct item *item);
 /* Finds a record of the named case for a client; one that it may not see is not found. Sets the client's error message. */
 enum err own_record_asked(struct engine *engine, struct client *client, struct bytes name, struct bytes id, struct case_row *row,
-                          struct own_record *out) MUST_USE;
+                          struct own_record *out);
 /* Notes for the ledger that the client was shown so many things of the named case. */
 void case_look_note(struct engine *engine, struct client *client, struct bytes name, uint64_t shown);
 /* Appends a record as a map for a reply. `match`: how it matches what was searched for; SUBJECT_ABSENT without a search. */

@@ -20,6 +20,6 @@ bool stored_file_part(const struct stored_file *place, struct bytes id, struct i
 
 /* Puts the file together, into a zeroed `out`. ERR_NOT_FOUND: the item has no content. ERR_TRUNCATED: a part is missing or
    damaged. ERR_MEMORY. */
-enum err stored_file_read(const struct stored_file *place, const struct item *file, struct file_content *out) MUST_USE;
+enum err stored_file_read(const struct stored_file *place, const struct item *file, struct file_content *out);
 
 #endif

@@ -89,13 +89,13 @@ static inline struct observable tag_term(const struct tag *tag) {
     return tag->value.kind != 0 ? tag->value : (struct observable){.value = tag->id};
 }
 /* Is the tag bare, or a version of an object with its subject stored? Reads pages. */
-enum err tag_stands(struct engine *engine, const struct tag *tag, bool *stands) MUST_USE;
+enum err tag_stands(struct engine *engine, const struct tag *tag, bool *stands);
 
 /* Both add the number of changed rows to *changed. ERR_FULL, ERR_MEMORY. */
 enum err tag_put(struct engine *engine, struct store_batch *batch, const struct principal *principal, struct tag_subject subject,
-                 struct tag tag, uint64_t *changed) MUST_USE;
+                 struct tag tag, uint64_t *changed);
 /* Removes the subject's tags that fit and that the principal may see, whichever version they are pinned to. */
 enum err tags_remove(struct engine *engine, struct store_batch *batch, const struct principal *principal,
-                     struct tag_subject subject, struct bytes asked, uint64_t *changed) MUST_USE;
+                     struct tag_subject subject, struct bytes asked, uint64_t *changed);
 
 #endif

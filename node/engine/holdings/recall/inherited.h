@@ -26,6 +26,6 @@ void inherited_notice(struct engine *engine, struct store_batch *batch, const st
                       const struct recall_notice *notice);
 /* Takes over the wait for the receipts of the revoked nodes' recalls, as soon as all partners can repeat theirs. Call when the
    nodes of any agency have changed. If a block's readers were lost too, every node counts as one. */
-enum err inherited_recalls(struct engine *engine, struct store_batch *batch) MUST_USE;
+enum err inherited_recalls(struct engine *engine, struct store_batch *batch);
 
 #endif

@@ -40,8 +40,7 @@ void lost_recall_make(struct engine *engine, struct buf *noted, enum recall_caus
                       struct secrecy source);
 /* Tells an agency again the recalls that were carried out here since that time: it has a new node, was unpinned, or was away
    until they expired. */
-enum err lost_recall_repeat(struct engine *engine, struct store_batch *batch, const struct agency *partner,
-                            uint64_t since_ms) MUST_USE;
+enum err lost_recall_repeat(struct engine *engine, struct store_batch *batch, const struct agency *partner, uint64_t since_ms);
 /* Queues the marked items of one of this agency's blocks for a reader, in a lost node's place. `items` follows the block's
    replacements. `flags` are those of owed/owed.h. */
 enum lost_items { LOST_ITEMS_OWED, LOST_ITEMS_ENDED, LOST_ITEMS_ELSEWHERE };
@@ -52,7 +51,7 @@ struct recall lost_originals(const struct copied_run *run); /* marks them in the
 /* No sibling stores a node's copies for a partner. Queues their originals for it anew; `copies` has the blocks' numbers. */
 struct spans;
 enum err lost_copies_owe(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
-                         const struct spans *copies, const uint8_t agency_id[static AGENCY_ID_BYTES]) MUST_USE;
+                         const struct spans *copies, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 /* Call when a node answers that it held nothing of the block. If it is a reader, it is sent what remains: the other nodes have
    dropped the payload. */
 void lost_recall_lacked(struct engine *engine, struct store_batch *batch, struct own_block block,
@@ -60,13 +59,13 @@ void lost_recall_lacked(struct engine *engine, struct store_batch *batch, struct
 /* Appends the numbers, 8 bytes each, of the lost node's blocks of which `node` has answered that it held nothing, and was not known
    to be a reader. Its answer may come before the epoch's secret, which shows that it is one. */
 enum err lost_recall_unserved(struct engine *engine, const uint8_t lost[static NODE_ID_BYTES],
-                              const uint8_t node[static NODE_ID_BYTES], struct buf *blocks) MUST_USE;
+                              const uint8_t node[static NODE_ID_BYTES], struct buf *blocks);
 /* May the store still contain items that were recalled on behalf of a lost node? */
 bool lost_recall_waits(const struct engine *engine);
 
 /* --- on every node: carrying out recalls made on behalf of a lost node --- */
 
-enum err lost_recall_load(struct engine *engine) MUST_USE;
+enum err lost_recall_load(struct engine *engine);
 void lost_recall_work(struct engine *engine);
 /* call when a received block is read: if a recall made on behalf of a lost node waits for that block, the recall is scheduled */
 void lost_recall_came(struct engine *engine, const struct page_head *head);

@@ -245,7 +245,7 @@ static void item_sort(struct making *making, const struct page_head *head, uint3
     asked_note(making, &item);
     struct recall_stay stay = {.index = index, .encoded = encoded, .seq = head->rank.seq, .written_ms = head->rank.written_ms};
     memcpy(stay.node_id, head->rank.node_id, NODE_ID_BYTES);
-    recall_stay_write(&making->stays, &stay);
+    (void)recall_stay_write(&making->stays, &stay);
 }
 
 /* Converts an index in the holder to an index in the block. The map of a replacement is in ascending order. */

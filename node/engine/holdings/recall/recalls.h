@@ -154,10 +154,10 @@ MODULE_STATE(recalls);
 
 /* --- recall_entry.c: recording RECALL entries --- */
 /* Loads the stored recalls. Call it at startup, once the gossip core has loaded the logs. */
-enum err recalls_load(struct engine *engine) MUST_USE;
+enum err recalls_load(struct engine *engine);
 /* Reports a node's stored recalls to the gossip core again. Needed when its agency is pinned again, after the core forgot its
    log. */
-enum err recalls_load_again(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]) MUST_USE;
+enum err recalls_load_again(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);
 void recalls_free(struct engine *engine);
 /* Tells the gossip core that this node removed a block by its own decision, before the expiry date that the author set, and
    therefore lacks a block that other nodes have. Must not be called from within a step of the core. */
@@ -256,7 +256,7 @@ void relayed_receipt_withdrawn(struct engine *engine, struct store_batch *batch,
 /* How far this node has come with its shares of that item. RECALL_WITHDRAWN also if it cannot tell. */
 enum recall_state relayed_receipt_state(struct engine *engine, const struct recall_receipt_ask *ask);
 /* Sends the "erased" receipts that no longer wait for this agency's own readers. */
-enum err relayed_receipts_release(struct engine *engine, struct store_batch *batch) MUST_USE;
+enum err relayed_receipts_release(struct engine *engine, struct store_batch *batch);
 /* Call when the block is erased from the files, apart from what a hold keeps. */
 void relayed_receipt_erased(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                             uint64_t block, const uint8_t via[static AGENCY_ID_BYTES]);
@@ -265,7 +265,7 @@ void relayed_receipt_erased(struct engine *engine, struct store_batch *batch, co
 /* The block of this node's log that now carries the items in the holder's pages. */
 uint64_t recall_carrier(struct engine *engine, uint64_t holder);
 /* Adds this node's item at store position `cursor` to the items that the task recalls. */
-enum err recall_task_add(struct engine *engine, struct recall_task *task, uint64_t cursor) MUST_USE;
+enum err recall_task_add(struct engine *engine, struct recall_task *task, uint64_t cursor);
 void recall_task_go_on(struct engine *engine, struct recall_task *task);
 /* True once all RECALL entries that this recall task has to write to this node's log are stored. */
 bool recall_task_done(const struct engine *engine, const struct recall_task *task);
@@ -273,7 +273,7 @@ void recall_task_free(struct recall_task *task);
 
 /* --- recall_due.c: this agency's recalls that some reader has not answered yet --- */
 /* At the start, and when a reader is pinned again: no recall has waited for it meanwhile. */
-enum err recall_due_load(struct engine *engine) MUST_USE;
+enum err recall_due_load(struct engine *engine);
 void recall_due_add(struct engine *engine, struct own_block block, const struct own_recall *recalled, bool before);
 memory_handler recall_due_learned;
 memory_handler recall_due_heir; /* call when a restored reader becomes known: it may reopen a recall */
@@ -302,7 +302,7 @@ void retention_payload(struct engine *engine, struct store_batch *batch, const u
                        uint64_t now_ms);
 /* At startup: if the retention limits in the policy file changed since the last start, schedules other agencies' pages for a
    check. */
-enum err retention_load(struct engine *engine) MUST_USE;
+enum err retention_load(struct engine *engine);
 void expiry_anew(
     /* Makes the sweep for expired objects start over at once. Call after retention_load in a running node, so that objects whose
        new retention dates are long past are removed too. */

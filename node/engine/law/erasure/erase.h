@@ -38,14 +38,13 @@ void erasure_mark(uint8_t out[static ERASURE_MARK_BYTES], const struct engine *e
 typedef bool erasure_takes(void *context, const struct erasure_thing *thing);
 /* Searches as the erasure `request` (a struct ask_erase) would, and changes nothing. `takes` may get a thing several times, and
    must read no page. What belongs to a thing that it turns down is not looked for. */
-enum err ledger_erase_try(struct engine *engine, struct bytes request, erasure_takes *takes, void *context) MUST_USE;
+enum err ledger_erase_try(struct engine *engine, struct bytes request, erasure_takes *takes, void *context);
 
 /* Answers the client's request with an erasure of only the things with these marks (privacy/erase_shown.h); of all, if there are
    none. */
-enum err ledger_erase_marked(struct engine *engine, struct client *client, uint64_t tag, struct bytes request,
-                             struct bytes marks) MUST_USE;
+enum err ledger_erase_marked(struct engine *engine, struct client *client, uint64_t tag, struct bytes request, struct bytes marks);
 
-enum err ledger_erase_go_on(struct engine *engine, struct client *client) MUST_USE;
+enum err ledger_erase_go_on(struct engine *engine, struct client *client);
 void ledger_erase_left(struct engine *engine, struct client *client);
 
 #endif

@@ -8,7 +8,6 @@
 struct engine;
 
 /* `ids`: those of the objects and own records that the erasure takes, as by ledger_id_add. */
-enum err erase_holds_keep(struct engine *engine, const struct observable *values, size_t count, struct bytes ids,
-                          bool *out) MUST_USE;
+enum err erase_holds_keep(struct engine *engine, const struct observable *values, size_t count, struct bytes ids, bool *out);
 
 #endif

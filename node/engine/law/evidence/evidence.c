@@ -345,8 +345,8 @@ enum err evidence_list_ask(struct engine *engine, struct client *client, const s
                      KEY("withdrawn", copies[1]));
         count++;
     }
-    reply(client, frame, KEY("count", records->count), KEY("holds", ((struct schema_list){count, bytes_of_buf(&rows)})),
-          KEY("standing", &standing_rows));
+    (void)reply(client, frame, KEY("count", records->count), KEY("holds", ((struct schema_list){count, bytes_of_buf(&rows)})),
+                KEY("standing", &standing_rows));
     buf_free(&standing_rows.values);
     return OK;
 }

@@ -9,7 +9,7 @@
 
 void hold_told(struct engine *engine, const struct hold *hold) {
     SCOPED struct buf text = {0};
-    hold_write(&text, &(struct hold){hold->id, hold->order, hold->by, .since_ms = hold->since_ms});
+    (void)hold_write(&text, &(struct hold){hold->id, hold->order, hold->by, .since_ms = hold->since_ms});
     if (!text.failed) access_say(engine, ACCESS_HOLD, hold->id, bytes_of_buf(&text), false);
 }
 

@@ -40,7 +40,7 @@ struct file_texts {
 };
 MODULE_STATE(file_texts);
 
-enum err file_texts_load(struct engine *engine) MUST_USE;
+enum err file_texts_load(struct engine *engine);
 void file_texts_free(struct engine *engine);
 void file_texts_work(struct engine *engine);
 void file_texts_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);

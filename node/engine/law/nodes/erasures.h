@@ -22,17 +22,15 @@ struct erasure {
 SCHEMA_FOR(erasure);
 
 struct erasures;
-enum err erasures_load(struct engine *engine, struct erasures **out) MUST_USE;
+enum err erasures_load(struct engine *engine, struct erasures **out);
 void erasures_free(struct erasures *erasures);
 void erasures_work(struct engine *engine, struct erasures *erasures);
 uint64_t erasures_due_ms(const struct erasures *erasures);
 
 /* Records an erasure that this node is about to request from the agency's other nodes, whose ids are in `left`. */
-enum err erasure_begin(struct engine *engine, struct store_batch *batch, struct erasures *erasures,
-                       const struct erasure *erasure) MUST_USE;
+enum err erasure_begin(struct engine *engine, struct store_batch *batch, struct erasures *erasures, const struct erasure *erasure);
 /* Records an erasure that another node requests from this node. */
-enum err erasure_take(struct engine *engine, struct store_batch *batch, struct erasures *erasures,
-                      const struct erasure *erasure) MUST_USE;
+enum err erasure_take(struct engine *engine, struct store_batch *batch, struct erasures *erasures, const struct erasure *erasure);
 /* Records that the node `node_id` has completed the erasure. */
 void erasure_done(struct engine *engine, struct store_batch *batch, struct erasures *erasures,
                   const uint8_t id[static QUESTION_ID_BYTES], const uint8_t node_id[static NODE_ID_BYTES]);

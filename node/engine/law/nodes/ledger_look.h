@@ -21,7 +21,7 @@ struct ledger_look {
 
 void ledger_look_begin(const struct engine *engine, struct ledger_look *look);
 /* Runs one step of the ledger check. ERR_BUSY: there is more to do. */
-enum err ledger_look_turn(struct engine *engine, struct ledger_look *look) MUST_USE;
+enum err ledger_look_turn(struct engine *engine, struct ledger_look *look);
 
 /* The check of this node's ledger that a console user waits for. */
 struct own_check {

@@ -309,7 +309,7 @@ void questions_work(struct engine *engine) {
         if (client && over == question->count && question->heard)
             frame_give(client, question, FRAME_ANSWER_DONE, bytes_of(NULL, 0));
         else if (client && over == question->count)
-            server_counts(client, question->tag, (uint64_t[]){question->count}, 1);
+            (void)server_counts(client, question->tag, (uint64_t[]){question->count}, 1);
         if (!client || over == question->count) question_end(questions, i);
     }
     looks_work(engine, questions->looks);

@@ -60,23 +60,23 @@ struct item;
 struct matter_visitor;
 struct questions;
 
-enum err questions_load(struct engine *engine) MUST_USE;
+enum err questions_load(struct engine *engine);
 void questions_free(struct engine *engine);
 void questions_work(struct engine *engine);
 void questions_matters(struct engine *engine, const struct matter_visitor *visitor);
 uint64_t questions_due_ms(const struct engine *engine); /* when questions_work must run next (monotonic) */
 /* Sends a statement, valid for `lasts_ms`, to the node `node_id` of this agency. The statement appears in no log. */
 enum err nodes_say(struct engine *engine, struct store_batch *batch, const char *type, const struct schema *schema,
-                   const void *record, const uint8_t node_id[static NODE_ID_BYTES], uint64_t lasts_ms) MUST_USE;
+                   const void *record, const uint8_t node_id[static NODE_ID_BYTES], uint64_t lasts_ms);
 /* Tells the node that requested an erasure that this node is carrying it out or, if `over` is set, has finished it. */
 enum err node_answer_erasure(struct engine *engine, struct store_batch *batch, const uint8_t id[static QUESTION_ID_BYTES],
-                             const uint8_t node_id[static NODE_ID_BYTES], bool over) MUST_USE;
+                             const uint8_t node_id[static NODE_ID_BYTES], bool over);
 /* Asks the agency's other nodes for their data about a value or person, but for the versions `known` (question_version_mark, 8
    bytes each). `heard` gets a document {answered, here, node, why} for each node, then that node's ANSWER_HELD, ANSWER_KEPT and
    ANSWER_LEDGER, and its summary. The last frame is an empty ANSWER_DONE. */
 typedef void nodes_heard(struct client *client, const struct frame *frame);
 enum err nodes_subject_ask(struct engine *engine, struct client *client, struct bytes value, struct bytes known,
-                           nodes_heard *heard) MUST_USE;
+                           nodes_heard *heard);
 /* Returns a hash of the object's id and modification time, which identifies this version at all nodes. */
 uint64_t question_version_mark(const struct item *item);
 statement_handler node_question_take, node_answer_take;
@@ -90,7 +90,7 @@ void looks_work(struct engine *engine, struct looks *looks);
 bool looks_busy(const struct looks *looks);
 /* Queues a question and tells the asking node that an answer will follow. ERR_FULL: too many questions are queued. */
 enum err looks_add(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
-                   const struct node_question *question) MUST_USE;
+                   const struct node_question *question);
 
 MODULE_LATE_STATE(questions);
 

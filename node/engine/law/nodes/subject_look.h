@@ -37,6 +37,6 @@ struct subject_look *subject_look_new(struct engine *engine, struct bytes value,
                                       void *context);
 void subject_look_free(struct subject_look *look);
 /* Runs one step of the search for this node's data about a value or person. ERR_BUSY: there is more to do. */
-enum err subject_look_turn(struct engine *engine, struct subject_look *look) MUST_USE;
+enum err subject_look_turn(struct engine *engine, struct subject_look *look);
 
 #endif

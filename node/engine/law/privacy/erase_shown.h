@@ -24,17 +24,16 @@ void erase_shown_describe(struct buf *out, const struct engine *engine, struct c
 
 /* For the second person: appends the preview's rows for this order. An error means that the client cannot confirm it, and says
    why. */
-enum err erase_shown_rows(struct engine *engine, struct client *client, const struct ask_privacy *ask,
-                          struct document_rows *rows) MUST_USE;
+enum err erase_shown_rows(struct engine *engine, struct client *client, const struct ask_privacy *ask, struct document_rows *rows);
 
 /* Ends the client's request with the preview of this choice. */
-enum err erase_shown_preview(struct engine *engine, struct client *client, const struct ask_privacy *ask) MUST_USE;
+enum err erase_shown_preview(struct engine *engine, struct client *client, const struct ask_privacy *ask);
 /* Visits what the order would take, perhaps several times, and changes nothing. An error refuses the order. */
 typedef void erasure_taken(void *context, const struct erasure_thing *thing);
 enum err erase_shown_try(struct engine *engine, struct client *client, const struct ask_privacy *ask, erasure_taken *taken,
-                         void *context) MUST_USE;
+                         void *context);
 /* Erases what the order's marks stand for, and the value in the ledger's rows `looks`. */
 enum err erase_shown_carry_out(struct engine *engine, struct client *client, const struct ask_privacy *ask,
-                               struct schema_list looks) MUST_USE;
+                               struct schema_list looks);
 
 #endif

@@ -75,9 +75,9 @@ CLIENT_STATE(privacy_asked);
 void privacy_left(struct engine *engine, struct client *client);
 
 /* Begins the client's search, in place of its last one. An error refuses the request. */
-enum err privacy_search_begin(struct engine *engine, struct client *client, struct bytes value, enum privacy_scope scope) MUST_USE;
+enum err privacy_search_begin(struct engine *engine, struct client *client, struct bytes value, enum privacy_scope scope);
 /* Does one turn, until the step is PRIVACY_DONE. */
-enum err privacy_search_turn(struct privacy_search *search) MUST_USE;
+enum err privacy_search_turn(struct privacy_search *search);
 
 /* --- for the files of this folder --- */
 bool privacy_sees(const struct privacy_search *search, struct secrecy secrecy);
@@ -87,14 +87,14 @@ bool privacy_sees_object(const struct privacy_search *search, const struct item 
 uint64_t privacy_case_scope(const struct privacy_search *search, const uint8_t *case_id);
 
 /* privacy_files.c: the turns of PRIVACY_CASE_FILES and PRIVACY_STORED_FILES. */
-enum err privacy_case_files_turn(struct privacy_search *search) MUST_USE;
-enum err privacy_stored_files_turn(struct privacy_search *search) MUST_USE;
+enum err privacy_case_files_turn(struct privacy_search *search);
+enum err privacy_stored_files_turn(struct privacy_search *search);
 /* erase_order.c: makes plain findings of those that every erasure of the value takes along, such as a request's attachments. */
-enum err erase_order_foresee(struct privacy_search *search) MUST_USE;
+enum err erase_order_foresee(struct privacy_search *search);
 /* privacy_tell.c: ends the request with the list and the letter. */
-enum err privacy_tell(struct privacy_search *search) MUST_USE;
+enum err privacy_tell(struct privacy_search *search);
 /* privacy_hand.c: sends a login the next part of the reply. */
-enum err privacy_hand(struct privacy_search *search, bool *ended) MUST_USE;
+enum err privacy_hand(struct privacy_search *search, bool *ended);
 void privacy_keep(struct buf *frames, enum frame_type type, struct bytes body);
 
 #endif

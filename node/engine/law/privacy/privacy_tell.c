@@ -124,11 +124,11 @@ enum err privacy_tell(struct privacy_search *search) {
     ledger_client_of(client)->look.shown += rows.count;
     const bool fits = letter.size <= LETTER_BYTES_MAX && pack_utf8_valid(bytes_of_buf(&letter));
     if (!failed)
-        reply(client, &(struct frame){.tag = client->tag}, KEY("all_groups", limits.all_groups), KEY("found", &rows),
-              KEY("gone_to", bytes_of_buf(&gone)), KEY("label", limits.label == TLP_NONE ? "" : tlp_name(limits.label)),
-              KEY("letter", fits ? bytes_of_buf(&letter) : bytes_of_text("")), KEY("missed", bytes_of_buf(&missed)),
-              KEY("more", more), KEY("neutral", bytes_of_buf(&neutral)), KEY("police", limits.police),
-              KEY("records", limits.records), KEY("siblings", search->siblings), KEY("silent", &search->silent));
+        (void)reply(client, &(struct frame){.tag = client->tag}, KEY("all_groups", limits.all_groups), KEY("found", &rows),
+                    KEY("gone_to", bytes_of_buf(&gone)), KEY("label", limits.label == TLP_NONE ? "" : tlp_name(limits.label)),
+                    KEY("letter", fits ? bytes_of_buf(&letter) : bytes_of_text("")), KEY("missed", bytes_of_buf(&missed)),
+                    KEY("more", more), KEY("neutral", bytes_of_buf(&neutral)), KEY("police", limits.police),
+                    KEY("records", limits.records), KEY("siblings", search->siblings), KEY("silent", &search->silent));
     for (size_t i = 0; i < countof(buffers); i++) buf_free(buffers[i]);
     return failed ? ERR_MEMORY : OK;
 }

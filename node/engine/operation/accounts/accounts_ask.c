@@ -289,7 +289,7 @@ enum err accounts_ask_sessions(struct engine *engine, struct client *client, con
     enum err err = users_of(engine, client, &users);
     if (err != OK) return err;
     struct document_rows sessions = sessions_of(engine, NULL);
-    reply(client, frame, KEY("sessions", &sessions));
+    (void)reply(client, frame, KEY("sessions", &sessions));
     buf_free(&sessions.values);
     return OK;
 }
@@ -342,7 +342,7 @@ enum err accounts_ask_list(struct engine *engine, struct client *client, const s
         rows.values.failed |= names.failed;
         buf_free(&names);
     }
-    reply(client, frame, KEY("users", &rows));
+    (void)reply(client, frame, KEY("users", &rows));
     buf_free(&rows.values);
     return OK;
 }
@@ -356,11 +356,12 @@ enum err accounts_ask_self(struct engine *engine, struct client *client, const s
     struct document_rows sessions = sessions_of(engine, user->name);
     struct document_rows rights = {0};
     rights.count = user_rights_pack(&rights.values, client->principal.rights);
-    reply(client, frame, KEY("agency", engine->own_name), KEY("collections", user->scope), KEY("factor", factor_kind(engine, user)),
-          KEY("factor_needed", (bool)!engine->settings.factor_optional), KEY("factor_shown_ms", session ? session->factor_ms : 0),
-          KEY_IF(!node_is_complete(engine), KEY("incomplete", (bool)true)), KEY("label", tlp_name(user->label_max)),
-          KEY("name", user->name), KEY("now_ms", engine_wall_ms(engine)), KEY("rights", &rights),
-          KEY("role", user_role_name(user->role)), KEY("session", client->principal.session), KEY("sessions", &sessions));
+    (void)reply(client, frame, KEY("agency", engine->own_name), KEY("collections", user->scope),
+                KEY("factor", factor_kind(engine, user)), KEY("factor_needed", (bool)!engine->settings.factor_optional),
+                KEY("factor_shown_ms", session ? session->factor_ms : 0),
+                KEY_IF(!node_is_complete(engine), KEY("incomplete", (bool)true)), KEY("label", tlp_name(user->label_max)),
+                KEY("name", user->name), KEY("now_ms", engine_wall_ms(engine)), KEY("rights", &rights),
+                KEY("role", user_role_name(user->role)), KEY("session", client->principal.session), KEY("sessions", &sessions));
     buf_free(&rights.values);
     buf_free(&sessions.values);
     return OK;

@@ -27,7 +27,7 @@ SCHEMA_FOR(factor);
 /* Checks that a console user has shown a second factor in this session; with `fresh`, in the last FACTOR_FRESH_MS. Refuses the
    client with ERR_PASSPHRASE if not. Other principals pass, and so does everybody where comity.yaml makes the second factor
    optional. */
-enum err second_factor_check(struct engine *engine, struct client *client, bool fresh) MUST_USE;
+enum err second_factor_check(struct engine *engine, struct client *client, bool fresh);
 bool factor_fresh(const struct engine *engine, uint64_t shown_ms);
 
 /* False: the user has no one-time codes, or their secret has not reached this node yet. */
@@ -35,11 +35,11 @@ bool factor_find(const struct engine *engine, const struct user *user, struct fa
 /* "none", "code" or "provider". */
 const char *factor_kind(const struct engine *engine, const struct user *user);
 /* Stores the factor and gives the user the key that belongs to it. The caller saves the users. */
-enum err factor_give(struct engine *engine, struct user *user, const struct factor *factor) MUST_USE;
+enum err factor_give(struct engine *engine, struct user *user, const struct factor *factor);
 /* Judges a typed code of a user who has this factor, and stores the outcome before it returns. Anything but OK has been told to the
    client. */
 enum err factor_check(struct engine *engine, struct client *client, const struct user *user, struct factor *factor,
-                      struct bytes typed) MUST_USE;
+                      struct bytes typed);
 /* Tells the client why totp_check returned `err`. */
 enum err factor_refuse(struct client *client, enum err err, uint64_t wait_ms);
 /* Deletes the secrets that no user has any more. */

@@ -149,8 +149,8 @@ enum err tokens_ask_list(struct engine *engine, struct client *client, const str
     }
     accounts_look(engine, client, "token list");
     if (err == OK)
-        reply(client, frame, KEY_TIME("started", now_ms - (engine_monotonic_ms(engine) - engine->started_monotonic_ms)),
-              KEY("tokens", &rows));
+        (void)reply(client, frame, KEY_TIME("started", now_ms - (engine_monotonic_ms(engine) - engine->started_monotonic_ms)),
+                    KEY("tokens", &rows));
     buf_free(&rows.values);
     tokens_free(&tokens);
     return err;
@@ -193,8 +193,8 @@ static enum err reach_send(struct engine *engine, struct client *client, const s
             document_row(&rows, KEY("count", count.reasons[reason]), KEY("reason", verdict_reason_name(reason)));
     const bool more = at < claims_end(engine);
     if (err == OK)
-        reply(client, frame, KEY("after", more ? at : 0), KEY("end", more ? claims_end(engine) : 0), KEY("reasons", &rows),
-              KEY("unseen", count.unseen));
+        (void)reply(client, frame, KEY("after", more ? at : 0), KEY("end", more ? claims_end(engine) : 0), KEY("reasons", &rows),
+                    KEY("unseen", count.unseen));
     claims_free(&count.claims);
     buf_free(&rows.values);
     return err;

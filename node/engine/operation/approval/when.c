@@ -78,6 +78,6 @@ static bool repeat_drop(void *context, const struct stored_row *row) {
 void erasure_confirmed(struct engine *engine, struct store_batch *batch, struct client *client, const struct waiting_act *act) {
     struct act_shown erasure = {0};
     /* A repeat that cannot be read stays an open matter. */
-    (void)!rows_each(engine->store, ROW_RANGE(ROW_PENDING_ACT), repeat_drop, &(struct repeats){batch, act});
+    (void)rows_each(engine->store, ROW_RANGE(ROW_PENDING_ACT), repeat_drop, &(struct repeats){batch, act});
     if (erasure_read(&erasure, act->body)) value_hash(client->erases, erasure.value);
 }

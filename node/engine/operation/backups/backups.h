@@ -46,7 +46,7 @@ struct backups_asking {
 };
 CLIENT_STATE(backups_asking);
 
-enum err backups_load(struct engine *engine) MUST_USE;
+enum err backups_load(struct engine *engine);
 void backups_free(struct engine *engine);
 void backups_work(struct engine *engine);
 void backups_on_frame(struct engine *engine, const struct frame *frame);

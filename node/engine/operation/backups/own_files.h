@@ -14,7 +14,7 @@ struct checked {
     uint8_t keys[CHECKED_KEYS * 2 * 8]; /* hashes of the two halves of each key file, when it was last sound */
 };
 void checked_read(struct checked *out, const char *dir); /* zeros if there is none */
-enum err checked_write(const struct checked *checked, const char *dir) MUST_USE;
+enum err checked_write(const struct checked *checked, const char *dir);
 
 /* Appends the names of the damaged files to `names`, joined by ", ", and updates checked->keys. Cards for which `passed` is true
    are not read: see trust_files_damaged. Null: all are, the agency's own too. */

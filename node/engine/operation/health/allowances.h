@@ -17,7 +17,7 @@ struct allowances {
 };
 MODULE_STATE(allowances);
 
-enum err allowances_load(struct engine *engine) MUST_USE;
+enum err allowances_load(struct engine *engine);
 void allowances_work(struct engine *engine);
 void allowances_matters(struct engine *engine, const struct matter_visitor *visitor);
 

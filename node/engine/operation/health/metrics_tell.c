@@ -343,7 +343,7 @@ enum err metrics_tell(struct engine *engine, struct client *client, const struct
     enum err err = sums && !body.failed ? OK : ERR_MEMORY;
     if (err == OK) {
         server_answer(client, FRAME_ANSWER_FIGURES, frame->tag, bytes_of_buf(&body));
-        server_counts(client, frame->tag, NULL, 0);
+        (void)server_counts(client, frame->tag, NULL, 0);
     }
     free(sums);
     buf_free(&figures.rows);

@@ -7,6 +7,6 @@
 struct engine;
 
 /* Call it at each start, before the web process is told the tokens. */
-enum err conversion_load(struct engine *engine) MUST_USE;
+enum err conversion_load(struct engine *engine);
 
 #endif

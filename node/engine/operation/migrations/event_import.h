@@ -4,6 +4,6 @@
 
 #include "node/engine/sharing/publish/event_memory.h"
 
-enum err event_import(struct engine *engine) MUST_USE;
+enum err event_import(struct engine *engine);
 
 #endif

@@ -33,7 +33,7 @@ struct kept_labels {
 };
 MODULE_STATE(kept_labels);
 
-enum err kept_labels_load(struct engine *engine) MUST_USE;
+enum err kept_labels_load(struct engine *engine);
 void kept_labels_work(struct engine *engine);
 void kept_labels_free(struct engine *engine);
 

@@ -24,7 +24,7 @@ struct left_weak {
 };
 MODULE_STATE(left_weak);
 
-enum err left_weak_load(struct engine *engine) MUST_USE;
+enum err left_weak_load(struct engine *engine);
 void left_weak_free(struct engine *engine);
 void left_weak_work(struct engine *engine);
 void left_weak_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);

@@ -16,7 +16,7 @@ struct old_copies {
 };
 MODULE_STATE(old_copies);
 
-enum err old_copies_load(struct engine *engine) MUST_USE;
+enum err old_copies_load(struct engine *engine);
 void old_copies_work(struct engine *engine);
 
 #endif

@@ -30,7 +30,7 @@ struct passes {
 };
 MODULE_STATE(passes);
 
-enum err passes_load(struct engine *engine) MUST_USE;
+enum err passes_load(struct engine *engine);
 void passes_work(struct engine *engine);
 
 #endif

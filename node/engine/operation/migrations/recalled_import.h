@@ -7,6 +7,6 @@
 struct engine;
 
 /* Call it at the start. `node_id`: the node that wrote the store. */
-enum err recalled_import(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]) MUST_USE;
+enum err recalled_import(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);
 
 #endif

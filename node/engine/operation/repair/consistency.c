@@ -267,6 +267,6 @@ void consistency_answer(struct engine *engine, const struct action *action) {
             continue;
         }
         document(engine, &out, action);
-        server_document(client, client->tag, &out);
+        (void)server_document(client, client->tag, &out);
     }
 }

@@ -40,7 +40,7 @@ struct losses {
 };
 MODULE_STATE(losses);
 
-enum err losses_load(struct engine *engine) MUST_USE;
+enum err losses_load(struct engine *engine);
 void losses_free(struct engine *engine);
 void losses_work(struct engine *engine);
 void losses_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);

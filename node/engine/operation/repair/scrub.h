@@ -35,7 +35,7 @@ struct scrub_asking {
 };
 CLIENT_STATE(scrub_asking);
 
-enum err scrub_load(struct engine *engine) MUST_USE;
+enum err scrub_load(struct engine *engine);
 void scrub_free(struct engine *engine);
 void scrub_work(struct engine *engine);
 void scrub_matters(struct engine *engine, const struct matter_visitor *visitor);

@@ -57,7 +57,7 @@ struct acknowledgement *acknowledgements_find(const struct acknowledgements *ack
 
 void acknowledgement_put(struct store_batch *batch, const struct acknowledgement *acknowledgement) {
     SCOPED struct buf value = {0};
-    acknowledgement_write(&value, acknowledgement);
+    (void)acknowledgement_write(&value, acknowledgement);
     rows_put(batch, matter_key(acknowledgement->id), bytes_of_buf(&value));
 }
 

@@ -29,7 +29,7 @@ struct acknowledgements {
     size_t count, capacity;
 };
 
-enum err acknowledgements_read(struct acknowledgements *out, struct store *store) MUST_USE;
+enum err acknowledgements_read(struct acknowledgements *out, struct store *store);
 void acknowledgements_free(struct acknowledgements *acknowledgements);
 struct acknowledgement *acknowledgements_find(const struct acknowledgements *acknowledgements, const char *id);
 
@@ -38,6 +38,6 @@ void acknowledgement_drop(struct store_batch *batch, const char *id);
 
 struct person_query;
 /* The finder of the notes (ledger/person_data.h). The matter stays acknowledged when its note is erased. */
-enum err acknowledgements_person(struct person_query *query) MUST_USE;
+enum err acknowledgements_person(struct person_query *query);
 
 #endif

@@ -188,7 +188,7 @@ void exchange_matters(struct engine *engine, const struct matter_visitor *visito
     if (permission_wholes_each(engine, &(struct permission_wholes){permission_waits, permission_tell, &telling}) != OK)
         engine_fail(engine, "out of memory for the requests for permission");
     for (size_t i = 0; (i = dialogue_next(engine, inquiries, i, NULL, 0, &row)) != SIZE_MAX; i++) {
-        unsent_apply(engine, &row);
+        (void)unsent_apply(engine, &row);
         if (!dialogue_open(inquiries, &row, visitor->now_ms)) continue;
         if (inquiry_row_preserved(&row))
             preserved_tell(engine, visitor, &row);

@@ -51,7 +51,7 @@ struct matters {
     bool more;                                /* there are more matters than fit into the returned rows */
 };
 
-enum err matters_collect(struct engine *engine, const struct matters_question *question, struct matters *out) MUST_USE;
+enum err matters_collect(struct engine *engine, const struct matters_question *question, struct matters *out);
 void matters_free(struct matters *matters);
 
 /* Returns a digest of the matter's facts, which is stored with an acknowledgement; never 0. The digest changes if the matter

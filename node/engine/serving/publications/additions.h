@@ -21,7 +21,7 @@ struct sight;
 
 /* Encodes `item` as an addition to the publication of `subject`, and appends its struct part to `parts`. */
 enum err addition_make(struct engine *engine, const struct item *item, const struct item *subject, struct buf *out,
-                       struct buf *parts) MUST_USE;
+                       struct buf *parts);
 /* Enters the parts in every publication that has the subject, so that a recall of the whole takes them too. Needs register_open. */
 void additions_register(struct engine *engine, struct bytes subject_id, const struct part *parts, size_t count);
 
@@ -35,7 +35,7 @@ struct additions {
     bool loaded;
     struct hashtable by_mark, cursors;
 };
-enum err additions_load(struct additions *additions, struct engine *engine) MUST_USE; /* a second call does nothing */
+enum err additions_load(struct additions *additions, struct engine *engine); /* a second call does nothing */
 void additions_free(struct additions *additions);
 bool additions_have(const struct additions *additions, uint64_t cursor);
 

@@ -23,7 +23,7 @@ struct publication_asking {
 CLIENT_STATE(publication_asking);
 
 /* Keeps the request, and makes an empty sorting. */
-enum err publication_asking_begin(struct client *client, const struct frame *frame) MUST_USE;
+enum err publication_asking_begin(struct client *client, const struct frame *frame);
 void publication_asking_end(struct engine *engine, struct client *client);
 bool publication_asking_busy(const struct engine *engine);
 

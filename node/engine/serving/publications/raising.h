@@ -13,11 +13,11 @@
 
 /* Call before each item, with the frame's items from that one on. If the input is refused, sets the verdict and returns ERR_DENIED.
    ERR_BUSY: an earlier publication has to be stored first. */
-enum err raising_judge(struct engine *engine, struct client *client, struct cursor items, struct item_verdict *verdict) MUST_USE;
+enum err raising_judge(struct engine *engine, struct client *client, struct cursor items, struct item_verdict *verdict);
 /* Call with the verdict on each item. Notes those whose weaker forms have to end. */
 void raising_note(struct engine *engine, struct client *client, const struct item *item, unsigned flags,
                   const struct item_verdict *verdict);
 /* Ends them, once the stricter ones are durable. ERR_BUSY: call again. */
-enum err raising_finish(struct engine *engine, struct client *client) MUST_USE;
+enum err raising_finish(struct engine *engine, struct client *client);
 
 #endif

@@ -85,10 +85,9 @@ void sorting_free(struct sorting *sorting);
 void sorting_all(struct sorting *sorting, bool own, uint64_t from, uint64_t until);
 /* Begins with the publication that `name` means: its id, or that of one of its objects. `author`: a name; empty: any, and this
    agency first. */
-enum err sorting_one(struct sorting *sorting, struct engine *engine, struct client *client, struct bytes name,
-                     struct bytes author) MUST_USE;
+enum err sorting_one(struct sorting *sorting, struct engine *engine, struct client *client, struct bytes name, struct bytes author);
 /* Reads on for one turn. */
-enum err sorting_turn(struct sorting *sorting, struct engine *engine, const struct principal *principal) MUST_USE;
+enum err sorting_turn(struct sorting *sorting, struct engine *engine, const struct principal *principal);
 
 /* Names the publication of an own object, without reading its other parts. */
 struct whereabouts {

@@ -46,7 +46,7 @@ struct recalled_publication {
 };
 /* Call register_open first. `principal` may be null. Views end, so `id` must be in the caller's memory. */
 enum err staying_find(struct staying *out, struct engine *engine, struct recalled_publication recalled, struct bytes id,
-                      const struct principal *principal) MUST_USE;
+                      const struct principal *principal);
 
 /* Does a standing publication have the object? */
 bool staying_claimed(struct engine *engine, struct bytes id);

@@ -31,10 +31,10 @@ struct whole_recalls {
 };
 MODULE_STATE(whole_recalls);
 
-enum err whole_recalls_load(struct engine *engine) MUST_USE;
+enum err whole_recalls_load(struct engine *engine);
 memory_handler whole_recalls_learned, whole_recalls_handed;
 /* For a recalled notification of which parts are stored: they have come late. No write may be in progress. */
-enum err whole_recall_repeat(struct engine *engine, uint64_t id) MUST_USE;
+enum err whole_recall_repeat(struct engine *engine, uint64_t id);
 void whole_recalls_work(struct engine *engine);
 
 #endif

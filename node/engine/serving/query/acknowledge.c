@@ -69,6 +69,6 @@ void acknowledge_stored(struct engine *engine, uint64_t ticket) {
         struct client *client = &engine->clients[i];
         if (!client->used || fetch_client_of(client)->taken_ticket != ticket) continue;
         fetch_client_of(client)->taken_ticket = 0;
-        server_counts(client, client->tag, NULL, 0);
+        (void)server_counts(client, client->tag, NULL, 0);
     }
 }

@@ -39,7 +39,7 @@ static void out_send(struct client *client) {
    key. */
 static void change_put(struct client *client, uint64_t key, struct observable value) {
     struct blocklist_reply *reply = blocklist_reply_of(client);
-    blocklist_change_write(&reply->out, &(struct blocklist_change){key, value});
+    (void)blocklist_change_write(&reply->out, &(struct blocklist_change){key, value});
     reply->told.position += value.value.size > 0 ? key : -key;
     reply->told.count++;
     if (reply->out.size >= FRAME_BYTES) out_send(client);

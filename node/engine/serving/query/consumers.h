@@ -49,7 +49,7 @@ bool consumer_of(struct consumer_stand *out, const struct fetch_question *questi
 void consumer_of_subscription(struct consumer_stand *out, const struct subscription *subscription);
 
 /* Loads the recorded labels, groups and filters of all consumers, as hashes. Call once the store is open, after tombstones_load. */
-enum err consumers_load(struct engine *engine) MUST_USE;
+enum err consumers_load(struct engine *engine);
 void consumers_free(struct engine *engine);
 
 /* Finds the consumer's stored row. Null: no consumer ever used this name, or its row was dropped. */
@@ -61,7 +61,6 @@ bool consumers_agree(const struct consumers *all, const struct consumer_stand *s
 /* For each consumer in `stands` whose labels, groups or filter have changed, records the new ones. Also adds one fence for these
    consumers to the list of tombstones: if such a consumer asks from a position before the fence, it must fetch everything again.
    Pass the batch to withdraw_commit; no other such batch may be in progress. Can return ERR_MEMORY. */
-enum err consumers_fence(struct engine *engine, struct store_batch *batch, const struct consumer_stand *stands,
-                         size_t count) MUST_USE;
+enum err consumers_fence(struct engine *engine, struct store_batch *batch, const struct consumer_stand *stands, size_t count);
 
 #endif

@@ -90,7 +90,7 @@ static void done(struct engine *engine, struct client *client) {
     end.partial = take->mirrors && !node_is_complete(engine);
     out_send(engine, client);
     if (take->test)
-        server_counts(client, client->tag, counts, 5);
+        (void)server_counts(client, client->tag, counts, 5);
     else
         server_record(client, FRAME_ANSWER_DONE, client->tag, take->mirrors ? mirror_end_schema() : fetch_end_schema(), &end);
     tally_add(client);
@@ -111,7 +111,7 @@ static void record_put(struct engine *engine, struct client *client, const uint8
     record.author = bytes_of_text(engine_agency_name(engine, author_id));
     if (take->mirrors) record.agency = bytes_of(author_id, AGENCY_ID_BYTES);
     if (take->out.size > 0 && take->out.size + page_record_bytes(&record) > FRAME_BYTES) out_send(engine, client);
-    page_record_write(&take->out, &record);
+    (void)page_record_write(&take->out, &record);
     take->count++;
     take->bytes += record.encoded.size;
     if (take->out.failed) engine_fail(engine, "out of memory for an answer");

@@ -75,7 +75,7 @@ CLIENT_STATE(fetch_client);
 /* Answers the request "test" of FRAME_ASK_SUBSCRIPTION, which tries out a filter: sends the newest objects that the filter would
    match, in the format of a feed. */
 enum err fetch_test(struct engine *engine, struct client *client, uint64_t tag, const struct subscription *subscription,
-                    struct bytes text, uint64_t limit) MUST_USE;
+                    struct bytes text, uint64_t limit);
 void fetch_pump(struct engine *engine, struct client *client); /* sends the next portion of the reply to a fetch */
 /* frees a fetch's state when the client is gone or the reply is complete */
 void fetch_end(struct client *client);

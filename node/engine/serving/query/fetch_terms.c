@@ -32,7 +32,7 @@ static void groups_put(const struct engine *engine, struct buf *out, const struc
         const struct group_known *known = groups_find(engine, group->id);
         buf_put_raw(out, group->id, MARKS_GROUP_BYTES);
         text_put(out, group->name);
-        schema_write(out, fetch_group_schema(), group);
+        (void)schema_write(out, fetch_group_schema(), group);
         for (size_t j = 0; known && known->group && j < known->group->roster.member_count; j++) {
             const struct roster_member *row = &known->group->roster.members[j];
             buf_put_raw(out, row->agency_id, AGENCY_ID_BYTES);
@@ -48,7 +48,7 @@ uint64_t fetch_terms(struct engine *engine, const struct fetch_state *take, cons
     policy_context_fill(&facts, engine, take->exit, NULL);
     visibility_rest(rest, &engine->policy);
     buf_put_raw(&text, rest, HASH_BYTES);
-    schema_write(&text, visibility_exit_schema(), &engine->policy.exits[take->exit]);
+    (void)schema_write(&text, visibility_exit_schema(), &engine->policy.exits[take->exit]);
     buf_put_u32(&text, take->selection.labels);
     buf_put_u32(&text, take->scope.withheld);
     for (int label = 0; label <= TLP_RED; label++) buf_put_u64(&text, engine->policy.labels[label].retention_max_ms);

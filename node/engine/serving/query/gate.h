@@ -20,7 +20,7 @@ struct gate {
 enum gate_answer { GATE_LABEL, GATE_POLICY, GATE_FILTER, GATE_REPLACED, GATE_PERSONAL, GATE_EARLY, GATE_OPEN };
 
 /* Release with gate_close, unless it fails. */
-enum err gate_open(struct gate *out, struct engine *engine, const struct hook *hook) MUST_USE;
+enum err gate_open(struct gate *out, struct engine *engine, const struct hook *hook);
 bool gate_guards_files(const struct gate *gate); /* Can a file's arrival change the answer for its parts? */
 void gate_close(struct gate *gate);
 enum gate_answer gate_ask(const struct gate *gate, const struct object_view *view); /* the view is a walk's: other pages are read */

@@ -67,7 +67,7 @@ static void row_put(struct listed_reply *reply, const struct sight *sight, const
         reply->work += SCORE_WORK;
     }
     row.author = bytes_of_text(engine_agency_name(sight->engine, view->author));
-    listed_row_write(&reply->out, &row);
+    (void)listed_row_write(&reply->out, &row);
     reply->count++;
     reply->work += index > 0;
     if (reply->out.size >= FRAME_BYTES) out_send(reply, sight->engine);

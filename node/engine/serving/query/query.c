@@ -51,7 +51,7 @@ static void body_put(struct engine *engine, struct buf *body, const struct objec
     const char *link = carried_link_name(engine, view->head.node_id);
     if (link) told.via = bytes_of(via, (size_t)snprintf(via, sizeof via, ANSWER_LINK_PREFIX "%s", link));
     if (!counted) {
-        told_object_write(body, &told);
+        (void)told_object_write(body, &told);
         return;
     }
     SCOPED struct buf sighters = {0}, doubters = {0};
@@ -60,7 +60,7 @@ static void body_put(struct engine *engine, struct buf *body, const struct objec
     told.voice = source ? source->voice : 0;
     sighting_totals_with(engine, &told.sightings, &sighters, copy ? copy : view, copy ? view : NULL, level);
     sources_evidence(engine, view, level, &told.evidence, &doubters);
-    told_counted_write(body, &told);
+    (void)told_counted_write(body, &told);
     body->failed = body->failed || sighters.failed || doubters.failed;
 }
 

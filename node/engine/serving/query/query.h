@@ -97,7 +97,6 @@ void verdict_of_covers(struct verdict_reader *reader, struct observable value, s
 
 /* texts.c: runs one step of a full-text search (node/engine/base/ledger/ledger_scan.h). Sends the matching objects, then the step's
    counts. */
-enum err query_texts(struct engine *engine, struct client *client, const struct frame *frame, struct bytes question,
-                     bool folds) MUST_USE;
+enum err query_texts(struct engine *engine, struct client *client, const struct frame *frame, struct bytes question, bool folds);
 
 #endif

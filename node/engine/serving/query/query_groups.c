@@ -33,6 +33,6 @@ enum err query_groups(struct engine *engine, struct client *client, const struct
     pack_write_array(&body, count);
     buf_put(&body, bytes_of_buf(&rows));
     server_answer(client, FRAME_ANSWER_GROUPS, frame->tag, bytes_of_buf(&body));
-    server_counts(client, frame->tag, NULL, 0);
+    (void)server_counts(client, frame->tag, NULL, 0);
     return OK;
 }

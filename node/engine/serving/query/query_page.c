@@ -44,7 +44,7 @@ static void record_put(struct engine *engine, struct page_state *page, const str
                                        .author = bytes_of_text(engine_agency_name(engine, view->author)),
                                        .encoded = view->encoded,
                                        .verdict = view->verdict};
-    page_record_write(&page->out, &record);
+    (void)page_record_write(&page->out, &record);
 }
 
 /* Sends at once, if the objects may be shown already: the client reads the first objects while the node searches for the next. */
@@ -140,7 +140,7 @@ static void tombstone_put(struct engine *engine, struct client *client, const st
                                        .author = bytes_of_text(engine_agency_name(engine, row->author)),
                                        .encoded = bytes_of_buf(&encoded)};
     if (query_client_of(client)->page.out.size + page_record_bytes(&record) > FRAME_BYTES) out_send(engine, client);
-    page_record_write(&query_client_of(client)->page.out, &record);
+    (void)page_record_write(&query_client_of(client)->page.out, &record);
     query_client_of(client)->page.count++;
     buf_free(&text);
     buf_free(&encoded);

@@ -104,7 +104,7 @@ static void verdict_make(struct verdict_reader *reader, struct client *client, s
         shortfall_of_value(reader->engine, &client->principal, cover->value.kind ? cover->value : terms->list[i], &reply->verdict);
     if (cover->value.kind == 0 || terms->count == 1 || terms->count == LEDGER_MEANINGS_MAX) return;
     terms->list[terms->count++] = cover->value;
-    (void)!found_add(&reply->found, reader->engine, cover->value); /* the reply ends in a read that has failed */
+    (void)found_add(&reply->found, reader->engine, cover->value); /* the reply ends in a read that has failed */
 }
 
 static enum err begin(struct engine *engine, struct client *client, const struct frame *frame, struct terms *terms) {

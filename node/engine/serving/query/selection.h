@@ -33,8 +33,7 @@ struct selector {
     bool tags;                 /* the answer is for a reader now, so the filter may test private tags */
 };
 /* The one way from a request's words to a selection. On an error, the client is told what is wrong (selection_flaws.h). */
-enum err selection_read(struct selection *out, struct engine *engine, struct client *client,
-                        const struct selector *selector) MUST_USE;
+enum err selection_read(struct selection *out, struct engine *engine, struct client *client, const struct selector *selector);
 void selection_free(struct selection *selection);
 
 /* Do the filters match the object? The label is checked separately. If a filter tests a score, it is made of the objects in
@@ -49,7 +48,6 @@ bool selection_may_match(struct engine *engine, const struct selection *selectio
                          uint64_t now_ms);
 
 /* Finds the subscription with this name. An error comes with a message for the client. */
-enum err selection_subscription(struct engine *engine, struct client *client, struct bytes name,
-                                struct subscription **out) MUST_USE;
+enum err selection_subscription(struct engine *engine, struct client *client, struct bytes name, struct subscription **out);
 
 #endif

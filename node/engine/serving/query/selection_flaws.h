@@ -25,8 +25,7 @@ struct selection_flaws {
 MODULE_STATE(selection_flaws);
 
 /* Refuses the filter of a person or of the API if it has a flaw, and notes that of a tool. `exit`: what it selects for. */
-enum err selection_flaws_check(struct engine *engine, struct client *client, const struct filter *filter,
-                               enum policy_exit exit) MUST_USE;
+enum err selection_flaws_check(struct engine *engine, struct client *client, const struct filter *filter, enum policy_exit exit);
 void selection_flaws_matters(struct engine *engine, const struct matter_visitor *visitor);
 
 #endif

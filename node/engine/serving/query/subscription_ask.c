@@ -148,7 +148,7 @@ enum err subscription_ask_list(struct engine *engine, struct client *client, con
     size_t at = ask->after.size > 0 ? subscriptions_behind(engine, ask->after) : 0;
     for (; at < subscriptions_of(engine)->count && rows.values.size < LIST_BYTES_MAX; at++, rows.count++)
         row_put(engine, &rows.values, subscriptions_of(engine)->list[at]);
-    reply(client, frame, KEY("more", (bool)(at < subscriptions_of(engine)->count)), KEY("subscriptions", &rows));
+    (void)reply(client, frame, KEY("more", (bool)(at < subscriptions_of(engine)->count)), KEY("subscriptions", &rows));
     buf_free(&rows.values);
     return OK;
 }
@@ -180,7 +180,7 @@ enum err subscription_ask_remove(struct engine *engine, struct client *client, c
     struct subscription *subscription;
     enum err err = selection_subscription(engine, client, ((const struct ask_named *)frame->record)->name, &subscription);
     if (err != OK) return err;
-    answer(engine, client, frame, subscription);
+    (void)answer(engine, client, frame, subscription);
     subscription_shared(engine, subscription, true);
     struct store_batch *batch = store_batch_new(engine->store);
     subscription_remove(engine, batch, subscription);

@@ -15,7 +15,6 @@ CLIENT_STATE(tags_asked);
 
 void tags_ask_left(struct engine *engine, struct client *client);
 /* Adds the rows of "tag show" for one value, as far as the client's label and groups reach. The caller has checked its right. */
-enum err tags_of_value(struct document_rows *out, struct engine *engine, const struct client *client,
-                       struct observable value) MUST_USE;
+enum err tags_of_value(struct document_rows *out, struct engine *engine, const struct client *client, struct observable value);
 
 #endif

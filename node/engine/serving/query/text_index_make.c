@@ -123,7 +123,7 @@ static void draft_store(struct engine *engine, struct text_index_draft *draft) {
     bool failed = false;
     text_draft_shelve(draft->keys, parts);
     draft->head.unkeyed |= text_draft_unkeyed(draft->keys);
-    text_index_head_write(&parts[TEXT_INDEX_HEAD], &draft->head);
+    (void)text_index_head_write(&parts[TEXT_INDEX_HEAD], &draft->head);
     parts[ROLL_PART] = draft->roll;
     draft->roll = (struct buf){0};
     for (unsigned i = 0; i < STORE_STRETCH_PARTS; i++) failed |= parts[i].failed;

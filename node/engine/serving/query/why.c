@@ -263,7 +263,7 @@ const struct verdict *why_decide(struct why *why, struct engine *engine, const u
     struct ledger_basis unused = {0};
     if (!why->foreign)
         (void)leaving_allowed(engine, &(struct leaving_question){.item = &sharing->item}, agency_id, &sharing->verdict, &unused);
-    if (why->foreign && why->err == OK) (void)!sharing_to(sharing, engine, NULL, agency_id);
+    if (why->foreign && why->err == OK) (void)sharing_to(sharing, engine, NULL, agency_id);
     return &sharing->verdict;
 }
 
@@ -395,7 +395,7 @@ static enum err answer(struct engine *engine, struct client *client, const struc
                        const struct target *target, struct bytes name) {
     struct document_rows rows = {0};
     rows.count = decisions_put(engine, client, &rows.values, target, id);
-    if (rows.count > 0) reply(client, frame, KEY("id", id), KEY_IF(target, KEY("to", name)), KEY("decisions", &rows));
+    if (rows.count > 0) (void)reply(client, frame, KEY("id", id), KEY_IF(target, KEY("to", name)), KEY("decisions", &rows));
     buf_free(&rows.values);
     if (rows.count > 0) return OK;
     return server_refuse_as(client, ERR_NOT_FOUND, stixid_type(id).size > 0 ? "why.unknown" : "why.no-id");

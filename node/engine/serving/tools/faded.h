@@ -17,6 +17,6 @@ MODULE_STATE(faded);
 
 /* One step of counting in the list, which is up to date. The count of a long list that has changed may be an hour old, unless
    `fresh` is set. OK: *count is whole. ERR_BUSY: it is the count so far; ask again. Else as claims_after. */
-enum err faded_count(struct engine *engine, const struct blocklist *list, bool fresh, uint64_t *count) MUST_USE;
+enum err faded_count(struct engine *engine, const struct blocklist *list, bool fresh, uint64_t *count);
 
 #endif

@@ -143,7 +143,7 @@ enum err fetcher_ask_done(struct engine *engine, struct client *client, const st
     static struct ask_fetch_done done;
     if (client->number != fetched_lists_of(engine)->client || fetcher_of(engine)->judged)
         return server_refuse_as(client, ERR_DENIED, "fetch.over");
-    server_counts(client, frame->tag, NULL, 0);
+    (void)server_counts(client, frame->tag, NULL, 0);
     done = *(const struct ask_fetch_done *)frame->record;
     const bool offered = done.published && !done.error[0] &&
                          fetched_list_find(engine, bytes_of_text(fetched_lists_of(engine)->running), &list) != SIZE_MAX &&

@@ -28,7 +28,7 @@ static void reload_done(struct engine *engine, bool changed) {
                                           [RELOADED_HOOKS] = desk->reload_count,
                                           [RELOADED_TWO_PERSONS_KEPT] = two_persons_contested(engine)};
     if (desk->reloader && desk->with_policy)
-        server_counts(desk->reloader, desk->reload_tag, all, RELOADED_COUNT);
+        (void)server_counts(desk->reloader, desk->reload_tag, all, RELOADED_COUNT);
     else if (desk->reloader)
         server_record(desk->reloader, FRAME_ANSWER_DONE, desk->reload_tag, told_reload_schema(), &told);
     desk->reloader = NULL;
@@ -103,7 +103,7 @@ enum err hooks_ask_tell(struct engine *engine, struct client *client, const stru
     buf_put(&desk->document, ask->document);
     desk->count = ask->hooks;
     desk->failing = ask->failing;
-    server_counts(client, frame->tag, NULL, 0);
+    (void)server_counts(client, frame->tag, NULL, 0);
     if (desk->reload_fresh) reload_done(engine, true);
     return OK;
 }

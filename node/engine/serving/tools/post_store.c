@@ -111,7 +111,7 @@ static void subject_note(struct post_store *kept, const struct post_subject *sub
     struct buf *erased = &kept->erased;
     size_t before = erased->size;
     if (kept->open_count == 0) return;
-    post_subject_write(erased, subject);
+    (void)post_subject_write(erased, subject);
     if (!erased->failed && erased->size <= ERASED_BYTES_MAX) return;
     for (size_t i = 0; i < kept->count; i++) kept->rows[i].mute |= kept->rows[i].open;
     erased->size = before;
@@ -198,7 +198,7 @@ enum err post_store_put(struct engine *engine, struct client *client, const stru
         asked.document = bytes_of_buf(&final);
         row_close(post_store_of(engine), before);
     }
-    kept_post_write(&value, &(struct kept_post){asked.asked_ms, asked.who, asked.document});
+    (void)kept_post_write(&value, &(struct kept_post){asked.asked_ms, asked.who, asked.document});
     struct post_store_row *row = value.failed || final.failed ? NULL : row_place(post_store_of(engine), id, value.size);
     if (row && !before) row_open(post_store_of(engine), row);
     if (!row) {
@@ -221,7 +221,7 @@ void post_store_stored(struct engine *engine, uint64_t ticket) {
         struct client *client = &engine->clients[i];
         if (!client->used || post_waiting_of(client)->ticket == 0 || post_waiting_of(client)->ticket > ticket_number(ticket))
             continue;
-        server_counts(client, client->tag, NULL, 0);
+        (void)server_counts(client, client->tag, NULL, 0);
         post_waiting_of(client)->ticket = 0;
     }
 }
@@ -239,7 +239,7 @@ enum err post_store_get(struct engine *engine, struct client *client, const stru
     if (err != OK)
         err = server_refuse_as(client, err, "post.unreadable", WITH(why, err_text(err)));
     else if (found && kept_post_read(&post, bytes_of_buf(&value)) && bytes_equal(post.who, asked.who))
-        server_bytes(client, FRAME_ANSWER_KEPT, frame->tag, post.document);
+        (void)server_bytes(client, FRAME_ANSWER_KEPT, frame->tag, post.document);
     else
         err = server_refuse_as(client, ERR_NOT_FOUND, "post.unknown");
     buf_free(&value);

@@ -40,19 +40,18 @@ struct post_waiting {
 CLIENT_STATE(post_waiting);
 
 /* loads the index of the stored status documents of TAXII posts; call once the store is open */
-enum err post_store_load(struct engine *engine) MUST_USE;
+enum err post_store_load(struct engine *engine);
 void post_store_free(struct engine *engine);
 void post_store_forget(struct engine *engine, uint64_t now_ms); /* deletes the status documents of TAXII posts that have expired */
 /* Removes an erased subject from all stored status documents of TAXII posts. The changes go into `batch`, which also erases the old
    bytes from the store's files. The subject is also left out of the later result of any post that is in progress now. *rows: the
    number of rows removed from the documents. */
-enum err post_store_erase(struct engine *engine, struct store_batch *batch, const struct post_subject *subject,
-                          uint64_t *rows) MUST_USE;
+enum err post_store_erase(struct engine *engine, struct store_batch *batch, const struct post_subject *subject, uint64_t *rows);
 /* called when a commit is durable: replies to the clients that waited for their status documents to reach the disk */
 void post_store_stored(struct engine *engine, uint64_t ticket);
 
 struct person_query;
 /* The finder (ledger/person_data.h) offers nothing, and only erases. */
-enum err post_store_person(struct person_query *query) MUST_USE;
+enum err post_store_person(struct person_query *query);
 
 #endif

@@ -9,13 +9,13 @@ struct client;
 struct engine;
 
 /* Is DIR/policy.yaml valid or absent? Otherwise `message` says why not. */
-enum err reload_policy_check(const struct engine *engine, char message[static POLICY_FILE_ERROR_MAX]) MUST_USE;
+enum err reload_policy_check(const struct engine *engine, char message[static POLICY_FILE_ERROR_MAX]);
 
 /* Reloads DIR/policy.yaml and puts it in force, as a start of the node would. After an error the running policy is unchanged.
    `by_signal`: the client only passes on a SIGHUP, so it is not named as the origin of the change. `client` is null for a sibling's
    file. */
 enum err reload_policy(struct engine *engine, const struct client *client, bool by_signal, bool *changed,
-                       char message[static POLICY_FILE_ERROR_MAX]) MUST_USE;
+                       char message[static POLICY_FILE_ERROR_MAX]);
 
 /* Puts a policy file in force that another node of this agency has sent, and lets waiting work see that an edited one has
    changed. */

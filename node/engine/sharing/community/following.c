@@ -180,8 +180,8 @@ static void proposed_tell(struct engine *engine, const struct group_known *known
         buf_put(&following_of(engine)->proposed, mark);
         group_change_read(&change, group, version);
         for (size_t k = 0; change.kind == GROUP_ADD && k < change.count; k++) /* without a card, they see its fingerprint */
-            (void)!introduction_say(engine, engine_agency_name(engine, change.ids[k]), admins.ids[0], admins.count,
-                                    bytes_of_text(note));
+            (void)introduction_say(engine, engine_agency_name(engine, change.ids[k]), admins.ids[0], admins.count,
+                                   bytes_of_text(note));
     }
 }
 
@@ -195,7 +195,7 @@ static void group_tell_members(struct engine *engine, struct group_known *known)
     /* Only pinned members can be told, so the answer waits a while for the others' cards. */
     const uint64_t quiet_ms = engine_monotonic_ms(engine) - following_of(engine)->changed_ms;
     const bool answered = group_chosen(engine, known) || bond_suspended(engine, known->id);
-    if (!answered && (following_of(engine)->waiters.size == 0 || quiet_ms >= LOOK_MS)) (void)!group_agree(engine, known);
+    if (!answered && (following_of(engine)->waiters.size == 0 || quiet_ms >= LOOK_MS)) (void)group_agree(engine, known);
     if (terms.members.size > 0 || quiet_ms < SETTLED_MS || additions_count(engine, known, &terms) > FOLLOWS_CHANGES_MAX) return;
     /* From now on a date, which the admins choose, does not make a member one that was there before. */
     origins_asked(engine, ACCESS_FOLLOW, "the first roster");

@@ -47,7 +47,7 @@ bool following_governs(const struct engine *engine, const struct group_known *kn
 void following_decide(struct engine *engine, const struct group_known *known, enum tlp label_max, uint64_t decided_ms);
 /* Pins the card as the group's roster does. `client` is null if the node acts by itself. */
 enum err following_pin(struct engine *engine, const struct client *client, const struct group_known *known, struct bytes card,
-                       char name[static TRUST_NAME_BYTES_MAX + 1], char problem[static TRUST_PROBLEM_MAX]) MUST_USE;
+                       char name[static TRUST_NAME_BYTES_MAX + 1], char problem[static TRUST_PROBLEM_MAX]);
 
 /* directory.c: the name under which the agency is or was pinned, else the one in its card, else the start of its fingerprint. */
 const char *directory_name(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES],

@@ -103,8 +103,7 @@ void handovers_arrived(struct engine *engine, struct store_batch *batch, const s
             memcmp(held.signer, signer, AGENCY_ID_BYTES) == 0)
             return;
     /* Without this row there is no hand-over, which handovers_last shows. */
-    (void)!records_keep(rows_of(engine), batch, SIZE_MAX, handover_row_schema(), &row,
-                        &(struct records_cause){.agency_id = signer});
+    (void)records_keep(rows_of(engine), batch, SIZE_MAX, handover_row_schema(), &row, &(struct records_cause){.agency_id = signer});
     handovers_of(engine)->looked_at = 0;
 }
 

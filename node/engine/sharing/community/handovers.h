@@ -25,18 +25,18 @@ struct handovers {
 };
 MODULE_STATE(handovers);
 
-enum err handovers_load(struct engine *engine) MUST_USE;
+enum err handovers_load(struct engine *engine);
 void handovers_free(struct engine *engine);
 void handovers_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);
 void handovers_work(struct engine *engine);
 statement_handler handover_hear;
 
 /* Sets `out` to the roster of the group's last hand-over, or to its first one. */
-enum err handovers_last(const struct engine *engine, const struct group_known *known, struct roster *out) MUST_USE;
+enum err handovers_last(const struct engine *engine, const struct group_known *known, struct roster *out);
 /* Appends each hand-over as a bin, the oldest first, and returns their number. */
 uint32_t handovers_write(const struct engine *engine, const struct group_known *known, struct buf *out);
 /* Verifies and keeps the hand-over that follows the last one. An earlier one changes nothing. The errors of handover_verify. */
-enum err handovers_take(struct engine *engine, struct store_batch *batch, struct group_known *known, struct bytes encoded) MUST_USE;
+enum err handovers_take(struct engine *engine, struct store_batch *batch, struct group_known *known, struct bytes encoded);
 /* At an admin: sends them to the members that may lack them. */
 void handovers_tell(struct engine *engine, const struct group_known *known);
 

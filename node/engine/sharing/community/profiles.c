@@ -53,7 +53,7 @@ void profiles_tell(struct engine *engine, const struct group_known *known) {
         profile.release = bytes_of_text(COMITY_VERSION);
         profile.at_ms++;
         struct store_batch *batch = store_batch_new(engine->store);
-        (void)!profile_keep(engine, batch, engine->agency_id, &profile);
+        (void)profile_keep(engine, batch, engine->agency_id, &profile);
         store_commit(engine->store, batch, 0);
         (void)profile_find(engine, known->id, engine->agency_id, &profile);
     }

@@ -27,7 +27,7 @@ struct told_round {
     uint8_t marks[8 * LIMIT_GROUP_MEMBERS];
 };
 
-enum err told_load(struct engine *engine) MUST_USE;
+enum err told_load(struct engine *engine);
 void told_free(struct engine *engine);
 /* With another `version`, nobody has been told. False: nothing has changed since the last round. */
 bool told_begin(struct engine *engine, struct told_round *out, const struct group_known *known, enum told_kind kind,

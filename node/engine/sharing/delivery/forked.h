@@ -13,7 +13,7 @@ struct frame;
 
 /* Records which objects the log of `old_node`, this node's former identity, published after it forked, so that they can be
    published again. Call at the first start with a new key, before the recipients of the old key's epochs are forgotten. */
-enum err forked_keep(struct engine *engine, const uint8_t old_node[static NODE_ID_BYTES]) MUST_USE;
+enum err forked_keep(struct engine *engine, const uint8_t old_node[static NODE_ID_BYTES]);
 /* Returns the number of objects that were published after a fork of this node's log, and wait to be published again. */
 uint64_t forked_count(const struct engine *engine);
 /* most object ids listed in the answer {count, objects, published} to FRAME_ASK_FORKED */

@@ -58,15 +58,15 @@ struct makeup {
 };
 MODULE_STATE(makeup);
 
-enum err makeup_load(struct engine *engine) MUST_USE;
+enum err makeup_load(struct engine *engine);
 void makeup_free(struct engine *engine);
 void makeup_work(struct engine *engine);
 /* A node says that it has missed blocks since `since_ms`. It counts as away since the first expired one that was sealed to it. */
 enum err makeup_asked(struct engine *engine, struct store_batch *batch, const uint8_t agency_id[static AGENCY_ID_BYTES],
-                      const uint8_t node_id[static NODE_ID_BYTES], uint64_t since_ms) MUST_USE;
+                      const uint8_t node_id[static NODE_ID_BYTES], uint64_t since_ms);
 
 /* --- makeup_review.c --- */
-enum err makeup_review_load(struct engine *engine) MUST_USE;
+enum err makeup_review_load(struct engine *engine);
 void makeup_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);
 /* Call when a block's address has come; makeup_learned, for the facts of sent.h. */
 memory_handler makeup_addressed, makeup_learned;
@@ -87,7 +87,7 @@ void makeup_page_adopt(struct engine *engine, struct store_batch *batch, const s
 void makeup_history_adopt(struct engine *engine, struct store_batch *batch, const uint8_t group_id[static HASH_BYTES],
                           const struct page_head *head, struct bytes withheld, struct span run);
 /* Queues what users had published again at a retired node, and it had not sent yet. */
-enum err makeup_queue_adopt(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES]) MUST_USE;
+enum err makeup_queue_adopt(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES]);
 /* Visits the blocks of one of the agency's nodes since this time, the last first, without those that were replaced. False: some of
    its valid entries are not here, or cannot be read. */
 typedef void makeup_visit(void *context, const struct entry *entry, const struct block_body *body);
@@ -104,8 +104,7 @@ void makeup_block_stored(struct engine *engine, uint64_t seq, uint64_t returns);
 /* After a recall in an own block: queues its remaining objects for each reader whose nodes differ in the replacement. */
 void makeup_recalled(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, const struct recall *recall);
 /* Queues what a reader that was unpinned at `unpinned_ms` can no longer fetch. */
-enum err makeup_repinned(struct engine *engine, struct store_batch *batch, const struct agency *agency,
-                         uint64_t unpinned_ms) MUST_USE;
+enum err makeup_repinned(struct engine *engine, struct store_batch *batch, const struct agency *agency, uint64_t unpinned_ms);
 void makeup_matters(struct engine *engine, const struct matter_visitor *visitor);
 
 #endif

@@ -115,7 +115,7 @@ enum err edition_ask(struct engine *engine, struct client *client, const struct 
         is_short(fault, &edition->asked, edition->asked.count, last_count(engine, edition->list)))
         return edition_refuse(engine, client, fault, "Nothing was changed");
     /* What cannot be read now fails the edition at its end. */
-    (void)!reclaim_blocks(engine, edition->list);
+    (void)reclaim_blocks(engine, edition->list);
     random_bytes(&engine->random, edition->seen.key, sizeof edition->seen.key);
     if (!edition->lint) buf_put_raw(&editions_open_of(engine)->lists, &edition->list, sizeof edition->list);
     return editions_open_of(engine)->lists.failed ? ERR_MEMORY : server_counts(client, frame->tag, NULL, 0);

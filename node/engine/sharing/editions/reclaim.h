@@ -10,6 +10,6 @@
 struct engine;
 
 /* Records the list's blocks among them. Call before an edition's objects are judged, and before the missing ones end. */
-enum err reclaim_blocks(struct engine *engine, struct list_id list) MUST_USE;
+enum err reclaim_blocks(struct engine *engine, struct list_id list);
 
 #endif

@@ -327,8 +327,8 @@ enum err dialogue_list(struct engine *engine, struct client *client, const struc
         if (dialogue->foreseen) dialogue->foreseen(engine, &row);
         overdue += dialogue_overdue(dialogue, &row, engine_wall_ms(engine));
     }
-    reply(client, frame, KEY("count", count), KEY_IF(dialogue->deadline_ms != NULL, KEY("overdue", overdue)),
-          KEY(dialogue->list, &rows));
+    (void)reply(client, frame, KEY("count", count), KEY_IF(dialogue->deadline_ms != NULL, KEY("overdue", overdue)),
+                KEY(dialogue->list, &rows));
     buf_free(&rows.values);
     return OK;
 }

@@ -148,7 +148,7 @@ extern const struct dialogue dialogue_permissions, dialogue_inquiries, dialogue_
     dialogue_access;
 
 /* loads the stored rows of all dialogues (kinds of exchange between agencies, such as permissions, requests and sightings) */
-enum err dialogue_load(struct engine *engine) MUST_USE;
+enum err dialogue_load(struct engine *engine);
 struct records *dialogue_records(const struct engine *engine, const struct dialogue *dialogue);
 /* Decodes the dialogue's row at `index` into `row`. Pointers in `row` are valid until the stored row changes. False: it cannot be
    read. */
@@ -163,7 +163,7 @@ size_t dialogue_find(const struct engine *engine, const struct dialogue *dialogu
 /* Stores `row` in the dialogue's table at `index`. With SIZE_MAX, adds a new row, which counts against the row limit of the agency
    `cause`; rows of finished exchanges are evicted to make room. Errors as records_add. */
 enum err dialogue_keep(struct engine *engine, struct store_batch *batch, const struct dialogue *dialogue, size_t index,
-                       const uint8_t cause[static AGENCY_ID_BYTES], const void *row) MUST_USE;
+                       const uint8_t cause[static AGENCY_ID_BYTES], const void *row);
 /* Does the dialogue allow a row to change from its current state, in `held`, to `state`? */
 bool dialogue_follows(const struct dialogue *dialogue, const struct dialogue_head *held, unsigned state);
 /* May the client see the row? */
@@ -209,26 +209,25 @@ struct dialogue_said {
 };
 /* Sends a message of an exchange between two agencies, such as a request or its answer. ERR_MEMORY: `batch` is null. ERR_DENIED:
    the policy refuses the message, which never happens if it is addressed to this agency itself. */
-enum err dialogue_say(struct engine *engine, struct store_batch *batch, struct dialogue_said *said) MUST_USE;
+enum err dialogue_say(struct engine *engine, struct store_batch *batch, struct dialogue_said *said);
 /* Sends the message, like dialogue_say, to the other agency of the row at `index`, and applies it to that row. */
 enum err dialogue_answer(struct engine *engine, struct store_batch *batch, const struct dialogue *dialogue, size_t index,
-                         struct dialogue_said *said) MUST_USE;
+                         struct dialogue_said *said);
 /* dialogue_gate.c: checks whether the policy allows sending the message, and encodes its marks. `cause` receives the grounds for
    the disclosure, for the ledger. */
-enum err dialogue_gate(struct engine *engine, struct dialogue_said *said, struct ledger_basis *cause) MUST_USE;
+enum err dialogue_gate(struct engine *engine, struct dialogue_said *said, struct ledger_basis *cause);
 /* Is the recipient a basic partner, for which such a message is not (ownlog/node_levels.h)? */
 bool dialogue_gate_leaves_out(struct engine *engine, const struct dialogue_said *said);
 /* The same for what the person's words reveal. An own source gets its row of the ledger in `batch`. */
 enum err dialogue_gate_person(struct engine *engine, struct store_batch *batch, const struct dialogue_said *said,
-                              const struct schema *schema) MUST_USE;
+                              const struct schema *schema);
 /* Returns ERR_DENIED, and tells the client which rule refused the last message. */
-enum err dialogue_gate_refuse(const struct engine *engine, struct client *client) MUST_USE;
+enum err dialogue_gate_refuse(const struct engine *engine, struct client *client);
 /* Commits the batch and waits for the disk; if `err` is set, discards the batch instead. Returns `err`. */
-enum err dialogue_commit(struct engine *engine, struct store_batch *batch, enum err err) MUST_USE;
+enum err dialogue_commit(struct engine *engine, struct store_batch *batch, enum err err);
 /* Commits the batch and waits for the disk, or discards the batch if `err` is set, like dialogue_commit. Also tells the client of
    an error: the policy rule that refused the message, or the text `what` followed by ": out of memory". */
-enum err dialogue_done(struct engine *engine, struct client *client, struct store_batch *batch, enum err err,
-                       const char *what) MUST_USE;
+enum err dialogue_done(struct engine *engine, struct client *client, struct store_batch *batch, enum err err, const char *what);
 
 /* A buffer that is large enough, and aligned, for any dialogue's decoded row or message. */
 union dialogue_any {
@@ -241,7 +240,6 @@ union dialogue_any {
    those nodes' rows. The callback gets a row as `value`, and as `essence` the part of that row that is the same at all nodes. */
 typedef void dialogue_copy_visit(void *context, struct bytes value, struct bytes essence);
 void dialogue_copies(const struct engine *engine, const struct dialogue *dialogue, dialogue_copy_visit *visit, void *context);
-enum err dialogue_copy_take(struct engine *engine, struct store_batch *batch, const struct dialogue *dialogue,
-                            struct bytes value) MUST_USE;
+enum err dialogue_copy_take(struct engine *engine, struct store_batch *batch, const struct dialogue *dialogue, struct bytes value);
 
 #endif

@@ -39,7 +39,7 @@ struct exchanges {
 };
 MODULE_STATE(exchanges);
 
-enum err exchange_load(struct engine *engine) MUST_USE; /* call once the store is open */
+enum err exchange_load(struct engine *engine); /* call once the store is open */
 void exchange_free(struct engine *engine);
 
 /* Handles the result `err` of storing a row on behalf of the agency `agency_id`: if the table of rows was full, that is counted and
@@ -55,17 +55,16 @@ bool exchange_among(const uint8_t (*ids)[AGENCY_ID_BYTES], size_t count, const u
 /* Converts `name`, which is a pinned agency's name or any agency's id in hexadecimal, to an agency id in `out`. If `name` is
    neither, returns the error code that the caller passes as `unknown`. */
 enum err exchange_named(struct engine *engine, struct client *client, struct bytes name, enum err unknown,
-                        uint8_t out[static AGENCY_ID_BYTES]) MUST_USE;
+                        uint8_t out[static AGENCY_ID_BYTES]);
 /* The same for the author of stored objects, which may also be a kept list (`list:NAME`), or known by a one-way link alone. */
-enum err exchange_author(struct engine *engine, struct client *client, struct bytes name,
-                         uint8_t out[static AGENCY_ID_BYTES]) MUST_USE;
+enum err exchange_author(struct engine *engine, struct client *client, struct bytes name, uint8_t out[static AGENCY_ID_BYTES]);
 /* The newest version of an object, as object_view_newest, by the named author (empty: any author). An object that the client
    may not see counts as not stored. */
 enum err exchange_object(struct engine *engine, struct client *client, struct bytes id, struct bytes author,
-                         struct object_view *out) MUST_USE;
+                         struct object_view *out);
 /* Converts a client's list of agency names to agency ids, and adds the ids to `out`, without duplicates, up to a total of `max`. */
 enum err exchange_agencies(struct engine *engine, struct client *client, const struct schema_list *names, enum err unknown,
-                           uint8_t (*out)[AGENCY_ID_BYTES], size_t max, size_t *count) MUST_USE;
+                           uint8_t (*out)[AGENCY_ID_BYTES], size_t max, size_t *count);
 
 MODULE_STATE_AS(share_rows, records);
 MODULE_STATE_AS(inquiry_rows, records);

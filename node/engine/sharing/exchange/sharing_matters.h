@@ -11,7 +11,7 @@ struct item;
 struct page_head;
 struct store_batch;
 
-enum err alerts_load(struct engine *engine) MUST_USE; /* loads the stored records of alerts; call once the store is open */
+enum err alerts_load(struct engine *engine); /* loads the stored records of alerts; call once the store is open */
 /* Called for an item of a page that this batch stores: records the item if it is an alert. */
 void alert_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);
 void alert_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);

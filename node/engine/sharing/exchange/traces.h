@@ -54,7 +54,7 @@ void traces_end_put(struct engine *engine, struct store_batch *batch, const stru
 uint64_t traces_filter_bit(const struct engine *engine, struct bytes id);
 enum source_end traces_row_fade(struct engine *engine, const struct dialogue *dialogue, void *row);
 
-enum err traces_load(struct engine *engine) MUST_USE;
+enum err traces_load(struct engine *engine);
 void traces_free(struct engine *engine);
 void traces_work(struct engine *engine);
 void traces_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);

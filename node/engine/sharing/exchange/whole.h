@@ -42,10 +42,10 @@ struct whole {
 /* Finds the whole as the principal (null: anybody) sees it. A null `author` is any. ERR_NOT_FOUND; ERR_LIMIT: it has more than
    WHOLE_OBJECTS_MAX objects. Views end. */
 enum err whole_find(struct whole *whole, struct engine *engine, const struct principal *principal, struct bytes id,
-                    const uint8_t *author) MUST_USE;
+                    const uint8_t *author);
 /* The same for a request, of whose `objects` only those remain. An error comes with its message. */
 enum err whole_asked(struct whole *whole, struct engine *engine, struct client *client, const struct ask_whole *ask,
-                     struct bytes author) MUST_USE;
+                     struct bytes author);
 /* The name under which the ledger records a request. An act on a whole of one object has the name of the act on one object. */
 const char *whole_act_name(const char *name, const struct frame *frame);
 void whole_free(struct whole *whole);
@@ -53,7 +53,7 @@ size_t whole_objects(const struct whole *whole); /* without the content of files
 
 /* Visits the ids of the parts that this head or part leads to. */
 typedef void whole_visit(void *context, struct bytes id, bool content);
-enum err whole_leads(const struct item *item, bool head, whole_visit *visit, void *context) MUST_USE;
+enum err whole_leads(const struct item *item, bool head, whole_visit *visit, void *context);
 bool whole_lists(struct bytes id); /* is it the id of a report, a grouping or a MISP event? */
 /* May the principal (null: anybody) see a version that a hold keeps? `item` then points into the copy. */
 bool whole_copy_shown(struct engine *engine, const struct principal *principal, const struct evidence_copy *copy,
@@ -65,7 +65,7 @@ struct whole_ids {
 };
 void whole_ids_add(struct whole_ids *ids, struct bytes id);
 void whole_ids_read(struct whole_ids *ids, struct schema_list list);
-enum err whole_ids_sort(struct whole_ids *ids) MUST_USE;
+enum err whole_ids_sort(struct whole_ids *ids);
 bool whole_ids_has(const struct whole_ids *ids, struct bytes id);
 
 /* What an act has done: the ACCOUNT of node/control/requests_wholes.h. Begins as zeros; release `left.values`. */

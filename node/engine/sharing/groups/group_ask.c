@@ -102,19 +102,19 @@ static enum err document_send(struct engine *engine, struct client *client, cons
         if (votes > 0) snprintf(change, sizeof change, "signed by %zu of %zu admins", votes, needed);
     }
     struct document_rows admins = names_of(engine, facts.admins, facts.admin_count);
-    reply(client, frame, KEY("admins", &admins), agreement_key(known), KEY("case", known->case_ref),
-          KEY_IF(roster, KEY("change_waiting", change)), KEY_IF(roster, KEY("changes_waiting", &changes)),
-          KEY_IF(roster, KEY("contradicted", known->group->contradicted)), KEY_TIME("ends", group_end_ms(known)),
-          KEY("hidden", (bool)(!roster || roster->hidden)),
-          KEY_IF(roster, KEY("history", roster->history == ROSTER_HISTORY_ALL ? "all" : "none")),
-          KEY_HEX("id", known->id, HASH_BYTES), KEY("introduced_by", AGENCY(engine, known->introducer)),
-          KEY_IF(roster, KEY("lead", AGENCY(engine, roster->lead))), KEY_IF(roster, KEY("members", &members)),
-          KEY_IF(!roster, KEY("membership", membership_name(engine, known))), KEY("name", facts.name),
-          KEY_IF(roster, KEY("originator", AGENCY(engine, roster->originator))),
-          KEY_HEX("own_id", engine->agency_id, AGENCY_ID_BYTES), KEY("purpose", facts.purpose),
-          KEY_IF(!roster, KEY("standing", standing_name(engine, known))), KEY_TIME("starts", facts.starts_ms),
-          KEY("state", state_name(engine, known)), KEY("threshold", facts.threshold), KEY("tlp_max", tlp_name(facts.ceiling)),
-          KEY("version", facts.version));
+    (void)reply(client, frame, KEY("admins", &admins), agreement_key(known), KEY("case", known->case_ref),
+                KEY_IF(roster, KEY("change_waiting", change)), KEY_IF(roster, KEY("changes_waiting", &changes)),
+                KEY_IF(roster, KEY("contradicted", known->group->contradicted)), KEY_TIME("ends", group_end_ms(known)),
+                KEY("hidden", (bool)(!roster || roster->hidden)),
+                KEY_IF(roster, KEY("history", roster->history == ROSTER_HISTORY_ALL ? "all" : "none")),
+                KEY_HEX("id", known->id, HASH_BYTES), KEY("introduced_by", AGENCY(engine, known->introducer)),
+                KEY_IF(roster, KEY("lead", AGENCY(engine, roster->lead))), KEY_IF(roster, KEY("members", &members)),
+                KEY_IF(!roster, KEY("membership", membership_name(engine, known))), KEY("name", facts.name),
+                KEY_IF(roster, KEY("originator", AGENCY(engine, roster->originator))),
+                KEY_HEX("own_id", engine->agency_id, AGENCY_ID_BYTES), KEY("purpose", facts.purpose),
+                KEY_IF(!roster, KEY("standing", standing_name(engine, known))), KEY_TIME("starts", facts.starts_ms),
+                KEY("state", state_name(engine, known)), KEY("threshold", facts.threshold), KEY("tlp_max", tlp_name(facts.ceiling)),
+                KEY("version", facts.version));
     buf_free(&admins.values);
     buf_free(&members.values);
     buf_free(&changes.values);
@@ -351,7 +351,7 @@ enum err group_ask_list(struct engine *engine, struct client *client, const stru
                          KEY("standing", standing_name(engine, each)), KEY("state", state_name(engine, each)),
                          KEY("tlp_max", tlp_name(group_ceiling(each))));
     }
-    reply(client, frame, KEY("groups", &groups));
+    (void)reply(client, frame, KEY("groups", &groups));
     buf_free(&groups.values);
     return OK;
 }

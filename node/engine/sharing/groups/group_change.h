@@ -32,22 +32,22 @@ struct group_change {
 
 /* Applies the change to `next`, the group's new roster. Errors are those of roster_add and roster_remove; change->ids[*at] is then
    the agency that cannot be added or removed. */
-enum err group_change_apply(const struct group *group, struct roster *next, const struct group_change *change, size_t *at) MUST_USE;
+enum err group_change_apply(const struct group *group, struct roster *next, const struct group_change *change, size_t *at);
 
 /* Signs a change of the group, dated `now_ms`, and notifies the agencies concerned. Sets *in_force if the change needs no further
    admin's signature. Returns the errors of group_change_apply, or ERR_EXISTS with *at == change->count if this agency has already
    signed the change. */
 enum err group_change_sign(struct engine *engine, struct store_batch *batch, struct group_known *known,
-                           const struct group_change *change, uint64_t now_ms, size_t *at, bool *in_force) MUST_USE;
+                           const struct group_change *change, uint64_t now_ms, size_t *at, bool *in_force);
 
 /* Adds a new group to the groups that this node knows. `version` is the received version of the group's member list. `first` is the
    list's first version, or empty if `version` is itself the first. Defined in group_tell.c. */
 enum err group_begin(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen, struct bytes first,
-                     struct bytes version, struct group_known **out) MUST_USE;
+                     struct bytes version, struct group_known **out);
 
 /* The same from its first version alone, whoever has sent that. Not for a hidden group. */
 enum err group_begin_first(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen, struct bytes first,
-                           struct group_known **out) MUST_USE;
+                           struct group_known **out);
 
 /* Call when the group's members have changed: invalidates the policy's earlier decisions about the group's objects. */
 void group_again(struct engine *engine, struct group_known *known);
@@ -64,13 +64,13 @@ void group_members(const struct engine *engine, const struct group_known *known,
 
 /* group_tell.c: sends one agency again all that this agency has told it of the group, or would have told it. */
 enum err group_tell_again(struct engine *engine, struct store_batch *batch, const struct group_known *known,
-                          const uint8_t agency_id[static AGENCY_ID_BYTES]) MUST_USE;
+                          const uint8_t agency_id[static AGENCY_ID_BYTES]);
 /* group_reply.c: tells an admin again that this agency has left, unless the admins have removed it. */
 enum err group_leave_again(struct engine *engine, struct store_batch *batch, const struct group_known *known,
-                           const uint8_t agency_id[static AGENCY_ID_BYTES]) MUST_USE;
+                           const uint8_t agency_id[static AGENCY_ID_BYTES]);
 
 /* group_reply.c: tells the members that this agency agrees to belong to the group. */
-enum err group_agree(struct engine *engine, struct group_known *known) MUST_USE;
+enum err group_agree(struct engine *engine, struct group_known *known);
 /* group_reply.c: handles a member's statement that it joins or leaves. */
 void group_reply_take(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen);
 /* Reports an open matter if this agency was added to the group and has not yet agreed to join it. */
@@ -80,15 +80,15 @@ void group_reply_matter(const struct engine *engine, const struct matter_visitor
 void group_link_take(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen);
 /* Links the group anew, and tells its members. `agreement_id` may be null. The caller keeps the group. */
 enum err group_link_make(struct engine *engine, struct store_batch *batch, struct group_known *known, const uint8_t *agreement_id,
-                         struct bytes case_ref) MUST_USE;
+                         struct bytes case_ref);
 /* Tells these agencies which agreement and case the group is linked to. Sends nothing if it has no link. */
 enum err group_link_say(struct engine *engine, struct store_batch *batch, const struct group_known *known, const uint8_t *agencies,
-                        size_t agency_count) MUST_USE;
+                        size_t agency_count);
 /* Reports an open matter if the group is still running although its linked agreement has ended. */
 void group_link_matter(const struct engine *engine, const struct matter_visitor *visitor, const struct group_known *known);
 
 /* group_ask.c: finds the group that a client names, if the client may see it. An error sets a message for the client. */
-enum err group_named(struct engine *engine, struct client *client, struct bytes name, struct group_known **out) MUST_USE;
+enum err group_named(struct engine *engine, struct client *client, struct bytes name, struct group_known **out);
 /* What the members' agreements and the roster demand of an object for the group; empty and 0: nothing. */
 struct group_terms {
     struct bytes purpose;
@@ -102,24 +102,24 @@ group_fits group_has_us;            /* it has not ended, and this agency is a me
 group_fits group_is_ours_to_change; /* and an admin */
 /* The same as group_named for an act. It refuses a name that could also mean another group that `fits`. */
 enum err group_to_act_on(struct engine *engine, struct client *client, struct bytes name, group_fits *fits,
-                         struct group_known **out) MUST_USE;
+                         struct group_known **out);
 /* "member", "removed", "contested" or "leaving". */
 const char *group_member_state(const struct engine *engine, const struct group_known *known, const struct roster_member *member);
 /* The same for people: "left" in place of "removed" if the member has left by itself. Programs rely on the state. */
 const char *group_member_standing(const struct engine *engine, const struct group_known *known, const struct roster_member *member);
 /* group_ask.c: group_to_act_on, for a change that this node has to send. */
 enum err group_to_change(struct engine *engine, struct client *client, struct bytes name, group_fits *fits,
-                         struct group_known **out) MUST_USE;
+                         struct group_known **out);
 /* The same for a change of the roster, which takes an admin. */
 enum err group_to_lead(struct engine *engine, struct client *client, struct bytes name, enum group_change_kind kind,
-                       struct group_known **out) MUST_USE;
+                       struct group_known **out);
 /* Signs a client's change of the roster, and answers as group_commit does. */
 enum err group_change_make(struct engine *engine, struct client *client, const struct frame *frame, struct group_known *known,
-                           const struct group_change *change) MUST_USE;
+                           const struct group_change *change);
 /* Finishes a client's change of a group: stores the group, commits the batch, and answers with a document that describes the group.
    If `err` is an error, frees the batch and refuses the request instead. */
 enum err group_commit(struct engine *engine, struct client *client, const struct frame *frame, struct store_batch *batch,
-                      struct group_known *known, enum err err) MUST_USE;
+                      struct group_known *known, enum err err);
 
 /* Sets `out` to the change, such as adding a member, that this version of a group's roster would make to the current roster;
    GROUP_SAME: none. */

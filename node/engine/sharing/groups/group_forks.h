@@ -13,6 +13,6 @@ bool group_origin_note(struct engine *engine, struct group *group, const struct 
                        bool fresh);
 /* Call after versions were set aside, or count again. `before` was in force until then. */
 enum err group_fork_settle(struct engine *engine, struct store_batch *batch, struct group_known *known,
-                           const struct roster *before) MUST_USE;
+                           const struct roster *before);
 
 #endif

@@ -7,7 +7,7 @@
 struct engine;
 
 /* loads all stored logs into the gossip core; call at startup, once the pinned agencies are loaded */
-enum err logs_load_all(struct engine *engine) MUST_USE;
+enum err logs_load_all(struct engine *engine);
 /* Loads the logs that the core has newly learned of because this agency (null: any agency) was pinned or its chain grew. They
    continue from their stored end. Call this before the core receives any other event. */
 void logs_load_known(struct engine *engine, const uint8_t *agency_id);

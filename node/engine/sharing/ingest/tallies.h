@@ -22,7 +22,7 @@ struct frame;
 struct tallies; /* the counters of arrived objects; get them with tallies_of(engine), which returns null until counting starts */
 struct withdrawn;
 
-enum err tallies_load(struct engine *engine) MUST_USE;
+enum err tallies_load(struct engine *engine);
 void tallies_free(struct engine *engine);
 void tallies_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
 void tallies_work(struct engine *engine);

@@ -13,7 +13,6 @@ struct follow_up_room {
 
 /* `row` is a new request whose `follows` is the id that a client has typed. It then points into `room`, and into the earlier
    request's row. An error comes with its message. */
-enum err follow_up_take(struct engine *engine, struct client *client, struct inquiry_row *row,
-                        struct follow_up_room *room) MUST_USE;
+enum err follow_up_take(struct engine *engine, struct client *client, struct inquiry_row *row, struct follow_up_room *room);
 
 #endif

@@ -123,7 +123,7 @@ static void late(struct engine *engine, struct store_batch *batch, size_t index,
         row.head.state != INQUIRY_CANCEL_SENT)
         return;
     struct inquiry_news cancel = {.state = INQUIRY_CANCEL_SENT, .reason = row.reason};
-    (void)!inquiry_say(engine, batch, index, INQUIRY_CANCEL_TYPE, &cancel);
+    (void)inquiry_say(engine, batch, index, INQUIRY_CANCEL_TYPE, &cancel);
 }
 
 /* Rows are keyed by the request's id alone: a second request with the same id is ignored as a duplicate or forgery. */
@@ -157,7 +157,7 @@ static const struct dialogue_message messages[] = {
     {INQUIRY_LONGER_TYPE, inquiry_term_schema, .says = DIALOGUE_ASKER, .take = longer_take},
     {0}};
 
-static void foreseen(const struct engine *engine, void *row) { unsent_apply(engine, row); }
+static void foreseen(const struct engine *engine, void *row) { (void)unsent_apply(engine, row); }
 
 /* A draft stays at its node, for only that one knows whether it still waits. The others get the request from the log. */
 static bool plain(void *row) { return ((const struct inquiry_row *)row)->head.state != INQUIRY_DRAFT; }
@@ -258,7 +258,7 @@ enum err inquiry_answer(const struct engine *engine, const struct dialogue_perso
                         size_t index) {
     struct inquiry_row row;
     if (!dialogue_at(engine, &dialogue_inquiries, index, &row)) return ERR_CORRUPT;
-    unsent_apply(engine, &row);
+    (void)unsent_apply(engine, &row);
     const uint64_t kept_ms = inquiry_retention_ms(row.marks);
     const bool cut = row.until_ms != 0 && kept_ms != 0 && kept_ms < row.until_ms && !row.inquiry.movable;
     const bool attaches = !row.head.of_us && row.head.state == INQUIRY_DRAFT && row.inquiry.attached.count > 0;
@@ -341,7 +341,7 @@ size_t inquiry_overdue(const struct engine *engine, uint64_t now_ms) {
     struct inquiry_row row;
     size_t count = 0;
     for (size_t i = 0; (i = dialogue_next(engine, &dialogue_inquiries, i, NULL, 0, &row)) != SIZE_MAX; i++) {
-        unsent_apply(engine, &row);
+        (void)unsent_apply(engine, &row);
         count +=
             dialogue_overdue(&dialogue_inquiries, &row, now_ms) && !(row.head.of_us && partner_shunned(engine, row.head.other));
     }

@@ -44,25 +44,23 @@ enum tlp inquiry_row_tlp(const struct inquiry_row *row);
 static inline enum tlp inquiry_tlp_kept(enum tlp tlp) { return tlp == TLP_AMBER ? TLP_NONE : tlp; }
 /* Finds the request for information with the id that a client gave, and returns its row as users see it (unsent.h) and that row's
    index. After an error, the error message for the client is set. */
-enum err inquiry_named(struct engine *engine, struct client *client, struct bytes id, size_t *at, struct inquiry_row *row) MUST_USE;
+enum err inquiry_named(struct engine *engine, struct client *client, struct bytes id, size_t *at, struct inquiry_row *row);
 
 /* The following functions (inquiry_say.c) send the messages that follow a request for information, such as a change of its state or
    its cancellation. */
 /* Sends the other agency a follow-up message of this type about the stored request for information at `index`. The
    message's reason is free text, so the policy checks the message as if it had the request's marks. ERR_DENIED: the policy
    refuses. */
-enum err inquiry_say(struct engine *engine, struct store_batch *batch, size_t index, const char *type,
-                     struct inquiry_news *news) MUST_USE;
+enum err inquiry_say(struct engine *engine, struct store_batch *batch, size_t index, const char *type, struct inquiry_news *news);
 /* Sends the other agency a follow-up message about the stored request for information at `index` (see inquiry_say). Then answers
    the local client with that request's id and state. */
 enum err inquiry_say_for(struct engine *engine, struct dialogue_person *person, const struct frame *frame, size_t index,
-                         const char *type, struct inquiry_news *news) MUST_USE;
+                         const char *type, struct inquiry_news *news);
 
 /* Answers a client with the request's id and state. */
-enum err inquiry_answer(const struct engine *engine, const struct dialogue_person *person, const struct frame *frame,
-                        size_t index) MUST_USE;
+enum err inquiry_answer(const struct engine *engine, const struct dialogue_person *person, const struct frame *frame, size_t index);
 /* Confirms that data are preserved until then. An error comes with its message. */
-enum err inquiry_preserved_say(struct engine *engine, struct client *client, size_t index, uint64_t until_ms) MUST_USE;
+enum err inquiry_preserved_say(struct engine *engine, struct client *client, size_t index, uint64_t until_ms);
 
 /* inquiry_keep.c: how long a request, and the data that it is about, are kept. A request's retention is a mark of its item, so the
    asker moves it by issuing the item again. */

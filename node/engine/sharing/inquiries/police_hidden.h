@@ -19,7 +19,7 @@ struct police_seen {
 };
 MODULE_STATE(police_seen);
 
-enum err police_seen_load(struct engine *engine) MUST_USE;
+enum err police_seen_load(struct engine *engine);
 void police_seen_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);
 void police_hidden_matters(struct engine *engine, const struct matter_visitor *visitor);
 /* Does the principal lack police data that this agency has, or is set up to exchange? */

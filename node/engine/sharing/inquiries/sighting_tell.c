@@ -30,7 +30,7 @@ static void nodes_find(struct engine *engine, struct bytes id, struct buf *out) 
         struct bytes encoded;
         if (store_item(engine->store, cursors[i], &head, &item, &encoded) != OK || !bytes_equal(item.id, id)) continue;
         if (memcmp(head.node_id, engine->node_id, NODE_ID_BYTES) == 0 && !statement_is(item.type))
-            (void)!recall_block_readers(engine, head.seq, out);
+            (void)recall_block_readers(engine, head.seq, out);
     }
     free(cursors);
 }

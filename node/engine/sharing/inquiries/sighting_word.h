@@ -9,7 +9,7 @@
    object's author. May load other pages, so pointers taken from `view` before the call become invalid. ERR_DENIED: the policy does
    not allow sending the result to the author. */
 enum err sighting_count(struct engine *engine, const struct object_view *view, enum sighting_kind kind, uint64_t count,
-                        uint64_t *total) MUST_USE;
+                        uint64_t *total);
 /* Is this agency's latest opinion that it agrees with the object (`comity sighting ID --opinion agree`)? */
 bool sighting_confirmed(struct engine *engine, const struct object_view *view);
 /* A bit for each sighting_kind that this agency has reported of the object. */

@@ -184,7 +184,7 @@ void sighting_totals_with(struct engine *engine, struct sightings_told *out, str
     for (; told->by.count < told->agencies && told->by.count < SIGHTERS_TOLD_MAX; told->by.count++) {
         struct sighter *sighter = &sighters.list[told->by.count];
         sighter->told.name = bytes_of_text(sighting_reporter(engine, view, sighter->agency_id, hex));
-        sighter_told_write(by, &sighter->told);
+        (void)sighter_told_write(by, &sighter->told);
     }
     told->by.values = bytes_of_buf(by);
     *out = *told;

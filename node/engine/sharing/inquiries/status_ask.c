@@ -73,7 +73,7 @@ enum err status_ask(struct engine *engine, struct client *client, const struct f
     ledger_access(engine, client, "person status");
     ledger_access_asked(engine, client, 0, ask->id);
     ledger_client_of(client)->look.shown += status.count;
-    reply(client, frame, KEY("alerts", &alerts), KEY("tasks_and_requests", &others));
+    (void)reply(client, frame, KEY("alerts", &alerts), KEY("tasks_and_requests", &others));
     buf_free(&status.rows);
     buf_free(&alerts.values);
     buf_free(&others.values);

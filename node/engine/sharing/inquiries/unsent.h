@@ -25,7 +25,7 @@ enum err unsent_apply(const struct engine *engine, struct inquiry_row *row);
 bool unsent_objects_wait(struct engine *engine, struct schema_list objects);
 /* An answer follows the objects that it names. ERR_BUSY: some wait, or cannot be read. ERR_NOT_FOUND: one of them has not gone to
    the reader, and will not. An answer with a text may also name objects that are not stored here. */
-enum err unsent_objects_left(struct engine *engine, const struct inquiry_news *answer, const uint8_t *reader) MUST_USE;
+enum err unsent_objects_left(struct engine *engine, const struct inquiry_news *answer, const uint8_t *reader);
 
 void unsent_work(struct engine *engine);
 void unsent_free(struct engine *engine);

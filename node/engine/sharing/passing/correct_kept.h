@@ -16,14 +16,13 @@ bool correct_kept_archived(const struct correcting *correcting);
 /* Appends the corrected item, for either. ERR_DENIED: `why` is set. */
 enum err correct_kept_version(struct engine *engine, const struct correcting *correcting, const struct ask_correct *ask,
                               const struct item *before, uint64_t modified_ms, struct buf *out,
-                              char why[static INTAKE_REASON_BYTES]) MUST_USE;
+                              char why[static INTAKE_REASON_BYTES]);
 /* Adds the form that puts the encoded item `corrected` into its list. */
-enum err correct_kept_add(struct engine *engine, struct correcting *correcting, const struct sender *user,
-                          struct bytes corrected) MUST_USE;
+enum err correct_kept_add(struct engine *engine, struct correcting *correcting, const struct sender *user, struct bytes corrected);
 /* The same for the original of the published object that is corrected. One that the changes do not fit stays as it is, unless it is
    a part of the archive. An error comes with its message. */
 enum err correct_kept_original(struct engine *engine, struct client *client, const struct ask_correct *ask,
-                               const struct sender *user, const struct item *kept) MUST_USE;
+                               const struct sender *user, const struct item *kept);
 /* Ask in each round once the forms are stored. True: the kept object's parts and copies have followed, or there is none. */
 bool correct_kept_followed(struct engine *engine, struct client *client);
 

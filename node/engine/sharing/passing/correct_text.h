@@ -11,7 +11,7 @@ struct engine;
 /* Appends the encoded item, with the marks of `before` and the stricter of its label and `tlp`. ERR_DENIED: `why` says why there is
    none. */
 enum err correct_text_make(struct engine *engine, struct buf *out, const struct item *before, struct correction correction,
-                           enum tlp tlp, char why[static INTAKE_REASON_BYTES]) MUST_USE;
+                           enum tlp tlp, char why[static INTAKE_REASON_BYTES]);
 /* The stricter of `least` and the label that the object's text gives it. */
 enum tlp correct_text_label(struct engine *engine, struct bytes text, enum tlp least);
 

@@ -478,10 +478,10 @@ enum err correction_ask_show(struct engine *engine, struct client *client, const
     ledger_access(engine, client, "correct show");
     ledger_access_asked(engine, client, 0, ask->name);
     ledger_client_of(client)->look.shown++;
-    reply(client, frame, KEY("arrived_ms", correction.arrived_ms), KEY("author", AGENCY(engine, correction.author)),
-          KEY("changes", &changes), KEY("compared", compared), KEY("fields", &fields), KEY("object", ask->name),
-          KEY("reason", itself ? correction_reason(bytes_of_buf(&correction.text), room)
-                               : bytes_of_text("(a later version has replaced the one with the reason)")));
+    (void)reply(client, frame, KEY("arrived_ms", correction.arrived_ms), KEY("author", AGENCY(engine, correction.author)),
+                KEY("changes", &changes), KEY("compared", compared), KEY("fields", &fields), KEY("object", ask->name),
+                KEY("reason", itself ? correction_reason(bytes_of_buf(&correction.text), room)
+                                     : bytes_of_text("(a later version has replaced the one with the reason)")));
     buf_free(&changes.values);
     buf_free(&fields.values);
     buf_free(&correction.text);

@@ -72,7 +72,7 @@ struct correcting {
 };
 CLIENT_STATE(correcting);
 
-enum err corrections_load(struct engine *engine) MUST_USE;
+enum err corrections_load(struct engine *engine);
 void corrections_free(struct engine *engine);
 void corrections_work(struct engine *engine);
 void corrections_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);
@@ -82,7 +82,7 @@ void corrections_matters(struct engine *engine, const struct matter_visitor *vis
 void corrections_left_behind(struct engine *engine, const struct item *before, const struct item *after);
 /* Makes the holders of this agency's version `before` the recipients, as far as they may still have it. ERR_NOT_FOUND: this node
    does not know them. */
-enum err correction_readers(struct engine *engine, struct publication *publication, const struct item *before) MUST_USE;
+enum err correction_readers(struct engine *engine, struct publication *publication, const struct item *before);
 void correcting_left(struct engine *engine, struct client *client);
 
 #endif

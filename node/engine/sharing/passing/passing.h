@@ -20,16 +20,16 @@
 /* Appends the proof of the author's permission to pass this version of its object on to `reader`. ERR_NOT_FOUND: no permission was
    given. ERR_EXPIRED: it has ended. ERR_BUSY: the granting statement is not on disk yet. Also returns the errors of prove_item. */
 enum err permission_proof(struct engine *engine, struct buf *out, const uint8_t leaf[static HASH_BYTES],
-                          const uint8_t author[static AGENCY_ID_BYTES], const uint8_t reader[static AGENCY_ID_BYTES]) MUST_USE;
+                          const uint8_t author[static AGENCY_ID_BYTES], const uint8_t reader[static AGENCY_ID_BYTES]);
 /* Withdraws the permissions that this node of the agency has granted, after its theft. */
-enum err permissions_withdraw_of(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]) MUST_USE;
+enum err permissions_withdraw_of(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);
 struct permission_row;
 struct sharing;
 /* Has this node of the agency made the statement that grants the permission? Reads pages. */
 bool permission_granted_at(struct engine *engine, const struct permission_row *row, const uint8_t *node_id);
 /* Asks the author of an opened object for permission to pass it on to `reader`. */
 enum err permission_ask_say(struct engine *engine, struct store_batch *batch, const struct sharing *sharing,
-                            const uint8_t reader[static AGENCY_ID_BYTES], struct bytes reason) MUST_USE;
+                            const uint8_t reader[static AGENCY_ID_BYTES], struct bytes reason);
 /* Why an open request needs no answer any more; null: it does. Reads pages. */
 const char *permission_lapse(struct engine *engine, const struct permission_row *row);
 /* Returns the handling codes of this agency's object that keep it from being passed on, or used in court, unless a permission names

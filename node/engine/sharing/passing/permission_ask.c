@@ -69,10 +69,10 @@ static enum err say(struct asking *asking, size_t index, enum permission_state s
 static enum err finish(struct asking *asking, enum err err, const char *why) {
     err = dialogue_commit(asking->engine, asking->batch, err);
     if (err == OK)
-        reply(asking->client, asking->frame,
-              KEY_IF(asking->codes_lacking, KEY("codes_in_force", permission_codes_text(asking->codes_lacking))),
-              KEY("object", asking->ask->object), KEY("permissions", &asking->rows),
-              KEY_IF(asking->members_unknown, KEY("warning", MEMBERS_UNKNOWN)));
+        (void)reply(asking->client, asking->frame,
+                    KEY_IF(asking->codes_lacking, KEY("codes_in_force", permission_codes_text(asking->codes_lacking))),
+                    KEY("object", asking->ask->object), KEY("permissions", &asking->rows),
+                    KEY_IF(asking->members_unknown, KEY("warning", MEMBERS_UNKNOWN)));
     buf_free(&asking->rows.values);
     if (err != OK && why) return server_refuse_as(asking->client, err, "permission.refused", WITH(why, why));
     return err == OK ? OK : server_refuse_as(asking->client, err, "permission.unsent", WITH(why, err_text(err)));
@@ -277,7 +277,7 @@ enum err permission_grant(struct engine *engine, struct client *client, const st
     }
     if (err == ERR_NOT_FOUND && asking.useless) {
         buf_free(&asking.rows.values);
-        (void)!dialogue_commit(engine, asking.batch, err);
+        (void)dialogue_commit(engine, asking.batch, err);
         return refuse_useless(&asking);
     }
     return finish(&asking, err,
@@ -438,9 +438,10 @@ enum err permission_whole_answer(struct engine *engine, struct client *client, c
     if (err == OK && asking->rows.count == 0) err = refuse_useless(asking);
     err = dialogue_commit(engine, asking->batch, err);
     if (err == OK)
-        reply(client, frame, KEY_IF(asking->codes_lacking, KEY("codes_in_force", permission_codes_text(asking->codes_lacking))),
-              WHOLE_ACCOUNT_KEYS(&answer.account, &answer.whole, ask->id),
-              KEY_IF(asking->members_unknown, KEY("warning", MEMBERS_UNKNOWN)));
+        (void)reply(client, frame,
+                    KEY_IF(asking->codes_lacking, KEY("codes_in_force", permission_codes_text(asking->codes_lacking))),
+                    WHOLE_ACCOUNT_KEYS(&answer.account, &answer.whole, ask->id),
+                    KEY_IF(asking->members_unknown, KEY("warning", MEMBERS_UNKNOWN)));
     buf_free(&asking->rows.values);
     buf_free(&answer.account.left.values);
     buf_free(&answer.ids.list);

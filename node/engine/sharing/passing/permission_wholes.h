@@ -26,6 +26,6 @@ struct permission_wholes {
     void *context;
 };
 
-enum err permission_wholes_each(struct engine *engine, const struct permission_wholes *wholes) MUST_USE;
+enum err permission_wholes_each(struct engine *engine, const struct permission_wholes *wholes);
 
 #endif

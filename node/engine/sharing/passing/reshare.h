@@ -32,21 +32,21 @@ struct sharing {
 /* --- share_send.c --- */
 
 /* Copies the object. `sharing` must be zeroed first. Call sharing_free even after an error. */
-enum err sharing_begin(struct sharing *sharing, const struct engine *engine, const struct object_view *view) MUST_USE;
+enum err sharing_begin(struct sharing *sharing, const struct engine *engine, const struct object_view *view);
 /* Like sharing_begin, but also asks whether the object can be passed on at all, and gets its proof. Views end. */
-enum err sharing_open(struct sharing *sharing, struct engine *engine, const struct object_view *view) MUST_USE;
+enum err sharing_open(struct sharing *sharing, struct engine *engine, const struct object_view *view);
 void sharing_free(struct sharing *sharing);
 /* Sends these readers a share: the object with its proof, and the proof of the permission if there is one. */
 enum err sharing_say(const struct sharing *sharing, struct engine *engine, struct store_batch *batch, struct bytes permission,
-                     const uint8_t *readers, size_t reader_count, enum carriage carriage) MUST_USE;
+                     const uint8_t *readers, size_t reader_count, enum carriage carriage);
 /* Would the policy let the object go to the reader with its author's permission? Needs no proof, and reads no page. */
 bool sharing_permissible(const struct sharing *sharing, struct engine *engine, const uint8_t *reader, struct verdict *verdict);
 /* Shares an opened object with one reader. With a null batch, only tells whether it could. ERR_EXISTS: it may, and was shared
    before. After any other error `verdict` says why not. */
-enum err sharing_to(struct sharing *sharing, struct engine *engine, struct store_batch *batch, const uint8_t *reader) MUST_USE;
+enum err sharing_to(struct sharing *sharing, struct engine *engine, struct store_batch *batch, const uint8_t *reader);
 /* sharing_open, sharing_to and sharing_free. */
 enum err sharing_once(struct sharing *sharing, struct engine *engine, struct store_batch *batch, const struct object_view *view,
-                      const uint8_t *reader) MUST_USE;
+                      const uint8_t *reader);
 
 /* --- reshare.c --- */
 
@@ -56,7 +56,7 @@ bool reshare_sent(struct engine *engine, const struct sharing *sharing, const ui
    Permission and policy are checked again. `heir`: null, or a restored node that needs none that an unrevoked own node has sent it.
    ERR_DENIED: some cannot be passed on from here; the others are. Views end. */
 enum err reshare_again(struct engine *engine, struct store_batch *batch, const struct recall_place *place,
-                       const uint8_t reader[static AGENCY_ID_BYTES], const uint8_t *heir) MUST_USE;
+                       const uint8_t reader[static AGENCY_ID_BYTES], const uint8_t *heir);
 /* When this version of the author's object arrived here; 0: it is not stored. Views end. */
 uint64_t reshare_arrived_ms(struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES], const struct item *item);
 /* May this agency have passed on an object with this id? Reads no page. */

@@ -60,8 +60,8 @@ static enum err share_all(struct sharing *sharing, struct engine *engine, struct
     }
     err = dialogue_commit(engine, batch, err);
     if (err == OK)
-        reply(client, frame, KEY("author", AGENCY(engine, sharing->author)), KEY("object", ask->object), KEY("shares", &rows),
-              KEY("title", TITLE_OF(&sharing->item)), KEY("tlp", tlp_name(sharing->item.tlp)));
+        (void)reply(client, frame, KEY("author", AGENCY(engine, sharing->author)), KEY("object", ask->object), KEY("shares", &rows),
+                    KEY("title", TITLE_OF(&sharing->item)), KEY("tlp", tlp_name(sharing->item.tlp)));
     buf_free(&rows.values);
     return err == OK ? OK : refuse(torn ? &piece : sharing, client, engine_agency_name(engine, readers[at > 0 ? at - 1 : 0]), err);
 }

@@ -162,8 +162,8 @@ enum err sharing_to(struct sharing *sharing, struct engine *engine, struct store
     if (err == OK) {
         err = sharing_say(sharing, engine, batch, bytes_of_buf(&permission), reader, 1, sharing->verdict.carriage);
         if (err != OK)
-            refuse(sharing, err, "share.send",
-                   err == ERR_TOO_BIG ? "the object is too large to be passed on with its proofs" : err_text(err));
+            (void)refuse(sharing, err, "share.send",
+                         err == ERR_TOO_BIG ? "the object is too large to be passed on with its proofs" : err_text(err));
     }
     return err;
 }

@@ -25,16 +25,16 @@ struct event_state {
 
 /* *out points into `room`. If the event is not `found`, it has only its UUID. */
 enum err event_memory_get(struct engine *engine, const uint8_t uuid[static UUID_BYTES], struct event_state *out, struct buf *room,
-                          bool *found) MUST_USE;
+                          bool *found);
 typedef void event_memory_visit(void *context, const struct event_state *event);
-enum err event_memory_each(struct engine *engine, event_memory_visit *visit, void *context) MUST_USE;
+enum err event_memory_each(struct engine *engine, event_memory_visit *visit, void *context);
 
 /* A fact counts as soon as it is put, so changes are first collected in a buffer, which a dry run throws away. */
 void event_memory_put(struct buf *changes, const struct event_state *event);
 void event_memory_drop(struct buf *changes, const uint8_t uuid[static UUID_BYTES]);
-enum err event_memory_write(struct engine *engine, struct store_batch *batch, const struct buf *changes) MUST_USE;
+enum err event_memory_write(struct engine *engine, struct store_batch *batch, const struct buf *changes);
 /* Unites what an earlier release has remembered at this node with what the agency knows. */
-enum err event_memory_merge(struct engine *engine, struct store_batch *batch, const struct event_state *event) MUST_USE;
+enum err event_memory_merge(struct engine *engine, struct store_batch *batch, const struct event_state *event);
 
 /* Sorts the UUIDs at the end of `uuids`, from byte `from` on, and drops repeated ones. */
 void event_uuids_sort(struct buf *uuids, size_t from);

@@ -62,6 +62,6 @@ bool events_published(struct engine *engine, const struct client *client, struct
 
 /* For rechecks.c: recalls what the client's one state ends of the objects that were published before it. *awaits: more of
    them may be on their way. */
-enum err events_settle_again(struct engine *engine, struct client *client, bool *awaits) MUST_USE;
+enum err events_settle_again(struct engine *engine, struct client *client, bool *awaits);
 
 #endif

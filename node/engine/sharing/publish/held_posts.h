@@ -34,7 +34,7 @@ bool held_post_keep(struct engine *engine, struct publication *publication, cons
 struct held_post *held_post_find(struct engine *engine, const struct publication *publication, struct bytes id);
 /* Takes the accepted file out of the publication. If it was the last, the publication gets all files and the post instead, and
    `held` is free. ERR_DENIED: it is none of the post's, or has another label. ERR_FULL. */
-enum err held_post_add(struct engine *engine, struct held_post *held, struct publication *publication) MUST_USE;
+enum err held_post_add(struct engine *engine, struct held_post *held, struct publication *publication);
 void held_posts_work(struct engine *engine); /* forgets the posts whose files have not come */
 void held_posts_free(struct engine *engine);
 

@@ -50,7 +50,7 @@ bool holding_known(const struct engine *engine); /* is the filter of stored valu
 
 /* `whole`: the item's own value that this one is a part of, such as a host's URL; may be null. ERR_BUSY: ask again. */
 enum err holding_of_value(struct holding *out, const struct holding_ask *ask, struct observable value,
-                          const struct observable *whole) MUST_USE;
+                          const struct observable *whole);
 /* Only a stricter label stands against an id. */
 void holding_of_id(struct holding *out, const struct holding_ask *ask, struct bytes id);
 

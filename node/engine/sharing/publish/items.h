@@ -40,15 +40,14 @@ struct item_verdict {
 bool items_key_missing(const struct item_verdict *verdict);
 /* Checks an encoded item and, if it is allowed, adds it to the publication. `flags`: CONTROL_ITEM_ bits. */
 enum err items_publish(struct engine *engine, struct publication *publication, struct bytes encoded, unsigned flags,
-                       struct item_verdict *verdict) MUST_USE;
+                       struct item_verdict *verdict);
 /* Publishes a stored item to recipients that lack it. The policy is checked again; a recalled item is not sent. Results are as for
    items_publish. `original` is where it stands. */
 enum err items_copy(struct engine *engine, struct publication *publication, struct bytes encoded, const struct item_place *original,
-                    struct item_verdict *verdict) MUST_USE;
+                    struct item_verdict *verdict);
 /* Publishes anew a version that was ended only to take it from some of its readers (publications/staying.h). It is not compared
    with the stored ones, and ends none. Results are as for items_publish. */
-enum err items_keep(struct engine *engine, struct publication *publication, struct bytes encoded,
-                    struct item_verdict *verdict) MUST_USE;
+enum err items_keep(struct engine *engine, struct publication *publication, struct bytes encoded, struct item_verdict *verdict);
 /* Checks an item's form, the policy, and whether it is already published, as items_publish does, but adds it to no block. */
 void items_judge(struct engine *engine, struct publication *publication, struct bytes encoded, unsigned flags,
                  struct item_verdict *verdict);
@@ -72,6 +71,6 @@ void items_look(struct engine *engine, struct publication *publication, const st
 void items_answer(const struct publication *publication, const struct item_verdict *verdict, struct ledger_basis *cause);
 
 /* Why the item was neither accepted nor refused: ERR_BUSY, or the error of a read. OK: it was one of the two. */
-enum err items_undecided(const struct item_verdict *verdict) MUST_USE;
+enum err items_undecided(const struct item_verdict *verdict);
 
 #endif

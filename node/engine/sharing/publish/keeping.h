@@ -19,6 +19,6 @@ typedef enum err keeping_taker(struct engine *engine, struct client *client, str
 /* Calls `take` for an item of the client's publication. If that refuses a kept item only for its label, calls it again with the
    label that the item needs, and sets verdict->raised. A fetch process is not told, nor whose value bars an item. */
 enum err keeping_take(keeping_taker *take, struct engine *engine, struct client *client, struct bytes encoded, unsigned flags,
-                      struct item_verdict *verdict) MUST_USE;
+                      struct item_verdict *verdict);
 
 #endif

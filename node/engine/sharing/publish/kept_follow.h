@@ -47,7 +47,7 @@ struct kept_follow {
 };
 MODULE_STATE(kept_follow);
 
-enum err kept_follow_load(struct engine *engine) MUST_USE;
+enum err kept_follow_load(struct engine *engine);
 void kept_follow_free(struct engine *engine);
 void kept_follow_work(struct engine *engine);
 void kept_follow_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);
@@ -56,7 +56,7 @@ void kept_follow_withdrawn(struct engine *engine, struct store_batch *batch, con
 void kept_follow_note(struct engine *engine, struct store_batch *batch, const struct kept_change *change);
 
 /* Opens a zeroed publication for this list. */
-enum err kept_follow_open(struct engine *engine, struct publication *publication, struct list_id list) MUST_USE;
+enum err kept_follow_open(struct engine *engine, struct publication *publication, struct list_id list);
 
 /* --- kept_raised.c --- */
 /* MISP does not know that a person has raised an event or one of its parts here, and its next state must not lower them. Returns

@@ -21,10 +21,9 @@ void kept_out_open(struct kept_out *out, struct engine *engine, const uint8_t au
 void kept_out_close(struct kept_out *out);
 
 /* Sets `misp` for making copies, of which stale values are observations. */
-enum err kept_out_begin(struct kept_out *out, struct misp_wanted wanted, struct bytes group) MUST_USE;
+enum err kept_out_begin(struct kept_out *out, struct misp_wanted wanted, struct bytes group);
 /* What could the readers of `copy` get of the part now, if they asked for all? Views end, but `part` may be one. */
-enum err kept_out_judge(struct kept_out *out, const struct item *part, const struct item *copy,
-                        struct misp_outgoing *result) MUST_USE;
+enum err kept_out_judge(struct kept_out *out, const struct item *part, const struct item *copy, struct misp_outgoing *result);
 
 /* Is the object at this cursor kept under TLP:AMBER+STRICT only because MISP restricted it, and may it go where `item` goes now,
    under that label? A file goes with its part. Views end. */

@@ -6,7 +6,7 @@
 #include "node/engine/base/ownlog/publisher.h"
 
 /* Sets the list of a publication whose sender is known. A kept list has no further recipients to resolve. Refuses with words. */
-enum err listing_take(struct engine *engine, struct client *client, const struct ask_publish *ask) MUST_USE;
+enum err listing_take(struct engine *engine, struct client *client, const struct ask_publish *ask);
 /* Makes the list known to the agency's nodes. Call it when the publication is open. */
 void listing_open(struct engine *engine, const struct publication *publication, const struct ask_publish *ask);
 

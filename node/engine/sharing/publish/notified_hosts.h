@@ -33,6 +33,6 @@ MODULE_STATE(notified_hosts);
 /* `received`: in a partner's findings. */
 uint64_t notified_host_key(const struct engine *engine, struct observable value, bool received);
 struct row_key notified_host_row(uint64_t key, uint64_t cursor);
-enum err notified_host_find(struct engine *engine, struct observable value, bool received, struct notified_host *out) MUST_USE;
+enum err notified_host_find(struct engine *engine, struct observable value, bool received, struct notified_host *out);
 
 #endif

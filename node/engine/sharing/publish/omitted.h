@@ -36,7 +36,7 @@ struct omitted {
 };
 MODULE_STATE(omitted);
 
-enum err omitted_load(struct engine *engine) MUST_USE;
+enum err omitted_load(struct engine *engine);
 void omitted_free(struct engine *engine);
 void omitted_work(struct engine *engine);
 void omitted_matters(struct engine *engine, const struct matter_visitor *visitor);

@@ -34,7 +34,7 @@ struct outbox_record {
     uint64_t number;       /* from its key; only outbox_take_back sets it */
 };
 
-enum err outbox_record_write(struct buf *out, const struct outbox_record *record) MUST_USE; /* ignores record->version */
+enum err outbox_record_write(struct buf *out, const struct outbox_record *record); /* ignores record->version */
 bool outbox_record_read(struct outbox_record *out, struct bytes bytes) MUST_USE;
 void outbox_record_item(struct buf *items, unsigned flags, struct bytes encoded); /* appends one */
 uint64_t outbox_record_count(const struct outbox_record *record);                 /* the number of its items */

@@ -7,12 +7,12 @@
 
 /* Judges each text of the running request that stands in the statement. The node's own words are nobody's to refuse: a partner
    could otherwise stop receipts and rosters. ERR_DENIED comes with its message. */
-enum err outgoing_statement(struct engine *engine, const struct statement *statement) MUST_USE;
+enum err outgoing_statement(struct engine *engine, const struct statement *statement);
 
 /* Judges words that the client puts into a group's roster or profile, which the node later tells whoever is a member then.
    They count as labelled `tlp`. `group_id` is null while the group is being created. ERR_DENIED comes with its message. */
 enum err outgoing_to_group(struct engine *engine, struct client *client, struct bytes group, const uint8_t *group_id,
-                           struct bytes words, enum tlp tlp, struct bytes own_source) MUST_USE;
+                           struct bytes words, enum tlp tlp, struct bytes own_source);
 
 /* May a recall's reason go to these agencies? The recall goes either way. No user is known by now, so all stored objects count. */
 bool outgoing_reason(struct engine *engine, struct bytes reason, enum tlp tlp, struct bytes readers);

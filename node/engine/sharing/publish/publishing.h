@@ -57,7 +57,7 @@ struct publishing {
 CLIENT_STATE(publishing);
 
 /* Refuses the request unless the client has a publication open that is its own. */
-enum err publishing_open(struct client *client) MUST_USE;
+enum err publishing_open(struct client *client);
 void publish_left(struct engine *engine, struct client *client);
 /* Ends the client's publication if the facts that determined its recipients have changed; the client must start it again. */
 void publish_look(struct engine *engine, struct client *client);

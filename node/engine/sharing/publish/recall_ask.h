@@ -13,11 +13,11 @@ CLIENT_STATE(recall_asked);
 
 /* Ends the objects durably, and does not answer. An error comes with its message, and nothing is recalled then. */
 struct ask_recall;
-enum err recall_begin(struct engine *engine, struct client *client, const struct ask_recall *sent) MUST_USE;
+enum err recall_begin(struct engine *engine, struct client *client, const struct ask_recall *sent);
 /* Are the jobs in `wait` done? ERR_BUSY: not yet. Any other error comes with its message. */
-enum err recall_ask_wait(struct engine *engine, struct client *client) MUST_USE;
+enum err recall_ask_wait(struct engine *engine, struct client *client);
 /* Answers with the counts once the jobs in `wait` are done. */
-enum err recall_ask_go_on(struct engine *engine, struct client *client) MUST_USE;
+enum err recall_ask_go_on(struct engine *engine, struct client *client);
 
 /* Notes the block of a version that is recalled. recall_blocks_count counts the different ones, and frees `blocks`. */
 void recall_block_note(struct buf *blocks, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq);

@@ -36,8 +36,7 @@ struct rechecks {
 };
 MODULE_STATE(rechecks);
 
-enum err rechecks_put(struct engine *engine, struct store_batch *batch, const struct client *client,
-                      struct recheck *state) MUST_USE;
+enum err rechecks_put(struct engine *engine, struct store_batch *batch, const struct client *client, struct recheck *state);
 memory_handler rechecks_learned;
 void rechecks_work(struct engine *engine);
 

@@ -28,6 +28,6 @@ bool restrictions_apply(const struct engine *engine);
    `besides`, which may be empty. */
 typedef void restriction_visit(void *context, const struct restriction *restriction);
 enum err restrictions_each(struct engine *engine, struct observable value, struct bytes besides, restriction_visit *visit,
-                           void *context) MUST_USE;
+                           void *context);
 
 #endif

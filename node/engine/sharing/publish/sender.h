@@ -16,7 +16,7 @@ struct engine;
 /* Reads the publishing user and its rights from an ASK_PUBLISH request. False: they are not well formed. */
 bool sender_take(struct sender *out, const struct ask_publish *asked) MUST_USE;
 /* The same for a request that sends something in one step. An error comes with its message. */
-enum err sender_of_client(struct sender *out, struct client *client, struct bytes own_source) MUST_USE;
+enum err sender_of_client(struct sender *out, struct client *client, struct bytes own_source);
 
 /* Do the policy and the user's own rights allow reading this object? Loads no other page. */
 bool sender_reads(struct engine *engine, const struct sender *sender, const struct object_view *view);

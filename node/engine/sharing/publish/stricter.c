@@ -79,7 +79,7 @@ static bool reader_said(const struct look *look, struct observable name) {
     while (recalling.walk.among && !recalling.said && walk_next(&recalling.walk, &view))
         if (memcmp(view.head.agency_id, look->ask.reader, AGENCY_ID_BYTES) == 0 && message_is(&view.item) &&
             item_within(&view.item, look->user->labels, &look->user->scope))
-            (void)!message_names(&view.item, on_said, &recalling);
+            (void)message_names(&view.item, on_said, &recalling);
     walk_leave(&recalling.walk);
     return recalling.said;
 }

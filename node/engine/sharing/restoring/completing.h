@@ -6,7 +6,7 @@
 
 struct matter_visitor;
 
-enum err completing_load(struct engine *engine) MUST_USE;
+enum err completing_load(struct engine *engine);
 void completing_free(struct engine *engine);
 void completing_work(struct engine *engine);
 void completing_matters(struct engine *engine, const struct matter_visitor *visitor);

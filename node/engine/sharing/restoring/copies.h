@@ -17,7 +17,7 @@ struct copies {
 MODULE_STATE(copies);
 
 /* Call at the first start under a new key, before the modules load. Does nothing unless the node is a sibling's copy. */
-enum err copy_jobs_drop(struct engine *engine) MUST_USE;
+enum err copy_jobs_drop(struct engine *engine);
 /* Has the copy read all that was sealed to its sibling since it was made? Reads the store, so call it once a second at most. */
 bool copy_caught_up(struct engine *engine);
 

@@ -45,7 +45,7 @@ struct gaps {
 MODULE_STATE(gaps);
 
 /* --- at the restored node --- */
-enum err gaps_load(struct engine *engine) MUST_USE;
+enum err gaps_load(struct engine *engine);
 void gaps_free(struct engine *engine);
 void gaps_work(struct engine *engine);
 void gaps_matters(struct engine *engine, const struct matter_visitor *visitor);

@@ -115,7 +115,7 @@ static void answer(struct engine *engine, struct store_batch *batch, const struc
                                         .only_link = true,
                                         .node_id = heir,
                                         .needs = sealing_node(engine, agency->id, heir) & STRENGTH_ML_KEM};
-    (void)!statement_publish(engine, batch, &statement);
+    (void)statement_publish(engine, batch, &statement);
 }
 
 void gaps_copy(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t since_ms) {

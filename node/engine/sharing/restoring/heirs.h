@@ -17,7 +17,7 @@ bool heirs_mark_read(struct heir *heir, const char *mark);
 void heirs_announce(struct engine *engine, struct store_batch *batch, const struct heir *heir);
 /* Sends the claim to one node. */
 enum err heirs_tell(struct engine *engine, struct store_batch *batch, const struct heir *heir, const struct agency *agency,
-                    const uint8_t node_id[static NODE_ID_BYTES]) MUST_USE;
+                    const uint8_t node_id[static NODE_ID_BYTES]);
 
 /* A key in a PKCS#11 token is in no backup, so a copy of such a node (copies.h) begins with an unsigned claim. */
 bool heirs_is_unsigned(const struct heir *heir);
@@ -26,7 +26,7 @@ bool heirs_ask(struct engine *engine, const struct heir *heir);
 /* At the sibling: takes the key process's answer to a frame with KEY_TAG_HEIR. Null: it has refused. */
 void heirs_signed(struct engine *engine, uint64_t which, const uint8_t *signature);
 
-enum err heirs_load(struct engine *engine) MUST_USE;
+enum err heirs_load(struct engine *engine);
 void heirs_work(struct engine *engine);
 statement_handler heirs_take;
 

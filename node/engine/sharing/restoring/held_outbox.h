@@ -12,7 +12,7 @@
 struct engine;
 struct matter_visitor;
 
-enum err held_outbox_mark(const char *dir) MUST_USE;
+enum err held_outbox_mark(const char *dir);
 /* Call when both queues are loaded, before either is drained. */
 void held_outbox_opened(struct engine *engine);
 /* Call when the node is briefed, and its outbox settled. */

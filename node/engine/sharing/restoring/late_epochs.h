@@ -68,7 +68,7 @@ bool secrets_send_end(struct secrets_send *send, struct row_key request) MUST_US
 void late_epochs_keep(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t epoch,
                       const uint8_t secret[static EPOCH_SECRET_BYTES]);
 
-enum err late_epochs_load(struct engine *engine) MUST_USE;
+enum err late_epochs_load(struct engine *engine);
 void late_epochs_work(struct engine *engine);
 /* Records that the node `node_id` must be sent the secrets of this node's epochs since `since_ms` of which it is a reader.
    A restored node then also gets copies of what it lacks since `copies_ms` (gaps_copy); 0: it is none. */

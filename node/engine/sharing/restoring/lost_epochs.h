@@ -65,7 +65,7 @@ void lost_epochs_begin(struct engine *engine); /* starts recovering lost epoch s
 void lost_epochs_arrived(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 /* Call when this node pins a partner, or a partner pins it. Unpinning may have dropped the request or its answer. */
 void lost_epochs_pinned(struct engine *engine);
-enum err lost_epochs_load(struct engine *engine) MUST_USE;
+enum err lost_epochs_load(struct engine *engine);
 void lost_epochs_work(struct engine *engine);
 void lost_epochs_matters(struct engine *engine, const struct matter_visitor *visitor);
 statement_handler lost_epochs_asked, lost_epochs_given;

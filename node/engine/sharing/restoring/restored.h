@@ -21,7 +21,7 @@ struct restored_note {
     bool beside;                    /* `comity node add` made it: `lost` is a sibling that goes on running (copies.h) */
 };
 SCHEMA_FOR(restored_note);
-enum err restored_note_put(const struct restored_note *note, const char *dir) MUST_USE;
+enum err restored_note_put(const struct restored_note *note, const char *dir);
 
 struct restored {
     bool is;                   /* this node was restored; otherwise the rest is zero */
@@ -33,7 +33,7 @@ MODULE_STATE(restored);
 
 /* `note.beside`, also before restored_load. */
 bool restored_beside(const struct engine *engine);
-enum err restored_load(struct engine *engine) MUST_USE; /* before the ledger has a row of this start */
+enum err restored_load(struct engine *engine); /* before the ledger has a row of this start */
 void restored_free(struct engine *engine);
 void restored_work(struct engine *engine);
 void restored_matters(struct engine *engine, const struct matter_visitor *visitor);

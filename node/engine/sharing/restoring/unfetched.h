@@ -20,7 +20,7 @@ struct unfetched {
 };
 MODULE_STATE(unfetched);
 
-enum err unfetched_load(struct engine *engine) MUST_USE;
+enum err unfetched_load(struct engine *engine);
 void unfetched_free(struct engine *engine);
 void unfetched_work(struct engine *engine);
 

@@ -71,11 +71,11 @@ static enum err known_send(struct engine *engine, struct client *client, const s
                      KEY("unreachable", unreachable ? unreachable : ""));
     }
     hit_terms_text(&hits, hit_terms_of(agreement));
-    reply(client, frame, KEY("clauses", &clauses), KEY_TIME("ended", state->ended_ms),
-          state->ended_ms ? PARTY("ended_by", state->ended_by) : KEY("ended_by", ""), KEY("equivalences", &levels),
-          KEY_TIME("from", agreement->from_ms), KEY("hit_no_hit", bytes_of_buf(&hits)), KEY_HEX("id", known->id, HASH_BYTES),
-          KEY("parties", &parties), KEY("state", state_of(engine, known)), KEY("title", agreement->title),
-          KEY_TIME("until", agreement->until_ms));
+    (void)reply(client, frame, KEY("clauses", &clauses), KEY_TIME("ended", state->ended_ms),
+                state->ended_ms ? PARTY("ended_by", state->ended_by) : KEY("ended_by", ""), KEY("equivalences", &levels),
+                KEY_TIME("from", agreement->from_ms), KEY("hit_no_hit", bytes_of_buf(&hits)), KEY_HEX("id", known->id, HASH_BYTES),
+                KEY("parties", &parties), KEY("state", state_of(engine, known)), KEY("title", agreement->title),
+                KEY_TIME("until", agreement->until_ms));
     buf_free(&clauses.values);
     buf_free(&levels.values);
     buf_free(&parties.values);
@@ -91,7 +91,7 @@ enum err agreement_ask_list(struct engine *engine, struct client *client, const 
         document_row(&agreements, KEY_HEX("id", known->id, HASH_BYTES), KEY("parties", known->agreement.party_count),
                      KEY("signed", count), KEY("state", state_of(engine, known)), KEY("title", known->agreement.title));
     }
-    reply(client, frame, KEY("agreements", &agreements));
+    (void)reply(client, frame, KEY("agreements", &agreements));
     buf_free(&agreements.values);
     return OK;
 }

@@ -24,10 +24,8 @@ void bonds_arrived(struct engine *engine, struct store_batch *batch, const struc
 void bonds_work(struct engine *engine);
 
 /* Merge a sibling's record, which may bring a bond before its statement does. `origin` may be null. */
-enum err bonds_agreement_take(struct engine *engine, struct store_batch *batch, struct bytes value,
-                              const struct origin *origin) MUST_USE;
-enum err bonds_group_take(struct engine *engine, struct store_batch *batch, struct bytes value,
-                          const struct origin *origin) MUST_USE;
+enum err bonds_agreement_take(struct engine *engine, struct store_batch *batch, struct bytes value, const struct origin *origin);
+enum err bonds_group_take(struct engine *engine, struct store_batch *batch, struct bytes value, const struct origin *origin);
 
 /* Does this node know that the agreement, or the place in the group, is over? False for other kinds of grants. */
 bool bond_ended(const struct engine *engine, uint64_t kind, struct bytes key);
@@ -36,10 +34,10 @@ void bond_refusing(char out[static BOND_COMMAND_BYTES], const struct engine *eng
 
 /* For grant_kinds.c. */
 void agreement_bond_name(char out[static ORIGIN_NAME_BYTES], const struct engine *engine, struct bytes key);
-enum err agreement_bond_state(struct buf *out, const struct engine *engine, struct bytes key) MUST_USE;
-enum err group_bond_state(struct buf *out, const struct engine *engine, struct bytes key) MUST_USE;
+enum err agreement_bond_state(struct buf *out, const struct engine *engine, struct bytes key);
+enum err group_bond_state(struct buf *out, const struct engine *engine, struct bytes key);
 void link_bond_take_back(struct buf *out, const struct grant_change *change, struct bytes now);
-enum err link_bond_state(struct buf *out, const struct engine *engine, struct bytes key) MUST_USE;
-enum err link_bond_impose(struct engine *engine, struct bytes key, struct bytes state, const char *by) MUST_USE;
+enum err link_bond_state(struct buf *out, const struct engine *engine, struct bytes key);
+enum err link_bond_impose(struct engine *engine, struct bytes key, struct bytes state, const char *by);
 
 #endif

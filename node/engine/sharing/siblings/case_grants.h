@@ -20,21 +20,21 @@ struct case_grants {
 };
 MODULE_STATE(case_grants);
 
-enum err case_grants_load(struct engine *engine) MUST_USE;
+enum err case_grants_load(struct engine *engine);
 /* Records the origins of rows from other nodes, and forgets those of erased cases. */
 void case_grants_work(struct engine *engine);
 
 struct bytes case_grant_key(struct case_grant_key *out, const uint8_t case_id[static CASE_ID_BYTES], const uint8_t *row_key);
 /* Records that `by` has just listed the case at this node. */
-enum err listing_grant_note(struct engine *engine, struct store_batch *batch, struct bytes key, const char *by) MUST_USE;
+enum err listing_grant_note(struct engine *engine, struct store_batch *batch, struct bytes key, const char *by);
 
 /* For grant_kinds.c. A name has the case's id, because its name may be a person's. */
 void listing_grant_name(char out[static ORIGIN_NAME_BYTES], const struct engine *engine, struct bytes key);
-enum err listing_grant_state(struct buf *out, const struct engine *engine, struct bytes key) MUST_USE;
-enum err listing_grant_impose(struct engine *engine, struct bytes key, struct bytes state, const char *by) MUST_USE;
+enum err listing_grant_state(struct buf *out, const struct engine *engine, struct bytes key);
+enum err listing_grant_impose(struct engine *engine, struct bytes key, struct bytes state, const char *by);
 void label_grant_name(char out[static ORIGIN_NAME_BYTES], const struct engine *engine, struct bytes key);
 void label_grant_take_back(struct buf *out, const struct grant_change *change, struct bytes now);
-enum err label_grant_state(struct buf *out, const struct engine *engine, struct bytes key) MUST_USE;
-enum err label_grant_impose(struct engine *engine, struct bytes key, struct bytes state, const char *by) MUST_USE;
+enum err label_grant_state(struct buf *out, const struct engine *engine, struct bytes key);
+enum err label_grant_impose(struct engine *engine, struct bytes key, struct bytes state, const char *by);
 
 #endif

@@ -77,7 +77,7 @@ SCHEMA_FOR(common_row);
 SCHEMA(common_row, UINT(kind), BIN(value));
 
 void common_record_write(struct buf *out, unsigned kind, struct bytes value) {
-    common_row_write(out, &(struct common_row){kind, value});
+    (void)common_row_write(out, &(struct common_row){kind, value});
 }
 
 enum err common_record_take(struct engine *engine, struct store_batch *batch, struct bytes record, const struct origin *origin) {

@@ -45,12 +45,11 @@ void common_news_each(struct engine *engine, common_record_visit *visit, void *c
 void common_record_write(struct buf *out, unsigned kind, struct bytes value);
 /* Merges a shared record that came from a sibling node into this node's records. ERR_VERSION: the kind of record is known only to a
    later release. `origin` (origins.h) names the node that signed the log entry that carried the record. */
-enum err common_record_take(struct engine *engine, struct store_batch *batch, struct bytes record,
-                            const struct origin *origin) MUST_USE;
+enum err common_record_take(struct engine *engine, struct store_batch *batch, struct bytes record, const struct origin *origin);
 
 #define COMMON_RECORDS_TYPE "comity-common-records"
 /* Loads the state of the exchange of common records. Call once the store is open. */
-enum err common_records_load(struct engine *engine) MUST_USE;
+enum err common_records_load(struct engine *engine);
 statement_handler common_hear_ask, common_hear_records;
 /* Is it a setting that access depends on (access_guards)? */
 bool common_record_guards(struct bytes record);
@@ -79,8 +78,8 @@ void common_records_free(struct engine *engine);
 /* sister_blocks.c: blocks that this agency's nodes must deliver directly to their readers, without relays. */
 struct copy_visitor;
 void sister_blocks_each(struct engine *engine, const struct copy_visitor *visitor);
-enum err sister_block_take(struct engine *engine, struct store_batch *batch, struct bytes value) MUST_USE;
-enum err sister_blocks_load(struct engine *engine) MUST_USE;
+enum err sister_block_take(struct engine *engine, struct store_batch *batch, struct bytes value);
+enum err sister_blocks_load(struct engine *engine);
 /* Is this a sibling's block, with `reader` in its audience and no item that waits for its recall? False also if that cannot be
    read: the reader asks again. */
 bool sister_reads(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq,

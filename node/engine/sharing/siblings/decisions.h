@@ -19,9 +19,9 @@ struct arrived;
 
 /* Call for each fact or setting that changes. A null `node_id`: it is not known. */
 enum err decision_fact_came(struct engine *engine, struct store_batch *batch, const struct memory_fact *fact,
-                            const uint8_t *node_id) MUST_USE;
+                            const uint8_t *node_id);
 enum err decision_setting_came(struct engine *engine, struct store_batch *batch, struct bytes before,
-                               const struct access_line *line, const uint8_t *node_id) MUST_USE;
+                               const struct access_line *line, const uint8_t *node_id);
 
 /* Counts a sibling's other work. The counts are stored once a round, by decisions_work. */
 struct sibling_counts {
@@ -36,7 +36,7 @@ void decisions_arrived(struct engine *engine, struct store_batch *batch, const s
 void decisions_work(struct engine *engine);
 
 /* Suspends what came from this node. After an error some of it may be left. */
-enum err decisions_suspend(struct engine *engine, const uint8_t stolen_id[static NODE_ID_BYTES]) MUST_USE;
+enum err decisions_suspend(struct engine *engine, const uint8_t stolen_id[static NODE_ID_BYTES]);
 
 struct decisions {
     struct theft_rule rule;
@@ -46,6 +46,6 @@ struct decisions {
 };
 typedef void decisions_visit(void *context, const struct decisions *some);
 /* Visits what a person should look at after a theft: what came from this node, or with null what has no origin. */
-enum err decisions_each(struct engine *engine, const uint8_t *node_id, decisions_visit *visit, void *context) MUST_USE;
+enum err decisions_each(struct engine *engine, const uint8_t *node_id, decisions_visit *visit, void *context);
 
 #endif

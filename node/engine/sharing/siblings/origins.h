@@ -63,7 +63,7 @@ struct origins {
 };
 MODULE_STATE(origins);
 
-enum err origins_load(struct engine *engine) MUST_USE;
+enum err origins_load(struct engine *engine);
 void origins_free(struct engine *engine);
 void origins_work(struct engine *engine);
 bool origin_at(const struct engine *engine, size_t index, struct origin_row *out);
@@ -96,10 +96,9 @@ void origin_grant_name(char out[static ORIGIN_NAME_BYTES], const struct engine *
 void origin_take_back(struct buf *out, const struct grant_change *change, struct bytes now);
 bool origin_widens(const struct grant_change *change);
 /* Appends the grant's present state; nothing if it does not exist. */
-enum err grant_state(struct buf *out, const struct engine *engine, uint64_t kind, struct bytes key) MUST_USE;
+enum err grant_state(struct buf *out, const struct engine *engine, uint64_t kind, struct bytes key);
 /* Sets a grant to `state` in the name of `by`; one that stands is left as it is. `narrows`: as for access_impose. */
-enum err grant_impose(struct engine *engine, uint64_t kind, struct bytes key, struct bytes state, const char *by,
-                      bool narrows) MUST_USE;
+enum err grant_impose(struct engine *engine, uint64_t kind, struct bytes key, struct bytes state, const char *by, bool narrows);
 
 /* Notes that `by` asked for the next changes to grants of this kind, so that they are recorded under that name. origins_asked_end
    clears the name. */
@@ -110,20 +109,20 @@ struct origin origin_here(const struct engine *engine, uint64_t kind);
 
 /* Records a change of a grant and who made it. A null `origin` means that the grant predates these records. ERR_MEMORY. */
 enum err origin_note(struct engine *engine, struct store_batch *batch, const struct grant_change *change,
-                     const struct origin *origin) MUST_USE;
+                     const struct origin *origin);
 /* Adds a row, and nothing to the ledger, unless its node already has one for the same state of the grant. */
-enum err origin_add(struct engine *engine, struct store_batch *batch, const struct origin_row *row) MUST_USE;
+enum err origin_add(struct engine *engine, struct store_batch *batch, const struct origin_row *row);
 /* Corrects the recorded origin of a change to a grant that was first attributed to a node that had only passed it on.
    `change->before` is ignored. */
 enum err origin_correct(struct engine *engine, struct store_batch *batch, const struct grant_change *change,
-                        const struct origin *origin) MUST_USE;
+                        const struct origin *origin);
 /* Sends the sibling nodes a common record (common_records.h) that this node changed, with the name of the principal who changed
    it. */
 enum err origin_say(struct engine *engine, struct store_batch *batch, unsigned kind, const struct schema *schema, const void *row,
-                    const char *by) MUST_USE;
+                    const char *by);
 statement_handler origin_hear;
 /* Tells a new node of this agency which changes to grants this node made: sends again the statements about those changes that are
    still in force. */
-enum err origins_repeat(struct engine *engine, struct store_batch *batch) MUST_USE;
+enum err origins_repeat(struct engine *engine, struct store_batch *batch);
 
 #endif

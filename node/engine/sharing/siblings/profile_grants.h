@@ -11,13 +11,13 @@
 
 /* Call before a profile of this agency is kept that the node `node_id` has sent. */
 enum err profile_grant_note(struct engine *engine, struct store_batch *batch, const struct profile *profile,
-                            const uint8_t node_id[static NODE_ID_BYTES]) MUST_USE;
+                            const uint8_t node_id[static NODE_ID_BYTES]);
 /* Members may have a profile from a thief that this node has never seen. So after a theft each group gets this node's anew. */
-enum err profile_grants_renew(struct engine *engine) MUST_USE;
+enum err profile_grants_renew(struct engine *engine);
 
 /* For grant_kinds.c. The key is the group's id. */
 void profile_grant_take_back(struct buf *out, const struct grant_change *change, struct bytes now);
-enum err profile_grant_state(struct buf *out, const struct engine *engine, struct bytes key) MUST_USE;
-enum err profile_grant_impose(struct engine *engine, struct bytes key, struct bytes state, const char *by) MUST_USE;
+enum err profile_grant_state(struct buf *out, const struct engine *engine, struct bytes key);
+enum err profile_grant_impose(struct engine *engine, struct bytes key, struct bytes state, const char *by);
 
 #endif

@@ -26,8 +26,7 @@ SCHEMA_FOR(access_line);
    setting existed before nodes began to share such settings. */
 void access_say(struct engine *engine, uint64_t file, struct bytes key, struct bytes text, bool first);
 /* The same as part of a batch, which the caller commits. */
-enum err access_say_in(struct engine *engine, struct store_batch *batch, uint64_t file, struct bytes key,
-                       struct bytes text) MUST_USE;
+enum err access_say_in(struct engine *engine, struct store_batch *batch, uint64_t file, struct bytes key, struct bytes text);
 /* Looks up the shared setting of the kind `file` with this key; `out` is valid until the next change. False: it was never set. */
 bool access_said(const struct engine *engine, uint64_t file, struct bytes key, struct access_line *out);
 /* Finds the next setting of the kind `file` that the agency's nodes share, such as a line of the tokens file, from index *at on.
@@ -38,10 +37,10 @@ struct bytes access_state(const struct access_line *line);
 /* Changes a shared access setting as if a sibling node had done so, so that access_look or access_do applies it here too.
    `narrows`: the change only removes rights from the stored version; if a removal or a later version of the setting arrives from a
    sibling node afterwards, that one replaces the change. */
-enum err access_impose(struct engine *engine, uint64_t file, struct bytes key, struct bytes text, bool narrows) MUST_USE;
+enum err access_impose(struct engine *engine, uint64_t file, struct bytes key, struct bytes text, bool narrows);
 /* Merges an access setting from a sibling node into the local ones, and records who made the change (origins.h; `origin` may be
    null). */
-enum err access_take(struct engine *engine, struct store_batch *batch, struct bytes value, const struct origin *origin) MUST_USE;
+enum err access_take(struct engine *engine, struct store_batch *batch, struct bytes value, const struct origin *origin);
 /* Calls `act` for each shared setting of this kind that came from a sibling node and has not been applied here yet. */
 typedef void access_act(struct engine *engine, const struct access_line *line);
 void access_do(struct engine *engine, uint64_t file, access_act *act);
@@ -54,9 +53,9 @@ bool access_done(struct engine *engine);
 void policy_tell(struct engine *engine);
 void policy_hear(struct engine *engine);
 /* appends this node's policy file to `out`; nothing if there is none */
-enum err policy_here(struct buf *out, const struct engine *engine) MUST_USE;
+enum err policy_here(struct buf *out, const struct engine *engine);
 /* replaces this node's policy file, and sends it to the agency's other nodes */
-enum err policy_impose(struct engine *engine, struct bytes file) MUST_USE;
+enum err policy_impose(struct engine *engine, struct bytes file);
 struct bytes policy_entry_file(struct bytes text);
 
 /* Notes that a file of tokens, clients or users may have changed, so that the next access_look reads it. */

@@ -25,6 +25,6 @@ void shared_neverblock_work(struct engine *engine);
 
 struct person_query;
 /* neverblock_person.c: the finder (ledger/person_data.h). An erasure takes a note, and leaves the entry, which protects. */
-enum err shared_neverblock_person(struct person_query *query) MUST_USE;
+enum err shared_neverblock_person(struct person_query *query);
 
 #endif

@@ -29,9 +29,9 @@ size_t pin_find(const struct engine *engine, const uint8_t agency_id[static AGEN
 /* Encodes whether an agency is pinned as the `before` or `after` of a struct grant_change (origins.h). */
 struct bytes pin_state(bool pinned);
 /* Stores a pin that this node changed in the row at `index` (SIZE_MAX: a new row), and records who made the change. */
-enum err pin_change(struct engine *engine, struct store_batch *batch, size_t index, const struct pin *pin) MUST_USE;
+enum err pin_change(struct engine *engine, struct store_batch *batch, size_t index, const struct pin *pin);
 /* Merges a pin from a sibling node into the local ones, and records who made the change (`origin` may be null). */
-enum err pin_take(struct engine *engine, struct store_batch *batch, struct bytes value, const struct origin *origin) MUST_USE;
+enum err pin_take(struct engine *engine, struct store_batch *batch, struct bytes value, const struct origin *origin);
 
 /* --- node/engine/sharing/trust/trust_pins.c --- */
 /* Keeps the pinned agencies the same at all nodes of this agency: records the changes that operators made to the cards in

@@ -16,7 +16,7 @@
 struct engine;
 struct shown;
 
-enum err shown_load(struct engine *engine, struct shown **out) MUST_USE;
+enum err shown_load(struct engine *engine, struct shown **out);
 void shown_free(struct shown *shown);
 
 /* Does this agency have other nodes, or did it have any? If so, a TAXII client's `added_after` may come from another node. */

@@ -51,7 +51,7 @@ void sister_blocks_each(struct engine *engine, const struct copy_visitor *visito
         if (waiting_block_write(&value, &waiting) == OK) waiting_tell(visitor, bytes_of_buf(&value), &waiting);
         buf_free(&value);
     }
-    (void)!rows_each(engine->store, ROW_RANGE(ROW_SISTER_BLOCK), held_tell, (void *)(uintptr_t)visitor);
+    (void)rows_each(engine->store, ROW_RANGE(ROW_SISTER_BLOCK), held_tell, (void *)(uintptr_t)visitor);
 }
 
 enum err sister_block_take(struct engine *engine, struct store_batch *batch, struct bytes value) {

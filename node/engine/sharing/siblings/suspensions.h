@@ -47,7 +47,7 @@ struct suspensions {
 };
 MODULE_STATE(suspensions);
 
-enum err suspensions_load(struct engine *engine) MUST_USE;
+enum err suspensions_load(struct engine *engine);
 void suspensions_free(struct engine *engine);
 /* Brings node/engine/base/policy/suspended.h up to date with the shared settings. */
 void suspensions_partners_list(struct engine *engine);
@@ -61,12 +61,12 @@ uint64_t suspensions_due_ms(const struct engine *engine);
 /* Finds the next suspension from index *at on. `line` receives the shared setting in which it is stored. */
 bool suspension_next(const struct engine *engine, size_t *at, struct access_line *line, struct suspension *out);
 /* Ends the suspension with this key; with `restore`, the grant is in force again. ERR_CHAIN: the grant has changed since. */
-enum err suspension_end(struct engine *engine, const struct client *client, struct bytes key, bool restore) MUST_USE;
+enum err suspension_end(struct engine *engine, const struct client *client, struct bytes key, bool restore);
 /* Called by shared_access.c before a shared record of a suspension (ACCESS_SUSPENDED) changes from `before` to `line`. Writes to
    the ledger that a grant was suspended or that the suspension ended, and updates the records of who made the grant. `origin` may
    be null. */
 enum err suspension_note(struct engine *engine, struct store_batch *batch, struct bytes before, const struct access_line *line,
-                         const struct origin *origin) MUST_USE;
+                         const struct origin *origin);
 /* Has this agency's node `node_id` reported that it reviewed the grants made by the stolen node `stolen_id`? */
 bool suspensions_reviewed_at(const struct engine *engine, const uint8_t *stolen_id, const uint8_t *node_id);
 /* When the node `node_id` reported, by its own clock, that it had reviewed the stolen node's grants; UINT64_MAX: it has not. */

@@ -18,7 +18,7 @@ struct two_persons {
 };
 MODULE_STATE(two_persons);
 
-enum err two_persons_load(struct engine *engine) MUST_USE;
+enum err two_persons_load(struct engine *engine);
 /* From now on, also requires a second person's approval for the acts that the policy text `file` lists under `two_persons`. `here`:
    that text is now this node's own policy file. */
 void two_persons_adopt(struct engine *engine, struct bytes file, bool here);
@@ -32,7 +32,7 @@ bool two_persons_in_force(const struct engine *engine, struct bytes acts);
 void two_persons_list(const struct engine *engine, char out[static TWO_PERSONS_LIST_BYTES]);
 /* Stops requiring a second person for `acts`, a comma-separated list. ERR_NOT_FOUND: one of them needs none. ERR_DENIED: the policy
    file still names one, or cannot be read. */
-enum err two_persons_end(struct engine *engine, struct bytes acts) MUST_USE;
+enum err two_persons_end(struct engine *engine, struct bytes acts);
 void two_persons_matters(struct engine *engine, const struct matter_visitor *visitor);
 
 #endif

@@ -44,7 +44,7 @@ void unapplied_record_note(struct engine *engine, struct bytes record, const str
 /* shared_policy.c: appends the sibling's policy that counts in place of the file here. False: the file counts. */
 bool policy_unwritten(const struct engine *engine, struct buf *out);
 
-enum err unapplied_load(struct engine *engine) MUST_USE;
+enum err unapplied_load(struct engine *engine);
 void unapplied_free(struct engine *engine);
 void unapplied_work(struct engine *engine);
 void unapplied_matters(struct engine *engine, const struct matter_visitor *visitor);

@@ -37,7 +37,7 @@ void renewals_raise(struct engine *engine, struct store_batch *batch, const uint
 /* When the object's author last renewed it, by publishing it again unchanged; 0: never. */
 uint64_t renewals_last_ms(const struct engine *engine, const struct object_view *view);
 
-enum err renewals_load(struct engine *engine) MUST_USE;
+enum err renewals_load(struct engine *engine);
 void renewals_free(struct engine *engine);
 
 MODULE_LATE_STATE(renewals);

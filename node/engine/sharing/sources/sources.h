@@ -74,7 +74,7 @@ void sources_evidence(struct engine *engine, const struct object_view *view, uns
 /* Changes with whatever bears on scores, but for stored objects and the time. */
 uint64_t sources_stamp(const struct engine *engine);
 
-enum err sources_load(struct engine *engine) MUST_USE;
+enum err sources_load(struct engine *engine);
 void sources_free(struct engine *engine);
 void sources_work(struct engine *engine);
 void sources_outdated(struct engine *engine); /* the policy has changed: judge the sources again, even without new objects */

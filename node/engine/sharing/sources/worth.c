@@ -18,8 +18,8 @@ void worth_begin(struct engine *engine, struct worth_tally *tally) {
     for (size_t i = 0; i < seen_here_of(engine)->rows.count; i++) {
         struct retro_seen seen;
         if (!retro_seen_read(&seen, records_at(&seen_here_of(engine)->rows, i))) continue;
-        (void)!hashtable_note(&tally->observed, seen_here_of(engine)->rows.rows[i].mark);
-        (void)!hashtable_note(&tally->observed, hashtable_hash(seen.value));
+        (void)hashtable_note(&tally->observed, seen_here_of(engine)->rows.rows[i].mark);
+        (void)hashtable_note(&tally->observed, hashtable_hash(seen.value));
     }
 }
 

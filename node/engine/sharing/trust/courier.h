@@ -47,7 +47,7 @@ struct courier {
 };
 MODULE_STATE(courier);
 
-enum err courier_load(struct engine *engine) MUST_USE;
+enum err courier_load(struct engine *engine);
 void courier_free(struct engine *engine);
 void courier_work(struct engine *engine);
 void courier_matters(struct engine *engine, const struct matter_visitor *visitor);

@@ -131,7 +131,7 @@ static void review_keep(struct engine *engine) {
     const struct foreign_records *records = foreign_records_of(engine);
     struct store_batch *batch = store_batch_new(engine->store);
     SCOPED struct buf value = {0}, list = {0};
-    for (size_t i = 0; i < records->count; i++) foreign_record_write(&list, &records->list[i]);
+    for (size_t i = 0; i < records->count; i++) (void)foreign_record_write(&list, &records->list[i]);
     const struct foreign_kept kept = {records->accounted, {(uint32_t)records->count, bytes_of_buf(&list)}};
     if (list.failed || foreign_kept_write(&value, &kept) != OK) {
         engine_fail(engine, "out of memory");

@@ -31,7 +31,7 @@ struct foreign_records {
 MODULE_STATE(foreign_records);
 
 void foreign_records_free(struct engine *engine);
-enum err foreign_records_load(struct engine *engine) MUST_USE; /* call once the core knows this agency's chain */
+enum err foreign_records_load(struct engine *engine); /* call once the core knows this agency's chain */
 /* Call when this agency's chain has grown: by records from the mesh or, if `here`, by a command or a renewal at this node. The
    state is on disk when the function returns. */
 void foreign_records_grown(struct engine *engine, bool here);

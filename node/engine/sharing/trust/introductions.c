@@ -443,7 +443,7 @@ enum err introduction_ask_list(struct engine *engine, struct client *client, con
         rows.count++;
         newcomer_free(&newcomer);
     }
-    reply(client, frame, KEY("introductions", &rows));
+    (void)reply(client, frame, KEY("introductions", &rows));
     buf_free(&rows.values);
     return OK;
 }

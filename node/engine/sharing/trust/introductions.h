@@ -42,7 +42,7 @@ struct introductions {
 };
 MODULE_LATE_STATE(introductions);
 
-enum err introductions_load(struct engine *engine) MUST_USE;
+enum err introductions_load(struct engine *engine);
 void introductions_free(struct engine *engine);
 void introductions_work(struct engine *engine);
 void introductions_matters(struct engine *engine, const struct matter_visitor *visitor);
@@ -51,9 +51,9 @@ void introductions_pinned(struct engine *engine, const uint8_t agency_id[static 
 
 /* Sends the card pinned as NAME to these agencies (concatenated ids), and their cards to NAME. ERR_NOT_FOUND: NAME is not pinned;
    ERR_TOO_BIG: a card does not fit into a statement. */
-enum err introduce(struct engine *engine, const char *name, const uint8_t *to, size_t count, struct bytes note) MUST_USE;
+enum err introduce(struct engine *engine, const char *name, const uint8_t *to, size_t count, struct bytes note);
 /* Sends them the card pinned as NAME, and nothing to NAME. */
-enum err introduction_say(struct engine *engine, const char *name, const uint8_t *to, size_t count, struct bytes note) MUST_USE;
+enum err introduction_say(struct engine *engine, const char *name, const uint8_t *to, size_t count, struct bytes note);
 
 /* Gets the name that an introduced agency gives itself, and appends its newest card unless `card` is null. False: it is pinned, or
    no partner has introduced it. */

@@ -242,11 +242,12 @@ static enum err show(struct engine *engine, struct client *client, const struct 
     bool came = invitation->guest.card.chain.size > 0;
     if (came && card_armour(&card, bytes_of_buf(&invitation->guest.binary)) != OK) buf_clear(&card);
     if (came) agency_fingerprint(fingerprint, invitation->guest.card.agency.id);
-    reply(client, frame, KEY("accepted", invitation->accepted), KEY("agreed", invitation->agreed), KEY("card", bytes_of_buf(&card)),
-          KEY("code", coded ? invitation->code : ""), KEY_TIME("ends", invitation->ends_wall_ms), KEY("fingerprint", fingerprint),
-          KEY("listening", invitation->listening), KEY("name", came ? invitation->name : ""), KEY("open", invitation->open),
-          KEY("problem", invitation->problem), KEY("title", came ? invitation->guest.card.agency.name : ""),
-          KEY("used", invitation->used));
+    (void)reply(client, frame, KEY("accepted", invitation->accepted), KEY("agreed", invitation->agreed),
+                KEY("card", bytes_of_buf(&card)), KEY("code", coded ? invitation->code : ""),
+                KEY_TIME("ends", invitation->ends_wall_ms), KEY("fingerprint", fingerprint),
+                KEY("listening", invitation->listening), KEY("name", came ? invitation->name : ""), KEY("open", invitation->open),
+                KEY("problem", invitation->problem), KEY("title", came ? invitation->guest.card.agency.name : ""),
+                KEY("used", invitation->used));
     return OK;
 }
 

@@ -14,7 +14,7 @@ void own_card_complete(struct engine *engine);
 bool own_prekey_find(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], struct buf *out);
 void own_chain_look(struct engine *engine); /* checks whether a longer version of this agency's chain has arrived from the mesh */
 void own_prekey_seen(struct engine *engine, struct bytes entry);
-enum err own_chain_take(struct engine *engine, struct bytes chain, struct bytes prekeys) MUST_USE;
+enum err own_chain_take(struct engine *engine, struct bytes chain, struct bytes prekeys);
 /* Renews certificates that are due. False: a renewal still waits until partners have had time to report the current state of the
    agency's chain. */
 bool own_renew_tick(struct engine *engine, uint64_t now_ms);

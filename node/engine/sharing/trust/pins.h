@@ -25,10 +25,9 @@ bool pin_name_addressed(const struct engine *engine, const char *name);
    invitation. On an error, `problem` contains a message for the operator. ERR_UNCONFIRMED: no person chose the
    agency, and the name is reserved. */
 enum err pin_card(struct engine *engine, struct pinner pinner, const char *name, const struct card_file *file,
-                  const struct trust_origin *origin, char problem[static TRUST_PROBLEM_MAX]) MUST_USE;
+                  const struct trust_origin *origin, char problem[static TRUST_PROBLEM_MAX]);
 /* Removes the pin NAME for a client, as `comity trust remove` does. */
-enum err pin_remove(struct engine *engine, const struct client *client, const char *name,
-                    char problem[static TRUST_PROBLEM_MAX]) MUST_USE;
+enum err pin_remove(struct engine *engine, const struct client *client, const char *name, char problem[static TRUST_PROBLEM_MAX]);
 /* Do other keys have the name that this agency gives itself, or did they have it when they were removed? Only a person pins such an
    agency: it may be a partner that was founded anew, or somebody who wants that partner's objects. Returns that name; null: no. */
 const char *pin_namesake(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], const char *own_name,

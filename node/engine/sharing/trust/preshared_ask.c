@@ -58,7 +58,7 @@ enum err preshared_ask_list(struct engine *engine, struct client *client, const 
         if (!key || agency == gossip_agency(engine->gossip, 0)) continue;
         document_row(&rows, KEY("agency", engine_agency_name(engine, agency->id)), KEY("nodes", nodes), KEY("holding", holding));
     }
-    reply(client, frame, KEY("preshared", &rows));
+    (void)reply(client, frame, KEY("preshared", &rows));
     buf_free(&rows.values);
     return OK;
 }

@@ -15,6 +15,6 @@ struct engine;
 unsigned trust_address_kinds(const struct engine *engine, const uint8_t curve_public[static CURVE_KEY_BYTES]);
 size_t trust_load_all(struct engine *engine); /* returns the number of pinned agencies */
 /* Call when the card with this name was written, replaced or removed. ERR_CHAIN: the card contradicts the agency's known chain. */
-enum err trust_load_one(struct engine *engine, const char *name) MUST_USE;
+enum err trust_load_one(struct engine *engine, const char *name);
 
 #endif

@@ -222,7 +222,7 @@ void pins_look(struct engine *engine) {
         pin.pinned = false;
         pin.card = bytes_of(NULL, 0);
         noted = true;
-        (void)!pin_change(engine, batch, i, &pin);
+        (void)pin_change(engine, batch, i, &pin);
     }
     for (size_t i = 0; i < engine->name_count; i++) noted = pinned_note(engine, batch, &engine->names[i], first) || noted;
     origins_asked_end(engine, ACCESS_PIN);

@@ -121,7 +121,7 @@ static void pages(void **state) {
     struct link_end end;
     (void)state;
     for (uint64_t cursor = 1; cursor <= 3; cursor++)
-        page_record_write(&page, &(struct page_record){.cursor = cursor, .tlp = TLP_GREEN, .author = bytes_of_text("a")});
+        (void)page_record_write(&page, &(struct page_record){.cursor = cursor, .tlp = TLP_GREEN, .author = bytes_of_text("a")});
     for (unsigned i = 0; i < 2; i++) assert_int_equal(channel_send(&engine, FRAME_ANSWER_PAGE, 1, bytes_of_buf(&page)), OK);
     done(1, 3);
     assert_int_equal(link_ask(&link, &question, &end), OK);

@@ -36,7 +36,7 @@ static unsigned publish(const char *partner, uint64_t nodes, unsigned notes) {
     struct buf audience = {0};
     unsigned read = 0;
     pack_write_array(&audience, 1);
-    audience_row_write(&audience, &(struct audience_row){.name = bytes_of_text(partner), .nodes = nodes, .notes = notes});
+    (void)audience_row_write(&audience, &(struct audience_row){.name = bytes_of_text(partner), .nodes = nodes, .notes = notes});
     assert_int_equal(misp_folder_open(&folder, &invocation, invocation.dir), OUTCOME_SUCCESS);
     assert_int_equal(misp_folder_begin(folder, (uint8_t[AGENCY_ID_BYTES]){7}, bytes_of_buf(&audience), TLP_GREEN, NULL), OK);
     for (; misp_folder_next(folder); read++) misp_folder_done(folder, true);

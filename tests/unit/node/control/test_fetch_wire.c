@@ -33,7 +33,7 @@ static void test_question(void **state) {
     const struct fetch_question asked = question_of_a_token();
     struct fetch_question heard;
     struct buf body = {0};
-    schema_write(&body, fetch_question_schema(), &asked);
+    (void)schema_write(&body, fetch_question_schema(), &asked);
     assert_true(fetch_question_read(&heard, bytes_of_buf(&body)));
     assert_true(bytes_equal(heard.subscription, asked.subscription) && bytes_equal(heard.who, asked.who));
     assert_true(bytes_equal(heard.filter, asked.filter));
@@ -56,12 +56,12 @@ static void test_scope_of_a_question(void **state) {
     struct fetch_question asked = question_of_a_token(), heard;
     struct buf body = {0};
     asked.scope = (struct scope){0};
-    schema_write(&body, fetch_question_schema(), &asked);
+    (void)schema_write(&body, fetch_question_schema(), &asked);
     assert_true(fetch_question_read(&heard, bytes_of_buf(&body)));
     assert_false(heard.scope.any || heard.scope.only || scope_takes(&heard.scope, bytes_of(asked.scope.groups[0], HASH_BYTES)));
     asked.scope.any = true;
     buf_clear(&body);
-    schema_write(&body, fetch_question_schema(), &asked);
+    (void)schema_write(&body, fetch_question_schema(), &asked);
     assert_true(fetch_question_read(&heard, bytes_of_buf(&body)));
     assert_true(heard.scope.any && scope_takes(&heard.scope, bytes_of(asked.scope.groups[0], HASH_BYTES)));
     buf_free(&body);
@@ -74,15 +74,15 @@ static void test_who_keeps(void **state) {
     const struct fetch_end end = {.at = {500, 20}, .terms = UINT64_MAX, .until_ms = 1800000000000};
     struct fetch_end end_heard;
     struct buf body = {0};
-    schema_write(&body, fetch_question_schema(), &asked);
+    (void)schema_write(&body, fetch_question_schema(), &asked);
     assert_true(fetch_question_read(&heard, bytes_of_buf(&body)) && !heard.keeps);
     asked.keeps = true;
     buf_clear(&body);
-    schema_write(&body, fetch_question_schema(), &asked);
+    (void)schema_write(&body, fetch_question_schema(), &asked);
     assert_true(fetch_question_read(&heard, bytes_of_buf(&body)) && heard.keeps && heard.scope.count == 2);
     for (size_t size = 0; size < body.size; size++) assert_false(fetch_question_read(&heard, bytes_of(body.data, size)));
     buf_clear(&body);
-    fetch_end_write(&body, &end);
+    (void)fetch_end_write(&body, &end);
     assert_true(fetch_end_read(&end_heard, bytes_of_buf(&body)));
     assert_true(end_heard.terms == UINT64_MAX && end_heard.until_ms == 1800000000000 && !end_heard.reset);
     for (size_t size = 0; size < body.size; size++) assert_false(fetch_end_read(&end_heard, bytes_of(body.data, size)));
@@ -126,7 +126,7 @@ static void test_question_out_of_range(void **state) {
         if (i == 5) asked.stored = true;                                                              /* and fresh: which? */
         if (i == 6) asked.kind = FETCH_KIND_SUBSCRIPTION;
         if (i == 7) asked.terms = bytes_of(name, FETCH_TERMS_BYTES + 1);
-        schema_write(&body, fetch_question_schema(), &asked);
+        (void)schema_write(&body, fetch_question_schema(), &asked);
         if (i == 4) buf_put_u8(&body, 0xc0);
         assert_false(fetch_question_read(&heard, bytes_of_buf(&body)));
         buf_free(&body);
@@ -140,12 +140,12 @@ static void test_end_and_taken(void **state) {
     struct fetch_end end_heard;
     struct acknowledge_question taken_heard;
     struct buf body = {0};
-    fetch_end_write(&body, &end);
+    (void)fetch_end_write(&body, &end);
     assert_true(fetch_end_read(&end_heard, bytes_of_buf(&body)));
     assert_true(end_heard.count == 3 && end_heard.at.cursor == 500 && end_heard.at.gone == 20 && end_heard.more && end_heard.reset);
     for (size_t size = 0; size < body.size; size++) assert_false(fetch_end_read(&end_heard, bytes_of(body.data, size)));
     buf_clear(&body);
-    acknowledge_question_write(&body, &taken);
+    (void)acknowledge_question_write(&body, &taken);
     assert_true(acknowledge_question_read(&taken_heard, bytes_of_buf(&body)));
     assert_true(bytes_equal(taken_heard.subscription, taken.subscription) && taken_heard.delivered == 3);
     assert_true(taken_heard.at.cursor == 500 && taken_heard.at.gone == 20);
@@ -170,7 +170,7 @@ static void test_records(void **state) {
     };
     struct page_record read;
     struct buf body = {0};
-    for (size_t i = 0; i < 2; i++) page_record_write(&body, &written[i]);
+    for (size_t i = 0; i < 2; i++) (void)page_record_write(&body, &written[i]);
     assert_int_equal(body.size, page_record_bytes(&written[0]) + page_record_bytes(&written[1]));
     struct cursor in = cursor_of(bytes_of_buf(&body));
     for (size_t i = 0; i < 2; i++) {

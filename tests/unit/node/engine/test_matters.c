@@ -37,9 +37,8 @@ static const uint8_t own[AGENCY_ID_BYTES] = {9}, partner[AGENCY_ID_BYTES] = {7},
 
 static struct module list[2];
 static const struct dialogue *const dialogues[] = {&dialogue_alerts, NULL};
-static const struct module *const levels[] = {list, NULL};
 static const struct message_type messages[2] = {{.type = ALERT_RECEIPT_TYPE, .reach = GOES_TO_ALL}};
-static const struct modules modules = {.levels = levels, .messages = messages, .dialogues = dialogues};
+static const struct modules modules = {.table = list, .messages = messages, .dialogues = dialogues};
 
 static int setup(void **state) {
     (void)state;

@@ -29,8 +29,7 @@ static uint64_t monotonic_ns(const struct clock *clock) {
 static void certificates(void **state) {
     static const struct clock clock = {wall_ms, monotonic_ns};
     static const struct module list[] = {{.name = "node", .matters = node_matters}, {0}};
-    static const struct module *const levels[] = {list, NULL};
-    static const struct modules modules = {.levels = levels};
+    static const struct modules modules = {.table = list};
     static const struct {
         uint64_t day;
         const char *ids[2]; /* ids of the matters expected on that day, in order */

@@ -146,7 +146,7 @@ static struct observable domain(const char *name) {
 
 static void row(struct buf *out, const char *id, const char *message) {
     const struct post_row row = {.id = bytes_of_text(id), .message = message ? bytes_of_text(message) : bytes_of(NULL, 0)};
-    post_row_write(out, &row);
+    (void)post_row_write(out, &row);
 }
 
 /* How many rows the document on disk has; -1: it cannot be read. */

@@ -81,7 +81,7 @@ static void said(struct store_batch *batch, enum recall_state state, uint64_t ti
                                      .index = passed_on};
     memcpy(receipt.node_id, engine->node_id, NODE_ID_BYTES);
     if (passed_on) memcpy(receipt.via, via, AGENCY_ID_BYTES);
-    recall_receipt_write(&text, &receipt);
+    (void)recall_receipt_write(&text, &receipt);
     item = (struct item){.type = bytes_of_text(RECALL_RECEIPT_TYPE), .text = bytes_of_buf(&text)};
     struct statement_seen seen = {.agency_id = via, .node_id = reader, .item = &item};
     recall_receipt_take(engine, batch, &seen);
@@ -180,7 +180,7 @@ static void of_an_earlier_release(void **state) {
     (void)state;
     (void)snprintf(key, sizeof key, "secret/recalled/%016llx/0000000000000009",
                    (unsigned long long)store_id_mark(fixture.store, id));
-    recalled_object_write(&value, &(struct recalled_object){NOW_MS, RECALL_BY_AUTHOR, bytes_of_text("a typo")});
+    (void)recalled_object_write(&value, &(struct recalled_object){NOW_MS, RECALL_BY_AUTHOR, bytes_of_text("a typo")});
     store_batch_meta(batch, key, bytes_of_buf(&value));
     store_batch_meta(batch, "receipt/0000000000000009/07070700000000000000000000000000", bytes_of(erased, sizeof erased));
     store_batch_meta(batch, "receipt/0000000000000009/07070700000000000000000000000000/w", bytes_of(withdrawn, sizeof withdrawn));

@@ -251,12 +251,12 @@ static void in_order(void **state) {
     server_later(client, 7, NULL);
     assert_int_equal(channel_send(&asker, FRAME_ASK_STATUS, 8, bytes_of(NULL, 0)), OK);
     server_client(engine, client);
-    server_counts(client, 6, NULL, 0);
+    (void)server_counts(client, 6, NULL, 0);
     answer_is(FRAME_ANSWER_DONE, 6);
     server_client(engine, client);
     assert_int_equal(channel_flush(&client->channel), OK);
     assert_int_equal(channel_wait(&asker, &frame, 0), ERR_TIMEOUT);
-    server_counts(client, 7, NULL, 0);
+    (void)server_counts(client, 7, NULL, 0);
     answer_is(FRAME_ANSWER_DONE, 7);
     server_client(engine, client);
     answer_is(FRAME_ANSWER_ERROR, 8);

@@ -143,7 +143,7 @@ static void test_messages_of_the_server(void **state) {
     assert_true(bytes_equal_text(pack_read_str(&in), "{\"a\":  1}"));
     assert_int_equal(pack_done(&in), OK);
     buf_clear(&out);
-    live_withdrawn_write(&out, &withdrawn);
+    (void)live_withdrawn_write(&out, &withdrawn);
     in = pack_reader_of(bytes_of_buf(&out));
     head_is(&in, 10, "withdrawn", 5, 6);
     assert_true(pack_read_uint(&in) == 9000 && bytes_equal_text(pack_read_str(&in), "TLP:GREEN"));
@@ -152,13 +152,13 @@ static void test_messages_of_the_server(void **state) {
     assert_true(bytes_equal_text(pack_read_str(&in), "recall"));
     assert_int_equal(pack_done(&in), OK);
     buf_clear(&out);
-    schema_write(&out, live_welcome_schema(), &at);
+    (void)schema_write(&out, live_welcome_schema(), &at);
     in = pack_reader_of(bytes_of_buf(&out));
     head_is(&in, 6, "welcome", 5, 6);
     assert_true(pack_read_uint(&in) == LIVE_VERSION && pack_read_uint(&in) == LIVE_ALIVE_MS && pack_read_uint(&in) == LIVE_DEAD_MS);
     buf_clear(&out);
-    schema_write(&out, live_reset_schema(), &at);
-    schema_write(&out, live_still_schema(), &at);
+    (void)schema_write(&out, live_reset_schema(), &at);
+    (void)schema_write(&out, live_still_schema(), &at);
     live_write_error(&out, "removed", "gone");
     in = pack_reader_of(bytes_of_buf(&out));
     head_is(&in, 3, "reset", 5, 6);

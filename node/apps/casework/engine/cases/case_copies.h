@@ -36,7 +36,7 @@ MODULE_STATE(case_copies);
 /* Notes the sources of a stored record that the client has just added, in place of any earlier ones. It is a copy if it is a
    version of a partner's object, or if it comes from a table that a node has `exported` and only partners have its value. */
 enum err case_sources_put(struct engine *engine, struct store_batch *batch, const struct client *client,
-                          const struct case_row *record, bool exported) MUST_USE;
+                          const struct case_row *record, bool exported);
 bool case_is_copy(const struct engine *engine, const struct case_row *record);
 
 void case_copies_free(struct engine *engine);

@@ -50,6 +50,6 @@ void meetings_matters(struct engine *engine, const struct matter_visitor *visito
 /* Gets the meeting's record. False: the meeting is over or hidden. */
 bool meeting_record(const struct engine *engine, const struct meeting *meeting, struct case_row *out);
 bool meeting_seen(const struct engine *engine, const struct meeting *meeting, const struct case_row *record);
-enum err meeting_see(struct engine *engine, struct store_batch *batch, const struct meeting *meeting) MUST_USE;
+enum err meeting_see(struct engine *engine, struct store_batch *batch, const struct meeting *meeting);
 
 #endif

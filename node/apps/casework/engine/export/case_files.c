@@ -264,7 +264,7 @@ enum err case_files_sign(struct case_files *files, const uint8_t signature[stati
 }
 
 void case_files_free(struct case_files *files) {
-    zip_out_close(&files->zip);
+    (void)zip_out_close(&files->zip);
     if (files->bundle) export_free(files->bundle);
     answer_reader_free(&files->reader);
     phrasebook_free(&files->index.phrasebook);

@@ -38,12 +38,12 @@ struct case_files {
 /* A name for the file that is harmless in every file system, without its ending. It is the case's name only if that goes. */
 void case_files_name(char out[static CASE_FILE_NAME_BYTES], const struct exhibits *exhibits);
 
-enum err case_files_begin(struct case_files *files, struct bytes language) MUST_USE;
+enum err case_files_begin(struct case_files *files, struct bytes language);
 /* Does one turn, until the step is FILES_SIGNING or FILES_DONE. ERR_NOT_FOUND: something has gone since it was listed. */
-enum err case_files_turn(struct case_files *files) MUST_USE;
+enum err case_files_turn(struct case_files *files);
 /* At FILES_SIGNING: what is to be signed, and its signature. */
 struct sign_subject case_files_subject(const struct case_files *files);
-enum err case_files_sign(struct case_files *files, const uint8_t signature[static SIGN_BYTES]) MUST_USE;
+enum err case_files_sign(struct case_files *files, const uint8_t signature[static SIGN_BYTES]);
 void case_files_free(struct case_files *files);
 
 #endif

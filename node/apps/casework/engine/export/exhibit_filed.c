@@ -130,7 +130,7 @@ static bool request_add(struct exhibit_finding *finding, const struct case_tie *
     const uint8_t *asker = row.head.of_us ? row.head.other : engine->agency_id;
     const uint8_t *asked = row.head.of_us ? engine->agency_id : row.head.other;
     dialogue_inquiries.put(engine, &shown, &row);
-    unsent_apply(engine, &row);
+    (void)unsent_apply(engine, &row);
     FACT(exhibits, "kind", .word = exhibits_word(exhibits, "request.kind.", document_string(bytes_of_buf(&shown), "kind")),
          .value = document_string(bytes_of_buf(&shown), "kind"));
     FACT(exhibits, "export.asked.by", .value = bytes_of_text(AGENCY(engine, asker)), .time_ms = row.inquiry.asked_ms);

@@ -29,7 +29,7 @@ struct exhibit_finding {
 /* Adds the case's own exhibits. */
 void exhibit_finding_begin(struct exhibit_finding *finding, const struct case_file *file);
 /* Does one turn, until the step is FINDING_DONE. */
-enum err exhibit_finding_turn(struct exhibit_finding *finding) MUST_USE;
+enum err exhibit_finding_turn(struct exhibit_finding *finding);
 void exhibit_finding_free(struct exhibit_finding *finding);
 
 /* Where the content of an exhibit's file is. */
@@ -39,7 +39,7 @@ struct stored_file exhibit_file(const struct exhibit_finding *finding, const str
 /* Adds a stored object, and returns its place. */
 size_t exhibit_object_add(struct exhibit_finding *finding, const struct object_view *view, struct exhibit exhibit);
 /* One turn for the tie `finding->tie`, which becomes 0 when all of it is listed. */
-enum err exhibit_filed_turn(struct exhibit_finding *finding) MUST_USE;
+enum err exhibit_filed_turn(struct exhibit_finding *finding);
 /* Adds a line for a document of filed_end_put. */
 void exhibit_end_add(struct exhibit_finding *finding, struct bytes key, struct bytes document);
 

@@ -29,7 +29,7 @@ struct reading {
 /* Null: out of memory. */
 struct reading *reading_new(struct engine *engine, struct client *client);
 /* Frees it. Returns `err`. */
-enum err reading_end(struct reading *reading) MUST_USE;
+enum err reading_end(struct reading *reading);
 
 /* The newest `max` cursors under a term of the index (kind 0: an id), ascending. */
 size_t reading_find(struct reading *reading, struct observable term, uint64_t *cursors, size_t max);

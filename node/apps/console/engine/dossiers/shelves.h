@@ -81,7 +81,7 @@ MODULE_STATE(shelves);
 /* Starts the making, since lists may be asked for soon. */
 void shelves_wake(struct engine *engine);
 /* Does some of the work itself. OK: the items up to this cursor are on the shelves. ERR_BUSY: not yet. ERR_MEMORY. */
-enum err shelves_reach(struct engine *engine, uint64_t cursor) MUST_USE;
+enum err shelves_reach(struct engine *engine, uint64_t cursor);
 
 void shelves_work(struct engine *engine);
 bool shelves_busy(const struct engine *engine);

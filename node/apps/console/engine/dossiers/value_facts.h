@@ -28,7 +28,7 @@ struct value_facts {
 
 /* `value` is what `text` was read as. `most`: rows of findings, and of cases. Views end. */
 enum err value_facts_find(struct value_facts *out, struct engine *engine, struct client *client, struct bytes text,
-                          struct observable value, size_t most) MUST_USE;
+                          struct observable value, size_t most);
 size_t value_facts_shown(const struct value_facts *facts); /* the rows that the ledger counts */
 void value_facts_free(struct value_facts *facts);
 

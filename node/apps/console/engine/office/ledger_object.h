@@ -19,7 +19,7 @@ void ledger_objects_free(struct ledger_objects *objects);
 
 /* Adds the objects that have this value, or the object with this id if the kind is 0. Views end. */
 enum err ledger_objects_add(struct ledger_objects *objects, struct engine *engine, const struct principal *principal,
-                            struct observable term) MUST_USE;
+                            struct observable term);
 size_t ledger_objects_terms(const struct ledger_objects *objects);
 
 /* Did the row's look show one of them, or does its act name one? */

@@ -230,7 +230,7 @@ enum err ledger_pages_ask_rows(struct engine *engine, struct client *client, con
         err = batch_read(reading, &before, &rows);
     if (ask->value.size == 0) ledger_access(engine, client, "ledger");
     ledger_client_of(client)->look.shown += rows.count;
-    if (err == OK) reply(client, frame, KEY("before", before > 1 ? before : 0), KEY("rows", &rows));
+    if (err == OK) (void)reply(client, frame, KEY("before", before > 1 ? before : 0), KEY("rows", &rows));
     buf_free(&rows.values);
     buf_free(&reading->shortened);
     arena_free(&reading->meanings.arena);
@@ -293,8 +293,8 @@ enum err ledger_pages_ask_part(struct engine *engine, struct client *client, con
     ledger_access(engine, client, "ledger export");
     ledger_client_of(client)->look.shown += exporting.export.told;
     if (err == OK)
-        reply(client, frame, KEY("next", exporting.next > ask->end ? 0 : exporting.next), KEY("rows", exporting.export.rows),
-              KEY("text", bytes_of_buf(&exporting.text)));
+        (void)reply(client, frame, KEY("next", exporting.next > ask->end ? 0 : exporting.next), KEY("rows", exporting.export.rows),
+                    KEY("text", bytes_of_buf(&exporting.text)));
     buf_free(&exporting.text);
     return err == OK ? OK : server_refuse_as(client, err, "ledger.unreadable", WITH(why, err_text(err)));
 }

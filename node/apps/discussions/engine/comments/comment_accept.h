@@ -15,7 +15,7 @@ struct proposal_words {
 };
 /* Corrects the subject's one value, and answers the client as "correct" does. */
 enum err proposal_replace(struct engine *engine, struct client *client, const struct frame *frame,
-                          const struct comment_subject *subject, struct bytes value, struct proposal_words words) MUST_USE;
+                          const struct comment_subject *subject, struct bytes value, struct proposal_words words);
 
 /* Begins as zeros; release `to.values`. */
 struct proposals_added {
@@ -23,10 +23,10 @@ struct proposals_added {
     struct document_rows to;            /* the recipients' names */
 };
 /* Call once before a request's proposals_add: a version of the report may wait in the outbox, and the next would replace it. */
-enum err proposals_ready(struct engine *engine, struct client *client) MUST_USE;
+enum err proposals_ready(struct engine *engine, struct client *client);
 /* Puts the values into the outbox, for the subject's recipients and as parts of its publication: all, or none. A report gets one
    new version that lists them. */
 enum err proposals_add(struct engine *engine, struct client *client, const struct comment_subject *subject,
-                       struct schema_list values, struct bytes own_source, struct proposals_added *out) MUST_USE;
+                       struct schema_list values, struct bytes own_source, struct proposals_added *out);
 
 #endif

@@ -253,8 +253,8 @@ static enum err comment_send(struct engine *engine, struct client *client, const
     if (err == OK) err = draft_commit(engine, client, &sending->publication);
     if (err != OK) return err;
     if (!comment->addressed) /* it is news to colleagues only */
-        (void)!news_read_put(engine, &client->principal, news_key("comment", engine->agency_id, sending->item.id, 0),
-                             engine_wall_ms(engine));
+        (void)news_read_put(engine, &client->principal, news_key("comment", engine->agency_id, sending->item.id, 0),
+                            engine_wall_ms(engine));
     const size_t values = comment->disputes ? indicator_values(&sending->said->subject.item) : 0;
     const bool unblocks = values > 0 && !bytes_equal_text(comment->harmless, COMMENT_HARMLESS_NONE);
     const size_t freed = !unblocks ? 0 : bytes_equal_text(comment->harmless, COMMENT_HARMLESS_ALL) ? values : 1;

@@ -25,9 +25,9 @@ void hearers_free(struct hearers *hearers);
 const struct group_known *hearers_group(const struct engine *engine, const struct item *item);
 /* Finds the members for a comment on this subject. Views end. */
 enum err hearers_find(struct hearers *hearers, struct engine *engine, const struct group_known *known,
-                      const struct comment_subject *subject) MUST_USE;
+                      const struct comment_subject *subject);
 /* Asks the policy for each of them, and publish/stricter.h for all. A refusal is no error: it sets `alone`. */
-enum err hearers_judge(struct hearers *hearers, struct engine *engine, struct sender *user, const struct item *comment) MUST_USE;
+enum err hearers_judge(struct hearers *hearers, struct engine *engine, struct sender *user, const struct item *comment);
 /* Appends their names as MessagePack strings, and returns how many. */
 uint32_t hearers_names(const struct hearers *hearers, const struct engine *engine, struct buf *out);
 /* Writes the ledger's row that names them. */
@@ -35,6 +35,6 @@ void hearers_record(const struct hearers *hearers, struct engine *engine, const 
 
 /* Appends the ids of the other agencies to which the current version of an own subject was sealed, and that may still have it. An
    agency that only waits for it is not among them. Views end. */
-enum err hearers_of_own(struct engine *engine, const struct comment_subject *subject, struct buf *out) MUST_USE;
+enum err hearers_of_own(struct engine *engine, const struct comment_subject *subject, struct buf *out);
 
 #endif

@@ -8,8 +8,8 @@
 #include "node/engine/base/runtime/principal.h"
 
 /* `at_ms`: the time of the news. */
-enum err news_read_put(struct engine *engine, const struct principal *principal, uint64_t key, uint64_t at_ms) MUST_USE;
+enum err news_read_put(struct engine *engine, const struct principal *principal, uint64_t key, uint64_t at_ms);
 /* Adds the keys of all that the principal has read. */
-enum err news_read_get(struct engine *engine, const struct principal *principal, struct inflight *keys) MUST_USE;
+enum err news_read_get(struct engine *engine, const struct principal *principal, struct inflight *keys);
 
 #endif

@@ -57,7 +57,7 @@ size_t remarks_find(const struct engine *engine, struct bytes id, const uint8_t 
 /* Has the rows that name this id compared with the store, after this pause at the latest. */
 void remarks_touch(struct engine *engine, struct bytes id, uint64_t pause_ms);
 
-enum err remarks_load(struct engine *engine) MUST_USE;
+enum err remarks_load(struct engine *engine);
 void remarks_free(struct engine *engine);
 void remarks_work(struct engine *engine);
 void remarks_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);

@@ -46,9 +46,9 @@ struct said *said_new(void); /* null: out of memory */
 void said_free(struct said *said);
 
 /* Decodes the view's item from a copy of its own. */
-enum err said_item_copy(struct item *out, struct buf *copy, const struct object_view *view) MUST_USE;
+enum err said_item_copy(struct item *out, struct buf *copy, const struct object_view *view);
 /* Loads the current version of the row's comment, without its subject. ERR_NOT_FOUND: it has ended. */
-enum err said_load(struct said *said, struct engine *engine, const struct remark *row) MUST_USE;
+enum err said_load(struct said *said, struct engine *engine, const struct remark *row);
 /* Loads comment and subject. False: one of them has ended, or the client may not see it. */
 bool said_shown(struct said *said, struct engine *engine, const struct client *client, const struct remark *row) MUST_USE;
 /* After said_load, with its subject: may its writer say something about that here? At the subject's author, a recipient may.
@@ -59,7 +59,7 @@ const struct group_known *said_group(const struct engine *engine, const struct i
 /* Loads what a client names by its id. If that is a comment, *is_comment is set, and `subject` is the comment's. An error comes
    with its message. */
 enum err said_named(struct said *said, struct engine *engine, struct client *client, struct bytes id, struct bytes author,
-                    bool *is_comment) MUST_USE;
+                    bool *is_comment);
 /* Sets `value` and `value_text`. Returns null, or why the text is no value. */
 const char *said_value_read(struct said *said, struct bytes text) MUST_USE;
 /* Does the subject have the proposed value now, or list an indicator with it? So an acceptance needs no message. */
@@ -72,13 +72,13 @@ struct bytes said_cut(struct bytes text, size_t most);
 
 /* ERR_NOT_FOUND: it has ended, or never was here. */
 enum err comment_subject_find(struct comment_subject *out, struct engine *engine, struct bytes id,
-                              const uint8_t author[static AGENCY_ID_BYTES]) MUST_USE;
+                              const uint8_t author[static AGENCY_ID_BYTES]);
 /* The same for what is said to or by `party`. An own object may have gone to further partners since, under other labels or with
    other details, so this is the version that `party` has. */
 enum err comment_subject_for(struct comment_subject *out, struct engine *engine, struct bytes id,
-                             const uint8_t author[static AGENCY_ID_BYTES], const uint8_t party[static AGENCY_ID_BYTES]) MUST_USE;
+                             const uint8_t author[static AGENCY_ID_BYTES], const uint8_t party[static AGENCY_ID_BYTES]);
 /* After said_load: comment_subject_for the comment's writer or addressee. */
-enum err said_subject_find(struct said *said, struct engine *engine) MUST_USE;
+enum err said_subject_find(struct said *said, struct engine *engine);
 bool comment_subject_shown(const struct comment_subject *subject, struct engine *engine, const struct client *client);
 /* May the agency have got this own object, from here or second-hand? Views end. */
 bool comment_subject_reached(const struct comment_subject *subject, struct engine *engine,

@@ -30,9 +30,9 @@ struct threads {
 /* Does the row's comment belong to a thread, and so make no news of its own? */
 bool threads_have(const struct engine *engine, const struct remark *row);
 /* Notes that the client has written this post, which is news to its colleagues alone. */
-enum err threads_written(struct engine *engine, const struct client *client, struct bytes id) MUST_USE;
+enum err threads_written(struct engine *engine, const struct client *client, struct bytes id);
 /* Finds the entries that the client may see by their rows. Call threads_free also after an error. */
-enum err threads_find(struct threads *out, struct engine *engine, const struct client *client) MUST_USE;
+enum err threads_find(struct threads *out, struct engine *engine, const struct client *client);
 void threads_free(struct threads *threads);
 /* Begin with a zeroed thread. */
 bool threads_next(const struct threads *threads, struct thread *thread);
@@ -42,7 +42,7 @@ size_t threads_unread(const struct threads *threads, struct thread thread, struc
 
 /* The client has read the news with these keys. Marks the earlier posts that it stood for, or they would be news again once the
    newest is recalled. */
-enum err threads_read(struct engine *engine, const struct client *client, const struct inflight *keys) MUST_USE;
+enum err threads_read(struct engine *engine, const struct client *client, const struct inflight *keys);
 
 void threads_news(struct news_desk *desk);
 

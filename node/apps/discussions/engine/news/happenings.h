@@ -39,7 +39,7 @@ MODULE_STATE(happenings);
 
 bool happenings_at(const struct engine *engine, size_t index, struct happening *out) MUST_USE;
 
-enum err happenings_load(struct engine *engine) MUST_USE;
+enum err happenings_load(struct engine *engine);
 void happenings_free(struct engine *engine);
 void happenings_work(struct engine *engine);
 void happenings_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);

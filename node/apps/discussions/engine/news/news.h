@@ -17,7 +17,7 @@
 /* `cut`: the news' text was longer. */
 typedef void news_visit(void *context, const struct news *news, bool cut);
 /* Visits what the client may see and has not read, newest first. *more: there is more than NEWS_SHOWN_MAX. */
-enum err news_each(struct engine *engine, struct client *client, news_visit *visit, void *context, bool *more) MUST_USE;
+enum err news_each(struct engine *engine, struct client *client, news_visit *visit, void *context, bool *more);
 
 void exchange_news(struct news_desk *desk);
 

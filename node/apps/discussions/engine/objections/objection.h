@@ -59,7 +59,7 @@ struct objection_search {
     void *context;
     bool more; /* set: there are more objects than OBJECTION_OBJECTS_MAX */
 };
-enum err objections_find(struct engine *engine, struct objection_search *search) MUST_USE;
+enum err objections_find(struct engine *engine, struct objection_search *search);
 /* Changes whenever an objection to an own object, or a comment on one, comes or goes. Reads only memory. */
 uint64_t objections_digest(const struct engine *engine);
 /* Is this sighting an objection, or this comment? */
@@ -94,8 +94,7 @@ static inline size_t choice_count(const struct choice *choice) { return choice->
 size_t choice_object_end(const struct choice *choice, size_t first);
 struct ask_objection_answer;
 /* Finds at least one, or fails with a message. */
-enum err choice_make(struct choice *out, struct engine *engine, struct client *client,
-                     const struct ask_objection_answer *ask) MUST_USE;
+enum err choice_make(struct choice *out, struct engine *engine, struct client *client, const struct ask_objection_answer *ask);
 void choice_free(struct choice *choice);
 
 #endif

@@ -57,8 +57,7 @@ static enum err comment_put(struct declining *declining, const struct comment *c
     if (err == OK) err = draft_add(engine, client, publication, bytes_of_buf(&encoded), 0);
     if (err == OK) err = draft_commit(engine, client, publication);
     if (err == OK && !comment->addressed) /* it is news to colleagues only */
-        (void)!news_read_put(engine, &client->principal, news_key("comment", engine->agency_id, item.id, 0),
-                             engine_wall_ms(engine));
+        (void)news_read_put(engine, &client->principal, news_key("comment", engine->agency_id, item.id, 0), engine_wall_ms(engine));
     publisher_drop(engine, publication);
     return err;
 }

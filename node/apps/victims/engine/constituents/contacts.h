@@ -10,6 +10,6 @@
 struct person_query;
 
 /* The finder (ledger/person_data.h). It commits what it erases. */
-enum err constituents_person(struct person_query *query) MUST_USE;
+enum err constituents_person(struct person_query *query);
 
 #endif

@@ -17,16 +17,15 @@ struct disowned_answers {
 };
 MODULE_STATE(disowned_answers);
 
-enum err disowned_answers_load(struct engine *engine) MUST_USE;
+enum err disowned_answers_load(struct engine *engine);
 void disowned_answers_free(struct engine *engine);
 void disowned_answers_work(struct engine *engine);
 void disowned_answers_matters(struct engine *engine, const struct matter_visitor *visitor);
 
 bool disowned_waits(const struct engine *engine, uint64_t constituent, uint64_t host);
 /* constituent_hosts_sum without the hosts that wait. */
-enum err disowned_sum_without(struct engine *engine, uint64_t constituent, struct constituent_sum *out) MUST_USE;
+enum err disowned_sum_without(struct engine *engine, uint64_t constituent, struct constituent_sum *out);
 /* Notes the answer for those of the chosen hosts that the constituent has, and commits that. */
-enum err disowned_note(struct engine *engine, uint64_t constituent, const struct host_problem *chosen, size_t count,
-                       size_t *noted) MUST_USE;
+enum err disowned_note(struct engine *engine, uint64_t constituent, const struct host_problem *chosen, size_t count, size_t *noted);
 
 #endif

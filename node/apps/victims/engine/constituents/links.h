@@ -36,7 +36,7 @@ struct constituent_links {
 };
 MODULE_STATE(constituent_links);
 
-enum err constituent_links_load(struct engine *engine) MUST_USE;
+enum err constituent_links_load(struct engine *engine);
 void constituent_links_free(struct engine *engine);
 void constituent_links_work(struct engine *engine);
 
@@ -48,7 +48,7 @@ void constituent_post_put(struct store_batch *batch, const struct constituent_po
 struct constituent_post *constituent_link_make(struct buf *url, struct engine *engine, struct store_batch *batch,
                                                const struct constituent *row);
 /* ERR_NOT_FOUND, alike for a link that has ended and one that never was. */
-enum err constituent_link_open(const struct constituent **out, struct engine *engine, struct bytes link) MUST_USE;
+enum err constituent_link_open(const struct constituent **out, struct engine *engine, struct bytes link);
 
 /* --- mails.c --- */
 

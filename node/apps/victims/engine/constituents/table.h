@@ -22,26 +22,26 @@ struct constituents_watch {
 MODULE_STATE(constituents_watch);
 
 /* Call after a change at this node. */
-enum err constituents_read(struct engine *engine) MUST_USE;
+enum err constituents_read(struct engine *engine);
 void constituents_work(struct engine *engine);
 
 /* The name as a C string, for the ledger. */
 const char *constituent_name_text(char out[static CONSTITUENT_NAME_BYTES_MAX + 1], const struct constituent *row);
 /* Stores the row with this id; null removes it. It sets the serial, and never lowers `unlinked`. */
 enum err constituent_say(struct engine *engine, struct store_batch *batch, const struct client *client, uint64_t id,
-                         const struct constituent *row) MUST_USE;
+                         const struct constituent *row);
 
 /* --- for requests. An error comes with its message --- */
 
 /* The table decides who sees findings up to TLP:AMBER of any group, so it is only for those who see all of that themselves. */
-enum err constituents_allowed(struct client *client) MUST_USE;
+enum err constituents_allowed(struct client *client);
 /* Checks that too. Null: *err has its message. */
 const struct constituent *constituent_asked(struct engine *engine, struct client *client, struct bytes name, enum err *err);
 /* `place` names the row in a refusal. */
 enum err constituent_of_ask(struct constituent *out, struct client *client, const struct ask_constituent *ask, struct bytes place,
-                            struct arena *arena) MUST_USE;
+                            struct arena *arena);
 /* Refuses a finished table in which two constituents have the same claim. `only`: unless neither has this id; 0: any. */
-enum err constituents_distinct(const struct constituents *table, struct client *client, uint64_t only) MUST_USE;
+enum err constituents_distinct(const struct constituents *table, struct client *client, uint64_t only);
 
 /* The rows of a file that a client has sent so far. */
 struct constituents_upload {

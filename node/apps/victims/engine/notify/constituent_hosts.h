@@ -24,7 +24,7 @@ struct constituent_host {
    first. The visitor reads no page, and returns false if it has enough. `*total` gets how many there are. */
 typedef bool constituent_host_visit(void *context, const struct constituent_host *host);
 enum err constituent_hosts_each(struct engine *engine, uint64_t constituent, size_t most, constituent_host_visit *visit,
-                                void *context, size_t *total) MUST_USE;
+                                void *context, size_t *total);
 
 struct constituent_sum {
     uint64_t counts[HOST_STATE_COUNT]; /* of hosts and problems */
@@ -33,7 +33,7 @@ struct constituent_sum {
 /* Reads only the index. `skips` may be null; it leaves hosts out. */
 typedef bool constituent_host_skips(void *context, uint64_t host);
 enum err constituent_hosts_sum(struct engine *engine, uint64_t constituent, constituent_host_skips *skips, void *context,
-                               struct constituent_sum *out) MUST_USE;
+                               struct constituent_sum *out);
 
 struct host_problem {
     uint64_t host;
@@ -42,7 +42,7 @@ struct host_problem {
 /* Marks the rows of these hosts and problems in the agency's name, which tells their senders, and commits that. FINDING_NOT_OURS
    takes all problems of the host. What the constituent does not have is passed over. `*marked`: how many of `chosen` it has. */
 enum err constituent_hosts_mark(struct engine *engine, uint64_t constituent, const struct host_problem *chosen, size_t count,
-                                enum finding_state state, size_t *marked) MUST_USE;
+                                enum finding_state state, size_t *marked);
 
 /* False: after an upgrade or a change of the table, the index does not have all rows yet, so hosts may be missing. */
 bool constituent_hosts_complete(const struct engine *engine);

@@ -17,15 +17,15 @@ struct store_batch;
 /* `host`: its term (finding_terms.h). */
 uint64_t disowned_key(const struct engine *engine, const uint8_t *sender, const uint8_t *member, uint64_t host);
 /* ERR_EXISTS: this agency must not send the row to the member. */
-enum err disowned_lacks(struct engine *engine, const uint8_t *member, const struct finding *row) MUST_USE;
+enum err disowned_lacks(struct engine *engine, const uint8_t *member, const struct finding *row);
 
 /* The changes of one batch. Zero-initialise. */
 struct disowning {
     struct hashtable changed;
 };
 /* The last word on the host; zero if there is none. */
-enum err disowning_get(const struct disowning *disowning, struct engine *engine, uint64_t key, struct row_mark *out) MUST_USE;
-enum err disowning_note(struct disowning *disowning, struct engine *engine, uint64_t key, struct row_mark mark) MUST_USE;
+enum err disowning_get(const struct disowning *disowning, struct engine *engine, uint64_t key, struct row_mark *out);
+enum err disowning_note(struct disowning *disowning, struct engine *engine, uint64_t key, struct row_mark mark);
 /* Writes and frees them. */
 void disowning_end(struct disowning *disowning, struct store_batch *batch);
 

@@ -28,7 +28,7 @@ struct finding_filter {
 };
 
 /* An error comes with its message. Release with finding_filter_free in any case. */
-enum err finding_filter_open(struct finding_filter *out, struct client *client, const struct finding_choice *choice) MUST_USE;
+enum err finding_filter_open(struct finding_filter *out, struct client *client, const struct finding_choice *choice);
 /* Limits an open filter to a constituent of the table, or to networks and domains. An unreadable one covers nothing. */
 void finding_filter_limit(struct finding_filter *filter, const struct engine *engine, struct bytes about);
 void finding_filter_free(struct finding_filter *filter);

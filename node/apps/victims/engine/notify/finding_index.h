@@ -71,13 +71,13 @@ void finding_index_drop(struct engine *engine, uint64_t cursor);
 /* The marks of a part's first `count` rows. Null: the part is not known. */
 const struct indexed_part *finding_index_marked(struct engine *engine, uint64_t cursor, const struct row_mark *marks, size_t count);
 
-enum err finding_index_load(struct engine *engine) MUST_USE; /* after the parts */
+enum err finding_index_load(struct engine *engine); /* after the parts */
 void finding_index_free(struct engine *engine);
 
 /* --- reading. Pointers to parts last until the index works, or a part arrives --- */
 
 /* Brings the marks up to date, and the index too unless it is far behind. Call it in a request before reading either. */
-enum err finding_index_settle(struct engine *engine) MUST_USE;
+enum err finding_index_settle(struct engine *engine);
 /* The first part from this cursor on, which may be gone; the end of the array if there is none. */
 struct indexed_part *finding_index_from(const struct engine *engine, uint64_t cursor);
 static inline struct indexed_part *finding_index_end(const struct engine *engine) { return finding_index_from(engine, UINT64_MAX); }
@@ -107,10 +107,10 @@ bool posting_next(struct posting *posting, struct finding_entry *out);
    names, and else ROW_FINDINGS_BY. */
 typedef bool posting_visit(void *context, struct posting posting); /* false: enough */
 enum err postings_each(struct engine *engine, const struct row_kind *kind, uint64_t term, uint64_t cursor, posting_visit *visit,
-                       void *context) MUST_USE;
+                       void *context);
 /* Reads an entry's row out of its part, and none of the others. */
 enum err finding_entry_read(struct finding_reader *reader, const struct item *item, const struct indexed_part *part,
-                            struct finding_span span, struct finding *out) MUST_USE;
+                            struct finding_span span, struct finding *out);
 /* Equal for two rows of one host that one author has sent with the same content. */
 uint32_t finding_essence_key(struct engine *engine, const uint8_t *author, const struct finding *row);
 

@@ -19,7 +19,6 @@ struct finding_plan {
 };
 
 /* Plans the rows that were sent to this agency, from this cursor on. ERR_NOT_FOUND: the filter is too wide for the index. */
-enum err finding_plan_make(struct finding_plan *plan, struct engine *engine, const struct finding_filter *filter,
-                           uint64_t cursor) MUST_USE;
+enum err finding_plan_make(struct finding_plan *plan, struct engine *engine, const struct finding_filter *filter, uint64_t cursor);
 
 #endif

@@ -66,7 +66,7 @@ bool finding_sight_indexed(const struct finding_sight *sight, struct hashtable *
     if (hashtable_find(verdicts, allowed)) return true;
     if (hashtable_find(verdicts, refused) || object_view_at(engine, &view, part->cursor) != OK) return false;
     const bool shown = finding_sight_part(sight, &view);
-    (void)!hashtable_note(verdicts, shown ? allowed : refused);
+    (void)hashtable_note(verdicts, shown ? allowed : refused);
     return shown;
 }
 

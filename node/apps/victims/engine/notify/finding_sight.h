@@ -24,7 +24,7 @@ enum finding_doubt finding_doubt_of(const struct engine *engine, const uint8_t a
 
 /* `whole`: the request is about whole notifications or changes something, so a reader of only some rows may not make it. An error
    comes with its message. */
-enum err finding_sight_open(struct finding_sight *out, struct engine *engine, struct client *client, bool whole) MUST_USE;
+enum err finding_sight_open(struct finding_sight *out, struct engine *engine, struct client *client, bool whole);
 /* Of a constituent's page and mail (constituent_hosts.h). It has no principal. */
 void finding_sight_public(struct finding_sight *out, struct engine *engine);
 bool finding_sight_part(const struct finding_sight *sight, const struct object_view *view);

@@ -104,7 +104,7 @@ static enum err answer_put(struct engine *engine, struct store_batch *batch, con
     SCOPED struct buf value = {0};
     buf_put_u64(&value, until_ms != 0 && until_ms < latest_ms ? until_ms : latest_ms);
     buf_put_raw(&value, speaker, AGENCY_ID_BYTES);
-    findings_answer_write(&value, answer);
+    (void)findings_answer_write(&value, answer);
     const enum err err = buf_result(&value);
     if (err == OK) {
         /* Unkeyed, so that all nodes put two answers of one moment in the same order. */
@@ -192,7 +192,7 @@ static enum err statement_say(struct engine *engine, struct store_batch *batch, 
             size = MAX(size, each->answer.row + 1);
         }
         if (object_view_at(engine, &view, cursor) != OK) continue;
-        findings_marked_write(&marked, &(struct findings_marked){view.item.id, bytes_of(states, size)});
+        (void)findings_marked_write(&marked, &(struct findings_marked){view.item.id, bytes_of(states, size)});
         count++;
     }
     *next = each;

@@ -14,7 +14,7 @@ struct finding_states {
     struct buf marks; /* struct row_mark */
     uint64_t own_ms;  /* of this agency's last answer */
 };
-enum err finding_states_load(struct finding_states *out, struct engine *engine, uint64_t key) MUST_USE;
+enum err finding_states_load(struct finding_states *out, struct engine *engine, uint64_t key);
 void finding_states_free(struct finding_states *states);
 /* The marks of the first *count rows of the part with this mark. */
 const struct row_mark *finding_states_of(const struct finding_states *states, uint64_t mark, size_t *count);
@@ -27,7 +27,7 @@ struct row_answer {
     struct row_mark mark;
 };
 /* Queues these answers (struct row_answer) for their senders, in few statements, and stores them. Views end. */
-enum err finding_answers_say(struct engine *engine, struct store_batch *batch, const struct buf *answers) MUST_USE;
+enum err finding_answers_say(struct engine *engine, struct store_batch *batch, const struct buf *answers);
 /* Tells the author how many rows have arrived. */
 void finding_states_receipt(struct engine *engine, const struct notification *notification);
 

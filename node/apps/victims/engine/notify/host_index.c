@@ -122,7 +122,7 @@ void host_index_work(struct engine *engine) {
     struct object_view view;
     if (hosts->unread == 0) return;
     struct store_batch *batch = store_batch_new(engine->store);
-    (void)!parts_each(engine, hosts->unread, UINT64_MAX, part_list, &listing);
+    (void)parts_each(engine, hosts->unread, UINT64_MAX, part_list, &listing);
     for (size_t i = 0; i < listing.count && i < TURN_PARTS; i++)
         if (object_view_at(engine, &view, listing.cursors[i]) == OK)
             host_index_arrived(engine, batch, &(struct arrived){&view.head, view.cursor, &view.item});

@@ -11,7 +11,7 @@
 /* Gives the row's address, name and account as values, and returns how many it has. */
 size_t finding_values(struct observable out[static FINDING_VALUES_MAX], const struct finding *row);
 
-enum err host_index_load(struct engine *engine) MUST_USE;
+enum err host_index_load(struct engine *engine);
 void host_index_work(struct engine *engine);
 void host_index_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);
 void host_index_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);

@@ -46,12 +46,12 @@ struct problem_name host_survey_of_problem(struct host_survey *survey, const str
 /* Is this the problem of that row and name? */
 bool host_problem_fits(struct bytes problem, const struct finding *row, const struct problem_name *name);
 
-enum err host_survey_turn(struct host_survey *survey, const struct finding_sight *sight) MUST_USE;
+enum err host_survey_turn(struct host_survey *survey, const struct finding_sight *sight);
 /* Begins the next pass. False: that was the last. */
 bool host_survey_again(struct host_survey *survey);
 
 /* A pair's latest row, and its problem's name. ERR_NOT_FOUND: the reader may not see it any more. Views end. */
 enum err surveyed_read(const struct surveyed *pair, const struct finding_sight *sight, struct finding_reader *reader,
-                       struct finding *row, struct problem_name *name) MUST_USE;
+                       struct finding *row, struct problem_name *name);
 
 #endif

@@ -309,6 +309,6 @@ void notifications_work(struct engine *engine) {
     struct notifications *state = notifications_of(engine);
     if (engine->replaying) return;
     /* After an error the counts stay stale, and it is tried again. */
-    if (engine_monotonic_ms(engine) >= state->count_ms) (void)!notifications_count(engine);
+    if (engine_monotonic_ms(engine) >= state->count_ms) (void)notifications_count(engine);
     if (state->count_ms != 0) engine_wake_at(engine, state->count_ms);
 }

@@ -61,7 +61,7 @@ uint64_t part_mark(const struct engine *engine, const uint8_t *to, struct bytes 
 void notification_touch(struct engine *engine, uint64_t key);
 
 /* Brings the totals up to date. Call it in a request before reading the table. */
-enum err notifications_count(struct engine *engine) MUST_USE;
+enum err notifications_count(struct engine *engine);
 
 struct member_counts {
     uint8_t agency_id[AGENCY_ID_BYTES];
@@ -69,13 +69,13 @@ struct member_counts {
     uint64_t disowned_ms; /* of its last "not ours" */
 };
 /* Appends a struct member_counts for each recipient. */
-enum err notification_members(struct engine *engine, const struct notification *notification, struct buf *out) MUST_USE;
+enum err notification_members(struct engine *engine, const struct notification *notification, struct buf *out);
 
 /* Visits the rows of the parts from this cursor on, up to `last`. */
 typedef bool part_visit(void *context, uint64_t cursor, const struct part_row *part); /* false: enough */
-enum err parts_each(struct engine *engine, uint64_t first, uint64_t last, part_visit *visit, void *context) MUST_USE;
+enum err parts_each(struct engine *engine, uint64_t first, uint64_t last, part_visit *visit, void *context);
 
-enum err notifications_load(struct engine *engine) MUST_USE;
+enum err notifications_load(struct engine *engine);
 void notifications_free(struct engine *engine);
 struct object_view;
 /* For an item that was stored before this module was (migrations/passes.h). */

@@ -43,7 +43,7 @@ struct notified_set {
 };
 void notified_set_free(struct notified_set *set);
 /* ERR_EXISTS: the set has the row under one of these labels (bits of enum tlp). A sender learns nothing of the others. */
-enum err notified_set_lacks(struct notified_set *set, struct engine *engine, struct notified row, unsigned labels) MUST_USE;
+enum err notified_set_lacks(struct notified_set *set, struct engine *engine, struct notified row, unsigned labels);
 
 /* Once a day, drops the hashes and answers whose time has come. */
 struct notified_sweeping {

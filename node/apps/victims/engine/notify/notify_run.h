@@ -56,14 +56,12 @@ void notify_left(struct engine *engine, struct client *client);
 /* --- notify_parts.c. An error comes with its message --- */
 
 /* Asks the policy whether the member may get this input, and sets `why`. */
-enum err notify_member_judge(struct engine *engine, struct client *client, struct notify_run *run,
-                             struct notify_member *member) MUST_USE;
+enum err notify_member_judge(struct engine *engine, struct client *client, struct notify_run *run, struct notify_member *member);
 enum err notify_member_add(struct engine *engine, struct client *client, struct notify_run *run, struct notify_member *member,
-                           const struct finding *row, struct notified notified) MUST_USE;
+                           const struct finding *row, struct notified notified);
 /* Publishes the rows that the member has collected. */
-enum err notify_member_flush(struct engine *engine, struct client *client, struct notify_run *run,
-                             struct notify_member *member) MUST_USE;
+enum err notify_member_flush(struct engine *engine, struct client *client, struct notify_run *run, struct notify_member *member);
 /* Chooses the notification's number: a new one, or that of the source's day. */
-enum err notify_number_choose(struct engine *engine, struct notify_run *run) MUST_USE;
+enum err notify_number_choose(struct engine *engine, struct notify_run *run);
 
 #endif

@@ -40,7 +40,7 @@ struct routes {
     uint64_t waiting; /* claims that wait for a review */
 };
 /* Call routes_free in any case. */
-enum err routes_read(struct routes *out, const struct engine *engine, const struct group_known *known) MUST_USE;
+enum err routes_read(struct routes *out, const struct engine *engine, const struct group_known *known);
 void routes_free(struct routes *routes);
 
 /* --- parts --- */
@@ -56,18 +56,17 @@ struct route_parts {
 };
 
 /* `group_id` null: of all groups. */
-enum err route_parts_read(struct route_parts *out, const struct engine *engine, const uint8_t *group_id) MUST_USE;
+enum err route_parts_read(struct route_parts *out, const struct engine *engine, const uint8_t *group_id);
 /* Appends the lines of the member's parts from this source. */
 void route_parts_lines(struct buf *out, const struct route_parts *parts, const uint8_t *agency_id, enum route_source source);
 struct route_part_key route_part_key(const struct group_known *known, const uint8_t *agency_id, enum route_source source);
 /* Refuses if the table may not grow by so much. */
-enum err route_parts_may_grow(struct engine *engine, struct client *client, int64_t bytes, size_t members) MUST_USE;
+enum err route_parts_may_grow(struct engine *engine, struct client *client, int64_t bytes, size_t members);
 /* Makes new parts of these lines, in the client's name. */
-enum err route_parts_add(struct engine *engine, const struct client *client, struct route_part_key key,
-                         struct bytes lines) MUST_USE;
+enum err route_parts_add(struct engine *engine, const struct client *client, struct route_part_key key, struct bytes lines);
 /* Leaves only these of a part's lines. Without a client, a sibling's change of the same part wins. */
 enum err route_part_narrow(struct engine *engine, const struct client *client, const struct route_part *part,
-                           const struct buf *lines) MUST_USE;
+                           const struct buf *lines);
 /* Can the agency be sent anything in this group? */
 bool routing_reaches(const struct engine *engine, const struct group_known *known, const uint8_t *agency_id);
 /* Appends the part's lines that are in force. */
@@ -83,7 +82,7 @@ struct route_claims {
     uint64_t at_ms;
 };
 enum err route_claims_read(struct route_claims *out, const struct engine *engine, const struct group_known *known,
-                           const uint8_t *agency_id) MUST_USE;
+                           const uint8_t *agency_id);
 void route_claims_free(struct route_claims *claims);
 /* Appends the lines that one of the claims covers. */
 void route_claims_cover(struct buf *out, const struct route_claims *claims, struct bytes lines);
@@ -96,7 +95,7 @@ uint64_t route_claims_count(const struct engine *engine, const struct group_know
 /* --- requests --- */
 
 /* Turns the entries that a user typed into lines, or refuses. */
-enum err routing_typed(struct buf *out, struct client *client, struct bytes typed) MUST_USE;
+enum err routing_typed(struct buf *out, struct client *client, struct bytes typed);
 
 /* The files' entries that a client has sent so far. */
 struct routing_upload {

@@ -36,7 +36,7 @@ struct awaited {
 };
 MODULE_STATE(awaited);
 
-enum err awaited_load(struct engine *engine) MUST_USE;
+enum err awaited_load(struct engine *engine);
 void awaited_free(struct engine *engine);
 void awaited_add(struct engine *engine, struct store_batch *batch, const struct item_place *place, const struct item *object,
                  enum recall_cause cause, struct bytes reason);
@@ -47,7 +47,7 @@ struct awaited_end {
 };
 /* Call for each stored version that ends. Other nodes' copies of it are not stored here, and are awaited like their other items. */
 enum err awaited_copies(struct engine *engine, struct store_batch *batch, struct stored_versions stored,
-                        const struct stored_version *version, struct awaited_end end) MUST_USE;
+                        const struct stored_version *version, struct awaited_end end);
 void awaited_recalled(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, const struct recall *recall);
 /* Has that node, which may be this one, yet to recall an item that has ended here? */
 bool awaited_from(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);

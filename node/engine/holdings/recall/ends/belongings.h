@@ -28,7 +28,7 @@ struct belongings {
 void belongings_add(struct belongings *belongings, struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES],
                     const struct item *whole);
 /* Adds what this agency and its lists have of the MISP event with this head. Views end. */
-enum err belongings_event(struct belongings *belongings, struct engine *engine, struct bytes head) MUST_USE;
+enum err belongings_event(struct belongings *belongings, struct engine *engine, struct bytes head);
 bool belongings_have(const struct belongings *belongings, struct object_name name);
 /* belongings_add for a version that is erased. */
 void belongings_erased(struct belongings *belongings, struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES],
@@ -39,8 +39,8 @@ bool belongings_erase_takes(const struct belongings *belongings, struct engine *
 void belongings_free(struct belongings *belongings);
 
 /* Call when an own request is accepted: its attachments must still be known when its text is gone. */
-enum err belongings_remember(struct engine *engine, struct store_batch *batch, const struct inquiry *request) MUST_USE;
+enum err belongings_remember(struct engine *engine, struct store_batch *batch, const struct inquiry *request);
 /* If it is the item id of an own request, appends the ids of its copy and attachments as MessagePack strings. */
-enum err belongings_remembered(const struct engine *engine, struct bytes id, struct buf *out) MUST_USE;
+enum err belongings_remembered(const struct engine *engine, struct bytes id, struct buf *out);
 
 #endif

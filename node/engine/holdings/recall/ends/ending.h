@@ -100,14 +100,14 @@ void ending_notice(struct engine *engine, struct store_batch *batch, const struc
 bool ending_orphaned(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq, struct ends ends,
                      const struct version *version);
 /* Ends the stored versions that an END_UNSEEN meant. Views end. */
-enum err ending_unseen(struct engine *engine, struct store_batch *batch, struct object_name name) MUST_USE;
+enum err ending_unseen(struct engine *engine, struct store_batch *batch, struct object_name name);
 /* Call for an item that may have to go although its object got no new end: it has just come, or something else has changed. */
 void ending_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);
 /* For ending_follows, while a recall is carried out. */
 void ending_lost_renew(struct engine *engine, struct store_batch *batch, const struct arrived *object);
 
 /* --- ending_work.c --- */
-enum err ending_load(struct engine *engine) MUST_USE;
+enum err ending_load(struct engine *engine);
 void ending_free(struct engine *engine);
 void ending_work(struct engine *engine);
 
@@ -120,6 +120,6 @@ struct ending_wait {
     bool own; /* some of them recall items of this node */
 };
 /* ERR_BUSY: not yet. ERR_CORRUPT: some items could not be read; the node keeps trying. */
-enum err ending_done(const struct engine *engine, struct ending_wait wait) MUST_USE;
+enum err ending_done(const struct engine *engine, struct ending_wait wait);
 
 #endif

@@ -44,7 +44,7 @@ void left_remove(struct engine *engine, struct store_batch *batch, const struct 
                  const struct recall *marked, struct recall *hidden);
 
 /* Call when an own node is revoked. It may not have told its readers, so the ends of all hidden items are carried out again. */
-enum err left_again(struct engine *engine, struct store_batch *batch) MUST_USE;
+enum err left_again(struct engine *engine, struct store_batch *batch);
 
 statement_handler left_take;
 void left_work(struct engine *engine);

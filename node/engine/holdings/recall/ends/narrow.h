@@ -13,7 +13,7 @@
 struct item;
 struct publication;
 
-enum err narrow_load(struct engine *engine) MUST_USE;
+enum err narrow_load(struct engine *engine);
 /* What an item of this publication does to older versions. Call it after publisher_find. `flags`: CONTROL_ITEM_ bits. */
 enum address_effect narrow_effect(struct engine *engine, const struct publication *publication, const struct item *item,
                                   unsigned flags);

@@ -17,11 +17,11 @@ void orders_give(struct engine *engine, struct store_batch *batch, struct bytes 
                  struct bytes reason);
 
 bool orders_wanted(const struct engine *engine); /* does this agency have another node to send recall orders to? */
-enum err orders_load(struct engine *engine) MUST_USE;
+enum err orders_load(struct engine *engine);
 
 typedef void order_visit(void *context, struct bytes value, struct bytes essence);
 void orders_each(const struct engine *engine, order_visit *visit, void *context);
-enum err order_take(struct engine *engine, struct store_batch *batch, struct bytes value) MUST_USE;
+enum err order_take(struct engine *engine, struct store_batch *batch, struct bytes value);
 
 /* Carries out the pending recall orders from this agency's other nodes. False: some are still in progress. */
 bool orders_pump(struct engine *engine);

@@ -58,9 +58,9 @@ struct evidence_copy {
 };
 SCHEMA_FOR(evidence_copy);
 /* Appends a copy of the stored item at `cursor`, with its proof of authorship, to `out` (struct evidence_copy). */
-enum err evidence_copy_make(struct engine *engine, uint64_t cursor, struct buf *out) MUST_USE;
+enum err evidence_copy_make(struct engine *engine, uint64_t cursor, struct buf *out);
 
-enum err holds_load(struct engine *engine) MUST_USE;
+enum err holds_load(struct engine *engine);
 
 /* Finds the legal hold on this object; false: there is none. The pointers in `out` are valid until a hold is set or lifted. */
 bool hold_find(const struct engine *engine, struct bytes id, struct hold *out, uint64_t *number);
@@ -74,26 +74,26 @@ bool hold_keeps(const struct engine *engine, const struct item *item); /* by its
 bool hold_ordered(const struct engine *engine, struct bytes id);       /* has somebody put this object on hold by itself? */
 /* Sets a legal hold, which keeps every stored and future version of the object. ERR_EXISTS: it is already on hold. ERR_FULL,
    ERR_MEMORY. */
-enum err hold_set(struct engine *engine, struct store_batch *batch, const struct hold *hold) MUST_USE;
+enum err hold_set(struct engine *engine, struct store_batch *batch, const struct hold *hold);
 /* Notes that a standing hold covers the object. `cursor`: a version to copy now; 0: none. ERR_FULL, or why it cannot be read. */
 enum err hold_cover(struct engine *engine, struct store_batch *batch, struct bytes id,
-                    const uint8_t standing[static STANDING_ID_BYTES], uint64_t cursor) MUST_USE;
+                    const uint8_t standing[static STANDING_ID_BYTES], uint64_t cursor);
 /* Keeps the copy of an own record that leaves its case. `place` is unique to it, and no cursor. */
 enum err hold_copy_put(struct engine *engine, struct store_batch *batch, uint64_t number, uint64_t place,
-                       const struct evidence_copy *copy, enum tombstone_cause cause) MUST_USE;
+                       const struct evidence_copy *copy, enum tombstone_cause cause);
 /* Takes the standing holds that have ended off all objects, and lifts the holds that rested on them alone. Commit as below. */
 typedef bool hold_ended(const struct engine *engine, const uint8_t standing[static STANDING_ID_BYTES]);
-enum err holds_uncover(struct engine *engine, struct store_batch *batch, hold_ended *ended, bool *changed) MUST_USE;
+enum err holds_uncover(struct engine *engine, struct store_batch *batch, hold_ended *ended, bool *changed);
 /* Lifts legal holds and deletes the copies kept for them; authors of recalled objects then get an "erased" receipt. An object that
    was put on hold by itself, and that a standing hold covers too, stays under that. Commit the batch with withdraw_commit.
    ERR_NOT_FOUND: one of the objects is not on hold, and nothing has changed. */
-enum err holds_lift(struct engine *engine, struct store_batch *batch, const struct bytes *ids, size_t count) MUST_USE;
+enum err holds_lift(struct engine *engine, struct store_batch *batch, const struct bytes *ids, size_t count);
 
 /* Called for each copy kept under a legal hold. `gone_ms`: when the object itself was removed from the store; 0: it is still
    there. */
 typedef void hold_copy_visit(void *context, uint64_t cursor, const struct evidence_copy *copy, uint64_t gone_ms,
                              enum tombstone_cause cause);
-enum err hold_copies(struct engine *engine, uint64_t number, hold_copy_visit *visit, void *context) MUST_USE;
+enum err hold_copies(struct engine *engine, uint64_t number, hold_copy_visit *visit, void *context);
 
 /* Copies those of the items selected in `marked` that are under a legal hold. withdraw.c calls it before it removes them. */
 void holds_keep(struct engine *engine, struct store_batch *batch, const struct recall_place *place, const struct recall *marked,

@@ -51,8 +51,8 @@ MODULE_STATE(standing_holds);
 
 /* Both commit, and wait for the disk. ERR_FULL, ERR_RANGE: it is too long; ERR_SYNTAX: the filter is wrong. If an equal hold is in
    force, `id` is that one's. */
-enum err standing_hold_add(struct engine *engine, const struct standing_hold *hold, uint8_t id[static STANDING_ID_BYTES]) MUST_USE;
-enum err standing_hold_release(struct engine *engine, const uint8_t id[static STANDING_ID_BYTES]) MUST_USE;
+enum err standing_hold_add(struct engine *engine, const struct standing_hold *hold, uint8_t id[static STANDING_ID_BYTES]);
+enum err standing_hold_release(struct engine *engine, const uint8_t id[static STANDING_ID_BYTES]);
 /* Null: no such hold is in force. Valid until one is added or released. */
 const struct standing_row *standing_hold_find(const struct engine *engine, const uint8_t id[static STANDING_ID_BYTES]);
 const char *standing_hold_name(char out[static STANDING_NAME_BYTES],
@@ -66,7 +66,7 @@ void standing_hold_place_keep(struct store_batch *batch, struct standing_row *ro
 void standing_holds_leaving(struct engine *engine, struct store_batch *batch, const struct recall_place *place,
                             const struct recall *marked);
 
-enum err standing_holds_load(struct engine *engine) MUST_USE;
+enum err standing_holds_load(struct engine *engine);
 void standing_holds_free(struct engine *engine);
 void standing_holds_work(struct engine *engine);
 bool standing_holds_busy(const struct engine *engine);

@@ -215,7 +215,7 @@ enum err recall_status_ask(struct engine *engine, struct client *client, const s
                      KEY_IF(status.recalls.count > 0, KEY("recalls", &status.recalls)),
                      KEY("receipts", ((struct schema_list){status.row_count, bytes_of_buf(&status.rows)})),
                      KEY("since_ms", status.since_ms), KEY("unconfirmed", status.silent), KEY("waiting", status.waiting));
-        server_document(client, frame->tag, &body);
+        (void)server_document(client, frame->tag, &body);
     } else if (err == ERR_NOT_FOUND) {
         err = unknown_refuse(engine, client, id);
     } else {

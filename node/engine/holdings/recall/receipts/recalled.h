@@ -45,17 +45,17 @@ void recalled_item_removed(struct engine *engine, struct store_batch *batch, con
 
 /* Gets a block's recall. If its maker has not told of it, it has what the log says, and the strictest secrecy. `text`, which the
    caller frees, holds the reason. ERR_NOT_FOUND: no recall of the block is known. */
-enum err recalled_get(struct engine *engine, struct own_block block, struct own_recall *out, struct buf *text) MUST_USE;
+enum err recalled_get(struct engine *engine, struct own_block block, struct own_recall *out, struct buf *text);
 /* ERR_NOT_FOUND: the memory has no fact of the block's recall. */
-enum err recalled_known(const struct engine *engine, struct own_block block) MUST_USE;
+enum err recalled_known(const struct engine *engine, struct own_block block);
 /* Visits all recalls, by node and block, until `visit` returns false. */
 typedef bool recalled_visit(void *context, struct own_block block, const struct own_recall *recalled);
-enum err recalled_each(const struct engine *engine, recalled_visit *visit, void *context) MUST_USE;
+enum err recalled_each(const struct engine *engine, recalled_visit *visit, void *context);
 bool recalled_of_fact(const struct memory_fact *fact, struct own_block *block, struct own_recall *out);
 
 /* Visits every object that was recalled, with each block from which it was. */
 typedef void recalled_object_visit(void *context, uint64_t mark, struct own_block block);
-enum err recalled_objects_each(const struct engine *engine, recalled_object_visit *visit, void *context) MUST_USE;
+enum err recalled_objects_each(const struct engine *engine, recalled_object_visit *visit, void *context);
 
 /* All that is known of one object's recall. Zero-initialise. */
 struct object_recall {
@@ -69,7 +69,7 @@ struct object_recall {
     uint8_t awaited[AGENCY_NODES_MAX][NODE_ID_BYTES]; /* own nodes with an ended version that nobody has recalled yet */
     size_t awaited_count;
 };
-enum err object_recall_get(struct engine *engine, struct bytes id, struct object_recall *out) MUST_USE;
+enum err object_recall_get(struct engine *engine, struct bytes id, struct object_recall *out);
 void object_recall_await(struct object_recall *recall, const uint8_t node_id[static NODE_ID_BYTES]);
 void object_recall_free(struct object_recall *recall);
 
@@ -77,12 +77,11 @@ void object_recall_free(struct object_recall *recall);
 struct secrecy recall_secrecy_of_id(struct engine *engine, struct bytes id);
 
 /* Follows an item through the replacements of its block to the one from which it was recalled. ERR_NOT_FOUND: it was not. */
-enum err recalled_item_find(struct engine *engine, struct own_block *block, uint32_t *index) MUST_USE;
+enum err recalled_item_find(struct engine *engine, struct own_block *block, uint32_t *index);
 
 /* --- for migrations/recalled_import.c --- */
-enum err recalled_put(struct engine *engine, struct store_batch *batch, struct own_block block,
-                      const struct own_recall *recalled) MUST_USE;
+enum err recalled_put(struct engine *engine, struct store_batch *batch, struct own_block block, const struct own_recall *recalled);
 enum err recalled_object_put(struct engine *engine, struct store_batch *batch, struct own_block block, uint64_t mark,
-                             const struct recalled_object *object) MUST_USE;
+                             const struct recalled_object *object);
 
 #endif

@@ -38,10 +38,9 @@ enum recall_state recall_receipt_state(struct engine *engine, const uint8_t node
 bool recall_receipt_ask(struct engine *engine, struct own_block block, const struct receipt *last);
 statement_handler recall_receipt_take, recall_receipt_asked;
 /* Merges a receipt with the earlier ones of its reader, in whatever order they come. */
-enum err receipt_keep(struct engine *engine, struct store_batch *batch, struct own_block block,
-                      const struct receipt *receipt) MUST_USE;
+enum err receipt_keep(struct engine *engine, struct store_batch *batch, struct own_block block, const struct receipt *receipt);
 typedef void receipt_visit(void *context, const struct receipt *receipt);
-enum err receipts_each(const struct engine *engine, struct own_block block, receipt_visit *visit, void *context) MUST_USE;
+enum err receipts_each(const struct engine *engine, struct own_block block, receipt_visit *visit, void *context);
 memory_handler receipt_learned;
 
 /* --- recall_readers.c: how far each reader has come --- */
@@ -70,7 +69,7 @@ static inline bool recall_reader_silent(const struct recall_reader *reader) {
 typedef void recall_reader_visit(void *context, const struct recall_reader *reader);
 /* Visits the recall's maker, the block's readers, the nodes that may be copies of one, and those that got an object of it from a
    reader. The last are known only from their receipts. ERR_NOT_FOUND: no recall of the block is known. */
-enum err recall_readers(struct engine *engine, struct own_block block, recall_reader_visit *visit, void *context) MUST_USE;
+enum err recall_readers(struct engine *engine, struct own_block block, recall_reader_visit *visit, void *context);
 /* Was the recall noted, but its entry never stored? That is so after a crash, or if its branch of the log was dropped. No reader
    will answer it. The objects that are still stored are recalled anew. */
 bool recall_is_void(struct engine *engine, struct own_block block);

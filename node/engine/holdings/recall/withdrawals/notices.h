@@ -20,7 +20,7 @@ struct object_notice {
 };
 SCHEMA_FOR(object_notice);
 
-enum err notices_load(struct engine *engine) MUST_USE;
+enum err notices_load(struct engine *engine);
 /* Stores a recall notice that has arrived. */
 void notices_take(struct engine *engine, struct store_batch *batch, const struct page_head *head,
                   const struct recall_notice *notice);

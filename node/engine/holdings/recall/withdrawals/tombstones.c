@@ -44,7 +44,7 @@ LAYOUT_OF(tombstone_row, tombstone_row, IS8(1), U8(cause, TOMBSTONE_RECALL, TOMB
           U16(asserted), U16(exits), U64(time_ms), U64(cursor), FIXED(author), CHARS8(type), CHARS8(id));
 
 void tombstone_row_write(struct buf *out, const struct tombstone_row *row) {
-    schema_write(out, tombstone_row_schema(), row);
+    (void)schema_write(out, tombstone_row_schema(), row);
     if (row->grouped) buf_put_raw(out, row->group, HASH_BYTES);
     if (row->of_event) buf_put_raw(out, row->event, UUID_BYTES);
 }

@@ -124,7 +124,7 @@ struct tombstones {
 MODULE_STATE(tombstones);
 
 /* loads the state of the list of withdrawn objects; call once the store is open */
-enum err tombstones_load(struct engine *engine) MUST_USE;
+enum err tombstones_load(struct engine *engine);
 void tombstones_free(struct engine *engine);
 /* Makes the withdrawal list continue in a new range of row numbers (a new *life* of the store), so that consumers' positions from
    before, or from another store, are recognised as invalid; such consumers are told to start over. Needed when the store is a copy
@@ -173,11 +173,11 @@ bool tombstones_fenced(const struct tombstones *gone, enum policy_exit exit, uin
 /* Does the next part of withdrawing the objects that revoked nodes wrote after their last valid log entry. These objects are no
    longer shown to anybody. Defined in revocation.c. */
 void revocation_pump(struct engine *engine);
-enum err revocation_load(struct engine *engine) MUST_USE;
+enum err revocation_load(struct engine *engine);
 
 /* Visits the withdrawal records on disk after number `after`, in order, until `visit` returns false. ERR_CORRUPT, ERR_IO. */
 typedef bool tombstone_visit(void *context, const struct tombstone_row *row);
-enum err tombstones_each(struct engine *engine, uint64_t after, tombstone_visit *visit, void *context) MUST_USE;
+enum err tombstones_each(struct engine *engine, uint64_t after, tombstone_visit *visit, void *context);
 
 /* May a reader with this scope have had the object? An id can give a value away. */
 bool tombstone_within(const struct engine *engine, const struct tombstone_row *row, const struct scope *scope);
@@ -185,6 +185,6 @@ bool tombstone_within(const struct engine *engine, const struct tombstone_row *r
 /* Serializes a withdrawal record. No side effects; exported for tests. */
 void tombstone_row_write(struct buf *out, const struct tombstone_row *row);
 /* Parses a withdrawal record, except for its `number`. ERR_FORMAT: it is malformed. */
-enum err tombstone_row_read(struct tombstone_row *out, struct bytes value) MUST_USE;
+enum err tombstone_row_read(struct tombstone_row *out, struct bytes value);
 
 #endif

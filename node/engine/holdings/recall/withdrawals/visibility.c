@@ -41,7 +41,7 @@ struct visibility_group {
 LAYOUT_OF(visibility_group, visibility_group, FIXED(id), FLAG(member), U32(removed), U64(newest_ms));
 
 void visibility_exits(struct buf *out, const struct policy_exit_limits exits[static POLICY_EXIT_END]) {
-    for (int exit = 0; exit <= POLICY_METRICS; exit++) schema_write(out, visibility_exit_schema(), &exits[exit]);
+    for (int exit = 0; exit <= POLICY_METRICS; exit++) (void)schema_write(out, visibility_exit_schema(), &exits[exit]);
 }
 
 enum err visibility_read(struct visibility *out, struct bytes value) {
@@ -104,7 +104,7 @@ void visibility_rest(uint8_t out[static HASH_BYTES], const struct policy_setting
     }
     names_put(&text, &policy->purposes);
     names_put(&text, &policy->legal_bases);
-    schema_write(&text, visibility_own_schema(), own);
+    (void)schema_write(&text, visibility_own_schema(), own);
     text_put(&text, own->nation);
     buf_put_u32(&text, (uint32_t)own->accreditation_count);
     for (size_t i = 0; i < own->accreditation_count; i++) {
@@ -134,7 +134,7 @@ static void group_put(const struct engine *engine, struct buf *out, const struct
         group.removed += removed_ms != 0;
         if (removed_ms > group.newest_ms) group.newest_ms = removed_ms;
     }
-    schema_write(out, visibility_group_schema(), &group);
+    (void)schema_write(out, visibility_group_schema(), &group);
 }
 
 struct present {
@@ -152,7 +152,7 @@ static bool present_make(const struct engine *engine, struct present *out) {
     out->terms.exits = bytes_of_buf(&out->exits);
     out->terms.agencies = bytes_of_buf(&out->agencies);
     out->terms.groups = bytes_of_buf(&out->groups);
-    schema_write(&out->written, visibility_schema(), &out->terms);
+    (void)schema_write(&out->written, visibility_schema(), &out->terms);
     return !out->exits.failed && !out->agencies.failed && !out->groups.failed && !out->written.failed;
 }
 

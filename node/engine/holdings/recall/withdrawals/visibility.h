@@ -41,7 +41,7 @@ struct visibility {
 };
 
 /* Loads the saved settings that decide which objects are shown. Called by tombstones_load. */
-enum err visibility_load(struct engine *engine) MUST_USE;
+enum err visibility_load(struct engine *engine);
 /* Checks once a second whether the settings that decide which objects are shown have changed. */
 void visibility_pump(struct engine *engine);
 /* The same check, before a consumer is served: terms that last less than a second would otherwise set no fence. False: they have
@@ -64,7 +64,7 @@ void visibility_rest(uint8_t out[static HASH_BYTES], const struct policy_setting
 const struct schema *visibility_schema(void), *visibility_exit_schema(void);
 void visibility_exits(struct buf *out, const struct policy_exit_limits exits[static POLICY_EXIT_END]);
 /* Parses the saved settings that decide which objects are shown; `out` points into `value`. ERR_FORMAT: `value` is malformed. */
-enum err visibility_read(struct visibility *out, struct bytes value) MUST_USE;
+enum err visibility_read(struct visibility *out, struct bytes value);
 /* Compares two states of the settings that decide which objects are shown. Bit n of the result is set if exit n (enum policy_exit)
    may have shown objects that it must now hide, or may now show objects that it hid. Ignores changes of groups, and objects that
    were hidden until their author was pinned. */
