@@ -203,7 +203,7 @@ static void changes_put(struct buf *out, struct bytes body) {
 /* Returns a bit for each element of a request's final reply (DONE) that is a cursor or a difference of cursors. These differ
    between runs. */
 static unsigned cursors_of(const struct asker *asker, enum frame_type type, const struct frame *done) {
-    switch (type) {
+    switch ((unsigned)type) {
     case FRAME_ASK_MATTER:
     case FRAME_ASK_PAGE: return 1u << 1;
     /* Element 5 is a hash over the asker's groups, whose ids are random. */

@@ -209,7 +209,7 @@ static struct {
 #define NAME_BIT 26
 
 static void text_ask(const struct question *question, size_t field, const char *text, size_t bit) {
-    uint32_t *known = &questions[question->request - requests].fruitful[field];
+    uint32_t *known = &questions[question->request - requests_all()].fruitful[field];
     if (text && (question->explores || (*known >> bit & 1)) && ask(question, field, text)) *known |= 1u << bit;
 }
 
@@ -248,10 +248,10 @@ static void request_search(const struct question *question) {
 static void requests_search(size_t node, size_t index, bool further) {
     const struct reader *reader = &readers[index];
     for (const struct request *request = requests_all(); request->type != 0; request++) {
-        assert_true(request < requests + REQUESTS_MAX);
+        assert_true(request < requests_all() + REQUESTS_MAX);
         if (!reads(request) || !(request->roles & askers[node][index].principal.role) || listed(AUDITS, request->name)) continue;
         if (scene.ending == THEFT && listed(HOLDINGS, request->name)) continue;
-        bool *explored = &questions[request - requests].explored[node];
+        bool *explored = &questions[request - requests_all()].explored[node];
         const bool explores = !*explored || (scene.ended && reader->door == LOGIN && node == A);
         request_search(&(struct question){node, index, request, explores, further});
         *explored = true;

@@ -21,7 +21,7 @@ static void document_of(struct buf *out, const struct post_row *rows, size_t cou
     struct post_status status = {.complete = true, .asked_ms = 1800000000000, .total = 7, .successes = 4, .failures = 3};
     struct buf list = {0};
     size_t bytes = 0;
-    for (size_t i = 0; i < count; i++) post_row_write(&list, &rows[i])(void), bytes += post_row_bytes_max(&rows[i]);
+    for (size_t i = 0; i < count; i++) (void)post_row_write(&list, &rows[i]), bytes += post_row_bytes_max(&rows[i]);
     status.rows = (struct schema_list){(uint32_t)count, bytes_of_buf(&list)};
     post_status_write(out, &status);
     assert_true(list.size <= bytes && !out->failed && !list.failed);
