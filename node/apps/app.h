@@ -18,7 +18,7 @@ struct app {
     const struct grant_kind *grants;    /* the access that it grants, and how that is taken back from a stolen node */
     /* What a backup needs of the node's directory besides the store: "folder/", or a pattern of files. Ends with null. */
     const char *const *backup;
-    void (*status)(const struct engine *engine, struct buf *document); /* appends its keys to `comity status` */
+    void (*status)(const struct engine *engine, struct buf *document); /* its keys in `comity status --json` */
     void (*metrics)(const struct engine *engine, struct metrics *out);
 
     /* --- Its parts, all optional. In the engine: --- */

@@ -1,4 +1,4 @@
-/* apps: the list of applications, through which alone the core reaches them. The Makefile generates it from APPS. */
+/* apps: the list of applications, through which alone the core calls them. The Makefile generates it from APPS. */
 #ifndef NODE_APPS_H
 #define NODE_APPS_H
 

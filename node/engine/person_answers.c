@@ -82,7 +82,7 @@ static const struct person_answer answers[] = {
                  ROW_SIGHTING, ROW_ALERT, ROW_ALERT_RECEIPT, ROW_UNLINKED, ROW_ADDITION, ROW_CORRECTION),
      ANSWER_FACTS(MEMORY_END, MEMORY_END_OF_ONE, FACT_OVERRULED, FACT_SOURCE_ENDED, FACT_ATTACHED, FACT_PUBLICATION_PARTS,
                   FACT_RULE, FACT_RESTRICTED, FACT_EVENT),
-     ANSWER_FILES("misp-events")},
+     ANSWER_FILES("misp-feed-*", "misp-events")},
     {"copies", .gap = "letter.missed.exports",
      ANSWER_FILES("backup", "backups", ".restoring", "store.damaged", "*.tmp-*")},
     {"partners", .gap = "letter.missed.partners"},

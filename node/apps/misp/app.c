@@ -23,7 +23,7 @@ extern const struct refusal_row refusals_of_misp[];
 
 static const struct person_answer person_answers[] = {
     {"hashes of what MISP servers got", .gap = "letter.missed.hashes",
-     ANSWER_ROWS(ROW_MISP_CATALOGUE, ROW_MISP_EVENT, ROW_MISP_ROWS), ANSWER_FILES("misp-feed-*")},
+     ANSWER_ROWS(ROW_MISP_CATALOGUE, ROW_MISP_EVENT, ROW_MISP_ROWS)},
     {"the beginning of the MISP feed", ANSWER_ROWS(ROW_MISP_SINCE)},
     {},
 };
@@ -44,7 +44,7 @@ static const struct module modules[] = {
 APP(misp,
     person = person_answers,
     grants = NONE("its readers come by the core's tokens"),
-    backup = ((const char *const[]){"misp-feed-*", nullptr}),
+    backup = NONE("all that it keeps is in the store"),
     status = NONE("its readers are tokens and hooks, which the core reports"),
     metrics = NONE("it has no figures of its own"),
     .modules = modules,

@@ -1,4 +1,4 @@
-/* cmd: the commands, one cmd_*.c each; main.c puts them into its table. */
+/* cmd: the commands, one cmd_*.c each; node/commands.c puts them into its table. */
 #ifndef NODE_CMD_H
 #define NODE_CMD_H
 

@@ -3,7 +3,7 @@
 /** Lists nest; null and false are left out. */
 type Content = Node | string | number | boolean | null | undefined | Content[];
 type Page = import("../frame/app.js").Page;
-type Shown = import("../assets/slots.js").Shown;
+type Shown = import("../pages/slots.js").Shown;
 
 /** A form's entries or an address's fields, by their names. */
 type Values = Record<string, string>;
@@ -11,7 +11,7 @@ type Values = Record<string, string>;
 type Fields = Record<string, unknown>;
 /** As the node writes it, or in milliseconds. */
 type Time = string | number;
-type Progress = ReturnType<typeof import("../assets/forms.js").progress>;
+type Progress = ReturnType<typeof import("../pages/forms.js").progress>;
 type Reload = () => Promise<void>;
 
 type FieldEvent = Event & { target: HTMLInputElement };

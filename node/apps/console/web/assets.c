@@ -1,5 +1,5 @@
 /* assets: the console's files. The Makefile gzips all files of frame/ (what stands around the pages: navigation, login, drafts),
-   assets/ (the pages and their parts), styles/ and languages/, and writes files.h, which embeds each as console_SYMBOL and lists
+   each application's pages/, styles/ and node/languages/, and writes files.h, which embeds each as console_SYMBOL and lists
    them as X(SYMBOL, name). The browser sees them in one folder. */
 #include "node/apps/console/web/console.h"
 

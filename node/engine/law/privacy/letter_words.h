@@ -1,7 +1,7 @@
 /* letter_words: a letter is written as a template, which names each of its own texts by an id: "<th>{letter.line.from}". A value
    may follow the id: in {letter.missed.node|1a2b3c4d} it takes the place of {value} in the text, and it stands alone if there is no
-   text of that id. The command line fills the template in English, and the console from its catalogues (assets/letter.js).
-   Stored text cannot name an id, because its braces are escaped. Pure. */
+   text of that id. The command line fills the template in English, and the console from its catalogues
+   (node/apps/console/pages/letter.js). Stored text cannot name an id, because its braces are escaped. Pure. */
 #ifndef NODE_LETTER_WORDS_H
 #define NODE_LETTER_WORDS_H
 

@@ -104,6 +104,7 @@ bool backup_extras_each(const char *dir, backup_part_visit *visit, void *context
     DIR *listing = opendir(dir);
     bool going = listing;
     EACH_APP_ENTRY (pattern, backup) going = going && extra_visit(listing, *pattern, visit, context);
+    going = going && extra_visit(listing, "misp-feed-*", visit, context);
     if (listing) closedir(listing);
     return going;
 }
