@@ -85,7 +85,7 @@ static const struct {
     [EXPORT_OBSERVED] = {"observation", "an observation, not an indicator: seen, but not meant to be blocked"},
     [EXPORT_OBSERVABLE] = {"observable", "an observable, not an indicator: not meant to be blocked"},
     [EXPORT_BENIGN] = {"benign", "an indicator of something benign"},
-    [EXPORT_TO_IDS] = {"to-ids", "its author switched MISP's to_ids off: not meant to be blocked"},
+    [EXPORT_TO_IDS] = {"to-ids", "its author switched MISP's to_ids or OpenCTI's detection off: not meant to be blocked"},
     [EXPORT_FUTURE] = {"not-yet-valid", "an indicator that is not valid yet"},
     [EXPORT_EXPIRED] = {"expired", "an indicator that is no longer valid"},
     [EXPORT_VALUELESS] = {"no-value", "its pattern names no single value (LIKE, MATCHES, another language, ...)"},

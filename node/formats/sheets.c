@@ -8,6 +8,7 @@
 #include "node/formats/table/row_sink.h"
 #include "node/formats/table/survey.h"
 #include "node/formats/text/fold.h"
+#include "node/formats/text/judgement.h"
 #include "node/formats/values/prose.h"
 
 #include <stdio.h>
@@ -94,13 +95,12 @@ static void sheet_end(struct sheets *sheets) {
 
 /* A sheet's name is its heading: "Allowlist", "Victims", "References". */
 static bool sets_aside(const char *name) {
-    static const char victims[] = "victim victims opfer geschädigte victimes víctimas vítimas vittime slachtoffers ofiary";
     char text[2 * SHOWN_BYTES];
     snprintf(text, sizeof text, "%.*s:", SHOWN_BYTES, name);
     const enum prose_heading heading = prose_heading(bytes_of_text(text));
     (void)fold(text, sizeof text, bytes_of_text(name), false);
     text[strcspn(text, " ")] = 0;
-    return heading == PROSE_HARMLESS || heading == PROSE_REFERENCES || (text[0] && fold_find(victims, text));
+    return heading == PROSE_HARMLESS || heading == PROSE_REFERENCES || (judgement_victim(text) && strcmp(text, "affected") != 0);
 }
 
 /* `path`: the sheet's name, or the path of an archive's `member`. */

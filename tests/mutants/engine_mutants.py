@@ -30,8 +30,8 @@ SECONDS = 120 * float(os.environ.get("COMITY_PATIENCE", "1"))
 # test, what is wrong, text, replacement
 MUTANTS = [
     # reading values
-    ("test_jsonrows", "a marking under a key that appears late is lost", "beside->late |= !column && matters(cell);",
-     "beside->late |= !column && matters(cell) && false;"),
+    ("test_jsonrows", "a marking under a key that appears late is lost", "beside->late |= !column && matters(rows, cell);",
+     "beside->late |= !column && matters(rows, cell) && false;"),
     ("test_blockable", "an address and a port block the address", "else if (!restates(&right, left))",
      "else if (!restates(&right, left) && !both)"),
     ("test_logscan", "a referrer's host is joined with the request's path", "if (role == UNRELATED) return;",

@@ -10,6 +10,7 @@
 #include "node/control/requests_objects.h"
 #include "node/export/export.h"
 #include "node/formats/json/jsonpick.h"
+#include "node/formats/stix/blockable.h"
 #include "node/cmd/query/since_option.h"
 
 #include <inttypes.h>
@@ -34,7 +35,7 @@ static enum err answer_take(void *context, const struct answer *answer) {
     struct rule rule;
     const bool timely = verdict_in_time(VERDICT_REPORTED, answer->blockable.from_ms, answer->blockable.until_ms, clock_wall_ms()) ==
                         VERDICT_REPORTED;
-    if (answer->problem || item->revoked || !timely || jsonpick_has(item->text, "indicator_types", "benign")) {
+    if (answer->problem || item->revoked || !timely || blockable_benign(item->text)) {
         work->idle++;
         return OK;
     }

@@ -8,7 +8,8 @@
 struct pick {
     /* The next fields say what to do with the JSON member that is searched for: compare it with a string, or copy its string. */
     const char *wanted; /* the string that the wanted JSON member's value is compared with; null: no comparison is made */
-    uint8_t *room;      /* buffer that receives the string value of the JSON member that is searched for; may be null */
+    bool (*fits)(struct bytes string); /* the same by a function */
+    uint8_t *room; /* buffer that receives the string value of the JSON member that is searched for; may be null */
     size_t room_bytes;
     /* If `members` is not null, the path leads to an object, and these are wanted of it. `member`: the one whose value is next. */
     struct jsonpick_member *members, *member;
@@ -81,6 +82,7 @@ static void on_string(void *context, struct bytes value) {
     if (pick->member) pick->member->string.size = string_copy(pick->member->room, pick->member->room_bytes, value);
     const bool member = value_begin(pick), element = pick->in_list && pick->depth == pick->entered + 1;
     if (pick->wanted && (member || element)) pick->has |= bytes_equal_text(value, pick->wanted);
+    if (pick->fits && (member || element)) pick->has |= pick->fits(value);
     if (member) pick->size = string_copy(pick->room, pick->room_bytes, value);
 }
 
@@ -154,6 +156,11 @@ void jsonpick_strings(struct bytes text, const char *path, struct jsonpick_membe
 
 bool jsonpick_has(struct bytes text, const char *path, const char *string) {
     struct pick pick = {.wanted = string};
+    return pick_run(&pick, text, path) && pick.has;
+}
+
+bool jsonpick_any(struct bytes text, const char *path, bool (*fits)(struct bytes string)) {
+    struct pick pick = {.fits = fits};
     return pick_run(&pick, text, path) && pick.has;
 }
 

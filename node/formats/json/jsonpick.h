@@ -22,6 +22,8 @@ void jsonpick_strings(struct bytes text, const char *path, struct jsonpick_membe
 
 /* Is the member at `path` this string, or a list that has it as an element? */
 bool jsonpick_has(struct bytes text, const char *path, const char *string);
+/* The same for any string that fits. */
+bool jsonpick_any(struct bytes text, const char *path, bool (*fits)(struct bytes string));
 bool jsonpick_true(struct bytes text, const char *path);
 bool jsonpick_exists(struct bytes text, const char *path);
 

@@ -5,7 +5,7 @@
 #include "node/formats/markings/leveltag.h"
 #include "node/formats/markings/levelwords.h"
 #include "node/formats/markings/markdefs.h"
-#include "node/formats/text/verdict_words.h"
+#include "node/formats/text/judgement.h"
 
 #include <string.h>
 
@@ -138,7 +138,7 @@ static bool says_nothing(const char *words, enum scheme_name name) {
         "none",          "public",     "unclassified", "not classified", "unmarked",   "not protectively marked",
         "benign",        "unknown",    "clean",        "harmless",       "undetected", "unrated",
         "informational", "legitimate", "goodware"};
-    return AMONG(words, empty) || (name == SCHEME_NAME_LEVEL && (AMONG(words, open) || verdict_words_threats(words)));
+    return AMONG(words, empty) || (name == SCHEME_NAME_LEVEL && (AMONG(words, open) || judgement_threats(words)));
 }
 
 /* If `id` is the id of a well-known marking-definition, adds that definition's meaning to `marks` and `tlp`. */

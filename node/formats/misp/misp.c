@@ -231,6 +231,9 @@ static enum err attribute_take(struct misp *misp, const struct misp_event *event
         if (had_form && (!put.identifies || intake_personal(misp->options))) withdraw_all(misp, attribute->uuid);
         return OK;
     }
+    if (put.to_ids && misp_judgement(&put) > JUDGED_HOSTILE)
+        leave_out(misp, 1, bytes_of(NULL, 0),
+                  "IDS flags of an attack's targets, and of the creator's false positives: these block nothing");
     /* Its earlier form. An attribute that was a CVE number is too rare to ask about each time. */
     for (enum misp_form form = MISP_INDICATOR; form <= (misp_keeps(misp) ? MISP_OTHER : MISP_OBSERVED); form++)
         if (form != put.form && form != MISP_VULNERABILITY) misp_withdraw(misp, form, attribute->uuid);

@@ -8,6 +8,8 @@
 #include "node/formats/text/advice.h"
 #include "node/formats/values/cve.h"
 
+#include <sys/param.h>
+
 const char *misp_stay_text(enum misp_stay stay) {
     switch (stay) {
     case MISP_DRAFT: return "parts of an event that is not published in MISP";
@@ -71,6 +73,25 @@ enum misp_stay misp_role(const struct misp_attribute *attribute, const struct mi
     return MISP_GOES;
 }
 
+enum judgement misp_judgement(const struct misp_put *put) {
+    /* The templates "ddos" and "ddos-config" have these relations for the target. */
+    static const char *const targets[][2] = {
+        {"ddos", "ip-dst"}, {"ddos", "domain-dst"}, {"ddos-config", "host"}, {"ddos-config", "ip"}};
+    const struct misp_span span = put->attribute->sightings;
+    uint64_t seen_ms = 0, wrong_ms = 0;
+    for (size_t i = 0; i < span.count; i++) { /* of its creator's sightings, the latest counts */
+        const struct misp_sighting *sighting = &put->event->sightings[span.first + i];
+        uint64_t *latest_ms = bytes_equal_text(sighting->type, "1") ? &wrong_ms : &seen_ms;
+        if (!bytes_equal_text(sighting->type, "2") && misp_event_by_creator(put->event, sighting))
+            *latest_ms = MAX(*latest_ms, misp_timestamp_ms(sighting->date) + 1);
+    }
+    if (wrong_ms > 0 && wrong_ms >= seen_ms) return JUDGED_HARMLESS;
+    for (size_t i = 0; put->object && i < countof(targets); i++)
+        if (bytes_equal_text(put->object->name, targets[i][0]) && bytes_equal_text(put->attribute->relation, targets[i][1]))
+            return JUDGED_AFFECTED;
+    return put->to_ids ? JUDGED_HOSTILE : JUDGED_UNKNOWN;
+}
+
 /* --- forms --- */
 
 /* A wallet, an alias, an organisation and a target are no real person's data. */
@@ -92,7 +113,7 @@ enum err misp_form_find(struct misp_put *put, bool may_block, struct arena *aren
     /* STIX has no observables for identifiers, so they are indicators with or without to_ids. */
     const bool unused = put->type && (misp_type_use(put->type) > MISP_USE_RULE || !put->to_ids);
     const struct misp_type *identifies = unused ? misp_type_identifier(attribute->type, attribute->relation) : NULL;
-    const bool blocks = (put->to_ids || identifies) && may_block;
+    const bool blocks = (put->to_ids || identifies) && may_block && misp_judgement(put) <= JUDGED_HOSTILE;
     put->identifies = identifies != NULL;
     put->personal |= about_person(put, field);
     if (bytes_equal_text(attribute->type, "vulnerability"))

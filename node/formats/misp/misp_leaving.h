@@ -4,6 +4,7 @@
 #define NODE_MISP_LEAVING_H
 
 #include "node/formats/misp/misp_put.h"
+#include "node/formats/text/judgement.h"
 
 enum misp_stay {
     MISP_GOES,
@@ -41,6 +42,9 @@ struct misp_wanted {
 
 /* MISP_GOES, or the role that keeps an attribute home. `object` may be null. */
 enum misp_stay misp_role(const struct misp_attribute *attribute, const struct misp_object *object);
+
+/* After misp_put_begin: what its creator says of an attribute, by its flag, relation and sightings. */
+enum judgement misp_judgement(const struct misp_put *put);
 
 /* After misp_put_begin: sets what an attribute becomes. One without a value to match is MISP_OTHER; *invalid then says why, if that
    is because its value is none of its type. ERR_MEMORY. */

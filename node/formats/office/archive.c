@@ -8,7 +8,7 @@
 #include "node/formats/text/excerpt.h"
 #include "node/formats/text/fold.h"
 #include "node/formats/text/foreign.h"
-#include "node/formats/text/verdict_words.h"
+#include "node/formats/text/judgement.h"
 #include "node/formats/values/prose.h"
 
 #include <fnmatch.h>
@@ -58,7 +58,7 @@ static enum sort sort_by_ending(const char *base, const char *words) {
         if (fold_find(endings[each], ending + 1)) sort = each;
     for (const char *const *paper = papers; *paper && sort == SORT_LIST; paper++)
         if (fold_find(words, *paper)) return SORT_OTHER;
-    return sort <= SORT_JSON && verdict_words_harmless(bytes_of_text(words)) ? SORT_OTHER : sort;
+    return sort <= SORT_JSON && judgement_harmless(bytes_of_text(words)) ? SORT_OTHER : sort;
 }
 
 /* "tlp.txt" and "TLP-RED" are read-mes too, but members_sort looks into "TLP-RED iocs.txt". */

@@ -199,6 +199,21 @@ static void parts_keep(struct cells_plan *plan) {
         }
 }
 
+/* Of free text only remarks and tags are heard: a banner or a flaw's description does not judge its row. */
+static void judge_settle(struct cells_plan *plan, const struct affected_header *header) {
+    plan->judge.count = 0;
+    if (!plan->fit.known) affected_voids_add(&plan->fit, known_section("findings"), header);
+    for (size_t i = 0; i < plan->count; i++) {
+        struct bytes name = plan->columns[i].name;
+        while (!plan->fit.known && memchr(name.data, '.', name.size - 1)) (void)fields_split(&name, '.');
+        enum judgement_field speaks = rowjudge_field_of(name);
+        if (key_among(" comment comments note notes remark remarks tags labels ", header->keys[i])) speaks = JUDGEMENT_TAGS;
+        if (text_ends(header->keys[i], "_status")) speaks = JUDGEMENT_STATUS;
+        plan->judge.disregarded[i] = plan->columns[i].use == CELLS_DROPPED;
+        if (speaks != JUDGEMENT_TEXT && !plan->judge.disregarded[i]) rowjudge_add(&plan->judge, i, speaks);
+    }
+}
+
 enum err cells_plan_make(struct cells_plan *plan, struct cells_reader *reader, const struct bytes *names, size_t count,
                          bool whole) {
     struct affected_header *header = &reader->header;
@@ -218,6 +233,7 @@ enum err cells_plan_make(struct cells_plan *plan, struct cells_reader *reader, c
     if (!plan->fit.known) kind_settle(plan, header);
     sides_settle(plan, header, choices_apply(plan, reader, whole));
     parts_keep(plan);
+    judge_settle(plan, header);
     if (plan->fault[0]) return OK;
     if (parts[AFFECTED_ADDRESS].count + parts[AFFECTED_SITE].count + parts[AFFECTED_NAME].count + parts[AFFECTED_ACCOUNT].count ==
         0)

@@ -7,12 +7,13 @@
 #define NODE_FINDING_CELLS_H
 
 #include "node/formats/reports/findings_file.h"
-#include "node/formats/table/affected_layouts.h"
+#include "node/formats/table/rowjudge.h"
 #include "node/formats/text/arena.h"
 
 /* What is decided once for a header. */
 struct cells_plan {
     struct affected_fit fit;
+    struct rowjudge judge;
     size_t count;
     struct cells_column {
         struct bytes name; /* not empty, and no other column's */

@@ -441,6 +441,16 @@ static void labels_read(const struct row *row, const struct intake_place *place)
     summary->row_tlp = summary->label.tlp;
 }
 
+/* Counts a row that reports nothing. Its label covers the report all the same. */
+static bool is_void(struct row *row, const struct intake_place *place) {
+    struct findings_summary *summary = row->reader->summary;
+    const struct rowjudge_said said = rowjudge_row(&row->plan->judge, &row->plan->fit, row->cells);
+    if (said.judgement < JUDGED_VOID) return false;
+    labels_read(row, place);
+    if (summary->harmless++ == 0) (void)excerpt(summary->harmless_by, SHOWN_BYTES, row->plan->columns[said.field].name);
+    return true;
+}
+
 enum err cells_row(struct cells_reader *reader, const struct cells_plan *plan, const struct bytes *cells,
                    const struct intake_place *place) {
     struct row row = {
@@ -452,7 +462,7 @@ enum err cells_row(struct cells_reader *reader, const struct cells_plan *plan, c
         cells_skip(reader, place, plan->fault);
         return OK;
     }
-    if (is_sum(&row)) return OK;
+    if (is_sum(&row) || is_void(&row, place)) return OK;
     row.contacted = type_read(&row);
     const bool undetermined = !row.host.type;
     if (undetermined) row.host.type = finding_type_undetermined();

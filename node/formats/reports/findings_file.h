@@ -34,10 +34,12 @@ struct findings_options {
 };
 
 struct findings_summary {
-    const char *source;                   /* of the first row: a known format or "a table"; null: there was none */
-    const struct table_layout *layout;    /* by which the first table was read; null: none */
-    uint64_t findings, skipped;           /* a row gives a finding for each of its addresses, and one for its account */
-    uint64_t undetermined;                /* findings of which nothing says what is wrong; --type would */
+    const char *source;                      /* of the first row: a known format or "a table"; null: there was none */
+    const struct table_layout *layout;       /* by which the first table was read; null: none */
+    uint64_t findings, skipped;              /* a row gives a finding for each of its addresses, and one for its account */
+    uint64_t undetermined;                   /* findings of which nothing says what is wrong; --type would */
+    uint64_t harmless;                       /* rows that their sender calls harmless, patched, a test or the like (judgement.h) */
+    char harmless_by[FINDINGS_REASON_BYTES]; /* the column that says so of the first */
     struct textlabel label;               /* the strictest that the file's rows, titles and comments give: it covers all findings */
     struct intake_place label_place;      /* of the row that has raised its TLP last; line 0: none has */
     enum tlp row_tlp;                     /* that row's */

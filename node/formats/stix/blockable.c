@@ -1,5 +1,7 @@
 #include "node/formats/stix/blockable.h"
 
+#include "node/formats/json/jsonpick.h"
+#include "node/formats/text/judgement.h"
 #include "crypto/bisect.h"
 #include "node/base/texts.h"
 #include "node/formats/values/address.h"
@@ -16,7 +18,8 @@
 #define CLOCK_AHEAD_MS 86400000u
 /* limit, per object, on how often an indexed value is converted to this release's normal form to compare it with the pattern's
    values */
-#define FORMS_MAX 65536
+#define FORMS_MAX         65536
+#define OPENCTI_EXTENSION "extension-definition--ea279b3e-5c71-4632-ac08-831c66a786ba"
 
 /* The JSON containers and properties of an indicator that matter for deciding what it asks to block. */
 enum what {
@@ -31,6 +34,7 @@ enum what {
     LABELS,
     EXTENSIONS,
     EXTENSION_OF_MISP,
+    EXTENSION_OF_OPENCTI,
     ATTRIBUTE,
     TO_IDS
 };
@@ -228,6 +232,7 @@ static enum what property_of(struct bytes key) {
     case 12: return IS("pattern_type") ? PATTERN_TYPE : NOTHING;
     case 13: return IS("x_misp_to_ids") ? TO_IDS : NOTHING;
     case 15: return IS("indicator_types") ? INDICATOR_TYPES : NOTHING;
+    case 19: return IS("x_opencti_detection") ? TO_IDS : NOTHING;
     default: return NOTHING;
     }
 }
@@ -239,6 +244,10 @@ void blockable_key(struct blockable_reader *reader, struct bytes key) {
     case ROOT: reader->expected = (uint8_t)property_of(key); break;
     case EXTENSIONS:
         if (bytes_equal_text(key, MISP_EXTENSION)) reader->expected = EXTENSION_OF_MISP;
+        if (bytes_equal_text(key, OPENCTI_EXTENSION)) reader->expected = EXTENSION_OF_OPENCTI;
+        break;
+    case EXTENSION_OF_OPENCTI:
+        if (bytes_equal_text(key, "detection")) reader->expected = TO_IDS;
         break;
     case EXTENSION_OF_MISP:
         if (bytes_equal_text(key, "attribute")) reader->expected = ATTRIBUTE;
@@ -265,8 +274,12 @@ void blockable_close(struct blockable_reader *reader) {
 /* Reads one of an indicator's labels, which may say that it is not to be blocked: STIX 2.0 lists indicator types such as "benign"
    among the labels, and tools that convert MISP events put the flag to_ids there. */
 static void label_read(struct blockable_reader *reader, struct bytes label) {
-    if (bytes_same_any_case(label, "benign")) reader->benign = true;
+    if (judgement_harmless_label(label)) reader->benign = true;
     if (bytes_same_any_case(label, "misp:to_ids=\"false\"") || bytes_same_any_case(label, "misp:to_ids=\"0\"")) reader->told = true;
+}
+
+bool blockable_benign(struct bytes text) {
+    return jsonpick_has(text, "indicator_types", "benign") || jsonpick_any(text, "labels", judgement_harmless_label);
 }
 
 void blockable_string(struct blockable_reader *reader, struct bytes value) {

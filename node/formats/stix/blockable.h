@@ -17,7 +17,7 @@ enum blockable_answer {
     BLOCKABLE_VALUES,
     BLOCKABLE_REVOKED,
     BLOCKABLE_BENIGN, /* block nothing: the indicator's indicator_types or one of its labels marks it as benign */
-    BLOCKABLE_TOLD,   /* block nothing: the indicator has MISP's flag to_ids off, so it is for information only, not for alerting */
+    BLOCKABLE_TOLD,   /* block nothing: the indicator has MISP's to_ids or OpenCTI's detection off, so it is for information only */
     /* The pattern's values are combined by AND or FOLLOWEDBY (conjuncts.h), negated, or must repeat, so no value may be blocked
        alone. */
     BLOCKABLE_JOINED,
@@ -46,6 +46,9 @@ struct blockable {
 static inline bool blockable_names(const struct blockable *blockable, size_t index) {
     return blockable->answer == BLOCKABLE_VALUES && (blockable->named[index / 64] >> index % 64 & 1) != 0;
 }
+
+/* Does the indicator call its values harmless? For a caller that does not walk the text. */
+bool blockable_benign(struct bytes text);
 
 /* the state for finding what an object asks to block; reusable for many objects; use one per thread */
 struct blockable_reader;

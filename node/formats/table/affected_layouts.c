@@ -118,11 +118,35 @@ static void travels_find(struct affected_fit *out, const struct affected_header 
         }
 }
 
+void affected_voids_add(struct affected_fit *fit, const struct known *section, const struct affected_header *header) {
+    struct bytes rest;
+    for (const struct known_line *line = nullptr; known_next(section, "void", &line, &rest);) {
+        struct bytes fields = fields_split(&rest, ' ');
+        struct affected_void rule = {.words = {fields_split(&rest, ' ')}};
+        if (rest.size > 0) rule.fields[1] = known_column(header, fields_split(&rest, ' '), 0);
+        rule.words[1] = rest;
+        while (fields.size > 0 && rule.fields[1] < header->count && fit->void_count < AFFECTED_VOIDS)
+            if ((rule.fields[0] = known_column(header, fields_split(&fields, '|'), 0)) < header->count)
+                fit->voids[fit->void_count++] = rule;
+    }
+}
+
+bool affected_judges(const struct known *format, struct bytes name) {
+    struct affected_header header;
+    struct affected_fit fit;
+    header.count = 0;
+    affected_header_add(&header, name);
+    parts_find(&fit, format, &header);
+    affected_voids_add(&fit, format, &header);
+    return fit.void_count > 0 || (fit.known && fit.parts[AFFECTED_TYPE].count > 0);
+}
+
 void affected_fit(struct affected_fit *out, const struct affected_header *header, const char *file) {
     const struct known *format = affected_format(header, file);
     struct affected_said said = {0};
     char name[WORD_BYTES];
     parts_find(out, format ? format : known_section("hosts"), header);
+    affected_voids_add(out, out->format, header);
     if (!format) return;
     travels_find(out, header);
     report_name(name, file);
@@ -156,11 +180,28 @@ bool affected_next(const struct affected_fit *fit, const struct affected_header 
 
 /* --- a cell --- */
 
+static const char *word_compared(char text[static WORD_BYTES], struct bytes word) {
+    text_cut_copy(text, WORD_BYTES, word);
+    for (char *letter = text; *letter; letter++) *letter = strchr(" _", *letter) ? '-' : (char)ascii_lower((uint8_t)*letter);
+    return text;
+}
+
+static bool has_word(struct bytes words, struct bytes cell) {
+    char text[WORD_BYTES];
+    while (cell.size > 0)
+        if (matches(words, word_compared(text, blanks_off(fields_split(&cell, ','))))) return true;
+    return false;
+}
+
+bool affected_voids(const struct affected_void *rule, const struct bytes *cells) {
+    return has_word(rule->words[0], cells[rule->fields[0]]) &&
+           (rule->words[1].size == 0 || has_word(rule->words[1], cells[rule->fields[1]]));
+}
+
 /* Finds the line with this verb that the word fits, and gives its rest. `text` gets the word as it is compared. */
 static bool word_find(const struct known *format, const char *verb, struct bytes word, char text[static WORD_BYTES],
                       struct bytes *rest) {
-    text_cut_copy(text, WORD_BYTES, word);
-    for (char *letter = text; *letter; letter++) *letter = strchr(" _", *letter) ? '-' : (char)ascii_lower((uint8_t)*letter);
+    (void)word_compared(text, word);
     for (const struct known_line *line = NULL; text[0] && known_next(format, verb, &line, rest);)
         if (matches(fields_split(rest, ' '), text)) return true;
     return false;

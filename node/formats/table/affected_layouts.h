@@ -11,6 +11,8 @@
 
 #define AFFECTED_FIELDS 4 /* the most columns that one part is looked for in */
 
+#define AFFECTED_VOIDS 16
+
 enum affected_part {
     AFFECTED_SEEN,
     AFFECTED_ADDRESS,
@@ -54,10 +56,19 @@ struct affected_fit {
     struct affected_fields {
         size_t list[AFFECTED_FIELDS], count; /* the first that has a value counts */
     } parts[AFFECTED_PARTS];
+    struct affected_void {
+        size_t fields[2];
+        struct bytes words[2]; /* the second may be empty */
+    } voids[AFFECTED_VOIDS];   /* the lines "void" whose fields the table has */
+    size_t void_count;
 };
 
 /* `file` tells reports with one header apart; it may be null. */
 void affected_fit(struct affected_fit *out, const struct affected_header *header, const char *file);
+void affected_voids_add(struct affected_fit *fit, const struct known *section, const struct affected_header *header);
+bool affected_voids(const struct affected_void *rule, const struct bytes *cells);
+/* Does the format judge its rows by a column of this name? */
+bool affected_judges(const struct known *format, struct bytes name);
 /* The known format alone; null: none fits. */
 const struct known *affected_format(const struct affected_header *header, const char *file);
 /* The part that the format gives to a column of this name; AFFECTED_PARTS: none. A null format means the usual names. */

@@ -2,7 +2,7 @@
 
 #include "node/base/texts.h"
 #include "node/formats/table/column_names.h"
-#include "node/formats/table/rowstatus.h"
+#include "node/formats/text/judgement.h"
 #include "node/base/fields.h"
 #include "node/formats/text/fold.h"
 #include "node/formats/text/zone_words.h"
@@ -24,7 +24,7 @@ static struct column whole_name(struct bytes name) {
     struct column column;
     if (fold(folded, sizeof folded, name, true) && column_named(folded, &column)) return column;
     if (scheme_name_of(name) != SCHEME_NAME_NONE) return (struct column){.use = COLUMN_MARKING, .exact = true};
-    if (rowstatus_of_name(folded) != ROWSTATUS_NONE) return (struct column){.use = COLUMN_STATUS, .exact = true};
+    if (judgement_field_of(folded) != JUDGEMENT_TEXT) return (struct column){.use = COLUMN_STATUS, .exact = true};
     const enum person_field field = person_field_of(name);
     return field != PERSON_FIELD_NONE ? (struct column){COLUMN_PERSON, 0, true, field} : (struct column){.use = COLUMN_LEFT_OUT};
 }

@@ -21,7 +21,7 @@ enum column_use {
     COLUMN_CONFIDENCE,
     COLUMN_TO_IDS,
     COLUMN_ACTION,  /* what to do with the value, such as "Block" or "Allowed" */
-    COLUMN_STATUS,  /* whether the row still applies, such as "revoked" or "active" (rowstatus.h) */
+    COLUMN_STATUS,  /* whether the row still applies, such as "revoked" or "active" (judgement.h) */
     COLUMN_REMOVED, /* any entry in it but "no", such as a date, says that the row no longer applies */
     /* a column with the id of the STIX object from which the row's value was exported, as `comity export csv` writes it */
     COLUMN_ID,

@@ -417,7 +417,8 @@ static void line_classify(struct csv *csv, struct bytes line) {
         line.size--;
     /* A comment such as "# Whitelist: see the site" is no heading. */
     const bool brief = line.size > 0 && line.size <= HEADING_BYTES_MAX && !memchr(line.data, ':', line.size - 1);
-    if (brief && (line.data[0] == '#' || csv->source.section != PROSE_HARMLESS)) (void)heading_read(csv, line);
+    if ((brief || judgement_heads(line)) && (line.data[0] == '#' || csv->source.section != PROSE_HARMLESS))
+        (void)heading_read(csv, line);
 }
 
 /* A comment, or the rest of a line that is too long. Returns what it takes; 0: its end is still to come. */

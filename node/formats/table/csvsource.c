@@ -21,6 +21,7 @@
 #define SHOWN_BYTES_MAX       60
 #define DESCRIPTION_BYTES_MAX 4096
 #define LABEL_BYTES_MAX       256
+#define DECIDE                "; decide with --column %zu=removed or --column %zu=none"
 
 bool csvsource_refuse(struct csvsource *reader, size_t field, struct bytes cell, const char *why) {
     char name[EXCERPT_BYTES(SHOWN_BYTES_MAX)], text[EXCERPT_BYTES(SHOWN_BYTES_MAX)];
@@ -57,11 +58,16 @@ void csvsource_init(struct csvsource *reader, const struct intake_options *optio
     *reader = (struct csvsource){
         .options = options, .table = table, .tlp = -1, .scheme = -1, .port = -1, .query = -1, .hostile = KINDS_ANY};
     for (size_t i = 0; i < COLUMN_USE_COUNT; i++) reader->fields[i] = -1;
+    victims_judge(&reader->judge, table);
     for (size_t i = 0; i < table->count; i++) {
         const struct table_column *column = &table->columns[i];
         char folded[8];
         reader->fields[column->column.use] = (int)i;
-        csvstatus_column(&reader->statuses, column, i);
+        if (column->some_dates && column->column.use == COLUMN_LEFT_OUT && column->by != TABLE_BY_OPERATOR) {
+            char name[AFFECTED_KEY_BYTES];
+            (void)fold(name, sizeof name, column->name, true);
+            reader->dated[i] = !judgement_other_dates(name);
+        }
         url_part_add(reader, i);
         if (column->column.use == COLUMN_MARKING) {
             csvmarks_column(&reader->marks, i, column->name, column->by == TABLE_BY_CELLS ? SCHEME_NAME_TAGS : SCHEME_NAME_LEVEL,
@@ -142,26 +148,35 @@ static bool to_ids_read(struct csvsource *reader, struct bytes cell, struct gene
     return source->to_ids_known || refuse_use(reader, COLUMN_TO_IDS, cell, "is neither 0 nor 1");
 }
 
-static bool action_read(struct csvsource *reader, struct bytes cell) {
-    static const char *const allowing[] = {"allow",     "allowed",    "permit",   "exclude",   "ignore",     "whitelist",
-                                           "allowlist", "no action",  "erlauben", "erlaubt",   "zulassen",   "zugelassen",
-                                           "autoriser", "autorisé",   "permitir", "permitido", "consentire", "consentito",
-                                           "toestaan",  "toegestaan", NULL};
-    return cell.size == 0 || !among(cell, allowing) ||
-           refuse_use(reader, COLUMN_ACTION, cell, "the table allows the value, so it is not an indicator");
+/* Refuses a row that this column calls no indicator. */
+static bool status_refuse(struct csvsource *reader, size_t field, struct bytes cell) {
+    char why[CSVSOURCE_REASON_BYTES] = "the table says that this row is no indicator";
+    const enum column_use use = reader->table->columns[field].column.use;
+    if (use == COLUMN_ACTION) return csvsource_refuse(reader, field, cell, "the table allows the value, so it is not an indicator");
+    if (use != COLUMN_MARKING && use != COLUMN_LABELS) /* without the column, labels would be lost */
+        snprintf(why, sizeof why, ADVISED("the table says that this row is no indicator", "; --column %zu=none disregards that"),
+                 field + 1);
+    return csvsource_refuse(reader, field, cell, why);
 }
 
-static bool statuses_read(struct csvsource *reader, const struct csvrow *row) {
-    char why[CSVSOURCE_REASON_BYTES];
-    const struct csvstatus_column *status = csvstatus_objects(&reader->statuses, row);
-    if (!status) return true;
-    reader->disowned = csvstatus_disowns(status, csvrow_field(row, status->field));
-    csvstatus_reason(why, status, csvrow_field(row, status->field));
-    if (status->reading == ROWSTATUS_DATED) {
-        csvstatus_held(reader->held_reason, status, reader->table->columns[status->field].name);
+/* Holds a row back of which it is not known whether it still holds. */
+static bool doubts_read(struct csvsource *reader, const struct bytes *cells) {
+    char why[CSVSOURCE_REASON_BYTES], shown[EXCERPT_BYTES(SHOWN_BYTES_MAX)];
+    for (size_t i = 0; i < reader->table->count; i++) {
+        const struct table_column *column = &reader->table->columns[i];
+        if (column->column.use == COLUMN_STATUS && cells[i].size > 1 && cells[i].data[0] == '=')
+            return csvsource_refuse(reader, i, cells[i],
+                                    "it is not known whether this row holds: open the workbook, and save it again");
+        if (!reader->dated[i] || cells[i].size == 0 || date_parse(&(uint64_t){0}, cells[i], DATE_ORDER_UNKNOWN) == DATE_NONE)
+            continue;
+        snprintf(why, sizeof why, ADVISED("this may say that the row was removed", DECIDE), i + 1, i + 1);
+        snprintf(reader->held_reason, sizeof reader->held_reason,
+                 ADVISED("rows with a date in column %zu \"%.48s\", which may say that they were removed", DECIDE), i + 1,
+                 excerpt(shown, 40, column->name), i + 1, i + 1);
         reader->held = reader->held_reason;
+        return csvsource_refuse(reader, i, cells[i], why);
     }
-    return csvsource_refuse(reader, status->field, csvrow_field(row, status->field), why);
+    return true;
 }
 
 static bool labels_read(struct csvsource *reader, struct bytes cell, struct generate_source *source) {
@@ -223,14 +238,12 @@ static void remark_read(struct bytes text, struct generate_source *source) {
 }
 
 /* A victim's row is refused, unless something else of it is to be published. */
-static bool victim_read(struct csvsource *reader, const struct csvrow *row) {
-    const size_t field = victims_row(reader->table, row, &reader->hostile);
-    reader->victim = field < reader->table->count;
-    reader->spared = reader->victim && reader->fields[COLUMN_PERSON] >= 0;
-    for (size_t i = 0; reader->victim && i < reader->value_count; i++)
-        reader->spared |= victims_meant(reader->table, reader->values[i].field);
-    if (reader->victim) victims_reason(reader->reason, reader->table, field);
-    return !reader->victim || reader->spared;
+static bool victim_read(struct csvsource *reader, size_t field) {
+    reader->victim = true;
+    reader->spared = reader->fields[COLUMN_PERSON] >= 0;
+    for (size_t i = 0; i < reader->value_count; i++) reader->spared |= victims_meant(reader->table, reader->values[i].field);
+    victims_reason(reader->reason, reader->table, field);
+    return reader->spared;
 }
 
 static bool seen_read(struct csvsource *reader, const struct csvrow *row, struct generate_source *source) {
@@ -243,7 +256,7 @@ static bool seen_read(struct csvsource *reader, const struct csvrow *row, struct
 
 bool csvsource_row(struct csvsource *reader, const struct csvrow *row, const char *objection, struct generate_source *source) {
     struct bytes tlp = reader->tlp < 0 ? bytes_of(NULL, 0) : csvrow_field(row, (size_t)reader->tlp);
-    struct bytes confidence = cell_of(reader, row, COLUMN_CONFIDENCE);
+    struct bytes confidence = cell_of(reader, row, COLUMN_CONFIDENCE), cells[CSV_COLUMNS_MAX];
     arena_reset(&reader->arena);
     reader->retracted = reader->other_kind = false;
     reader->held = NULL;
@@ -251,10 +264,14 @@ bool csvsource_row(struct csvsource *reader, const struct csvrow *row, const cha
     reader->victim = reader->spared = false;
     reader->hostile = KINDS_ANY;
     if (!to_ids_read(reader, cell_of(reader, row, COLUMN_TO_IDS), source)) return false;
-    if (!source->told && !victim_read(reader, row)) return false; /* nobody blocks an observation */
+    for (size_t i = 0; i < reader->table->count; i++) cells[i] = csvrow_field(row, i);
+    const struct rowjudge_said said = rowjudge_row(&reader->judge, &reader->table->fit, cells);
+    if (!source->told) reader->hostile = victims_hostile(reader->table, row, said.hostile); /* nobody blocks an observation */
+    if (!source->told && said.judgement == JUDGED_AFFECTED && !victim_read(reader, said.field)) return false;
     if (objection) snprintf(reader->reason, sizeof reader->reason, "%s", objection);
-    reader->disowned = objection != NULL;
-    reader->retracted = objection || !action_read(reader, cell_of(reader, row, COLUMN_ACTION)) || !statuses_read(reader, row);
+    reader->disowned = objection || said.judgement == JUDGED_HARMLESS;
+    reader->retracted = objection || (said.judgement > JUDGED_AFFECTED && !status_refuse(reader, said.field, cells[said.field])) ||
+                        !doubts_read(reader, cells);
     if (reader->retracted) return false;
     csvmarks_read(&reader->marks, row, &reader->arena, source);
     if (tlp.size > 0 && !reader->options->unsure && !label_known(tlp))

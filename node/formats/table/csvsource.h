@@ -3,7 +3,7 @@
 #define NODE_CSVSOURCE_H
 
 #include "node/formats/table/csvmarks.h"
-#include "node/formats/table/csvstatus.h"
+#include "node/formats/table/rowjudge.h"
 #include "node/formats/table/generate.h"
 #include "node/formats/values/prose.h"
 #include "node/formats/values/reading.h"
@@ -35,12 +35,13 @@ struct csvsource {
     int scheme, port, query;      /* the columns that hold further parts of a URL beside its path, or -1 */
     struct csvsource_column values[CSV_COLUMNS_MAX];
     size_t value_count;
-    struct csvstatus statuses;
-    enum prose_heading section; /* what the heading above the table announced */
+    struct rowjudge judge;
+    bool dated[CSV_COLUMNS_MAX]; /* the column is unknown, and may give the day on which a row was removed */
+    enum prose_heading section;  /* what the heading above the table announced */
     struct csvmarks marks;
     struct csvsource_type types[CSVSOURCE_TYPES];
     bool garbled;     /* the cell that was refused last is no value of any kind */
-    bool disowned;    /* the row that was refused last calls its values wrong (csvstatus_disowns) */
+    bool disowned;    /* the row that was refused last calls its values wrong */
     bool retracted;   /* the row or cell that was refused last says that it is no indicator, or no longer one */
     bool victim;      /* the row is about a victim */
     unsigned hostile; /* the kinds of its values that a known format blocks */

@@ -9,6 +9,7 @@
 #include "node/formats/text/advice.h"
 #include "node/formats/text/excerpt.h"
 #include "node/formats/text/fold.h"
+#include "node/formats/text/judgement.h"
 #include "node/formats/text/foreign.h"
 #include "node/formats/values/prose.h"
 
@@ -235,17 +236,10 @@ static bool mostly(const struct list *list, uint64_t count) {
     return 2 * count > (list->entries < SAMPLE ? list->entries : SAMPLE);
 }
 
-/* Does the path speak against blocking its values, as "whitelist.domains" does? */
 static bool spares(const char *path) {
-    static const char *const against[] = {"allow", "white",  "trust",    "exclu", "except", "ignor", "safe",
-                                          "legit", "benign", "harmless", "false", "remov",  "delet", "revok",
-                                          "refer", "victim", "good",     "clean", "own",    NULL};
     char folded[2 * PATH_BYTES];
     (void)fold(folded, sizeof folded, bytes_of_text(path), true);
-    for (const char *const *stem = against; *stem; stem++)
-        for (const char *at = folded; (at = strstr(at, *stem)) != NULL; at++)
-            if (at == folded || at[-1] == ' ') return true;
-    return false;
+    return judgement_key_spares(folded);
 }
 
 /* Does the path say that these are the values to block? "prefixes" does not. */

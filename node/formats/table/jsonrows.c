@@ -3,7 +3,7 @@
 #include "node/formats/table/csv.h"
 #include "node/formats/table/jsoncells.h"
 #include "node/formats/table/row_sink.h"
-#include "node/formats/table/rowstatus.h"
+#include "node/formats/text/judgement.h"
 #include "node/formats/table/survey.h"
 #include "node/formats/table/tablecells.h"
 #include "node/formats/text/advice.h"
@@ -142,11 +142,14 @@ static void sample_put(struct jsonrows *rows, struct bytes sample) {
 /* --- a row --- */
 
 /* Would the row be read wrongly without a column for this cell? */
-static bool matters(const struct jsoncell *cell) {
-    if (cell->nested || cell->value.size == 0) return false;
+static bool matters(const struct jsonrows *rows, const struct jsoncell *cell) {
+    const struct affected_fit *fit = &csv_table(rows->csv)->fit;
+    if (cell->value.size == 0 || (cell->nested && !fit->known)) return false;
+    if (fit->format && affected_judges(fit->format, cell->path)) return true;
+    if (cell->nested) return false;
     const enum column_use use = column_of_name(cell->path).use;
     return (use != COLUMN_LEFT_OUT && use != COLUMN_DESCRIPTION && use != COLUMN_TYPE && use != COLUMN_ID) ||
-           rowstatus_objects(ROWSTATUS_NONE, cell->value);
+           judgement_of(JUDGEMENT_TEXT, cell->value) > JUDGED_AFFECTED;
 }
 
 /* A survey keeps the rows that bring further columns, for the sample of all later readings. */
@@ -156,7 +159,7 @@ static void late_note(struct jsonrows *rows, struct bytes cells, const struct in
     bool late = false;
     if (!survey || !survey->running || survey->again || rows->options->sheet > 0 || cells.size > SAMPLE_BYTES) return;
     for (struct bytes rest = cells; jsoncells_next(&rest, &cell);)
-        if (name_find(rows, cell.path) == rows->known && (matters(&cell) || indicates(rows, &cell)))
+        if (name_find(rows, cell.path) == rows->known && (matters(rows, &cell) || indicates(rows, &cell)))
             late |= name_add(rows, cell.path);
     if (late) waiting_put(&survey->late, cells, place);
 }
@@ -164,8 +167,8 @@ static void late_note(struct jsonrows *rows, struct bytes cells, const struct in
 /* Does a nested cell say that its row is no indicator, as {"attributes": {"false_positive": true}} does? */
 static bool objects(const struct jsonrows *rows, const struct jsoncell *cell) {
     char name[JSONCELLS_PATH_BYTES];
-    const enum rowstatus status = fold(name, sizeof name, cell->key, true) ? rowstatus_of_name(name) : ROWSTATUS_NONE;
-    return status != ROWSTATUS_NONE && rowstatus_objects(status, cell->value) &&
+    const enum judgement_field field = fold(name, sizeof name, cell->key, true) ? judgement_field_of(name) : JUDGEMENT_TEXT;
+    return field != JUDGEMENT_TEXT && judgement_of(field, cell->value) > JUDGED_AFFECTED &&
            !column_disregarded(rows->options->columns, bytes_of_text(COLUMN_NESTED_STATUS));
 }
 
@@ -191,7 +194,7 @@ static void cell_take(struct jsonrows *rows, const struct jsoncell *cell, struct
         beside->labelled_at = cell->path;
     const bool chosen = column ? column->by == TABLE_BY_OPERATOR : column_disregarded(rows->options->columns, cell->path);
     if (cell->nested && !chosen && beside->objected_at.size == 0 && objects(rows, cell)) beside->objected_at = cell->path;
-    beside->late |= !column && matters(cell);
+    beside->late |= !column && matters(rows, cell);
 }
 
 static enum err record_take(void *context, struct bytes cells, struct bytes list) {

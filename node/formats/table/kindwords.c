@@ -1,7 +1,7 @@
 #include "node/formats/table/kindwords.h"
 
 #include "node/formats/text/fold.h"
-#include "node/formats/text/verdict_words.h"
+#include "node/formats/text/judgement.h"
 
 #include <string.h>
 
@@ -197,7 +197,7 @@ enum kindwords_said kindwords_type(struct bytes type, unsigned *kinds) {
     const char *word = words;
     for (size_t size; !note && (size = next(&word)) > 0; word += size) {
         const unsigned more = noun(word, size);
-        const bool threatens = verdict_words_threat(bytes_of(word, size));
+        const bool threatens = judgement_threat(bytes_of(word, size));
         if (more) *kinds = narrowed(*kinds, more);
         note = among(word, size, joints);
         foreign = foreign || (!more && !threatens && !note && !among(word, size, fillers));

@@ -12,7 +12,7 @@
 #include "node/formats/table/generate.h"
 #include "node/formats/markings/markline.h"
 #include "node/formats/table/survey.h"
-#include "node/formats/text/verdict_words.h"
+#include "node/formats/text/judgement.h"
 #include "node/formats/values/prose.h"
 #include "node/formats/values/reading.h"
 #include "node/formats/markings/scheme.h"
@@ -200,7 +200,7 @@ static enum err value_put(struct list *list, struct generate_source *source, con
     source->written = reading->written;
     source->port = reading->port;
     source->print = reading->print;
-    if (verdict_words_harmless(list->remark) || verdict_words_harmless(source->description)) {
+    if (judgement_harmless(list->remark) || judgement_harmless(source->description)) {
         generate_disown(&list->generate, source);
         refuse_at(list, intake_retracted(list->place), list->written, "its note says that it is no indicator");
         return OK;
@@ -361,7 +361,7 @@ static bool heading(struct list *list, struct bytes text) {
 /* A heading of Markdown's, or a comment that is neither a sentence nor a field ("# Reference:"), that sets its values aside. */
 static bool sets_aside(struct bytes line, enum prose_heading section) {
     const bool brief = line.size <= HEADING_BYTES_MAX && !memchr(line.data, ':', line.size);
-    return section != PROSE_OTHER && (brief || starts(line, "## ") || starts(line, "### "));
+    return section != PROSE_OTHER && (brief || judgement_heads(line) || starts(line, "## ") || starts(line, "### "));
 }
 
 static void section_note(struct list *list, struct bytes line, bool comment) {

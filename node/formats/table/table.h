@@ -32,7 +32,7 @@ struct table_column {
     bool words;        /* none of its sampled cells has a digit */
     bool some_dates;   /* its sampled cells are dates or empty, and some are empty, while another column dates every row */
     bool victims;      /* it is left out because it may have victims (victims.h) */
-    bool tells;        /* its cell may say that the row is about a victim */
+    bool tells;        /* its cell may say that the row is about a victim, or void */
     bool seen;         /* it says when an observation was made (csvseen.h) */
     uint64_t until_ms; /* the column's latest date, if all its cells are dates; otherwise 0 */
 };

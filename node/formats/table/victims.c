@@ -6,25 +6,22 @@
 #include "node/formats/table/tablecells.h"
 #include "node/formats/text/advice.h"
 #include "node/formats/text/fold.h"
-#include "node/formats/text/encoding.h"
 
 #include <stdio.h>
 
 #define WORDS_BYTES 160
-#define CELL_BYTES  80 /* a longer cell is a remark */
 #define NOTIFY      "`comity notify` sends each to the team that answers for it"
 
-static const char VICTIM_WORDS[] = "victim victims affected opfer geschädigte geschädigter betroffen betroffene victime victimes "
-                                   "víctima víctimas victima vítima vítimas vittima vittime slachtoffer slachtoffers ofiara ofiary";
 /* In the names of columns that may say what a row's host is. */
 static const char TELLING_WORDS[] =
     "role type typ tipo kind category kategorie class classification status side tag tags label labels";
 
+/* Has the text one of these words, or one for victims? */
 static bool has_word(const char *words, struct bytes text) {
     char folded[WORDS_BYTES], *rest;
     (void)fold(folded, sizeof folded, text, true);
     for (char *word = strtok_r(folded, " ", &rest); word; word = strtok_r(NULL, " ", &rest))
-        if (fold_find(words, word)) return true;
+        if (judgement_victim(word) || fold_find(words, word)) return true;
     return false;
 }
 
@@ -55,10 +52,9 @@ static bool disregarded(const struct table_column *column) {
 }
 
 static void column_settle(struct table *table, struct table_column *column, const struct tablecells_column *seen) {
-    if (has_values(seen) && column->column.use == COLUMN_LEFT_OUT && has_word(VICTIM_WORDS, column->name)) withhold(column);
+    if (has_values(seen) && column->column.use == COLUMN_LEFT_OUT && has_word("", column->name)) withhold(column);
     column->tells = !has_values(seen) && !disregarded(column) &&
-                    (table->names_line == 0 || roles_column(column->name) || has_word(TELLING_WORDS, column->name) ||
-                     has_word(VICTIM_WORDS, column->name));
+                    (table->names_line == 0 || roles_column(column->name) || has_word(TELLING_WORDS, column->name));
 }
 
 /* The format's markings and types hold under a layout too. */
@@ -84,7 +80,7 @@ static void format_settle(struct table *table, const struct affected_header *hea
     for (size_t i = 0; i < table->count; i++)
         if (table->columns[i].by == TABLE_BY_FORMAT && table->columns[i].column.use == COLUMN_LEFT_OUT)
             table->columns[i].told = true;
-    for (size_t i = 0; i < types->count; i++) table->columns[types->list[i]].tells = !disregarded(&table->columns[types->list[i]]);
+    for (size_t i = 0; i < types->count; i++) table->columns[types->list[i]].tells = true;
 }
 
 void victims_settle(struct table *table, const struct tablecells *cells, const char *file) {
@@ -97,43 +93,37 @@ void victims_settle(struct table *table, const struct tablecells *cells, const c
         if (!table->fit.known) column_settle(table, &table->columns[i], &cells->columns[i]);
         if (table->layout && table->layout->victims) withhold(&table->columns[i]);
     }
+    for (size_t i = 0; i < table->fit.void_count; i++) table->columns[table->fit.voids[i].fields[0]].tells = true;
 }
 
 /* --- rows --- */
 
-/* Any of a cell's tags may be "victim". "Not affected" and "victim list" say something else. */
-static bool says_victim(struct bytes cell) {
-    char word[CELL_BYTES];
-    for (size_t at = 0, start = 0; cell.size < CELL_BYTES && at <= cell.size; at++) {
-        if (at < cell.size && cell.data[at] != ',' && cell.data[at] != ';' && cell.data[at] != '|') continue;
-        const bool whole = at - start >= strlen("opfer") && fold(word, sizeof word, bytes_of(cell.data + start, at - start), false);
-        start = at + 1;
-        if (!whole || !word[0]) continue;
-        if (strchr(word, ' ') ? strcmp(word, "infected system") == 0 || strcmp(word, "vulnerable system") == 0
-                              : fold_find(VICTIM_WORDS, word) != NULL)
-            return true;
+/* Only a clear word counts in a column that is merely unknown. */
+static void column_add(struct rowjudge *judge, const struct table_column *column, size_t field) {
+    const enum judgement_field named = rowjudge_field_of(column->name);
+    const enum column_use use = column->column.use;
+    if (use == COLUMN_STATUS) rowjudge_add(judge, field, named == JUDGEMENT_TEXT ? JUDGEMENT_STATUS : named);
+    if (use == COLUMN_MARKING && column->by != TABLE_BY_FORMAT) rowjudge_add(judge, field, JUDGEMENT_STATUS);
+    if (use == COLUMN_REMOVED) rowjudge_add(judge, field, JUDGEMENT_IS_HARMLESS);
+    if (use == COLUMN_ACTION) rowjudge_add(judge, field, JUDGEMENT_ACTION);
+    if (use == COLUMN_LABELS) rowjudge_add(judge, field, JUDGEMENT_TAGS);
+    if (use == COLUMN_DESCRIPTION || use == COLUMN_TYPE || use == COLUMN_LEFT_OUT)
+        rowjudge_add(judge, field, use == COLUMN_LEFT_OUT && named == JUDGEMENT_STATUS ? named : JUDGEMENT_TEXT);
+}
+
+void victims_judge(struct rowjudge *judge, const struct table *table) {
+    char name[WORDS_BYTES];
+    for (size_t i = 0; i < table->count; i++) {
+        const struct table_column *column = &table->columns[i];
+        judge->disregarded[i] = disregarded(column);
+        if (judge->disregarded[i]) continue;
+        column_add(judge, column, i);
+        if (!column->tells || table->fit.known) continue;
+        rowjudge_add(judge, i, JUDGEMENT_ROLE);
+        (void)fold(name, sizeof name, column->name, true);
+        if (judgement_victim(name + (strncmp(name, "is ", 3) == 0 ? 3 : 0)) && !fold_find(name, "victims"))
+            rowjudge_add(judge, i, JUDGEMENT_IS_VICTIM);
     }
-    return false;
-}
-
-/* The column "victim" or "is_victim" says yes. */
-static bool flags_victim(const struct table_column *column, struct bytes cell) {
-    char word[WORDS_BYTES];
-    if (cell.size > strlen("true") || !fold(word, sizeof word, cell, false) || !word[0] ||
-        !fold_find("yes true 1 y x ja oui", word))
-        return false;
-    return fold(word, sizeof word, column->name, true) &&
-           says_victim(bytes_of_text(strncmp(word, "is ", 3) == 0 ? word + 3 : word)) && !fold_find(word, "victims");
-}
-
-static size_t reading_says_victim(struct bytes cell, void *context) {
-    (void)context;
-    return says_victim(cell);
-}
-
-static bool cell_says_victim(struct bytes cell) {
-    SCOPED struct buf room = {0};
-    return says_victim(encoding_legible(&room, cell, reading_says_victim, NULL));
 }
 
 static bool filled_of(const struct table *table, const struct csvrow *row, unsigned kinds) {
@@ -142,9 +132,8 @@ static bool filled_of(const struct table *table, const struct csvrow *row, unsig
     return false;
 }
 
-/* Reads "url|domain|ip,hash". */
-static unsigned hostile_kinds(const struct table *table, const struct csvrow *row, struct bytes hostile) {
-    unsigned kinds = 0;
+unsigned victims_hostile(const struct table *table, const struct csvrow *row, struct bytes hostile) {
+    unsigned kinds = hostile.size > 0 ? 0 : KINDS_ANY;
     while (hostile.size > 0) {
         struct column column = {0};
         for (struct bytes words = fields_split(&hostile, ','); words.size > 0 && !filled_of(table, row, column.kinds);)
@@ -152,33 +141,6 @@ static unsigned hostile_kinds(const struct table *table, const struct csvrow *ro
         kinds |= column.kinds;
     }
     return kinds;
-}
-
-static size_t format_row(const struct table *table, const struct csvrow *row, unsigned *kinds) {
-    const struct affected_fields *types = &table->fit.parts[AFFECTED_TYPE];
-    struct bytes hostile = table->fit.hostile;
-    size_t first = table->count;
-    for (const size_t *field = types->list; field < types->list + types->count; field++) {
-        const struct bytes cell = csvrow_field(row, *field);
-        if (!table->columns[*field].tells) continue;
-        if (first == table->count) first = *field;
-        const struct affected_said said = affected_said(&table->fit, cell);
-        if (cell.size > 0 && !said.open && said.hostile.size == 0) return *field;
-        if (hostile.size == 0) hostile = said.hostile;
-    }
-    if (hostile.size > 0) *kinds = hostile_kinds(table, row, hostile);
-    return hostile.size > 0 ? table->count : first;
-}
-
-size_t victims_row(const struct table *table, const struct csvrow *row, unsigned *hostile) {
-    *hostile = KINDS_ANY;
-    if (table->fit.known) return format_row(table, row, hostile);
-    for (size_t i = 0; i < table->count; i++) {
-        if (!table->columns[i].tells) continue;
-        const struct bytes cell = csvrow_field(row, i);
-        if (cell_says_victim(cell) || flags_victim(&table->columns[i], cell)) return i;
-    }
-    return table->count;
 }
 
 bool victims_spares(const struct table *table, const struct csvrow *row, size_t field, unsigned hostile) {

@@ -5,6 +5,7 @@
 #ifndef NODE_VICTIMS_H
 #define NODE_VICTIMS_H
 
+#include "node/formats/table/rowjudge.h"
 #include "node/formats/table/table.h"
 #include "node/formats/text/input.h"
 
@@ -14,9 +15,10 @@ struct tablecells;
    applied, and before any other judgement. */
 void victims_settle(struct table *table, const struct tablecells *cells, const char *file);
 
-/* The column that says that this row is about a victim; table->count: none does. Then *hostile has the kinds of values that a known
-   format blocks of it. */
-size_t victims_row(const struct table *table, const struct csvrow *row, unsigned *hostile);
+/* Tells the judge how each column speaks. */
+void victims_judge(struct rowjudge *judge, const struct table *table);
+/* The kinds of this row's values that "url|domain|ip,hash" blocks; all, if that is empty. */
+unsigned victims_hostile(const struct table *table, const struct csvrow *row, struct bytes hostile);
 /* Does the row's type spare this cell of a column of values, as it does the host of a phishing page? */
 bool victims_spares(const struct table *table, const struct csvrow *row, size_t field, unsigned hostile);
 /* Is this column of values published even from such a row, because the operator means that? */

@@ -3,6 +3,7 @@
 
 #include "node/base/texts.h"
 #include "node/formats/text/fold.h"
+#include "node/formats/text/judgement.h"
 #include "node/formats/text/link.h"
 #include "node/formats/text/unescape.h"
 #include "node/formats/values/address.h"
@@ -319,7 +320,9 @@ static void value_note(struct extracting *extracting, struct observable value, b
     }
     /* People mask their own e-mail addresses against harvesters, so a masked one says nothing about the other values. */
     extracting->defangs[kind_group(value.kind)] |= defanged && !extracting->enclosed && value.kind != OBSERVABLE_EMAIL;
-    if (extracting->struck || (extracting->section == PROSE_HARMLESS && extracting->leads)) mark(extracting, HARMLESS, value);
+    const struct bytes remark = bytes_of(end_of(extracting->word), (size_t)(end_of(extracting->line) - end_of(extracting->word)));
+    if (extracting->struck || (extracting->leads && (extracting->section == PROSE_HARMLESS || judgement_harmless(remark))))
+        mark(extracting, HARMLESS, value);
     if (aside == EXTRACT_INDICATOR && extracting->enclosed) mark(extracting, LISTED, value);
     if (defanged) mark(extracting, DEFANGED, value);
     if (aside == EXTRACT_INDICATOR) mark(extracting, FIRM, value);

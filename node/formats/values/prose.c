@@ -4,7 +4,7 @@
 #include "node/base/texts.h"
 #include "node/formats/text/date.h"
 #include "node/formats/text/fold.h"
-#include "node/formats/text/verdict_words.h"
+#include "node/formats/text/judgement.h"
 #include "node/formats/values/reading.h"
 #include "node/formats/values/valuescan.h"
 
@@ -87,7 +87,7 @@ static bool has_word(const char *folded, const char *const *words) {
 /* "Legitimate domains" and "Do not block", unlike "Domains that imitate legitimate ones" and "False positives removed". */
 static bool says_harmless(struct bytes line, const char *folded) {
     static const char *const others[] = {"removed", "excluded", "filtered", "applied", "contact", "report", "no", "none", NULL};
-    if (!verdict_words_harmless(line)) return false;
+    if (!judgement_harmless(line)) return false;
     if (fold_find(folded, "do not block")) return true;
     /* A number at the end counts something, unless it is a date. */
     uint64_t moment_ms;
@@ -95,6 +95,12 @@ static bool says_harmless(struct bytes line, const char *folded) {
     const bool dated = line.size > day && line.data[line.size - day - 1] == ' ' && !memchr(line.data, ':', line.size) &&
                        date_parse(&moment_ms, bytes_of(line.data + line.size - day, day), DATE_DAY_FIRST) != DATE_NONE;
     return !has_word(folded + strcspn(folded, " "), others) && (dated || !isdigit(folded[strlen(folded) - 1]));
+}
+
+/* "Droppers" and "Malicious libraries" end a harmless section. */
+static bool names_threat(const char *folded) {
+    const size_t size = strcspn(folded, " ");
+    return judgement_threat(bytes_of(folded, size - (folded[size - 1] == 's'))) || judgement_threat(bytes_of(folded, size));
 }
 
 enum prose_heading prose_heading(struct bytes line) {
@@ -115,14 +121,15 @@ enum prose_heading prose_heading(struct bytes line) {
     for (size_t i = 0; i < line.size; i++) small = small || islower(line.data[i]);
     const bool marked = !small || line.data[0] == '#' || line.data[line.size - 1] == ':', brief = words_count(line) <= 4;
     const uint8_t *remark = line.data[line.size - 1] == ')' ? memchr(line.data, '(', line.size) : NULL;
-    const bool titled = isupper(line.data[0]) && line.data[line.size - 1] != '.' &&
-                        (brief || (remark && words_count(bytes_of(line.data, (size_t)(remark - line.data))) <= 4));
+    const bool titled =
+        isupper(line.data[0]) && line.data[line.size - 1] != '.' &&
+        (brief || judgement_heads(line) || (remark && words_count(bytes_of(line.data, (size_t)(remark - line.data))) <= 4));
     if ((marked || titled) && says_harmless(line, folded)) return PROSE_HARMLESS;
     if (!marked && !brief) return PROSE_NO_HEADING;
     if (has_word(folded, values)) return PROSE_OTHER;
     if (has_word(folded, references) || strcmp(folded, "sources") == 0) return PROSE_REFERENCES;
     if (has_word(folded, files)) return PROSE_FILES;
-    return marked ? PROSE_OTHER : PROSE_NO_HEADING;
+    return marked || (titled && names_threat(folded)) ? PROSE_OTHER : PROSE_NO_HEADING;
 }
 
 enum prose_heading prose_heading_within(struct bytes line, unsigned *depth) {

@@ -314,6 +314,7 @@ class NotificationSent(TypedDict):
     columns_left_out: NotRequired[str]
     others_left_out: NotRequired[int]
     cells_left_out: int
+    harmless: NotRequired[int]
     unreadable: int
     unreadable_why: NotRequired[str]
     unsent: NotRequired[str]

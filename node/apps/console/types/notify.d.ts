@@ -72,6 +72,7 @@ interface NotifySent
   cells_left_out: number;
   others_left_out: number;
   undetermined: number;
+  harmless: number;
   unreadable: number;
   unreadable_line: number;
   unreadable_why: string;

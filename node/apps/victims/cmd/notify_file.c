@@ -152,6 +152,13 @@ static void unsent_words(struct buf *out, struct bytes document) {
     if (document_number(document, "others_left_out") > 0)
         print_line(out, "cells left out", "%llu: they name another row's host or account",
                    (unsigned long long)document_number(document, "others_left_out"));
+    if (document_number(document, "harmless") > 0) {
+        const struct bytes by = document_string(document, "harmless_by");
+        print_line(out, "not sent",
+                   "%llu: the file calls them harmless, patched, a test or mere information; --column \"%.*s=none\" "
+                   "disregards that",
+                   (unsigned long long)document_number(document, "harmless"), (int)by.size, (const char *)by.data);
+    }
     if (document_number(document, "unreadable") > 0) print_fact(out, "unreadable rows", document, "unreadable");
 }
 
@@ -190,7 +197,8 @@ static enum outcome report_print(struct sending *sending, struct buf *document) 
         bytes_equal_text(document_string(bytes_of_buf(document), "tlp"), tlp_name(summary->row_tlp)))
         (void)intake_line_text(line, &summary->label_place);
     document_map(&more, KEY("layout", summary->source ? summary->source : ""), KEY("unreadable", summary->skipped),
-                 KEY("undetermined", summary->undetermined), KEY("withheld", summary->withheld), KEY("offers", summary->offers),
+                 KEY("undetermined", summary->undetermined), KEY("harmless", summary->harmless),
+                 KEY("harmless_by", summary->harmless_by), KEY("withheld", summary->withheld), KEY("offers", summary->offers),
                  KEY("others_left_out", sending->send.others_left_out), KEY("raised_by", (const char *)line),
                  KEY("out", sending->written > 0 ? sending->out_path : ""));
     document->failed |= document_merge(document, bytes_of_buf(&more)) != OK;

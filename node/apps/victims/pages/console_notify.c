@@ -5,7 +5,7 @@
    personal, purpose and legal_basis; own_source.
 
    Response: the keys of "notify end", and {layout, unreadable, unreadable_line, unreadable_why, undetermined, withheld, offers,
-   others_left_out, unsent: the rows that go nowhere, as CSV}. */
+   harmless, others_left_out, unsent: the rows that go nowhere, as CSV}. */
 #include "node/base/fields.h"
 #include "node/base/texts.h"
 #include "node/apps/victims/client/notify_send.h"
@@ -113,9 +113,9 @@ static void response_put(struct notifying *notifying, struct buf *document) {
     SCOPED struct buf more = {0};
     document_map(&more, KEY("layout", summary->source ? summary->source : ""), KEY("offers", summary->offers),
                  KEY("others_left_out", notifying->send.others_left_out), KEY("undetermined", summary->undetermined),
-                 KEY("unreadable", summary->skipped), KEY("unreadable_line", summary->place.line),
-                 KEY("unreadable_why", summary->reason), KEY("unsent", bytes_of_buf(&notifying->unsent)),
-                 KEY("withheld", summary->withheld));
+                 KEY("harmless", summary->harmless), KEY("unreadable", summary->skipped),
+                 KEY("unreadable_line", summary->place.line), KEY("unreadable_why", summary->reason),
+                 KEY("unsent", bytes_of_buf(&notifying->unsent)), KEY("withheld", summary->withheld));
     notifying->out->failed |= document_merge(document, bytes_of_buf(&more)) != OK;
     struct pack_reader reader = pack_reader_of(bytes_of_buf(document));
     notifying->out->failed |= document_json(&json, &reader) != OK;

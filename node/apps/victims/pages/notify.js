@@ -86,6 +86,7 @@ function outcome(answer, name) {
       " ",
       foreign(answer.unreadable_why, 400),
     ],
+    answer.harmless > 0 && t("notify.harmless", { count: answer.harmless }),
     answer.undetermined > 0 && t("notify.undetermined", { count: answer.undetermined }),
     cells > 0 && t("notify.cells", { count: cells }),
     answer.claims_waiting > 0 && [t("notify.claims"), " ", routes],

@@ -404,6 +404,7 @@ static const struct api_field send_out_fields[] = {
          UNKEPT),
     NUMBER("others_left_out", "The cells that were left out, because they name another row's host or account.", 0, UNKEPT),
     NUMBER("cells_left_out", "The cells that were left out of their rows, because they name a restricted value.", 0),
+    NUMBER("harmless", "The rows that the report calls harmless, patched, a test or mere information.", 0, UNKEPT),
     NUMBER("unreadable", "Those that give no finding.", 0),
     TEXT("unreadable_why", "Why the first of them gives none.", "it has no time", UNKEPT),
     TEXT("unsent", "The rows that go nowhere, as CSV.", "not_sent,seen,ip", UNKEPT),
@@ -478,7 +479,7 @@ static void sent_answer(struct api_call *call, const struct posting *posting, st
     json = api_told_reopen(&told);
     json_out_keys(&json, KEY("unreadable", send->summary.skipped), KEY("unreadable_why", send->summary.reason),
                   KEY("columns_left_out", send->summary.withheld), KEY("others_left_out", send->others_left_out),
-                  KEY("unsent", bytes_of_buf(&posting->unsent)));
+                  KEY("harmless", send->summary.harmless), KEY("unsent", bytes_of_buf(&posting->unsent)));
     json_out_object_end(&json);
     api_answer(call, bytes_of_buf(&told));
 }

@@ -20,6 +20,7 @@
 #include "node/engine/sharing/exchange/exchange.h"
 #include "node/engine/holdings/objects/sighting_row.h"
 #include "node/formats/json/jsonpick.h"
+#include "node/formats/stix/blockable.h"
 #include "node/store/handover.h"
 #include "node/engine/holdings/objects/originals.h"
 #include "node/engine/sharing/sources/worth.h"
@@ -215,10 +216,7 @@ static void author_said(struct sources *sources, const struct object_view *view,
     for (size_t i = 0; i < item->observable_count; i++) word_add(sources, item->observables[i], view->author, word);
 }
 
-/* Checks for "benign" both in indicator_types and in labels, where STIX 2.0 keeps an indicator's types. */
-bool sources_harmless(const struct item *item) {
-    return jsonpick_has(item->text, "indicator_types", "benign") || jsonpick_has(item->text, "labels", "benign");
-}
+bool sources_harmless(const struct item *item) { return blockable_benign(item->text); }
 
 static void level_set(struct sources *sources, enum tlp tlp, bool restricted) {
     sources->level = restricted || tlp == TLP_NONE ? SOURCES_ALL : tlp;

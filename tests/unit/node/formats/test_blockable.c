@@ -73,6 +73,11 @@ static void test_answers(void **state) {
         {PATTERN(ONE) ",\"indicator_types\":[\"unknown\",\"benign\"]", BLOCKABLE_BENIGN},
         {PATTERN(ONE) ",\"indicator_types\":[\"malicious-activity\"],\"description\":\"benign\"", BLOCKABLE_VALUES},
         {PATTERN(ONE) ",\"labels\":[\"Benign\"]", BLOCKABLE_BENIGN},
+        {PATTERN(ONE) ",\"labels\":[\"c2\",\"false-positive\"]", BLOCKABLE_BENIGN},
+        {PATTERN(ONE) ",\"labels\":[\"whitelist-bypass\"],\"x_opencti_detection\":true", BLOCKABLE_VALUES},
+        {PATTERN(ONE) ",\"x_opencti_detection\":false", BLOCKABLE_TOLD},
+        {PATTERN(ONE) ",\"extensions\":{\"extension-definition--ea279b3e-5c71-4632-ac08-831c66a786ba\":{\"detection\":false}}",
+         BLOCKABLE_TOLD},
         {PATTERN(ONE) ",\"labels\":[\"misp:to_ids=\\\"False\\\"\"]", BLOCKABLE_TOLD},
         {PATTERN(ONE) ",\"extensions\":{\"extension-definition--7b0d2f5e-4c1a-4f8e-9a63-5d2e8c7f1b04\":{\"attribute\":{\"to_ids\":"
                       "false}}}",

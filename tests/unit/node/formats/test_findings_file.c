@@ -317,6 +317,35 @@ static void test_the_exports(void **state) {
     buf_free(&text);
 }
 
+static void test_a_row_that_reports_nothing_is_counted(void **) {
+    static const struct {
+        const char *text;
+        bool sent;
+    } cases[] = {
+        {"ip,status\n192.0.2.1,vulnerable", true},
+        {"ip,status\n192.0.2.1,Patched", false},
+        {"ip,Scan result\n192.0.2.1,NOT VULNERABLE", false},
+        {"ip,vulnerable\n192.0.2.1,no", false},
+        {"ip,comment\n192.0.2.1,false positive", false},
+        {"ip,status,expired,action\n192.0.2.1,disabled,true,allowed", true},
+        {"ip,banner\n192.0.2.1,Legitimate users only", true},
+        {"Plugin ID,Risk,Host\n1,None,192.0.2.1", false},
+        {"Plugin ID,Risk,Host,Vulnerability State\n1,High,192.0.2.1,Fixed", false},
+        {"Plugin ID,Risk,Host,Vulnerability State\n1,Low,192.0.2.1,Active", true},
+        {"{\"template-id\":\"a\",\"ip\":\"192.0.2.1\",\"matcher-status\":false}", false},
+        {"{\"template-id\":\"a\",\"ip\":\"192.0.2.1\",\"info\":{\"severity\":\"info\"}}", false},
+        {"{\"template-id\":\"a\",\"ip\":\"192.0.2.1\",\"matcher-status\":true}", true},
+        {"{\"Format\":\"IDEA0\",\"DetectTime\":\"" AT "\",\"Category\":[\"Test\"],\"Source\":[{\"IP4\":[\"192.0.2.1\"]}]}", false},
+    };
+    for (size_t i = 0; i < countof(cases); i++) {
+        (void)rows_of((struct findings_options){.seen_ms = 1}, cases[i].text);
+        if (summary.findings != cases[i].sent || summary.harmless == cases[i].sent) fail_msg("%s", cases[i].text);
+    }
+    has(rows_of((struct findings_options){.seen_ms = 1, .columns = (const char *[]){"Risk=none"}, .column_count = 1},
+                "Plugin ID,Risk,Host\n1,None,192.0.2.1"),
+        "192.0.2.1");
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {cmocka_unit_test(test_a_scan_has_its_type_in_the_name_of_its_file),
                                        cmocka_unit_test(test_the_side_of_the_victim),
@@ -330,6 +359,7 @@ int main(void) {
                                        cmocka_unit_test(test_a_layout_keeps_the_choices),
                                        cmocka_unit_test(test_intelmq_gets_its_fields_back),
                                        cmocka_unit_test(test_files_as_people_save_them),
+                                       cmocka_unit_test(test_a_row_that_reports_nothing_is_counted),
                                        cmocka_unit_test(test_the_exports)};
     const int failed = cmocka_run_group_tests(tests, NULL, NULL);
     buf_free(&out);

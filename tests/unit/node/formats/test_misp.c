@@ -363,7 +363,7 @@ static void test_life(void **state) {
     run_one(
         &taking, "domain", "evil.example", true,
         "\"Sighting\":[{\"type\":\"0\",\"date_sighting\":\"1700000000\",\"source\":\"siem\",\"Organisation\":{\"name\":\"CERT\"}},"
-        "{\"type\":\"1\",\"date_sighting\":\"1700000001\"},{\"type\":\"0\"}]");
+        "{\"type\":\"1\",\"date_sighting\":\"1699999999\"},{\"type\":\"0\"}]");
     assert_int_equal(taking.item_count, 3);
     assert_true(strncmp(taking.items[1].id, "sighting--", 10) == 0 && strncmp(taking.items[2].id, "opinion--", 9) == 0);
     assert_non_null(strstr(taking.items[1].text, "\"sighting_of_ref\":\"indicator--" UUID "\""));
@@ -371,6 +371,15 @@ static void test_life(void **state) {
     assert_true(!strstr(taking.items[1].text, "siem") && !strstr(taking.items[1].text, "CERT")); /* who saw it stays here */
     assert_int_equal(taking.items[1].tlp, TLP_GREEN);
     assert_true(left_out(&taking, "1 sightings without a date"));
+    /* Unless it has seen the value since, the creator's false positive leaves an observation; so does an attack's target. */
+    run_one(&taking, "domain", "evil.example", true, "\"Sighting\":[{\"type\":\"1\",\"date_sighting\":\"1700000000\"}]");
+    assert_string_equal(taking.items[0].id, "observed-data--" UUID);
+    assert_true(left_out(&taking, "false positives") && withdrawn(&taking, "indicator--" UUID));
+    run(&taking,
+        "\"Object\":[{\"name\":\"ddos\",\"Attribute\":[{\"uuid\":\"" UUID "\",\"type\":\"ip-dst\","
+        "\"object_relation\":\"ip-dst\",\"to_ids\":true,\"value\":\"45.1.0.1\"}]}],\"Tag\":[{\"name\":\"tlp:green\"}]",
+        "");
+    assert_string_equal(taking.items[0].id, "observed-data--" UUID);
     /* A later version has the same id and a later time. */
     run_one(&taking, "domain", "evil.example", true, "");
     assert_int_equal(taking.items[0].modified_ms, 1601564930000); /* the event's, which says more of it */

@@ -20,7 +20,13 @@
 #define EVENT(type, fields) "{'feed.name':'x','classification.type':'" type "'," fields "}\n"
 #define N6                  "time,id,source,category,ip,fqdn,url\n2026-12-01T03:00:00Z,1,a.b,"
 #define IDEA(rest)          "{'Format':'IDEA0','DetectTime':'2026-12-01T03:00:00Z','Target':[{'IP4':['45.1.0.9']}]," rest "}"
-#define ROLES               "ip,role\n45.1.0.1,Victim\n45.6.6.6,attacker\n"
+#define SCANNER(rest)       IDEA("'Category':['Recon.Scanning']," rest)
+#define WAZUH(level, group)                                                                                                        \
+    "{'rule':{'id':'1','level':" #level ",'groups':['x','" group "']},'agent':{'id':'1'},'data':{'srcip':'45.6.6.6'}}"
+#define CROWDSEC(rest) "{'scenario':'a/b','source':{'scope':'Ip','value':'45.6.6.6','ip':'45.6.6.6'}," rest "}"
+#define ECS(rest)      "{'threat':{'indicator':{'ip':'45.6.6.6','url':{'domain':'shop.example'}," rest "}}}"
+#define ABUSE(score)   "{'data':[{'ipAddress':'45.6.6.6','abuseConfidenceScore':" #score "}]}"
+#define ROLES          "ip,role\n45.1.0.1,Victim\n45.6.6.6,attacker\n"
 
 static struct taking taking;
 static struct column_choices choices;
@@ -86,7 +92,6 @@ static void test_what_is_published(void **state) {
         {IDEA("'Category':['Intrusion.Botnet'],'Source':[{'Type':['Botnet'],'IP4':['45.1.0.1']},{'Type':['CC'],'IP4':['45.6.6.6']}"
               "]"),
          NULL, NULL, "45.6.6.6 ", true},
-        {IDEA("'Category':['Recon.Scanning','Test'],'Source':[{'IP4':['45.1.0.1']}]"), NULL, NULL, "", true},
         {"{'ReporterInfo':{'ReporterOrgDomain':'cert.example'},'Report':{'ReportClass':'Activity','ReportType':'PortScan',"
          "'SourceIp':'45.6.6.6','DestinationIp':'45.1.0.1'}}",
          NULL, NULL, "45.6.6.6 ", false},
@@ -119,6 +124,63 @@ static void test_what_is_published(void **state) {
             taking_refused(&taking, "=none"))
             fail_msg("case %zu gives: %s%s", i, values, taking.refusal_count > 0 ? taking.refusals[0].text : "");
     }
+}
+
+/* A row that is not blocked is refused, and so counted. */
+static void test_the_sender_judges_its_row(void **) {
+    static const struct {
+        const char *text;
+        bool blocked;
+    } cases[] = {
+        {WAZUH(5, "attack"), false},
+        {WAZUH(6, "attack"), true},
+        {WAZUH(9, "authentication_failed"), false},
+        {WAZUH(10, "authentication_failed"), true},
+        {CROWDSEC("'simulated':false,'decisions':[{'type':'ban'}]"), true},
+        {CROWDSEC("'simulated':true,'decisions':[{'type':'ban'}]"), false},
+        {CROWDSEC("'simulated':false,'decisions':[{'type':'captcha'}]"), false},
+        {CROWDSEC("'simulated':false,'decisions':null"), false},
+        {SCANNER("'Confidence':0.9,'Source':[{'IP4':['45.6.6.6'],'Anonymised':false}]"), true},
+        {"{'Format':'IDEA0','DetectTime':'2026-12-01T03:00:00Z','Category':['Recon'],'Source':[{'IP4':['45.6.6.6']}],"
+         "'Target':[{'Anonymised':true}]}",
+         true},
+        {SCANNER("'Source':[{'IP4':['45.6.6.0/24'],'Anonymised':true}]"), false},
+        {SCANNER("'Source':[{'IP4':['45.6.6.6'],'Spoofed':true}]"), false},
+        {SCANNER("'Confidence':0.05,'Source':[{'IP4':['45.6.6.6']}]"), false},
+        {IDEA("'Category':['Recon.Scanning','Test'],'Source':[{'IP4':['45.6.6.6']}]"), false},
+        {ECS("'type':'ipv4-addr','confidence':'High'"), true},
+        {ECS("'type':'ipv4-addr','confidence':'None'"), false},
+        {ECS("'type':'port'"), false},
+        {ABUSE(75), true},
+        {ABUSE(74), false},
+        {"ip,simulated\n45.6.6.6,true\n", false},
+        {"ip,simulated\n45.6.6.6,false\n", true},
+        {"ip,status\n45.6.6.6,Test\n", false},
+        {"ip,severity\n45.6.6.6,Informational\n", true},
+        {"ip,comment\n45.6.6.6,News site (LEGITIMATE)\n", false},
+        {"45.6.6.6 # updater - legitimate service\n", false},
+        {"45.6.6.6 # loader (legitimate certificate)\n", true},
+        {"45.6.6.6 # hacked shop (legitimate)\n", true},
+        {"# Legitimate services that are asked for the time\n45.6.6.6\n", false},
+        {"# Legitimate services may be listed by mistake\n45.6.6.6\n", true},
+        {"# Whitelist your own addresses before any use\n45.6.6.6\n", true},
+        {"Legitimate files used for sideloading\n45.1.0.1\nLoaders\n45.6.6.6\n", true},
+    };
+    for (size_t i = 0; i < countof(cases); i++) {
+        const char *values = published(cases[i].text, nullptr, nullptr);
+        if (strcmp(values, cases[i].blocked ? "45.6.6.6 " : "") != 0 || (!cases[i].blocked && taking.refusal_count == 0))
+            fail_msg("%s gives: %s%s", cases[i].text, values, taking.refusal_count > 0 ? taking.refusals[0].text : "");
+    }
+}
+
+/* The columns are learned from the first rows, which need not have the member that judges. */
+static void test_a_late_member_judges_too(void **) {
+    SCOPED struct buf text = {0};
+    for (int i = 0; i < 1000; i++) buf_put_text(&text, SCANNER("'Source':[{'IP4':['45.6.6.6']}]") "\n");
+    buf_put_format(&text, "%s%c", SCANNER("'Source':[{'IP4':['45.1.0.0/24'],'Anonymised':true}]"), 0);
+    (void)published((const char *)text.data, nullptr, nullptr);
+    assert_int_equal(taking.refusal_count, 1);
+    assert_true(taking_refused(&taking, "is no indicator"));
 }
 
 static void test_a_report_is_refused_once_and_counted(void **state) {
@@ -163,9 +225,12 @@ static void test_an_observation_has_its_time(void **state) {
 }
 
 int main(void) {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(test_what_is_published), cmocka_unit_test(test_a_report_is_refused_once_and_counted),
-        cmocka_unit_test(test_a_format_has_its_own_markings), cmocka_unit_test(test_an_observation_has_its_time)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(test_the_sender_judges_its_row),
+                                       cmocka_unit_test(test_a_late_member_judges_too),
+                                       cmocka_unit_test(test_what_is_published),
+                                       cmocka_unit_test(test_a_report_is_refused_once_and_counted),
+                                       cmocka_unit_test(test_a_format_has_its_own_markings),
+                                       cmocka_unit_test(test_an_observation_has_its_time)};
     const int failed = cmocka_run_group_tests(tests, NULL, NULL);
     taking_free(&taking);
     return failed;

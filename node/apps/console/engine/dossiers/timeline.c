@@ -8,6 +8,7 @@
 #include "node/engine/sharing/exchange/exchange.h"
 #include "node/engine/sharing/inquiries/inquiries.h"
 #include "node/formats/json/jsonpick.h"
+#include "node/formats/stix/blockable.h"
 #include "node/formats/stix/properties.h"
 
 #include <string.h>
@@ -59,7 +60,7 @@ static void logs_add(const struct adding *adding, struct bytes id) {
 static const char *version_word(const struct item *item, bool first) {
     if (item->revoked) return "revoked";
     if (!bytes_equal_text(item->type, "indicator")) return "mentioned";
-    if (jsonpick_has(item->text, "indicator_types", "benign")) return "harmless";
+    if (blockable_benign(item->text)) return "harmless";
     return first ? "reported" : "updated";
 }
 

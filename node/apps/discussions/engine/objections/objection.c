@@ -13,6 +13,7 @@
 #include "node/engine/base/policy/groups.h"
 #include "node/engine/base/runtime/commonplace.h"
 #include "node/formats/json/jsonpick.h"
+#include "node/formats/stix/blockable.h"
 #include "node/formats/stix/correction.h"
 #include "node/formats/stix/references.h"
 #include "node/engine/holdings/blocking/own_word.h"
@@ -219,7 +220,7 @@ static void answer_find(const struct finding_state *state, struct objection *obj
 static bool is_mended(const struct item *item, uint64_t said_ms) {
     if (item->revoked) return true;
     if (!bytes_equal_text(item->type, "indicator")) return correction_made_ms(item->text) > said_ms;
-    if (item->modified_ms > said_ms && jsonpick_has(item->text, "indicator_types", "benign")) return true;
+    if (item->modified_ms > said_ms && blockable_benign(item->text)) return true;
     return correction_made_ms(item->text) > said_ms && correction_changed(item->text, "pattern");
 }
 
