@@ -18,10 +18,11 @@ struct geo_place {
     char country[3]; /* ISO 3166 in upper case; "": not known */
 };
 
-/* Does nothing if it has succeeded before. `scratch` is a folder in which the copies have a name for a moment. */
+/* Does nothing if it has succeeded before. `scratch` is a folder in which the copies have a name for a moment. After a failure,
+   `why` names a file that is unreadable, damaged or of another kind; the other file is open all the same. */
 enum err geo_open(struct geo *geo, const char *dir, const char *scratch, char why[static GEO_WHY_BYTES]);
-/* `address`: 4 or 16 bytes. */
-struct geo_place geo_find(const struct geo *geo, struct bytes address);
+/* `address`: 4 or 16 bytes. Fails if a file is damaged at this address; `out` then has what the other one knows. */
+enum err geo_find(struct geo_place *out, const struct geo *geo, struct bytes address, char why[static GEO_WHY_BYTES]);
 void geo_close(struct geo *geo);
 
 #endif

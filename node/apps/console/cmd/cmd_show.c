@@ -198,7 +198,8 @@ static void place_print(const struct invocation *invocation, struct bytes text) 
     const size_t size = address_ipv4(address, text) ? 4 : address_ipv6(address, text) ? 16 : 0;
     if (invocation->json || size == 0 || address[size] != 8 * size) return;
     if (geo_open(&geo, invocation->dir, P_tmpdir, why) != OK) command_fail(invocation, OUTCOME_SUCCESS, "note: %s", why);
-    const struct geo_place place = geo_find(&geo, bytes_of(address, size));
+    struct geo_place place;
+    if (geo_find(&place, &geo, bytes_of(address, size), why) != OK) command_fail(invocation, OUTCOME_SUCCESS, "note: %s", why);
     if (place.asn != 0) buf_put_format(&out, "Network: AS%" PRIu32 "\n", place.asn);
     if (place.country[0]) buf_put_format(&out, "Country: %s\n", place.country);
     if (out.size > 0) command_print_buf(&out);

@@ -33,7 +33,7 @@ def database(first_byte, record):
 
 @story
 def routed(place):
-    """A row that has neither is routed by them. One that has its own keeps it, and a damaged file stops the report."""
+    """A row that has neither is routed by them. One that has its own keeps it, and an unusable file stops the report."""
     a, b = place.mesh("agency.a", "agency.b")
     a("group", "create", "teams")
     a("group", "add", "teams", b.name)
@@ -63,6 +63,24 @@ def routed(place):
                 ["Network: AS64511\n", "Country: LI\n", ""], "an address can be asked about")
     result = notify(asn=b"a login page")
     check(result.code == REFUSED and b"asn.mmdb" in result.err + result.out, "a damaged file is named", result)
+    check(b"asn.mmdb" in a("show", "46.9.9.9").err and a("show", "46.9.9.9").text == "Country: LI\n", "the other still answers")
+    both = database(47, {"asn": "AS64511", "country": "Liechtenstein", "country_code": "LI"})
+    check_equal(notify(asn=both, country=both).value["unrouted"], 3, "flat records route a row, too")
+    check_equal(a("show", "47.9.9.9").text, "Network: AS64511\nCountry: LI\n", "with both of their fields")
+    for fault, files in (("a file of the other kind", {"country": database(45, {"asn": "AS64511"})}),
+                         ("a file whose records have another type", {"country": database(45, {"country": (6, b"\x01")})}),
+                         ("a search tree that leads out of the file", {"country": both[:3] + b"\xff\xff\xff" + both[6:]})):
+        report = place.path("report.csv", "timestamp,ip\n2026-04-02T10:00:00Z,145.1.2.3\n")
+        result = notify(**files)
+        check(result.code == REFUSED and b"country.mmdb" in result.err + result.out, fault + " is named", result)
+        check(b"country.mmdb" in a("show", "145.1.2.3").err, "also by show")
+    notify(country=database(46, {"country": "LI"}))
+    check_equal(a("show", "46.9.9.9").text, "Country: LI\n", "the code may stand in the field country")
+    check(b"mmdb" not in a("show", "2a00::1").err, "a file for IPv4 is not faulty for knowing no IPv6 address")
+    os.remove(os.path.join(a.dir, "asn.mmdb"))
+    os.symlink("gone.mmdb", os.path.join(a.dir, "asn.mmdb"))
+    result = notify()
+    check(result.code == REFUSED and b"link to nothing" in result.err + result.out, "a dead link is not a missing file", result)
 
 
 main()

@@ -267,8 +267,9 @@ static enum err row_locate(struct engine *engine, struct client *client, struct 
     if (row->address.size == 0 || row->asn != 0 || row->country[0]) return OK;
     enum err err = run->geo.opened ? OK : dir_path(scratch, engine->settings.dir, DIR_OBSERVED);
     if (err == OK && !run->geo.opened) err = geo_open(&run->geo, engine->settings.dir, scratch, why);
+    struct geo_place place = {0};
+    if (err == OK) err = geo_find(&place, &run->geo, bytes_of(row->address.data, row->address.size - 1), why);
     if (err != OK) return server_refuse_as(client, ERR_DENIED, "notify.geo", WITH(why, why[0] ? why : err_text(err)));
-    const struct geo_place place = geo_find(&run->geo, bytes_of(row->address.data, row->address.size - 1));
     row->asn = place.asn;
     memcpy(row->country, place.country, sizeof row->country);
     return OK;
