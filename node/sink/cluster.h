@@ -41,6 +41,7 @@ struct cluster {
     uint64_t writes;
     uint64_t foreign;     /* entries of the last listing that no sink wrote; they are left alone */
     bool full;            /* a document was rejected for lack of room, so a later try may succeed; the follower clears it */
+    bool unsettled;       /* the last failure may pass by itself, as when servers elect a leader; the follower clears it */
     size_t refused_bytes; /* the size of the smallest request that was refused as too large; 0: none */
     size_t server;        /* the index of the cluster's server that is tried first */
     void *state;          /* private state of the cluster's kind (OpenSearch or JetStream); null while the cluster is closed */

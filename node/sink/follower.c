@@ -17,6 +17,9 @@
 #define FULL_RETRY_MS    60000 /* until the objects that found no room are tried again */
 /* when a node lacks objects: the pause before the next node is asked for them */
 #define OPINION_MS 10000
+/* how long a single comparison waits for an unsettled cluster, and how often it asks: one election takes NATS up to 9 s */
+#define SETTLE_MS       40000
+#define SETTLE_APART_MS 500
 
 static bool on_waiting(void *context) {
     struct follower *follower = context;
@@ -321,13 +324,17 @@ void follower_run(struct follower *follower) {
 bool follower_once(struct follower *follower) {
     const uint64_t passes = follower->gauges.passes, failures = follower->gauges.node_failures + follower->settings->node_count;
     const uint64_t put_off = follower->put_off + 2 * follower->settings->node_count;
+    uint64_t settle_ms = 0;
     sides_close(follower);
     follower->node_retry.due_ms = 0;
     while (!*follower->stopped && follower->gauges.passes == passes && follower->gauges.node_failures < failures &&
            follower->put_off < put_off) {
+        follower->cluster.unsettled = false;
         if (turn(follower)) continue;
         cluster_lost(follower);
-        return false;
+        if (settle_ms == 0) settle_ms = clock_monotonic_ms() + SETTLE_MS;
+        if (!follower->cluster.unsettled || clock_monotonic_ms() >= settle_ms) return false;
+        sides_wait(follower, SETTLE_APART_MS);
     }
     return follower->gauges.passes > passes && !follower->cluster.full;
 }

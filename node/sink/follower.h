@@ -64,7 +64,8 @@ void follower_free(struct follower *follower);
 /* Runs until it is stopped. */
 void follower_run(struct follower *follower);
 /* Lists the cluster's documents and makes one pass over the whole feed. False: the sink was stopped, the cluster or all nodes
-   failed, the cluster is full, or no node has all objects, which the log says. */
+   failed, the cluster is full, or no node has all objects, which the log says. An unsettled cluster is asked again for
+   a while. */
 bool follower_once(struct follower *follower) MUST_USE;
 
 #endif

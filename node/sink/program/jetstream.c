@@ -2,6 +2,7 @@
 #include "crypto/units.h"
 #include "node/base/clock.h"
 #include "node/base/log.h"
+#include "node/base/texts.h"
 #include "node/formats/json/document_map.h"
 #include "node/sink/program/engines.h"
 #include "node/sink/program/nats_link.h"
@@ -33,6 +34,17 @@ static bool body_ask(struct cluster *cluster, const char *verb, const char *what
 }
 
 /* --- the stream --- */
+
+/* While a stream has no leader, any of its servers answers STREAM.INFO from its own copy, and names no leader
+   (jsStreamInfoRequest in nats-server). */
+static bool info_led(struct cluster *cluster) {
+    struct nats_link *link = &((struct jetstream *)cluster->state)->link;
+    if (!nats_link_good(link, "looking for it")) return false;
+    cluster->unsettled =
+        cluster_member(&link->tree, link->root, "cluster") && cluster_text(&link->tree, link->root, "cluster.leader").size == 0;
+    return !cluster->unsettled ||
+           cluster_fail(cluster, "stream %s has no leader: do most of its servers run?", cluster->settings->name);
+}
 
 static bool stream_create(struct cluster *cluster) {
     const struct cluster_settings *settings = cluster->settings;
@@ -78,12 +90,12 @@ static bool stream_open(struct cluster *cluster) {
     if (!stream) return no_memory(cluster);
     if (!nats_link_open(&stream->link, cluster) || !nats_link_ask(&stream->link, "STREAM.INFO", bytes_of(NULL, 0))) return false;
     if (nats_link_error(&stream->link) == JSStreamNotFoundErr && !cluster->read_only) return stream_create(cluster);
-    return nats_link_good(&stream->link, "looking for it") && stream_check(cluster);
+    return info_led(cluster) && stream_check(cluster);
 }
 
 static bool stream_count_writes(struct cluster *cluster, uint64_t *count) {
-    const struct nats_link *link = &((struct jetstream *)cluster->state)->link;
-    if (!body_ask(cluster, "STREAM.INFO", "looking for it")) return false;
+    struct nats_link *link = &((struct jetstream *)cluster->state)->link;
+    if (!nats_link_ask(link, "STREAM.INFO", bytes_of(nullptr, 0)) || !info_led(cluster)) return false;
     *count = cluster_number(&link->tree, link->root, "state.last_seq");
     return true;
 }
@@ -121,7 +133,10 @@ static bool surplus_erase(struct cluster *cluster) {
 
 struct listing {
     char consumer[SINK_NAME_BYTES];
-    uint64_t count, last;
+    uint64_t expected; /* the leader's count of messages when the listing began */
+    uint64_t count;    /* how many of those were read */
+    uint64_t last;     /* the sequence number of the last message that was read */
+    bool at_leader;    /* the consumer reads the leader's copy */
     uint64_t batch;    /* messages in one request */
     uint64_t outdated; /* the sequence number of the last withdrawal message that is old enough to be purged; 0: none */
 };
@@ -154,7 +169,7 @@ static bool message_take(struct cluster *cluster, struct listing *listing) {
     uint64_t surplus = 0;
     if (!place_read(natsMsg_GetReply(message), &found.handle, &found.written_ms))
         return cluster_fail(cluster, "NATS: a message has no sequence number");
-    listing->count++;
+    listing->count += found.handle <= cluster->writes;
     listing->last = found.handle;
     found.withdrawn = subject_read(cluster, subject, "withdrawn", found.key);
     if (found.withdrawn && found.written_ms + WITHDRAWN_MS < clock_wall_ms()) listing->outdated = found.handle;
@@ -185,32 +200,54 @@ static bool messages_read(struct cluster *cluster, struct listing *listing) {
     }
 }
 
-static bool stream_list(struct cluster *cluster) {
+/* Follows the answer to STREAM.INFO. The servers choose which copy the consumer reads. */
+static bool consumer_create(struct cluster *cluster, struct listing *listing) {
     struct jetstream *stream = cluster->state;
-    struct nats_link *link = &stream->link;
-    const char *name = cluster->settings->name;
-    struct listing listing = {0};
-    char subject[SUBJECT_BYTES];
-    size_t number;
-    if (!stream_count_writes(cluster, &cluster->writes)) return false;
-    const uint64_t count = cluster_number(&link->tree, link->root, "state.messages");
-    if (count == 0) return true;
+    const struct nats_link *link = &stream->link;
+    char leader[SINK_TEXT_BYTES];
+    const bool alone = !cluster_member(&link->tree, link->root, "cluster.replicas");
+    text_cut_copy(leader, sizeof leader, cluster_text(&link->tree, link->root, "cluster.leader"));
     buf_put_format(&stream->body,
                    "{\"stream_name\":\"%s\",\"config\":{\"deliver_policy\":\"all\",\"ack_policy\":\"none\",\"mem_storage\":true,"
                    "\"num_replicas\":1,\"inactive_threshold\":30000000000}}",
-                   name);
+                   cluster->settings->name);
     if (!body_ask(cluster, "CONSUMER.CREATE", "reading it")) return false;
-    const struct bytes consumer = cluster_text(&link->tree, link->root, "name");
-    snprintf(listing.consumer, sizeof listing.consumer, "%.*s", (int)consumer.size, (const char *)consumer.data);
-    listing.batch = cluster_number(&link->tree, link->root, "config.max_batch"); /* the server's max_request_batch */
-    if (listing.batch == 0 || listing.batch > LISTED_AT_ONCE) listing.batch = LISTED_AT_ONCE;
-    if (!messages_read(cluster, &listing)) return false;
-    snprintf(subject, sizeof subject, "$JS.API.CONSUMER.DELETE.%s.%s", name, listing.consumer);
-    if (!nats_link_send(link, subject, bytes_of(NULL, 0), 0) || !nats_link_answer(link, &number)) return false;
-    /* The listing may be incomplete, because its JetStream consumer may run on a server that is still catching up. */
-    if (listing.count < count && listing.last < cluster->writes)
-        return cluster_fail(cluster, "stream %s: a server gave %" PRIu64 " of its %" PRIu64 " messages", name, listing.count,
-                            count);
+    text_cut_copy(listing->consumer, sizeof listing->consumer, cluster_text(&link->tree, link->root, "name"));
+    listing->at_leader = alone || bytes_equal_text(cluster_text(&link->tree, link->root, "cluster.leader"), leader);
+    listing->batch = cluster_number(&link->tree, link->root, "config.max_batch"); /* the server's max_request_batch */
+    if (listing->batch == 0 || listing->batch > LISTED_AT_ONCE) listing->batch = LISTED_AT_ONCE;
+    return true;
+}
+
+/* Every message that the leader counted must have been read, unless it was removed meanwhile. A copy that lags can have as many
+   messages, but older ones. So another copy than the leader's must also have no more than those, and reach the last write. */
+static bool listing_check(struct cluster *cluster, const struct listing *listing) {
+    const struct nats_link *link = &((struct jetstream *)cluster->state)->link;
+    uint64_t writes;
+    if (!stream_count_writes(cluster, &writes)) return false;
+    const uint64_t left = cluster_number(&link->tree, link->root, "state.messages");
+    const bool full = writes >= cluster->writes && listing->count + (writes - cluster->writes) >= left;
+    const bool current = listing->at_leader || (listing->count <= listing->expected && listing->last >= cluster->writes);
+    cluster->unsettled = !full || !current;
+    return !cluster->unsettled ||
+           cluster_fail(cluster,
+                        "stream %s: a server gave %" PRIu64 " messages up to number %" PRIu64 ", but the leader counts %" PRIu64
+                        " up to %" PRIu64,
+                        cluster->settings->name, listing->count, listing->last, listing->expected, cluster->writes);
+}
+
+static bool stream_list(struct cluster *cluster) {
+    struct jetstream *stream = cluster->state;
+    struct nats_link *link = &stream->link;
+    char subject[SUBJECT_BYTES];
+    if (!stream_count_writes(cluster, &cluster->writes)) return false;
+    struct listing listing = {.expected = cluster_number(&link->tree, link->root, "state.messages")};
+    if (listing.expected == 0) return true;
+    if (!consumer_create(cluster, &listing) || !messages_read(cluster, &listing)) return false;
+    /* Nothing depends on an answer, which may never come: an idle consumer ends by itself. */
+    snprintf(subject, sizeof subject, "$JS.API.CONSUMER.DELETE.%s.%s", cluster->settings->name, listing.consumer);
+    (void)natsConnection_Publish(link->connection, subject, nullptr, 0);
+    if (!listing_check(cluster, &listing)) return false;
     if (cluster->read_only) return true;
     if (!surplus_erase(cluster)) return false;
     if (listing.outdated == 0) return true;

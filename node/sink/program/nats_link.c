@@ -5,7 +5,7 @@
 #include <stdlib.h>
 
 #define CONNECT_MS 5000
-#define ANSWER_MS  10000 /* a cluster chooses a new leader in about five seconds */
+#define ANSWER_MS  10000
 #define STEP_MS    250
 #define PING_MS    5000
 
@@ -100,12 +100,16 @@ bool nats_link_next(struct nats_link *link) {
         if (!link->cluster->waiting(link->cluster->context)) return cluster_fail(link->cluster, "stopped");
         status = natsSubscription_NextMsg(&link->message, link->answers, STEP_MS);
     }
-    if (status == NATS_NO_RESPONDERS || (status == NATS_OK && natsMsg_IsNoResponders(link->message)))
+    if (status == NATS_NO_RESPONDERS || (status == NATS_OK && natsMsg_IsNoResponders(link->message))) {
+        link->cluster->unsettled = link->root != 0; /* an earlier answer shows that JetStream is enabled */
         return cluster_fail(link->cluster, "NATS: nobody answers for the stream %s: is JetStream enabled, and has it a leader?",
                             link->cluster->settings->name);
+    }
     if (status != NATS_TIMEOUT) return status == NATS_OK || failed(link, status);
     const char *last = NULL;
     natsConnection_GetLastError(link->connection, &last);
+    /* Servers that are not the leader drop a request in silence, so one that came during an election is never answered. */
+    link->cluster->unsettled = !last || !last[0];
     return cluster_fail(link->cluster, "NATS: no answer in %d s: %s", ANSWER_MS / 1000,
                         last && last[0] ? last : "has JetStream a leader?");
 }
@@ -134,6 +138,7 @@ uint64_t nats_link_error(const struct nats_link *link) {
 
 bool nats_link_good(struct nats_link *link, const char *what) {
     if (nats_link_error(link) == 0) return true;
+    link->cluster->unsettled = nats_link_error(link) == JSClusterNotAvailErr;
     const struct bytes text = cluster_text(&link->tree, link->root, "error.description");
     return cluster_fail(link->cluster, "stream %s: %s failed: %.*s (%" PRIu64 ")", link->cluster->settings->name, what,
                         (int)(text.size < 500 ? text.size : 500), (const char *)text.data, nats_link_error(link));

@@ -5,6 +5,7 @@ values that a reader would act on; and crash(), which kills a server and starts 
 """
 import atexit
 import http.client
+import contextlib
 import json
 import os
 import pwd
@@ -13,6 +14,7 @@ import shutil
 import socket
 import subprocess
 import tempfile
+import threading
 
 from lib import PATIENCE, TOOLS, _die_with_parent, free_port, skip, wait_until
 
@@ -93,6 +95,32 @@ class Nats:
         if "error" in answer:
             raise ConnectionError(str(answer["error"]))
         return answer
+
+
+class Meddler:
+    """A relay to one server. It passes the body of each message for the client through `change`; None loses the message."""
+
+    def __init__(self, port):
+        self.change = lambda body: body
+        self.listener = socket.create_server(("127.0.0.1", 0))
+        self.url = "nats://127.0.0.1:%d" % self.listener.getsockname()[1]
+        threading.Thread(target=self.serve, args=(port,), daemon=True).start()
+
+    def serve(self, port):
+        while True:
+            client, server = self.listener.accept()[0], socket.create_connection(("127.0.0.1", port))
+            for ends in ((client, server), (server, client)):
+                threading.Thread(target=self.relay, args=ends, daemon=True).start()
+
+    def relay(self, source, target):
+        with contextlib.suppress(OSError), source.makefile("rb") as lines:
+            for line in lines:
+                words = line.split()
+                if words[:1] == [b"MSG"]:
+                    body = self.change(lines.read(int(words[-1]) + 2)[:-2])
+                    line = b"" if body is None else b"%s %d\r\n%s\r\n" % (b" ".join(words[:-1]), len(body), body)
+                target.sendall(line)
+            target.shutdown(socket.SHUT_WR)
 
 
 class JetStream:

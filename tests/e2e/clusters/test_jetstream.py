@@ -1,11 +1,12 @@
 #!/usr/bin/python3
 """comity-sink keeps a stream of three real JetStream servers equal to what its client may see."""
+import json
 import os
 import sys
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
 import sinking  # noqa: E402
-from engines import JetStream, certificate  # noqa: E402
+from engines import JetStream, Meddler, certificate  # noqa: E402
 from lib import OK, check, check_equal, indicator, main, must  # noqa: E402
 from sinking import UNREACHED, Sink, pair, recall, sink_story  # noqa: E402
 
@@ -71,6 +72,35 @@ def withdrawals(place):
     sink.settings["jetstream"].update(stream="THEIRS", subject="theirs")
     check_equal(sink("run", "--once").code, UNREACHED, "a stream of another kind is refused")
     check_equal(store.ask("$JS.API.STREAM.INFO.THEIRS")["state"]["messages"], 0, "and gets nothing")
+
+
+@sink_story
+def unsettled(place):
+    """The sink believes no stream without a leader, and no copy with a hole or a lag. It asks again, also after silence."""
+    store = JetStream(place, 1)
+    a, b = pair(place)
+    b.publish_good([indicator("first.example"), indicator("last.example")], "TLP:GREEN", [a])
+    sink, relay = Sink([b], store), Meddler(store.ports[0])
+    check_equal(sink("run", "--once").code, OK, "the stream is filled")
+    sink.settings["jetstream"] = dict(sink.settings["jetstream"], servers=[relay.url])
+
+    def info(cluster, later=0):
+        def change(body):
+            answer = json.loads(body)
+            answer["state"]["last_seq"] += later
+            return json.dumps(dict(answer, cluster=cluster)).encode()
+        return change
+
+    lagging = info({"leader": "another", "replicas": [{"name": "this one"}]}, 1)
+    for fault, sign, times, change, said in (("no leader", b"stream_info_response", 1, info({"name": "test"}), b"has no leader"),
+                                             ("a hole", b"first.example", 1, lambda _: None, b"gave 1 messages"),
+                                             ("a lag", b"stream_info_response", 3, lagging, b"gave 2 messages"),
+                                             ("silence", b"consumer_create_response", 1, lambda _: None, b"no answer")):
+        left = [change] * times
+        relay.change = lambda body: left.pop()(body) if left and sign in body else body
+        result = sink("verify", "--json")
+        check(said in result.err, fault + " is named", result)
+        check(result.code == OK and result.value["equal"], "and verify has its result once that has passed", result)
 
 
 @sink_story
