@@ -32,6 +32,7 @@ LINKED = -f deploy/man/linked.sed -f deploy/man/paths.sed
 SINK_PAGE = $(B)/man/comity-sink.8
 install: all $(if $(wildcard $(B)/html/comity-manual.js),html)
 	install -D -m 0755 $(B)/comity $(DESTDIR)$(PREFIX)/bin/comity
+	install -D -m 0644 -t $(SHARE)/comity-lists node/neverblock/shared-front-ends.txt
 	install -D -m 0755 deploy/package/comity-setup $(DESTDIR)$(PREFIX)/sbin/comity-setup
 	for page in $(B)/man/*.[0-9]; do [ $$page != $(SINK_PAGE) ] || continue; \
 	    $(call put,$$page,$(SHARE)/man/man$${page##*.}/$${page##*/},) || exit 1; done
@@ -54,7 +55,8 @@ install: all $(if $(wildcard $(B)/html/comity-manual.js),html)
 	    $(call put,$$page,$(DOC)/audit/$${page##*/},$(NAMED)) || exit 1; done
 	[ ! -d $(B)/html ] || (cd $(B) && find html -type f) | while read -r file; do install -D -m 0644 $(B)/$$file $(DOC)/$$file || exit 1; done
 	sh deploy/package/sbom.sh $(B)/comity $(VERSION) $(SOURCE_DATE_EPOCH) >$(DOC)/comity.cdx.json && chmod 0644 $(DOC)/comity.cdx.json
-	install -D -m 0644 -t $(DOC)/examples $(wildcard deploy/examples/*.example) deploy/demo/sample.json deploy/demo/practice.sh
+	install -D -m 0644 -t $(DOC)/examples $(wildcard deploy/examples/*.example) deploy/demo/sample.json deploy/demo/practice.sh \
+	    deploy/package/front_ends.py
 	for folder in deploy/examples/prometheus deploy/examples/clients deploy/examples/containers; do \
 	    install -D -m 0644 -t $(DOC)/examples/$${folder##*/} $$folder/* || exit 1; done
 
@@ -74,6 +76,7 @@ uninstall uninstall-sink: all
 	find $(B)/installed -type f -printf '$(DESTDIR)/%P\0' | xargs -0 rm -f
 	rm -rf $(B)/installed
 	[ ! -d $(DOC) ] || find $(DOC) -depth -type d -empty -delete
+	[ ! -d $(SHARE)/comity-lists ] || rmdir --ignore-fail-on-non-empty $(SHARE)/comity-lists
 
 # DEBDIR/comity_VERSION~DISTRIBUTION_ARCHITECTURE.deb, for the distribution that it is made on. Unless MAINTAINER names somebody, it is this
 # machine's administrator who answers for the package.

@@ -2,6 +2,7 @@
 
 #include "node/formats/values/address.h"
 #include "node/formats/values/observable.h"
+#include "node/neverblock/front_ends.h"
 #include "node/neverblock/misplist.h"
 #include "node/neverblock/shipped.h"
 #include "node/neverblock/suffixes.h"
@@ -208,6 +209,19 @@ static void warninglists_take(struct work *work) {
     if (warninglists->all) folder_take(work);
 }
 
+static enum err made_read(struct lists **out, const char *dir, bool joined) {
+    SCOPED struct buf compact = {0};
+    const enum err err = dir_read(&compact, dir, COLLECT_MADE, LISTS_BYTES_MAX);
+    return err != OK ? err : joined ? collect_join(out, bytes_of_buf(&compact), dir) : lists_read(out, bytes_of_buf(&compact));
+}
+
+static void front_ends_take(struct work *work) {
+    struct lists *earlier = nullptr;
+    (void)made_read(&earlier, work->source->dir, false);
+    front_ends_write(work->writer, earlier, &work->problems->notes);
+    lists_free(earlier);
+}
+
 enum err collect(struct buf *compact, const struct collect_source *source, struct collect_problems *problems) {
     char popular_path[DIR_PATH_MAX];
     if (dir_path(popular_path, source->dir, COLLECT_POPULAR) != OK) return ERR_TOO_BIG;
@@ -219,6 +233,7 @@ enum err collect(struct buf *compact, const struct collect_source *source, struc
     own_take(&work);
     text_take(&work, source->own_path, &own, COLLECT_OWN_BYTES_MAX);
     shipped_write(&writer, !text_take(&work, popular_path, &popular, POPULAR_BYTES_MAX));
+    front_ends_take(&work);
     suffixes_take(&work);
     warninglists_take(&work);
     arena_free(&work.arena);
@@ -246,5 +261,17 @@ enum err collect_join(struct lists **out, struct bytes compact, const char *dir)
         err = lists_read(out, bytes_of(all.data, size));
     }
     buf_free(&shared.out);
+    if (err == OK) (void)front_ends_renew(out); /* after a failure both editions protect */
+    return err;
+}
+
+enum err collect_made(struct lists **out, const char *dir) { return made_read(out, dir, true); }
+
+enum err collect_shipped(struct lists **out, const char *dir) {
+    struct lists_writer writer = {0};
+    shipped_write(&writer, true);
+    enum err err = lists_write_end(&writer);
+    if (err == OK) err = collect_join(out, bytes_of_buf(&writer.out), dir);
+    buf_free(&writer.out);
     return err;
 }

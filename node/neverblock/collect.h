@@ -43,5 +43,8 @@ struct collect_problems {
 enum err collect(struct buf *compact, const struct collect_source *source, struct collect_problems *problems);
 /* The lists in force: those in `compact`, then COLLECT_SHARED and COLLECT_FETCHED. Fails like lists_read. */
 enum err collect_join(struct lists **out, struct bytes compact, const char *dir);
+/* The same with COLLECT_MADE as `compact`; and, for when that fails, with the lists that are part of the program. */
+enum err collect_made(struct lists **out, const char *dir);
+enum err collect_shipped(struct lists **out, const char *dir);
 
 #endif

@@ -5,8 +5,6 @@
 
 #include "node/neverblock/lists.h"
 
-#define SHIPPED_PLATFORMS "shared-platforms" /* one of the lists of well-known.txt */
-
 /* Returns the text of the built-in list of public resolvers, root servers and names that are never public. */
 struct bytes shipped_well_known(void);
 struct bytes shipped_popular(void);

@@ -1,10 +1,14 @@
 #!/usr/bin/python3
 """No partner can make this agency block what everybody needs: the never-block list, by every way in which values reach files that
 block."""
+import datetime
+import http.server
 import os
+import shutil
 import subprocess
+import threading
 
-from lib import OK, REFUSED, check, check_equal, main, must, must_hold, story
+from lib import COMITY, OK, REFUSED, check, check_equal, main, must, must_hold, story
 from versions import Version
 from web import enable, listens, token
 
@@ -84,6 +88,68 @@ def shared(place):
     check_equal(second("never-block", "remove", "supplier.example").code, OK, "the other removes the entry")
     must(lambda: blocking() == [True, True], 30, "both block it again", first.log_tail)
     check("supplier.example" not in first("never-block", "show").text, "and the first one's file has lost the line")
+
+
+def front_ends_list(days_old, *addresses):
+    return "# list: shared-front-ends\n# date: %s\n%s\n# list: shared-platforms\n23.192.0.0/11\n" % (
+        datetime.date.today() - datetime.timedelta(days_old), "\n".join(addresses))
+
+
+@story
+def front_ends(place):
+    """The shared front ends are a dated list beside the program. Its loss is told, so is its age, and a fetch replaces it."""
+    node = Version(place, "cert")
+    for folder in ("prefix/bin", "prefix/share/comity-lists"):
+        os.makedirs(place.path(folder))
+    os.chmod(place.path("prefix/.."), 0o1700)  # the program looks no further than this
+    node.program = shutil.copy(COMITY, place.path("prefix/bin/comity"))
+    place.start(node)
+    values = ["45.83.1.1", "45.83.1.2", "45.83.1.3"]
+    node("publish", "-", "--to", "self", "--tlp", "green", input="\n".join(values).encode())
+    blocks = lambda wanted, text: must(lambda: sorted(node("export", "list", "--quiet").text.split()) == wanted, 20, text)
+    check("lacks the shared front ends" in node("status").text, "a node without the list says so", node("status"))
+    installed = lambda text: place.path("prefix/share/comity-lists/shared-front-ends.txt", text)
+    installed(front_ends_list(170, values[0]))
+    check_equal(node("never-block", "reload").code, OK, "the list is installed")
+    blocks(values[1:], "and protects")
+    check("front" not in node("status").text, "status has no complaint", node("status"))
+    installed(front_ends_list(190, values[0]))
+    node("never-block", "reload")
+    must(lambda: "is old" in node("status").text, 20, "until the list is half a year old")
+    for fault, cause in (("missing", lambda: os.remove(installed(""))), ("empty", lambda: installed("")),
+                         ("damaged", lambda: installed(front_ends_list(0, "45.83.1.0/")))):
+        cause()
+        result = node("never-block", "reload")
+        check(result.code == OK and b"last copy stays" in result.err, "a list that is %s is named" % fault, result)
+        check_equal(node("never-block", "check", values[0]).code, REFUSED, "and its last copy protects")
+
+    served = []
+
+    class Files(http.server.BaseHTTPRequestHandler):
+        def do_GET(self):
+            self.send_response(200)
+            self.send_header("Content-Length", str(len(served[-1])))
+            self.end_headers()
+            self.wfile.write(served[-1].encode())
+
+        def log_message(self, *_):
+            pass
+
+    with http.server.HTTPServer(("127.0.0.1", 0), Files) as server:
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        served.append(front_ends_list(400, values[2]))
+        url = "http://127.0.0.1:%d/list.txt" % server.server_port
+        result = node("fetch", "add", "shared-front-ends", url, "--never-block", "--every", "1d")
+        check_equal(result.code, OK, "a fetch is added", result)
+        blocks([values[1]], "an older edition only adds")
+        served.append(front_ends_list(1, values[1]))
+        node("fetch", "now", "shared-front-ends")
+        blocks([values[0], values[2]], "a newer one replaces the installed list")
+        check("is old" not in node("status").text, "and is not old", node("status"))
+        check(not node("never-block", "check", values[0], "--json").value["reload_needed"], "the command agrees with the node")
+        server.shutdown()
+    node("fetch", "remove", "shared-front-ends")
+    blocks(values[1:], "without the fetch, the installed list is back")
 
 
 main()

@@ -113,7 +113,7 @@ def contents(place):
         check("ExecStart=/usr/local/bin/comity run" in unit.read(), "the unit runs the program where it was installed")
     for path in ("usr/bin/comity", "lib/systemd/system/comity.service", "usr/lib/sysusers.d/comity.conf", "usr/lib/tmpfiles.d/comity.conf",
                  "usr/share/bash-completion/completions/comity", doc + "examples/comity.yaml.example", doc + "policies/POLICY.md", doc + "CHANGELOG.md",
-                 "usr/share/man/man8/comity.8.gz"):
+                 "usr/share/man/man8/comity.8.gz", "usr/share/comity-lists/shared-front-ends.txt"):
         check(path in files, "it holds " + path)
     check_equal([path for path in files if "comity-sink" in path], [], "and no file of the sink's package")
     bill_of_materials(os.path.join(place.path("files"), doc, "comity.cdx.json"), field("Depends"))

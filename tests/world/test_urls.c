@@ -228,6 +228,7 @@ static void a_pattern_with_a_blank_is_found_as_requested(void **state) {
 static void shared_addresses_are_spared(void **state) {
     struct world *world = world_open(2, 5);
     (void)state;
+    world_must(world, B, "never-block reload"); /* as `comity run` does */
     list_send(world, "185.199.109.153\n104.21.7.7\n3.80.1.1\nlure.github.io\nhttp://104.21.7.7/kit\n");
     const char *zone = world_must(world, B, "export rpz");
     assert_null(strstr(zone, "153.109.199.185"));

@@ -9,7 +9,6 @@
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
 #include "node/neverblock/collect.h"
-#include "node/neverblock/shipped.h"
 #include "node/neverblock/textlist.h"
 
 #include <string.h>
@@ -82,20 +81,10 @@ static struct bytes exempt_parent(const struct lists *lists, struct observable v
 /* The lists that the running node uses; null if none runs. Without usable ones in DIR, it has those that come with the program. */
 static struct lists *running_read(const struct invocation *invocation) {
     struct channel channel;
-    SCOPED struct buf compact = {0};
-    struct lists_writer writer = {0};
     struct lists *lists = NULL;
     if (control_connect(&channel, invocation->dir) != OK) return NULL;
     channel_close(&channel);
-    enum err err = dir_read(&compact, invocation->dir, COLLECT_MADE, LISTS_BYTES_MAX);
-    if (err == OK) err = lists_read(&lists, bytes_of_buf(&compact));
-    if (err != OK) {
-        shipped_write(&writer, true);
-        err = lists_write_end(&writer);
-        if (err == OK) err = lists_read(&lists, bytes_of_buf(&writer.out));
-    }
-    buf_free(&writer.out);
-    return err == OK ? lists : NULL;
+    return collect_made(&lists, invocation->dir) == OK || collect_shipped(&lists, invocation->dir) == OK ? lists : NULL;
 }
 
 /* `verdict` is that of the files, and `now` that of the running node. */

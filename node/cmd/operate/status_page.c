@@ -411,6 +411,14 @@ static void never_block_show(struct page *page) {
     buf_put_text(page->out, dates.shown > 0 ? "\n" : "no lists\n");
 }
 
+/* An old list still protects, so it is nothing that is wrong. */
+static void old_list_show(void *out, struct bytes list) {
+    char name[SAFE_BYTES], date[SAFE_BYTES];
+    if (!document_flag(list, "old")) return;
+    buf_put_format(out, "%-12s %s of %.10s is old: upgrade Comity, or fetch a newer list (comity-tools(7))\n", "never-block",
+                   safe(name, document_string(list, "name")), safe(date, document_string(list, "date")));
+}
+
 static void details_show(struct page *page) {
     char items[HUMAN_BYTES], payloads[HUMAN_BYTES], entries[HUMAN_BYTES], strength[SAFE_BYTES];
     human_count(items, number(page, "items"));
@@ -455,6 +463,7 @@ size_t status_page(struct buf *out, struct bytes document, bool details) {
     copy_show(&page);
     status_tools(out, document, details);
     own_show(&page);
+    document_each(document, "never_block", old_list_show, out);
     if (details) details_show(&page);
     notices_show(&page);
     buf_free(&page.logs.partners.seen);

@@ -11,6 +11,7 @@
 #include "node/formats/values/valueset.h"
 #include "node/neverblock/collect.h"
 #include "node/neverblock/hosted.h"
+#include "node/neverblock/front_ends.h"
 #include "node/neverblock/shipped.h"
 #include "node/neverblock/suffixes.h"
 #include "node/engine/base/ledger/ledger_scan.h"
@@ -37,13 +38,12 @@ struct related_held {
 
 /* The node's never-block lists, or the shipped ones if this user cannot read them. */
 static enum err lists_load(struct lists **out, const char *dir) {
-    SCOPED struct buf compact = {0};
+    SCOPED struct buf notes = {0};
     struct lists_writer writer = {0};
-    enum err err = dir_read(&compact, dir, COLLECT_MADE, LISTS_BYTES_MAX);
-    if (err == OK) err = lists_read(out, bytes_of_buf(&compact));
-    if (err == OK) return OK;
+    if (collect_made(out, dir) == OK) return OK;
     shipped_write(&writer, true);
-    err = lists_write_end(&writer);
+    front_ends_write(&writer, nullptr, &notes);
+    enum err err = lists_write_end(&writer);
     if (err == OK) err = lists_read(out, bytes_of_buf(&writer.out));
     buf_free(&writer.out);
     return err;

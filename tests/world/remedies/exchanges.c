@@ -285,7 +285,7 @@ struct world *story_quarantine(void) {
     step(world, A, "never-block reload");
     world_publish(world, B, "popular.example", "green", "a");
     closes(world, A, "held.flagged");
-    world_publish(world, B, "45.64.0.0/11", "green", "a");
+    world_publish(world, B, "26.64.0.0/11", "green", "a");
     closes(world, A, "held.wide");
     step(world, A, "group create ports");
     step(world, A, "group profile ports --domains harbour.example");
@@ -303,6 +303,10 @@ struct world *story_quarantine(void) {
     waits(world, A, "never-block.skipped", "never-block.txt", "until you correct it");
     file_put(world, A, "never-block.txt", "ministry.example\n");
     step(world, A, "never-block reload");
+
+    file_put(world, A, "never-block.made", "damaged");
+    restart(world, A);
+    closes(world, A, "never-block.front-ends");
     return world;
 }
 

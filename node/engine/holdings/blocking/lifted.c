@@ -13,7 +13,7 @@
 #include "node/engine/base/runtime/runtime.h"
 #include "node/formats/values/observable.h"
 #include "node/formats/values/own_list.h"
-#include "node/neverblock/shipped.h"
+#include "node/neverblock/front_ends.h"
 
 #include <inttypes.h>
 #include <sys/param.h>
@@ -62,7 +62,7 @@ static enum lifted_cause cause_of(struct engine *engine, const struct value_verd
     const char *detail = verdict->detail;
     switch (verdict->reason) {
     case VERDICT_OWN_BENIGN: return objected ? LIFTED_OWN_WORD : LIFTED_CAUSES;
-    case VERDICT_NEVER_BLOCK: return strstr(detail, SHIPPED_PLATFORMS) ? LIFTED_FRONT_END : LIFTED_CAUSES;
+    case VERDICT_NEVER_BLOCK: return strstr(detail, FRONT_ENDS_PLATFORMS) ? LIFTED_FRONT_END : LIFTED_CAUSES;
     case VERDICT_POLICY:
         if (strcmp(detail, EGRESS_REMOVED_RULE) == 0) return LIFTED_REMOVED;
         return strcmp(detail, STALE_RULE) == 0 && !engine->policy.stale.given ? LIFTED_STALE : LIFTED_CAUSES;

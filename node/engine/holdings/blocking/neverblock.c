@@ -7,7 +7,7 @@
 #include "node/formats/json/document_map.h"
 #include "node/formats/values/observable.h"
 #include "node/neverblock/collect.h"
-#include "node/neverblock/shipped.h"
+#include "node/neverblock/front_ends.h"
 #include "node/base/dir.h"
 #include "node/engine/holdings/recall/recalls.h"
 
@@ -70,22 +70,6 @@ static uint64_t stamp_of(const struct engine *engine, const char *name) {
     if (dir_path(path, engine->settings.dir, name) != OK || stat(path, &about) != 0) return 0;
     uint64_t stamp = (uint64_t)about.st_mtim.tv_sec * 1000000000u + (uint64_t)about.st_mtim.tv_nsec;
     return (stamp ^ (uint64_t)about.st_ino << 40 ^ (uint64_t)about.st_size) | 1;
-}
-
-static enum err shipped_read(struct lists **out, const struct engine *engine) {
-    struct lists_writer writer = {0};
-    shipped_write(&writer, true);
-    enum err err = lists_write_end(&writer);
-    if (err == OK) err = collect_join(out, bytes_of_buf(&writer.out), engine->settings.dir);
-    buf_free(&writer.out);
-    return err;
-}
-
-static enum err made_read(struct lists **out, const struct engine *engine) {
-    SCOPED struct buf compact = {0};
-    enum err err = dir_read(&compact, engine->settings.dir, COLLECT_MADE, LISTS_BYTES_MAX);
-    if (err == OK) err = collect_join(out, bytes_of_buf(&compact), engine->settings.dir);
-    return err;
 }
 
 enum err neverblock_file_read(struct lists **out, const struct engine *engine, const char *name) {
@@ -154,7 +138,7 @@ static enum err refresh(struct engine *engine) {
     const uint64_t made = stamp_of(engine, COLLECT_MADE);
     const uint64_t stamp = made + 3 * stamp_of(engine, COLLECT_SHARED) + 5 * stamp_of(engine, COLLECT_FETCHED);
     if (neverblock->lists && (stamp == neverblock->stamp || (made == 0 && neverblock->made))) return OK;
-    enum err err = made_read(&fresh, engine);
+    enum err err = collect_made(&fresh, engine->settings.dir);
     neverblock->made = made != 0;
     neverblock->stamp = stamp;
     buf_clear(&neverblock->skipped);
@@ -165,7 +149,7 @@ static enum err refresh(struct engine *engine) {
                       err_text(err),
                       neverblock->lists ? "the list stays as it was" : "only the lists that come with the program are in force");
     if (err != OK && err != ERR_NOT_FOUND && neverblock->lists) return OK;
-    if (err != OK) err = shipped_read(&fresh, engine);
+    if (err != OK) err = collect_shipped(&fresh, engine->settings.dir);
     if (err != OK) return err;
     struct lists *before = neverblock->lists;
     neverblock->lists = fresh;
@@ -287,9 +271,21 @@ void neverblock_pump(struct engine *engine) {
     neverblock->untold = false;
 }
 
+static void front_ends_tell(struct engine *engine, const struct matter_visitor *visitor) {
+    struct matter matter = {.source = secrecy_of_agency(), .urgent = true};
+    if (!neverblock_of(engine)->made || front_ends_find(neverblock_of(engine)->lists)) return;
+    matter_id(&matter, MATTER_PROBLEM, "front-ends");
+    matter_cause(&matter, "never-block.front-ends",
+                 "the allowlist lacks the shared front ends, so a report can block an address that many sites share. "
+                 "If a reload does not find their list, install Comity again");
+    matter_command(&matter, "comity never-block reload");
+    visitor->visit(visitor->context, &matter);
+}
+
 void neverblock_matters(struct engine *engine, const struct matter_visitor *visitor) {
     const struct buf *skipped = &neverblock_of(engine)->skipped;
     struct matter matter = {.source = secrecy_of_agency()};
+    front_ends_tell(engine, visitor);
     if (skipped->size == 0) return;
     matter_id(&matter, MATTER_PROBLEM, "never-block");
     matter_cause(&matter, "never-block.skipped",
@@ -301,11 +297,13 @@ void neverblock_matters(struct engine *engine, const struct matter_visitor *visi
 
 void neverblock_status(const struct engine *engine, struct buf *out) {
     const struct lists *sources[] = {neverblock_of(engine)->lists, neverblock_of(engine)->partners.lists};
+    const struct lists_about *front_ends = front_ends_find(sources[0]);
     pack_write_array(out, (uint32_t)(lists_count(sources[0]) + lists_count(sources[1])));
     for (size_t i = 0; i < 2; i++)
         for (size_t j = 0; j < lists_count(sources[i]); j++) {
             const struct lists_about *about = lists_about(sources[i], j);
             document_map(out, KEY("action", about->refuses ? "refuse" : "flag"), KEY_TIME("date", lists_date_ms(about)),
-                         KEY("entries", about->entries), KEY("name", about->name));
+                         KEY("entries", about->entries), KEY("name", about->name),
+                         KEY("old", (bool)(about == front_ends && front_ends_old(about, engine_wall_ms(engine)))));
         }
 }

@@ -75,7 +75,7 @@ void neverblock_link(struct engine *engine, uint32_t link, struct bytes address)
 void neverblock_matters(struct engine *engine, const struct matter_visitor *visitor);
 
 /* Writes the never-block lists in force for the status reply (ASK_STATUS), as an array of {action: "refuse" or "flag", date,
-   entries, name}. */
+   entries, name, old}. Only the list of shared front ends can be old. */
 void neverblock_status(const struct engine *engine, struct buf *out);
 
 #endif

@@ -5,6 +5,7 @@
 #include "node/engine/holdings/blocking/verdicts.h"
 #include "node/engine/base/runtime/runtime.h"
 #include "node/neverblock/collect.h"
+#include "node/neverblock/front_ends.h"
 #include "node/neverblock/lists_edit.h"
 
 #include <stdio.h>
@@ -78,6 +79,8 @@ bool neverblock_edition_begin(struct engine *engine, const char *name, bool cert
     snprintf(about.name, sizeof about.name, "%s", name);
     enum err err = neverblock_file_read(&given, engine, COLLECT_OFFERED);
     (void)!dir_remove(engine->settings.dir, COLLECT_OFFERED);
+    const struct lists_about *front_ends = front_ends_find(given);
+    if (front_ends && strcmp(name, FRONT_ENDS) == 0) memcpy(about.date, front_ends->date, sizeof about.date);
     lists_write_list(&writer, &about);
     if (err == OK) lists_each(given, entry_take, &writer);
     if (err == OK) err = lists_write_end(&writer);
@@ -122,14 +125,19 @@ static enum err edition_decide(struct engine *engine, const struct neverblock_ed
     const struct lists_about *about = lists_about(edition->offered, 0);
     struct lists *before;
     (void)neverblock_file_read(&before, engine, COLLECT_FETCHED); /* what a damaged file had comes with the next editions */
+    /* A dated edition of the front ends replaces the installed lists, so it is measured against what is in force. */
+    const struct lists *replaced = lists_date_ms(about) != 0 ? neverblock_of(engine)->lists : nullptr;
+    const struct lists *last = replaced ? replaced : before;
+    const uint64_t breadth = lists_breadth(last, about->name) + lists_breadth(replaced, FRONT_ENDS_PLATFORMS);
+    const uint32_t entries = entries_of(last, about->name) + entries_of(replaced, FRONT_ENDS_PLATFORMS);
     if (edition->certain)
         error[0] = 0;
     else if (edition->lifted.count > NEVERBLOCK_LIFTS_MAX)
         snprintf(error, FETCHER_ERROR_BYTES, "this edition would lift more than %d blocks" WAITS, NEVERBLOCK_LIFTS_MAX,
                  about->name);
-    else if (lists_breadth(edition->offered, NULL) >= lists_breadth(before, about->name) + LISTS_VAST)
+    else if (lists_breadth(edition->offered, NULL) >= breadth + LISTS_VAST)
         snprintf(error, FETCHER_ERROR_BYTES, "this edition would protect a large part of the internet" WAITS, about->name);
-    else if (about->entries == 0 || about->entries < entries_of(before, about->name) / 2)
+    else if (about->entries == 0 || about->entries < entries / 2)
         snprintf(error, FETCHER_ERROR_BYTES, "this edition has few or no names and addresses left" WAITS, about->name);
     const enum err err = error[0] ? OK : fetched_write(engine, before, about->name, edition->offered);
     lists_free(before);

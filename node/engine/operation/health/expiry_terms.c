@@ -11,6 +11,7 @@
 #include "node/engine/base/policy/token_uses.h"
 #include "node/engine/base/runtime/runtime.h"
 #include "node/engine/sharing/siblings/origins.h"
+#include "node/neverblock/front_ends.h"
 #include "node/neverblock/shipped.h"
 
 #include <stdio.h>
@@ -209,7 +210,8 @@ void expiry_never_block(const struct expiry_look *look) {
         const struct lists_about *about = lists_about(lists, i);
         const uint64_t date_ms = lists_date_ms(about);
         if (date_ms == 0 || (oldest && lists_date_ms(oldest) <= date_ms)) continue;
-        if (expiry_near(look, 0, date_ms + LISTS_LIFE_MS, &matter) && shipped_has(about->name)) oldest = about;
+        if (expiry_near(look, 0, date_ms + LISTS_LIFE_MS, &matter) && (shipped_has(about->name) || front_ends_has(about)))
+            oldest = about;
     }
     if (!oldest || !expiry_near(look, 0, lists_date_ms(oldest) + LISTS_LIFE_MS, &matter)) return;
     matter_id(&matter, MATTER_PROBLEM, "never-block-old");

@@ -1,5 +1,6 @@
 /* neverblock: which values are stopped, flagged or free, by the rules in the manual. */
 #include "node/formats/values/observable.h"
+#include "node/neverblock/front_ends.h"
 #include "node/neverblock/shipped.h"
 #include "node/neverblock/textlist.h"
 #include "node/base/dir.h"
@@ -24,7 +25,10 @@ static struct lists *lists_of(const char *text, struct textlist_result *result) 
     const struct textlist_options options = {.file = "house.txt", .list = "house", .exceptions = true};
     struct lists_writer writer = {0};
     struct lists *lists = NULL;
+    SCOPED struct buf notes = {0};
     shipped_write(&writer, true);
+    front_ends_write(&writer, nullptr, &notes);
+    assert_int_equal(notes.size, 0);
     textlist_write(&writer, bytes_of_text(text), &options, result);
     assert_int_equal(lists_write_end(&writer), OK);
     assert_int_equal(lists_read(&lists, bytes_of_buf(&writer.out)), OK);
@@ -90,8 +94,12 @@ static void rules(void **state) {
         {"13.224.9.9", LISTS_STOPPED, "shared-front-ends"},
         {"http://185.199.110.153/kit/", LISTS_FREE, ""},
         {"lure.github.io", LISTS_FREE, ""},
-        {"104.208.1.1", LISTS_FREE, ""}, /* Azure, where GitHub also runs its customers' jobs */
-        {"3.80.1.1", LISTS_FREE, ""},    /* EC2 */
+        {"104.208.1.1", LISTS_FREE, ""},  /* Azure, where GitHub also runs its customers' jobs */
+        {"3.80.1.1", LISTS_FREE, ""},     /* EC2 */
+        {"104.64.17.23", LISTS_FREE, ""}, /* Linode, within a range that Akamai announces */
+        {"172.235.250.1", LISTS_FREE, ""},
+        {"104.72.0.1", LISTS_STOPPED, "shared-platforms"},
+        {"45.60.1.1", LISTS_STOPPED, "shared-platforms"},
         {"198.41.0.4", LISTS_STOPPED, "root-servers"},
         {"dc1.local", LISTS_STOPPED, "never-public"},
         {"7.1.168.192.in-addr.arpa", LISTS_STOPPED, "never-public"},
