@@ -3,7 +3,9 @@
 block."""
 import datetime
 import http.server
+import json
 import os
+import runpy
 import shutil
 import subprocess
 import threading
@@ -150,6 +152,19 @@ def front_ends(place):
         server.shutdown()
     node("fetch", "remove", "shared-front-ends")
     blocks(values[1:], "without the fetch, the installed list is back")
+
+
+@story
+def renewal(place):
+    """The script that renews the front ends leaves out rented machines, and keeps the parts that are no warninglist's."""
+    script = runpy.run_path(os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../deploy/package/front_ends.py"))
+    lists = dict.fromkeys(script["RENTED"], ["2001:db8::/32"])
+    lists.update(linode=["10.0.1.0/24", "10.1.0.0/25", "10.1.0.128/26"], edge=["10.0.0.0/22", "10.1.0.0/24", "2001:db8::1"])
+    for name, entries in lists.items():
+        os.makedirs(place.path("lists/" + name))
+        place.path("lists/%s/list.json" % name, json.dumps({"version": 20270102, "list": entries}))
+    check_equal(script["renewed"]("# date: 2026-01-01\n# from: edge\n10.9.9.9\n# Another\n10.8.8.8\n", place.path("lists")),
+                "# date: 2027-01-02\n# from: edge of 2027-01-02\n10.0.0.0/24\n10.0.2.0/23\n# Another\n10.8.8.8\n", "the new list")
 
 
 main()
