@@ -1,6 +1,7 @@
 #include "gossip/records/card.h"
 
 #include "crypto/agency_choice.h"
+#include "crypto/agency_record.h"
 #include "crypto/hash.h"
 #include "gossip/codec/armour.h"
 #include "gossip/records/card_id.h"
@@ -112,6 +113,20 @@ enum err card_id(uint8_t out[static AGENCY_ID_BYTES], struct bytes text) {
         err = records.failed ? ERR_TRUNCATED : agency_parse(&agency, bytes_of(chain.data, chain.size - records.left), NULL);
     if (err == OK) memcpy(out, agency.id, AGENCY_ID_BYTES);
     buf_free(&binary);
+    return err;
+}
+
+enum err card_id_stated(uint8_t out[static AGENCY_ID_BYTES], struct bytes text) {
+    SCOPED struct buf binary = {0};
+    struct bytes chain = {0}, prekeys, sum;
+    struct agency_body body;
+    enum err err = is_binary(text) ? OK : armour_read(&binary, CARD_ARMOUR, text);
+    if (err == OK) err = parts_find(is_binary(text) ? text : bytes_of_buf(&binary), &chain, &prekeys, &sum);
+    struct cursor records = cursor_of(chain);
+    (void)cursor_take(&records, cursor_u16(&records));
+    struct cursor second = cursor_of(cursor_take(&records, cursor_u16(&records)));
+    if (err == OK) err = agency_record_read(&body, &second);
+    if (err == OK) memcpy(out, body.agency_id, AGENCY_ID_BYTES);
     return err;
 }
 

@@ -1,7 +1,9 @@
 #include "node/identity/trust_files.h"
 
 #include "crypto/agency_choice.h"
+#include "gossip/records/card_id.h"
 #include "gossip/records/list_id.h"
+#include "node/base/clock.h"
 #include "node/base/dir.h"
 #include "node/identity/trust_admission.h"
 
@@ -10,6 +12,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 
 #define SUFFIX        ".card"
 #define FILE_NAME_MAX (TRUST_NAME_BYTES_MAX + sizeof SUFFIX)
@@ -170,18 +173,32 @@ enum err trust_compare(enum trust_change *out, const struct card *pinned, const 
     return err;
 }
 
-/* Verifying a card takes time. Every certificate has its agency's id, so a card without these bytes is another agency's. */
+/* Whose card a file was when this process last read it. */
+struct card_owner {
+    struct {
+        uint64_t device, inode, changed_s, changed_ns;
+    } file;
+    uint8_t agency_id[AGENCY_ID_BYTES];
+};
+
+/* False: the card is another agency's. Verifying each card, or only reading it, would make a pin cost more with every partner. */
 static bool may_be_of(const char *dir, const char *name, const uint8_t *agency_id) {
-    char folder[DIR_PATH_MAX], file_name[FILE_NAME_MAX];
-    struct buf text = {0}, binary = {0};
+    static struct card_owner owners[2 * TRUST_FILES_MAX];
+    char folder[DIR_PATH_MAX], path[DIR_PATH_MAX], file_name[FILE_NAME_MAX];
+    SCOPED struct buf text = {0};
+    struct stat facts;
     file_name_of(file_name, name);
-    bool may = dir_path(folder, dir, DIR_TRUST) != OK || dir_read(&text, folder, file_name, 2 * CARD_BYTES_MAX) != OK ||
-               card_dearmour(&binary, bytes_of_buf(&text)) != OK;
-    for (size_t at = 0; !may && at + AGENCY_ID_BYTES <= binary.size; at++)
-        may = memcmp(binary.data + at, agency_id, AGENCY_ID_BYTES) == 0;
-    buf_free(&text);
-    buf_free(&binary);
-    return may;
+    if (dir_path(folder, dir, DIR_TRUST) != OK || dir_path(path, folder, file_name) != OK || stat(path, &facts) != 0) return true;
+    struct card_owner owner = {
+        .file = {facts.st_dev, facts.st_ino, (uint64_t)facts.st_ctim.tv_sec, (uint64_t)facts.st_ctim.tv_nsec}};
+    struct card_owner *known = &owners[facts.st_ino % countof(owners)];
+    if (memcmp(&known->file, &owner.file, sizeof owner.file) == 0) return memcmp(known->agency_id, agency_id, AGENCY_ID_BYTES) == 0;
+    /* A file that changed just now may change again under the same time stamp. */
+    const bool settled = (owner.file.changed_s + 2) * 1000 <= clock_wall_ms();
+    if (dir_read(&text, folder, file_name, 2 * CARD_BYTES_MAX) != OK || card_id_stated(owner.agency_id, bytes_of_buf(&text)) != OK)
+        return true;
+    if (settled) *known = owner;
+    return memcmp(owner.agency_id, agency_id, AGENCY_ID_BYTES) == 0;
 }
 
 /* Finds a name other than `except` under which the agency is pinned; "": none. */

@@ -125,7 +125,11 @@ static void test_id_alone(void **state) {
     uint8_t id[AGENCY_ID_BYTES] = {0};
     (void)state;
     assert_int_equal(card_armour(&text, bytes_of_buf(&sample)), OK);
+    uint8_t stated[AGENCY_ID_BYTES];
     assert_int_equal(card_id(id, bytes_of_buf(&text)), OK);
+    assert_int_equal(card_id_stated(stated, bytes_of_buf(&text)), OK);
+    assert_memory_equal(stated, id, sizeof id);
+    assert_int_equal(card_id_stated(stated, bytes_of_text("no card at all")), ERR_FORMAT);
     assert_memory_equal(id, agency.id, sizeof id);
     buf_put(&changed, bytes_of_buf(&sample));
     assert_int_equal(card_id(id, bytes_of_buf(&changed)), OK);

@@ -121,6 +121,24 @@ static void test_pinning(void **state) {
     assert_false(trust_name_known(world->dir, "A2"));
 }
 
+/* The search remembers whose card a file is, but not beyond a change of that file. */
+static void test_card_overwritten(void **state) {
+    struct world *world = *state;
+    char name[TRUST_NAME_BYTES_MAX + 1], path[DIR_PATH_MAX + 32];
+    const uint8_t *wanted = world->card_c.card.agency.id;
+    assert_int_equal(trust_file_write(world->dir, "B", &world->card_b), OK);
+    sleep(2); /* only files of this age are remembered */
+    assert_int_equal(trust_name_of(world->dir, wanted, name), ERR_NOT_FOUND);
+    assert_int_equal(trust_name_of(world->dir, world->card_b.card.agency.id, name), OK);
+    snprintf(path, sizeof path, "%s/" DIR_TRUST "/B.card", world->dir);
+    FILE *file = fopen(path, "w");
+    assert_non_null(file);
+    assert_int_equal(fwrite(world->card_c.binary.data, world->card_c.binary.size, 1, file), 1);
+    assert_int_equal(fclose(file), 0);
+    assert_int_equal(trust_name_of(world->dir, wanted, name), OK);
+    assert_string_equal(name, "B");
+}
+
 /* On a partner's word an agency gets the limit for introduced agencies, and a removed one does not come back. */
 static void test_admission(void **state) {
     struct world *world = *state;
@@ -262,6 +280,7 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_names),
         cmocka_unit_test_setup_teardown(test_pinning, setup, teardown),
+        cmocka_unit_test_setup_teardown(test_card_overwritten, setup, teardown),
         cmocka_unit_test_setup_teardown(test_admission, setup, teardown),
         cmocka_unit_test_setup_teardown(test_chains_only_grow, setup, teardown),
         cmocka_unit_test_setup_teardown(test_walking, setup, teardown),
