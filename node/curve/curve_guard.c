@@ -13,14 +13,14 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#define STRANGER_MS        10000 /* handshake and first message; the handshake alone is bounded by the limits */
-#define DESCRIPTORS_EACH   2     /* ZeroMQ's and our duplicate */
-#define ACCEPT_STOP_COUNT  (CURVE_GUARD_FDS_MAX / 4 * 3 / DESCRIPTORS_EACH)
-#define ACCEPT_START_COUNT (CURVE_GUARD_FDS_MAX / 2 / DESCRIPTORS_EACH)
-#define CURVE_FRAME_BYTES  33
+#define STRANGER_MS       10000 /* handshake and first message; the handshake alone is bounded by the limits */
+#define DESCRIPTORS_EACH  2     /* ZeroMQ's and our duplicate */
+#define CURVE_FRAME_BYTES 33
 
 void curve_guard_init(struct curve_guard *guard) {
-    memset(guard, 0, sizeof *guard);
+    /* The table stays untouched, and costs no memory, until it is used. */
+    memset(&guard->used_end, 0, sizeof *guard - offsetof(struct curve_guard, used_end));
+    guard->fds_max = CURVE_GUARD_FDS_MAX / 2;
     guard->listen_fd = -1;
 }
 
@@ -62,6 +62,7 @@ void curve_guard_opened(struct curve_guard *guard, int fd, bool inbound, uint64_
     int duplicate = fcntl(fd, F_DUPFD_CLOEXEC, 0);
     /* It is closed already: the event that says so is on its way. */
     if (duplicate < 0) return;
+    while (guard->used_end <= fd) guard->connections[guard->used_end++] = (struct curve_connection){.fd = -1};
     guard->connections[fd] = (struct curve_connection){.used = true,
                                                        .inbound = inbound,
                                                        .fd = duplicate,
@@ -70,7 +71,6 @@ void curve_guard_opened(struct curve_guard *guard, int fd, bool inbound, uint64_
                                                        .order = guard->order_next++};
     network_read(&guard->connections[fd]);
     guard->used_count++;
-    if (fd >= guard->used_end) guard->used_end = fd + 1;
     if (inbound) guard->strangers++;
 }
 
@@ -156,8 +156,24 @@ void curve_guard_limit(struct curve_guard *guard, size_t strangers_max, uint64_t
         if (is_stranger(connection) && now_ms - connection->since_ms > STRANGER_MS) curve_guard_cut(guard, fd);
     }
     if (guard->listen_fd < 0) return;
-    if (!guard->paused && guard->used_count >= ACCEPT_STOP_COUNT) accepting_set(guard, true);
-    if (guard->paused && guard->used_count <= ACCEPT_START_COUNT) accepting_set(guard, false);
+    if (!guard->paused && guard->used_count >= guard->fds_max / 4 * 3 / DESCRIPTORS_EACH) accepting_set(guard, true);
+    if (guard->paused && guard->used_count <= guard->fds_max / 8 * 5 / DESCRIPTORS_EACH) accepting_set(guard, false);
+}
+
+bool curve_guard_hold(struct curve_connection *connection, bool held) {
+    /* The filter sees a segment from its TCP header on, and passes it only if that is all: acknowledgements and resets. */
+    struct sock_filter only_headers[] = {
+        BPF_STMT(BPF_LD | BPF_B | BPF_ABS, 12), /* the header's length in words, in the upper four bits */
+        BPF_STMT(BPF_ALU | BPF_AND | BPF_K, 0xf0), BPF_STMT(BPF_ALU | BPF_RSH | BPF_K, 2),       BPF_STMT(BPF_MISC | BPF_TAX, 0),
+        BPF_STMT(BPF_LD | BPF_W | BPF_LEN, 0),     BPF_JUMP(BPF_JMP | BPF_JGT | BPF_X, 0, 0, 1), BPF_STMT(BPF_RET | BPF_K, 0),
+        BPF_STMT(BPF_RET | BPF_K, UINT32_MAX),
+    };
+    const struct sock_fprog filter = {.len = countof(only_headers), .filter = only_headers};
+    if (held == connection->held) return true;
+    if (setsockopt(connection->fd, SOL_SOCKET, held ? SO_ATTACH_FILTER : SO_DETACH_FILTER, &filter, sizeof filter) != 0)
+        return false;
+    connection->held = held;
+    return true;
 }
 
 static bool info_read(const struct curve_connection *connection, struct tcp_info *info) {

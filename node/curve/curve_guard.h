@@ -6,7 +6,7 @@
 
 #include "crypto/bytes.h"
 
-#define CURVE_GUARD_FDS_MAX 4096 /* as the sandbox's RLIMIT_NOFILE for these processes */
+#define CURVE_GUARD_FDS_MAX 8192 /* as the sandbox's RLIMIT_NOFILE for the network process; others have half */
 #define CURVE_GUARD_MS      100  /* how often undelivered bytes are looked at */
 
 struct curve_connection {
@@ -14,19 +14,22 @@ struct curve_connection {
     bool inbound;
     bool linked;        /* an authenticated link stands on it; else a stranger in handshake */
     bool cut;           /* we shut it down and wait for ZeroMQ to notice */
+    bool held;          /* curve_guard_hold */
     int fd;             /* our duplicate */
     uint8_t network[8]; /* of the other side: an IPv4 address, or the first 64 bits of an IPv6 one */
     uint8_t version;    /* 4 or 6; 0: it cannot be told */
     uint64_t since_ms;
+    uint64_t looked_ms;       /* for the owner: when it last looked at what waits */
     uint64_t order;           /* of acceptance: many come in one millisecond */
     uint64_t serial_first;    /* messages with an earlier serial belong to an earlier connection of this number */
     uint64_t delivered_bytes; /* on the wire, of messages that came out of ZeroMQ */
 };
 
 struct curve_guard {
-    struct curve_connection connections[CURVE_GUARD_FDS_MAX]; /* by ZeroMQ's descriptor number */
+    struct curve_connection connections[CURVE_GUARD_FDS_MAX]; /* by ZeroMQ's descriptor number; not set from used_end on */
     int used_end;                                             /* one past the highest used */
     size_t used_count;
+    size_t fds_max;   /* that the process may have open */
     size_t strangers; /* inbound, neither linked nor cut */
     int listen_fd;    /* our duplicate of the listener's; -1: none */
     bool paused;
@@ -50,6 +53,10 @@ void curve_guard_cut_strangers(struct curve_guard *guard);  /* all inbound ones 
 /* Above `strangers_max` cuts the oldest stranger of the network that has the most of them; cuts those that are too slow; stops or resumes
    accepting. */
 void curve_guard_limit(struct curve_guard *guard, size_t strangers_max, uint64_t now_ms);
+
+/* While a connection is held, the kernel drops the data that arrive for it, and the sender's TCP repeats them later. What we send
+   goes on. False: the kernel refused. */
+bool curve_guard_hold(struct curve_connection *connection, bool held);
 
 /* Received by the kernel and not yet delivered as messages. */
 uint64_t curve_guard_undelivered_bytes(const struct curve_connection *connection);

@@ -8,6 +8,7 @@
 
 /* Live in Debian's libzmq 4.3.4, although its header shows it to users of the draft interface only. */
 #define OPTION_ZAP_ENFORCE_DOMAIN 93
+#define OPTION_ZERO_COPY_RECV     10
 /* CURVE's overhead inside a frame: "\x07MESSAGE", short nonce, authenticator, flags. ZeroMQ applies the size limit to the whole
    frame. */
 #define CURVE_BYTES    33
@@ -25,6 +26,8 @@ void curve_socket_setup(void) {
     zsys_set_ipv6(1);
     zsys_set_linger(0);
     zsys_set_max_sockets(4096);
+    /* Otherwise a waiting message of a few bytes keeps a whole buffer of 8 KiB, and bytes received would not bound memory. */
+    zmq_ctx_set(zsys_init(), OPTION_ZERO_COPY_RECV, 0);
 }
 
 void curve_socket_teardown(void) { zsys_shutdown(); }

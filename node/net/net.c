@@ -11,6 +11,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
+#include <sys/resource.h>
 #include <unistd.h>
 
 #define KEY_WAIT_MS 120000 /* the key process derives its key from a passphrase first */
@@ -132,37 +134,6 @@ static void counts_tell(struct net *net, uint64_t now_ms) {
     buf_free(&body);
 }
 
-static void link_watch(struct net *net, struct net_link *link, uint64_t delivered, uint64_t undelivered, bool reading) {
-    const enum net_life life = net_watch_look(&link->watch, delivered, undelivered, reading, net->guard_ms);
-    if (life == NET_RECEIVING) net_tell(net, FRAME_NET_RECEIVING, link->number, bytes_of(NULL, 0));
-    if (life == NET_DEAD) net_link_down(net, link, "it has fallen silent");
-}
-
-/* Ends connections that received far more than came out as messages: a message without an end fills memory past every limit of
-   ZeroMQ. While we do not read, what honest peers sent waits in ZeroMQ's own queue. */
-static void guard_step(struct net *net, uint64_t now_ms) {
-    curve_guard_limit(&net->door.guard, net->settings.strangers_max, now_ms);
-    if (now_ms - net->guard_ms < CURVE_GUARD_MS) return;
-    net->guard_ms = now_ms;
-    for (int fd = 0; fd < net->door.guard.used_end; fd++) {
-        struct curve_connection *connection = curve_guard_at(&net->door.guard, fd);
-        if (connection == NULL || connection->cut) continue;
-        struct net_link *link = net_link_by_connection(net, fd);
-        bool drained = link != NULL && link->number % 2 == 1 ? !link->socket.check : !net->door.router.check;
-        uint64_t bytes_max = NET_UNDELIVERED_BYTES_MAX;
-        if (!drained) bytes_max += (uint64_t)NET_RECEIVE_HWM * NET_MESSAGE_BYTES_MAX;
-        const uint64_t undelivered = curve_guard_undelivered_bytes(connection);
-        if (undelivered <= bytes_max) {
-            if (link != NULL && link->up) link_watch(net, link, connection->delivered_bytes, undelivered, !net_engine_behind(net));
-        } else if (link != NULL) {
-            net_link_cut(net, link, "it sends without ever completing a message");
-        } else {
-            log_warn("a connection without a link is closed: it sends without ever completing a message");
-            curve_guard_cut(&net->door.guard, fd);
-        }
-    }
-}
-
 static void poll_add(struct pollfd *fds, size_t *count, int fd, short events) {
     if (fd >= 0) fds[(*count)++] = (struct pollfd){.fd = fd, .events = events};
 }
@@ -222,19 +193,22 @@ static int turn(struct net *net) {
         net_receive_router(net, now_ms);
     }
     links_step(net, now_ms);
-    guard_step(net, now_ms);
+    curve_guard_limit(&net->door.guard, net->settings.strangers_max, now_ms);
+    const int look_ms = net_intake_step(net, now_ms);
+    net_links_part(net, now_ms, false);
     net_links_closing(net);
     /* In this order: the look at the sockets lets ZeroMQ learn which queues have room again. */
-    bool pending = sockets_pending(net);
+    net->unread = sockets_pending(net);
     int wait_ms = net_send_step(net);
-    if (pending || net->stop) wait_ms = 0;
+    if (net->unread || net->stop) wait_ms = 0;
     counts_tell(net, now_ms);
     if (NET_ENGINE(net)->fd >= 0 && channel_flush(NET_ENGINE(net)) != OK) net->engine_failed = true;
     if (net->engine_failed) {
         engine_lost(net);
         net->engine_failed = false;
     }
-    if (wait_ms < 0) wait_ms = net->door.guard.used_count > 0 || net->link_count > 0 ? CURVE_GUARD_MS : IDLE_MS;
+    if (wait_ms < 0 && net->parting) wait_ms = NET_PART_MS;
+    if (wait_ms < 0) wait_ms = net->door.guard.used_count > 0 || net->link_count > 0 ? look_ms : IDLE_MS;
     return wait_ms;
 }
 
@@ -277,6 +251,7 @@ static int net_start(struct net *net) {
 
 static void net_end(struct net *net) {
     net_links_drop(net, "the network process ends");
+    net_links_part(net, 0, true);
     net_invite_close(net);
     curve_listener_end(&net->door);
     if (NET_ENGINE(net)->fd >= 0 && channel_flush(NET_ENGINE(net)) != OK) log_debug("the engine stopped first");
@@ -289,6 +264,7 @@ static void net_end(struct net *net) {
 static void connection_ended(void *context, int fd) {
     struct net *net = context;
     struct net_link *link = net_link_by_connection(net, fd);
+    net_intake_ended(net, fd);
     if (link == NULL) net_invite_called(net, fd);
     if (link == NULL || link->number % 2 == 1) return;
     link->connection = -1;
@@ -303,6 +279,9 @@ int net_main(int parent_fd) {
     net->number_next = 2;
     net->invite.router.fd = net->invite.monitor.fd = net->invite.connection = -1;
     curve_listener_init(&net->door, connection_ended, net);
+    /* The sandbox raises the limit to this, and then forbids asking. */
+    struct rlimit descriptors;
+    if (getrlimit(RLIMIT_NOFILE, &descriptors) == 0) net->door.guard.fds_max = MIN(descriptors.rlim_max, CURVE_GUARD_FDS_MAX);
     int exit_code = 0;
     if (proc_child_start(&net->child, ROLE_NET, parent_fd) != OK) {
         net->stop = true;

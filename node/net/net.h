@@ -15,12 +15,12 @@
 #include "node/net/proxy_login.h"
 
 #define NET_MESSAGE_BYTES_MAX        (512 * 1024) /* one content frame on the wire */
-#define NET_LINKS_MAX                64           /* authenticated, both directions */
+#define NET_LINKS_MAX                2048         /* authenticated, in each direction */
 #define NET_STRANGERS_MAX            32           /* inbound connections that have not finished their handshake */
-#define NET_RECEIVE_HWM              16           /* messages per peer */
-#define NET_SEND_HWM                 64
+#define NET_SEND_HWM                 64           /* messages per peer */
 #define NET_RECEIVE_BUFFER_BYTES     (256 * 1024)
-#define NET_UNDELIVERED_BYTES_MAX    (8 * 1024 * 1024) /* received by the kernel and not yet a delivered message */
+#define NET_UNDELIVERED_BYTES_MAX    (8 * 1024 * 1024)  /* received by the kernel and not yet a delivered message */
+#define NET_WAITING_BYTES_MAX        (64 * 1024 * 1024) /* the same of all connections together */
 #define NET_SEND_BYTES_MAX           (8 * 1024 * 1024) /* accepted for one peer and not acknowledged by its kernel; then NET_LOSSY */
 #define NET_HANDSHAKE_MS             3000
 #define NET_HEARTBEAT_MS             10000
@@ -34,7 +34,7 @@
 /* FRAME_SETTINGS of the role. */
 struct net_settings {
     enum log_level log_level;
-    uint16_t links_max;              /* 1 to 1024; NET_LINKS_MAX by default */
+    uint16_t links_max;              /* 1 to NET_LINKS_MAX, the default */
     uint16_t strangers_max;          /* 1 to 1024; NET_STRANGERS_MAX by default */
     char listen[ENDPOINT_BYTES_MAX]; /* "tcp://ADDRESS:PORT", literal; port 0 picks a free one for tests; "": it only dials */
     struct proxy_login proxy_login;

@@ -5,7 +5,11 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/socket.h>
 #include <unistd.h>
+
+#define LINGER_MS 500  /* for messages that were sent just before a close */
+#define PARTED_MS 5000 /* by then ZeroMQ has long told of the end */
 
 struct net_link *net_link_new(struct net *net, uint64_t number) {
     if (net->link_count == NET_LINKS_TABLE_MAX) return NULL;
@@ -49,7 +53,7 @@ size_t net_link_count(const struct net *net, bool outbound) {
     return count;
 }
 
-static void link_free(struct net *net, struct net_link *link) {
+static void link_destroy(struct net *net, struct net_link *link) {
     bool outbound = link->number % 2 == 1;
     if (outbound) {
         /* The watcher is told to stop first: ZeroMQ's I/O thread would wait for ever for a reader that is gone. */
@@ -62,15 +66,50 @@ static void link_free(struct net *net, struct net_link *link) {
         curve_guard_cut(&net->door.guard, link->connection);
     }
     if (link->reach_fd >= 0) close(link->reach_fd);
+    buf_free(&link->queue);
+    secret_wipe(link->guest_curve, sizeof link->guest_curve);
+    free(link);
+}
+
+static void link_free(struct net *net, struct net_link *link) {
     for (size_t i = 0; i < net->link_count; i++) {
         if (net->links[i] != link) continue;
         net->links[i] = net->links[--net->link_count];
         break;
     }
     net->link_recent = net->link_inbound_recent = NULL;
-    buf_free(&link->queue);
-    secret_wipe(link->guest_curve, sizeof link->guest_curve);
-    free(link);
+    if (link->number % 2 == 0 || !link->up || !curve_guard_at(&net->door.guard, link->connection)) {
+        link_destroy(net, link);
+        return;
+    }
+    link->parting_ms = clock_monotonic_ms();
+    link->parting_next = net->parting;
+    net->parting = link;
+}
+
+/* A closed socket stops reading as a full one does, with the same way to libzmq's assertion (net_limits.c). So the connection ends
+   first, after what was just sent. True: it has ended. */
+static bool link_parted(struct net *net, struct net_link *link, uint64_t now_ms) {
+    unsigned event;
+    uint32_t value;
+    while (curve_monitor_next(&link->monitor, &event, &value))
+        if (event == ZMQ_EVENT_DISCONNECTED) return true;
+    const struct curve_connection *connection = curve_guard_at(&net->door.guard, link->connection);
+    if (!connection || now_ms > link->parting_ms + PARTED_MS) return true;
+    const bool sent = now_ms >= link->parting_ms + NET_PART_MS && curve_guard_acknowledged_bytes(connection) >= link->wire_bytes;
+    if (sent || now_ms >= link->parting_ms + LINGER_MS) shutdown(connection->fd, SHUT_RDWR);
+    return false;
+}
+
+void net_links_part(struct net *net, uint64_t now_ms, bool all) {
+    for (struct net_link **at = &net->parting, *link; (link = *at);) {
+        if (all || link_parted(net, link, now_ms)) {
+            *at = link->parting_next;
+            link_destroy(net, link);
+        } else {
+            at = &link->parting_next;
+        }
+    }
 }
 
 void net_link_up(struct net *net, struct net_link *link, bool outbound, const char *address) {

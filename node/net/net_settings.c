@@ -13,6 +13,6 @@ static bool sound(const void *record) {
     return !settings->listen[0] || endpoint_literal(bytes_of_text(settings->listen), true);
 }
 
-LAYOUT_WITH(net_settings, 0, sound, IS8(1), U8(log_level, 0, LOG_LEVEL_DEBUG), U16(links_max, 1, PEERS_MAX),
+LAYOUT_WITH(net_settings, 0, sound, IS8(1), U8(log_level, 0, LOG_LEVEL_DEBUG), U16(links_max, 1, NET_LINKS_MAX),
             U16(strangers_max, 1, PEERS_MAX), CHARS8(listen), CHARS8(proxy_login.user), CHARS8(proxy_login.password));
 LAYOUT(net_counts, U64(refused), U64(cut), U64(bytes_in), U64(bytes_out));

@@ -8,9 +8,10 @@
 #include "node/net/tunnel.h"
 #include "node/process/proc.h"
 
-#define CALLERS_MAX         8    /* networks whose next connections are taken for an invited guest's */
-#define REACH_ASK_MS        1500 /* for the system to tell why no connection came about */
-#define NET_LINKS_TABLE_MAX 2048 /* inbound and outbound, both bounded by settings.links_max of at most 1,024 */
+#define CALLERS_MAX         8                   /* networks whose next connections are taken for an invited guest's */
+#define REACH_ASK_MS        1500                /* for the system to tell why no connection came about */
+#define NET_LINKS_TABLE_MAX (2 * NET_LINKS_MAX) /* inbound and outbound */
+#define NET_PART_MS         20                  /* between looks at links that are parting */
 
 /* What a link had received at its last sign of life. */
 struct net_watch {
@@ -42,8 +43,10 @@ struct net_link {
     char endpoint[ENDPOINT_BYTES_MAX];
     struct tunnel *tunnel; /* through the proxy; null: the link is direct. `socket` is made once the tunnel is open */
     uint64_t deadline_ms;
-    int reach_fd;      /* the question why nothing could be connected; -1: none */
-    uint64_t asked_ms; /* since when */
+    int reach_fd;        /* the question why nothing could be connected; -1: none */
+    uint64_t asked_ms;   /* since when */
+    uint64_t parting_ms; /* since when it is closed for the engine, and still open in ZeroMQ */
+    struct net_link *parting_next;
 
     /* sending: queue -> ZeroMQ -> TCP -> acknowledged by the peer's kernel */
     struct buf queue;            /* u32 size and bytes of each message that ZeroMQ did not take yet */
@@ -82,6 +85,10 @@ struct net {
     size_t link_count;
     struct net_link *link_recent, *link_inbound_recent; /* the last ones looked up; null after one of them went */
     uint64_t number_next;                               /* of the next inbound link */
+    struct net_link *parting;                           /* a list of links that are no longer in the table: net_links_part */
+    uint64_t waiting_bytes;                             /* in ZeroMQ, at the last look */
+    uint64_t left_bytes;                                /* and of connections that have ended since it was last empty */
+    bool unread;                                        /* the last turn left messages there */
     bool stop;
     bool engine_failed; /* its channel is to be given up at the end of the turn */
     bool zsys_open;
@@ -111,6 +118,12 @@ void net_links_drop(struct net *net, const char *reason); /* all */
 void net_links_review(struct net *net);
 /* NET_DOWN for links whose connection ended, once nothing of them waits in ZeroMQ. */
 void net_links_closing(struct net *net);
+/* Ends the connections of closed outbound links, and then frees them. `all`: frees them now. */
+void net_links_part(struct net *net, uint64_t now_ms, bool all);
+
+/* net_intake.c: holds or cuts connections of which too much waits, and ends silent links. Returns in how many ms it is due again. */
+int net_intake_step(struct net *net, uint64_t now_ms);
+void net_intake_ended(struct net *net, int fd); /* an inbound connection ends: what it has sent stays in ZeroMQ */
 
 /* net_dial.c */
 void net_dial(struct net *net, uint64_t number, struct bytes body, bool guest);

@@ -53,7 +53,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#define NET_DESCRIPTORS_MAX 4096
+#define NET_DESCRIPTORS_MAX 8192 /* two for each link; the web and live processes get half */
 #define FILELESS            (N | K | W | L)
 #define FOLDERS_MAX         64
 
@@ -372,7 +372,8 @@ static void limits_set(enum role role) {
     struct rlimit none = {0, 0}, descriptors;
     setrlimit(RLIMIT_CORE, &none);
     if (((N | W | L) >> role & 1) != 0 && getrlimit(RLIMIT_NOFILE, &descriptors) == 0) {
-        if (descriptors.rlim_max > NET_DESCRIPTORS_MAX) descriptors.rlim_max = NET_DESCRIPTORS_MAX;
+        const rlim_t most = role == ROLE_NET ? NET_DESCRIPTORS_MAX : NET_DESCRIPTORS_MAX / 2;
+        if (descriptors.rlim_max > most) descriptors.rlim_max = most;
         descriptors.rlim_cur = descriptors.rlim_max;
         setrlimit(RLIMIT_NOFILE, &descriptors);
     }

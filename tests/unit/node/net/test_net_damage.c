@@ -1,4 +1,5 @@
 /* The network process on a line that damages bytes: the link ends at once, on both sides, and the next one works. */
+#include "tests/unit/support/curve_client.h"
 #include "tests/unit/support/net_node.h"
 
 #include "node/net/net.h"
@@ -133,8 +134,77 @@ static void test_wrong_bit(void **state) {
     assert_int_equal(net_node_stop(&dialler), 0);
 }
 
+/* Sends until the line takes no more, and returns how much it took. */
+static size_t line_fill(struct curve_client *client) {
+    static const uint8_t message[65536];
+    const struct timeval patience = {.tv_usec = 150000};
+    size_t bytes = 0;
+    assert_int_equal(setsockopt(client->fd, SOL_SOCKET, SO_SNDTIMEO, &patience, sizeof patience), 0);
+    while (bytes < 8 * NET_WAITING_BYTES_MAX && curve_client_send(client, bytes_of(message, sizeof message), false))
+        bytes += sizeof message;
+    return bytes;
+}
+
+/* The engine is behind, partners go on sending, and their lines break. The process takes a bounded amount, outlives the heartbeats
+   that follow, and serves the others. */
+static void test_lines_break_while_nothing_is_read(void **state) {
+    struct net_node listener, partner;
+    struct curve_client senders[24], witness;
+    const struct linger reset = {.l_onoff = 1, .l_linger = 0};
+    struct frame frame;
+    SCOPED struct buf ping = {0};
+    size_t last = 0;
+    (void)state;
+    net_node_start(&listener, "tcp://127.0.0.1:0");
+    net_node_start(&partner, "");
+    net_node_allow(&listener, (const struct net_node *const[]){&partner}, 1);
+    assert_true(curve_client_open(&witness, listener.endpoint, listener.public_key, partner.public_key, partner.secret_key));
+    assert_true(curve_client_send(&witness, bytes_of_text("hello"), false));
+    assert_true(net_node_expect(&listener, FRAME_NET_MESSAGE, &frame));
+    for (size_t i = 0; i < countof(senders); i++)
+        assert_true(curve_client_open(&senders[i], listener.endpoint, listener.public_key, partner.public_key, partner.secret_key));
+    for (size_t i = 0; i < countof(senders); i++) {
+        last = line_fill(&senders[i]);
+        assert_true(last < 8 * NET_WAITING_BYTES_MAX);
+        assert_int_equal(setsockopt(senders[i].fd, SOL_SOCKET, SO_LINGER, &reset, sizeof reset), 0);
+        curve_client_close(&senders[i]);
+    }
+    assert_true(last < NET_UNDELIVERED_BYTES_MAX); /* all together had too much by then */
+    assert_true(curve_client_receive(&witness, &ping) || curve_client_receive(&witness, &ping));
+    assert_true(net_node_quiet(&partner, FRAME_NET_UP, 2000)); /* the senders' heartbeats were due a little later */
+    assert_int_equal(waitpid(listener.pid, nullptr, WNOHANG), 0);
+    assert_true(curve_client_send(&witness, bytes_of_text("still here"), false));
+    do assert_true(net_node_expect(&listener, FRAME_NET_MESSAGE, &frame));
+    while (!bytes_equal_text(frame.body, "still here"));
+    curve_client_close(&witness);
+    assert_int_equal(net_node_stop(&listener), 0);
+    assert_int_equal(net_node_stop(&partner), 0);
+}
+
+/* What was sent just before a close arrives, and then the link ends there too. */
+static void test_last_words(void **state) {
+    struct net_node listener, dialler;
+    struct frame frame;
+    (void)state;
+    net_node_start(&listener, "tcp://127.0.0.1:0");
+    net_node_start(&dialler, "");
+    net_node_allow(&listener, (const struct net_node *const[]){&dialler}, 1);
+    struct relay relay;
+    relay_start(&relay, listener.endpoint);
+    (void)link_through(&relay, &listener, &dialler, 1);
+    net_node_send(&dialler, 1, bytes_of_text("goodbye"));
+    assert_int_equal(channel_send(&dialler.engine, FRAME_NET_CLOSE, 1, bytes_of(nullptr, 0)), OK);
+    assert_true(net_node_expect(&listener, FRAME_NET_MESSAGE, &frame));
+    assert_true(bytes_equal_text(frame.body, "goodbye"));
+    assert_true(net_node_next(&listener, FRAME_NET_DOWN, &frame, SOON_MS / 2));
+    relay_stop(&relay);
+    assert_int_equal(net_node_stop(&listener), 0);
+    assert_int_equal(net_node_stop(&dialler), 0);
+}
+
 int main(void) {
     if (sodium_init() < 0) return 1;
-    const struct CMUnitTest tests[] = {cmocka_unit_test(test_wrong_bit)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(test_wrong_bit), cmocka_unit_test(test_lines_break_while_nothing_is_read),
+                                       cmocka_unit_test(test_last_words)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
