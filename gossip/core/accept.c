@@ -212,12 +212,11 @@ void accept_stored(struct gossip *gossip, const struct question *question) {
     if (question->kind != QUESTION_STORE_PAYLOAD) return;
     struct missing *missing = log_missing_find(&peer->log, question->seq);
     bool direct = missing && missing->body.carriage == CARRIAGE_DIRECT;
-    uint64_t holders = missing ? missing->offered_by : 0;
-    if (missing) log_missing_done(&peer->log, missing);
     if (direct)
         push_acknowledge(gossip, index, question->seq);
     else if (!question->quiet && !recalled_has(&peer->log.recalled, question->seq))
-        push_have(gossip, index, question->seq, holders);
+        push_have(gossip, index, question->seq, missing ? &missing->offered_by : &(struct link_set){0});
+    if (missing) log_missing_done(&peer->log, missing);
 }
 
 /* The node could not take this payload: it is asked for again, like one that nobody had a moment ago. */
@@ -231,7 +230,7 @@ void accept_refused(struct gossip *gossip, const struct question *question) {
         log_missing_done(&peer->log, missing);
         return;
     }
-    missing->offered_by = 0;
+    link_set_clear(&missing->offered_by);
     missing->retry_ms = gossip->monotonic_ms + 1000;
     sync_active(gossip, peer->index);
 }

@@ -78,7 +78,7 @@ struct graft {
     size_t index; /* of the log */
     uint64_t seq;
     uint64_t due_ms;
-    uint64_t announced_by; /* slots of links that were not asked yet */
+    struct link_set announced_by; /* links that were not asked yet */
 };
 
 struct gossip {
@@ -185,6 +185,9 @@ bool dial_full(const struct gossip *gossip);              /* few enough nodes fo
 
 /* --- keep.c: which links stay --- */
 void keep_tick(struct gossip *gossip);
+/* Nobody can dial a node without an address. Its links to a listener are beyond the number that the listener aims at. */
+static inline bool keep_hidden(const struct peer *peer) { return peer && peer->node->endpoint_count == 0; }
+size_t keep_aim(const struct gossip *gossip); /* so many links to nodes with an address, in a large mesh */
 
 /* delivery.c: an open link ends */
 void delivery_remember(struct gossip *gossip, struct link *link, struct peer *peer);
@@ -325,7 +328,8 @@ void dispute_tick(struct gossip *gossip); /* once a second */
 /* A new verified entry: in full to eager links (to all, when it is our own), announced to the others. */
 void push_entry(struct gossip *gossip, size_t index, uint64_t seq, struct bytes entry, enum push_payload state,
                 struct bytes payload, const struct link *except);
-void push_have(struct gossip *gossip, size_t index, uint64_t seq, uint64_t holders); /* but to those slots that offered it */
+/* To all links but the holders, who offered it. */
+void push_have(struct gossip *gossip, size_t index, uint64_t seq, const struct link_set *holders);
 /* To the author alone: who has a `direct` payload reads it, and that is nobody else's business. */
 void push_acknowledge(struct gossip *gossip, size_t index, uint64_t seq);
 /* Names the own `direct` blocks that this reader has not acknowledged: what it said may have been lost. */
@@ -339,6 +343,7 @@ void push_copy(struct gossip *gossip, struct link *link, struct recent_row *row)
 void graft_want(struct gossip *gossip, struct link *link, size_t index, uint64_t seq);
 void graft_came(struct gossip *gossip, size_t index); /* its log grew */
 void graft_link_gone(struct gossip *gossip, unsigned slot);
+void graft_forget(struct gossip *gossip); /* all of them */
 void graft_tick(struct gossip *gossip);
 
 /* --- own.c: what this node publishes --- */

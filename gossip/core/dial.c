@@ -4,7 +4,8 @@
    then somebody is asked at random whether there is news: so halves of a mesh find each other again, however long they were apart. */
 
 struct dialling {
-    size_t open, under_way, outbound; /* links and dials */
+    size_t open, under_way, outbound; /* links and dials, without the links of callers that have no address */
+    size_t dialled;                   /* all that we began, probes included: at most LIMIT_LINKS_DIALLED */
 };
 
 void dial_failed(struct gossip *gossip, struct peer *peer) {
@@ -39,6 +40,7 @@ static void dial(struct gossip *gossip, struct peer *peer, bool probe, struct di
     gossip->dials++;
     state->under_way++;
     state->outbound++;
+    state->dialled++;
 }
 
 void dial_over(struct gossip *gossip, struct peer *peer) {
@@ -67,6 +69,7 @@ static void dials_age(struct gossip *gossip, struct dialling *state) {
         if (gossip->monotonic_ms - peer->dial_started_ms <= DIAL_TIMEOUT_MS) {
             state->under_way++;
             state->outbound++;
+            state->dialled++;
             continue;
         }
         struct action *action = emit(gossip, ACTION_CLOSE);
@@ -80,7 +83,8 @@ static void dials_age(struct gossip *gossip, struct dialling *state) {
 static void links_counted(const struct gossip *gossip, struct dialling *state) {
     for (size_t i = 0; i < gossip->links.end; i++) {
         const struct link *link = &gossip->links.list[i];
-        if (link->number == 0) continue;
+        if (link->number == 0 || (!link->outbound && keep_hidden(overlay_peer(gossip, link)))) continue;
+        state->dialled += link->outbound;
         if (link->state != LINK_OPEN)
             state->under_way++;
         else if (!link->probe)
@@ -97,12 +101,16 @@ static void paths(struct gossip *gossip, struct dialling *state) {
     for (size_t i = 0; i < gossip->peers.count; i++) {
         struct peer *peer = gossip->peers.list[i];
         size_t carriers = 0;
+        if (peer->slot >= 0 && link_shares(&gossip->links.list[peer->slot], i)) {
+            peer->pathless = false;
+            continue;
+        }
         for (size_t k = 0; k < gossip->links.end && carriers < OVERLAY_CARRIERS; k++)
             carriers += link_shares(&gossip->links.list[k], i);
         peer->pathless = peer != gossip->self && carriers == 0;
         if (carriers >= OVERLAY_CARRIERS || peer == gossip->self) continue;
         gossip->paths_dirty = true; /* looked at again until there are enough */
-        bool room = state->open + state->under_way < LIMIT_LINKS - OVERLAY_LINKS_HIGH;
+        bool room = state->dialled < LIMIT_LINKS_DIALLED - OVERLAY_LINKS_HIGH;
         if (may_dial && room && dialable(gossip, peer, false)) dial(gossip, peer, false, state);
     }
 }
@@ -127,9 +135,9 @@ void gossip_probe(struct gossip *gossip, const uint8_t node_id[static NODE_ID_BY
     if (peer && !dial_full(gossip)) peer->probe_wanted = gossip->wanted = true;
 }
 
-/* Probes that the node asked for wait while half of all places for links are taken. They do not wait for a back-off. */
+/* Probes that the node asked for wait while half of the places for own dials are taken. They do not wait for a back-off. */
 static void probe_start(struct gossip *gossip, struct peer *peer, struct dialling *state) {
-    if (gossip_link_count(gossip) + gossip->dials >= LIMIT_LINKS / 2) {
+    if (state->dialled >= LIMIT_LINKS_DIALLED / 2) {
         gossip->wanted = true;
         return;
     }
@@ -144,7 +152,7 @@ static void dial_wanted(struct gossip *gossip, struct dialling *state) {
     for (size_t i = 0; i < gossip->peers.count; i++) {
         struct peer *peer = gossip->peers.list[i];
         if (peer->probe_wanted && !peer->wanted) probe_start(gossip, peer, state);
-        if (!peer->wanted || state->open + state->under_way >= LIMIT_LINKS - 2) continue;
+        if (!peer->wanted || state->dialled >= LIMIT_LINKS_DIALLED - 2) continue;
         peer->wanted = false; /* its payload asks again when the dial fails */
         if (dialable(gossip, peer, false)) dial(gossip, peer, false, state);
     }
@@ -174,17 +182,17 @@ void dial_tick(struct gossip *gossip) {
     if (gossip->direct.count > 0) readers_wanted(gossip);
     if (gossip->wanted) dial_wanted(gossip, &state);
     if (dial_full(gossip)) {
-        dial_random(gossip, LIMIT_LINKS, false, &state);
+        dial_random(gossip, OVERLAY_FULL, false, &state);
         paths(gossip, &state);
         return;
     }
     size_t links = state.open + state.under_way;
-    size_t lacking = links < OVERLAY_LINKS ? OVERLAY_LINKS - links : 0;
+    size_t lacking = links < keep_aim(gossip) ? keep_aim(gossip) - links : 0;
     if (state.outbound < OVERLAY_OUTBOUND && lacking < OVERLAY_OUTBOUND - state.outbound)
         lacking = OVERLAY_OUTBOUND - state.outbound;
     if (lacking > 0) dial_random(gossip, lacking, false, &state);
     paths(gossip, &state);
     if (gossip->probe_due_ms > gossip->monotonic_ms) return;
     gossip->probe_due_ms = gossip->monotonic_ms + DIAL_INTERVAL_MS * 3 / 4 + random_below(&gossip->random, DIAL_INTERVAL_MS / 2);
-    if (state.open + state.under_way < LIMIT_LINKS - 1) dial_random(gossip, 1, true, &state);
+    if (state.dialled < LIMIT_LINKS_DIALLED - 1) dial_random(gossip, 1, true, &state);
 }

@@ -36,7 +36,8 @@ void gossip_room(struct gossip *gossip, bool room) {
 
 void gossip_close(struct gossip *gossip) {
     if (!gossip) return;
-    for (size_t i = 0; i < gossip->links.end; i++) link_free(&gossip->links.list[i]);
+    links_release_all(&gossip->links);
+    graft_forget(gossip);
     for (size_t i = 0; i < LIMIT_DISPUTES; i++) buf_free(&gossip->disputes[i].theirs);
     for (size_t i = 0; i < gossip->pending_count; i++) buf_free(&gossip->pending[i].entry), buf_free(&gossip->pending[i].payload);
     for (size_t i = 0; i < gossip->audience_count; i++) free(gossip->audiences[i].readers);
@@ -137,7 +138,7 @@ static void on_distrust(struct gossip *gossip, const struct event *event) {
     peers_distrust(&gossip->peers, event->distrust.agency_id);
     /* Indexes of logs moved. What was announced comes by sync. */
     sync_active_all(gossip);
-    gossip->graft_count = 0;
+    graft_forget(gossip);
     sync_settle(gossip, gossip->self->index);
     tell_trust_changed(gossip);
     sync_pump_all(gossip);

@@ -6,21 +6,29 @@
 static uint64_t patience_ms(const struct link *link) { return link->rtt_ms > GRAFT_DELAY_MS ? link->rtt_ms : GRAFT_DELAY_MS; }
 
 void graft_want(struct gossip *gossip, struct link *link, size_t index, uint64_t seq) {
-    uint64_t mark = 1ull << links_slot(&gossip->links, link);
+    const unsigned slot = links_slot(&gossip->links, link);
     for (size_t i = 0; i < gossip->graft_count; i++) {
         struct graft *graft = &gossip->grafts[i];
         if (graft->index != index) continue;
-        graft->announced_by |= mark;
+        link_set_add(&graft->announced_by, slot);
         if (graft->seq < seq) graft->seq = seq;
         return;
     }
     if (gossip->graft_count == LIMIT_GRAFTS) return;
     struct graft *graft = &gossip->grafts[gossip->graft_count++];
-    *graft = (struct graft){.index = index, .seq = seq, .announced_by = mark, .due_ms = gossip->monotonic_ms + patience_ms(link)};
+    *graft = (struct graft){.index = index, .seq = seq, .due_ms = gossip->monotonic_ms + patience_ms(link)};
+    link_set_add(&graft->announced_by, slot);
     gossip_due(gossip, graft->due_ms);
 }
 
-static void remove_at(struct gossip *gossip, size_t at) { gossip->grafts[at] = gossip->grafts[--gossip->graft_count]; }
+static void remove_at(struct gossip *gossip, size_t at) {
+    link_set_clear(&gossip->grafts[at].announced_by);
+    gossip->grafts[at] = gossip->grafts[--gossip->graft_count];
+}
+
+void graft_forget(struct gossip *gossip) {
+    while (gossip->graft_count > 0) remove_at(gossip, 0);
+}
 
 void graft_came(struct gossip *gossip, size_t index) {
     uint64_t head = gossip->peers.list[index]->log.head;
@@ -32,7 +40,7 @@ void graft_came(struct gossip *gossip, size_t index) {
 }
 
 void graft_link_gone(struct gossip *gossip, unsigned slot) {
-    for (size_t i = 0; i < gossip->graft_count; i++) gossip->grafts[i].announced_by &= ~(1ull << slot);
+    for (size_t i = 0; i < gossip->graft_count; i++) link_set_remove(&gossip->grafts[i].announced_by, slot);
 }
 
 /* The announcer with the shortest way, once each. */
@@ -40,7 +48,7 @@ static struct link *announcer(struct gossip *gossip, const struct graft *graft) 
     struct link *best = NULL;
     for (unsigned slot = 0; slot < gossip->links.end; slot++) {
         struct link *link = &gossip->links.list[slot];
-        if (!(graft->announced_by >> slot & 1) || !link_shares(link, graft->index)) continue;
+        if (!link_set_has(&graft->announced_by, slot) || !link_shares(link, graft->index)) continue;
         if (!best || link->rtt_ms < best->rtt_ms) best = link;
     }
     return best;
@@ -58,7 +66,7 @@ static bool ask(struct gossip *gossip, struct graft *graft) {
     emit_send(gossip, link, message);
     link->eager_in = true;
     link->grafts_out++;
-    graft->announced_by &= ~(1ull << links_slot(&gossip->links, link));
+    link_set_remove(&graft->announced_by, links_slot(&gossip->links, link));
     graft->due_ms = gossip->monotonic_ms + patience_ms(link);
     return true;
 }

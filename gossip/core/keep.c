@@ -2,7 +2,7 @@
 
 #include "gossip/core/core.h"
 
-/* PROTOCOL.md 7.1: which links stay. A probe that found nothing new goes; beyond sixteen the least useful one goes; every link is
+/* PROTOCOL.md 7.1: which links stay. A probe that found nothing new goes; beyond sixteen the least useful one goes, unless its peer needs it; every link is
    renewed daily, so that no connection's keys live long. */
 
 void gossip_keep(struct gossip *gossip, const uint8_t node_id[static NODE_ID_BYTES], uint64_t span_ms) {
@@ -18,8 +18,10 @@ static bool kept(struct gossip *gossip, const struct link *link) {
     return peer && peer->kept_ms > gossip->monotonic_ms;
 }
 
+size_t keep_aim(const struct gossip *gossip) { return keep_hidden(gossip->self) ? OVERLAY_HIDDEN : OVERLAY_LINKS; }
+
 static void probe_end(struct gossip *gossip, struct link *link, size_t open) {
-    if (link->useful || open < OVERLAY_LINKS || kept(gossip, link)) {
+    if (link->useful || open < keep_aim(gossip) || kept(gossip, link)) {
         link->probe = false; /* there was news, or links are few: an ordinary one from now on */
         struct buf *message = emit_buf(gossip);
         if (!message) return;
@@ -29,6 +31,19 @@ static void probe_end(struct gossip *gossip, struct link *link, size_t open) {
         return;
     }
     overlay_cut(gossip, link, "probe finished: nothing new");
+}
+
+/* Might the peer have nobody else to turn to? Others whom we both trust, and whom it can dial, are what we know of. */
+static bool needs_us(struct gossip *gossip, const struct link *link) {
+    const struct peer *peer = overlay_peer(gossip, link);
+    size_t others = 0;
+    if (keep_hidden(peer)) return true;
+    for (size_t i = 0; i < link->log_count && others < OVERLAY_CARRIERS; i++) {
+        if (!link->logs[i].common) continue;
+        const struct peer *other = gossip->peers.list[i];
+        others += other != gossip->self && peer && other->member != peer->member && !other->node->revoked && !keep_hidden(other);
+    }
+    return others < OVERLAY_CARRIERS;
 }
 
 /* Is it the only way, or one of two, to some log? Links that carry everything are never the last ones while there are three. */
@@ -62,7 +77,7 @@ static struct link *least(struct gossip *gossip, size_t outbound) {
         if (!link_open(link) || link->probe || gossip->monotonic_ms - link->since_ms < OVERLAY_SETTLE_MS) continue;
         if (link->outbound && outbound <= OVERLAY_OUTBOUND) continue;
         if (link->wants > 0 || link->gets > 0 || link->serving > 0 || link->stream.active) continue;
-        if (kept(gossip, link) || carries_alone(gossip, link)) continue;
+        if (kept(gossip, link) || needs_us(gossip, link) || carries_alone(gossip, link)) continue;
         unsigned value = worth(gossip, link);
         if (!found || value < found_worth) found = link, found_worth = value;
     }
@@ -86,15 +101,16 @@ void keep_tick(struct gossip *gossip) {
     renew(gossip);
     for (size_t i = 0; i < gossip->links.end; i++) {
         const struct link *link = &gossip->links.list[i];
-        open += link_open(link) && !link->probe;
-        outbound += link_open(link) && !link->probe && link->outbound;
+        if (!link_open(link) || link->probe || keep_hidden(overlay_peer(gossip, link))) continue;
+        open++;
+        outbound += link->outbound;
     }
     for (size_t i = 0; i < gossip->links.end; i++) {
         struct link *link = &gossip->links.list[i];
         if (link_open(link) && link->probe && gossip->monotonic_ms - link->since_ms >= OVERLAY_PROBE_MS)
             probe_end(gossip, link, open);
     }
-    if (dial_full(gossip) || open <= OVERLAY_LINKS_HIGH) return;
+    if (dial_full(gossip) || open <= (keep_hidden(gossip->self) ? OVERLAY_HIDDEN_HIGH : OVERLAY_LINKS_HIGH)) return;
     struct link *link = least(gossip, outbound);
     if (link) overlay_cut(gossip, link, "surplus link");
 }

@@ -1,5 +1,6 @@
 #include "gossip/core/links.h"
 
+#include "crypto/bisect.h"
 #include "crypto/hash.h"
 
 #include <stdlib.h>
@@ -11,19 +12,37 @@ struct link *links_find(struct links *links, uint32_t number) {
     return NULL;
 }
 
+static size_t taken_at(const struct links *links, unsigned slot) { return BISECT(i, 0, links->count, links->taken[i] < slot); }
+
 void links_take(struct links *links, struct link *link, uint32_t number) {
-    link->number = number;
-    links->numbers[links_slot(links, link)] = number;
-    if (links->end <= links_slot(links, link)) links->end = links_slot(links, link) + 1;
+    const unsigned slot = links_slot(links, link);
+    const size_t at = taken_at(links, slot);
+    memmove(links->taken + at + 1, links->taken + at, (links->count++ - at) * sizeof *links->taken);
+    links->taken[at] = (uint16_t)slot;
+    links->numbers[slot] = link->number = number;
+    if (links->end <= slot) links->end = slot + 1;
 }
 
 struct link *links_new(struct links *links) {
-    for (size_t i = 0; i < LIMIT_LINKS; i++) {
-        if (links->list[i].number != 0) continue;
-        links->list[i] = (struct link){0};
-        return &links->list[i];
-    }
-    return NULL;
+    const size_t slot = BISECT(i, 0, links->count, links->taken[i] == i);
+    struct link *grown = slot < LIMIT_LINKS ? array_room(links->list, slot, &links->capacity, sizeof *grown) : nullptr;
+    if (!grown) return nullptr;
+    links->list = grown;
+    grown[slot] = (struct link){0};
+    return &grown[slot];
+}
+
+void links_release(struct links *links, struct link *link) {
+    if (link->number == 0) return;
+    const size_t at = taken_at(links, links_slot(links, link));
+    memmove(links->taken + at, links->taken + at + 1, (--links->count - at) * sizeof *links->taken);
+    link_free(link);
+}
+
+void links_release_all(struct links *links) {
+    for (size_t i = 0; i < links->end; i++) link_free(&links->list[i]);
+    free(links->list);
+    *links = (struct links){0};
 }
 
 void link_free(struct link *link) {

@@ -135,14 +135,19 @@ struct link {
 };
 
 struct links {
-    struct link list[LIMIT_LINKS];
+    struct link *list; /* by slot; grows with the links, and moves only in links_new */
+    size_t capacity;
+    uint16_t taken[LIMIT_LINKS];   /* the slots that are in use, ascending */
+    unsigned count;                /* of those */
     uint32_t numbers[LIMIT_LINKS]; /* as in the list, side by side: every message is looked up */
     unsigned end;                  /* no slot from here on was ever taken: who looks at all links ends here */
 };
 
 struct link *links_find(struct links *links, uint32_t number);
-struct link *links_new(struct links *links);                              /* a free slot, zeroed; null when all are taken */
+struct link *links_new(struct links *links); /* a free slot, zeroed; null without one, or without memory */
 void links_take(struct links *links, struct link *link, uint32_t number); /* the slot has this number from now on */
+void links_release(struct links *links, struct link *link);               /* frees the link and its slot */
+void links_release_all(struct links *links);
 void link_free(struct link *link);
 static inline unsigned links_slot(const struct links *links, const struct link *link) { return (unsigned)(link - links->list); }
 

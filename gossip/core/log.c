@@ -6,7 +6,14 @@
 #include <stdlib.h>
 #include <string.h>
 
+static void missing_free(struct missing *missing) {
+    link_set_clear(&missing->refused_by);
+    link_set_clear(&missing->silent_at);
+    link_set_clear(&missing->offered_by);
+}
+
 void log_free(struct log *log) {
+    for (size_t i = 0; i < log->missing_count; i++) missing_free(&log->missing[i]);
     free(log->missing);
     free(log->epochs);
     recalled_free(&log->recalled);
@@ -25,7 +32,10 @@ static void missing_compact(struct log *log) {
     size_t kept = 0, unasked = 0;
     for (size_t i = 0; i < log->missing_count; i++) {
         if (i == log->missing_unasked) unasked = kept;
-        if (!log->missing[i].done) log->missing[kept++] = log->missing[i];
+        if (log->missing[i].done)
+            missing_free(&log->missing[i]);
+        else
+            log->missing[kept++] = log->missing[i];
     }
     if (log->missing_unasked >= log->missing_count) unasked = kept;
     log->missing_count = kept;
@@ -85,13 +95,18 @@ void log_missing_done(struct log *log, struct missing *missing) {
     if (log->missing_done > 64 && log->missing_done > log->missing_count / 2) missing_compact(log);
 }
 
+void log_missing_offered(struct missing *missing, unsigned slot) {
+    link_set_add(&missing->offered_by, slot);
+    link_set_remove(&missing->refused_by, slot);
+    link_set_remove(&missing->silent_at, slot);
+}
+
 void log_link_gone(struct log *log, uint32_t link, unsigned slot) {
-    uint64_t mark = 1ull << slot;
     for (size_t i = 0; i < log->missing_count; i++) {
         struct missing *missing = &log->missing[i];
-        missing->refused_by &= ~mark;
-        missing->silent_at &= ~mark;
-        missing->offered_by &= ~mark;
+        link_set_remove(&missing->refused_by, slot);
+        link_set_remove(&missing->silent_at, slot);
+        link_set_remove(&missing->offered_by, slot);
         if (missing->asked_link != link || missing->done) continue;
         missing->asked_link = 0;
         if (i < log->missing_unasked) log->missing_unasked = i;

@@ -5,23 +5,24 @@
 #include "gossip/records/entry.h"
 #include "gossip/core/event.h"
 #include "gossip/core/lacking.h"
+#include "gossip/core/link_set.h"
 #include "gossip/records/recall.h"
 
 /* A payload that this node wants and does not hold. */
 struct missing {
     uint64_t seq;
     struct block_body body;
-    uint64_t asked_ms;   /* when, if asked_link */
-    uint64_t retry_ms;   /* not before: nobody had it */
-    uint32_t asked_link; /* link number, 0: nobody is asked */
-    uint64_t refused_by; /* slots of links that answered "I don't have it" */
-    uint64_t silent_at;  /* and of those that did not answer: others are asked first */
-    uint64_t offered_by; /* slots of links that said they have it */
-    uint8_t tries;       /* rounds in which nobody had it: they become rarer */
-    uint8_t silences;    /* rounds that ended with somebody silent */
-    bool soon;           /* only who was silent is asked again when its time has come */
-    bool storing;        /* here, on its way to the disk: a scan must not find it missing again */
-    bool done;           /* here; dropped from the list when it is compacted */
+    uint64_t asked_ms;          /* when, if asked_link */
+    uint64_t retry_ms;          /* not before: nobody had it */
+    uint32_t asked_link;        /* link number, 0: nobody is asked */
+    struct link_set refused_by; /* links that answered "I don't have it" */
+    struct link_set silent_at;  /* and those that did not answer: others are asked first */
+    struct link_set offered_by; /* links that said they have it */
+    uint8_t tries;              /* rounds in which nobody had it: they become rarer */
+    uint8_t silences;           /* rounds that ended with somebody silent */
+    bool soon;                  /* only who was silent is asked again when its time has come */
+    bool storing;               /* here, on its way to the disk: a scan must not find it missing again */
+    bool done;                  /* here; dropped from the list when it is compacted */
 };
 
 /* A fork of this log was proven, or a cut named another branch than ours. */
@@ -77,6 +78,8 @@ void log_free(struct log *log);
 bool log_missing_add(struct log *log, uint64_t seq, const struct block_body *body);
 struct missing *log_missing_find(struct log *log, uint64_t seq);
 void log_missing_done(struct log *log, struct missing *missing);
+/* The link in this slot says that it has the payload, whatever it said before. */
+void log_missing_offered(struct missing *missing, unsigned slot);
 /* Entries `from` to `until` may lack payloads that are wanted: they are to be looked at. */
 void log_scan_want(struct log *log, uint64_t from, uint64_t until);
 size_t log_missing_live(const struct log *log);

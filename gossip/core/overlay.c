@@ -32,7 +32,7 @@ static void forget(struct gossip *gossip, struct link *link) {
         if (gossip->questions[i].link == link->number) gossip->questions[i].link = UINT32_MAX; /* the answer is dropped */
     graft_link_gone(gossip, slot);
     if (gossip->stream_link == link->number) gossip->stream_link = 0;
-    link_free(link);
+    links_release(&gossip->links, link);
     for (size_t k = 0; k < gossip->active_count; k++) sync_settle(gossip, gossip->active[k]);
     links_counted(gossip);
 }
@@ -107,13 +107,13 @@ static struct peer *speaker(const struct gossip *gossip, const struct event *eve
 
 /* When places become few an agency gets two more or less, and those whom we dial find some free: nobody fills them all. */
 static bool crowded(const struct gossip *gossip, const struct peer *peer) {
-    size_t used = 0, same = 0;
-    for (size_t i = 0; i < gossip->links.end; i++) {
-        const struct peer *other = gossip->links.list[i].number ? overlay_peer(gossip, &gossip->links.list[i]) : NULL;
-        used += gossip->links.list[i].number != 0;
+    size_t same = 0;
+    if (gossip->links.count < LIMIT_LINKS / 2) return false;
+    for (size_t i = 0; i < gossip->links.count; i++) {
+        const struct peer *other = overlay_peer(gossip, &gossip->links.list[gossip->links.taken[i]]);
         same += other && other->member == peer->member;
     }
-    return used >= LIMIT_LINKS - 2 * OVERLAY_OUTBOUND || (used >= LIMIT_LINKS / 2 && same >= LIMIT_LINKS_OF_AGENCY);
+    return gossip->links.count >= LIMIT_LINKS - LIMIT_LINKS_DIALLED || same >= LIMIT_LINKS_OF_AGENCY;
 }
 
 void overlay_link_up(struct gossip *gossip, const struct event *event) {

@@ -53,10 +53,11 @@ static void have(struct gossip *gossip, struct link *link, size_t index, uint64_
     emit_send(gossip, link, message);
 }
 
-void push_have(struct gossip *gossip, size_t index, uint64_t seq, uint64_t holders) {
+void push_have(struct gossip *gossip, size_t index, uint64_t seq, const struct link_set *holders) {
     for (size_t i = 0; i < gossip->links.end; i++) {
         struct link *link = &gossip->links.list[i];
-        if (!link_shares(link, index) || link->queued_bytes > LIMIT_LINK_QUEUE_BYTES || (holders >> i & 1)) continue;
+        if (!link_shares(link, index) || link->queued_bytes > LIMIT_LINK_QUEUE_BYTES || link_set_has(holders, (unsigned)i))
+            continue;
         /* The author needs no offer of its own payload. */
         if (memcmp(link->node_id, gossip->peers.list[index]->node->id, NODE_ID_BYTES) != 0) have(gossip, link, index, seq);
     }
@@ -105,9 +106,9 @@ bool push_recent(struct gossip *gossip, struct link *link, size_t index, uint64_
 
 void push_copy(struct gossip *gossip, struct link *link, struct recent_row *row) {
     link->copies_in++;
-    uint64_t mark = 1ull << links_slot(&gossip->links, link);
-    if (!row || (row->from & mark)) return; /* the same link again is no other way in */
-    row->from |= mark;
+    const unsigned slot = links_slot(&gossip->links, link);
+    if (!row || link_set_has(&row->from, slot)) return; /* the same link again is no other way in */
+    link_set_add(&row->from, slot);
     if (++row->copies <= PUSH_COPIES || !link->eager_in) return;
     struct buf *message = emit_buf(gossip);
     if (!message) return;

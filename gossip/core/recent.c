@@ -8,6 +8,7 @@
 static void row_free(struct recent_row *row) {
     buf_free(&row->entry);
     buf_free(&row->payload);
+    link_set_clear(&row->from);
     *row = (struct recent_row){0};
 }
 

@@ -3,6 +3,7 @@
 #ifndef GOSSIP_RECENT_H
 #define GOSSIP_RECENT_H
 
+#include "gossip/core/link_set.h"
 #include "gossip/records/entry.h"
 
 struct recent_row {
@@ -12,9 +13,9 @@ struct recent_row {
     struct buf entry;
     struct buf payload; /* only when it rides along */
     bool block;
-    uint64_t from;   /* slots of the links that pushed it to us */
-    unsigned copies; /* how often it was pushed to us, the first time included */
-    uint32_t next;   /* in its row of the table: index + 1, 0: the end */
+    struct link_set from; /* the links that pushed it to us */
+    unsigned copies;      /* how often it was pushed to us, the first time included */
+    uint32_t next;        /* in its row of the table: index + 1, 0: the end */
 };
 
 /* Zero-initialise; rows are made at the first use. */

@@ -14,7 +14,6 @@ static enum err take_payload(struct gossip *gossip, struct link *link, size_t in
     struct log *log = &gossip->peers.list[index]->log;
     struct missing *missing = log_missing_find(log, seq);
     if (!missing || missing->storing) return OK;
-    uint64_t mark = 1ull << links_slot(&gossip->links, link);
     if (message->push.state == PUSH_INLINE) {
         enum err err = accept_payload(gossip, index, missing, message->push.payload, true);
         /* It was held against its own entry: if ours is another one, the author has forked. */
@@ -22,12 +21,10 @@ static enum err take_payload(struct gossip *gossip, struct link *link, size_t in
     }
     if (message->push.state == PUSH_HERE) {
         /* Others may have said no before the one who has it spoke. */
-        missing->offered_by |= mark;
-        missing->refused_by &= ~mark;
-        missing->silent_at &= ~mark;
+        log_missing_offered(missing, links_slot(&gossip->links, link));
         if (!missing->asked_link) log->missing_unasked = 0;
     }
-    if (message->push.state == PUSH_AWAITED) missing->refused_by |= mark;
+    if (message->push.state == PUSH_AWAITED) link_set_add(&missing->refused_by, links_slot(&gossip->links, link));
     return OK;
 }
 

@@ -87,14 +87,14 @@ enum err recv_payload(struct gossip *gossip, struct link *link, struct message *
     }
     if (err == ERR_NOT_FOUND || err == ERR_HASH) {
         unsigned slot = links_slot(&gossip->links, link);
-        missing->refused_by |= 1ull << slot;
-        missing->offered_by &= ~(1ull << slot);
+        link_set_add(&missing->refused_by, slot);
+        link_set_remove(&missing->offered_by, slot);
         log->missing_unasked = 0;
-    } else {
-        if (err == ERR_BUSY)
-            missing->retry_ms = gossip->monotonic_ms + 1000, missing->offered_by = 0; /* the store is behind: the tick asks again */
-        else if (err != OK)
-            return err;
+    } else if (err == ERR_BUSY) { /* the store is behind: the tick asks again */
+        missing->retry_ms = gossip->monotonic_ms + 1000;
+        link_set_clear(&missing->offered_by);
+    } else if (err != OK) {
+        return err;
     }
     accept_scan(gossip, (size_t)index);
     sync_pump_others(gossip, (size_t)index);
@@ -128,10 +128,7 @@ enum err recv_have(struct gossip *gossip, struct link *link, struct message *mes
         struct missing *missing = log_missing_find(log, seq);
         if (!missing) acknowledge_again(gossip, link, gossip->peers.list[index], seq);
         if (!missing || missing->storing) continue;
-        uint64_t mark = 1ull << links_slot(&gossip->links, link);
-        missing->offered_by |= mark;
-        missing->refused_by &= ~mark;
-        missing->silent_at &= ~mark;
+        log_missing_offered(missing, links_slot(&gossip->links, link));
         if (missing->asked_link) continue;
         log->missing_unasked = 0;
         log->pump = any = true;

@@ -140,11 +140,11 @@ static struct link *best_for_payload(struct gossip *gossip, size_t index, const 
         struct link *link = &gossip->links.list[slot];
         if (!link_shares(link, index)) continue;
         if (direct && !gives_direct(gossip, link, author, &missing->body)) continue;
-        bool offered = missing->offered_by >> slot & 1;
+        bool offered = link_set_has(&missing->offered_by, slot);
         /* The author did before anybody heard of it. */
         bool holds = (direct && (int)slot == author->slot) || link->logs[index].heard >= missing->seq ||
                      (silent && link->logs[index].heard == 0);
-        if (!offered && (!holds || ((missing->refused_by | missing->silent_at) >> slot & 1))) continue;
+        if (!offered && (!holds || link_set_has(&missing->refused_by, slot) || link_set_has(&missing->silent_at, slot))) continue;
         *anyone = true;
         if (link_busy(link, missing->body.seal.payload_bytes)) continue;
         if (!best || (offered && !best_offered) || (offered == best_offered && link->wants < best->wants))
@@ -162,15 +162,16 @@ static void give_up(struct gossip *gossip, size_t index, struct missing *missing
     }
     if (missing->body.carriage == CARRIAGE_DIRECT)
         log_peer(gossip, index)->wanted = gossip->wanted = true; /* nobody else can give it */
-    if (missing->retry_ms <= gossip->monotonic_ms && missing->silent_at && missing->silences < MISSING_SILENT_MAX) {
+    if (missing->retry_ms <= gossip->monotonic_ms && link_set_any(&missing->silent_at) && missing->silences < MISSING_SILENT_MAX) {
         missing->silences++;
         missing->soon = true;
         missing->retry_ms = gossip->monotonic_ms + MISSING_SILENT_MS;
     } else if (missing->retry_ms <= gossip->monotonic_ms) { /* else only one who offered it meanwhile was asked */
-        missing->refused_by |= missing->silent_at;
-        missing->retry_ms = gossip->monotonic_ms + (missing->refused_by ? (uint64_t)MISSING_RETRY_MS << missing->tries : 1000);
+        link_set_add_all(&missing->refused_by, &missing->silent_at);
+        const bool refused = link_set_any(&missing->refused_by);
+        missing->retry_ms = gossip->monotonic_ms + (refused ? (uint64_t)MISSING_RETRY_MS << missing->tries : 1000);
         unsigned most = missing->body.carriage == CARRIAGE_DIRECT ? MISSING_TRIES_DIRECT : MISSING_TRIES_MAX;
-        if (missing->refused_by && missing->tries < most) missing->tries++;
+        if (refused && missing->tries < most) missing->tries++;
     }
     if (log->scan_from != 0 && log_missing_live(log) > LIMIT_MISSING_PER_LOG / 2) {
         log->rescan = true;
@@ -181,23 +182,24 @@ static void give_up(struct gossip *gossip, size_t index, struct missing *missing
 /* May somebody be asked for it now? Those who refused or were silent are asked again when its time has come, those who offer it at once. */
 static bool askable(const struct gossip *gossip, struct missing *missing) {
     if (missing->done || missing->storing || missing->asked_link || gossip->no_room) return false;
-    if (missing->retry_ms > gossip->monotonic_ms) return missing->offered_by != 0;
+    if (missing->retry_ms > gossip->monotonic_ms) return link_set_any(&missing->offered_by);
     if (missing->retry_ms == 0) return true;
-    missing->silent_at = 0;
-    if (!missing->soon) missing->refused_by = 0;
+    link_set_clear(&missing->silent_at);
+    if (!missing->soon) link_set_clear(&missing->refused_by);
     missing->soon = false;
     missing->retry_ms = 0;
     return true;
 }
 
 void sync_offers(struct gossip *gossip, struct link *link) {
-    uint64_t mark = 1ull << links_slot(&gossip->links, link);
+    const unsigned slot = links_slot(&gossip->links, link);
     for (size_t k = 0; k < gossip->active_count; k++) {
         size_t index = gossip->active[k];
         struct log *log = &log_peer(gossip, index)->log;
         if (!link_shares(link, index)) continue;
         for (size_t i = 0; i < log->missing_count; i++)
-            if (log->missing[i].tries > 0 && log->missing[i].seq <= link->logs[index].heard) log->missing[i].offered_by |= mark;
+            if (log->missing[i].tries > 0 && log->missing[i].seq <= link->logs[index].heard)
+                link_set_add(&log->missing[i].offered_by, slot);
         log->missing_unasked = 0;
         sync_pump_payloads(gossip, index);
     }
@@ -211,10 +213,35 @@ void gossip_direct_again(struct gossip *gossip, const uint8_t node_id[static NOD
     }
 }
 
+/* The WANTs that are being put together, one for each link. */
 struct wanting {
-    struct wire_pair pairs[LIMIT_LINKS][LIMIT_WANTS_IN_FLIGHT];
-    uint32_t counts[LIMIT_LINKS];
+    struct want {
+        struct link *link;
+        uint32_t count;
+        struct wire_pair pairs[LIMIT_WANTS_IN_FLIGHT];
+    } wants[OVERLAY_LINKS_HIGH];
+    size_t count;
 };
+
+static void wanting_send(struct gossip *gossip, struct wanting *wanting) {
+    for (size_t i = 0; i < wanting->count; i++) {
+        struct buf *message = emit_buf(gossip);
+        if (!message) continue;
+        wire_want(message, wanting->wants[i].pairs, wanting->wants[i].count);
+        emit_send(gossip, wanting->wants[i].link, message);
+    }
+    wanting->count = 0;
+}
+
+/* The place for one more payload that is asked of this link. */
+static struct wire_pair *wanting_add(struct gossip *gossip, struct wanting *wanting, struct link *link) {
+    for (size_t i = 0; i < wanting->count; i++)
+        if (wanting->wants[i].link == link) return &wanting->wants[i].pairs[wanting->wants[i].count++];
+    if (wanting->count == countof(wanting->wants)) wanting_send(gossip, wanting);
+    struct want *want = &wanting->wants[wanting->count++];
+    *want = (struct want){.link = link, .count = 1};
+    return &want->pairs[0];
+}
 
 /* False: all who have the payload are busy, and an answer comes back here. */
 static bool payload_ask(struct gossip *gossip, size_t index, struct missing *missing, struct wanting *wanting) {
@@ -225,8 +252,7 @@ static bool payload_ask(struct gossip *gossip, size_t index, struct missing *mis
         if (!anyone) give_up(gossip, index, missing);
         return !anyone;
     }
-    unsigned slot = links_slot(&gossip->links, link);
-    struct wire_pair *pair = &wanting->pairs[slot][wanting->counts[slot]++];
+    struct wire_pair *pair = wanting_add(gossip, wanting, link);
     const uint8_t *tag = link_tag_of_log(link, &gossip->peers, index);
     if (tag) memcpy(pair->tag, tag, WIRE_TAG_BYTES);
     pair->number = missing->seq;
@@ -256,7 +282,7 @@ void sync_pump_payloads(struct gossip *gossip, size_t index) {
     struct log *log = &log_peer(gossip, index)->log;
     struct wanting wanting;
     if (log->missing_unasked >= log->missing_count || !account_has_time(gossip, log_peer(gossip, index))) return;
-    memset(wanting.counts, 0, sizeof wanting.counts);
+    wanting.count = 0;
     small_ask(gossip, index, &wanting);
     while (log->missing_unasked < log->missing_count) {
         struct missing *missing = &log->missing[log->missing_unasked];
@@ -271,12 +297,7 @@ void sync_pump_payloads(struct gossip *gossip, size_t index) {
         log->missing_unasked = place;
         break;
     }
-    for (unsigned slot = 0; slot < gossip->links.end; slot++) {
-        struct buf *message = wanting.counts[slot] ? emit_buf(gossip) : NULL;
-        if (!message) continue;
-        wire_want(message, wanting.pairs[slot], wanting.counts[slot]);
-        emit_send(gossip, &gossip->links.list[slot], message);
-    }
+    wanting_send(gossip, &wanting);
 }
 
 void sync_pump_all(struct gossip *gossip) {
@@ -369,8 +390,8 @@ static void answers_check(struct gossip *gossip, size_t index) {
         bool passed = link && link->passed_ms > missing->asked_ms && gossip->monotonic_ms - missing->asked_ms > LIMIT_ANSWER_MS;
         if (!passed && !overdue(gossip, missing->asked_link, missing->asked_ms, missing->body.seal.payload_bytes)) continue;
         broken(gossip, missing->asked_link);
-        if (link) missing->silent_at |= 1ull << links_slot(&gossip->links, link);
-        missing->offered_by &= ~missing->silent_at;
+        if (link) link_set_add(&missing->silent_at, links_slot(&gossip->links, link));
+        if (link) link_set_remove(&missing->offered_by, links_slot(&gossip->links, link));
         sync_unask(gossip, missing);
     }
     log->missing_unasked = 0;
@@ -379,13 +400,13 @@ static void answers_check(struct gossip *gossip, size_t index) {
 
 /* PROTOCOL.md 7.3: a digest to one random link now and then. */
 static void digest_due(struct gossip *gossip) {
-    struct link *open[LIMIT_LINKS];
+    uint16_t open[LIMIT_LINKS];
     size_t count = 0;
     for (size_t i = 0; i < gossip->links.end; i++) {
         struct link *link = &gossip->links.list[i];
-        if (link_open(link) && link->generation_heard) open[count++] = link;
+        if (link_open(link) && link->generation_heard) open[count++] = (uint16_t)i;
     }
-    if (count > 0) tell_digest(gossip, open[random_below(&gossip->random, count)], true);
+    if (count > 0) tell_digest(gossip, &gossip->links.list[open[random_below(&gossip->random, count)]], true);
     gossip->sync_due_ms = gossip->monotonic_ms + SYNC_INTERVAL_MS * 3 / 4 + random_below(&gossip->random, SYNC_INTERVAL_MS / 2);
 }
 

@@ -50,19 +50,13 @@ bool gossip_retracted(const struct gossip *gossip, const uint8_t node_id[static 
     return peer && peer->node->revoked && seq > peer->node->revoked_seq;
 }
 
-static const struct link *link_at(const struct gossip *gossip, size_t index) {
-    for (size_t i = 0; i < gossip->links.end; i++)
-        if (gossip->links.list[i].number != 0 && index-- == 0) return &gossip->links.list[i];
-    return NULL;
+static struct link *link_at(const struct gossip *gossip, size_t index) {
+    return index < gossip->links.count ? &gossip->links.list[gossip->links.taken[index]] : nullptr;
 }
 
 uint32_t gossip_features(const struct gossip *gossip) { return features_read(gossip->instance); }
 
-size_t gossip_link_count(const struct gossip *gossip) {
-    size_t count = 0;
-    for (size_t i = 0; i < gossip->links.end; i++) count += gossip->links.list[i].number != 0;
-    return count;
-}
+size_t gossip_link_count(const struct gossip *gossip) { return gossip->links.count; }
 
 static uint64_t clock_of(const struct gossip *gossip, const struct link *link) {
     uint64_t told_ms = features_time_ms(link->instance_peer);
@@ -108,10 +102,8 @@ void gossip_link_view(const struct gossip *gossip, size_t index, struct gossip_l
 }
 
 bool gossip_link_lacks(struct gossip *gossip, size_t index, uint64_t lacks[static LACK_KINDS + 1]) {
-    struct link *link = NULL;
+    struct link *link = link_at(gossip, index);
     uint64_t sums[LACK_KINDS + 1], all = 0;
-    for (size_t i = 0; i < gossip->links.end && !link; i++)
-        if (gossip->links.list[i].number != 0 && index-- == 0) link = &gossip->links.list[i];
     memset(lacks, 0, (LACK_KINDS + 1) * sizeof *lacks);
     for (size_t i = 0; link && link->lacks_count > 0 && i < link->log_count; i++) {
         if (gossip->peers.list[i]->member != 0) continue;

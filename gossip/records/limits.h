@@ -3,7 +3,8 @@
 #define GOSSIP_LIMITS_H
 
 #define LIMIT_MESSAGE_BYTES   (512 * 1024) /* one content frame; the transport refuses more */
-#define LIMIT_LINKS           64           /* authenticated peers at once */
+#define LIMIT_LINKS           2048         /* authenticated peers at once: two nodes of every agency that may be pinned */
+#define LIMIT_LINKS_DIALLED   64           /* of them our own dials, answered or not: each costs the transport a socket */
 #define LIMIT_LINKS_OF_AGENCY 2            /* beyond a full mesh: no agency surrounds anybody */
 #define LIMIT_LINKS_OF_NODE   4            /* open or in handshake */
 #define LIMIT_AGENCIES        1024         /* pinned agencies */
@@ -97,6 +98,8 @@
 #define OVERLAY_FULL          13                    /* up to so many other nodes are all dialled */
 #define OVERLAY_LINKS         12                    /* beyond: so many links are aimed at, */
 #define OVERLAY_LINKS_HIGH    16                    /* more than these are closed again, */
+#define OVERLAY_HIDDEN        4                     /* the same two for a node without an address, */
+#define OVERLAY_HIDDEN_HIGH   6                     /* whose links the few listeners must all keep; */
 #define OVERLAY_OUTBOUND      4                     /* and so many are our own choice: nobody fills all places from outside */
 #define OVERLAY_CARRIERS      2                     /* links that lead to holders of a log */
 #define OVERLAY_PROBE_MS      5000                  /* a probe that found nothing new by then is closed */

@@ -7,7 +7,7 @@
 #include "crypto/units.h"
 #include "node/neverblock/lists.h"
 
-#define PARTNERS_MAX         512
+#define PARTNERS_MAX         4096 /* an address and a name for each link */
 #define PARTNERS_KEPT_MS     (7 * DAY_MS)
 #define PARTNERS_VALUE_BYTES 253
 #define PARTNERS_LIST        "linked-partners"

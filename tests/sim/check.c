@@ -330,7 +330,7 @@ void check_sign(struct world *world, size_t node, const struct entry *entry) {
     const struct ledger_row *row = ledger_find(&world->ledger, node, entry->seq);
     if (!row || !row->spread || self->hostile || self->forked || memcmp(row->id, entry->id, HASH_BYTES) == 0) return;
     self->forked = true;
-    for (size_t i = 0; i < LIMIT_LINKS; i++) {
+    for (size_t i = 0; i < self->gossip->links.end; i++) {
         const struct link *link = &self->gossip->links.list[i];
         if (link->number == 0 || link->state != LINK_OPEN) continue;
         size_t peer = world_node_of(world, link->node_id);

@@ -98,7 +98,7 @@ static void an_equivocator_is_frozen(void **state) {
 /* What node `liar` would send to `victim` as a claim about an author's log: only the two ends of a link can make its tags. */
 static bool claim(struct world *world, size_t liar, size_t victim, size_t author, uint64_t head) {
     struct gossip *gossip = world->nodes[liar].gossip;
-    for (size_t i = 0; i < LIMIT_LINKS; i++) {
+    for (size_t i = 0; i < gossip->links.end; i++) {
         const struct link *link = &gossip->links.list[i];
         struct wire_pair pair = {.number = head};
         struct buf message = {0};

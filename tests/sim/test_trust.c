@@ -179,7 +179,7 @@ static void two_roots_freeze_an_agency(void **state) {
 /* One core's end of its link to another node. */
 static struct link *end_of(struct world *world, size_t node, size_t peer) {
     struct links *links = &world->nodes[node].gossip->links;
-    for (size_t i = 0; i < LIMIT_LINKS; i++)
+    for (size_t i = 0; i < links->end; i++)
         if (links->list[i].number && memcmp(links->list[i].node_id, world->nodes[peer].identity.node_id, NODE_ID_BYTES) == 0)
             return &links->list[i];
     return NULL;

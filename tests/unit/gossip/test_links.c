@@ -20,9 +20,12 @@ static void test_slots(void **state) {
     }
     assert_null(links_new(&links));
     assert_int_equal(links_slot(&links, links_find(&links, 7)), 6);
-    link_free(links_find(&links, 7));
+    links_release(&links, links_find(&links, 7));
+    assert_null(links_find(&links, 7));
+    assert_int_equal(links.count, LIMIT_LINKS - 1);
+    assert_int_equal(links.taken[6], 7);
     assert_int_equal(links_slot(&links, links_new(&links)), 6);
-    for (size_t i = 0; i < LIMIT_LINKS; i++) link_free(&links.list[i]);
+    links_release_all(&links);
 }
 
 static void members(struct peers *peers, uint32_t count) {

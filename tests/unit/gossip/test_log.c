@@ -62,14 +62,20 @@ static void test_link_gone(void **state) {
     (void)state;
     for (uint64_t seq = 1; seq <= 3; seq++) log_missing_add(&log, seq, &body);
     log.missing[0].asked_link = 3, log.missing[1].asked_link = 5;
-    log.missing[2].refused_by = 6, log.missing[2].offered_by = 2;
+    const unsigned gone = LIMIT_LINKS - 1, other = gone - 64;
+    link_set_add(&log.missing[2].silent_at, other);
+    link_set_add(&log.missing[2].silent_at, gone);
+    link_set_add_all(&log.missing[2].refused_by, &log.missing[2].silent_at);
+    link_set_add(&log.missing[2].offered_by, gone);
+    assert_true(link_set_any(&log.missing[2].offered_by));
     log.missing_unasked = 3;
-    log_link_gone(&log, 3, 1);
+    log_link_gone(&log, 3, gone);
     assert_int_equal(log.get_link, 0);
     assert_int_equal(log.missing[0].asked_link, 0);
     assert_int_equal(log.missing[1].asked_link, 5);
-    assert_int_equal(log.missing[2].refused_by, 4);
-    assert_int_equal(log.missing[2].offered_by, 0);
+    for (unsigned slot = 0; slot < LIMIT_LINKS; slot++)
+        assert_int_equal(link_set_has(&log.missing[2].refused_by, slot), slot == other);
+    assert_false(link_set_any(&log.missing[2].offered_by));
     assert_int_equal(log.missing_unasked, 0);
     log_free(&log);
 }

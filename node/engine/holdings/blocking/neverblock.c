@@ -213,8 +213,9 @@ static void partners_look(struct engine *engine) {
     for (size_t i = 0; i < gossip_link_count(engine->gossip); i++) {
         gossip_link_view(engine->gossip, i, &view);
         const struct agency *agency = view.open ? engine_agency(engine, view.agency_id) : NULL;
-        for (size_t j = 0; agency && j < NEVERBLOCK_LINKS_MAX; j++)
-            if (neverblock->links[j].link == view.link) partner_address_note(engine, neverblock->links[j].address, now_ms);
+        size_t at = 0;
+        while (at < NEVERBLOCK_LINKS_MAX && neverblock->links[at].link != view.link) at++;
+        if (agency && at < NEVERBLOCK_LINKS_MAX) partner_address_note(engine, neverblock->links[at].address, now_ms);
         const struct agency_node *node = agency ? agency_node_find(agency, view.node_id) : NULL;
         for (size_t j = 0; node && j < node->endpoint_count; j++) partner_address_note(engine, node->endpoints[j].text, now_ms);
     }

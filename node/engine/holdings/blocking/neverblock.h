@@ -16,9 +16,10 @@
 #include "node/neverblock/partners.h"
 #include "node/neverblock/stops.h"
 #include "node/engine/base/runtime/state.h"
+#include "gossip/records/limits.h"
 
 #define NEVERBLOCK_TOLD      "never-block.told"
-#define NEVERBLOCK_LINKS_MAX 128
+#define NEVERBLOCK_LINKS_MAX LIMIT_LINKS
 
 struct engine;
 struct matter_visitor;
