@@ -64,6 +64,8 @@ if [ "$product" = comity ]; then
     printf '    {"type": "data", "bom-ref": "popular-names", "name": "The Majestic Million, first 1,000 names", '
     printf '"description": "compiled in", '
     printf '"licenses": [{"license": {"id": "CC-BY-3.0"}}]}'
+    printf ',\n    {"type": "data", "bom-ref": "encoding-labels", "name": "The labels of the WHATWG Encoding Standard", '
+    printf '"description": "compiled in", "licenses": [{"license": {"id": "BSD-3-Clause"}}]}'
     printf ',\n    {"type": "library", "bom-ref": "libgmime-3.0.so.0", "name": "libgmime-3.0-0", '
     printf '"description": "loaded only to read a mail", "version": "%s"}' "$(pkg-config --modversion gmime-3.0)"
     printf ',\n    {"type": "library", "bom-ref": "libxml2.so.2", "name": "libxml2", '
@@ -74,7 +76,7 @@ if [ "$product" = comity ]; then
         "$(dpkg-query -W -f '${Depends}' libqpdf-dev 2>/dev/null | grep -o 'libqpdf[0-9][0-9a-z]*' || echo libqpdf)"
     printf '"description": "loaded only to read a PDF", "version": "%s"}' "$(pkg-config --modversion libqpdf)"
     components_json
-    compiled='"msgpack", "popular-names", "libgmime-3.0.so.0", "libxml2.so.2", "libarchive.so.13", "libqpdf"'
+    compiled='"msgpack", "popular-names", "encoding-labels", "libgmime-3.0.so.0", "libxml2.so.2", "libarchive.so.13", "libqpdf"'
 else
     components_json | sed 1d
     compiled='"msgpack"'

@@ -153,9 +153,6 @@ static bool sandbox_enter_publishing(struct fetching *fetching) {
     return sandbox_program_enter(&wish, why) == OK || FAIL(fetching, "no sandbox: %s", why);
 }
 
-/* Many servers name one charset for all their files. Text in another encoding is hardly ever valid UTF-8. */
-static bool is_utf8(struct bytes input) { return pack_utf8_valid(input) && !encoding_unmarked_wide(input); }
-
 static void command_run(struct fetching *fetching) {
     const struct fetcher_job *job = &fetching->job;
     const bool notifies = job->wish.kind == FETCHER_REPORT;
@@ -197,7 +194,7 @@ static void command_run(struct fetching *fetching) {
         named = named || bytes_begins(word, "--encoding=");
     }
     snprintf(encoding, sizeof encoding, "--encoding=%s", fetching->encoding);
-    if (!named && fetching->encoding[0] && !is_utf8(mapped(fetching->input))) arguments[count++] = encoding;
+    if (!named && fetching->encoding[0] && !encoding_evident(mapped(fetching->input))) arguments[count++] = encoding;
     command_main(table, count, (char **)(uintptr_t)arguments);
     command_flush();
     if (!kept.failed) fetching->done.layout = bytes_of_buf(&kept);

@@ -21,7 +21,7 @@
     X(g_mime_multipart_get_type) X(g_mime_multipart_get_count) X(g_mime_multipart_get_part) X(g_mime_multipart_get_prologue) \
     X(g_mime_message_part_get_type) X(g_mime_message_part_get_message) X(g_mime_part_get_type) X(g_mime_part_get_content) \
     X(g_mime_part_get_filename) X(g_mime_part_is_attachment) X(g_mime_data_wrapper_write_to_stream) \
-    X(g_mime_text_part_get_type) X(g_mime_text_part_get_text) X(g_mime_multipart_get_epilogue)
+    X(g_mime_text_part_get_type) X(g_utf8_make_valid) X(g_mime_multipart_get_epilogue)
 /* clang-format on */
 
 struct gmime {

@@ -166,6 +166,21 @@ static bool is_table(const char *name) {
     return false;
 }
 
+/* A part that names its encoding is read as a mail program shows it: bytes that the encoding lacks become U+FFFD. */
+static void text_part_put(struct reading *reading, GMimeObject *part, struct bytes content) {
+    const struct gmime *g = reading->g;
+    const char *label = g->g_mime_object_get_content_type_parameter(part, "charset");
+    const bool named = label && content.size > 0 && encoding_known(label);
+    struct encoding encoding = {.name = named && (!encoding_evident(content) || strcasestr(label, "utf-7")) ? label : nullptr};
+    content = encoding_whole(&encoding, content);
+    char *valid =
+        encoding.name && content.size > 0 ? g->g_utf8_make_valid((const char *)content.data, (gssize)content.size) : nullptr;
+    body_put(reading, part, valid ? bytes_of_text(valid) : content);
+    reading->text.failed |= encoding.text.failed;
+    g->g_free(valid);
+    encoding_free(&encoding);
+}
+
 static void content_read(struct reading *reading, GMimeObject *object, struct bytes content) {
     const struct gmime *g = reading->g;
     GMimePart *part = (GMimePart *)object;
@@ -199,9 +214,7 @@ static void content_read(struct reading *reading, GMimeObject *object, struct by
     /* A browser goes by the bytes, whatever the part's type and charset say. */
     content = encoding_whole(&encoding, content);
     if (text && !encoding.converts) {
-        char *decoded = g->g_mime_text_part_get_text((GMimeTextPart *)part);
-        body_put(reading, object, decoded ? bytes_of_text(decoded) : content);
-        g->g_free(decoded);
+        text_part_put(reading, object, content);
     } else if (text || html_likely(content) || is_page(name)) {
         body_put(reading, object, content);
     } else {

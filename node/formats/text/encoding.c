@@ -14,17 +14,27 @@
 static const char *const code_pages[] = {"windows-1252", "windows-1250", "ISO-8859-2", "windows-1251",
                                          "windows-1253", "windows-1256", "IBM850",     NULL};
 
-static const char *const common_names[] = {
-    "UTF-16",      "UTF-32",      "windows-1254", "windows-1255", "windows-1257", "windows-1258", "windows-874", "ISO-8859-1",
-    "ISO-8859-3",  "ISO-8859-4",  "ISO-8859-5",   "ISO-8859-6",   "ISO-8859-7",   "ISO-8859-8",   "ISO-8859-9",  "ISO-8859-13",
-    "ISO-8859-15", "ISO-8859-16", "KOI8-R",       "KOI8-U",       "IBM437",       "IBM852",       "IBM866",      "macintosh",
-    "Shift_JIS",   "CP932",       "EUC-JP",       "EUC-KR",       "CP949",        "GBK",          "GB18030",     "Big5",
-    NULL};
+static const uint8_t labels[] = {
+#embed "node/formats/text/encoding_labels.txt"
+};
 
 /* --- names --- */
 
+/* The name of iconv's converter for a label. */
+static const char *converter_name(char room[static ENCODING_NAME_BYTES], const char *label) {
+    for (struct bytes rest = bytes_of(labels, sizeof labels); rest.size > 0;) {
+        struct bytes line = fields_split(&rest, '\n');
+        text_cut_copy(room, ENCODING_NAME_BYTES, fields_split(&(struct bytes){line.data, line.size}, ' '));
+        while (room[0] != '#' && line.size > 0) {
+            const struct bytes word = fields_split(&line, ' ');
+            if (word.size == strlen(label) && bytes_begins_any_case(word, label)) return room;
+        }
+    }
+    return label;
+}
+
 static bool converter_open(iconv_t *out, const char *name) {
-    *out = iconv_open("UTF-8", name);
+    *out = iconv_open("UTF-8", converter_name((char[ENCODING_NAME_BYTES]){}, name));
     return (intptr_t)*out != -1;
 }
 
@@ -59,7 +69,7 @@ bool encoding_declared(char out[static ENCODING_NAME_BYTES], struct bytes text) 
 }
 
 /* A converter's code stays loaded while one of them is open, and so these are never closed. */
-static iconv_t held[countof(code_pages) + countof(common_names)];
+static iconv_t held[countof(code_pages) + 64];
 
 static void code_pages_load(void) {
     for (size_t i = 0; code_pages[i]; i++) (void)converter_open(&held[i], code_pages[i]);
@@ -68,7 +78,13 @@ static void code_pages_load(void) {
 void encoding_load(bool common) {
     static pthread_once_t once = PTHREAD_ONCE_INIT;
     pthread_once(&once, code_pages_load);
-    for (size_t i = 0; common && common_names[i]; i++) (void)converter_open(&held[countof(code_pages) + i], common_names[i]);
+    struct bytes rest = bytes_of(labels, sizeof labels);
+    for (size_t i = countof(code_pages); common && rest.size > 0 && i < countof(held); i++) {
+        char name[ENCODING_NAME_BYTES];
+        struct bytes line = fields_split(&rest, '\n');
+        text_cut_copy(name, sizeof name, fields_split(&line, ' '));
+        if (name[0] != '#') (void)converter_open(&held[i], name);
+    }
 }
 
 /* --- converting --- */
@@ -98,7 +114,7 @@ static int convert(iconv_t converter, struct bytes *input, struct buf *out) {
 static void converter_begin(struct encoding *encoding, const char *name) {
     struct bytes zeros = bytes_of("\0\0\0\0", 4);
     encoding->begun = true;
-    if (!name || strcasecmp(name, "UTF-8") == 0 || strcasecmp(name, "UTF8") == 0) return;
+    if (!name || strcmp(converter_name((char[ENCODING_NAME_BYTES]){}, name), "UTF-8") == 0) return;
     encoding->converts = converter_open(&encoding->converter, name);
     encoding->text.failed |= !encoding->converts;
     if (!encoding->converts) return;
@@ -197,6 +213,13 @@ uint64_t encoding_fault_line(struct bytes text) {
 bool encoding_unmarked_wide(struct bytes text) {
     const uint8_t *c = text.data;
     return text.size >= 4 && ((c[0] && !c[1] && c[2] && !c[3]) || (!c[0] && c[1] && !c[2] && c[3]));
+}
+
+bool encoding_evident(struct bytes text) {
+    bool ascii = true;
+    for (size_t i = 0; ascii && i < text.size; i++) ascii = text.data[i] < 0x80;
+    const bool shifts = ascii && text.size > 0 && memchr(text.data, '\033', text.size); /* as ISO-2022-JP does */
+    return !shifts && pack_utf8_valid(text) && !encoding_unmarked_wide(text);
 }
 
 struct bytes encoding_legible(struct buf *room, struct bytes text, size_t (*sense)(struct bytes reading, void *context),

@@ -1,6 +1,6 @@
 /* encoding: an input's bytes become UTF-8 with line feeds. An input is UTF-8, unless its byte order mark says otherwise or, failing
-   that, somebody has named its encoding; iconv converts it. Bytes that the encoding does not have stay invalid as UTF-8, and the
-   reader that would store them refuses the input. */
+   that, somebody has named its encoding; iconv converts it. A name means what it does in browsers (encoding_labels.txt). Bytes
+   that the encoding does not have stay invalid as UTF-8, and the reader that would store them refuses the input. */
 #ifndef NODE_ENCODING_H
 #define NODE_ENCODING_H
 
@@ -53,6 +53,8 @@ struct bytes encoding_lines(struct encoding *encoding, struct bytes start, bool 
 uint64_t encoding_fault_line(struct bytes text);
 /* Does the text begin as UTF-16 without a byte order mark does? Such bytes are valid UTF-8, but no reader finds a word in them. */
 bool encoding_unmarked_wide(struct bytes text);
+/* Is the text UTF-8, whatever its server, page or mail says? Many name one encoding for all that they send. */
+bool encoding_evident(struct bytes text);
 
 /* For text that is never stored, but may hold a known word: a marking in a comment, or a column's name. Returns UTF-8 as it is.
    Other bytes are read in each of the usual code pages; the first reading to which `sense` gives the most is returned, in

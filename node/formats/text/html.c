@@ -195,7 +195,7 @@ enum err html_text(struct buf *out, struct bytes page, struct html_reading how) 
     struct encoding encoding = {.name = declared};
     SCOPED struct buf mended = {0};
     if (!(true XML_FUNCTIONS(XML_FOUND))) return ERR_NOT_FOUND;
-    if (!pack_utf8_valid(page) && encoding_declared(declared, bytes_of(page.data, MIN(page.size, 4 * HEAD_BYTES))))
+    if (!encoding_evident(page) && encoding_declared(declared, bytes_of(page.data, MIN(page.size, 4 * HEAD_BYTES))))
         page = encoding_whole(&encoding, page);
     const bool valid = pack_utf8_valid(page);
     page_mend(&mended, page, how.mail);

@@ -50,6 +50,16 @@ def commands(place):
         result = node("extract", place.path("mail.eml", head % charset + body), *words)
         check(NAME in result.text, "a mail's part has the encoding that it names, or else the operator's", result)
 
+    url = "http://pages.hoster.example/~user/a.html"
+    for label, codec, word in (("Shift_JIS", "cp932", "①不正"), ("iso-8859-1", "cp1252", "5 €"), ("ks_c_5601-1987", "cp949", "똠방"),
+                               ("gb2312", "gbk", "镕"), ("iso-2022-jp", "iso2022_jp", "東京"), ("us-ascii", "utf-8", "Grüße")):
+        line = f"{word} uses {url} now.\n"
+        page = f"<!doctype html><html><meta charset={label}><body><p>{line}</p></body></html>"
+        for name, data in (("mail.eml", head % (b"; charset=" + label.encode()) + line.encode(codec)),
+                           ("page.html", page.encode(codec))):
+            result = node("extract", place.path(name, data))
+            check(f"{url},{word} uses" in result.text, f"{label} in {name} means what it does in a browser", result)
+
 
 @story
 def console(place):

@@ -66,6 +66,12 @@ static void test_forms(void **state) {
     check(NULL, bytes_of_text("\xff"), bytes_of_text("\xff"));
     check("windows-1251", bytes_of_text("\xcf\xe5\xf2\xfa\xf0"), bytes_of_text("Петър"));
     check("Shift_JIS", bytes_of_text("\x93\x8c\x8b\x9e"), bytes_of_text("東京"));
+    check("shift_jis", bytes_of_text("/~a\\\x87\x40"), bytes_of_text("/~a\\①"));
+    check("ISO-8859-1", bytes_of_text("\x80\x96"), bytes_of_text("€–"));
+    check("ks_c_5601-1987", bytes_of_text("\x8c\x63"), bytes_of_text("똠"));
+    check("gb2312", bytes_of_text("\xe9\x46"), bytes_of_text("镕"));
+    check("csISO2022JP", bytes_of_text("\033$BEl5~\033(B"), bytes_of_text("東京"));
+    check("x-unicode20utf8", bytes_of_text("ä"), bytes_of_text("ä"));
     check("windows-1255", bytes_of_text("\xe0"), bytes_of_text("א")); /* iconv holds a letter back, for a point may follow */
 }
 
