@@ -333,19 +333,17 @@ def feeds(place):
     check("is missing" in found[keys[2] + ".json"][2], "the missing one as missing", found)
     must(lambda: a.finds("grown.example.org"), 30, "what is new is at A", a.log_tail)
 
-    # Values that hashes.csv lists must be there; the event must be the one that it is named after, and no older than the manifest.
+    # The event must be the one that it is named after, and no older than the manifest.
     other = json.loads(damaged)
     other["Event"]["timestamp"] = manifest[keys[1]]["timestamp"]
-    rows = [("damaged:", dict(other["Event"], Attribute=other["Event"]["Attribute"][1:], Object=[])),
-            ("contains event", dict(other["Event"], uuid=EVENT)), ("is older", dict(other["Event"], timestamp="5"))]
+    rows = [("contains event", dict(other["Event"], uuid=EVENT)), ("is older", dict(other["Event"], timestamp="5"))]
     for reason, one in rows:
         place.path(os.path.join(folder, keys[1] + ".json"), json.dumps({"Event": one}))
         report = b(*words).value
         check(any(reason in each["reason"] for each in report["refusals"]) and report["withdrawn"] == 0, "refused: %s" % reason, report)
     place.path(os.path.join(folder, keys[1] + ".json"), json.dumps(other))
     place.path(os.path.join(folder, "hashes.csv"), "nothing\n")
-    result = b(*words)
-    check(result.code == REFUSED and b"hashes.csv:1:1" in result.err, "a broken table stops it, with its line", lambda: result)
+    check_equal([os.path.basename(each["file"]) for each in b(*words).value["refusals"]], [keys[2] + ".json"], "hashes.csv does not count")
     check_equal(b("publish", place.dir, "--misp-feed", "--to", "agency.a").code, NOT_FOUND, "a folder that is no feed")
 
     # MISP leaves out of its feeds what was deleted.

@@ -83,10 +83,9 @@ static void tables(struct bytes input, size_t cut) {
     struct misp_manifest manifest = {0};
     struct intake_place place;
     char reason[INTAKE_REASON_BYTES] = "";
-    struct bytes json = bytes_of(input.data, cut), csv = bytes_of(input.data + cut, input.size - cut);
+    struct bytes json = bytes_of(input.data, cut);
     if (misp_manifest_read(&manifest, json, &place, reason) == OK) {
         struct misp_event event = {0};
-        (void)!misp_manifest_hashes(&manifest, csv, &place, reason);
         for (size_t i = 0; i < manifest.event_count; i++) {
             event.uuid = bytes_of_text(manifest.events[i].uuid);
             (void)!misp_manifest_judge(&manifest, i, &event, reason);

@@ -226,7 +226,8 @@ static enum outcome folder_read(struct work *work) {
         /* MISP publishes a draft without giving it a new timestamp, so it is read again next time. */
         misp_folder_done(work->folder, send->unread + send->losses.outdated + send->losses.drafts == before);
     }
-    if (outcome == OUTCOME_SUCCESS && !send->cut) publish_send_listed(send, misp_folder_manifest(work->folder));
+    const struct misp_manifest *manifest = misp_folder_manifest(work->folder);
+    if (outcome == OUTCOME_SUCCESS && !send->cut && manifest) publish_send_listed(send, manifest);
     return outcome;
 }
 

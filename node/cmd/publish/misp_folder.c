@@ -4,11 +4,16 @@
 #include "node/cmd/cli/command.h"
 #include "node/base/dir.h"
 #include "node/control/readers/audience_rows.h"
+#include "node/base/texts.h"
 
+#include <ctype.h>
+#include <dirent.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
 
 #define MEMORY_HEAD      "comity misp feed 3\n"
 #define MEMORY_BYTES_MAX (64 * 1024 * 1024)
@@ -17,6 +22,7 @@ struct misp_folder {
     const struct invocation *invocation;
     const char *dir;
     struct misp_manifest manifest;
+    bool unlisted; /* there is no usable manifest, so `manifest` was made of the files' names */
     bool *settled; /* by event: published, as the manifest has it */
     size_t next, current;
     uint64_t unchanged;
@@ -101,6 +107,7 @@ static void memory_read(struct misp_folder *folder) {
 
 void misp_folder_remember(const struct misp_folder *folder) {
     struct buf text = {0};
+    if (folder->unlisted) return;
     buf_put_text(&text, MEMORY_HEAD);
     for (size_t i = 0; i < folder->manifest.event_count; i++)
         if (folder->settled[i])
@@ -116,38 +123,57 @@ void misp_folder_remember(const struct misp_folder *folder) {
 
 /* --- the folder --- */
 
-static enum outcome table_fail(const struct misp_folder *folder, const char *name, const struct intake_place *place,
-                               const char *reason) {
-    return command_fail(folder->invocation, OUTCOME_REFUSED, "%s/%s:%" PRIu64 ":%" PRIu64 ": %s", folder->dir, name, place->line,
-                        place->column, reason);
+static int is_event(const struct dirent *entry) {
+    return strlen(entry->d_name) == UUID_CHARS + strlen(".json") && strcmp(entry->d_name + UUID_CHARS, ".json") == 0 &&
+           uuid_valid(bytes_of(entry->d_name, UUID_CHARS));
+}
+
+static enum err files_list(struct misp_folder *folder) {
+    struct misp_manifest *manifest = &folder->manifest;
+    struct dirent **entries = nullptr;
+    const int count = scandir(folder->dir, &entries, is_event, nullptr);
+    misp_manifest_free(manifest);
+    folder->unlisted = true;
+    if (count > 0) manifest->events = calloc((size_t)count, sizeof *manifest->events);
+    for (int i = 0; i < count; free(entries[i++]))
+        if (manifest->events) uuid_lower(manifest->events[manifest->event_count++].uuid, bytes_of(entries[i]->d_name, UUID_CHARS));
+    free(entries);
+    if (manifest->events) qsort(manifest->events, manifest->event_count, sizeof *manifest->events, listed_compare);
+    return count > 0 && !manifest->events ? ERR_MEMORY : OK;
 }
 
 static enum outcome tables_read(struct misp_folder *folder) {
     struct intake_place place = {.line = 1, .column = 1};
-    char reason[INTAKE_REASON_BYTES] = "";
-    struct buf text = {0};
-    enum err err = dir_read(&text, folder->dir, "manifest.json", MISP_MANIFEST_BYTES_MAX);
-    if (err != OK)
-        return command_fail(folder->invocation, command_outcome(err), "%s/manifest.json: %s; a MISP feed's folder has one",
-                            folder->dir, err_text(err));
-    err = misp_manifest_read(&folder->manifest, bytes_of_buf(&text), &place, reason);
-    buf_clear(&text);
-    enum outcome outcome = err == OK           ? OUTCOME_SUCCESS
-                           : err == ERR_MEMORY ? command_fail(folder->invocation, OUTCOME_INTERNAL, "%s", err_text(err))
-                                               : table_fail(folder, "manifest.json", &place, reason);
-    if (outcome == OUTCOME_SUCCESS) {
-        err = dir_read(&text, folder->dir, "hashes.csv", MISP_HASHES_BYTES_MAX);
-        if (err == ERR_NOT_FOUND)
-            command_fail(folder->invocation, OUTCOME_SUCCESS, "note: %s has no hashes.csv: its events' values are not checked",
-                         folder->dir);
-        else if (err != OK)
-            outcome = command_fail(folder->invocation, command_outcome(err), "%s/hashes.csv: %s", folder->dir, err_text(err));
-        else if ((err = misp_manifest_hashes(&folder->manifest, bytes_of_buf(&text), &place, reason)) != OK)
-            outcome = err == ERR_MEMORY ? command_fail(folder->invocation, OUTCOME_INTERNAL, "%s", err_text(err))
-                                        : table_fail(folder, "hashes.csv", &place, reason);
+    char reason[INTAKE_REASON_BYTES] = "", fault[INTAKE_REASON_BYTES + 64];
+    SCOPED struct buf text = {0};
+    const enum err unread = dir_read(&text, folder->dir, "manifest.json", MISP_MANIFEST_BYTES_MAX);
+    const enum err err = unread != OK ? unread : misp_manifest_read(&folder->manifest, bytes_of_buf(&text), &place, reason);
+    const bool empty = bytes_trimmed_of(bytes_of_buf(&text), "{}[] \t\r\n").size == 0;
+    if (err == OK && (folder->manifest.event_count > 0 || empty)) return OUTCOME_SUCCESS;
+    if (err == ERR_MEMORY || files_list(folder) != OK)
+        return command_fail(folder->invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
+    if (unread != OK)
+        snprintf(fault, sizeof fault, " %s", err_text(unread));
+    else
+        snprintf(fault, sizeof fault, "%" PRIu64 ":%" PRIu64 ": %s", place.line, place.column, err == OK ? "it names no event" : reason);
+    if (folder->manifest.event_count == 0)
+        return command_fail(folder->invocation, unread != OK ? command_outcome(unread) : OUTCOME_REFUSED,
+                            "%s/manifest.json:%s; a MISP feed's folder has one, or files named UUID.json", folder->dir, fault);
+    return command_fail(folder->invocation, OUTCOME_SUCCESS,
+                        "note: %s/manifest.json:%s; the files named UUID.json are read, and no event is recalled for being absent",
+                        folder->dir, fault);
+}
+
+/* An event that an earlier manifest has dropped may have left its file behind. So only files that were written since are read. */
+static void older_settle(struct misp_folder *folder) {
+    char path[2 * DIR_PATH_MAX];
+    struct stat memory, file;
+    snprintf(path, sizeof path, "%s/%s", folder->invocation->dir, folder->memory);
+    if (stat(path, &memory) != 0) return;
+    for (uint32_t i = 0; i < folder->manifest.event_count; i++) {
+        folder->settled[i] = stat(misp_folder_path(folder, i), &file) == 0 && file.st_ctime < memory.st_mtime;
+        folder->unchanged += folder->settled[i];
     }
-    buf_free(&text);
-    return outcome;
 }
 
 enum outcome misp_folder_open(struct misp_folder **out, const struct invocation *invocation, const char *dir) {
@@ -165,7 +191,7 @@ enum outcome misp_folder_open(struct misp_folder **out, const struct invocation 
 enum err misp_folder_begin(struct misp_folder *folder, const uint8_t agency_id[static AGENCY_ID_BYTES], struct bytes audience,
                            enum tlp tlp, const struct marks *marks) {
     enum err err = memory_name(folder, agency_id, audience, tlp, marks);
-    if (err == OK) memory_read(folder);
+    if (err == OK) (folder->unlisted ? older_settle : memory_read)(folder);
     return err;
 }
 
@@ -178,6 +204,13 @@ void misp_folder_close(struct misp_folder *folder) {
 
 const char *misp_folder_path(struct misp_folder *folder, uint32_t index) {
     snprintf(folder->path, sizeof folder->path, "%s/%s.json", folder->dir, folder->manifest.events[index].uuid);
+    if (access(folder->path, F_OK) == 0) return folder->path;
+    /* Some programs write UUIDs in capitals. */
+    char other[DIR_PATH_MAX];
+    const size_t size = strlen(folder->path);
+    memcpy(other, folder->path, size + 1);
+    for (size_t i = strlen(folder->dir); i + strlen(".json") < size; i++) other[i] = (char)toupper((unsigned char)other[i]);
+    if (access(other, F_OK) == 0) memcpy(folder->path, other, size);
     return folder->path;
 }
 
@@ -198,7 +231,7 @@ bool misp_folder_judge(const struct misp_folder *folder, const struct misp_event
 
 void misp_folder_done(struct misp_folder *folder, bool whole) { folder->settled[folder->current] = whole; }
 
-const struct misp_manifest *misp_folder_manifest(const struct misp_folder *folder) { return &folder->manifest; }
+const struct misp_manifest *misp_folder_manifest(const struct misp_folder *folder) { return folder->unlisted ? nullptr : &folder->manifest; }
 
 uint64_t misp_folder_number(const struct misp_folder *folder) {
     char *whole = realpath(folder->dir, NULL);

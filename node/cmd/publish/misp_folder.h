@@ -10,7 +10,7 @@
 
 struct misp_folder;
 
-/* Reads manifest.json and hashes.csv; says what is wrong with them and returns the exit code. Release with misp_folder_close. */
+/* Reads manifest.json or, failing that, the names of the files. Returns the exit code. Release with misp_folder_close. */
 enum outcome misp_folder_open(struct misp_folder **out, const struct invocation *invocation, const char *dir) MUST_USE;
 void misp_folder_close(struct misp_folder *folder); /* null: nothing */
 
@@ -32,6 +32,7 @@ bool misp_folder_judge(const struct misp_folder *folder, const struct misp_event
 /* It was read: without a refusal or not. One that was not read whole is read again next time. */
 void misp_folder_done(struct misp_folder *folder, bool whole);
 
+/* Null: the folder has no usable one, so nothing says that an event is gone. */
 const struct misp_manifest *misp_folder_manifest(const struct misp_folder *folder);
 
 /* The number by which the node knows this feed's events: a hash of its path, never 0. */

@@ -191,7 +191,7 @@ static const struct command_option options_known[] = {
     {"max-objects", "N", "the most rules that a file of rules may have; 1000000 by default"},
     {"max-work", "SPAN", "the processor time for reading a file of rules; by default 2s, and 1s more for each MiB"},
     {"policy", "FILE", "lint: check against this policy file, without a node; --to takes names of agencies"},
-    {"misp-feed", NULL, "FILE is a MISP feed's folder: manifest.json, hashes.csv, events; changed events are published"},
+    {"misp-feed", NULL, "FILE is a MISP feed's folder: manifest.json and events; changed events are published"},
     {"recall-missing", NULL, "end all that is now missing from an edition, MISP events or a feed, even if little is left"},
     {"drafts", NULL, "also send MISP events that say \"published\": false, as vendors' files often do"},
     {"own-source", "TEXT", "your own source for the file's restricted values; it frees a TLP:RED value only if TEXT names it"},

@@ -1,6 +1,5 @@
 #include "node/formats/misp/misp_manifest.h"
 
-#include <gnutls/crypto.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -14,7 +13,6 @@ struct reading {
 
 void misp_manifest_free(struct misp_manifest *manifest) {
     free(manifest->events);
-    free(manifest->hashes);
     *manifest = (struct misp_manifest){0};
 }
 
@@ -121,103 +119,7 @@ enum err misp_manifest_read(struct misp_manifest *out, struct bytes json, struct
     return manifest_fail(&reading, reason);
 }
 
-/* --- hashes.csv: one "MD5,UUID" a line --- */
-
-static int hash_compare(const void *a, const void *b) {
-    const struct misp_hash *x = a, *y = b;
-    if (x->event != y->event) return x->event < y->event ? -1 : 1;
-    return memcmp(x->hash, y->hash, MISP_HASH_BYTES);
-}
-
-static bool line_read(const struct misp_manifest *manifest, struct bytes line, struct misp_hash *out, bool *known) {
-    struct misp_listed wanted;
-    if (line.size != 2 * MISP_HASH_BYTES + 1 + UUID_CHARS || line.data[2 * MISP_HASH_BYTES] != ',') return false;
-    struct bytes uuid = bytes_of(line.data + 2 * MISP_HASH_BYTES + 1, UUID_CHARS);
-    if (!uuid_valid(uuid) || !hex_decode(out->hash, MISP_HASH_BYTES, bytes_of(line.data, 2 * MISP_HASH_BYTES))) return false;
-    uuid_lower(wanted.uuid, uuid);
-    const struct misp_listed *event =
-        manifest->event_count ? bsearch(&wanted, manifest->events, manifest->event_count, sizeof *manifest->events, event_compare)
-                              : NULL;
-    *known = event != NULL;
-    if (event) out->event = (uint32_t)(event - manifest->events);
-    return true;
-}
-
-enum err misp_manifest_hashes(struct misp_manifest *manifest, struct bytes csv, struct intake_place *place,
-                              char reason[static INTAKE_REASON_BYTES]) {
-    size_t room = csv.size / (2 * MISP_HASH_BYTES + 1 + UUID_CHARS) + 1, count = 0, start = 0;
-    struct misp_hash *hashes = calloc(room, sizeof *hashes);
-    if (!hashes) return ERR_MEMORY;
-    for (size_t i = 0; i <= csv.size; i++) {
-        if (i < csv.size && csv.data[i] != '\n') continue;
-        struct bytes line = bytes_of(csv.data + start, i - start);
-        bool known;
-        if (line.size > 0 && line.data[line.size - 1] == '\r') line.size--;
-        if (line.size > 0 && !line_read(manifest, line, &hashes[count], &known)) {
-            *place = place_at(csv, start);
-            snprintf(reason, INTAKE_REASON_BYTES, "\"MD5,UUID\" is expected: 32 hexadecimal digits, a comma, an event's UUID");
-            free(hashes);
-            return ERR_SYNTAX;
-        }
-        count += line.size > 0 && known;
-        start = i + 1;
-    }
-    if (count > 1) qsort(hashes, count, sizeof *hashes, hash_compare);
-    free(manifest->hashes);
-    manifest->hashes = hashes;
-    manifest->hash_count = count;
-    return OK;
-}
-
 /* --- an event --- */
-
-struct found {
-    const struct misp_hash *hashes; /* of the event, in order */
-    size_t count;
-    uint8_t *seen;
-};
-
-static void value_find(struct found *found, struct bytes value) {
-    struct misp_hash wanted = {.event = found->hashes[0].event};
-    if (gnutls_hash_fast(GNUTLS_DIG_MD5, value.data, value.size, wanted.hash) != 0) return;
-    const struct misp_hash *hash = bsearch(&wanted, found->hashes, found->count, sizeof wanted, hash_compare);
-    if (!hash) return;
-    size_t at = (size_t)(hash - found->hashes);
-    while (at > 0 && hash_compare(&found->hashes[at - 1], hash) == 0) at--;
-    for (; at < found->count && hash_compare(&found->hashes[at], hash) == 0; at++) found->seen[at] = 1;
-}
-
-/* Of composite values the feed lists the parts. */
-static void attribute_find(struct found *found, struct bytes value) {
-    size_t start = 0;
-    value_find(found, value);
-    for (size_t i = 0; value.size > 0 && i <= value.size; i++) {
-        if (i < value.size && value.data[i] != '|') continue;
-        if (i - start < value.size) value_find(found, bytes_of(value.data + start, i - start));
-        start = i + 1;
-    }
-}
-
-static bool hashes_agree(const struct misp_manifest *manifest, size_t index, const struct misp_event *event, char *reason) {
-    size_t first = 0, missing = 0;
-    while (first < manifest->hash_count && manifest->hashes[first].event < index) first++;
-    struct found found = {.hashes = manifest->hashes + first};
-    while (first + found.count < manifest->hash_count && manifest->hashes[first + found.count].event == index) found.count++;
-    if (found.count == 0) return true;
-    found.seen = calloc(found.count, 1);
-    if (!found.seen) {
-        snprintf(reason, INTAKE_REASON_BYTES, "out of memory");
-        return false;
-    }
-    for (size_t i = 0; i < event->attribute_count; i++) attribute_find(&found, event->attributes[i].value);
-    for (size_t i = 0; i < found.count; i++) missing += !found.seen[i];
-    if (missing > 0)
-        snprintf(reason, INTAKE_REASON_BYTES,
-                 "damaged: %zu of the %zu values that hashes.csv lists for it are not in it; fetch the feed again", missing,
-                 found.count);
-    free(found.seen);
-    return missing == 0;
-}
 
 bool misp_manifest_judge(const struct misp_manifest *manifest, size_t index, const struct misp_event *event,
                          char reason[static INTAKE_REASON_BYTES]) {
@@ -237,5 +139,5 @@ bool misp_manifest_judge(const struct misp_manifest *manifest, size_t index, con
         snprintf(reason, INTAKE_REASON_BYTES, "it is older than manifest.json says; fetch the feed again");
         return false;
     }
-    return hashes_agree(manifest, index, event, reason);
+    return true;
 }

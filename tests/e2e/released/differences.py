@@ -53,4 +53,6 @@ STEPS: list[tuple[str, str, str]] = [
 # File, story and the whole text of one check: why it fails today. A row whose check passes is an error.
 ACCEPTED: dict[tuple[str, str, str], str] = {
     ("test_misp", "conversion_pairs", "every disagreement has its reason"): "email-dst is a mail's recipient, and stays home",
+    ("test_misp", "feeds", "refused: damaged:"): "hashes.csv is only MISP's cache, and is not read",
+    ("test_misp", "feeds", "a broken table stops it, with its line"): "hashes.csv is only MISP's cache, and is not read",
 }

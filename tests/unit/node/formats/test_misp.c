@@ -545,22 +545,9 @@ static void test_manifest(void **state) {
         misp_manifest_free(&manifest);
     }
     struct misp_event event = {.uuid = bytes_of_text(EVENT_UUID), .timestamp = bytes_of_text("5")};
-    struct misp_attribute attributes[2] = {{.value = bytes_of_text("evil.example")}, {.value = bytes_of_text("a|b")}};
-    event.attributes = attributes, event.attribute_count = 2;
     assert_int_equal(misp_manifest_read(&manifest, bytes_of_text(rows[0].manifest), &place, reason), OK);
     assert_true(manifest.event_count == 2 && strcmp(manifest.events[1].uuid, EVENT_UUID) == 0 && manifest.events[1].timestamp == 5);
-    assert_int_equal(misp_manifest_hashes(&manifest, bytes_of_text("nothing,\n"), &place, reason), ERR_SYNTAX);
-    assert_int_equal(place.line, 1);
-    /* MD5 of "evil.example", "b"; and a line of an event that is not listed */
-    const char *hashes = "2d36fbcbe2b8e90a77b1d58d9e1ff6a0,99999999-2222-4333-8444-666666666666\r\n"
-                         "92eb5ffee6ae2fec3ad71c777531578f," EVENT_UUID "\n";
-    assert_int_equal(misp_manifest_hashes(&manifest, bytes_of_text(hashes), &place, reason), OK);
-    assert_int_equal(manifest.hash_count, 1);
     assert_true(misp_manifest_judge(&manifest, 1, &event, reason));
-    attributes[1].value = bytes_of_text("a|c");
-    assert_false(misp_manifest_judge(&manifest, 1, &event, reason));
-    assert_non_null(strstr(reason, "1 of the 1 values"));
-    attributes[1].value = bytes_of_text("b");
     event.timestamp = bytes_of_text("4");
     assert_false(misp_manifest_judge(&manifest, 1, &event, reason));
     assert_non_null(strstr(reason, "older"));
