@@ -53,10 +53,13 @@ static const char *cluster_put(struct misp *misp, const struct jsontree *tree, s
                   KEY_IF(description.size > 0, KEY("description", description)),
                   KEY_IF(class == SUBJECT_MALWARE, KEY("is_family", (bool)true)));
     aliases_put(&json, tree, cluster);
-    if (code.size > 0) {
+    /* Events tag a custom cluster by its UUID. */
+    const bool custom = uuid_valid(given);
+    if (code.size > 0 || custom) {
         json_out_key(&json, "external_references");
         json_out_array(&json);
-        json_out_map(&json, KEY("source_name", "mitre-attack"), KEY("external_id", code));
+        if (code.size > 0) json_out_map(&json, KEY("source_name", "mitre-attack"), KEY("external_id", code));
+        if (custom) json_out_map(&json, KEY("source_name", SUBJECT_CLUSTER_SOURCE), KEY("external_id", given));
         json_out_array_end(&json);
     }
     json_out_object_end(&json);

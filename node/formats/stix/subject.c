@@ -1,7 +1,9 @@
+#define _GNU_SOURCE /* memmem */
 #include "node/formats/stix/subject.h"
 
 #include "node/formats/text/fold.h"
 #include "node/formats/text/input.h"
+#include "node/base/fields.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -111,11 +113,28 @@ void subject_names(const struct subject *subject, const struct jsontree *tree, s
 
 enum subject_class subject_of_tag(struct bytes tag, struct bytes *name, struct bytes *code) {
     static const char head[] = "misp-galaxy:";
+    /* As misp-stix sorts them (misp2stix/stix_mapping.py). Own galaxies often end like these, as "our-threat-actor" does. */
     static const struct classed endings[] = {
-        {"attack-pattern", SUBJECT_TECHNIQUE}, {"threat-actor", SUBJECT_ACTOR}, {"intrusion-set", SUBJECT_ACTOR},
-        {"activity-group", SUBJECT_ACTOR},     {"malware", SUBJECT_MALWARE},    {"malpedia", SUBJECT_MALWARE},
-        {"ransomware", SUBJECT_MALWARE},       {"tool", SUBJECT_MALWARE},       {":rat", SUBJECT_MALWARE},
-        {"backdoor", SUBJECT_MALWARE},         {"botnet", SUBJECT_MALWARE},
+        {"attack-pattern", SUBJECT_TECHNIQUE},
+        {"threat-actor", SUBJECT_ACTOR},
+        {"intrusion-set", SUBJECT_ACTOR},
+        {"activity-group", SUBJECT_ACTOR},
+        {"malware", SUBJECT_MALWARE},
+        {"malpedia", SUBJECT_MALWARE},
+        {"ransomware", SUBJECT_MALWARE},
+        {"tool", SUBJECT_MALWARE},
+        {":rat", SUBJECT_MALWARE},
+        {"backdoor", SUBJECT_MALWARE},
+        {"botnet", SUBJECT_MALWARE},
+        {"stealer", SUBJECT_MALWARE},
+        {"banker", SUBJECT_MALWARE},
+        {":android", SUBJECT_MALWARE},
+        {"cryptominers", SUBJECT_MALWARE},
+        {"exploit-kit", SUBJECT_MALWARE},
+        {":tds", SUBJECT_MALWARE},
+        {"ics-software", SUBJECT_MALWARE},
+        {"ics-groups", SUBJECT_ACTOR},
+        {"ics-techniques", SUBJECT_TECHNIQUE},
     };
     const uint8_t *equals = tag.size > sizeof head ? memchr(tag.data, '=', tag.size) : NULL, *end = tag.data + tag.size;
     if (!equals || memcmp(tag.data, head, sizeof head - 1) != 0 || end - equals < 4 || equals[1] != '"' || end[-1] != '"')
@@ -138,13 +157,22 @@ enum subject_class subject_of_tag(struct bytes tag, struct bytes *name, struct b
 void subject_tagged(const struct subject *subject, const struct jsontree *tree, enum subject_class class, subject_visit *visit,
                     void *context) {
     const uint32_t extension = member(tree, member(tree, subject->root, "extensions"), MISP_EXTENSION);
-    if (!bytes_equal_text(subject->type, SUBJECT_EVENT_TYPE) || subject->event || !extension) return;
-    for (uint32_t at = first_of(tree, subject->root, "labels"); at; at = jsontree_at(tree, at)->next) {
+    const uint32_t event = member(tree, extension, "event"), told = member(tree, event, "tags");
+    uint64_t shared = 0, left = 0; /* the last labels are the event's, for which its head stands */
+    if (!extension) return;
+    if (told && (subject->event || !bytes_equal_text(subject->type, SUBJECT_EVENT_TYPE)))
+        (void)!fields_number(&shared, jsontree_at(tree, told)->text, UINT32_MAX);
+    for (uint32_t at = first_of(tree, subject->root, "labels"); at; at = jsontree_at(tree, at)->next) left++;
+    for (uint32_t at = first_of(tree, subject->root, "labels"); at; at = jsontree_at(tree, at)->next, left--) {
         struct bytes name, code;
         const enum subject_class tagged = subject_of_tag(jsontree_at(tree, at)->text, &name, &code);
         if (tagged == SUBJECT_NONE || (class != SUBJECT_NONE && tagged != class)) continue;
-        visit(context, name);
-        if (code.size > 0) visit(context, code);
+        if (left > shared) visit(context, name);
+        if (left > shared && code.size > 0) visit(context, code);
+        /* A custom cluster's tag has its UUID, and only the attributes have its name. */
+        for (uint32_t cluster = first_of(tree, extension, "galaxy_clusters"); cluster; cluster = jsontree_at(tree, cluster)->next)
+            if (uuid_valid(name) && bytes_equal(jsontree_string(tree, cluster, "of"), name))
+                visit(context, jsontree_string(tree, cluster, "name"));
     }
 }
 
@@ -243,13 +271,13 @@ bool subject_terms(const struct item *item, uint64_t cursor, struct bytes event_
     visit(context, subject_class_term(room, indexing.span, info.size ? SUBJECT_REPORT : class));
     if (info.size > 0) {
         name_index(&indexing, info);
-        return true;
+        if (!memmem(item->text.data, item->text.size, "misp-galaxy:", strlen("misp-galaxy:"))) return true;
     }
     struct jsontree tree;
     struct subject subject;
     if (jsontree_init(&tree) != OK) return false;
     if (subject_read(&subject, &tree, item)) {
-        subject_names(&subject, &tree, name_index, &indexing);
+        if (info.size == 0) subject_names(&subject, &tree, name_index, &indexing);
         subject_tagged(&subject, &tree, SUBJECT_NONE, tag_index, &indexing);
     }
     jsontree_free(&tree);

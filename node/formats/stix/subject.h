@@ -20,7 +20,8 @@ enum subject_class {
     SUBJECT_OTHER, /* infrastructure, a vulnerability, a course of action */
     SUBJECT_CLASSES
 };
-#define SUBJECT_EVENT_TYPE "x-misp-event"
+#define SUBJECT_EVENT_TYPE     "x-misp-event"
+#define SUBJECT_CLUSTER_SOURCE "misp-galaxy" /* of the external reference with a cluster's UUID */
 enum subject_class subject_class_of(struct bytes type);
 const char *subject_class_name(enum subject_class class); /* "report", "actor", ...; "" for SUBJECT_NONE */
 enum subject_class subject_class_named(struct bytes name);
@@ -45,7 +46,8 @@ bool subject_read(struct subject *out, struct jsontree *tree, const struct item 
 typedef void subject_visit(void *context, struct bytes text);
 void subject_names(const struct subject *subject, const struct jsontree *tree, subject_visit *visit, void *context);
 
-/* Visits the names and numbers in the galaxies' tags of an event's head, if they are of this class (SUBJECT_NONE: of any). */
+/* Visits the names and numbers in the galaxies' tags of an event's head, or in an attribute's own, if they are of this class
+   (SUBJECT_NONE: of any). */
 void subject_tagged(const struct subject *subject, const struct jsontree *tree, enum subject_class class, subject_visit *visit,
                     void *context);
 
@@ -66,7 +68,7 @@ void subject_tag(struct buf *out, const struct subject *subject);
 
 /* Each of these returns a view into `room`. Case and punctuation do not count. A name without a letter or digit has no term. */
 struct bytes subject_name_term(char room[static SUBJECT_TERM_BYTES], struct bytes name);
-/* Of the head of a MISP event that has a galaxy's tag with this name or number. */
+/* Of a MISP event's head or attribute that has a galaxy's tag with this name or number. */
 struct bytes subject_tag_term(char room[static SUBJECT_TERM_BYTES], struct bytes name);
 struct bytes subject_word_term(char room[static SUBJECT_TERM_BYTES], uint64_t span, struct bytes folded_word);
 struct bytes subject_class_term(char room[static SUBJECT_TERM_BYTES], uint64_t span, enum subject_class class);

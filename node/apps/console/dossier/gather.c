@@ -5,6 +5,7 @@
 #include "node/formats/misp/misp_archive.h"
 #include "node/formats/misp/misp_put.h"
 #include "node/formats/stix/properties.h"
+#include "node/formats/json/jsontree_out.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -115,9 +116,17 @@ static void event_mention(struct gathering *gathering, const struct dossier_obje
     struct property_event_names event;
     char id[MISP_ID_BYTES];
     property_event_names(&event, object->answer->item.text);
-    struct dossier_entry *entry = event.uuid.size > 0 ? entries_new(gathering->dossier, object->answer, DOSSIER_MENTION) : NULL;
-    if (!entry) return;
+    if (event.uuid.size == 0) return;
     misp_id(id, MISP_HEAD, event.uuid);
+    /* Thousands of an event's attributes may have the tag. */
+    for (size_t i = gathering->dossier->count; i-- > 0;) {
+        const struct dossier_entry *known = &gathering->dossier->entries[i];
+        if (known->section == DOSSIER_MENTION && bytes_equal_text(known->id, id) && known->tlp == object->answer->tlp &&
+            bytes_equal(known->author, object->answer->author))
+            return;
+    }
+    struct dossier_entry *entry = entries_new(gathering->dossier, object->answer, DOSSIER_MENTION);
+    if (!entry) return;
     entry->key = entry->id = arena_copy(&gathering->dossier->arena, bytes_of_text(id));
     entry->type = bytes_of_text(SUBJECT_EVENT_TYPE);
     entry->title = entries_kept(gathering->dossier, event.title, DOSSIER_TITLE_BYTES);
@@ -145,6 +154,9 @@ static void head_take(struct gathering *gathering, const struct dossier_object *
         on_name(gathering, subject->code);
     else if (gathering->class > SUBJECT_REPORT)
         subject_names(subject, object->tree, on_name, gathering);
+    JSONTREE_EACH (source, object->tree, jsontree_member(object->tree, subject->root, bytes_of_text("external_references")))
+        if (bytes_equal_text(jsontree_string(object->tree, source, "source_name"), SUBJECT_CLUSTER_SOURCE))
+            on_name(gathering, jsontree_string(object->tree, source, "external_id"));
 }
 
 struct comparing {

@@ -232,6 +232,31 @@ static size_t times(const char *text, const char *part) {
     return count;
 }
 
+static void a_dossier_has_the_events_of_all_its_tags(void **unused) {
+    (void)unused;
+    static const char *const galaxies[][3] = {
+        {"threat-actor", "Night Egret", "1"}, {"threat-actor", "Day Egret", "2"}, {"stealer", "Magpie", "5"}};
+    struct world *world = world_open(2, 6);
+    publish(
+        world, B,
+        "{`Event`:{`uuid`:`@d`,`info`:`Embassies`,`date`:`2026-01-05`,`timestamp`:`1767600000`,`distribution`:`3`,"
+        "`Tag`:[{`name`:`misp-galaxy:threat-actor=\\`@1\\``}],`Galaxy`:[{`GalaxyCluster`:["
+        "{`tag_name`:`misp-galaxy:threat-actor=\\`@1\\``,`value`:`Night Egret`}]}],`Attribute`:["
+        "{`uuid`:`@6`,`type`:`domain`,`value`:`a.example`,`to_ids`:true,`Tag`:[{`name`:`misp-galaxy:stealer=\\`Magpie\\``}]},"
+        "{`uuid`:`@7`,`type`:`domain`,`value`:`b.example`,`to_ids`:true,`Tag`:[{`name`:`misp-galaxy:threat-actor=\\`@2\\``}]}]}}",
+        "green");
+    assert_has(world_must(world, A, "show 'Night Egret'"), "Embassies");
+    for (size_t i = 0; i < countof(galaxies); i++) {
+        char text[256];
+        snprintf(text, sizeof text, "{\"authors\":[],\"type\":\"%s\",\"values\":[{\"value\":\"%s\",\"uuid\":\"" UUID "%s\"}]}",
+                 galaxies[i][0], galaxies[i][1], galaxies[i][2]);
+        world_must(world, A, "publish %s --tlp clear --to self", world_file(world, "galaxy.json", text));
+        world_run(world, SECOND);
+        assert_int_equal(times(world_must(world, A, "show '%s' --json", galaxies[i][1]), "\"section\":\"mention\""), 1);
+    }
+    world_close(world);
+}
+
 static void an_event_keeps_its_references_names_and_tactics(void **unused) {
     (void)unused;
     struct world *world = world_open(2, 6);
@@ -398,6 +423,7 @@ int main(void) {
                                        world_test(an_event_is_a_dossier),
                                        world_test(labels_limit_names_and_leads),
                                        world_test(large_dossiers_come_whole),
+                                       world_test(a_dossier_has_the_events_of_all_its_tags),
                                        world_test(an_event_keeps_its_references_names_and_tactics),
                                        world_test(the_feed_is_sorted_and_filtered_over_the_whole_store),
                                        world_test(dossiers_are_sorted_and_filtered_over_the_whole_store)};
