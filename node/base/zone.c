@@ -95,10 +95,10 @@ static struct zone_rules *rules_of(struct bytes file) {
     return rules;
 }
 
-static void zone_load(const char *name) {
+static void zone_load(const char *name, const char *target) {
     char path[sizeof FOLDER + NAME_BYTES];
     uint8_t data[FILE_BYTES];
-    snprintf(path, sizeof path, FOLDER "%s", name);
+    snprintf(path, sizeof path, FOLDER "%s", target);
     FILE *file = fopen(path, "re");
     if (!file) return;
     const size_t size = fread(data, 1, sizeof data - 1, file);
@@ -111,13 +111,15 @@ static void zone_load(const char *name) {
     all = rules;
 }
 
-/* The database's source lists all names: "Z NAME ..." and "L TARGET NAME". */
+/* The database's source lists all names: "Z NAME ..." and "L TARGET NAME". A link may have no file of its own. */
 static void all_load(void) {
-    char line[256], name[NAME_BYTES];
+    char line[256], name[NAME_BYTES], target[NAME_BYTES];
     FILE *file = fopen(FOLDER "tzdata.zi", "re");
     if (!file) return;
-    while (fgets(line, sizeof line, file))
-        if (sscanf(line, "Z %63s", name) == 1 || sscanf(line, "L %*s %63s", name) == 1) zone_load(name);
+    while (fgets(line, sizeof line, file)) {
+        if (sscanf(line, "Z %63s", name) == 1) zone_load(name, name);
+        if (sscanf(line, "L %63s %63s", target, name) == 2) zone_load(name, target);
+    }
     fclose(file);
 }
 

@@ -100,7 +100,9 @@ static void rows_json(struct buf *out, const struct report *report, struct bytes
     struct json_out json = json_out_of(out);
     for (size_t i = 0; i < report->count; i++) {
         const struct report_row *row = &report->rows[i];
-        const char *kind = row->print != TLSPRINT_NONE ? tlsprint_label(row->print) : observable_kind_name(row->kind);
+        const char *kind = row->print != TLSPRINT_NONE    ? tlsprint_label(row->print)
+                           : row->kind == OBSERVABLE_TEXT ? "cve"
+                                                          : observable_kind_name(row->kind);
         if (!report_takes(report, row)) continue;
         json_out_map(&json, KEY("value", report_value(report, row)), KEY("kind", kind), KEY("defanged", row->defanged),
                      KEY("sentence", report_sentence(report, row)), KEY_IF(marking.size > 0, KEY("marking", marking)));

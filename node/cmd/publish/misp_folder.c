@@ -155,7 +155,8 @@ static enum outcome tables_read(struct misp_folder *folder) {
     if (unread != OK)
         snprintf(fault, sizeof fault, " %s", err_text(unread));
     else
-        snprintf(fault, sizeof fault, "%" PRIu64 ":%" PRIu64 ": %s", place.line, place.column, err == OK ? "it names no event" : reason);
+        snprintf(fault, sizeof fault, "%" PRIu64 ":%" PRIu64 ": %s", place.line, place.column,
+                 err == OK ? "it names no event" : reason);
     if (folder->manifest.event_count == 0)
         return command_fail(folder->invocation, unread != OK ? command_outcome(unread) : OUTCOME_REFUSED,
                             "%s/manifest.json:%s; a MISP feed's folder has one, or files named UUID.json", folder->dir, fault);
@@ -231,7 +232,9 @@ bool misp_folder_judge(const struct misp_folder *folder, const struct misp_event
 
 void misp_folder_done(struct misp_folder *folder, bool whole) { folder->settled[folder->current] = whole; }
 
-const struct misp_manifest *misp_folder_manifest(const struct misp_folder *folder) { return folder->unlisted ? nullptr : &folder->manifest; }
+const struct misp_manifest *misp_folder_manifest(const struct misp_folder *folder) {
+    return folder->unlisted ? nullptr : &folder->manifest;
+}
 
 uint64_t misp_folder_number(const struct misp_folder *folder) {
     char *whole = realpath(folder->dir, NULL);

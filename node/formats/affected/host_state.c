@@ -3,6 +3,7 @@
 #include "node/formats/values/cve.h"
 #include "node/formats/values/observable.h"
 
+#include <ctype.h>
 #include <strings.h>
 #include <sys/param.h>
 

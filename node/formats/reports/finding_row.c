@@ -12,6 +12,7 @@
 #include "node/formats/text/zone_words.h"
 #include "node/formats/values/route_scope.h"
 #include "node/formats/values/valueset.h"
+#include "node/formats/values/cve.h"
 
 #include <ctype.h>
 #include <stdio.h>
@@ -80,7 +81,7 @@ static void withheld_note(struct row *row, const char *part, size_t field) {
 
 /* --- the time --- */
 
-/* What the file says comes first: the columns' names, the format, the row's own cell. */
+/* What the file says comes first: the columns' names, the row's own cell. What its format implies comes last. */
 static struct zone zone_of(const struct row *row, size_t day, size_t clock) {
     const struct cells_column *columns = row->plan->columns;
     const size_t field = field_of(row, AFFECTED_ZONE);
@@ -89,10 +90,10 @@ static struct zone zone_of(const struct row *row, size_t day, size_t clock) {
     if (clock != NO_FIELD && columns[clock].zone.known &&
         (!memchr(row->cells[day].data, ':', row->cells[day].size) || bytes_ends(row->cells[day], "00:00:00")))
         return columns[clock].zone;
-    if (row->plan->fit.utc) return (struct zone){.known = true};
     if (field != NO_FIELD && zone_words_usual(&zone, row->cells[field])) return zone;
     /* A column that is only called "zone" may be a firewall's. */
-    return field == NO_FIELD || bytes_same_any_case(columns[field].name, "zone") ? row->reader->zone : (struct zone){0};
+    if (field != NO_FIELD && !bytes_same_any_case(columns[field].name, "zone")) return (struct zone){0};
+    return row->reader->zone.known ? row->reader->zone : (struct zone){.known = row->plan->fit.utc};
 }
 
 static bool is_clock(struct bytes cell) {
@@ -310,19 +311,10 @@ static bool is_flag(struct bytes cell) {
     return fold(word, sizeof word, cell, false) && word[0] && !strchr(word, ' ') && fold_find("y n yes no true false 0 1", word);
 }
 
-static bool has_only_cves(struct bytes cell) {
-    while (bytes_begins_any_case(cell, "CVE-")) {
-        const struct bytes one = list_next(&cell);
-        if (bytes_trimmed_of(bytes_of(one.data + 4, one.size - 4), "0123456789-").size > 0) return false;
-        if (cell.size == 0) return true;
-    }
-    return false;
-}
-
 /* The affected site's URL, or CVE numbers under any heading. */
 static bool is_known(const struct row *row, size_t field) {
     const struct bytes cell = row->cells[field];
-    return field == row->named || field == row->site ? !memchr(cell.data, ' ', cell.size) : has_only_cves(cell);
+    return field == row->named || field == row->site ? !memchr(cell.data, ' ', cell.size) : cve_only(cell);
 }
 
 static bool mentions(struct bytes cell, struct bytes account) {

@@ -187,6 +187,7 @@ void named_in_text(struct naming *naming, struct bytes text) {
 }
 
 static void on_extracted(void *naming, const struct extract_value *found) {
+    if (found->value.kind == OBSERVABLE_TEXT && found->print == TLSPRINT_NONE) return; /* a CVE number is everybody's */
     value_tell(naming, found->value);
     if (found->value.kind == OBSERVABLE_URL || found->value.kind == OBSERVABLE_EMAIL) words_read(naming, found->value.value);
 }

@@ -128,6 +128,7 @@ static const struct word {
     {"sha1", COLUMN_VALUE, KINDS_OF(OBSERVABLE_SHA1), NULL},
     {"sha256", COLUMN_VALUE, KINDS_OF(OBSERVABLE_SHA256), NULL},
     {"sha512", COLUMN_VALUE, KINDS_OF(OBSERVABLE_SHA512), NULL},
+    {"cve", COLUMN_VALUE, KINDS_CVE, NULL},
     TLSPRINTS(FINGERPRINT_WORD) /* ja3, x509 ... */
     {"type", COLUMN_TYPE, 0, "type of the value"},
     {"netmask", COLUMN_PREFIX, 0, "length of the network"},

@@ -12,6 +12,7 @@
 #include "node/formats/values/observable.h"
 #include "node/formats/values/valueset.h"
 #include "node/formats/text/advice.h"
+#include "node/formats/values/cve.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -327,6 +328,16 @@ static bool several_read(struct csvsource *reader, struct bytes cell, unsigned k
     return count > 0;
 }
 
+static bool cves_read(struct csvsource *reader, size_t field, struct bytes cell, struct csvsource_values *out) {
+    uint8_t room[CVE_BYTES_MAX];
+    if (!cve_only(cell)) return csvsource_refuse(reader, field, cell, "is no CVE number, such as CVE-2024-3400");
+    for (struct bytes rest = cell, number; (number = cve_next(room, &rest)).size > 0;) {
+        if (out->count == READING_NETWORKS_MAX) return csvsource_refuse(reader, field, cell, "more values than one cell may have");
+        out->list[out->count++] = (struct reading){.value = {OBSERVABLE_TEXT, arena_copy(&reader->arena, number)}};
+    }
+    return true;
+}
+
 /* Reads a cell whose values must be of these `kinds`. A cell gives one value, unless it is an address range or a list. */
 static bool value_read(struct csvsource *reader, size_t field, struct bytes cell, unsigned kinds, struct csvsource_values *out) {
     if (out->count == READING_NETWORKS_MAX) return csvsource_refuse(reader, field, cell, "more values than one cell may have");
@@ -340,6 +351,8 @@ static bool value_read(struct csvsource *reader, size_t field, struct bytes cell
         out->count++;
         return true;
     }
+    if (kinds == KINDS_CVE || ((kinds == KINDS_ANY || (kinds & KINDS_CVE)) && cve_only(cell)))
+        return cves_read(reader, field, cell, out);
     enum err err = reading_value(reading, single(kinds), READING_PUBLISH, cell, &reader->arena, &reason);
     if (err == OK && accepted(kinds, reading)) {
         out->count++;
@@ -510,13 +523,14 @@ enum csvsource_said csvsource_values(struct csvsource *reader, const struct csvr
         if (kind != KINDWORDS_KINDS) {
             reader->other_kind = true;
             refuse_use(reader, COLUMN_TYPE, type,
-                       kind == KINDWORDS_OTHER ? "is not one of ipv4, ipv6, domain, url, email, md5, sha1, sha256, sha512; publish "
-                                                 "such values as STIX, or in a MISP event"
-                                               : "is not one of ipv4, ipv6, domain, url, email, md5, sha1, sha256, sha512");
+                       kind == KINDWORDS_OTHER
+                           ? "is not one of ipv4, ipv6, domain, url, email, md5, sha1, sha256, sha512, cve; publish "
+                             "such values as STIX, or in a MISP event"
+                           : "is not one of ipv4, ipv6, domain, url, email, md5, sha1, sha256, sha512, cve");
             return CSVSOURCE_REFUSED;
         }
         if (said & kinds) kinds &= said;
-        if (kinds_print(said) && (kinds & KINDS_HASH)) kinds = said;
+        if (said == KINDS_CVE || (kinds_print(said) && (kinds & KINDS_HASH))) kinds = said;
         if (bytes_equal_text(type, "Intel::URL")) cell = zeek_url(reader, cell);
     }
     if (kinds & KINDS_ADDRESS) cell = network(reader, row, cell);

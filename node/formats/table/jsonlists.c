@@ -12,6 +12,7 @@
 #include "node/formats/text/judgement.h"
 #include "node/formats/text/foreign.h"
 #include "node/formats/values/prose.h"
+#include "node/formats/values/cve.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -34,6 +35,7 @@ struct list {
     uint64_t outside;               /* indicators in its entries, if these are neither rows nor counted as left out */
     char example[PATH_BYTES];       /* the path of the first of them */
     bool taken, counted;
+    uint64_t cves; /* CVE numbers among the first entries */
 };
 
 struct level {
@@ -87,7 +89,8 @@ bool jsonlists_possible(struct bytes head) {
 }
 
 bool jsonlists_likely(struct bytes head) {
-    return jsonlists_possible(head) && (holds(head, "[") || memchr(head.data + 1, '{', head.size - 1)) && prose_valued(head);
+    return jsonlists_possible(head) && (holds(head, "[") || memchr(head.data + 1, '{', head.size - 1)) &&
+           (prose_valued(head) || holds(head, "\"CVE-"));
 }
 
 /* --- all walks --- */
@@ -218,6 +221,7 @@ static void finding_string(void *context, struct bytes value) {
     struct list *list = &finder->lists[level->list];
     finder->paged |= value.size > 0 && says_more(finder);
     level->holding = level->holding || (list->entries < SAMPLE && indicators_of(finder, value) > 0);
+    list->cves += list->entries < SAMPLE && cve_only(value);
     if (level->array)
         list->valued += list->entries++ < SAMPLE && prose_valued(value) && !memchr(value.data, ' ', value.size);
     else
@@ -314,6 +318,7 @@ static bool fallback_choose(struct finder *finder) {
     for (size_t at = 1; at < finder->count && at < LISTS_MAX - 1; at++) {
         struct list *list = &finder->lists[at];
         if (list->counted) return false;
+        if (list->around == 0 && top->valued == 0 && mostly(list, list->cves)) return list->taken = true;
         if (list->around != 0 || !announces(list->path)) continue;
         if (mostly(list, list->holding)) return list->taken = true;
         answer |= kindwords_column(bytes_of_text(list->path)) == 0;

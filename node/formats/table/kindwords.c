@@ -181,9 +181,10 @@ enum kindwords_said kindwords_type(struct bytes type, unsigned *kinds) {
     /* These begin a note behind the type: "Domain used by a loader". */
     static const char *const joints[] = {"used", "seen", "hosting", "serving", "associated", "related", "contacted", NULL};
     /* Words that name a kind of value only if they are the whole name of a column or type. */
-    static const struct noun alone[] = {{"address", KINDS_ADDRESS},    {"addr", KINDS_ADDRESS}, {"network", KINDS_ADDRESS},
-                                        {"intel addr", KINDS_ADDRESS}, {"file", KINDS_HASH},    {"ioc", KINDS_ANY},
-                                        {"indicator", KINDS_ANY}};
+    static const struct noun alone[] = {{"address", KINDS_ADDRESS},    {"addr", KINDS_ADDRESS},     {"network", KINDS_ADDRESS},
+                                        {"intel addr", KINDS_ADDRESS}, {"file", KINDS_HASH},        {"ioc", KINDS_ANY},
+                                        {"indicator", KINDS_ANY},      {"cve", KINDS_CVE},          {"cves", KINDS_CVE},
+                                        {"cve id", KINDS_CVE},         {"vulnerability", KINDS_CVE}};
     char words[WORDS_BYTES];
     *kinds = 0;
     if (!words_of(words, type)) return KINDWORDS_UNKNOWN;
@@ -270,6 +271,7 @@ const char *kindwords_text(unsigned kinds) {
         {"SHA-256 hashes", KINDS_OF(OBSERVABLE_SHA256)},
         {"SHA-512 hashes", KINDS_OF(OBSERVABLE_SHA512)},
         {"hashes", KINDS_HASH},
+        {"CVE numbers", KINDS_CVE},
         {"addresses, domains and URLs", KINDS_PLACE},
         {"domains and IP addresses", DOMAIN | KINDS_ADDRESS},
     };

@@ -12,6 +12,8 @@
 /* The kinds of values that name a network location. */
 #define KINDS_PLACE (KINDS_ADDRESS | KINDS_OF(OBSERVABLE_DOMAIN) | KINDS_OF(OBSERVABLE_URL))
 #define KINDS_ANY   (KINDS_PLACE | KINDS_OF(OBSERVABLE_EMAIL) | KINDS_HASH)
+/* CVE numbers. A column of KINDS_ANY may have them too. */
+#define KINDS_CVE KINDS_OF(OBSERVABLE_TEXT)
 
 /* The bit for an enum tlsprint in a set of kinds. A set has either one such fingerprint bit, or bits of observable kinds. */
 #define KINDS_PRINT(print) (1u << (OBSERVABLE_KIND_COUNT + (unsigned)(print)))
@@ -27,7 +29,7 @@ static inline unsigned kinds_accepted(unsigned kinds) {
 enum kindwords_said {
     KINDWORDS_UNKNOWN,
     KINDWORDS_KINDS, /* the text names supported kinds of value, which are returned in *kinds */
-    KINDWORDS_OTHER, /* not a supported kind of value: a file name, a mutex, a CVE */
+    KINDWORDS_OTHER, /* not a supported kind of value: a file name, a mutex */
     KINDWORDS_THREAT /* a sort of threat ("phishing", "botnet_cc"), which says nothing of the value's form */
 };
 

@@ -173,6 +173,8 @@ static struct bytes name_bared(struct bytes text) { return starts(text, "*.") ? 
 static bool is_hash(struct observable value) { return value.kind >= OBSERVABLE_MD5 && value.kind <= OBSERVABLE_SHA512; }
 
 static enum err value_read(struct list *list, struct reading *out, struct bytes text, const char **reason) {
+    *out = (struct reading){.value = {OBSERVABLE_TEXT, cve_read((uint8_t[CVE_BYTES_MAX]){}, bytes_trimmed_of(text, ",;"))}};
+    if ((out->value.value = arena_copy(&list->arena, out->value.value)).size > 0) return OK;
     const enum err err = reading_value(out, OBSERVABLE_TEXT, READING_PUBLISH, name_bared(text), &list->arena, reason);
     const enum tlsprint print = list->labelled != TLSPRINT_NONE ? list->labelled : list->print;
     /* A hash that has a label of its own, such as "md5:", is what that says. */
@@ -295,7 +297,7 @@ static enum err words_read(struct list *list, struct generate_source *source, st
     bool note = strchr("(\"'", behind.data[0]) != NULL;
     while ((word = word_take(&rest)).size > 0) {
         if (!note && number(word)) continue;
-        bool value = !note && value_read(list, &other, word, &ignored) == OK;
+        bool value = !note && (cve_only(first) || !cve_only(word)) && value_read(list, &other, word, &ignored) == OK;
         /* Behind a hash stands its file's name, even if that could be a domain. */
         if (value && is_hash(reading.value) && other.value.kind == OBSERVABLE_DOMAIN && !defanged) value = false;
         values += value, notes += !value;
@@ -345,7 +347,7 @@ static bool several_put(struct list *list, struct generate_source *source, struc
 
 /* A table with a single column is a list whose first line names the column. */
 static bool heading(struct list *list, struct bytes text) {
-    struct column column = column_of_name(text);
+    const struct column column = column_of_name(cve_heading(text) ? bytes_of_text("value") : text);
     const bool people = person_field_identifier(column.field) != IDENTIFIER_NONE || column.field == PERSON_FULL_NAME;
     if (list->section.begun || list->place.index != 1 || (column.use != COLUMN_VALUE && !people) || prose_valued(text))
         return false;
@@ -452,8 +454,6 @@ static enum err text_read(struct list *list, struct generate_source *source, str
     struct bytes rest = plain;
     words = words && word_take(&rest).size < plain.size;
     if (!words && value_read(list, &reading, plain, &reason) == OK) return value_put(list, source, &reading);
-    reading = (struct reading){.value = {OBSERVABLE_TEXT, cve_read((uint8_t[CVE_BYTES_MAX]){0}, plain)}};
-    if (reading.value.value.size > 0) return value_put(list, source, &reading);
     if (marking_line(list)) return OK;
     if (identifier_put(list, source, plain, &err)) return err;
     const struct bytes unlabelled = words ? server_unlabelled(reading_labelled(plain, &print)) : plain;

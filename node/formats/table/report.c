@@ -42,8 +42,8 @@ static void links_settle(struct report *report) {
 }
 
 static void on_counted(void *count, const struct extract_value *found) {
-    (void)found;
-    ++*(size_t *)count;
+    *(size_t *)count +=
+        found->value.kind != OBSERVABLE_TEXT || found->print != TLSPRINT_NONE; /* no code page changes a CVE number */
 }
 
 static size_t values_count(struct bytes line, void *total) {

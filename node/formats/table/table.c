@@ -7,6 +7,7 @@
 #include "node/formats/table/tablejudge.h"
 #include "node/formats/text/excerpt.h"
 #include "node/formats/table/tablerows.h"
+#include "node/formats/values/cve.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -93,7 +94,7 @@ static bool names_row(const struct csvrow *row, const struct tablerows *walk, st
         if (cell.size == 0) continue;
         enum observable_kind kind = tablecells_kind(cells, cell);
         if (kind != OBSERVABLE_TEXT && (kind != OBSERVABLE_DOMAIN || memchr(cell.data, '[', cell.size))) return false;
-        if (kind == OBSERVABLE_TEXT && identifier_evident(&identifier, cell)) return false;
+        if (kind == OBSERVABLE_TEXT && (cve_only(cell) || identifier_evident(&identifier, cell))) return false;
         domains = domains || (kind == OBSERVABLE_DOMAIN && (walk || !field_path(cell)));
         struct column column = column_of_name(cell);
         /* count the cell if it is a known column name; a status word such as "active" does not count, because it is as often data
@@ -349,7 +350,7 @@ static bool values_stand_alone(struct bytes text, bool last, char delimiter) {
     for (size_t rows = 0; cells && rows < SAMPLE_ROWS && tablerows_next(&walk); rows++) {
         bool valued = false;
         for (size_t i = 0; walk.row.fault == CSVROW_GOOD && i < walk.row.field_count && !valued; i++)
-            valued = tablecells_kind(cells, csvrow_field(&walk.row, i)) != OBSERVABLE_TEXT;
+            valued = tablecells_kind(cells, csvrow_field(&walk.row, i)) != OBSERVABLE_TEXT || cve_only(csvrow_field(&walk.row, i));
         *(walk.row.field_count == 1 ? &alone : &beside) += valued;
     }
     tablerows_end(&walk);

@@ -4,6 +4,7 @@
 #include "node/formats/values/reading.h"
 #include "node/formats/markings/scheme.h"
 #include "node/formats/values/stixid.h"
+#include "node/formats/values/cve.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -112,6 +113,7 @@ static void cell_add(struct tablecells *cells, struct tablecells_column *seen, s
         reading_several(cells->readings, READING_NETWORKS_MAX, READING_PUBLISH, cell, &cells->arena) > 0)
         kind = cells->readings->value.kind;
     seen->kinds[kind]++;
+    seen->cves += cve_only(cell);
     if (kind == OBSERVABLE_TEXT || use == COLUMN_PERSON) identifier_add(seen, column, cell);
     uint64_t moment = 0;
     seen->numbers += numeric(cell);

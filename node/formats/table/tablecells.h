@@ -12,7 +12,7 @@
 struct tablecells_column {
     /* number of non-empty cells, and of cells with each kind of value; JA3 and JA4 fingerprints are counted as MD5 */
     unsigned filled, kinds[OBSERVABLE_KIND_COUNT];
-    unsigned numbers, dates;
+    unsigned numbers, dates, cves;
     unsigned digits; /* number of cells with a digit */
     /* number of cells that show themselves to be identifiers of each kind, and of those that the column's name promises */
     unsigned evident[IDENTIFIER_KIND_COUNT], promised;

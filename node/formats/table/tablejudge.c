@@ -19,7 +19,7 @@ struct judging {
 };
 
 static unsigned fitting(const struct tablecells_column *seen, unsigned kinds) {
-    unsigned count = 0;
+    unsigned count = kinds == KINDS_ANY || (kinds & KINDS_CVE) ? seen->cves : 0;
     if (kinds_print(kinds)) kinds = kinds_print(kinds) == TLSPRINT_CERTIFICATE ? KINDS_HASH : KINDS_OF(OBSERVABLE_MD5);
     for (int kind = 1; kind < OBSERVABLE_TEXT; kind++)
         if (kinds_accepted(kinds) & KINDS_OF(kind)) count += seen->kinds[kind];
@@ -236,6 +236,27 @@ static void named_settle(struct judging *judging) {
     }
 }
 
+/* Beside other values, CVE numbers only say how those were used. They are the values of a catalogue, which begins with them, and
+   whose links are references. */
+static void cves_settle(struct judging *judging) {
+    struct table *table = judging->table;
+    const struct tablecells_column *seen = judging->cells->columns;
+    for (size_t i = 0; i < table->count; i++) {
+        const struct table_column *column = &table->columns[i];
+        if (table->fit.known || column->victims || column->column.use == COLUMN_VALUE || column->column.use == COLUMN_PERSON)
+            return;
+        if (free_to_judge(column, COLUMN_LEFT_OUT) && fitting(&seen[i], KINDS_ANY & ~KINDS_OF(OBSERVABLE_URL)) * 2 > seen[i].filled)
+            return;
+    }
+    for (size_t i = 0; i < table->count; i++) {
+        struct table_column *column = &table->columns[i];
+        if (seen[i].numbers + seen[i].dates >= seen[i].filled || column->by == TABLE_BY_OPERATOR) continue;
+        if (seen[i].cves * 5 < seen[i].filled * 4 || settled(column)) return;
+        column->column = (struct column){.use = COLUMN_VALUE, .kinds = KINDS_CVE};
+        column->by = TABLE_BY_CELLS;
+    }
+}
+
 /* If no column's name says that it holds values, chooses by the cells: the first column of hosts or URLs, and the first column of
    each kind of hash. */
 static void cells_settle(struct judging *judging) {
@@ -260,6 +281,7 @@ static void cells_settle(struct judging *judging) {
         }
         for (int kind = 1; kind < OBSERVABLE_TEXT; kind++)
             if (seen->kinds[kind] > 0) kinds |= KINDS_OF(kind);
+        if (kinds == 0) continue; /* only CVE numbers */
         if (kinds & ~KINDS_HASH) kinds |= KINDS_ANY & ~KINDS_HASH;
         if (kinds & taken) {
             column->doubt = "another column holds such values, too";
@@ -471,6 +493,11 @@ static bool fail_none(struct judging *judging) {
                      table_column_name(name, table, i), table_option(option, table, i, table->columns[i].kinds));
             return false;
         }
+        if (seen->cves == seen->filled) {
+            snprintf(table->reason, sizeof table->reason,
+                     ADVISED("only column %zu has values, which are CVE numbers", "; --column %zu=cve takes them"), i + 1, i + 1);
+            return false;
+        }
         if (tlsprint_named(table->columns[i].name)) {
             snprintf(table->reason, sizeof table->reason,
                      ADVISED("column %zu holds fingerprints, and no hashes of files",
@@ -499,6 +526,7 @@ static bool all_settle(struct judging *judging, const struct column_choices *cho
     persons_settle(judging);
     if (!generics_settle(judging)) return false;
     named_settle(judging);
+    cves_settle(judging);
     /* JSON names its members, so the look of one counts only if the operator has said that these are the rows. */
     if (!judging->table->json || (choices && choices->rows.size > 0)) cells_settle(judging);
     paths_settle(judging);

@@ -13,7 +13,6 @@ static const char *const names[UNTAKEN_KINDS][2] = {
     [UNTAKEN_WALLET] = {"wallet", "wallets"},
     [UNTAKEN_IBAN] = {"iban", "bank accounts"},
     [UNTAKEN_PHONE] = {"phone", "telephone numbers"},
-    [UNTAKEN_VULNERABILITY] = {"vulnerability", "vulnerabilities"},
     [UNTAKEN_TECHNIQUE] = {"technique", "ATT&CK techniques"},
     [UNTAKEN_NETWORK_NUMBER] = {"autonomous-system", "autonomous systems"},
     [UNTAKEN_HANDLE] = {"handle", "chat handles"},
@@ -112,7 +111,6 @@ static bool is_path(struct bytes word) {
 }
 
 static enum untaken_kind kind_of(struct bytes word) {
-    if (has_form(word, "CVE-9999-9999*")) return UNTAKEN_VULNERABILITY;
     if (has_form(word, "T1999") || has_form(word, "T1999.999") || has_form(word, "T0999")) return UNTAKEN_TECHNIQUE;
     if (has_form(word, "AS999*") || has_form(word, "ASN999*")) return UNTAKEN_NETWORK_NUMBER;
     if (bytes_begins_any_case(word, "HKEY_") || bytes_begins_any_case(word, "HKLM\\") || bytes_begins_any_case(word, "HKCU\\"))
@@ -128,7 +126,7 @@ static void word_look(const struct looking *looking, struct bytes word) {
     if (word.size == 0) return;
     const enum untaken_kind kind = kind_of(word);
     if (kind != UNTAKEN_KINDS) looking->visit(looking->context, kind, word);
-    /* "T1486/T1490", "id:CVE-2024-3400" */
+    /* "T1486/T1490", "id:T1486" */
     for (size_t at = 0, from = 0; kind == UNTAKEN_KINDS && at <= word.size; at++) {
         if (at < word.size && !strchr("/:=", word.data[at])) continue;
         const struct bytes piece = bytes_of(word.data + from, at - from);

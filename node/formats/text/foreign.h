@@ -23,7 +23,7 @@ struct bytes foreign_start(struct bytes head);
 /* Does the text begin with the header of a saved mail, or of a mailbox (mbox)? *more: the header's end may still show it. */
 bool foreign_mail(struct bytes head, bool *more);
 
-/* What a line that is no line of a list looks like. FOREIGN_INDICATOR: one of a kind that lists cannot carry, such as a CVE. */
+/* What a line that is no line of a list looks like. FOREIGN_INDICATOR: one of a kind that lists cannot carry, such as a mutex. */
 enum foreign_shape {
     FOREIGN_SETTING,
     FOREIGN_CODE,

@@ -4,16 +4,18 @@
 
 #include "node/base/texts.h"
 
-#include <ctype.h>
-
 #define CVE_BYTES_MAX 28
 
-/* The number in capitals, in `room`; empty: the text is none. */
-static inline struct bytes cve_read(uint8_t room[static CVE_BYTES_MAX], struct bytes text) {
-    bool valid = bytes_begins_any_case(text, "cve-") && text.size >= 13 && text.size <= CVE_BYTES_MAX;
-    for (size_t i = 4; valid && i < text.size; i++) valid = i == 8 ? text.data[i] == '-' : isdigit(text.data[i]) != 0;
-    for (size_t i = 0; valid && i < text.size; i++) room[i] = (uint8_t)toupper(text.data[i]);
-    return bytes_of(room, valid ? text.size : 0);
-}
+/* Each of these returns a number in capitals and with plain hyphens, in `room`; empty: there is none. */
+
+/* The whole text. */
+struct bytes cve_read(uint8_t room[static CVE_BYTES_MAX], struct bytes text);
+/* The first number in the text that is no part of a longer name. *rest then begins behind it. */
+struct bytes cve_next(uint8_t room[static CVE_BYTES_MAX], struct bytes *rest);
+
+/* Does the text consist of one number or several, and separators? */
+bool cve_only(struct bytes text);
+/* "CVE", "CVEs" or "cveID", above a list of them. */
+bool cve_heading(struct bytes text);
 
 #endif

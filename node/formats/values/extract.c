@@ -14,6 +14,7 @@
 #include "node/formats/values/valueset.h"
 #include "node/formats/values/wrapped_links.h"
 #include "node/formats/values/url_form.h"
+#include "node/formats/values/cve.h"
 
 #include <ctype.h>
 #include <string.h>
@@ -433,6 +434,18 @@ static void broken_email_look(struct extracting *extracting) {
         value_note(extracting, reading.value, false, EXTRACT_BROKEN, text);
 }
 
+/* A number in a link is part of that address. */
+static void cves_look(struct extracting *extracting) {
+    uint8_t room[CVE_BYTES_MAX];
+    struct bytes rest = extracting->plain;
+    const uint8_t *link = memmem(rest.data, rest.size, "://", 3);
+    const enum extract_aside aside = extracting->section == PROSE_REFERENCES ? EXTRACT_CITED : EXTRACT_INDICATOR;
+    if (link) rest.size = (size_t)(link - rest.data);
+    for (struct bytes number; (number = cve_next(room, &rest)).size > 0;)
+        value_note(extracting, (struct observable){OBSERVABLE_TEXT, number}, false, aside,
+                   bytes_of(rest.data - number.size, number.size));
+}
+
 static void word_look(struct extracting *extracting, struct bytes word) {
     if (word.size < 4) return;
     arena_reset(&extracting->words);
@@ -447,6 +460,7 @@ static void word_look(struct extracting *extracting, struct bytes word) {
     extracting->plain = plain;
     extracting->covered = plain.data;
     extracting->path = bytes_of(plain.data, 0);
+    if (!extracting->failed) cves_look(extracting);
     if (!extracting->failed) valuescan_text(plain, token_take, extracting);
     if (!extracting->failed) broken_email_look(extracting);
 }
@@ -514,7 +528,8 @@ static void values_tell(const struct extracting *extracting, extract_found *foun
             told.aside = EXTRACT_FINGERPRINT;
         else if (!marked(extracting, FIRM, told.value))
             told.aside = first.aside;
-        else if (!told.defanged && extracting->defangs[kind_group(first.kind)] && !marked(extracting, LISTED, told.value))
+        else if (!told.defanged && first.kind != OBSERVABLE_TEXT && extracting->defangs[kind_group(first.kind)] &&
+                 !marked(extracting, LISTED, told.value))
             told.aside = EXTRACT_PLAIN;
         const size_t end = first.end < extracting->text.size ? first.end : extracting->text.size;
         told.sentence = sentence_of(extracting->text, first.start < end ? first.start : end, end, sentence);

@@ -41,8 +41,8 @@ struct extract_value {
 /* Called for each value found. The texts in `found` are valid only during the call. */
 typedef void extract_found(void *context, const struct extract_value *found);
 
-/* Reports each value once, in the order of the text. A value is what valuescan.h finds and could be published; values that were
-   wrapped over lines are joined first (unwrap.h). */
+/* Reports each value once, in the order of the text. A value is what valuescan.h finds and could be published, or a CVE number;
+   values that were wrapped over lines are joined first (unwrap.h). */
 enum err extract_text(struct bytes text, extract_found *found, void *context);
 
 #endif

@@ -20,6 +20,7 @@
 #include "node/formats/text/left_out.h"
 #include "node/formats/text/passport.h"
 #include "node/engine/base/policy/policy_file.h"
+#include "node/formats/values/cve.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -38,28 +39,37 @@ struct adding {
     struct marks marks;
     const char *path;
     struct buf batch, item;
-    uint32_t batch_count;
     unsigned roles; /* of --role */
     uint64_t added, known, refused;
     struct left_out left;
     bool exported;        /* the input is the table of `comity export csv` */
+    bool whole;           /* nothing is sent until all has been read */
     bool dry;             /* the input is only read */
     enum outcome outcome; /* of a failure that was reported already */
 };
 
 /* --- sending --- */
 
+/* Sends what has been gathered, in one request if it fits. */
 static enum err batch_send(struct adding *adding) {
-    const struct ask_case_add ask = {
-        bytes_of_text(adding->invocation->arguments[1]), {adding->batch_count, bytes_of_buf(&adding->batch)}, adding->exported};
-    uint64_t counts[2] = {0};
-    if (adding->dry)
-        counts[0] = adding->batch_count;
-    else if (adding->outcome == OUTCOME_SUCCESS && adding->batch_count > 0)
-        adding->outcome = client_counts(&adding->client, QUESTION_OF(CASE, ask_case_add, &ask), NULL, NULL, counts, 2);
-    adding->added += counts[0];
-    adding->known += counts[1];
-    adding->batch_count = 0;
+    struct pack_reader items = pack_reader_of(bytes_of_buf(&adding->batch));
+    while (adding->outcome == OUTCOME_SUCCESS && items.cursor.left > 0) {
+        const size_t start = adding->batch.size - items.cursor.left;
+        size_t size = 0;
+        uint32_t count = 0;
+        for (struct pack_reader ahead = items; items.cursor.left > 0; count++, items = ahead) {
+            (void)pack_read_bin(&ahead);
+            if (count > 0 && adding->batch.size - ahead.cursor.left - start > BATCH_BYTES) break;
+            size = adding->batch.size - ahead.cursor.left - start;
+        }
+        const struct ask_case_add ask = {
+            bytes_of_text(adding->invocation->arguments[1]), {count, bytes_of(adding->batch.data + start, size)}, adding->exported};
+        uint64_t counts[2] = {adding->dry ? count : 0};
+        if (!adding->dry)
+            adding->outcome = client_counts(&adding->client, QUESTION_OF(CASE, ask_case_add, &ask), NULL, NULL, counts, 2);
+        adding->added += counts[0];
+        adding->known += counts[1];
+    }
     buf_clear(&adding->batch);
     return adding->outcome == OUTCOME_SUCCESS ? OK : ERR_CLOSED;
 }
@@ -102,9 +112,8 @@ static enum err on_accept(void *context, const struct item *item, const struct i
         on_refuse(adding, place, NULL, err_text(err));
         return OK;
     }
-    if (adding->batch.size + adding->item.size > BATCH_BYTES) err = batch_send(adding);
+    if (!adding->whole && adding->batch.size + adding->item.size > BATCH_BYTES) err = batch_send(adding);
     pack_write_bin(&adding->batch, bytes_of_buf(&adding->item));
-    adding->batch_count++;
     return err == OK ? buf_result(&adding->batch) : err;
 }
 
@@ -127,7 +136,7 @@ static enum outcome input_add(struct adding *adding, int fd, struct bytes data) 
     survey_free(&survey);
     source_close(&source);
     if (err == ERR_MEMORY) return command_fail(adding->invocation, OUTCOME_INTERNAL, "%s", err_text(err));
-    if (batch_send(adding) != OK) return adding->outcome;
+    if (!adding->whole && batch_send(adding) != OK) return adding->outcome;
     return err == OK && adding->refused == 0 ? OUTCOME_SUCCESS : OUTCOME_REFUSED;
 }
 
@@ -194,9 +203,11 @@ static enum outcome value_add(struct adding *adding, const char *value) {
     const bool personal = adding->marks.personal;
     char normal[IDENTIFIER_BYTES];
     const bool handle = value_kind_handle(normal, bytes_of_text(value));
-    const char *why = handle ? NULL : particulars_of_text(bytes_of_text(value), particular_keep, &typed);
+    const bool cve = cve_read((uint8_t[CVE_BYTES_MAX]){}, bytes_trimmed(bytes_of_text(value))).size > 0;
+    const char *why = handle || cve ? NULL : particulars_of_text(bytes_of_text(value), particular_keep, &typed);
     enum outcome outcome = why ? command_usage(adding->invocation, "--value %s: %s", value, why) : OUTCOME_SUCCESS;
-    const bool plain = handle || typed.particular.kind == PARTICULAR_OBSERVABLE;
+    const bool plain = handle || cve || typed.particular.kind == PARTICULAR_OBSERVABLE;
+    adding->refused += why != NULL;
     adding->path = "--value";
     adding->options.format = plain ? INTAKE_LIST : INTAKE_STIX;
     adding->marks.personal |= handle || !plain;
@@ -210,6 +221,20 @@ static enum outcome value_add(struct adding *adding, const char *value) {
     buf_free(&typed.text);
     buf_free(&typed.name);
     return outcome;
+}
+
+/* Adds all values or none, and names each that is refused. */
+static enum outcome values_add(struct adding *adding) {
+    enum outcome outcome = OUTCOME_SUCCESS;
+    const char *value;
+    adding->whole = true;
+    for (size_t i = 0; (value = command_value_at(adding->invocation, "value", i)); i++) {
+        const enum outcome own = value_add(adding, value);
+        if (outcome == OUTCOME_SUCCESS) outcome = own;
+    }
+    if (outcome != OUTCOME_SUCCESS)
+        return command_fail(adding->invocation, outcome, "no value was added: correct or omit those named above");
+    return batch_send(adding) == OK ? OUTCOME_SUCCESS : adding->outcome;
 }
 
 /* A note in words. It may say that a stored or held object, such as a photograph, concerns a person. */
@@ -305,11 +330,8 @@ enum outcome case_add(const struct invocation *invocation) {
     if (outcome == OUTCOME_SUCCESS && !adding.dry) outcome = label_find(&adding);
     if (outcome == OUTCOME_SUCCESS && invocation->argument_count > 2)
         outcome = file_add(&adding, invocation->arguments[2]);
-    else if (outcome == OUTCOME_SUCCESS && !command_has(invocation, "value"))
-        outcome = note_add(&adding);
-    const char *value;
-    for (size_t i = 0; outcome == OUTCOME_SUCCESS && (value = command_value_at(invocation, "value", i)); i++)
-        outcome = value_add(&adding, value);
+    else if (outcome == OUTCOME_SUCCESS)
+        outcome = command_has(invocation, "value") ? values_add(&adding) : note_add(&adding);
     if (outcome == OUTCOME_SUCCESS && adding.added + adding.known == 0)
         outcome = command_fail(invocation, OUTCOME_REFUSED, "%s has nothing to add", adding.path);
     uint64_t left = 0;

@@ -32,6 +32,7 @@
 #include "node/formats/misp/misp_archive.h"
 #include "node/formats/values/stixid.h"
 #include "node/neverblock/shipped.h"
+#include "node/formats/values/cve.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -318,11 +319,7 @@ static struct holder tally_against(const struct tally *tally) {
 
 /* Whoever marks one of these could stop all that mentions it. */
 static bool is_everybodys(const struct engine *engine, struct observable value) {
-    if (value.kind == OBSERVABLE_TEXT) {
-        size_t at = 4;
-        while (at < value.value.size && value.value.data[at] && strchr("0123456789-", value.value.data[at])) at++;
-        return at == value.value.size && strncasecmp((const char *)value.value.data, "CVE-", 4) == 0;
-    }
+    if (value.kind == OBSERVABLE_TEXT) return cve_only(value.value);
     for (size_t i = 0; value.kind == OBSERVABLE_DOMAIN && i < engine->name_count; i++)
         if (bytes_equal_text(value.value, engine_agency_name(engine, engine->names[i].agency_id))) return true;
     if ((value.kind == OBSERVABLE_IPV4 || value.kind == OBSERVABLE_IPV6) && export_value_judge(value) == EXPORT_LOCAL) return true;

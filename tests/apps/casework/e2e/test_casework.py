@@ -97,7 +97,7 @@ def advise(desks, page):
                         "The note names the wallet %s." % (MISTYPED, DOMAIN, WALLET))
     page.fill("Title", ADVISORY)
     page.click("Group kestrel", ".recipients")
-    page.sees("Wallets: " + WALLET, "Vulnerabilities: CVE-2024-21762", "3 objects will be sent")
+    page.sees("Wallets: " + WALLET, "CVE-2024-21762", "4 objects will be sent")
     desks.send()
     page.sees("It is filed under the case")
     desks.open(desks.pt, "search?value=" + DOMAIN, ADVISORY)

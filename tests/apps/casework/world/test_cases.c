@@ -283,11 +283,24 @@ static void test_second_person(void **state) {
     world_close(world);
 }
 
+/* One command adds all of its values or none. A CVE number is one. */
+static void test_all_values_or_none(void **state) {
+    (void)state;
+    struct world *world = world_open(1, 1);
+    world_must(world, A, "case open K-1");
+    assert_int_not_equal(world_ask(world, A, "case add K-1 --value first.example --value 12 --value last.example"), 0);
+    world_refused(world, A, "need a purpose", "case add K-1 --value first.example --value 'Anna Beispiel 1980-03-04'");
+    assert_true(!has(world, A, "first.example") && !has(world, A, "last.example"));
+    world_must(world, A, "case add K-1 --value first.example --value cve-2031-1000 --value last.example");
+    assert_true(has(world, A, "first.example") && has(world, A, "CVE-2031-1000") && has(world, A, "last.example"));
+    world_close(world);
+}
+
 int main(int count, char **words) {
-    const struct CMUnitTest tests[] = {world_test(test_kept_apart),       world_test(test_meetings),
-                                       world_test(test_all_nodes),        world_test(test_older_node),
-                                       world_test(test_never_in_the_log), world_test(test_subject_and_retention),
-                                       world_test(test_console),          world_test(test_second_person)};
+    const struct CMUnitTest tests[] = {
+        world_test(test_kept_apart), world_test(test_meetings),         world_test(test_all_nodes),
+        world_test(test_older_node), world_test(test_never_in_the_log), world_test(test_subject_and_retention),
+        world_test(test_console),    world_test(test_second_person),    world_test(test_all_values_or_none)};
     if (count > 1) cmocka_set_test_filter(words[1]);
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -103,7 +103,7 @@ def left_out(page, node, police):
     page.judge("corrected")
     page.go("Share")
     page.fill("Values", "The second stage came from cdn-harbour[.]example by CVE-2024-21762.\nPay to %s within a week." % WALLET)
-    page.sees("Wallets: " + WALLET, "Vulnerabilities: CVE-2024-21762")
+    page.sees("Wallets: " + WALLET, "CVE-2024-21762")
     page.judge("untaken")
 
 

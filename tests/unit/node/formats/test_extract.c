@@ -48,6 +48,8 @@ static void test_text(void **state) {
     expect("look (at) this, bad[.]com (at) noon", "!bad.com{look (at) this, bad[.]com (at) noon}");
     expect("2001[:]db8[::]77 meow://bad[.]com/x",
            "!2001:db8::77{2001[:]db8[::]77 meow://bad[.]com/x}!http://bad.com/x{2001[:]db8[::]77 meow://bad[.]com/x}");
+    expect("By cve\u20112031\u20111000.", "CVE-2031-1000{By cve\u20112031\u20111000.}");
+    expect("cve-2031-1000.exe, xCVE-2031-1000, CVE-2031-100", "");
     expect("", "");
 }
 

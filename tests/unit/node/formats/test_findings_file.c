@@ -121,6 +121,9 @@ static void test_no_zone_is_assumed(void **state) {
     has(summary.reason, "--zone");
     has(rows_of((struct findings_options){.zone = "+02:00"}, table), AT ",192.0.2.1,,,,,,other,undetermined,\r\n" AT ",192.0.2.2");
     has(rows(NULL, "time (UTC),ip\n2026-11-03 04:05:06,192.0.2.1\n"), AT);
+    static const char known[] = "time,source,category,confidence,ip\n2026-11-03 06:05:06,s,bots,high,192.0.2.1\n";
+    has(rows_of((struct findings_options){.zone = "Europe/Kiev"}, known), AT);
+    has(rows(NULL, known), "2026-11-03T06:05:06Z");
     has(rows(NULL, "time,ip\n1793678706,192.0.2.1\n"), AT);
     refused((struct findings_options){.zone = "PM"}, table, "--zone PM");
     refused((struct findings_options){0}, "ip,role\n192.0.2.1,victim\n", "--seen");

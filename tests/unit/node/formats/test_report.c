@@ -104,7 +104,6 @@ static void test_untaken(void **state) {
         {"Pay to DE89 3704 0044 0532 0130 00.", "DE89 3704 0044 0532 0130 00", UNTAKEN_IBAN},
         {"Pay to DE89 3704 0044 0532 0130 01.", NULL, UNTAKEN_KINDS},
         {"In 2026 0044 20 7946 0123 called.", "0044 20 7946 0123", UNTAKEN_PHONE},
-        {"It used a flaw (cve-2024-21762), and again cve-2024-21762.", "cve-2024-21762", UNTAKEN_VULNERABILITY},
         {"Technique:T1566.001.", "T1566.001", UNTAKEN_TECHNIQUE},
         {"It is hosted in AS64500.", "AS64500", UNTAKEN_NETWORK_NUMBER},
         {"Write to \u201c@harbour_help\u201d.", "@harbour_help", UNTAKEN_HANDLE},

@@ -254,6 +254,9 @@ static void test_scans_and_resolutions_ask(void **state) {
         assert_true(taking_refused(&taking, "`comity lint --save-layout`"));
     }
     static const struct layout plain[] = {
+        {"type,value\ndomain,a.example\nCVE,cve-2026-1111\n", "2 domain:a.example; 3 text:CVE-2026-1111; "},
+        {"flaw,product,advisory\nCVE-2026-1111,Gate,https://a.example/1\n", "2 text:CVE-2026-1111; "},
+        {"value,note\n\"CVE-2026-1111, CVE-2026-2222\",x\n", "2 text:CVE-2026-1111; 2 text:CVE-2026-2222; "},
         {"type,value,cve\nip,192.0.2.8,CVE-2026-1111\n", "2 ipv4:192.0.2.8; "},
         {"ip,severity,title,reliability\n192.0.2.8,high,Loader,A\n", "2 ipv4:192.0.2.8; "},
     };
