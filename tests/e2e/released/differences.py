@@ -54,5 +54,7 @@ STEPS: list[tuple[str, str, str]] = [
 ACCEPTED: dict[tuple[str, str, str], str] = {
     ("test_misp", "conversion_pairs", "every disagreement has its reason"): "email-dst is a mail's recipient, and stays home",
     ("test_misp", "feeds", "refused: damaged:"): "hashes.csv is only MISP's cache, and is not read",
+    ("test_misp", "feeds", "refused: contains event"): "the event was taken one step earlier, and is not read again",
+    ("test_misp", "feeds", "refused: is older"): "the event was taken two steps earlier, and is not read again",
     ("test_misp", "feeds", "a broken table stops it, with its line"): "hashes.csv is only MISP's cache, and is not read",
 }
