@@ -313,7 +313,14 @@ static void test_truth(void **state) {
     size_t received = 0;
     for (const char *at = world_said(world); (at = strstr(at, "\"arrival\":\"received\"")) != NULL; at++) received++;
     assert_int_equal(received, 13);
-    for (size_t node = D; node < 16; node++) world_crash(world, node);
+    /* Two of fifteen are no problem at first, but after an hour. */
+    world_crash(world, D);
+    world_run(world, 10 * MINUTE);
+    assert_silent(world, B, "status", "cannot be dialled and are not heard");
+    world_sleep(world, HOUR);
+    world_run(world, MINUTE);
+    assert_says(world, B, "status", "2 of the 15 partners with an address cannot be dialled");
+    for (size_t node = D + 1; node < 16; node++) world_crash(world, node);
     world_run(world, 2 * MINUTE);
     assert_says(world, A, "status", "cannot be dialled and are not heard");
     assert_says(world, B, "status --json", "\"partners_cut_off\":true");

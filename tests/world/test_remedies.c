@@ -54,6 +54,7 @@ static struct row {
     ROW(weak_labels),
     ROW(damage),
     ROW(absent_partner),
+    ROW(no_path),
     ROW(absent_sibling),
     ROW(older_sibling),
     ROW(theft),

@@ -200,6 +200,7 @@ static void test_two_that_dial_out(void **state) {
     world_publish(world, north, "strict.example", "amber+strict", "south");
     world_run(world, MINUTE);
     assert_says(world, north, "status", "this node and south only dial out");
+    assert_says(world, north, "matter --json", "problem-no-path-");
     world_close(world);
 }
 

@@ -217,6 +217,23 @@ struct world *story_absent_partner(void) {
     return world;
 }
 
+struct world *story_no_path(void) {
+    struct world *world = world_open(3, 61);
+    world_run(world, 5 * SECOND);
+    world_cut(world, A, B);
+    world_publish(world, A, "strict.example", "amber+strict", "b");
+    world_run(world, MINUTE);
+    world_publish(world, B, "alive.example", "green", "a,c");
+    world_run(world, MINUTE);
+    assert_null(strstr(world_must(world, A, "matter --json"), "no-path"));
+    world_sleep(world, HOUR);
+    world_run(world, MINUTE);
+    waits(world, A, "delivery.no-path", "b", "needs a node that listens");
+    world_heal(world, A, B);
+    world_run(world, 2 * MINUTE);
+    return world;
+}
+
 struct world *story_absent_sibling(void) {
     struct world *world = world_open(2, 50);
     const size_t second = police_sibling(world, A);

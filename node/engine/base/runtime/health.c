@@ -16,6 +16,8 @@
 #define AGAIN_MOST_MS  300000 /* within these bounds */
 #define DOUBT_NODES    3      /* so many nodes that begin to fail within DOUBT_MS put all others in doubt */
 #define DOUBT_MS       120000
+#define APART_MS       HOUR_MS       /* two partners or more whose dials have failed for so long are a problem, */
+#define APART_SHARE    10            /* if they are one in so many */
 #define TOLD_MS        1000          /* a link that is so old has brought the peer's heads */
 #define QUIET_MS       (3 * DAY_MS)  /* most nodes publish a prekey every day, */
 #define QUIET_MOST_MS  (16 * DAY_MS) /* and all within 14 days. PROTOCOL.md 4.2 */
@@ -131,15 +133,29 @@ const char *health_admits(const struct health *health) {
     return health->state == HEALTH_REFUSES ? "no" : health->admits ? "yes" : "unknown";
 }
 
+/* Have the dials to all its nodes failed for long? */
+static bool is_apart(const struct engine *engine, const struct agency *agency) {
+    for (size_t i = 0; agency && i < agency->node_count; i++) {
+        const uint64_t failing_ms = attempt_of(engine, &agency->nodes[i])->failing_ms;
+        if (agency->nodes[i].revoked || agency->nodes[i].endpoint_count == 0) continue;
+        if (failing_ms == 0 || engine_monotonic_ms(engine) < failing_ms + APART_MS) return false;
+    }
+    return true;
+}
+
 struct health_census health_census(const struct engine *engine) {
     struct health_census census = {0};
+    size_t apart = 0;
     for (size_t i = 0; i < engine->name_count; i++) {
         const struct health health = health_of(engine, engine->names[i].agency_id);
         if (!health.dialable && health.state != HEALTH_LINKED) continue;
         census.known++;
         census.silent += health.state == HEALTH_SILENT;
+        apart += health.state == HEALTH_SILENT && is_apart(engine, engine_agency(engine, engine->names[i].agency_id));
     }
     census.cut_off = census.silent >= DOUBT_NODES && 2 * census.silent > census.known;
+    /* The larger side of a partition. In a full mesh each missing link is a problem by itself. */
+    census.cut_off |= !gossip_mesh_full(engine->gossip) && apart >= 2 && APART_SHARE * apart >= census.known;
     return census;
 }
 

@@ -46,7 +46,7 @@ const char *health_admits(const struct health *health); /* "yes", "no", "unknown
 /* Over the partners that are linked or have an address. */
 struct health_census {
     size_t known, silent;
-    bool cut_off; /* most of them are silent */
+    bool cut_off; /* most of them are silent, or a tenth has been for an hour */
 };
 struct health_census health_census(const struct engine *engine);
 

@@ -25,6 +25,7 @@
 #include <string.h>
 
 #define STRANGER_MS 8000
+#define NO_PATH_MS  HOUR_MS /* a reader that runs, and that this node cannot dial, has so long to call */
 
 #define SAY(out, word, ...) ((out)->cause = (word), (void)snprintf((out)->text, sizeof(out)->text, __VA_ARGS__))
 
@@ -139,9 +140,43 @@ void missing_link(const struct engine *engine, const struct gossip_peer_view *vi
     if (strcmp(out->cause, "waits") == 0) advise(out, ". If this node has moved: give it the new `comity card`", "");
 }
 
+/* Has a `direct` block of this node waited for one of the agency's nodes for so long? */
+static bool direct_waits(const struct engine *engine, const struct agency *agency, uint64_t span_ms) {
+    struct gossip_direct_view view;
+    uint64_t forgotten;
+    for (size_t i = 0; agency && i < gossip_direct_count(engine->gossip, &forgotten); i++) {
+        gossip_direct_view(engine->gossip, i, &view);
+        for (size_t k = 0; k < view.waiting && view.since_ms + span_ms <= engine_monotonic_ms(engine); k++)
+            if (agency_node_find(agency, view.readers[k])) return true;
+    }
+    return false;
+}
+
+/* A matter for each reader that needs a link and gets none although it runs. One that is merely off fetches when it is back. */
+static void pathless_matters(const struct engine *engine, const struct matter_visitor *visitor) {
+    uint64_t forgotten;
+    if (gossip_direct_count(engine->gossip, &forgotten) == 0) return;
+    for (const struct name_of_agency *name = engine->names; name < engine->names + engine->name_count; name++) {
+        const struct health health = health_of(engine, name->agency_id);
+        if ((health.direct && health.state != HEALTH_UNREACHED) || partner_suspended(engine, name->agency_id)) continue;
+        if (!direct_waits(engine, engine_agency(engine, name->agency_id), health.direct ? NO_PATH_MS : 0)) continue;
+        struct matter matter = {.source = secrecy_unknown()}; /* it tells who reads the strictest labels */
+        char hex[17];
+        memcpy(matter.agency_id, name->agency_id, AGENCY_ID_BYTES);
+        hex_encode(hex, bytes_of(name->agency_id, 8));
+        matter_id(&matter, MATTER_PROBLEM, "no-path-%s", hex);
+        matter_cause(&matter, "delivery.no-path",
+                     "TLP:AMBER+STRICT or TLP:RED waits for %s, and neither side reaches the other: one of them needs a node that "
+                     "listens where the other can dial it",
+                     name->name);
+        matter_command(&matter, "comity peers");
+        visitor->visit(visitor->context, &matter);
+    }
+}
+
 /* Reports an open matter if this node may have been revoked. A revoked node is sent nothing, not even its revocation; it can only
    notice that nodes which once served it now refuse it. */
-void missing_matters(const struct engine *engine, const struct matter_visitor *visitor) {
+static void refused_matter(const struct engine *engine, const struct matter_visitor *visitor) {
     const struct agency_node *self = agency_node_find(gossip_agency(engine->gossip, 0), engine->node_id);
     struct matter matter = {.source = secrecy_of_agency(), .urgent = true};
     size_t refusing = 0;
@@ -167,6 +202,11 @@ void missing_matters(const struct engine *engine, const struct matter_visitor *v
         refusing, refusing == 1 ? "" : "s");
     matter_command(&matter, "comity trust update CARD");
     visitor->visit(visitor->context, &matter);
+}
+
+void missing_matters(const struct engine *engine, const struct matter_visitor *visitor) {
+    refused_matter(engine, visitor);
+    pathless_matters(engine, visitor);
 }
 
 /* --- for status --- */
@@ -217,18 +257,6 @@ static void rows_put(const struct engine *engine, struct buf *out, bool all, boo
     document_put_uint(out, "unlinked_more", more);
 }
 
-/* Does a `direct` block of this node wait for one of the agency's nodes? */
-static bool direct_waits(const struct engine *engine, const struct agency *agency) {
-    struct gossip_direct_view view;
-    uint64_t forgotten;
-    for (size_t i = 0; agency && i < gossip_direct_count(engine->gossip, &forgotten); i++) {
-        gossip_direct_view(engine->gossip, i, &view);
-        for (size_t k = 0; k < view.waiting; k++)
-            if (agency_node_find(agency, view.readers[k])) return true;
-    }
-    return false;
-}
-
 static void partners_put(const struct engine *engine, struct buf *out) {
     struct document_rows rows = {0};
     for (const struct name_of_agency *name = engine->names; name < engine->names + engine->name_count; name++) {
@@ -236,7 +264,7 @@ static void partners_put(const struct engine *engine, struct buf *out) {
         if (health.state <= HEALTH_WELL && health.direct) continue;
         document_row(&rows, KEY("agency", name->name), KEY("direct", health.direct),
                      KEY("direct_waits", (bool)(!health.direct && !partner_suspended(engine, name->agency_id) &&
-                                                direct_waits(engine, engine_agency(engine, name->agency_id)))),
+                                                direct_waits(engine, engine_agency(engine, name->agency_id), 0))),
                      KEY_TIME("heard", health.heard_ms), KEY("health", health_name(health.state)),
                      KEY("quiet_s", health.heard_ms ? (engine_wall_ms(engine) - health.heard_ms) / 1000 : 0));
     }
@@ -262,8 +290,8 @@ void missing_figures(const struct engine *engine, struct metrics *out) {
             named += is[family];
         }
     }
-    metrics_one(out, METRIC_GAUGE, "comity_partners_cut_off", "1 if most partners cannot be dialled and are not heard.",
-                health_census(engine).cut_off);
+    metrics_one(out, METRIC_GAUGE, "comity_partners_cut_off",
+                "1 if most partners, or a tenth for an hour, cannot be dialled and are not heard.", health_census(engine).cut_off);
 }
 
 enum err missing_ask(struct engine *engine, struct client *client, const struct frame *frame) {

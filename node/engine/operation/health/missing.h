@@ -21,7 +21,8 @@ struct missing {
    linked, or is this node itself. */
 void missing_link(const struct engine *engine, const struct gossip_peer_view *view, struct missing *out);
 
-/* Reports an open matter if this node has no link and is refused, as a revoked node is. */
+/* Reports an open matter if this node has no link and is refused, as a revoked node is; and one for each partner for
+   which a `direct` block waits without a path. */
 void missing_matters(const struct engine *engine, const struct matter_visitor *visitor);
 
 /* The metrics about partners that are not reached. */
