@@ -6,6 +6,7 @@
 #include "node/formats/reports/finding_cells.h"
 #include "node/formats/table/tablecells.h"
 #include "node/formats/text/advice.h"
+#include "node/formats/text/blanks.h"
 #include "node/formats/text/date_cells.h"
 #include "node/formats/text/excerpt.h"
 #include "node/formats/text/fold.h"
@@ -58,14 +59,6 @@ static size_t field_of(const struct row *row, enum affected_part part) {
     for (size_t i = 0; i < fields->count; i++)
         if (filled(row->cells[fields->list[i]])) return fields->list[i];
     return NO_FIELD;
-}
-
-static struct bytes list_next(struct bytes *rest) {
-    size_t size = 0;
-    while (size < rest->size && !(rest->data[size] && strchr(LIST_SIGNS, rest->data[size]))) size++;
-    const struct bytes first = bytes_of(rest->data, size);
-    *rest = bytes_trimmed_of(bytes_of(rest->data + size, rest->size - size), LIST_SIGNS);
-    return first;
 }
 
 static void withheld_note(struct row *row, const char *part, size_t field) {
@@ -269,7 +262,7 @@ static bool port_read(struct finding *finding, struct bytes text) {
 static bool address_next(struct row *row, struct bytes *rest, struct finding *finding) {
     struct observable host;
     struct bytes port = {0};
-    if (!host_read(row, list_next(rest), &host, &port) || host.kind == OBSERVABLE_DOMAIN) return false;
+    if (!host_read(row, blanks_part_take(rest, LIST_SIGNS), &host, &port) || host.kind == OBSERVABLE_DOMAIN) return false;
     finding->address = host.value;
     if (port.size > 0) (void)port_read(finding, port);
     return true;
@@ -282,7 +275,7 @@ static struct bytes cell_for(const struct row *row, size_t field, size_t index) 
     size_t count = 0;
     if (row->address_count < 2) return row->cells[field];
     for (struct bytes rest = row->cells[field]; rest.size > 0; count++) {
-        const struct bytes next = list_next(&rest);
+        const struct bytes next = blanks_part_take(&rest, LIST_SIGNS);
         if (count == index) own = next;
     }
     return count == row->address_count ? own : row->plan->fit.n6 ? bytes_of(NULL, 0) : row->cells[field];

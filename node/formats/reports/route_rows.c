@@ -139,19 +139,11 @@ static bool has_host_bits(struct rows *rows, struct bytes entry, const struct ro
     return route_point_compare(address.first, scope->first) != 0;
 }
 
-static struct bytes piece_next(struct bytes *rest, const char *signs) {
-    size_t size = 0;
-    while (size < rest->size && !(rest->data[size] && strchr(signs, rest->data[size]))) size++;
-    const struct bytes first = bytes_trimmed(bytes_of(rest->data, size));
-    *rest = bytes_trimmed_of(bytes_of(rest->data + size, rest->size - size), signs);
-    return first;
-}
-
 /* A cell may list several. */
 static enum err entries_add(struct rows *rows, struct bytes cell, uint32_t member, const char *signs) {
     enum err err = OK;
     while (err == OK && cell.size > 0) {
-        const struct bytes entry = piece_next(&cell, signs);
+        const struct bytes entry = blanks_part_take(&cell, signs);
         struct route_scope scope;
         if (entry.size == 0) continue;
         if (!scope_read(rows, &scope, entry))
@@ -169,7 +161,7 @@ static enum err entries_add(struct rows *rows, struct bytes cell, uint32_t membe
 /* ROUTE_KIND_COUNT: the cell does not begin with an entry. */
 static enum route_kind kind_of(struct rows *rows, struct bytes cell) {
     struct route_scope scope;
-    struct bytes first = piece_next(&cell, ",;\r\n");
+    struct bytes first = blanks_part_take(&cell, ",;\r\n");
     const bool read =
         scope_read(rows, &scope, first) || (is_like_entry(first) && scope_read(rows, &scope, fields_split(&first, ' ')));
     return !read ? ROUTE_KIND_COUNT : scope.kind == ROUTE_IPV6 ? ROUTE_IPV4 : scope.kind;

@@ -76,14 +76,6 @@ static enum err value_put(struct blockfile *file, enum observable_kind kind, str
     return generate_indicator(&file->generate, &source, file->place);
 }
 
-static struct bytes word_take(struct bytes *text) {
-    *text = blanks_off(*text);
-    struct bytes word = bytes_of(text->data, 0);
-    while (word.size < text->size && text->data[word.size] != ' ' && text->data[word.size] != '\t') word.size++;
-    *text = bytes_of(text->data + word.size, text->size - word.size);
-    return word;
-}
-
 /* --- response policy zones --- */
 
 /* Converts an RPZ name to a network: "24.0.2.0.192" is 192.0.2.0/24, and "128.1.zz.db8.2001" is 2001:db8::1/128. */
@@ -118,11 +110,11 @@ static void keep(char out[static NAME_BYTES], struct bytes name) {
 
 static enum err zone_read(struct blockfile *file, struct bytes line) {
     static const char address[] = ".rpz-ip";
-    struct bytes name = word_take(&line), word, target = {0};
+    struct bytes name = blanks_word_take(&line), word, target = {0};
     bool alias = false;
-    if (bytes_equal_text(name, "$ORIGIN")) keep(file->origin, word_take(&line));
+    if (bytes_equal_text(name, "$ORIGIN")) keep(file->origin, blanks_word_take(&line));
     if (name.size == 0 || name.data[0] == '$' || name.data[0] == '@') return OK;
-    while ((word = word_take(&line)).size > 0 && word.data[0] != ';') {
+    while ((word = blanks_word_take(&line)).size > 0 && word.data[0] != ';') {
         if (alias) target = word;
         alias = bytes_equal_text(word, "CNAME") || bytes_equal_text(word, "cname");
     }

@@ -1,6 +1,8 @@
 #include "node/formats/table/csvsource.h"
 
 #include "crypto/units.h"
+#include "node/base/fields.h"
+#include "node/base/texts.h"
 #include "node/formats/text/blanks.h"
 #include "node/formats/text/fold.h"
 #include "node/formats/text/zone_words.h"
@@ -103,22 +105,17 @@ static struct bytes cell_of(const struct csvsource *reader, const struct csvrow 
 
 /* --- properties of the whole row --- */
 
-static bool among(struct bytes text, const char *const *words) {
+static bool among(struct bytes text, const char *phrases) {
     char folded[32];
-    if (!fold(folded, sizeof folded, text, false)) return false;
-    for (; *words; words++)
-        if (strcmp(folded, *words) == 0) return true;
-    return false;
+    return fold(folded, sizeof folded, text, false) && fold_among(phrases, folded);
 }
 
 /* Converts a confidence that is given as the word "low", "medium" or "high", also in other languages, to its number on STIX 2.1's
    scale "None / Low / Med / High": 15, 50 or 85. False for any other text. */
 static bool confidence_word(struct bytes text, int *out) {
-    static const char *const low[] = {"low",   "niedrig", "gering", "faible", "bajo", "baja",
-                                      "baixo", "baixa",   "basso",  "bassa",  "laag", NULL},
-                             *const medium[] = {"med",   "medium", "moderate", "mittel", "moyen",     "moyenne", "medio",
-                                                "media", "médio",  "média",    "middel", "gemiddeld", NULL},
-                             *const high[] = {"high", "hoch", "élevé", "élevée", "elevé", "alto", "alta", "hoog", NULL};
+    static const char low[] = "low|niedrig|gering|faible|bajo|baja|baixo|baixa|basso|bassa|laag";
+    static const char medium[] = "med|medium|moderate|mittel|moyen|moyenne|medio|media|médio|média|middel|gemiddeld";
+    static const char high[] = "high|hoch|élevé|élevée|elevé|alto|alta|hoog";
     *out = among(text, low) ? 15 : among(text, medium) ? 50 : among(text, high) ? 85 : -1;
     return *out > 0;
 }
@@ -142,10 +139,9 @@ static bool confidence_read(struct bytes text, int *out) {
 
 /* Reads MISP's to_ids flag: whether the value is for alerting. An empty cell leaves it unset. */
 static bool to_ids_read(struct csvsource *reader, struct bytes cell, struct generate_source *source) {
-    static const char *const off[] = {"0", "0 0", "false", "no", "n", NULL}, *const on[] = {"1", "1 0", "true", "yes", "y", NULL};
     if (cell.size == 0) return true;
-    source->told = among(cell, off);
-    source->to_ids_known = source->told || among(cell, on);
+    source->told = among(cell, "0|0 0|false|no|n");
+    source->to_ids_known = source->told || among(cell, "1|1 0|true|yes|y");
     return source->to_ids_known || refuse_use(reader, COLUMN_TO_IDS, cell, "is neither 0 nor 1");
 }
 
@@ -181,12 +177,8 @@ static bool doubts_read(struct csvsource *reader, const struct bytes *cells) {
 }
 
 static bool labels_read(struct csvsource *reader, struct bytes cell, struct generate_source *source) {
-    size_t start = 0;
-    if (tablecells_empty(cell)) return true;
-    for (size_t i = 0; i <= cell.size; i++) {
-        if (i < cell.size && cell.data[i] != ',' && cell.data[i] != ';' && cell.data[i] != '|') continue;
-        struct bytes label = blanks_off(bytes_of(cell.data + start, i - start));
-        start = i + 1;
+    for (struct bytes rest = cell; rest.size > 0 && !tablecells_empty(cell);) {
+        const struct bytes label = blanks_part_take(&rest, ",;|");
         if (label.size == 0) continue;
         if (source->label_count == GENERATE_LABELS_MAX || label.size > LABEL_BYTES_MAX)
             return refuse_use(reader, COLUMN_LABELS, cell, "more than 32 labels, or one longer than 256 bytes");
@@ -404,7 +396,6 @@ static struct bytes part_of(const struct csvrow *row, int field) {
 
 /* If the row has a path, each of the hosts in `out` becomes the URL of that page. */
 static bool pages_read(struct csvsource *reader, const struct csvrow *row, struct csvsource_values *out) {
-    static const char *const secure[] = {"https", "hxxps", NULL};
     const struct bytes path = cell_of(reader, row, COLUMN_PATH), query = part_of(row, reader->query);
     if (tablecells_empty(path) && !bytes_equal_text(path, "/")) return true;
     for (struct reading *host = out->list; host < out->list + out->count; host++) {
@@ -413,7 +404,8 @@ static bool pages_read(struct csvsource *reader, const struct csvrow *row, struc
         const char *reason = "out of memory";
         struct buf url = {0};
         if (host->value.kind != OBSERVABLE_DOMAIN && host->value.kind != OBSERVABLE_IPV4 && !six) continue;
-        buf_put_text(&url, among(part_of(row, reader->scheme), secure) || bytes_equal_text(port, "443") ? "https://" : "http://");
+        buf_put_text(&url,
+                     among(part_of(row, reader->scheme), "https|hxxps") || bytes_equal_text(port, "443") ? "https://" : "http://");
         if (six) buf_put_u8(&url, '[');
         observable_text(&url, host->value);
         if (six) buf_put_u8(&url, ']');
@@ -431,10 +423,6 @@ static bool pages_read(struct csvsource *reader, const struct csvrow *row, struc
     return true;
 }
 
-static int digit(uint8_t c) {
-    return c >= '0' && c <= '9' ? c - '0' : (c | 0x20) >= 'a' && (c | 0x20) <= 'f' ? (c | 0x20) - 'a' + 10 : -1;
-}
-
 /* Converts a value of Zeek's type Intel::URL to a URL. Zeek writes the URL with its percent escapes decoded, and an escape such as
    \x20 for a byte that its file cannot hold. */
 static struct bytes zeek_url(struct csvsource *reader, struct bytes cell) {
@@ -443,9 +431,9 @@ static struct bytes zeek_url(struct csvsource *reader, struct bytes cell) {
     if (!out) return cell;
     for (size_t i = 0; i < cell.size; i++) {
         uint8_t c = cell.data[i];
-        if (c == '\\' && i + 3 < cell.size && cell.data[i + 1] == 'x' && digit(cell.data[i + 2]) >= 0 &&
-            digit(cell.data[i + 3]) >= 0) {
-            c = (uint8_t)(digit(cell.data[i + 2]) * 16 + digit(cell.data[i + 3]));
+        if (c == '\\' && i + 3 < cell.size && cell.data[i + 1] == 'x' && hex_digit_value(cell.data[i + 2]) >= 0 &&
+            hex_digit_value(cell.data[i + 3]) >= 0) {
+            c = (uint8_t)(hex_digit_value(cell.data[i + 2]) * 16 + hex_digit_value(cell.data[i + 3]));
             i += 3;
         }
         bool plain = c > ' ' && c < 0x7f && c != '%' && c != '"';
@@ -458,20 +446,12 @@ static struct bytes zeek_url(struct csvsource *reader, struct bytes cell) {
     return bytes_of(out, size);
 }
 
-static struct bytes part_next(struct bytes *rest) {
-    const uint8_t *bar = rest->size > 0 ? memchr(rest->data, '|', rest->size) : NULL;
-    struct bytes part = bytes_of(rest->data, bar ? (size_t)(bar - rest->data) : rest->size);
-    size_t taken = part.size + (bar != NULL);
-    *rest = bytes_of(rest->data + taken, rest->size - taken);
-    return blanks_off(part);
-}
-
 /* Reads MISP's composite values, such as type "filename|sha256" with "x.exe|...": each part has its own type. */
 static enum csvsource_said parts_read(struct csvsource *reader, size_t field, struct bytes type, struct bytes cell,
                                       struct csvsource_values *out) {
     struct bytes types = type;
     while (types.size > 0 && cell.size > 0) {
-        struct bytes word = part_next(&types), part = part_next(&cell);
+        struct bytes word = blanks_off(fields_split(&types, '|')), part = blanks_off(fields_split(&cell, '|'));
         unsigned kinds;
         if (kindwords_type(word, &kinds) != KINDWORDS_KINDS) continue;
         if (!value_read(reader, field, part, kinds, out)) return CSVSOURCE_REFUSED;

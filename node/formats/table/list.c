@@ -1,11 +1,13 @@
 #define _GNU_SOURCE /* memmem */
 #include "node/formats/table/adblock.h"
+#include "node/base/texts.h"
 #include "node/formats/stix/value_kind.h"
 #include "node/formats/table/column.h"
 #include "node/formats/table/hostsfile.h"
 #include "node/formats/table/list.h"
 
 #include "gossip/codec/pack.h"
+#include "node/formats/text/blanks.h"
 #include "node/formats/text/excerpt.h"
 #include "node/formats/text/fold.h"
 #include "node/formats/text/foreign.h"
@@ -90,10 +92,6 @@ static struct bytes trimmed(struct bytes text) {
     return text;
 }
 
-static bool starts(struct bytes text, const char *start) {
-    return text.size >= strlen(start) && memcmp(text.data, start, strlen(start)) == 0;
-}
-
 /* True if the # at `at` numbers a label and begins no comment: "C2 #1: 192.0.2.1". */
 static bool numbers_label(struct bytes line, size_t at) {
     size_t end = at + 1;
@@ -110,9 +108,10 @@ static struct bytes bared(struct bytes line) {
             line.size = i;
     line = trimmed(line);
     for (size_t i = 0; i < sizeof bullets / sizeof *bullets; i++)
-        if (starts(line, bullets[i])) line = trimmed(bytes_of(line.data + strlen(bullets[i]), line.size - strlen(bullets[i])));
-    bool remark = starts(line, "!") || starts(line, "//") ||
-                  ((starts(line, "[Adblock") || starts(line, "[uBlock")) && line.data[line.size - 1] == ']');
+        if (bytes_begins(line, bullets[i]))
+            line = trimmed(bytes_of(line.data + strlen(bullets[i]), line.size - strlen(bullets[i])));
+    bool remark = bytes_begins(line, "!") || bytes_begins(line, "//") ||
+                  ((bytes_begins(line, "[Adblock") || bytes_begins(line, "[uBlock")) && line.data[line.size - 1] == ']');
     return remark ? bytes_of(line.data, 0) : line;
 }
 
@@ -143,15 +142,6 @@ static bool number(struct bytes word) {
     return dots < 3;
 }
 
-/* Takes the next word off `text`; empty at its end. */
-static struct bytes word_take(struct bytes *text) {
-    *text = trimmed(*text);
-    struct bytes word = *text;
-    for (word.size = 0; word.size < text->size && !blank(text->data[word.size]);) word.size++;
-    *text = bytes_of(text->data + word.size, text->size - word.size);
-    return word;
-}
-
 /* A comment or note behind a value classifies that one. */
 static void comment_read(struct list *list, struct bytes comment, struct generate_source *source) {
     comment = trimmed(comment);
@@ -168,7 +158,9 @@ static void comment_read(struct list *list, struct bytes comment, struct generat
 }
 
 /* "*.name" means the name with all below it. */
-static struct bytes name_bared(struct bytes text) { return starts(text, "*.") ? bytes_of(text.data + 2, text.size - 2) : text; }
+static struct bytes name_bared(struct bytes text) {
+    return bytes_begins(text, "*.") ? bytes_of(text.data + 2, text.size - 2) : text;
+}
 
 static bool is_hash(struct observable value) { return value.kind >= OBSERVABLE_MD5 && value.kind <= OBSERVABLE_SHA512; }
 
@@ -224,7 +216,7 @@ static enum err networks_put(struct list *list, struct generate_source *source, 
 static enum err words_put(struct list *list, struct generate_source *source, struct bytes text) {
     struct bytes word;
     enum err err = OK;
-    while (err == OK && (word = word_take(&text)).size > 0) {
+    while (err == OK && (word = blanks_word_take(&text)).size > 0) {
         struct reading reading;
         const char *reason;
         if (!number(word) && value_read(list, &reading, word, &reason) == OK) err = value_put(list, source, &reading);
@@ -236,13 +228,13 @@ static enum err hosts_read(struct list *list, struct generate_source *source, st
     struct bytes word, rest = text;
     struct reading reading;
     const char *reason;
-    while ((word = word_take(&rest)).size > 0)
+    while ((word = blanks_word_take(&rest)).size > 0)
         if (!hostsfile_own_name(word) && value_read(list, &reading, word, &reason) != OK) {
             refuse(list, word, reason);
             return OK;
         }
     enum err err = OK;
-    while (err == OK && (word = word_take(&text)).size > 0)
+    while (err == OK && (word = blanks_word_take(&text)).size > 0)
         if (!hostsfile_own_name(word) && value_read(list, &reading, word, &reason) == OK) err = value_put(list, source, &reading);
     return err;
 }
@@ -270,7 +262,7 @@ static bool url_continued(struct list *list, struct reading *url, struct bytes t
 
 /* More than one word: several values, or one with what belongs to it. */
 static enum err words_read(struct list *list, struct generate_source *source, struct bytes text) {
-    struct bytes rest = text, first = word_take(&rest), behind = trimmed(rest), word;
+    struct bytes rest = text, first = blanks_word_take(&rest), behind = trimmed(rest), word;
     struct reading reading, other;
     const char *reason, *ignored;
     size_t values = 0, notes = 0;
@@ -295,7 +287,7 @@ static enum err words_read(struct list *list, struct generate_source *source, st
     if (url_continued(list, &reading, text)) return value_put(list, source, &reading);
     const bool defanged = memmem(list->written.data, list->written.size, "[.]", 3) != NULL;
     bool note = strchr("(\"'", behind.data[0]) != NULL;
-    while ((word = word_take(&rest)).size > 0) {
+    while ((word = blanks_word_take(&rest)).size > 0) {
         if (!note && number(word)) continue;
         bool value = !note && (cve_only(first) || !cve_only(word)) && value_read(list, &other, word, &ignored) == OK;
         /* Behind a hash stands its file's name, even if that could be a domain. */
@@ -363,7 +355,7 @@ static bool heading(struct list *list, struct bytes text) {
 /* A heading of Markdown's, or a comment that is neither a sentence nor a field ("# Reference:"), that sets its values aside. */
 static bool sets_aside(struct bytes line, enum prose_heading section) {
     const bool brief = line.size <= HEADING_BYTES_MAX && !memchr(line.data, ':', line.size);
-    return section != PROSE_OTHER && (brief || judgement_heads(line) || starts(line, "## ") || starts(line, "### "));
+    return section != PROSE_OTHER && (brief || judgement_heads(line) || bytes_begins(line, "## ") || bytes_begins(line, "### "));
 }
 
 static void section_note(struct list *list, struct bytes line, bool comment) {
@@ -397,7 +389,7 @@ static bool identifier_put(struct list *list, struct generate_source *source, st
         refuse(list, list->written, identifier_mistyped(text));
         return true;
     } else if (field == PERSON_FIELD_NONE) {
-        text = word_take(&rest);
+        text = blanks_word_take(&rest);
         /* The first group of a telephone number is not the number. */
         if (!identifier_evident(&identifier, text) || identifier.kind == IDENTIFIER_PHONE) return false;
         field = (enum person_field)identifier.kind;
@@ -452,7 +444,7 @@ static enum err text_read(struct list *list, struct generate_source *source, str
     bool words = memchr(plain.data, ' ', plain.size) || memchr(plain.data, '\t', plain.size);
     if (words) plain = observable_refang(plain, &list->arena); /* a defanged name may have blanks in it */
     struct bytes rest = plain;
-    words = words && word_take(&rest).size < plain.size;
+    words = words && blanks_word_take(&rest).size < plain.size;
     if (!words && value_read(list, &reading, plain, &reason) == OK) return value_put(list, source, &reading);
     if (marking_line(list)) return OK;
     if (identifier_put(list, source, plain, &err)) return err;
@@ -480,7 +472,7 @@ static bool ruler(struct bytes text) {
 }
 
 static struct bytes unhashed(struct bytes line) {
-    while (starts(line, "#")) line = bytes_of(line.data + 1, line.size - 1);
+    while (bytes_begins(line, "#")) line = bytes_of(line.data + 1, line.size - 1);
     return line;
 }
 
@@ -495,7 +487,7 @@ static enum err line_read(struct list *list, struct bytes line) {
     survey_line(list->options->survey, &list->place);
     if (text.size == 0 || ruler(text)) {
         if (line.size > 0) generate_comment(&list->generate, line);
-        if (starts(line, "#") && markline_of(unhashed(line)).size == 0) section_note(list, line, true);
+        if (bytes_begins(line, "#") && markline_of(unhashed(line)).size == 0) section_note(list, line, true);
         return OK;
     }
     list->place.index++;

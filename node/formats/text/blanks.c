@@ -1,5 +1,7 @@
 #include "node/formats/text/blanks.h"
 
+#include "node/base/texts.h"
+
 static bool plain(uint8_t c) { return c == ' ' || (c >= '\t' && c <= '\r'); }
 
 /* True for these blank characters in UTF-8: U+00A0, U+00AD, U+200B to U+200F, U+202F, U+2060, U+3000, U+FEFF, and the other spaces
@@ -31,4 +33,20 @@ struct bytes blanks_off(struct bytes text) {
         end -= size;
     }
     return bytes_of(at, (size_t)(end - at));
+}
+
+struct bytes blanks_word_take(struct bytes *text) {
+    size_t start = 0, end;
+    while (start < text->size && plain(text->data[start])) start++;
+    for (end = start; end < text->size && !plain(text->data[end]);) end++;
+    const struct bytes word = bytes_of(text->data + start, end - start);
+    *text = bytes_of(text->data + end, text->size - end);
+    return word;
+}
+
+struct bytes blanks_part_take(struct bytes *list, const char *signs) {
+    struct bytes part = bytes_of(list->data, 0);
+    while (part.size < list->size && !(list->data[part.size] && strchr(signs, list->data[part.size]))) part.size++;
+    *list = bytes_trimmed_of(bytes_of(list->data + part.size, list->size - part.size), signs);
+    return blanks_off(part);
 }

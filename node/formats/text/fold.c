@@ -104,3 +104,10 @@ const char *fold_find(const char *folded, const char *words) {
         if ((at == folded || at[-1] == ' ') && (at[size] == 0 || at[size] == ' ')) return at;
     return NULL;
 }
+
+bool fold_among(const char *phrases, const char *folded) {
+    const size_t size = strlen(folded);
+    for (const char *at = phrases; at && size > 0 && (at = strstr(at, folded)) != nullptr; at++)
+        if ((at == phrases || at[-1] == '|') && (at[size] == 0 || at[size] == '|')) return true;
+    return false;
+}

@@ -18,5 +18,7 @@ bool fold_scripts(char *out, size_t room, struct bytes text, bool camel);
 
 /* Finds these whole words in folded text; null if they are absent. */
 const char *fold_find(const char *folded, const char *words);
+/* Is the folded text one of these phrases, which bars separate? An empty one is not. */
+bool fold_among(const char *phrases, const char *folded);
 
 #endif

@@ -1,6 +1,7 @@
 #include "node/formats/text/judgement.h"
 
 #include "node/base/texts.h"
+#include "node/formats/text/blanks.h"
 #include "node/formats/text/fold.h"
 
 #include <ctype.h>
@@ -55,33 +56,13 @@ static const char *behind(const char *phrases, const char *folded) {
     return nullptr;
 }
 
-static bool among(const char *phrases, const char *folded) {
-    const size_t size = strlen(folded);
-    for (const char *at = phrases; size > 0 && (at = strstr(at, folded)) != nullptr; at++)
-        if ((at == phrases || at[-1] == '|') && (at[size] == 0 || at[size] == '|')) return true;
-    return false;
-}
-
-/* Takes the text up to the next of these signs. A blank among them stands for " - ". */
-static struct bytes part_take(struct bytes *rest, const char *signs) {
-    struct bytes part = bytes_of(rest->data, 0);
-    for (; part.size < rest->size; part.size++) {
-        const uint8_t c = part.data[part.size];
-        if (c && strchr(signs, c) && (c != ' ' || bytes_begins(bytes_of(part.data + part.size, rest->size - part.size), " - ")))
-            break;
-    }
-    const size_t taken = part.size + (part.size < rest->size);
-    *rest = bytes_of(rest->data + taken, rest->size - taken);
-    return bytes_trimmed(part);
-}
-
 /* --- threats and victims --- */
 
 bool judgement_threat(struct bytes word) { return listed(threats, word); }
 
 bool judgement_threats(const char *folded) {
     bool threat = false;
-    if (among("command and control|brute force", folded)) return true;
+    if (fold_among("command and control|brute force", folded)) return true;
     while (*folded) {
         const struct bytes word = word_take(&folded);
         if (!judgement_threat(word) && !listed(attributes, word)) return false;
@@ -91,9 +72,10 @@ bool judgement_threats(const char *folded) {
 }
 
 bool judgement_victim(const char *word) {
-    return among("victim|victims|affected|opfer|geschädigte|geschädigter|betroffen|betroffene|victime|victimes|víctima|víctimas|"
-                 "victima|vítima|vítimas|vittima|vittime|slachtoffer|slachtoffers|ofiara|ofiary|infected system|vulnerable system",
-                 word);
+    return fold_among(
+        "victim|victims|affected|opfer|geschädigte|geschädigter|betroffen|betroffene|victime|victimes|víctima|víctimas|"
+        "victima|vítima|vítimas|vittima|vittime|slachtoffer|slachtoffers|ofiara|ofiary|infected system|vulnerable system",
+        word);
 }
 
 /* --- remarks, headings and labels --- */
@@ -110,8 +92,10 @@ static const char *behind_harmless(const char *folded) {
 static bool part_harmless(struct bytes text) {
     char folded[WORDS_BYTES];
     if (text.size > REMARK_BYTES) return false;
-    for ((void)part_take(&text, "()[] "); text.size > 0;) {
-        const char *rest = fold(folded, sizeof folded, part_take(&text, "()[] "), false) ? behind_harmless(folded) : nullptr;
+    for (size_t at = 1; at < text.size; at++) {
+        struct bytes part = bytes_of(text.data + at, text.size - at);
+        if (text.data[at - 1] != '(' && text.data[at - 1] != '[' && !bytes_begins(part, " - ")) continue;
+        const char *rest = fold(folded, sizeof folded, blanks_part_take(&part, ")]"), false) ? behind_harmless(folded) : nullptr;
         if (rest && (!*rest || listed(things, word_take(&rest))) && !*rest) return true;
     }
     return false;
@@ -132,7 +116,7 @@ bool judgement_harmless(struct bytes text) {
     if ((rest = behind(removed, folded))) return !*rest || isdigit((uint8_t)*rest) || listed(removed_what, word_take(&rest));
     if (!(rest = behind_harmless(folded)) && !part_harmless(text)) return false;
     if (!rest) rest = folded;
-    if (among("no|none|false|0", rest)) return false; /* "False positives: none" */
+    if (fold_among("no|none|false|0", rest)) return false; /* "False positives: none" */
     if (strcmp(rest, "hosts") == 0) return true;
     while (*rest)
         if (listed(doubts, word_take(&rest))) return false;
@@ -141,7 +125,7 @@ bool judgement_harmless(struct bytes text) {
 
 bool judgement_harmless_label(struct bytes label) {
     char folded[WORDS_BYTES];
-    return label.size < sizeof folded && fold(folded, sizeof folded, label, false) && among(harmless, folded);
+    return label.size < sizeof folded && fold(folded, sizeof folded, label, false) && fold_among(harmless, folded);
 }
 
 bool judgement_heads(struct bytes text) {
@@ -176,7 +160,7 @@ static bool names_removal(char *name) {
     for (char *rest, *word = strtok_r(name, " ", &rest); word; word = strtok_r(nullptr, " ", &rest)) {
         if (has_stem(word, stems))
             removal = true;
-        else if (!among(times, word))
+        else if (!fold_among(times, word))
             return false;
     }
     return removal;
@@ -205,18 +189,20 @@ enum judgement_field judgement_field_of(const char *folded) {
     for (size_t i = 0; i < countof(fronts); i++)
         if (strncmp(folded, fronts[i], strlen(fronts[i])) == 0) folded += strlen(fronts[i]);
     if (snprintf(name, sizeof name, "%s", folded) >= (int)sizeof name) return JUDGEMENT_TEXT;
-    if (among("status|state|verdict|disposition|reputation|assessment|judgement|judgment|zustand|statut|estado", name))
+    if (fold_among("status|state|verdict|disposition|reputation|assessment|judgement|judgment|zustand|statut|estado", name))
         return JUDGEMENT_STATUS;
-    if (among("active|enabled|valid|malicious|detection|detect|for detection|use for detection|ids|block|aktiv|actif|activo", name))
+    if (fold_among("active|enabled|valid|malicious|detection|detect|for detection|use for detection|ids|block|aktiv|actif|activo",
+                   name))
         return JUDGEMENT_IS_HOSTILE;
-    if (among("expired|disabled|deprecated", name)) return JUDGEMENT_IS_LAPSED;
-    if (among("legitimate|clean|fp|whitelist|allowlist", name)) return JUDGEMENT_IS_HARMLESS;
+    if (fold_among("expired|disabled|deprecated", name)) return JUDGEMENT_IS_LAPSED;
+    if (fold_among("legitimate|clean|fp|whitelist|allowlist", name)) return JUDGEMENT_IS_HARMLESS;
     for (size_t i = 0; i < countof(ends); i++)
         if (bytes_ends(bytes_of_text(name), ends[i])) name[strlen(name) - strlen(ends[i])] = 0;
-    const bool against = among("benign|harmless|false positive|falsepositive|whitelisted|allowlisted|not malicious|non malicious|"
-                               "do not block|known good|widerrufen|révoqué|revocado",
-                               name);
-    if (!against && among(lapsed, name)) return JUDGEMENT_IS_LAPSED;
+    const bool against =
+        fold_among("benign|harmless|false positive|falsepositive|whitelisted|allowlisted|not malicious|non malicious|"
+                   "do not block|known good|widerrufen|révoqué|revocado",
+                   name);
+    if (!against && fold_among(lapsed, name)) return JUDGEMENT_IS_LAPSED;
     return against || names_removal(name) ? JUDGEMENT_IS_HARMLESS : JUDGEMENT_TEXT;
 }
 
@@ -232,12 +218,13 @@ static bool is_cross(struct bytes cell) {
 
 /* "Offline" is not among these words: feeds still want an offline server blocked. */
 static enum judgement status_of(const char *folded) {
-    if (among("fp|bénin|benigno", folded)) return JUDGED_HARMLESS;
-    if (among("clean|safe|patched|fixed|remediated|not vulnerable|not affected|unaffected|not infected|simulated|simulation|test|"
-              "anonymised|anonymized|info|informational",
-              folded))
+    if (fold_among("fp|bénin|benigno", folded)) return JUDGED_HARMLESS;
+    if (fold_among(
+            "clean|safe|patched|fixed|remediated|not vulnerable|not affected|unaffected|not infected|simulated|simulation|test|"
+            "anonymised|anonymized|info|informational",
+            folded))
         return JUDGED_VOID;
-    return among(
+    return fold_among(
                "good|trusted|expired|deprecated|deleted|disabled|retired|replaced|rejected|not active|allowed|abgelaufen|gelöscht",
                folded)
                ? JUDGED_LAPSED
@@ -248,14 +235,14 @@ static enum judgement text_of(struct bytes cell, const char *folded) {
     /* "whitelist.example" is a name, and no remark. */
     const bool name = memchr(cell.data, '.', cell.size - 1) && !memchr(cell.data, ' ', cell.size);
     if (!name && judgement_harmless(cell)) return JUDGED_HARMLESS;
-    return among(lapsed, folded) ? JUDGED_LAPSED : JUDGED_UNKNOWN;
+    return fold_among(lapsed, folded) ? JUDGED_LAPSED : JUDGED_UNKNOWN;
 }
 
 static enum judgement tags_of(enum judgement_field field, struct bytes cell) {
     enum judgement all = JUDGED_UNKNOWN;
     char word[WORDS_BYTES];
     while (cell.size > 0) {
-        const struct bytes tag = part_take(&cell, ",;|");
+        const struct bytes tag = blanks_part_take(&cell, ",;|");
         if (field == JUDGEMENT_TAGS) all = judgement_of_both(all, judgement_of(JUDGEMENT_TEXT, tag));
         if (field == JUDGEMENT_ROLE && fold(word, sizeof word, tag, false) && judgement_victim(word)) all = JUDGED_AFFECTED;
     }
@@ -272,13 +259,13 @@ enum judgement judgement_of(enum judgement_field field, struct bytes cell) {
     if (field == JUDGEMENT_TEXT && (cell.size < 5 || (cell.data[0] < 'A' && cell.data[0] != '(') || bytes_begins(cell, "http")))
         return JUDGED_UNKNOWN;
     (void)fold(words, sizeof words, cell, false); /* what is cut short is longer than any phrase */
-    const bool denied = is_cross(cell) || among(no, words);
+    const bool denied = is_cross(cell) || fold_among(no, words);
     switch (field) {
-    case JUDGEMENT_ACTION: return among(allowing, words) ? JUDGED_LAPSED : JUDGED_UNKNOWN;
-    case JUDGEMENT_IS_VICTIM: return among("yes|true|1|y|x|ja|oui", words) ? JUDGED_AFFECTED : JUDGED_UNKNOWN;
+    case JUDGEMENT_ACTION: return fold_among(allowing, words) ? JUDGED_LAPSED : JUDGED_UNKNOWN;
+    case JUDGEMENT_IS_VICTIM: return fold_among("yes|true|1|y|x|ja|oui", words) ? JUDGED_AFFECTED : JUDGED_UNKNOWN;
     case JUDGEMENT_IS_LAPSED:
     case JUDGEMENT_IS_HARMLESS:
-        if (denied || !words[0] || among("null|none|n a|na|nan|unknown", words)) return JUDGED_UNKNOWN;
+        if (denied || !words[0] || fold_among("null|none|n a|na|nan|unknown", words)) return JUDGED_UNKNOWN;
         return field == JUDGEMENT_IS_LAPSED ? JUDGED_LAPSED : JUDGED_HARMLESS;
     case JUDGEMENT_TEXT: return text_of(cell, words);
     default:

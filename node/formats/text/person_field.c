@@ -156,16 +156,10 @@ const struct person_field_row person_fields[PERSON_FIELD_COUNT] = {
     [PERSON_ROLE] = {.word = "role", .text = "who is a witness, victim or minor", .misp = {"role", NULL, NULL, NULL}},
 };
 
-static bool listed(const char *names, const char *folded) {
-    const size_t size = strlen(folded);
-    for (const char *at = names; at && size > 0 && (at = strstr(at, folded)) != NULL; at++)
-        if (at[-1] == '|' && at[size] == '|') return true;
-    return false;
-}
-
 static enum person_field field_find(const char *folded) {
     for (enum person_field field = 1; field < PERSON_FIELD_COUNT; field++)
-        if (listed((uint8_t)folded[0] < 0xce ? person_fields[field].names : person_fields[field].other_names, folded)) return field;
+        if (fold_among((uint8_t)folded[0] < 0xce ? person_fields[field].names : person_fields[field].other_names, folded))
+            return field;
     return PERSON_FIELD_NONE;
 }
 

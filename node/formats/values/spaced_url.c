@@ -1,21 +1,12 @@
 #define _GNU_SOURCE /* mempcpy */
 #include "node/formats/values/spaced_url.h"
 
+#include "node/formats/text/blanks.h"
 #include "node/formats/values/prose.h"
 #include "node/formats/values/url_form.h"
 
 #include <ctype.h>
 #include <string.h>
-
-/* Takes the next word off `text`; empty at its end. */
-static struct bytes word_take(struct bytes *text) {
-    size_t start = 0, end;
-    while (start < text->size && text->data[start] <= ' ') start++;
-    for (end = start; end < text->size && text->data[end] > ' ';) end++;
-    const struct bytes word = bytes_of(text->data + start, end - start);
-    *text = bytes_of(text->data + end, text->size - end);
-    return word;
-}
 
 /* Does the word end a path: in a slash, or in a file's ending such as ".zip"? */
 static bool ends_path(struct bytes word) {
@@ -50,10 +41,11 @@ enum spaced_url spaced_url_read(struct reading *url, struct bytes text, struct a
     struct bytes rest = text, last = {0};
     struct url_comparable form;
     bool words = false, values = false;
-    const struct bytes first = word_take(&rest);
+    const struct bytes first = blanks_word_take(&rest);
     if (url->value.kind != OBSERVABLE_URL || rest.size == 0 || rest.data[0] != ' ') return SPACED_URL_NONE;
     if (!url_comparable(&form, url->value.value) || form.request.size < 2) return SPACED_URL_NONE;
-    for (struct bytes word; (word = word_take(&rest)).size > 0; last = word) *(is_value(word, arena) ? &values : &words) = true;
+    for (struct bytes word; (word = blanks_word_take(&rest)).size > 0; last = word)
+        *(is_value(word, arena) ? &values : &words) = true;
     if (!words) return SPACED_URL_NONE;
     return !values && !ends_path(first) && ends_path(last) && whole_read(url, text, arena) ? SPACED_URL_WHOLE : SPACED_URL_DOUBTFUL;
 }

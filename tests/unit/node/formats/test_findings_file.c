@@ -328,6 +328,7 @@ static void test_a_row_that_reports_nothing_is_counted(void **) {
         {"ip,status\n192.0.2.1,vulnerable", true},
         {"ip,status\n192.0.2.1,Patched", false},
         {"ip,Scan result\n192.0.2.1,NOT VULNERABLE", false},
+        {"source.ip,classification.type\n192.0.2.1,test", false},
         {"ip,vulnerable\n192.0.2.1,no", false},
         {"ip,comment\n192.0.2.1,false positive", false},
         {"ip,status,expired,action\n192.0.2.1,disabled,true,allowed", true},
