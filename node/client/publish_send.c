@@ -1,3 +1,4 @@
+#define _GNU_SOURCE /* memmem */
 #include "node/client/publish_send.h"
 
 #include "node/base/fields.h"
@@ -13,6 +14,7 @@
 #include "node/formats/markings/answers.h"
 #include "node/formats/markings/answers_file.h"
 #include "node/formats/stix/references.h"
+#include "node/formats/stix/web_facts.h"
 #include "node/formats/text/advice.h"
 #include "node/formats/values/observable.h"
 
@@ -36,6 +38,7 @@ void publish_send_free(struct publish_send *send) {
     survey_free(&send->survey);
     cover_free(&send->cover);
     stixcheck_free(send->check);
+    web_facts_free(send->facts);
     buf_free(&send->audience);
     buf_free(&send->early);
     buf_free(&send->references);
@@ -115,6 +118,16 @@ static void freed_tell(struct publish_send *send, const struct intake_place *pla
     }
 }
 
+/* Is it an indicator that nobody blocks, because its text has detection off? Tables and MISP events make observations of these. */
+static bool undetected(struct publish_send *send, const struct item *item, const struct intake_place *place) {
+    const struct bytes text = item->text;
+    struct web_facts facts;
+    if (place->generated || place->converted || !bytes_equal_text(item->type, "indicator")) return false;
+    if (!memmem(text.data, text.size, "detection\"", 10) && !memmem(text.data, text.size, "to_ids", 6)) return false;
+    if (!send->facts) send->facts = web_facts_new();
+    return send->facts && web_facts_read(send->facts, item, &facts) == OK && facts.blockable.answer == BLOCKABLE_TOLD;
+}
+
 static void on_told(void *context, const struct told_item *told, const struct items_row *row, const struct intake_place *place) {
     struct publish_send *send = context;
     struct publish_verdict verdict = {.state = state_of(told), .place = place, .rule = told->rule, .reason = told->reason};
@@ -123,6 +136,7 @@ static void on_told(void *context, const struct told_item *told, const struct it
         if (remark_take(send, told, &item, place)) return;
         verdict.id = item.id;
         send->labels[item.tlp] -= told->err != OK;
+        send->undetected -= told->err != OK && undetected(send, &item, place);
     }
     if (bytes_equal_text(told->rule, CONTROL_RULE_EARLY)) {
         early_keep(&send->early, row, place);
@@ -170,6 +184,7 @@ static enum err item_add(struct publish_send *send, const struct item *item, con
     if (err == OK) err = publish_batches_add(&send->batches, flags, item, place, bytes_of_buf(&send->references), answers);
     if (err == OK) send->further = false;
     if (err == OK) send->labels[item->tlp]++;
+    if (err == OK) send->undetected += undetected(send, item, place);
     if (err == OK || err == ERR_CLOSED || err == ERR_MEMORY) return err;
     send->unread++;
     refusal_tell(send, place, item->id, "", items_body_why(err));
@@ -462,6 +477,13 @@ void publish_send_remarks(const struct publish_send *send, publish_remark *remar
                  "%" PRIu64 " %s too old to be blocked (stale_after). Searches find %s, and a recent sighting makes %s block.",
                  send->stale, send->stale == 1 ? "indicator is" : "indicators are", send->stale == 1 ? "it" : "them",
                  send->stale == 1 ? "it" : "them");
+        remark(context, text);
+    }
+    if (send->undetected > 0 && !send->torn) {
+        snprintf(text, sizeof text,
+                 "%" PRIu64 " %s detection off (x_opencti_detection or to_ids), and will not be blocked. Switch it on at the "
+                 "source for what is to be blocked.",
+                 send->undetected, send->undetected == 1 ? "indicator has" : "indicators have");
         remark(context, text);
     }
     if (send->raised > 0) {

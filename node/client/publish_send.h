@@ -112,6 +112,7 @@ struct publish_send {
     uint64_t recalled;              /* of the known objects */
     uint64_t labels[TLP_RED + 1];   /* the accepted objects, by the label under which they went */
     uint64_t stale;                 /* of them, indicators that are too old to be blocked */
+    uint64_t undetected;            /* of them, indicators whose own text has detection off */
     bool cut;                       /* an input was not read to its end; a door may say so too */
     bool committed, torn;
     enum intake_format format;
@@ -132,6 +133,7 @@ struct publish_send {
     struct publish_files files;
     bool stays; /* the objects are kept, and go to no partner */
     struct stixcheck *check;
+    struct web_facts_reader *facts;
     struct buf early;      /* items that the engine wants again (CONTROL_RULE_EARLY): for each its place, then its row */
     struct buf references; /* of the item that is being added */
     struct buf answers;    /* the operator's meanings of its markings, one a line, for the ledger */

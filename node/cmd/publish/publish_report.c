@@ -118,6 +118,7 @@ static void effects_json(const struct work *work, struct json_out *json) {
         if (send->labels[tlp] > 0) json_out_keys(json, KEY(tlp_name(tlp), send->labels[tlp]));
     json_out_object_end(json);
     json_out_keys(json, KEY("stale", send->torn ? 0 : send->stale),
+                  KEY_IF(send->undetected > 0 && !send->torn, KEY("detection_off", send->undetected)),
                   KEY_IF(work->idle, KEY("nothing_published", work->idle ? work->idle : "")));
     if (work->corrected.size == 0) return;
     json_out_key(json, "corrected");

@@ -82,6 +82,19 @@ static const char *seen(const struct world *world, int days) {
     return text;
 }
 
+static void test_detection_off_is_told(void **state) {
+    static const char off[] = ",\"x_opencti_detection\":false";
+    struct world *world = opened(state, 2, 1);
+    char text[1024];
+    snprintf(text, sizeof text, "%s", stix(world, 10, 1, 1, off));
+    assert_non_null(strstr(publish(world, A, text, TO_B " --dry-run --json"), "\"detection_off\":1"));
+    assert_non_null(strstr(publish(world, A, text, TO_B), "1 indicator has detection off"));
+    assert_null(strstr(publish(world, A, text, TO_B), "detection off")); /* known already */
+    assert_null(strstr(publish(world, A, stix(world, 11, 1, 1, ",\"x_opencti_detection\":true"), TO_B), "detection off"));
+    assert_false(blocks(world, B, "203.0.113.10"));
+    assert_true(blocks(world, B, "203.0.113.11"));
+}
+
 static void test_own_dates_count(void **state) {
     struct world *world = opened(state, 2, 1);
     char text[256];
@@ -222,6 +235,7 @@ static void test_a_sibling_renews_an_edition(void **state) {
 
 int main(void) {
     const struct CMUnitTest tests[] = {world_test(test_own_dates_count),
+                                       world_test(test_detection_off_is_told),
                                        world_test(test_the_last_day_outlasts_a_stop),
                                        world_test(test_sightings_and_renewals_make_it_young),
                                        world_test(test_a_copy_is_as_old_as_its_original),
