@@ -29,8 +29,11 @@ void unknown_markings_add(struct unknown_markings *unclear, struct bytes name, s
     }
     struct marks unknown = {.unknown = shown(id.size > 0 ? id : name)};
     unknown_markings_merge(marks, &unknown);
-    if (unclear->count < INTAKE_UNSURE_MAX)
-        unclear->list[unclear->count++] = (struct intake_unsure){name.size > 0 ? name : id, id, unclear->source};
+    if (name.size == 0) name = id;
+    /* An object may have a marking itself and from its report too. */
+    for (size_t i = 0; i < unclear->count; i++)
+        if (bytes_equal(unclear->list[i].name, name) && bytes_equal(unclear->list[i].id, id)) return;
+    if (unclear->count < INTAKE_UNSURE_MAX) unclear->list[unclear->count++] = (struct intake_unsure){name, id, unclear->source};
 }
 
 bool unknown_markings_report(const struct unknown_markings *unclear, const struct intake_place *place, struct bytes id) {

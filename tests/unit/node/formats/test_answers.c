@@ -151,7 +151,25 @@ static void test_intake(void **state) {
     taking_free(&taking);
 }
 
+static void test_a_marking_counts_once_for_an_object(void **) {
+    struct taking taking;
+    taking_init(&taking);
+    taking.options.unsure = on_unsure;
+    taking.options.source = b("daily");
+    told[0] = 0;
+    taking_run_text(&taking, "[{\"type\":\"marking-definition\",\"id\":\"" HOUSE "\",\"created\":\"2031-01-01T00:00:00.000Z\","
+                             "\"definition_type\":\"house\",\"name\":\"Yellow\"},"
+                             "{\"type\":\"tool\",\"id\":\"tool--21111111-2222-4333-8444-555555555555\"," TIMES
+                             ",\"object_marking_refs\":[\"" HOUSE "\"]},"
+                             "{\"type\":\"report\",\"id\":\"report--21111111-2222-4333-8444-555555555555\"," TIMES
+                             ",\"object_marking_refs\":[\"" HOUSE "\"],"
+                             "\"object_refs\":[\"tool--21111111-2222-4333-8444-555555555555\"]}]");
+    assert_string_equal(told, "Yellow/id/daily Yellow/id/daily");
+    taking_free(&taking);
+}
+
 int main(void) {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(test_found), cmocka_unit_test(test_file), cmocka_unit_test(test_intake)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(test_found), cmocka_unit_test(test_file), cmocka_unit_test(test_intake),
+                                       cmocka_unit_test(test_a_marking_counts_once_for_an_object)};
     return cmocka_run_group_tests_name("answers", tests, NULL, NULL);
 }
