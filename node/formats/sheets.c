@@ -100,7 +100,7 @@ static bool sets_aside(const char *name) {
     const enum prose_heading heading = prose_heading(bytes_of_text(text));
     (void)fold(text, sizeof text, bytes_of_text(name), false);
     text[strcspn(text, " ")] = 0;
-    return heading == PROSE_HARMLESS || heading == PROSE_REFERENCES || (judgement_victim(text) && strcmp(text, "affected") != 0);
+    return heading == PROSE_HARMLESS || prose_cites(heading) || (judgement_victim(text) && strcmp(text, "affected") != 0);
 }
 
 /* `path`: the sheet's name, or the path of an archive's `member`. */

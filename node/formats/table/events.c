@@ -22,7 +22,7 @@ static bool called_hostile(struct bytes name) {
     return false;
 }
 
-static const char RESOLUTIONS[] = "resolutions";
+static const char RESOLUTIONS[] = "resolutions", SCANS[] = "scans";
 
 /* What the rows record; null: nothing shows that they do. */
 static const char *recorded(const struct table *table, const struct tablecells *cells) {
@@ -42,7 +42,7 @@ static const char *recorded(const struct table *table, const struct tablecells *
     /* Scanners keep their verdicts in nested members. */
     header.count = 0;
     for (size_t i = 0; i < table->count; i++) affected_header_add(&header, table->columns[i].name);
-    if (known_fits(known_section("scans"), &header, "")) return "scans";
+    if (known_fits(known_section(SCANS), &header, "")) return SCANS;
     return table->names_line == 0 && addresses > 1 && dates > 0 ? "connections" : NULL;
 }
 
@@ -71,6 +71,13 @@ static bool ask(struct table *table, const struct table_column *column, const ch
     char name[TABLE_NAME_BYTES], option[TABLE_OPTION_BYTES];
     const size_t field = (size_t)(column - table->columns);
     table->unclear = true;
+    if (what == SCANS) { /* to suggest a column would be to suggest blocking victims */
+        snprintf(table->reason, sizeof table->reason,
+                 ADVISED("the rows record scans, and scanned hosts must not be blocked",
+                         ". `comity notify` tells their teams. Only if a column names attackers, block it with --column "
+                         "NAME=value; `comity lint --save-layout` saves it"));
+        return false;
+    }
     snprintf(table->reason, sizeof table->reason,
              ADVISED("the rows record %.14s, and do not say if \"%.20s\" is hostile",
                      ". Block with --column NAME=value, as in %.56s; for victims, use `comity notify`. "

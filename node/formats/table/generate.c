@@ -11,6 +11,7 @@
 #include "node/formats/misp/misp_person.h"
 #include "node/formats/json/jsonpick.h"
 #include "node/formats/text/advice.h"
+#include "node/formats/text/judgement.h"
 #include "node/formats/values/cve.h"
 #include "node/formats/values/own_list.h"
 
@@ -18,6 +19,7 @@
 #include <string.h>
 
 #define RECENT_MS     (7 * DAY_MS)
+#define DOUBTS_MAX    20 /* rows that are named for their remarks */
 #define NAMESAKES_MAX 64 /* rows of one input with the same name and date of birth, and different details */
 
 void generate_space(uint8_t out[static UUID_BYTES], const uint8_t agency_id[static INTAKE_AGENCY_BYTES]) {
@@ -375,6 +377,15 @@ static struct repeats *repeats_of(struct generate *generate) {
     return generate->options->repeats ? generate->options->repeats : &generate->repeats;
 }
 
+void generate_remark(struct generate *generate, struct bytes remark, const struct intake_place *place) {
+    const struct intake_options *options = generate->options;
+    char text[INTAKE_REASON_BYTES];
+    if (remark.size == 0 || !options->note || generate->doubts == DOUBTS_MAX || !judgement_doubtful(remark)) return;
+    snprintf(text, sizeof text, "this is taken as an indicator, but its remark may call it harmless; if it is, remove the row%s",
+             ++generate->doubts == DOUBTS_MAX ? " (further such rows are not named)" : "");
+    options->note(options->context, place, text);
+}
+
 enum err generate_indicator(struct generate *generate, const struct generate_source *source, struct intake_place place) {
     struct buf *text = &generate->text;
     struct item *item = &generate->item;
@@ -436,6 +447,7 @@ enum err generate_indicator(struct generate *generate, const struct generate_sou
     observables_set(item, source);
     item->text = bytes_of_buf(text);
     place.generated = true;
+    if (!source->told && !source->person) generate_remark(generate, source->description, &place);
     return generate->options->accept(generate->options->context, item, &place);
 }
 

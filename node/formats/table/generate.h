@@ -62,6 +62,7 @@ struct generate {
     struct repeats repeats;
     struct buf disowned;             /* of generate_disown: for each value its key in `repeats`, and its UUID as text */
     unsigned namesake;               /* how many earlier persons of the input have the id of the one under way */
+    unsigned doubts;                 /* rows that generate_remark has named */
     bool spared_told;                /* the operator knows that some rows go without the mark "personal" */
     bool national_told;              /* the operator knows that a telephone number lacks its country */
     struct unknown_markings unclear; /* of the value under way */
@@ -89,6 +90,8 @@ void generate_heading(struct generate *generate, const struct textlabel *label);
 /* Creates the indicator or observation, passes it to options->accept and returns that result; ERR_MEMORY. If the input repeats a
    value with different details, the repetition is left out and counted (options->leave_out). */
 enum err generate_indicator(struct generate *generate, const struct generate_source *source, struct intake_place place) MUST_USE;
+/* Names the row in a note if its remark is ambiguous. generate_indicator does so for the description. */
+void generate_remark(struct generate *generate, struct bytes remark, const struct intake_place *place);
 
 /* The id that generate_indicator would give to the value. */
 #define GENERATE_ID_BYTES (sizeof "observed-data--" + UUID_CHARS)

@@ -199,6 +199,7 @@ static enum err value_put(struct list *list, struct generate_source *source, con
         refuse_at(list, intake_retracted(list->place), list->written, "its note says that it is no indicator");
         return OK;
     }
+    generate_remark(&list->generate, list->remark, &list->place);
     list->entered = !list->indented;
     if (list->indented) survey_indented(list->options->survey);
     return generate_indicator(&list->generate, source, list->place);
@@ -365,10 +366,9 @@ static void section_note(struct list *list, struct bytes line, bool comment) {
     if (print != TLSPRINT_NONE || section != PROSE_NO_HEADING || kindwords_type(line, &kinds) == KINDWORDS_KINDS)
         list->print = print;
     /* Where the references themselves are comments, the values below them are none. */
-    if (section == PROSE_NO_HEADING && comment && list->section.heading == PROSE_REFERENCES) list->section.commented = true;
-    if (section == PROSE_NO_HEADING) return;
-    list->section.heading = section;
-    list->section.commented = comment && !sets_aside(line, section);
+    if (section == PROSE_NO_HEADING && comment && prose_cites(list->section.heading)) list->section.commented = true;
+    list->section.heading = section == PROSE_NO_HEADING ? prose_section_after(list->section.heading, line) : section;
+    if (section != PROSE_NO_HEADING) list->section.commented = comment && !sets_aside(line, section);
 }
 
 /* Publishes a line that is a chat handle or an identifier, or that begins with one as its first word. False: it is none. */

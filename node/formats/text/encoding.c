@@ -188,10 +188,23 @@ struct bytes encoding_whole(struct encoding *encoding, struct bytes input) {
     return piece_read(encoding, input, true);
 }
 
+/* A spreadsheet that ends its rows in a carriage return still has line feeds inside quoted cells. */
+static bool carriage_ends_lines(struct bytes start, bool last) {
+    bool quoted = false, fed = false, anywhere = false, outside = false;
+    for (size_t i = 0; i < start.size; i++) {
+        /* a carriage return that is the last byte so far proves nothing, because a line feed may follow in the next piece */
+        const bool carriage = start.data[i] == '\r' && (last || i + 1 < start.size);
+        if (start.data[i] == '\n' && !quoted) return false;
+        quoted ^= start.data[i] == '"';
+        fed |= start.data[i] == '\n';
+        anywhere |= carriage;
+        outside |= carriage && !quoted;
+    }
+    return fed ? outside : anywhere;
+}
+
 struct bytes encoding_lines(struct encoding *encoding, struct bytes start, bool last) {
-    const uint8_t *carriage = start.size > 0 ? memchr(start.data, '\r', start.size) : NULL;
-    /* a carriage return that is the last byte so far proves nothing, because a line feed may follow in the next piece */
-    if (!carriage || (!last && carriage + 1 == start.data + start.size) || memchr(start.data, '\n', start.size)) return start;
+    if (!carriage_ends_lines(start, last)) return start;
     encoding->carriage = true;
     if (start.data != encoding->text.data) {
         encoding->text.size = 0;

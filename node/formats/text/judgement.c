@@ -88,17 +88,73 @@ static const char *behind_harmless(const char *folded) {
     return rest;
 }
 
-/* Is a later part of the remark a verdict and nothing else? "(legitimate file)" is, and "(legitimate certificate)" not. */
-static bool part_harmless(struct bytes text) {
-    char folded[WORDS_BYTES];
-    if (text.size > REMARK_BYTES) return false;
-    for (size_t at = 1; at < text.size; at++) {
-        struct bytes part = bytes_of(text.data + at, text.size - at);
-        if (text.data[at - 1] != '(' && text.data[at - 1] != '[' && !bytes_begins(part, " - ")) continue;
-        const char *rest = fold(folded, sizeof folded, blanks_part_take(&part, ")]"), false) ? behind_harmless(folded) : nullptr;
-        if (rest && (!*rest || listed(things, word_take(&rest))) && !*rest) return true;
-    }
+static bool any_listed(const char *list, const char *folded) {
+    while (*folded)
+        if (listed(list, word_take(&folded))) return true;
     return false;
+}
+
+enum verdict { VERDICT_NONE, VERDICT_DOUBTFUL, VERDICT_HARMLESS };
+
+/* What a clause says: "legitimate file" and "signed clean DLL used for sideloading" are verdicts, "legitimate certificate" is none.
+   "Clean" alone may be a scanner's result. *bare: no word follows the thing. */
+static bool clause_harmless(const char *folded, bool *bare) {
+    const char *rest = behind_harmless(folded), *clean = behind("clean", folded), *thing;
+    if (clean) rest = behind("file|dll|exe|executable|binary|application|program", clean);
+    if (!rest) return false;
+    thing = rest;
+    if (listed(things, word_take(&thing))) rest = thing;
+    *bare = !*rest;
+    return *bare || ((clean || rest == thing) && behind("used|abused|misused|signed|by|from", rest));
+}
+
+/* The verdict of a part of `remark`, which may begin with "signed". The rest of the remark may show that it is about something
+   else, as in "loader, side-loaded by viewer.exe (legitimate binary)". */
+static enum verdict part_verdict(struct bytes remark, struct bytes part) {
+    static const char disguises[] = "masquerades masquerading mimics mimicking imitates impersonates impersonating disguised fake "
+                                    "trojanized trojanised backdoored modified patched tampered contains containing drops";
+    char front[REMARK_BYTES], folded[REMARK_BYTES];
+    const char *clause = "";
+    bool bare = false, qualified = false;
+    (void)fold(front, sizeof front, bytes_of(remark.data, (size_t)(part.data - remark.data)), false);
+    while (!*clause && part.size > 0) {
+        (void)fold(folded, sizeof folded, blanks_part_take(&part, ",;"), false);
+        clause = behind("signed|digitally signed|validly signed", folded);
+        qualified |= clause != nullptr;
+        if (!clause) clause = folded;
+    }
+    if (!clause_harmless(clause, &bare)) return VERDICT_NONE;
+    const bool alone = bare && !qualified && part.size == 0;
+    if (alone && fold_among(harmless, clause)) return VERDICT_HARMLESS;
+    if (any_listed(disguises, front) || fold_find(front, "loaded by") || fold_find(front, "sideloaded by")) return VERDICT_DOUBTFUL;
+    if (!alone && any_listed(threats, front)) return VERDICT_DOUBTFUL;
+    while (part.size > 0) { /* "(legitimate binary, malicious DLL)" */
+        (void)fold(folded, sizeof folded, blanks_part_take(&part, ",;"), false);
+        clause = behind("and|plus|with|a", folded);
+        if (!clause) clause = folded;
+        const struct bytes word = word_take(&clause);
+        if (judgement_threat(word) || listed(disguises, word)) return VERDICT_DOUBTFUL;
+    }
+    return VERDICT_HARMLESS;
+}
+
+/* Parts begin at a bracket or a dash. The remark's beginning is one if behind_harmless() would miss its verdict. */
+static enum verdict parts_verdict(struct bytes text, const char *folded) {
+    enum verdict all = VERDICT_NONE;
+    for (size_t at = !behind("signed|digitally|validly|clean", folded); at < text.size && text.size <= REMARK_BYTES; at++) {
+        struct bytes rest = bytes_of(text.data + at, text.size - at);
+        if (at > 0 && text.data[at - 1] != '(' && text.data[at - 1] != '[' && !bytes_begins(rest, " - ")) continue;
+        const struct bytes part = blanks_part_take(&rest, ")]");
+        const enum verdict said = part.size > 0 ? part_verdict(text, part) : VERDICT_NONE;
+        if (said > all) all = said;
+    }
+    return all;
+}
+
+bool judgement_doubtful(struct bytes text) {
+    char folded[REMARK_BYTES];
+    (void)fold(folded, sizeof folded, text, false);
+    return fold_find(folded, "clean loader") || parts_verdict(text, folded) == VERDICT_DOUBTFUL;
 }
 
 bool judgement_harmless(struct bytes text) {
@@ -114,13 +170,10 @@ bool judgement_harmless(struct bytes text) {
     (void)fold(folded, sizeof folded, text, false);
     if (fold_find(folded, "do not block") || fold_find(folded, "nicht blockieren")) return true;
     if ((rest = behind(removed, folded))) return !*rest || isdigit((uint8_t)*rest) || listed(removed_what, word_take(&rest));
-    if (!(rest = behind_harmless(folded)) && !part_harmless(text)) return false;
+    if (!(rest = behind_harmless(folded)) && parts_verdict(text, folded) != VERDICT_HARMLESS) return false;
     if (!rest) rest = folded;
     if (fold_among("no|none|false|0", rest)) return false; /* "False positives: none" */
-    if (strcmp(rest, "hosts") == 0) return true;
-    while (*rest)
-        if (listed(doubts, word_take(&rest))) return false;
-    return true;
+    return strcmp(rest, "hosts") == 0 || !any_listed(doubts, rest);
 }
 
 bool judgement_harmless_label(struct bytes label) {
@@ -256,7 +309,8 @@ enum judgement judgement_of(enum judgement_field field, struct bytes cell) {
     if (cell.size == 0 || (field == JUDGEMENT_ROLE && cell.size >= TAGS_BYTES)) return JUDGED_UNKNOWN;
     if (field == JUDGEMENT_TAGS || field == JUDGEMENT_ROLE) return tags_of(field, cell);
     /* Most cells are numbers, dates and links. */
-    if (field == JUDGEMENT_TEXT && (cell.size < 5 || (cell.data[0] < 'A' && cell.data[0] != '(') || bytes_begins(cell, "http")))
+    if (field == JUDGEMENT_TEXT &&
+        (cell.size < 5 || (cell.data[0] < 'A' && !memchr(cell.data, '(', cell.size)) || bytes_begins(cell, "http")))
         return JUDGED_UNKNOWN;
     (void)fold(words, sizeof words, cell, false); /* what is cut short is longer than any phrase */
     const bool denied = is_cross(cell) || fold_among(no, words);

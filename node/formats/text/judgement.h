@@ -44,7 +44,9 @@ enum judgement judgement_of(enum judgement_field field, struct bytes cell);
 /* Does this remark or heading call its values harmless? "False positive, see ticket 7" and "viewer.exe (legitimate)" do.
    "Legitimate site, compromised" and "Imitates a legitimate site" do not. */
 bool judgement_harmless(struct bytes text);
-/* The same for a label of STIX, which has to say nothing else. */
+/* For a remark that does not: may it be meant so all the same? "Backdoor (legitimate binary, signed)" may. */
+bool judgement_doubtful(struct bytes text);
+/* As judgement_harmless(), for a label of STIX, which has to say nothing else. */
 bool judgement_harmless_label(struct bytes label);
 /* Is such a text, of any length, surely a heading? "Legitimate files that load it" is, and "Legitimate sites may be listed" not. */
 bool judgement_heads(struct bytes text);

@@ -86,7 +86,7 @@ static bool kind_follows(struct bytes url, size_t at) {
    the next URL, or text in a script without spaces, and before a sentence's final punctuation. */
 static struct bytes url_cut(const struct valuescan_token *token, uint8_t delimiter) {
     struct bytes url = token->text;
-    size_t open = 0, at = (size_t)(end_of(token->host) - url.data);
+    size_t open = 0, opened = 0, at = (size_t)(end_of(token->host) - url.data);
     bool path = false, native = false;
     at += at < url.size && url.data[at] == ']' && token->host.data > url.data && token->host.data[-1] == '[';
     for (; at < url.size && at <= ITEM_VALUE_BYTES_MAX; at++) {
@@ -100,10 +100,11 @@ static struct bytes url_cut(const struct valuescan_token *token, uint8_t delimit
         if (c == '[' && at + 2 < url.size && isdigit(url.data[at + 1]) &&
             !memchr(url.data + at, '=', url.size - at < 8 ? url.size - at : 8))
             break;
+        if (open == 0) opened = at;
         open = open + among(c, "([{") - among(c, ")]}");
         path = path || c == '/' || c == '?';
     }
-    url.size = at;
+    url.size = open > 0 && among(url.data[opened], "[{") ? opened : at; /* "?id=[the reader's address]" */
     while (among(url.data[url.size - 1], ".,;:!?*([{")) url.size--;
     return url;
 }
@@ -404,8 +405,9 @@ static void token_take(void *context, const struct valuescan_token *token) {
     enum extract_aside aside = EXTRACT_INDICATOR;
     if (!defanged && name && like_code(extracting, host)) aside = EXTRACT_CODE;
     if (!defanged && kind_group(kind) == OBSERVABLE_DOMAIN &&
-        (extracting->section == PROSE_REFERENCES || is_link(extracting, text) || (at && lists_recipients(extracting->line))))
+        (prose_cites(extracting->section) || is_link(extracting, text) || (at && lists_recipients(extracting->line))))
         aside = EXTRACT_CITED;
+    if (kind == OBSERVABLE_URL && scheme && extracting->section == PROSE_REFERENCES) aside = EXTRACT_CITED;
     const struct bytes front = bytes_of(extracting->line.data, extracting->line.size > 5 ? 5 : 0);
     if (bytes_equal_text(front, LINK_BEHIND_TEXT)) aside = EXTRACT_LINKED;
     if (bytes_begins(extracting->line, EXTRACT_FORWARDER_SIGN)) aside = EXTRACT_FORWARDER;
@@ -439,7 +441,7 @@ static void cves_look(struct extracting *extracting) {
     uint8_t room[CVE_BYTES_MAX];
     struct bytes rest = extracting->plain;
     const uint8_t *link = memmem(rest.data, rest.size, "://", 3);
-    const enum extract_aside aside = extracting->section == PROSE_REFERENCES ? EXTRACT_CITED : EXTRACT_INDICATOR;
+    const enum extract_aside aside = prose_cites(extracting->section) ? EXTRACT_CITED : EXTRACT_INDICATOR;
     if (link) rest.size = (size_t)(link - rest.data);
     for (struct bytes number; (number = cve_next(room, &rest)).size > 0;)
         value_note(extracting, (struct observable){OBSERVABLE_TEXT, number}, false, aside,
@@ -490,6 +492,7 @@ static void line_look(struct extracting *extracting, struct bytes line) {
         extracting->enclosed = memmem(line.data, line.size, EXTRACT_ENCLOSED_BEGIN, 4) != NULL;
         extracting->section = PROSE_NO_HEADING;
     }
+    extracting->section = prose_section_after(extracting->section, line);
     if (heading != PROSE_NO_HEADING && !extracting->enclosed) extracting->section = heading;
     while (line.size > 0 && is_blank(line.data[line.size - 1])) line.size--;
     extracting->line = line;

@@ -103,11 +103,18 @@ static bool names_threat(const char *folded) {
     return judgement_threat(bytes_of(folded, size - (folded[size - 1] == 's'))) || judgement_threat(bytes_of(folded, size));
 }
 
+/* A heading may mention a file ("Loaded by viewer.exe:"), and any value if capitals and a colon mark it. */
+static bool heads_despite_value(struct line line, bool capitals) {
+    const bool colon = bytes_ends(line.text, ":");
+    if (line.entry || !(isalnum(line.text.data[0]) || bytes_begins(line.text, "##"))) return false;
+    return line.known ? capitals && colon : colon || line.text.data[0] == '#' || (capitals && words_count(line.text) > 4);
+}
+
 enum prose_heading prose_heading(struct bytes line) {
-    static const char *const references[] = {
-        "references",       "reference",    "further reading", "related reading", "see also", "read more",
-        "more information", "bibliography", "footnotes",       "referenzen",      "quellen",  "références",
-        "referencias",      "referências",  "riferimenti",     "bronnen",         "źródła",   NULL};
+    static const char *const references[] = {"references", "reference",   "bibliography", "footnotes",   "referenzen", "quellen",
+                                             "références", "referencias", "referências",  "riferimenti", "bronnen",    "źródła",
+                                             NULL};
+    static const char *const pointers[] = {"further reading", "related reading", "see also", "read more", "more information", NULL};
     static const char *const files[] = {"file name",   "file names",       "filename",   "filenames", "files",
                                         "attachments", "attachment names", "dateinamen", NULL};
     static const char *const values[] = {"ioc",     "iocs", "indicator", "indicators", "domain",         "domains",
@@ -116,9 +123,11 @@ enum prose_heading prose_heading(struct bytes line) {
     char folded[2 * HEADING_BYTES_MAX];
     bool small = false;
     while (line.size > 0 && line.data[line.size - 1] <= ' ') line.size--;
-    if (line.size == 0 || line.size > HEADING_BYTES_MAX || line_of(line).valued) return PROSE_NO_HEADING;
-    if (!fold(folded, sizeof folded, line, false) || !folded[0]) return PROSE_NO_HEADING;
+    if (line.size == 0 || line.size > HEADING_BYTES_MAX) return PROSE_NO_HEADING;
     for (size_t i = 0; i < line.size; i++) small = small || islower(line.data[i]);
+    const struct line scanned = line_of(line);
+    if (scanned.valued && !heads_despite_value(scanned, !small)) return PROSE_NO_HEADING;
+    if (!fold(folded, sizeof folded, line, false) || !folded[0]) return PROSE_NO_HEADING;
     const bool marked = !small || line.data[0] == '#' || line.data[line.size - 1] == ':', brief = words_count(line) <= 4;
     const uint8_t *remark = line.data[line.size - 1] == ')' ? memchr(line.data, '(', line.size) : NULL;
     const bool titled =
@@ -127,9 +136,16 @@ enum prose_heading prose_heading(struct bytes line) {
     if ((marked || titled) && says_harmless(line, folded)) return PROSE_HARMLESS;
     if (!marked && !brief) return PROSE_NO_HEADING;
     if (has_word(folded, values)) return PROSE_OTHER;
-    if (has_word(folded, references) || strcmp(folded, "sources") == 0) return PROSE_REFERENCES;
+    if (has_word(folded, references)) return marked || titled ? PROSE_REFERENCES : PROSE_POINTERS;
+    if (has_word(folded, pointers) || strcmp(folded, "sources") == 0) return PROSE_POINTERS;
     if (has_word(folded, files)) return PROSE_FILES;
     return marked || (titled && names_threat(folded)) ? PROSE_OTHER : PROSE_NO_HEADING;
+}
+
+enum prose_heading prose_section_after(enum prose_heading section, struct bytes line) {
+    for (size_t i = 0; section == PROSE_REFERENCES && i < line.size; i++)
+        if (isalpha(line.data[i]) || line.data[i] >= 0x80) return prose_valued(line) ? section : PROSE_POINTERS;
+    return section;
 }
 
 enum prose_heading prose_heading_within(struct bytes line, unsigned *depth) {
@@ -207,9 +223,9 @@ enum tlsprint prose_fingerprint_note(struct bytes note) {
 
 const char *prose_aside(enum prose_heading section, struct observable value, bool defanged) {
     if (section == PROSE_HARMLESS) return "its heading says that it is harmless; if it is an indicator, move it";
+    if (value.kind == OBSERVABLE_URL && (defanged ? section == PROSE_REFERENCES : prose_cites(section)))
+        return "it stands among the references; if it is an indicator, move it";
     if (section == PROSE_NO_HEADING || defanged) return NULL;
-    if (section == PROSE_REFERENCES && value.kind == OBSERVABLE_URL)
-        return "it stands among the references; if it is an indicator, defang it";
     if (value.kind == OBSERVABLE_DOMAIN && (section == PROSE_FILES || prose_file_name(value.value)))
         return "it looks like a file's name; if it is a domain, defang it";
     return NULL;

@@ -11,7 +11,12 @@ bool prose_mostly(struct bytes text);
 /* True if the line contains a value that can be published, even a defanged one. */
 bool prose_valued(struct bytes line);
 
-enum prose_heading { PROSE_NO_HEADING, PROSE_REFERENCES, PROSE_FILES, PROSE_HARMLESS, PROSE_OTHER };
+/* PROSE_POINTERS, such as "See also", are less sure than PROSE_REFERENCES: a defanged link among them is an indicator. */
+enum prose_heading { PROSE_NO_HEADING, PROSE_REFERENCES, PROSE_POINTERS, PROSE_FILES, PROSE_HARMLESS, PROSE_OTHER };
+
+static inline bool prose_cites(enum prose_heading section) { return section == PROSE_REFERENCES || section == PROSE_POINTERS; }
+/* The section after a line that is no known heading. Words without a value may be an unknown one, which ends the references. */
+enum prose_heading prose_section_after(enum prose_heading section, struct bytes line);
 
 /* If this line is a heading, returns the kind of section that it begins. */
 enum prose_heading prose_heading(struct bytes line);

@@ -43,6 +43,8 @@ static void test_sections(void **state) {
         {"## Domains\na[.]example\n## Files\nbill.zip\n## References\nhttps://b.example/post\n", "domain:a.example ", 2},
         {"# References\nhttps://b.example/post\n# C2\nhttps://a.example/x\n", "url:https://a.example/x ", 1},
         {"# References\n# https://b.example/post\nhttps://a.example/x\n", "url:https://a.example/x ", 0},
+        {"# C2\nhxxps://a[.]example/x\n# References\nhxxps://b[.]example/post\n", "url:https://a.example/x ", 1},
+        {"# See also\nhxxps://a[.]example/x\n", "url:https://a.example/x ", 0},
         {"a.example\n## Benign\nb[.]example\n192.0.2.1\n", "domain:a.example ", 2},
         {"# False positives removed\na.zip\n## Names that imitate legitimate ones\nb.example\n", "domain:a.zip domain:b.example ",
          0},

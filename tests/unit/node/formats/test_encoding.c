@@ -97,8 +97,8 @@ static void test_files(void **state) {
     struct taking taking;
     taking_init(&taking);
     static const char *const inputs[] = {"one.example\r192.0.2.71\r", "value,type\rone.example,domain\r192.0.2.71,ip\r",
-                                         "value;Gr\xf6\xdf"
-                                         "e\r\none.example;gro\xdf\r\n192.0.2.71;\x80\x81\r\n",
+                                         "value,note\rone.example,a\r192.0.2.71,\"b\nc\"\r",
+                                         "value;Gr\366\337e\r\none.example;gro\xdf\r\n192.0.2.71;\x80\x81\r\n",
                                          "# f\xfcr alle\none.example # \xcf\xe5\xf2\xfa\xf0\n192.0.2.71\n"};
     for (size_t i = 0; i < countof(inputs); i++)
         for (size_t piece = 1; piece < 40; piece += 3) {

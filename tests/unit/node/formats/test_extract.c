@@ -109,7 +109,7 @@ static void test_html_lures(void **state) {
 }
 
 static void on_indicator(void *context, const struct extract_value *found) {
-    static const char *const asides[] = {"", "plain:", "cited:", "code:", "print:"};
+    static const char *const asides[] = {"", "plain:", "cited:", "code:", "print:", "broken:", "harmless:"};
     buf_put_text(context, asides[found->aside]);
     observable_text(context, found->value);
     buf_put_u8(context, ' ');
@@ -119,6 +119,13 @@ static void on_indicator(void *context, const struct extract_value *found) {
 #define OTHER "a786eff8147c4e72b9807785afee48bb"
 #define FORTY HALF "a786eff8"
 #define REST  "147c4e72b9807785afee48bb"
+
+static void found_check(const char *text, const char *wanted) {
+    SCOPED struct buf out = {0};
+    assert_int_equal(extract_text(bytes_of_text(text), on_indicator, &out), OK);
+    buf_put_u8(&out, 0);
+    if (strcmp((const char *)out.data, wanted) != 0) fail_msg("%s\n  found:  %s\n  wanted: %s", text, out.data, wanted);
+}
 
 static void test_reports(void **state) {
     (void)state;
@@ -189,14 +196,29 @@ static void test_reports(void **state) {
          "a.example 203.0.113.7 http://b.example/x.bin "},
         {"at\u00a0a.example\u3000and\u200b b.exam\u00adple", "a.example b.example "},
     };
-    for (size_t i = 0; i < countof(cases); i++) {
-        struct buf out = {0};
-        assert_int_equal(extract_text(bytes_of_text(cases[i].text), on_indicator, &out), OK);
-        buf_put_u8(&out, 0);
-        if (strcmp((const char *)out.data, cases[i].wanted) != 0)
-            fail_msg("%s\n  found:  %s\n  wanted: %s", cases[i].text, out.data, cases[i].wanted);
-        buf_free(&out);
-    }
+    for (size_t i = 0; i < countof(cases); i++) found_check(cases[i].text, cases[i].wanted);
+}
+
+static void test_sections_and_placeholders(void **state) {
+    (void)state;
+    static const struct {
+        const char *text, *wanted;
+    } cases[] = {
+        /* Defanged links among references, and after their end. */
+        {"FIRST REFERENCES ON THIS WAVE:\n\n- hxxps://v.example/1\n- hxxps://w[.]example/2\n\nAppendix B\n\n- hxxp://b[.]example/",
+         "cited:https://v.example/1 cited:https://w.example/2 http://b.example/ "},
+        {"Click for more information:\n\nhxxp://b[.]example/", "http://b.example/ "},
+        /* Headings that mention a file or a value. */
+        {"LEGITIMATE FILES:\n\n- VIEW.EXE\n- " HALF "\n\nLIBRARIES LOADED BY VIEW.EXE:\n\n- " OTHER,
+         "harmless:" HALF " " OTHER " "},
+        {"LEGITIMATE FILES:\n\n2 LIBRARIES THAT ARE LOADED BY VIEW.EXE\n\n- " OTHER, OTHER " "},
+        {"LEGITIMATE FILES:\n\nPAYLOADS FROM B[.]EXAMPLE:\n\n- " OTHER, "b.example " OTHER " "},
+        {"Legitimate files beside view.exe:\n\n- " HALF "\n\nLoaded by view.exe:\n\n- " OTHER, "harmless:" HALF " " OTHER " "},
+        /* Placeholders. */
+        {"hxxp://a[.]example/?id=[the reader] hxxp://b[.]example/x/{user name} hxxp://c[.]example/?a[b]=c",
+         "http://a.example/?id= http://b.example/x/ http://c.example/?a[b]=c "},
+    };
+    for (size_t i = 0; i < countof(cases); i++) found_check(cases[i].text, cases[i].wanted);
 }
 
 /* A captured script with a long encoded string does not turn a list into a report; as many bytes of sentences do. */
@@ -236,9 +258,9 @@ static void test_masked_contact(void **state) {
 }
 
 int main(void) {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(test_reports),    cmocka_unit_test(test_text),
-                                       cmocka_unit_test(test_long),       cmocka_unit_test(test_html),
-                                       cmocka_unit_test(test_html_lures), cmocka_unit_test(test_masked_contact),
-                                       cmocka_unit_test(test_prose)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(test_reports),        cmocka_unit_test(test_sections_and_placeholders),
+                                       cmocka_unit_test(test_text),           cmocka_unit_test(test_long),
+                                       cmocka_unit_test(test_html),           cmocka_unit_test(test_html_lures),
+                                       cmocka_unit_test(test_masked_contact), cmocka_unit_test(test_prose)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -332,6 +332,7 @@ static void test_a_row_that_reports_nothing_is_counted(void **) {
         {"ip,vulnerable\n192.0.2.1,no", false},
         {"ip,comment\n192.0.2.1,false positive", false},
         {"ip,status,expired,action\n192.0.2.1,disabled,true,allowed", true},
+        {"ip,banner\r192.0.2.1,\"two\nlines\"\r", true},
         {"ip,banner\n192.0.2.1,Legitimate users only", true},
         {"Plugin ID,Risk,Host\n1,None,192.0.2.1", false},
         {"Plugin ID,Risk,Host,Vulnerability State\n1,High,192.0.2.1,Fixed", false},

@@ -238,6 +238,8 @@ static void test_scans_and_resolutions_ask(void **state) {
     (void)state;
     static const char *const asked[][2] = {
         {"{\"template-id\":\"old-ftp\",\"type\":\"tcp\",\"matched-at\":\"mill.example:21\",\"ip\":\"192.0.2.8\"}\n", "scans"},
+        {"{\"template-id\":\"old-ftp\",\"ip\":\"192.0.2.8\"}\n", "scans"},
+        {"{\"template-url\":\"https://a.example/t\",\"template-id\":\"t\",\"ip\":\"192.0.2.8\"}\n", "`comity notify` tells"},
         {"{\"info\":{\"severity\":\"low\"},\"ip\":\"192.0.2.8\"}\n", "scans"},
         {"{\"ip\":\"192.0.2.8\",\"data\":{\"ssh\":{\"status\":\"success\"}}}\n", "scans"},
         {"{\"id\":\"RC4\",\"ip\":\"192.0.2.8\",\"severity\":\"HIGH\",\"finding\":\"offered\"}\n", "scans"},
@@ -343,7 +345,7 @@ static void test_reports(void **state) {
         {"one.example " SENTENCE "two[.]example " SENTENCE "three.example " SENTENCE,
          "1 domain:one.example; 2 domain:two.example; 3 domain:three.example; "},
         {"References:\nhttps://vendor.example/post\nhxxp://one[.]example/a\nServers:\nhttp://two.example/a\n",
-         "1 refused; 2 refused; 3 url:http://one.example/a; 4 refused; 5 url:http://two.example/a; "},
+         "1 refused; 2 refused; 3 refused; 4 refused; 5 url:http://two.example/a; "},
         {"## References\n- https://vendor.example/post\n## Files\n- readme.pl\n## Domains\n- one.pl\n- a.zip\n- b[.]zip\n",
          "2 refused; 4 refused; 6 domain:one.pl; 7 refused; 8 domain:b.zip; "},
         {"# Reference:\nhttp://one.example/a\ntwo.zip\n", "2 url:http://one.example/a; 3 domain:two.zip; "},

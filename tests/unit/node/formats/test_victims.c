@@ -160,6 +160,25 @@ static void test_the_sender_judges_its_row(void **) {
         {"ip,comment\n45.6.6.6,News site (LEGITIMATE)\n", false},
         {"45.6.6.6 # updater - legitimate service\n", false},
         {"45.6.6.6 # loader (legitimate certificate)\n", true},
+        {"ip,notes\n45.6.6.6,\"view.dll (signed, benign)\"\n", false},
+        {"ip,notes\n45.6.6.6,\"view.dll (signed, benign, a copy of core.dll)\"\n", false},
+        {"ip,notes\n45.6.6.6,\"view.exe (legitimate binary, misused in sideloading)\"\n", false},
+        {"ip,notes\n45.6.6.6,\"signed clean DLL\"\n", false},
+        {"ip,notes\n45.6.6.6,\"7view.dll (signed clean DLL by Mill Ltd.), first stage\"\n", false},
+        {"ip,notes\n45.6.6.6,\"Clean File used for sideloading\"\n", false},
+        {"ip,notes\n45.6.6.6,\"Phishing (false positive)\"\n", false},
+        {"ip,notes\n45.6.6.6,\"masquerades as legitimate viewer\"\n", true},
+        {"ip,notes\n45.6.6.6,\"masquerades as view.exe (legitimate binary)\"\n", true},
+        {"ip,notes\n45.6.6.6,\"fake clean-up tool\"\n", true},
+        {"ip,notes\n45.6.6.6,\"Clean-up tool\"\n", true},
+        {"ip,notes\n45.6.6.6,\"loader, side-loaded by a legitimate binary\"\n", true},
+        {"ip,notes\n45.6.6.6,\"loader, side-loaded by view.exe (legitimate binary)\"\n", true},
+        {"ip,notes\n45.6.6.6,\"archive (legitimate binary, malicious DLL)\"\n", true},
+        {"ip,notes\n45.6.6.6,\"setup.exe (signed, legitimate software, trojanized)\"\n", true},
+        {"ip,notes\n45.6.6.6,\"signed, legitimate certificate\"\n", true},
+        {"ip,notes\n45.6.6.6,\"signed loader\"\n", true},
+        {"ip,notes\n45.6.6.6,\"clean\"\n", true},
+        {"ip,notes\n45.6.6.6,\"clean site\"\n", true},
         {"45.6.6.6 # hacked shop (legitimate)\n", true},
         {"# Legitimate services that are asked for the time\n45.6.6.6\n", false},
         {"# Legitimate services may be listed by mistake\n45.6.6.6\n", true},
@@ -171,6 +190,13 @@ static void test_the_sender_judges_its_row(void **) {
         if (strcmp(values, cases[i].blocked ? "45.6.6.6 " : "") != 0 || (!cases[i].blocked && taking.refusal_count == 0))
             fail_msg("%s gives: %s%s", cases[i].text, values, taking.refusal_count > 0 ? taking.refusals[0].text : "");
     }
+}
+
+static void test_an_ambiguous_remark_is_named(void **) {
+    assert_string_equal(published("ip,notes\n45.6.6.6,\"backdoor (legitimate binary, signed)\"\n", nullptr, nullptr), "45.6.6.6 ");
+    assert_int_equal(taking.note_count, 1);
+    assert_string_equal(published("45.6.6.6 # a clean loader\n45.6.6.7 # loader\n", nullptr, nullptr), "45.6.6.6 45.6.6.7 ");
+    assert_int_equal(taking.note_count, 1);
 }
 
 /* The columns are learned from the first rows, which need not have the member that judges. */
@@ -226,6 +252,7 @@ static void test_an_observation_has_its_time(void **state) {
 
 int main(void) {
     const struct CMUnitTest tests[] = {cmocka_unit_test(test_the_sender_judges_its_row),
+                                       cmocka_unit_test(test_an_ambiguous_remark_is_named),
                                        cmocka_unit_test(test_a_late_member_judges_too),
                                        cmocka_unit_test(test_what_is_published),
                                        cmocka_unit_test(test_a_report_is_refused_once_and_counted),
