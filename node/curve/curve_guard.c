@@ -5,7 +5,6 @@
 
 #include <arpa/inet.h>
 #include <fcntl.h>
-#include <linux/filter.h>
 #include <linux/tcp.h>
 #include <netinet/in.h>
 #include <stdio.h>
@@ -16,6 +15,7 @@
 #define STRANGER_MS       10000 /* handshake and first message; the handshake alone is bounded by the limits */
 #define DESCRIPTORS_EACH  2     /* ZeroMQ's and our duplicate */
 #define CURVE_FRAME_BYTES 33
+#define HELD_SLACK_BYTES  (1024 * 1024) /* the kernel may have had so much in hand when a connection was held */
 
 void curve_guard_init(struct curve_guard *guard) {
     /* The table stays untouched, and costs no memory, until it is used. */
@@ -132,13 +132,17 @@ static void crowd_cut(struct curve_guard *guard) {
     if (found >= 0) curve_guard_cut(guard, found);
 }
 
-/* ZeroMQ has no way to stop accepting without dropping the links there are; a filter that passes nothing on the listener has. */
+/* Makes the kernel drop the segments that arrive for a socket, by asking for a hop count that only a neighbour can have, and by
+   default none has (RFC 5082). Newer kernels keep socket filters on TCP for root. */
+static bool segments_drop(int fd, bool dropped) {
+    const int least = dropped ? UINT8_MAX : 0;
+    (void)setsockopt(fd, IPPROTO_IPV6, IPV6_MINHOPCOUNT, &least, sizeof least); /* fails on a socket of IPv4 */
+    return setsockopt(fd, IPPROTO_IP, IP_MINTTL, &least, sizeof least) == 0;
+}
+
+/* ZeroMQ has no way to stop accepting without dropping the links there are. */
 static void accepting_set(struct curve_guard *guard, bool paused) {
-    struct sock_filter nothing = BPF_STMT(BPF_RET | BPF_K, 0);
-    struct sock_fprog filter = {.len = 1, .filter = &nothing};
-    int result = paused ? setsockopt(guard->listen_fd, SOL_SOCKET, SO_ATTACH_FILTER, &filter, sizeof filter)
-                        : setsockopt(guard->listen_fd, SOL_SOCKET, SO_DETACH_FILTER, &filter, sizeof filter);
-    if (result != 0) return;
+    if (!segments_drop(guard->listen_fd, paused)) return;
     guard->paused = paused;
     if (paused)
         log_event(LOG_NET_FULL, LOG_FIELDS(LOG_NUMBER("connections", guard->used_count)),
@@ -161,19 +165,11 @@ void curve_guard_limit(struct curve_guard *guard, size_t strangers_max, uint64_t
 }
 
 bool curve_guard_hold(struct curve_connection *connection, bool held) {
-    /* The filter sees a segment from its TCP header on, and passes it only if that is all: acknowledgements and resets. */
-    struct sock_filter only_headers[] = {
-        BPF_STMT(BPF_LD | BPF_B | BPF_ABS, 12), /* the header's length in words, in the upper four bits */
-        BPF_STMT(BPF_ALU | BPF_AND | BPF_K, 0xf0), BPF_STMT(BPF_ALU | BPF_RSH | BPF_K, 2),       BPF_STMT(BPF_MISC | BPF_TAX, 0),
-        BPF_STMT(BPF_LD | BPF_W | BPF_LEN, 0),     BPF_JUMP(BPF_JMP | BPF_JGT | BPF_X, 0, 0, 1), BPF_STMT(BPF_RET | BPF_K, 0),
-        BPF_STMT(BPF_RET | BPF_K, UINT32_MAX),
-    };
-    const struct sock_fprog filter = {.len = countof(only_headers), .filter = only_headers};
-    if (held == connection->held) return true;
-    if (setsockopt(connection->fd, SOL_SOCKET, held ? SO_ATTACH_FILTER : SO_DETACH_FILTER, &filter, sizeof filter) != 0)
-        return false;
+    if (held != connection->held && !segments_drop(connection->fd, held)) return false;
+    const uint64_t received = held ? connection->delivered_bytes + curve_guard_undelivered_bytes(connection) : 0;
+    if (!connection->held) connection->held_at_bytes = received;
     connection->held = held;
-    return true;
+    return received <= connection->held_at_bytes + HELD_SLACK_BYTES;
 }
 
 static bool info_read(const struct curve_connection *connection, struct tcp_info *info) {

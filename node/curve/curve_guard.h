@@ -20,6 +20,7 @@ struct curve_connection {
     uint8_t version;    /* 4 or 6; 0: it cannot be told */
     uint64_t since_ms;
     uint64_t looked_ms;       /* for the owner: when it last looked at what waits */
+    uint64_t held_at_bytes;   /* received when it was held */
     uint64_t order;           /* of acceptance: many come in one millisecond */
     uint64_t serial_first;    /* messages with an earlier serial belong to an earlier connection of this number */
     uint64_t delivered_bytes; /* on the wire, of messages that came out of ZeroMQ */
@@ -54,8 +55,8 @@ void curve_guard_cut_strangers(struct curve_guard *guard);  /* all inbound ones 
    accepting. */
 void curve_guard_limit(struct curve_guard *guard, size_t strangers_max, uint64_t now_ms);
 
-/* While a connection is held, the kernel drops the data that arrive for it, and the sender's TCP repeats them later. What we send
-   goes on. False: the kernel refused. */
+/* While a connection is held, the kernel drops what arrives for it, and the sender's TCP repeats that later. Call it again now and
+   then. False: it cannot be held, for the kernel refuses or its data arrive all the same. */
 bool curve_guard_hold(struct curve_connection *connection, bool held);
 
 /* Received by the kernel and not yet delivered as messages. */

@@ -163,6 +163,8 @@ static void test_lines_break_while_nothing_is_read(void **state) {
     assert_true(net_node_expect(&listener, FRAME_NET_MESSAGE, &frame));
     for (size_t i = 0; i < countof(senders); i++)
         assert_true(curve_client_open(&senders[i], listener.endpoint, listener.public_key, partner.public_key, partner.secret_key));
+    /* One cannot be held back, and is cut off instead. */
+    assert_int_equal(setsockopt(senders[0].fd, IPPROTO_IP, IP_TTL, &(int){255}, sizeof(int)), 0);
     for (size_t i = 0; i < countof(senders); i++) {
         last = line_fill(&senders[i]);
         assert_true(last < 8 * NET_WAITING_BYTES_MAX);
