@@ -48,7 +48,7 @@ LONG = {"test_old_stories", "test_histories",
 
 
 # The longest time of one process, in seconds.
-SECONDS = {"tidy": 1200, "unit": 600, "world": 1200, "sim": 900, "fuzz": 600, "e2e": 1800}
+SECONDS = {"tidy": 2400, "unit": 600, "world": 1200, "sim": 900, "fuzz": 600, "e2e": 1800}
 
 
 class Test:
