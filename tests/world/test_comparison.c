@@ -387,7 +387,19 @@ static size_t askers_open(const struct story *story, struct asker *out) {
     return count;
 }
 
+/* The table's order, but MISP's requests come before those that publish: the UUID of a generated event is a hash of its
+   block's number (run_name in node/apps/misp/engine/offer.c). Like a cursor, that also counts what the reader may not see. */
+static void turns_make(const struct request **turns) {
+    for (const struct request *request = requests_all(); request->type != 0; request++) {
+        for (const struct request *other = request; is(request, "status") && other->type != 0; other++)
+            if (strncmp(other->name, "misp ", 5) == 0) *turns++ = other;
+        if (strncmp(request->name, "misp ", 5) != 0) *turns++ = request;
+    }
+}
+
 static void everything_ask(const struct story *story, struct buf *out) {
+    const struct request *turns[512] = {};
+    turns_make(turns);
     struct asker askers[16];
     const size_t count = askers_open(story, askers);
     unsigned roles = UNLIMITED;
@@ -395,7 +407,8 @@ static void everything_ask(const struct story *story, struct buf *out) {
     /* The matters are also asked for first, because some of them close when their subject is shown. */
     for (const struct request *request = requests_all(); request->type != 0; request++)
         for (size_t i = 0; is(request, "matter list") && i < count; i++) (void)request_ask(&askers[i], request, out);
-    for (const struct request *request = requests_all(); request->type != 0; request++) {
+    for (size_t turn = 0; turns[turn]; turn++) {
+        const struct request *request = turns[turn];
         size_t answered = 0, askers_permitted = 0;
         if (request->roles & ~roles) fail_msg("'%s' is open to a role that this test does not have", request->name);
         /* a name that `words` has; "token remove" would have removed it if it were added earlier */
