@@ -2,8 +2,8 @@
 
 #include "gossip/core/core.h"
 
-/* PROTOCOL.md 7.1: which links stay. A probe that found nothing new goes; beyond sixteen the least useful one goes, unless its peer needs it; every link is
-   renewed daily, so that no connection's keys live long. */
+/* PROTOCOL.md 7.1: which links stay. A probe that found nothing new goes; beyond sixteen the least useful one goes, unless its peer
+   needs it; every link is renewed daily, so that no connection's keys live long. */
 
 void gossip_keep(struct gossip *gossip, const uint8_t node_id[static NODE_ID_BYTES], uint64_t span_ms) {
     struct peer *peer = peers_find(&gossip->peers, node_id);

@@ -121,7 +121,8 @@ void net_links_closing(struct net *net);
 /* Ends the connections of closed outbound links, and then frees them. `all`: frees them now. */
 void net_links_part(struct net *net, uint64_t now_ms, bool all);
 
-/* net_intake.c: holds or cuts connections of which too much waits, and ends silent links. Returns in how many ms it is due again. */
+/* net_intake.c: holds or cuts connections of which too much waits, and ends silent links. Returns in how many ms it is due
+   again. */
 int net_intake_step(struct net *net, uint64_t now_ms);
 void net_intake_ended(struct net *net, int fd); /* an inbound connection ends: what it has sent stays in ZeroMQ */
 

@@ -1,5 +1,5 @@
-/* misp_manifest: the table of contents of a MISP feed's folder, manifest.json (core format 4), and whether an event is what it says.
-   The feed's hashes.csv only serves MISP's cache of values, and is not read. Pure. */
+/* misp_manifest: the table of contents of a MISP feed's folder, manifest.json (core format 4), and whether an event is what it
+   says. The feed's hashes.csv only serves MISP's cache of values, and is not read. Pure. */
 #ifndef NODE_MISP_MANIFEST_H
 #define NODE_MISP_MANIFEST_H
 

@@ -1,6 +1,6 @@
-/* A consumer's terms: the inputs that affect all objects alike. The fences of node/engine/holdings/recall/withdrawals/visibility.h signal when fewer
-   objects may be shown, across restarts and for all consumers. A consumer that keeps a complete view must also learn when more
-   objects may be shown, or the same objects under another name. */
+/* A consumer's terms: the inputs that affect all objects alike. The fences of node/engine/holdings/recall/withdrawals/visibility.h
+   signal when fewer objects may be shown, across restarts and for all consumers. A consumer that keeps a complete view must also
+   learn when more objects may be shown, or the same objects under another name. */
 #include "node/engine/serving/query/fetch.h"
 
 #include "gossip/codec/schema_table.h"
