@@ -280,8 +280,9 @@ $(B)/tests/unit/node/assess/test_conduct: $(B)/tests/community/community.o
 SCALE_SOURCES = $(wildcard tests/sim/scale*.c tests/sim/baseline*.c)
 # The stand-ins for signatures and hashes come before the archive's and the library's own.
 STAND_INS = $(call objects,tests/sim/fake_sign.c tests/sim/fake_hash.c)
-$(B)/tests/sim/scale: $(call objects,$(SCALE_SOURCES) tests/sim/identity.c) $(STAND_INS) $(B)/gossip.a $(B)/crypto.a
-	$(Q)$(CC) $(ALL_LDFLAGS) $^ $(LIBS_GOSSIP) $(LIBS_CRYPTO) -lm -o $@
+SCALE_WORLD = $(wildcard $(patsubst %,tests/sim/%.c,world* identity item check disk ledger blob queue hostile memory tube))
+$(B)/tests/sim/scale: $(call objects,$(SCALE_SOURCES) $(SCALE_WORLD)) $(STAND_INS) $(B)/gossip.a $(B)/crypto.a
+	$(Q)$(CC) $(ALL_LDFLAGS) $(SIM_WRAP) $^ $(LIBS_GOSSIP) $(LIBS_CRYPTO) -lm -o $@
 
 # The simulator twice: with real signatures and hashes, and with stand-ins.
 # Allocations go through tests/sim/memory.c, so that they can fail.
@@ -295,7 +296,7 @@ $(B)/tests/sim/simfast: $(SIM_OBJECTS) $(STAND_INS) $(B)/gossip.a $(B)/crypto.a
 
 # Agencies' nodes in one process: what leads out of them is the test's (tests/world/harness/wraps.c).
 WORLD_TESTS = $(patsubst %.c,$(B)/%,$(wildcard tests/world/test_*.c tests/world/*/test_*.c tests/apps/*/world/test_*.c))
-WORLD_PARTS = $(call objects,$(wildcard tests/world/harness/*.c tests/world/helpers/*.c))
+WORLD_PARTS = $(call objects,$(wildcard tests/world/harness/*.c tests/world/helpers/*.c) tests/sim/tube.c)
 WORLD_WRAPS = $(patsubst %,-Wl$(,)--wrap=%,clock_wall_ms clock_monotonic_ms clock_monotonic_ns clock_thread_ns random_init_kernel channel_wait \
                 rocksdb_write rocksdb_flush_wal rocksdb_open_column_families committer_add committer_gather eraser_start)
 $(B)/tests/world/test_unreadable $(B)/tests/world/test_histories: private WORLD_WRAPS += \

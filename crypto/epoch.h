@@ -12,6 +12,7 @@
 #define EPOCH_SLOTS_MAX      1024
 #define EPOCH_HEAD_BYTES     68 /* version 1, suite 1, log2 of slots 1, zero 1, commitment 32, ephemeral 32 */
 #define EPOCH_BODY_BYTES_MAX (EPOCH_HEAD_BYTES + EPOCH_SLOTS_MAX * EPOCH_SLOT_BYTES)
+#define EPOCH_READERS_MAX    4096 /* with a slots payload, which expires; an EPOCH entry is kept for ever */
 
 /* One reader node, as the publisher resolved it. */
 struct epoch_reader {
@@ -20,6 +21,7 @@ struct epoch_reader {
     uint32_t prekey_id;
     uint8_t prekey_public[PREKEY_PUBLIC_BYTES];
     uint8_t pair_secret[32]; /* zero today; a pre-shared key or a post-quantum secret tomorrow */
+    bool apart;              /* its slot goes into the slots payload, if there is one */
 };
 
 /* Who seals: part of every derivation. */
@@ -34,11 +36,20 @@ struct epoch_author {
 enum err epoch_seal(struct buf *body, uint8_t secret[static EPOCH_SECRET_BYTES], const struct epoch_author *author,
                     const struct epoch_reader *readers, size_t count, struct random *random, size_t *reader_bad) MUST_USE;
 
+/* The same with a slots payload, which is appended to `slots` and has the slots of the readers that are `apart`. ERR_LIMIT: more than
+   EPOCH_SLOTS_MAX others, or more than EPOCH_READERS_MAX in all. */
+enum err epoch_seal_apart(struct buf *body, struct buf *slots, uint8_t secret[static EPOCH_SECRET_BYTES],
+                          const struct epoch_author *author, const struct epoch_reader *readers, size_t count,
+                          struct random *random, size_t *reader_bad) MUST_USE;
+/* Is this a well-formed slots payload of the epoch with this well-formed body? */
+bool epoch_slots_fit(struct bytes body, struct bytes slots);
+
 /* Form only: sizes, version, suite, power of two, order of hints. Everybody checks it before storing. */
 enum err epoch_check(struct bytes body) MUST_USE;
 
 /* Checks the form, then finds and opens the slot of (author, reader). ERR_NOT_READER when there is none; ERR_COMMITMENT, and ERR_KEY
-   for an ephemeral key of low order, when the author cheats. `secret` is all zeros after an error. */
+   for an ephemeral key of low order, when the author cheats. `secret` is all zeros after an error. In `body`, the
+   epoch's slots payload may follow. */
 enum err epoch_open(uint8_t secret[static EPOCH_SECRET_BYTES], struct bytes body, const struct epoch_author *author,
                     const struct epoch_reader *reader, const uint8_t prekey_secret[static PREKEY_SECRET_BYTES]) MUST_USE;
 

@@ -89,6 +89,7 @@ static void apply(struct gossip *gossip, struct peer *peer, const struct entry *
     if (entry->time_ms > gossip->now_ms + LIMIT_FUTURE_MS)
         emit_notice(gossip, NOTICE_ENTRY_FUTURE, NULL, peer->node->id, entry->seq, OK);
     if (entry->type == ENTRY_PREKEY && prekey_read(&prekey, entry->body) == OK) peers_prekey_learn(peer, &prekey);
+    if (entry->type == ENTRY_LEVEL) carriers_learn(gossip, peer, entry->body);
     /* The node says when the others have come into force. */
     bool now = entry->type == ENTRY_RECALL &&
                !recall_ahead(entry->time_ms, clocks_earliest_ms(&gossip->clocks, gossip->now_ms, gossip->monotonic_ms));
@@ -97,6 +98,15 @@ static void apply(struct gossip *gossip, struct peer *peer, const struct entry *
     if (entry->type != ENTRY_BLOCK || block_body_read(&body, entry->body) != OK) return;
     if (body.expires_ms <= gossip->now_ms || !accept_wants(gossip, peer, entry->seq, &body)) return;
     sync_active(gossip, peer->index);
+    if (block_has_slots(&body, entry->seq)) {
+        memmove(peer->log.wide + 1, peer->log.wide, sizeof peer->log.wide - sizeof *peer->log.wide);
+        peer->log.wide[0] = entry->seq + 1;
+    }
+    /* Whether old keys may still concern this node is known to the store. */
+    if (block_has_keys(&body, entry->seq) && entry->time_ms < gossip->now_ms - KEYS_BRIEF_MS && !dial_full(gossip)) {
+        log_scan_want(&peer->log, entry->seq, entry->seq);
+        return;
+    }
     /* A full list has noted by itself where to look again. */
     if (!log_missing_add(&peer->log, entry->seq, &body)) return;
 }
@@ -212,9 +222,9 @@ void accept_stored(struct gossip *gossip, const struct question *question) {
     if (question->kind != QUESTION_STORE_PAYLOAD) return;
     struct missing *missing = log_missing_find(&peer->log, question->seq);
     bool direct = missing && missing->body.carriage == CARRIAGE_DIRECT;
-    if (direct)
-        push_acknowledge(gossip, index, question->seq);
-    else if (!question->quiet && !recalled_has(&peer->log.recalled, question->seq))
+    const bool offered = direct ? missing->wide && gossip_carries_for(gossip, peer->node->id) : !question->quiet;
+    if (direct) push_acknowledge(gossip, index, question->seq);
+    if (offered && !recalled_has(&peer->log.recalled, question->seq))
         push_have(gossip, index, question->seq, missing ? &missing->offered_by : &(struct link_set){0});
     if (missing) log_missing_done(&peer->log, missing);
 }

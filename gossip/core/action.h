@@ -21,11 +21,16 @@ enum action_kind {
     ACTION_SPLIT, /* a chain that contradicts an agency's own (in `chain`): keep it beside that one, for EVENT_TRUST at a start */
     ACTION_CHAIN, /* an agency's chain grew: keep it; its log list may be longer */
     ACTION_FORK,  /* a fork was proven: keep the proof, for ever; nothing of that log from `seq` on counts any more */
-    ACTION_TRUNCATE, /* drop a log's entries and payloads from a number on; EVENT_STORED when durable */
-    ACTION_VERIFIED, /* the answer to EVENT_VERIFY: what a peer signed, beside what we hold */
-    ACTION_HEARD,    /* a node said something to us alone: EVENT_SAID once it is durable */
-    ACTION_SAID,     /* what we said to a node is durable there */
-    ACTION_NOTICE    /* something the operator should see */
+    ACTION_TRUNCATE,  /* drop a log's entries and payloads from a number on; EVENT_STORED when durable */
+    ACTION_VERIFIED,  /* the answer to EVENT_VERIFY: what a peer signed, beside what we hold */
+    ACTION_HEARD,     /* a node said something to us alone: EVENT_SAID once it is durable */
+    ACTION_SAID,      /* what we said to a node is durable there */
+    ACTION_PIPE_OPEN, /* begin a CURVE connection whose bytes pass through the core; EVENT_LINK_UP or EVENT_LINK_DOWN follows */
+    ACTION_PIPE,      /* bytes for such a connection, and how many of its own the other end has taken */
+    ACTION_LOAD_KEY,  /* the key of a block that this node reads, for its ticket */
+    ACTION_HELD,      /* a reader or a carrier has an own payload on its disk, or a carrier refuses it */
+    ACTION_KEEP,      /* as a carrier: remember the ticket of a payload, and answer with EVENT_KEEP; without one, delete both */
+    ACTION_NOTICE     /* something the operator should see */
 };
 
 /* What happened, for the operator and the counters. PROTOCOL.md 8 */
@@ -104,7 +109,29 @@ struct action {
             const uint8_t *node_id;
             uint64_t seq;
             const uint8_t *asker; /* a node id */
-        } load_payload;
+            bool by_ticket;       /* `node_id` is the ticket of a kept payload instead */
+        } load_payload;           /* also of ACTION_LOAD_KEY */
+        struct {
+            uint32_t link;
+            bool calls; /* this node is the CURVE client */
+            const uint8_t *curve_public;
+        } pipe_open;
+        struct {
+            uint32_t link;
+            uint64_t received;
+            struct bytes data;
+        } pipe;
+        struct {
+            const uint8_t *node_id;
+            uint64_t seq;
+            bool refused;
+        } held;
+        struct {
+            const uint8_t *node_id;
+            uint64_t seq;
+            const uint8_t *ticket;
+            bool wide;
+        } keep;
         struct {
             uint64_t ticket;
             const uint8_t *node_id;

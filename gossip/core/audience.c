@@ -14,7 +14,7 @@ static enum err reader_add(struct audience *audience, const struct agency *agenc
                            const struct prekey *prekey) {
     for (size_t i = 0; i < audience->count; i++)
         if (memcmp(audience->readers[i].node_id, node->id, NODE_ID_BYTES) == 0) return OK;
-    if (audience->count >= EPOCH_SLOTS_MAX) return ERR_LIMIT;
+    if (audience->count >= EPOCH_READERS_MAX) return ERR_LIMIT;
     struct epoch_reader *grown = array_room(audience->readers, audience->count, &audience->capacity, sizeof *grown);
     if (!grown) return ERR_MEMORY;
     audience->readers = grown;
@@ -57,7 +57,7 @@ static int reader_compare(const void *a, const void *b) {
 }
 
 void audience_seal(struct audience *audience) {
-    uint8_t ids[EPOCH_SLOTS_MAX * NODE_ID_BYTES];
+    uint8_t ids[EPOCH_READERS_MAX * NODE_ID_BYTES];
     if (audience->count > 1) qsort(audience->readers, audience->count, sizeof *audience->readers, reader_compare);
     for (size_t i = 0; i < audience->count; i++) memcpy(ids + i * NODE_ID_BYTES, audience->readers[i].node_id, NODE_ID_BYTES);
     hash_of(audience->key, "comity-audience", bytes_of(ids, audience->count * NODE_ID_BYTES), bytes_of(NULL, 0));

@@ -34,13 +34,13 @@ const struct author_epoch *author_epoch_of(const struct author *author, uint64_t
     return NULL;
 }
 
-enum err author_epoch_start(struct author *author, struct buf *body, const struct epoch_author *self,
+enum err author_epoch_start(struct author *author, struct buf *body, struct buf *slots, const struct epoch_author *self,
                             const struct audience *audience, uint64_t seq, uint64_t now_ms, struct random *random,
                             struct author_epoch **out) {
     struct author_epoch *epoch = place(author, now_ms);
     size_t bad = 0;
     uint8_t secret[EPOCH_SECRET_BYTES];
-    enum err err = epoch_seal(body, secret, self, audience->readers, audience->count, random, &bad);
+    enum err err = epoch_seal_apart(body, slots, secret, self, audience->readers, audience->count, random, &bad);
     if (err != OK) return err; /* the place keeps what it had */
     secret_wipe(epoch, sizeof *epoch);
     memcpy(epoch->secret, secret, sizeof secret);

@@ -30,8 +30,9 @@ struct author_epoch *author_epoch_find(struct author *author, const struct audie
 /* The one with this number, or null. */
 const struct author_epoch *author_epoch_of(const struct author *author, uint64_t seq);
 
-/* Starts one: appends the EPOCH body to `body`; `seq` is the number that its entry will have. */
-enum err author_epoch_start(struct author *author, struct buf *body, const struct epoch_author *self,
+/* Starts one: appends the EPOCH body to `body`, and the slots payload to `slots` unless that is null. `seq` is the number that
+   the EPOCH entry will have. */
+enum err author_epoch_start(struct author *author, struct buf *body, struct buf *slots, const struct epoch_author *self,
                             const struct audience *audience, uint64_t seq, uint64_t now_ms, struct random *random,
                             struct author_epoch **out) MUST_USE;
 

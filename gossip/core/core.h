@@ -18,6 +18,7 @@ enum question_kind {
     QUESTION_STORE_PAYLOAD,
     QUESTION_LOAD_ENTRIES,
     QUESTION_LOAD_PAYLOAD,
+    QUESTION_LOAD_KEY,
     QUESTION_SCAN,
     QUESTION_DISPUTE, /* our entries, beside a peer's that contradict them */
     QUESTION_CUT,     /* our entry at a cut */
@@ -32,6 +33,7 @@ struct question {
     bool quiet;                     /* a payload that came with its entry: nobody waits for our HAVE */
     bool stream;                    /* for the link's stream */
     bool look;                      /* only whether a payload is here */
+    bool by_ticket;                 /* as in struct ask */
     uint8_t node_id[NODE_ID_BYTES]; /* whose log */
     uint64_t seq;                   /* last one stored, or the one asked for */
     uint8_t id[HASH_BYTES];         /* of entry `seq`, when entries are stored */
@@ -81,6 +83,26 @@ struct graft {
     struct link_set announced_by; /* links that were not asked yet */
 };
 
+/* A CURVE connection through a carrier that ends at this node. */
+struct pipe {
+    uint32_t link; /* the number of the link that runs in it */
+    uint32_t via;  /* the link to the carrier */
+    uint64_t stream;
+    uint8_t key[CURVE_KEY_BYTES], node_id[NODE_ID_BYTES]; /* of the other end */
+    bool calls, opened;
+    uint64_t since_ms, bulk_ms; /* bulk: when a large piece last passed */
+};
+
+/* A pipe between two others, through this node. */
+struct passage {
+    uint64_t stream;
+    struct passage_end {
+        uint32_t link;
+        uint8_t key[CURVE_KEY_BYTES];
+        uint64_t sent, taken, told; /* bytes of this end: passed on; taken by the other; and of those, told to this one */
+    } ends[2];                      /* the caller first */
+};
+
 struct gossip {
     struct random random;
     struct peers peers;
@@ -106,6 +128,14 @@ struct gossip {
     struct own_audience *audiences; /* ascending by epoch */
     size_t audience_count, audience_capacity;
     struct direct direct;
+
+    struct pipe pipes[LIMIT_PIPES];
+    size_t pipe_count;
+    bool needed; /* some peer may be: struct piping */
+    struct passage *passages;
+    size_t passage_count, passage_capacity;
+    uint64_t passages_due_ms; /* when windows that were held back are looked at; 0: none was */
+    bool keys_kept;           /* gossip_keys_keep */
 
     struct dispute disputes[LIMIT_DISPUTES];
     size_t fork_count; /* logs with a fork: most nodes never look further */
@@ -173,7 +203,8 @@ void overlay_cut(struct gossip *gossip, struct link *link, const char *reason); 
 void overlay_drop(struct gossip *gossip, struct link *link, const char *reason); /* our decision: cut it, and ask others instead */
 void overlay_refuse(struct gossip *gossip, struct link *link, enum notice_kind kind,
                     enum err why);                                             /* for a misdeed: cut, and refuse for a while */
-size_t overlay_links_of(const struct gossip *gossip, const struct peer *peer); /* open or in handshake */
+size_t overlay_links_of(const struct gossip *gossip, const struct peer *peer); /* open or in handshake; no pipes */
+void overlay_soon(struct gossip *gossip, uint64_t at_ms);                      /* overlay_tick is due by then */
 void overlay_tick(struct gossip *gossip);
 void overlay_allow(struct gossip *gossip);
 
@@ -182,11 +213,56 @@ void dial_tick(struct gossip *gossip);
 void dial_failed(struct gossip *gossip, struct peer *peer);
 void dial_over(struct gossip *gossip, struct peer *peer); /* its dial is answered, one way or the other */
 bool dial_full(const struct gossip *gossip);              /* few enough nodes for a full mesh */
+/* Has it no address, or were they all dialled without a link coming of it so far? */
+bool dial_vain(const struct gossip *gossip, const struct peer *peer);
+
+/* --- carriers.c: who carries for whom --- */
+void carriers_learn(struct gossip *gossip, struct peer *peer, struct bytes body); /* of a LEVEL entry */
+/* May PIPE, KEEP and FETCH pass over this link? It is open, no pipe itself, and both ends have level 1. */
+bool carriers_link(const struct gossip *gossip, const struct link *link);
+struct link *carriers_link_of(const struct gossip *gossip, const struct peer *peer); /* such a link, or null; `peer` may be null */
+/* May `carrier`, which may be null, learn that this node talks to `other`, or reads what it wrote? */
+bool carriers_between(const struct gossip *gossip, const struct peer *carrier, const struct peer *other);
+/* The carriers through which the peer may be called, its own first. Returns their number. */
+size_t carriers_towards(const struct gossip *gossip, const struct peer *peer, struct peer *out[static 2 * LEVEL_CARRIERS_MAX]);
+bool carriers_tied(const struct gossip *gossip, const struct peer *peer); /* one of the two carries for the other */
+void carriers_want(struct gossip *gossip, const struct peer *author);     /* has its carriers dialled */
+
+/* --- pipes.c, passages.c: links through a carrier --- */
+/* Something waits for a link to the peer: it is dialled, and until that time called through carriers if dials do not help. */
+void pipes_need(struct gossip *gossip, struct peer *peer, uint64_t until_ms);
+bool pipes_link_up(struct gossip *gossip, struct link *link); /* marks a pipe's link. False: another node is at its end */
+void pipes_link_open(struct gossip *gossip, const struct link *link, struct peer *peer); /* any link */
+void pipes_link_gone(struct gossip *gossip, uint32_t number); /* a pipe's link, a carrier's or any other, after it was released */
+void pipes_piped(struct gossip *gossip, const struct event *event);
+void pipes_tick(struct gossip *gossip);
+void pipe_send(struct gossip *gossip, struct link *link, const struct wire_piece *piece); /* `link` may be null */
+enum err passages_piece(struct gossip *gossip, struct link *link, const struct wire_piece *piece, bool opens) MUST_USE;
+void passages_link_gone(struct gossip *gossip, uint32_t number);
+void passages_tick(struct gossip *gossip);
+
+/* --- recv_keep.c, fetch.c: payloads at a carrier --- */
+void keep_ticket(uint8_t out[static WIRE_TICKET_BYTES], const uint8_t key[static 32], const uint8_t carrier[static NODE_ID_BYTES]);
+void keep_hand(struct gossip *gossip, const struct event *event);
+void keep_remind(struct gossip *gossip, const struct event *event);
+void keep_held(struct gossip *gossip, const struct link *link, uint64_t seq, bool refused); /* what a peer says of an own payload */
+void keep_take(struct gossip *gossip, const struct event *event);
+void keep_give(struct gossip *gossip, struct link *link, const uint8_t ticket[static WIRE_TICKET_BYTES], struct bytes payload);
+void keep_loaded(struct gossip *gossip, struct link *link, const struct question *question, const struct event *event);
+/* May this link's peer be sent a FETCH for the payload now? */
+bool fetch_serves(const struct gossip *gossip, const struct link *link, const struct peer *author, const struct missing *missing);
+void fetch_offered(const struct gossip *gossip, const struct link *link, const struct peer *author, struct missing *missing);
+/* No link gives this `direct` payload, and its `retry_ms` is set: has the author called, or its carriers dialled. */
+void fetch_seek(struct gossip *gossip, struct peer *author, struct missing *missing);
+void fetch_begin(struct gossip *gossip, const struct link *link, const struct peer *author, const struct missing *missing);
+void fetch_key_loaded(struct gossip *gossip, const struct question *question, const struct event *event);
 
 /* --- keep.c: which links stay --- */
 void keep_tick(struct gossip *gossip);
-/* Nobody can dial a node without an address. Its links to a listener are beyond the number that the listener aims at. */
+/* Nobody can dial a node without an address. */
 static inline bool keep_hidden(const struct peer *peer) { return peer && peer->node->endpoint_count == 0; }
+/* Links of such nodes, and of those that this node carries for, are beyond the number that it aims at. */
+bool keep_beyond(const struct gossip *gossip, const struct peer *peer);
 size_t keep_aim(const struct gossip *gossip); /* so many links to nodes with an address, in a large mesh */
 
 /* delivery.c: an open link ends */
@@ -330,6 +406,7 @@ void push_entry(struct gossip *gossip, size_t index, uint64_t seq, struct bytes 
                 struct bytes payload, const struct link *except);
 /* To all links but the holders, who offered it. */
 void push_have(struct gossip *gossip, size_t index, uint64_t seq, const struct link_set *holders);
+void push_have_to(struct gossip *gossip, struct link *link, size_t index, uint64_t seq);
 /* To the author alone: who has a `direct` payload reads it, and that is nobody else's business. */
 void push_acknowledge(struct gossip *gossip, size_t index, uint64_t seq);
 /* Names the own `direct` blocks that this reader has not acknowledged: what it said may have been lost. */
@@ -388,6 +465,14 @@ enum err recv_say(struct gossip *gossip, struct link *link, struct message *mess
 enum err recv_said(struct gossip *gossip, struct link *link, struct message *message) MUST_USE;
 void say_send(struct gossip *gossip, const struct event *event); /* EVENT_SAY, EVENT_SAID */
 enum err recv_fork(struct gossip *gossip, struct link *link, struct message *message) MUST_USE;
+enum err recv_pipe(struct gossip *gossip, struct link *link, struct message *message) MUST_USE;
+enum err recv_keep(struct gossip *gossip, struct link *link, struct message *message) MUST_USE;
+enum err recv_fetch(struct gossip *gossip, struct link *link, struct message *message) MUST_USE;
+enum err recv_fetched(struct gossip *gossip, struct link *link, struct message *message) MUST_USE;
+enum err recv_unknown(struct gossip *gossip, struct link *link, struct message *message) MUST_USE;
+/* The answer to a WANT or a FETCH; a payload without data: "I don't have it". */
+enum err want_answered(struct gossip *gossip, struct link *link, size_t index, struct missing *missing,
+                       struct bytes payload) MUST_USE;
 /* Answers of the store to a peer's questions. */
 void get_loaded(struct gossip *gossip, const struct question *question, const struct event *event);
 void want_loaded(struct gossip *gossip, const struct question *question, const struct event *event);

@@ -14,15 +14,15 @@ void dial_failed(struct gossip *gossip, struct peer *peer) {
     /* Jitter of a quarter, so that a whole mesh does not come back at one moment. */
     peer->dial_next_ms =
         gossip->monotonic_ms + peer->dial_backoff_ms * 3 / 4 + random_below(&gossip->random, peer->dial_backoff_ms / 2);
-    if (gossip->overlay_due_ms > peer->dial_next_ms) gossip->overlay_due_ms = peer->dial_next_ms;
-    gossip_due(gossip, gossip->overlay_due_ms);
+    overlay_soon(gossip, peer->dial_next_ms);
 }
 
 bool dial_full(const struct gossip *gossip) { return gossip->peers.count <= OVERLAY_FULL + 1; }
 
 /* May this node be dialled now? In a large mesh one whose certificate has ended is only asked now and then whether it has a new one. */
 static bool dialable(const struct gossip *gossip, const struct peer *peer, bool probe) {
-    if (peer == gossip->self || peer->dial_link != 0 || peer->node->endpoint_count == 0 || peer->slot >= 0) return false;
+    if (peer == gossip->self || peer->dial_link != 0 || peer->node->endpoint_count == 0) return false;
+    if (peer->slot >= 0 && !gossip->links.list[peer->slot].piped) return false;
     if (gossip->monotonic_ms < peer->dial_next_ms || !peer_vouched(peer, gossip->monotonic_ms)) return false;
     if (!probe && !dial_full(gossip) && expired_link_with(gossip, peer)) return false;
     return overlay_links_of(gossip, peer) == 0;
@@ -33,6 +33,7 @@ static void dial(struct gossip *gossip, struct peer *peer, bool probe, struct di
     peer->dial_link = gossip->link_next;
     peer->dial_started_ms = gossip->monotonic_ms;
     peer->dial_probe = probe;
+    peer->dials_vain += peer->dials_vain < AGENCY_ENDPOINTS_MAX;
     struct action *action = emit(gossip, ACTION_DIAL);
     action->dial.link = peer->dial_link;
     action->dial.curve_public = peer->node->curve_public;
@@ -41,6 +42,12 @@ static void dial(struct gossip *gossip, struct peer *peer, bool probe, struct di
     state->under_way++;
     state->outbound++;
     state->dialled++;
+}
+
+bool dial_vain(const struct gossip *gossip, const struct peer *peer) {
+    if (peer->dials_vain < peer->node->endpoint_count) return false;
+    const bool under_way = peer->dial_link != 0 || overlay_links_of(gossip, peer) > 0;
+    return !under_way || gossip->monotonic_ms >= peer->dial_started_ms + DIAL_DIRECT_MS;
 }
 
 void dial_over(struct gossip *gossip, struct peer *peer) {
@@ -57,6 +64,7 @@ static void peers_age(struct gossip *gossip) {
         if (peer->allowed != peer_vouched(peer, gossip->monotonic_ms)) gossip->allow_dirty = true;
         if (peer->slot < 0 && peer->kept_ms > gossip->monotonic_ms) peer->wanted = gossip->wanted = true;
     }
+    carriers_want(gossip, gossip->self);
 }
 
 /* What is never answered is over too. */
@@ -83,7 +91,7 @@ static void dials_age(struct gossip *gossip, struct dialling *state) {
 static void links_counted(const struct gossip *gossip, struct dialling *state) {
     for (size_t i = 0; i < gossip->links.end; i++) {
         const struct link *link = &gossip->links.list[i];
-        if (link->number == 0 || (!link->outbound && keep_hidden(overlay_peer(gossip, link)))) continue;
+        if (link->number == 0 || link->piped || (!link->outbound && keep_beyond(gossip, overlay_peer(gossip, link)))) continue;
         state->dialled += link->outbound;
         if (link->state != LINK_OPEN)
             state->under_way++;
@@ -93,6 +101,8 @@ static void links_counted(const struct gossip *gossip, struct dialling *state) {
     }
 }
 
+static bool leads_to(const struct link *link, size_t index) { return !link->piped && link_shares(link, index); }
+
 /* Logs that too few links carry: their own nodes are dialled first, being sure to have them. */
 static void paths(struct gossip *gossip, struct dialling *state) {
     bool may_dial = state->under_way == 0 && !dial_full(gossip);
@@ -100,15 +110,14 @@ static void paths(struct gossip *gossip, struct dialling *state) {
     gossip->paths_dirty = false;
     for (size_t i = 0; i < gossip->peers.count; i++) {
         struct peer *peer = gossip->peers.list[i];
-        size_t carriers = 0;
-        if (peer->slot >= 0 && link_shares(&gossip->links.list[peer->slot], i)) {
+        size_t ways = 0;
+        if (peer->slot >= 0 && leads_to(&gossip->links.list[peer->slot], i)) {
             peer->pathless = false;
             continue;
         }
-        for (size_t k = 0; k < gossip->links.end && carriers < OVERLAY_CARRIERS; k++)
-            carriers += link_shares(&gossip->links.list[k], i);
-        peer->pathless = peer != gossip->self && carriers == 0;
-        if (carriers >= OVERLAY_CARRIERS || peer == gossip->self) continue;
+        for (size_t k = 0; k < gossip->links.end && ways < OVERLAY_PATHS; k++) ways += leads_to(&gossip->links.list[k], i);
+        peer->pathless = peer != gossip->self && ways == 0;
+        if (ways >= OVERLAY_PATHS || peer == gossip->self) continue;
         gossip->paths_dirty = true; /* looked at again until there are enough */
         bool room = state->dialled < LIMIT_LINKS_DIALLED - OVERLAY_LINKS_HIGH;
         if (may_dial && room && dialable(gossip, peer, false)) dial(gossip, peer, false, state);
@@ -146,7 +155,7 @@ static void probe_start(struct gossip *gossip, struct peer *peer, struct diallin
     if (dialable(gossip, peer, true)) dial(gossip, peer, true, state);
 }
 
-/* Somebody holds a `direct` payload for us: nobody else can give it. */
+/* Nodes that something waits for, and carriers. */
 static void dial_wanted(struct gossip *gossip, struct dialling *state) {
     gossip->wanted = false;
     for (size_t i = 0; i < gossip->peers.count; i++) {
@@ -169,6 +178,9 @@ static void readers_wanted(struct gossip *gossip) {
             struct peer *peer = peers_find(&gossip->peers, block->readers[k]);
             if (!peer || peer->slot >= 0 || peer->wanted || peer->dial_next_ms > gossip->monotonic_ms) continue;
             any = peer->wanted = gossip->wanted = true;
+            /* A reader that is merely away is not named to a carrier: it calls when it is back. */
+            if (peer->piping.worked || (keep_hidden(peer) && keep_hidden(gossip->self)))
+                pipes_need(gossip, peer, gossip->monotonic_ms + PIPE_NEED_MS);
         }
         rows += any;
     }
@@ -181,6 +193,7 @@ void dial_tick(struct gossip *gossip) {
     links_counted(gossip, &state);
     if (gossip->direct.count > 0) readers_wanted(gossip);
     if (gossip->wanted) dial_wanted(gossip, &state);
+    pipes_tick(gossip);
     if (dial_full(gossip)) {
         dial_random(gossip, OVERLAY_FULL, false, &state);
         paths(gossip, &state);

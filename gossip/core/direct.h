@@ -1,5 +1,5 @@
 /* direct: own `direct` blocks whose readers have not all said that they have them. In memory only, and bounded: it is told to the
-   operator and decides nothing. PROTOCOL.md 5.4 */
+   operator, and says whom to dial. PROTOCOL.md 5.4 */
 #ifndef GOSSIP_DIRECT_H
 #define GOSSIP_DIRECT_H
 

@@ -33,7 +33,12 @@ enum event_kind {
     EVENT_VERIFY_END, /* and waits no longer */
     EVENT_SAY,        /* a statement for one node alone */
     EVENT_SAID,       /* one that a node said to us is durable now */
-    EVENT_AUDIENCE    /* who reads an own epoch (made now, or restored at a start) */
+    EVENT_AUDIENCE,   /* who reads an own epoch (made now, or restored at a start) */
+    EVENT_PIPED,      /* the transport has bytes for a pipe, or has taken some */
+    EVENT_LOADED_KEY, /* the answer to ACTION_LOAD_KEY */
+    EVENT_HAND,       /* a carrier is to keep an own payload, or to delete it */
+    EVENT_REMIND,     /* a reader is to say whether it has an own payload */
+    EVENT_KEEP        /* the answer to ACTION_KEEP with a ticket */
 };
 
 /* One BLOCK entry whose payload is not here. */
@@ -85,7 +90,10 @@ struct event {
             bool present;
             struct block_body body;
             struct bytes payload;
-            bool asker_reads; /* of a sibling's `direct` block: the asker is in its audience */
+            /* of a `direct` block: it is a sibling's, and the asker is in its audience; or an own one, and the asker was sent KEEP */
+            bool asker_named;
+            const uint8_t *node_id; /* for a ticket: whose block it names, and which */
+            uint64_t seq;
         } loaded_payload;
         struct {
             uint64_t ticket;
@@ -110,9 +118,9 @@ struct event {
             const uint8_t *node_id;
             uint64_t seq;
             const uint8_t *id;
-            struct bytes prekey;
+            struct bytes prekey, level;
             uint64_t payload_bytes;
-        } log; /* newest PREKEY body, or empty */
+        } log; /* newest PREKEY and LEVEL bodies, or empty */
         struct {
             struct bytes proof;
         } fork;
@@ -144,6 +152,27 @@ struct event {
             uint64_t epoch_seq;
             struct bytes readers;
         } audience; /* node ids, one after the other */
+        struct {
+            uint32_t link;
+            uint64_t received;
+            struct bytes data;
+        } piped; /* as in PIPE */
+        struct {
+            uint64_t ticket;
+            const uint8_t *key; /* the block key; null: it is not at hand */
+        } loaded_key;
+        struct {
+            const uint8_t *node_id; /* the carrier, or the reader */
+            uint64_t seq;
+            const uint8_t *key; /* the block key; null: delete it */
+            bool wide;
+        } hand;
+        struct {
+            const uint8_t *node_id;
+            uint64_t seq;
+            const struct block_body *body; /* null: refused */
+            bool present, wide;            /* present: the payload and its ticket are durable */
+        } keep;
     };
 };
 

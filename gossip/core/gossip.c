@@ -44,6 +44,7 @@ void gossip_close(struct gossip *gossip) {
     for (size_t i = 0; i < gossip->arena_count; i++) buf_free(gossip->arena[i]), free(gossip->arena[i]);
     recent_free(&gossip->recent);
     direct_free(&gossip->direct);
+    free(gossip->passages);
     peers_free(&gossip->peers);
     random_wipe(&gossip->random);
     free(gossip->questions), free(gossip->active), free(gossip->pending), free(gossip->audiences), free(gossip->allowed),
@@ -53,7 +54,7 @@ void gossip_close(struct gossip *gossip) {
 
 typedef enum err recv_function(struct gossip *gossip, struct link *link, struct message *message);
 /* PROTOCOL.md 6.8 */
-static enum err recv_unknown(struct gossip *gossip, struct link *link, struct message *message) {
+enum err recv_unknown(struct gossip *gossip, struct link *link, struct message *message) {
     (void)gossip, (void)message;
     link->unknown_in++;
     return OK;
@@ -68,7 +69,8 @@ static recv_function *const recv_table[] = {
     [MESSAGE_PRUNE] = recv_prune,       [MESSAGE_TRUST] = recv_trust,       [MESSAGE_SUMS] = recv_sums,
     [MESSAGE_STREAM] = recv_stream,     [MESSAGE_FORK] = recv_fork,         [MESSAGE_VERIFY] = recv_verify,
     [MESSAGE_VERIFIED] = recv_verified, [MESSAGE_LACKS] = recv_lacks,       [MESSAGE_SAY] = recv_say,
-    [MESSAGE_SAID] = recv_said,
+    [MESSAGE_SAID] = recv_said,         [MESSAGE_PIPE] = recv_pipe,         [MESSAGE_KEEP] = recv_keep,
+    [MESSAGE_FETCH] = recv_fetch,       [MESSAGE_FETCHED] = recv_fetched,
 };
 
 static void on_message(struct gossip *gossip, const struct event *event) {
@@ -158,6 +160,7 @@ static enum err on_log(struct gossip *gossip, const struct event *event) {
     log_scan_want(log, 1, log->head);
     sync_active(gossip, peer->index);
     freeze_cut_check(gossip, peers_index(&gossip->peers, peer));
+    carriers_learn(gossip, peer, event->log.level);
     if (event->log.prekey.size == 0) return OK;
     enum err err = prekey_read(&prekey, event->log.prekey);
     if (err == OK) peers_prekey_learn(peer, &prekey);
@@ -202,6 +205,7 @@ static void on_answer(struct gossip *gossip, const struct event *event, uint64_t
     case QUESTION_STORE_PAYLOAD: (event->stored.refused ? accept_refused : accept_stored)(gossip, &question); break;
     case QUESTION_LOAD_ENTRIES: get_loaded(gossip, &question, event); break;
     case QUESTION_LOAD_PAYLOAD: want_loaded(gossip, &question, event); break;
+    case QUESTION_LOAD_KEY: fetch_key_loaded(gossip, &question, event); break;
     case QUESTION_SCAN: accept_scanned(gossip, &question, event); break;
     case QUESTION_VERIFY: verify_signed(gossip, &question, event->signed_.signature); break;
     case QUESTION_DISPUTE: dispute_loaded(gossip, &question, event); break;
@@ -277,6 +281,11 @@ static enum err dispatch(struct gossip *gossip, const struct event *event) {
     case EVENT_SAID: say_send(gossip, event); break;
     case EVENT_FORK: return freeze_restore(gossip, event);
     case EVENT_AUDIENCE: return own_audience(gossip, event);
+    case EVENT_PIPED: pipes_piped(gossip, event); break;
+    case EVENT_LOADED_KEY: on_answer(gossip, event, event->loaded_key.ticket); break;
+    case EVENT_HAND: keep_hand(gossip, event); break;
+    case EVENT_REMIND: keep_remind(gossip, event); break;
+    case EVENT_KEEP: keep_take(gossip, event); break;
     }
     return OK;
 }
@@ -295,6 +304,7 @@ enum err gossip_step(struct gossip *gossip, const struct event *event, struct ac
         graft_tick(gossip);
         sync_tick(gossip);
         lacks_tick(gossip);
+        passages_tick(gossip);
         overlay_tick(gossip);
     }
     if (gossip->allow_dirty) overlay_allow(gossip);

@@ -92,6 +92,7 @@ struct gossip_log_view {
     bool own;
     bool pathless;           /* no link leads to anybody who holds it */
     uint64_t missing_direct; /* of `missing`: those that only the author gives */
+    uint64_t sought_ms;      /* monotonic: since when no link has given the first of those; 0: none waits so */
     bool linked;             /* there is an open link to its author */
     bool slowed;             /* entries or payloads of it wait for an allowance of its agency */
 };
@@ -128,7 +129,7 @@ struct gossip_link_view {
     uint64_t copies_in;  /* entries that it pushed and that were here already, or came first from it */
     uint64_t announces_in, grafts_out, prunes_out;
     uint64_t charge; /* bytes of memory that it costs now */
-    bool eager_in, eager_out, probe;
+    bool eager_in, eager_out, probe, piped;
     uint32_t rtt_ms;
 };
 uint32_t gossip_features(const struct gossip *gossip); /* that this node announces */

@@ -9,13 +9,18 @@ void gossip_keep(struct gossip *gossip, const uint8_t node_id[static NODE_ID_BYT
     struct peer *peer = peers_find(&gossip->peers, node_id);
     if (!peer) return;
     if (peer->kept_ms < gossip->monotonic_ms + span_ms) peer->kept_ms = gossip->monotonic_ms + span_ms;
-    peer->dial_next_ms = peer->dial_backoff_ms = 0;
+    peer->dial_next_ms = peer->dial_backoff_ms = peer->piping.next_ms = 0;
+    peer->piping.failures = 0;
     if (peer->slot < 0) peer->wanted = gossip->wanted = true;
 }
 
 static bool kept(struct gossip *gossip, const struct link *link) {
     const struct peer *peer = overlay_peer(gossip, link);
-    return peer && peer->kept_ms > gossip->monotonic_ms;
+    return peer && (peer->kept_ms > gossip->monotonic_ms || carriers_tied(gossip, peer));
+}
+
+bool keep_beyond(const struct gossip *gossip, const struct peer *peer) {
+    return peer && (keep_hidden(peer) || gossip_carries_for(gossip, peer->node->id));
 }
 
 size_t keep_aim(const struct gossip *gossip) { return keep_hidden(gossip->self) ? OVERLAY_HIDDEN : OVERLAY_LINKS; }
@@ -38,25 +43,25 @@ static bool needs_us(struct gossip *gossip, const struct link *link) {
     const struct peer *peer = overlay_peer(gossip, link);
     size_t others = 0;
     if (keep_hidden(peer)) return true;
-    for (size_t i = 0; i < link->log_count && others < OVERLAY_CARRIERS; i++) {
+    for (size_t i = 0; i < link->log_count && others < OVERLAY_PATHS; i++) {
         if (!link->logs[i].common) continue;
         const struct peer *other = gossip->peers.list[i];
         others += other != gossip->self && peer && other->member != peer->member && !other->node->revoked && !keep_hidden(other);
     }
-    return others < OVERLAY_CARRIERS;
+    return others < OVERLAY_PATHS;
 }
 
 /* Is it the only way, or one of two, to some log? Links that carry everything are never the last ones while there are three. */
 static bool carries_alone(const struct gossip *gossip, const struct link *link) {
     size_t same = 0;
-    for (size_t i = 0; i < gossip->links.end; i++) same += link_open(&gossip->links.list[i]) && gossip->links.list[i].same;
-    if (same > OVERLAY_CARRIERS) return false;
+    for (size_t i = 0; i < gossip->links.end; i++) same += link_direct(&gossip->links.list[i]) && gossip->links.list[i].same;
+    if (same > OVERLAY_PATHS) return false;
     for (size_t i = 0; i < link->log_count; i++) {
         size_t others = 0;
         if (!link->logs[i].common) continue;
-        for (size_t k = 0; k < gossip->links.end && others < OVERLAY_CARRIERS; k++)
-            others += &gossip->links.list[k] != link && link_shares(&gossip->links.list[k], i);
-        if (others < OVERLAY_CARRIERS) return true;
+        for (size_t k = 0; k < gossip->links.end && others < OVERLAY_PATHS; k++)
+            others += &gossip->links.list[k] != link && !gossip->links.list[k].piped && link_shares(&gossip->links.list[k], i);
+        if (others < OVERLAY_PATHS) return true;
     }
     return false;
 }
@@ -101,13 +106,13 @@ void keep_tick(struct gossip *gossip) {
     renew(gossip);
     for (size_t i = 0; i < gossip->links.end; i++) {
         const struct link *link = &gossip->links.list[i];
-        if (!link_open(link) || link->probe || keep_hidden(overlay_peer(gossip, link))) continue;
+        if (!link_open(link) || link->probe || keep_beyond(gossip, overlay_peer(gossip, link))) continue;
         open++;
         outbound += link->outbound;
     }
     for (size_t i = 0; i < gossip->links.end; i++) {
         struct link *link = &gossip->links.list[i];
-        if (link_open(link) && link->probe && gossip->monotonic_ms - link->since_ms >= OVERLAY_PROBE_MS)
+        if (link_direct(link) && link->probe && gossip->monotonic_ms - link->since_ms >= OVERLAY_PROBE_MS)
             probe_end(gossip, link, open);
     }
     if (dial_full(gossip) || open <= (keep_hidden(gossip->self) ? OVERLAY_HIDDEN_HIGH : OVERLAY_LINKS_HIGH)) return;

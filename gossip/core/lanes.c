@@ -5,6 +5,14 @@
 /* PROTOCOL.md 7.4: what a peer asked for is given as fast as it drains, and not faster: so much waits in its queue at most, and what
    is urgent (chains, proofs, new entries, heads) never stands behind more than that. */
 
+/* A copy of a ticket that lives as long as the step's actions. */
+static const uint8_t *step_copy(struct gossip *gossip, const uint8_t ticket[static WIRE_TICKET_BYTES]) {
+    struct buf *copy = emit_buf(gossip);
+    if (copy) buf_put_raw(copy, ticket, WIRE_TICKET_BYTES);
+    if (copy && copy->failed) gossip->actions->failed = true;
+    return copy ? copy->data : NULL;
+}
+
 static void start(struct gossip *gossip, struct link *link, const struct ask *ask) {
     bool range = ask->bytes_max > 0;
     struct question *question = question_new(gossip, range ? QUESTION_LOAD_ENTRIES : QUESTION_LOAD_PAYLOAD);
@@ -13,6 +21,7 @@ static void start(struct gossip *gossip, struct link *link, const struct ask *as
     memcpy(question->node_id, ask->node_id, NODE_ID_BYTES);
     question->seq = ask->seq;
     question->look = ask->look;
+    question->by_ticket = ask->by_ticket;
     link->serving++;
     const struct peer *peer = peers_find(&gossip->peers, ask->node_id);
     struct action *action = emit(gossip, range ? ACTION_LOAD_ENTRIES : ACTION_LOAD_PAYLOAD);
@@ -23,7 +32,8 @@ static void start(struct gossip *gossip, struct link *link, const struct ask *as
         action->load_entries.bytes_max = ask->bytes_max;
     } else {
         action->load_payload.ticket = question->ticket;
-        action->load_payload.node_id = peer->node->id;
+        action->load_payload.node_id = ask->by_ticket ? step_copy(gossip, ask->node_id) : peer->node->id;
+        action->load_payload.by_ticket = ask->by_ticket;
         action->load_payload.seq = ask->seq;
         action->load_payload.asker = link->node_id;
     }
@@ -38,7 +48,7 @@ void lanes_pump(struct gossip *gossip, struct link *link) {
         struct ask ask = link->asked[0];
         link->asked_count--;
         memmove(link->asked, link->asked + 1, link->asked_count * sizeof *link->asked);
-        if (peers_find(&gossip->peers, ask.node_id)) start(gossip, link, &ask);
+        if (ask.by_ticket || peers_find(&gossip->peers, ask.node_id)) start(gossip, link, &ask);
     }
 }
 

@@ -11,11 +11,6 @@ enum link_state {
     LINK_OPEN   /* both proofs were sent and verified */
 };
 
-/* A budget that refills with time. */
-struct bucket {
-    uint64_t level, at_ms;
-};
-
 /* What this link knows of one log, by the log's index among the peers. */
 struct link_log {
     uint8_t tag[WIRE_TAG_BYTES]; /* valid once the link has its table of them */
@@ -39,6 +34,7 @@ struct ask {
     uint8_t node_id[NODE_ID_BYTES]; /* whose log */
     uint64_t seq;
     size_t bytes_max; /* of a range of entries; 0: a payload */
+    bool by_ticket;   /* `node_id` is the ticket of a kept payload instead */
     bool look;        /* we ask ourselves whether the payload is here; nothing of it is sent */
 };
 
@@ -47,6 +43,7 @@ struct link {
     uint32_t number; /* the transport's; 0: this slot is free */
     enum link_state state;
     bool outbound;
+    bool piped; /* it runs through a carrier: pipes.c */
     bool same; /* both trust the same agencies with the same chains */
     /* The tree: 7.2. Both begin as true: what is too much is pruned. */
     bool eager_out;        /* we push to it: it has not pruned us */
@@ -96,6 +93,8 @@ struct link {
     uint64_t digest_generation;        /* under which trust of the peer's */
 
     bool probe; /* dialled to look whether there is news; closed again if there is none */
+    uint64_t used_ms;   /* when a payload or a statement was last asked for, or passed */
+    uint64_t wanted_ms; /* when the peer last asked for a payload */
     uint64_t renew_ms;
     struct link_stream stream;
     uint64_t credit_given; /* bytes of STREAM that it may still send */
@@ -169,6 +168,7 @@ static inline uint8_t link_side(const struct link *link, bool mine) { return min
 void link_tag(uint8_t out[static WIRE_TAG_BYTES], const struct link *link, struct bytes id);
 
 static inline bool link_open(const struct link *link) { return link->number != 0 && link->state == LINK_OPEN; }
+static inline bool link_direct(const struct link *link) { return link_open(link) && !link->piped; }
 /* Open, and both ends trust the author of this log. */
 static inline bool link_shares(const struct link *link, size_t index) {
     return link_open(link) && index < link->log_count && link->logs[index].common;

@@ -64,6 +64,12 @@ size_t log_missing_direct(const struct log *log) {
     return count;
 }
 
+uint64_t log_sought_ms(const struct log *log) {
+    for (size_t i = 0; i < log->missing_count; i++)
+        if (log->missing[i].sought_ms != 0 && log_awaits(log, &log->missing[i])) return log->missing[i].sought_ms;
+    return 0;
+}
+
 void log_scan_want(struct log *log, uint64_t from, uint64_t until) {
     if (log->scan_from == 0 || from < log->scan_from) log->scan_from = from;
     if (log->scan_until < until) log->scan_until = until;
@@ -117,6 +123,12 @@ void log_link_gone(struct log *log, uint32_t link, unsigned slot) {
 bool log_epoch_readable(const struct log *log, uint64_t seq) {
     const size_t low = BISECT(i, 0, log->epoch_count, log->epochs[i] < seq);
     return low < log->epoch_count && log->epochs[low] == seq;
+}
+
+bool log_epoch_wide(const struct log *log, uint64_t seq) {
+    for (size_t i = 0; i < countof(log->wide); i++)
+        if (log->wide[i] == seq) return true;
+    return false;
 }
 
 bool log_epoch_add(struct log *log, uint64_t seq) {

@@ -14,6 +14,7 @@ struct missing {
     struct block_body body;
     uint64_t asked_ms;          /* when, if asked_link */
     uint64_t retry_ms;          /* not before: nobody had it */
+    uint64_t sought_ms;         /* when nobody could give it for the first time; 0: that has not happened */
     uint32_t asked_link;        /* link number, 0: nobody is asked */
     struct link_set refused_by; /* links that answered "I don't have it" */
     struct link_set silent_at;  /* and those that did not answer: others are asked first */
@@ -23,6 +24,8 @@ struct missing {
     bool soon;                  /* only who was silent is asked again when its time has come */
     bool storing;               /* here, on its way to the disk: a scan must not find it missing again */
     bool done;                  /* here; dropped from the list when it is compacted */
+    bool wide;                  /* `direct`, with many readers: a carrier has offered it, or this node will as one */
+    uint8_t ticket[WIRE_TICKET_BYTES]; /* of the last FETCH */
 };
 
 /* A fork of this log was proven, or a cut named another branch than ours. */
@@ -70,6 +73,7 @@ struct log {
 
     uint64_t *epochs; /* sequence numbers of EPOCH entries addressed to this node, ascending */
     size_t epoch_count, epoch_capacity;
+    uint64_t wide[4]; /* the last epochs that came with a slots payload, in this life; only a hint at whom to ask first */
 };
 
 void log_free(struct log *log);
@@ -84,11 +88,12 @@ void log_missing_offered(struct missing *missing, unsigned slot);
 void log_scan_want(struct log *log, uint64_t from, uint64_t until);
 size_t log_missing_live(const struct log *log);
 /* A spare is a `direct` payload that this node cannot read. It fetches those of its siblings, to serve their readers if the author
-   is lost. It does not await them: one that it lacks is no gap. PROTOCOL.md 5.4 */
+   is lost, and a carrier those that it is to keep. It does not await them: one that it lacks is no gap. PROTOCOL.md 5.4 */
 bool log_spare(const struct log *log, const struct block_body *body);
 bool log_awaits(const struct log *log, const struct missing *missing);
 size_t log_missing_awaited(const struct log *log);
 size_t log_missing_direct(const struct log *log); /* of those, the ones that only the author gives */
+uint64_t log_sought_ms(const struct log *log);    /* of the first of those that no link gave; 0: there is none */
 /* A link is gone: what was asked of it may be asked of others; its slot's marks are cleared. */
 void log_link_gone(struct log *log, uint32_t link, unsigned slot);
 
@@ -102,6 +107,7 @@ static inline bool log_stopped(const struct log *log) {
     return log->disputed || (log->frozen && !log_settling(log) && !log_fronting(log));
 }
 
+bool log_epoch_wide(const struct log *log, uint64_t seq);
 bool log_epoch_add(struct log *log, uint64_t seq);
 bool log_epoch_readable(const struct log *log, uint64_t seq);
 

@@ -12,7 +12,7 @@ struct peer *overlay_peer(const struct gossip *gossip, const struct link *link) 
 static void links_counted(struct gossip *gossip) {
     for (size_t i = 0; i < gossip->peers.member_count; i++) gossip->peers.members[i]->links = 0;
     for (size_t i = 0; i < gossip->links.end; i++) {
-        const struct peer *peer = link_open(&gossip->links.list[i]) ? overlay_peer(gossip, &gossip->links.list[i]) : NULL;
+        const struct peer *peer = link_direct(&gossip->links.list[i]) ? overlay_peer(gossip, &gossip->links.list[i]) : NULL;
         if (peer) gossip->peers.members[peer->member]->links++;
     }
     gossip->paths_dirty = true;
@@ -32,13 +32,17 @@ static void forget(struct gossip *gossip, struct link *link) {
         if (gossip->questions[i].link == link->number) gossip->questions[i].link = UINT32_MAX; /* the answer is dropped */
     graft_link_gone(gossip, slot);
     if (gossip->stream_link == link->number) gossip->stream_link = 0;
+    const uint32_t number = link->number;
     links_release(&gossip->links, link);
+    pipes_link_gone(gossip, number);
+    passages_link_gone(gossip, number);
     for (size_t k = 0; k < gossip->active_count; k++) sync_settle(gossip, gossip->active[k]);
     links_counted(gossip);
 }
 
 /* A link ended: dial again soon after a stable one, later and later after others. */
 static void ended(struct gossip *gossip, const struct link *link, struct peer *peer) {
+    if (link->piped) return;
     if (link->state == LINK_OPEN && gossip->monotonic_ms - link->since_ms >= DIAL_STABLE_MS) peer->dial_backoff_ms = 0;
     dial_failed(gossip, peer);
 }
@@ -87,7 +91,7 @@ size_t overlay_links_of(const struct gossip *gossip, const struct peer *peer) {
     size_t count = 0;
     for (size_t i = 0; i < gossip->links.end; i++) {
         const struct link *link = &gossip->links.list[i];
-        count += link->number != 0 && memcmp(link->node_id, peer->node->id, NODE_ID_BYTES) == 0;
+        count += link->number != 0 && !link->piped && memcmp(link->node_id, peer->node->id, NODE_ID_BYTES) == 0;
     }
     return count;
 }
@@ -128,6 +132,7 @@ void overlay_link_up(struct gossip *gossip, const struct event *event) {
         struct action *action = emit(gossip, ACTION_CLOSE);
         action->close.link = event->link_up.link;
         action->close.reason = link && !crowd ? "not admitted" : "too many links";
+        pipes_link_gone(gossip, event->link_up.link);
         return;
     }
     links_take(&gossip->links, link, event->link_up.link);
@@ -136,6 +141,10 @@ void overlay_link_up(struct gossip *gossip, const struct event *event) {
     link->since_ms = link->received_ms = gossip->monotonic_ms;
     memcpy(link->curve_public, event->link_up.curve_public, CURVE_KEY_BYTES);
     memcpy(link->node_id, peer->node->id, NODE_ID_BYTES);
+    if (!pipes_link_up(gossip, link)) {
+        overlay_cut(gossip, link, "another node than its carrier named");
+        return;
+    }
     random_bytes(&gossip->random, link->nonce, sizeof link->nonce);
     hello_send(gossip, link);
     gossip_due(gossip, gossip->monotonic_ms + LIMIT_HANDSHAKE_MS);
@@ -150,6 +159,7 @@ void overlay_link_down(struct gossip *gossip, uint32_t number) {
         sync_pump_all(gossip);
         return;
     }
+    pipes_link_gone(gossip, number);
     for (size_t i = 0; i < gossip->peers.count; i++) {
         struct peer *peer = gossip->peers.list[i];
         if (peer->dial_link != number) continue;
@@ -158,8 +168,10 @@ void overlay_link_down(struct gossip *gossip, uint32_t number) {
     }
 }
 
-/* Two nodes that dialled each other keep the link that the smaller id opened; of two in one direction the newer is alive. */
+/* Two nodes that dialled each other keep the link that the smaller id opened; of two in one direction the newer is alive. A pipe
+   yields to a direct link. */
 static bool older_stays(const struct gossip *gossip, const struct link *older, const struct link *newer) {
+    if (older->piped != newer->piped) return newer->piped;
     if (older->outbound == newer->outbound) return false;
     bool smaller = memcmp(gossip->self->node->id, older->node_id, NODE_ID_BYTES) < 0;
     return older->outbound == smaller;
@@ -182,6 +194,9 @@ void overlay_link_open(struct gossip *gossip, struct link *link) {
     link->renew_ms = gossip->monotonic_ms + OVERLAY_RENEW_MS - random_below(&gossip->random, OVERLAY_RENEW_MS / 8);
     link->eager_in = link->eager_out = true;
     peer->slot = (int)links_slot(&gossip->links, link);
+    if (!link->piped) peer->dials_vain = 0;
+    pipes_link_open(gossip, link, peer);
+    if (gossip->needed) overlay_soon(gossip, gossip->monotonic_ms + HEADS_DELAY_MS); /* it may be the carrier that was awaited */
     links_counted(gossip);
     own_clock_hear(gossip, link);
     emit_notice(gossip, NOTICE_LINK_OPEN, link, peer->node->id, 0, OK);
@@ -259,6 +274,11 @@ static void links_check(struct gossip *gossip) {
         else if (link->broken_row > LIMIT_ANSWERS_BROKEN)
             overlay_drop(gossip, link, "too many invalid answers");
     }
+}
+
+void overlay_soon(struct gossip *gossip, uint64_t at_ms) {
+    if (gossip->overlay_due_ms > at_ms) gossip->overlay_due_ms = at_ms;
+    gossip_due(gossip, gossip->overlay_due_ms);
 }
 
 void overlay_tick(struct gossip *gossip) {

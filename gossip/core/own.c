@@ -179,6 +179,7 @@ enum err own_publish(struct gossip *gossip, const struct event *event) {
     if (log->heard < log->head) log->heard = log->head;
     struct prekey prekey;
     if (entry.type == ENTRY_PREKEY && prekey_read(&prekey, entry.body) == OK) peers_prekey_learn(gossip->self, &prekey);
+    if (entry.type == ENTRY_LEVEL) carriers_learn(gossip, gossip->self, entry.body);
 
     struct recall recall;
     if (entry.type == ENTRY_RECALL && recall_read(&recall, entry.seq, entry.body) == OK)

@@ -5,6 +5,7 @@
 #include "gossip/core/agencies.h"
 #include "gossip/core/allowance.h"
 #include "crypto/prekey.h"
+#include "gossip/core/carriers.h"
 #include "gossip/core/log.h"
 
 #define MEMBER_JUDGED_MAX 4
@@ -13,6 +14,11 @@
 struct chain_judged {
     uint8_t key[HASH_BYTES]; /* hash of both chains */
     bool answered;           /* its sender would take something from the held one */
+};
+
+/* A budget that refills with time. */
+struct bucket {
+    uint64_t level, at_ms;
 };
 
 /* A pinned agency. */
@@ -35,6 +41,8 @@ struct member {
     struct allowance entries, work;     /* in bytes, and in microseconds */
     struct chain_judged judged[MEMBER_JUDGED_MAX];
     size_t judged_count; /* ever: the oldest is replaced */
+    struct carrier_terms terms;
+    struct bucket piped; /* its bytes that this node has passed as a carrier */
 };
 
 /* A node of a pinned agency, with its log. */
@@ -57,6 +65,16 @@ struct peer {
     uint64_t dial_next_ms; /* not before */
     uint64_t dial_backoff_ms;
     unsigned endpoint_next;
+    unsigned dials_vain; /* begun since its last link opened */
+    struct level level;  /* its newest LEVEL entry */
+    struct piping {
+        uint64_t needed_ms;  /* until then it is called through carriers, while it has no link and dials do not help */
+        uint64_t next_ms;    /* not before */
+        uint64_t failing_ms; /* since when every call has failed; 0: the last one did not */
+        unsigned failures, via_next;
+        bool worked;                /* its newest link was a pipe, and no call has failed since */
+        uint8_t via[NODE_ID_BYTES]; /* the carrier of the last call or pipe */
+    } piping;
     uint64_t refused_until_ms; /* after a bad signature or a malformed message */
     enum err misdeed;          /* the last one, OK: none */
     uint64_t misdeed_ms;       /* and when */

@@ -43,8 +43,8 @@ void push_entry(struct gossip *gossip, size_t index, uint64_t seq, struct bytes 
     }
 }
 
-static void have(struct gossip *gossip, struct link *link, size_t index, uint64_t seq) {
-    const uint8_t *tag = link_tag_of_log(link, &gossip->peers, index);
+void push_have_to(struct gossip *gossip, struct link *link, size_t index, uint64_t seq) {
+    const uint8_t *tag = link_shares(link, index) ? link_tag_of_log(link, &gossip->peers, index) : NULL;
     struct wire_pair pair = {.number = seq};
     struct buf *message = tag ? emit_buf(gossip) : NULL;
     if (!message) return;
@@ -59,14 +59,14 @@ void push_have(struct gossip *gossip, size_t index, uint64_t seq, const struct l
         if (!link_shares(link, index) || link->queued_bytes > LIMIT_LINK_QUEUE_BYTES || link_set_has(holders, (unsigned)i))
             continue;
         /* The author needs no offer of its own payload. */
-        if (memcmp(link->node_id, gossip->peers.list[index]->node->id, NODE_ID_BYTES) != 0) have(gossip, link, index, seq);
+        if (memcmp(link->node_id, gossip->peers.list[index]->node->id, NODE_ID_BYTES) != 0) push_have_to(gossip, link, index, seq);
     }
 }
 
 void push_acknowledge(struct gossip *gossip, size_t index, uint64_t seq) {
     const struct peer *author = gossip->peers.list[index];
     struct link *link = author->slot >= 0 ? &gossip->links.list[author->slot] : NULL;
-    if (link && link_shares(link, index)) have(gossip, link, index, seq);
+    if (link) push_have_to(gossip, link, index, seq);
 }
 
 void push_direct(struct gossip *gossip, struct link *link) {

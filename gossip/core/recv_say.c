@@ -12,14 +12,14 @@ void say_send(struct gossip *gossip, const struct event *event) {
         /* The event asks to confirm (SAID) a statement that the peer sent, but the link is gone. Drop the confirmation: the peer
            sends the statement again on the next link. */
         if (!asked) return;
-        peer->wanted = gossip->wanted = true;
-        if (gossip->overlay_due_ms > gossip->monotonic_ms) gossip->overlay_due_ms = gossip->monotonic_ms;
-        gossip_due(gossip, gossip->overlay_due_ms);
+        pipes_need(gossip, peer, gossip->monotonic_ms + PIPE_NEED_MS);
+        overlay_soon(gossip, gossip->monotonic_ms);
         return;
     }
     if ((features_read(link->instance_peer) & FEATURE_SAY) == 0 || (asked && event->say.item.size == 0)) return;
     struct buf *message = emit_buf(gossip);
     if (!message) return;
+    link->used_ms = gossip->monotonic_ms;
     if (asked)
         wire_say(message, event->say.number, event->say.item);
     else
@@ -27,9 +27,10 @@ void say_send(struct gossip *gossip, const struct event *event) {
     emit_send(gossip, link, message);
 }
 
-static enum err heard(struct gossip *gossip, const struct link *link, const struct message *message, enum action_kind kind) {
+static enum err heard(struct gossip *gossip, struct link *link, const struct message *message, enum action_kind kind) {
     const struct peer *peer = overlay_peer(gossip, link);
     if (!peer) return OK;
+    link->used_ms = gossip->monotonic_ms;
     struct action *action = emit(gossip, kind);
     action->said.node_id = peer->node->id;
     action->said.number = message->say.number;

@@ -18,6 +18,7 @@ enum err recv_want(struct gossip *gossip, struct link *link, struct message *mes
     uint64_t seq;
     if (pairs.count > LIMIT_WANTS_IN_FLIGHT) return ERR_LIMIT;
     if (link->queued_bytes > LIMIT_LINK_QUEUE_BYTES) return OK; /* a reader that never drains */
+    link->used_ms = link->wanted_ms = gossip->monotonic_ms;
     while (wire_pair_next(&pairs, tag, &seq)) {
         int index = link_log_of_tag(link, &gossip->peers, tag);
         if (index < 0 || !link->logs[index].common || seq == 0 || seq > INT64_MAX) {
@@ -32,19 +33,26 @@ enum err recv_want(struct gossip *gossip, struct link *link, struct message *mes
     return OK;
 }
 
-/* PROTOCOL.md 5.4: a `direct` payload goes from a node of its author's agency to the members of its audience, and from these back to that agency. */
+/* PROTOCOL.md 5.4: a `direct` payload goes from a node of its author's agency to the members of its audience, or to a carrier that was sent
+   KEEP; and from these back to that agency. */
 static bool may_have(const struct gossip *gossip, const struct link *link, const struct peer *author, const struct event *event) {
     const struct block_body *body = &event->loaded_payload.body;
     if (body->carriage == CARRIAGE_RELAY) return true;
     if (gossip_gives_back(gossip, author->node->id, link->node_id)) return true;
-    if (author == gossip->self) return own_reads(gossip, body->epoch_seq, link->node_id);
-    return author->member == gossip->self->member && event->loaded_payload.asker_reads;
+    if (author == gossip->self && own_reads(gossip, body->epoch_seq, link->node_id)) return true;
+    if (author == gossip->self && !gossip_terms(gossip, link->node_id).used) return false;
+    return author->member == gossip->self->member && event->loaded_payload.asker_named;
 }
 
 void want_loaded(struct gossip *gossip, const struct question *question, const struct event *event) {
     struct link *link = links_find(&gossip->links, question->link);
     const struct peer *peer = peers_find(&gossip->peers, question->node_id);
     if (link && link->serving) link->serving--;
+    if (link && question->by_ticket) {
+        keep_loaded(gossip, link, question, event);
+        lanes_pump(gossip, link);
+        return;
+    }
     if (!link || !peer) return;
     if (question->look) {
         bool direct = event->loaded_payload.present && event->loaded_payload.body.carriage == CARRIAGE_DIRECT;
@@ -66,20 +74,24 @@ enum err recv_payload(struct gossip *gossip, struct link *link, struct message *
         link->ignored_tags++; /* somebody else gave it */
         return OK;
     }
+    return want_answered(gossip, link, (size_t)index, missing, message->payload.payload);
+}
+
+enum err want_answered(struct gossip *gossip, struct link *link, size_t index, struct missing *missing, struct bytes payload) {
     struct log *log = &gossip->peers.list[index]->log;
-    struct bytes payload = message->payload.payload;
+    link->used_ms = gossip->monotonic_ms;
     if (missing->asked_link == link->number) {
-        if (message->payload.payload.data && link->passed_ms < missing->asked_ms) link->passed_ms = missing->asked_ms;
-        if (message->payload.payload.data) sync_line_measure(gossip, link, missing->asked_ms, payload.size);
+        if (payload.data && link->passed_ms < missing->asked_ms) link->passed_ms = missing->asked_ms;
+        if (payload.data) sync_line_measure(gossip, link, missing->asked_ms, payload.size);
         sync_unask(gossip, missing);
         link->answered_ms = gossip->monotonic_ms;
         link->broken_row = 0;
-    } else if (!message->payload.payload.data ||
+    } else if (!payload.data ||
                !bucket_take(&link->bytes, gossip->monotonic_ms, payload.size, LIMIT_RATE_BYTES_PER_S, LIMIT_RATE_BYTES_BURST)) {
         link->ignored_tags++; /* late: a payload is still good then, a refusal says nothing */
         return OK;
     }
-    enum err err = message->payload.payload.data ? accept_payload(gossip, (size_t)index, missing, payload, false) : ERR_NOT_FOUND;
+    enum err err = payload.data ? accept_payload(gossip, index, missing, payload, false) : ERR_NOT_FOUND;
     if (err == ERR_HASH) {
         /* PROTOCOL.md 6.5: a broken promise and no misdeed: its author may have forked, and the giver hold the other branch. */
         link->broken_answers++;
@@ -96,8 +108,8 @@ enum err recv_payload(struct gossip *gossip, struct link *link, struct message *
     } else if (err != OK) {
         return err;
     }
-    accept_scan(gossip, (size_t)index);
-    sync_pump_others(gossip, (size_t)index);
+    accept_scan(gossip, index);
+    sync_pump_others(gossip, index);
     return OK;
 }
 
@@ -125,10 +137,12 @@ enum err recv_have(struct gossip *gossip, struct link *link, struct message *mes
         }
         struct log *log = &gossip->peers.list[index]->log;
         if (log->own) direct_have(&gossip->direct, seq, link->node_id);
+        if (log->own) keep_held(gossip, link, seq, false);
         struct missing *missing = log_missing_find(log, seq);
         if (!missing) acknowledge_again(gossip, link, gossip->peers.list[index], seq);
         if (!missing || missing->storing) continue;
         log_missing_offered(missing, links_slot(&gossip->links, link));
+        fetch_offered(gossip, link, gossip->peers.list[index], missing);
         if (missing->asked_link) continue;
         log->missing_unasked = 0;
         log->pump = any = true;

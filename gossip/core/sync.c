@@ -129,7 +129,7 @@ static bool link_busy(const struct link *link, uint32_t bytes) {
 }
 
 /* The peer to ask for a payload: the one that offered it first, then one that has the entry. `silent`: also peers that say nothing of this log now: a
-   peer whose answer was late is not heard until its heads differ from ours. */
+   peer whose answer was late is not heard until its heads differ from ours; and carriers. */
 static struct link *best_for_payload(struct gossip *gossip, size_t index, const struct missing *missing, bool silent,
                                      bool *anyone) {
     const struct peer *author = log_peer(gossip, index);
@@ -139,10 +139,11 @@ static struct link *best_for_payload(struct gossip *gossip, size_t index, const 
     for (unsigned slot = 0; slot < gossip->links.end; slot++) {
         struct link *link = &gossip->links.list[slot];
         if (!link_shares(link, index)) continue;
-        if (direct && !gives_direct(gossip, link, author, &missing->body)) continue;
+        const bool carrier = direct && !gives_direct(gossip, link, author, &missing->body);
+        if (carrier && !(silent && fetch_serves(gossip, link, author, missing))) continue;
         bool offered = link_set_has(&missing->offered_by, slot);
         /* The author did before anybody heard of it. */
-        bool holds = (direct && (int)slot == author->slot) || link->logs[index].heard >= missing->seq ||
+        bool holds = carrier || (direct && (int)slot == author->slot) || link->logs[index].heard >= missing->seq ||
                      (silent && link->logs[index].heard == 0);
         if (!offered && (!holds || link_set_has(&missing->refused_by, slot) || link_set_has(&missing->silent_at, slot))) continue;
         *anyone = true;
@@ -160,8 +161,6 @@ static void give_up(struct gossip *gossip, size_t index, struct missing *missing
         log_missing_done(log, missing);
         return;
     }
-    if (missing->body.carriage == CARRIAGE_DIRECT)
-        log_peer(gossip, index)->wanted = gossip->wanted = true; /* nobody else can give it */
     if (missing->retry_ms <= gossip->monotonic_ms && link_set_any(&missing->silent_at) && missing->silences < MISSING_SILENT_MAX) {
         missing->silences++;
         missing->soon = true;
@@ -172,6 +171,11 @@ static void give_up(struct gossip *gossip, size_t index, struct missing *missing
         missing->retry_ms = gossip->monotonic_ms + (refused ? (uint64_t)MISSING_RETRY_MS << missing->tries : 1000);
         unsigned most = missing->body.carriage == CARRIAGE_DIRECT ? MISSING_TRIES_DIRECT : MISSING_TRIES_MAX;
         if (refused && missing->tries < most) missing->tries++;
+    }
+    if (missing->body.carriage == CARRIAGE_DIRECT) fetch_seek(gossip, log_peer(gossip, index), missing);
+    if (block_has_keys(&missing->body, missing->seq) && missing->tries > 1) { /* most nodes have deleted it: gossip_keys_brief */
+        log_peer(gossip, index)->wanted = gossip->wanted = true;
+        carriers_want(gossip, log_peer(gossip, index));
     }
     if (log->scan_from != 0 && log_missing_live(log) > LIMIT_MISSING_PER_LOG / 2) {
         log->rescan = true;
@@ -252,10 +256,14 @@ static bool payload_ask(struct gossip *gossip, size_t index, struct missing *mis
         if (!anyone) give_up(gossip, index, missing);
         return !anyone;
     }
-    struct wire_pair *pair = wanting_add(gossip, wanting, link);
-    const uint8_t *tag = link_tag_of_log(link, &gossip->peers, index);
-    if (tag) memcpy(pair->tag, tag, WIRE_TAG_BYTES);
-    pair->number = missing->seq;
+    if (missing->body.carriage == CARRIAGE_DIRECT && !gives_direct(gossip, link, log_peer(gossip, index), &missing->body)) {
+        fetch_begin(gossip, link, log_peer(gossip, index), missing);
+    } else {
+        struct wire_pair *pair = wanting_add(gossip, wanting, link);
+        const uint8_t *tag = link_tag_of_log(link, &gossip->peers, index);
+        if (tag) memcpy(pair->tag, tag, WIRE_TAG_BYTES);
+        pair->number = missing->seq;
+    }
     missing->asked_link = link->number;
     missing->asked_ms = gossip->monotonic_ms;
     if (link->wants++ == 0) link->wanted_bytes = link->wants_bytes = 0;

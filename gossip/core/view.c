@@ -18,6 +18,7 @@ void gossip_log_view(const struct gossip *gossip, size_t index, struct gossip_lo
                                     .own = peer->log.own,
                                     .pathless = peer->pathless,
                                     .missing_direct = log_missing_direct(&peer->log),
+                                    .sought_ms = log_sought_ms(&peer->log),
                                     .linked = peer->slot >= 0,
                                     .slowed = account_slows(gossip, peer)};
     memcpy(out->agency_id, gossip->peers.members[peer->member]->agency->id, AGENCY_ID_BYTES);
@@ -95,6 +96,7 @@ void gossip_link_view(const struct gossip *gossip, size_t index, struct gossip_l
                                      .eager_in = link->eager_in,
                                      .eager_out = link->eager_out,
                                      .probe = link->probe,
+                                     .piped = link->piped,
                                      .rtt_ms = link->rtt_ms};
     memcpy(out->node_id, link->node_id, NODE_ID_BYTES);
     const struct peer *peer = peers_find(&gossip->peers, link->node_id);

@@ -134,6 +134,17 @@ struct policy_preservation {
     uint64_t production_days; /* the time for answering a request to produce data */
 };
 
+/* Who may hold or pass this agency's ciphertext without being a reader (gossip/core/carriers.h). */
+struct policy_carriers {
+    enum {
+        CARRIERS_AUTO,     /* every partner small blocks, and chosen ones the large */
+        CARRIERS_LISTED,   /* only those in `names` */
+        CARRIERS_EVERYBODY /* every partner all blocks up to TLP:AMBER */
+    } mode;
+    struct policy_names names;
+    bool said;
+};
+
 /* The node's policy as its file says it. */
 struct policy_settings {
     struct policy_exit_limits exits[POLICY_EXIT_END];
@@ -158,6 +169,7 @@ struct policy_settings {
     bool protected_said;
     struct policy_preservation preservation;
     struct policy_introductions introductions;
+    struct policy_carriers carriers;
     unsigned min_sources; /* so many agencies must assert a value before it blocks; 0 and 1: any one */
     struct policy_warninglists warninglists;
     struct policy_score score;

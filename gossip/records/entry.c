@@ -100,9 +100,9 @@ enum err block_body_read(struct block_body *out, struct bytes body) {
     return out->seal.plain_class <= 22 ? OK : ERR_TOO_BIG; /* 4 MiB, BLOCK_PLAIN_BYTES_MAX */
 }
 
-struct block_body block_body_of_texts(uint64_t seq, struct bytes texts, uint64_t expires_ms) {
-    struct block_body body = {.epoch_seq = seq, .carriage = CARRIAGE_RELAY, .expires_ms = expires_ms};
-    body.seal.payload_bytes = (uint32_t)texts.size;
-    hash_of(body.seal.payload_hash, "comity-payload", texts, bytes_of(NULL, 0));
+struct block_body block_body_of_keys(uint64_t seq, enum block_keys kind, struct bytes keys, uint64_t expires_ms) {
+    struct block_body body = {.epoch_seq = seq, .index = kind, .carriage = CARRIAGE_RELAY, .expires_ms = expires_ms};
+    body.seal.payload_bytes = (uint32_t)keys.size;
+    hash_of(body.seal.payload_hash, "comity-payload", keys, bytes_of(NULL, 0));
     return body;
 }

@@ -14,7 +14,7 @@ enum entry_type {
     ENTRY_STATEMENT = 6,
     ENTRY_KEM_KEY = 7,   /* of a prekey: PROTOCOL.md 5.15. Released versions keep it, pass it on and do not read it, */
     ENTRY_KEM_TEXTS = 8, /* nor this: what an author made of such keys */
-    ENTRY_LEVEL = 9,     /* the features of its node: PROTOCOL.md 6.8 */
+    ENTRY_LEVEL = 9,     /* the features and carriers of its node: level.h */
     ENTRY_TYPE_LAST = 63
 };
 
@@ -68,9 +68,13 @@ enum err entry_parse_draft(struct entry *out, struct bytes bytes) MUST_USE;
 
 void block_body_write(uint8_t out[static BLOCK_BODY_BYTES], const struct block_body *body);
 enum err block_body_read(struct block_body *out, struct bytes body) MUST_USE;
-/* A BLOCK entry that names its own number as its epoch carries no items: its payload is a KEM_TEXTS body. PROTOCOL.md 5.15 */
-static inline bool block_has_texts(const struct block_body *body, uint64_t seq) { return body->epoch_seq == seq; }
+/* A BLOCK entry that names its own number as its epoch carries no items, but keys. Its index tells which. PROTOCOL.md 5.1, 5.15 */
+enum block_keys { BLOCK_KEM_TEXTS = 0, BLOCK_SLOTS = 2 /* of the epoch in the next entry */ };
+static inline bool block_has_keys(const struct block_body *body, uint64_t seq) { return body->epoch_seq == seq; }
+static inline bool block_has_slots(const struct block_body *body, uint64_t seq) {
+    return block_has_keys(body, seq) && body->index == BLOCK_SLOTS;
+}
 /* The body of such an entry with the number `seq`. */
-struct block_body block_body_of_texts(uint64_t seq, struct bytes texts, uint64_t expires_ms);
+struct block_body block_body_of_keys(uint64_t seq, enum block_keys kind, struct bytes keys, uint64_t expires_ms);
 
 #endif

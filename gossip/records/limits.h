@@ -49,6 +49,14 @@
 #define LIMIT_LINK_CHARGE_BYTES  (8 * 1024 * 1024) /* all memory charged to one peer */
 #define LIMIT_FUTURE_MS          (5 * 60 * 1000)   /* entries dated further ahead are stored and flagged */
 
+#define LIMIT_PIPES             64          /* that end at this node: each costs the transport two sockets */
+#define LIMIT_PIPES_ANSWERED    48          /* of them opened by others, */
+#define LIMIT_PIPES_OPENING     16          /* and so many of those through one carrier before they have proved their caller */
+#define LIMIT_PASSAGES          8192        /* pipes of others that a carrier passes */
+#define LIMIT_PIPE_PIECE_BYTES  (16 * 1024) /* in one PIPE */
+#define LIMIT_PIPE_WINDOW_BYTES (64 * 1024) /* sent into a pipe, and not yet taken by its other end */
+#define LIMIT_PIPE_BYTES_PER_S  (8u * 1024 * 1024) /* that a carrier passes of one agency; also in a burst */
+
 #define LIMIT_RATE_BYTES_PER_S      (16u * 1024 * 1024) /* in, per peer, what was not asked for */
 #define LIMIT_RATE_BYTES_BURST      (64u * 1024 * 1024)
 #define LIMIT_RATE_SIGNATURES_PER_S 500
@@ -101,13 +109,19 @@
 #define OVERLAY_HIDDEN        4                     /* the same two for a node without an address, */
 #define OVERLAY_HIDDEN_HIGH   6                     /* whose links the few listeners must all keep; */
 #define OVERLAY_OUTBOUND      4                     /* and so many are our own choice: nobody fills all places from outside */
-#define OVERLAY_CARRIERS      2                     /* links that lead to holders of a log */
+#define OVERLAY_PATHS         2                     /* links that lead to holders of a log */
 #define OVERLAY_PROBE_MS      5000                  /* a probe that found nothing new by then is closed */
 #define OVERLAY_SETTLE_MS     10000                 /* a link younger than this is not closed for being one too many */
 #define OVERLAY_RENEW_MS      (24ull * 3600 * 1000) /* new keys for every connection */
 #define DIAL_DIRECT_BLOCKS    64                    /* own direct blocks whose readers are looked for, the oldest first */
 #define DIRECT_TELL_ROWS      32                    /* of them, named to a reader whose link has opened, the oldest first */
 #define DIAL_DIRECT_MS        3000                  /* a reader is given so long to come by itself */
+#define PIPE_NEED_MS          30000                 /* so long a node is called through carriers after it was needed */
+#define PIPE_IDLE_MS          10000                 /* a pipe that has carried nothing but heads for so long is closed, */
+#define PIPE_CROWDED_MS       1000                  /* or for so long, if another one needs its place */
+#define FETCH_WAIT_MS         3000                  /* a reader tries the author for so long before it asks the carriers */
+#define FETCH_OFFER_MS        2000                  /* one of many readers waits so long for a carrier's offer instead */
+#define KEYS_BRIEF_MS         (48ull * 3600 * 1000) /* gossip_keys_brief */
 #define PEERS_AGE_MS          5000                  /* between looks at certificates and refusals */
 #define PUSH_COPIES           3                     /* eager links kept: the one that brings the next copy is pruned */
 #define GRAFT_DELAY_MS        50    /* at least, and a round trip: an announced entry is given time to come by itself */

@@ -107,6 +107,12 @@ static const struct schema messages[] = {
     MESSAGE(MESSAGE_LACKS, PAIRS(lacks.payloads)),
     MESSAGE(MESSAGE_SAY, SEQ(say.number), BIN(say.item, 1, LIMIT_SAY_BYTES)),
     MESSAGE(MESSAGE_SAID, SEQ(say.number)),
+    MESSAGE(MESSAGE_PIPE, VIEW(pipe.key, CURVE_KEY_BYTES), UINT(pipe.stream), BOOL(pipe.passed), UINT(pipe.received, 0, INT64_MAX),
+            BIN_OR_NIL(pipe.data, 0, LIMIT_PIPE_PIECE_BYTES)),
+    MESSAGE(MESSAGE_KEEP, VIEW(keep.tag, WIRE_TAG_BYTES), SEQ(keep.seq),
+            BIN_OR_NIL(keep.ticket, WIRE_TICKET_BYTES, WIRE_TICKET_BYTES), BOOL(keep.wide)),
+    MESSAGE(MESSAGE_FETCH, VIEW(fetch.ticket, WIRE_TICKET_BYTES)),
+    MESSAGE(MESSAGE_FETCHED, VIEW(fetch.ticket, WIRE_TICKET_BYTES), BIN_OR_NIL(fetch.payload, 0, BLOCK_PAYLOAD_BYTES_MAX)),
 };
 
 const struct schema *wire_schema(uint64_t kind) {

@@ -11,6 +11,7 @@
 #define WIRE_INSTANCE_BYTES     16
 #define WIRE_TAG_BYTES          8
 #define WIRE_DIGEST_BYTES       16
+#define WIRE_TICKET_BYTES       16
 #define WIRE_NONCE_VERIFY_BYTES 16
 #define WIRE_HEAD_ROW_BYTES     56 /* in VERIFIED: node id 16, head 8, id of that entry 32 */
 #define WIRE_SUM_BYTES          4  /* of one bucket in SUMS */
@@ -42,7 +43,11 @@ enum message_kind {
     MESSAGE_STREAM = 21,   /* entries of several logs, within the credit that HEADS gave */
     MESSAGE_LACKS = 22,    /* payloads that I lack and don't ask for, and why; to full nodes only */
     MESSAGE_SAY = 23,      /* a statement for you alone, which stands in no log: FEATURE_SAY */
-    MESSAGE_SAID = 24      /* yours is on my disk */
+    MESSAGE_SAID = 24,     /* yours is on my disk */
+    MESSAGE_PIPE = 25,     /* bytes of a CURVE connection between two nodes, through a carrier; from here on: level 1 */
+    MESSAGE_KEEP = 26,     /* to a carrier: keep this payload of mine for whoever shows the ticket */
+    MESSAGE_FETCH = 27,    /* to a carrier: give me the payload of this ticket */
+    MESSAGE_FETCHED = 28   /* that payload, or "I don't have it" */
 };
 
 /* What a node says about a payload in PUSH when it does not ride along. */
@@ -120,6 +125,23 @@ struct message {
             uint64_t number;   /* the sender's; it comes back in SAID */
             struct bytes item; /* none in SAID */
         } say;
+        struct wire_piece {
+            const uint8_t *key; /* the other end's */
+            uint64_t stream;
+            bool passed;       /* a carrier says it to an end; otherwise an end to the carrier */
+            uint64_t received; /* bytes of the other direction that this end has taken, in all */
+            struct bytes data; /* without data: the pipe is closed. Empty, and nothing received: it is to be opened */
+        } pipe;
+        struct {
+            const uint8_t *tag;
+            uint64_t seq;
+            struct bytes ticket; /* without data: "delete it", or from the carrier "I refuse" */
+            bool wide;           /* it has many readers: offer it to all */
+        } keep;
+        struct {
+            const uint8_t *ticket;
+            struct bytes payload; /* none in FETCH */
+        } fetch;
         struct {
             uint64_t generation;
             const uint8_t *sum;
@@ -181,6 +203,10 @@ void wire_write(struct buf *out, const struct message *message);
 #define wire_prune(out)                  wire_write(out, &(struct message){.kind = MESSAGE_PRUNE})
 #define wire_say(out, ...)               WIRE(out, MESSAGE_SAY, say, __VA_ARGS__)
 #define wire_said(out, heard)            WIRE(out, MESSAGE_SAID, say, .number = (heard))
+#define wire_pipe(out, ...)              WIRE(out, MESSAGE_PIPE, pipe, __VA_ARGS__)
+#define wire_keep(out, ...)              WIRE(out, MESSAGE_KEEP, keep, __VA_ARGS__)
+#define wire_fetch(out, shown)           WIRE(out, MESSAGE_FETCH, fetch, .ticket = (shown))
+#define wire_fetched(out, ...)           WIRE(out, MESSAGE_FETCHED, fetch, __VA_ARGS__)
 #define wire_trust(out, ...)             WIRE(out, MESSAGE_TRUST, trust, __VA_ARGS__)
 #define wire_sums(out, ...)              WIRE(out, MESSAGE_SUMS, sums, __VA_ARGS__)
 #define wire_stream(out, batch)          WIRE(out, MESSAGE_STREAM, stream, batch)

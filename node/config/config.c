@@ -2,6 +2,7 @@
 
 #include "gossip/codec/pack.h"
 #include "node/base/endpoint_text.h"
+#include "node/base/fields.h"
 #include "node/base/log.h"
 #include "node/config/config_edit.h"
 
@@ -130,6 +131,52 @@ static void share_write(struct json_out *json, const void *member, bool yaml) {
         size_write(json, member, yaml);
 }
 
+bool config_carries_for(const struct config_carrying *carrying, const char *name) {
+    for (struct bytes rest = bytes_of_text(carrying->names); rest.size > 0;)
+        if (bytes_equal_text(fields_split(&rest, ' '), name)) return true;
+    return !carrying->listed;
+}
+
+/* `comity config set` gives a list as one text, with or without its brackets. */
+static bool carried_add(struct yaml_tree *tree, const struct yaml_node *node, struct config_carrying *out) {
+    for (const char *at = node->text; *(at += strspn(at, "[], "));) {
+        const size_t size = strcspn(at, "[], "), used = strlen(out->names);
+        if (!fields_name_valid(bytes_of(at, size)))
+            return yaml_tree_refuse(tree, node, "write partners, or a list of partners' names such as [a, b], or [] for nobody");
+        if (used + size + 1 >= sizeof out->names) return yaml_tree_refuse(tree, node, "the list is too long; write partners");
+        (void)snprintf(out->names + used, sizeof out->names - used, "%.*s ", (int)size, at);
+        at += size;
+    }
+    return true;
+}
+
+static bool carrying_read(struct yaml_tree *tree, const struct yaml_node *node, void *member) {
+    struct config_carrying *out = member;
+    *out = (struct config_carrying){.listed = strcmp(node->text, "partners") != 0};
+    if (node->kind == YAML_VALUE) return !out->listed || carried_add(tree, node, out);
+    if (!yaml_tree_want(tree, node, YAML_LIST)) return false;
+    for (const struct yaml_node *name = node->first; name; name = name->next)
+        if (!yaml_tree_want(tree, name, YAML_VALUE) || !carried_add(tree, name, out)) return false;
+    return true;
+}
+
+void config_carrying_write(struct json_out *json, const void *carrying, bool yaml) {
+    const struct config_carrying *given = carrying;
+    char name[FIELDS_NAME_BYTES_MAX + 1];
+    (void)yaml;
+    if (!given->listed) {
+        json_out_text(json, "partners");
+        return;
+    }
+    json_out_array(json);
+    for (struct bytes rest = bytes_of_text(given->names); rest.size > 0;) {
+        const struct bytes each = fields_split(&rest, ' ');
+        (void)snprintf(name, sizeof name, "%.*s", (int)each.size, (const char *)each.data);
+        json_out_text(json, name);
+    }
+    json_out_array_end(json);
+}
+
 /* --- the file --- */
 
 /* Checks the rules that span several settings of comity.yaml. If the setting `advertise` is missing, it gets the value of
@@ -219,6 +266,8 @@ YAML_TABLE(
              .about = "A file with USER:PASSWORD for the proxy; \"\" if it asks for none."),
         TEXT("proxy.except", proxy_except, .empty = true, .problem = except_problem, .such = "node2.example .inner.example",
              .about = "Hosts that are dialled without the proxy, with spaces between them; .example stands for all names below."),
+        OWN("carry_for", carry_for, .read = carrying_read, .write = config_carrying_write, .any = true,
+            .about = "For whom a listening node passes links on, and keeps sealed payloads: partners, a list of them, or []."),
     });
 
 enum err config_parse(struct config *out, struct bytes yaml, const char *file_name, char message[static CONFIG_ERROR_TEXT_MAX]) {

@@ -8,6 +8,13 @@
 
 #define CONFIG_TEXT_MAX 256
 
+/* For whom a listening node carries (gossip/core/carriers.h). All zeros: for every partner. */
+struct config_carrying {
+    bool listed;
+    char names[1024]; /* then for these, by their names here, each followed by a space */
+};
+bool config_carries_for(const struct config_carrying *carrying, const char *name);
+
 struct config {
     char agency_name[AGENCY_NAME_BYTES_MAX + 1];
     char listen[CONFIG_TEXT_MAX];          /* mesh listener "tcp://HOST:PORT"; empty: only dials out */
@@ -40,7 +47,11 @@ struct config {
     char backup_folder[CONFIG_TEXT_MAX]; /* where the node backs itself up; empty: it does not */
     bool backup_other_means;             /* the operator backs it up in another way */
     enum tlp live_pub_label_max;         /* strictest label that the lossy publisher sends: CLEAR to AMBER_STRICT */
+    struct config_carrying carry_for;
 };
+
+struct json_out;
+void config_carrying_write(struct json_out *json, const void *carrying, bool yaml); /* "partners", or a list */
 
 /* The defaults for settings that a file omits; the agency's name and the endpoints are empty. */
 void config_defaults(struct config *out);

@@ -23,9 +23,9 @@
    one as a reply. */
 static bool type_known(uint16_t type) {
     return (type >= FRAME_SETTINGS && type <= FRAME_WEB_TERM) || (type >= FRAME_READY && type <= FRAME_BACKUP) ||
-           (type >= FRAME_NET_ALLOW && type <= FRAME_NET_JOIN) || (type >= FRAME_NET_UP && type <= FRAME_NET_RECEIVING) ||
-           (type >= FRAME_KEY_SIGN && type <= FRAME_KEY_FORMER) || (type >= FRAME_KEY_SIGNED && type <= FRAME_KEY_PAIRED) ||
-           type == FRAME_KEY_CURVE || (type >= FRAME_ASK_PUBLISH && type <= FRAME_CLIENT_LAST);
+           (type >= FRAME_NET_ALLOW && type <= FRAME_NET_RECEIVING) || (type >= FRAME_KEY_SIGN && type <= FRAME_KEY_FORMER) ||
+           (type >= FRAME_KEY_SIGNED && type <= FRAME_KEY_PAIRED) || type == FRAME_KEY_CURVE ||
+           (type >= FRAME_ASK_PUBLISH && type <= FRAME_CLIENT_LAST);
 }
 
 enum err frame_parse(struct bytes in, struct frame *out, size_t *used) {

@@ -41,10 +41,14 @@ enum frame_type {
     FRAME_NET_INVITE =
         24, /* an invitation is open (gossip/statements/invitation.h); body: 32-byte secret key of its listener, 32-byte public key of the
                               one guest that is admitted there, and one more byte if that is a node; answered by NET_INVITED. Empty: it is over */
-    FRAME_NET_HOST = 25, /* body: one message to the guest */
-    FRAME_NET_JOIN = 26, /* dial as an invitation's guest; body: its 32-byte public and secret CURVE keys, then as NET_DIAL */
+    FRAME_NET_HOST = 25,      /* body: one message to the guest */
+    FRAME_NET_JOIN = 26,      /* dial as an invitation's guest; body: its 32-byte public and secret CURVE keys, then as NET_DIAL */
+    FRAME_NET_PIPE_OPEN = 27, /* a link whose bytes pass through the engine (node/net/net_pipe.c), with an odd number; body: u8 1 if
+                                 this node calls, 32-byte key of the other end */
+    FRAME_NET_PIPE = 28,      /* body: u64 bytes of this end that the other has taken in all, then bytes of the other */
     /* net -> engine */
-    FRAME_NET_UP = 30,      /* body: u8 outbound, 32-byte key of the peer, text of its address; inbound link numbers are even,
+    FRAME_NET_PIPED = 29,   /* the same for the other end */
+    FRAME_NET_UP = 30,      /* body: u8 NET_UP_ flags, 32-byte key of the peer, text of its address; inbound link numbers are even,
                                and begin with the first message: who dials speaks first, within 10 s */
     FRAME_NET_DOWN = 31,    /* body: text of the reason */
     FRAME_NET_MESSAGE = 32, /* body: one message */
@@ -61,7 +65,7 @@ enum frame_type {
     /* engine -> key; tag is returned with the answer */
     FRAME_KEY_SIGN = 40, /* body: purpose 1, type 1, suite 1, zero 1, seq 8, hash 32 */
     FRAME_KEY_OPEN =
-        41, /* body: author agency 32, author node 16, count 1 of { prekey id 4, ciphertext } and count 1 of pre-shared keys (crypto/pair.h), EPOCH body */
+        41, /* body: author agency 32, author node 16, count 1 of { prekey id 4, ciphertext } and count 1 of pre-shared keys (crypto/pair.h), EPOCH body, its slots payload */
     FRAME_KEY_PREKEY = 42,    /* make a new prekey; body: u64 now_ms */
     FRAME_KEY_FORGET = 43,    /* body: u64 now_ms, u8 caught up, u32 id: wipe prekeys past their window, and those below that id */
     FRAME_KEY_STORE_KEY = 44, /* give the store key (asked once, at start) */
@@ -113,6 +117,8 @@ enum frame_type {
     FRAME_ANSWER_CARD = 148,
     FRAME_CLIENT_LAST = 255
 };
+
+enum { NET_UP_OUTBOUND = 1, NET_UP_PIPED = 2 };
 
 /* A received frame; `body` is borrowed until the next call on the same channel. `fd` is -1 unless one came along. */
 struct frame {

@@ -69,6 +69,12 @@ static bool property_is(zmq_msg_t *content, const char *name, const char *expect
     return value != NULL && strcmp(value, expected) == 0;
 }
 
+bool curve_message_from(zmq_msg_t *content, const uint8_t key[static CURVE_KEY_BYTES]) {
+    char user[2 * CURVE_KEY_BYTES + 1];
+    hex_encode(user, bytes_of(key, CURVE_KEY_BYTES));
+    return property_is(content, USER_PROPERTY, user);
+}
+
 bool curve_origin_same(const struct curve_origin *origin, zmq_msg_t *content) {
     return property_is(content, USER_PROPERTY, origin->user) && property_is(content, CURVE_ZAP_SERIAL_PROPERTY, origin->serial);
 }

@@ -43,6 +43,8 @@ void curve_listener_admit(struct curve_listener *door, uint64_t now_ms);
 
 /* Of the first message of a connection. False: it is of no admitted connection, or of one that ended; without a key it was cut. */
 bool curve_listener_origin(struct curve_listener *door, zmq_msg_t *content, struct curve_origin *out);
+/* Did ZAP admit this key for the connection of a message that a CURVE server has received? */
+bool curve_message_from(zmq_msg_t *content, const uint8_t key[static CURVE_KEY_BYTES]);
 /* Is a later message of the same connection and key? */
 bool curve_origin_same(const struct curve_origin *origin, zmq_msg_t *content);
 

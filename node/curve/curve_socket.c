@@ -67,13 +67,24 @@ static enum err socket_result(struct curve_socket *socket, bool good) {
     return ERR_IO;
 }
 
+static bool options_server(struct curve_socket *socket, const uint8_t secret_key[static CURVE_KEY_BYTES]) {
+    return option_int(socket, ZMQ_LINGER, 0) &&
+           option_bytes(socket, ZMQ_ZAP_DOMAIN, CURVE_ZAP_DOMAIN, sizeof CURVE_ZAP_DOMAIN - 1) &&
+           option_int(socket, OPTION_ZAP_ENFORCE_DOMAIN, 1) && option_int(socket, ZMQ_CURVE_SERVER, 1) &&
+           option_bytes(socket, ZMQ_CURVE_SECRETKEY, secret_key, CURVE_KEY_BYTES);
+}
+
 enum err curve_socket_router(struct curve_socket *out, const struct curve_limits *limits,
                              const uint8_t secret_key[static CURVE_KEY_BYTES]) {
-    bool good = socket_new(out, ZMQ_ROUTER) && options_link(out, limits) && option_int(out, ZMQ_LINGER, 0) &&
-                option_int(out, ZMQ_BACKLOG, LISTEN_BACKLOG) && option_int(out, ZMQ_ROUTER_MANDATORY, 1) &&
-                option_bytes(out, ZMQ_ZAP_DOMAIN, CURVE_ZAP_DOMAIN, sizeof CURVE_ZAP_DOMAIN - 1) &&
-                option_int(out, OPTION_ZAP_ENFORCE_DOMAIN, 1) && option_int(out, ZMQ_CURVE_SERVER, 1) &&
-                option_bytes(out, ZMQ_CURVE_SECRETKEY, secret_key, CURVE_KEY_BYTES);
+    bool good = socket_new(out, ZMQ_ROUTER) && options_link(out, limits) && option_int(out, ZMQ_BACKLOG, LISTEN_BACKLOG) &&
+                option_int(out, ZMQ_ROUTER_MANDATORY, 1) && options_server(out, secret_key);
+    return socket_result(out, good);
+}
+
+enum err curve_socket_answerer(struct curve_socket *out, const struct curve_limits *limits,
+                               const uint8_t secret_key[static CURVE_KEY_BYTES]) {
+    bool good = socket_new(out, ZMQ_DEALER) && options_link(out, limits) && option_int(out, ZMQ_RECONNECT_IVL, -1) &&
+                options_server(out, secret_key);
     return socket_result(out, good);
 }
 

@@ -34,6 +34,9 @@ void curve_socket_teardown(void);
 /* The listener: CURVE server, asks ZAP, refuses when nobody answers. Not bound yet. ERR_IO. */
 enum err curve_socket_router(struct curve_socket *out, const struct curve_limits *limits,
                              const uint8_t secret_key[static CURVE_KEY_BYTES]) MUST_USE;
+/* A CURVE server as above for one caller, which it reaches by connecting: the called end of a pipe. ERR_IO. */
+enum err curve_socket_answerer(struct curve_socket *out, const struct curve_limits *limits,
+                               const uint8_t secret_key[static CURVE_KEY_BYTES]) MUST_USE;
 /* One dial: CURVE client, no reconnect. Not connected yet. ERR_IO. */
 enum err curve_socket_dealer(struct curve_socket *out, const struct curve_limits *limits,
                              const uint8_t public_key[static CURVE_KEY_BYTES], const uint8_t secret_key[static CURVE_KEY_BYTES],

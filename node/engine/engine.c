@@ -7,6 +7,7 @@
 #include "node/engine/base/policy/policy_file.h"
 #include "node/engine/base/policy/principals.h"
 #include "node/engine/holdings/recall/withdrawals/visibility.h"
+#include "node/engine/sharing/carriers/custody.h"
 #include "node/engine/sharing/ingest/load.h"
 #include "node/process/sandbox.h"
 #include "node/process/scribe.h"
@@ -35,6 +36,8 @@ static void follow_ups(struct engine *engine) {
         switch (follow_up.kind) {
         case ACTION_LOAD_ENTRIES: load_entries(engine, &follow_up); break;
         case ACTION_LOAD_PAYLOAD: load_payload(engine, &follow_up); break;
+        case ACTION_LOAD_KEY: load_key(engine, &follow_up); break;
+        case ACTION_KEEP: custody_asked(engine, &follow_up); break;
         case ACTION_SCAN: load_scan(engine, &follow_up); break;
         case ACTION_STORE_PAYLOAD: reader_refused(engine, follow_up.ticket); break;
         case ACTION_CHAIN: logs_load_known(engine, follow_up.agency_id); break;

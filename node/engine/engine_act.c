@@ -1,3 +1,4 @@
+#include "gossip/core/carriers.h"
 #include "node/engine/engine.h"
 #include "node/engine/base/memory/list_facts.h"
 #include "node/engine/base/ownlog/node_levels.h"
@@ -5,6 +6,7 @@
 #include "node/engine/base/runtime/meter.h"
 #include "node/engine/base/runtime/rows.h"
 #include "node/engine/base/runtime/runtime.h"
+#include "node/engine/sharing/carriers/handing.h"
 #include "node/engine/sharing/delivery/delivery.h"
 #include "node/formats/explain/explain_file.h"
 #include "node/engine/operation/repair/consistency.h"
@@ -34,8 +36,17 @@ static void later(struct engine *engine, const struct action *action) {
         follow_up.size_max = action->load_entries.bytes_max;
         memcpy(follow_up.node_id, action->load_entries.node_id, NODE_ID_BYTES);
         break;
+    case ACTION_KEEP:
+        follow_up.seq = action->keep.seq;
+        follow_up.custody.keep = action->keep.ticket != NULL;
+        follow_up.custody.wide = action->keep.wide;
+        memcpy(follow_up.node_id, action->keep.node_id, NODE_ID_BYTES);
+        if (action->keep.ticket) memcpy(follow_up.custody.ticket, action->keep.ticket, WIRE_TICKET_BYTES);
+        break;
+    case ACTION_LOAD_KEY:
     case ACTION_LOAD_PAYLOAD:
         follow_up.ticket = action->load_payload.ticket, follow_up.seq = action->load_payload.seq;
+        follow_up.by_ticket = action->load_payload.by_ticket;
         memcpy(follow_up.node_id, action->load_payload.node_id, NODE_ID_BYTES);
         memcpy(follow_up.asker, action->load_payload.asker, NODE_ID_BYTES);
         break;
@@ -65,6 +76,7 @@ static void own_entry_store(struct engine *engine, const struct action *action) 
     if (draft->type == ENTRY_BLOCK) copied_keep(engine, batch, draft);
     if (draft->type == ENTRY_BLOCK) renewals_copied(engine, draft);
     if (draft->type == ENTRY_BLOCK) list_block_keep(engine, batch, engine->node_id, draft->seq, draft->list);
+    if (draft->by_carriers) handing_add(engine, batch, draft);
     if (draft->type != ENTRY_RECALL) return;
     recall_entry(engine, batch, &entry, draft->ticket);
 }
@@ -149,10 +161,12 @@ static void fork_notice(struct engine *engine, const char *who, const uint8_t *n
             who, number);
 }
 
-/* Returns whether the link is to be logged at once. In a large mesh it may be a probe: health.c logs it if it lasts. */
+/* Returns whether the link is to be logged at once. In a large mesh it may be a probe: health.c logs it if it lasts. A pipe
+   says nothing of how dials fare. */
 static bool link_opened(struct engine *engine, const struct action *action) {
     struct gossip_log_view log;
-    if (!gossip_log_find(engine->gossip, action->notice.node_id, &log)) return false;
+    if (!gossip_log_find(engine->gossip, action->notice.node_id, &log) || gossip_route(engine->gossip, log.node_id).open)
+        return false;
     const struct agency_node *node = agency_node_find(engine_agency(engine, log.agency_id), action->notice.node_id);
     if (node) attempts_open(&engine->attempts, action->notice.link, node->curve_public, engine_monotonic_ms(engine));
     return node && gossip_mesh_full(engine->gossip) && attempts_log(&engine->attempts, node->curve_public);
@@ -183,6 +197,7 @@ static void notice(struct engine *engine, const struct action *action) {
         if (link_opened(engine, action)) engine_tell(engine, LOG_LINK_UP, fields, "linked with %s", who);
         node_levels_linked(engine, action->notice.node_id);
         say_linked(engine, action->notice.node_id);
+        handing_linked(engine, action->notice.node_id);
         break;
     case NOTICE_LINK_REFUSED:
         engine_event(engine, LOG_LINK_REFUSED, fields, "a link of %s was refused: %s", who, err_text(action->notice.why));
@@ -230,6 +245,19 @@ static void dial(struct engine *engine, const struct action *action) {
                 &(struct dial_target){.endpoint = action->dial.endpoint, .key = action->dial.curve_public});
 }
 
+static void pipe_open(struct engine *engine, const struct action *action) {
+    uint8_t body[1 + CURVE_KEY_BYTES] = {action->pipe_open.calls};
+    memcpy(body + 1, action->pipe_open.curve_public, CURVE_KEY_BYTES);
+    engine_to_net(engine, FRAME_NET_PIPE_OPEN, action->pipe_open.link, bytes_of(body, sizeof body));
+}
+
+static void pipe_give(struct engine *engine, const struct action *action) {
+    uint8_t body[8 + LIMIT_PIPE_PIECE_BYTES];
+    put_be64(body, action->pipe.received);
+    memcpy(body + 8, action->pipe.data.data, action->pipe.data.size);
+    engine_to_net(engine, FRAME_NET_PIPE, action->pipe.link, bytes_of(body, 8 + action->pipe.data.size));
+}
+
 void engine_act(struct engine *engine) {
     for (size_t i = 0; i < engine->actions.count; i++) {
         const struct action *action = &engine->actions.list[i];
@@ -252,6 +280,8 @@ void engine_act(struct engine *engine) {
             break;
         case ACTION_LOAD_ENTRIES:
         case ACTION_LOAD_PAYLOAD:
+        case ACTION_LOAD_KEY:
+        case ACTION_KEEP:
         case ACTION_SCAN: later(engine, action); break;
         case ACTION_SPLIT:
         case ACTION_CHAIN: chain(engine, action); break;
@@ -260,6 +290,9 @@ void engine_act(struct engine *engine) {
         case ACTION_VERIFIED: consistency_answer(engine, action); break;
         case ACTION_HEARD: say_heard(engine, action); break;
         case ACTION_SAID: say_confirmed(engine, action); break;
+        case ACTION_PIPE_OPEN: pipe_open(engine, action); break;
+        case ACTION_PIPE: pipe_give(engine, action); break;
+        case ACTION_HELD: handing_held(engine, action); break;
         case ACTION_NOTICE: notice(engine, action); break;
         }
     }

@@ -52,7 +52,7 @@ static void link_down(struct engine *engine, uint32_t number, struct bytes reaso
     log_debug("link %u is down: %.*s", number, (int)reason.size, (const char *)reason.data);
     for (size_t i = 0; i < gossip_link_count(engine->gossip); i++) {
         gossip_link_view(engine->gossip, i, &view);
-        if (view.link != number || !view.open || !was_logged(engine, &view)) continue;
+        if (view.link != number || !view.open || view.piped || !was_logged(engine, &view)) continue;
         const char *who = engine_node_name(engine, name, view.node_id, view.agency_id);
         hex_encode(hex, bytes_of(view.node_id, NODE_ID_BYTES));
         engine_tell(engine, LOG_LINK_DOWN,
@@ -78,9 +78,11 @@ static void link_on_frame(struct engine *engine, const struct frame *frame) {
     case FRAME_NET_UP:
         event.kind = EVENT_LINK_UP;
         event.link_up.link = (uint32_t)frame->tag;
-        event.link_up.outbound = cursor_u8(&cursor) != 0;
+        const uint8_t flags = cursor_u8(&cursor);
+        event.link_up.outbound = flags & NET_UP_OUTBOUND;
         cursor_copy(&cursor, event.link_up.curve_public, CURVE_KEY_BYTES);
         if (cursor.failed) return;
+        if (flags & NET_UP_PIPED) break;
         neverblock_link(engine, event.link_up.link, bytes_of(cursor.at, cursor.left));
         attempts_up(&engine->attempts, event.link_up.link, event.link_up.curve_public);
         break;
@@ -105,6 +107,12 @@ static void link_on_frame(struct engine *engine, const struct frame *frame) {
         event.kind = EVENT_SENT;
         event.sent.link = (uint32_t)frame->tag;
         event.sent.bytes = cursor_u32(&cursor);
+        break;
+    case FRAME_NET_PIPED:
+        event.kind = EVENT_PIPED;
+        event.piped.link = (uint32_t)frame->tag;
+        event.piped.received = cursor_u64(&cursor);
+        event.piped.data = cursor_take(&cursor, cursor.left);
         break;
     case FRAME_NET_COUNTS: (void)!net_counts_read(&engine->net_counts, frame->body); return;
     case FRAME_NET_INVITED:

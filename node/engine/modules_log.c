@@ -1,6 +1,10 @@
 /* The level "log" (modules.c): what this node writes to its log, and what it lacks of other logs. */
 #include "node/engine/modules.h"
 
+#include "node/engine/sharing/carriers/carrier_choice.h"
+#include "node/engine/sharing/carriers/carriers_tell.h"
+#include "node/engine/sharing/carriers/custody.h"
+#include "node/engine/sharing/carriers/handing.h"
 #include "node/engine/sharing/delivery/delivery.h"
 #include "node/engine/sharing/ingest/reader.h"
 #include "node/engine/base/ownlog/prekeys.h"
@@ -21,6 +25,13 @@ const struct module modules_log[] = {
     {.name = "outbox", STATE(outbox), .load = outbox_load, .free = outbox_free, .due_ms = outbox_due_ms, .stored = outbox_stored},
     {.name = "statements", STATE(statements), .load = statement_load, .free = statement_free, .arrived = statement_arrived},
     {.name = "statements over links", LATE_STATE(says), .load = say_load, .free = say_free, .work = say_work, .stored = say_stored},
+    {.name = "carriers",
+     STATE(carrier_choice),
+     .load = carrier_choice_load,
+     .work = carrier_choice_work,
+     .matters = carriers_matters},
+    {.name = "handing to carriers", STATE(handing), .load = handing_load, .free = handing_free, .work = handing_work},
+    {.name = "custody", STATE(custody), .work = custody_work},
     {.name = "prekeys", STATE(prekeys), .load = prekeys_load},
     {.name = "late epochs",
      STATE(late_epochs),

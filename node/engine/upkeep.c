@@ -2,7 +2,7 @@
 #include "node/base/dir.h"
 #include "node/engine/operation/migrations/conversion.h"
 #include "node/engine/operation/migrations/recalled_import.h"
-#include "node/engine/base/ownlog/node_levels.h"
+#include "node/engine/sharing/carriers/carrier_choice.h"
 #include "node/engine/law/evidence/evidence.h"
 #include "node/engine/base/policy/accounts.h"
 #include "node/engine/base/runtime/disk_share.h"
@@ -302,7 +302,7 @@ void upkeep_tick(struct engine *engine) {
         minute(engine, now_ms, monotonic_ms);
     }
     /* At start-up this node's log opens a little after the node. A prekey that is due must not wait for the next minute. */
-    bool done = prekey_look(engine, now_ms) && pairs_look(engine) && node_levels_state(engine);
+    bool done = prekey_look(engine, now_ms) && pairs_look(engine) && carrier_choice_state(engine);
     bool certified = own_renew_tick(engine, now_ms);
     recovery_tick(engine, monotonic_ms);
     common_records_begin(engine);

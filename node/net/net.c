@@ -18,7 +18,7 @@
 #define KEY_WAIT_MS 120000 /* the key process derives its key from a passphrase first */
 #define COUNTS_MS   1000
 #define IDLE_MS     1000
-#define POLL_MAX    (8 + 2 * NET_LINKS_TABLE_MAX)
+#define POLL_MAX    (8 + 3 * NET_LINKS_TABLE_MAX)
 
 /* --- the engine's side --- */
 
@@ -61,6 +61,11 @@ static void engine_frame(struct net *net, const struct frame *frame) {
     case FRAME_NET_CLOSE:
         link = net_link_by_number(net, frame->tag);
         if (link != NULL) net_link_down(net, link, "closed by this node");
+        break;
+    case FRAME_NET_PIPE_OPEN: net_pipe_open(net, frame->tag, frame->body); break;
+    case FRAME_NET_PIPE:
+        link = net_link_by_number(net, frame->tag);
+        if (link != NULL && link->pipe != NULL) net_pipe_take(net, link, frame->body);
         break;
     case FRAME_NET_INVITE: net_invite_open(net, frame->body); break;
     case FRAME_NET_HOST: net_invite_send(net, frame->body); break;
@@ -164,6 +169,7 @@ static void news_wait(struct net *net, int wait_ms) {
         struct net_link *link = net->links[i];
         poll_add(fds, &count, link->tunnel && !link->socket.sock ? tunnel_fd(link->tunnel) : link->monitor.fd, POLLIN);
         if (!behind) poll_add(fds, &count, link->socket.fd, POLLIN);
+        if (link->pipe) fds[count++] = net_pipe_poll(net, link->pipe);
     }
     if (poll(fds, count, wait_ms) < 0 && errno != EINTR) log_warn("poll: %s", strerror(errno));
     /* ZeroMQ's descriptors tell of news, not of what kind: look everywhere. */
@@ -176,6 +182,7 @@ static void links_step(struct net *net, uint64_t now_ms) {
     for (size_t i = net->link_count; i-- > 0 && i < net->link_count;) {
         struct net_link *link = net->links[i];
         if (link->number % 2 == 0) continue;
+        if (link->pipe) net_pipe_step(net, link);
         net_dial_step(net, link, now_ms);
         net_receive_dealer(net, link);
     }
@@ -191,6 +198,8 @@ static int turn(struct net *net) {
         net_invite_step(net, now_ms);
         curve_listener_admit(&net->door, now_ms);
         net_receive_router(net, now_ms);
+    } else {
+        curve_zap_step(&net->door.zap, NULL, NULL); /* for those who call through a pipe */
     }
     links_step(net, now_ms);
     curve_guard_limit(&net->door.guard, net->settings.strangers_max, now_ms);
@@ -244,6 +253,8 @@ static int net_start(struct net *net) {
         curve_listener_open(&net->door, &net_limits, net->curve, net->settings.listen, why) != OK) {
         return proc_child_fatal(&net->child, PROC_EXIT_INTERNAL, "%s", why);
     }
+    if (net->settings.listen[0] == '\0' && curve_zap_open(&net->door.zap) != OK)
+        return proc_child_fatal(&net->child, PROC_EXIT_INTERNAL, "no socket could be created");
     if (net->door.bound[0] != '\0') log_info("listening on %s", net->door.bound);
     if (channel_send(&net->child.parent, FRAME_READY, 0, bytes_of_text(net->door.bound)) != OK) net->stop = true;
     return 0;

@@ -92,7 +92,8 @@ static const char *handshake_failed(const struct net_link *link) {
 static void unconnected(struct net_link *link, uint64_t now_ms) {
     enum reach reach = REACH_SILENT;
     /* With a proxy, nothing is ever sent to the endpoint itself. */
-    if (link->tunnel == NULL && now_ms + REACH_ASK_MS < link->deadline_ms) link->reach_fd = reach_ask(link->endpoint, &reach);
+    if (link->tunnel == NULL && link->pipe == NULL && now_ms + REACH_ASK_MS < link->deadline_ms)
+        link->reach_fd = reach_ask(link->endpoint, &reach);
     link->reason = reach_text(reach);
     link->closing = link->reach_fd < 0;
     link->asked_ms = now_ms;
@@ -117,7 +118,9 @@ void net_dial_step(struct net *net, struct net_link *link, uint64_t now_ms) {
             link->connection = (int)value;
             curve_guard_opened(&net->door.guard, link->connection, false, 0, now_ms);
             break;
-        case ZMQ_EVENT_HANDSHAKE_SUCCEEDED: net_link_up(net, link, true, link->endpoint); break;
+        case ZMQ_EVENT_HANDSHAKE_SUCCEEDED: /* who has called through a pipe is known with its first message */
+            if (!link->pipe || link->pipe->calls) net_link_up(net, link, true, link->pipe ? "" : link->endpoint);
+            break;
         case ZMQ_EVENT_HANDSHAKE_FAILED_AUTH: link->reason = reach_text(REACH_NOT_ADMITTED); break;
         case ZMQ_EVENT_HANDSHAKE_FAILED_NO_DETAIL: link->reason = handshake_failed(link); break;
         case ZMQ_EVENT_DISCONNECTED:

@@ -61,6 +61,7 @@ static void link_destroy(struct net *net, struct net_link *link) {
         curve_socket_close(&link->monitor);
         curve_socket_close(&link->socket);
         tunnel_close(link->tunnel);
+        net_pipe_free(link->pipe);
         curve_guard_closed(&net->door.guard, link->connection);
     } else {
         curve_guard_cut(&net->door.guard, link->connection);
@@ -78,7 +79,7 @@ static void link_free(struct net *net, struct net_link *link) {
         break;
     }
     net->link_recent = net->link_inbound_recent = NULL;
-    if (link->number % 2 == 0 || !link->up || !curve_guard_at(&net->door.guard, link->connection)) {
+    if (link->number % 2 == 0 || !(link->up || link->pipe) || !curve_guard_at(&net->door.guard, link->connection)) {
         link_destroy(net, link);
         return;
     }
@@ -113,7 +114,7 @@ void net_links_part(struct net *net, uint64_t now_ms, bool all) {
 }
 
 void net_link_up(struct net *net, struct net_link *link, bool outbound, const char *address) {
-    uint8_t body[1 + CURVE_KEY_BYTES + ENDPOINT_BYTES_MAX] = {outbound};
+    uint8_t body[1 + CURVE_KEY_BYTES + ENDPOINT_BYTES_MAX] = {(outbound ? NET_UP_OUTBOUND : 0) | (link->pipe ? NET_UP_PIPED : 0)};
     memcpy(body + 1, link->key, CURVE_KEY_BYTES);
     memcpy(body + 1 + CURVE_KEY_BYTES, address, strlen(address));
     link->up = true;

@@ -124,6 +124,11 @@ void net_receive_dealer(struct net *net, struct net_link *link) {
             break;
         }
         bytes += zmq_msg_size(&content);
+        if (link->pipe && !link->pipe->calls && !curve_message_from(&content, link->key)) {
+            net_link_down(net, link, "another node has called than its carrier named");
+            break;
+        }
+        if (link->pipe && !link->pipe->calls && !link->up) net_link_up(net, link, false, "");
         message_deliver(net, link, &link->socket, &content);
         /* It may have been cut by what it sent. */
         if (net_link_by_number(net, number) != link) break;

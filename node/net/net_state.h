@@ -8,6 +8,8 @@
 #include "node/net/tunnel.h"
 #include "node/process/proc.h"
 
+#include <poll.h>
+
 #define CALLERS_MAX         8                   /* networks whose next connections are taken for an invited guest's */
 #define REACH_ASK_MS        1500                /* for the system to tell why no connection came about */
 #define NET_LINKS_TABLE_MAX (2 * NET_LINKS_MAX) /* inbound and outbound */
@@ -19,9 +21,18 @@ struct net_watch {
     uint64_t floor, floor_ms; /* undelivered bytes that handshake and heartbeats explain, and when that was reckoned */
 };
 
+/* This end of a pipe. Bytes are counted from its beginning. */
+struct net_pipe {
+    bool calls;
+    int listener, local;     /* the loopback port until ZeroMQ has connected to it, then that connection; -1: none */
+    struct buf in;           /* of the other end, and not yet given to ZeroMQ */
+    uint64_t sent, taken;    /* of this end: given to the engine, and taken by the other end */
+    uint64_t received, told; /* of the other end: given to ZeroMQ, and told so */
+};
+
 /* One authenticated connection, or a dial on its way to become one. */
 struct net_link {
-    uint64_t number; /* odd: we dialled */
+    uint64_t number; /* odd: it has a socket of its own, for we dialled, or it runs in a pipe */
     uint8_t key[CURVE_KEY_BYTES];
     bool up;          /* NET_UP was told */
     bool closing;     /* the connection ended; messages queued in ZeroMQ are delivered, then NET_DOWN */
@@ -42,6 +53,7 @@ struct net_link {
     struct curve_socket socket, monitor;
     char endpoint[ENDPOINT_BYTES_MAX];
     struct tunnel *tunnel; /* through the proxy; null: the link is direct. `socket` is made once the tunnel is open */
+    struct net_pipe *pipe; /* through a carrier; null: not */
     uint64_t deadline_ms;
     int reach_fd;        /* the question why nothing could be connected; -1: none */
     uint64_t asked_ms;   /* since when */
@@ -129,6 +141,13 @@ void net_intake_ended(struct net *net, int fd); /* an inbound connection ends: w
 /* net_dial.c */
 void net_dial(struct net *net, uint64_t number, struct bytes body, bool guest);
 void net_dial_step(struct net *net, struct net_link *link, uint64_t now_ms); /* monitor events, deadline */
+
+/* net_pipe.c: `body` as the frames have it */
+void net_pipe_open(struct net *net, uint64_t number, struct bytes body);
+void net_pipe_take(struct net *net, struct net_link *link, struct bytes body);
+void net_pipe_step(struct net *net, struct net_link *link);
+struct pollfd net_pipe_poll(const struct net *net, const struct net_pipe *pipe);
+void net_pipe_free(struct net_pipe *pipe); /* null is fine */
 
 /* net_send.c */
 void net_send(struct net *net, struct net_link *link, struct bytes body);

@@ -34,7 +34,7 @@ struct tunnel {
     /* eventfds: `decided` tells the owner that the handshake has ended; `closed` tells the thread that the owner has closed the
        tunnel */
     int decided, closed;
-    char endpoint[32];
+    char endpoint[TUNNEL_ENDPOINT_BYTES];
     /* Only the tunnel's thread uses the fields from here on. `proxy` is the socket to the SOCKS proxy, `listener` listens on the
        loopback address, and `local` is the connection to libzmq. */
     int proxy, listener, local;
@@ -148,14 +148,15 @@ static int socket_new(int family) {
     return fd;
 }
 
-static bool listener_open(struct tunnel *tunnel) {
+int tunnel_listen(char endpoint[static TUNNEL_ENDPOINT_BYTES]) {
     struct sockaddr_in address = {.sin_family = AF_INET, .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
     socklen_t size = sizeof address;
-    tunnel->listener = socket_new(AF_INET);
-    if (tunnel->listener < 0 || bind(tunnel->listener, (const struct sockaddr *)&address, size) != 0) return false;
-    if (listen(tunnel->listener, 1) != 0 || getsockname(tunnel->listener, (struct sockaddr *)&address, &size) != 0) return false;
-    (void)snprintf(tunnel->endpoint, sizeof tunnel->endpoint, "tcp://127.0.0.1:%u", (unsigned)ntohs(address.sin_port));
-    return true;
+    int fd = socket_new(AF_INET);
+    if (fd < 0 || bind(fd, (const struct sockaddr *)&address, size) != 0 || listen(fd, 1) != 0 ||
+        getsockname(fd, (struct sockaddr *)&address, &size) != 0)
+        descriptor_close(&fd);
+    (void)snprintf(endpoint, TUNNEL_ENDPOINT_BYTES, "tcp://127.0.0.1:%u", (unsigned)ntohs(address.sin_port));
+    return fd;
 }
 
 static bool proxy_dial(struct tunnel *tunnel, const char *proxy) {
@@ -174,10 +175,11 @@ struct tunnel *tunnel_open(const char *proxy, const char *target, const struct p
     if (!tunnel) return NULL;
     atomic_init(&tunnel->holders, 2);
     atomic_init(&tunnel->failure, REACH_NO_PROXY);
-    tunnel->proxy = tunnel->listener = tunnel->local = -1;
+    tunnel->proxy = tunnel->local = -1;
+    tunnel->listener = tunnel_listen(tunnel->endpoint);
     tunnel->decided = eventfd(0, EFD_CLOEXEC);
     tunnel->closed = eventfd(0, EFD_CLOEXEC);
-    if (tunnel->decided >= 0 && tunnel->closed >= 0 && socks_begin(&tunnel->socks, target, login) == OK && listener_open(tunnel) &&
+    if (tunnel->decided >= 0 && tunnel->closed >= 0 && socks_begin(&tunnel->socks, target, login) == OK && tunnel->listener >= 0 &&
         proxy_dial(tunnel, proxy) && pthread_create(&thread, NULL, thread_main, tunnel) == 0) {
         (void)pthread_detach(thread);
         return tunnel;

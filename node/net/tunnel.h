@@ -10,6 +10,11 @@
 #include "node/net/proxy_login.h"
 #include "node/net/reach.h"
 
+#define TUNNEL_ENDPOINT_BYTES 32
+
+/* Listens at a free port of the loopback, without blocking, and writes its endpoint for zmq_connect. -1: it cannot. */
+int tunnel_listen(char endpoint[static TUNNEL_ENDPOINT_BYTES]);
+
 struct tunnel;
 
 enum tunnel_state { TUNNEL_OPENING, TUNNEL_OPEN, TUNNEL_FAILED };

@@ -99,6 +99,13 @@ ROW_KIND(ROW_INTRODUCTION, "secret/introduction/", PER_NUMBER)
 ROW_KIND(ROW_ALLOWANCES, "allowances") /* how much of its daily quota each member of the mesh has used */
 /* per node id: the protocol features that the node last said it supports */
 ROW_KIND(ROW_FEATURES, "announced/", PER_NODE)
+ROW_KIND(ROW_LEVEL, "level/", PER_NODE) /* per node id: the body of that node's newest LEVEL entry */
+ROW_KIND(ROW_CARRIERS_NEW, "carriers-new") /* when a release without carriers was upgraded */
+/* per number of an own `direct` block that carriers may keep: the ids of the nodes that were asked to */
+ROW_KIND(ROW_HANDED, "secret/handed/", PER_NUMBER)
+ROW_KIND(ROW_HANDING, "secret/handing/", PER_NUMBER) /* the same block, while a reader may lack it or a carrier keep it */
+ROW_KIND(ROW_CUSTODY, "custody/", PER_NODE, PER_NUMBER) /* per block that this node keeps as a carrier: its ticket and expiry */
+ROW_KIND(ROW_CUSTODY_TICKET, "custody-ticket/", PER_ID(16)) /* per such ticket: the block's node id and number */
 /* per node id, block number: the expiry of a block addressed to us that could not be read */
 ROW_KIND(ROW_UNREAD, "unread/", PER_NODE, PER_NUMBER)
 

@@ -25,6 +25,7 @@ import archive
 import backups
 import busy
 import campaigns
+import carried
 import community
 import constituents
 import copies
@@ -468,6 +469,10 @@ def figure_community(bench):
     community.figure(bench, int(os.environ.get("BENCH_COMMUNITY_NODES", 30)), int(os.environ.get("BENCH_COMMUNITY_IDLE_S", 120)), say)
 
 
+def figure_carried(bench):
+    carried.figure(bench, int(os.environ.get("BENCH_COMMUNITY_NODES", 200)), say)
+
+
 def figure_notify(bench):
     rows = int(os.environ.get("BENCH_NOTIFY_ROWS", 100_000 if QUICK else 1_000_000))
     notify.figure(bench, rows, 5 if QUICK else 30, 100_000, say)
@@ -494,7 +499,8 @@ FIGURES = {"campaigns": figure_campaigns, "singles": figure_singles, "jobs": fig
            "archive": lambda bench: archive.figure(bench, ARCHIVE_ATTRIBUTES),
            "versus": lambda bench: versus.figure(bench, 40 if QUICK else 200),
            "constituents": lambda bench: constituents.figure(bench, QUICK, say),
-           "notify": figure_notify, "oneway": figure_oneway, "questions": figure_questions, "community": figure_community}
+           "notify": figure_notify, "oneway": figure_oneway, "questions": figure_questions, "community": figure_community,
+           "carried": figure_carried}
 
 
 def main():
@@ -509,7 +515,7 @@ def main():
     bench = Bench(options.build)
     failed = False
     try:
-        for name in options.figures or [name for name in FIGURES if name not in ("sizing", "community")]:
+        for name in options.figures or [name for name in FIGURES if name not in ("sizing", "community", "carried")]:
             try:
                 FIGURES[name](bench)
             except (RuntimeError, OSError, KeyError) as error:

@@ -290,7 +290,7 @@ static bool paired_unlock(struct unlock *unlock, const struct epoch_author *auth
             continue;
         struct block_body body;
         struct bytes texts = entry.type == ENTRY_KEM_TEXTS ? entry.body : bytes_of(NULL, 0);
-        if (entry.type == ENTRY_BLOCK && block_body_read(&body, entry.body) == OK && block_has_texts(&body, seq) &&
+        if (entry.type == ENTRY_BLOCK && block_body_read(&body, entry.body) == OK && block_has_keys(&body, seq) &&
             payload_of(unlock, author->node_id, seq, &raw))
             texts = bytes_of_buf(&raw);
         if (pair_check(texts) != OK) continue;

@@ -23,9 +23,9 @@ struct cached {
 };
 
 struct gossipsub_node {
-    bool mesh[CONNECTIONS];
-    bool outbound[CONNECTIONS]; /* we dialled it */
-    uint64_t backoff_until_ms[CONNECTIONS];
+    bool mesh[BASELINE_DEGREE_MAX];
+    bool outbound[BASELINE_DEGREE_MAX]; /* we dialled it */
+    uint64_t backoff_until_ms[BASELINE_DEGREE_MAX];
     struct cached *cache; /* oldest first */
     size_t cached, capacity;
     uint64_t beat;
@@ -64,6 +64,8 @@ static void *gossipsub_open(struct baseline_net *net) {
             uint32_t other = net_neighbour(net, node, edge);
             nodes[node].outbound[edge] =
                 (plan_mix(net->plan->seed, node < other ? node : other, node < other ? other : node) & 1) == (node < other);
+            const uint32_t first = net->plan->nodes - net->plan->listeners;
+            if ((node < first) != (other < first)) nodes[node].outbound[edge] = node < first;
         }
         net_timer(net, node, 0, net_below(net, HEARTBEAT_MS));
     }
@@ -83,13 +85,13 @@ static void gossipsub_publish(struct baseline_net *net, uint32_t node, uint32_t 
 
 /* --- the heartbeat --- */
 
-/* A random edge for which it holds, CONNECTIONS when there is none. */
+/* A random edge for which it holds, BASELINE_DEGREE_MAX when there is none. */
 typedef bool edge_test(const struct baseline_net *net, uint32_t node, uint32_t edge);
 static uint32_t edge_draw(struct baseline_net *net, uint32_t node, edge_test *test) {
-    uint32_t found[CONNECTIONS], count = 0;
+    uint32_t found[BASELINE_DEGREE_MAX], count = 0;
     for (uint32_t edge = 0; edge < net->graph.degree[node]; edge++)
         if (test(net, node, edge)) found[count++] = edge;
-    return count ? found[net_below(net, count)] : CONNECTIONS;
+    return count ? found[net_below(net, count)] : BASELINE_DEGREE_MAX;
 }
 
 static bool may_graft(const struct baseline_net *net, uint32_t node, uint32_t edge) {
@@ -116,21 +118,22 @@ static void mesh_keep(struct baseline_net *net, uint32_t node) {
     unsigned count = mesh_count(net, node);
     uint32_t edge;
     if (count < D_LOW)
-        for (; count < D && (edge = edge_draw(net, node, may_graft)) < CONNECTIONS; count++) {
+        for (; count < D && (edge = edge_draw(net, node, may_graft)) < BASELINE_DEGREE_MAX; count++) {
             node_of(net, node)->mesh[edge] = true;
             say(net, BASELINE_GRAFT, node, edge, 0);
         }
     if (count > D_HIGH)
-        for (; count > D && (edge = edge_draw(net, node, may_prune)) < CONNECTIONS; count--) prune(net, node, edge);
+        for (; count > D && (edge = edge_draw(net, node, may_prune)) < BASELINE_DEGREE_MAX; count--) prune(net, node, edge);
 }
 
-/* IHAVE of what came in the last beats, to D_lazy peers outside the mesh. Told one by one; what the other has already is not worth an event. */
+/* IHAVE of what came in the last beats, to D_lazy peers outside the mesh, or a quarter of them (v1.1).
+   Told one by one; what the other has already is not worth an event. */
 static void gossip(struct baseline_net *net, uint32_t node) {
     struct gossipsub_node *self = node_of(net, node);
-    uint32_t others[CONNECTIONS], count = 0;
+    uint32_t others[BASELINE_DEGREE_MAX], count = 0;
     for (uint32_t edge = 0; edge < net->graph.degree[node]; edge++)
         if (!self->mesh[edge]) others[count++] = edge;
-    for (unsigned chosen = 0; chosen < D_LAZY && count > 0; chosen++) {
+    for (unsigned left = count / 4 > D_LAZY ? count / 4 : D_LAZY; left > 0 && count > 0; left--) {
         uint32_t at = net_below(net, count), edge = others[at], peer = net_neighbour(net, node, edge);
         others[at] = others[--count];
         for (size_t i = self->cached; i-- > 0 && self->cache[i].beat + GOSSIP_BEATS > self->beat;)

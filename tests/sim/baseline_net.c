@@ -36,6 +36,20 @@ static void graph_make(struct baseline_net *net, uint32_t degree) {
     free(order);
 }
 
+/* The listeners know each other, and each other node dials four of them, as in Comity. */
+static void graph_of_listeners(struct baseline_net *net) {
+    const uint32_t nodes = net->plan->nodes, first = nodes - net->plan->listeners;
+    assert(nodes <= BASELINE_DEGREE_MAX && net->plan->listeners >= 4);
+    net->graph = (struct baseline_graph){.degree_max = nodes};
+    net->graph.edges = calloc((size_t)nodes * nodes, sizeof *net->graph.edges);
+    net->graph.degree = calloc(nodes, sizeof *net->graph.degree);
+    assert(net->graph.edges && net->graph.degree);
+    for (uint32_t node = first; node < nodes; node++)
+        for (uint32_t other = first; other < node; other++) join(&net->graph, node, other);
+    for (uint32_t node = 0; node < first; node++)
+        while (net->graph.degree[node] < 4) join(&net->graph, node, first + net_below(net, net->plan->listeners));
+}
+
 uint32_t net_edge(const struct baseline_net *net, uint32_t node, uint32_t other) {
     uint32_t edge = 0;
     while (net_neighbour(net, node, edge) != other) edge++;
@@ -98,7 +112,10 @@ struct tally_result baseline_run(const struct baseline *model, const struct plan
     struct wheel_item *item;
     tally_open(&net.tally, plan);
     wheel_open(&net.wheel);
-    graph_make(&net, model->degree);
+    if (plan->listeners > 0)
+        graph_of_listeners(&net);
+    else
+        graph_make(&net, model->degree);
     net.state = model->open(&net);
     for (uint32_t i = 0; i < plan->count; i++) {
         struct baseline_event *event = event_new(&net);

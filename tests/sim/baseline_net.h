@@ -18,6 +18,8 @@ struct baseline_event {
     bool timer, publish;
 };
 
+#define BASELINE_DEGREE_MAX 1024
+
 /* Who knows whom: symmetric, connected, without doubles. */
 struct baseline_graph {
     uint32_t degree_max;

@@ -125,9 +125,10 @@ static void payload_check(struct world *world, size_t node, size_t to, struct by
     if (!row) {
         check_fail(world, "NoInvention", node, "a payload was sent that nobody signed");
     } else if (row->body.carriage == CARRIAGE_DIRECT) {
-        if (node != world->checked_author)
-            check_fail(world, "Confidential", node, "a direct payload was sent by another than its author");
-        if (row->readers && !ledger_reads(row, world->checked_author, to))
+        const bool own = node == world->checked_author;
+        if (!own && !ledger_handed(row, node))
+            check_fail(world, "Confidential", node, "a direct payload was sent by another than its author or its carrier");
+        if (row->readers && !ledger_reads(row, world->checked_author, to) && !(own && ledger_handed(row, to)))
             check_fail(world, "Confidential", node, "a direct payload was sent outside its audience");
     }
 }
@@ -207,6 +208,9 @@ void check_send(struct world *world, size_t node, size_t to, uint32_t number, st
             world_hit(world, payload_pulled);
         else
             world_hit(world, payload_refused);
+        break;
+    case MESSAGE_FETCHED:
+        if (message.fetch.payload.data) payload_check(world, node, to, message.fetch.payload);
         break;
     case MESSAGE_HEADS:
         if (link) claims_check(world, node, link, message.heads.heads, false);
@@ -294,7 +298,8 @@ void check_store_payload(struct world *world, size_t node, const struct action *
             check_fail(world, "Idempotent", node, "a payload that is here is stored again");
     }
     if (!row || row->body.carriage != CARRIAGE_DIRECT || !row->readers) return;
-    if (!ledger_reads(row, author, node)) check_fail(world, "Confidential", node, "it holds a direct payload that is not for it");
+    if (!ledger_reads(row, author, node) && !ledger_handed(row, node))
+        check_fail(world, "Confidential", node, "it holds a direct payload that is not for it");
 }
 
 /* --- what is said to the operator, and what is signed --- */

@@ -1,14 +1,15 @@
 #include "tests/sim/hostile.h"
 
 #include "gossip/core/core.h"
+#include "tests/sim/item.h"
 
 #include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 
 static const char *const names[][2] = {
-#define HOSTILE_ROW(name, text) {#name, text},
-    HOSTILES(HOSTILE_ROW)
+#define HOSTILE_ROW(name, text) [HOSTILE_##name] = {#name, text},
+    HOSTILES(HOSTILE_ROW) HOSTILE_CARRIERS(HOSTILE_ROW)
 #undef HOSTILE_ROW
 };
 
@@ -101,10 +102,44 @@ static bool withheld(const struct world *world, size_t node, const struct messag
     return (entry.node_id[0] ^ world->nodes[node].hostile->salt) & 1;
 }
 
+static bool carried_lie(struct world *world, size_t node, struct world_link *link, struct message *message) {
+    struct bytes *data = message->kind == MESSAGE_PIPE ? &message->pipe.data : &message->fetch.payload;
+    SCOPED struct buf changed = {0};
+    struct buf copy = {0};
+    buf_put(&changed, *data);
+    if (changed.size > 0) {
+        changed.data[random_below(&world->random, changed.size)] ^= 1;
+        *data = bytes_of_buf(&changed);
+    } else if (message->kind == MESSAGE_PIPE && one_in(world, 3)) {
+        message->pipe.key = world->nodes[random_below(&world->random, world->count)].identity.curve_public;
+    }
+    wire_write(&copy, message);
+    tell(world, node, link, &copy);
+    return false;
+}
+
+static bool carried_twist(struct world *world, size_t node, struct world_link *link, struct message *message, struct bytes bytes) {
+    struct hostile *hostile = world->nodes[node].hostile;
+    if (hostile->kind == HOSTILE_lie) return carried_lie(world, node, link, message);
+    if (hostile->kind == HOSTILE_delay) {
+        struct item_event *item = item_new(world, ITEM_MESSAGE, world_link_other(link, node), 60000);
+        item_link(item, link);
+        item->number = link->number[1 - world_link_end(link, node)];
+        buf_put(&item->bytes, bytes);
+    }
+    if (hostile->kind != HOSTILE_repeat) return false;
+    if (message->kind == MESSAGE_PIPE) world_deliver(world, link, node, bytes);
+    if (message->kind == MESSAGE_FETCHED && hostile->said.size == 0) buf_put(&hostile->said, bytes);
+    world_deliver(world, link, node, message->kind == MESSAGE_PIPE ? bytes : bytes_of_buf(&hostile->said));
+    return false;
+}
+
 bool hostile_sends(struct world *world, size_t node, struct world_link *link, struct bytes bytes) {
     struct hostile *hostile = world->nodes[node].hostile;
     struct message message;
     if (wire_decode(&message, bytes) != OK) return true;
+    if (hostile->kind > HOSTILE_COUNT && (message.kind == MESSAGE_PIPE || message.kind == MESSAGE_FETCHED))
+        return carried_twist(world, node, link, &message, bytes);
     bool push = message.kind == MESSAGE_PUSH, entries = message.kind == MESSAGE_ENTRIES, payload = message.kind == MESSAGE_PAYLOAD;
     switch (hostile->kind) {
     case HOSTILE_withhold: return !((push || entries) && withheld(world, node, &message)) && !(payload && hostile->salt & 2);

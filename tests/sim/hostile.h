@@ -25,8 +25,15 @@
     X(spread, "seals to the wrong audience and serves its payloads to nobody")                                                     \
     X(version, "says HELLO in another version")
 
+/* Carriers that are honest in all else. The gate's plans name no carriers: test_carriers.c has these. */
+#define HOSTILE_CARRIERS(X)                                                                                                        \
+    X(swallow, "drops what it should pass on or give")                                                                             \
+    X(delay, "passes on and gives a minute late")                                                                                  \
+    X(repeat, "passes on the same bytes twice, and gives an old answer")                                                           \
+    X(lie, "changes bytes, names another caller, and gives false payloads")
+
 #define HOSTILE_ROW(name, text) HOSTILE_##name,
-enum hostile_kind { HOSTILES(HOSTILE_ROW) HOSTILE_COUNT };
+enum hostile_kind { HOSTILES(HOSTILE_ROW) HOSTILE_COUNT, HOSTILE_CARRIERS(HOSTILE_ROW) HOSTILE_END };
 #undef HOSTILE_ROW
 
 struct hostile {

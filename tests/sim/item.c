@@ -72,12 +72,15 @@ static bool block_of(const struct disk_entry *entry, struct block_body *body) {
 
 static void loaded_payload(struct world *world, size_t node, const struct item_event *item) {
     const struct disk *disk = &world->nodes[node].disk;
-    const struct disk_entry *entry = disk_entry(disk, item->id, item->seq);
-    struct event event = {.kind = EVENT_LOADED_PAYLOAD};
+    const struct world_ticket *kept = item->by_ticket ? world_ticket_find(world, node, item->id) : NULL;
+    const uint8_t *id = kept ? world->nodes[kept->author].identity.node_id : item->id;
+    const uint64_t seq = kept ? kept->seq : item->seq;
+    const struct disk_entry *entry = disk_entry(disk, id, seq);
+    const struct ledger_row *own = world_node_of(world, id) == node ? ledger_find(&world->ledger, node, seq) : NULL;
+    struct event event = {.kind = EVENT_LOADED_PAYLOAD, .loaded_payload = {.ticket = item->ticket, .node_id = id, .seq = seq}};
     struct blob *held = NULL;
-    event.loaded_payload.ticket = item->ticket;
-    event.loaded_payload.present =
-        entry && disk_payload_here(disk, item->id, item->seq) && block_of(entry, &event.loaded_payload.body);
+    event.loaded_payload.asker_named = own && ledger_handed(own, item->amount);
+    event.loaded_payload.present = entry && disk_payload_here(disk, id, seq) && block_of(entry, &event.loaded_payload.body);
     if (event.loaded_payload.present) {
         held = blob_keep(entry->payload);
         event.loaded_payload.payload = blob_bytes(held);
@@ -187,6 +190,9 @@ static void happen(struct world *world, struct item_event *item) {
     case ITEM_SYNC: synced(world, item->node, item); return;
     case ITEM_LOAD_ENTRIES: loaded_entries(world, item->node, item); return;
     case ITEM_LOAD_PAYLOAD: loaded_payload(world, item->node, item); return;
+    case ITEM_LOAD_KEY: world_key_load(world, item->node, item->ticket, item->id, item->seq); return;
+    case ITEM_KEEP: world_keep_answer(world, item->node, item->id, item->seq); return;
+    case ITEM_PIPE: world_pipe_turn(world, item->node, item->number); return;
     case ITEM_SCAN: scanned(world, item->node, item); return;
     case ITEM_EPOCH: epoch_opened(world, item->node, item); return;
     case ITEM_BREAK:

@@ -17,6 +17,9 @@ enum item_kind {
     ITEM_SYNC,
     ITEM_LOAD_ENTRIES,
     ITEM_LOAD_PAYLOAD,
+    ITEM_LOAD_KEY,
+    ITEM_KEEP,
+    ITEM_PIPE,
     ITEM_SCAN,
     ITEM_EPOCH,
     ITEM_START,
@@ -27,6 +30,7 @@ struct item_event {
     enum item_kind kind;
     bool needs_link; /* lost when the link broke */
     bool outbound, again;
+    bool by_ticket; /* `id` is one */
     uint32_t node, number, link_serial;
     uint32_t life; /* of the node: it must not have died since */
     struct world_link *link;

@@ -148,3 +148,9 @@ bool ledger_reads(const struct ledger_row *row, size_t author, size_t node) {
     }
     return node == author || (low < row->reader_count && row->readers[low] == node);
 }
+
+bool ledger_handed(const struct ledger_row *row, size_t node) {
+    for (size_t i = 0; i < row->handed_count; i++)
+        if (row->handed[i] == node) return true;
+    return false;
+}

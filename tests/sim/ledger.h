@@ -3,6 +3,7 @@
 #define TESTS_SIM_LEDGER_H
 
 #include "gossip/records/entry.h"
+#include "gossip/records/level.h"
 #include "tests/sim/blob.h"
 
 struct ledger_row {
@@ -14,6 +15,8 @@ struct ledger_row {
     struct block_body body; /* of a BLOCK */
     uint32_t *readers;      /* nodes, ascending; of a BLOCK */
     size_t reader_count;
+    uint32_t handed[LEVEL_CARRIERS_MAX]; /* the carriers that were sent KEEP */
+    size_t handed_count;
     uint64_t recalled;        /* number of the RECALL entry that names it; 0: none. It may have been lost: ledger_recalled */
     uint64_t ends_ms;         /* of a BLOCK's object, in truth; 0: never */
     bool ends_apart;          /* before its block does: the author recalls it then */
@@ -60,5 +63,6 @@ struct ledger_row *ledger_payload(const struct ledger *ledger, const uint8_t has
 /* Does the author's log say that this block is recalled? */
 bool ledger_recalled(const struct ledger *ledger, size_t author, const struct ledger_row *row);
 bool ledger_reads(const struct ledger_row *row, size_t author, size_t node);
+bool ledger_handed(const struct ledger_row *row, size_t node);
 
 #endif

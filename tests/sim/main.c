@@ -30,10 +30,11 @@ void story_end(struct world *world) {
 
 int main(int count, char **words) {
     if (sodium_init() < 0) return 1;
+    if (getenv("CAR")) return test_carriers();
     if (count > 1) return campaign_main(count, words);
     int failed = 0;
     if (sim_real_signatures)
         failed += long_stories() + test_absence() + test_delivery() + test_confidential() + test_hostile() + test_fork() +
-                  test_survive() + test_trust() + test_many() + test_recall() + test_groups() + test_bounds() + test_accounts();
+                  test_survive() + test_trust() + test_many() + test_recall() + test_groups() + test_bounds() + test_accounts() + test_carriers();
     return failed + gate(words[0]);
 }

@@ -1,5 +1,5 @@
 /* The figures of the mesh at scale. `scale` alone is a test: a small round of each, where only what must always hold is checked.
-   `scale --figures [NAME...]` measures and prints the table; NAME: push heal sync growth. */
+   `scale --figures [NAME...]` measures and prints the table; NAME: push heal sync growth community. */
 #include "tests/sim/scale_figures.h"
 
 #include <sodium.h>
@@ -9,7 +9,11 @@
 static const struct {
     const char *name;
     void (*measure)(struct report *report);
-} figures[] = {{"push", figure_push}, {"heal", figure_heal}, {"sync", figure_sync}, {"growth", figure_growth}};
+} figures[] = {{"push", figure_push},
+               {"heal", figure_heal},
+               {"sync", figure_sync},
+               {"growth", figure_growth},
+               {"community", figure_community}};
 #define FIGURES (sizeof figures / sizeof *figures)
 
 static bool wanted(int count, char **words, const char *name) {

@@ -18,6 +18,7 @@ struct publication {
 struct plan {
     uint64_t seed;
     uint32_t nodes, authors;  /* authors are the nodes below `authors` */
+    uint32_t listeners;       /* of the models: only the last so many nodes can be dialled; 0: all */
     bool *silent;             /* by node: takes part and receives, but never forwards, announces or answers; never an author */
     bool *away;               /* by node: unreachable from away_from_ms to away_until_ms */
     struct publication *list; /* in order of time */

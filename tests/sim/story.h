@@ -34,5 +34,6 @@ int test_recall(void);
 int test_groups(void);
 int test_bounds(void);
 int test_accounts(void);
+int test_carriers(void);
 
 #endif

@@ -111,6 +111,8 @@ void world_close(struct world *world) {
     for (size_t i = 0; i < world->capacity; i++) {
         struct world_node *node = &world->nodes[i];
         if (node->gossip) gossip_close(node->gossip);
+        world_pipes_lose(world, i);
+        free(node->tickets);
         actions_free(&node->actions);
         disk_free(&node->disk);
         disk_free(&node->snapshot);

@@ -12,6 +12,7 @@
 #include "gossip/core/agencies.h"
 #include "gossip/core/author.h"
 #include "gossip/records/recall.h"
+#include "gossip/records/wire.h"
 #include "tests/sim/disk.h"
 #include "tests/sim/identity.h"
 #include "tests/sim/ledger.h"
@@ -37,6 +38,14 @@ struct world_link {
 
 struct hostile;
 struct confide;
+struct world_pipe;
+
+/* A payload that a carrier keeps. */
+struct world_ticket {
+    uint8_t ticket[WIRE_TICKET_BYTES];
+    size_t author;
+    uint64_t seq;
+};
 
 /* A recall that the store carries out when its entry is safe. */
 struct world_recall {
@@ -87,6 +96,11 @@ struct world_node {
     uint64_t dial_minute; /* dials are counted by the minute */
     unsigned dials;
     struct hostile *hostile; /* null: honest */
+    struct world_pipe *pipes;
+    struct world_ticket *tickets; /* survive a crash */
+    size_t ticket_count;
+    bool uses_none, serves_none; /* its settings on carriers, from its next start on */
+    uint64_t bytes_sent;
     unsigned notices[16];
     size_t verified, verified_equal; /* logs in the last answer to a question of completeness */
 };
@@ -104,6 +118,7 @@ struct world {
     struct world_link **links_free;
     size_t link_free_count;
     uint64_t links_made, messages, bytes;
+    uint64_t pipes_made, pipes_broken; /* ends of pipes; broken: by bytes that the other end did not send */
     unsigned kinds[32]; /* messages by kind, since a test set them to zero */
     uint8_t *cut;       /* a bitmap of from, to */
     struct ledger ledger;
@@ -122,6 +137,7 @@ struct world {
     uint64_t lacking_seq;
     void (*planned)(struct world *world, uint64_t what); /* what world_plan's items call */
     void *context;                                       /* of the two above and below */
+    void (*arrived)(struct world *world, size_t node, size_t author, uint64_t seq); /* a payload; may be null */
     struct world_end *ends;
     size_t end_count;
     uint64_t life_ms; /* what is published now ends so much later; 0: never */
@@ -137,6 +153,8 @@ struct world {
     bool plain_payloads; /* blocks are sealed by form only: for speed */
     bool survivors;      /* a crash leaves some of the writes that were not synced */
     bool hidden;         /* nodes made now have no endpoint */
+    bool carrying;       /* no node is a small one, and each uses the carriers that are named */
+    bool slots_apart;    /* epochs of many readers have a slots payload, which nobody opens here */
 };
 
 #define world_hit(world, name) ((world)->situations.counts[SITUATION_##name]++)
@@ -203,6 +221,24 @@ static inline size_t world_link_end(const struct world_link *link, size_t node) 
 static inline size_t world_link_other(const struct world_link *link, size_t node) {
     return link->from == node ? link->to : link->from;
 }
+
+/* --- world_pipe.c: links through a carrier --- */
+void world_pipe_open(struct world *world, size_t node, const struct action *action);
+void world_pipe_take(struct world *world, size_t node, const struct action *action);
+void world_pipe_send(struct world *world, size_t node, const struct action *action);
+void world_pipe_close(struct world *world, size_t node, uint32_t number);
+void world_pipe_turn(struct world *world, size_t node, uint32_t number); /* tells the core what the pipe has for it */
+void world_pipes_lose(struct world *world, size_t node);
+
+/* --- world_carry.c: carriers --- */
+void world_terms_tell(struct world *world, size_t node);
+/* The node writes a LEVEL entry that names so many nodes from `first` on, apart from itself. */
+void world_carriers_name(struct world *world, size_t node, size_t first, size_t count);
+void world_hand(struct world *world, size_t author, uint64_t seq, size_t carrier, bool keep); /* KEEP, or its release */
+const struct world_ticket *world_ticket_find(const struct world *world, size_t node, const uint8_t *ticket);
+void world_keep_asked(struct world *world, size_t node, const struct action *action);
+void world_keep_answer(struct world *world, size_t node, const uint8_t *node_id, uint64_t seq);
+void world_key_load(struct world *world, size_t node, uint64_t ticket, const uint8_t *node_id, uint64_t seq);
 
 /* --- world_act.c: what the core asks for --- */
 /* False when the node is down, or went down in this step. */

@@ -105,12 +105,14 @@ static void store_payload(struct world *world, size_t node, const struct action 
     disk_payload_put(&self->disk, id, action->store_payload.seq, blob, atom ? self->disk.writes + 1 : disk_write(&self->disk));
     if (!atom) sync_later(world, node, action->store_payload.ticket);
     if (author != node && action->store_payload.body.carriage == CARRIAGE_DIRECT) world_hit(world, payload_direct);
+    if (world->arrived) world->arrived(world, node, author, action->store_payload.seq);
     blob_drop(blob);
 }
 
 static void load_later(struct world *world, size_t node, const struct action *action) {
     enum item_kind kind = action->kind == ACTION_LOAD_ENTRIES   ? ITEM_LOAD_ENTRIES
                           : action->kind == ACTION_LOAD_PAYLOAD ? ITEM_LOAD_PAYLOAD
+                          : action->kind == ACTION_LOAD_KEY     ? ITEM_LOAD_KEY
                                                                 : ITEM_SCAN;
     struct item_event *item = item_new(world, kind, node, random_below(&world->random, 3));
     const uint8_t *id = action->load_entries.node_id;
@@ -120,7 +122,10 @@ static void load_later(struct world *world, size_t node, const struct action *ac
         item->amount = action->load_entries.bytes_max;
         break;
     case ITEM_LOAD_PAYLOAD:
+    case ITEM_LOAD_KEY:
         item->ticket = action->load_payload.ticket, item->seq = action->load_payload.seq, id = action->load_payload.node_id;
+        item->by_ticket = action->load_payload.by_ticket;
+        item->amount = action->load_payload.asker ? world_node_of(world, action->load_payload.asker) : world->count;
         break;
     default:
         item->ticket = action->scan.ticket, item->seq = action->scan.seq, item->amount = action->scan.rows_max,
@@ -133,7 +138,10 @@ static void load_later(struct world *world, size_t node, const struct action *ac
 
 static void send(struct world *world, size_t node, const struct action *action) {
     struct world_link *link = world_link_numbered(world, node, action->send.link);
-    if (!link) return;
+    if (!link) {
+        world_pipe_send(world, node, action);
+        return;
+    }
     if (!world->unchecked) check_send(world, node, world_link_other(link, node), action->send.link, action->send.bytes);
     if (!link->up) return;
     if (world->nodes[node].hostile && !hostile_sends(world, node, link, action->send.bytes)) return;
@@ -179,12 +187,19 @@ static bool act(struct world *world, size_t node, const struct action *action) {
     }
     switch (action->kind) {
     case ACTION_SEND: send(world, node, action); break;
-    case ACTION_CLOSE: world_close_link(world, node, action->close.link); break;
+    case ACTION_CLOSE:
+        world_close_link(world, node, action->close.link);
+        world_pipe_close(world, node, action->close.link);
+        break;
+    case ACTION_PIPE_OPEN: world_pipe_open(world, node, action); break;
+    case ACTION_PIPE: world_pipe_take(world, node, action); break;
+    case ACTION_KEEP: world_keep_asked(world, node, action); break;
     case ACTION_DIAL:
         check_dial(world, node);
         world_dial(world, node, action);
         break;
     case ACTION_ALLOW:
+    case ACTION_HELD:
     case ACTION_HEARD: /* receipts: tests/world has them */
     case ACTION_SAID: break;
     case ACTION_SIGN:
@@ -202,6 +217,7 @@ static bool act(struct world *world, size_t node, const struct action *action) {
         break;
     case ACTION_LOAD_ENTRIES:
     case ACTION_LOAD_PAYLOAD:
+    case ACTION_LOAD_KEY:
     case ACTION_SCAN: load_later(world, node, action); break;
     case ACTION_CHAIN: chain(world, node, action); break;
     case ACTION_FORK:

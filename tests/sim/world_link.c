@@ -175,6 +175,7 @@ void world_deliver(struct world *world, struct world_link *link, size_t from, st
     link->last_ms[end] = arrives;
     link->messages++, world->messages++;
     link->bytes += message.size, world->bytes += message.size;
+    world->nodes[from].bytes_sent += message.size;
     struct item_event *sent = item_new(world, ITEM_SENT, from, gone - world->now_ms);
     sent->number = link->number[end];
     sent->amount = message.size;

@@ -62,7 +62,7 @@ void world_unpin(struct world *world, size_t node, size_t agency) {
 
 /* --- starting --- */
 
-/* Where the stored logs end, and the newest prekey in each. */
+/* Where the stored logs end, and the newest prekey and level in each. */
 static void log_restore(struct world *world, size_t node, size_t author) {
     const struct world_node *self = &world->nodes[node];
     const uint8_t *id = world->nodes[author].identity.node_id;
@@ -70,11 +70,12 @@ static void log_restore(struct world *world, size_t node, size_t author) {
     struct event event = {.kind = EVENT_LOG};
     struct entry entry = {0};
     if (head == 0 || !disk_entry(&self->disk, id, head)) return; /* damaged while it ran: the engine cannot read it either */
-    for (uint64_t seq = head; seq > 0 && event.log.prekey.size == 0; seq--) {
+    for (uint64_t seq = head; seq > 0 && (event.log.prekey.size == 0 || (world->carrying && event.log.level.size == 0)); seq--) {
         const struct disk_entry *stored = disk_entry(&self->disk, id, seq);
         enum err err = stored ? entry_parse(&entry, blob_bytes(stored->entry)) : OK;
         assert(err == OK);
-        if (stored && entry.type == ENTRY_PREKEY) event.log.prekey = entry.body;
+        if (stored && entry.type == ENTRY_PREKEY && event.log.prekey.size == 0) event.log.prekey = entry.body;
+        if (stored && entry.type == ENTRY_LEVEL && event.log.level.size == 0) event.log.level = entry.body;
     }
     enum err err = entry_parse(&entry, blob_bytes(disk_entry(&self->disk, id, head)->entry));
     assert(err == OK);
@@ -176,7 +177,7 @@ void world_start(struct world *world, size_t node) {
                                      .payload_quota_bytes = world->payload_quota_bytes,
                                      .agencies = &world->agencies};
     memcpy(options.node_id, self->identity.node_id, NODE_ID_BYTES);
-    options.features = node % 8 == 1 ? 0 : FEATURES_HERE; /* a few small nodes among full ones */
+    options.features = node % 8 == 1 && !world->carrying ? 0 : FEATURES_HERE; /* a few small nodes among full ones */
     random_bytes(&world->random, options.seed, sizeof options.seed);
     self->life_write = self->disk.writes;
     self->dials = 0;
@@ -189,6 +190,7 @@ void world_start(struct world *world, size_t node) {
         assert(self->heads);
     }
     restore(world, node);
+    world_terms_tell(world, node);
     if (!self->gossip) world_hit(world, crash_in_recovery);
 }
 
@@ -239,6 +241,7 @@ static void stop(struct world *world, size_t node) {
     self->paused_until_ms = 0;
     self->crash_in = self->memory_in = self->fail_in = 0;
     self->recall_count = 0;
+    world_pipes_lose(world, node);
     world_links_lose(world, node);
 }
 

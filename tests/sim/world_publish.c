@@ -7,6 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#define SLOTS_APART_ABOVE 16 /* readers, as in the engine */
+
 struct ledger_row *world_ledger(const struct world *world, size_t author, uint64_t seq) {
     return ledger_find(&world->ledger, author, seq);
 }
@@ -44,7 +46,7 @@ static enum err epoch_get(struct world *world, size_t node, const struct audienc
     struct world_node *self = &world->nodes[node];
     struct event event = {.kind = EVENT_AUDIENCE};
     struct epoch_author author;
-    struct buf body = {0}, readers = {0};
+    SCOPED struct buf body = {0}, readers = {0}, slots = {0};
     uint8_t previous[HASH_BYTES];
     enum err err = OK;
     if (!self->author) self->author = calloc(1, sizeof *self->author);
@@ -53,11 +55,17 @@ static enum err epoch_get(struct world *world, size_t node, const struct audienc
     if (*out) return OK;
     memcpy(author.agency_id, self->identity.agency_id, AGENCY_ID_BYTES);
     memcpy(author.node_id, self->identity.node_id, NODE_ID_BYTES);
-    uint64_t seq = gossip_own_next(self->gossip, previous);
-    err = author_epoch_start(self->author, &body, &author, audience, seq, world_wall_ms(world, node), &world->random, out);
-    if (err != OK) { /* nobody is left to read it: its own agency revoked it */
-        buf_free(&body);
-        return err;
+    const bool apart = world->slots_apart && audience->count > SLOTS_APART_ABOVE;
+    for (size_t i = 0; apart && i < audience->count; i++)
+        audience->readers[i].apart = memcmp(audience->readers[i].node_id, author.node_id, NODE_ID_BYTES) != 0;
+    uint64_t seq = gossip_own_next(self->gossip, previous) + apart, now_ms = world_wall_ms(world, node);
+    err = author_epoch_start(self->author, &body, apart ? &slots : NULL, &author, audience, seq, now_ms, &world->random, out);
+    if (err != OK) return err; /* nobody is left to read it: its own agency revoked it */
+    if (apart) {
+        const struct block_body keys = block_body_of_keys(seq - 1, BLOCK_SLOTS, bytes_of_buf(&slots), now_ms + 76 * DAY_MS);
+        uint8_t keys_bytes[BLOCK_BODY_BYTES];
+        block_body_write(keys_bytes, &keys);
+        publish(world, node, ENTRY_BLOCK, bytes_of(keys_bytes, sizeof keys_bytes), bytes_of_buf(&slots), &err);
     }
     for (size_t i = 0; i < audience->count; i++) buf_put_raw(&readers, audience->readers[i].node_id, NODE_ID_BYTES);
     disk_audience_put(&self->disk, seq, bytes_of_buf(&readers));
@@ -69,8 +77,6 @@ static enum err epoch_get(struct world *world, size_t node, const struct audienc
     } else if (self->gossip) {
         memset(*out, 0, sizeof **out);
     }
-    buf_free(&body);
-    buf_free(&readers);
     return err;
 }
 

@@ -7,6 +7,7 @@
 #include "node/base/clock.h"
 #include "node/control/frame.h"
 #include "node/config/config.h"
+#include "tests/sim/tube.h"
 #include "tests/world/world.h"
 
 #define WORLD_LINKS_MAX  576 /* all nodes may dial each other at the same moment */
@@ -15,6 +16,14 @@
 
 struct engine;
 struct keyd;
+
+/* A node's end of a pipe. */
+struct world_pipe {
+    struct world_pipe *next;
+    uint32_t number;
+    size_t other;
+    struct tube tube;
+};
 
 struct world_node {
     struct clock clock; /* must be first: the engine's clock pointer is also a pointer to this node */
@@ -28,6 +37,7 @@ struct world_node {
     /* The test's ends of the channels from the engine and the key service to their parent and to the network process. */
     struct channel engine_parent, key_parent, engine_net, key_net;
     uint8_t curve_public[CURVE_KEY_BYTES];
+    struct world_pipe *pipes;
     struct buf allowed;          /* CURVE keys that may connect */
     uint64_t writes, crash_at;   /* number of commits so far, and of the commit at which the node crashes (0: never) */
     uint64_t thread_ns, work_ns; /* the node's simulated processor time, and how much it grows each time it is read */
@@ -69,7 +79,7 @@ struct world {
     size_t link_count;
     uint32_t link_next;
     struct world_message *messages; /* messages in transit, sorted by due_ms */
-    bool cut[WORLD_NODES_MAX][WORLD_NODES_MAX];
+    bool cut[WORLD_NODES_MAX][WORLD_NODES_MAX], piped[WORLD_NODES_MAX][WORLD_NODES_MAX]; /* piped: in spite of the cut */
     struct world_node *running; /* the node whose engine is executing; null: none */
     struct buf said, blamed;
     int streams[3];    /* the test's own standard streams, saved while a command's are captured */
@@ -117,6 +127,11 @@ void net_node_ended(struct world *world, size_t node);             /* closes all
 void net_links_end(struct world *world, size_t one, size_t other); /* closes the links between the two nodes */
 bool net_linked(const struct world *world, size_t one, size_t other);
 void net_free(struct world *world);
+
+/* --- pipes.c: its ends of pipes --- */
+void net_tell_engine(struct world_node *node, enum frame_type type, uint32_t link, struct bytes body);
+bool pipes_frame(struct world_node *node, const struct frame *frame); /* false: it is not about a pipe */
+void pipes_end(struct world_node *node, size_t other);                /* with that node; SIZE_MAX: all */
 
 /* --- stores.c: what a power cut leaves of a store --- */
 void stores_synced(struct world_node *node);

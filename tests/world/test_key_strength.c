@@ -51,7 +51,7 @@ static bool ciphertext_try(void *context, uint64_t seq, bool verified, struct by
     struct buf payload = {0};
     (void)verified;
     assert_int_equal(entry_parse(&entry, bytes), OK);
-    const bool in_payload = entry.type == ENTRY_BLOCK && block_body_read(&body, entry.body) == OK && block_has_texts(&body, seq);
+    const bool in_payload = entry.type == ENTRY_BLOCK && block_body_read(&body, entry.body) == OK && block_has_keys(&body, seq);
     if (!in_payload && entry.type != ENTRY_KEM_TEXTS) return true;
     if (in_payload) assert_int_equal(store_payload(attack->author->store, entry.node_id, seq, &payload), OK);
     const struct bytes texts = in_payload ? bytes_of_buf(&payload) : entry.body;

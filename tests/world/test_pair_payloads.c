@@ -25,7 +25,7 @@ static bool texts_count(void *context, uint64_t seq, bool verified, struct bytes
     (void)verified;
     assert_int_equal(entry_parse(&entry, bytes), OK);
     texts->in_entries += entry.type == ENTRY_KEM_TEXTS;
-    if (entry.type != ENTRY_BLOCK || block_body_read(&body, entry.body) != OK || !block_has_texts(&body, seq)) return true;
+    if (entry.type != ENTRY_BLOCK || block_body_read(&body, entry.body) != OK || !block_has_keys(&body, seq)) return true;
     texts->in_payloads++;
     texts->payload_seq = seq;
     return true;

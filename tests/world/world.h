@@ -102,8 +102,10 @@ void world_start(struct world *world, size_t node);
 enum world_level { WORLD_CURRENT, WORLD_BASIC, WORLD_LEVEL_0 };
 void world_announce(struct world *world, size_t node, enum world_level level);
 
-/* Disconnects two nodes until world_heal: their open links close, and messages between them are lost. */
+/* Disconnects two nodes until world_heal: their open links close, and messages between them are lost, through a carrier too. */
 void world_cut(struct world *world, size_t one, size_t other);
+/* Like world_cut, but a carrier can still connect them. */
+void world_cut_line(struct world *world, size_t one, size_t other);
 void world_heal(struct world *world, size_t one, size_t other);
 
 #endif

@@ -23,6 +23,8 @@ static void config_json(struct json_out *json, const struct config *config) {
                   KEY("allowance_disk_bytes", config->allowance_disk_bytes),
                   KEY("allowance_entries_bytes", config->allowance_entry_bytes),
                   KEY("allowance_time_us", config->allowance_time_ms * 1000), KEY("backup_folder", config->backup_folder));
+    json_out_key(json, "carry_for");
+    config_carrying_write(json, &config->carry_for, false);
 }
 
 static bool loopback(const char *host_port) {

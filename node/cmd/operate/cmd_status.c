@@ -141,7 +141,9 @@ static enum outcome peers_run(const struct invocation *invocation) {
         return client_print(invocation, &(struct link_question){.type = FRAME_ASK_ALLOWANCES}, peers_accounts_page);
     struct buf document = {0};
     enum outcome outcome = ask(invocation, FRAME_ASK_PEERS, &document);
-    if (outcome == OUTCOME_SUCCESS) outcome = client_document_print(invocation, bytes_of_buf(&document), peers_page);
+    if (outcome == OUTCOME_SUCCESS)
+        outcome = client_document_print(invocation, bytes_of_buf(&document),
+                                        command_has(invocation, "carriers") ? peers_carriers_page : peers_page);
     buf_free(&document);
     return outcome;
 }
@@ -172,18 +174,20 @@ const struct command cmd_status = {
 
 static const struct command_option peers_options[] = {
     {"accounts", NULL, "show the disk and processor time that each agency has used, and the limits"},
+    {"carriers", NULL, "show the partners that carry for this node, and what it keeps for others"},
     {NULL, NULL, NULL},
 };
 
 static const struct example peers_examples[] = {
     {"Show the links to partners' nodes", "peers"},
+    {"Show who carries for this node", "peers --carriers"},
     {},
 };
 
 const struct command cmd_peers = {
     .name = "peers",
     .examples = peers_examples,
-    .forms = ONE_FORM("", "[--accounts]"),
+    .forms = ONE_FORM("", "[--accounts] [--carriers]"),
     .options = peers_options,
     .summary = "list the trusted agencies' nodes and the links to them",
     .details = "For a node without a link, the last column gives the reason. `--json` prints all\n"

@@ -62,7 +62,7 @@ static void why_cell(struct buf *out, struct bytes node, struct bytes document) 
         span_put(out, refused_s);
     }
     if (misdeed.size > 0 && why.size > 0) buf_put_text(out, "; ");
-    buf_put(out, why);
+    if (document_string(node, "through").size == 0) buf_put(out, why);
 }
 
 /* Empty for a node that speaks all that this one does, so that the column appears only if it says something. */
@@ -73,8 +73,20 @@ static void level_cell(struct buf *out, struct bytes node, struct bytes document
     if (bytes_equal_text(level, "earlier")) buf_put_text(out, "full, earlier release");
 }
 
-static const struct print_own cells[] = {{"level", level_cell}, {"for", since_cell}, {"received", in_cell},
-                                         {"sent", out_cell},    {"why", why_cell},   {0}};
+static void state_cell(struct buf *out, struct bytes node, struct bytes document) {
+    const struct bytes through = document_string(node, "through");
+    (void)document;
+    if (through.size > 0) buf_put_text(out, "through ");
+    buf_put(out, through.size > 0 ? through : document_string(node, "state"));
+}
+
+static const struct print_own cells[] = {{"state", state_cell},
+                                         {"level", level_cell},
+                                         {"for", since_cell},
+                                         {"received", in_cell},
+                                         {"sent", out_cell},
+                                         {"why", why_cell},
+                                         {0}};
 
 enum err peers_page(struct buf *out, struct bytes document) {
     uint64_t refused = document_number(document, "strangers_refused"), more = document_number(document, "unlinked_more");
@@ -90,6 +102,34 @@ enum err peers_page(struct buf *out, struct bytes document) {
             (unsigned long long)refused, refused == 1 ? "" : "s");
     if (document_count(document, "notices") > 0) buf_put_text(out, "\nlast notices\n");
     print_items(out, document, "notices");
+    return buf_result(out);
+}
+
+/* --- carriers (--carriers) --- */
+
+static void role_cell(struct buf *out, struct bytes row, struct bytes document) {
+    const struct bytes group = document_string(row, "group");
+    (void)document;
+    buf_put_text(out, document_flag(row, "carries") ? "carries for us (" : "does not carry (");
+    buf_put(out, document_string(row, "ground"));
+    if (group.size > 0) buf_put_text(out, " of ");
+    buf_put(out, group);
+    buf_put_text(out, ")");
+}
+
+enum err peers_carriers_page(struct buf *out, struct bytes document) {
+    static const struct print_own role[] = {{"role", role_cell}, {0}};
+    const uint64_t agencies = document_number(document, "carried_agencies");
+    const struct bytes setting = document_string(document, "carriers_setting");
+    char size[HUMAN_BYTES];
+    if (print_table(out, document, "carriers", "agency, role, state", role) == 0)
+        buf_put_text(out, bytes_equal_text(setting, "list")
+                              ? "Nobody carries for us: policy.yaml says so.\n"
+                              : "Nobody carries for us: that takes two partners, of which one listens and runs 0.8.0 or later.\n");
+    human_size(size, document_number(document, "carried_bytes"));
+    buf_put_format(out, "\nWe carry for %llu agenc%s, and keep %s for them.\n", (unsigned long long)agencies,
+                   agencies == 1 ? "y" : "ies", size);
+    buf_put_text(out, "The settings are carriers in policy.yaml, and carry_for in `comity config`.\n");
     return buf_result(out);
 }
 

@@ -7,5 +7,6 @@
 enum err peers_page(struct buf *out, struct bytes document);
 /* Formats `comity peers --accounts`: how much of its quotas each partner has used. */
 enum err peers_accounts_page(struct buf *out, struct bytes document);
+enum err peers_carriers_page(struct buf *out, struct bytes document);
 
 #endif

@@ -298,7 +298,8 @@ static void partners_show(struct page *page) {
     if (trouble.unreached.count > 0)
         buf_put_format(page->out, "%-12s %s: dials fail, but others relay\n", "not dialled", trouble.unreached.text);
     if (trouble.indirect.count > 0)
-        buf_put_format(page->out, "%-12s %s: both sides only dial out\n", "never direct", trouble.indirect.text);
+        buf_put_format(page->out, "%-12s %s: both sides only dial out, and share no carrier\n", "never direct",
+                       trouble.indirect.text);
 }
 
 static bool matter_open(const struct page *page, const char *id) {

@@ -64,6 +64,34 @@ static void test_round(void **state) {
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) round_trip(rows[i].count, rows[i].slots);
 }
 
+/* The first reader's slot stays in the entry, which keeps its smallest size. */
+static void test_slots_apart(void **state) {
+    (void)state;
+    enum { COUNT = EPOCH_SLOTS_MAX + 1 };
+    static struct epoch_reader readers[COUNT];
+    static uint8_t secrets[COUNT][32];
+    struct epoch_author author = author_of(1);
+    struct random random;
+    SCOPED struct buf body = {0}, slots = {0}, other = {0}, other_slots = {0};
+    uint8_t secret[EPOCH_SECRET_BYTES], opened[EPOCH_SECRET_BYTES];
+    fixture_random(&random, 5);
+    for (uint32_t i = 0; i < COUNT; i++) readers[i] = reader_of(i, secrets[i]), readers[i].apart = i > 0;
+    assert_int_equal(epoch_seal_apart(&other, &other_slots, secret, &author, readers, 20, &random, NULL), OK);
+    assert_int_equal(epoch_seal_apart(&body, &slots, secret, &author, readers, COUNT, &random, NULL), OK);
+    assert_int_equal(body.size, EPOCH_HEAD_BYTES + EPOCH_SLOTS_MIN * EPOCH_SLOT_BYTES);
+    assert_int_equal(epoch_check(bytes_of_buf(&body)), OK);
+    assert_true(epoch_slots_fit(bytes_of_buf(&body), bytes_of_buf(&slots)));
+    assert_false(epoch_slots_fit(bytes_of_buf(&body), bytes_of_buf(&other_slots)));
+    assert_false(epoch_slots_fit(bytes_of_buf(&body), bytes_of(slots.data, slots.size - 1)));
+    assert_int_equal(epoch_open(opened, bytes_of_buf(&body), &author, &readers[0], secrets[0]), OK);
+    assert_int_equal(epoch_open(opened, bytes_of_buf(&body), &author, &readers[1], secrets[1]), ERR_NOT_READER);
+    buf_put(&body, bytes_of_buf(&slots));
+    for (size_t i = 0; i < COUNT; i += 128) {
+        assert_int_equal(epoch_open(opened, bytes_of_buf(&body), &author, &readers[i], secrets[i]), OK);
+        assert_memory_equal(opened, secret, sizeof secret);
+    }
+}
+
 static void test_limits(void **state) {
     (void)state;
     struct epoch_author author = author_of(1);
@@ -249,7 +277,9 @@ static void test_check(void **state) {
 }
 
 int main(void) {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(test_round),  cmocka_unit_test(test_limits), cmocka_unit_test(test_bound),
-                                       cmocka_unit_test(test_cheats), cmocka_unit_test(test_hidden), cmocka_unit_test(test_check)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(test_round),      cmocka_unit_test(test_limits),
+                                       cmocka_unit_test(test_bound),      cmocka_unit_test(test_cheats),
+                                       cmocka_unit_test(test_hidden),     cmocka_unit_test(test_check),
+                                       cmocka_unit_test(test_slots_apart)};
     return sodium_init() < 0 ? 1 : cmocka_run_group_tests_name("epoch", tests, NULL, NULL);
 }

@@ -197,17 +197,17 @@ static void test_unconfirmed_nodes(void **state) {
 static void test_limit(void **state) {
     (void)state;
     struct desk desk;
-    struct audience audience = {.readers = calloc(EPOCH_SLOTS_MAX, sizeof *audience.readers)};
+    struct audience audience = {.readers = calloc(EPOCH_READERS_MAX, sizeof *audience.readers)};
     assert_non_null(audience.readers);
     desk_make(&desk);
     trust_agencies(&desk, 2);
-    audience.capacity = EPOCH_SLOTS_MAX;
-    audience.count = EPOCH_SLOTS_MAX - 1;
+    audience.capacity = EPOCH_READERS_MAX;
+    audience.count = EPOCH_READERS_MAX - 1;
     assert_int_equal(audience_add(&audience, desk.gossip, 1, NOW), OK);
-    assert_int_equal(audience.count, EPOCH_SLOTS_MAX);
+    assert_int_equal(audience.count, EPOCH_READERS_MAX);
     trust_agencies(&desk, 3);
     assert_int_equal(audience_add(&audience, desk.gossip, 2, NOW), ERR_LIMIT);
-    assert_int_equal(audience.count, EPOCH_SLOTS_MAX);
+    assert_int_equal(audience.count, EPOCH_READERS_MAX);
     audience_free(&audience);
     desk_free(&desk);
 }

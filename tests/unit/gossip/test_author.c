@@ -30,7 +30,7 @@ static struct author_epoch *start(uint32_t number, uint64_t seq, uint64_t now_ms
     struct audience audience = audience_of(number);
     struct author_epoch *epoch = NULL;
     struct buf body = {0};
-    assert_int_equal(author_epoch_start(&author, &body, &self, &audience, seq, now_ms, &draws, &epoch), OK);
+    assert_int_equal(author_epoch_start(&author, &body, NULL, &self, &audience, seq, now_ms, &draws, &epoch), OK);
     buf_free(&body);
     return epoch;
 }
@@ -58,7 +58,7 @@ static void test_start(void **state) {
     struct buf body = {0};
     uint8_t secret[EPOCH_SECRET_BYTES];
     assert_null(find(1, NOW));
-    assert_int_equal(author_epoch_start(&author, &body, &self, &audience, 9, NOW, &draws, &epoch), OK);
+    assert_int_equal(author_epoch_start(&author, &body, NULL, &self, &audience, 9, NOW, &draws, &epoch), OK);
     assert_int_equal(epoch_open(secret, bytes_of_buf(&body), &self, &reader, reader_secret), OK);
     assert_memory_equal(secret, epoch->secret, sizeof secret);
     assert_int_equal(epoch->seq, 9);
@@ -130,10 +130,10 @@ static void test_refused(void **state) {
     struct author_epoch *epoch = NULL;
     struct buf body = {0};
     audience.count = 0;
-    assert_int_equal(author_epoch_start(&author, &body, &self, &audience, 9, NOW, &draws, &epoch), ERR_LIMIT);
+    assert_int_equal(author_epoch_start(&author, &body, NULL, &self, &audience, 9, NOW, &draws, &epoch), ERR_LIMIT);
     memset(reader.prekey_public, 0, sizeof reader.prekey_public);
     audience.count = 1;
-    assert_int_equal(author_epoch_start(&author, &body, &self, &audience, 9, NOW, &draws, &epoch), ERR_KEY);
+    assert_int_equal(author_epoch_start(&author, &body, NULL, &self, &audience, 9, NOW, &draws, &epoch), ERR_KEY);
     assert_null(epoch);
     assert_memory_equal(&author, &nothing, sizeof nothing);
     buf_free(&body);

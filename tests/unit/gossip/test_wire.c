@@ -43,6 +43,14 @@ static void make_stream(struct buf *out) { wire_stream(out, bytes_of(filled, 30)
 static void make_lacks(struct buf *out) { wire_lacks(out, pairs, 2); }
 static void make_say(struct buf *out) { wire_say(out, 300, bytes_of(filled, 25)); }
 static void make_said(struct buf *out) { wire_said(out, 300); }
+static void make_pipe_open(struct buf *out) { wire_pipe(out, filled, 70000, false, 0, bytes_of("", 0)); }
+static void make_pipe(struct buf *out) { wire_pipe(out, filled, 70000, true, 300, bytes_of(filled, 25)); }
+static void make_pipe_close(struct buf *out) { wire_pipe(out, filled, 70000, false, 0, bytes_of(NULL, 0)); }
+static void make_keep(struct buf *out) { wire_keep(out, pairs[0].tag, 300, bytes_of(filled, WIRE_TICKET_BYTES), true); }
+static void make_keep_end(struct buf *out) { wire_keep(out, pairs[0].tag, 300, bytes_of(NULL, 0), false); }
+static void make_fetch(struct buf *out) { wire_fetch(out, filled); }
+static void make_fetched(struct buf *out) { wire_fetched(out, filled, bytes_of(filled, 25)); }
+static void make_fetched_absent(struct buf *out) { wire_fetched(out, filled, bytes_of(NULL, 0)); }
 static void make_verify(struct buf *out) { wire_verify(out, filled); }
 static void make_verified(struct buf *out) {
     wire_verified(out, filled, 300, bytes_of(filled + 16, 2 * WIRE_HEAD_ROW_BYTES), filled + 128);
@@ -78,6 +86,14 @@ static const struct sample {
     {"lacks", MESSAGE_LACKS, make_lacks},
     {"say", MESSAGE_SAY, make_say},
     {"said", MESSAGE_SAID, make_said},
+    {"pipe_open", MESSAGE_PIPE, make_pipe_open},
+    {"pipe", MESSAGE_PIPE, make_pipe},
+    {"pipe_close", MESSAGE_PIPE, make_pipe_close},
+    {"keep", MESSAGE_KEEP, make_keep},
+    {"keep_end", MESSAGE_KEEP, make_keep_end},
+    {"fetch", MESSAGE_FETCH, make_fetch},
+    {"fetched", MESSAGE_FETCHED, make_fetched},
+    {"fetched_absent", MESSAGE_FETCHED, make_fetched_absent},
     {"verify", MESSAGE_VERIFY, make_verify},
     {"verified", MESSAGE_VERIFIED, make_verified},
 };

@@ -13,7 +13,7 @@
 
 #define WAY_MS 10 /* latency of a message */
 
-static void tell(struct world_node *node, enum frame_type type, uint32_t link, struct bytes body) {
+void net_tell_engine(struct world_node *node, enum frame_type type, uint32_t link, struct bytes body) {
     node->awake = true;
     if (node->engine) assert_int_equal(channel_send(&node->engine_net, type, link, body), OK);
 }
@@ -30,7 +30,7 @@ static struct world_link *link_find(struct world *world, size_t node, uint64_t n
 static void end_down(struct world *world, struct world_link *link, int end, const char *why) {
     if (!link->up[end]) return;
     link->up[end] = false;
-    tell(&world->nodes[link->node[end]], FRAME_NET_DOWN, link->number[end], bytes_of_text(why));
+    net_tell_engine(&world->nodes[link->node[end]], FRAME_NET_DOWN, link->number[end], bytes_of_text(why));
 }
 
 static void end_up(struct world *world, struct world_link *link, int end) {
@@ -40,7 +40,7 @@ static void end_up(struct world *world, struct world_link *link, int end) {
     buf_put_u8(&body, end == 0);
     buf_put(&body, bytes_of(other->curve_public, CURVE_KEY_BYTES));
     buf_put_text(&body, other->endpoint);
-    tell(&world->nodes[link->node[end]], FRAME_NET_UP, link->number[end], bytes_of_buf(&body));
+    net_tell_engine(&world->nodes[link->node[end]], FRAME_NET_UP, link->number[end], bytes_of_buf(&body));
     buf_free(&body);
 }
 
@@ -68,7 +68,8 @@ static void dial(struct world *world, size_t from, const struct frame *frame) {
         const struct world_node *node = &world->nodes[to];
         if (!node->engine || world->cut[from][to] || memcmp(frame->body.data, node->curve_public, CURVE_KEY_BYTES) != 0) continue;
         if (!allowed(node, dialler->curve_public)) {
-            tell(&world->nodes[from], FRAME_NET_DOWN, (uint32_t)frame->tag, bytes_of_text(reach_text(REACH_NOT_ADMITTED)));
+            net_tell_engine(&world->nodes[from], FRAME_NET_DOWN, (uint32_t)frame->tag,
+                            bytes_of_text(reach_text(REACH_NOT_ADMITTED)));
             return;
         }
         struct world_link *link = link_new(world);
@@ -76,10 +77,11 @@ static void dial(struct world *world, size_t from, const struct frame *frame) {
         end_up(world, link, 0);
         return;
     }
-    tell(&world->nodes[from], FRAME_NET_DOWN, (uint32_t)frame->tag, bytes_of_text(reach_text(REACH_SILENT)));
+    net_tell_engine(&world->nodes[from], FRAME_NET_DOWN, (uint32_t)frame->tag, bytes_of_text(reach_text(REACH_SILENT)));
 }
 
 void net_node_ended(struct world *world, size_t node) {
+    pipes_end(&world->nodes[node], SIZE_MAX);
     for (size_t i = 0; i < world->link_count; i++)
         for (int end = 0; end < 2; end++) {
             if (world->links[i].node[end] != node) continue;
@@ -89,6 +91,8 @@ void net_node_ended(struct world *world, size_t node) {
 }
 
 void net_links_end(struct world *world, size_t one, size_t other) {
+    pipes_end(&world->nodes[one], other);
+    pipes_end(&world->nodes[other], one);
     for (size_t i = 0; i < world->link_count; i++) {
         struct world_link *link = &world->links[i];
         bool meant = (link->node[0] == one && link->node[1] == other) || (link->node[0] == other && link->node[1] == one);
@@ -138,9 +142,10 @@ static void arrive(struct world *world, struct world_message *message) {
     uint8_t size[4];
     if (!link->up[!to]) return;
     put_be32(size, (uint32_t)message->body.size);
-    tell(&world->nodes[link->node[!to]], FRAME_NET_SENT, link->number[!to], bytes_of(size, sizeof size));
+    net_tell_engine(&world->nodes[link->node[!to]], FRAME_NET_SENT, link->number[!to], bytes_of(size, sizeof size));
     if (to == 1 && !link->up[1]) end_up(world, link, 1);
-    if (link->up[to]) tell(&world->nodes[link->node[to]], FRAME_NET_MESSAGE, link->number[to], bytes_of_buf(&message->body));
+    if (link->up[to])
+        net_tell_engine(&world->nodes[link->node[to]], FRAME_NET_MESSAGE, link->number[to], bytes_of_buf(&message->body));
 }
 
 bool net_deliver(struct world *world) {
@@ -190,6 +195,7 @@ bool net_frames(struct world_node *node) {
     if (channel_fill(&node->engine_net) != OK) return false;
     while (channel_next(&node->engine_net, &frame) == OK) {
         some = true;
+        if (pipes_frame(node, &frame)) continue;
         if (frame.type == FRAME_NET_ALLOW) allow(world, index, frame.body);
         if (frame.type == FRAME_NET_DIAL) dial(world, index, &frame);
         if (frame.type == FRAME_NET_SEND) send(world, index, &frame);

@@ -85,7 +85,13 @@ void world_sleep(struct world *world, uint64_t ms) {
 
 void world_cut(struct world *world, size_t one, size_t other) {
     world->cut[one][other] = world->cut[other][one] = true;
+    world->piped[one][other] = world->piped[other][one] = false;
     net_links_end(world, one, other);
+}
+
+void world_cut_line(struct world *world, size_t one, size_t other) {
+    world_cut(world, one, other);
+    world->piped[one][other] = world->piped[other][one] = true;
 }
 
 void world_heal(struct world *world, size_t one, size_t other) { world->cut[one][other] = world->cut[other][one] = false; }

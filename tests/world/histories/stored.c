@@ -130,7 +130,7 @@ static bool entry_count(void *count, uint64_t seq, bool verified, struct bytes b
     (void)verified;
     const bool parsed = entry_parse(&entry, bytes) == OK, block = parsed && entry.type == ENTRY_BLOCK;
     /* ML-KEM ciphertexts only accompany another block. */
-    if (block && block_body_read(&body, entry.body) == OK && block_has_texts(&body, seq)) return true;
+    if (block && block_body_read(&body, entry.body) == OK && block_has_keys(&body, seq)) return true;
     if (!parsed || block || entry.type == ENTRY_RECALL) ++*(unsigned *)count;
     return true;
 }

@@ -37,7 +37,7 @@ static bool entry_count(void *context, uint64_t seq, bool verified, struct bytes
     struct block_body body;
     (void)verified;
     if (entry_parse(&entry, bytes) != OK) return false;
-    const bool names = entry.type == ENTRY_BLOCK && block_body_read(&body, entry.body) == OK && block_has_texts(&body, seq);
+    const bool names = entry.type == ENTRY_BLOCK && block_body_read(&body, entry.body) == OK && block_has_keys(&body, seq);
     if (entry.type == ENTRY_PREKEY || entry.type == ENTRY_KEM_KEY) counting->kept.keys += (double)entry.size;
     if (entry.type == ENTRY_EPOCH) counting->kept.epochs += (double)entry.size;
     if (entry.type == ENTRY_KEM_TEXTS || names) counting->kept.text_entries += (double)entry.size;

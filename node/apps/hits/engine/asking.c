@@ -311,8 +311,12 @@ static void absent_note(struct engine *engine, struct flight *flight) {
     if (engine_monotonic_ms(engine) < flight->linked_ms) return;
     flight->linked_ms = 0;
     for (struct flight_partner *partner = flight->partners; partner < flight->partners + flight->partner_count; partner++) {
+        if (partner->result.outcome != HIT_WAITING) continue;
         const enum hit_outcome reach = hit_reach(engine, partner->result.agency_id);
-        if (partner->result.outcome == HIT_WAITING && reach != HIT_ANSWERED) partner->result.outcome = reach;
+        if (reach != HIT_ANSWERED && hit_called(engine, partner->result.agency_id))
+            flight->linked_ms = engine_monotonic_ms(engine) + DIALLING_MS / 5;
+        else if (reach != HIT_ANSWERED)
+            partner->result.outcome = reach;
     }
 }
 

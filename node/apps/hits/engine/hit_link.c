@@ -1,6 +1,7 @@
 #include "node/apps/hits/engine/hit_link.h"
 
 #include "crypto/units.h"
+#include "gossip/core/carriers.h"
 #include "gossip/core/keep.h"
 #include "gossip/statements/offer.h"
 #include "node/engine/base/ownlog/node_levels.h"
@@ -97,6 +98,15 @@ enum hit_outcome hit_reach(const struct engine *engine, const uint8_t agency_id[
         if (reach != HIT_OFFLINE) reach = say_unlinkable(engine, agency->nodes[i].id) ? HIT_UNLINKABLE : HIT_OFFLINE;
     }
     return reach;
+}
+
+bool hit_called(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
+    const struct agency *agency = engine_agency(engine, agency_id);
+    for (size_t i = 0; agency && i < agency->node_count; i++) {
+        const struct gossip_route route = gossip_route(engine->gossip, agency->nodes[i].id);
+        if (route.pending || route.worked) return true;
+    }
+    return false;
 }
 
 void hit_links_keep(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], uint64_t span_ms) {

@@ -28,6 +28,8 @@ bool hit_address_equal(const struct hit_address *one, const struct hit_address *
 /* Could a message reach the agency now? HIT_ANSWERED: one of its nodes has a link. Otherwise HIT_OFFLINE, HIT_UNLINKABLE or
    HIT_OLDER_RELEASE. */
 enum hit_outcome hit_reach(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
+/* Only so many pipes are open at once. Has one of its nodes yet to get its turn, or has it answered through the last one? */
+bool hit_called(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 /* Links with its nodes at once, and keeps those links for so long. */
 void hit_links_keep(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], uint64_t span_ms);
 /* Queues a message. ERR_VERSION: there is no node that would understand it. Otherwise as statement_publish. */

@@ -53,7 +53,7 @@ static const struct outcome_words {
     {HIT_NO_AGREEMENT, "no-agreement", "no agreement in force with it allows this kind and use of hit/no-hit (`comity help hit`)"},
     {HIT_NOT_TRUSTED, "not-trusted", "it is not pinned here, is suspended, or came by an introduction that nobody has accepted"},
     {HIT_OLDER_RELEASE, "older-release", "its release is too old for this question"},
-    {HIT_UNLINKABLE, "unlinkable", "it only dials out, as this node does: one of the two has to listen"},
+    {HIT_UNLINKABLE, "unlinkable", "it only dials out, as this node does, and they share no carrier: one of the two has to listen"},
     {HIT_OFFLINE, "offline", "it is offline"},
     {HIT_NO_OFFER, "no-offer", "it offers nothing to the group"},
     {HIT_NOT_ADMITTED, "not-admitted", "its policy, or the roster as it knows it, allows this agency no answer"},

@@ -1,5 +1,6 @@
 #include "node/apps/hits/engine/offers.h"
 
+#include "gossip/core/carriers.h"
 #include "gossip/core/keep.h"
 #include "gossip/statements/offer.h"
 #include "node/access/access_files.h"
@@ -84,6 +85,10 @@ static bool listens(const struct engine *engine, const uint8_t *agency_id, const
     return node && node->endpoint_count > 0;
 }
 
+static void link_keep(struct engine *engine, const uint8_t *node_id) {
+    if (!gossip_route(engine->gossip, node_id).possible) gossip_keep(engine->gossip, node_id, KEEP_MS);
+}
+
 static void news_send(struct engine *engine, const struct offer *offer, struct schema_list filters) {
     const struct group_known *known = groups_find(engine, offer->offered.group_id);
     struct offer_news news = {.filters = filters};
@@ -95,8 +100,9 @@ static void news_send(struct engine *engine, const struct offer *offer, struct s
         if (!offer_allows(engine, offer, id)) continue;
         /* A member that misses the news fetches when it asks. */
         if (hit_send(engine, batch, &to, OFFER_NEWS_TYPE, offer_news_schema(), &news) != OK || filters.count == 0) continue;
-        /* Nobody can dial a node that only dials out, so it keeps a link to each node that may ask. */
-        if (!listens(engine, engine->agency_id, engine->node_id)) hit_links_keep(engine, id, KEEP_MS);
+        /* Nobody can dial a node that only dials out, so it keeps a link to each node that may ask and has no pipe to it. */
+        const struct agency *agency = listens(engine, engine->agency_id, engine->node_id) ? NULL : engine_agency(engine, id);
+        for (size_t i = 0; agency && i < agency->node_count; i++) link_keep(engine, agency->nodes[i].id);
     }
     store_commit(engine->store, batch, 0);
 }
@@ -128,8 +134,7 @@ void offers_news(struct engine *engine, struct store_batch *batch, const struct 
     if (!hit_from_partner(engine, seen) || !offer_news_read(&news, seen->item->text)) return;
     if (!community_shares(engine, news.group_id, seen->agency_id)) return;
     filters_expect(engine, &holder, news.group_id, news.filters);
-    if (news.filters.count > 0 && !listens(engine, seen->agency_id, seen->node_id))
-        gossip_keep(engine->gossip, seen->node_id, KEEP_MS);
+    if (news.filters.count > 0 && !listens(engine, seen->agency_id, seen->node_id)) link_keep(engine, seen->node_id);
 }
 
 /* --- the offers --- */

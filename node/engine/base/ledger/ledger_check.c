@@ -84,7 +84,7 @@ bool ledger_entry_read(uint8_t out[static HASH_BYTES], const struct entry *entry
         return known;
     }
     if (entry->type != ENTRY_BLOCK || block_body_read(&block, entry->body) != OK) return false;
-    if (block_has_texts(&block, entry->seq)) return false; /* it discloses nothing, and so has no row */
+    if (block_has_keys(&block, entry->seq)) return false; /* it discloses nothing, and so has no row */
     memcpy(out, block.seal.root, HASH_BYTES);
     return true;
 }

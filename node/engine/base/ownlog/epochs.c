@@ -53,6 +53,7 @@ static void epoch_ask(struct engine *engine, const struct epoch *epoch, struct b
     pair_texts_give(engine, epoch->node_id, &frame);
     preshared_give(engine, epoch->agency_id, &frame);
     buf_put(&frame, body);
+    pair_texts_slots(engine, epoch->node_id, epoch->seq, body, &frame);
     if (!frame.failed)
         engine_to_key(engine, FRAME_KEY_OPEN, key_tag(KEY_TAG_EPOCH, (uint64_t)(epoch - epochs_of(engine)->table)),
                       bytes_of_buf(&frame));
@@ -256,6 +257,14 @@ const struct epoch *epochs_of_block(struct engine *engine, const uint8_t node_id
     epoch = epoch_begin(engine, &entry);
     *busy = epoch == NULL;
     return epoch;
+}
+
+bool epochs_block_key(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t block,
+                      const struct block_body *body, uint8_t out[static 32]) {
+    bool busy;
+    const struct epoch *epoch = epochs_of_block(engine, node_id, block, body->epoch_seq, &busy);
+    if (epoch && epoch->state == EPOCH_OURS) block_key(out, epoch->secret, body->index);
+    return epoch && epoch->state == EPOCH_OURS;
 }
 
 /* --- postponed epochs --- */

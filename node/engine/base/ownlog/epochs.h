@@ -69,6 +69,9 @@ void epochs_seen(struct engine *engine, struct bytes entry);
    result points into the table of epochs, and is valid until the next lookup. */
 const struct epoch *epochs_of_block(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t block,
                                     uint64_t epoch_seq, bool *busy);
+/* The key of a block that this node reads. False: it does not, or the epoch's secret is not at hand yet. */
+bool epochs_block_key(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t block,
+                      const struct block_body *body, uint8_t out[static 32]);
 /* epochs_ours tells whether an epoch is sealed to this node. If that is unknown, it asks the key process, which answers later. It
    does not touch the engine's scratch buffers. */
 enum ours { OURS_NO, OURS_YES, OURS_UNKNOWN };

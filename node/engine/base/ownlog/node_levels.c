@@ -1,6 +1,6 @@
 #include "node/engine/base/ownlog/node_levels.h"
 
-#include "gossip/records/features.h"
+#include "gossip/core/carriers.h"
 #include "node/engine/base/ownlog/publisher.h"
 #include "node/engine/base/ownlog/statement.h"
 #include "node/engine/base/runtime/rows.h"
@@ -12,12 +12,14 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 /* A stored row has the features, and a byte that says how they were heard. Earlier releases wrote 0 for the log, and no byte for a
    link. */
 #define FEATURES_BYTES 4
 enum { HEARD_IN_LOG = 1, HEARD_ON_LINK };
 #define FEATURES_0_6_0 0x3faedff3u
+#define LEVEL_KEPT_BYTES 256 /* of an entry's body */
 
 static struct level_row *find(const struct engine *engine, const uint8_t *node_id) {
     const struct node_levels *levels = node_levels_of(engine);
@@ -77,6 +79,7 @@ void node_levels_free(struct engine *engine) {
 
 void node_levels_linked(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]) {
     struct gossip_link_view view;
+    node_levels_of(engine)->changes++;
     for (size_t i = 0; i < gossip_link_count(engine->gossip); i++) {
         gossip_link_view(engine->gossip, i, &view);
         if (!view.open || memcmp(view.node_id, node_id, NODE_ID_BYTES) != 0) continue;
@@ -93,20 +96,43 @@ void node_levels_linked(struct engine *engine, const uint8_t node_id[static NODE
 void node_levels_entry(struct engine *engine, struct store_batch *batch, const struct entry *entry) {
     struct gossip_log_view log;
     if (entry->body.size < FEATURES_BYTES) return;
+    rows_put(batch, ROW_KEY(ROW_LEVEL, entry->node_id), bytes_of(entry->body.data, MIN(entry->body.size, LEVEL_KEPT_BYTES)));
+    node_levels_of(engine)->changes++;
+    if (memcmp(entry->node_id, engine->node_id, NODE_ID_BYTES) == 0) node_levels_of(engine)->stating = false;
     if (gossip_log_find(engine->gossip, entry->node_id, &log) && log.linked && node_was_met(engine, entry->node_id)) return;
     const struct level_row *row = note(engine, entry->node_id, get_be32(entry->body.data), false);
     if (row) keep(batch, row);
 }
 
-bool node_levels_state(struct engine *engine) {
+bool node_levels_state(struct engine *engine, const struct level *level) {
     struct node_levels *levels = node_levels_of(engine);
-    const struct level_row *own = find(engine, engine->node_id);
-    const uint32_t features = gossip_features(engine->gossip);
-    uint8_t body[FEATURES_BYTES + 1] = {[FEATURES_BYTES] = LEVEL_HERE};
-    if (levels->stating || (own && own->features == features)) return true;
-    put_be32(body, features);
-    levels->stating = publisher_entry(engine, ENTRY_LEVEL, bytes_of(body, sizeof body)) == OK;
+    SCOPED struct buf body = {0};
+    if (levels->stating || level_equal(level, gossip_level(engine->gossip, engine->node_id))) return true;
+    level_write(&body, level);
+    levels->stating = !body.failed && publisher_entry(engine, ENTRY_LEVEL, bytes_of_buf(&body)) == OK;
     return levels->stating;
+}
+
+static bool newest_take(void *context, uint64_t seq, bool verified, struct bytes bytes) {
+    struct entry entry;
+    (void)seq, (void)verified;
+    if (bytes.size <= ENTRY_HEADER_BYTES || bytes.data[1] != ENTRY_LEVEL || entry_parse(&entry, bytes) != OK) return true;
+    buf_clear(context);
+    buf_put_raw(context, entry.body.data, MIN(entry.body.size, LEVEL_KEPT_BYTES));
+    return true;
+}
+
+void node_levels_stored(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], struct buf *out) {
+    SCOPED struct buf heard = {0};
+    bool found = false;
+    if (rows_get(engine->store, ROW_KEY(ROW_LEVEL, node_id), out, &found) != OK) found = false;
+    if (found || rows_get(engine->store, ROW_KEY(ROW_FEATURES, node_id), &heard, NULL) != OK) return;
+    if (heard.size < FEATURES_BYTES || !(get_be32(heard.data) & FEATURE_LEVEL)) return;
+    /* It had upgraded before this node did, whose earlier release kept only the features. */
+    if (store_entries(engine->store, node_id, 1, newest_take, out) != OK || out->size == 0) return;
+    struct store_batch *batch = store_batch_new(engine->store);
+    rows_put(batch, ROW_KEY(ROW_LEVEL, node_id), bytes_of_buf(out));
+    store_commit(engine->store, batch, 0);
 }
 
 /* --- questions --- */

@@ -12,6 +12,7 @@
 
 #include "gossip/policy/policy.h"
 #include "gossip/records/item.h"
+#include "gossip/records/level.h"
 #include "node/engine/base/runtime/module.h"
 #include "node/engine/base/runtime/state.h"
 
@@ -26,7 +27,8 @@ struct level_row {
 struct node_levels {
     struct level_row *rows; /* this node has one too, once its log states its features */
     size_t count, capacity;
-    bool stating; /* that entry is on its way */
+    bool stating;     /* that entry is on its way */
+    uint64_t changes; /* counts the LEVEL entries and the links that have come */
 };
 MODULE_STATE(node_levels);
 
@@ -35,8 +37,10 @@ void node_levels_free(struct engine *engine);
 /* Call when a link to the node has opened, and for each stored entry of type ENTRY_LEVEL. */
 void node_levels_linked(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);
 void node_levels_entry(struct engine *engine, struct store_batch *batch, const struct entry *entry);
-/* States this node's features in its log, unless they stand there. False: call again soon. */
-bool node_levels_state(struct engine *engine);
+/* States this in the node's log, unless it stands there. False: call again soon. */
+bool node_levels_state(struct engine *engine, const struct level *level);
+/* Appends the body of the newest stored LEVEL entry of a node, if there is one. */
+void node_levels_stored(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], struct buf *out);
 
 bool node_level_known(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]); /* by a link or by its log */
 bool node_was_met(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);

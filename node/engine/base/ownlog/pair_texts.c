@@ -2,6 +2,7 @@
 
 #include "crypto/pair.h"
 #include "crypto/units.h"
+#include "gossip/core/carriers.h"
 #include "node/engine/base/ownlog/epochs.h"
 #include "node/engine/base/ownlog/pairs.h"
 #include "node/engine/base/runtime/records.h"
@@ -23,6 +24,7 @@
 /* The numbers in the row of a payload that has not been searched. */
 enum { ROW_ARRIVED, ROW_DATED, ROW_EXPIRES, ROW_NUMBERS };
 #define ROW_BYTES (8 * (size_t)ROW_NUMBERS)
+#define SLOTS_ROW_BYTES (ROW_BYTES + 8)
 
 static uint64_t row_number(struct bytes row, size_t which) { return get_be64(row.data + 8 * which); }
 
@@ -60,19 +62,47 @@ void pair_texts_entry(struct engine *engine, struct store_batch *batch, const st
     if (entry->type == ENTRY_KEM_TEXTS && search(engine, entry->agency_id, entry->node_id, entry->seq, entry->body)) {
         rows_put(batch, ROW_KEY(ROW_PAIR_ASKED, entry->node_id, entry->seq), bytes_of(NULL, 0));
     }
-    if (entry->type != ENTRY_BLOCK || block_body_read(&body, entry->body) != OK || !block_has_texts(&body, entry->seq)) return;
-    const uint64_t row[ROW_NUMBERS] = {engine_wall_ms(engine), entry->time_ms, body.expires_ms};
-    if (body.expires_ms <= row[ROW_ARRIVED] && before_this_node(engine, entry->time_ms)) return;
-    rows_put_numbers(batch, ROW_KEY(ROW_PAIR_ASKED, entry->node_id, entry->seq), row, ROW_NUMBERS);
+    if (entry->type != ENTRY_BLOCK || block_body_read(&body, entry->body) != OK || !block_has_keys(&body, entry->seq)) return;
+    const uint64_t row[ROW_NUMBERS + 1] = {engine_wall_ms(engine), entry->time_ms, body.expires_ms};
+    const bool gone = body.expires_ms <= row[ROW_ARRIVED] || gossip_keys_brief(engine->gossip, entry->node_id);
+    if (gone && before_this_node(engine, entry->time_ms)) return;
+    rows_put_numbers(batch, ROW_KEY(ROW_PAIR_ASKED, entry->node_id, entry->seq), row,
+                     ROW_NUMBERS + block_has_slots(&body, entry->seq));
     pair_texts_of(engine)->rows_written = true;
 }
 
 void pair_texts_payload(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq,
-                        struct bytes payload) {
+                        const struct block_body *body, struct bytes payload) {
     struct gossip_log_view log;
-    if (!gossip_log_find(engine->gossip, node_id, &log) || search(engine, log.agency_id, node_id, seq, payload)) return;
+    const bool slots = block_has_slots(body, seq);
+    if (!gossip_log_find(engine->gossip, node_id, &log) || (!slots && search(engine, log.agency_id, node_id, seq, payload))) return;
     rows_drop(batch, ROW_KEY(ROW_PAIR_ASKED, node_id, seq));
     pair_texts_of(engine)->rows_written = true;
+    pair_texts_of(engine)->texts_written |= slots;
+    if (slots) epochs_retry(engine, node_id);
+}
+
+bool pair_texts_asked(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq) {
+    bool found;
+    return rows_get(engine->store, ROW_KEY(ROW_PAIR_ASKED, node_id, seq), NULL, &found) != OK || found;
+}
+
+static bool slots_precede(struct engine *engine, const uint8_t *node_id, uint64_t epoch) {
+    SCOPED struct buf bytes = {0};
+    struct entry entry;
+    struct block_body body;
+    bool verified;
+    return epoch > 1 && store_entry(engine->store, node_id, epoch - 1, &bytes, &verified) == OK &&
+           entry_parse(&entry, bytes_of_buf(&bytes)) == OK && entry.type == ENTRY_BLOCK &&
+           block_body_read(&body, entry.body) == OK && block_has_slots(&body, epoch - 1);
+}
+
+void pair_texts_slots(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq, struct bytes body,
+                      struct buf *out) {
+    SCOPED struct buf slots = {0};
+    if (slots_precede(engine, node_id, seq) && store_payload(engine->store, node_id, seq - 1, &slots) == OK &&
+        epoch_slots_fit(body, bytes_of_buf(&slots)))
+        buf_put(out, bytes_of_buf(&slots));
 }
 
 void pair_texts_found(struct engine *engine, uint64_t seq, struct bytes body) {
@@ -105,6 +135,7 @@ static bool search_again(void *context, const struct stored_row *row) {
     const uint8_t *node_id = row->id;
     bool verified;
     const uint64_t seq = row->numbers[0];
+    if (row->value.size == SLOTS_ROW_BYTES) return true;
     const bool in_payload = row->value.size == ROW_BYTES;
     bool stored = !in_payload || store_payload(engine->store, node_id, seq, &payload) == OK;
     stored = stored && store_entry(engine->store, node_id, seq, &bytes, &verified) == OK;
@@ -149,7 +180,8 @@ struct looking {
 static bool unsearched_visit(void *context, const struct stored_row *row) {
     struct looking *looking = context;
     if (row->numbers[0] >= looking->before) return false;
-    if (row->value.size != ROW_BYTES) return true;
+    const bool its_slots = row->value.size == SLOTS_ROW_BYTES && row->numbers[0] + 1 == looking->before;
+    if (row->value.size != ROW_BYTES && !its_slots) return true;
     if (looking->dated_ms > SERVES_MS && row_number(row->value, ROW_DATED) < looking->dated_ms - SERVES_MS) return true;
     const uint64_t arrived_ms = row_number(row->value, ROW_ARRIVED);
     const bool recent =
@@ -170,6 +202,10 @@ struct unsearched pair_texts_unsearched(struct engine *engine, const uint8_t nod
     settle(engine, &pair_texts_of(engine)->rows_written);
     if (rows_each(engine->store, ROW_RANGE(ROW_PAIR_ASKED, node_id), unsearched_visit, &looking) != OK)
         looking.result.awaited = true;
+    /* Slots that were deleted early may be needed once more, after a repair. */
+    if (!looking.result.awaited && looking.result.missed_ms == 0 && dated_ms != 0 && slots_precede(engine, node_id, seq) &&
+        !store_payload_exists(engine->store, node_id, seq - 1) && !before_this_node(engine, dated_ms))
+        looking.result.missed_ms = dated_ms;
     return looking.result;
 }
 

@@ -1,11 +1,11 @@
 /* pair_texts: finds and keeps the ML-KEM ciphertexts that other nodes made for this node (the reader's side of pairs.h). They
    arrive in a KEM_TEXTS entry, or in the payload of a BLOCK entry that expires. Such a payload can arrive after the epochs that
-   need it, or never. PROTOCOL.md 5.15
+   need it, or never. So can the slots payload of an epoch with many readers, which is awaited in the same way. PROTOCOL.md 5.1, 5.15
 
    Meta keys:
      "pair/NODE/NUMBER": the ciphertext in an author's entry NUMBER. Value: arrival time (8 bytes), prekey id (4), ciphertext.
      "pair-asked/NODE/NUMBER": that entry's ciphertexts have not been searched yet. Value: empty for a KEM_TEXTS entry; for a BLOCK
-     entry, its arrival time, its date and its expiry (8 bytes each). */
+     entry, its arrival time, its date and its expiry (8 bytes each), and one more number if it has slots. */
 #ifndef NODE_PAIR_TEXTS_H
 #define NODE_PAIR_TEXTS_H
 
@@ -29,9 +29,14 @@ MODULE_STATE(pair_texts);
 
 /* Called when a log entry of another node is stored: has its ML-KEM ciphertexts searched, or notes that they are still to come. */
 void pair_texts_entry(struct engine *engine, struct store_batch *batch, const struct entry *entry);
-/* Called when the payload of a BLOCK entry with ML-KEM ciphertexts is stored: has them searched. */
+/* Called when the payload of a BLOCK entry with keys is stored: has them searched. */
 void pair_texts_payload(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq,
-                        struct bytes payload);
+                        const struct block_body *body, struct bytes payload);
+/* Has this payload with keys yet to be searched? */
+bool pair_texts_asked(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq);
+/* Appends the slots payload of the epoch with this number and body, if it is stored. Call it after pair_texts_give. */
+void pair_texts_slots(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq, struct bytes body,
+                      struct buf *out);
 /* Receives the result of the key process's search in entry `seq`: the author's node id, and the ciphertext if there is one. */
 void pair_texts_found(struct engine *engine, uint64_t seq, struct bytes body);
 /* Repeats the searches that have no result. Call it at start-up, and after a restart of the key process. */

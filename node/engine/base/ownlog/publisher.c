@@ -1,5 +1,7 @@
 #include "crypto/secret.h"
+#include "node/engine/base/ownlog/carriage.h"
 #include "node/engine/base/ownlog/node_levels.h"
+#include "node/engine/base/runtime/records.h"
 #include "node/engine/base/runtime/rows.h"
 #include "node/engine/base/runtime/runtime.h"
 #include "node/engine/base/ownlog/exclusion.h"
@@ -99,7 +101,7 @@ static struct draft *draft_new(struct engine *engine, enum entry_type type, stru
     if (entry_write(&draft->entry, &fields) != OK || entry_parse_draft(&entry, bytes_of_buf(&draft->entry)) != OK) return NULL;
     draft->seq = fields.seq;
     draft->type = type;
-    draft->given = draft->waits = draft->joined = false;
+    draft->given = draft->waits = draft->joined = draft->by_carriers = false;
     draft->ticket = 0;
     publisher->head = fields.seq;
     memcpy(publisher->head_id, entry.id, HASH_BYTES);
@@ -137,23 +139,24 @@ static uint64_t expiry_after(struct engine *engine, uint64_t ms) {
     return clocks_best_ms(&clock_check(engine)->clocks, engine_wall_ms(engine)) + ms;
 }
 
-/* Drafts a BLOCK entry whose payload is ML-KEM ciphertexts. */
-static struct draft *texts_payload_draft(struct engine *engine, struct bytes texts) {
-    const struct block_body body = block_body_of_texts(next_seq(engine), texts, expiry_after(engine, PAIRS_PAYLOAD_KEPT_MS));
+/* Drafts a BLOCK entry whose payload is ML-KEM ciphertexts, or slots. Those must last as long as the last block of their epoch. */
+static struct draft *keys_draft(struct engine *engine, enum block_keys kind, struct bytes keys) {
+    const uint64_t kept_ms = kind == BLOCK_SLOTS ? PUBLISHER_EXPIRE_MS + AUTHOR_EPOCH_MS : PAIRS_PAYLOAD_KEPT_MS;
+    const struct block_body body = block_body_of_keys(next_seq(engine), kind, keys, expiry_after(engine, kept_ms));
     uint8_t bytes[BLOCK_BODY_BYTES];
     block_body_write(bytes, &body);
     struct draft *draft = draft_new(engine, ENTRY_BLOCK, bytes_of(bytes, sizeof bytes));
     if (!draft) return NULL;
     draft->type = ENTRY_KEM_TEXTS;
     draft->body = body;
-    buf_put(&draft->payload, texts);
+    buf_put(&draft->payload, keys);
     return draft;
 }
 
 static enum err texts_draft(struct engine *engine, const struct shared_pairs *shared) {
     const struct bytes texts = bytes_of_buf(&shared->texts);
     struct draft *draft =
-        shared->form == PAIRS_IN_PAYLOAD ? texts_payload_draft(engine, texts) : draft_new(engine, ENTRY_KEM_TEXTS, texts);
+        shared->form == PAIRS_IN_PAYLOAD ? keys_draft(engine, BLOCK_KEM_TEXTS, texts) : draft_new(engine, ENTRY_KEM_TEXTS, texts);
     if (!draft) return ERR_MEMORY;
     buf_put(&draft->readers, bytes_of_buf(&shared->secrets));
     if (draft->payload.failed || draft->readers.failed) engine_fail(engine, "out of memory for ML-KEM ciphertexts");
@@ -199,23 +202,49 @@ enum err publisher_slots(struct engine *engine, struct audience *audience, enum 
     return OK;
 }
 
+/* Marks the readers whose slots go into a payload, which expires. Returns whether there are any. */
+static bool slots_set_apart(const struct engine *engine, struct audience *audience) {
+    bool any = false;
+    for (struct epoch_reader *reader = audience->readers; reader < audience->readers + audience->count; reader++) {
+        reader->apart = audience->count > CARRIAGE_READERS_FEW && (gossip_features(engine->gossip) & FEATURE_LEVEL) &&
+                        memcmp(reader->agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0 &&
+                        node_has_level(engine, reader->node_id);
+        any |= reader->apart;
+    }
+    return any;
+}
+
+static enum err slots_draft(struct engine *engine, struct bytes slots) {
+    const struct draft *draft = keys_draft(engine, BLOCK_SLOTS, slots);
+    if (!draft || draft->payload.failed) return ERR_MEMORY;
+    draft_sign(engine, draft);
+    return OK;
+}
+
+static void readers_put(struct buf *out, const struct audience *audience) {
+    for (size_t i = 0; i < audience->count; i++) buf_put_raw(out, audience->readers[i].node_id, NODE_ID_BYTES);
+}
+
 /* Returns the epoch of an audience whose slots are filled. Drafts an EPOCH entry first if a new epoch is due. */
 static enum err epoch_get(struct engine *engine, struct audience *audience, struct author_epoch **out) {
     struct publisher *publisher = publisher_of(engine);
     uint64_t now_ms = engine_wall_ms(engine);
     struct epoch_author self;
-    struct buf body = {0};
+    SCOPED struct buf body = {0}, slots = {0};
     *out = author_epoch_find(publisher->author, audience, now_ms);
     if (*out) return OK;
+    const bool apart = slots_set_apart(engine, audience);
+    if (apart && publisher->count + 3 > PUBLISHER_DRAFTS_MAX) return ERR_BUSY; /* the slots, the epoch and its block */
     memcpy(self.agency_id, engine->agency_id, AGENCY_ID_BYTES);
     memcpy(self.node_id, engine->node_id, NODE_ID_BYTES);
-    enum err err = author_epoch_start(publisher->author, &body, &self, audience, next_seq(engine), now_ms, &engine->random, out);
+    enum err err = author_epoch_start(publisher->author, &body, apart ? &slots : NULL, &self, audience, next_seq(engine) + apart,
+                                      now_ms, &engine->random, out);
+    if (err == OK && apart) err = slots_draft(engine, bytes_of_buf(&slots));
     struct draft *draft = err == OK ? draft_new(engine, ENTRY_EPOCH, bytes_of_buf(&body)) : NULL;
     if (err == OK && !draft) err = ERR_MEMORY;
-    for (size_t i = 0; draft && i < audience->count; i++) buf_put_raw(&draft->readers, audience->readers[i].node_id, NODE_ID_BYTES);
+    if (draft) readers_put(&draft->readers, audience);
     if (draft) draft->strength = audience->strength;
     if (draft) draft_sign(engine, draft);
-    buf_free(&body);
     return err;
 }
 
@@ -246,6 +275,10 @@ static enum err block_draft(struct engine *engine, struct publication *publicati
     body.expires_ms = expiry_after(engine, PUBLISHER_EXPIRE_MS);
     if (builder->valid_until_ms < body.expires_ms) body.expires_ms = builder->valid_until_ms;
     err = block_close(builder->block, &payload, &body.seal, epoch->secret, body.index, &engine->random);
+    const bool by_carriers = carriage == CARRIAGE_DIRECT
+                                 ? builder->by_carriers
+                                 : builder->objects && carriage_by_carriers(engine, &publication->audience, payload.size);
+    if (by_carriers) body.carriage = CARRIAGE_DIRECT;
     if (err == OK) {
         block_body_write(bytes, &body);
         struct draft *draft = draft_new(engine, ENTRY_BLOCK, bytes_of(bytes, sizeof bytes));
@@ -254,6 +287,8 @@ static enum err block_draft(struct engine *engine, struct publication *publicati
             draft->payload = payload;
             draft->block = builder->block;
             draft->body = body;
+            draft->by_carriers = by_carriers;
+            if (by_carriers) readers_put(&draft->readers, &publication->audience);
             draft->strength = publication->audience.strength;
             draft->cause = builder->cause;
             ledger_recipients(engine, publication, &draft->recipients);
@@ -272,7 +307,7 @@ static enum err block_draft(struct engine *engine, struct publication *publicati
             draft->for_siblings = publication->for_siblings;
             draft->named = publication->named, draft->everybody = publication->everybody, draft->copy = publication->copy;
             if (draft->withheld.failed || draft->effects.failed || draft->originals.failed || draft->moved.failed ||
-                draft->away.failed)
+                draft->away.failed || draft->readers.failed)
                 engine_fail(engine, "out of memory for a block");
             publication->last_seq = draft->seq;
             buf_clear(&builder->recent);
@@ -349,6 +384,7 @@ enum err publisher_block_put(struct engine *engine, struct publication *publicat
         if (!builder->block) builder->block = publisher_block_take(engine);
         if (!builder->block) return ERR_MEMORY;
         builder->valid_until_ms = builder->hashes = 0;
+        builder->objects = false;
         builder->cause = (struct ledger_basis){0};
         memcpy(builder->cause.by, publication->user.by, sizeof builder->cause.by);
         builder->cause.uid = publication->user.uid;
@@ -358,6 +394,7 @@ enum err publisher_block_put(struct engine *engine, struct publication *publicat
     uint64_t end_ms = lifetime_end_ms(item), until = end_ms ? end_ms : UINT64_MAX;
     if (err == OK && until > builder->valid_until_ms) builder->valid_until_ms = until;
     if (err == OK) builder->hashes += hashes;
+    if (err == OK) builder->objects |= !statement_is(item->type);
     if (err == OK) ledger_basis_add(&builder->cause, item, NULL);
     return err;
 }
@@ -381,6 +418,7 @@ enum err publisher_statement(struct engine *engine, struct publication *publicat
     err = publisher_block_put(engine, publication, carriage, &item, encoded);
     if (err == OK) ledger_basis_add(&publication->builders[carriage].cause, NULL, "statement");
     if (err == OK) ledger_basis_join(&publication->builders[carriage].cause, cause);
+    if (err == OK) publication->builders[carriage].objects |= cause && (cause->labels != 0 || cause->rules[0][0]);
     return err;
 }
 
@@ -538,7 +576,7 @@ const struct draft *publisher_store_entries(struct engine *engine, const struct 
     if (draft->type == ENTRY_PREKEY) rows_put(draft->batch, ROW_KEY(ROW_PREKEY, engine->node_id), entry.body);
     if (draft->type == ENTRY_LEVEL) node_levels_entry(engine, draft->batch, &entry);
     if (draft->type == ENTRY_KEM_KEY) pairs_key_entry(engine, draft->batch, &entry);
-    if (draft->type == ENTRY_KEM_TEXTS) {
+    if (draft->type == ENTRY_KEM_TEXTS && draft->readers.size > 0) {
         pairs_keep(engine, draft->batch, bytes_of_buf(&draft->readers));
         secret_wipe(draft->readers.data, draft->readers.size);
     }

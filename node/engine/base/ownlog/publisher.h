@@ -38,13 +38,13 @@ struct page_head;
 /* An entry of this node's log in progress: drafted, then signed, then stored and distributed. */
 struct draft {
     uint64_t seq;         /* the entry's sequence number in the log; 0: free slot */
-    enum entry_type type; /* ENTRY_KEM_TEXTS also for a BLOCK entry whose payload is ML-KEM ciphertexts */
+    enum entry_type type; /* ENTRY_KEM_TEXTS also for a BLOCK entry whose payload is keys */
     struct buf entry;     /* the encoded entry: header and body, then the signature */
     struct buf payload;
     struct block *block;       /* the plaintext items, kept to build the store's pages; returned to the pool afterwards */
     struct store_batch *batch; /* the store batch to write into; set only while the gossip core processes the draft */
     struct block_body body;
-    /* for an EPOCH entry: the recipients' node ids; for a KEM_TEXTS entry: the new ML-KEM secrets, which pairs_keep saves when the
+    /* for an EPOCH entry, and a block that goes by carriers: the recipients' node ids; for a KEM_TEXTS entry: the new ML-KEM secrets, which pairs_keep saves when the
        entry is stored */
     struct buf readers;
     unsigned strength;         /* for EPOCH and BLOCK entries: the kinds of keys that protect the epoch for every recipient */
@@ -61,6 +61,7 @@ struct draft {
     /* For a BLOCK entry, flags of its publication. named: the publisher named the recipients. everybody: it goes to all pinned
        agencies. copy: it resends earlier objects to agencies that lack them. */
     bool named, everybody, copy, for_siblings;
+    bool by_carriers;    /* for a BLOCK entry: it goes `direct`, and carriers may keep it (carriage.h) */
     bool exception;      /* as in struct publication */
     struct list_id list; /* likewise */
     uint64_t returns;    /* likewise */
@@ -76,6 +77,8 @@ struct builder {
     uint64_t valid_until_ms; /* the latest expiry time among the block's items; UINT64_MAX if one of them never expires */
     struct ledger_basis cause;
     uint64_t hashes; /* ledger_values_count of the block's items */
+    bool objects;    /* it has an object, or a statement that carries one */
+    bool by_carriers; /* of a `direct` block: it replaces one that carriers might keep */
     /* 8-byte hashes of the items in this unfinished block. The hashes are also in publisher->inflight, the set that detects
        duplicates, and are removed from that set if the block is abandoned */
     struct buf recent;

@@ -2,6 +2,7 @@
 
 #include "crypto/secret.h"
 #include "crypto/units.h"
+#include "gossip/core/carriers.h"
 #include "node/engine/base/ownlog/node_levels.h"
 #include "node/engine/base/ownlog/statement.h"
 #include "node/engine/base/runtime/meter.h"
@@ -197,7 +198,7 @@ bool say_unlinkable(const struct engine *engine, const uint8_t node_id[static NO
     const struct agency *agency = engine_agency(engine, log.agency_id);
     const struct agency_node *node =
         agency && agency != gossip_agency(engine->gossip, 0) ? agency_node_find(agency, node_id) : NULL;
-    return node && node->endpoint_count == 0;
+    return node && node->endpoint_count == 0 && !gossip_route(engine->gossip, node_id).possible;
 }
 
 static bool first_time_take(void *context, const struct stored_row *row) {

@@ -73,7 +73,7 @@ bool say_keep(struct engine *engine, struct store_batch *batch, const struct sta
 /* The number of messages that wait for this node. */
 uint64_t say_queued(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);
 
-/* Is it a partner's node that only dials out, as this one does? */
+/* Is it a partner's node that only dials out, as this one does, and is there no carrier between them? */
 bool say_unlinkable(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);
 
 enum err say_load(struct engine *engine);

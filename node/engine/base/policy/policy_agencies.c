@@ -275,3 +275,28 @@ YAML_TABLE(policy_introductions_table, policy_introductions, "setting of introdu
                NAMES("by", by, .json_only = true),
                LABEL("label_max", label_max),
            });
+
+/* --- carriers --- */
+
+bool policy_carriers_read(struct yaml_tree *tree, const struct yaml_node *node, void *member) {
+    typedef struct policy_carriers record;
+    static const struct yaml_field list = NAMES("carriers", names);
+    struct policy_carriers *carriers = member;
+    const bool everybody = strcmp(node->text, "everybody") == 0;
+    carriers->mode = node->kind == YAML_LIST ? CARRIERS_LISTED : everybody ? CARRIERS_EVERYBODY : CARRIERS_AUTO;
+    if (node->kind == YAML_LIST) return yaml_field_read(tree, node, &list, carriers);
+    return everybody || strcmp(node->text, "auto") == 0 ||
+           yaml_tree_refuse(tree, node, "write auto, everybody, or a list of partners' names such as [a, b]; [] is nobody");
+}
+
+void policy_carriers_write(struct json_out *json, const void *member, bool yaml) {
+    const struct policy_carriers *carriers = member;
+    (void)yaml;
+    if (carriers->mode != CARRIERS_LISTED) {
+        json_out_text(json, carriers->mode == CARRIERS_AUTO ? "auto" : "everybody");
+        return;
+    }
+    json_out_array(json);
+    for (size_t i = 0; i < carriers->names.count; i++) json_out_text(json, carriers->names.names[i]);
+    json_out_array_end(json);
+}

@@ -348,6 +348,8 @@ YAML_TABLE(
         NUMBER("min_sources", min_sources, 1, POLICY_SOURCES_MAX),
         FLAG("confirm_new_nodes", confirm_nodes, "no", "yes"),
         TABLE("introductions", introductions, policy_introductions_table),
+        OWN("carriers", carriers, .read = policy_carriers_read, .write = policy_carriers_write, .any = true,
+            .said_at = offsetof(record, carriers.said)),
         NAMES("tell_sightings", tell_sightings),
         NAMES("trust_rules", trust_rules, .said_at = offsetof(record, trust_rules_said)),
         NAMES("two_persons", two_persons),

@@ -223,6 +223,15 @@ static void authorities_back(struct policy_settings *now, const struct policy_se
     now->authority_count = kept;
 }
 
+/* Only a list says for certain who gets less. */
+static void carriers_back(struct policy_carriers *now, const struct policy_carriers *before, const struct policy_carriers *after) {
+    const bool listed = after->mode == CARRIERS_LISTED && now->mode == CARRIERS_LISTED;
+    if (listed && before->mode == CARRIERS_LISTED)
+        BACK(permissions, names);
+    else if (after->mode != before->mode && !(listed && now->names.count == 0))
+        *now = *before;
+}
+
 static bool refuses(const struct policy_warninglists *lists, const struct policy_warninglist *list) {
     for (size_t i = 0; i < lists->count; i++)
         if (strcmp(lists->lists[i].name, list->name) == 0) return lists->lists[i].refuses || !list->refuses;
@@ -255,6 +264,7 @@ enum err policy_take_back(struct policy_settings *now, const struct policy_setti
     BACK(requirements, two_persons);
     BACK(requirement, reason_for_looking);
     BACK(introductions_back, introductions);
+    BACK(carriers_back, carriers);
     BACK(minimum, min_sources);
     BACK(warninglists_back, warninglists);
     RESTORE(score);

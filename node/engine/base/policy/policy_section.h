@@ -10,6 +10,8 @@
 #define NAMES(key, m, ...) TEXTS(key, m.names, m.count, .unique = true, __VA_ARGS__)
 
 const char *policy_role_problem(const char *text);
+bool policy_carriers_read(struct yaml_tree *tree, const struct yaml_node *node, void *member);
+void policy_carriers_write(struct json_out *json, const void *member, bool yaml);
 
 typedef bool policy_reader(struct yaml_tree *tree, const struct yaml_node *node, void *settings);
 typedef void policy_writer(struct json_out *json, const void *settings, bool yaml);

@@ -1,5 +1,6 @@
 #include "node/engine/base/runtime/health.h"
 
+#include "gossip/core/carriers.h"
 #include "gossip/core/delivery.h"
 #include "node/engine/base/runtime/runtime.h"
 #include "crypto/units.h"
@@ -73,15 +74,17 @@ static struct health node_health(const struct engine *engine, const uint8_t *age
     const uint64_t now_ms = engine_wall_ms(engine), monotonic_ms = engine_monotonic_ms(engine);
     struct gossip_log_view log;
     struct health health = {.state = HEALTH_LINKED, .heard_ms = now_ms, .dialable = node->endpoint_count > 0, .admits = true};
-    health.direct = health.dialable || agency_listens(engine);
+    const struct gossip_route route = gossip_route(engine->gossip, node->id);
+    health.direct = health.dialable || agency_listens(engine) || route.possible;
     if (gossip_log_find(engine->gossip, node->id, &log) && log.linked) {
         health.direct = true;
         return health;
     }
     const uint64_t written_ms = MIN(MAX(attempt->entry_ms, prekey ? prekey->created_ms : 0), now_ms);
-    const bool fails = attempt->failing_ms != 0 && monotonic_ms >= attempt->failing_ms + FAILING_MS;
+    const uint64_t failing_ms = route.worked ? 0 : health.dialable ? attempt->failing_ms : route.failing_ms;
+    const bool fails = failing_ms != 0 && monotonic_ms >= failing_ms + FAILING_MS;
     health.heard_ms = MAX(written_ms, wall_of(engine, attempt->linked_ms));
-    health.admits = attempt->linked_ms != 0 && attempt->failing_ms == 0;
+    health.admits = route.worked || (attempt->linked_ms != 0 && attempt->failing_ms == 0);
     health.settling = is_settling(engine, agency_id);
     /* After a start, the entries that others wrote meanwhile have yet to arrive. */
     const uint64_t quiet_ms = monotonic_ms > engine->started_monotonic_ms + SETTLING_MS ? now_ms - health.heard_ms : 0;
@@ -89,7 +92,7 @@ static struct health node_health(const struct engine *engine, const uint8_t *age
         health.state = HEALTH_WELL;
     else if (attempt->reach == REACH_NOT_ADMITTED)
         health.state = HEALTH_REFUSES;
-    else if (quiet_ms > QUIET_MS || (fails && health.heard_ms <= wall_of(engine, attempt->failing_ms)))
+    else if (quiet_ms > QUIET_MS || (fails && health.heard_ms <= wall_of(engine, failing_ms)))
         health.state = HEALTH_SILENT;
     else
         health.state = fails ? HEALTH_UNREACHED : HEALTH_WELL;
@@ -143,12 +146,12 @@ static bool is_apart(const struct engine *engine, const struct agency *agency) {
     return true;
 }
 
-struct health_census health_census(const struct engine *engine) {
+struct health_census health_census(const struct engine *engine, health_excuse *excused) {
     struct health_census census = {0};
     size_t apart = 0;
     for (size_t i = 0; i < engine->name_count; i++) {
         const struct health health = health_of(engine, engine->names[i].agency_id);
-        if (!health.dialable && health.state != HEALTH_LINKED) continue;
+        if (health.state != HEALTH_LINKED && (!health.dialable || excused(engine, engine->names[i].agency_id))) continue;
         census.known++;
         census.silent += health.state == HEALTH_SILENT;
         apart += health.state == HEALTH_SILENT && is_apart(engine, engine_agency(engine, engine->names[i].agency_id));
@@ -222,7 +225,8 @@ void health_work(struct engine *engine) {
         if (view.self || view.revoked || !node) continue;
         const struct attempt *attempt = attempt_of(engine, node);
         fresh += attempt->failing_ms > watch->doubt_ms && now_ms < attempt->failing_ms + DOUBT_MS;
-        if (view.linked && now_ms >= attempt->opened_ms + HEALTH_LASTING_MS - LOOK_MS) link_log(engine, &view, node);
+        if (view.linked && attempt->open != 0 && now_ms >= attempt->opened_ms + HEALTH_LASTING_MS - LOOK_MS)
+            link_log(engine, &view, node);
         if (view.linked || !view.reachable || probes == PROBES_MAX || !is_doubted(attempt, watch->doubt_ms, now_ms)) continue;
         gossip_probe(engine->gossip, view.node_id);
         probes++;

@@ -25,7 +25,7 @@ enum health_state {
 struct health {
     enum health_state state;
     uint64_t heard_ms; /* wall time of its last sign of life; 0: none is known */
-    bool direct;       /* one of the two sides has an address, so that a link is possible */
+    bool direct;       /* one of the two sides has an address, or there is a carrier, so that a link is possible */
     bool dialable;     /* it has one */
     bool admits;       /* it has a link, or the last attempt gave one */
     bool overdue;      /* it has been silent for longer than any night or weekend */
@@ -48,7 +48,9 @@ struct health_census {
     size_t known, silent;
     bool cut_off; /* most of them are silent, or a tenth has been for an hour */
 };
-struct health_census health_census(const struct engine *engine);
+/* Is it no fault if this partner is gone? */
+typedef bool health_excuse(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
+struct health_census health_census(const struct engine *engine, health_excuse *excused);
 
 /* Probes the node, unless it has a link, has no address, or was tried in the last `pause_ms`. */
 void health_probe(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t pause_ms);

@@ -82,8 +82,13 @@ struct follow_up {
     /* for an action that extends an agency's chain of key and certificate records: that agency's id */
     uint8_t agency_id[AGENCY_ID_BYTES];
     uint8_t asker[NODE_ID_BYTES]; /* for a payload: the node that wants it */
+    bool by_ticket;               /* and `node_id` is the ticket of a kept payload instead */
     uint64_t seq;
     size_t size_max;
+    struct {
+        bool keep, wide;
+        uint8_t ticket[WIRE_TICKET_BYTES];
+    } custody; /* of ACTION_KEEP */
 };
 
 struct engine {
@@ -208,6 +213,9 @@ void engine_to_key(struct engine *engine, enum frame_type type, uint64_t tag, st
 void engine_sign(struct engine *engine, uint64_t tag, const struct sign_subject *subject);
 void engine_to_net(struct engine *engine, enum frame_type type, uint64_t tag, struct bytes body);
 void engine_follow_up(struct engine *engine, const struct follow_up *follow_up);
+
+/* blocks_read.c: the body of a stored BLOCK entry. False: there is none. It uses `scratch_entry`. */
+bool blocks_body(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq, struct block_body *body);
 
 /* names.c: agencies by id and by the name under which they are pinned */
 const char *engine_agency_name(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);

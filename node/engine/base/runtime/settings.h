@@ -26,6 +26,7 @@ struct engine_settings {
     char backup_folder[CONFIG_TEXT_MAX]; /* as in struct config */
     bool backup_other_means;
     char portal_url[CONFIG_TEXT_MAX]; /* as in struct config */
+    struct config_carrying carry_for;
 };
 SCHEMA_FOR(engine_settings);
 void engine_settings_of_config(struct engine_settings *out, const struct config *config, const char *dir);

@@ -1,3 +1,4 @@
+#include "node/engine/base/ownlog/carriage.h"
 #include "node/engine/holdings/objects/recall_ground.h"
 #include "node/engine/base/runtime/runtime.h"
 #include "gossip/codec/schema_table.h"
@@ -26,7 +27,7 @@
 /* Makes a recall at the author's node: the block's remaining items are sealed again after a notice, then a RECALL entry recalls the
    old block. All these entries are stored atomically. */
 
-#define DRAFTS_MAX 4 /* an epoch, the replacement, the recall, a block for the items that did not fit */
+#define DRAFTS_MAX 5 /* an epoch and its slots, the replacement, the recall, a block for the items that did not fit */
 
 void recall_task_free(struct recall_task *task) {
     buf_free(&task->reason);
@@ -422,6 +423,8 @@ static enum err entries_draft(struct making *making) {
     builder->block = replacement_make(making, &rest, &err);
     ledger_basis_add(&making->cause, NULL, "recall");
     builder->cause = making->cause;
+    builder->objects = true;
+    builder->by_carriers = carriage_was_by_carriers(engine, making->block);
     builder->valid_until_ms = UINT64_MAX; /* the notice has no end */
     if (builder->block) err = publisher_flush(engine, &publication);
     making->recall.block = making->block;

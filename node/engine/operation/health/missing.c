@@ -1,8 +1,11 @@
 #include "crypto/units.h"
+#include "gossip/core/carriers.h"
 #include "node/control/bodies.h"
+#include "node/engine/base/policy/groups.h"
 #include "node/engine/operation/health/missing.h"
 
 #include "gossip/records/limits.h"
+#include "node/engine/sharing/carriers/carriers_tell.h"
 #include "node/engine/sharing/restoring/restored.h"
 #include "node/engine/base/runtime/runtime.h"
 #include "node/engine/sharing/delivery/forked.h"
@@ -23,9 +26,11 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 
 #define STRANGER_MS 8000
 #define NO_PATH_MS  HOUR_MS /* a reader that runs, and that this node cannot dial, has so long to call */
+#define NO_SOURCE_MS (10 * MINUTE_MS) /* and so long an author may be out of reach */
 
 #define SAY(out, word, ...) ((out)->cause = (word), (void)snprintf((out)->text, sizeof(out)->text, __VA_ARGS__))
 
@@ -126,13 +131,17 @@ void missing_link(const struct engine *engine, const struct gossip_peer_view *vi
         SAY(out, "refused-here", "this node refuses it for %llu more minutes: %s", refused_minutes, err_text(view->misdeed));
     else if (of_certificates(self, node, attempt, now_ms, out))
         return;
+    else if (carriers_through(engine, view->node_id)[0])
+        SAY(out, "through", "it cannot be dialled; what needs a link passes through %s", carriers_through(engine, view->node_id));
     else if (told(attempt) && !may_pass(attempt, monotonic_ms))
         of_attempt(engine, attempt, out);
     else if (view->reachable)
         SAY(out, "dialling", "%s: being dialled, without an answer so far", node->endpoints[0].text);
+    else if (self && self->endpoint_count == 0 && gossip_route(engine->gossip, view->node_id).possible)
+        SAY(out, "no-pipe", "both nodes only dial out, and it does not answer through any carrier");
     else if (self && self->endpoint_count == 0)
         SAY(out, "dial-out",
-            "both nodes only dial out, so they can never have a link: all but TLP:AMBER+STRICT and TLP:RED passes "
+            "both nodes only dial out, and have no carrier in common: all but TLP:AMBER+STRICT and TLP:RED passes "
             "through other nodes");
     else
         SAY(out, "waits", "it only dials out, and has not connected since this node started");
@@ -166,9 +175,35 @@ static void pathless_matters(const struct engine *engine, const struct matter_vi
         hex_encode(hex, bytes_of(name->agency_id, 8));
         matter_id(&matter, MATTER_PROBLEM, "no-path-%s", hex);
         matter_cause(&matter, "delivery.no-path",
-                     "TLP:AMBER+STRICT or TLP:RED waits for %s, and neither side reaches the other: one of them needs a node that "
-                     "listens where the other can dial it",
+                     "objects wait for %s, and neither side reaches the other: one of them needs a node that listens where the "
+                     "other can dial it, or both need a carrier in common",
                      name->name);
+        matter_command(&matter, "comity peers");
+        visitor->visit(visitor->context, &matter);
+    }
+}
+
+/* The same at the reader: a matter for each partner whose `direct` payloads nobody gives. */
+static void sourceless_matters(const struct engine *engine, const struct matter_visitor *visitor) {
+    for (size_t i = 1; i < gossip_agency_count(engine->gossip); i++) {
+        const struct agency *agency = gossip_agency(engine->gossip, i);
+        uint64_t sought_ms = UINT64_MAX;
+        for (const struct agency_node *node = agency->nodes; node < agency->nodes + agency->node_count; node++) {
+            struct gossip_log_view log;
+            if (!node->revoked && gossip_log_find(engine->gossip, node->id, &log) && !log.linked && log.sought_ms != 0)
+                sought_ms = MIN(sought_ms, log.sought_ms);
+        }
+        if (sought_ms == UINT64_MAX || partner_suspended(engine, agency->id)) continue;
+        if (engine_monotonic_ms(engine) < sought_ms + (health_of(engine, agency->id).direct ? NO_SOURCE_MS : STRANGER_MS)) continue;
+        struct matter matter = {.source = secrecy_unknown()};
+        char hex[17];
+        memcpy(matter.agency_id, agency->id, AGENCY_ID_BYTES);
+        hex_encode(hex, bytes_of(agency->id, 8));
+        matter_id(&matter, MATTER_PROBLEM, "no-source-%s", hex);
+        matter_cause(&matter, "delivery.no-source",
+                     "%s has published objects for this agency that cannot be fetched: its node is off, or neither a link nor a "
+                     "carrier reaches it",
+                     engine_agency_name(engine, agency->id));
         matter_command(&matter, "comity peers");
         visitor->visit(visitor->context, &matter);
     }
@@ -207,9 +242,22 @@ static void refused_matter(const struct engine *engine, const struct matter_visi
 void missing_matters(const struct engine *engine, const struct matter_visitor *visitor) {
     refused_matter(engine, visitor);
     pathless_matters(engine, visitor);
+    sourceless_matters(engine, visitor);
 }
 
 /* --- for status --- */
+
+/* It is suspended, or out of a group that it was pinned for or before. */
+static bool is_excused(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
+    const struct groups *groups = groups_of(engine);
+    bool left = false;
+    for (size_t i = 0; i < groups->count; i++) {
+        const enum roster_place place = group_standing(engine, groups->list[i], agency_id);
+        if (place == ROSTER_MEMBER && group_takes_place(engine, groups->list[i])) return partner_suspended(engine, agency_id);
+        left |= place == ROSTER_REMOVED;
+    }
+    return left || partner_suspended(engine, agency_id);
+}
 
 /* Is it a problem that this node has no link to the peer? In a large mesh most healthy peers have none. */
 static bool expected(const struct engine *engine, const struct gossip_peer_view *view, bool cut_off) {
@@ -219,6 +267,7 @@ static bool expected(const struct engine *engine, const struct gossip_peer_view 
     if (view->revoked || health.settling || follows_tie(engine, view->agency_id).expelled) return false;
     if (!gossip_log_find(engine->gossip, view->node_id, &log) || log.pathless) return true;
     if (health.state == HEALTH_REFUSES || health.overdue || (cut_off && health.state == HEALTH_SILENT)) return true;
+    if (gossip_route(engine->gossip, view->node_id).worked) return false;
     return gossip_mesh_full(engine->gossip) && (health.dialable || (self && self->endpoint_count > 0));
 }
 
@@ -277,7 +326,8 @@ void missing_figures(const struct engine *engine, struct metrics *out) {
         const char *name, *help;
     } families[] = {
         {"comity_partner_refuses", "1 for each partner that refuses this node."},
-        {"comity_partner_not_direct", "1 for each partner with which no link is possible, because both sides only dial out."},
+        {"comity_partner_not_direct",
+         "1 for each partner with which no link is possible, because both sides only dial out and share no carrier."},
         {"comity_partner_silent_seconds", "For each partner that cannot be dialled and is not heard: the time since it was."},
     };
     for (size_t family = 0; family < countof(families); family++) {
@@ -291,7 +341,8 @@ void missing_figures(const struct engine *engine, struct metrics *out) {
         }
     }
     metrics_one(out, METRIC_GAUGE, "comity_partners_cut_off",
-                "1 if most partners, or a tenth for an hour, cannot be dialled and are not heard.", health_census(engine).cut_off);
+                "1 if most partners, or a tenth for an hour, cannot be dialled and are not heard.",
+                health_census(engine, is_excused).cut_off);
 }
 
 enum err missing_ask(struct engine *engine, struct client *client, const struct frame *frame) {
@@ -301,7 +352,7 @@ enum err missing_ask(struct engine *engine, struct client *client, const struct 
     const struct agency_node *self = agency_node_find(gossip_agency(engine->gossip, 0), engine->node_id);
     uint64_t now_ms = engine_wall_ms(engine), web_ms = engine->settings.web_ends_ms;
     struct buf body = {0};
-    const struct health_census census = health_census(engine);
+    const struct health_census census = health_census(engine, is_excused);
     const size_t map = document_open(&body);
     if (!all) {
         document_keys(&body, KEY("forked_objects", forked_count(engine)),

@@ -1,5 +1,6 @@
 #include "crypto/units.h"
 #include "node/base/apps.h"
+#include "node/engine/sharing/carriers/carriers_tell.h"
 #include "node/engine/sharing/restoring/restored.h"
 #include "node/engine/base/policy/accounts.h"
 #include "node/engine/base/policy/follows.h"
@@ -333,7 +334,7 @@ static const char *node_level(const struct engine *engine, const struct gossip_p
 }
 
 /* A node of a pinned agency: its link state, and its misbehaviour that no network fault explains. */
-static void put_node(struct engine *engine, struct buf *out, size_t index) {
+static void put_node(struct engine *engine, struct buf *out, size_t index, bool login) {
     struct gossip_peer_view view;
     char until[MOMENT_TEXT_BYTES];
     uint64_t now_ms = engine_wall_ms(engine), monotonic_ms = engine_monotonic_ms(engine);
@@ -347,6 +348,7 @@ static void put_node(struct engine *engine, struct buf *out, size_t index) {
                  KEY("refused_for_s", refused ? (view.refused_until_ms - monotonic_ms) / 1000 : 0),
                  KEY("standing", partner_standing_name(partner_standing(engine, view.agency_id))),
                  KEY("state", node_state(&view, now_ms, monotonic_ms)), KEY("suspended", partner_suspended(engine, view.agency_id)),
+                 KEY_IF(login, KEY("through", carriers_through(engine, view.node_id))),
                  KEY("unlisted", follows_tie(engine, view.agency_id).unlisted), KEY("valid_until", until));
 }
 
@@ -361,7 +363,7 @@ static int nodes_order(const void *a, const void *b) {
     return order != 0 ? order : (one->index > other->index) - (one->index < other->index);
 }
 
-static void nodes_put(struct engine *engine, struct buf *out, size_t count) {
+static void nodes_put(struct engine *engine, struct buf *out, size_t count, bool login) {
     struct named_node *nodes = calloc(count + 1, sizeof *nodes);
     struct gossip_peer_view view;
     out->failed |= !nodes;
@@ -371,7 +373,7 @@ static void nodes_put(struct engine *engine, struct buf *out, size_t count) {
         nodes[i] = (struct named_node){own ? "" : engine_agency_name(engine, view.agency_id), i};
     }
     if (nodes) qsort(nodes, count, sizeof *nodes, nodes_order);
-    for (size_t i = 0; nodes && i < count; i++) put_node(engine, out, nodes[i].index);
+    for (size_t i = 0; nodes && i < count; i++) put_node(engine, out, nodes[i].index, login);
     free(nodes);
 }
 
@@ -381,11 +383,12 @@ enum err status_peers(struct engine *engine, struct client *client, const struct
     const bool login = client->principal.role == BY_LOGIN;
     accounts_look(engine, client, "peers");
     const size_t map = document_open(&body);
+    if (login) carriers_put(engine, &body);
     document_put_uint(&body, "connections_cut", engine->net_counts.cut);
     document_put_array(&body, "links", count);
     for (size_t i = 0; i < count; i++) (login ? put_link : put_link_state)(engine, &body, i);
     document_put_array(&body, "nodes", nodes);
-    nodes_put(engine, &body, nodes);
+    nodes_put(engine, &body, nodes, login);
     if (login) put_notices(engine, &body); /* a notice has no label, and may tell of anything */
     document_put_uint(&body, "strangers_refused", engine->net_counts.refused);
     document_close(&body, map);

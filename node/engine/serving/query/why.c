@@ -13,6 +13,7 @@
 #include "node/engine/base/policy/reading_facts.h"
 #include "node/engine/holdings/objects/recall_rows.h"
 #include "node/engine/base/owed/owed.h"
+#include "node/engine/sharing/carriers/carriers_tell.h"
 #include "node/engine/sharing/exchange/exchange.h"
 #include "node/engine/base/policy/completeness.h"
 #include "node/engine/sharing/exchange/reply.h"
@@ -332,6 +333,11 @@ static void decision_put(struct engine *engine, struct buf *out, const struct ta
     if (exit == POLICY_ONEWAY) gate_explain(engine, view, &verdict);
     SCOPED struct buf stopped = {0};
     uint32_t stopped_count = neverblock_why(engine, exit, item, &stopped, &verdict);
+    char carriers[CARRIERS_TEXT_BYTES];
+    if (sent->block != 0 && carriers_of_block(engine, sent->block, target->agency_id, carriers)) {
+        document_map(&stopped, KEY("name", "carriers"), KEY("value", (const char *)carriers));
+        stopped_count++;
+    }
     if (exit == POLICY_BLOCKING) verdict_put(view, &verdict);
     const size_t map = document_open(out);
     document_keys(out, KEY("author", engine_agency_name(engine, view->author)), KEY("label", tlp_name(item->tlp)),

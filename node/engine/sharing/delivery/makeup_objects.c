@@ -332,7 +332,7 @@ static bool blocks_visit(struct engine *engine, const uint8_t *node_id, uint64_t
         buf_clear(&bytes);
         read = store_entry(engine->store, node_id, seq, &bytes, &verified) == OK && entry_parse(&entry, bytes_of_buf(&bytes)) == OK;
         if (!read || entry.time_ms < since_ms) break;
-        if (entry.type != ENTRY_BLOCK || block_body_read(&body, entry.body) != OK || block_has_texts(&body, seq)) continue;
+        if (entry.type != ENTRY_BLOCK || block_body_read(&body, entry.body) != OK || block_has_keys(&body, seq)) continue;
         if (!is_replaced(engine, node_id, seq)) visit(context, &entry, &body);
     }
     return read;

@@ -252,7 +252,7 @@ enum err dialogue_say(struct engine *engine, struct store_batch *batch, struct d
                                         .agencies = said->to,
                                         .agency_count = memcmp(said->to, engine->agency_id, AGENCY_ID_BYTES) != 0,
                                         .tlp = said->tlp,
-                                        .carriage = said->tlp >= TLP_AMBER_STRICT ? CARRIAGE_DIRECT : CARRIAGE_RELAY,
+                                        .carriage = policy_carriage(said->tlp),
                                         .marks = bytes_of_buf(&said->encoded),
                                         .uuid = said->uuid,
                                         .modified_ms = said->modified_ms,

@@ -1,4 +1,9 @@
+#include "crypto/secret.h"
+#include "gossip/core/carriers.h"
+#include "node/engine/base/ownlog/pair_texts.h"
 #include "node/engine/base/runtime/runtime.h"
+#include "node/engine/sharing/carriers/custody.h"
+#include "node/engine/sharing/carriers/handing.h"
 #include "node/engine/sharing/ingest/load.h"
 #include "node/engine/base/ownlog/epochs.h"
 #include "node/engine/sharing/siblings/common_records.h"
@@ -38,23 +43,20 @@ void load_entries(struct engine *engine, const struct follow_up *ask) {
     engine_must_step(engine, &event);
 }
 
-static bool block_of(struct engine *engine, const uint8_t *node_id, uint64_t seq, struct block_body *body) {
-    struct entry entry;
-    bool verified;
-    buf_clear(&engine->scratch_entry);
-    return store_entry(engine->store, node_id, seq, &engine->scratch_entry, &verified) == OK &&
-           entry_parse(&entry, bytes_of_buf(&engine->scratch_entry)) == OK && entry.type == ENTRY_BLOCK &&
-           block_body_read(body, entry.body) == OK;
+static bool asker_named(struct engine *engine, const struct follow_up *ask) {
+    if (memcmp(ask->node_id, engine->node_id, NODE_ID_BYTES) == 0) return handing_asked(engine, ask->seq, ask->asker);
+    return sister_reads(engine, ask->node_id, ask->seq, ask->asker);
 }
 
-void load_payload(struct engine *engine, const struct follow_up *ask) {
-    struct event event = {.kind = EVENT_LOADED_PAYLOAD};
-    event.loaded_payload.ticket = ask->ticket;
-    if (block_of(engine, ask->node_id, ask->seq, &event.loaded_payload.body)) {
-        event.loaded_payload.asker_reads =
-            event.loaded_payload.body.carriage == CARRIAGE_DIRECT && sister_reads(engine, ask->node_id, ask->seq, ask->asker);
+void load_payload(struct engine *engine, const struct follow_up *asked) {
+    struct follow_up ask = *asked;
+    const bool known = !ask.by_ticket || custody_find(engine, asked->node_id, ask.node_id, &ask.seq);
+    struct event event = {.kind = EVENT_LOADED_PAYLOAD,
+                          .loaded_payload = {.ticket = ask.ticket, .node_id = ask.node_id, .seq = ask.seq}};
+    if (known && blocks_body(engine, ask.node_id, ask.seq, &event.loaded_payload.body)) {
+        event.loaded_payload.asker_named = event.loaded_payload.body.carriage == CARRIAGE_DIRECT && asker_named(engine, &ask);
         buf_clear(&engine->scratch);
-        enum err err = store_payload(engine->store, ask->node_id, ask->seq, &engine->scratch);
+        enum err err = store_payload(engine->store, ask.node_id, ask.seq, &engine->scratch);
         if (err != OK && err != ERR_NOT_FOUND)
             engine_event(engine, LOG_STORE_DAMAGED, NULL, "a stored payload cannot be read: %s", err_text(err));
         /* Send the payload only if it matches the author's signature, whatever the disk returned. */
@@ -63,6 +65,15 @@ void load_payload(struct engine *engine, const struct follow_up *ask) {
         event.loaded_payload.payload = bytes_of_buf(&engine->scratch);
     }
     engine_must_step(engine, &event);
+}
+
+void load_key(struct engine *engine, const struct follow_up *ask) {
+    struct block_body body;
+    uint8_t key[32];
+    const bool known =
+        blocks_body(engine, ask->node_id, ask->seq, &body) && epochs_block_key(engine, ask->node_id, ask->seq, &body, key);
+    engine_must_step(engine, &(struct event){.kind = EVENT_LOADED_KEY, .loaded_key = {ask->ticket, known ? key : NULL}});
+    secret_wipe(key, sizeof key);
 }
 
 #define SCAN_ROWS_MAX    1024
@@ -89,6 +100,10 @@ static bool scan_visit(void *context, uint64_t seq, bool verified, struct bytes 
     if (bytes.size < ENTRY_HEADER_BYTES || bytes.data[1] != ENTRY_BLOCK) return true;
     if (store_payload_exists(scan->engine->store, scan->node_id, seq)) return true;
     if (entry_parse(&entry, bytes) != OK || block_body_read(&scan->rows[scan->count].body, entry.body) != OK) return true;
+    /* Keys that were searched and deleted, or that are older than this node, are not lacking. */
+    if (block_has_keys(&scan->rows[scan->count].body, seq) && gossip_keys_brief(scan->engine->gossip, scan->node_id) &&
+        !pair_texts_asked(scan->engine, scan->node_id, seq))
+        return true;
     scan->rows[scan->count++].seq = seq;
     return true;
 }

@@ -7,6 +7,7 @@ struct follow_up;
 
 void load_entries(struct engine *engine, const struct follow_up *ask);
 void load_payload(struct engine *engine, const struct follow_up *ask);
+void load_key(struct engine *engine, const struct follow_up *ask);
 void load_scan(struct engine *engine, const struct follow_up *ask);
 
 #endif

@@ -24,6 +24,7 @@ static bool log_take(void *context, const uint8_t node_id[static NODE_ID_BYTES],
     struct entry entry;
     bool verified;
     struct buf prekey = {0};
+    SCOPED struct buf level = {0};
     (void)seq_first;
     buf_clear(&engine->scratch_entry);
     if (store_entry(engine->store, node_id, seq_last, &engine->scratch_entry, &verified) != OK ||
@@ -39,6 +40,8 @@ static bool log_take(void *context, const uint8_t node_id[static NODE_ID_BYTES],
     event.log.seq = seq_last;
     event.log.id = entry.id;
     event.log.prekey = bytes_of_buf(&prekey);
+    node_levels_stored(engine, node_id, &level);
+    event.log.level = bytes_of_buf(&level);
     if (store_payloads(engine->store, node_id, payload_sum, &event.log.payload_bytes) != OK)
         engine_event(engine, LOG_STORE_DAMAGED, NULL, "stored payloads cannot be counted");
     enum err err = engine_step(engine, &event);

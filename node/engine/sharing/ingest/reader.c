@@ -1,3 +1,4 @@
+#include "gossip/core/carriers.h"
 #include "node/engine/base/ownlog/node_levels.h"
 #include "node/engine/sharing/restoring/late_epochs.h"
 #include "node/engine/base/policy/kept.h"
@@ -209,9 +210,11 @@ static void payload_write(struct engine *engine, uint64_t ticket, const uint8_t 
             engine_fail(engine, "out of memory while storing a payload");
         refuse(engine, 0);
     }
-    if (block_has_texts(body, seq)) pair_texts_payload(engine, batch, node_id, seq, payload);
+    if (block_has_keys(body, seq)) pair_texts_payload(engine, batch, node_id, seq, body, payload);
     store_batch_payload(batch, node_id, seq, payload);
-    uint64_t most = engine_wall_ms(engine) + PUBLISHER_EXPIRE_MS;
+    const bool brief = block_has_keys(body, seq) && gossip_keys_brief(engine->gossip, node_id);
+    const uint64_t longer_ms = block_has_slots(body, seq) ? AUTHOR_EPOCH_MS : 0;
+    uint64_t most = engine_wall_ms(engine) + (brief ? KEYS_BRIEF_MS : PUBLISHER_EXPIRE_MS + longer_ms);
     store_batch_due_payload(batch, body->expires_ms < most ? body->expires_ms : most, node_id, seq);
     store_commit(engine->store, batch, ticket);
 }

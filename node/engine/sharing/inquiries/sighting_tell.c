@@ -81,7 +81,7 @@ static enum err readers_tell(struct engine *engine, struct store_batch *batch, c
                                         .agencies = readers->data,
                                         .agency_count = readers->size / AGENCY_ID_BYTES,
                                         .tlp = item->tlp,
-                                        .carriage = item->tlp >= TLP_AMBER_STRICT ? CARRIAGE_DIRECT : CARRIAGE_RELAY,
+                                        .carriage = policy_carriage(item->tlp),
                                         .valid_until_ms = lifetime_end_ms(item),
                                         .marks = item->marks,
                                         .uuid = uuid};

@@ -75,7 +75,7 @@ static bool was_missed(struct engine *engine, const struct entry *entry) {
     uint64_t cursor;
     uint32_t items;
     return entry->type == ENTRY_BLOCK && entry->time_ms >= unfetched_of(engine)->since_ms &&
-           block_body_read(&body, entry->body) == OK && !block_has_texts(&body, entry->seq) &&
+           block_body_read(&body, entry->body) == OK && !block_has_keys(&body, entry->seq) &&
            !gossip_recalled(engine->gossip, entry->node_id, entry->seq) &&
            !store_block(engine->store, entry->node_id, entry->seq, &cursor, &items);
 }

@@ -47,7 +47,7 @@ static bool name_in_force(const struct policy_settings *policy, const char *name
         if (strcmp(policy->agencies[i].name, name) == 0) return true;
     const struct bytes word = bytes_of_text(name);
     return policy_names_has(&policy->trust_rules, word) || policy_names_has(&policy->tell_sightings, word) ||
-           policy_names_has(&policy->introductions.by, word);
+           policy_names_has(&policy->introductions.by, word) || policy_names_has(&policy->carriers.names, word);
 }
 
 bool pin_name_addressed(const struct engine *engine, const char *name) {

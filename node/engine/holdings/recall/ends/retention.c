@@ -1,3 +1,4 @@
+#include "gossip/core/carriers.h"
 #include "node/base/clock.h"
 #include "node/engine/base/runtime/rows.h"
 #include "node/engine/base/runtime/runtime.h"
@@ -50,6 +51,12 @@ void retention_payload(struct engine *engine, struct store_batch *batch, const u
     struct entry entry;
     struct block_body body;
     struct recall notice = {0};
+    /* Keys that were to be kept briefly stay if this node has become a carrier of their author meanwhile. */
+    if (blocks_body(engine, node_id, seq, &body) && block_has_keys(&body, seq) && body.expires_ms > now_ms &&
+        body.expires_ms < now_ms + ABSENCE_MS_MAX && !gossip_keys_brief(engine->gossip, node_id)) {
+        store_batch_due_payload(batch, body.expires_ms, node_id, seq);
+        return;
+    }
     bool early = recall_reads(engine, node_id, seq) == OURS_YES &&
                  entry_parse(&entry, bytes_of_buf(&engine->scratch_entry)) == OK && block_body_read(&body, entry.body) == OK &&
                  body.expires_ms > now_ms;

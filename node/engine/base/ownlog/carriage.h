@@ -1,0 +1,22 @@
+/* carriage: how a block travels. The policy says which items only their readers may hold (policy_carriage), and those go `direct`.
+   Any other block may go `relay`, to every partner. It goes `direct` instead, and the author's carriers keep it for late readers
+   (sharing/carriers/), if it is large and for few, or if the policy lists the carriers. PROTOCOL.md 5.4 */
+#ifndef NODE_CARRIAGE_H
+#define NODE_CARRIAGE_H
+
+#include "gossip/core/audience.h"
+
+struct engine;
+struct group_known;
+
+/* Above so many readers, an epoch's slots go into a payload, and carriers keep a block without waiting to hear who lacks it. */
+#define CARRIAGE_READERS_FEW EPOCH_SLOTS_MIN
+
+/* Is a block with objects that could go `relay` to go through carriers instead? */
+bool carriage_by_carriers(const struct engine *engine, const struct audience *audience, size_t payload_bytes);
+/* Did this own block go so? */
+bool carriage_was_by_carriers(struct engine *engine, uint64_t seq);
+/* Is it a group that runs, whose members are known and are pinned by following it? */
+bool carriage_community(const struct engine *engine, const struct group_known *known);
+
+#endif
