@@ -251,7 +251,8 @@ void keep_give(struct gossip *gossip, struct link *link, const uint8_t ticket[st
 void keep_loaded(struct gossip *gossip, struct link *link, const struct question *question, const struct event *event);
 /* May this link's peer be sent a FETCH for the payload now? */
 bool fetch_serves(const struct gossip *gossip, const struct link *link, const struct peer *author, const struct missing *missing);
-void fetch_offered(const struct gossip *gossip, const struct link *link, const struct peer *author, struct missing *missing);
+void fetch_author_met(struct gossip *gossip, const struct link *link, const struct peer *author, struct missing *missing);
+void fetch_offered(struct gossip *gossip, const struct link *link, const struct peer *author, struct missing *missing);
 /* No link gives this `direct` payload, and its `retry_ms` is set: has the author called, or its carriers dialled. */
 void fetch_seek(struct gossip *gossip, struct peer *author, struct missing *missing);
 void fetch_begin(struct gossip *gossip, const struct link *link, const struct peer *author, const struct missing *missing);

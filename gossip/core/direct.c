@@ -39,7 +39,9 @@ bool direct_add(struct direct *direct, uint64_t seq, const uint8_t (*readers)[NO
         free(block.readers);
         return true;
     }
-    direct->list[direct->count++] = block;
+    const size_t at = BISECT(i, 0, direct->count, direct->list[i].seq < seq); /* a store may answer out of order */
+    memmove(&direct->list[at + 1], &direct->list[at], (direct->count++ - at) * sizeof block);
+    direct->list[at] = block;
     return true;
 }
 

@@ -20,7 +20,17 @@ bool fetch_serves(const struct gossip *gossip, const struct link *link, const st
            is_carrier(gossip, link, author);
 }
 
-void fetch_offered(const struct gossip *gossip, const struct link *link, const struct peer *author, struct missing *missing) {
+/* A carrier that owes an answer is not waited for once the author is there: it may never have had the payload. */
+void fetch_author_met(struct gossip *gossip, const struct link *link, const struct peer *author, struct missing *missing) {
+    const struct link *asked = missing->asked_link && !missing->done ? links_find(&gossip->links, missing->asked_link) : nullptr;
+    if (!asked || missing->storing || missing->body.carriage != CARRIAGE_DIRECT || overlay_peer(gossip, link) != author) return;
+    if (asked == link || !is_carrier(gossip, asked, author) || asked->receiving_ms > missing->asked_ms) return;
+    sync_unask(gossip, missing);
+    log_missing_offered(missing, links_slot(&gossip->links, link));
+}
+
+void fetch_offered(struct gossip *gossip, const struct link *link, const struct peer *author, struct missing *missing) {
+    fetch_author_met(gossip, link, author, missing);
     if (author->slot < 0 && log_epoch_wide(&author->log, missing->body.epoch_seq) && is_carrier(gossip, link, author))
         missing->wide = true;
 }

@@ -201,9 +201,11 @@ void sync_offers(struct gossip *gossip, struct link *link) {
         size_t index = gossip->active[k];
         struct log *log = &log_peer(gossip, index)->log;
         if (!link_shares(link, index)) continue;
-        for (size_t i = 0; i < log->missing_count; i++)
+        for (size_t i = 0; i < log->missing_count; i++) {
+            fetch_author_met(gossip, link, log_peer(gossip, index), &log->missing[i]);
             if (log->missing[i].tries > 0 && log->missing[i].seq <= link->logs[index].heard)
                 link_set_add(&log->missing[i].offered_by, slot);
+        }
         log->missing_unasked = 0;
         sync_pump_payloads(gossip, index);
     }

@@ -30,7 +30,6 @@ void story_end(struct world *world) {
 
 int main(int count, char **words) {
     if (sodium_init() < 0) return 1;
-    if (getenv("CAR")) return test_carriers();
     if (count > 1) return campaign_main(count, words);
     int failed = 0;
     if (sim_real_signatures)

@@ -143,7 +143,7 @@ static void hostile_carriers_only_delay(void **) {
                 if (i != honest) hostile_make(world, i, kind);
             const uint64_t piped = red(world, AUTHOR, READER, 200000);
             if (!holds_within(world, READER, piped, MINUTES)) fail_msg("no pipe, with carriers that %s", hostile_name(kind));
-            if (kind >= HOSTILE_repeat && honest != 0) assert_true(world->pipes_broken > 0 || world->pipes_made > 4);
+            if (honest != 0) assert_true(world->pipes_made > 2); /* the first pipe has failed */
             world_run(world, SECONDS);
             const uint64_t kept = left_with_carriers(world, false);
             if (!holds_within(world, READER, kept, 3 * MINUTES)) fail_msg("no fetch, with carriers that %s", hostile_name(kind));

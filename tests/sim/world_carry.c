@@ -21,6 +21,7 @@ void world_carriers_name(struct world *world, size_t node, size_t first, size_t 
     for (size_t i = first; i < first + count; i++)
         if (i != node) memcpy(level.carriers[level.carrier_count++], world->nodes[i].identity.node_id, NODE_ID_BYTES);
     level_write(&body, &level);
+    for (int i = 0; i < 100 && !world_may_publish(world, node); i++) world_run(world, 500);
     const uint64_t seq = world_publish_type(world, node, ENTRY_LEVEL, bytes_of_buf(&body));
     assert(seq != 0);
 }

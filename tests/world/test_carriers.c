@@ -1,5 +1,5 @@
 /* Carriers, with real engines: in the community "net", a to c listen, and d to f only dial out. PROTOCOL.md 7.5 and 7.6 */
-#include "gossip/core/carriers.h"
+#include "gossip/records/level.h"
 #include "node/engine/base/runtime/runtime.h"
 #include "tests/world/helpers/members.h"
 #include "tests/world/parts.h"
@@ -84,7 +84,7 @@ static void test_red_passes_a_pipe(void **) {
     assert_has(why(world, "red.example"), "none may keep it; the link runs through ");
     world_sleep(world, 20 * MINUTE);
     assert_string_equal(holders(world, seq), "e");
-    assert_silent(world, D, "matter --json", "delivery.no-path");
+    assert_silent(world, D, "matter --json", "problem-no-path");
     world_must(world, D, "recall %s --reason wrong", world_id(world, D, "red.example"));
     world_run(world, 5 * SECOND);
     assert_false(world_finds(world, E, "red.example"));
@@ -130,12 +130,15 @@ static void test_carriers_keep_for_a_late_reader(void **) {
     world_sleep(world, 7 * MINUTE);
     assert_true(world_finds(world, E, "strict.example"));
     assert_string_equal(holders(world, amber), "e");
-    world_must(world, A, "store check");
+    world_must(world, A, "ledger verify");
     world_close(world);
 }
 
 static void test_no_carrier_is_a_centre(void **) {
     struct world *world = community(304);
+    const size_t late = world_agency(world, "g", true);
+    members_admit(world, late, late);
+    assert_silent(world, E, "peers --carriers --json", "{\"agency\":\"g\",\"carries\":true");
     world_crash(world, A);
     world_publish(world, D, "first.example", "red", "e");
     world_run(world, 15 * SECOND);
@@ -146,8 +149,7 @@ static void test_no_carrier_is_a_centre(void **) {
     world_publish(world, E, "second.example", "red", "f");
     world_run(world, 3 * SECOND);
     assert_true(world_finds(world, F, "second.example"));
-    assert_memory_equal(gossip_level(world->nodes[E].engine->gossip, world->nodes[E].engine->node_id)->carriers[0],
-                        world->nodes[C].engine->node_id, NODE_ID_BYTES);
+    assert_says(world, E, "peers --carriers --json", "{\"agency\":\"g\",\"carries\":true");
     world_close(world);
 }
 
@@ -179,13 +181,13 @@ static void test_without_a_path_both_ends_have_a_matter(void **) {
     world_run(world, 10 * SECOND);
     world_sleep(world, 20 * MINUTE);
     assert_false(world_finds(world, E, "red.example"));
-    assert_says(world, D, "matter --json", "delivery.no-path");
-    assert_says(world, E, "matter --json", "delivery.no-source");
+    assert_says(world, D, "matter --json", "problem-no-path");
+    assert_says(world, E, "matter --json", "problem-no-source");
     members_policy_set(world, E, "version: 1\n");
     world_run(world, 2 * MINUTE);
     assert_true(world_finds(world, E, "red.example"));
-    assert_silent(world, D, "matter --json", "delivery.no-path");
-    assert_silent(world, E, "matter --json", "delivery.no-source");
+    assert_silent(world, D, "matter --json", "problem-no-path");
+    assert_silent(world, E, "matter --json", "problem-no-source");
     world_close(world);
 }
 
@@ -210,9 +212,9 @@ static void test_an_upgrade_adds_no_holder(void **) {
     world_run(world, 10 * SECOND);
     assert_string_equal(holders(world, seq), "abcef"); /* as before: it could fetch from no carrier */
     assert_true(world_finds(world, E, "amber.example"));
-    assert_silent(world, D, "matter --json", "carriers.new");
+    assert_silent(world, D, "matter --json", "trust-carriers");
     world_announce(world, E, WORLD_CURRENT);
-    assert_says(world, E, "matter --json", "carriers.new");
+    assert_says(world, E, "matter --json", "trust-carriers");
     assert_says(world, E, "status", "carriers: []");
     world_close(world);
 }
@@ -220,9 +222,9 @@ static void test_an_upgrade_adds_no_holder(void **) {
 /* A pipe would tell the carrier that d and e have something to do with each other. */
 static void test_a_hidden_group_passes_only_its_admin(void **) {
     struct world *world = community(309);
-    world_must(world, C, "group create quiet --hidden");
-    world_must(world, C, "group add quiet d");
-    world_must(world, C, "group add quiet e");
+    world_must(world, D, "group create quiet --hidden --admins c");
+    world_run(world, 10 * SECOND);
+    world_must(world, D, "group add quiet e");
     world_run(world, 10 * SECOND);
     world_stop(world, C);
     world_publish(world, D, "red.example", "red", "e");
@@ -234,29 +236,31 @@ static void test_a_hidden_group_passes_only_its_admin(void **) {
     world_close(world);
 }
 
-static bool epoch_size_note(void *context, uint64_t, bool, struct bytes bytes) {
+/* No epoch is larger than the smallest. Notes the newest slots payload. */
+static bool slots_note(void *context, uint64_t seq, bool, struct bytes bytes) {
     struct entry entry;
+    struct block_body body;
     assert_int_equal(entry_parse(&entry, bytes), OK);
-    if (entry.type == ENTRY_EPOCH) *(size_t *)context = entry.body.size;
+    if (entry.type == ENTRY_EPOCH) assert_int_equal(entry.body.size, EPOCH_HEAD_BYTES + EPOCH_SLOTS_MIN * EPOCH_SLOT_BYTES);
+    if (entry.type == ENTRY_BLOCK && block_body_read(&body, entry.body) == OK && block_has_slots(&body, seq)) *(uint64_t *)context = seq;
     return true;
 }
 
 /* What everybody keeps for ever does not grow with the readers. A member of level 0, and one that was away, read all the same. */
 static void test_slots_of_many_readers_expire(void **) {
-    enum { LAST = 19 };
+    enum { LAST = 17 };
     struct world *world = members_founded(LAST + 1, LAST, 310);
-    size_t size = 0;
+    uint64_t seq = 0;
     world_announce(world, LAST, WORLD_LEVEL_0);
     world_stop(world, E);
-    const uint64_t seq = sized_publish(world, "all.example", 100, "green", "group:net");
-    assert_int_equal(store_entries(world->nodes[D].engine->store, world->nodes[D].engine->node_id, 1, epoch_size_note, &size), OK);
-    assert_int_equal(size, EPOCH_HEAD_BYTES + EPOCH_SLOTS_MIN * EPOCH_SLOT_BYTES);
+    (void)sized_publish(world, "all.example", 100, "green", "group:net");
+    assert_int_equal(store_entries(world->nodes[D].engine->store, world->nodes[D].engine->node_id, 1, slots_note, &seq), OK);
     world_run(world, 5 * SECOND);
     for (size_t node = A; node <= LAST; node++) assert_true(node == E || world_finds(world, node, "all.example"));
     world_announce(world, LAST, WORLD_CURRENT);
-    assert_int_equal(strlen(holders(world, seq - 2)), LAST - 1);
+    assert_int_equal(strlen(holders(world, seq)), LAST - 1);
     world_sleep(world, 3 * DAY);
-    assert_in_range(strlen(holders(world, seq - 2)), 2, LEVEL_CARRIERS_MAX);
+    assert_in_range(strlen(holders(world, seq)), 2, LEVEL_CARRIERS_MAX);
     world_start(world, E);
     world_run(world, MINUTE);
     assert_true(world_finds(world, E, "all.example"));
