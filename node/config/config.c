@@ -2,6 +2,7 @@
 
 #include "gossip/codec/pack.h"
 #include "node/base/endpoint_text.h"
+#include "node/base/fields.h"
 #include "node/base/log.h"
 #include "node/config/config_edit.h"
 
@@ -9,6 +10,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #define CONFIG_BYTES_MAX (64 * 1024)
 #define KIB              UINT64_C(1024)
@@ -51,9 +53,48 @@ const char *config_loopback_problem(const char *text) {
 
 /* --- checks of individual settings --- */
 
-static const char *advertise_problem(const char *text) {
-    const char *problem = endpoint_text_problem(text);
-    return problem || !endpoint_text_wildcard(text) ? problem : "nobody can dial a wildcard address";
+static const char *endpoint_add(char advertise[static CONFIG_ADVERTISE_BYTES], const char *endpoint) {
+    const char *problem = endpoint_text_problem(endpoint);
+    size_t count = 0;
+    if (problem) return problem;
+    if (endpoint_text_wildcard(endpoint)) return "nobody can dial a wildcard address; write the one that partners reach";
+    for (struct bytes rest = bytes_of_text(advertise); rest.size > 0; count++)
+        if (bytes_equal_text(fields_split(&rest, ','), endpoint)) return nullptr;
+    if (count == AGENCY_ENDPOINTS_MAX) return "a certificate holds at most four addresses";
+    char *end = advertise + strlen(advertise);
+    if (count > 0) *end++ = ',';
+    memcpy(end, endpoint, strlen(endpoint) + 1);
+    return nullptr;
+}
+
+const char *config_advertise_add(char advertise[static CONFIG_ADVERTISE_BYTES], const char *text) {
+    const char *problem = nullptr;
+    struct bytes rest = bytes_of_text(text);
+    do {
+        char endpoint[CONFIG_TEXT_MAX];
+        struct bytes one = fields_split(&rest, ',');
+        while (one.size > 0 && one.data[0] == ' ') one = bytes_of(one.data + 1, one.size - 1);
+        while (one.size > 0 && one.data[one.size - 1] == ' ') one.size--;
+        snprintf(endpoint, sizeof endpoint, "%.*s", (int)MIN(one.size, sizeof endpoint - 1), (const char *)one.data);
+        problem = endpoint_add(advertise, endpoint);
+    } while (!problem && rest.size > 0);
+    return problem;
+}
+
+/* One text, or a list of them. */
+static bool advertise_read(struct yaml_tree *tree, const struct yaml_node *node, void *member) {
+    const bool list = node->kind == YAML_LIST;
+    for (const struct yaml_node *each = list ? node->first : node; each; each = list ? each->next : nullptr) {
+        if (!yaml_tree_want(tree, each, YAML_VALUE)) return false;
+        const char *problem = list || each->text[0] ? config_advertise_add(member, each->text) : nullptr;
+        if (problem) return yaml_tree_refuse(tree, each, "%s; for example tcp://node.example:7400", problem);
+    }
+    return true;
+}
+
+static void advertise_write(struct json_out *json, const void *member, bool yaml) {
+    (void)yaml;
+    json_out_text(json, member);
 }
 
 static const char *path_problem(const char *text) { return *text == '/' ? NULL : "this is not an absolute path"; }
@@ -142,7 +183,7 @@ static bool config_whole(struct yaml_tree *tree, const struct yaml_node *map, vo
     if (!config->proxy_socks5[0] && (config->proxy_login[0] || config->proxy_except[0]))
         return yaml_tree_refuse(tree, map, "proxy.socks5 is missing, so all links would be direct; write the proxy's HOST:PORT");
     if (config->advertise[0] || !config->listen[0]) return true;
-    memcpy(config->advertise, config->listen, sizeof config->advertise);
+    memcpy(config->advertise, config->listen, sizeof config->listen);
     return !endpoint_text_wildcard(config->listen) ||
            yaml_tree_refuse(
                tree, map,
@@ -160,8 +201,8 @@ YAML_TABLE(
              .about = "The agency's name, as in its card."),
         ENDPOINT("listen", listen, endpoint_text_problem,
                  .about = "Where partners' nodes connect to: tcp://HOST:PORT, or \"\" for a node that only dials out."),
-        ENDPOINT("advertise", advertise, advertise_problem,
-                 .about = "The endpoint that cards tell partners to dial; \"\" means the same as listen."),
+        OWN("advertise", advertise, .any = true, .read = advertise_read, .write = advertise_write,
+            .about = "Up to four endpoints that cards tell partners to dial, with commas between; \"\" means the same as listen."),
         OWN("payload_quota", payload_quota_bytes, .read = share_read, .write = share_write,
             .about = "Disk quota for the sealed payloads of each other agency; new ones beyond it are refused.\n"
                      "# A size, or auto for a sixteenth of the disk."),

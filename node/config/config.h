@@ -6,24 +6,25 @@
 #include "crypto/agency.h"
 #include "gossip/records/label.h"
 
-#define CONFIG_TEXT_MAX 256
+#define CONFIG_TEXT_MAX        256
+#define CONFIG_ADVERTISE_BYTES (AGENCY_ENDPOINTS_MAX * (AGENCY_ENDPOINT_BYTES_MAX + 1))
 
 struct config {
     char agency_name[AGENCY_NAME_BYTES_MAX + 1];
-    char listen[CONFIG_TEXT_MAX];          /* mesh listener "tcp://HOST:PORT"; empty: only dials out */
-    char advertise[CONFIG_TEXT_MAX];       /* endpoint published in cards; defaults to listen */
-    uint64_t payload_quota_bytes;          /* per foreign agency; 0: it follows the disk */
-    uint64_t allowance_disk_bytes;         /* per foreign agency, all stored data; 0: it follows the disk */
-    uint64_t allowance_entry_bytes;        /* per foreign agency and day; default 64 MiB */
-    uint64_t scrub_every_ms;               /* default 7 days */
-    uint64_t allowance_time_ms;            /* processor time per foreign agency and day; default 15 minutes */
-    uint64_t cache_bytes;                  /* of the store, default 64 MiB */
-    bool sync;                             /* fsync before acknowledging, default true */
-    char log_level[8];                     /* "warn", "info", "debug" */
-    char log_format[8];                    /* "text", "json" */
-    char web_listen[CONFIG_TEXT_MAX];      /* the web process's HTTPS listener "HOST:PORT"; empty: there is none */
-    char web_metrics[CONFIG_TEXT_MAX];     /* its listener for metrics and health, "HOST:PORT", without TLS; empty: none */
-    char web_certificate[CONFIG_TEXT_MAX]; /* PEM files, whole paths; both empty: a certificate of its own, in DIR */
+    char listen[CONFIG_TEXT_MAX];           /* mesh listener "tcp://HOST:PORT"; empty: only dials out */
+    char advertise[CONFIG_ADVERTISE_BYTES]; /* the endpoints in cards, with commas between; defaults to listen */
+    uint64_t payload_quota_bytes;           /* per foreign agency; 0: it follows the disk */
+    uint64_t allowance_disk_bytes;          /* per foreign agency, all stored data; 0: it follows the disk */
+    uint64_t allowance_entry_bytes;         /* per foreign agency and day; default 64 MiB */
+    uint64_t scrub_every_ms;                /* default 7 days */
+    uint64_t allowance_time_ms;             /* processor time per foreign agency and day; default 15 minutes */
+    uint64_t cache_bytes;                   /* of the store, default 64 MiB */
+    bool sync;                              /* fsync before acknowledging, default true */
+    char log_level[8];                      /* "warn", "info", "debug" */
+    char log_format[8];                     /* "text", "json" */
+    char web_listen[CONFIG_TEXT_MAX];       /* the web process's HTTPS listener "HOST:PORT"; empty: there is none */
+    char web_metrics[CONFIG_TEXT_MAX];      /* its listener for metrics and health, "HOST:PORT", without TLS; empty: none */
+    char web_certificate[CONFIG_TEXT_MAX];  /* PEM files, whole paths; both empty: a certificate of its own, in DIR */
     char web_key[CONFIG_TEXT_MAX];
     char web_url
         [CONFIG_TEXT_MAX]; /* "https://NAME[:PORT][/PATH]" by which clients reach it through a proxy, without a slash at its end; empty: there is none */
@@ -44,6 +45,9 @@ struct config {
 
 /* The defaults for settings that a file omits; the agency's name and the endpoints are empty. */
 void config_defaults(struct config *out);
+
+/* Appends the endpoints of `text`, which commas separate, to a value of `advertise`. Null, or the reason why not. */
+const char *config_advertise_add(char advertise[static CONFIG_ADVERTISE_BYTES], const char *text);
 
 /* Null when the web process can listen on this "HOST:PORT"; else the reason. */
 const char *config_web_problem(const char *text);

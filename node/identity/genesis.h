@@ -9,7 +9,7 @@
 
 struct genesis_options {
     const char *agency_name;
-    const char *endpoint; /* "tcp://HOST:PORT" that partners dial; null or empty: the node only dials out */
+    const char *endpoint; /* the setting `advertise`; null or empty: the node only dials out */
     uint64_t now_ms;
     const struct sign_key *root, *next, *ops, *node; /* a key that lives elsewhere; null: it is drawn */
 };

@@ -1,9 +1,9 @@
 #include "node/identity/newnode.h"
 
 #include "crypto/units.h"
+#include "node/base/fields.h"
 
 #include <sodium.h>
-#include <stdio.h>
 #include <string.h>
 
 void newnode_draw(struct keyfile *out, const uint8_t agency_id[static AGENCY_ID_BYTES], uint64_t now_ms, struct random *random) {
@@ -27,16 +27,23 @@ struct sign_key newnode_signing(struct keyfile *keys, const struct sign_key *els
 }
 
 enum err newnode_certificate(struct agency_node *out, const struct keyfile *keys, const struct sign_key *signing,
-                             const char *endpoint, uint64_t now_ms) {
+                             const char *advertise, uint64_t now_ms) {
     *out = (struct agency_node){0};
     newnode_dates(out, now_ms);
     memcpy(out->sign_public, signing->public_key, SIGN_PUBLIC_BYTES);
     agency_node_id(out->id, keys->agency_id, out->sign_public);
     if (crypto_scalarmult_base(out->curve_public, keys->curve_secret) != 0) return ERR_KEY;
-    if (!endpoint || !*endpoint) return OK;
-    if (strlen(endpoint) > AGENCY_ENDPOINT_BYTES_MAX) return ERR_TOO_BIG;
-    snprintf(out->endpoints[0].text, sizeof out->endpoints[0].text, "%s", endpoint);
-    out->endpoint_count = 1;
+    return newnode_endpoints(out, advertise);
+}
+
+enum err newnode_endpoints(struct agency_node *node, const char *advertise) {
+    memset(node->endpoints, 0, sizeof node->endpoints);
+    node->endpoint_count = 0;
+    for (struct bytes rest = bytes_of_text(advertise ? advertise : ""); rest.size > 0; node->endpoint_count++) {
+        const struct bytes one = fields_split(&rest, ',');
+        if (node->endpoint_count == AGENCY_ENDPOINTS_MAX || one.size > AGENCY_ENDPOINT_BYTES_MAX) return ERR_TOO_BIG;
+        memcpy(node->endpoints[node->endpoint_count].text, one.data, one.size);
+    }
     return OK;
 }
 

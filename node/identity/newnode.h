@@ -18,9 +18,11 @@ void newnode_draw(struct keyfile *out, const uint8_t agency_id[static AGENCY_ID_
 /* The key that signs for the node: `elsewhere`, whose seed these secrets then do not have, or if that is null the one that was drawn. */
 struct sign_key newnode_signing(struct keyfile *keys, const struct sign_key *elsewhere);
 
-/* The certificate of these keys for 90 days from now. `endpoint` may be null or empty. ERR_KEY, ERR_TOO_BIG. */
+/* The certificate of these keys for 90 days from now. ERR_KEY, and the errors of newnode_endpoints. */
 enum err newnode_certificate(struct agency_node *out, const struct keyfile *keys, const struct sign_key *signing,
-                             const char *endpoint, uint64_t now_ms) MUST_USE;
+                             const char *advertise, uint64_t now_ms) MUST_USE;
+/* Sets a certificate's endpoints to those of the setting `advertise`, which may be null or empty. ERR_TOO_BIG. */
+enum err newnode_endpoints(struct agency_node *node, const char *advertise) MUST_USE;
 /* Puts the dates of a certificate to 90 days from now. */
 void newnode_dates(struct agency_node *node, uint64_t now_ms);
 

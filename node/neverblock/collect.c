@@ -1,5 +1,6 @@
 #include "node/neverblock/collect.h"
 
+#include "node/base/fields.h"
 #include "node/formats/values/address.h"
 #include "node/formats/values/observable.h"
 #include "node/neverblock/front_ends.h"
@@ -69,11 +70,11 @@ static void own_put(struct work *work, const char *host) {
         lists_write_entry(work->writer, LISTS_EXACT, (struct observable){OBSERVABLE_DOMAIN, bytes_of_text(domain)});
 }
 
-static void endpoint_put(struct work *work, const char *scheme, const char *endpoint) {
+static void endpoint_put(struct work *work, const char *scheme, struct bytes endpoint) {
     char text[ENDPOINT_BYTES_MAX], host[ENDPOINT_HOST_MAX];
     uint16_t port;
-    int size = snprintf(text, sizeof text, "%s%s", scheme, endpoint);
-    if (*endpoint && size > 0 && (size_t)size < sizeof text && endpoint_split(bytes_of_text(text), host, &port) == OK)
+    int size = snprintf(text, sizeof text, "%s%.*s", scheme, (int)endpoint.size, (const char *)endpoint.data);
+    if (endpoint.size > 0 && size > 0 && (size_t)size < sizeof text && endpoint_split(bytes_of_text(text), host, &port) == OK)
         own_put(work, host);
 }
 
@@ -98,14 +99,14 @@ static void own_take(struct work *work) {
     lists_write_list(work->writer, &(struct lists_about){.name = "this-node", .refuses = true, .own = true});
     if (config) {
         own_put(work, config->agency_name);
-        endpoint_put(work, "", config->listen);
-        endpoint_put(work, "", config->advertise);
-        endpoint_put(work, "tcp://", config->web_listen);
-        endpoint_put(work, "tcp://", config->live_listen);
+        endpoint_put(work, "", bytes_of_text(config->listen));
+        for (struct bytes rest = bytes_of_text(config->advertise); rest.size > 0;) endpoint_put(work, "", fields_split(&rest, ','));
+        endpoint_put(work, "tcp://", bytes_of_text(config->web_listen));
+        endpoint_put(work, "tcp://", bytes_of_text(config->live_listen));
     }
     for (size_t i = 0; own && i < own->node_count; i++)
         for (size_t j = 0; !own->nodes[i].revoked && j < own->nodes[i].endpoint_count; j++)
-            endpoint_put(work, "", own->nodes[i].endpoints[j].text);
+            endpoint_put(work, "", bytes_of_text(own->nodes[i].endpoints[j].text));
     if (gethostname(host, sizeof host - 1) == 0) own_put(work, host);
     interfaces_put(work);
 }

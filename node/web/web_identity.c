@@ -1,6 +1,7 @@
 #include "node/web/web_identity.h"
 
 #include "crypto/secret.h"
+#include "node/base/fields.h"
 #include "node/base/clock.h"
 #include "node/base/dir.h"
 #include "node/base/endpoint.h"
@@ -58,7 +59,8 @@ static void names_put(struct web_names *names, const char *host) {
 /* By what clients call the node. A listener on all addresses has no name of its own: it is called as partners call the node, or by the machine's
    name. */
 struct hosts {
-    char listen[ENDPOINT_HOST_MAX], advertised[ENDPOINT_HOST_MAX], machine[HOST_NAME_MAX + 1], proxy[CONFIG_TEXT_MAX];
+    char listen[ENDPOINT_HOST_MAX], machine[HOST_NAME_MAX + 1], proxy[CONFIG_TEXT_MAX];
+    char advertised[AGENCY_ENDPOINTS_MAX][ENDPOINT_HOST_MAX];
     char others[AGENCY_NODES_MAX * AGENCY_ENDPOINTS_MAX][ENDPOINT_HOST_MAX];
     struct web_names names;
 };
@@ -69,13 +71,15 @@ static void hosts_of(struct hosts *hosts, const struct config *config) {
     *hosts = (struct hosts){.names = {.list = {"localhost", "127.0.0.1", "::1"}, .count = 3}};
     snprintf(endpoint, sizeof endpoint, "tcp://%s", config->web_listen);
     if (endpoint_split(bytes_of_text(endpoint), hosts->listen, &port) != OK) hosts->listen[0] = 0;
-    if (endpoint_split(bytes_of_text(config->advertise), hosts->advertised, &port) != OK) hosts->advertised[0] = 0;
+    struct bytes rest = bytes_of_text(config->advertise);
+    for (size_t i = 0; i < countof(hosts->advertised); i++)
+        if (endpoint_split(fields_split(&rest, ','), hosts->advertised[i], &port) != OK) hosts->advertised[i][0] = 0;
     if (gethostname(hosts->machine, sizeof hosts->machine - 1) != 0) hosts->machine[0] = 0;
     if (config->web_url[0]) snprintf(hosts->proxy, sizeof hosts->proxy, "%s", config->web_url + strlen("https://"));
     hosts->proxy[strcspn(hosts->proxy, ":/[")] = 0; /* one that hands connections on as they are */
     names_put(&hosts->names, hosts->proxy);
     names_put(&hosts->names, hosts->listen);
-    names_put(&hosts->names, hosts->advertised);
+    for (size_t i = 0; i < countof(hosts->advertised); i++) names_put(&hosts->names, hosts->advertised[i]);
     names_put(&hosts->names, hosts->machine);
 }
 
@@ -161,7 +165,7 @@ void web_identity_host(char out[static CONFIG_TEXT_MAX], const char *dir, const 
                                                     : dir_read(&file, dir, DIR_WEB_CERT, WEB_PEM_BYTES_MAX);
     const gnutls_datum_t pem = datum_of(bytes_of_buf(&file));
     if (err == OK && gnutls_x509_crt_init(&crt) == 0) {
-        if (gnutls_x509_crt_import(crt, &pem, GNUTLS_X509_FMT_PEM) == 0) host_certified(out, crt, hosts.advertised);
+        if (gnutls_x509_crt_import(crt, &pem, GNUTLS_X509_FMT_PEM) == 0) host_certified(out, crt, hosts.advertised[0]);
         gnutls_x509_crt_deinit(crt);
     }
     buf_free(&file);

@@ -189,13 +189,16 @@ static enum outcome seals_get(const struct invocation *invocation, struct seals 
 
 /* A comity.yaml that is there before the node says everything; an option may only repeat it. */
 static enum outcome config_kept(const struct invocation *invocation, struct config *config) {
+    char advertise[CONFIG_ADVERTISE_BYTES] = "";
     enum outcome outcome = setup_config(invocation, config);
+    if (outcome == OUTCOME_SUCCESS) outcome = place_advertise(invocation, advertise);
     const struct {
         const char *option, *value;
     } settings[] = {{"agency", config->agency_name}, {"listen", config->listen},    {"advertise", config->advertise},
                     {"web", config->web_listen},     {"live", config->live_listen}, {"backup", config->backup_folder}};
     for (size_t i = 0; outcome == OUTCOME_SUCCESS && i < sizeof settings / sizeof *settings; i++) {
         const char *given = command_value(invocation, settings[i].option);
+        if (given && settings[i].value == config->advertise) given = advertise;
         if (given && strcmp(given, settings[i].value) != 0)
             outcome = command_fail(invocation, OUTCOME_REFUSED,
                                    "--%s %s differs from %s/" DIR_CONFIG ", which says '%s': change the file, or omit the option",
@@ -269,7 +272,8 @@ static enum outcome run(const struct invocation *invocation) {
 static const struct command_option options[] = {
     {"agency", "NAME", "the agency's name, at most 64 bytes"},
     {"listen", "tcp://HOST:PORT", "the address that partners' nodes connect to; without it the node only dials out"},
-    {"advertise", "tcp://HOST:PORT", "the address that partners dial, if it differs from --listen"},
+    {"advertise", "tcp://HOST:PORT",
+     "the address that partners dial, if it differs from --listen; may be repeated, up to four times"},
     {"web", "HOST:PORT", "the address for response teams' tools (TAXII 2.1 over HTTPS); without it there is no web process"},
     {"live", "HOST:PORT", "the address for clients of the live feed (ZeroMQ with CURVE); without it there is no live feed"},
     {"backup", "FOLDER", "the folder to which the node backs itself up, best on another disk or machine"},

@@ -187,12 +187,8 @@ static enum outcome endpoint_now(const struct invocation *invocation, struct age
     struct config config;
     enum outcome outcome = setup_config(invocation, &config);
     if (outcome != OUTCOME_SUCCESS) return outcome;
-    const char *text = config.advertise[0] ? config.advertise : config.listen;
-    node->endpoint_count = text[0] ? 1 : 0;
-    if (strlen(text) > AGENCY_ENDPOINT_BYTES_MAX)
-        return command_fail(invocation, OUTCOME_REFUSED, "advertise in comity.yaml is longer than a certificate allows");
-    snprintf(node->endpoints[0].text, sizeof node->endpoints[0].text, "%s", text);
-    return OUTCOME_SUCCESS;
+    if (newnode_endpoints(node, config.advertise) == OK) return OUTCOME_SUCCESS;
+    return command_fail(invocation, OUTCOME_REFUSED, "advertise in comity.yaml is longer than a certificate allows");
 }
 
 static enum outcome renew(const struct invocation *invocation) {
@@ -363,7 +359,8 @@ static const struct command_option options[] = {
     {"confirm-partners", NULL, "take a BACKUP without a seal, after you have checked its partners", "add"},
     {"web", "HOST:PORT", "the address of the console, the block lists and the API", "add"},
     {"listen", "tcp://HOST:PORT", "the address that partners' nodes connect to", "add"},
-    {"advertise", "tcp://HOST:PORT", "the address that partners dial, if it differs from --listen", "add"},
+    {"advertise", "tcp://HOST:PORT",
+     "the address that partners dial, if it differs from --listen; may be repeated, up to four times", "add"},
     {"key", "FILE", "the ops or root key file to sign with, - for standard input (default: the one in the directory)"},
     {"request", "FILE", "do not sign; write a signing request to FILE: see `comity root sign`"},
     {"passphrase-file", "FILE", "take the passphrase from FILE instead of the terminal"},

@@ -11,7 +11,7 @@ static enum outcome run(const struct invocation *invocation) {
 static const struct command_option options[] = {
     {"card", "FILE", "the newest card of this agency, if its chain has grown since the backup"},
     {"listen", "tcp://HOST:PORT", "the address that partners' nodes connect to, if it has changed"},
-    {"advertise", "tcp://HOST:PORT", "the address that partners dial, if it has changed"},
+    {"advertise", "tcp://HOST:PORT", "the address that partners dial, if it has changed; may be repeated, up to four times"},
     {"key", "FILE", "the root key file to sign with (default: the one in the backup); without a charter, an ops key will do"},
     {"request", "FILE", "do not sign; write a signing request to FILE: see `comity root sign`"},
     {"owner", "USER", "as root: the node's user (default: the directory's owner; for " DIR_SYSTEM ", comity)"},

@@ -7,6 +7,16 @@
 
 #include <stdio.h>
 
+enum outcome place_advertise(const struct invocation *invocation, char out[static CONFIG_ADVERTISE_BYTES]) {
+    const char *given;
+    out[0] = 0;
+    for (size_t i = 0; (given = command_value_at(invocation, "advertise", i)) != nullptr; i++) {
+        const char *problem = config_advertise_add(out, given);
+        if (problem) return command_usage(invocation, "--advertise %s: %s", given, problem);
+    }
+    return OUTCOME_SUCCESS;
+}
+
 enum outcome place_config(const struct invocation *invocation, const char *agency, struct config *config) {
     const char *listen = command_value(invocation, "listen");
     const char *advertise = command_value(invocation, "advertise"), *problem;
@@ -14,11 +24,8 @@ enum outcome place_config(const struct invocation *invocation, const char *agenc
     if (!agency) return command_usage(invocation, "--agency NAME is missing: the name of your agency, as partners will see it");
     if ((problem = config_name_problem(agency))) return command_usage(invocation, "--agency: invalid name: %s", problem);
     if (listen && (problem = endpoint_text_problem(listen))) return command_usage(invocation, "--listen %s: %s", listen, problem);
-    if (advertise && (problem = endpoint_text_problem(advertise)))
-        return command_usage(invocation, "--advertise %s: %s", advertise, problem);
-    if (advertise && endpoint_text_wildcard(advertise))
-        return command_usage(invocation, "--advertise %s: nobody can dial a wildcard address; write the one that partners reach",
-                             advertise);
+    const enum outcome outcome = place_advertise(invocation, config->advertise);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
     if (listen && !advertise && endpoint_text_wildcard(listen))
         return command_usage(
             invocation, "--listen %s names all addresses: specify with --advertise tcp://HOST:PORT how partners reach this node",
@@ -36,7 +43,7 @@ enum outcome place_config(const struct invocation *invocation, const char *agenc
     snprintf(config->backup_folder, sizeof config->backup_folder, "%s", folder ? folder : "");
     snprintf(config->agency_name, sizeof config->agency_name, "%s", agency);
     snprintf(config->listen, sizeof config->listen, "%s", listen ? listen : "");
-    snprintf(config->advertise, sizeof config->advertise, "%s", advertise ? advertise : config->listen);
+    if (!advertise) memcpy(config->advertise, config->listen, sizeof config->listen);
     return OUTCOME_SUCCESS;
 }
 

@@ -6,6 +6,8 @@
 #include "node/cmd/cli/command.h"
 #include "node/config/config.h"
 
+/* All values of --advertise, as the setting has them. */
+enum outcome place_advertise(const struct invocation *invocation, char out[static CONFIG_ADVERTISE_BYTES]);
 /* Defaults, the agency's name, and --listen and --advertise, each checked. */
 enum outcome place_config(const struct invocation *invocation, const char *agency, struct config *config) MUST_USE;
 

@@ -106,7 +106,7 @@ void world_start(struct world *world, size_t index) {
     assert_int_equal(dir_read(&yaml, node->dir, DIR_CONFIG, 1 << 20), OK);
     if (config_parse(&config, bytes_of_buf(&yaml), DIR_CONFIG, message) != OK) fail_msg("%s", message);
     engine_settings_of_config(&settings, &config, node->dir);
-    (void)snprintf(node->endpoint, sizeof node->endpoint, "%s", config.advertise);
+    (void)snprintf(node->endpoint, sizeof node->endpoint, "%.*s", (int)strcspn(config.advertise, ","), config.advertise);
     assert_int_equal(engine_settings_write(&engine_text, &settings), OK);
     assert_int_equal(dir_path(key.key_path, node->dir, DIR_NODE_KEY), OK);
     assert_int_equal(keyd_settings_write(&key_text, &key), OK);

@@ -23,9 +23,7 @@ void engine_settings_of_config(struct engine_settings *out, const struct config 
     memcpy(out->backup_folder, config->backup_folder, sizeof out->backup_folder);
     if (config->portal_listen[0]) memcpy(out->portal_url, config->portal_url, sizeof out->portal_url);
     out->backup_other_means = config->backup_other_means;
-    /* The configuration rejects an endpoint that would not fit. */
-    size_t size = strlen(config->advertise);
-    if (size < sizeof out->advertise) memcpy(out->advertise, config->advertise, size);
+    memcpy(out->advertise, config->advertise, sizeof out->advertise);
 }
 
 static bool sound(const void *record) { return ((const struct engine_settings *)record)->dir[0] != 0; }

@@ -14,8 +14,8 @@ struct engine_settings {
     uint64_t allowance_disk_bytes, allowance_entry_bytes, allowance_time_ms; /* each partner's quotas, as in struct config */
     uint64_t scrub_every_ms;
     char dir[512];
-    /* The endpoint at which partners reach this node, from comity.yaml; empty: the node only dials out. */
-    char advertise[AGENCY_ENDPOINT_BYTES_MAX + 1];
+    /* The endpoints at which partners reach this node, as in struct config; empty: the node only dials out. */
+    char advertise[CONFIG_ADVERTISE_BYTES];
     char proxy[CONFIG_TEXT_MAX + 8];     /* "tcp://HOST:PORT" of the SOCKS5 proxy; empty: links are direct */
     char proxy_except[CONFIG_TEXT_MAX];  /* hosts that are dialled without the proxy, as in struct config */
     uint64_t web_begins_ms, web_ends_ms; /* when the web process's TLS certificate is valid; 0: it has none */

@@ -1,6 +1,7 @@
 #include "node/engine/sharing/trust/invitations.h"
 
 #include "crypto/secret.h"
+#include "node/base/fields.h"
 #include "node/base/dir.h"
 #include "node/base/endpoint.h"
 #include "node/control/requests_node.h"
@@ -251,11 +252,12 @@ static enum err show(struct engine *engine, struct client *client, const struct 
     return OK;
 }
 
-/* Sets the address that the invitation code will contain: `given`, from a command line option, or else this node's advertised
-   address. */
+/* Sets the address that the invitation code will contain: `given`, from a command line option, or else this node's first
+   advertised address. */
 static enum err address_read(struct engine *engine, struct bytes given, struct invitation_code *out) {
     char text[ENDPOINT_BYTES_MAX];
-    if (given.size == 0) given = bytes_of_text(engine->settings.advertise);
+    struct bytes advertised = bytes_of_text(engine->settings.advertise);
+    if (given.size == 0) given = fields_split(&advertised, ',');
     bool whole = given.size > 6 && memcmp(given.data, "tcp://", 6) == 0;
     int size = snprintf(text, sizeof text, "%s%.*s", whole ? "" : "tcp://", (int)given.size, (const char *)given.data);
     if (given.size == 0 || size < 0 || (size_t)size >= sizeof text) return ERR_SYNTAX;

@@ -183,11 +183,6 @@ static bool chain_heard(const struct engine *engine) {
            engine_monotonic_ms(engine) - engine->started_monotonic_ms >= CHAIN_WAIT_MS;
 }
 
-static void endpoint_set(struct agency_node *node, const char *endpoint) {
-    node->endpoint_count = endpoint[0] ? 1 : 0;
-    snprintf(node->endpoints[0].text, sizeof node->endpoints[0].text, "%s", endpoint);
-}
-
 bool own_renew_tick(struct engine *engine, uint64_t now_ms) {
     const struct agency *agency = own_agency(engine);
     struct buf draft = {0}, body = {0};
@@ -198,7 +193,8 @@ bool own_renew_tick(struct engine *engine, uint64_t now_ms) {
         waits = !heard;
         if (waits) break;
         struct agency_node node = agency->nodes[i];
-        if (memcmp(node.id, engine->node_id, NODE_ID_BYTES) == 0) endpoint_set(&node, engine->settings.advertise);
+        if (memcmp(node.id, engine->node_id, NODE_ID_BYTES) == 0 && newnode_endpoints(&node, engine->settings.advertise) != OK)
+            break;
         newnode_dates(&node, date_ms);
         if (agency_draft_node(&draft, agency, &node, now_ms) != OK) break;
         buf_put_u16(&body, (uint16_t)draft.size);
@@ -215,7 +211,15 @@ bool own_renew_tick(struct engine *engine, uint64_t now_ms) {
     return !waits && clock_check(engine)->clocks.confirmed;
 }
 
+/* A certificate's endpoints as the setting `advertise` has them. */
+static const char *endpoints_text(struct buf *out, const struct agency_node *node) {
+    for (size_t i = 0; i < node->endpoint_count; i++) buf_put_format(out, "%s%s", i > 0 ? "," : "", node->endpoints[i].text);
+    buf_put_u8(out, 0);
+    return out->failed ? "" : (const char *)out->data;
+}
+
 static void renewal_refused(struct engine *engine) {
+    SCOPED struct buf certified = {0};
     const struct agency_node *self = agency_node_find(own_agency(engine), engine->node_id);
     uint64_t now_ms = engine_wall_ms(engine);
     if (!self || renewal_ms(engine, self, now_ms) == 0 || now_ms - engine->renew_noticed_ms < RENEW_NOTICE_MS) return;
@@ -226,7 +230,7 @@ static void renewal_refused(struct engine *engine) {
         engine_notice(engine,
                       "partners know a different address (%s) than comity.yaml has (%s), and there is no ops key here to update "
                       "it: `comity node renew`",
-                      self->endpoint_count ? self->endpoints[0].text : "none", engine->settings.advertise);
+                      self->endpoint_count ? endpoints_text(&certified, self) : "none", engine->settings.advertise);
     if (ends_ms > now_ms + NEWNODE_RENEW_MS) return;
     engine_event(engine, LOG_CERTIFICATE_ENDING, LOG_FIELDS(LOG_NUMBER("days", days)),
                  "the certificate of this node expires in %llu days, and no ops key is here to renew it: `comity node renew`",
@@ -257,7 +261,6 @@ void own_renewed(struct engine *engine, struct bytes answer) {
 }
 
 bool own_address_moved(const struct engine *engine, const struct agency_node *self) {
-    const char *now = engine->settings.advertise;
-    if (!now[0]) return self->endpoint_count > 0;
-    return self->endpoint_count != 1 || strcmp(self->endpoints[0].text, now) != 0;
+    SCOPED struct buf certified = {0};
+    return strcmp(endpoints_text(&certified, self), engine->settings.advertise) != 0;
 }

@@ -1,4 +1,5 @@
 #include "node/control/bodies.h"
+#include "node/base/fields.h"
 #include "node/engine/sharing/trust/introductions.h"
 #include "node/engine/base/runtime/runtime.h"
 #include "node/identity/trust_origin.h"
@@ -35,7 +36,9 @@ static unsigned address_kinds(const struct agency *agency) {
 }
 
 unsigned trust_address_kinds(const struct engine *engine, const uint8_t curve_public[static CURVE_KEY_BYTES]) {
-    unsigned kinds = address_kind(bytes_of_text(engine->settings.advertise));
+    unsigned kinds = 0;
+    for (struct bytes rest = bytes_of_text(engine->settings.advertise); rest.size > 0;)
+        kinds |= address_kind(fields_split(&rest, ','));
     for (size_t i = 0; i < gossip_agency_count(engine->gossip); i++) {
         const struct agency *agency = gossip_agency(engine->gossip, i);
         bool found = false;
