@@ -197,6 +197,7 @@ void tell_trust(struct gossip *gossip, struct link *link);
 void tell_trust_later(struct gossip *gossip, struct link *link, uint64_t delay_ms); /* at once, or so long after the last time */
 void tell_trust_compare(struct gossip *gossip, struct link *link);                  /* the peer told its trust */
 void tell_trust_changed(struct gossip *gossip);
+void tell_tags_heard(struct gossip *gossip, struct link *link);           /* ours again, if they depend on the peer's */
 void tell_chains(struct gossip *gossip, struct link *link);               /* to a peer whose chains say less */
 bool tell_charters(const struct gossip *gossip, const struct link *link); /* do both ends know charters? */
 /* One chain, in the form that the peer reads. False without memory. */

@@ -44,6 +44,7 @@ enum err recv_tags(struct gossip *gossip, struct link *link, struct message *mes
     for (size_t i = 0; i < gossip->peers.member_count; i++)
         known += link_peer_agency(link, gossip->peers.members[i]->agency->id) != NULL;
     link->ignored_tags += count - (known < count ? known : count);
+    tell_tags_heard(gossip, link);
     tell_chains(gossip, link);
     if (link->generation_told) tell_digest(gossip, link, true);
     return OK;

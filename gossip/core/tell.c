@@ -43,6 +43,19 @@ static uint64_t chain_number(const struct gossip *gossip, const struct link *lin
     return weight << 32 | get_be32(tag);
 }
 
+/* A node of level 0 takes a longer list for malformed. It is told only of its own agency, ours, and those that its TAGS name, so
+   both still find the same ones in common. */
+static bool tags_narrow(const struct gossip *gossip, const struct link *link) {
+    return gossip->peers.member_count > LIMIT_TAGS_LEVEL_0 && !(features_read(link->instance_peer) & FEATURE_LEVEL);
+}
+
+static bool tags_name(const struct gossip *gossip, const struct link *link, size_t member) {
+    if (!tags_narrow(gossip, link)) return expired_link_sends_chain(gossip, link, member);
+    const struct peer *peer = overlay_peer(gossip, link);
+    return member == 0 || (peer && peer->member == member) ||
+           (link_open(link) && link_peer_agency(link, gossip->peers.members[member]->agency->id));
+}
+
 static void tags_send(struct gossip *gossip, struct link *link) {
     size_t count = gossip->peers.member_count;
     struct wire_pair *pairs = calloc(count, sizeof *pairs);
@@ -54,14 +67,18 @@ static void tags_send(struct gossip *gossip, struct link *link) {
         return;
     }
     size_t told = 0;
-    for (size_t i = 0; i < count; i++) {
-        if (!expired_link_sends_chain(gossip, link, i)) continue;
+    for (size_t i = 0; i < count && (told < LIMIT_TAGS_LEVEL_0 || !tags_narrow(gossip, link)); i++) {
+        if (!tags_name(gossip, link, i)) continue;
         link_tag_agency(pairs[told].tag, link, gossip->peers.members[i]->agency->id, true);
         pairs[told++].number = chain_number(gossip, link, gossip->peers.members[i]);
     }
     wire_tags(message, link->generation_tags, pairs, (uint32_t)told);
     emit_send(gossip, link, message);
     free(pairs);
+}
+
+void tell_tags_heard(struct gossip *gossip, struct link *link) {
+    if (tags_narrow(gossip, link) && link->generation_tags == gossip->peers.generation) tags_send(gossip, link);
 }
 
 /* Makes the tables anew. While the two differ and TAGS have not said yet in what, what was common a moment ago still is: questions are

@@ -81,7 +81,7 @@ static enum err operand(struct parse *parse) {
     if (parse->terms == LIMIT_SETEXPR_TERMS || parse->height == LIMIT_SETEXPR_DEPTH) {
         parse->at = from;
         return fail(parse, ERR_TOO_BIG,
-                    parse->terms == LIMIT_SETEXPR_TERMS ? "more than 1024 names" : "nested too deep: 32 levels at most");
+                    parse->terms == LIMIT_SETEXPR_TERMS ? "more than 2048 names" : "nested too deep: 32 levels at most");
     }
     parse->terms++;
     step(parse, is_group ? SETEXPR_GROUP : bytes_equal_text(name, "all") ? SETEXPR_ALL : SETEXPR_NAME, name);
@@ -131,7 +131,7 @@ enum err setexpr_parse(struct setexpr *out, struct bytes text, size_t *at, const
     enum err err = OK;
     out->step_count = out->depth = 0;
     out->all = false;
-    if (text.size > LIMIT_SETEXPR_BYTES) err = fail(&parse, ERR_TOO_BIG, "longer than 80 KiB");
+    if (text.size > LIMIT_SETEXPR_BYTES) err = fail(&parse, ERR_TOO_BIG, "longer than 160 KiB");
     while (err == OK) {
         while (parse.at < text.size && (text.data[parse.at] == ' ' || text.data[parse.at] == '\t')) parse.at++;
         if (parse.at == text.size) break;

@@ -3,11 +3,12 @@
 #define GOSSIP_LIMITS_H
 
 #define LIMIT_MESSAGE_BYTES   (512 * 1024) /* one content frame; the transport refuses more */
-#define LIMIT_LINKS           2048         /* authenticated peers at once: two nodes of every agency that may be pinned */
+#define LIMIT_LINKS           2048         /* authenticated peers at once: two nodes of each of a thousand agencies */
 #define LIMIT_LINKS_DIALLED   64           /* of them our own dials, answered or not: each costs the transport a socket */
 #define LIMIT_LINKS_OF_AGENCY 2            /* beyond a full mesh: no agency surrounds anybody */
 #define LIMIT_LINKS_OF_NODE   4            /* open or in handshake */
-#define LIMIT_AGENCIES        1024         /* pinned agencies */
+#define LIMIT_AGENCIES        2048         /* pinned agencies: as many as a roster has rows */
+#define LIMIT_TAGS_LEVEL_0    1024         /* agencies in TAGS to a node of level 0, which takes more for malformed */
 #define LIMIT_LOGS            4096         /* logs of all their nodes */
 
 #define LIMIT_HANDSHAKE_MS       5000         /* from link up to a verified PROOF */
@@ -70,18 +71,19 @@
 #define COST_CHAIN_PASSES 8     /* a chain that does not just extend the held one is verified so often to decide between them */
 #define CHAIN_PAUSE_MS    60000 /* between chains without new records from one node, while its agency has no processor time left */
 
-#define LIMIT_GROUP_MEMBERS     256         /* rows of a roster, removed members included: rows are never taken out */
-#define LIMIT_GROUP_ADMINS      8           /* as many as root keys of an agency */
-#define LIMIT_GROUP_VERSIONS    64          /* versions of one roster held at once, settled or not */
-#define LIMIT_GROUP_SETTLED     16          /* of them kept behind the one in force: how late a contradiction is still seen */
-#define LIMIT_GROUP_SIGNERS     16          /* agencies that published one version; who is no admin does not count */
-#define LIMIT_GROUP_OF_AUTHOR   8           /* versions not in force that one agency has published */
-#define LIMIT_GROUP_TOLD        4           /* standings of a hidden group that one admin has told and that wait for other admins */
-#define LIMIT_GROUP_NAME_BYTES  64          /* a petname's size */
-#define LIMIT_GROUP_TEXT_BYTES  256         /* purpose of a group, title of an agreement */
-#define LIMIT_SETEXPR_TERMS     1024        /* names in one expression: every agency that may be pinned */
-#define LIMIT_SETEXPR_DEPTH     32          /* parentheses and operands that wait */
-#define LIMIT_SETEXPR_BYTES     (80 * 1024) /* so many terms of the longest names */
+#define LIMIT_GROUP_MEMBERS     2048 /* rows of a roster, removed members included: rows are never taken out */
+#define LIMIT_GROUP_LEVEL_0     256  /* rows that a node of level 0 reads */
+#define LIMIT_GROUP_ADMINS      8    /* as many as root keys of an agency */
+#define LIMIT_GROUP_VERSIONS    64   /* versions of one roster held at once, settled or not */
+#define LIMIT_GROUP_SETTLED     16   /* of them kept behind the one in force: how late a contradiction is still seen */
+#define LIMIT_GROUP_SIGNERS     16   /* agencies that published one version; who is no admin does not count */
+#define LIMIT_GROUP_OF_AUTHOR   8    /* versions not in force that one agency has published */
+#define LIMIT_GROUP_TOLD        4    /* standings of a hidden group that one admin has told and that wait for other admins */
+#define LIMIT_GROUP_NAME_BYTES  64   /* a petname's size */
+#define LIMIT_GROUP_TEXT_BYTES  256  /* purpose of a group, title of an agreement */
+#define LIMIT_SETEXPR_TERMS     2048 /* names in one expression: every agency that may be pinned */
+#define LIMIT_SETEXPR_DEPTH     32   /* parentheses and operands that wait */
+#define LIMIT_SETEXPR_BYTES     (160 * 1024) /* so many terms of the longest names */
 #define LIMIT_AGREEMENT_PARTIES 16
 #define LIMIT_AGREEMENT_CLAUSES 16 /* what the policy looks at */
 #define LIMIT_AGREEMENT_WORDS   16 /* kinds, or purposes, of one clause */

@@ -17,6 +17,8 @@ void group_free(struct group *group) {
     buf_free(&group->first);
     buf_free(&group->base);
     buf_free(&group->bytes);
+    roster_free(&group->roster);
+    free(group->contested);
     *group = (struct group){0};
 }
 
@@ -47,7 +49,7 @@ static struct vote vote_of(const struct group_version *version, const struct ros
 
 /* The best version that follows the one in force; null when none does. */
 static struct group_version *follower(struct group *group) {
-    struct roster roster;
+    SCOPED_ROSTER struct roster roster = {0};
     struct group_version *best = NULL;
     int best_first = 0;
     for (size_t i = 0; i < group->version_count; i++) {
@@ -74,7 +76,7 @@ static bool is_handover(const struct group *group, const struct group_version *v
 /* A later version whose predecessors never came, signed by enough admins of the one that is held: who was removed cannot leap over its
    removal. Unless it is a hand-over, enough of its own admins have signed it too, so it does not wait for anybody. The earliest of them. */
 static struct group_version *anchor(const struct group *group, bool handover) {
-    struct roster roster;
+    SCOPED_ROSTER struct roster roster = {0};
     struct group_version *best = NULL;
     for (size_t i = 0; i < group->version_count; i++) {
         struct group_version *version = group->versions[i];
@@ -119,7 +121,7 @@ bool group_before(const struct group *group, const struct roster *roster, struct
 /* Did as many admins as it takes sign the version, and did it follow one of which the same is true? */
 static bool version_good(const struct group *group, const struct group_version *version, struct roster *roster) {
     const struct group_version *previous = group_version_find(group, version->previous); /* null: the base, or unknown */
-    struct roster before;
+    SCOPED_ROSTER struct roster before = {0};
     return !version->barred && (!previous || previous->good) && roster_decode(roster, bytes_of_buf(&version->bytes)) == OK &&
            group_before(group, roster, &before) && roster_follows(&before, roster->previous, roster) == OK &&
            vote_of(version, &before).votes >= before.threshold;
@@ -145,16 +147,21 @@ static void members_hear(const struct group *group, const struct group_version *
 }
 
 /* Versions that contradict the one in force cannot change it, but to shut out: whom they removed, and, when they closed the group, everybody. */
-static void beside(struct group *group) {
-    struct spoken spoken[LIMIT_GROUP_MEMBERS] = {0};
-    struct roster roster;
+static enum err beside(struct group *group) {
+    SCOPED_ROSTER struct roster roster = {0};
     size_t aside = 0;
-    group->contested_count = 0, group->contested_ms = group->closed_ms = 0;
     for (size_t i = 0; i < group->version_count; i++) {
         group->versions[i]->good = group->versions[i]->in_force;
         aside += !group->versions[i]->good;
     }
-    for (bool more = aside > 0; more;) { /* whatever order they stand in */
+    if (aside == 0) return OK;
+    struct spoken *spoken = calloc(group->roster.member_count, sizeof *spoken);
+    group->contested = spoken ? calloc(group->roster.member_count, sizeof *group->contested) : nullptr;
+    if (!group->contested) {
+        free(spoken);
+        return ERR_MEMORY;
+    }
+    for (bool more = true; more;) { /* whatever order they stand in */
         more = false;
         for (size_t i = 0; i < group->version_count; i++) {
             if (group->versions[i]->good || !version_good(group, group->versions[i], &roster)) continue;
@@ -167,12 +174,14 @@ static void beside(struct group *group) {
         const struct roster_member *row = &group->roster.members[i];
         uint64_t added_ms = row->since_ms > spoken[i].added_ms ? row->since_ms : spoken[i].added_ms;
         if (row->removed_ms || spoken[i].removed_ms == 0 || spoken[i].removed_ms < added_ms) continue;
-        group->contested_since_ms[group->contested_count] = spoken[i].removed_ms;
-        memcpy(group->contested[group->contested_count++], row->agency_id, AGENCY_ID_BYTES);
+        group->contested[i] = spoken[i].removed_ms;
+        group->contested_count++;
         if (spoken[i].removed_ms > group->contested_ms) group->contested_ms = spoken[i].removed_ms;
     }
     if (group->roster.closed) group->closed_ms = 0;
     if (group->closed_ms) group->roster.closed = true;
+    free(spoken);
+    return OK;
 }
 
 static void bars_spread(struct group *group) {
@@ -193,7 +202,9 @@ static void bars_spread(struct group *group) {
 enum err group_walk(struct group *group) {
     struct group_version *next;
     bars_spread(group);
-    group->contradicted = 0;
+    free(group->contested);
+    group->contested = nullptr;
+    group->contested_count = 0, group->contradicted = group->contested_ms = group->closed_ms = 0;
     for (size_t i = 0; i < group->version_count; i++) group->versions[i]->in_force = false;
     enum err err = adopt(group, bytes_of_buf(&group->base));
     while (err == OK) {
@@ -204,8 +215,7 @@ enum err group_walk(struct group *group) {
         next->in_force = true;
         err = adopt(group, bytes_of_buf(&next->bytes));
     }
-    if (err == OK) beside(group);
-    return err;
+    return err == OK ? beside(group) : err;
 }
 
 /* --- forks --- */
@@ -263,7 +273,7 @@ static bool led_alone_from(const struct group *group, uint64_t number, const uin
 /* `side` has lost, but dismisses an admin in force. If its signers are no admins, it is a fork. If they are, and all that is in
    force since is that admin's own work, then this is the fork, and has only arrived first. Returns the fork's first version. */
 static struct group_version *fork_beside(const struct group *group, struct group_version *side) {
-    struct roster roster, before;
+    SCOPED_ROSTER struct roster roster = {0}, before = {0};
     struct group_version *root = side;
     if (side->in_force || !side->good || roster_decode(&roster, bytes_of_buf(&side->bytes)) != OK) return NULL;
     if (!group_before(group, &roster, &before)) return NULL;
@@ -339,7 +349,7 @@ static enum err settle(struct group *group) {
     }
     enum err err = last ? buf_set(&group->base, bytes_of_buf(&last->bytes)) : OK;
     if (err != OK) return err;
-    struct roster base;
+    SCOPED_ROSTER struct roster base = {0};
     err = roster_decode(&base, bytes_of_buf(&group->base));
     for (size_t i = 0; i < group->version_count;) {
         if (group->versions[i]->version > base.version) {
@@ -428,7 +438,7 @@ static enum err version_add(struct group *group, const uint8_t *author, const st
 }
 
 enum err group_take(struct group *group, const uint8_t author[static AGENCY_ID_BYTES], struct bytes encoded) {
-    struct roster roster, base;
+    SCOPED_ROSTER struct roster roster = {0}, base = {0};
     uint8_t hash[HASH_BYTES];
     enum err err = roster_decode(&roster, encoded);
     if (err == OK) err = roster_decode(&base, bytes_of_buf(&group->base));
@@ -449,14 +459,15 @@ enum err group_take(struct group *group, const uint8_t author[static AGENCY_ID_B
 /* --- questions --- */
 
 void group_next(const struct group *group, struct roster *next, uint64_t now_ms) {
-    *next = group->roster;
+    roster_set(next, &group->roster);
     next->version++;
     memcpy(next->group_id, group->id, HASH_BYTES);
     memcpy(next->previous, group->hash, HASH_BYTES);
     if (now_ms > next->time_ms) next->time_ms = now_ms;
     /* Whoever is added again is added behind the removal, whatever the clocks of both admins say. */
     if (group->contested_count > 0 && next->time_ms <= group->contested_ms) next->time_ms = group->contested_ms + 1;
-    for (size_t i = 0; i < group->contested_count; i++) (void)!roster_remove(next, group->contested[i]); /* not the last admin */
+    for (size_t i = 0; group->contested_count > 0 && i < group->roster.member_count; i++)
+        if (group->contested[i]) (void)!roster_remove(next, group->roster.members[i].agency_id); /* not the last admin */
 }
 
 bool group_closes(const struct group *group, struct roster *next) {
@@ -465,17 +476,18 @@ bool group_closes(const struct group *group, struct roster *next) {
     return next->closed = true;
 }
 
+static uint64_t row_removed_ms(const struct group *group, const struct roster_member *row) {
+    return row->removed_ms || group->contested_count == 0 ? row->removed_ms : group->contested[row - group->roster.members];
+}
+
 enum roster_place group_place(const struct group *group, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
-    for (size_t i = 0; i < group->contested_count; i++)
-        if (memcmp(group->contested[i], agency_id, AGENCY_ID_BYTES) == 0) return ROSTER_REMOVED;
-    return roster_place(&group->roster, agency_id);
+    const struct roster_member *row = roster_member(&group->roster, agency_id);
+    return !row ? ROSTER_NEVER : row_removed_ms(group, row) ? ROSTER_REMOVED : ROSTER_MEMBER;
 }
 
 uint64_t group_removed_ms(const struct group *group, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
-    for (size_t i = 0; i < group->contested_count; i++)
-        if (memcmp(group->contested[i], agency_id, AGENCY_ID_BYTES) == 0) return group->contested_since_ms[i];
     const struct roster_member *row = roster_member(&group->roster, agency_id);
-    return row ? row->removed_ms : 0;
+    return row ? row_removed_ms(group, row) : 0;
 }
 
 size_t group_votes(const struct group *group, const uint8_t hash[static HASH_BYTES], size_t *needed) {
@@ -516,7 +528,7 @@ enum err group_save(struct buf *out, const struct group *group) {
 }
 
 static enum err version_load(struct group *group, struct pack_reader *reader) {
-    struct roster roster;
+    SCOPED_ROSTER struct roster roster = {0};
     uint8_t hash[HASH_BYTES];
     struct group_vote vote;
     if (!schema_next(&vote, group_vote_schema(), reader)) return ERR_FORMAT;

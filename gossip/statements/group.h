@@ -53,9 +53,9 @@ struct group {
     uint8_t hash[HASH_BYTES];
     struct buf bytes;
     uint64_t contradicted; /* the last version of which there are two good ones; 0: none */
-    /* Members in force whom a version beside it removed, and nobody added again since: they count as removed. */
-    uint8_t contested[LIMIT_GROUP_MEMBERS][AGENCY_ID_BYTES];
-    uint64_t contested_since_ms[LIMIT_GROUP_MEMBERS]; /* when each was removed */
+    /* Members in force whom a version beside it removed, and nobody added again since: they count as removed. For each row of the
+       roster the time of that removal, or 0; null while no version stands beside it. */
+    uint64_t *contested;
     size_t contested_count;
     uint64_t contested_ms; /* the latest of those removals */
     uint64_t closed_ms;    /* a version beside the one in force closed the group, at this time: roster.closed is set; 0: none did */

@@ -9,13 +9,13 @@ SCHEMA_SHORT(group_file, 3, NULL, IS(1), BIN(first, 1), BINS(cards, 1), BINS(han
 /* Moves `roster` from the first one to that of the last hand-over. */
 static enum err handovers_verify(const struct group_file *file, struct roster *roster) {
     struct pack_reader handovers = pack_reader_of(file->handovers.values);
-    struct handover_facts facts;
+    SCOPED_FACTS struct handover_facts facts = {0};
     struct handover handover;
     for (uint32_t i = 0; i < file->handovers.count; i++) {
         if (!handover_read(&handover, pack_read_bin(&handovers)) || !bytes_equal(handover.first, file->first)) return ERR_FORMAT;
         const enum err err = handover_verify(&facts, &handover, roster, NULL);
         if (err != OK) return err;
-        *roster = facts.roster;
+        roster_set(roster, &facts.roster);
     }
     return OK;
 }
@@ -25,7 +25,7 @@ enum err group_file_open(struct group_file *out, struct roster *first, uint8_t g
     if (roster_decode(first, out->first) != OK || first->version != 1) return ERR_FORMAT;
     if (first->hidden) return ERR_DENIED;
     roster_hash(group_id, out->first);
-    struct roster last = *first;
+    SCOPED_ROSTER struct roster last = roster_copy(first);
     const enum err verified = handovers_verify(out, &last);
     if (verified != OK) return verified;
     struct pack_reader cards = pack_reader_of(out->cards.values);

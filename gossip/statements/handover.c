@@ -7,18 +7,29 @@
 
 #include <string.h>
 
-SCHEMA(handover_vote, BIN(proof, 1), BIN(card, 1));
+SCHEMA_SHORT(handover_vote, 2, NULL, BIN(proof, 1), BIN(card, 1), UINT(cut_at));
 SCHEMA(handover, IS(1), BIN(first, 1), RECORDS(votes, handover_vote));
 
-/* Reads the next vote, and the roster that it signs. */
-static bool vote_next(struct pack_reader *votes, struct handover_vote *vote, struct proof *proof, struct bytes *version) {
+/* Reads a whole proof, and the roster that it signs. */
+static bool proof_open(struct proof *proof, struct bytes *version, struct bytes whole) {
     struct group_said said;
     struct item item;
-    if (!schema_next(vote, handover_vote_schema(), votes) || proof_decode(proof, vote->proof) != OK) return false;
+    if (proof_decode(proof, whole) != OK) return false;
     if (item_decode(&item, proof->item) != OK || !bytes_equal_text(item.type, GROUPS_TYPE)) return false;
     if (!group_said_read(&said, item.text) || said.kind != SAID_VERSION) return false;
     *version = said.text;
     return true;
+}
+
+enum err handover_vote_cut(struct buf *out, const struct handover_vote *whole, struct bytes version) {
+    SCOPED struct buf rest = {0};
+    struct bytes proven;
+    struct proof proof;
+    if (!proof_open(&proof, &proven, whole->proof) || !bytes_equal(proven, version)) return ERR_FORMAT;
+    const size_t at = (size_t)(proven.data - whole->proof.data);
+    buf_put_raw(&rest, whole->proof.data, at);
+    buf_put_raw(&rest, proven.data + proven.size, whole->proof.size - at - proven.size);
+    return rest.failed ? ERR_MEMORY : handover_vote_write(out, &(struct handover_vote){bytes_of_buf(&rest), whole->card, at});
 }
 
 enum err handover_open(struct handover_facts *out, const struct handover *handover) {
@@ -27,7 +38,8 @@ enum err handover_open(struct handover_facts *out, const struct handover *handov
     struct proof proof;
     out->signer_count = 0;
     if (handover->votes.count == 0 || handover->votes.count > LIMIT_GROUP_ADMINS) return ERR_FORMAT;
-    return vote_next(&votes, &vote, &proof, &out->version) ? roster_decode(&out->roster, out->version) : ERR_FORMAT;
+    if (!schema_next(&vote, handover_vote_schema(), &votes) || vote.cut_at != 0) return ERR_FORMAT;
+    return proof_open(&proof, &out->version, vote.proof) ? roster_decode(&out->roster, out->version) : ERR_FORMAT;
 }
 
 static enum err vote_verify(struct handover_facts *facts, struct pack_reader *votes, const struct roster *before,
@@ -37,7 +49,13 @@ static enum err vote_verify(struct handover_facts *facts, struct pack_reader *vo
     struct bytes version;
     struct proof proof;
     struct card card;
-    if (!vote_next(votes, &vote, &proof, &version) || !bytes_equal(version, facts->version)) return ERR_FORMAT;
+    SCOPED struct buf whole = {0};
+    if (!schema_next(&vote, handover_vote_schema(), votes) || vote.cut_at > vote.proof.size) return ERR_FORMAT;
+    buf_put_raw(&whole, vote.proof.data, vote.cut_at);
+    if (vote.cut_at != 0) buf_put(&whole, facts->version);
+    buf_put_raw(&whole, vote.proof.data + vote.cut_at, vote.proof.size - vote.cut_at);
+    if (whole.failed) return ERR_MEMORY;
+    if (!proof_open(&proof, &version, bytes_of_buf(&whole)) || !bytes_equal(version, facts->version)) return ERR_FORMAT;
     const enum err err = card_read(&card, vote.card);
     if (err != OK) return err;
     if (roster_admin(before, card.agency.id) < 0) return ERR_DENIED;

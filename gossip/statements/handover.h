@@ -11,6 +11,7 @@
 struct handover_vote {
     struct bytes proof; /* of the statement by which an admin published the roster */
     struct bytes card;  /* that admin's, without prekeys */
+    uint64_t cut_at;    /* the roster, which the first vote has, is cut out of `proof` at this place; 0: the proof is whole */
 };
 SCHEMA_FOR(handover_vote);
 
@@ -32,6 +33,12 @@ struct handover_facts {
     uint8_t signers[LIMIT_GROUP_ADMINS][AGENCY_ID_BYTES];
     size_t signer_count;
 };
+#define SCOPED_FACTS [[gnu::cleanup(handover_facts_free)]]
+static inline void handover_facts_free(struct handover_facts *facts) { roster_free(&facts->roster); }
+
+/* Appends a vote without its copy of the roster: eight large ones would not fit into a block. Only for later votes than the
+   first, and for readers of level 1. ERR_FORMAT: the proof is not of this version. */
+enum err handover_vote_cut(struct buf *out, const struct handover_vote *whole, struct bytes version);
 
 /* Reads the roster that it is about, and verifies nothing. ERR_FORMAT, and the errors of roster_decode. */
 enum err handover_open(struct handover_facts *out, const struct handover *handover);

@@ -8,7 +8,7 @@
 #define WORDS_MAX (LIMIT_GROUP_ADMINS * LIMIT_GROUP_TOLD)
 
 enum err membership_open(struct membership *out, struct bytes first) {
-    struct roster roster;
+    SCOPED_ROSTER struct roster roster = {0};
     uint8_t id[HASH_BYTES];
     memset(out, 0, sizeof *out);
     enum err err = roster_decode(&roster, first);

@@ -18,7 +18,10 @@ struct roster_member {
     uint64_t removed_ms; /* 0: it is a member; else at or after `since_ms` */
 };
 
-/* Plain data: copy and drop it freely. What stands before `admins` never changes over a group's life, but version, previous and time. */
+/* A roster owns its rows. Begin with zeros, copy with roster_copy or roster_set, and end with roster_free; whatever fills a roster
+   frees what it held. Lack of memory for rows ends the process: a version that was passed over would admit whom it removes.
+
+   What stands before `admins` never changes over a group's life, but version, previous and time. */
 struct roster {
     uint8_t group_id[HASH_BYTES]; /* hash of the first version; zeros in that one */
     uint64_t version;             /* from 1 */
@@ -39,12 +42,23 @@ struct roster {
     uint8_t lead[AGENCY_ID_BYTES];                       /* a member */
     uint64_t ends_ms;                                    /* 0: no end */
     bool closed;                                         /* for good */
-    struct roster_member members[LIMIT_GROUP_MEMBERS];   /* sorted by agency, unique, never empty */
-    size_t member_count;
+    struct roster_member *members;                       /* sorted by agency, unique, never empty */
+    size_t member_count;                                 /* at most LIMIT_GROUP_MEMBERS */
+    struct schema_list rows;                             /* the members as bytes; empty outside roster_encode and roster_decode */
 };
 
+#define SCOPED_ROSTER [[gnu::cleanup(roster_free)]]
+void roster_free(struct roster *roster);
+struct roster roster_copy(const struct roster *from) MUST_USE;
+void roster_set(struct roster *out, const struct roster *from);
+
+/* Does it take level 1 to read it? Rows stay, so all later versions are large too. */
+static inline bool roster_large(const struct roster *roster) { return roster->member_count > LIMIT_GROUP_LEVEL_0; }
+
 /* Every field is in range, members are sorted, admins and lead are among them. */
-SCHEMA_CODEC_FOR(roster);
+enum err roster_encode(struct buf *out, const struct roster *from) MUST_USE;
+enum err roster_decode(struct roster *out, struct bytes text) MUST_USE;
+const struct schema *roster_schema(void);
 /* Names an encoded version; that of the first one is the group's id. */
 void roster_hash(uint8_t out[static HASH_BYTES], struct bytes encoded);
 

@@ -194,7 +194,7 @@ static bool may_be_of(const char *dir, const char *name, const uint8_t *agency_i
     struct card_owner *known = &owners[facts.st_ino % countof(owners)];
     if (memcmp(&known->file, &owner.file, sizeof owner.file) == 0) return memcmp(known->agency_id, agency_id, AGENCY_ID_BYTES) == 0;
     /* A file that changed just now may change again under the same time stamp. */
-    const bool settled = (owner.file.changed_s + 2) * 1000 <= clock_wall_ms();
+    const bool settled = (owner.file.changed_s + 2) * 1000 <= clock_wall_ms_of(nullptr); /* the system dates files */
     if (dir_read(&text, folder, file_name, 2 * CARD_BYTES_MAX) != OK || card_id_stated(owner.agency_id, bytes_of_buf(&text)) != OK)
         return true;
     if (settled) *known = owner;

@@ -3,9 +3,10 @@
 #define NODE_TRUST_FILES_H
 
 #include "gossip/records/card.h"
+#include "gossip/records/limits.h"
 
 #define TRUST_NAME_BYTES_MAX 64
-#define TRUST_FILES_MAX      1024
+#define TRUST_FILES_MAX      LIMIT_AGENCIES
 #define TRUST_PROBLEM_MAX    512
 
 /* 1 to 64 of [A-Za-z0-9._-], starting with a letter or digit. */

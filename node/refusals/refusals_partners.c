@@ -91,6 +91,11 @@ const struct refusal_row refusals_of_partners[] = {
     {"group.member-already", "{agency} is a member of {group} already{rest}", NULL},
     {"group.no-member", "{agency} is not a member of {group}", ": `comity group show {group}`{rest}"},
     {"group.last-admin", "the last admin of {group} cannot be removed: close the group instead", NULL},
+    {"group.full", "the roster of {group} has at most {most} rows, former members included: found another group", NULL},
+    {"group.rows-older",
+     "the roster of {group} would have more than {most} rows, which takes a release after 0.7.0. These agencies run an earlier "
+     "one, or have not been heard yet: {agencies}. Have them upgrade and join, or go on without them",
+     NULL},
     {"group.hidden-admins", "{group} is hidden, and keeps its admins: its members could not verify a change", NULL},
     {"group.admin-outside", "{agency} is no member of {group}, and so cannot be its admin", NULL},
     {"group.admin-older", "{agency} has a node of an earlier release: it can become an admin after its upgrade", NULL},

@@ -213,7 +213,7 @@ def read_roster(data):
          "a first version that names one before it, or a later one that does not")
     need(roster["history"] in (0, 1) and isinstance(roster["hidden"], bool) and isinstance(roster["closed"], bool), "5.7",
          "a field out of range")
-    need(are(roster["members"], 256, 3, is_id, is_number, is_number), "5.7", "no members, or too many")
+    need(are(roster["members"], 2048, 3, is_id, is_number, is_number), "5.7", "no members, or too many")
     ids = [member[0] for member in roster["members"]]
     need(ids == sorted(set(ids)), "5.7", "members that do not rise")
     for _, since, removed in roster["members"]:

@@ -15,7 +15,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     if (roster_decode(&roster, input) == OK) {
         if (roster_encode(&again, &roster) != OK || !bytes_equal(bytes_of_buf(&again), input)) __builtin_trap();
         if (group_open(&group, input) == OK) {
-            struct roster next;
+            SCOPED_ROSTER struct roster next = {0};
             group_next(&group, &next, 1);
             if (group_take(&group, next.admins[0], input) == OK) __builtin_trap(); /* it is the first already */
             group_free(&group);

@@ -112,8 +112,8 @@ MUTANTS = [
     # an agency's chain, and thieves of its keys
     ("test_introducers", "one introducer is enough", "newcomer.listed >= rule->accept", "newcomer.listed >= 1"),
     ("test_introducers", "a word counts as often as it is said",
-     "    if (at == rows->count) at = SIZE_MAX;\n    enum err err = records_keep(rows,",
-     "    at = SIZE_MAX;\n    enum err err = records_keep(rows,"),
+     "fits ? records_keep(rows, batch, at,",
+     "fits ? records_keep(rows, batch, SIZE_MAX,"),
     # one account for each member
     ("world/test_allowances", "pushed entries pass a spent allowance",
      "if (!batch.fork && !account_takes_entries(gossip, peer)) return ERR_BUSY;", ""),

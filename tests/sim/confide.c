@@ -118,7 +118,8 @@ static void club_open(struct world *world, const struct operation *operation) {
     uint64_t draw = confide_mix(operation->by);
     if (confide->club_count == CONFIDE_CLUBS_MAX) return;
     struct confide_club *club = &confide->clubs[confide->club_count++];
-    struct roster roster = {.version = 1, .time_ms = world_wall_ms(world, node), .threshold = 1, .admin_count = CONFIDE_ADMINS};
+    SCOPED_ROSTER struct roster roster = {
+        .version = 1, .time_ms = world_wall_ms(world, node), .threshold = 1, .admin_count = CONFIDE_ADMINS};
     club->admins[0] = operation->a, club->admins[1] = operation->b;
     club->ceiling = roster.ceiling = draw % 3 == 0 ? TLP_RED : (enum tlp)(TLP_GREEN + (draw >> 8) % 3);
     club->hidden = roster.hidden = draw >> 16 & draw >> 17 & 1;
@@ -162,7 +163,7 @@ static bool said_enough(const struct confide_club *club, size_t node) {
 static void club_change(struct world *world, const struct operation *operation) {
     struct confide *confide = world->confide;
     uint64_t draw = confide_mix(operation->by);
-    struct roster next;
+    SCOPED_ROSTER struct roster next = {0};
     if (confide->club_count == 0) return;
     struct confide_club *club = &confide->clubs[draw % confide->club_count];
     size_t node = club->admins[draw >> 8 & 1], who = (draw >> 16) % world->count;

@@ -83,7 +83,7 @@ static void hear(struct world *world, size_t node) {
         if (each->roster.size == 0) continue;
         if (!knows[node]) assert_int_equal(group_open(&groups[node], bytes_of_buf(&first)), OK);
         knows[node] = true;
-        struct roster before = groups[node].roster;
+        SCOPED_ROSTER struct roster before = roster_copy(&groups[node].roster);
         enum err err = group_take(&groups[node], id_of(world, each->author), bytes_of_buf(&each->roster));
         assert_true(err == OK || err == ERR_EXISTS || err == ERR_LIMIT);
         if (err == OK && world_may_publish(world, node)) say_past(world, node, &before);
@@ -91,7 +91,7 @@ static void hear(struct world *world, size_t node) {
 }
 
 static void begin(struct world *world) {
-    struct roster roster = {.version = 1, .time_ms = world_wall_ms(world, 0), .ceiling = TLP_RED, .threshold = 1};
+    SCOPED_ROSTER struct roster roster = {.version = 1, .time_ms = world_wall_ms(world, 0), .ceiling = TLP_RED, .threshold = 1};
     strcpy(roster.name, "nightfall");
     for (size_t i = 0; i < ADMINS; i++) {
         memcpy(roster.admins[roster.admin_count++], id_of(world, i), AGENCY_ID_BYTES);
@@ -109,7 +109,7 @@ static void begin(struct world *world) {
 
 /* An admin adds or removes somebody, as it knows the group. */
 static void change(struct world *world, size_t node, size_t who) {
-    struct roster next, before = groups[node].roster;
+    SCOPED_ROSTER struct roster next = {0}, before = roster_copy(&groups[node].roster);
     struct buf bytes = {0};
     uint64_t now_ms = world_wall_ms(world, node);
     group_next(&groups[node], &next, now_ms);

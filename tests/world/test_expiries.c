@@ -232,10 +232,10 @@ static void test_tokens_and_members_fill(void **state) {
     assert_int_equal(dir_write(world_dir(world, A), DIR_TOKENS, bytes_of_buf(&file), 0600), OK);
     buf_free(&file);
     struct roster *roster = &groups_of(world->nodes[A].engine)->list[0]->group->roster;
-    for (uint8_t id[AGENCY_ID_BYTES] = {1}; roster->member_count < LIMIT_GROUP_MEMBERS * 3 / 4; id[0]++)
-        assert_int_equal(roster_add(roster, id), OK);
+    for (uint8_t id[AGENCY_ID_BYTES] = {1}; roster->member_count < LIMIT_GROUP_MEMBERS * 3 / 4; put_be32(id, get_be32(id) + 1))
+        assert_true(roster_add(roster, id) == OK && roster_remove(roster, id) == OK);
     assert_true(says(world, "matter", "`comity token list` has 768 of at most 1024 entries"));
-    assert_true(says(world, "matter", "the group crowd has used 192 of its 256 places"));
+    assert_true(says(world, "matter", "the group crowd has used 1536 of its 2048 places"));
     world_close(world);
 }
 

@@ -183,21 +183,19 @@ static void test_excluded_newcomer(void **state) {
 /* So many agencies would take minutes to found, so the rows of former members are put into the admin's roster in memory. */
 static void rows_fill(struct world *world, size_t count) {
     struct roster *roster = &groups_of(world->nodes[A].engine)->list[0]->group->roster;
-    for (; roster->member_count < count; roster->member_count++) {
-        struct roster_member *row = &roster->members[roster->member_count];
-        *row = (struct roster_member){.since_ms = 1, .removed_ms = 2};
-        memset(row->agency_id, 0xff, AGENCY_ID_BYTES);
-        row->agency_id[AGENCY_ID_BYTES - 1] = (uint8_t)roster->member_count;
+    for (uint8_t id[AGENCY_ID_BYTES] = {0}; roster->member_count < count;) {
+        put_be32(id, (uint32_t)roster->member_count);
+        assert_true(roster_add(roster, id) == OK && roster_remove(roster, id) == OK);
     }
 }
 
 static void test_rows_run_out(void **state) {
     struct world *world = *state = world_open(2, 8);
     world_must(world, A, "group create net");
-    rows_fill(world, 223);
+    rows_fill(world, 1791);
     assert_silent(world, A, "matter", "rows");
-    rows_fill(world, 224);
-    assert_says(world, A, "matter", "has used 224 of its 256 rows");
+    rows_fill(world, 1792);
+    assert_says(world, A, "matter", "has used 1792 of its 2048 rows");
     world_close(world);
 }
 

@@ -23,13 +23,12 @@ struct cards {
     const struct invocation *invocation;
     struct buf list; /* the text of --fingerprints */
     struct card_file files[LIMIT_GROUP_MEMBERS];
+    char fingerprints[LIMIT_GROUP_MEMBERS][AGENCY_FINGERPRINT_CHARS + 1];
     size_t count;
 };
 
 /* A line may have a name and other columns beside the fingerprint. */
-static bool line_has(struct bytes line, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
-    char fingerprint[AGENCY_FINGERPRINT_CHARS + 1];
-    agency_fingerprint(fingerprint, agency_id);
+static bool line_has(struct bytes line, const char *fingerprint) {
     for (size_t start = 0; start < line.size; start++) {
         const char *wanted = fingerprint;
         for (size_t at = start; *wanted && at < line.size; at++) {
@@ -45,8 +44,10 @@ static bool line_has(struct bytes line, const uint8_t agency_id[static AGENCY_ID
 
 static bool is_listed(const struct cards *cards, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
     struct bytes text = bytes_of_buf(&cards->list), line;
+    char fingerprint[AGENCY_FINGERPRINT_CHARS + 1];
+    agency_fingerprint(fingerprint, agency_id);
     for (size_t number = 0; fields_line(&line, &text, &number);)
-        if (line_has(line, agency_id)) return true;
+        if (line_has(line, fingerprint)) return true;
     return false;
 }
 
@@ -87,6 +88,7 @@ static bool card_take(struct cards *cards, const char *folder, const char *name)
         command_fail(cards->invocation, OUTCOME_REFUSED, "%s/%s: %s", folder, name, problem);
         card_file_free(&file);
     } else {
+        agency_fingerprint(cards->fingerprints[cards->count], file.card.agency.id);
         cards->files[cards->count++] = file;
     }
     return !problem;
@@ -118,7 +120,7 @@ static void missing_note(const struct cards *cards) {
     for (size_t number = 0; fields_line(&line, &text, &number);) {
         size_t hyphens = 0, card = 0;
         for (size_t at = 0; at < line.size; at++) hyphens += line.data[at] == '-';
-        while (card < cards->count && !line_has(line, cards->files[card].card.agency.id)) card++;
+        while (card < cards->count && !line_has(line, cards->fingerprints[card])) card++;
         if (hyphens >= 7 && card == cards->count)
             command_fail(cards->invocation, OUTCOME_SUCCESS, "note: no card has the fingerprint of line %zu: %.*s", number,
                          (int)(line.size < 100 ? line.size : 100), (const char *)line.data);

@@ -12,10 +12,11 @@
 #define NODE_ROUTE_FILE_H
 
 #include "node/base/fields.h"
+#include "gossip/records/limits.h"
 #include "node/formats/intake.h"
 #include "node/formats/values/route_table.h"
 
-#define ROUTE_FILE_MEMBERS_MAX 256
+#define ROUTE_FILE_MEMBERS_MAX LIMIT_GROUP_MEMBERS
 #define ROUTE_FILE_ENTRIES_MAX 1000000
 #define ROUTE_FILE_WORDS       "entry, member or none"
 

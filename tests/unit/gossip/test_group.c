@@ -13,18 +13,19 @@
 
 #define T0 1790000000000u
 
-static uint8_t ids[300][AGENCY_ID_BYTES];
+static uint8_t ids[LIMIT_GROUP_MEMBERS + 2][AGENCY_ID_BYTES];
 static struct roster roster, back;
 static struct group group, other, third;
 
 static int ids_make(void **state) {
     (void)state;
-    for (size_t i = 0; i < 300; i++) put_be16(ids[i], (uint16_t)i);
+    for (size_t i = 0; i < countof(ids); i++) put_be16(ids[i], (uint16_t)i);
     return 0;
 }
 
 /* A first version by agency 1, with `admins` admins (1, 2, ...) who are all its members. */
 static void sample(size_t admins, uint8_t threshold) {
+    roster_free(&roster);
     roster = (struct roster){.version = 1, .time_ms = T0, .ceiling = TLP_AMBER, .starts_ms = T0, .admin_count = admins};
     strcpy(roster.name, "nightfall");
     strcpy(roster.purpose, "a joint operation");
@@ -62,12 +63,18 @@ static void hash_of_version(uint8_t out[static HASH_BYTES], const struct roster 
     buf_free(&bytes);
 }
 
+static void assert_same(const struct roster *one, const struct roster *two) {
+    assert_memory_equal(one, two, offsetof(struct roster, members));
+    assert_int_equal(one->member_count, two->member_count);
+    assert_memory_equal(one->members, two->members, one->member_count * sizeof *one->members);
+}
+
 static void test_round_trip(void **state) {
     (void)state;
     sample(3, 2);
     struct buf bytes = encoded(&roster);
     assert_int_equal(roster_decode(&back, bytes_of_buf(&bytes)), OK);
-    assert_memory_equal(&back, &roster, sizeof roster);
+    assert_same(&back, &roster);
     for (size_t cut = 0; cut < bytes.size; cut++) assert_int_not_equal(roster_decode(&back, bytes_of(bytes.data, cut)), OK);
     buf_free(&bytes);
 }
@@ -140,7 +147,7 @@ static void test_bounds(void **state) {
     assert_int_equal(roster.member_count, LIMIT_GROUP_MEMBERS);
     assert_int_equal(roster_add(&roster, ids[LIMIT_GROUP_MEMBERS + 1]), ERR_LIMIT);
     struct buf out = encoded(&roster);
-    assert_true(out.size < 32 * 1024); /* two of them fit into one statement */
+    assert_true(out.size < 120 * 1024); /* two of them fit into one statement */
     assert_int_equal(roster_decode(&back, bytes_of_buf(&out)), OK);
     buf_free(&out);
     struct bytes name = bytes_of_text("0123456789012345678901234567890123456789012345678901234567890123x");
@@ -153,7 +160,7 @@ static void test_bounds(void **state) {
 
 /* An admin adds and removes; who was removed is so for everybody, and may come back later. */
 static void test_add_remove(void **state) {
-    struct roster next;
+    SCOPED_ROSTER struct roster next = {0};
     (void)state;
     sample(1, 1);
     opened(&group);
@@ -181,7 +188,7 @@ static void test_add_remove(void **state) {
 
 /* Who is no admin changes nothing, whatever it publishes. */
 static void test_no_admin(void **state) {
-    struct roster next;
+    SCOPED_ROSTER struct roster next = {0};
     size_t needed;
     uint8_t hash[HASH_BYTES];
     (void)state;
@@ -202,7 +209,7 @@ static void test_no_admin(void **state) {
 }
 
 static void test_past_stays(void **state) {
-    struct roster next;
+    SCOPED_ROSTER struct roster next = {0};
     (void)state;
     sample(2, 1);
     opened(&group);
@@ -239,7 +246,7 @@ static void test_past_stays(void **state) {
 /* Two admins change one version at once: every order of arrival ends in the same roster, the first admin's; who was removed by either
    stays removed until an admin adds that agency again. */
 static void test_contradiction(void **state) {
-    struct roster ours, theirs, after;
+    SCOPED_ROSTER struct roster ours = {0}, theirs = {0}, after = {0};
     (void)state;
     sample(3, 1);
     roster_add(&roster, ids[8]) == OK ? (void)0 : fail();
@@ -261,7 +268,8 @@ static void test_contradiction(void **state) {
     assert_int_equal(group_place(&group, ids[9]), ROSTER_MEMBER);
     assert_int_equal(group_place(&group, ids[8]), ROSTER_REMOVED);
     assert_int_equal(group_place(&other, ids[8]), ROSTER_REMOVED);
-    after = group.roster, after.version++,
+    roster_set(&after, &group.roster);
+    after.version++;
     after.time_ms = T0 + 13; /* as a node of the released version makes it: it puts nothing right */
     memcpy(after.group_id, group.id, HASH_BYTES), memcpy(after.previous, group.hash, HASH_BYTES);
     assert_int_equal(take(&group, 2, &after), OK);
@@ -283,7 +291,7 @@ static void test_contradiction(void **state) {
 
 /* While a line is cut one side removes, removes again and closes: whichever side's roster is followed, all of that holds. */
 static void test_both_sides(void **state) {
-    struct roster next, last;
+    SCOPED_ROSTER struct roster next = {0}, last = {0};
     (void)state;
     sample(2, 1);
     assert_true(roster_add(&roster, ids[7]) == OK && roster_add(&roster, ids[8]) == OK && roster_add(&roster, ids[9]) == OK);
@@ -314,7 +322,7 @@ static void test_both_sides(void **state) {
 
 /* Two admins remove each other: the one listed first stays, and can go on. */
 static void test_each_other(void **state) {
-    struct roster one, two;
+    SCOPED_ROSTER struct roster one = {0}, two = {0};
     (void)state;
     sample(3, 1);
     opened(&group);
@@ -328,7 +336,7 @@ static void test_each_other(void **state) {
 
 /* One admin contradicts itself: the lower hash, everywhere. */
 static void test_equivocation(void **state) {
-    struct roster one, two;
+    SCOPED_ROSTER struct roster one = {0}, two = {0};
     uint8_t hash_one[HASH_BYTES], hash_two[HASH_BYTES];
     (void)state;
     sample(1, 1);
@@ -346,7 +354,7 @@ static void test_equivocation(void **state) {
 
 /* Versions that come in the wrong order, and a newcomer who gets the first and the newest only; one that a stranger signed begins nothing. */
 static void test_order_and_newcomer(void **state) {
-    struct roster versions[5];
+    static struct roster versions[5];
     (void)state;
     sample(2, 1);
     opened(&group), opened(&other);
@@ -357,7 +365,7 @@ static void test_order_and_newcomer(void **state) {
     }
     assert_int_equal(take(&other, 24, &versions[4]), OK);
     assert_int_equal(other.roster.version, 1);
-    struct roster seized; /* its only admin signs it, whom nobody of the first version vouches for */
+    SCOPED_ROSTER struct roster seized = {0}; /* its only admin signs it, whom nobody of the first version vouches for */
     group_next(&group, &seized, T0 + 90);
     memcpy(seized.admins[0], ids[20], AGENCY_ID_BYTES);
     seized.admin_count = 1;
@@ -375,7 +383,7 @@ static void test_order_and_newcomer(void **state) {
 
 /* However many members fill the places, an admin's word finds one. */
 static void test_crowd(void **state) {
-    struct roster next;
+    SCOPED_ROSTER struct roster next = {0};
     (void)state;
     sample(1, 1);
     opened(&group);
@@ -392,7 +400,7 @@ static void test_crowd(void **state) {
 
 /* A removed admin who leaves a number out does not come back by that, nor does a closed group, nor is what stands for ever changed. */
 static void test_no_leap(void **state) {
-    struct roster removal, leap;
+    SCOPED_ROSTER struct roster removal = {0}, leap = {0};
     (void)state;
     sample(2, 1);
     opened(&group);
@@ -433,7 +441,7 @@ static void test_no_leap(void **state) {
 
 /* Strangers fill no places, long lives keep few versions, and what is kept comes back the same. */
 static void test_bounds_of_versions(void **state) {
-    struct roster next;
+    SCOPED_ROSTER struct roster next = {0};
     struct buf saved = {0}, again = {0};
     (void)state;
     sample(1, 1);
@@ -455,7 +463,7 @@ static void test_bounds_of_versions(void **state) {
     assert_int_equal(group_save(&saved, &group), OK);
     assert_int_equal(group_load(&other, bytes_of_buf(&saved)), OK);
     assert_memory_equal(group.hash, other.hash, HASH_BYTES);
-    assert_memory_equal(&group.roster, &other.roster, sizeof group.roster);
+    assert_same(&group.roster, &other.roster);
     assert_int_equal(group_save(&again, &other), OK);
     assert_true(bytes_equal(bytes_of_buf(&saved), bytes_of_buf(&again)));
     for (size_t cut = 0; cut < saved.size; cut += 37) assert_int_not_equal(group_load(&third, bytes_of(saved.data, cut)), OK);
@@ -546,7 +554,7 @@ static void test_any_order(void **state) {
             authors[i] = 1 + random_below(&random, 5); /* sometimes no admin */
             /* Half of them sign what another has said before. */
             if (i > 0 && random_below(&random, 2))
-                changes[i] = changes[random_below(&random, (uint32_t)i)];
+                roster_set(&changes[i], &changes[random_below(&random, (uint32_t)i)]);
             else
                 group_next(at, &changes[i], T0 + 100 * i), change_any(&random, &changes[i]);
             for (size_t k = 0; k < NODES; k++)

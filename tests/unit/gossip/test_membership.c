@@ -18,6 +18,7 @@ static struct membership member, other;
 static struct buf first_of(size_t admins, uint8_t threshold) {
     struct buf first = {0};
     for (size_t i = 0; i < 16; i++) put_be16(ids[i], (uint16_t)i);
+    roster_free(&roster);
     roster =
         (struct roster){.version = 1, .time_ms = T0, .ceiling = TLP_AMBER, .starts_ms = T0, .hidden = true, .admin_count = admins};
     strcpy(roster.name, "shade");

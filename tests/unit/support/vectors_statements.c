@@ -15,8 +15,10 @@
 
 /* --- PROTOCOL.md 5.7: group membership --- */
 
-static struct roster roster_first(void) {
+/* Valid until the next call, as is the result of roster_next. */
+static const struct roster *roster_first(void) {
     static struct roster roster;
+    roster_free(&roster);
     roster = (struct roster){.version = 1, .time_ms = GROUP_MS, .ceiling = TLP_AMBER, .starts_ms = GROUP_MS, .threshold = 1};
     strcpy(roster.name, "nightfall");
     strcpy(roster.purpose, "a joint operation");
@@ -31,7 +33,7 @@ static struct roster roster_first(void) {
         }
         if (i < 2) memcpy(roster.admins[roster.admin_count++], id, sizeof id);
     }
-    return roster;
+    return &roster;
 }
 
 static struct buf roster_bytes(const struct roster *roster) {
@@ -93,19 +95,20 @@ static void roster_refused(const struct roster *good, const struct roster *other
 
 static void rosters_refused(void) {
     static struct roster good, other, decoded;
-    good = other = roster_first();
+    roster_set(&good, roster_first());
+    roster_set(&other, &good);
     other.threshold = 2;
     roster_refused(&good, &other, 3); /* a threshold above the number of admins */
-    other = good;
+    roster_set(&other, &good);
     other.ceiling = TLP_GREEN;
     roster_refused(&good, &other, 6);
-    other = good;
+    roster_set(&other, &good);
     other.history = ROSTER_HISTORY_ALL;
     roster_refused(&good, &other, 2);
-    other = good;
+    roster_set(&other, &good);
     other.name[0] = 'x';
     roster_refused(&good, &other, '-');
-    other = good;
+    roster_set(&other, &good);
     memcpy(other.lead, good.admins[1], AGENCY_ID_BYTES);
     roster_refused(&good, &other, (uint8_t)~good.lead[0]); /* the group's lead agency is not a member */
     struct buf bytes = roster_bytes(&good);
@@ -135,50 +138,50 @@ static void roster_pair(const struct roster *before, const struct roster *next, 
     buf_free(&two);
 }
 
-static struct roster roster_next(const struct roster *before) {
+static const struct roster *roster_next(const struct roster *before) {
     static struct roster next;
     struct buf bytes = roster_bytes(before);
-    next = *before;
+    roster_set(&next, before);
     roster_hash(next.previous, bytes_of_buf(&bytes));
     if (before->version == 1) memcpy(next.group_id, next.previous, HASH_BYTES);
     next.version++;
     next.time_ms += 1000;
     buf_free(&bytes);
-    return next;
+    return &next;
 }
 
 static void roster_pairs(void) {
     static struct roster first, second, third;
     uint8_t id[32];
     fixture_seed(id, 84);
-    first = roster_first();
-    second = roster_next(&first);
+    roster_set(&first, roster_first());
+    roster_set(&second, roster_next(&first));
     enum err err = roster_add(&second, id);
     assert(err == OK);
     second.threshold = 2;
     roster_vector(&second);
     roster_pair(&first, &second, true);
-    third = roster_next(&second);
+    roster_set(&third, roster_next(&second));
     fixture_seed(id, 82);
     err = roster_remove(&third, id);
     assert(err == OK);
     roster_vector(&third);
     roster_pair(&second, &third, true);
     roster_pair(&first, &third, false); /* one version is missing between them */
-    third = roster_next(&second);
+    roster_set(&third, roster_next(&second));
     third.previous[0] ^= 1;
     roster_pair(&second, &third, false);
-    third = roster_next(&second);
+    roster_set(&third, roster_next(&second));
     third.ceiling = TLP_RED;
     roster_pair(&second, &third, false);
-    third = roster_next(&second);
+    roster_set(&third, roster_next(&second));
     third.time_ms = second.time_ms - 1;
     for (size_t i = 0; i < third.member_count; i++) third.members[i].since_ms = first.time_ms;
     roster_pair(&second, &third, false); /* dated before the previous version */
-    third = roster_next(&second);
+    roster_set(&third, roster_next(&second));
     third.members[0].since_ms--;
     roster_pair(&second, &third, false); /* the new version changes the history of earlier ones */
-    third = roster_next(&second);
+    roster_set(&third, roster_next(&second));
     for (size_t i = 0, kept = 0; i < second.member_count; i++) /* a member's row is missing */
         if (memcmp(second.members[i].agency_id, id, sizeof id) != 0) {
             third.members[kept++] = second.members[i];
@@ -186,7 +189,7 @@ static void roster_pairs(void) {
         }
     roster_pair(&second, &third, false);
     second.closed = true;
-    third = roster_next(&second);
+    roster_set(&third, roster_next(&second));
     third.closed = false;
     roster_pair(&second, &third, false);
 }
@@ -194,7 +197,7 @@ static void roster_pairs(void) {
 static void standings(void) {
     static struct roster roster;
     static struct standing standing;
-    roster = roster_first();
+    roster_set(&roster, roster_first());
     struct buf bytes = roster_bytes(&roster), encoded = {0};
     uint8_t id[HASH_BYTES];
     roster_hash(id, bytes_of_buf(&bytes));
@@ -445,7 +448,7 @@ static void shares(void) {
 void vectors_statements(void) {
     static struct roster first;
     vectors_items();
-    first = roster_first();
+    roster_set(&first, roster_first());
     roster_vector(&first);
     rosters_refused();
     roster_pairs();

@@ -97,7 +97,7 @@ static enum err opened(struct group_file file, uint32_t without, uint32_t votes,
     struct pack_reader reader = pack_reader_of(file.handovers.values);
     struct buf list = {0}, binary = {0};
     uint8_t id[HASH_BYTES];
-    struct roster first;
+    SCOPED_ROSTER struct roster first = {0};
     uint32_t count = 0;
     for (uint32_t i = 0; i < file.handovers.count; i++) {
         struct buf kept = {0}, encoded = {0};

@@ -221,8 +221,14 @@ struct world *story_full_lists(void) {
     struct world *world = world_open(1, 31);
     step(world, A, "group create crowd");
     struct roster *roster = &groups_of(world->nodes[A].engine)->list[0]->group->roster;
-    for (uint8_t id[AGENCY_ID_BYTES] = {1}; roster->member_count < LIMIT_GROUP_MEMBERS * 7 / 8; id[0]++)
-        assert_int_equal(roster_add(roster, id), OK);
+    const uint8_t unheard[AGENCY_ID_BYTES] = {0xff};
+    assert_int_equal(roster_add(roster, unheard), OK);
+    for (uint8_t id[AGENCY_ID_BYTES] = {2}; roster->member_count < LIMIT_GROUP_LEVEL_0; put_be32(id, get_be32(id) + 1))
+        assert_true(roster_add(roster, id) == OK && roster_remove(roster, id) == OK);
+    waits(world, A, "group.rows-older", "crowd", "or are removed");
+    for (uint8_t id[AGENCY_ID_BYTES] = {1}; roster->member_count < LIMIT_GROUP_MEMBERS * 7 / 8; put_be32(id, get_be32(id) + 1))
+        assert_true(roster_add(roster, id) == OK && roster_remove(roster, id) == OK);
+    waits(world, A, "group.roster-withheld", "crowd", "until they have joined");
     waits(world, A, "limit.members", "crowd", "need a new group");
     waits(world, A, "group.rows", "crowd", "Found its successor");
     restart(world, A);

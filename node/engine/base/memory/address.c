@@ -59,8 +59,7 @@ static struct bytes refused_pack(uint8_t out[static REFUSED_BYTES], const struct
         if (group_place(known->group, id) != ROSTER_MEMBER) continue;
         if (!engine_agency(engine, id) || memcmp(id, engine->agency_id, AGENCY_ID_BYTES) == 0) continue;
         if (!exclusion_lets(bytes_of_buf(&draft->withheld), id) || ids_have_agency(bytes_of_buf(&draft->recipients), id) ||
-            ids_have_agency(bytes_of_buf(&draft->away), id) ||
-            ids_have_agency(bytes_of(known->newcomers, known->newcomer_count * AGENCY_ID_BYTES), id))
+            ids_have_agency(bytes_of_buf(&draft->away), id) || ids_have_agency(bytes_of_buf(&known->newcomers), id))
             continue;
         put_be32(out + size, member_mark(member));
         size += sizeof(uint32_t);

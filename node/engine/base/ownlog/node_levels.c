@@ -130,6 +130,32 @@ bool node_has_level(const struct engine *engine, const uint8_t node_id[static NO
     return memcmp(node_id, engine->node_id, NODE_ID_BYTES) == 0 || (row && (FEATURES_HERE & ~row->features) == 0);
 }
 
+/* A node that was lost and never revoked must not hold its agency back for good. */
+static bool is_sealed_to(const struct engine *engine, const struct agency_node *node) {
+    const struct prekey *prekey = node->revoked ? nullptr : gossip_prekey(engine->gossip, node->id);
+    return prekey && prekey_sealable(prekey, engine_wall_ms(engine));
+}
+
+bool agency_has_level(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
+    const struct agency *agency = engine_agency(engine, agency_id);
+    bool any = false;
+    for (size_t i = 0; agency && i < agency->node_count; i++) {
+        const bool has = !agency->nodes[i].revoked && node_has_level(engine, agency->nodes[i].id);
+        if (!has && is_sealed_to(engine, &agency->nodes[i])) return false;
+        any |= has;
+    }
+    return any;
+}
+
+bool agency_told_level_0(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
+    const struct agency *agency = engine_agency(engine, agency_id);
+    for (size_t i = 0; agency && i < agency->node_count; i++) {
+        const struct agency_node *node = &agency->nodes[i];
+        if (node_level_known(engine, node->id) && !node_has_level(engine, node->id) && is_sealed_to(engine, node)) return true;
+    }
+    return false;
+}
+
 bool agency_is_basic(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
     const struct agency *agency = engine_agency(engine, agency_id);
     for (size_t i = 0; agency && i < agency->node_count; i++)

@@ -43,7 +43,11 @@ bool node_was_met(const struct engine *engine, const uint8_t node_id[static NODE
 bool node_is_basic(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);
 /* Has the node announced level 1 or later? A node of which nothing is known has level 0, and gets nothing that level 1 adds. */
 bool node_has_level(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);
-/* False for an agency that is not pinned. */
+/* Has a node of the agency announced level 1, and also each other one that a statement would be sealed to? */
+bool agency_has_level(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
+/* Has one of these nodes announced level 0? */
+bool agency_told_level_0(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
+/* False for an agency that is not pinned, as are the two above. */
 bool agency_is_basic(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 
 /* May basic nodes get this object or statement? */

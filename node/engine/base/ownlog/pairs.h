@@ -11,9 +11,10 @@
 
 #include "gossip/core/audience.h"
 #include "gossip/records/entry.h"
+#include "gossip/records/limits.h"
 #include "node/engine/base/runtime/state.h"
 
-#define PAIRS_MAX 2048 /* most recipient nodes with an ML-KEM shared secret; for further ones we encrypt with X25519 alone */
+#define PAIRS_MAX LIMIT_LOGS /* most recipient nodes with an ML-KEM shared secret: all that can be pinned */
 
 /* How long a payload with ML-KEM ciphertexts is kept: as long as blocks are, so that a reader that catches up with blocks from
    relays gets their ciphertexts there too. No prekey is sealed to for that long, so no new epoch depends on an expired payload. */

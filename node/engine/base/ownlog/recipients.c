@@ -23,12 +23,6 @@ bool recipients_id(const struct engine *engine, struct bytes name, uint8_t agenc
     return name.size == 2 * AGENCY_ID_BYTES && hex_decode(agency_id, AGENCY_ID_BYTES, name);
 }
 
-static bool pinned(const struct engine *engine, const uint8_t *agency_id, size_t *index) {
-    for (*index = 0; *index < gossip_agency_count(engine->gossip); ++*index)
-        if (memcmp(gossip_agency(engine->gossip, *index)->id, agency_id, AGENCY_ID_BYTES) == 0) return true;
-    return false;
-}
-
 /* Returns the reason why nothing can be sealed to the agency. */
 static const char *away_reason(const struct agency *agency, enum err err) {
     bool revoked = err == ERR_NO_PREKEY && agency->node_count > 0;
@@ -39,7 +33,7 @@ static const char *away_reason(const struct agency *agency, enum err err) {
 const char *recipients_unreachable(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
     struct audience audience = {0};
     size_t index;
-    if (!pinned(engine, agency_id, &index)) return "not pinned here";
+    if (!engine_agency_index(engine, agency_id, &index)) return "not pinned here";
     if (index == 0) return NULL;
     enum err err = audience_add(&audience, engine->gossip, index, engine_wall_ms(engine));
     audience_free(&audience);
@@ -51,7 +45,8 @@ bool recipients_reach_node(const struct engine *engine, const uint8_t agency_id[
     struct audience audience = {0};
     size_t index;
     bool found = false;
-    if (pinned(engine, agency_id, &index) && audience_add(&audience, engine->gossip, index, engine_wall_ms(engine)) == OK)
+    if (engine_agency_index(engine, agency_id, &index) &&
+        audience_add(&audience, engine->gossip, index, engine_wall_ms(engine)) == OK)
         for (size_t i = 0; i < audience.count && !found; i++)
             found = memcmp(audience.readers[i].node_id, node_id, NODE_ID_BYTES) == 0;
     audience_free(&audience);
@@ -129,7 +124,7 @@ struct resolving {
 
 static bool put(struct resolving *resolving, struct setexpr_set *set, const uint8_t *agency_id) {
     size_t index, at = 0;
-    if (pinned(resolving->engine, agency_id, &index)) {
+    if (engine_agency_index(resolving->engine, agency_id, &index)) {
         if (index > 0) setexpr_put(set, index);
         return true;
     }
@@ -199,7 +194,8 @@ static bool atom(void *context, const struct setexpr_step *step, struct setexpr_
     }
     if (!engine_agency_of_name(engine, step->name, id))
         return refuse_as(resolving, ERR_NOT_FOUND, "recipient.unknown", WITH(name, step->name));
-    if (!pinned(engine, id, &index)) return refuse_as(resolving, ERR_NOT_FOUND, "recipient.card", WITH(name, step->name));
+    if (!engine_agency_index(engine, id, &index))
+        return refuse_as(resolving, ERR_NOT_FOUND, "recipient.card", WITH(name, step->name));
     /* A fetched list goes on without it (publish/omitted.h). */
     if (partner_suspended(engine, id) && !resolving->limits && !resolving->supposed && !resolving->publication->user.fetches)
         return refuse_as(resolving, ERR_DENIED,
@@ -300,7 +296,7 @@ enum err recipients_say(struct engine *engine, struct store_batch *batch, const 
     for (size_t i = 0; err == OK && i < statement->agency_count; i++) {
         const uint8_t *id = statement->agencies + i * AGENCY_ID_BYTES;
         size_t index;
-        if (!pinned(engine, id, &index) || index == 0) continue;
+        if (!engine_agency_index(engine, id, &index) || index == 0) continue;
         if (!recipients_unreachable(engine, id) && !(statement->cause && sealing_needs_key(engine, id))) {
             memcpy(now[ready++], id, AGENCY_ID_BYTES);
         } else {

@@ -107,8 +107,7 @@ static void record_write(struct engine *engine, struct buf *out, const struct st
 
 static bool sound(const struct statement *statement) {
     return statement_is(bytes_of_text(statement->type)) && strlen(statement->type) <= ITEM_TYPE_BYTES_MAX &&
-           statement->text.size > 0 &&
-           statement->text.size <= (statement->cause ? STATEMENT_OBJECT_BYTES_MAX : STATEMENT_TEXT_BYTES_MAX) &&
+           statement->text.size > 0 && statement->text.size <= STATEMENT_TEXT_BYTES_MAX &&
            statement->agency_count <= STATEMENT_AGENCIES_MAX && statement->tlp >= TLP_CLEAR && statement->tlp <= TLP_RED &&
            (statement->carriage == CARRIAGE_RELAY || statement->carriage == CARRIAGE_DIRECT);
 }
@@ -228,11 +227,10 @@ static enum err audience_resolve(struct engine *engine, struct audience *audienc
     uint64_t now_ms = engine_wall_ms(engine);
     if (audience_add(audience, engine->gossip, 0, now_ms) != OK) return ERR_NO_PREKEY;
     for (size_t at = 0; at < readers.size; at += AGENCY_ID_BYTES) {
-        for (size_t index = 1; index < gossip_agency_count(engine->gossip); index++) {
-            if (memcmp(gossip_agency(engine->gossip, index)->id, readers.data + at, AGENCY_ID_BYTES) != 0) continue;
-            if (audience_add(audience, engine->gossip, index, now_ms) != OK) return ERR_NO_PREKEY;
-            found++;
-        }
+        size_t index;
+        if (!engine_agency_index(engine, readers.data + at, &index) || index == 0) continue;
+        if (audience_add(audience, engine->gossip, index, now_ms) != OK) return ERR_NO_PREKEY;
+        found++;
     }
     audience_seal(audience);
     return found > 0 || readers.size == 0 ? OK : ERR_NOT_FOUND;

@@ -11,17 +11,19 @@
 #include "node/engine/base/runtime/records.h"
 #include "gossip/records/entry.h"
 #include "gossip/records/item.h"
+#include "gossip/records/limits.h"
 #include "node/store/store.h"
 #include "node/engine/base/runtime/state.h"
 
-#define STATEMENT_TEXT_BYTES_MAX (64 * 1024)
-/* of a statement that carries an object, such as a part of a file: it fits into a block without compression */
-#define STATEMENT_OBJECT_BYTES_MAX (240 * 1024)
-#define STATEMENT_AGENCIES_MAX     1024
+/* It fits into a block without compression. The largest are a part of a file, and a full roster. */
+#define STATEMENT_TEXT_BYTES_MAX (240 * 1024)
+#define STATEMENT_LIST_BYTES     (32 * 1024) /* a list of ids that may be of any length is sent in parts of this size */
+#define STATEMENT_AGENCIES_MAX   LIMIT_AGENCIES
 /* most statements that may wait in the queue to be sealed into a block of this node's log */
 #define STATEMENT_WAITING_MAX 100000
-/* limit on the total size of the statements that wait to be sealed into a block of this node's log */
-#define STATEMENT_BYTES_MAX (64u << 20)
+/* limit on the total size of the statements that wait to be sealed into a block of this node's log. The cards of a full
+   roster, each with the ids of all its readers, take 130 MiB. */
+#define STATEMENT_BYTES_MAX (192u << 20)
 /* most statements with the same recipients that go into one block */
 #define STATEMENT_BATCH_MAX 256
 /* The only statement that a restored node writes before it has caught up (siblings/common_records.h). */

@@ -1,5 +1,6 @@
 #include "node/engine/base/policy/follows.h"
 
+#include "crypto/bisect.h"
 #include "gossip/codec/schema_table.h"
 #include "node/engine/base/policy/groups.h"
 #include "node/engine/base/runtime/runtime.h"
@@ -68,21 +69,28 @@ static bool one_of_many(const struct group *group, const struct follow_terms *te
     const uint64_t at_ms = group_removed_ms(group, agency_id);
     size_t count = 0;
     if (follows_list_has(terms->former, agency_id)) return false;
-    for (const struct roster_member *row = group->roster.members; row < group->roster.members + group->roster.member_count; row++) {
-        const uint64_t removed_ms = group_removed_ms(group, row->agency_id);
+    for (size_t i = 0; i < group->roster.member_count && count <= FOLLOWS_CHANGES_MAX; i++) {
+        const struct roster_member *row = &group->roster.members[i];
+        const uint64_t removed_ms = group->contested_count > 0 ? group_removed_ms(group, row->agency_id) : row->removed_ms;
         count += removed_ms != 0 && removed_ms <= at_ms && removed_ms + DAY_MS > at_ms &&
                  !follows_list_has(terms->former, row->agency_id);
     }
     return count > FOLLOWS_CHANGES_MAX;
 }
 
+/* The ties stay sorted. */
 static struct follow_tie *tie_take(struct buf *ties, const uint8_t *agency_id) {
     struct follow_tie *list = (void *)ties->data, fresh = {0};
-    for (size_t i = 0; i < ties->size / sizeof fresh; i++)
-        if (memcmp(list[i].agency_id, agency_id, AGENCY_ID_BYTES) == 0) return &list[i];
+    const size_t count = ties->size / sizeof fresh;
+    const size_t at = BISECT(i, 0, count, memcmp(list[i].agency_id, agency_id, AGENCY_ID_BYTES) < 0);
+    if (at < count && memcmp(list[at].agency_id, agency_id, AGENCY_ID_BYTES) == 0) return &list[at];
     memcpy(fresh.agency_id, agency_id, AGENCY_ID_BYTES);
     buf_put_raw(ties, &fresh, sizeof fresh);
-    return ties->failed ? NULL : (void *)(ties->data + ties->size - sizeof fresh);
+    if (ties->failed) return NULL;
+    list = (void *)ties->data;
+    memmove(list + at + 1, list + at, (count - at) * sizeof fresh);
+    list[at] = fresh;
+    return &list[at];
 }
 
 static void roster_tie(const struct engine *engine, struct buf *ties, const struct group_known *known,
@@ -129,16 +137,23 @@ static const struct follows *ties_make(const struct engine *engine) {
         if (engine->names[i].by_roster && (tie = tie_take(&follows->ties, engine->names[i].agency_id)) != NULL)
             tie->by_roster = true;
     const size_t count = follows->ties.size / sizeof *tie;
-    if (count > 1) qsort(follows->ties.data, count, sizeof *tie, ties_order);
-    for (size_t i = 0; i < count; i++) {
+    /* Searching the pins for each former member would take their product. */
+    bool *pinned = calloc(count + 1, sizeof *pinned);
+    follows->ties.failed |= !pinned;
+    for (size_t i = 0; pinned && count > 0 && i < gossip_agency_count(engine->gossip); i++) {
+        tie = bsearch(gossip_agency(engine->gossip, i)->id, follows->ties.data, count, sizeof *tie, ties_order);
+        if (tie) pinned[tie - (struct follow_tie *)(void *)follows->ties.data] = true;
+    }
+    for (size_t i = 0; pinned && i < count; i++) {
         tie = (struct follow_tie *)(void *)follows->ties.data + i;
         /* Removing an expelled member's pin must not bring its values back. */
-        const bool unpinned = tie->label_max == TLP_NONE && !engine_agency(engine, tie->agency_id);
+        const bool unpinned = tie->label_max == TLP_NONE && !pinned[i];
         tie->unlisted = tie->label_max == TLP_NONE && (tie->by_roster || (!unpinned && !is_kept(follows, tie)));
         tie->expelled &= tie->unlisted || unpinned;
         tie->unblocks &= tie->unlisted || unpinned;
         if (tie->unblocks) buf_put_raw(&follows->unblocking, tie->agency_id, AGENCY_ID_BYTES);
     }
+    free(pinned);
     follows->made_at = follows->ties.failed ? 0 : follows_changes(engine) + 1;
     return follows;
 }

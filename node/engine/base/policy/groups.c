@@ -19,6 +19,7 @@ void group_known_free(struct group_known *known) {
     if (known->group) group_free(known->group);
     free(known->group);
     buf_free(&known->agreed);
+    buf_free(&known->newcomers);
     buf_free(&known->leavers);
     buf_free(&known->pass_missed);
     free(known);
@@ -221,11 +222,12 @@ SCHEMA(group_row, IS(1), BOOL(roster), FIXED(introducer), FIXED(told), BOOL(over
 enum err group_keep(struct store_batch *batch, const struct group_known *known) {
     SCOPED struct buf value = {0}, part = {0};
     if (known->carried) return OK;
+    if (known->newcomers.failed) return ERR_MEMORY;
     enum err err = known->group ? group_save(&part, known->group) : membership_save(&part, &known->membership);
     struct group_row row = {.roster = known->group != NULL, .over = known->over, .purge_from = known->purge_from};
     row.pass_cursor = known->pass_cursor;
     row.pass_old_until = known->pass_old_until;
-    row.newcomers = bytes_of(known->newcomers, known->newcomer_count * AGENCY_ID_BYTES);
+    row.newcomers = bytes_of_buf(&known->newcomers);
     row.part = bytes_of_buf(&part);
     memcpy(row.introducer, known->introducer, AGENCY_ID_BYTES);
     memcpy(row.told, known->told, HASH_BYTES);
@@ -249,8 +251,8 @@ static enum err known_read(struct group_known *out, struct bytes value) {
     out->purge_from = row.purge_from;
     out->pass_cursor = row.pass_cursor;
     out->pass_old_until = row.pass_old_until;
-    if (row.newcomers.size > 0) memcpy(out->newcomers, row.newcomers.data, row.newcomers.size);
-    out->newcomer_count = row.newcomers.size / AGENCY_ID_BYTES;
+    buf_put(&out->newcomers, row.newcomers);
+    if (out->newcomers.failed) return ERR_MEMORY;
     memcpy(out->introducer, row.introducer, AGENCY_ID_BYTES);
     memcpy(out->told, row.told, HASH_BYTES);
     if (!row.roster) {

@@ -49,9 +49,7 @@ struct group_known {
     uint64_t purge_late;
     /* the ended group's objects were already removed once since start-up; later removals are not reported to the operator */
     bool purged;
-    /* New members that still need this node's objects from before they joined. */
-    uint8_t newcomers[GROUPS_NEWCOMERS_MAX][AGENCY_ID_BYTES];
-    size_t newcomer_count;
+    struct buf newcomers; /* ids of the new members that still need this node's objects from before they joined */
     /* if this agency is an admin of a hidden group: members' objects before this store position have been forwarded to the other
        members */
     uint64_t pass_cursor;

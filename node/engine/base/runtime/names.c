@@ -26,19 +26,45 @@ static const char *list_author_name(const struct engine *engine, const uint8_t *
     return row ? row->author : LIST_AUTHOR_PREFIX "?";
 }
 
+/* Where an id was found last. A search begins there, so a loop over a thousand members does not search a thousand pins for each. */
+struct last_found {
+    uint16_t agency, name;
+};
+
+static struct last_found *last_of(const uint8_t *agency_id) {
+    static struct last_found places[16 * LIMIT_AGENCIES]; /* one thread; ids are hashes */
+    return &places[get_be32(agency_id) % countof(places)];
+}
+
 const char *engine_agency_name(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
     if (memcmp(agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0) return engine->own_name;
-    for (size_t i = 0; i < engine->name_count; i++)
-        if (memcmp(engine->names[i].agency_id, agency_id, AGENCY_ID_BYTES) == 0) return engine->names[i].name;
+    uint16_t *last = &last_of(agency_id)->name;
+    for (size_t i = 0; i < engine->name_count; i++) {
+        const size_t at = (*last + i) % engine->name_count;
+        if (memcmp(engine->names[at].agency_id, agency_id, AGENCY_ID_BYTES) != 0) continue;
+        *last = (uint16_t)at;
+        return engine->names[at].name;
+    }
     const char *carried = carried_author_name(engine, agency_id);
     if (carried) return carried;
     return list_is_author(agency_id) ? list_author_name(engine, agency_id) : CONTROL_NAMELESS;
 }
 
+bool engine_agency_index(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], size_t *out) {
+    const size_t count = gossip_agency_count(engine->gossip);
+    uint16_t *last = &last_of(agency_id)->agency;
+    for (size_t i = 0; i < count; i++) {
+        *out = (*last + i) % count;
+        if (memcmp(gossip_agency(engine->gossip, *out)->id, agency_id, AGENCY_ID_BYTES) != 0) continue;
+        *last = (uint16_t)*out;
+        return true;
+    }
+    return false;
+}
+
 const struct agency *engine_agency(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
-    for (size_t i = 0; i < gossip_agency_count(engine->gossip); i++)
-        if (memcmp(gossip_agency(engine->gossip, i)->id, agency_id, AGENCY_ID_BYTES) == 0) return gossip_agency(engine->gossip, i);
-    return NULL;
+    size_t index;
+    return engine_agency_index(engine, agency_id, &index) ? gossip_agency(engine->gossip, index) : NULL;
 }
 
 bool engine_agency_of_name(const struct engine *engine, struct bytes name, uint8_t agency_id[static AGENCY_ID_BYTES]) {

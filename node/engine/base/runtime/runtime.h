@@ -214,6 +214,8 @@ const char *engine_agency_name(const struct engine *engine, const uint8_t agency
 /* Returns the agency with this id if it is pinned or is this node's own; otherwise null. The pointer is valid only until the gossip
    core handles its next event. */
 const struct agency *engine_agency(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
+/* The same as an index for gossip_agency. */
+bool engine_agency_index(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], size_t *out);
 /* Was the agency introduced by a partner and accepted by the policy file alone, without a person's approval? */
 bool engine_agency_by_policy(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 bool engine_agency_of_name(const struct engine *engine, struct bytes name, uint8_t agency_id[static AGENCY_ID_BYTES]);

@@ -286,8 +286,7 @@ static enum err notice_encode(struct making *making, struct buf *out) {
     notice.reason = making->reason;
     notice.items = recall_items_pack(&items, making->recall.map);
     /* The ids are optional: a recall of very many objects leaves them out. */
-    if (making->ids.size < STATEMENT_TEXT_BYTES_MAX / 2)
-        notice.ids = (struct schema_list){making->id_count, bytes_of_buf(&making->ids)};
+    if (making->ids.size < STATEMENT_LIST_BYTES) notice.ids = (struct schema_list){making->id_count, bytes_of_buf(&making->ids)};
     enum err err = items.failed ? ERR_MEMORY : recall_notice_write(&text, &notice);
     if (err == OK)
         err = statement_item(making->engine, out,

@@ -173,14 +173,14 @@ static void returned_tell(struct engine *engine, const struct matter_visitor *vi
 /* Finds the last version in force by which admins were appointed or dismissed, or the threshold was set. */
 static const struct group_version *admins_changed(const struct group *group, struct roster *out) {
     const struct group_version *last = NULL;
-    struct roster roster, before;
+    SCOPED_ROSTER struct roster roster = {0}, before = {0};
     for (size_t i = 0; i < group->version_count; i++) {
         const struct group_version *version = group->versions[i];
         if (!version->in_force || (last && last->version > version->version)) continue;
         if (roster_decode(&roster, bytes_of_buf(&version->bytes)) != OK) continue;
         if (!group_before(group, &roster, &before) || !handover_decided(&before, &roster)) continue;
         last = version;
-        *out = roster;
+        roster_set(out, &roster);
     }
     return last;
 }
@@ -188,7 +188,7 @@ static const struct group_version *admins_changed(const struct group *group, str
 static void admins_tell(struct engine *engine, const struct matter_visitor *visitor, const struct group_known *known) {
     char name[TRUST_NAME_BYTES_MAX + 1];
     struct crowd admins = {0};
-    struct roster roster;
+    SCOPED_ROSTER struct roster roster = {0};
     const struct group_version *version = following_governs(engine, known) ? admins_changed(known->group, &roster) : NULL;
     if (!version || group_version_signed(version, engine->agency_id) || roster_place(&roster, engine->agency_id) != ROSTER_MEMBER)
         return;

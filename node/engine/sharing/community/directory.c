@@ -88,7 +88,6 @@ static void row_put(struct engine *engine, struct document_rows *rows, const str
 }
 
 enum err directory_ask(struct engine *engine, struct client *client, const struct frame *frame) {
-    struct entry_of entries[LIMIT_GROUP_MEMBERS];
     struct document_rows rows = {0};
     struct follow_terms terms;
     struct group_known *known;
@@ -100,6 +99,8 @@ enum err directory_ask(struct engine *engine, struct client *client, const struc
     const struct roster *roster = &known->group->roster;
     const bool follows = follows_group(engine, known->id, &terms);
     bool community = follows;
+    struct entry_of *entries = calloc(roster->member_count, sizeof *entries);
+    if (!entries) return ERR_MEMORY;
     for (size_t i = 0; i < roster->member_count; i++) {
         entries[i].member = &roster->members[i];
         directory_name(engine, roster->members[i].agency_id, entries[i].name);
@@ -107,6 +108,7 @@ enum err directory_ask(struct engine *engine, struct client *client, const struc
     }
     qsort(entries, roster->member_count, sizeof *entries, entries_order);
     for (size_t i = 0; i < roster->member_count; i++) row_put(engine, &rows, known, &entries[i]);
+    free(entries);
     agency_fingerprint(fingerprint, known->id);
     err = reply(client, frame, KEY("community", (bool)(community && !group_hidden(known))), KEY("directory", &rows),
                 KEY("fingerprint", fingerprint), KEY("followed_up_to", follows ? tlp_name(terms.label_max) : ""),

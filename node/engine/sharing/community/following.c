@@ -77,7 +77,7 @@ enum err following_pin(struct engine *engine, const struct client *client, const
 
 /* Lists the members whose addition this agency has signed as an admin. */
 static void signed_list(const struct engine *engine, const struct group *group, struct buf *out) {
-    struct roster roster, before;
+    SCOPED_ROSTER struct roster roster = {0}, before = {0};
     for (size_t i = 0; i < group->version_count; i++) {
         const struct group_version *version = group->versions[i];
         if (!version->in_force || !group_version_signed(version, engine->agency_id)) continue;
@@ -185,6 +185,18 @@ static void proposed_tell(struct engine *engine, const struct group_known *known
     }
 }
 
+/* At an admin: a member gets a large roster once it is known to read it (groups/group_large.h). */
+static void rosters_tell(struct engine *engine, const struct group_known *known) {
+    struct group_listeners fresh = {0};
+    struct told_round round;
+    if (!told_begin(engine, &round, known, TOLD_ROSTERS, 0)) return;
+    for (size_t i = 0; i < round.fresh; i++) group_listener_add(engine, &fresh, round.ids[i]);
+    struct store_batch *batch = store_batch_new(engine->store);
+    const enum err err = group_tell_members_again(engine, batch, known, &fresh);
+    store_commit(engine->store, batch, 0);
+    told_end(engine, &round, err == OK);
+}
+
 static void group_tell_members(struct engine *engine, struct group_known *known) {
     struct follow_terms terms;
     profiles_tell(engine, known);
@@ -248,8 +260,11 @@ void following_work(struct engine *engine) {
     }
     if (following->look_ms != 0 && following->tell_ms != 0 && now_ms >= following->tell_ms) {
         following->tell_ms = 0;
-        for (size_t i = 0; !publisher_barred(engine) && i < groups_of(engine)->count; i++)
-            if (following_governs(engine, groups_of(engine)->list[i])) group_tell_members(engine, groups_of(engine)->list[i]);
+        for (size_t i = 0; !publisher_barred(engine) && i < groups_of(engine)->count; i++) {
+            struct group_known *known = groups_of(engine)->list[i];
+            if (group_is_ours_to_change(engine, known) && roster_large(&known->group->roster)) rosters_tell(engine, known);
+            if (following_governs(engine, known)) group_tell_members(engine, known);
+        }
         if (groups_of(engine)->over > 0) profiles_forget(engine);
     }
     engine_wake_at(engine, following->tell_ms ? MIN(following->tell_ms, following->look_ms) : following->look_ms);

@@ -107,7 +107,7 @@ static enum err file_take(struct engine *engine, struct client *client, const st
     char typed[256], why[TRUST_PROBLEM_MAX];
     uint8_t id[HASH_BYTES];
     struct group_file file;
-    struct roster first;
+    SCOPED_ROSTER struct roster first = {0};
     size_t pinned = 0;
     enum err err = group_file_open(&file, &first, id, ask->file);
     if (err != OK) return server_refuse_as(client, ERR_DENIED, "following.damaged", WITH(why, err_text(err)));
@@ -202,7 +202,7 @@ enum err following_ask_file(struct engine *engine, struct client *client, const 
     char fingerprint[AGENCY_FINGERPRINT_CHARS + 1];
     SCOPED struct buf handovers = {0}, cards = {0}, card = {0}, binary = {0}, text = {0};
     struct group_known *known;
-    struct roster proven;
+    SCOPED_ROSTER struct roster proven = {0};
     enum err err = leading(engine, client, ((const struct ask_named *)frame->record)->name, &known);
     if (err != OK) return err;
     struct group_file file = {.first = bytes_of_buf(&known->group->first)};

@@ -18,6 +18,12 @@ struct step {
     struct roster roster, before;
 };
 
+#define SCOPED_STEP [[gnu::cleanup(step_free)]]
+static void step_free(struct step *step) {
+    roster_free(&step->roster);
+    roster_free(&step->before);
+}
+
 static bool step_of(struct step *out, const struct group *group, struct group_version *version) {
     out->version = version;
     return roster_decode(&out->roster, bytes_of_buf(&version->bytes)) == OK && group_before(group, &out->roster, &out->before);
@@ -66,7 +72,7 @@ static void theft_reject(struct group *group, const struct group_version *first)
 
 static bool is_return(const struct engine *engine, const struct group *group, struct group_version *version,
                       const struct step *theft) {
-    struct roster roster;
+    SCOPED_ROSTER struct roster roster = {0};
     if (version->aside == GROUP_REJECTED || version->version != theft->version->version) return false;
     const struct agency_node *node = node_of(engine, group, version, RETURNS_LATE_MS);
     if (!node || node->revoked || memcmp(version->signers[0], theft->version->signers[0], AGENCY_ID_BYTES) != 0) return false;
@@ -78,7 +84,7 @@ static bool is_return(const struct engine *engine, const struct group *group, st
 }
 
 static bool return_take(struct engine *engine, struct group *group) {
-    struct step theft;
+    SCOPED_STEP struct step theft = {0};
     for (size_t i = 0; i < group->version_count; i++) {
         struct group_version *version = group->versions[i];
         if (version->aside == GROUP_REJECTED || !is_disowned(node_of(engine, group, version, RETURNS_LATE_MS))) continue;
@@ -100,7 +106,7 @@ static bool return_take(struct engine *engine, struct group *group) {
 /* The same bytes at each of its nodes. `now` is the thief's roster. */
 static enum err return_encode(struct buf *out, const struct group *group, const struct step *theft, const struct roster *now) {
     uint8_t hash[HASH_BYTES];
-    struct roster next;
+    SCOPED_ROSTER struct roster next = {0};
     for (uint64_t tries = 0; tries < TRIES_MAX; tries++) {
         group_next(group, &next, now->time_ms + tries);
         for (const struct roster_member *row = now->members; row < now->members + now->member_count; row++)
@@ -114,8 +120,8 @@ static enum err return_encode(struct buf *out, const struct group *group, const 
 }
 
 static enum err return_sign(struct engine *engine, struct store_batch *batch, struct group_known *known, const struct step *theft) {
-    const struct roster before = known->group->roster;
-    struct roster dated = before;
+    SCOPED_ROSTER struct roster before = roster_copy(&known->group->roster);
+    SCOPED_ROSTER struct roster dated = roster_copy(&before);
     SCOPED struct buf version = {0};
     if (dated.time_ms > engine_wall_ms(engine)) dated.time_ms = theft->before.time_ms; /* the thief's clock is no witness */
     theft_reject(known->group, theft->version);
@@ -129,7 +135,7 @@ static enum err return_sign(struct engine *engine, struct store_batch *batch, st
 
 /* Has a living node of this agency changed the admins since? */
 static bool admins_seen_to(const struct engine *engine, const struct group *group, const struct group_version *theft) {
-    struct step step;
+    SCOPED_STEP struct step step = {0};
     for (size_t i = 0; i < group->version_count; i++) {
         struct group_version *each = group->versions[i];
         if (each->version <= theft->version || each->barred || !group_version_signed(each, engine->agency_id)) continue;
@@ -179,7 +185,7 @@ static void group_store(struct engine *engine, struct store_batch *batch, const 
 static void theft_undo(struct engine *engine, struct group_known *known) {
     const struct group *group = known->group;
     struct group_change change;
-    struct step step;
+    SCOPED_STEP struct step step = {0};
     for (struct group_version *each = stolen_after(engine, group, 0); each; each = stolen_after(engine, group, each->version)) {
         if (!step_of(&step, group, each) || !gave_away(group, &step)) continue;
         struct store_batch *batch = store_batch_new(engine->store);
@@ -211,7 +217,7 @@ void group_returns_work(struct engine *engine) {
         struct group_known *known = groups_of(engine)->list[i];
         if (!known->group || known->over) continue;
         if (return_take(engine, known->group)) {
-            const struct roster before = known->group->roster;
+            SCOPED_ROSTER struct roster before = roster_copy(&known->group->roster);
             struct store_batch *batch = store_batch_new(engine->store);
             group_store(engine, batch, known, group_fork_settle(engine, batch, known, &before));
         } else if (signs && stolen_after(engine, known->group, 0)) {

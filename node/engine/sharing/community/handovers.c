@@ -32,13 +32,13 @@ static bool handover_at(const struct engine *engine, size_t index, const struct 
 }
 
 enum err handovers_last(const struct engine *engine, const struct group_known *known, struct roster *out) {
-    struct handover_facts facts;
+    SCOPED_FACTS struct handover_facts facts = {0};
     struct handover handover;
     struct handover_row row;
     for (size_t i = rows_of(engine)->count; i-- > 0;) {
         if (!handover_at(engine, i, known, &row)) continue;
         const enum err err = handover_read(&handover, row.handover) ? handover_open(&facts, &handover) : ERR_CORRUPT;
-        if (err == OK) *out = facts.roster;
+        if (err == OK) roster_set(out, &facts.roster);
         return err;
     }
     return roster_decode(out, bytes_of_buf(&known->group->first));
@@ -59,16 +59,16 @@ static const struct agency *pin_of(const void *engine, const uint8_t *agency_id)
 
 enum err handovers_take(struct engine *engine, struct store_batch *batch, struct group_known *known, struct bytes encoded) {
     struct handover_row row = {.handover = encoded};
-    struct handover_facts facts;
+    SCOPED_FACTS struct handover_facts facts = {0};
     struct handover handover;
-    struct roster before;
+    SCOPED_ROSTER struct roster before = {0};
     if (!handover_read(&handover, encoded)) return ERR_FORMAT;
     if (!bytes_equal(handover.first, bytes_of_buf(&known->group->first))) return ERR_CHAIN;
     enum err err = handovers_last(engine, known, &before);
     if (err == OK) err = handover_open(&facts, &handover);
     if (err != OK || facts.roster.version <= before.version) return err;
     err = handover_verify(&facts, &handover, &before, &(struct handover_pins){pin_of, engine});
-    before = known->group->roster;
+    roster_set(&before, &known->group->roster);
     if (err == OK) err = handover_apply(known->group, &facts);
     if (known->group->roster.version != before.version) group_changed(engine, batch, known, &before);
     if (err == OK) err = group_keep(batch, known);
@@ -87,7 +87,7 @@ enum err handovers_take(struct engine *engine, struct store_batch *batch, struct
 void handovers_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object) {
     const uint8_t *signer = object->head->agency_id;
     struct handover_row row = {.cursor = object->cursor}, held;
-    struct roster roster, last;
+    SCOPED_ROSTER struct roster roster = {0}, last = {0};
     struct group_said said;
     if (!bytes_equal_text(object->item->type, GROUPS_TYPE) || !group_said_read(&said, object->item->text)) return;
     if (said.kind != SAID_VERSION || roster_decode(&roster, said.text) != OK || roster.hidden) return;
@@ -107,27 +107,30 @@ void handovers_arrived(struct engine *engine, struct store_batch *batch, const s
     handovers_of(engine)->looked_at = 0;
 }
 
-static bool vote_put(struct engine *engine, const struct handover_row *row, struct buf *votes) {
+/* `shared`: the roster, if the vote is to leave it out. */
+static bool vote_put(struct engine *engine, const struct handover_row *row, struct bytes shared, struct buf *votes) {
     SCOPED struct buf proof = {0}, card = {0};
     struct proof_facts facts;
     enum err err = prove_item(engine, row->cursor, &proof, &facts);
     for (size_t i = 0; err == OK && i < gossip_agency_count(engine->gossip); i++)
         if (memcmp(gossip_agency(engine->gossip, i)->id, row->signer, AGENCY_ID_BYTES) == 0)
             err = card_write(&card, gossip_agency_chain(engine->gossip, i), bytes_of(NULL, 0));
-    if (err == OK) err = handover_vote_write(votes, &(struct handover_vote){bytes_of_buf(&proof), bytes_of_buf(&card)});
+    const struct handover_vote vote = {.proof = bytes_of_buf(&proof), .card = bytes_of_buf(&card)};
+    if (err == OK) err = shared.size > 0 ? handover_vote_cut(votes, &vote, shared) : handover_vote_write(votes, &vote);
     return err == OK;
 }
 
 /* False: too few of `last`'s admins are known to have signed this version. */
 static bool handover_make(struct engine *engine, struct store_batch *batch, struct group_known *known, const struct roster *last,
-                          const struct group_version *version) {
+                          const struct group_version *version, bool large) {
+    const struct bytes none = {0}, shared = large ? bytes_of_buf(&version->bytes) : none;
     struct handover handover = {.first = bytes_of_buf(&known->group->first)};
     SCOPED struct buf votes = {0}, encoded = {0};
     struct handover_row row;
     for (size_t i = 0; i < rows_of(engine)->count && handover.votes.count < last->threshold; i++)
         if (row_of_group(engine, i, known, &row) && memcmp(row.hash, version->hash, HASH_BYTES) == 0 &&
             roster_admin(last, row.signer) >= 0)
-            handover.votes.count += vote_put(engine, &row, &votes);
+            handover.votes.count += vote_put(engine, &row, handover.votes.count > 0 ? shared : none, &votes);
     handover.votes.values = bytes_of_buf(&votes);
     return handover.votes.count == last->threshold && handover_write(&encoded, &handover) == OK &&
            handovers_take(engine, batch, known, bytes_of_buf(&encoded)) == OK;
@@ -155,13 +158,13 @@ static bool is_spent(const struct engine *engine, const struct handover_row *row
 }
 
 static void group_look(struct engine *engine, struct store_batch *batch, struct group_known *known) {
-    struct roster last, roster;
+    SCOPED_ROSTER struct roster last = {0}, roster = {0};
     if (!known->group || known->group->roster.hidden || known->over || handovers_last(engine, known, &last) != OK) return;
     for (const struct group_version *version = in_force_after(known->group, last.version); version;
          version = in_force_after(known->group, version->version))
         if (roster_decode(&roster, bytes_of_buf(&version->bytes)) == OK && handover_lies_between(&last, &roster) &&
-            handover_make(engine, batch, known, &last, version))
-            last = roster;
+            handover_make(engine, batch, known, &last, version, roster_large(&roster)))
+            roster_set(&last, &roster);
 }
 
 void handovers_work(struct engine *engine) {
@@ -183,7 +186,7 @@ void handovers_tell(struct engine *engine, const struct group_known *known) {
     struct told_round round;
     struct handover handover;
     struct handover_row row;
-    struct roster last;
+    SCOPED_ROSTER struct roster last = {0};
     if (handovers_last(engine, known, &last) != OK || last.version == 1) return;
     if (!told_begin(engine, &round, known, TOLD_HANDOVERS, last.version)) return;
     struct store_batch *batch = store_batch_new(engine->store);
@@ -192,9 +195,11 @@ void handovers_tell(struct engine *engine, const struct group_known *known) {
         if (handover_at(engine, i, known, &row) && handover_read(&handover, row.handover))
             err = recipients_tell(engine, batch, HANDOVER_TYPE, handover_schema(), &handover, round.ids[0], round.fresh);
     /* Without them a newcomer has refused this agency's rosters. */
-    for (size_t i = 0; err == OK && i < round.fresh; i++)
+    struct group_listeners newcomers = {0};
+    for (size_t i = 0; i < round.fresh; i++)
         if (roster_member(&known->group->roster, round.ids[i])->since_ms > last.time_ms)
-            err = group_tell_again(engine, batch, known, round.ids[i]);
+            group_listener_add(engine, &newcomers, round.ids[i]);
+    if (err == OK) err = group_tell_members_again(engine, batch, known, &newcomers);
     store_commit(engine->store, batch, 0);
     if (err != OK)
         engine_notice(engine, "group %s: the proof of its admins cannot be sent (%s): newcomers need the group's file",

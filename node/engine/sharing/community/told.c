@@ -10,7 +10,7 @@
 
 #include <string.h>
 
-SCHEMA(told_row, IS(1), FIXED(group_id), UINT(kind, TOLD_CARDS, TOLD_HANDOVERS), BIN(marks, 0, 8 * LIMIT_GROUP_MEMBERS));
+SCHEMA(told_row, IS(1), FIXED(group_id), UINT(kind, TOLD_CARDS, TOLD_ROSTERS), BIN(marks, 0, 8 * LIMIT_GROUP_MEMBERS));
 
 enum err told_load(struct engine *engine) {
     return records_load(told_rows_of(engine), engine->store, ROW_GROUP_TOLD, engine->agency_id);
@@ -42,6 +42,7 @@ bool told_begin(struct engine *engine, struct told_round *out, const struct grou
     struct told_row held;
     struct bytes before = {0};
     size_t size = 0;
+    const bool needs_level = (kind == TOLD_HANDOVERS || kind == TOLD_ROSTERS) && roster_large(&known->group->roster);
     *out = (struct told_round){.row.kind = kind, .index = SIZE_MAX};
     memcpy(out->row.group_id, known->id, HASH_BYTES);
     for (size_t i = 0; i < rows->count && out->index == SIZE_MAX; i++) {
@@ -53,7 +54,7 @@ bool told_begin(struct engine *engine, struct told_round *out, const struct grou
     for (size_t i = 0; i < gossip_agency_count(engine->gossip); i++) {
         const uint8_t *id = gossip_agency(engine->gossip, i)->id;
         const uint64_t mark = group_place(known->group, id) == ROSTER_MEMBER ? mark_of(engine, i, version) : 0;
-        if (mark == 0) continue;
+        if (mark == 0 || (needs_level && !agency_has_level(engine, id))) continue;
         put_be64(out->marks + size, mark);
         size += 8;
         const bool fresh = !has_mark(before, mark);

@@ -1,13 +1,13 @@
 /* told: which members of a group have been sent something that every member should have: the others' cards, this agency's
-   profile, or the hand-overs. A member is sent it once it can be sealed to, and again when its nodes change, because a new node
-   cannot read what was sealed before. Meta "secret/group-told/NUMBER". */
+   profile, the hand-overs, or the versions of a large roster. A member is sent it once it can be sealed to and can read it, and
+   again when its nodes change, because a new node cannot read what was sealed before. Meta "secret/group-told/NUMBER". */
 #ifndef NODE_TOLD_H
 #define NODE_TOLD_H
 
 #include "node/engine/base/policy/groups.h"
 #include "node/engine/base/runtime/records.h"
 
-enum told_kind { TOLD_CARDS = 1, TOLD_PROFILE = 2, TOLD_HANDOVERS = 3 }; /* stored */
+enum told_kind { TOLD_CARDS = 1, TOLD_PROFILE = 2, TOLD_HANDOVERS = 3, TOLD_ROSTERS = 4 }; /* stored */
 
 struct told_row {
     uint8_t group_id[HASH_BYTES];

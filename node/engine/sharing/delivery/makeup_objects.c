@@ -67,8 +67,8 @@ static bool can_be_served(struct engine *engine, const struct group_known *known
            group_phase(known, engine_wall_ms(engine)) == ROSTER_RUNNING;
 }
 
-static void newcomer_serve(struct engine *engine, struct group_known *known, size_t at) {
-    struct history_queue queue = {engine, store_batch_new(engine->store), known->newcomers[at], 0};
+static void newcomer_serve(struct engine *engine, struct store_batch *batch, struct group_known *known, const uint8_t *agency_id) {
+    struct history_queue queue = {engine, batch, agency_id, 0};
     enum err err = OK;
     if (is_member(engine, known, queue.agency_id)) {
         store_wait(engine->store); /* for the rows that were filed last */
@@ -78,9 +78,21 @@ static void newcomer_serve(struct engine *engine, struct group_known *known, siz
     }
     if (err != OK)
         engine_notice(engine, "group %s: a new member gets only part of its history: %s", group_name(known), err_text(err));
-    memmove(known->newcomers[at], known->newcomers[--known->newcomer_count], AGENCY_ID_BYTES);
-    if (group_keep(queue.batch, known) != OK) engine_fail(engine, "out of memory for a group");
-    store_commit(engine->store, queue.batch, 0);
+}
+
+/* The group is stored once for all of them: a founding has a thousand. */
+static void newcomers_serve(struct engine *engine, struct group_known *known) {
+    struct buf *waiting = &known->newcomers;
+    const size_t size = waiting->size;
+    for (size_t at = size; at > 0;) {
+        uint8_t *id = waiting->data + (at -= AGENCY_ID_BYTES);
+        if (is_member(engine, known, id) && !can_be_served(engine, known, id)) continue;
+        struct store_batch *batch = store_batch_new(engine->store);
+        newcomer_serve(engine, batch, known, id);
+        store_commit(engine->store, batch, 0);
+        memmove(id, waiting->data + (waiting->size -= AGENCY_ID_BYTES), AGENCY_ID_BYTES);
+    }
+    if (waiting->size != size) group_keep_now(engine, known);
 }
 
 void makeup_first_pin(struct engine *engine, struct store_batch *batch, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
@@ -89,7 +101,7 @@ void makeup_first_pin(struct engine *engine, struct store_batch *batch, const ui
         struct group_known *known = groups_of(engine)->list[i];
         if (group_hidden(known) || known->group->roster.history != ROSTER_HISTORY_ALL || !owed_list_of(engine, known->id)) continue;
         if (!is_member(engine, known, agency_id) || !can_be_served(engine, known, agency_id)) continue;
-        if (ids_have(bytes_of(known->newcomers, known->newcomer_count * AGENCY_ID_BYTES), agency_id, AGENCY_ID_BYTES)) continue;
+        if (ids_have(bytes_of_buf(&known->newcomers), agency_id, AGENCY_ID_BYTES)) continue;
         store_wait(engine->store); /* for the rows that were filed last */
         const enum err err = rows_load(engine->store, ROW_RANGE(ROW_OWED, known->id), history_row, &queue);
         if (err != OK)
@@ -136,9 +148,7 @@ void makeup_groups(struct engine *engine) {
     for (size_t i = 0; i < groups_of(engine)->count; i++) {
         struct group_known *known = groups_of(engine)->list[i];
         if (known->removed_ms != 0) crossed_tell(engine, known);
-        for (size_t at = known->newcomer_count; at-- > 0;)
-            if (!is_member(engine, known, known->newcomers[at]) || can_be_served(engine, known, known->newcomers[at]))
-                newcomer_serve(engine, known, at);
+        newcomers_serve(engine, known);
     }
 }
 

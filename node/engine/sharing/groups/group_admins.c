@@ -32,7 +32,7 @@ static enum err admins_judge(const struct engine *engine, struct client *client,
 enum err group_ask_admins(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_group_admins *ask = frame->record;
     struct group_change change = {.kind = GROUP_ADMINS};
-    struct roster first, next;
+    SCOPED_ROSTER struct roster first = {0}, next = {0};
     struct group_known *known;
     size_t at;
     enum err err = group_to_lead(engine, client, ask->name, GROUP_ADMINS, &known);

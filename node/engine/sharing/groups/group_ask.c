@@ -4,6 +4,7 @@
 #include "node/engine/sharing/publish/outgoing.h"
 #include "node/engine/base/runtime/runtime.h"
 #include "node/engine/sharing/groups/group_change.h"
+#include "node/engine/sharing/groups/group_large.h"
 #include "node/engine/sharing/exchange/reply.h"
 #include "node/engine/base/ownlog/recipients.h"
 #include "node/engine/base/runtime/request_answers.h"
@@ -211,15 +212,15 @@ enum err group_to_change(struct engine *engine, struct client *client, struct by
 
 enum err group_ask_create(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_group_create *ask = frame->record;
-    struct roster roster = {.version = 1,
-                            .time_ms = engine_wall_ms(engine),
-                            .hidden = ask->hidden,
-                            .starts_ms = ask->starts_ms,
-                            .ends_ms = ask->ends_ms,
-                            .ceiling = ask->ceiling,
-                            .history = ask->history,
-                            .admin_count = 1,
-                            .threshold = ask->threshold};
+    SCOPED_ROSTER struct roster roster = {.version = 1,
+                                          .time_ms = engine_wall_ms(engine),
+                                          .hidden = ask->hidden,
+                                          .starts_ms = ask->starts_ms,
+                                          .ends_ms = ask->ends_ms,
+                                          .ceiling = ask->ceiling,
+                                          .history = ask->history,
+                                          .admin_count = 1,
+                                          .threshold = ask->threshold};
     struct group_known *known, *other;
     memcpy(roster.admins[0], engine->agency_id, AGENCY_ID_BYTES);
     if (!client->principal.scope.any) return server_refuse_as(client, ERR_DENIED, "group.create-right");
@@ -286,11 +287,12 @@ enum err group_change_make(struct engine *engine, struct client *client, const s
     /* An empty change of the group. Signing it makes a new version of the member list that only confirms the removals of members on
        which conflicting versions of the list disagreed. */
     static const struct group_change removals = {.kind = GROUP_SAME};
+    enum err err = group_large_judge(engine, client, known, change);
+    if (err != OK) return err;
     struct store_batch *batch = store_batch_new(engine->store);
     const uint64_t now_ms = engine_wall_ms(engine);
     size_t at = 0;
     bool in_force = true;
-    enum err err = OK;
     if (removal_stands(known->group, change)) err = group_change_sign(engine, batch, known, &removals, now_ms, &at, &in_force);
     if (err == OK && in_force) err = group_change_sign(engine, batch, known, change, now_ms, &at, &in_force);
     if (err == OK && change->kind == GROUP_SAME) known->lost_version = 0;

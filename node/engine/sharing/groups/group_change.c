@@ -31,7 +31,7 @@ enum err group_change_apply(const struct group *group, struct roster *next, cons
 }
 
 void group_change_read(struct group_change *out, const struct group *group, const struct group_version *version) {
-    struct roster next, before;
+    SCOPED_ROSTER struct roster next = {0}, before = {0};
     out->kind = GROUP_SAME;
     out->count = 0;
     if (roster_decode(&next, bytes_of_buf(&version->bytes)) != OK || !group_before(group, &next, &before)) return;
@@ -138,7 +138,7 @@ static bool proposed(const struct group *group, const struct group_change *chang
     size_t at;
     for (size_t i = 0; i < group->version_count; i++) {
         const struct group_version *version = group->versions[i];
-        struct roster theirs, ours;
+        SCOPED_ROSTER struct roster theirs = {0}, ours = {0};
         if (version->in_force || version->barred || version->version != group->roster.version + 1) continue;
         if (roster_decode(&theirs, bytes_of_buf(&version->bytes)) != OK) continue;
         group_next(group, &ours, theirs.time_ms);
@@ -154,7 +154,7 @@ static bool proposed(const struct group *group, const struct group_change *chang
 static enum err version_make(const struct group_known *known, const struct group_change *change, uint64_t now_ms, struct buf *out,
                              size_t *at) {
     const struct group *group = known->group;
-    struct roster next;
+    SCOPED_ROSTER struct roster next = {0};
     if (proposed(group, change, out)) return OK;
     group_next(group, &next, now_ms);
     if (next.version <= known->lost_version) next.version = known->lost_version + 1; /* members ignore a lower number */
@@ -166,7 +166,7 @@ enum err group_change_sign(struct engine *engine, struct store_batch *batch, str
                            const struct group_change *change, uint64_t now_ms, size_t *at, bool *in_force) {
     struct group *group = known->group;
     SCOPED struct buf version = {0};
-    struct roster before = group->roster;
+    SCOPED_ROSTER struct roster before = roster_copy(&group->roster);
     uint8_t hash[HASH_BYTES];
     memcpy(hash, group->hash, HASH_BYTES);
     *at = 0;

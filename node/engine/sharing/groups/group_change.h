@@ -41,7 +41,7 @@ enum err group_change_sign(struct engine *engine, struct store_batch *batch, str
                            const struct group_change *change, uint64_t now_ms, size_t *at, bool *in_force);
 
 /* Adds a new group to the groups that this node knows. `version` is the received version of the group's member list. `first` is the
-   list's first version, or empty if `version` is itself the first. Defined in group_tell.c. */
+   list's first version, or empty if `version` is itself the first. Defined in group_hear.c. */
 enum err group_begin(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen, struct bytes first,
                      struct bytes version, struct group_known **out);
 
@@ -54,7 +54,7 @@ void group_again(struct engine *engine, struct group_known *known);
 
 /* The set of agencies to notify of a change, without this agency. */
 struct group_listeners {
-    uint8_t ids[2 * LIMIT_GROUP_MEMBERS][AGENCY_ID_BYTES];
+    uint8_t ids[LIMIT_GROUP_MEMBERS][AGENCY_ID_BYTES]; /* ascending */
     size_t count;
 };
 void group_listener_add(const struct engine *engine, struct group_listeners *listeners, const uint8_t *agency_id);
@@ -65,6 +65,11 @@ void group_members(const struct engine *engine, const struct group_known *known,
 /* group_tell.c: sends one agency again all that this agency has told it of the group, or would have told it. */
 enum err group_tell_again(struct engine *engine, struct store_batch *batch, const struct group_known *known,
                           const uint8_t agency_id[static AGENCY_ID_BYTES]);
+/* The same at an admin for many who get the roster. Each version is sent once for all. */
+enum err group_tell_members_again(struct engine *engine, struct store_batch *batch, const struct group_known *known,
+                                  const struct group_listeners *members);
+/* Does the roster itself go to this agency? */
+bool group_roster_goes_to(const struct roster *roster, const uint8_t *agency_id);
 /* group_reply.c: tells an admin again that this agency has left, unless the admins have removed it. */
 enum err group_leave_again(struct engine *engine, struct store_batch *batch, const struct group_known *known,
                            const uint8_t agency_id[static AGENCY_ID_BYTES]);

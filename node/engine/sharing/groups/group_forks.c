@@ -40,7 +40,7 @@ void group_fork_matter(const struct engine *engine, const struct matter_visitor 
 bool group_origin_note(struct engine *engine, struct group *group, const struct statement_seen *seen, struct bytes encoded,
                        bool fresh) {
     uint8_t hash[HASH_BYTES];
-    struct roster roster;
+    SCOPED_ROSTER struct roster roster = {0};
     roster_hash(hash, encoded);
     struct group_version *version = group_version_find(group, hash);
     if (!seen->item || !version || version->heard_ms != 0 || !group_signed_alone(group, version, seen->agency_id)) return false;
@@ -71,7 +71,7 @@ enum err group_ask_choose(struct engine *engine, struct client *client, const st
     const enum err err = group_to_act_on(engine, client, ask->name, is_forked, &known);
     if (err != OK) return err;
     if (!is_forked(engine, known)) return server_refuse_as(client, ERR_NOT_FOUND, "group.no-fork", WITH(group, group_name(known)));
-    const struct roster before = known->group->roster;
+    SCOPED_ROSTER struct roster before = roster_copy(&known->group->roster);
     struct store_batch *batch = store_batch_new(engine->store);
     group_fork_choose(known->group, fork);
     return group_commit(engine, client, frame, batch, known, group_fork_settle(engine, batch, known, &before));

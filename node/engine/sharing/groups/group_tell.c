@@ -1,33 +1,26 @@
-#include "gossip/codec/schema_table.h"
-#include "node/base/clock.h"
+/* Tells a group's members of its rosters, and acts on a new one. */
+#include "crypto/bisect.h"
+#include "node/base/ids.h"
 #include "node/engine/base/runtime/runtime.h"
 #include "node/engine/sharing/exchange/exchange.h"
 #include "node/engine/sharing/groups/group_change.h"
-#include "node/engine/sharing/groups/group_forks.h"
+#include "node/engine/base/ownlog/node_levels.h"
 #include "node/engine/base/ownlog/recipients.h"
-#include "node/engine/base/policy/places.h"
 #include "node/engine/sharing/publish/outbox.h"
-#include "node/engine/sharing/groups/group_errands.h"
 #include "node/formats/text/name_list.h"
 
-#include <stdlib.h>
+#include <assert.h>
 #include <string.h>
-
-/* For other nodes of this agency. */
-struct group_copy {
-    bool hidden;
-    uint8_t agency_id[AGENCY_ID_BYTES];
-    struct bytes one, two; /* a membership; or the first version and another one */
-};
-SCHEMA_FOR(group_copy);
-SCHEMA(group_copy, BOOL(hidden), FIXED(agency_id), BIN(one), BIN(two));
 
 /* --- sending --- */
 
 void group_listener_add(const struct engine *engine, struct group_listeners *listeners, const uint8_t *agency_id) {
     if (memcmp(agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0) return;
-    if (!exchange_among(listeners->ids, listeners->count, agency_id))
-        memcpy(listeners->ids[listeners->count++], agency_id, AGENCY_ID_BYTES);
+    const size_t at = BISECT(i, 0, listeners->count, memcmp(listeners->ids[i], agency_id, AGENCY_ID_BYTES) < 0);
+    if (at < listeners->count && memcmp(listeners->ids[at], agency_id, AGENCY_ID_BYTES) == 0) return;
+    assert(listeners->count < countof(listeners->ids));
+    memmove(listeners->ids + at + 1, listeners->ids + at, (listeners->count++ - at) * AGENCY_ID_BYTES);
+    memcpy(listeners->ids[at], agency_id, AGENCY_ID_BYTES);
 }
 
 static void admins_add(const struct engine *engine, struct group_listeners *listeners, const struct roster *roster) {
@@ -50,11 +43,18 @@ static enum err say(struct engine *engine, struct store_batch *batch, const stru
     return recipients_tell(engine, batch, GROUPS_TYPE, group_said_schema(), said, listeners->ids[0], listeners->count);
 }
 
+/* A large version goes only to those who can read it (group_large.h). */
 static enum err version_say(struct engine *engine, struct store_batch *batch, const struct group_known *known, struct bytes version,
                             const struct group_listeners *listeners) {
     struct bytes first = bytes_of_buf(&known->group->first);
+    SCOPED_ROSTER struct roster roster = {0};
+    struct group_listeners readers = {0};
+    const enum err err = roster_decode(&roster, version);
     if (bytes_equal(version, first)) first = bytes_of(NULL, 0);
-    return say(engine, batch, &(struct group_said){SAID_VERSION, first, version}, listeners);
+    for (size_t i = 0; i < listeners->count; i++)
+        if (!roster_large(&roster) || agency_has_level(engine, listeners->ids[i]))
+            group_listener_add(engine, &readers, listeners->ids[i]);
+    return err == OK ? say(engine, batch, &(struct group_said){SAID_VERSION, first, version}, &readers) : err;
 }
 
 static enum err standing_say(struct engine *engine, struct store_batch *batch, const struct group_known *known,
@@ -97,14 +97,15 @@ static enum err open_tell(struct engine *engine, struct store_batch *batch, cons
     struct group_listeners listeners = {0}, former = {0};
     for (size_t i = 0; i < roster->member_count; i++) {
         const uint8_t *id = roster->members[i].agency_id;
-        if (!roster->members[i].removed_ms || (before && roster_place(before, id) == ROSTER_MEMBER))
+        const bool reads = !roster_large(roster) || agency_has_level(engine, id);
+        if (reads && (!roster->members[i].removed_ms || (before && roster_place(before, id) == ROSTER_MEMBER)))
             group_listener_add(engine, &listeners, id);
         else if (roster->closed)
             group_listener_add(engine, &former, id);
     }
     enum err err = version_say(engine, batch, known, bytes_of_buf(&known->group->bytes), &listeners);
     /* Former members delete their remaining objects of the group. They learn that it has ended, but not who joined after they
-       left. */
+       left. So do members that cannot read the roster. */
     return err == OK && former.count > 0 ? standing_say(engine, batch, known, roster, true, &former) : err;
 }
 
@@ -116,8 +117,7 @@ static bool signed_by_us(const struct engine *engine, const struct group *group)
     return group->roster.version == 1 && memcmp(group->roster.originator, engine->agency_id, AGENCY_ID_BYTES) == 0;
 }
 
-/* Does the roster itself go to this agency? */
-static bool reads_roster(const struct roster *roster, const uint8_t *agency_id) {
+bool group_roster_goes_to(const struct roster *roster, const uint8_t *agency_id) {
     return roster->hidden ? roster_admin(roster, agency_id) >= 0 : roster_place(roster, agency_id) == ROSTER_MEMBER;
 }
 
@@ -149,9 +149,10 @@ static enum err past_tell(struct engine *engine, struct store_batch *batch, cons
     const struct group_version *versions[LIMIT_GROUP_VERSIONS];
     struct group_listeners newcomers = {0};
     enum err err = OK;
+    if (roster_large(roster) && group_led(engine, known)) return OK; /* the round of TOLD_ROSTERS sends them (community/told.h) */
     for (size_t i = 0; i < roster->member_count; i++) {
         const uint8_t *id = roster->members[i].agency_id;
-        if (reads_roster(roster, id) && !reads_roster(before, id)) group_listener_add(engine, &newcomers, id);
+        if (group_roster_goes_to(roster, id) && !group_roster_goes_to(before, id)) group_listener_add(engine, &newcomers, id);
     }
     size_t count = newcomers.count > 0 ? group_signed(known->group, engine->agency_id, versions) : 0;
     for (size_t i = 0; err == OK && i < count; i++)
@@ -165,14 +166,14 @@ static enum err past_tell(struct engine *engine, struct store_batch *batch, cons
 static const struct group_version *last_loss(const struct group *group, const uint8_t *agency_id,
                                              bool (*has)(const struct roster *, const uint8_t *), struct roster *out) {
     const struct group_version *last = NULL;
-    struct roster roster, before;
+    SCOPED_ROSTER struct roster roster = {0}, before = {0};
     for (size_t i = 0; i < group->version_count; i++) {
         const struct group_version *version = group->versions[i];
         if (!version->in_force || (last && last->version > version->version)) continue;
         if (roster_decode(&roster, bytes_of_buf(&version->bytes)) != OK || has(&roster, agency_id)) continue;
         if (!group_before(group, &roster, &before) || !has(&before, agency_id)) continue;
         last = version;
-        *out = roster;
+        roster_set(out, &roster);
     }
     return last;
 }
@@ -187,7 +188,7 @@ static enum err versions_again(struct engine *engine, struct store_batch *batch,
     const struct group *group = known->group;
     const struct group_version *versions[LIMIT_GROUP_VERSIONS];
     const size_t count = group_signed(group, engine->agency_id, versions);
-    const bool reads = reads_roster(&group->roster, reader->ids[0]);
+    const bool reads = group_roster_goes_to(&group->roster, reader->ids[0]);
     enum err err = OK;
     for (uint64_t number = last > LIMIT_GROUP_SETTLED ? last - LIMIT_GROUP_SETTLED : 1; number <= last; number++)
         for (size_t i = 0; err == OK && i < count; i++)
@@ -200,9 +201,10 @@ static enum err versions_again(struct engine *engine, struct store_batch *batch,
 static enum err rosters_again(struct engine *engine, struct store_batch *batch, const struct group_known *known,
                               const struct group_listeners *reader) {
     const struct group *group = known->group;
-    struct roster roster;
-    const bool reads = reads_roster(&group->roster, reader->ids[0]), admin = roster_admin(&group->roster, reader->ids[0]) >= 0;
-    const struct group_version *loss = reads ? NULL : last_loss(group, reader->ids[0], reads_roster, &roster);
+    SCOPED_ROSTER struct roster roster = {0};
+    const bool reads = group_roster_goes_to(&group->roster, reader->ids[0]),
+               admin = roster_admin(&group->roster, reader->ids[0]) >= 0;
+    const struct group_version *loss = reads ? NULL : last_loss(group, reader->ids[0], group_roster_goes_to, &roster);
     if (!reads && !loss) return OK;
     const bool current = (reads || loss->version == group->roster.version) && signed_by_us(engine, group);
     const enum err err = current ? version_say(engine, batch, known, bytes_of_buf(&group->bytes), reader) : OK;
@@ -215,8 +217,8 @@ static enum err standing_again(struct engine *engine, struct store_batch *batch,
                                const struct group_listeners *reader) {
     const struct group *group = known->group;
     const enum roster_place place = group_place(group, reader->ids[0]);
-    struct roster roster = group->roster;
-    if (place == ROSTER_NEVER || reads_roster(&roster, reader->ids[0]) || (!roster.hidden && !roster.closed)) return OK;
+    SCOPED_ROSTER struct roster roster = roster_copy(&group->roster);
+    if (place == ROSTER_NEVER || group_roster_goes_to(&roster, reader->ids[0]) || (!roster.hidden && !roster.closed)) return OK;
     if (!roster.closed && !is_listed(&roster, reader->ids[0]) && !last_loss(group, reader->ids[0], is_listed, &roster)) return OK;
     if (roster_admin(&roster, engine->agency_id) < 0) return OK;
     return standing_say(engine, batch, known, &roster, place == ROSTER_REMOVED, reader);
@@ -234,6 +236,22 @@ enum err group_tell_again(struct engine *engine, struct store_batch *batch, cons
     return err == OK && links ? group_link_say(engine, batch, known, agency_id, 1) : err;
 }
 
+enum err group_tell_members_again(struct engine *engine, struct store_batch *batch, const struct group_known *known,
+                                  const struct group_listeners *members) {
+    const struct roster *roster = &known->group->roster;
+    struct group_listeners others = {0};
+    enum err err = OK;
+    for (size_t i = 0; err == OK && i < members->count; i++) {
+        if (roster_admin(roster, members->ids[i]) >= 0)
+            err = group_tell_again(engine, batch, known, members->ids[i]);
+        else if (group_roster_goes_to(roster, members->ids[i]))
+            group_listener_add(engine, &others, members->ids[i]);
+    }
+    if (err != OK || others.count == 0) return err;
+    err = rosters_again(engine, batch, known, &others);
+    return err == OK && !known->over ? group_link_say(engine, batch, known, others.ids[0], others.count) : err;
+}
+
 /* --- effects of a new roster --- */
 
 static void notice_changes(struct engine *engine, const struct group_known *known, const struct roster *before) {
@@ -243,12 +261,12 @@ static void notice_changes(struct engine *engine, const struct group_known *know
         const uint8_t *id = roster->members[i].agency_id;
         enum roster_place was = roster_place(before, id), is = roster_place(roster, id);
         char fingerprint[AGENCY_FINGERPRINT_CHARS + 1];
+        if (was == is) continue;
         agency_fingerprint(fingerprint, id);
         fingerprint[9] = 0;
         struct name_list *gone = group_left_by(engine, known, id) ? &left : &removed;
-        if (was != is)
-            name_list_add(is == ROSTER_MEMBER ? &added : gone,
-                          engine_agency(engine, id) ? engine_agency_name(engine, id) : fingerprint);
+        name_list_add(is == ROSTER_MEMBER ? &added : gone,
+                      engine_agency(engine, id) ? engine_agency_name(engine, id) : fingerprint);
     }
     if (added.count > 0)
         engine_notice(engine, "group %s: %s %s now", roster->name, added.text, added.count == 1 ? "is a member" : "are members");
@@ -269,9 +287,8 @@ static void newcomers_note(const struct engine *engine, struct group_known *know
     for (size_t i = 0; i < roster->member_count && roster->history == ROSTER_HISTORY_ALL; i++) {
         const uint8_t *id = roster->members[i].agency_id;
         if (roster_place(roster, id) != ROSTER_MEMBER || roster_place(before, id) == ROSTER_MEMBER) continue;
-        if (memcmp(id, engine->agency_id, AGENCY_ID_BYTES) == 0 || exchange_among(known->newcomers, known->newcomer_count, id))
-            continue;
-        if (known->newcomer_count < GROUPS_NEWCOMERS_MAX) memcpy(known->newcomers[known->newcomer_count++], id, AGENCY_ID_BYTES);
+        if (memcmp(id, engine->agency_id, AGENCY_ID_BYTES) == 0 || ids_have_agency(bytes_of_buf(&known->newcomers), id)) continue;
+        if (known->newcomers.size < GROUPS_NEWCOMERS_MAX * AGENCY_ID_BYTES) buf_put_raw(&known->newcomers, id, AGENCY_ID_BYTES);
     }
 }
 
@@ -307,281 +324,4 @@ void group_changed(struct engine *engine, struct store_batch *batch, struct grou
     if (group_tell(engine, batch, known, before, bytes_of(NULL, 0)) != OK || past_tell(engine, batch, known, before) != OK ||
         losers_tell(engine, batch, known, before) != OK)
         engine_notice(engine, "group %s: its members cannot be notified of a change: the queue is full", group_name(known));
-}
-
-/* --- receiving --- */
-
-static struct group_known *known_new(const struct statement_seen *seen) {
-    struct group_known *known = calloc(1, sizeof *known);
-    if (known) memcpy(known->introducer, seen->agency_id, AGENCY_ID_BYTES);
-    if (known) known->pass_cursor = 1;
-    return known;
-}
-
-/* False: no version that involves this agency has arrived yet. */
-bool group_belongs(const struct engine *engine, const struct group_known *known) {
-    return !known->group || roster_place(&known->group->roster, engine->agency_id) != ROSTER_NEVER;
-}
-
-static enum err keep_new(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen,
-                         struct group_known *known) {
-    const bool own = memcmp(known->introducer, engine->agency_id, AGENCY_ID_BYTES) == 0;
-    const bool copied = memcmp(seen->node_id, engine->node_id, NODE_ID_BYTES) == 0;
-    if (!own && !copied && !groups_find(engine, known->id)) {
-        if (!places_admit(engine, batch, ROOM_GROUP, known->id, known->introducer, group_takes_place(engine, known)))
-            return ERR_LIMIT;
-        known->heard_ms = engine_wall_ms(engine);
-    }
-    enum err err = group_keep(batch, known);
-    if (err == OK) err = groups_add(engine, known);
-    if (err == OK && !own && group_belongs(engine, known))
-        engine_notice(engine, "group %s was announced by %s", group_name(known), engine_agency_name(engine, known->introducer));
-    return err;
-}
-
-static enum err known_open(const struct statement_seen *seen, struct bytes first, struct group_known **out) {
-    struct group_known *known = *out = known_new(seen);
-    if (!known || !(known->group = calloc(1, sizeof *known->group))) return ERR_MEMORY;
-    roster_hash(known->id, first);
-    const enum err err = group_open(known->group, first);
-    known->group->guards = true;
-    return err;
-}
-
-/* Adds a new group from its first version, and possibly a later one, sent by an agency that both versions name as an admin.
-   Newcomers also receive earlier versions that do not list them, and those may arrive first. */
-enum err group_begin(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen, struct bytes first,
-                     struct bytes version, struct group_known **out) {
-    enum err err = known_open(seen, first.size > 0 ? first : version, out);
-    struct group_known *known = *out;
-    if (err == OK) {
-        if (first.size > 0)
-            err = group_take(known->group, seen->agency_id, version);
-        else if (memcmp(known->group->roster.originator, seen->agency_id, AGENCY_ID_BYTES) != 0)
-            err = ERR_DENIED;
-    }
-    if (err == OK && roster_admin(&known->group->roster, seen->agency_id) < 0) err = ERR_DENIED;
-    if (err == OK) err = keep_new(engine, batch, seen, known);
-    if (err != OK) group_known_free(known);
-    return err;
-}
-
-enum err group_begin_first(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen, struct bytes first,
-                           struct group_known **out) {
-    enum err err = known_open(seen, first, out);
-    if (err == OK) err = (*out)->group->roster.hidden ? ERR_DENIED : keep_new(engine, batch, seen, *out);
-    if (err != OK) group_known_free(*out);
-    return err;
-}
-
-/* A new admin of a hidden group receives the roster, which replaces its standing. One admin's statement is not enough if several
-   must agree. */
-static enum err standing_replace(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen,
-                                 struct group_known *told, struct bytes first, struct bytes version) {
-    struct groups *groups = groups_of(engine);
-    const struct standing *standing = &told->membership.standing;
-    if (!standing_admin(standing, seen->agency_id) || standing->threshold > 1) return ERR_DENIED;
-    struct group_known *known;
-    enum err err = group_begin(engine, batch, seen, first, version, &known);
-    if (err != OK) return err;
-    if (group_errands_of(engine)->purging == told) group_errands_of(engine)->purging = NULL;
-    for (size_t i = 0; i < groups->count; i++) {
-        if (groups->list[i] != told) continue;
-        groups->list[i] = groups->list[--groups->count];
-        break;
-    }
-    group_known_free(told);
-    return OK;
-}
-
-/* The group was closed in a version that conflicts with the one in force. All admins' nodes sign an identical closing version after
-   the one in force, so that every member learns of it. */
-static enum err closing_repeat(struct engine *engine, struct store_batch *batch, struct group_known *known) {
-    struct roster next;
-    struct buf version = {0};
-    if (roster_admin(&known->group->roster, engine->agency_id) < 0 || !group_closes(known->group, &next)) return OK;
-    enum err err = roster_encode(&version, &next);
-    if (err == OK) err = group_take(known->group, engine->agency_id, bytes_of_buf(&version));
-    if (err == OK && known->group->closed_ms) err = group_tell(engine, batch, known, NULL, bytes_of_buf(&version));
-    buf_free(&version);
-    return err == ERR_EXISTS ? OK : err;
-}
-
-struct group_mark {
-    uint8_t hash[HASH_BYTES];
-    size_t contested;
-    uint64_t contested_ms;
-    bool closed;
-};
-
-/* Has the roster in force changed, or the removals from conflicting versions? */
-static bool another(const struct group *group, const struct group_mark *before) {
-    return memcmp(before->hash, group->hash, HASH_BYTES) != 0 || before->contested != group->contested_count ||
-           before->contested_ms != group->contested_ms || before->closed != group->roster.closed;
-}
-
-/* `told`: another node of this agency has already notified the members. */
-static enum err version_hear(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen,
-                             struct bytes first, struct bytes version, bool told) {
-    uint8_t id[HASH_BYTES];
-    roster_hash(id, first.size > 0 ? first : version);
-    struct group_known *known = groups_find(engine, id);
-    if (known && !known->group) return standing_replace(engine, batch, seen, known, first, version);
-    if (!known) return group_begin(engine, batch, seen, first, version, &known);
-    struct group *group = known->group;
-    struct roster *before = malloc(sizeof *before);
-    if (!before) return ERR_MEMORY;
-    *before = group->roster;
-    struct group_mark mark = {.contested = group->contested_count, .contested_ms = group->contested_ms, .closed = before->closed};
-    memcpy(mark.hash, group->hash, HASH_BYTES);
-    enum err err = group_take(group, seen->agency_id, version);
-    if (group_origin_note(engine, group, seen, version, err == OK) && err == ERR_EXISTS) err = OK;
-    if (err == OK) {
-        if (told) memcpy(known->told, group->hash, HASH_BYTES);
-        if (another(group, &mark) && group->roster.version >= known->lost_version) known->lost_version = 0;
-        err = closing_repeat(engine, batch, known);
-        if (another(group, &mark)) group_changed(engine, batch, known, before);
-        if (err == OK) err = group_keep(batch, known);
-    }
-    free(before);
-    return err == ERR_EXISTS ? OK : err;
-}
-
-/* Nothing changes until enough admins have reported the standing. */
-static void standing_changed(struct engine *engine, struct group_known *known, enum roster_place before) {
-    enum roster_place place = group_standing(engine, known, engine->agency_id);
-    if (place != before && place != ROSTER_NEVER)
-        engine_notice(engine, "group %s: this agency %s", group_name(known),
-                      place == ROSTER_REMOVED ? "was removed" : "is a member");
-    if (place == ROSTER_REMOVED && before == ROSTER_MEMBER) known->removed_ms = known->membership.standing.time_ms;
-    group_again(engine, known);
-}
-
-/* A former member of a group that is not hidden learns that the group was closed. It accepts this from as many admins as its last
-   known roster requires. */
-static enum err end_hear(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen,
-                         struct group_known *known, const struct standing *standing) {
-    struct standing *held = &known->membership.standing;
-    if (!standing->closed || held->closed || known->group->roster.closed) return OK;
-    if (held->version < known->group->roster.version) standing_of_roster(held, &known->group->roster, known->id, true);
-    enum err err = membership_take(&known->membership, seen->agency_id, standing);
-    if (err == OK && held->closed) {
-        engine_notice(engine, "group %s, which this agency belonged to, was closed", group_name(known));
-        group_again(engine, known);
-    }
-    return err == OK ? group_keep(batch, known) : err;
-}
-
-/* The roster of a hidden group goes to its admins alone, so nobody can give it back to the only admin. The standings that a lost
-   node sent do come back, and show that there was a later one. */
-static enum err own_standing_hear(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen,
-                                  struct bytes first, const struct standing *standing) {
-    struct group_known *known = groups_find(engine, standing->group_id);
-    if (standing->admin_count > 1) return OK;
-    const enum err err = known ? OK : group_begin(engine, batch, seen, bytes_of(NULL, 0), first, &known);
-    if (err != OK || !known->group || !known->group->roster.hidden) return err;
-    if (standing->version <= known->group->roster.version) return OK;
-    if (standing->version > known->lost_version) known->lost_version = standing->version;
-    memcpy(known->lost_by, seen->node_id, NODE_ID_BYTES);
-    group_again(engine, known);
-    const enum err kept = group_keep(batch, known);
-    return kept == OK ? end_hear(engine, batch, seen, known, standing) : kept;
-}
-
-static enum err standing_hear(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen,
-                              struct bytes first, struct bytes told) {
-    struct standing standing;
-    uint8_t id[HASH_BYTES];
-    enum err err = standing_decode(&standing, told);
-    if (err != OK) return err;
-    roster_hash(id, first);
-    if (memcmp(id, standing.group_id, HASH_BYTES) != 0) return ERR_CHAIN;
-    struct group_known *known = groups_find(engine, id);
-    const bool fresh = !known;
-    if (memcmp(seen->agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0)
-        return own_standing_hear(engine, batch, seen, first, &standing);
-    if (known && known->group) return end_hear(engine, batch, seen, known, &standing);
-    if (fresh && !(known = known_new(seen))) return ERR_MEMORY;
-    struct membership *membership = &known->membership;
-    memcpy(known->id, id, HASH_BYTES);
-    if (fresh) err = membership_open(membership, first); /* the first version names the admins */
-    const enum roster_place before = group_standing(engine, known, engine->agency_id);
-    const struct standing believed = membership->standing;
-    if (err == OK) err = membership_take(membership, seen->agency_id, &standing);
-    if (err == OK) err = fresh ? keep_new(engine, batch, seen, known) : group_keep(batch, known);
-    if (err == OK && standing_replaces(&believed, &membership->standing)) standing_changed(engine, known, before);
-    if (err != OK && fresh) group_known_free(known);
-    return err == ERR_EXISTS ? OK : err;
-}
-
-void group_hear(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
-    bool own = memcmp(seen->agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0;
-    struct group_said said;
-    enum err err = ERR_FORMAT;
-    if (group_said_read(&said, seen->item->text)) {
-        if (said.kind == SAID_VERSION) err = version_hear(engine, batch, seen, said.first, said.text, own);
-        if (said.kind == SAID_STANDING) err = standing_hear(engine, batch, seen, said.first, said.text);
-    }
-    if (err != OK && !own)
-        engine_notice(engine, "a statement of %s about a group was rejected: %s", engine_agency_name(engine, seen->agency_id),
-                      err_text(err));
-}
-
-/* --- copies for other nodes of this agency --- */
-
-static void copy_tell(const struct copy_visitor *visitor, bool hidden, const uint8_t *agency_id, struct bytes one,
-                      struct bytes two) {
-    struct group_copy copy = {.hidden = hidden, .one = one, .two = two};
-    struct buf value = {0};
-    memcpy(copy.agency_id, agency_id, AGENCY_ID_BYTES);
-    if (group_copy_write(&value, &copy) == OK) visitor->visit(visitor->context, bytes_of_buf(&value), bytes_of_buf(&value));
-    buf_free(&value);
-}
-
-/* Visits each roster version with each of its signers. For a hidden group that this agency does not administer, visits the accepted
-   standing. */
-void group_copies(const struct engine *engine, const struct copy_visitor *visitor) {
-    for (size_t i = 0; i < groups_of(engine)->count; i++) {
-        const struct group_known *known = groups_of(engine)->list[i];
-        const struct group *group = known->group;
-        struct buf saved = {0};
-        if (known->carried) continue;
-        if (group_unconfirmed(known, engine_wall_ms(engine))) continue; /* a sibling would take its members for the present ones */
-        if (group) copy_tell(visitor, false, group->roster.originator, bytes_of(NULL, 0), bytes_of_buf(&group->first));
-        /* For all other groups the versions are enough. */
-        if ((!group || known->membership.standing.closed) && membership_save(&saved, &known->membership) == OK)
-            copy_tell(visitor, true, known->introducer, bytes_of_buf(&saved), bytes_of(NULL, 0));
-        for (size_t k = 0; group && k < group->version_count; k++)
-            for (size_t j = 0; !group->versions[k]->barred && j < group->versions[k]->signer_count; j++)
-                copy_tell(visitor, false, group->versions[k]->signers[j], bytes_of_buf(&group->first),
-                          bytes_of_buf(&group->versions[k]->bytes));
-        buf_free(&saved);
-    }
-}
-
-static enum err standing_copy(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen,
-                              struct bytes saved) {
-    struct group_known *told = known_new(seen);
-    enum err err = told ? membership_load(&told->membership, saved) : ERR_MEMORY;
-    if (err == OK) memcpy(told->id, told->membership.standing.group_id, HASH_BYTES);
-    struct group_known *known = err == OK ? groups_find(engine, told->id) : NULL;
-    if (err == OK && !known && (err = keep_new(engine, batch, seen, told)) == OK) return OK;
-    const struct standing *theirs = &told->membership.standing, *ours = known ? &known->membership.standing : theirs;
-    if (err == OK && (known->group ? theirs->closed && !ours->closed : standing_replaces(ours, theirs))) {
-        enum roster_place before = group_standing(engine, known, engine->agency_id);
-        known->membership = told->membership;
-        standing_changed(engine, known, before);
-        err = group_keep(batch, known);
-    }
-    group_known_free(told);
-    return err;
-}
-
-enum err group_copy_take(struct engine *engine, struct store_batch *batch, struct bytes value) {
-    struct group_copy copy;
-    if (!group_copy_read(&copy, value)) return ERR_FORMAT;
-    const struct statement_seen seen = {.agency_id = copy.agency_id, .node_id = engine->node_id};
-    enum err err =
-        copy.hidden ? standing_copy(engine, batch, &seen, copy.one) : version_hear(engine, batch, &seen, copy.one, copy.two, true);
-    return err == ERR_EXISTS ? OK : err;
 }

@@ -5,6 +5,7 @@
 #include "node/engine/base/policy/groups.h"
 #include "node/engine/base/policy/ended_agreements.h"
 #include "node/engine/sharing/groups/group_change.h"
+#include "node/engine/sharing/groups/group_large.h"
 #include "node/engine/sharing/groups/group_forks.h"
 #include "node/engine/sharing/exchange/sharing_matters.h"
 #include "node/engine/base/policy/group_word.h"
@@ -44,7 +45,7 @@ static void version_tell(const struct engine *engine, const struct matter_visito
                          const struct group_version *version, const struct group_change *change) {
     struct matter matter = {.source = secrecy_of_agency()};
     char hash[9], words[MATTER_CAUSE_BYTES], command[MATTER_COMMAND_BYTES];
-    struct roster next;
+    SCOPED_ROSTER struct roster next = {0};
     if (roster_decode(&next, bytes_of_buf(&version->bytes)) != OK) return;
     matter.since_ms = next.time_ms;
     memcpy(matter.agency_id, version->signers[0], AGENCY_ID_BYTES);
@@ -103,6 +104,7 @@ void group_matters(struct engine *engine, const struct matter_visitor *visitor) 
         group_link_matter(engine, visitor, known);
         lost_version_tell(engine, visitor, known);
         group_fork_matter(engine, visitor, known);
+        group_large_matter(engine, visitor, known);
         if (!group || group->version_count == 0 || roster_admin(&group->roster, engine->agency_id) < 0) continue;
         if (roster_phase(&group->roster, visitor->now_ms) == ROSTER_OVER) continue;
         for (size_t k = 0; k < group->version_count; k++) {

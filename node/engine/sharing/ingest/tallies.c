@@ -14,7 +14,7 @@
 
 #define TURN_ITEMS 4096
 /* most authors with counters of their own: enough for all agencies that can be pinned, and some that were pinned earlier */
-#define AUTHORS_MAX 1100
+#define AUTHORS_MAX (LIMIT_AGENCIES + 128)
 #define GROUPS_MAX  1024
 #define TYPES_MAX   (255 - TALLY_KIND_TYPES)
 #define OTHERS      UINT16_MAX

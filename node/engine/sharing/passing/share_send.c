@@ -90,7 +90,7 @@ enum err sharing_say(const struct sharing *sharing, struct engine *engine, struc
         .shared_ms = engine_wall_ms(engine), .object = bytes_of_buf(&sharing->proof), .permission = permission};
     SCOPED struct buf text = {0};
     enum err err = share_encode(&text, &share);
-    if (err == OK && text.size > STATEMENT_OBJECT_BYTES_MAX) err = ERR_TOO_BIG;
+    if (err == OK && text.size > STATEMENT_TEXT_BYTES_MAX) err = ERR_TOO_BIG;
     const struct statement statement = {.type = SHARE_TYPE,
                                         .text = bytes_of_buf(&text),
                                         .agencies = readers,

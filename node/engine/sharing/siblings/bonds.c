@@ -144,7 +144,7 @@ static bool same_members(const struct roster *one, const struct roster *other) {
 static enum err version_note(struct engine *engine, struct store_batch *batch, const struct group_said *said,
                              const struct origin *origin) {
     uint8_t id[HASH_BYTES];
-    struct roster roster, before;
+    SCOPED_ROSTER struct roster roster = {0}, before = {0};
     roster_hash(id, said->first.size > 0 ? said->first : said->text);
     const struct group_known *known = groups_find(engine, id);
     if (!known || !known->group || roster_decode(&roster, said->text) != OK) return OK;

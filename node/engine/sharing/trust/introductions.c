@@ -55,6 +55,18 @@ static bool may_go(const void *context, struct bytes value) {
     return schema_read(&row, introduction_row_schema(), value) != OK || engine_agency(context, row.agency_id) != NULL;
 }
 
+/* Drops the introducer's rows of agencies that are pinned by now, until `bytes` less theirs are within its limit. */
+static bool room_make(struct engine *engine, struct store_batch *batch, const uint8_t *introducer, size_t bytes) {
+    struct records *rows = &introductions_of(engine)->rows;
+    for (size_t i = 0; i < rows->count && bytes > INTRODUCTIONS_EACH_BYTES; i++) {
+        rows->rows[i].gone =
+            memcmp(introducer_at(engine, i), introducer, AGENCY_ID_BYTES) == 0 && may_go(engine, records_at(rows, i));
+        if (rows->rows[i].gone) bytes -= rows->rows[i].value.size;
+    }
+    records_sweep(rows, batch);
+    return bytes <= INTRODUCTIONS_EACH_BYTES;
+}
+
 void introduction_take(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
     struct records *rows = &introductions_of(engine)->rows;
     struct introduction_row row = {.at_ms = seen->arrived_ms}, held;
@@ -67,13 +79,18 @@ void introduction_take(struct engine *engine, struct store_batch *batch, const s
     memcpy(row.agency_id, card.agency.id, AGENCY_ID_BYTES);
     /* An agency cannot vouch for itself, and a pinned agency needs no introduction. */
     if (memcmp(card.agency.id, seen->agency_id, AGENCY_ID_BYTES) == 0 || engine_agency(engine, card.agency.id)) return;
-    size_t at = 0;
-    while (at < rows->count && (memcmp(introducer_at(engine, at), seen->agency_id, AGENCY_ID_BYTES) != 0 ||
-                                !row_at(engine, at, &held) || memcmp(held.agency_id, row.agency_id, AGENCY_ID_BYTES) != 0))
-        at++;
+    size_t at = SIZE_MAX, bytes = row.said.card.size;
+    for (size_t i = 0; i < rows->count; i++) {
+        if (memcmp(introducer_at(engine, i), seen->agency_id, AGENCY_ID_BYTES) != 0) continue;
+        if (rows->rows[i].mark == mark_of(row.agency_id) && row_at(engine, i, &held) &&
+            memcmp(held.agency_id, row.agency_id, AGENCY_ID_BYTES) == 0)
+            at = i;
+        else
+            bytes += rows->rows[i].value.size;
+    }
     const struct records_cause cause = {seen->agency_id, may_go, engine};
-    if (at == rows->count) at = SIZE_MAX;
-    enum err err = records_keep(rows, batch, at, introduction_row_schema(), &row, &cause);
+    const bool fits = bytes <= INTRODUCTIONS_EACH_BYTES || (at == SIZE_MAX && room_make(engine, batch, seen->agency_id, bytes));
+    enum err err = fits ? records_keep(rows, batch, at, introduction_row_schema(), &row, &cause) : ERR_FULL;
     if (err == OK && at == SIZE_MAX) rows->rows[rows->count - 1].mark = mark_of(row.agency_id);
     exchange_kept(engine, seen->agency_id, err);
     introductions_of(engine)->due = true;
@@ -222,7 +239,7 @@ uint64_t introductions_pinned_ms(const struct engine *engine, const uint8_t agen
 
 /* Does a roster of a followed group list it that still waits for signatures? That has a matter of its own. */
 static bool is_proposed(const struct engine *engine, const uint8_t *agency_id) {
-    struct roster roster;
+    SCOPED_ROSTER struct roster roster = {0};
     for (size_t i = 0; i < groups_of(engine)->count; i++) {
         const struct group_known *known = groups_of(engine)->list[i];
         for (size_t k = 0; known->group && follows_group(engine, known->id, NULL) && k < known->group->version_count; k++)
@@ -242,7 +259,7 @@ static bool is_followed(const struct engine *engine, const struct newcomer *newc
 
 /* Has `by` signed a roster that lists the agency, and that is neither in force nor waits for signatures? */
 static bool listed_in_vain(const struct engine *engine, const uint8_t *by, const uint8_t *agency_id) {
-    struct roster roster;
+    SCOPED_ROSTER struct roster roster = {0};
     for (size_t i = 0; i < groups_of(engine)->count; i++) {
         const struct group *group = groups_of(engine)->list[i]->group;
         for (size_t k = 0; group && k < group->version_count && group_place(group, agency_id) != ROSTER_MEMBER; k++) {

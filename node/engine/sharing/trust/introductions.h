@@ -11,8 +11,9 @@
 #include "node/engine/base/runtime/state.h"
 #include "node/identity/trust_files.h"
 
-#define INTRODUCTIONS_MAX      4096
-#define INTRODUCTIONS_EACH_MAX 256 /* most introductions stored per introducing partner */
+#define INTRODUCTIONS_MAX        (LIMIT_AGENCIES + LIMIT_GROUP_ADMINS * INTRODUCTIONS_EACH_MAX) /* pins, and admins' cards */
+#define INTRODUCTIONS_EACH_MAX   LIMIT_GROUP_MEMBERS /* most introductions stored per introducing partner */
+#define INTRODUCTIONS_EACH_BYTES (16u << 20)         /* and their size: they are all in memory */
 
 struct client;
 struct engine;

@@ -383,7 +383,7 @@ static void agreements(void **state) {
 /* --- groups --- */
 
 static void group_next_by(struct group *group, const uint8_t *author, const uint8_t *joins, uint64_t time_ms) {
-    struct roster next;
+    SCOPED_ROSTER struct roster next = {0};
     struct buf bytes = {0};
     group_next(group, &next, time_ms);
     if (joins) assert_int_equal(roster_add(&next, joins), OK);
@@ -395,7 +395,8 @@ static void group_next_by(struct group *group, const uint8_t *author, const uint
 
 static void groups(void **state) {
     static struct group_known known;
-    struct roster first = {.version = 1, .time_ms = now_ms, .name = "nightfall", .ceiling = TLP_RED, .starts_ms = now_ms};
+    SCOPED_ROSTER struct roster first = {
+        .version = 1, .time_ms = now_ms, .name = "nightfall", .ceiling = TLP_RED, .starts_ms = now_ms};
     struct buf bytes = {0};
     (void)state;
     module_is(group_matters);

@@ -152,7 +152,7 @@ static void telling_flush(struct telling *telling) {
 }
 
 static void telling_add(struct telling *telling, struct bytes id, uint64_t at_ms) {
-    if (at_ms != telling->told.at_ms || telling->ids.size > STATEMENT_TEXT_BYTES_MAX / 2) telling_flush(telling);
+    if (at_ms != telling->told.at_ms || telling->ids.size > STATEMENT_LIST_BYTES) telling_flush(telling);
     telling->told.at_ms = at_ms;
     telling->told.ids.count++;
     pack_write_str(&telling->ids, id);
