@@ -24,9 +24,7 @@ void engine_settings_of_config(struct engine_settings *out, const struct config 
     if (config->portal_listen[0]) memcpy(out->portal_url, config->portal_url, sizeof out->portal_url);
     out->backup_other_means = config->backup_other_means;
     out->carry_for = config->carry_for;
-    /* The configuration rejects an endpoint that would not fit. */
-    size_t size = strlen(config->advertise);
-    if (size < sizeof out->advertise) memcpy(out->advertise, config->advertise, size);
+    memcpy(out->advertise, config->advertise, sizeof out->advertise);
 }
 
 static bool sound(const void *record) { return ((const struct engine_settings *)record)->dir[0] != 0; }
