@@ -280,13 +280,13 @@ $(B)/tests/unit/node/assess/test_conduct: $(B)/tests/community/community.o
 SCALE_SOURCES = $(wildcard tests/sim/scale*.c tests/sim/baseline*.c)
 # The stand-ins for signatures and hashes come before the archive's and the library's own.
 STAND_INS = $(call objects,tests/sim/fake_sign.c tests/sim/fake_hash.c)
-SCALE_WORLD = $(wildcard $(patsubst %,tests/sim/%.c,world* identity item check disk ledger blob queue hostile memory tube))
+SCALE_WORLD = $(wildcard $(patsubst %,tests/sim/%.c,world* carriers/* identity item check disk ledger blob queue hostile memory))
 $(B)/tests/sim/scale: $(call objects,$(SCALE_SOURCES) $(SCALE_WORLD)) $(STAND_INS) $(B)/gossip.a $(B)/crypto.a
 	$(Q)$(CC) $(ALL_LDFLAGS) $(SIM_WRAP) $^ $(LIBS_GOSSIP) $(LIBS_CRYPTO) -lm -o $@
 
 # The simulator twice: with real signatures and hashes, and with stand-ins.
 # Allocations go through tests/sim/memory.c, so that they can fail.
-SIM_OBJECTS = $(call objects,$(filter-out tests/sim/fake_sign.c tests/sim/fake_hash.c tests/sim/real.c $(SCALE_SOURCES),$(wildcard tests/sim/*.c)))
+SIM_OBJECTS = $(call objects,$(filter-out tests/sim/fake_sign.c tests/sim/fake_hash.c tests/sim/real.c $(SCALE_SOURCES),$(wildcard tests/sim/*.c tests/sim/carriers/*.c)))
 SIM_WRAP    = -Wl,--wrap=malloc -Wl,--wrap=calloc -Wl,--wrap=realloc
 SIM_KNOWN   = $(patsubst %,-Wl$(,)--wrap=%,verify_signature verify_key_import sign_make sign_public_of_seed crypto_scalarmult crypto_scalarmult_base mlkem_open)
 $(B)/tests/sim/sim: $(SIM_OBJECTS) $(B)/tests/sim/real.o $(B)/gossip.a $(B)/crypto.a
@@ -296,7 +296,7 @@ $(B)/tests/sim/simfast: $(SIM_OBJECTS) $(STAND_INS) $(B)/gossip.a $(B)/crypto.a
 
 # Agencies' nodes in one process: what leads out of them is the test's (tests/world/harness/wraps.c).
 WORLD_TESTS = $(patsubst %.c,$(B)/%,$(wildcard tests/world/test_*.c tests/world/*/test_*.c tests/apps/*/world/test_*.c))
-WORLD_PARTS = $(call objects,$(wildcard tests/world/harness/*.c tests/world/helpers/*.c) tests/sim/tube.c)
+WORLD_PARTS = $(call objects,$(wildcard tests/world/harness/*.c tests/world/helpers/*.c) tests/sim/carriers/tube.c)
 WORLD_WRAPS = $(patsubst %,-Wl$(,)--wrap=%,clock_wall_ms clock_monotonic_ms clock_monotonic_ns clock_thread_ns random_init_kernel channel_wait \
                 rocksdb_write rocksdb_flush_wal rocksdb_open_column_families committer_add committer_gather eraser_start)
 $(B)/tests/world/test_unreadable $(B)/tests/world/test_histories: private WORLD_WRAPS += \

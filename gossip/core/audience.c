@@ -78,3 +78,7 @@ bool audience_withdrawn(const struct audience *audience, const struct gossip *go
         if (gossip_node_withdrawn(gossip, audience->readers[i].node_id)) return true;
     return false;
 }
+
+void audience_ids_put(struct buf *out, const struct audience *audience) {
+    for (size_t i = 0; i < audience->count; i++) buf_put_raw(out, audience->readers[i].node_id, NODE_ID_BYTES);
+}

@@ -15,6 +15,7 @@ struct audience {
     uint8_t slots[HASH_BYTES]; /* identifies what each slot is sealed with */
 };
 
+void audience_ids_put(struct buf *out, const struct audience *audience); /* the readers' node ids, one after the other */
 void audience_free(struct audience *audience);
 
 /* Adds every valid node of an agency (index as in gossip_agency) that has a usable prekey. ERR_NO_PREKEY when none has one,

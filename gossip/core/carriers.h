@@ -1,8 +1,8 @@
 /* carriers: the listening partners through which a node is reached, and that keep its large payloads. PROTOCOL.md 7.5
 
-   A and B only dial out, and both have a link to C. A's TLP:RED for B may not be stored at C. So B opens a *pipe*: a CURVE connection
-   to A whose bytes C passes on (pipes.c, passages.c). If B is away, A has C *keep* a payload up to TLP:AMBER, and B fetches it with
-   a *ticket* that only a reader can compute (recv_keep.c, fetch.c).
+   A and B only dial out, and both have a link to C. A's TLP:RED for B may not be stored at C. So B opens a *pipe*: a CURVE
+   connection to A whose bytes C passes on (pipes.c, passages.c). If B is away, A has C *keep* a payload up to TLP:AMBER, and B
+   fetches it with a *ticket* that only a reader can compute (recv_keep.c, fetch.c).
 
    Each node names its carriers in its LEVEL entry. The caller chooses them, and says whom this node may use and serve.
    These functions ask for no action. */
@@ -17,8 +17,8 @@ struct gossip;
 struct carrier_terms {
     bool used;   /* its nodes may learn what a carrier learns of this node */
     bool served; /* this node carries for it */
-    /* A bit for each hidden group that it shares with this agency, and of those for each whose members it knows, as an admin. A carrier
-       must know the members of all groups that the two ends share. */
+    /* A bit for each hidden group that it shares with this agency, and of those for each whose members it knows, as an admin. A
+       carrier must know the members of all groups that the two ends share. */
     uint64_t circles, knows;
 };
 void gossip_terms_set(struct gossip *gossip, const uint8_t agency_id[static AGENCY_ID_BYTES], struct carrier_terms terms);

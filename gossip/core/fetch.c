@@ -3,8 +3,8 @@
 #include <string.h>
 #include <sys/param.h>
 
-/* PROTOCOL.md 7.6: a reader that no link gives a `direct` payload. It calls the author first, because a FETCH tells a carrier that this
-   node lacks something. If the epoch has many readers, it first gives the carriers a moment to offer the payload. */
+/* PROTOCOL.md 7.6: a reader that no link gives a `direct` payload. It calls the author first, because a FETCH tells a carrier that
+   this node lacks something. If the epoch has many readers, it first gives the carriers a moment to offer the payload. */
 
 static bool is_late(const struct gossip *gossip, const struct missing *missing) {
     return missing->sought_ms != 0 && gossip->monotonic_ms >= missing->sought_ms + FETCH_WAIT_MS;

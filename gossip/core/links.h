@@ -44,7 +44,7 @@ struct link {
     enum link_state state;
     bool outbound;
     bool piped; /* it runs through a carrier: pipes.c */
-    bool same; /* both trust the same agencies with the same chains */
+    bool same;  /* both trust the same agencies with the same chains */
     /* The tree: 7.2. Both begin as true: what is too much is pruned. */
     bool eager_out;        /* we push to it: it has not pruned us */
     bool eager_in;         /* it may push to us: we have not pruned it */
@@ -92,7 +92,7 @@ struct link {
     uint8_t digest[WIRE_DIGEST_BYTES]; /* and which, */
     uint64_t digest_generation;        /* under which trust of the peer's */
 
-    bool probe; /* dialled to look whether there is news; closed again if there is none */
+    bool probe;         /* dialled to look whether there is news; closed again if there is none */
     uint64_t used_ms;   /* when a payload or a statement was last asked for, or passed */
     uint64_t wanted_ms; /* when the peer last asked for a payload */
     uint64_t renew_ms;

@@ -12,19 +12,19 @@
 struct missing {
     uint64_t seq;
     struct block_body body;
-    uint64_t asked_ms;          /* when, if asked_link */
-    uint64_t retry_ms;          /* not before: nobody had it */
-    uint64_t sought_ms;         /* when nobody could give it for the first time; 0: that has not happened */
-    uint32_t asked_link;        /* link number, 0: nobody is asked */
-    struct link_set refused_by; /* links that answered "I don't have it" */
-    struct link_set silent_at;  /* and those that did not answer: others are asked first */
-    struct link_set offered_by; /* links that said they have it */
-    uint8_t tries;              /* rounds in which nobody had it: they become rarer */
-    uint8_t silences;           /* rounds that ended with somebody silent */
-    bool soon;                  /* only who was silent is asked again when its time has come */
-    bool storing;               /* here, on its way to the disk: a scan must not find it missing again */
-    bool done;                  /* here; dropped from the list when it is compacted */
-    bool wide;                  /* `direct`, with many readers: a carrier has offered it, or this node will as one */
+    uint64_t asked_ms;                 /* when, if asked_link */
+    uint64_t retry_ms;                 /* not before: nobody had it */
+    uint64_t sought_ms;                /* when nobody could give it for the first time; 0: that has not happened */
+    uint32_t asked_link;               /* link number, 0: nobody is asked */
+    struct link_set refused_by;        /* links that answered "I don't have it" */
+    struct link_set silent_at;         /* and those that did not answer: others are asked first */
+    struct link_set offered_by;        /* links that said they have it */
+    uint8_t tries;                     /* rounds in which nobody had it: they become rarer */
+    uint8_t silences;                  /* rounds that ended with somebody silent */
+    bool soon;                         /* only who was silent is asked again when its time has come */
+    bool storing;                      /* here, on its way to the disk: a scan must not find it missing again */
+    bool done;                         /* here; dropped from the list when it is compacted */
+    bool wide;                         /* `direct`, with many readers: a carrier has offered it, or this node will as one */
     uint8_t ticket[WIRE_TICKET_BYTES]; /* of the last FETCH */
 };
 

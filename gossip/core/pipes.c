@@ -3,8 +3,9 @@
 #include <string.h>
 #include <sys/param.h>
 
-/* PROTOCOL.md 7.5: the pipes that end at this node. The transport runs CURVE over each, and then reports it as a link like any other.
-   So a carrier that drops, repeats or changes bytes ends the link, and can do no more. The next call tries the next carrier. */
+/* PROTOCOL.md 7.5: the pipes that end at this node. The transport runs CURVE over each, and then reports it as a link like any
+   other. So a carrier that drops, repeats or changes bytes ends the link, and can do no more. The next call tries the next
+   carrier. */
 
 #define AGAIN_MS      500 /* after a pipe has ended; doubled when all carriers have failed */
 #define PIPES_OF_NODE 2   /* both may call at once */

@@ -4,8 +4,8 @@
 
 #include <string.h>
 
-/* PROTOCOL.md 7.6: an author hands a payload to a carrier, and the carrier gives it to whoever shows its ticket. The caller remembers
-   what was handed and what is kept; the core moves the payloads. The reader's side is fetch.c. */
+/* PROTOCOL.md 7.6: an author hands a payload to a carrier, and the carrier gives it to whoever shows its ticket. The caller
+   remembers what was handed and what is kept; the core moves the payloads. The reader's side is fetch.c. */
 
 void keep_ticket(uint8_t out[static WIRE_TICKET_BYTES], const uint8_t key[static 32], const uint8_t carrier[static NODE_ID_BYTES]) {
     uint8_t hash[HASH_BYTES];

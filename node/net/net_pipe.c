@@ -1,6 +1,6 @@
-/* net_pipe: a link through a carrier. ZeroMQ connects to a port on the loopback and speaks CURVE there, as client or as server. This
-   file moves those bytes to and from the engine, whose core wraps them in PIPE messages. It sees only what CURVE has encrypted.
-   PROTOCOL.md 7.5 */
+/* net_pipe: a link through a carrier. ZeroMQ connects to a port on the loopback and speaks CURVE there, as client or as server.
+   This file moves those bytes to and from the engine, whose core wraps them in PIPE messages. It sees only what CURVE has
+   encrypted. PROTOCOL.md 7.5 */
 #define _GNU_SOURCE /* accept4 */
 #include "gossip/records/limits.h"
 #include "node/base/clock.h"

@@ -1,11 +1,12 @@
-"""carried: real nodes, of which nine in ten only dial out, found a community. Two of those exchange TLP:RED, and one recalls a value
-that all had. The nodes run in a network namespace of their own, whose loopback counts their traffic with TCP's headers."""
+"""carried: real nodes, of which nine in ten only dial out, found a community. Two of those exchange TLP:RED, and one recalls
+a value that all had. The nodes need a network namespace of their own, whose loopback counts their traffic with TCP's headers."""
 import os
 import statistics
 import sys
 import time
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -38,11 +39,13 @@ def work(bench: Any, nodes: list[Node], say: Callable[[str], None]) -> None:
     community.found(bench, nodes)
     timed(lambda: time.sleep(1) or all(len(os.listdir(f"{node.dir}/trust")) >= len(nodes) - 1 for node in nodes), "pinning")
     add(f"{len(nodes)} members, nine in ten dial out: until all have pinned all", "s", [time.monotonic() - began])
+    for node in (east, west):
+        node.must("group", "follow", "network", "--tlp-max", "red")
     say("waiting until the links are quiet")
     community.until_quiet(traffic, 1000 * len(nodes))
-    for which in ("first", "second"):
-        east.must("publish", "--value", f"{which}.example", "--tlp", "red", "--to", west.name)
-        add(f"TLP:RED between two that dial out, the {which}", "s", [timed(lambda: west.finds(f"{which}.example"), "TLP:RED")])  # noqa: B023
+    for value in ("first.example", "second.example"):
+        east.must("publish", "--value", value, "--tlp", "red", "--to", west.name)
+        add(f"TLP:RED between two that dial out: {value}", "s", [timed(partial(west.finds, value), "TLP:RED")])
     say("a publication to all, and its recall")
     east.must("publish", "--value", "mistake.example", "--tlp", "amber", "--to", "group:network")
     community.until_all(nodes, lambda node: node.finds("mistake.example"), "the publication")

@@ -1,5 +1,5 @@
-/* A core of level 1 that uses and serves two linked partners, which say anything of PIPE, KEEP, FETCH and FETCHED, and any LEVEL body.
-   The input picks keys and tags that exist, so that passages and pipes open. The core says only what it would read itself. */
+/* A core of level 1 that uses and serves two linked partners, which say anything of PIPE, KEEP, FETCH and FETCHED, and any LEVEL
+   body. The input picks keys and tags that exist, so that passages and pipes open. The core says only what it would read itself. */
 #include "crypto/selftest.h"
 #include "gossip/core/core.h"
 #include "node/identity/genesis.h"

@@ -85,7 +85,7 @@ MUTANTS = [
       ("        if (peer && peer->node->revoked)\n            overlay_cut(gossip, link, \"revoked\");\n        else if (link_open(link))",
        "        (void)peer;\n        if (link_open(link))")]),
     ("direct-to-anyone", "a direct payload is given to any member", "Confidential",
-     [("    if (author == gossip->self) return own_reads(gossip, body->epoch_seq, link->node_id);",
+     [("    if (author == gossip->self && own_reads(gossip, body->epoch_seq, link->node_id)) return true;",
        "    if (author == gossip->self) return true;")]),
     ("no-back-off", "who is not there is dialled every second", "BoundedWork",
      [("    peer->dial_backoff_ms = peer->dial_backoff_ms ? 2 * peer->dial_backoff_ms : DIAL_BACKOFF_FIRST_MS;",
@@ -130,7 +130,7 @@ MUTANTS = [
      [("    if (peer->log.frozen || peer->node->revoked) return false; for (", "    if (peer->node->revoked) return false; for ("),
       ("    if (peer->node->revoked || peer->log.frozen) return false;", "    if (peer->node->revoked) return false;")]),
     ("direct-by-hearsay", "a reader waits for heads before it asks an author for its own payload", "Converge",
-     [("        bool holds = (direct && (int)slot == author->slot) || link->logs", "        bool holds = link->logs"),
+     [("holds = carrier || (direct && (int)slot == author->slot) || link->logs", "holds = carrier || link->logs"),
       ("if (!link && !anyone) link = best_for_payload", "if (false) link = best_for_payload")]),
     ("removal-forgotten", "who was removed from a group counts as a member", "Confidential",
      [("    return group && group->removed_ms != 0 && group->removed_ms <= question->context->now_ms &&",
@@ -207,10 +207,10 @@ def misplaced(mutant, texts):
 
 def objects(build):
     """What simfast is linked from, but for the archives."""
-    for path in sorted(glob.glob(os.path.join(ROOT, "tests", "sim", "*.c"))):
+    for path in sorted(glob.glob(os.path.join(ROOT, "tests", "sim", "**", "*.c"), recursive=True)):
         name = os.path.basename(path)[:-2]
         if name != "real" and not name.startswith(("scale", "baseline")):
-            yield os.path.join(build, "tests", "sim", name + ".o")
+            yield os.path.join(build, os.path.relpath(path, ROOT)[:-2] + ".o")
 
 
 def make(mutant, texts, build):

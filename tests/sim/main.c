@@ -34,6 +34,7 @@ int main(int count, char **words) {
     int failed = 0;
     if (sim_real_signatures)
         failed += long_stories() + test_absence() + test_delivery() + test_confidential() + test_hostile() + test_fork() +
-                  test_survive() + test_trust() + test_many() + test_recall() + test_groups() + test_bounds() + test_accounts() + test_carriers();
+                  test_survive() + test_trust() + test_many() + test_recall() + test_groups() + test_bounds() + test_accounts() +
+                  test_carriers();
     return failed + gate(words[0]);
 }

@@ -1,5 +1,6 @@
-/* A community in which all trust all, ten members listen, and ten of the others publish: with carriers, and at level 0, where a feed
-   for one partner goes `relay`. Then its first listener, the secretariat, is gone. This runs in the stories' world, which has pipes. */
+/* A community in which all trust all, ten members listen, and ten of the others publish: with carriers, and at level 0, where a
+   feed for one partner goes `relay`. Then its first listener, the secretariat, is gone. This runs in the stories' world, which has
+   pipes. */
 #include "tests/sim/baseline_net.h"
 #include "tests/sim/scale_report.h"
 #include "tests/sim/world.h"

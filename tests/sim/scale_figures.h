@@ -6,10 +6,10 @@
 #include "tests/sim/scale_report.h"
 #include "tests/sim/scale_world.h"
 
-void figure_push(struct report *report);   /* delay and copies, beside the models; idle traffic */
-void figure_heal(struct report *report);   /* nodes away, halves apart: missed, time to merge; after a month */
-void figure_sync(struct report *report);   /* what it costs to find out that nothing is new, and what is */
-void figure_growth(struct report *report); /* cost of a node from 100 nodes to 10,000 */
+void figure_push(struct report *report);      /* delay and copies, beside the models; idle traffic */
+void figure_heal(struct report *report);      /* nodes away, halves apart: missed, time to merge; after a month */
+void figure_sync(struct report *report);      /* what it costs to find out that nothing is new, and what is */
+void figure_growth(struct report *report);    /* cost of a node from 100 nodes to 10,000 */
 void figure_community(struct report *report); /* 1,000 members of which ten listen, with carriers and without */
 
 /* A world of this plan where all trust all and links were made. */

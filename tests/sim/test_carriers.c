@@ -165,7 +165,8 @@ static void eighty_readers_through_pipes(void **) {
     story_end(world);
 }
 
-/* One carrier misbehaves, while nodes crash, lines break and everybody writes to everybody. In the end each reader has its blocks. */
+/* One carrier misbehaves, while nodes crash, lines break and everybody writes to everybody. In the end each reader has its
+   blocks. */
 static void random_faults(void **) {
     for (uint64_t seed = 70; seed < 82; seed++) {
         struct world *world = carried_open(seed, NODES + 2);

@@ -119,8 +119,8 @@ struct world {
     size_t link_free_count;
     uint64_t links_made, messages, bytes;
     uint64_t pipes_made, pipes_broken; /* ends of pipes; broken: by bytes that the other end did not send */
-    unsigned kinds[32]; /* messages by kind, since a test set them to zero */
-    uint8_t *cut;       /* a bitmap of from, to */
+    unsigned kinds[32];                /* messages by kind, since a test set them to zero */
+    uint8_t *cut;                      /* a bitmap of from, to */
     struct ledger ledger;
     struct block_codec *codec;
     struct agencies agencies; /* every chain once */
@@ -135,8 +135,8 @@ struct world {
     size_t checked_author;
     size_t lacking_node, lacking_author; /* where check_converged last found something missing */
     uint64_t lacking_seq;
-    void (*planned)(struct world *world, uint64_t what); /* what world_plan's items call */
-    void *context;                                       /* of the two above and below */
+    void (*planned)(struct world *world, uint64_t what);                            /* what world_plan's items call */
+    void *context;                                                                  /* of the two above and below */
     void (*arrived)(struct world *world, size_t node, size_t author, uint64_t seq); /* a payload; may be null */
     struct world_end *ends;
     size_t end_count;

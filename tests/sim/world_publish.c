@@ -67,7 +67,7 @@ static enum err epoch_get(struct world *world, size_t node, const struct audienc
         block_body_write(keys_bytes, &keys);
         publish(world, node, ENTRY_BLOCK, bytes_of(keys_bytes, sizeof keys_bytes), bytes_of_buf(&slots), &err);
     }
-    for (size_t i = 0; i < audience->count; i++) buf_put_raw(&readers, audience->readers[i].node_id, NODE_ID_BYTES);
+    audience_ids_put(&readers, audience);
     disk_audience_put(&self->disk, seq, bytes_of_buf(&readers));
     publish(world, node, ENTRY_EPOCH, bytes_of_buf(&body), bytes_of(NULL, 0), &err);
     if (err == OK) {

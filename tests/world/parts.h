@@ -7,7 +7,7 @@
 #include "node/base/clock.h"
 #include "node/control/frame.h"
 #include "node/config/config.h"
-#include "tests/sim/tube.h"
+#include "tests/sim/carriers/tube.h"
 #include "tests/world/world.h"
 
 #define WORLD_LINKS_MAX  576 /* all nodes may dial each other at the same moment */
@@ -78,7 +78,7 @@ struct world {
     struct world_link links[WORLD_LINKS_MAX];
     size_t link_count;
     uint32_t link_next;
-    struct world_message *messages; /* messages in transit, sorted by due_ms */
+    struct world_message *messages;                                                      /* messages in transit, sorted by due_ms */
     bool cut[WORLD_NODES_MAX][WORLD_NODES_MAX], piped[WORLD_NODES_MAX][WORLD_NODES_MAX]; /* piped: in spite of the cut */
     struct world_node *running; /* the node whose engine is executing; null: none */
     struct buf said, blamed;

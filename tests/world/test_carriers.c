@@ -242,7 +242,8 @@ static bool slots_note(void *context, uint64_t seq, bool, struct bytes bytes) {
     struct block_body body;
     assert_int_equal(entry_parse(&entry, bytes), OK);
     if (entry.type == ENTRY_EPOCH) assert_int_equal(entry.body.size, EPOCH_HEAD_BYTES + EPOCH_SLOTS_MIN * EPOCH_SLOT_BYTES);
-    if (entry.type == ENTRY_BLOCK && block_body_read(&body, entry.body) == OK && block_has_slots(&body, seq)) *(uint64_t *)context = seq;
+    if (entry.type == ENTRY_BLOCK && block_body_read(&body, entry.body) == OK && block_has_slots(&body, seq))
+        *(uint64_t *)context = seq;
     return true;
 }
 

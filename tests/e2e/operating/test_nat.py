@@ -101,7 +101,8 @@ def a_carrier_dies_in_the_midst(place):
     place.keyed(*nodes)
 
     east.publish_good([indicator("first.example")], "TLP:RED", [west, old])
-    must(lambda: west.finds("first.example") and old.finds("first.example"), 30, "TLP:RED reaches the member behind NAT, and the old node")
+    must(lambda: west.finds("first.example") and old.finds("first.example"), 30,
+         "TLP:RED reaches the member behind NAT, and the old node")
     wait_until(lambda: len({node.now()["payloads"] for node in carriers.values()}) == 1, 10)
     before = {node: node.held_bytes() for node in nodes}
     shell("tc qdisc add dev inner root tbf rate 3mbit burst 32k latency 400ms", west.router)

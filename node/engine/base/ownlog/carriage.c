@@ -2,6 +2,7 @@
 
 #include "gossip/core/carriers.h"
 #include "gossip/records/limits.h"
+#include "node/engine/base/ownlog/node_levels.h"
 #include "node/engine/base/policy/follows.h"
 #include "node/engine/base/policy/groups.h"
 #include "node/engine/base/runtime/rows.h"
@@ -69,4 +70,15 @@ bool carriage_by_carriers(const struct engine *engine, const struct audience *au
 
 bool carriage_was_by_carriers(struct engine *engine, uint64_t seq) {
     return rows_get_or_halt(engine, ROW_KEY(ROW_HANDED, seq), NULL);
+}
+
+bool carriage_slots_apart(const struct engine *engine, struct audience *audience) {
+    bool any = false;
+    for (struct epoch_reader *reader = audience->readers; reader < audience->readers + audience->count; reader++) {
+        reader->apart = audience->count > CARRIAGE_READERS_FEW && (gossip_features(engine->gossip) & FEATURE_LEVEL) &&
+                        memcmp(reader->agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0 &&
+                        node_has_level(engine, reader->node_id);
+        any |= reader->apart;
+    }
+    return any;
 }

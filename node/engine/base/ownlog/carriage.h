@@ -19,4 +19,7 @@ bool carriage_was_by_carriers(struct engine *engine, uint64_t seq);
 /* Is it a group that runs, whose members are known and are pinned by following it? */
 bool carriage_community(const struct engine *engine, const struct group_known *known);
 
+/* Marks the readers whose slots go into a payload, which expires. Returns whether there are any. */
+bool carriage_slots_apart(const struct engine *engine, struct audience *audience);
+
 #endif

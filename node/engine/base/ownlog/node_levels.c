@@ -18,7 +18,7 @@
    link. */
 #define FEATURES_BYTES 4
 enum { HEARD_IN_LOG = 1, HEARD_ON_LINK };
-#define FEATURES_0_6_0 0x3faedff3u
+#define FEATURES_0_6_0   0x3faedff3u
 #define LEVEL_KEPT_BYTES 256 /* of an entry's body */
 
 static struct level_row *find(const struct engine *engine, const uint8_t *node_id) {
@@ -113,9 +113,8 @@ bool node_levels_state(struct engine *engine, const struct level *level) {
     return levels->stating;
 }
 
-static bool newest_take(void *context, uint64_t seq, bool verified, struct bytes bytes) {
+static bool newest_take(void *context, uint64_t, bool, struct bytes bytes) {
     struct entry entry;
-    (void)seq, (void)verified;
     if (bytes.size <= ENTRY_HEADER_BYTES || bytes.data[1] != ENTRY_LEVEL || entry_parse(&entry, bytes) != OK) return true;
     buf_clear(context);
     buf_put_raw(context, entry.body.data, MIN(entry.body.size, LEVEL_KEPT_BYTES));

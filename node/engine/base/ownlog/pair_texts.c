@@ -23,7 +23,7 @@
 
 /* The numbers in the row of a payload that has not been searched. */
 enum { ROW_ARRIVED, ROW_DATED, ROW_EXPIRES, ROW_NUMBERS };
-#define ROW_BYTES (8 * (size_t)ROW_NUMBERS)
+#define ROW_BYTES       (8 * (size_t)ROW_NUMBERS)
 #define SLOTS_ROW_BYTES (ROW_BYTES + 8)
 
 static uint64_t row_number(struct bytes row, size_t which) { return get_be64(row.data + 8 * which); }

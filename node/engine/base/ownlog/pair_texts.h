@@ -1,6 +1,7 @@
 /* pair_texts: finds and keeps the ML-KEM ciphertexts that other nodes made for this node (the reader's side of pairs.h). They
    arrive in a KEM_TEXTS entry, or in the payload of a BLOCK entry that expires. Such a payload can arrive after the epochs that
-   need it, or never. So can the slots payload of an epoch with many readers, which is awaited in the same way. PROTOCOL.md 5.1, 5.15
+   need it, or never. So can the slots payload of an epoch with many readers, which is awaited in the same way. PROTOCOL.md 5.1,
+   5.15
 
    Meta keys:
      "pair/NODE/NUMBER": the ciphertext in an author's entry NUMBER. Value: arrival time (8 bytes), prekey id (4), ciphertext.

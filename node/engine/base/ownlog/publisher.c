@@ -202,29 +202,6 @@ enum err publisher_slots(struct engine *engine, struct audience *audience, enum 
     return OK;
 }
 
-/* Marks the readers whose slots go into a payload, which expires. Returns whether there are any. */
-static bool slots_set_apart(const struct engine *engine, struct audience *audience) {
-    bool any = false;
-    for (struct epoch_reader *reader = audience->readers; reader < audience->readers + audience->count; reader++) {
-        reader->apart = audience->count > CARRIAGE_READERS_FEW && (gossip_features(engine->gossip) & FEATURE_LEVEL) &&
-                        memcmp(reader->agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0 &&
-                        node_has_level(engine, reader->node_id);
-        any |= reader->apart;
-    }
-    return any;
-}
-
-static enum err slots_draft(struct engine *engine, struct bytes slots) {
-    const struct draft *draft = keys_draft(engine, BLOCK_SLOTS, slots);
-    if (!draft || draft->payload.failed) return ERR_MEMORY;
-    draft_sign(engine, draft);
-    return OK;
-}
-
-static void readers_put(struct buf *out, const struct audience *audience) {
-    for (size_t i = 0; i < audience->count; i++) buf_put_raw(out, audience->readers[i].node_id, NODE_ID_BYTES);
-}
-
 /* Returns the epoch of an audience whose slots are filled. Drafts an EPOCH entry first if a new epoch is due. */
 static enum err epoch_get(struct engine *engine, struct audience *audience, struct author_epoch **out) {
     struct publisher *publisher = publisher_of(engine);
@@ -233,16 +210,18 @@ static enum err epoch_get(struct engine *engine, struct audience *audience, stru
     SCOPED struct buf body = {0}, slots = {0};
     *out = author_epoch_find(publisher->author, audience, now_ms);
     if (*out) return OK;
-    const bool apart = slots_set_apart(engine, audience);
+    const bool apart = carriage_slots_apart(engine, audience);
     if (apart && publisher->count + 3 > PUBLISHER_DRAFTS_MAX) return ERR_BUSY; /* the slots, the epoch and its block */
     memcpy(self.agency_id, engine->agency_id, AGENCY_ID_BYTES);
     memcpy(self.node_id, engine->node_id, NODE_ID_BYTES);
     enum err err = author_epoch_start(publisher->author, &body, apart ? &slots : NULL, &self, audience, next_seq(engine) + apart,
                                       now_ms, &engine->random, out);
-    if (err == OK && apart) err = slots_draft(engine, bytes_of_buf(&slots));
+    const struct draft *keys = err == OK && apart ? keys_draft(engine, BLOCK_SLOTS, bytes_of_buf(&slots)) : NULL;
+    if (err == OK && apart && (!keys || keys->payload.failed)) err = ERR_MEMORY;
+    if (err == OK && apart) draft_sign(engine, keys);
     struct draft *draft = err == OK ? draft_new(engine, ENTRY_EPOCH, bytes_of_buf(&body)) : NULL;
     if (err == OK && !draft) err = ERR_MEMORY;
-    if (draft) readers_put(&draft->readers, audience);
+    if (draft) audience_ids_put(&draft->readers, audience);
     if (draft) draft->strength = audience->strength;
     if (draft) draft_sign(engine, draft);
     return err;
@@ -288,7 +267,7 @@ static enum err block_draft(struct engine *engine, struct publication *publicati
             draft->block = builder->block;
             draft->body = body;
             draft->by_carriers = by_carriers;
-            if (by_carriers) readers_put(&draft->readers, &publication->audience);
+            if (by_carriers) audience_ids_put(&draft->readers, &publication->audience);
             draft->strength = publication->audience.strength;
             draft->cause = builder->cause;
             ledger_recipients(engine, publication, &draft->recipients);

@@ -44,8 +44,8 @@ struct draft {
     struct block *block;       /* the plaintext items, kept to build the store's pages; returned to the pool afterwards */
     struct store_batch *batch; /* the store batch to write into; set only while the gossip core processes the draft */
     struct block_body body;
-    /* for an EPOCH entry, and a block that goes by carriers: the recipients' node ids; for a KEM_TEXTS entry: the new ML-KEM secrets, which pairs_keep saves when the
-       entry is stored */
+    /* for an EPOCH entry, and a block that goes by carriers: the recipients' node ids; for a KEM_TEXTS entry: the new ML-KEM
+       secrets, which pairs_keep saves when the entry is stored */
     struct buf readers;
     unsigned strength;         /* for EPOCH and BLOCK entries: the kinds of keys that protect the epoch for every recipient */
     struct buf recipients;     /* for a BLOCK entry: the recipients' agency ids, for the ledger */
@@ -76,8 +76,8 @@ struct builder {
     struct block *block;
     uint64_t valid_until_ms; /* the latest expiry time among the block's items; UINT64_MAX if one of them never expires */
     struct ledger_basis cause;
-    uint64_t hashes; /* ledger_values_count of the block's items */
-    bool objects;    /* it has an object, or a statement that carries one */
+    uint64_t hashes;  /* ledger_values_count of the block's items */
+    bool objects;     /* it has an object, or a statement that carries one */
     bool by_carriers; /* of a `direct` block: it replaces one that carriers might keep */
     /* 8-byte hashes of the items in this unfinished block. The hashes are also in publisher->inflight, the set that detects
        duplicates, and are removed from that set if the block is abandoned */

@@ -28,8 +28,8 @@
 #include <string.h>
 #include <sys/param.h>
 
-#define STRANGER_MS 8000
-#define NO_PATH_MS  HOUR_MS /* a reader that runs, and that this node cannot dial, has so long to call */
+#define STRANGER_MS  8000
+#define NO_PATH_MS   HOUR_MS          /* a reader that runs, and that this node cannot dial, has so long to call */
 #define NO_SOURCE_MS (10 * MINUTE_MS) /* and so long an author may be out of reach */
 
 #define SAY(out, word, ...) ((out)->cause = (word), (void)snprintf((out)->text, sizeof(out)->text, __VA_ARGS__))

@@ -1,11 +1,11 @@
 /* carrier_choice: who carries for this node, and for whom it carries (gossip/core/carriers.h). PROTOCOL.md 7.5
 
-   Say A has no setting, and follows a group of which the office and north listen. A names both in its LEVEL entry, the office first,
-   as the group's admin. If the office is silent for ten minutes and another member listens, that one takes its place. If A's policy
-   says `carriers: [north]`, A names north alone, and uses no other.
+   Say A has no setting, and follows a group of which the office and north listen. A names both in its LEVEL entry, the office
+   first, as the group's admin. If the office is silent for ten minutes and another member listens, that one takes its place. If A's
+   policy says `carriers: [north]`, A names north alone, and uses no other.
 
-   This folder does the rest too: handing.h has carriers keep A's payloads, custody.h keeps those of others, and carriers_tell.h tells
-   the operator. ownlog/carriage.h decides which blocks concern them. */
+   This folder does the rest too: handing.h has carriers keep A's payloads, custody.h keeps those of others, and carriers_tell.h
+   tells the operator. ownlog/carriage.h decides which blocks concern them. */
 #ifndef NODE_CARRIER_CHOICE_H
 #define NODE_CARRIER_CHOICE_H
 

@@ -1,6 +1,6 @@
-/* custody: the carrier's side of keeping. A asks C to keep a payload, and gives it a ticket. C stores the ticket, fetches the payload,
-   which it cannot read, and gives it to whoever shows the ticket. It deletes both when A says so, no longer names C, or is no longer
-   served. A recall and the expiry take the payload as they take any other. PROTOCOL.md 7.6
+/* custody: the carrier's side of keeping. A asks C to keep a payload, and gives it a ticket. C stores the ticket, fetches the
+   payload, which it cannot read, and gives it to whoever shows the ticket. It deletes both when A says so, no longer names C, or is
+   no longer served. A recall and the expiry take the payload as they take any other. PROTOCOL.md 7.6
 
    ROW_CUSTODY has a block's ticket and expiry (16 and 8 bytes), ROW_CUSTODY_TICKET a ticket's node id and number (16 and 8). */
 #ifndef NODE_CUSTODY_H

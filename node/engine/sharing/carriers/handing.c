@@ -85,7 +85,10 @@ void handing_held(struct engine *engine, const struct action *action) {
     struct handing_block *block = block_find(handing_of(engine), action->held.seq);
     if (!block || action->held.refused) return; /* who refuses is asked again like one that is silent */
     struct hand *hand = hand_find(block, action->held.node_id);
-    if (hand) hand->tries = 0, hand->again_ms = engine_monotonic_ms(engine) + CONFIRMED_MS;
+    if (hand) {
+        hand->tries = 0;
+        hand->again_ms = engine_monotonic_ms(engine) + CONFIRMED_MS;
+    }
     if (hand && block->wide) gossip_direct_handed(engine->gossip, block->seq);
     reader_remove(block, action->held.node_id);
     if (!block->wide && block->readers.size == 0) block->due_ms = 0;

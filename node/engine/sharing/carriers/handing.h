@@ -1,6 +1,6 @@
-/* handing: the author's side of keeping. A publishes a large block for B, who is switched off. After three seconds A asks its carriers
-   to keep the payload. B comes back and fetches it from one of them. Once B has acknowledged it to A, A has the carriers delete it.
-   A block with many readers is handed over at once, and stays with the carriers until it expires. PROTOCOL.md 7.6
+/* handing: the author's side of keeping. A publishes a large block for B, who is switched off. After three seconds A asks its
+   carriers to keep the payload. B comes back and fetches it from one of them. Once B has acknowledged it to A, A has the carriers
+   delete it. A block with many readers is handed over at once, and stays with the carriers until it expires. PROTOCOL.md 7.6
 
    ROW_HANDED has, for ever, the carriers that were asked; it is written before they are. ROW_HANDING marks the blocks that are not
    done. What their readers have acknowledged is not stored: after a start they are asked again. */

@@ -1,5 +1,5 @@
-/* What the engine does for carriers (node/engine/sharing/carriers). Here a story says who names whom, and what is handed over. The id
-   of a block's entry stands for its key, which the world tells only to its readers. */
+/* What the engine does for carriers (node/engine/sharing/carriers). Here a story says who names whom, and what is handed over. The
+   id of a block's entry stands for its key, which the world tells only to its readers. */
 #include "gossip/core/carriers.h"
 #include "tests/sim/item.h"
 #include "tests/sim/world.h"

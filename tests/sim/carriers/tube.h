@@ -1,6 +1,6 @@
-/* tube: what the network process does with a pipe (node/net/net_pipe.c), for the simulator and for tests/world: a greeting each way,
-   then messages in numbered boxes, as a stream of bytes within the pipe's window. Like CURVE, it notices each byte that was changed,
-   left out or repeated. Its key is no secret, since no test attacks it. */
+/* tube: what the network process does with a pipe (node/net/net_pipe.c), for the simulator and for tests/world: a greeting each
+   way, then messages in numbered boxes, as a stream of bytes within the pipe's window. Like CURVE, it notices each byte that was
+   changed, left out or repeated. Its key is no secret, since no test attacks it. */
 #ifndef TESTS_SIM_TUBE_H
 #define TESTS_SIM_TUBE_H
 

@@ -1,4 +1,4 @@
-#include "tests/sim/tube.h"
+#include "tests/sim/carriers/tube.h"
 
 #include "gossip/records/limits.h"
 

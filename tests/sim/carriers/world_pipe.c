@@ -1,6 +1,6 @@
 /* A node's ends of pipes. Their bytes travel as PIPE messages over the world's links, through the carrier's real core. */
 #include "tests/sim/item.h"
-#include "tests/sim/tube.h"
+#include "tests/sim/carriers/tube.h"
 #include "tests/sim/world.h"
 
 #include <assert.h>
