@@ -29,6 +29,7 @@ const struct policy_rule policy_rules[] = {
     {"label.named", rule_label_named, LOOK_RECIPIENTS, ANY},
     {"exit.world", rule_exit_world, LOOK_LABEL | LOOK_EXIT, ANY},
     {"exit.label", rule_exit_label, LOOK_LABEL | LOOK_EXIT, ANY},
+    {"reader.guest", rule_reader_guest, LOOK_LABEL | LOOK_READER | LOOK_AUTHOR, ANY},
     {"tlp.green.community", rule_green_community, LOOK_LABEL | LOOK_READER, ANY},
     {"reader.label", rule_reader_label, LOOK_LABEL | LOOK_READER, ANY},
     {"keys.ml-kem", rule_reader_keys, LOOK_LABEL | LOOK_KEYS, ANY},

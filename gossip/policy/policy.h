@@ -34,6 +34,7 @@ struct policy_reader {
     const struct policy_agency *agency;
     bool suspended;          /* a stolen node pinned it, and no person has confirmed that: it gets no label at all */
     unsigned standing;       /* bits of enum policy_standing */
+    enum tlp guest_max;      /* it is a guest, a recipient without a node, up to this label; TLP_NONE: it is none */
     bool unlisted;           /* only a followed group pinned it, and none lists it now: it gets no label at all */
     bool followed;           /* a followed group lists it, and may have TLP:GREEN: it counts as a member of a community */
     bool by_roster;          /* `label_max` is the ceiling of a followed group */
@@ -58,6 +59,7 @@ struct policy_context {
     size_t author_agreement_count;
     unsigned (*roles_of)(struct bytes text); /* the roles that an object states (enum policy_role); null: none does */
     bool (*about_person)(struct bytes type, struct bytes text); /* evidently, though no mark says so; null: none is */
+    bool (*sensitive)(struct bytes type, struct bytes text);    /* it is of a kind that no guest gets; null: none is */
 };
 
 #define POLICY_REASON_BYTES   320

@@ -101,6 +101,7 @@ bool rule_reader_label(struct policy_question *question);
 bool rule_reader_keys(struct policy_question *question);
 bool rule_reader_preshared(struct policy_question *question);
 bool rule_kept(struct policy_question *question);
+bool rule_reader_guest(struct policy_question *question);
 bool rule_author_own(struct policy_question *question);
 bool rule_author_foreign(struct policy_question *question);
 bool rule_reshare_red(struct policy_question *question);

@@ -37,6 +37,33 @@ bool rule_green_community(struct policy_question *question) {
                        policy_reader_name(question));
 }
 
+/* What a guest never gets, because its MISP or firewall could not keep to it. Null: the object is none of that. */
+static const char *not_for_guests(const struct policy_question *question) {
+    const struct policy_object *object = question->object;
+    const struct policy_context *context = question->context;
+    const struct marks *marks = question->marks;
+    if (object->tlp == TLP_RED) return "TLP:RED";
+    if (marks->personal || marks->police || (context->about_person && context->about_person(object->type, object->text)))
+        return "personal data";
+    if (marks->level_count > 0) return "a classified object";
+    if (marks->handling != 0) return "an object with a handling code";
+    if (marks->retain_until_ms != 0) return "an object with a retention date";
+    if (marks->group.size > 0) return "a group's object";
+    if (object->foreign && object->tlp > TLP_GREEN) return "a partner's object above TLP:GREEN";
+    const bool sensitive = context->sensitive && context->sensitive(object->type, object->text);
+    return sensitive ? "a finding, alert, request, task, comment or personal record" : nullptr;
+}
+
+bool rule_reader_guest(struct policy_question *question) {
+    const enum tlp most = question->reader->guest_max, tlp = question->object->tlp;
+    if (most == TLP_NONE) return false;
+    const char *what = not_for_guests(question), *name = policy_reader_name(question);
+    if (what) return policy_deny(question, "%s is a guest, and %s never goes to one", name, what);
+    return tlp > most &&
+           policy_deny(question, "the guest %s may have labels up to %s, and this object is %s: see `comity guest change`", name,
+                       tlp_name(most), tlp_name(tlp));
+}
+
 bool rule_reader_label(struct policy_question *question) {
     enum tlp most = question->agency->label_max, introduced = question->reader->label_max;
     if (question->reader->suspended)

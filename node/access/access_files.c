@@ -4,6 +4,7 @@
 #include "node/access/tokens.h"
 #include "node/access/users.h"
 #include "node/base/dir.h"
+#include "node/access/guests.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -16,6 +17,7 @@ static const struct access_kind kinds[ACCESS_FILE_END] = {
        may each have issued a token under that name */
     [ACCESS_TOKENS] = {DIR_TOKENS, TOKENS_FILE_BYTES_MAX, 2, false},
     [ACCESS_CONSTITUENTS] = {TOKENS_CONSTITUENTS_FILE, TOKENS_FILE_BYTES_MAX, 2, false},
+    [ACCESS_GUESTS] = {GUESTS_FILE, GUESTS_FILE_BYTES_MAX, 1, false},
     [ACCESS_USERS] = {DIR_USERS, USERS_FILE_BYTES_MAX, 1, false},
     [ACCESS_RIGHTS] = {USER_RIGHTS_FILE, USERS_FILE_BYTES_MAX, 1, false},
     [ACCESS_CLIENTS] = {DIR_CLIENTS, LIVE_CLIENTS_FILE_BYTES_MAX, 1, true},

@@ -17,6 +17,7 @@ enum access_file {
     ACCESS_USERS = 3,
     ACCESS_RIGHTS = 4,
     ACCESS_CONSTITUENTS = 5,
+    ACCESS_GUESTS = 6,
     ACCESS_FILE_END,
     /* not files: this agency's word on an agreement, its place in a group, and a group's link
        (node/engine/sharing/siblings/bonds.h) */

@@ -99,6 +99,7 @@ void token_mark(uint8_t out[static HASH_BYTES], const uint8_t hash[static HASH_B
 #define TOKEN_PROOF_API_CERTIFICATE 'C'
 #define TOKEN_PROOF_SESSION         's' /* then user_session_hash (node/access/users.h) */
 #define TOKEN_PROOF_GLANCE          'g' /* the same, for a request that no person has made: the session stays idle */
+#define TOKEN_PROOF_GUEST           'G' /* then guest_key_hash (node/access/guests.h) */
 #define TOKEN_PROOF_BYTES           (1 + HASH_BYTES)
 /* The text of 32 random bytes. */
 void token_text(char out[static TOKENS_TEXT_BYTES], const uint8_t random[static 32]);

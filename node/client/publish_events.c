@@ -7,6 +7,7 @@
 #include "node/formats/misp/misp_manifest.h"
 #include "node/formats/text/advice.h"
 #include "node/formats/values/own_list.h"
+#include "node/access/guests.h"
 
 #include <stdio.h>
 #include <sys/param.h>
@@ -20,9 +21,10 @@ static void memory_fail(struct publish_send *send) {
     if (!publish_send_failed(send)) send->batches.end = (struct link_end){.err = ERR_MEMORY};
 }
 
-/* Of the lists, only the own archive has a memory of events: an edition is all of its list. */
+/* Of the lists, only the own archive and a guest's have a memory of events: an edition is all of its list. */
 static bool remembers(const struct publish_send *send) {
-    return !send->unsent && (!list_set(send->options.list) || own_list_is(send->options.list, send->options.agency_id));
+    return !send->unsent && (!list_set(send->options.list) || own_list_is(send->options.list, send->options.agency_id) ||
+                             guest_list_is(send->options.list));
 }
 
 /* An event that is both kept and shared is remembered twice, so each list turns the UUIDs in its own way. */

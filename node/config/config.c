@@ -173,6 +173,8 @@ YAML_TABLE(
              .about = "How the log is written: text, or json for programs that collect it."),
         HOST("web.listen", web_listen, config_web_problem,
              .about = "Where response teams' tools connect to (TAXII 2.1, feeds; HTTPS): HOST:PORT, or \"\" for no web process."),
+        HOST("web.guests", web_guests, config_web_problem,
+             .about = "Where guests connect to (`comity guest`; HTTPS, without the console): HOST:PORT, or \"\" for none."),
         HOST("web.metrics", web_metrics, config_web_problem,
              .about = "Where a Prometheus finds /metrics, /healthz and /readyz, without TLS: HOST:PORT, or \"\"."),
         PATH("web.certificate", web_certificate, .about = "Certificate and key, PEM files; \"\" for a self-signed one."),

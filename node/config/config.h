@@ -22,6 +22,7 @@ struct config {
     char log_level[8];                     /* "warn", "info", "debug" */
     char log_format[8];                    /* "text", "json" */
     char web_listen[CONFIG_TEXT_MAX];      /* the web process's HTTPS listener "HOST:PORT"; empty: there is none */
+    char web_guests[CONFIG_TEXT_MAX];      /* its HTTPS listener for guests; empty: there is none */
     char web_metrics[CONFIG_TEXT_MAX];     /* its listener for metrics and health, "HOST:PORT", without TLS; empty: none */
     char web_certificate[CONFIG_TEXT_MAX]; /* PEM files, whole paths; both empty: a certificate of its own, in DIR */
     char web_key[CONFIG_TEXT_MAX];

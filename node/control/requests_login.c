@@ -22,6 +22,8 @@ SCHEMA_SHORT(ask_token, 14, NULL, WORD("add"), STR(name), STR(label), STR(collec
              BOOL(misp_published), BOOL(sightings), UINT(expires_ms), UINT(rate, 0, TOKENS_RATE_MAX), BIN(certificate), STR(tool),
              LINE(address, 0, 512), UINT(rights), STR(about), UINT(routes, 0, (1u << TOKEN_ROUTES_COUNT) - 1),
              UINT(gets, 0, GETS_ALL));
+SCHEMA(ask_guest, STR(verb), STR(name), UINT(label_max, 0, TLP_AMBER_STRICT), UINT(writes, 0, GUEST_ONLY_READS), BOOL(new_key));
+SCHEMA(told_guest, FIXED(id), BOOL(writes));
 SCHEMA(ask_token_reach, WORD("reach"), STR(name), UINT(after));
 
 struct ask_token ask_token_of(const struct token *token) {

@@ -55,9 +55,23 @@ VERB(ASK_TOKEN, "losses", "token losses", TABLE(ask_verb), BY_LOGIN, 0, tool_los
 /* Reply: [the id of the constituent with this name], to which "add" binds a token. */
 VERB(ASK_TOKEN, "constituent", "token constituent", TABLE(ask_named), BY_LOGIN, 0, tokens_ask_constituent)
 
+VERBS(244, ASK_GUEST)
+/* Reply: a document {key: "" if it stays, label, name, write}. */
+VERB(ASK_GUEST, "add", "guest add", TABLE(ask_guest), BY_LOGIN, CHANGES | NAME | WIDENS | IF_STOLEN(UNDONE), guests_ask_add)
+VERB(ASK_GUEST, "change", "guest change", TABLE(ask_guest), BY_LOGIN, CHANGES | NAME | WIDENS | IF_STOLEN(UNDONE),
+     guests_ask_change)
+/* Reply, when what it has pushed has ended here: a document {ended, holds: absent if only another node knows, name}. */
+VERB(ASK_GUEST, "remove", "guest remove", TABLE(ask_named), BY_LOGIN, CHANGES | NAME | CORRECTS | IF_STOLEN(LISTED),
+     guests_ask_remove)
+/* Reply: a document {guests: [{came, holds, key, label, name, node, standing, stored_bytes, write}...]}. */
+VERB(ASK_GUEST, "list", "guest list", TABLE(ask_verb), BY_LOGIN, 0, guests_ask_list)
+/* Admits a guest's request to the web process. Reply: a told_guest. ERR_DENIED: it is suspended, or another node serves it. */
+VERB(ASK_GUEST, "hello", "guest hello", TABLE(ask_verb), BY_GUEST, 0, guests_ask_hello)
+
 #elif !defined NODE_REQUESTS_LOGIN_H
 #define NODE_REQUESTS_LOGIN_H
 
+#include "crypto/agency.h"
 #include "node/access/users.h"
 #include "node/control/bodies.h"
 
@@ -128,5 +142,19 @@ struct ask_token_reach {
     uint64_t after;
 };
 SCHEMA_FOR(ask_token_reach);
+
+struct ask_guest {
+    struct bytes verb, name;
+    enum tlp label_max; /* TLP_NONE: as it is */
+    enum guest_writes { GUEST_WRITES_AS_IT_IS, GUEST_WRITES, GUEST_ONLY_READS } writes;
+    bool new_key; /* and this node serves it from now on */
+};
+SCHEMA_FOR(ask_guest);
+
+struct told_guest {
+    uint8_t id[AGENCY_ID_BYTES];
+    bool writes;
+};
+SCHEMA_FOR(told_guest);
 
 #endif

@@ -35,20 +35,20 @@ VERB(ASK_PUBLICATION, "rehearsal", "publication rehearsal", TABLE(ask_verb_numbe
 /* --- MISP events in the open publication (node/engine/sharing/publish/events.h) --- */
 /* Before an event's items. Reply: [1 if a later state was published, so that this one is to be left out; 1 if its timestamp has not
    risen]. */
-VERB(ASK_PUBLICATION, "event", "publication event", TABLE(ask_event), BY_LOGIN | BY_ANALYSTS | BY_API,
+VERB(ASK_PUBLICATION, "event", "publication event", TABLE(ask_event), BY_LOGIN | BY_GUEST | BY_ANALYSTS | BY_API,
      NEEDS(SHARE) | OWN_ROW | IF_STOLEN(HARMLESS), events_ask_event)
 /* The number, an enum control_draft, holds for the items that follow. Those of a draft are answered with CONTROL_RULE_DRAFT, and
    not counted. */
 VERB(ASK_PUBLICATION, "draft", "publication draft", TABLE(ask_verb_number), BY_LOGIN | BY_FETCH | BY_ANALYSTS | BY_API,
      NEEDS(SHARE) | OWN_ROW | IF_STOLEN(HARMLESS), events_ask_draft)
 /* The events mark the objects with these ids as gone. */
-VERB(ASK_PUBLICATION, "gone", "publication gone", TABLE(ask_ids), BY_LOGIN | BY_ANALYSTS | BY_API,
+VERB(ASK_PUBLICATION, "gone", "publication gone", TABLE(ask_ids), BY_LOGIN | BY_GUEST | BY_ANALYSTS | BY_API,
      NEEDS(SHARE) | OWN_ROW | IF_STOLEN(HARMLESS), events_ask_gone)
 /* `uuids` are events that the feed `source` lists. Those that no such request names have left it. */
 VERB(ASK_PUBLICATION, "listed", "publication listed", TABLE(ask_event), BY_LOGIN, 0, events_ask_listed)
 /* After the commit: recalls what the events have ended. Reply, when this node has done its part: a document {barred, events_gone,
    example, kept, kept_events, parts, twins, withdrawn}, as in struct events. A dry run only counts. */
-VERB(ASK_PUBLICATION, "settle", "publication settle", TABLE(ask_verb), BY_LOGIN | BY_ANALYSTS | BY_API,
+VERB(ASK_PUBLICATION, "settle", "publication settle", TABLE(ask_verb), BY_LOGIN | BY_GUEST | BY_ANALYSTS | BY_API,
      NEEDS(SHARE) | OWN_ROW | CORRECTS | IF_STOLEN(LISTED), events_ask_settle)
 /* Reply: a document {ids}: those under which this agency has published an object. */
 VERB(ASK_PUBLICATION, "published", "publication published", TABLE(ask_ids), BY_LOGIN, 0, events_ask_published)

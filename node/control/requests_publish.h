@@ -5,7 +5,7 @@
 /* Begins a publication on this connection. Reply: one ANSWER_AUDIENCE frame with the recipients, [[name str, nodes uint, why
    str?]...]. nodes is 0 for a group member that is not pinned here and gets nothing. `why` says why we cannot encrypt for an agency
    now; it gets the objects later. */
-REQUEST(80, ASK_PUBLISH, "publish", TABLE(ask_publish), BY_LOGIN | BY_FETCH | BY_TOKEN | BY_ANALYSTS | BY_API,
+REQUEST(80, ASK_PUBLISH, "publish", TABLE(ask_publish), BY_LOGIN | BY_FETCH | BY_GUEST | BY_TOKEN | BY_ANALYSTS | BY_API,
         NEEDS(SHARE) | OWN_ROW | DISCLOSES | IF_STOLEN(LISTED), publish_ask)
 /* Begins a dry run. It takes the steps of a publication, and nothing is kept. ANSWER_ITEMS has every item (err 0: it would go). */
 REQUEST(131, ASK_LINT, "lint", TABLE(ask_publish), BY_LOGIN | BY_ANALYSTS | BY_API, NEEDS(SHARE) | OWN_ROW | IF_STOLEN(HARMLESS),
@@ -17,10 +17,10 @@ REQUEST(131, ASK_LINT, "lint", TABLE(ask_publish), BY_LOGIN | BY_ANALYSTS | BY_A
    user's answers on the meaning of the item's markings, one a line. Reply: ANSWER_ITEMS [told_item...] for items that are refused
    or already published (ERR_EXISTS; with the rule "recalled" the item was recalled and is not published), then the counts [accepted
    uint, known uint, refused uint]. The reply may come before the items are synced to disk. */
-REQUEST(81, ASK_ITEMS, "publish items", ANY, BY_LOGIN | BY_FETCH | BY_TOKEN | BY_ANALYSTS | BY_API,
+REQUEST(81, ASK_ITEMS, "publish items", ANY, BY_LOGIN | BY_FETCH | BY_GUEST | BY_TOKEN | BY_ANALYSTS | BY_API,
         NEEDS(SHARE) | OWN_ROW | DISCLOSES | IF_STOLEN(HARMLESS), publish_items)
 /* Ends a publication. Reply, once all accepted items are on disk: [accepted, already known, refused, cursor]. */
-REQUEST(82, ASK_COMMIT, "publish commit", TABLE(ask_nothing), BY_LOGIN | BY_FETCH | BY_TOKEN | BY_ANALYSTS | BY_API,
+REQUEST(82, ASK_COMMIT, "publish commit", TABLE(ask_nothing), BY_LOGIN | BY_FETCH | BY_GUEST | BY_TOKEN | BY_ANALYSTS | BY_API,
         NEEDS(SHARE) | OWN_ROW | DISCLOSES | IF_STOLEN(HARMLESS), publish_commit)
 /* Makes the open publication, which names a list, that list's next edition. Send it before the items. ERR_DENIED: the edition looks
    broken, and is not taken. */

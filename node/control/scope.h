@@ -3,6 +3,7 @@
 #ifndef NODE_SCOPE_H
 #define NODE_SCOPE_H
 
+#include "crypto/agency.h"
 #include "crypto/hash.h"
 #include "gossip/codec/schema.h"
 #include "node/access/tokens.h"
@@ -16,14 +17,18 @@ struct scope {
     bool only; /* objects without a group are excluded */
     uint8_t groups[TOKENS_GROUPS_MAX][HASH_BYTES];
     size_t count;
-    /* These two come from the principal, and are in no request. */
-    unsigned withheld; /* bits of enum gets; none for a person */
-    bool earlier;      /* the tool had access before anything was withheld (node/engine/base/policy/earlier_tools.h) */
+    /* These come from the principal, and are in no request. */
+    unsigned withheld;              /* bits of enum gets; none for a person */
+    bool earlier;                   /* the tool had access before anything was withheld (node/engine/base/policy/earlier_tools.h) */
+    uint8_t guest[AGENCY_ID_BYTES]; /* only what was addressed to this guest; zeros: the reader is none */
 };
 
 /* Encodes the list of groups in a struct scope (the groups that a principal may see) as one field of a record. The scope's flag
    `only` is not included, and needs a field of its own. */
 extern const struct schema_own scope_own;
+
+/* The id of the guest who reads; null: the reader is none. */
+static inline const uint8_t *scope_guest(const struct scope *scope) { return scope && scope->guest[0] ? scope->guest : nullptr; }
 
 /* True if the scope allows an object of this group. `group` is the id of the object's group, or empty if it has none. */
 static inline bool scope_takes(const struct scope *scope, struct bytes group) {

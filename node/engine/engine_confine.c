@@ -15,6 +15,7 @@
 #include "node/neverblock/collect.h"
 #include "node/process/sandbox.h"
 #include "node/process/scribe.h"
+#include "node/access/guests.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -29,6 +30,7 @@ static const struct scribe_file files[] = {
     {DIR_POLICY, 0600},
     {DIR_TOKENS, 0600},
     {TOKENS_CONSTITUENTS_FILE, 0600},
+    {GUESTS_FILE, 0600},
     {DIR_USERS, 0600},
     {USER_RIGHTS_FILE, 0600},
     {DIR_CLIENTS, 0600},

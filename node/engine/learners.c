@@ -17,6 +17,7 @@
 #include "node/engine/holdings/recall/receipts/receipts.h"
 #include "node/engine/holdings/recall/holds/standing_holds.h"
 #include "node/engine/sharing/siblings/decisions.h"
+#include "node/engine/base/memory/guest_address.h"
 
 #include <threads.h>
 
@@ -34,6 +35,7 @@ static const struct memory_kind fact_kinds[] = {
     {FACT_EPOCH, makeup_learned},
     {FACT_AUDIENCE, makeup_learned},
     {FACT_ADDRESS, makeup_addressed},
+    {FACT_GUESTS, guest_address_learned},
     {FACT_SOURCE_ENDED, traces_learned},
     {FACT_LIST, list_facts_learned},
     {FACT_LIST_BLOCK, list_facts_learned},

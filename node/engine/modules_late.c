@@ -21,6 +21,8 @@
 #include "node/engine/holdings/recall/ends/narrow.h"
 #include "node/engine/sharing/restoring/completing.h"
 #include "node/engine/serving/tools/faded.h"
+#include "node/engine/holdings/objects/guest_objects.h"
+#include "node/engine/operation/accounts/guests_ask.h"
 
 const struct module modules_late[] = {
     {.name = "turns", STATE(turns), .busy = turns_busy},
@@ -44,6 +46,12 @@ const struct module modules_late[] = {
      .arrived = kept_follow_arrived,
      .withdrawn = kept_follow_withdrawn},
     {.name = "kept shares", CLIENT(kept_sharing), .left = kept_sharing_left},
+    {.name = "objects of guests",
+     STATE(guest_shares),
+     .free = guest_shares_free,
+     .arrived = guest_objects_arrived,
+     .withdrawn = guest_objects_withdrawn,
+     CLIENT(guest_removal)},
     {.name = "addresses", STATE(addresses), .load = narrow_load, .free = addresses_free},
     {.name = "make-up",
      STATE(makeup),

@@ -7,6 +7,9 @@
 #include "node/engine/base/memory/sent.h"
 #include "node/engine/sharing/restoring/restored.h"
 #include "node/engine/base/runtime/list_rows.h"
+#include "node/engine/base/runtime/guest_rows.h"
+#include "node/engine/base/policy/principals.h"
+#include "node/engine/base/memory/guest_address.h"
 
 const struct module modules_memory[] = {
     {.name = "restored",
@@ -30,5 +33,7 @@ const struct module modules_memory[] = {
      .matters = memory_sync_matters},
     {.name = "lists", STATE(list_rows), .load = list_facts_load, .free = list_facts_free},
     {.name = "blocks of lists", STATE(list_blocks)},
+    {.name = "guests", STATE(guest_rows), .load = principals_guests, .free = guest_rows_free},
+    {.name = "guests of blocks", STATE(guest_blocks), .free = guest_blocks_free},
     {0},
 };

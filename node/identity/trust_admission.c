@@ -1,6 +1,7 @@
 #include "node/identity/trust_admission.h"
 
 #include "node/base/dir.h"
+#include "node/access/guests.h"
 
 #include <ctype.h>
 #include <errno.h>
@@ -68,6 +69,11 @@ enum err trust_admit(struct trust_admission *admission) {
     enum err err = trust_judge(&admission->change, admission->dir, admission->name, card, admission->own_id, admission->problem);
     admission->removed = err == OK && admission->change == TRUST_NEW && trust_was_removed(admission->dir, card->agency.id);
     admission->origin.by_policy = !admission->chosen;
+    if (err == OK && admission->change == TRUST_NEW && !admission->by_sibling && guests_file_has(admission->dir, admission->name)) {
+        snprintf(admission->problem, TRUST_PROBLEM_MAX,
+                 "%s is the name of a guest: choose another, or `comity guest remove` it first", admission->name);
+        return ERR_EXISTS;
+    }
     if (err != OK || admission->chosen || admission->change != TRUST_NEW) return err;
     if (!admission->removed && (admission->by_sibling || !trust_name_in_policy(admission->dir, admission->name))) return OK;
     if (!admission->removed) {

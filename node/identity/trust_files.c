@@ -6,6 +6,7 @@
 #include "node/base/clock.h"
 #include "node/base/dir.h"
 #include "node/identity/trust_admission.h"
+#include "node/access/guests.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -136,7 +137,7 @@ void trust_names(const char *dir, struct buf *out) {
 
 bool trust_name_known(const char *dir, const char *name) {
     struct names names;
-    bool known = false;
+    bool known = guests_file_has(dir, name);
     if (names_read(&names, dir) == OK)
         for (size_t i = 0; i < names.count; i++) known = known || strcmp(names.list[i], name) == 0;
     free(names.list);

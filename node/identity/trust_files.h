@@ -38,7 +38,7 @@ void trust_files_damaged(struct buf *out, const char *dir, trust_passed *passed,
 
 /* The names alone, joined by ", "; "none" when there are none. */
 void trust_names(const char *dir, struct buf *out);
-bool trust_name_known(const char *dir, const char *name);
+bool trust_name_known(const char *dir, const char *name); /* as a partner's, or a guest's */
 
 /* The name under which this agency is pinned. ERR_NOT_FOUND; else as trust_files_each. */
 enum err trust_name_of(const char *dir, const uint8_t agency_id[static AGENCY_ID_BYTES],

@@ -101,6 +101,7 @@ static void own_take(struct work *work) {
         endpoint_put(work, "", config->listen);
         endpoint_put(work, "", config->advertise);
         endpoint_put(work, "tcp://", config->web_listen);
+        endpoint_put(work, "tcp://", config->web_guests);
         endpoint_put(work, "tcp://", config->live_listen);
     }
     for (size_t i = 0; own && i < own->node_count; i++)

@@ -206,6 +206,10 @@ ROW_KIND(ROW_RECEIPT_OWED, "secret/third/", PER_NODE, PER_NUMBER)
 ROW_KIND(ROW_PASSED_ON, "passed-on/", PER_NODE, PER_NUMBER)
 /* per node id and block number: a further reader of that recalled block has not answered */
 ROW_KIND(ROW_PASSED_ON_DOUBT, "passed-doubt/", PER_NODE, PER_NUMBER)
+/* per mark of a block, and guest: which of its items the guest has fetched from this node */
+ROW_KIND(ROW_GUEST_FETCHED, "secret/guest-got/", PER_NUMBER, PER_NUMBER)
+/* per guest: the bytes of its objects that this node stores */
+ROW_KIND(ROW_GUEST_STORED, "guest-stored/", PER_NUMBER)
 /* per node id, block number and index: the cursor of a share with that item */
 ROW_KIND(ROW_SECONDHAND, "second/", PER_NODE, PER_NUMBER, PER_HEX(4))
 ROW_KIND(ROW_SECONDHAND_SOUGHT, "second-sought") /* a flag that the search for the shares of earlier releases has begun */

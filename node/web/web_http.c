@@ -4,6 +4,7 @@
 #include "node/web/taxii_media.h"
 #include "node/web/web_problem.h"
 #include "node/web/web_state.h"
+#include "node/web/guest_call.h"
 
 #include <sodium.h>
 #include <stdarg.h>
@@ -45,7 +46,10 @@ bool web_call_holds(struct web_request *request, size_t size) {
 }
 
 void web_answer_count(struct web_request *request, size_t size) {
-    (void)web_call_holds(request, size);
+    if (request->guest)
+        guest_call_holds(request, size);
+    else
+        (void)web_call_holds(request, size);
     atomic_fetch_add(&request->web->bytes_sent, size);
 }
 
@@ -91,7 +95,8 @@ enum MHD_Result web_error(struct web_request *request, unsigned status, const ch
     if (request->foreign_api) {
         answer.type = "application/json; charset=UTF-8";
         if (status == MHD_HTTP_UNAUTHORIZED) answer.status = MHD_HTTP_FORBIDDEN; /* as MISP and CrowdSec refuse a key */
-        json_out_map(&json, KEY("name", text), KEY("message", text), KEY("url", request->url));
+        json_out_map(&json, KEY("name", text), KEY("message", text), KEY("url", request->url),
+                     KEY_IF(request->guest, KEY("errors", text)));
     } else {
         json_out_map(&json, KEY("title", status_title(status)), KEY("description", text), KEY("http_status", number));
     }

@@ -58,7 +58,8 @@ static void names_put(struct web_names *names, const char *host) {
 /* By what clients call the node. A listener on all addresses has no name of its own: it is called as partners call the node, or by the machine's
    name. */
 struct hosts {
-    char listen[ENDPOINT_HOST_MAX], advertised[ENDPOINT_HOST_MAX], machine[HOST_NAME_MAX + 1], proxy[CONFIG_TEXT_MAX];
+    char listen[ENDPOINT_HOST_MAX], guests[ENDPOINT_HOST_MAX], advertised[ENDPOINT_HOST_MAX], machine[HOST_NAME_MAX + 1],
+        proxy[CONFIG_TEXT_MAX];
     char others[AGENCY_NODES_MAX * AGENCY_ENDPOINTS_MAX][ENDPOINT_HOST_MAX];
     struct web_names names;
 };
@@ -69,12 +70,15 @@ static void hosts_of(struct hosts *hosts, const struct config *config) {
     *hosts = (struct hosts){.names = {.list = {"localhost", "127.0.0.1", "::1"}, .count = 3}};
     snprintf(endpoint, sizeof endpoint, "tcp://%s", config->web_listen);
     if (endpoint_split(bytes_of_text(endpoint), hosts->listen, &port) != OK) hosts->listen[0] = 0;
+    snprintf(endpoint, sizeof endpoint, "tcp://%s", config->web_guests);
+    if (endpoint_split(bytes_of_text(endpoint), hosts->guests, &port) != OK) hosts->guests[0] = 0;
     if (endpoint_split(bytes_of_text(config->advertise), hosts->advertised, &port) != OK) hosts->advertised[0] = 0;
     if (gethostname(hosts->machine, sizeof hosts->machine - 1) != 0) hosts->machine[0] = 0;
     if (config->web_url[0]) snprintf(hosts->proxy, sizeof hosts->proxy, "%s", config->web_url + strlen("https://"));
     hosts->proxy[strcspn(hosts->proxy, ":/[")] = 0; /* one that hands connections on as they are */
     names_put(&hosts->names, hosts->proxy);
     names_put(&hosts->names, hosts->listen);
+    names_put(&hosts->names, hosts->guests);
     names_put(&hosts->names, hosts->advertised);
     names_put(&hosts->names, hosts->machine);
 }
@@ -252,9 +256,10 @@ enum err web_identity_get(const char *dir, const struct config *config, const st
         wrong = paths[0];
         err = web_identity_fingerprint(fingerprint, bytes_of_buf(certificate));
     }
-    if (err == OK)
+    if (err == OK && config->web_listen[0])
         log_info("web: https://%s/taxii2/, SHA-256 fingerprint %s", config->web_listen, fingerprint);
-    else
+    if (err == OK && config->web_guests[0]) log_info("guests: https://%s, SHA-256 fingerprint %s", config->web_guests, fingerprint);
+    if (err != OK)
         snprintf(problem, WEB_IDENTITY_PROBLEM_MAX, "%.300s: %s; the web process needs its certificate and key as PEM files%s",
                  wrong, err_text(err), own ? ", or neither, to make new ones" : "");
     return err;

@@ -120,6 +120,24 @@ static enum err values_make(struct making *making, bool held) {
     return err;
 }
 
+/* No other client's list is known for these, nor are they for others. */
+static enum err given_make(struct making *making) {
+    struct web_blocklist once = {.sorting = true};
+    struct value_sort given = {0};
+    struct observable value, last = {0};
+    enum err err = making->wish->values(making->request, export_kinds(making->wish->format, making->wish->kinds), &given);
+    for (; err == OK && value_sort_next(&given, &value); last = value) {
+        if (value.kind == last.kind && bytes_equal(value.value, last.value)) continue;
+        value_sort_add(&once.values, value);
+        once.told.count++;
+    }
+    if (err == OK) err = given.failed ? ERR_MEMORY : web_blocklist_export(&once, &making->options);
+    if (err == OK) etag_make(making);
+    value_sort_free(&given);
+    web_blocklist_free(&once);
+    return err;
+}
+
 /* --- from rows --- */
 
 static enum err rows_take(void *export, const struct frame *frame) {
@@ -203,8 +221,9 @@ enum err web_list_make(struct web_request *request, struct web_list_wish *wish, 
                                              .limit = {wish->limit, wish->offset, wish->merges}};
     crypto_generichash_init(&making.hash, NULL, 0, HASH_BYTES);
     hash_add(&making, bytes_of_text(ETAG_LABEL));
-    const bool held = known_find(&making.list, request);
-    const enum err err = (wish->format == &export_list && !selected ? values_make : rows_make)(&making, held);
+    const bool held = !wish->values && known_find(&making.list, request);
+    const enum err err =
+        wish->values ? given_make(&making) : (wish->format == &export_list && !selected ? values_make : rows_make)(&making, held);
     out->headers = making.list.headers;
     memcpy(out->etag, making.list.etag, sizeof out->etag);
     return err;

@@ -18,6 +18,7 @@ struct web_list_wish {
     const char *zone;
     size_t limit, offset;
     bool merges;
+    web_list_values *values;  /* null: those of the engine's list for the token */
     struct web_taking taking; /* its filter and subscription */
 };
 

@@ -62,8 +62,7 @@ static void sending_free(void *context) {
     free(context);
 }
 
-/* Takes the body over. */
-static enum MHD_Result body_send(struct web_request *request, struct web_answer *answer, struct spool *body) {
+enum MHD_Result web_answer_spool(struct web_request *request, struct web_answer *answer, struct spool *body) {
     struct sending *sending = body->size > 0 && !body->failed ? calloc(1, sizeof *sending) : NULL;
     struct MHD_Response *response =
         sending ? MHD_create_response_from_callback(body->size, SEND_BYTES, sending_read, sending, sending_free) : NULL;
@@ -102,7 +101,7 @@ static enum MHD_Result list_send(struct web_request *request, struct web_list_ma
         header_add(&answer, at, "Content-Encoding", "gzip");
     }
     if (answer.status == MHD_HTTP_OK) atomic_fetch_add(&request->web->lists_sent, 1);
-    return body_send(request, &answer, &made->body);
+    return web_answer_spool(request, &answer, &made->body);
 }
 
 static enum MHD_Result list_failed(struct web_request *request, struct web_list_made *made, enum err err) {
@@ -151,6 +150,11 @@ static bool count_read(const char *text, size_t *out) {
     return good;
 }
 
+/* The other formats name the source and label of each value. */
+static bool is_plain(const struct export_format *format) {
+    return format == &export_list || format == &export_pfsense || format == &export_nftables || format == &export_rpz;
+}
+
 /* Reads `offset` and `merge`. Returns what the list cannot obey; null: nothing. */
 static const char *parts_read(const struct web_request *request, struct web_list_wish *wish, bool changes) {
     static const char *const others[] = {"page", "per_page", "page_size", "part",   "start",
@@ -164,10 +168,8 @@ static const char *parts_read(const struct web_request *request, struct web_list
     wish->merges = merge && (strcmp(merge, "yes") == 0 || strcmp(merge, "1") == 0 || strcmp(merge, "true") == 0);
     if (merge && !wish->merges && strcmp(merge, "no") != 0 && strcmp(merge, "0") != 0 && strcmp(merge, "false") != 0)
         return "merge: write merge=yes or merge=no";
-    /* The other formats name the source and label of each value. */
-    const bool plain = wish->format == &export_list || wish->format == &export_pfsense || wish->format == &export_nftables ||
-                       wish->format == &export_rpz;
-    return wish->merges && (changes || !plain) ? "merge: only txt, pfsense, nftables and rpz have merged networks" : NULL;
+    return wish->merges && (changes || !is_plain(wish->format)) ? "merge: only txt, pfsense, nftables and rpz have merged networks"
+                                                                : NULL;
 }
 
 /* Reads `limit` and `zone`, too. */
@@ -223,8 +225,11 @@ static enum MHD_Result list_answer(struct web_request *request, const char *name
                          (const char *)near.typed.data, near.text);
     const char *refusal = wish_read(request, wish, changes);
     if (refusal) return web_error(request, MHD_HTTP_BAD_REQUEST, "%s", refusal);
+    const bool selects = wish->limit > 0 || wish->merges || argument(request, "filter") || argument(request, "subscription");
+    if (wish->values && (changes || selects || !is_plain(wish->format)))
+        return web_error(request, MHD_HTTP_BAD_REQUEST, "A guest's lists come whole, as txt, pfsense, nftables or rpz");
     if (changes) return changes_send(request, wish);
-    if (!web_selection_read(request, &wish->taking, &result)) return result;
+    if (!wish->values && !web_selection_read(request, &wish->taking, &result)) return result;
     const enum err err = web_list_make(request, wish, &made);
     if (err == ERR_NOT_FOUND)
         return web_error(request, MHD_HTTP_NOT_FOUND, "This format has several files: add /comity.rules, or a file that it names");
@@ -232,8 +237,11 @@ static enum MHD_Result list_answer(struct web_request *request, const char *name
     return list_send(request, &made, wish->format == &export_csv ? "text/csv; charset=utf-8" : "text/plain; charset=utf-8");
 }
 
-enum MHD_Result web_list(struct web_request *request, const char *file) {
+enum MHD_Result web_list(struct web_request *request, const char *file) { return web_list_of(request, file, NULL); }
+
+enum MHD_Result web_list_of(struct web_request *request, const char *file, web_list_values *values) {
     struct web_list_wish *wish = calloc(1, sizeof *wish);
+    if (wish) wish->values = values;
     const enum MHD_Result result = wish ? list_answer(request, file, wish) : MHD_NO;
     free(wish);
     return result;

@@ -15,6 +15,8 @@ struct web_route {
     /* Or the route knows its users itself, and takes each piece of a body, or sets `refused`. */
     void (*body_take)(struct web_request *request, struct bytes piece);
     void (*prepare)(void); /* called before the sandbox is entered; may be null */
+    /* Or the route is on the guests' port, and on no other (guest_call.h). This says how large a body it takes. */
+    size_t (*guest_body_max)(const struct web_request *request);
 };
 
 #endif

@@ -54,7 +54,8 @@ struct web {
     char *client_ca;         /* likewise; null: clients are asked for no certificate */
     uint8_t next_key[TAXII_KEY_BYTES];
     uint8_t collections[COLLECTION_COUNT][UUID_BYTES];
-    int listener, metrics_listener;
+    int listener, metrics_listener, guests_listener;
+    struct web_guests *guests; /* their port; null without one */
     struct MHD_Daemon *daemon, *metrics;
     struct web_door *door; /* of the daemon; null without one */
     struct web_share shares[WEB_SHARES];
@@ -168,6 +169,7 @@ struct web_request {
     bool foreign_api;              /* it is for MISP's or CrowdSec's API, which have their own keys and errors */
     bool api;                      /* it is for /api/v1, whose errors are problems (web_problem.h) */
     unsigned refused;              /* the body is not taken: with this status; 0: it is */
+    struct guest_call *guest;      /* null: it did not come by the guests' port (guest_call.h) */
 };
 
 /* An answer under construction. Headers are pairs of name and value, ended by null. */
@@ -198,6 +200,20 @@ struct web_guest *web_guest_of(const struct web_request *request);
 /* --- server/web_routes.c --- */
 bool web_http_start(struct web *web, char why[static 256]);
 void web_http_stop(struct web *web);
+/* What differs between the ports. */
+struct web_port {
+    int listener;
+    struct web_door *door;
+    MHD_AccessHandlerCallback on_request;
+    MHD_RequestCompletedCallback on_completed;
+    bool asks_certificates;
+};
+struct MHD_Daemon *web_port_start(struct web *web, const struct web_port *port); /* null: it does not start */
+
+/* --- server/web_guests.c --- */
+bool web_guests_start(struct web *web, char why[static 256]);
+void web_guests_step(struct web *web); /* every few seconds */
+void web_guests_stop(struct web *web);
 
 /* --- web_peer.c --- */
 /* The fingerprint of the client's certificate, if one was sent and one of web.client_ca vouches for it, now and for clients. */
@@ -273,6 +289,13 @@ enum MHD_Result web_feed_events(struct web_request *request);
 
 /* --- web_lists.c --- */
 enum MHD_Result web_list(struct web_request *request, const char *file);
+/* The same, in the formats that have bare values, of those that `values` adds. `kinds`: bits of enum observable_kind. */
+struct value_sort;
+typedef enum err web_list_values(struct web_request *request, unsigned kinds, struct value_sort *out);
+enum MHD_Result web_list_of(struct web_request *request, const char *file, web_list_values *values);
+/* Answers with the spool as the body, and takes it over. */
+struct spool;
+enum MHD_Result web_answer_spool(struct web_request *request, struct web_answer *answer, struct spool *body);
 
 /* --- web_metrics.c: for the metrics thread --- */
 enum err web_figures_open(struct web *web) MUST_USE;

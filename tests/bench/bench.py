@@ -32,6 +32,7 @@ import costs
 import editions
 import exports
 import files
+import guests
 import hits
 import hookfiles
 import jobs
@@ -377,6 +378,10 @@ def figure_match(bench):
     matches.figure(bench, RUNS, say)
 
 
+def figure_guests(bench):
+    guests.figure(bench, int(os.environ.get("BENCH_GUEST_OBJECTS", "1000000")), int(os.environ.get("BENCH_GUESTS", "100")), say)
+
+
 def figure_verdicts(bench):
     numbers = os.environ.get("BENCH_VERDICT_OBJECTS", "50000" if QUICK else "50000,500000")
     verdicts.figure(bench, [int(number) for number in numbers.split(",")], say)
@@ -481,6 +486,7 @@ FIGURES = {"campaigns": figure_campaigns, "singles": figure_singles, "jobs": fig
            "publish": figure_publish, "latency": figure_latency, "bytes": figure_bytes, "store": figure_store,
            "search": figure_search, "million": figure_million, "export": figure_export, "hooks": figure_hooks,
            "recall": figure_recall, "expiry": figure_expiry, "taxii": figure_taxii, "subscriptions": figure_subscriptions, "busy": figure_busy, "match": figure_match,
+           "guests": figure_guests,
            "logs": figure_logs, "verdicts": figure_verdicts, "related": figure_related, "names": figure_names,
            "console": figure_console, "backups": figure_backups,
            "copies": lambda bench: copies.figure(bench, int(os.environ.get("BENCH_COPY_OBJECTS", 50_000 if QUICK else 1_000_000)), say),

@@ -30,7 +30,7 @@
 
 /* Roles that no TLP label limits: a local login, another node of the agency, a fetch process, which reads no objects, the web
    and hook processes, which serve all their users, and the portal, which a link limits. */
-#define UNLIMITED (BY_LOGIN | BY_NODE | BY_WEB | BY_HOOKS | BY_SSO | BY_FETCH | BY_PORTAL)
+#define UNLIMITED (BY_LOGIN | BY_NODE | BY_WEB | BY_HOOKS | BY_SSO | BY_FETCH | BY_PORTAL | BY_GUEST)
 
 /* --- the scenario; all requests go to agency a --- */
 

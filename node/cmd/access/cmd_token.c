@@ -171,6 +171,8 @@ static enum outcome add(const struct invocation *invocation) {
     struct token_change change = {.question = QUESTION_OF(TOKEN, ask_token, &ask), .added = &token};
     outcome = change_make(invocation, &change);
     if (outcome == OUTCOME_SUCCESS) token_say(invocation, &config, &token, change.text);
+    if (outcome == OUTCOME_SUCCESS && !invocation->json && token.about.size == 0 && (tool || terminal_present()))
+        fputs("This token is for your own tools: it reads partners' objects too. Another organisation needs `comity guest add`.\n", stderr);
     secret_wipe(change.text, sizeof change.text);
     return outcome;
 }
@@ -456,6 +458,7 @@ const struct command cmd_token = {
     .details =
         "The token is printed once; the node stores its hash. A tool sends the token as the password of user NAME (HTTP Basic),\n"
         "or as a Bearer token. A removed token is refused from then on. All nodes of this agency accept the same tokens.\n"
+        "A token is for your own tools, and reads partners' objects too. Another organisation needs `comity guest add`.\n"
         "`change` sets the rights that you name, and leaves the others. The tool keeps its token.\n"
         "`losses` lists the tokens, live clients and hooks that got more before an upgrade, and how to give it back.",
     .prints_json = true,

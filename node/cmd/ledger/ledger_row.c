@@ -5,6 +5,8 @@
 #include "node/base/moment.h"
 #include "node/engine/base/ledger/ledger_details.h"
 #include "node/cmd/cli/terminal.h"
+#include "node/access/guests.h"
+#include "node/base/dir.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -27,10 +29,18 @@ static bool card_visit(void *context, const char *name, enum err error, const st
     return true;
 }
 
+static void guests_add(struct ledger_names *names, const char *dir) {
+    SCOPED struct buf file = {};
+    struct guest_line guest;
+    if (dir_read(&file, dir, GUESTS_FILE, GUESTS_FILE_BYTES_MAX) != OK) return;
+    for (struct bytes rest = bytes_of_buf(&file); guest_line_next(&guest, &rest);) name_add(names, guest.id, guest.name);
+}
+
 void ledger_names_read(struct ledger_names *out, const struct ledger_source *source) {
     *out = (struct ledger_names){0};
     name_add(out, source->own.card.agency.id, source->own.card.agency.name);
     if (trust_files_each(source->invocation->dir, card_visit, out) != OK) out->count = out->count > 0;
+    guests_add(out, source->invocation->dir);
 }
 
 void ledger_names_free(struct ledger_names *names) { free(names->list); }

@@ -89,10 +89,14 @@ static enum outcome web_settings_make(const struct invocation *invocation, const
                                       struct engine_settings *engine) {
     struct web_settings web = {.log_level = level};
     char text[CONFIG_TEXT_MAX + 8];
-    bool serves = config->web_listen[0] != 0;
+    bool serves = config->web_listen[0] != 0 || config->web_guests[0] != 0;
     if (!serves && !config->web_metrics[0]) return OUTCOME_SUCCESS;
     snprintf(text, sizeof text, "tcp://%s", config->web_listen);
-    enum outcome outcome = listen_resolve(invocation, "web.listen", serves ? text : "", web.listen);
+    enum outcome outcome = listen_resolve(invocation, "web.listen", config->web_listen[0] ? text : "", web.listen);
+    if (outcome == OUTCOME_SUCCESS && config->web_guests[0]) {
+        snprintf(text, sizeof text, "tcp://%s", config->web_guests);
+        outcome = listen_resolve(invocation, "web.guests", text, web.guests);
+    }
     if (outcome == OUTCOME_SUCCESS && config->web_metrics[0]) {
         snprintf(text, sizeof text, "tcp://%s", config->web_metrics);
         outcome = listen_resolve(invocation, "web.metrics", text, web.metrics);

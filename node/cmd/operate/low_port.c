@@ -33,11 +33,9 @@ static bool listed(const char *table, unsigned port) {
 }
 
 const char *low_port_setting(const struct config *config, unsigned *port) {
-    const char *const settings[][2] = {{"listen", config->listen},
-                                       {"web.listen", config->web_listen},
-                                       {"web.metrics", config->web_metrics},
-                                       {"live.listen", config->live_listen},
-                                       {"live.pub", config->live_pub}};
+    const char *const settings[][2] = {{"listen", config->listen},           {"web.listen", config->web_listen},
+                                       {"web.guests", config->web_guests},   {"web.metrics", config->web_metrics},
+                                       {"live.listen", config->live_listen}, {"live.pub", config->live_pub}};
     for (size_t i = 0; i < countof(settings); i++) {
         const char *colon = strrchr(settings[i][1], ':');
         *port = colon ? (unsigned)strtoul(colon + 1, NULL, 10) : 0;

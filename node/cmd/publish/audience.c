@@ -9,6 +9,7 @@
 #include "node/cmd/cli/dealing.h"
 #include "node/identity/trust_files.h"
 #include "node/formats/text/name_list.h"
+#include "node/access/guests.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -62,7 +63,7 @@ static enum outcome names_pack(const struct invocation *invocation, const char *
         if (step->kind != SETEXPR_NAME || client_is_given()) continue; /* such a process may not read the pins; the engine checks */
         memcpy(name, step->name.data, step->name.size);
         name[step->name.size] = 0;
-        if (!trust_name_known(invocation->dir, name)) return unknown_name(invocation, step->name);
+        if (strcmp(name, GUESTS_ALL) != 0 && !trust_name_known(invocation->dir, name)) return unknown_name(invocation, step->name);
     }
     pack_write_str(out, bytes_of_text(text));
     return OUTCOME_SUCCESS;
@@ -87,6 +88,19 @@ static void left_out_tell(const struct invocation *invocation, struct buf *audie
     buf_free(&cards);
 }
 
+static void guests_tell(const struct invocation *invocation, const struct audience_request *request, struct bytes audience) {
+    struct audience_rows rows = audience_rows_of(audience);
+    struct audience_row row;
+    struct setexpr expression;
+    bool left_out =
+        request->to_all ||
+        (request->to && setexpr_parse(&expression, bytes_of_text(request->to), &(size_t){0}, &(const char *){NULL}) == OK &&
+         expression.all);
+    while (left_out && audience_rows_next(&rows, &row)) left_out = !(row.notes & AUDIENCE_GUEST);
+    if (left_out && !client_is_given() && guests_file_has(invocation->dir, NULL))
+        command_fail(invocation, OUTCOME_SUCCESS, "note: guests are not among all; `--to all," GUESTS_ALL "` adds them");
+}
+
 enum outcome audience_begin(struct client *client, const struct audience_request *request, struct publish_send *send) {
     struct buf names = {0};
     enum outcome outcome = request->to && !request->kept ? names_pack(client->invocation, request->to, &names) : OUTCOME_SUCCESS;
@@ -105,6 +119,7 @@ enum outcome audience_begin(struct client *client, const struct audience_request
     if (outcome == OUTCOME_SUCCESS && !publish_send_open(send, &ask))
         outcome = client_ended(client, send->batches.lost, &send->batches.end);
     if (outcome == OUTCOME_SUCCESS && request->to_all) left_out_tell(client->invocation, &send->audience);
+    if (outcome == OUTCOME_SUCCESS) guests_tell(client->invocation, request, bytes_of_buf(&send->audience));
     buf_free(&names);
     /* An unknown recipient is a refusal, not a search that found nothing. */
     return outcome == OUTCOME_NOT_FOUND ? OUTCOME_REFUSED : outcome;
@@ -139,6 +154,7 @@ void audience_json(struct json_out *json, struct bytes audience) {
         json_out_keys(json, KEY("name", row.name), KEY("nodes", row.nodes));
         if (row.away.size > 0) json_out_key(json, "away"), json_out_string(json, row.away);
         if (row.notes & AUDIENCE_NO_ML_KEM) json_out_keys(json, KEY("ml_kem", (bool)false));
+        if (row.notes & AUDIENCE_GUEST) json_out_keys(json, KEY("guest", (bool)true));
         json_out_object_end(json);
     }
     json_out_array_end(json);
@@ -161,7 +177,7 @@ static int rows_order(const void *one, const void *other) {
 static void summary_add(struct summary *summary, const struct audience_row *row) {
     char safe[256];
     log_escape(safe, sizeof safe, row->name);
-    if (row->nodes == 0 && row->away.size == 0) {
+    if (row->nodes == 0 && row->away.size == 0 && !(row->notes & AUDIENCE_GUEST)) {
         if (summary->idle_count++ < LISTED_MAX) buf_put_format(&summary->idle, "Not to %s.\n", safe);
         return;
     }
@@ -200,8 +216,11 @@ void audience_text(struct buf *out, struct bytes audience, const struct audience
     if (request->kept) buf_put_format(out, " this agency's own nodes alone, as the list %s", request->list);
     for (size_t i = 0; count <= LISTED_MAX && i < count; i++) {
         log_escape(safe, sizeof safe, sorted[i].name);
-        buf_put_format(out, " %s (%" PRIu64 " node%s)%s", safe, sorted[i].nodes, sorted[i].nodes == 1 ? "" : "s",
-                       i + 1 < count ? "," : "");
+        if (sorted[i].notes & AUDIENCE_GUEST)
+            buf_put_format(out, " %s (guest: at its next pull)%s", safe, i + 1 < count ? "," : "");
+        else
+            buf_put_format(out, " %s (%" PRIu64 " node%s)%s", safe, sorted[i].nodes, sorted[i].nodes == 1 ? "" : "s",
+                           i + 1 < count ? "," : "");
     }
     if (count > LISTED_MAX) buf_put_format(out, " %s (%" PRIu64 " nodes)", summary.all.text, summary.nodes);
     buf_put_text(out, "\n");

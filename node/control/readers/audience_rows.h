@@ -11,7 +11,8 @@ struct audience_rows {
 };
 enum audience_note {
     AUDIENCE_NO_ML_KEM = 1, /* no ML-KEM key of one of its nodes is here, although its release may have one */
-    AUDIENCE_OPTIONAL = 2   /* an object that it may not have still goes to the others (node/engine/sharing/publish/omitted.h) */
+    AUDIENCE_OPTIONAL = 2,  /* an object that it may not have still goes to the others (node/engine/sharing/publish/omitted.h) */
+    AUDIENCE_GUEST = 4      /* it has no nodes, and fetches the objects itself */
 };
 
 struct audience_row {

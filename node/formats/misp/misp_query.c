@@ -194,6 +194,10 @@ static bool time_read(const struct reading *reading, const struct jsontree_node 
     return *out_s != 0;
 }
 
+bool misp_query_moment(uint64_t *out_s, struct bytes text, uint64_t now_s) {
+    return time_read(&(struct reading){.now_s = now_s}, &(struct jsontree_node){.kind = JSONTREE_STRING, .text = text}, out_s);
+}
+
 /* Parses a period in a MISP search parameter. A single time is the period's start; a list of two times gives both ends, in any
    order. */
 static enum err period_read(const struct reading *reading, const struct jsontree_node *node, struct misp_period *out) {

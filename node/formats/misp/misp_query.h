@@ -108,6 +108,8 @@ static inline bool misp_period_has(struct misp_period period, uint64_t time_s) {
 static inline bool misp_accepts(enum misp_accepts accepts, bool flag) {
     return (accepts & (flag ? MISP_ACCEPTS_YES : MISP_ACCEPTS_NO)) != 0;
 }
+/* Reads a time as a search does: seconds since 1970, an age such as 14d, or a date. */
+bool misp_query_moment(uint64_t *out_s, struct bytes text, uint64_t now_s);
 /* The start of the day in a text such as "2026-01-31"; 0: it is no date. */
 uint64_t misp_day_s(struct bytes date);
 

@@ -38,7 +38,7 @@ static struct bytes tag_name(const struct jsontree *tree, uint32_t tag) {
     return jsontree_string(tree, member(tree, tag, "Tag") ? member(tree, tag, "Tag") : tag, "name");
 }
 
-static enum misp_selected tags_judge(struct schema_list tags, const struct jsontree *tree, uint32_t event) {
+enum misp_selected misp_select_tags(struct schema_list tags, const struct jsontree *tree, uint32_t event) {
     struct pack_reader reader = pack_reader_of(tags.values);
     bool wanted = false, found = false;
     for (uint32_t i = 0; i < tags.count; i++) {
@@ -77,7 +77,8 @@ enum misp_selected misp_select_judge(const struct misp_select *select, const str
         named |= same(wanted, uuid_valid(wanted) ? uuid : name);
     }
     if (!named) return MISP_OTHER_CREATOR;
-    return misp_select_number(tree, event, "timestamp") < select->since_s ? MISP_TOO_OLD : tags_judge(select->tags, tree, event);
+    return misp_select_number(tree, event, "timestamp") < select->since_s ? MISP_TOO_OLD
+                                                                          : misp_select_tags(select->tags, tree, event);
 }
 
 bool misp_select_excludes(const struct misp_select *select) {

@@ -15,6 +15,7 @@ struct misp_select {
 enum misp_selected { MISP_SELECTED, MISP_FROM_MESH, MISP_OTHER_CREATOR, MISP_UNTAGGED, MISP_BARRED_TAG, MISP_TOO_OLD };
 
 enum misp_selected misp_select_judge(const struct misp_select *select, const struct jsontree *tree, uint32_t event);
+enum misp_selected misp_select_tags(struct schema_list tags, const struct jsontree *tree, uint32_t event); /* by these alone */
 
 /* Does a tag exclude events? Then only the server can tell which are selected, for it shows no tag that is not exportable. */
 bool misp_select_excludes(const struct misp_select *select);

@@ -27,19 +27,19 @@
 
 /* --- sockets, before the sandbox closes --- */
 
-static bool serves(const struct web *web) { return web->settings.listen[0] != 0; }
+static bool serves(const struct web *web) { return web->settings.listen[0] != 0 || web->settings.guests[0] != 0; }
+
+static bool listener_open(int *out, const char *setting, const char *endpoint, char why[static 256]) {
+    if (endpoint[0]) *out = web_listen(endpoint);
+    if (!endpoint[0] || *out >= 0) return true;
+    snprintf(why, 256, "%s: cannot listen on %.200s: %s", setting, endpoint, strerror(errno));
+    return false;
+}
 
 static bool listeners_open(struct web *web, char why[static 256]) {
-    if (serves(web)) web->listener = web_listen(web->settings.listen);
-    if (serves(web) && web->listener < 0) {
-        snprintf(why, 256, "web.listen: cannot listen on %.200s: %s", web->settings.listen, strerror(errno));
-        return false;
-    }
-    if (web->settings.metrics[0] == 0) return true;
-    web->metrics_listener = web_listen(web->settings.metrics);
-    if (web->metrics_listener >= 0) return true;
-    snprintf(why, 256, "web.metrics: cannot listen on %.200s: %s", web->settings.metrics, strerror(errno));
-    return false;
+    return listener_open(&web->listener, "web.listen", web->settings.listen, why) &&
+           listener_open(&web->guests_listener, "web.guests", web->settings.guests, why) &&
+           listener_open(&web->metrics_listener, "web.metrics", web->settings.metrics, why);
 }
 
 /* --- what the engine tells --- */
@@ -138,7 +138,8 @@ static int start(struct web *web, char why[static 256]) {
     if (!watch_begin(web)) return PROC_EXIT_INTERNAL;
     if (web_publisher_start(web) != OK || web_feeds_start(web) != OK)
         return snprintf(why, 256, "out of memory"), PROC_EXIT_INTERNAL;
-    return web_http_start(web, why) && web_health_start(web, why) ? 0 : PROC_EXIT_REFUSED;
+    if (web->listener >= 0 && !web_http_start(web, why)) return PROC_EXIT_REFUSED;
+    return (web->guests_listener < 0 || web_guests_start(web, why)) && web_health_start(web, why) ? 0 : PROC_EXIT_REFUSED;
 }
 
 static bool parent_read(struct web *web) {
@@ -154,8 +155,9 @@ static int loop(struct web *web) {
         struct pollfd fds[] = {{.fd = web->child.parent.fd, .events = POLLIN},
                                {.fd = web->links.watch.channel.fd, .events = POLLIN},
                                {.fd = unpacker_fd(), .events = POLLIN}};
-        if (poll(fds, 3, web->door ? DOOR_MS : -1) < 0) continue;
+        if (poll(fds, 3, serves(web) ? DOOR_MS : -1) < 0) continue;
         if (web->door) web_limiter_step(web->door, clock_monotonic_ms());
+        web_guests_step(web);
         if (fds[0].revents != 0 && !parent_read(web)) return 0;
         if (fds[1].revents != 0) link_pool_receive(&web->links, watch_take, web);
         if (fds[2].revents != 0) unpacker_lost();
@@ -168,6 +170,7 @@ static void end(struct web *web) {
     web_feeds_stop(web);
     web_health_stop(web);
     web_http_stop(web);
+    web_guests_stop(web);
     web_feeds_free(web);
     web_publisher_stop(web);
     link_pool_close(&web->links);
@@ -187,7 +190,7 @@ int web_main(int parent_fd) {
     mallopt(M_ARENA_MAX, ARENAS);
     /* A busy engine is waited for, and one that dies closes the links. A call that gave up could not say whether it took effect. */
     link_pool_init(&web->links, -1, LOG_WEB_LOST);
-    web->listener = web->metrics_listener = -1;
+    web->listener = web->metrics_listener = web->guests_listener = -1;
     if (proc_child_start(&web->child, ROLE_WEB, parent_fd) != OK) {
         free(web);
         return PROC_EXIT_FAILED;

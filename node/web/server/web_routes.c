@@ -124,7 +124,7 @@ static const struct web_route *route_find(const struct web_request *request) {
     const struct web_route *found = nullptr;
     if (is_taxii(url) || is_feed_or_list(url) || api_takes(url) || web_crowdsec_takes(url)) return nullptr;
     EACH_APP_ROW (route, routes, takes)
-        if (route->takes(request)) found = route;
+        if (!route->guest_body_max && route->takes(request)) found = route;
     return found;
 }
 
@@ -276,7 +276,7 @@ static enum MHD_Result on_accept(void *context, const struct sockaddr *address, 
 
 static void on_connection(void *context, struct MHD_Connection *connection, void **guest,
                           enum MHD_ConnectionNotificationCode code) {
-    web_door_notify(((struct web *)context)->door, connection, guest, code == MHD_CONNECTION_NOTIFY_CLOSED);
+    web_door_notify(context, connection, guest, code == MHD_CONNECTION_NOTIFY_CLOSED);
 }
 
 /* A zero would end the text in the middle: such a path or value stays as it was sent, and is then none that is known. */
@@ -295,28 +295,33 @@ __attribute__((format(printf, 2, 0))) static void on_log(void *context, const ch
     log_debug("http: %s", text);
 }
 
-bool web_http_start(struct web *web, char why[static 256]) {
+struct MHD_Daemon *web_port_start(struct web *web, const struct web_port *port) {
     static char priorities[] = WEB_TLS_PRIORITIES;
     unsigned flags = MHD_USE_TLS | MHD_USE_POLL_INTERNAL_THREAD | MHD_USE_THREAD_PER_CONNECTION | MHD_USE_ITC | MHD_USE_ERROR_LOG;
     struct MHD_OptionItem options[] = {
         {MHD_OPTION_EXTERNAL_LOGGER, (intptr_t)on_log, web},
-        {MHD_OPTION_LISTEN_SOCKET, web->listener, NULL},
+        {MHD_OPTION_LISTEN_SOCKET, port->listener, NULL},
         {MHD_OPTION_CONNECTION_LIMIT, WEB_CONNECTIONS_MAX, NULL},
         {MHD_OPTION_CONNECTION_TIMEOUT, WEB_IDLE_SECONDS, NULL},
         {MHD_OPTION_CONNECTION_MEMORY_LIMIT, MEMORY_BYTES, NULL},
         {MHD_OPTION_HTTPS_MEM_CERT, 0, web->certificate},
         {MHD_OPTION_HTTPS_MEM_KEY, 0, web->key},
         {MHD_OPTION_HTTPS_PRIORITIES, 0, priorities},
-        {MHD_OPTION_NOTIFY_COMPLETED, (intptr_t)on_completed, web},
-        {MHD_OPTION_NOTIFY_CONNECTION, (intptr_t)on_connection, web},
+        {MHD_OPTION_NOTIFY_COMPLETED, (intptr_t)port->on_completed, web},
+        {MHD_OPTION_NOTIFY_CONNECTION, (intptr_t)on_connection, port->door},
         {MHD_OPTION_UNESCAPE_CALLBACK, (intptr_t)on_escaped, web},
-        {web->client_ca ? MHD_OPTION_HTTPS_MEM_TRUST : MHD_OPTION_END, 0, web->client_ca},
+        {port->asks_certificates ? MHD_OPTION_HTTPS_MEM_TRUST : MHD_OPTION_END, 0, web->client_ca},
         {MHD_OPTION_END, 0, NULL},
     };
+    if (!port->door) return NULL;
+    return MHD_start_daemon(flags, 0, on_accept, web, port->on_request, web, MHD_OPTION_ARRAY, options, MHD_OPTION_END);
+}
+
+bool web_http_start(struct web *web, char why[static 256]) {
     fair_slots_init(&web->calls, WEB_CALLS_MAX);
     web->door = web_limiter_new(WEB_CONNECTIONS_MAX);
-    if (web->door)
-        web->daemon = MHD_start_daemon(flags, 0, on_accept, web, on_request, web, MHD_OPTION_ARRAY, options, MHD_OPTION_END);
+    web->daemon =
+        web_port_start(web, &(struct web_port){web->listener, web->door, on_request, on_completed, web->client_ca != NULL});
     if (!web->daemon)
         snprintf(why, 256,
                  "the HTTPS server does not start: are certificate and key a pair, and web.client_ca "

@@ -110,7 +110,8 @@ const size_t sample_count = COUNT(samples);
 
 const struct exemption exemptions[] = {
     {"user add,user link,user reset,user change,user lock,user remove,user end,user welcome,user passphrase,factor enrol,"
-     "own passphrase,sso finish,sso token,token add,token remove,token plain,token definitions,live clients",
+     "own passphrase,sso finish,sso token,token add,token remove,token plain,token definitions,live clients,"
+     "guest add,guest change,guest remove",
      "accounts and logins: their texts stay in the agency's files of access, and are about no object",
      "name,role,label,collections,rights,address,device,code,state,issuer,origin,token,keys,problem,userinfo,recipients,"
      "certificate,"

@@ -47,6 +47,13 @@ const struct scene scenes[] = {
      "\"factor\":\"code\"",
      NULL},
     {"token add", {0}, {"t: token add tool"}, "a: token list", "tool", NULL},
+    {"guest add", {"t: config set web.guests 127.0.0.1:8444"}, {"t: guest add cert.thief"}, "a: guest list", "cert.thief", NULL},
+    {"guest change",
+     {"t: config set web.guests 127.0.0.1:8444", "a: config set web.guests 127.0.0.1:8444", "a: guest add cert.low --tlp-max clear"},
+     {"t: guest change cert.low --tlp-max amber+strict"},
+     "a: guest list",
+     "STRICT",
+     NULL},
     {"tokens", {0}, {"t: @tokens"}, "a: token list", "by-hand", NULL},
     {"live clients", {0}, {"t: client add desk 'Yne@$w-vo=fVvi]a=NY6T1ed:M$fCG*[IaLV{hID'"}, "a: client list", "desk", NULL},
 

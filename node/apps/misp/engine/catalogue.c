@@ -15,15 +15,16 @@
 #define EXPORTS_MAX 16 /* the most MISP catalogues kept for export commands; a further one replaces the least recently used */
 #define SWEEP_MS    (DAY_SECONDS * 1000)
 
-SCHEMA(misp_row, FIXED(uuid), FIXED_OR_EMPTY(object), UINT(cursor), UINT(first), UINT(report), UINT(changed_s), UINT(bytes),
-       UINT(index, 0, ITEM_OBSERVABLES_MAX - 1), UINT(tlp, 0, TLP_RED), UINT(labels_before), BITS(to_ids, stale));
+SCHEMA_SHORT(misp_row, 11, NULL, FIXED(uuid), FIXED_OR_EMPTY(object), UINT(cursor), UINT(first), UINT(report), UINT(changed_s),
+             UINT(bytes), UINT(index, 0, ITEM_OBSERVABLES_MAX - 1), UINT(tlp, 0, TLP_RED), UINT(labels_before), BITS(to_ids, stale),
+             UINT(kinds), UINT(got.item), UINT(got.ways), UINT(outdated.item), UINT(outdated.ways));
 SCHEMA_WITH(misp_head, 24, NULL, FIXED(uuid), FIXED_OR_EMPTY(extends), FIXED(author),
             UINT(kind, MISP_EVENT_ORIGINAL, MISP_EVENT_RELEASED), UINT(part), UINT(number), UINT(arrived_s), UINT(made_s),
             UINT(changed_s), UINT(source_s), UINT(top), UINT(due_s), UINT(touched_from), UINT(touched_to), UINT(tlp, 0, TLP_RED),
             UINT(labels_before), UINT(labels_ever), BITS(grouped_ever, stale), UINT(labels), UINT(bytes), UINT(cursor_low),
-            UINT(cursor_high), UINT(sample), UINT(prune_s), UINT(listed_s));
+            UINT(cursor_high), UINT(sample), UINT(prune_s), UINT(listed_s), BITS(fetched, outdated));
 SCHEMA_WITH(misp_catalogue_state, 10, NULL, UINT(cursor), UINT(tombstone), UINT(terms), UINT(again), UINT(again_end),
-            UINT(compared_s), UINT(changed_s), UINT(used_s), UINT(events), BOOL(of_export), UINT(listed_s));
+            UINT(compared_s), UINT(changed_s), UINT(used_s), UINT(events), BOOL(of_export), UINT(listed_s), UINT(guest));
 
 static uint64_t now_s(const struct engine *engine) { return engine_wall_ms(engine) / 1000; }
 
@@ -236,6 +237,7 @@ static uint64_t prune_time(const struct misp_row *row) {
 
 static void sums_add(struct misp_head *event, const struct misp_row *row, uint64_t prune_s) {
     event->bytes += row->bytes;
+    event->outdated |= row->outdated.item != 0;
     if (row->deleted) {
         if (event->prune_s == 0 || prune_s < event->prune_s) event->prune_s = prune_s;
         return;
@@ -255,19 +257,20 @@ static bool rows_sum(const struct engine *engine, const struct misp_catalogue *c
                      struct buf *out) {
     const uint64_t now = now_s(engine);
     bool pruned = false;
-    event->stale = false;
+    event->stale = event->outdated = false;
     event->labels = 0;
     event->bytes = event->cursor_low = event->cursor_high = event->sample = event->prune_s = 0;
     for (size_t i = 0; i < event->rows->count; i++) {
         const struct misp_row *row = &event->rows->list[i];
-        const bool over = row->deleted && prune_time(row) <= now, shown = row->changed_s <= catalogue->shown_s;
+        const bool over = row->deleted && prune_time(row) <= now;
+        const bool shown = row->changed_s <= catalogue->shown_s && row->outdated.item == 0;
         pruned |= over && shown;
         if ((over && shown) || (row->deleted && row->fresh)) continue;
         sums_add(event, row, over ? now + DAY_SECONDS : prune_time(row));
         out->failed |= misp_row_write(out, row) != OK;
     }
     const enum tlp least = event->labels ? (enum tlp)__builtin_ctz(event->labels) : event->tlp;
-    if (event->made_s <= catalogue->shown_s)
+    if (catalogue_guest(catalogue) ? event->fetched : event->made_s <= catalogue->shown_s)
         event->labels_before = (uint8_t)((event->labels_before | 1u << event->tlp) & ~(1u << least));
     event->tlp = least;
     return pruned;
@@ -315,6 +318,7 @@ static void catalogue_close(struct engine *engine, struct misp_catalogue *catalo
     *link = catalogue->next;
     for (size_t i = 0; i < catalogue->count; i++) head_free(catalogue->heads[i]);
     free(catalogue->by_uuid);
+    (void)guest_tally_write(engine, NULL, catalogue->view.scope.guest, &catalogue->tally);
     selection_free(&catalogue->view.selection);
     free(catalogue->heads);
     free(catalogue->overview.spans);
@@ -338,6 +342,7 @@ enum err catalogue_save(struct engine *engine, struct misp_catalogue *catalogue)
         catalogue->calm_until_s = MIN(catalogue->calm_until_s, catalogue_event_due_s(event));
         head_close(event);
     }
+    failed(catalogue, guest_tally_write(engine, batch, catalogue->view.scope.guest, &catalogue->tally));
     const enum err err = catalogue->err;
     if (err != OK) {
         store_batch_free(batch);
@@ -383,6 +388,7 @@ static void catalogue_delete(struct engine *engine, uint64_t key) {
 /* The state of a search for the least recently used MISP catalogue: index 0 is for the catalogues of tokens, index 1 for those of
    export commands. */
 struct oldest {
+    const struct engine *engine;
     uint64_t key[2], used_s[2], count[2];
 };
 
@@ -391,6 +397,9 @@ static bool oldest_note(void *context, const struct stored_row *row) {
     struct misp_catalogue_state state;
     if (!misp_catalogue_state_read(&state, row->value)) state = (struct misp_catalogue_state){0};
     const size_t which = state.of_export;
+    uint8_t mark[GUEST_MARK_BYTES];
+    put_be64(mark, state.guest);
+    if (state.guest != 0 && guest_of_mark(oldest->engine, mark)) return true;
     if (oldest->count[which]++ > 0 && state.used_s >= oldest->used_s[which]) return true;
     oldest->key[which] = row->numbers[0];
     oldest->used_s[which] = state.used_s;
@@ -399,7 +408,7 @@ static bool oldest_note(void *context, const struct stored_row *row) {
 
 void catalogues_sweep(struct engine *engine) {
     struct misp_catalogues *all = misp_catalogues_of(engine);
-    struct oldest oldest = {0};
+    struct oldest oldest = {.engine = engine};
     if (engine_monotonic_ms(engine) < all->sweep_due_ms) return;
     all->sweep_due_ms = engine_monotonic_ms(engine) + SWEEP_MS;
     if (rows_each(engine->store, ROW_RANGE(ROW_MISP_CATALOGUE), oldest_note, &oldest) != OK) return;
@@ -429,8 +438,9 @@ static enum err catalogue_load(struct engine *engine, struct misp_catalogue *cat
     if (found && !misp_catalogue_state_read(&catalogue->state, bytes_of_buf(&value))) err = ERR_CORRUPT;
     buf_free(&value);
     if (err == OK && !found) {
-        catalogue->state =
-            (struct misp_catalogue_state){.tombstone = tombstones_of(engine)->last, .of_export = catalogue->view.of_export};
+        catalogue->state = (struct misp_catalogue_state){.tombstone = tombstones_of(engine)->last,
+                                                         .of_export = catalogue->view.of_export,
+                                                         .guest = get_be64(catalogue->view.scope.guest)};
         misp_catalogues_of(engine)->sweep_due_ms = 0;
         return OK;
     }
@@ -461,6 +471,7 @@ enum err catalogue_open(struct engine *engine, struct misp_view *view, struct mi
 enum err catalogues_load(struct engine *engine) {
     uint64_t *end = &misp_catalogues_of(engine)->released_end;
     bool found;
+    misp_catalogues_of(engine)->life = engine_wall_ms(engine) << 20;
     const enum err err = rows_get_numbers(engine->store, ROW_KEY(ROW_MISP_SINCE), end, 1, &found);
     if (err != OK || found) return err;
     struct store_batch *batch = store_batch_new(engine->store);

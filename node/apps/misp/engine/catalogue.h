@@ -11,6 +11,8 @@
    are read from the objects when an event is asked for (event_read.h). The heads of the events are in memory; the rows of an
    event only while it is worked on.
 
+   Each guest has a catalogue of its own, which lasts as long as the guest and also says what it has fetched (guest_fetch.h).
+
    node/apps/misp/web/web_misp.c serves the feed, and node/apps/misp/client/misp_feed.c gets it for a folder. */
 #ifndef NODE_MISP_CATALOGUE_H
 #define NODE_MISP_CATALOGUE_H
@@ -20,6 +22,7 @@
 #include "node/engine/holdings/objects/walk.h"
 #include "node/engine/serving/query/selection.h"
 #include "node/engine/base/runtime/state.h"
+#include "node/engine/holdings/objects/guest_fetched.h"
 
 /* a deleted attribute stays in the feed, marked as deleted, this long, and in any case until a reader has fetched the feed since
    the deletion */
@@ -57,6 +60,12 @@ struct misp_row {
     bool to_ids, deleted;
     bool fresh; /* the attribute was new at its last change: the MISP feed had offered no earlier state of it to any reader */
     bool stale; /* the attribute may be out of date, and has to be compared with its stored object again */
+    /* Only for a guest, whose attribute is `fresh` until it has fetched it: */
+    unsigned kinds; /* of the values that it gives to block lists, as bits of enum observable_kind */
+    struct misp_held {
+        uint64_t item; /* guest_item_of; 0: none */
+        unsigned ways; /* by which the guest has it (MISP_WAY_EVENT) */
+    } got, outdated;   /* as it is now; and an earlier state, whose replacement or deletion the guest has yet to fetch */
 };
 SCHEMA_FOR(misp_row);
 
@@ -114,6 +123,8 @@ struct misp_head {
     uint64_t cursor_low, cursor_high;
     uint64_t sample;  /* cursor of the object from which the event's title is read; 0: no object gives a title */
     uint64_t prune_s; /* when the event's oldest deleted attribute may be dropped from the feed; 0: there is none */
+    /* Only for a guest: it has fetched the event; it did so when that was empty; some row is `outdated`. */
+    bool fetched, emptied, outdated;
     /* The following fields are kept in memory only. `rows`: the event's attribute rows, while they are loaded. */
     struct misp_rows *rows;
     struct misp_head *next_part; /* the next part of a split event, cached; null: not known */
@@ -141,6 +152,7 @@ struct misp_catalogue_state {
     uint64_t listed_s;   /* the latest listed_s of any event */
     uint64_t used_s, events;
     bool of_export;
+    uint64_t guest; /* the mark of the guest whose it is; 0: none */
 };
 SCHEMA_FOR(misp_catalogue_state);
 
@@ -175,8 +187,11 @@ struct misp_catalogue {
     } informed;
     uint64_t calm_until_s; /* before this time no event waits to be compared again; 0: not known */
     enum err err;          /* the first error in reading or changing the MISP catalogue since it was last saved (catalogue_save) */
+    struct guest_tally tally; /* what its guest has fetched since then */
     struct misp_catalogue *next;
 };
+
+static inline const uint8_t *catalogue_guest(const struct misp_catalogue *catalogue) { return scope_guest(&catalogue->view.scope); }
 
 #define CATALOGUE_SIGHTED  4096
 #define CATALOGUE_SEARCHES 4
@@ -196,8 +211,14 @@ struct misp_catalogues {
     /* objects before this cursor were stored by an earlier release (0.2), which kept no record of what its MISP feed had offered */
     uint64_t released_end;
     uint64_t sweep_due_ms, work_due_ms;
+    uint64_t life; /* differs from one start of the engine to the next */
 };
 MODULE_STATE(misp_catalogues);
+
+/* No guest has had the feed of release 0.2. */
+static inline uint64_t catalogues_released_end(const struct engine *engine, const struct misp_view *view) {
+    return scope_guest(&view->scope) ? 0 : misp_catalogues_of(engine)->released_end;
+}
 
 enum err catalogues_load(struct engine *engine);
 void catalogues_free(struct engine *engine);

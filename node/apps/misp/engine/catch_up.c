@@ -12,6 +12,7 @@
 #include "node/engine/base/runtime/runtime.h"
 #include "node/formats/misp/misp_archive.h"
 #include "node/formats/stix/references.h"
+#include "node/engine/holdings/objects/guest_objects.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -37,7 +38,8 @@ struct turn {
     uint64_t *touched;
     size_t touched_count, touched_room;
     bool touched_all;
-    bool informed; /* the object at hand lies before `informed.end` of the catalogue */
+    uint64_t addressed; /* what addressed_take has taken */
+    bool informed;      /* the object at hand lies before `informed.end` of the catalogue */
 };
 
 static uint64_t now_s(const struct engine *engine) { return engine_wall_ms(engine) / 1000; }
@@ -184,6 +186,11 @@ static void others_touch(struct turn *turn) {
         turn_fail(turn, ERR_MEMORY);
 }
 
+static uint64_t pages_skip(void *context, uint64_t cursor) {
+    const struct comparing *comparing = context;
+    return guest_skip(comparing->engine, catalogue_guest(comparing->catalogue), cursor);
+}
+
 /* Updates the catalogue (the record of the events and attributes in the MISP feed) from the stored objects after the cursor `*at`,
    up to `end`, and advances `*at`. `arrived`: these objects are new, so they may also change the attributes of earlier objects. */
 static void objects_compare(struct turn *turn, uint64_t *at, uint64_t end, bool arrived) {
@@ -191,12 +198,16 @@ static void objects_compare(struct turn *turn, uint64_t *at, uint64_t end, bool 
     const struct misp_catalogue *catalogue = turn->comparing.catalogue;
     struct offer *offer = turn->comparing.offer;
     struct walk walk = {.engine = engine, .depth = WALK_OBJECTS, .after = *at, .before = end + 1, .items_max = TURN_WORK};
+    if (catalogue_guest(catalogue)) {
+        walk.skip = pages_skip;
+        walk.context = &turn->comparing;
+    }
     offer->reader.in_order = true;
     while (!turn_over(turn) && offer_next(offer, &walk)) {
         turn->comparing.work++;
-        turn->informed = offer->object.view.cursor < catalogue->informed.end;
+        turn->informed = at == &catalogue->state.cursor && offer->object.view.cursor < catalogue->informed.end;
         const bool touches = arrived && !(turn->informed && catalogue->informed.after == 0);
-        if (touches && !versions_superseded(engine, &offer->object.view)) others_touch(turn);
+        if (touches && !sight_superseded(&offer->sight, &offer->object.view)) others_touch(turn);
         turn->informed = false;
         compare_object(&turn->comparing);
         *at = walk.after;
@@ -212,7 +223,9 @@ static bool tombstone_take(void *context, const struct tombstone_row *row) {
     struct turn *turn = context;
     struct engine *engine = turn->comparing.engine;
     struct misp_catalogue *catalogue = turn->comparing.catalogue;
-    struct walk walk = {.engine = engine, .depth = WALK_CURRENT, .before = catalogue->state.cursor + 1};
+    /* For a guest, a version may count that is not the current one. */
+    struct walk walk = {
+        .engine = engine, .depth = catalogue_guest(catalogue) ? WALK_OBJECTS : WALK_CURRENT, .before = catalogue->state.cursor + 1};
     if (turn->touched_count >= TURN_TOMBSTONES || turn_over(turn)) return false;
     touch(turn, row->cursor);
     /* When a version is withdrawn, an earlier version of the object may become the current one again. */
@@ -240,7 +253,9 @@ static uint64_t terms_of(struct engine *engine, const struct misp_view *view) {
     uint8_t hash[HASH_BYTES], numbers[4 * 8];
     put_be64(numbers, gone->fences[POLICY_LIST]);
     put_be64(numbers + 8, gone->fences[POLICY_BLOCKING]);
-    put_be64(numbers + 16, view->filters);
+    /* No fence tells of a change in what a guest may have, and the policy file may have changed while the node was stopped. */
+    put_be64(numbers + 16,
+             view->filters + (scope_guest(&view->scope) ? misp_catalogues_of(engine)->life + engine->facts_changes : 0));
     put_be64(numbers + 24, view->scope.withheld);
     /* The name's number rises when a release offers attributes differently, so that stored catalogues are compared again. */
     hash_of(hash, "comity-misp-terms-4", bytes_of(numbers, sizeof numbers),
@@ -274,10 +289,30 @@ static uint64_t cursor_last(const struct engine *engine, uint64_t until) {
     return end > 0 ? end - 1 : 0;
 }
 
+/* The lowest cursor of the objects that were addressed to the catalogue's guest after it had passed them. Null: it has no guest. */
+static uint64_t *addressed_since(struct engine *engine, const struct misp_catalogue *catalogue) {
+    struct guest_note *note = catalogue_guest(catalogue) ? guest_note_of(engine, catalogue_guest(catalogue)) : nullptr;
+    return note ? &note->touched : nullptr;
+}
+
+/* Such objects get no new cursors, so a pass goes over them. Returns where it begins; 0: there are none. */
+static uint64_t addressed_take(struct engine *engine, struct misp_catalogue *catalogue) {
+    struct misp_catalogue_state *state = &catalogue->state;
+    uint64_t *since = addressed_since(engine, catalogue);
+    const uint64_t from = since ? *since : 0;
+    if (since) *since = 0;
+    if (from == 0 || from > state->cursor) return 0;
+    state->again = state->again < state->again_end ? MIN(state->again, from - 1) : from - 1;
+    state->again_end = state->cursor;
+    return from;
+}
+
 static bool is_current(struct engine *engine, struct misp_catalogue *catalogue, uint64_t until) {
     const struct misp_catalogue_state *state = &catalogue->state;
     const uint64_t now = now_s(engine);
     if (state->cursor < cursor_last(engine, until) || state->again < state->again_end) return false;
+    const uint64_t *since = addressed_since(engine, catalogue);
+    if (since && *since != 0) return false;
     if (state->tombstone != tombstones_of(engine)->last || all_due(engine, catalogue)) return false;
     const struct misp_overview *overview = catalogue_overview(catalogue);
     return overview->due_s > now;
@@ -313,13 +348,15 @@ static void turn_take(struct turn *turn) {
     /* Start a new pass that compares all stored objects with the MISP feed's catalogue only after the previous pass has ended: a
        pass that restarted at every change might never reach the last events. */
     if (catalogue->state.again >= catalogue->state.again_end && all_due(engine, catalogue)) all_begin(turn);
+    turn->addressed = addressed_take(engine, catalogue);
     tombstones_take(turn);
     turn->comparing.work /= 2;
     objects_compare(turn, &catalogue->state.cursor, cursor_last(engine, UINT64_MAX), true);
     touched_note(turn);
     turn->comparing.work /= 2;
     events_compare(turn);
-    objects_compare(turn, &catalogue->state.again, catalogue->state.again_end, false);
+    objects_compare(turn, &catalogue->state.again, catalogue->state.again_end, catalogue_guest(catalogue) != nullptr);
+    touched_note(turn);
     if (offer_timed(turn->comparing.offer)) catalogue->state.compared_s = MIN(catalogue->state.compared_s, now_s(engine));
 }
 
@@ -351,7 +388,10 @@ enum err catch_up(struct engine *engine, struct misp_catalogue *catalogue, uint6
     buf_free(&turn.comparing.text);
     free(turn.touched);
     catalogue->overview.known = false;
+    uint8_t guest[GUEST_MARK_BYTES];
+    memcpy(guest, catalogue->view.scope.guest, sizeof guest);
     const enum err err = catalogue_save(engine, catalogue);
+    if (err != OK && turn.addressed != 0) guest_touch(engine, guest, turn.addressed);
     if (err == OK && is_current(engine, catalogue, until)) *state = CATCH_UP_CURRENT;
     return err;
 }

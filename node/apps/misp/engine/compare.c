@@ -1,9 +1,9 @@
 #include "node/apps/misp/engine/compare.h"
 
-#include "node/engine/holdings/objects/versions.h"
 #include "node/engine/base/policy/fetched_lists.h"
 #include "node/engine/base/runtime/runtime.h"
 #include "node/formats/misp/misp_uuid.h"
+#include "node/apps/misp/engine/guest_fetch.h"
 
 #include <string.h>
 
@@ -21,7 +21,7 @@ static void event_list(struct comparing *comparing, struct misp_head *event) {
 
 static void row_changed(struct comparing *comparing, struct misp_head *event, struct misp_row *row) {
     if (event->changed_s <= comparing->catalogue->shown_s) event_list(comparing, event);
-    row->fresh = row->fresh && row->changed_s > comparing->catalogue->shown_s;
+    row->fresh = row->fresh && (catalogue_guest(comparing->catalogue) || row->changed_s > comparing->catalogue->shown_s);
     row->changed_s = event->changed_s = comparing->catalogue->state.changed_s = comparing->stamp;
     event->rows_changed = true;
 }
@@ -31,6 +31,8 @@ void compare_delete(struct comparing *comparing, struct misp_head *event, struct
     row->bytes = DELETED_BYTES;
     row->deleted = true;
     row->to_ids = row->stale = false;
+    row->kinds = 0;
+    guest_fetch_outdate(comparing->engine, comparing->catalogue, row);
     row_changed(comparing, event, row);
 }
 
@@ -87,7 +89,7 @@ static void released_delete(struct comparing *comparing, struct misp_head *first
 /* True if the loaded object was stored by release 0.2, and has never been compared with this MISP catalogue before. */
 static bool released_unseen(const struct comparing *comparing) {
     const struct misp_catalogue *catalogue = comparing->catalogue;
-    return comparing->offer->object.view.cursor < misp_catalogues_of(comparing->engine)->released_end &&
+    return comparing->offer->object.view.cursor < catalogues_released_end(comparing->engine, &catalogue->view) &&
            comparing->offer->object.view.cursor > catalogue->state.cursor;
 }
 
@@ -95,11 +97,14 @@ static void row_set(struct comparing *comparing, struct misp_head *event, struct
     if (row->stale) event->rows_changed = true;
     row->stale = false;
     if (!row->deleted && row->cursor == wanted->cursor && row->first == wanted->first && row->report == wanted->report &&
-        row->index == wanted->index && row->to_ids == wanted->to_ids)
+        row->index == wanted->index && row->to_ids == wanted->to_ids && row->kinds == wanted->kinds)
         return;
+    if (row->cursor != wanted->cursor) guest_fetch_outdate(comparing->engine, comparing->catalogue, row);
     const struct misp_row before = *row;
     *row = *wanted;
     row->fresh = before.fresh;
+    row->got = before.got;
+    row->outdated = before.outdated;
     row->changed_s = before.changed_s;
     row_changed(comparing, event, row);
     if (!row->fresh) row->labels_before = (uint8_t)((before.labels_before | 1u << before.tlp) & ~(1u << row->tlp));
@@ -121,7 +126,7 @@ static struct misp_head *row_put(struct comparing *comparing, struct misp_head *
             struct misp_row empty = wanted;
             empty.bytes = 0;
             empty.deleted = true;
-            empty.fresh = place->first >= misp_catalogues_of(comparing->engine)->released_end;
+            empty.fresh = place->first >= catalogues_released_end(comparing->engine, &catalogue->view);
             empty.changed_s = comparing->stamp;
             row = catalogue_row_add(comparing->engine, catalogue, part, &empty);
         }
@@ -181,7 +186,8 @@ static void event_attributes_put(struct comparing *comparing, const struct offer
                                         .bytes = attribute_bytes(comparing, attribute),
                                         .index = (uint16_t)i,
                                         .tlp = object->item.tlp,
-                                        .to_ids = offer_to_ids(offer, i)};
+                                        .to_ids = offer_to_ids(offer, i),
+                                        .kinds = catalogue_guest(comparing->catalogue) ? offer_blocked_kinds(offer, i) : 0};
         struct misp_head *part = row_put(comparing, first, place, &attribute, wanted);
         if (!part) return;
         part->labels_ever |= (uint8_t)(1u << wanted.tlp);
@@ -216,7 +222,7 @@ static void released_version_delete(struct comparing *comparing) {
 void compare_object(struct comparing *comparing) {
     comparing->work++;
     if (!offer_shown(comparing->offer)) return;
-    if (versions_superseded(comparing->engine, &comparing->offer->object.view))
+    if (sight_superseded(&comparing->offer->sight, &comparing->offer->object.view))
         released_version_delete(comparing);
     else
         attributes_put(comparing);

@@ -8,6 +8,7 @@
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/jsonpick.h"
 #include "node/formats/misp/misp_query.h"
+#include "node/formats/misp/misp_uuid.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -36,7 +37,7 @@ bool event_published(const struct misp_head *event, const struct misp_audience *
 /* Returns the event's timestamp for this reader. With --misp-published, events above TLP:CLEAR are one second later, so that a MISP
    that changes to such a token reads them again and sees them as published. */
 uint64_t event_time_s(const struct misp_head *event, const struct misp_audience *audience) {
-    if (audience->api) return event->changed_s;
+    if (audience->api || audience->guest) return event->changed_s;
     if (!audience->others && event->source_s > 0) return event->source_s;
     return (event->listed_s ? event->listed_s : event->changed_s) + (audience->published && !is_public(event));
 }
@@ -324,9 +325,24 @@ static bool excess_move(struct event_reading *reading, struct buf *out) {
     return pending->size > 0;
 }
 
+static void notice_write(struct event_writing *writing, struct buf *out) {
+    struct json_out json = json_out_of(out);
+    char uuid[UUID_CHARS + 1];
+    misp_made_uuid(uuid, "notice of an emptied event", bytes_of(writing->reading.naming.uuid, UUID_BYTES), bytes_of(NULL, 0));
+    json_out_object(&json);
+    json_out_keys(&json, KEY("uuid", uuid), KEY("type", "comment"), KEY("category", "Other"), KEY("to_ids", (bool)false),
+                  KEY("value", "withdrawn"), KEY("comment", ""), KEY("deleted", writing->notice.deleted),
+                  KEY("disable_correlation", (bool)true), KEY("distribution", "5"));
+    json_out_key(&json, "timestamp");
+    json_out_digits(&json, writing->notice.time_s);
+    json_out_object_end(&json);
+    writing->comma = true;
+}
+
 bool event_write_some(struct event_writing *writing, struct offer *offer, struct buf *out) {
     struct event_reading *reading = &writing->reading;
     if (!writing->begun) buf_put_text(out, "\"Attribute\":[");
+    if (!writing->begun && writing->notice.time_s != 0) notice_write(writing, out);
     writing->begun = true;
     if (reading->pending.size > 0 && excess_move(reading, out)) return false;
     for (size_t i = 0; i < TURN_ROWS && out->size < TURN_BYTES && reading->at < reading->rows.count; i++, reading->at++)

@@ -13,6 +13,7 @@ struct misp_audience {
     bool published;        /* events with a label above TLP:CLEAR are also marked as `published` for MISP */
     unsigned distribution; /* the widest MISP distribution level that an event is given, 0 to 3 */
     bool api;              /* the reader uses MISP's API, which has decimal ids */
+    bool guest;            /* its MISP pulls, and so compares each event with its own timestamp alone */
 };
 
 /* Records that a reader sees the MISP catalogue's current timestamps, so that later changes get later ones. Call before sending the
@@ -70,6 +71,12 @@ struct event_writing {
     unsigned api;      /* how to write the event for MISP's API, as bits of enum misp_api_bits; 0 for the feed */
     uint64_t event_id; /* the event's decimal id in MISP's API; 0 for the feed, whose attributes have no ids */
     bool begun, comma, in_objects;
+    /* A pull ignores an event without a live attribute, deletions and all. So an emptied one has a comment for a guest, until it
+       has attributes again. */
+    struct {
+        uint64_t time_s; /* 0: there is none */
+        bool deleted;
+    } notice;
     uint8_t object[UUID_BYTES]; /* UUID of the MISP object whose attributes are being written */
     uint64_t shown;             /* number of the MISP event's attributes written so far, not counting deleted ones */
 };

@@ -9,10 +9,13 @@
 #include "node/engine/base/runtime/answer.h"
 #include "node/engine/base/runtime/runtime.h"
 #include "node/formats/json/document_map.h"
+#include "node/apps/misp/engine/guest_fetch.h"
 
 #include <string.h>
+#include <sys/param.h>
 
-#define PIECE_EVENTS 256 /* the most events in one piece of the feed's manifest */
+#define PIECE_EVENTS 256  /* the most events in one piece of the feed's manifest */
+#define PIECE_LINES  4096 /* and of a guest's bare index */
 #define FRAME_BYTES  (256 * 1024)
 /* when the disk is nearly full, a request for the MISP feed is refused if more than this many new objects would have to be added to
    its catalogue */
@@ -28,6 +31,10 @@
 static enum err view_name(struct misp_view *view, const struct engine *engine, const struct principal *principal,
                           const struct misp_choice *choice, const struct subscription *subscription) {
     SCOPED struct buf name = {0};
+    if (principal->role == BY_GUEST) {
+        view->key = store_id_mark(engine->store, bytes_of(view->scope.guest, AGENCY_ID_BYTES));
+        return OK;
+    }
     buf_put_u32(&name, principal->role);
     buf_put_u8(&name, (uint8_t)view->reads);
     buf_put_u8(&name, (uint8_t)(view->scope.any << 1 | view->scope.only));
@@ -45,9 +52,11 @@ static enum err view_name(struct misp_view *view, const struct engine *engine, c
 
 enum err misp_view_read(struct misp_view *out, struct engine *engine, struct client *client, const struct misp_choice *choice) {
     struct subscription *subscription = NULL;
-    const bool login = client->principal.role == BY_LOGIN, token = client->principal.role == BY_TOKEN;
+    const bool login = client->principal.role == BY_LOGIN, token = client->principal.role & (BY_TOKEN | BY_GUEST);
     unsigned labels = selection_labels(token ? TLP_AMBER_STRICT : TLP_RED);
     *out = (struct misp_view){.of_export = login, .scope.any = true, .kinds = choice->kinds};
+    if (client->principal.role == BY_GUEST && !principal_guest(engine, &client->principal))
+        return server_refuse_as(client, ERR_DENIED, "guest.refused");
     if (token && !schema_empty(misp_choice_schema(), choice)) return server_refuse_as(client, ERR_DENIED, "misp.token-filter");
     if (!principal_narrow(&client->principal, &(struct principal_view){POLICY_LIST, &labels, &out->scope}))
         return server_refuse_as(client, ERR_DENIED, "exit.nothing");
@@ -68,7 +77,8 @@ enum err misp_view_read(struct misp_view *out, struct engine *engine, struct cli
 static const char *who(const struct client *client) { return client->principal.name[0] ? client->principal.name : "misp-feed"; }
 
 static struct misp_audience audience_of(const struct misp_asking *asking) {
-    return (struct misp_audience){asking->ask.others, asking->ask.published, asking->ask.distribution, asking->ask.api != 0};
+    return (struct misp_audience){asking->ask.others, asking->ask.published, asking->ask.distribution, asking->ask.api != 0,
+                                  asking->guest};
 }
 
 /* --- the reply --- */
@@ -104,6 +114,17 @@ static void manifest_piece(struct engine *engine, struct misp_asking *asking, st
     if (!asking->told.more) buf_put_text(&asking->out, "}\n");
 }
 
+static void index_piece(struct misp_asking *asking, struct misp_catalogue *catalogue) {
+    const bool described = asking->ask.api & MISP_API_METADATA;
+    size_t at = catalogue_after(catalogue, asking->ask.after);
+    for (const size_t end = MIN(at + (described ? PIECE_EVENTS : PIECE_LINES), catalogue->count); at < end; at++) {
+        if (guest_fetch_listed(catalogue->heads[at]))
+            guest_fetch_line(&asking->out, asking->offer, catalogue->heads[at], described);
+        asking->told.after = catalogue->heads[at]->number;
+    }
+    asking->told.more = at < catalogue->count;
+}
+
 static void event_head_write(struct misp_asking *asking, struct misp_head *event) {
     const struct misp_audience audience = audience_of(asking);
     struct json_out json = json_out_of(&asking->out);
@@ -114,13 +135,12 @@ static void event_head_write(struct misp_asking *asking, struct misp_head *event
     buf_put_text(&asking->out, asking->ask.api & MISP_API_METADATA ? "}}" : ",");
 }
 
-/* Returns the MISP event that the request names or, for the feed's file hashes.csv, which covers all events, the next event to
-   write. Null: there is none. */
+/* Returns the MISP event that the request names or, for a file that covers all events, the next event to write. Null: there is none. */
 static struct misp_head *event_asked(struct engine *engine, struct misp_asking *asking, const struct misp_catalogue *catalogue) {
     const struct misp_audience audience = audience_of(asking);
     if (asking->ask.file == MISP_FEED_EVENT) {
         struct misp_head *event = catalogue_event(catalogue, asking->ask.uuid);
-        return event && event_offered(engine, event, &audience) ? event : NULL;
+        return event && event_offered(engine, event, &audience) && (!asking->guest || guest_fetch_listed(event)) ? event : NULL;
     }
     for (size_t at = catalogue_after(catalogue, asking->ask.after); at < catalogue->count; at++) {
         struct misp_head *event = catalogue->heads[at];
@@ -132,21 +152,41 @@ static struct misp_head *event_asked(struct engine *engine, struct misp_asking *
     return NULL;
 }
 
+/* Records what the guest is about to get. */
+static enum err guest_event(struct engine *engine, struct client *client, struct misp_catalogue *catalogue,
+                            struct misp_head **event) {
+    struct misp_asking *asking = misp_asking_of(client);
+    const bool whole = asking->ask.file == MISP_FEED_EVENT;
+    uint8_t uuid[UUID_BYTES];
+    memcpy(uuid, (*event)->uuid, UUID_BYTES);
+    const enum err err =
+        guest_fetch_begin(engine, client, catalogue, *event, whole ? MISP_WAY_EVENT : asking->ask.kinds & ~MISP_WAY_EVENT);
+    *event = err == OK ? catalogue_event(catalogue, uuid) : NULL;
+    if (*event && whole && (*event)->emptied) {
+        asking->writing.notice.time_s = (*event)->changed_s;
+        asking->writing.notice.deleted = (*event)->labels != 0;
+    }
+    return err;
+}
+
 /* Begins the reply to a request for a file of the MISP feed. Sets *done if the whole reply is already in asking->out. */
 static enum err reply_begin(struct engine *engine, struct client *client, struct misp_catalogue *catalogue, bool *done) {
     struct misp_asking *asking = misp_asking_of(client);
-    *done = asking->ask.file == MISP_FEED_NOTHING;
+    *done = asking->ask.file == MISP_FEED_NOTHING ||
+            (asking->ask.file > MISP_FEED_EVENT && asking->ask.wait_ms > 0 && !asking->told.current);
     if (*done) return OK;
     asking->offer = offer_new();
     if (!asking->offer) return ERR_MEMORY;
     offer_begin(asking->offer, engine, &catalogue->view);
     event_read_shown(catalogue);
-    *done = asking->ask.file == MISP_FEED_MANIFEST;
-    if (*done) {
-        manifest_piece(engine, asking, catalogue);
-        return OK;
-    }
+    if (asking->guest) asking->told.stamp_s = catalogue->shown_s;
+    *done = asking->ask.file == MISP_FEED_MANIFEST || asking->ask.file == MISP_FEED_INDEX;
+    if (asking->ask.file == MISP_FEED_MANIFEST) manifest_piece(engine, asking, catalogue);
+    if (asking->ask.file == MISP_FEED_INDEX) index_piece(asking, catalogue);
+    if (*done) return OK;
     struct misp_head *event = event_asked(engine, asking, catalogue);
+    const enum err err = event && asking->guest ? guest_event(engine, client, catalogue, &event) : OK;
+    if (err != OK) return err;
     *done = event == NULL;
     if (!event) return asking->ask.file == MISP_FEED_EVENT ? server_refuse_as(client, ERR_NOT_FOUND, "misp.event-unknown") : OK;
     uuid_text(asking->event, event->uuid);
@@ -161,6 +201,8 @@ static enum err reply_begin(struct engine *engine, struct client *client, struct
 
 static bool reply_go_on(struct engine *engine, struct misp_asking *asking, const struct misp_catalogue *catalogue) {
     offer_begin(asking->offer, engine, &catalogue->view);
+    if (asking->ask.file == MISP_FEED_VALUES)
+        return guest_fetch_values(&asking->writing, asking->offer, asking->ask.kinds, &asking->out);
     if (asking->ask.file == MISP_FEED_HASHES)
         return event_hashes_some(&asking->writing, asking->offer, asking->event, &asking->out);
     if (!event_write_some(&asking->writing, asking->offer, &asking->out)) return false;
@@ -222,6 +264,9 @@ enum err misp_feed_ask(struct engine *engine, struct client *client, const struc
     struct misp_asking *asking = misp_asking_of(client);
     struct misp_catalogue *catalogue;
     struct misp_view view;
+    const bool guest = client->principal.role == BY_GUEST;
+    const bool of_feed = ask->file == MISP_FEED_MANIFEST || ask->file == MISP_FEED_HASHES;
+    if (guest ? of_feed || (ask->api && ask->file != MISP_FEED_INDEX) : ask->file > MISP_FEED_EVENT) return ERR_FORMAT;
     enum err err = misp_view_read(&view, engine, client, &ask->choice);
     if (err != OK) return err;
     err = catalogue_open(engine, &view, &catalogue);
@@ -230,9 +275,12 @@ enum err misp_feed_ask(struct engine *engine, struct client *client, const struc
         return server_refuse_as(client, ERR_FULL, "misp.disk-full");
     *asking = (struct misp_asking){.ask = *ask,
                                    .key = view.key,
+                                   .guest = guest,
                                    .until = store_cursor_end(engine->store),
                                    .until_ms = engine_monotonic_ms(engine) + ask->wait_ms};
     asking->ask.choice = (struct misp_choice){0};
+    if (guest) asking->ask.others = asking->ask.published = true;
+    if (guest) asking->ask.distribution = 3; /* then the label decides */
     neverblock_fresh(engine);
     ledger_session_look(engine, client, POLICY_LIST, who(client));
     server_later(client, frame->tag, go_on);

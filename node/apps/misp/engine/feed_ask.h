@@ -17,6 +17,7 @@ struct misp_asking {
        be brought up to date */
     uint64_t until_ms;
     struct told_misp_feed told;
+    bool guest;
     struct offer *offer; /* reads the objects for the reply; null while the reply waits for the catalogue to become current */
     struct event_writing writing;
     char event[UUID_CHARS + 1]; /* UUID of the event that is being written, as text */

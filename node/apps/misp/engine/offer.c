@@ -12,6 +12,7 @@
 #include "node/formats/values/observable.h"
 #include "node/formats/values/stixid.h"
 #include "node/engine/base/policy/reading_facts.h"
+#include "node/engine/holdings/objects/guest_objects.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -175,6 +176,19 @@ bool offer_to_ids(const struct offer *offer, size_t index) {
     return misp_keeps_to_ids(offer->strongest);
 }
 
+bool offer_blocks(const struct offer *offer, size_t index, size_t value) {
+    return (offer->back || value == index) && verdict_word_of(offer->reasons[value]) == VERDICT_BLOCK &&
+           !observable_doubles(&offer->object.view.item, value);
+}
+
+unsigned offer_blocked_kinds(const struct offer *offer, size_t index) {
+    const struct item *item = &offer->object.view.item;
+    unsigned kinds = 0;
+    for (size_t i = offer->back ? 0 : index; i < (offer->back ? item->observable_count : index + 1); i++)
+        if (offer_blocks(offer, index, i)) kinds |= 1u << item->observables[i].kind;
+    return kinds;
+}
+
 bool offer_never_blocked(const struct offer *offer, size_t index) {
     const struct item *item = &offer->object.view.item;
     for (size_t i = 0; i < item->observable_count; i++)
@@ -205,11 +219,13 @@ static struct origin first_version(struct offer *offer) {
     struct walk walk = {.engine = offer->engine, .depth = WALK_OBJECTS, .before = object->cursor};
     struct origin first = {object->cursor, object->head};
     struct object_view other;
+    const uint8_t *guest = scope_guest(&offer->view->scope);
     if (versions_single(offer->engine, &object->item)) return first;
     walk_find(&walk, found_id(object->item.id));
     while (first.cursor == object->cursor && walk_next(&walk, &other))
         if (bytes_equal(other.item.id, object->item.id) && memcmp(other.author, object->author, AGENCY_ID_BYTES) == 0 &&
-            other.item.tlp == object->item.tlp && bytes_equal(group_of(&other.item), group_of(&object->item)))
+            other.item.tlp == object->item.tlp && bytes_equal(group_of(&other.item), group_of(&object->item)) &&
+            (!guest || guest_has(offer->engine, guest, item_place_of(&other.head, other.cursor))))
             first = (struct origin){other.cursor, other.head};
     walk_leave(&walk);
     return first;
@@ -261,10 +277,13 @@ static enum misp_event_kind run_name(struct offer *offer, const struct origin *f
     uint64_t block_cursor;
     uint32_t items;
     const bool alone = store_block(offer->engine->store, head->node_id, head->seq, &block_cursor, &items) && items == 1;
+    const uint8_t *guest = scope_guest(&offer->view->scope);
+    /* Where a run ends would tell a guest, too, how many blocks or objects there are that it does not get. */
+    const uint64_t run = guest ? UINT64_MAX : RUN_OBJECTS;
+    if (guest) buf_put_raw(name, guest, AGENCY_ID_BYTES);
     buf_put_raw(name, head->node_id, NODE_ID_BYTES);
-    buf_put_u64(name, alone ? head->seq / RUN_OBJECTS : head->seq);
-    buf_put_u64(name,
-                alone ? head->arrived_ms / 1000 / DAY_SECONDS : (head->item_first + first->cursor - head->cursor) / RUN_OBJECTS);
+    buf_put_u64(name, alone ? head->seq / run : head->seq);
+    buf_put_u64(name, alone ? head->arrived_ms / 1000 / DAY_SECONDS : (head->item_first + first->cursor - head->cursor) / run);
     return alone ? MISP_EVENT_DAY : MISP_EVENT_PUBLICATION;
 }
 
@@ -310,7 +329,7 @@ void offer_place(struct offer *offer, const struct misp_catalogue *catalogue, st
     memcpy(out->event.author, object->author, AGENCY_ID_BYTES);
     if (offer->back) {
         original_place(offer, catalogue, &out->event);
-    } else if (first.cursor < misp_catalogues_of(offer->engine)->released_end) {
+    } else if (first.cursor < catalogues_released_end(offer->engine, offer->view)) {
         offer_place_released(offer, &out->event);
     } else {
         found_free(&offer->naming);

@@ -6,6 +6,7 @@
      - if release 0.2 stored it: that release's event for its author and label, where a subscribed MISP has it already;
      - a report of its author that names it, and whose markings are no stricter;
      - its publication, in runs of 1,000 objects; objects that were published one by one share an event for each day.
+   A guest's events of the last kind are named by its secret id, for their UUIDs would tell it how much the log has.
    A new version stays in the event of the first, unless its label or group differs. An event that has reached its size goes on in a
    further part. */
 #ifndef NODE_MISP_OFFER_H
@@ -101,6 +102,10 @@ uint64_t offer_judge(struct offer *offer);
 /* Returns the MISP flag to_ids for the attribute `index`: true if its verdict is "block", or if it came from MISP for detection and
    nothing speaks against any of its values. */
 bool offer_to_ids(const struct offer *offer, size_t index);
+/* Does the attribute `index` give the object's value number `value` to block lists? The second gives the kinds of all that it does,
+   as bits of enum observable_kind. */
+bool offer_blocks(const struct offer *offer, size_t index, size_t value);
+unsigned offer_blocked_kinds(const struct offer *offer, size_t index);
 bool offer_never_blocked(const struct offer *offer, size_t index); /* a value of the attribute is on a never-block list */
 
 /* The MISP event to which a stored object belongs. */

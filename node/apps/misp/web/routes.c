@@ -1,7 +1,8 @@
-/* The addresses of the MISP feed and of MISP's API. */
+/* The addresses of the MISP feed and of MISP's API, and those of the guests' port. */
 #include "node/apps/misp/web/web_misp.h"
 #include "node/apps/misp/web/web_misp_api.h"
 #include "node/web/web_route.h"
+#include "node/apps/misp/web/guest_sync.h"
 
 #include <string.h>
 
@@ -22,5 +23,6 @@ static bool misp_api_takes(const struct web_request *request) {
 const struct web_route misp_routes[] = {
     {.takes = feed_takes, .handle = feed_handle, .by_token = TOKEN_MISP_FEED},
     {.takes = misp_api_takes, .handle = web_misp_api, .by_token = TOKEN_MISP_API, .foreign_api = true},
+    {.takes = guest_sync_takes, .handle = guest_sync, .guest_body_max = guest_sync_body_max},
     {},
 };

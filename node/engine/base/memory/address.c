@@ -6,6 +6,7 @@
 #include "node/engine/base/ownlog/publisher.h"
 #include "node/engine/base/policy/groups.h"
 #include "node/engine/base/runtime/runtime.h"
+#include "node/engine/base/memory/guest_address.h"
 
 #include <string.h>
 #include <sys/param.h>
@@ -78,6 +79,7 @@ void address_keep(struct engine *engine, struct store_batch *batch, const struct
     uint8_t key[KEY_BYTES], away[AWAY_BYTES] = {0}, effects[EFFECTS_BYTES], nobody[1 + HASH_BYTES] = {EXCLUSION_BUT_TO};
     uint8_t refused[REFUSED_BYTES];
     if (draft->effects.size == 0) return;
+    guest_address_keep(engine, batch, draft);
     struct address address = {.everybody = draft->everybody,
                               .ends_all = memchr(draft->effects.data, EFFECT_ENDS_ALL, draft->effects.size) != NULL,
                               .away = bytes_of(away, MIN(draft->away.size / AGENCY_ID_BYTES * 8, AWAY_BYTES)),

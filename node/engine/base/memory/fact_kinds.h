@@ -25,6 +25,7 @@ enum fact_kind {
     FACT_COPY = 22,            /* node, block: it holds copies */
     FACT_QUEUED = 23,          /* a block, a hash of the value: a struct queued */
     FACT_REFUSED = 24,         /* like FACT_QUEUED */
+    FACT_GUESTS = 25,          /* a block, a hash of the value: a struct guest_address */
     FACT_LIST = 45,            /* list: its struct list_row */
     FACT_LIST_BLOCK = 46,      /* node, block: its list */
     FACT_PUBLICATION = 56,     /* publication: a struct publication_head */

@@ -2,6 +2,7 @@
 
 #include "gossip/codec/schema_table.h"
 #include "node/engine/base/runtime/runtime.h"
+#include "node/access/guests.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -26,8 +27,11 @@ static void row_take(struct engine *engine, const struct list_row *row) {
     lists->rows = grown;
     lists->count += at == lists->count;
     grown[at] = *row;
-    snprintf(grown[at].author, sizeof grown[at].author, LIST_AUTHOR_PREFIX "%.*s",
-             (int)(sizeof row->author - sizeof LIST_AUTHOR_PREFIX), row->name);
+    if (guest_list_is(row->id))
+        snprintf(grown[at].author, sizeof grown[at].author, GUEST_AUTHOR_PREFIX "%.*s", (int)GUEST_NAME_BYTES_MAX, row->name);
+    else
+        snprintf(grown[at].author, sizeof grown[at].author, LIST_AUTHOR_PREFIX "%.*s",
+                 (int)(sizeof row->author - sizeof LIST_AUTHOR_PREFIX), row->name);
 }
 
 void list_row_put(struct engine *engine, struct list_row row) {

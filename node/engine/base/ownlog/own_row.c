@@ -5,6 +5,7 @@
 #include "node/engine/base/runtime/runtime.h"
 #include "node/formats/json/document_open.h"
 #include "node/formats/json/document_put.h"
+#include "node/access/guests.h"
 
 #include <string.h>
 
@@ -18,6 +19,8 @@ void ledger_recipients(struct engine *engine, const struct publication *publicat
         while (at < out->size && memcmp(out->data + at, id, AGENCY_ID_BYTES) != 0) at += AGENCY_ID_BYTES;
         if (at != SIZE_MAX && at >= out->size) buf_put_raw(out, id, AGENCY_ID_BYTES);
     }
+    for (size_t at = 0; at < publication->agencies.size; at += AGENCY_ID_BYTES)
+        if (guest_is(publication->agencies.data + at)) buf_put_raw(out, publication->agencies.data + at, AGENCY_ID_BYTES);
 }
 
 static void put_labels(struct buf *out, const struct ledger_basis *cause) {

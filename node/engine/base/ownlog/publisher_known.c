@@ -7,6 +7,7 @@
 #include "node/engine/base/owed/owed.h"
 #include "node/engine/base/runtime/records.h"
 #include "node/formats/stix/correction.h"
+#include "node/access/guests.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -313,6 +314,9 @@ bool publisher_known(struct engine *engine, struct publication *publication, con
 void publisher_key(uint8_t out[static HASH_BYTES], const struct publication *publication) {
     memcpy(out, publication->audience.key, HASH_BYTES);
     for (size_t i = 0; i < LIST_ID_BYTES; i++) out[i] ^= publication->list.bytes[i];
+    for (size_t at = 0; at < publication->agencies.size; at += AGENCY_ID_BYTES)
+        for (size_t i = 0; i < GUEST_MARK_BYTES && guest_is(publication->agencies.data + at); i++)
+            out[LIST_ID_BYTES + i] ^= publication->agencies.data[at + i];
 }
 
 bool sender_replaces(const struct sender *sender, const struct item *held) {

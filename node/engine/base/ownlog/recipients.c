@@ -12,6 +12,7 @@
 #include "node/engine/base/ownlog/slots.h"
 #include "node/engine/base/policy/sealing.h"
 #include "node/engine/base/ownlog/pairs.h"
+#include "node/engine/base/runtime/guest_rows.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -101,6 +102,20 @@ enum err recipients_add(struct engine *engine, struct publication *publication, 
     return OK;
 }
 
+enum err recipients_add_guest(struct engine *engine, struct publication *publication, const uint8_t id[static AGENCY_ID_BYTES],
+                              struct buf *rows) {
+    const struct guest_row *guest = guest_find(engine, id);
+    char text[TRUST_NAME_BYTES_MAX + 32];
+    if (!guest) return ERR_NOT_FOUND;
+    const bool suspended = partner_suspended(engine, id);
+    snprintf(text, sizeof text, "%s%s", guest->line.name, suspended ? " (suspended: it gets nothing)" : "");
+    if (rows) row(publication, rows, bytes_of_text(text), 0, NULL, suspended ? 0 : AUDIENCE_GUEST);
+    if (suspended) return OK;
+    buf_put_raw(&publication->agencies, id, AGENCY_ID_BYTES);
+    publication->recipients++;
+    return buf_result(&publication->agencies);
+}
+
 void recipients_close(struct engine *engine, struct publication *publication) {
     slots_apart(engine, &publication->audience, &publication->away);
     if (publication->away.failed) engine_fail(engine, "out of memory for a publication");
@@ -110,7 +125,7 @@ void recipients_close(struct engine *engine, struct publication *publication) {
 
 /* --- expressions --- */
 
-/* A set contains the pinned agencies by their index, then the members of named groups that are not pinned here. The last element
+/* A set contains the pinned agencies by their index, then the named guests and the members of named groups that are not pinned here. The last element
    represents every other agency. */
 #define ANYBODY (SETEXPR_SET_MAX - 1)
 struct resolving {
@@ -187,6 +202,15 @@ static bool group_put(struct resolving *resolving, struct setexpr_set *set, stru
     return true;
 }
 
+static bool guests_put(struct resolving *resolving, struct setexpr_set *set) {
+    const struct guest_rows *guests = guest_rows_of(resolving->engine);
+    if (guests->count == 0) return refuse_as(resolving, ERR_NOT_FOUND, "guest.none");
+    for (size_t i = 0; i < guests->count; i++)
+        if (!put(resolving, set, guests->rows[i].line.id))
+            return refuse_as(resolving, ERR_LIMIT, "recipient.group-strangers", WITH(name, GUESTS_ALL));
+    return true;
+}
+
 static bool atom(void *context, const struct setexpr_step *step, struct setexpr_set *set) {
     struct resolving *resolving = context;
     struct engine *engine = resolving->engine;
@@ -197,9 +221,12 @@ static bool atom(void *context, const struct setexpr_step *step, struct setexpr_
         for (size_t i = 1; i < gossip_agency_count(engine->gossip); i++) setexpr_put(set, i);
         return true;
     }
-    if (!engine_agency_of_name(engine, step->name, id))
-        return refuse_as(resolving, ERR_NOT_FOUND, "recipient.unknown", WITH(name, step->name));
-    if (!pinned(engine, id, &index)) return refuse_as(resolving, ERR_NOT_FOUND, "recipient.card", WITH(name, step->name));
+    if (addressee_all_guests(engine, step->name)) return guests_put(resolving, set);
+    if (!addressee_of_name(engine, step->name, id))
+        return refuse_as(resolving, ERR_NOT_FOUND, guest_named(engine, step->name) ? "guest.twice" : "recipient.unknown",
+                         WITH(name, step->name));
+    if (!guest_is(id) && !pinned(engine, id, &index))
+        return refuse_as(resolving, ERR_NOT_FOUND, "recipient.card", WITH(name, step->name));
     /* A fetched list goes on without it (publish/omitted.h). */
     if (partner_suspended(engine, id) && !resolving->limits && !resolving->supposed && !resolving->publication->user.fetches)
         return refuse_as(resolving, ERR_DENIED,
@@ -225,6 +252,10 @@ static enum err readers_add(struct resolving *resolving, const struct setexpr_se
     for (size_t i = 0; i < resolving->stranger_count; i++) {
         char text[96], hex[17];
         if (!setexpr_has(set, LIMIT_AGENCIES + i)) continue;
+        if (guest_find(engine, resolving->strangers[i])) {
+            if (recipients_add_guest(engine, publication, resolving->strangers[i], rows) != OK) return ERR_MEMORY;
+            continue;
+        }
         hex_encode(hex, bytes_of(resolving->strangers[i], 8));
         snprintf(text, sizeof text, "%s... (a member, not pinned here: it gets nothing)", hex);
         row(publication, rows, bytes_of_text(text), 0, NULL, 0);
@@ -253,7 +284,8 @@ static bool withheld_find(struct resolving *resolving, const struct bytes *expre
     for (size_t i = 1; i < gossip_agency_count(engine->gossip); i++)
         if (setexpr_has(&all, i) != most) buf_put_raw(word, gossip_agency(engine->gossip, i)->id, AGENCY_ID_BYTES);
     for (size_t i = 0; i < resolving->stranger_count; i++)
-        if (setexpr_has(&all, LIMIT_AGENCIES + i) != most) buf_put_raw(word, resolving->strangers[i], AGENCY_ID_BYTES);
+        if (setexpr_has(&all, LIMIT_AGENCIES + i) != most && !guest_is(resolving->strangers[i]))
+            buf_put_raw(word, resolving->strangers[i], AGENCY_ID_BYTES);
     if (most && word->size == 1) buf_clear(word); /* nobody is excluded */
     return !word->failed;
 }

@@ -24,6 +24,11 @@ bool recipients_reach_node(const struct engine *engine, const uint8_t agency_id[
    ANSWER_AUDIENCE, and may be null. ERR_LIMIT, ERR_MEMORY. */
 enum err recipients_add(struct engine *engine, struct publication *publication, size_t index, struct buf *rows);
 
+/* Makes a guest a recipient. Nothing is sealed to it: it stands among the agencies, for the policy and the register, and its blocks
+   get a fact (memory/guest_address.h). ERR_NOT_FOUND, ERR_MEMORY. */
+enum err recipients_add_guest(struct engine *engine, struct publication *publication, const uint8_t id[static AGENCY_ID_BYTES],
+                              struct buf *rows);
+
 /* Completes the publication's list of recipients; call it after the last one was added. A partner that requires a pre-shared key
    shares no epoch with other partners, so it is taken out of the list here, and is sent a separate copy at once. */
 void recipients_close(struct engine *engine, struct publication *publication);

@@ -9,6 +9,9 @@
 #include "node/engine/base/policy/preshared_keys.h"
 #include "node/formats/stix/about.h"
 #include "node/formats/stix/roles.h"
+#include "node/engine/base/runtime/guest_rows.h"
+#include "node/formats/affected/finding_part.h"
+#include "node/formats/stix/sensitive.h"
 
 #include <string.h>
 #include <sys/param.h>
@@ -41,6 +44,22 @@ static void limits_fill(struct policy_reader *reader, const struct engine *engin
         reader->label_max = MAX(introduced, tie.label_max);
 }
 
+static bool is_sensitive(struct bytes type, struct bytes text) {
+    static struct item item;
+    item.type = type;
+    item.text = text;
+    return sensitive_itself(&item) != 0 || finding_part_is(&item);
+}
+
+/* A guest has none of the keys that a policy may require. One that is not known here may have nothing. */
+static void guest_fill(struct policy_facts *facts, const struct engine *engine) {
+    const struct guest_row *guest = guest_find(engine, facts->reader.agency_id);
+    facts->reader.guest_max = guest ? guest->line.label_max : TLP_CLEAR;
+    facts->reader.suspended |= !guest;
+    facts->reader.keyless = "every guest";
+    facts->context.sensitive = is_sensitive;
+}
+
 static uint64_t serials;
 
 void policy_context_fill(struct policy_facts *out, struct engine *engine, enum policy_exit exit, const uint8_t *agency_id) {
@@ -54,17 +73,31 @@ void policy_context_fill(struct policy_facts *out, struct engine *engine, enum p
     if (exit == POLICY_PUBLISH || exit == POLICY_RESHARE || exit == POLICY_ONEWAY) out->context.edited = edited_policy_look(engine);
     if (agency_id) {
         memcpy(reader->agency_id, agency_id, AGENCY_ID_BYTES);
-        reader->name = engine_agency_name(engine, agency_id);
+        reader->name = addressee_name(engine, agency_id);
         reader->agency = policy_settings_agency(&engine->policy, reader->name);
         reader->suspended = partner_pinned_by_thief(engine, agency_id);
         reader->standing = partner_standing(engine, agency_id);
         reader->exception = acting_of(engine)->exception;
         limits_fill(reader, engine);
-        if (exit == POLICY_PUBLISH || exit == POLICY_RESHARE) strength_fill(out, engine);
+        if (guest_is(agency_id))
+            guest_fill(out, engine);
+        else if (exit == POLICY_PUBLISH || exit == POLICY_RESHARE)
+            strength_fill(out, engine);
         reader->agreement_count = agreements_facts(engine, SLOT_READER, agency_id, &reader->agreements);
     }
     /* A group whose member list this node lacks is left out, so the policy refuses its objects. */
     reader->group_count = groups_facts(engine, exit, agency_id ? agency_id : engine->agency_id, &reader->groups);
+}
+
+void policy_context_guest(struct policy_facts *out, struct engine *engine, enum policy_exit exit,
+                          const uint8_t guest[static AGENCY_ID_BYTES]) {
+    *out = (struct policy_facts){.context = {.settings = &engine->policy, .now_ms = engine_wall_ms(engine)},
+                                 .reader = {.exit = exit, .name = addressee_name(engine, guest), .recipients = 1, .named = true},
+                                 .serial = ++serials};
+    memcpy(out->reader.agency_id, guest, AGENCY_ID_BYTES);
+    out->reader.agency = policy_settings_agency(&engine->policy, out->reader.name);
+    guest_fill(out, engine);
+    out->context.sensitive = NULL;
 }
 
 void policy_context_hits(struct policy_facts *out, struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {

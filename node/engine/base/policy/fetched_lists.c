@@ -6,6 +6,7 @@
 #include "node/engine/base/policy/groups.h"
 #include "node/engine/base/runtime/runtime.h"
 #include "node/store/keys.h"
+#include "node/engine/base/runtime/guest_rows.h"
 
 #include <sodium.h>
 #include <stdio.h>
@@ -74,7 +75,7 @@ struct bytes fetched_list_to_read(const struct engine *engine, struct bytes to, 
     do {
         uint8_t id[AGENCY_ID_BYTES];
         const struct bytes name = fields_split(&to, ',');
-        if (!engine_agency_of_name(engine, name, id)) return name.size > 0 ? name : bytes_of_text("''");
+        if (!addressee_of_name(engine, name, id)) return name.size > 0 ? name : bytes_of_text("''");
         buf_put_raw(ids, id, sizeof id);
     } while (to.size > 0);
     list->agencies = bytes_of_buf(ids);
@@ -94,8 +95,9 @@ void fetched_list_to(const struct engine *engine, const struct fetched_list *lis
         const uint8_t *id = list->agencies.data + at;
         const size_t size = strlen(out);
         /* A name that is cut short might be another agency's. */
-        if (!engine_agency(engine, id) || size + 1 + strlen(engine_agency_name(engine, id)) >= FETCHER_TEXT_BYTES) continue;
-        snprintf(out + size, FETCHER_TEXT_BYTES - size, "%s%s", size > 0 ? "," : "", engine_agency_name(engine, id));
+        const bool known = engine_agency(engine, id) || guest_find(engine, id);
+        if (!known || size + 1 + strlen(addressee_name(engine, id)) >= FETCHER_TEXT_BYTES) continue;
+        snprintf(out + size, FETCHER_TEXT_BYTES - size, "%s%s", size > 0 ? "," : "", addressee_name(engine, id));
     }
 }
 

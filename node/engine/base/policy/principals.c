@@ -13,7 +13,11 @@
 #include "node/engine/base/policy/groups.h"
 #include "node/engine/base/ledger/ledger.h"
 #include "node/engine/base/policy/barred.h"
+#include "node/engine/base/runtime/guest_rows.h"
+#include "node/engine/base/policy/kept.h"
+#include "node/engine/base/policy/suspended.h"
 
+#include <sodium.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -85,6 +89,14 @@ void principals_clients(struct engine *engine, struct buf *told) {
     barred_lines_drop(engine, ACCESS_CLIENTS, told);
     live_clients_free(&principals->clients);
     if (live_clients_parse(&principals->clients, bytes_of_buf(told), &line) != OK) live_clients_free(&principals->clients);
+}
+
+enum err principals_guests(struct engine *engine) {
+    SCOPED struct buf file = {};
+    file_read(engine, GUESTS_FILE, GUESTS_FILE_BYTES_MAX, &file);
+    barred_lines_drop(engine, ACCESS_GUESTS, &file);
+    guest_rows_set(engine, bytes_of_buf(&file));
+    return OK;
 }
 
 void principals_hooks(struct engine *engine, struct bytes settings) {
@@ -238,6 +250,31 @@ static void reader_take(struct principal *out, enum principal_role role, struct 
     name_take(out, name);
 }
 
+/* The principal's labels are for reading, where only what was addressed to the guest counts (blocking/egress.c). */
+static void guest_take(const struct engine *engine, struct principal *out, const uint8_t key_hash[static HASH_BYTES]) {
+    const struct guest_rows *guests = guest_rows_of(engine);
+    for (size_t i = 0; i < guests->count && !sodium_is_zero(key_hash, HASH_BYTES); i++) {
+        const struct guest_line *guest = &guests->rows[i].line;
+        if (sodium_memcmp(guest->key_hash, key_hash, HASH_BYTES) != 0) continue;
+        *out = (struct principal){.role = BY_GUEST,
+                                  .labels = rights_labels(TLP_AMBER_STRICT),
+                                  .exits = 1u << POLICY_LIST,
+                                  .scope.withheld = GETS_ALL,
+                                  .group_names = get_be64(key_hash),
+                                  .writes = guest->writes,
+                                  .write_max = TLP_RED};
+        memcpy(out->scope.guest, guest->id, AGENCY_ID_BYTES);
+        name_take(out, bytes_of_text(guest->name));
+    }
+}
+
+const struct guest_row *principal_guest(const struct engine *engine, const struct principal *principal) {
+    const struct guest_row *guest = principal->role == BY_GUEST ? guest_find(engine, principal->scope.guest) : nullptr;
+    const bool admitted = guest && get_be64(guest->line.key_hash) == principal->group_names && guest_served_here(engine, guest) &&
+                          !partner_suspended(engine, guest->line.id);
+    return admitted ? guest : nullptr;
+}
+
 void principal_ask(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct principals *principals = known(engine);
     struct principal *out = &client->principal;
@@ -258,6 +295,7 @@ void principal_ask(struct engine *engine, struct client *client, const struct fr
         if (token && (kind == TOKEN_PROOF_API_HASH || kind == TOKEN_PROOF_API_CERTIFICATE)) api_take(out, token);
         if (token) token_use_note(engine, token);
         if (user) principal_of_user(engine, out, user);
+        if (kind == TOKEN_PROOF_GUEST) guest_take(engine, out, frame->body.data + 1);
         out->session = number;
     } else if (client->process == ROLE_LIVE) {
         const struct live_client *reader = client_of(engine, frame->body);
@@ -336,8 +374,8 @@ bool principal_addresses(const struct engine *engine, const struct principal *pr
 const char *principal_sends(const struct engine *engine, const struct client *client, bool to_all, const struct bytes *names,
                             size_t count, enum tlp tlp) {
     const struct principal *principal = &client->principal;
-    /* A fetch process is held to its list when its publication begins (fetched_list_refuses). */
-    if (principal->role == BY_LOGIN || principal->role == BY_FETCH) return NULL;
+    /* A fetch process and a guest are held to their lists when their publications begin (publish/listing.c). */
+    if (principal->role & (BY_LOGIN | BY_FETCH | BY_GUEST)) return NULL;
     /* A console user may name any partner; recipients.c keeps the user to the user's groups. */
     if (principal->role & BY_USERS) return tlp > principal->write_max ? "its label is stricter than this user's" : NULL;
     const struct token *token = token_named(&principals_of(engine)->tokens, principal);
@@ -358,6 +396,7 @@ bool principal_sees(const struct principal *principal, const struct item *item) 
     struct marks marks;
     struct bytes group = {0};
     if (principal->role == BY_LOGIN) return true;
+    if (principal->role == BY_GUEST) return list_same(kept_list(item), guest_list(principal->scope.guest));
     if (item->marks.size > 0) {
         if (marks_decode(&marks, item->marks) != OK) return false;
         group = marks.group;

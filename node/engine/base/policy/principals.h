@@ -19,6 +19,7 @@ void principals_free(struct engine *engine);
    hash is replaced by an identifier that grants no access (token_mark). If the file cannot be read, no token is accepted. */
 void principals_tokens(struct engine *engine, struct buf *told);
 void principals_clients(struct engine *engine, struct buf *told);
+enum err principals_guests(struct engine *engine); /* reads DIR/guests */
 /* Called when the parent starts a hook process: takes the hooks' rights from these settings
    (node/hook/settings/hook_settings.h). Empty: there are no hooks any more. */
 void principals_hooks(struct engine *engine, struct bytes settings);
@@ -41,6 +42,10 @@ void principal_of_user(struct engine *engine, struct principal *out, const struc
 /* Handles FRAME_ASK_AS, by which a process names the principal for whom it makes its following requests. An unknown or removed
    principal may make no request. */
 void principal_ask(struct engine *engine, struct client *client, const struct frame *frame);
+
+/* The guest for whom the principal acts, if it is admitted now: its key stands, this node serves it, and it is not suspended. */
+struct guest_row;
+const struct guest_row *principal_guest(const struct engine *engine, const struct principal *principal);
 
 /* May the client fetch from the subscription `name`, which delivers through the output channel `exit`? */
 bool principal_takes(const struct engine *engine, const struct client *client, struct bytes name, enum policy_exit exit);

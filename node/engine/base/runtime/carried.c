@@ -7,6 +7,7 @@
 #include "node/engine/base/runtime/rows.h"
 #include "node/engine/base/runtime/runtime.h"
 #include "node/formats/values/own_list.h"
+#include "node/engine/base/runtime/guest_rows.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -45,6 +46,9 @@ bool carried_author_of_name(const struct engine *engine, struct bytes name, uint
     }
     const struct list_rows *lists = list_rows_of(engine);
     struct list_id list = bytes_equal_text(name, OWN_LIST_AUTHOR) ? own_list(engine->agency_id) : (struct list_id){0};
+    for (size_t i = 0; i < guest_rows_of(engine)->count; i++) /* before a removed one of its name */
+        if (bytes_equal_text(name, guest_rows_of(engine)->rows[i].author))
+            list = guest_list(guest_rows_of(engine)->rows[i].line.id);
     for (size_t i = 0; i < lists->count && !list_set(list); i++)
         if (list_kept(lists->rows[i].id) && bytes_equal_text(name, lists->rows[i].author)) list = lists->rows[i].id;
     if (list_set(list)) list_author(id, list);

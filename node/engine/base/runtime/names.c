@@ -2,6 +2,7 @@
 #include "node/engine/base/runtime/list_rows.h"
 #include "node/formats/json/document_map.h"
 #include "node/engine/base/runtime/carried.h"
+#include "node/engine/base/runtime/guest_rows.h"
 
 #include <string.h>
 
@@ -22,8 +23,9 @@ bool author_is_ours(const struct engine *engine, const uint8_t author[static AGE
 static const char *list_author_name(const struct engine *engine, const uint8_t *author) {
     struct list_id list;
     memcpy(list.bytes, author, LIST_ID_BYTES);
+    const struct guest_row *guest = guest_find(engine, author);
     const struct list_row *row = list_row_find(engine, list);
-    return row ? row->author : LIST_AUTHOR_PREFIX "?";
+    return guest ? guest->author : row ? row->author : guest_is(author) ? GUEST_AUTHOR_PREFIX "?" : LIST_AUTHOR_PREFIX "?";
 }
 
 const char *engine_agency_name(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {

@@ -5,10 +5,10 @@
 static const struct {
     enum principal_role role;
     const char *name;
-} names[] = {{BY_LOGIN, "login"},   {BY_WEB, "web"},      {BY_TOKEN, "token"},   {BY_LIVE, "live"},
-             {BY_CLIENT, "client"}, {BY_HOOKS, "hooks"},  {BY_HOOK, "hook"},     {BY_READER, "user"},
-             {BY_ANALYST, "user"},  {BY_OFFICER, "user"}, {BY_OPERATOR, "user"}, {BY_NODE, "node"},
-             {BY_SSO, "sso"},       {BY_FETCH, "fetch"},  {BY_API, "token"},     {BY_PORTAL, "portal"}};
+} names[] = {{BY_LOGIN, "login"},   {BY_WEB, "web"},    {BY_TOKEN, "token"}, {BY_LIVE, "live"},    {BY_CLIENT, "client"},
+             {BY_HOOKS, "hooks"},   {BY_HOOK, "hook"},  {BY_READER, "user"}, {BY_ANALYST, "user"}, {BY_OFFICER, "user"},
+             {BY_OPERATOR, "user"}, {BY_NODE, "node"},  {BY_SSO, "sso"},     {BY_FETCH, "fetch"},  {BY_API, "token"},
+             {BY_PORTAL, "portal"}, {BY_GUEST, "guest"}};
 
 const char *principal_role_name(enum principal_role role) {
     for (size_t i = 0; i < countof(names); i++)
@@ -47,6 +47,7 @@ static void scope_narrow(struct scope *asked, const struct scope *allowed) {
     asked->only = asked->only || allowed->only;
     asked->withheld = allowed->withheld;
     asked->earlier = allowed->earlier;
+    memcpy(asked->guest, allowed->guest, sizeof asked->guest);
     if (allowed->any) return;
     if (asked->any) {
         bool only = asked->only;

@@ -27,6 +27,7 @@ enum principal_role {
     BY_FETCH = 8192,   /* a fetch process, for the list of its job */
     BY_API = 16384,    /* the web process, acting for a token in an operation of /api/v1 */
     BY_PORTAL = 32768, /* the process that serves the constituents' page */
+    BY_GUEST = 65536,  /* the web process, acting for a guest (node/access/guests.h) */
     BY_NODE = 2048     /* somebody at another node of this agency (node/engine/law/nodes/questions.h) */
 };
 #define BY_OFFICERS (BY_OFFICER | BY_OPERATOR)

@@ -13,6 +13,8 @@
 #include "node/engine/base/policy/follows.h"
 #include "node/formats/affected/finding_part.h"
 #include "node/formats/stix/comment.h"
+#include "node/engine/holdings/objects/guest_objects.h"
+#include "node/engine/base/runtime/guest_rows.h"
 
 #include <string.h>
 
@@ -67,8 +69,21 @@ static bool leads_to_blocking(enum policy_exit exit, const struct item *item) {
 /* A removed partner's recalls no longer arrive, so its mistakes would block for ever. */
 const char *egress_disowned(const struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES]) {
     if (follows_unblocks(engine, author)) return "group.expelled";
+    if (guest_is(author)) return guest_find(engine, author) ? NULL : EGRESS_REMOVED_RULE;
     const bool heard = author_is_ours(engine, author) || engine_agency(engine, author) || carried_author_name(engine, author);
     return heard ? NULL : EGRESS_REMOVED_RULE;
+}
+
+/* A guest is judged as when the object was addressed to it, by today's policy. */
+static bool guest_may(struct engine *engine, const struct egress *leaving, const struct policy_object *object) {
+    const uint8_t *guest = leaving->scope->guest;
+    struct policy_facts facts;
+    struct verdict verdict;
+    if (!guest_has(engine, guest, item_place_of(leaving->head, leaving->cursor))) return false;
+    policy_context_guest(&facts, engine, object->foreign ? POLICY_RESHARE : POLICY_PUBLISH, guest);
+    if (object->foreign) policy_context_author(&facts, engine, leaving->author);
+    policy_decide(&verdict, object, &facts.reader, &facts.context);
+    return verdict.allow;
 }
 
 bool egress_policy(struct engine *engine, const struct policy_facts *facts, const struct egress *leaving, const char **rule) {
@@ -91,6 +106,8 @@ bool egress_policy(struct engine *engine, const struct policy_facts *facts, cons
     if (withheld_from(engine, leaving, &marks, leads_to_blocking(facts->reader.exit, leaving->item)))
         return refused(rule, WITHHELD_RULE);
     object.author_removed = groups_shut_out(engine, marks.group, leaving->author, leaving->head->arrived_ms);
+    if (scope_guest(leaving->scope) && !guest_may(engine, leaving, &object)) return refused(rule, "reader.guest");
+    if (scope_guest(leaving->scope) && facts->reader.exit != POLICY_BLOCKING) return true;
     if (object.marks) facts = reading_facts(engine, facts, &marks, leaving->author, leaving->grant);
     if (egress_decide(facts, &object)) return true;
     if (!rule) return false;

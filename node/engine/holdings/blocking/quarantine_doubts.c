@@ -11,6 +11,7 @@
 #include "node/export/export_value.h"
 #include "node/formats/values/url_form.h"
 #include "node/neverblock/suffixes.h"
+#include "node/access/guests.h"
 
 #include <stdio.h>
 
@@ -86,7 +87,7 @@ bool quarantine_doubts(struct engine *engine, const struct quarantine_object *ob
     if (reason == QUARANTINE_FLAGGED)
         return lists_flags(neverblock_of(engine)->lists) && neverblock_judge(engine, value).word == LISTS_FLAGGED;
     const bool doubtful = reason == QUARANTINE_WIDE
-                              ? is_wide(value) && !list_is_author(object->author)
+                              ? is_wide(value) && (!list_is_author(object->author) || guest_is(object->author))
                               : profile && hits_profile(profile, value) && !is_chosen_here(engine, object->author);
     return doubtful && claim_possible(object->item) && could_block(engine, object->item, value);
 }

@@ -134,7 +134,7 @@ static void reporter_add(struct engine *engine, struct reporters *reporters, con
         return;
     if (at == reporters->count) reporters->ids[reporters->count++] = get_be64(view->author);
     if (quarantine_of(engine)->passed_on && quarantine_of(engine)->passed_on(engine, view)) return;
-    if (originals_shared(engine, view)) return;
+    if (originals_shared(engine, view) || originals_repeated(engine, view)) return;
     reporters->counted |= 1ull << at;
     reporters->weight += weight_of(engine, view->author);
 }

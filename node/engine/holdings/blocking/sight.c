@@ -7,6 +7,7 @@
 #include "node/engine/holdings/objects/versions.h"
 #include "node/engine/base/runtime/principal.h"
 #include "node/formats/stix/correction.h"
+#include "node/engine/holdings/objects/guest_objects.h"
 
 void sight_open(struct sight *out, struct engine *engine, enum policy_exit exit, unsigned labels, const struct scope *scope) {
     out->engine = engine;
@@ -40,8 +41,13 @@ bool sight_allows(const struct sight *sight, const struct object_view *view) {
     return label_allowed(sight, &view->item) && egress_allowed(sight->engine, &sight->facts, &leaving);
 }
 
+bool sight_superseded(const struct sight *sight, const struct object_view *view) {
+    const uint8_t *guest = scope_guest(sight->scope);
+    return guest ? guest_superseded(sight->engine, guest, view) : versions_superseded(sight->engine, view);
+}
+
 bool sight_shows(const struct sight *sight, const struct object_view *view) {
-    return sight_allows(sight, view) && !versions_superseded(sight->engine, view);
+    return sight_allows(sight, view) && !sight_superseded(sight, view);
 }
 
 bool sight_folds(const struct sight *sight, const struct object_view *view, bool by_id) {

@@ -31,6 +31,8 @@ static inline enum policy_exit sight_exit(const struct sight *sight) { return si
 
 /* May the reader see this version, whether or not a later one has replaced it? */
 bool sight_allows(const struct sight *sight, const struct object_view *view);
+/* Does another version count for this reader? Only for a guest may that be an older one. Reads other pages. */
+bool sight_superseded(const struct sight *sight, const struct object_view *view);
 /* May the reader see it, and is it the version that counts? Reads other pages. */
 bool sight_shows(const struct sight *sight, const struct object_view *view);
 /* Is it the shared copy of a kept object that the reader sees, and does the sight fold it (objects/originals.h)? `by_id`: the

@@ -82,10 +82,11 @@ static bool sees(struct verdict_reader *reader, const struct object_view *view, 
 
 /* --- benign verdicts and revocations --- */
 
-/* This agency's own word against blocking a value holds for all its readers, also for those who may not see the object. */
+/* This agency's own word against blocking a value holds for all its readers, also for those who may not see the object.
+   A guest is no reader of this agency, and must not learn of such an object. */
 static bool sees_cancel(struct verdict_reader *reader, const struct object_view *view) {
     const char *rule;
-    if (!is_own(reader, view)) return sees(reader, view, &rule);
+    if (!is_own(reader, view) || scope_guest(reader->sight.scope)) return sees(reader, view, &rule);
     return !lifetime_over_here(reader->engine, &view->head, &view->item, reader->sight.facts.context.now_ms);
 }
 
@@ -94,7 +95,7 @@ static bool cancel_stands(void *context, uint64_t cursor) {
     struct verdict_reader *reader = context;
     struct object_view view;
     return object_copy_at(reader->engine, &view, &copy, cursor) == OK && sees_cancel(reader, &view) &&
-           !versions_superseded(reader->engine, &view);
+           !sight_superseded(&reader->sight, &view);
 }
 
 /* Has the author an indicator of this kind for the value, which the reader sees and which was modified at `since_ms` or later? */
@@ -327,7 +328,7 @@ static bool holders_add(struct verdict_reader *reader, struct question *question
            (question->verdict->reason != VERDICT_REPORTED || walk.looked < reasons_reads) && walk_next(&walk, &view)) {
         const size_t work = READ_WORK + view.item.observable_count;
         question->work -= work < question->work ? work : question->work;
-        if ((!question->exact || claim_possible(&view.item)) && !versions_superseded(reader->engine, &view))
+        if ((!question->exact || claim_possible(&view.item)) && !sight_superseded(&reader->sight, &view))
             holder_add(reader, question, &view);
     }
     const bool read = walk_end(&walk) == OK && err == OK;

@@ -7,6 +7,7 @@
 #include "node/engine/base/ownlog/exclusion.h"
 #include "node/engine/base/owed/owed.h"
 #include "node/engine/base/runtime/runtime.h"
+#include "node/engine/holdings/objects/guest_objects.h"
 
 #include <string.h>
 
@@ -68,6 +69,15 @@ static void waiting_add(const struct engine *engine, struct holders *holders, co
 
 static void queued_add(void *holders, const struct queued *queued) {
     if (!holders_agency(holders, queued->agency_id)) buf_put_raw(&((struct holders *)holders)->agencies, queued->agency_id, 8);
+}
+
+static void guests_add(struct engine *engine, struct holders *holders, const struct stored_version *version) {
+    struct item_place place = {.seq = version->seq, .index = version->version.index};
+    SCOPED struct buf marks = {};
+    memcpy(place.node_id, version->node_id, NODE_ID_BYTES);
+    guests_at(engine, place, &marks);
+    holders->agencies.failed |= marks.failed;
+    for (size_t at = 0; at + GUEST_MARK_BYTES <= marks.size; at += GUEST_MARK_BYTES) agency_add(engine, holders, marks.data + at);
 }
 
 static bool is_stored(struct stored_versions stored, const struct item_place *place) {
@@ -154,6 +164,7 @@ static void version_add(struct engine *engine, struct holders *out, struct store
     out->unknown |= queued_each(engine, &first, queued_add, out) != OK;
     if (version->shown) shown_note(engine, out, version, block, first.index);
     copies_add(engine, out, stored, version);
+    guests_add(engine, out, version);
     if (out->agencies.failed || out->nodes.failed || out->withheld.failed)
         engine_fail(engine, "out of memory for an object's readers");
 }

@@ -1,4 +1,4 @@
-/* holders: the agencies that got one version of this agency's object or wait for it, whichever of its nodes sent it. */
+/* holders: the agencies and guests that got one version of this agency's object or wait for it, whichever of its nodes sent it. */
 #ifndef NODE_HOLDERS_H
 #define NODE_HOLDERS_H
 

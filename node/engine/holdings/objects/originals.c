@@ -18,6 +18,7 @@
 #include "node/formats/values/observable.h"
 #include "node/formats/values/own_list.h"
 #include "node/formats/values/stixid.h"
+#include "node/engine/base/runtime/guest_rows.h"
 
 #include <stdio.h>
 #include <sys/param.h>
@@ -28,13 +29,28 @@ static bool is_own_list(const struct engine *engine, const uint8_t *author) {
     return memcmp(author, own, AGENCY_ID_BYTES) == 0;
 }
 
+bool originals_names(const struct engine *engine, const struct item *copy, const uint8_t author[static AGENCY_ID_BYTES]) {
+    return !guest_is(author) || jsonpick_has(copy->text, ORIGINALS_SOURCE_KEY, engine_agency_name(engine, author));
+}
+
+/* Of the current versions, is this a kept one that may be an original? */
+static bool may_be_original(struct engine *engine, struct stored_versions stored, const struct stored_version *kept) {
+    const struct stored_version *own = stored_current(stored, engine->agency_id);
+    struct page_head head;
+    struct item copy;
+    struct bytes encoded;
+    if (!kept->current || !list_is_author(kept->author)) return false;
+    if (!own || !guest_is(kept->author)) return true;
+    return store_item(engine->store, own->cursor, &head, &copy, &encoded) == OK && originals_names(engine, &copy, kept->author);
+}
+
 /* The list `own` comes first. */
 static bool kept_view(struct engine *engine, struct bytes id, struct object_view *out) {
     const struct stored_versions stored = versions_none(engine, id) ? (struct stored_versions){0} : stored_versions(engine, id);
     const struct stored_version *kept = NULL;
     for (size_t i = 0; i < stored.count; i++)
-        if (stored.list[i].current && list_is_author(stored.list[i].author) &&
-            (!kept || is_own_list(engine, stored.list[i].author)))
+        if (may_be_original(engine, stored, &stored.list[i]) &&
+            (!kept || guest_is(kept->author) || is_own_list(engine, stored.list[i].author)))
             kept = &stored.list[i];
     return kept && object_view_at(engine, out, kept->cursor) == OK;
 }
@@ -58,7 +74,7 @@ bool originals_list(struct engine *engine, struct bytes id, uint8_t out[static A
     bool own = false;
     for (const struct stored_version *each = stored.list; each < stored.list + stored.count; each++) {
         if (each->current && !author_is_ours(engine, each->author)) return false;
-        if (!each->current || !list_is_author(each->author) || own) continue;
+        if (own || !may_be_original(engine, stored, each)) continue;
         memcpy(out, each->author, AGENCY_ID_BYTES);
         own = is_own_list(engine, each->author);
         lists++;
@@ -101,6 +117,7 @@ bool originals_of(struct engine *engine, const struct object_view *copy, struct 
     char id[ITEM_ID_BYTES_MAX + 1];
     uint8_t list[AGENCY_ID_BYTES];
     if (!agency_is_own(engine, copy->author) || !originals_find(engine, copy->item.id, out)) return false;
+    if (!originals_names(engine, &copy->item, out->author)) return false;
     snprintf(id, sizeof id, "%.*s", (int)out->item.id.size, (const char *)out->item.id.data);
     struct item original = out->item;
     original.tlp = copy->item.tlp;
@@ -154,10 +171,22 @@ bool originals_shared(struct engine *engine, const struct object_view *view) {
 }
 
 bool originals_second(struct engine *engine, const struct object_view *view) {
+    if (originals_repeated(engine, view)) return true;
     if (list_rows_of(engine)->count == 0 || !author_is_ours(engine, view->author)) return false;
     const struct stored_versions stored = stored_rivals(engine, view->item.id);
     const struct stored_version *first = NULL;
     for (const struct stored_version *each = stored.list; each < stored.list + stored.count; each++)
-        if (each->shown && author_is_ours(engine, each->author) && (!first || each->cursor < first->cursor)) first = each;
+        if (each->shown && author_is_ours(engine, each->author) &&
+            (!guest_is(each->author) || may_be_original(engine, stored, each)) && (!first || each->cursor < first->cursor))
+            first = each;
     return first && list_is_author(first->author) != list_is_author(view->author);
+}
+
+bool originals_repeated(struct engine *engine, const struct object_view *view) {
+    if (!guest_is(view->author)) return false;
+    const struct stored_versions stored = stored_rivals(engine, view->item.id);
+    const struct stored_version *first = NULL;
+    for (const struct stored_version *each = stored.list; each < stored.list + stored.count; each++)
+        if (each->shown && (!first || each->cursor < first->cursor)) first = each;
+    return first && memcmp(first->author, view->author, AGENCY_ID_BYTES) != 0;
 }

@@ -9,6 +9,11 @@
 
 #include "node/engine/holdings/objects/object.h"
 
+/* A guest chooses the ids of what it pushes, so an id does not make its object an original. The copy also has to name it, in this
+   property. originals_names is true for any other list. */
+#define ORIGINALS_SOURCE_KEY "x_comity_source"
+bool originals_names(const struct engine *engine, const struct item *copy, const uint8_t author[static AGENCY_ID_BYTES]);
+
 /* The id of an indicator's observation, or of an observation's indicator, if a kept MISP event has either; otherwise empty. */
 struct bytes originals_other_form(struct engine *engine, struct bytes id, char out[static ITEM_ID_BYTES_MAX + 1]);
 /* The kept list that a bare id means: `own`, or else the only one that has it. False: there is none, or a partner has it. */
@@ -33,5 +38,7 @@ uint64_t originals_since_ms(struct engine *engine, struct bytes id, const uint8_
 bool originals_shared(struct engine *engine, const struct object_view *view);
 /* Is it the one of the two that came later, and so no report of its own? */
 bool originals_second(struct engine *engine, const struct object_view *view);
+/* Is it a guest's object whose id another author had here before? MISP servers hand events on, so that is one report. */
+bool originals_repeated(struct engine *engine, const struct object_view *view);
 
 #endif

@@ -224,6 +224,6 @@ static bool always(struct bytes type, struct bytes text) {
 }
 
 void personal_facts(struct policy_facts *facts, struct engine *engine, const struct item *item) {
-    if ((facts->reader.standing & STANDING_THIRD_COUNTRY) && personal_belongs(engine, item, UNKNOWN_IS_NOBODY))
-        facts->context.about_person = always;
+    const bool matters = (facts->reader.standing & STANDING_THIRD_COUNTRY) || facts->reader.guest_max != TLP_NONE;
+    if (matters && personal_belongs(engine, item, UNKNOWN_IS_NOBODY)) facts->context.about_person = always;
 }

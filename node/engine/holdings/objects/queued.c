@@ -34,11 +34,21 @@ static enum err block_put(struct engine *engine, struct store_batch *batch, uint
     return err;
 }
 
+uint64_t queued_next_seq(const struct engine *engine) {
+    const struct publisher *publisher = publisher_of(engine);
+    return 1 + (publisher->count > 0 ? publisher->head : publisher->durable);
+}
+
+enum err queued_mark(struct engine *engine, struct store_batch *batch) {
+    const struct statement mark = {
+        .type = QUEUED_TYPE, .text = bytes_of_text(EMPTY_ARRAY), .tlp = TLP_AMBER, .carriage = CARRIAGE_RELAY};
+    return gossip_agency(engine->gossip, 0)->node_count > 1 ? statement_publish(engine, batch, &mark) : OK;
+}
+
 /* Writes a fact for each block with one of the cursors. */
 static enum err facts_put(struct engine *engine, struct store_batch *batch, uint8_t kind, const uint8_t *agency_id,
                           const struct spans *cursors) {
-    const struct publisher *publisher = publisher_of(engine);
-    const uint64_t next = 1 + (publisher->count > 0 ? publisher->head : publisher->durable);
+    const uint64_t next = queued_next_seq(engine);
     struct queued queued = {0};
     struct recall marked = {0};
     struct page_head head = {0};
@@ -68,9 +78,7 @@ enum err queued_keep(struct engine *engine, struct store_batch *batch, const uin
     for (size_t i = 0; err == OK && i < count; i++) err = spans_add(&sorted, runs[i].from, runs[i].until);
     if (err == OK) err = facts_put(engine, batch, FACT_QUEUED, agency_id, &sorted);
     spans_free(&sorted);
-    const struct statement mark = {
-        .type = QUEUED_TYPE, .text = bytes_of_text(EMPTY_ARRAY), .tlp = TLP_AMBER, .carriage = CARRIAGE_RELAY};
-    return err == OK && gossip_agency(engine->gossip, 0)->node_count > 1 ? statement_publish(engine, batch, &mark) : err;
+    return err == OK ? queued_mark(engine, batch) : err;
 }
 
 enum err queued_refuse(struct engine *engine, struct store_batch *batch, const uint8_t agency_id[static AGENCY_ID_BYTES],

@@ -22,6 +22,10 @@ struct queued {
 SCHEMA_FOR(queued);
 bool queued_has(const struct queued *queued, uint32_t index);
 
+/* The place that an act of this node has in its log, and the statement that takes that place. */
+uint64_t queued_next_seq(const struct engine *engine);
+enum err queued_mark(struct engine *engine, struct store_batch *batch);
+
 /* Records that the objects at these cursors wait here for the agency. */
 enum err queued_keep(struct engine *engine, struct store_batch *batch, const uint8_t agency_id[static AGENCY_ID_BYTES],
                      const struct span *runs, size_t count);

@@ -148,8 +148,8 @@ static enum err decisions_list(struct engine *engine, struct client *client) {
 }
 
 static enum err list_go_on(struct engine *engine, struct client *client) {
-    static const uint64_t kinds[] = {ACCESS_TOKENS, ACCESS_CONSTITUENTS, ACCESS_CLIENTS, ACCESS_USERS,
-                                     ACCESS_RIGHTS, ACCESS_POLICY,       ACCESS_LIMIT,   ACCESS_STANDING};
+    static const uint64_t kinds[] = {ACCESS_TOKENS, ACCESS_CONSTITUENTS, ACCESS_GUESTS, ACCESS_CLIENTS, ACCESS_USERS,
+                                     ACCESS_RIGHTS, ACCESS_POLICY,       ACCESS_LIMIT,  ACCESS_STANDING};
     struct access_line line;
     struct suspension held;
     if (suspensions_due(engine) || access_due(engine)) {

@@ -14,6 +14,7 @@
 #include "node/identity/agency_secret.h"
 #include "node/sso/rules/sso_file.h"
 #include "node/store/inspection.h"
+#include "node/access/guests.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -50,6 +51,7 @@ const struct backup_file backup_files[BACKUP_FILE_COUNT] = {
     {CHANGED_BY_FILE, false, BACKUP_SIBLING},
     {BACKUP_CLAIM_FILE, false, BACKUP_ALL},
     {TOKENS_CONSTITUENTS_FILE, false, BACKUP_SIBLING},
+    {GUESTS_FILE, false, BACKUP_SIBLING},
 };
 
 static enum err part_copy(const char *from, const char *to, const char *folder, const struct backup_seal *seal) {

@@ -13,6 +13,7 @@
 #include "node/engine/holdings/recall/ends/narrow.h"
 #include "node/engine/base/runtime/runtime.h"
 #include "node/formats/text/name_list.h"
+#include "node/engine/base/runtime/guest_rows.h"
 
 #include <stdio.h>
 
@@ -89,10 +90,10 @@ static bool is_repeated(struct engine *engine, const struct publication *publica
     if (!row || row->recalled_ms != 0 || (!input->raised && head.source.tlp >= input->tlp)) return false;
     if (input->whole ? head.last_count != input->count : head.last_count < input->count) return false;
     *left = (struct name_list){0};
-    for (size_t i = 0; i < engine->name_count; i++) {
-        if (publication_reaches(&head, engine->names[i].agency_id, NULL) != REACH_NAMED) continue;
-        const bool named = ids_have_agency(bytes_of_buf(&publication->agencies), engine->names[i].agency_id);
-        if (!named) name_list_add(left, engine->names[i].name);
+    for (size_t i = 0; i < addressee_count(engine); i++) {
+        if (publication_reaches(&head, addressee_at(engine, i)->agency_id, NULL) != REACH_NAMED) continue;
+        const bool named = ids_have_agency(bytes_of_buf(&publication->agencies), addressee_at(engine, i)->agency_id);
+        if (!named) name_list_add(left, addressee_at(engine, i)->name);
         common |= named;
     }
     if (!common || left->count == 0) return false;

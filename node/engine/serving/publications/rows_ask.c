@@ -30,6 +30,7 @@
 #include "node/engine/serving/query/why.h"
 #include "node/engine/serving/query/arrival.h"
 #include "node/formats/stix/title.h"
+#include "node/engine/base/runtime/guest_rows.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -102,9 +103,9 @@ static void name_put(struct buf *out, const struct item *item, struct buf *cover
 
 static uint32_t names_put(const struct engine *engine, struct buf *out, const struct publication_head *head) {
     uint32_t count = 0;
-    for (size_t i = 0; i < engine->name_count; i++) {
-        if (publication_reaches(head, engine->names[i].agency_id, NULL) != REACH_NAMED) continue;
-        pack_write_str(out, bytes_of_text(engine->names[i].name));
+    for (size_t i = 0; i < addressee_count(engine); i++) {
+        if (publication_reaches(head, addressee_at(engine, i)->agency_id, NULL) != REACH_NAMED) continue;
+        pack_write_str(out, bytes_of_text(addressee_at(engine, i)->name));
         count++;
     }
     return count;
@@ -306,9 +307,9 @@ static bool queued_note(void *context, const struct item *item, const struct out
 
 static void answer_note(void *context, const struct recall_reader *reader) {
     const struct answers *answers = context;
-    for (size_t i = 0; i < answers->engine->name_count && reader->agency; i++) {
+    for (size_t i = 0; i < addressee_count(answers->engine) && reader->agency; i++) {
         struct answer_of *answer = &answers->by_name[i];
-        if (strcmp(answers->engine->names[i].name, reader->agency) != 0) continue;
+        if (strcmp(addressee_at(answers->engine, i)->name, reader->agency) != 0) continue;
         const bool behind =
             reader->outlook != answer->outlook ? reader->outlook < answer->outlook : reader->receipt.state < answer->reached;
         const char *through =
@@ -354,8 +355,8 @@ static void sighters_note(struct answers *answers, const struct object_view *vie
     sighting_totals(answers->engine, &sightings, &sighters, view, TLP_NONE);
     struct pack_reader reader = pack_reader_of(sightings.by.values);
     for (uint32_t i = 0; i < sightings.by.count && schema_next(&told, sighter_told_schema(), &reader); i++)
-        for (size_t k = 0; k < answers->engine->name_count && told.counts[SIGHTING_SEEN] > 0; k++)
-            answers->by_name[k].seen |= bytes_equal_text(told.name, answers->engine->names[k].name);
+        for (size_t k = 0; k < addressee_count(answers->engine) && told.counts[SIGHTING_SEEN] > 0; k++)
+            answers->by_name[k].seen |= bytes_equal_text(told.name, addressee_at(answers->engine, k)->name);
 }
 
 /* Notes the readers of the part's recalled versions: a later version may have left them out. */
@@ -382,8 +383,8 @@ static uint64_t held_at(struct engine *engine, uint64_t cursor, const uint8_t *a
 static void keepers_note(struct answers *answers, const struct client *client, const struct sorting *sorting,
                          const struct publication_head *recalled) {
     struct engine *engine = answers->engine;
-    for (size_t name = 0; name < engine->name_count; name++) {
-        const uint8_t *agency_id = engine->names[name].agency_id;
+    for (size_t name = 0; name < addressee_count(engine); name++) {
+        const uint8_t *agency_id = addressee_at(engine, name)->agency_id;
         if (publication_reaches(recalled, agency_id, publication_grouped(recalled) ? recalled->group_id : NULL) == REACH_NONE)
             continue;
         for (size_t at = 0; at < sorting->kept.size && answers->by_name[name].keeper == 0; at += 16) {
@@ -409,11 +410,11 @@ static void keepers_note(struct answers *answers, const struct client *client, c
 static void emptied_note(struct answers *answers, const struct sorting *sorting) {
     const struct member *members = (const void *)sorting->members.data;
     const size_t count = sorting->members.size / sizeof *members;
-    for (size_t name = 0; name < answers->engine->name_count && count <= SIGHTED_PARTS_MAX; name++) {
+    for (size_t name = 0; name < addressee_count(answers->engine) && count <= SIGHTED_PARTS_MAX; name++) {
         struct answer_of *answer = &answers->by_name[name];
         answer->emptied = answer->state != NULL;
         for (size_t i = 0; i < count && answer->emptied; i++)
-            answer->emptied = held_at(answers->engine, members[i].cursor, answers->engine->names[name].agency_id) == 0;
+            answer->emptied = held_at(answers->engine, members[i].cursor, addressee_at(answers->engine, name)->agency_id) == 0;
     }
 }
 
@@ -421,13 +422,13 @@ static void emptied_note(struct answers *answers, const struct sorting *sorting)
 static bool part_note(struct answers *answers, size_t name, uint64_t cursor) {
     struct engine *engine = answers->engine;
     struct answer_of *answer = &answers->by_name[name];
-    const uint8_t *agency_id = engine->names[name].agency_id;
+    const uint8_t *agency_id = addressee_at(engine, name)->agency_id;
     struct object_view view;
     uint8_t id[ITEM_ID_BYTES_MAX];
     if (object_view_at(engine, &view, cursor) != OK) return false;
     const struct sent sent =
         why_sent(engine, agency_id, bytes_of(memcpy(id, view.item.id.data, view.item.id.size), view.item.id.size), &view);
-    answer->received = gossip_delivery(engine->gossip, agency_id, sent.block) == DELIVERY_CONFIRMED;
+    answer->received = why_received(engine, agency_id, &sent);
     answer->sent = sent.state;
     answer->arrival = reach_arrival(engine, agency_id, &sent, answer->seen);
     return strcmp(sent.state, "no") != 0;
@@ -437,8 +438,8 @@ static bool part_note(struct answers *answers, size_t name, uint64_t cursor) {
 static void split_note(struct answers *answers, const struct sorting *sorting, const struct publication_head *head) {
     const struct member *members = (const void *)sorting->members.data;
     const size_t count = sorting->members.size / sizeof *members;
-    for (size_t name = 0; name < answers->engine->name_count; name++) {
-        bool found = !ids_have(head->readers, answers->engine->names[name].agency_id, REGISTER_READER_BYTES);
+    for (size_t name = 0; name < addressee_count(answers->engine); name++) {
+        bool found = !ids_have(head->readers, addressee_at(answers->engine, name)->agency_id, REGISTER_READER_BYTES);
         for (size_t back = 1; !found && back <= count && back <= SPLIT_PARTS_MAX; back++)
             found = part_note(answers, name, members[count - back].cursor);
         if (!found && count > SPLIT_PARTS_MAX) answers->by_name[name] = (struct answer_of){0};
@@ -459,10 +460,10 @@ static enum err progress_note(struct answers *answers, const struct sorting *sor
     const bool split = finding_part_is(&view.item);
     const enum err err = earlier_note(answers, &view);
     if (split) split_note(answers, sorting, head);
-    for (size_t i = 0; !split && i < engine->name_count; i++) {
+    for (size_t i = 0; !split && i < addressee_count(engine); i++) {
         if (part_note(answers, i, newest)) continue;
         /* The current version may be for the readers of another publication. */
-        const uint64_t held = held_at(engine, newest, engine->names[i].agency_id);
+        const uint64_t held = held_at(engine, newest, addressee_at(engine, i)->agency_id);
         if (held != 0) (void)part_note(answers, i, held);
     }
     return err;
@@ -474,8 +475,9 @@ static void permitted_note(struct answers *answers, const struct client *client)
     for (size_t i = 0; (i = dialogue_next(engine, &dialogue_permissions, i, NULL, 0, &row)) != SIZE_MAX; i++) {
         if (!row.head.of_us || row.head.state == PERMISSION_ASKED || row.head.state == PERMISSION_DENIED) continue;
         if (!register_includes(engine, answers->id, recalled_mark(engine, NULL, row.permit.object_id))) continue;
-        for (size_t k = 0; k < engine->name_count; k++)
-            if (!answers->by_name[k].through && memcmp(engine->names[k].agency_id, row.permit.reader, AGENCY_ID_BYTES) == 0 &&
+        for (size_t k = 0; k < addressee_count(engine); k++)
+            if (!answers->by_name[k].through &&
+                memcmp(addressee_at(engine, k)->agency_id, row.permit.reader, AGENCY_ID_BYTES) == 0 &&
                 dialogue_shown(engine, client, &dialogue_permissions, &row))
                 answers->by_name[k].through = engine_agency_name(engine, row.head.other);
     }
@@ -492,7 +494,7 @@ static const char *state_of(const struct answer_of *answer, bool waits) {
 
 static enum err readers_put(struct engine *engine, const struct client *client, const struct sorting *sorting,
                             const struct row *row, struct document_rows *out) {
-    struct answers answers = {engine, row->id, .by_name = calloc(engine->name_count + 1, sizeof *answers.by_name)};
+    struct answers answers = {engine, row->id, .by_name = calloc(addressee_count(engine) + 1, sizeof *answers.by_name)};
     struct publication_head head;
     struct holders later = {0};
     SCOPED struct buf readers = {0};
@@ -507,8 +509,8 @@ static enum err readers_put(struct engine *engine, const struct client *client, 
     if (err == OK && !recalled && row->id != 0) permitted_note(&answers, client);
     later_find(engine, row, &later);
     if (err == OK && !sorting_head(engine, row, &head, &readers)) err = ERR_CORRUPT;
-    for (size_t i = 0; err == OK && i < engine->name_count; i++) {
-        const uint8_t *agency_id = engine->names[i].agency_id;
+    for (size_t i = 0; err == OK && i < addressee_count(engine); i++) {
+        const uint8_t *agency_id = addressee_at(engine, i)->agency_id;
         const enum publication_reach reach =
             publication_reaches(&head, agency_id, publication_grouped(&head) ? head.group_id : NULL);
         const char *state = recalled ? answers.by_name[i].state : NULL;
@@ -523,11 +525,12 @@ static enum err readers_put(struct engine *engine, const struct client *client, 
         if (keeps) register_id_text(keeper, answers.by_name[i].keeper);
         if (keeps && strcmp(state, "erased") == 0) state = "kept: another publication";
         const char *arrival = strcmp(state, "waits") == 0 ? "not yet" : answers.by_name[i].arrival;
-        document_row(out, KEY("agency", engine->names[i].name), KEY("arrival", arrival ? arrival : ""),
-                     KEY_IF(keeps, KEY("kept_through", keeper)),
-                     KEY("linked", (bool)(gossip_delivery(engine->gossip, agency_id, 0) != DELIVERY_UNLINKED)),
-                     KEY("received", answers.by_name[i].received), KEY("seen", answers.by_name[i].seen), KEY("state", state),
-                     KEY_IF(through, KEY("through", through ? through : "")));
+        document_row(
+            out, KEY("agency", addressee_at(engine, i)->name), KEY("arrival", arrival ? arrival : ""),
+            KEY_IF(keeps, KEY("kept_through", keeper)),
+            KEY("linked", (bool)(guest_is(agency_id) || gossip_delivery(engine->gossip, agency_id, 0) != DELIVERY_UNLINKED)),
+            KEY("received", answers.by_name[i].received), KEY("seen", answers.by_name[i].seen), KEY("state", state),
+            KEY_IF(through, KEY("through", through ? through : "")));
     }
     holders_free(&later);
     buf_free(&answers.blocks);

@@ -8,6 +8,7 @@
 #include "node/formats/stix/correction.h"
 #include "node/formats/table/generate.h"
 #include "node/store/read_failures.h"
+#include "node/engine/base/runtime/guest_rows.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -172,14 +173,14 @@ static bool for_everybody(const struct weighing *weighing, const struct shown *s
 
 /* False for an agency that only waits for it. */
 static bool was_sealed(const struct shown *shown, const struct agency *agency) {
-    for (size_t i = 0; i < agency->node_count; i++)
+    for (size_t i = 0; agency && i < agency->node_count; i++)
         if (holders_node(&shown->holders, agency->nodes[i].id)) return true;
     return false;
 }
 
 /* Publishing refuses an item for all recipients if one of them may not have it, so that one is left out here. Personal data needs
    no new exception for an agency that has it. */
-static bool may_have(const struct weighing *weighing, const struct shown *shown, const struct agency *agency) {
+static bool may_have(const struct weighing *weighing, const struct shown *shown, const uint8_t *id) {
     struct engine *engine = weighing->engine;
     struct page_head head;
     struct item item;
@@ -190,10 +191,10 @@ static bool may_have(const struct weighing *weighing, const struct shown *shown,
     struct verdict verdict;
     if (store_item(engine->store, shown->held->cursor, &head, &item, &encoded) != OK || !policy_object_of(&object, &marks, &item))
         return false;
-    policy_context_fill(&facts, engine, POLICY_PUBLISH, agency->id);
+    policy_context_fill(&facts, engine, POLICY_PUBLISH, id);
     facts.reader.recipients = 1;
     facts.reader.named = !for_everybody(weighing, shown);
-    facts.reader.exception = was_sealed(shown, agency);
+    facts.reader.exception = was_sealed(shown, engine_agency(engine, id));
     policy_decide(&verdict, &object, &facts.reader, &facts.context);
     return verdict.allow;
 }
@@ -257,13 +258,13 @@ static int stay_compare(const void *a, const void *b) {
 
 static enum err stays_find(struct weighing *weighing) {
     struct engine *engine = weighing->engine;
-    for (size_t index = 1; index < gossip_agency_count(engine->gossip); index++) {
-        const struct agency *agency = gossip_agency(engine->gossip, index);
-        const struct shown *kept = kept_by(weighing, agency->id);
+    for (size_t index = 1; index < recipient_count(engine); index++) {
+        const uint8_t *id = recipient_at(engine, index);
+        const struct shown *kept = kept_by(weighing, id);
         for (const struct shown *shown = kept; kept && shown < weighing->shown + weighing->shown_count; shown++) {
-            if ((shown != kept && !also_sent(weighing, shown, kept, agency->id)) || !may_have(weighing, shown, agency)) continue;
+            if ((shown != kept && !also_sent(weighing, shown, kept, id)) || !may_have(weighing, shown, id)) continue;
             struct stay *stay = stay_of(weighing, shown);
-            if (stay) buf_put_raw(&stay->agencies, agency->id, AGENCY_ID_BYTES);
+            if (stay) buf_put_raw(&stay->agencies, id, AGENCY_ID_BYTES);
             if (!stay || stay->agencies.failed || stay->withheld.failed) return ERR_MEMORY;
         }
     }

@@ -25,6 +25,7 @@
 #include "node/formats/affected/finding_part.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/stix/correction.h"
+#include "node/engine/base/runtime/guest_rows.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -456,9 +457,10 @@ static void run_note(struct engine *engine, struct publication_asking *asking, s
 /* A publication to everybody is also for those who are pinned later. */
 static bool readers_addressed(struct engine *engine, const struct publication_head *head) {
     if (head->everybody) return addressing_everybody(engine);
-    for (size_t i = 0; !publication_grouped(head) && i < engine->name_count; i++)
-        if (publication_reaches(head, engine->names[i].agency_id, NULL) != REACH_NONE &&
-            !addressing_agencies(engine, bytes_of(engine->names[i].agency_id, AGENCY_ID_BYTES)))
+    for (size_t i = 0; !publication_grouped(head) && i < addressee_count(engine); i++)
+        if (publication_reaches(head, addressee_at(engine, i)->agency_id, NULL) >=
+                (i < engine->name_count || head->others ? REACH_OPEN : REACH_NAMED) &&
+            !addressing_agencies(engine, bytes_of(addressee_at(engine, i)->agency_id, AGENCY_ID_BYTES)))
             return false;
     return true;
 }

@@ -26,6 +26,7 @@
 #include "node/store/keys.h"
 #include "node/engine/base/runtime/health.h"
 #include "node/engine/serving/query/arrival.h"
+#include "node/engine/base/runtime/guest_rows.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -37,7 +38,7 @@
 #define RECEIPTS_MAX   2048 /* most receipts that are listed for one object; all count as waiting */
 
 static bool linked(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
-    return gossip_delivery(engine->gossip, agency_id, 0) != DELIVERY_UNLINKED;
+    return guest_is(agency_id) || gossip_delivery(engine->gossip, agency_id, 0) != DELIVERY_UNLINKED; /* a guest is never offline */
 }
 
 static bool same(const uint8_t *agency_id, const uint8_t *other) { return memcmp(agency_id, other, AGENCY_ID_BYTES) == 0; }
@@ -46,8 +47,10 @@ static bool same(const uint8_t *agency_id, const uint8_t *other) { return memcmp
 
 enum err reach_ask_partners(struct engine *engine, struct client *client, const struct frame *frame) {
     struct document_rows agencies = {0}, groups = {0};
-    for (size_t i = 0; i < engine->name_count; i++)
-        document_row(&agencies, KEY("agency", engine->names[i].name), KEY("linked", linked(engine, engine->names[i].agency_id)));
+    for (size_t i = 0; i < addressee_count(engine); i++)
+        document_row(&agencies, KEY("agency", addressee_at(engine, i)->name),
+                     KEY_IF(guest_is(addressee_at(engine, i)->agency_id), KEY("guest", (bool)true)),
+                     KEY("linked", linked(engine, addressee_at(engine, i)->agency_id)));
     for (size_t i = 0; i < groups_of(engine)->count; i++) {
         const struct group_known *known = groups_of(engine)->list[i];
         if (group_phase(known, engine_wall_ms(engine)) == ROSTER_RUNNING &&
@@ -65,7 +68,7 @@ enum err reach_ask_partners(struct engine *engine, struct client *client, const 
    judged as if it were added to the chosen recipients. */
 static void planned_put(struct engine *engine, struct document_rows *rows, const struct publication *publication,
                         const struct policy_object *object, size_t index) {
-    const uint8_t *agency_id = engine->names[index].agency_id;
+    const uint8_t *agency_id = addressee_at(engine, index)->agency_id;
     struct policy_facts facts;
     struct verdict verdict;
     bool chosen = false;
@@ -75,7 +78,8 @@ static void planned_put(struct engine *engine, struct document_rows *rows, const
     facts.reader.recipients = publication->recipients + !chosen;
     facts.reader.named = publication->named || !chosen;
     policy_decide(&verdict, object, &facts.reader, &facts.context);
-    document_row(rows, KEY("agency", engine->names[index].name), KEY("chosen", chosen), KEY("linked", linked(engine, agency_id)),
+    document_row(rows, KEY("agency", addressee_at(engine, index)->name), KEY("chosen", chosen),
+                 KEY_IF(guest_is(agency_id), KEY("guest", (bool)true)), KEY("linked", linked(engine, agency_id)),
                  KEY("may", verdict.allow), KEY("reason", verdict.reason), KEY("rule", verdict.rule));
 }
 
@@ -96,7 +100,7 @@ enum err reach_ask_planned(struct engine *engine, struct client *client, const s
     const struct group_known *group = publication->group_set ? groups_find(engine, publication->group_id) : NULL;
     marks.group = bytes_of(group ? group->id : NULL, group ? HASH_BYTES : 0);
     const struct policy_object object = {.tlp = ask->tlp, .type = ask->type, .marks = marks_empty(&marks) ? NULL : &marks};
-    for (size_t i = 0; err == OK && i < engine->name_count; i++) planned_put(engine, &rows, publication, &object, i);
+    for (size_t i = 0; err == OK && i < addressee_count(engine); i++) planned_put(engine, &rows, publication, &object, i);
     err = err == OK ? reply(client, frame, KEY("agencies", &rows), KEY("hidden", (bool)(group && !group->group)))
                     : server_refuse_with(client, err, &refusal);
     publisher_drop(engine, publication);
@@ -138,6 +142,8 @@ const char *reach_arrival(struct engine *engine, const uint8_t agency_id[static 
                           bool answered) {
     if (answered) return "received";
     if (strcmp(sent->state, "no") == 0) return "";
+    if (sent->fetched)
+        return strcmp(sent->fetched, "yes") == 0 ? "received" : strcmp(sent->fetched, "no") == 0 ? "not yet" : "unknown";
     const char *arrival = health_arrival(engine, agency_id, sent->block);
     return strcmp(sent->state, "waits") == 0 && strcmp(arrival, "unknown") == 0 ? "not yet" : arrival;
 }
@@ -184,15 +190,15 @@ static const char *foreign_state(const struct stored *stored, const struct objec
 
 static void stored_put(const struct stored *stored, struct why *why, struct document_rows *rows, size_t index) {
     struct engine *engine = stored->engine;
-    const uint8_t *agency_id = engine->names[index].agency_id;
-    const char *name = engine->names[index].name;
+    const uint8_t *agency_id = addressee_at(engine, index)->agency_id;
+    const char *name = addressee_at(engine, index)->name;
     const struct verdict verdict = same(agency_id, stored->author) ? WHY_AUTHOR : *why_decide(why, engine, agency_id);
     struct object_view view;
     if (object_view_at(engine, &view, stored->cursor) != OK) return;
     struct sent sent = {.state = stored->own ? "" : foreign_state(stored, &view, agency_id)};
-    if (stored->own) sent = why_sent(engine, agency_id, stored->id, &view);
+    if (stored->own || guest_is(agency_id)) sent = why_sent(engine, agency_id, stored->id, &view);
     if (!sent.state[0] || (stored->hidden && strcmp(sent.state, "no") == 0)) sent.state = "unknown";
-    const bool confirmed = gossip_delivery(engine->gossip, agency_id, sent.block) == DELIVERY_CONFIRMED;
+    const bool confirmed = why_received(engine, agency_id, &sent);
     uint64_t seen_ms = 0;
     const bool receipt = stored->own && alert_receipt_of(engine, stored->id, agency_id, &seen_ms);
     const uint64_t sightings = sightings_by(stored, name);
@@ -227,7 +233,7 @@ static void object_put(struct engine *engine, const struct principal *principal,
     if (object_view_at(engine, &again, stored.cursor) == OK) {
         struct why why;
         why_begin(&why, engine, &again);
-        for (size_t i = 0; i < engine->name_count; i++) stored_put(&stored, &why, &rows, i);
+        for (size_t i = 0; i < addressee_count(engine); i++) stored_put(&stored, &why, &rows, i);
         why_end(&why);
     }
     document_keys(out, KEY("agencies", &rows), KEY("author", AGENCY(engine, stored.author)),

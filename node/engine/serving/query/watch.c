@@ -79,6 +79,7 @@ void watch_files(struct engine *engine, unsigned changed) {
         files_send_all(engine, CONTROL_WATCH_TOKENS);
     }
     if (changed & 1u << ACCESS_CLIENTS) files_send_all(engine, CONTROL_WATCH_CLIENTS);
+    if (changed & 1u << ACCESS_GUESTS) (void)principals_guests(engine);
 }
 
 static enum err files_go_on(struct engine *engine, struct client *client) {

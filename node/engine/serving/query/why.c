@@ -33,6 +33,10 @@
 #include "node/engine/sharing/passing/corrections.h"
 #include "node/formats/stix/correction.h"
 #include "node/formats/table/generate.h"
+#include "node/engine/base/runtime/guest_rows.h"
+#include "node/engine/holdings/objects/guest_objects.h"
+#include "node/engine/holdings/objects/guest_fetched.h"
+#include "gossip/core/delivery.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -56,7 +60,7 @@ static bool target_read(const struct engine *engine, struct bytes name, struct t
     *out = (struct target){0};
     if (name.size > PREFIX_BYTES && memcmp(name.data, EXIT_PREFIX, PREFIX_BYTES) == 0)
         return policy_exit_parse(&out->exit, bytes_of(name.data + PREFIX_BYTES, name.size - PREFIX_BYTES));
-    return engine_agency_of_name(engine, name, out->agency_id) || policy_exit_parse(&out->exit, name);
+    return addressee_of_name(engine, name, out->agency_id) || policy_exit_parse(&out->exit, name);
 }
 
 /* Writes one input of a policy decision into the reply. An input whose name ends in _ms is a time in ms since 1970; it is written
@@ -189,6 +193,20 @@ static uint64_t form_date(struct engine *engine, const uint8_t *agency_id, struc
     return object_view_at(engine, &form, held->cursor) == OK && correction_is(form.item.text) ? form.item.modified_ms : modified_ms;
 }
 
+/* A guest has the version that counts there, which may be an earlier one of a list's value. */
+static struct sent guest_sent(struct engine *engine, const struct guest_row *guest, struct bytes id,
+                              const struct object_view *view) {
+    uint8_t author[AGENCY_ID_BYTES];
+    const enum tlp tlp = view->item.tlp;
+    const uint64_t modified_ms = generate_made(view->author, &view->item) ? 0 : view->item.modified_ms;
+    memcpy(author, view->author, sizeof author);
+    const struct stored_version *held = guest_version(engine, guest->line.id, stored_versions(engine, id), author);
+    if (!held || held->version.modified_ms < modified_ms) return (struct sent){.state = "no"};
+    return (struct sent){.state = "yes",
+                         .fetched = guest_fetched_word(engine, guest, held->cursor),
+                         .other_label = held->version.tlp != tlp ? held->version.tlp : TLP_NONE};
+}
+
 /* "waits": one of the agency's nodes will send the object as soon as it can seal to that agency (owed.h). The kinds of keys are
    those that protect the weakest epoch that carries the object. */
 struct sent why_sent(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], struct bytes id,
@@ -199,6 +217,7 @@ struct sent why_sent(struct engine *engine, const uint8_t agency_id[static AGENC
     struct found_sent found = {SENT_NO, false, STRENGTH_ALL, 0};
     uint64_t *cursors = NULL;
     size_t count = 0;
+    if (guest_find(engine, agency_id)) return guest_sent(engine, guest_find(engine, agency_id), id, view);
     if (view->via || memcmp(view->author, engine->agency_id, AGENCY_ID_BYTES) != 0) return sent;
     const uint64_t modified_ms = form_date(engine, agency_id, id, view);
     if (store_find_id_all(engine->store, id, &cursors, &count) != OK) found.best = SENT_UNKNOWN;
@@ -235,6 +254,11 @@ struct sent why_sent(struct engine *engine, const uint8_t agency_id[static AGENC
     sent.state = found.best == SENT_YES ? "yes" : found.waits ? "waits" : "no";
     sent.sealed_with = strength_name(found.best == SENT_YES ? found.strength : found.strength & sealing_agency(engine, agency_id));
     return sent;
+}
+
+bool why_received(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], const struct sent *sent) {
+    if (guest_is(agency_id)) return sent->fetched && strcmp(sent->fetched, "yes") == 0;
+    return gossip_delivery(engine->gossip, agency_id, sent->block) == DELIVERY_CONFIRMED;
 }
 
 static bool is_foreign(const struct engine *engine, const struct object_view *view) {
@@ -339,6 +363,7 @@ static void decision_put(struct engine *engine, struct buf *out, const struct ta
                   KEY("rule", verdict.rule), KEY("reason", verdict.reason));
     put_inputs(out, &verdict, &object, &facts, sent, bytes_of_buf(&stopped), stopped_count);
     document_put_text(out, "sent", sent->state);
+    if (sent->fetched) document_put_text(out, "fetched", sent->fetched);
     if (sent->ask[0]) document_put_text(out, "sent_known_at", sent->ask);
     if (sent->other_label != TLP_NONE) document_put_text(out, "sent_label", tlp_name(sent->other_label));
     document_close(out, map);
@@ -349,14 +374,14 @@ static void readers_put(struct engine *engine, struct buf *out, const struct obj
     struct why why;
     const size_t map = document_open(out);
     document_keys(out, KEY("author", engine_agency_name(engine, view->author)), KEY("label", tlp_name(view->item.tlp)));
-    document_put_array(out, "readers", engine->name_count);
+    document_put_array(out, "readers", addressee_count(engine));
     why_begin(&why, engine, view);
-    for (size_t i = 0; i < engine->name_count; i++) {
-        const uint8_t *agency_id = engine->names[i].agency_id;
+    for (size_t i = 0; i < addressee_count(engine); i++) {
+        const uint8_t *agency_id = addressee_at(engine, i)->agency_id;
         const struct verdict *verdict =
             memcmp(agency_id, view->author, AGENCY_ID_BYTES) == 0 ? &WHY_AUTHOR : why_decide(&why, engine, agency_id);
-        document_map(out, KEY("agency", engine->names[i].name), KEY("allow", verdict->allow), KEY("reason", verdict->reason),
-                     KEY("rule", verdict->rule));
+        document_map(out, KEY("agency", addressee_at(engine, i)->name), KEY("allow", verdict->allow),
+                     KEY("reason", verdict->reason), KEY("rule", verdict->rule));
     }
     document_close(out, map);
     why_end(&why);

@@ -22,7 +22,8 @@ void why_end(struct why *why);
 
 /* Whether one of this agency's objects was sent to a given agency, and with which kinds of keys. */
 struct sent {
-    const char *state; /* was the object sent to the agency? "yes", "no", "waits", or "" if this node cannot tell */
+    const char *fetched; /* by a guest to which it was addressed: "yes", "no" or "unknown"; otherwise null */
+    const char *state;   /* was the object sent to the agency? "yes", "no", "waits", or "" if this node cannot tell */
     /* the kinds of keys that the object was sealed with, as text; null: report those that a new epoch would use */
     const char *sealed_with;
     uint64_t block; /* the first block of this node's log that carries it to the agency; 0: none */
@@ -33,5 +34,7 @@ struct sent {
 /* Tells whether the object was sent to this agency. Reads other pages, which invalidates `view`; so `id` must not point into it. */
 struct sent why_sent(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], struct bytes id,
                      const struct object_view *view);
+/* Has the agency confirmed what was sent, or the guest fetched it? */
+bool why_received(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], const struct sent *sent);
 
 #endif

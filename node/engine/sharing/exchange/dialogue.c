@@ -12,6 +12,7 @@
 #include "node/engine/sharing/exchange/reply.h"
 #include "node/engine/sharing/exchange/exchange.h"
 #include "node/engine/base/runtime/carried.h"
+#include "node/engine/holdings/objects/guest_objects.h"
 
 #include <assert.h>
 #include <string.h>
@@ -282,6 +283,8 @@ enum err dialogue_answer(struct engine *engine, struct store_batch *batch, const
 
 enum err dialogue_commit(struct engine *engine, struct store_batch *batch, enum err err) {
     if (!batch) return err;
+    const enum err given = guest_shares_end(engine, err == OK ? batch : NULL);
+    if (err == OK) err = given;
     if (err != OK) {
         store_batch_free(batch);
         return err;

@@ -11,6 +11,8 @@
 #include "node/engine/holdings/objects/sighting_row.h"
 #include "node/engine/base/policy/permission_row.h"
 #include "node/store/keys.h"
+#include "node/engine/base/runtime/guest_rows.h"
+#include "node/engine/base/policy/suspended.h"
 
 #include <string.h>
 
@@ -67,6 +69,9 @@ bool exchange_among(const uint8_t (*ids)[AGENCY_ID_BYTES], size_t count, const u
 
 enum err exchange_named(struct engine *engine, struct client *client, struct bytes name, enum err unknown,
                         uint8_t out[static AGENCY_ID_BYTES]) {
+    if (guest_named(engine, name))
+        return server_refuse_as(client, ERR_DENIED, engine_agency_of_name(engine, name, out) ? "guest.twice" : "guest.only-objects",
+                                WITH(name, name));
     if (recipients_id(engine, name, out)) return OK;
     return server_refuse_as(client, unknown, "agency.unknown", WITH(name, name));
 }
@@ -95,16 +100,42 @@ enum err exchange_object(struct engine *engine, struct client *client, struct by
     return err == OK ? OK : server_refuse_as(client, err, "object.read-failed", WITH(why, err_text(err)));
 }
 
+static enum err id_add(struct client *client, const uint8_t *id, uint8_t (*out)[AGENCY_ID_BYTES], size_t max, size_t *count) {
+    if (exchange_among(out, *count, id)) return OK;
+    if (*count == max) return server_refuse_as(client, ERR_LIMIT, "agencies.too-many", WITH(most, max));
+    memcpy(out[(*count)++], id, AGENCY_ID_BYTES);
+    return OK;
+}
+
 enum err exchange_agencies(struct engine *engine, struct client *client, const struct schema_list *names, enum err unknown,
                            uint8_t (*out)[AGENCY_ID_BYTES], size_t max, size_t *count) {
     struct pack_reader reader = pack_reader_of(names->values);
-    for (uint32_t i = 0; i < names->count; i++) {
+    enum err err = OK;
+    for (uint32_t i = 0; err == OK && i < names->count; i++) {
         uint8_t id[AGENCY_ID_BYTES];
-        enum err err = exchange_named(engine, client, pack_read_str(&reader), unknown, id);
-        if (err != OK) return err;
-        if (exchange_among(out, *count, id)) continue;
-        if (*count == max) return server_refuse_as(client, ERR_LIMIT, "agencies.too-many", WITH(most, max));
-        memcpy(out[(*count)++], id, AGENCY_ID_BYTES);
+        err = exchange_named(engine, client, pack_read_str(&reader), unknown, id);
+        if (err == OK) err = id_add(client, id, out, max, count);
     }
-    return OK;
+    return err;
+}
+
+enum err exchange_addressees(struct engine *engine, struct client *client, const struct schema_list *names,
+                             uint8_t (*out)[AGENCY_ID_BYTES], size_t max, size_t *count) {
+    const struct guest_rows *guests = guest_rows_of(engine);
+    struct pack_reader reader = pack_reader_of(names->values);
+    enum err err = OK;
+    for (uint32_t i = 0; err == OK && i < names->count; i++) {
+        const struct bytes name = pack_read_str(&reader);
+        uint8_t id[AGENCY_ID_BYTES];
+        if (addressee_all_guests(engine, name)) {
+            if (guests->count == 0) return server_refuse_as(client, ERR_DENIED, "guest.none");
+            for (size_t k = 0; err == OK && k < guests->count; k++)
+                if (!partner_suspended(engine, guests->rows[k].line.id))
+                    err = id_add(client, guests->rows[k].line.id, out, max, count);
+            continue;
+        }
+        if (!addressee_of_name(engine, name, id)) err = exchange_named(engine, client, name, ERR_DENIED, id);
+        if (err == OK) err = id_add(client, id, out, max, count);
+    }
+    return err;
 }

@@ -65,6 +65,9 @@ enum err exchange_object(struct engine *engine, struct client *client, struct by
 /* Converts a client's list of agency names to agency ids, and adds the ids to `out`, without duplicates, up to a total of `max`. */
 enum err exchange_agencies(struct engine *engine, struct client *client, const struct schema_list *names, enum err unknown,
                            uint8_t (*out)[AGENCY_ID_BYTES], size_t max, size_t *count);
+/* The same for the readers of an object, which may be guests. */
+enum err exchange_addressees(struct engine *engine, struct client *client, const struct schema_list *names,
+                             uint8_t (*out)[AGENCY_ID_BYTES], size_t max, size_t *count);
 
 MODULE_STATE_AS(share_rows, records);
 MODULE_STATE_AS(inquiry_rows, records);

@@ -35,6 +35,7 @@
 #include "node/engine/sharing/passing/correct_kept.h"
 #include "node/engine/base/policy/kept.h"
 #include "node/formats/misp/misp_amend.h"
+#include "node/engine/base/runtime/guest_rows.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -120,11 +121,11 @@ static enum err readers_add(struct engine *engine, struct publication *publicati
         buf_put(&publication->withheld, bytes_of_buf(&holders->withheld));
     publication->everybody = holders->everybody;
     publication->named = !publication->everybody;
-    for (size_t i = 1; i < gossip_agency_count(engine->gossip) && err == OK; i++) {
-        const uint8_t *id = gossip_agency(engine->gossip, i)->id;
+    for (size_t i = 1; i < recipient_count(engine) && err == OK; i++) {
+        const uint8_t *id = recipient_at(engine, i);
         if ((holders_agency(holders, id) || is_newcomer(engine, holders, id)) &&
             !refusal_for(engine, publication, id, item, holders->agencies.size / 8))
-            err = recipients_add(engine, publication, i, NULL);
+            err = guest_is(id) ? recipients_add_guest(engine, publication, id, NULL) : recipients_add(engine, publication, i, NULL);
     }
     recipients_close(engine, publication);
     publication->open = true;
@@ -248,8 +249,8 @@ static void older_find(struct engine *engine, struct correcting *correcting, con
     const uint64_t kept_ms = narrow_oldest_kept(engine, current->id);
     const struct stored_versions stored = stored_rivals(engine, current->id);
     struct holders holders = {0};
-    for (size_t i = 1; stored.count > 0 && i < gossip_agency_count(engine->gossip); i++) {
-        const uint8_t *id = gossip_agency(engine->gossip, i)->id;
+    for (size_t i = 1; stored.count > 0 && i < recipient_count(engine); i++) {
+        const uint8_t *id = recipient_at(engine, i);
         const struct stored_version *held = holders_version_at(engine, stored, id);
         if (!held || held->version.modified_ms < kept_ms || held->version.modified_ms >= current->modified_ms) continue;
         buf_put_raw(out, id, AGENCY_ID_BYTES);
@@ -260,8 +261,7 @@ static void older_find(struct engine *engine, struct correcting *correcting, con
         size_t pinned = 0;
         if (!stored.list[i].shown || !holders_own(engine, &stored.list[i])) continue;
         holders_of(engine, stored, stored.list[i].version.modified_ms, NULL, &holders);
-        for (size_t k = 1; k < gossip_agency_count(engine->gossip); k++)
-            pinned += holders_agency(&holders, gossip_agency(engine->gossip, k)->id);
+        for (size_t k = 1; k < recipient_count(engine); k++) pinned += holders_agency(&holders, recipient_at(engine, k));
         correcting->recalls = holders.unknown || holders.stranger || pinned < holders.agencies.size / 8;
     }
     holders_free(&holders);
@@ -335,16 +335,16 @@ static void readers_tell(struct engine *engine, struct correcting *correcting, c
     size_t pinned = 0;
     holders_of(engine, stored, before->modified_ms, NULL, &holders);
     correcting->recalls |= correcting->raised || earlier_elsewhere(engine, stored, before->modified_ms) || holders.unknown;
-    for (size_t i = 1; i < gossip_agency_count(engine->gossip) && item_decode(&item, bytes_of_buf(&current->item)) == OK; i++) {
-        const struct agency *agency = gossip_agency(engine->gossip, i);
-        const bool holds = holders_agency(&holders, agency->id), gets = gets_correction(correcting, agency->id);
-        if (!holds && !gets && !ids_have_agency(bytes_of_buf(&correcting->behind), agency->id)) continue;
-        const bool basic = agency_is_basic(engine, agency->id); /* it would keep what is replaced */
-        const char *note = gets ? NULL : refusal_for(engine, &current->publication, agency->id, &item, holders.agencies.size / 8);
+    for (size_t i = 1; i < recipient_count(engine) && item_decode(&item, bytes_of_buf(&current->item)) == OK; i++) {
+        const uint8_t *id = recipient_at(engine, i);
+        const bool holds = holders_agency(&holders, id), gets = gets_correction(correcting, id);
+        if (!holds && !gets && !ids_have_agency(bytes_of_buf(&correcting->behind), id)) continue;
+        const bool basic = !guest_is(id) && agency_is_basic(engine, id); /* it would keep what is replaced */
+        const char *note = gets ? NULL : refusal_for(engine, &current->publication, id, &item, holders.agencies.size / 8);
         if (!gets && !note) note = "it has the object with another label or other marks";
         if (!note) note = basic ? "it runs a basic node, so the earlier version is recalled as well" : "";
         correcting->recalls |= !gets || basic;
-        document_row(&correcting->readers, KEY("agency", AGENCY(engine, agency->id)), KEY("gets", gets ? "correction" : "recall"),
+        document_row(&correcting->readers, KEY("agency", addressee_name(engine, id)), KEY("gets", gets ? "correction" : "recall"),
                      KEY("note", note));
         pinned += holds;
     }

@@ -15,6 +15,7 @@
 #include "node/engine/base/runtime/answer.h"
 #include "node/formats/misp/misp_amend.h"
 #include "node/formats/misp/misp_archive.h"
+#include "node/access/guests.h"
 
 #include <stdio.h>
 #include <sys/param.h>
@@ -26,7 +27,8 @@ bool correct_kept_find(struct engine *engine, const struct client *client, struc
     const struct stored_versions stored = stored_versions(engine, id);
     const struct stored_version *kept = stored_current(stored, author);
     for (size_t i = 0; !kept && client->principal.role == BY_LOGIN && i < stored.count; i++)
-        if (stored.list[i].current && list_is_author(stored.list[i].author)) kept = &stored.list[i];
+        if (stored.list[i].current && list_is_author(stored.list[i].author) && !guest_is(stored.list[i].author))
+            kept = &stored.list[i];
     if (!kept || object_view_at(engine, &view, kept->cursor) != OK || !object_shown(engine, &client->principal, &view) ||
         !list_set(kept_list(&view.item)) || lifetime_over(&view.item, engine_wall_ms(engine)))
         return false;

@@ -21,6 +21,7 @@
 #include "node/formats/stix/properties.h"
 #include "node/formats/values/own_list.h"
 #include "node/formats/values/stixid.h"
+#include "node/engine/base/runtime/guest_rows.h"
 
 #include <stdio.h>
 
@@ -63,9 +64,24 @@ static enum err part_read(struct turn *turn, struct bytes id, struct object_view
 
 /* --- copies --- */
 
+/* Appends the object with one more member. A guest's name needs no escapes. */
+static void source_put(struct buf *out, struct bytes object, const char *source) {
+    while (object.size > 0 && object.data[--object.size] != '}') {
+    }
+    buf_put(out, object);
+    buf_put_format(out, ",\"" ORIGINALS_SOURCE_KEY "\":\"%s\"}", source);
+}
+
 static enum err copy_send(struct turn *turn, const struct item *item) {
     SCOPED struct buf line = {0}, document = {0};
-    markrefs_put(&line, item->text, markrefs_label_of(item, item->tlp), NULL);
+    SCOPED struct buf named = {0};
+    if (guest_is(turn->sharing->author) && item->tlp > TLP_GREEN) {
+        turn->sharing->above_green++;
+        return OK;
+    }
+    if (guest_is(turn->sharing->author)) source_put(&named, item->text, engine_agency_name(turn->engine, turn->sharing->author));
+    if (named.failed) return ERR_MEMORY;
+    markrefs_put(&line, named.size > 0 ? bytes_of_buf(&named) : item->text, markrefs_label_of(item, item->tlp), NULL);
     conditions_put(&line, 0, item->marks);
     document_map(&document, KEY("text", bytes_of_buf(&line)));
     const enum err err = line.failed ? ERR_MEMORY : buf_result(&document);
@@ -146,6 +162,8 @@ static enum err finish(struct client *client, bool kept) {
     for (enum misp_stay stay = 0; stay < MISP_STAY_COUNT; stay++)
         if (sharing->left_out[stay] > 0 && misp_stay_text(stay))
             document_row(&left, KEY("count", sharing->left_out[stay]), KEY("reason", misp_stay_text(stay)));
+    if (sharing->above_green > 0)
+        document_row(&left, KEY("count", sharing->above_green), KEY("reason", "parts of a guest's above TLP:GREEN"));
     document_map(&document, KEY("file", bytes_begins(bytes_of_text(sharing->id), "file--")), KEY("kept", kept),
                  KEY("left_out", &left), KEY("restricted", &sharing->restricted),
                  KEY("restricted_count", sharing->restricted_count));
@@ -213,6 +231,9 @@ static enum err begin(struct engine *engine, struct client *client, const struct
     /* A list that an earlier release has fetched has attributes without their head. */
     if (err == ERR_NOT_FOUND && event) return parts_want(sharing, engine, ask->id, NULL);
     if (err != OK || !object_shown(engine, &client->principal, &view)) return err == OK ? ERR_NOT_FOUND : err;
+    if (guest_is(sharing->author) && view.item.tlp > TLP_GREEN)
+        return server_refuse_as(client, ERR_DENIED, "guest.share", WITH(name, engine_agency_name(engine, sharing->author)),
+                                WITH(label, tlp_name(view.item.tlp)));
     misp_id(head, MISP_HEAD, property_event(view.item.text, (uint8_t[UUID_CHARS]){0}));
     if (event || object) err = parts_want(sharing, engine, bytes_of_text(head), object ? sharing->id : NULL);
     want(sharing, ask->id, false); /* a head goes last, so that its parts are there when it arrives */
@@ -226,6 +247,7 @@ enum err kept_share_ask(struct engine *engine, struct client *client, const stru
     server_later(client, frame->tag, go_on);
     if (err == OK) return go_on(engine, client);
     kept_sharing_left(engine, client);
+    if (err == ERR_DENIED) return err;
     return err == ERR_NOT_FOUND ? finish(client, false)
                                 : server_refuse_as(client, err, "whole.unreadable", WITH(why, err_text(err)));
 }

@@ -24,6 +24,7 @@ struct kept_sharing {
     uint64_t left_out[MISP_STAY_COUNT];
     struct document_rows restricted;
     uint64_t restricted_count;
+    uint64_t above_green; /* parts of a guest's that stay here for their label */
 };
 CLIENT_STATE(kept_sharing);
 

@@ -143,6 +143,7 @@ void reshare_take(struct engine *engine, struct store_batch *batch, const struct
 void reshare_recalled(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                       const struct recall *recall) {
     struct records *records = share_rows_of(engine);
+    passed_on_guests(engine, batch, node_id, recall);
     for (size_t i = 0; i < records->count; i++) {
         struct share_row row;
         if (!share_row_read(&row, records_at(records, i)) || row.gone || row.seq != recall->block) continue;

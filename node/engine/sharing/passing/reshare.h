@@ -9,10 +9,13 @@
 #include "node/engine/base/ledger/ledger.h"
 #include "node/engine/holdings/objects/object.h"
 #include "node/engine/sharing/exchange/leaving.h"
+#include "node/engine/base/memory/copied.h"
 
 struct recall_place;
 
 struct sharing {
+    uint64_t cursor; /* where it is stored here */
+    struct item_place place;
     struct buf encoded; /* a copy of the object, because building its proof may invalidate pointers into the store's pages */
     struct item item;
     struct marks marks;

@@ -10,8 +10,9 @@
 #include "node/engine/sharing/exchange/reply.h"
 #include "node/engine/sharing/exchange/dialogue.h"
 #include "node/formats/stix/file_object.h"
+#include "node/engine/base/runtime/guest_rows.h"
 
-#define READERS_MAX 64
+#define READERS_MAX (64 + GUESTS_MAX)
 
 static enum err refuse(const struct sharing *sharing, struct client *client, const char *name, enum err err) {
     if (sharing->verdict.allow || !sharing->verdict.rule)
@@ -45,7 +46,7 @@ static enum err share_all(struct sharing *sharing, struct engine *engine, struct
     uint8_t readers[READERS_MAX][AGENCY_ID_BYTES];
     size_t count = 0, at = 0;
     struct document_rows rows = {0};
-    enum err err = exchange_agencies(engine, client, &ask->readers, ERR_DENIED, readers, READERS_MAX, &count);
+    enum err err = exchange_addressees(engine, client, &ask->readers, readers, READERS_MAX, &count);
     if (err != OK) return err;
     struct sharing piece = {0};
     bool torn = false;
@@ -54,7 +55,9 @@ static enum err share_all(struct sharing *sharing, struct engine *engine, struct
         sharing->cause = of_item;
         err = sharing_to(sharing, engine, batch, readers[at]);
         const bool known = err == ERR_EXISTS;
-        document_row(&rows, KEY("reader", AGENCY(engine, readers[at])), KEY("state", known ? "known" : "shared"));
+        document_row(&rows,
+                     KEY("reader", guest_is(readers[at]) ? addressee_name(engine, readers[at]) : AGENCY(engine, readers[at])),
+                     KEY("state", known ? "known" : "shared"));
         if (known) err = OK;
         if (err == OK) torn = (err = content_share(sharing, &piece, engine, batch, readers[at])) != OK;
     }
@@ -63,7 +66,7 @@ static enum err share_all(struct sharing *sharing, struct engine *engine, struct
         (void)reply(client, frame, KEY("author", AGENCY(engine, sharing->author)), KEY("object", ask->object), KEY("shares", &rows),
                     KEY("title", TITLE_OF(&sharing->item)), KEY("tlp", tlp_name(sharing->item.tlp)));
     buf_free(&rows.values);
-    return err == OK ? OK : refuse(torn ? &piece : sharing, client, engine_agency_name(engine, readers[at > 0 ? at - 1 : 0]), err);
+    return err == OK ? OK : refuse(torn ? &piece : sharing, client, addressee_name(engine, readers[at > 0 ? at - 1 : 0]), err);
 }
 
 enum err reshare_ask(struct engine *engine, struct client *client, const struct frame *frame) {

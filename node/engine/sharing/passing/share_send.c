@@ -12,6 +12,8 @@
 #include "node/engine/base/runtime/runtime.h"
 #include "node/engine/base/policy/facts.h"
 #include "node/engine/base/policy/completeness.h"
+#include "node/engine/holdings/objects/guest_objects.h"
+#include "node/engine/base/runtime/guest_rows.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -26,6 +28,8 @@ static enum err refuse(struct sharing *sharing, enum err err, const char *rule, 
 
 enum err sharing_begin(struct sharing *sharing, const struct engine *engine, const struct object_view *view) {
     memcpy(sharing->author, view->author, AGENCY_ID_BYTES);
+    sharing->cursor = view->cursor;
+    sharing->place = item_place_of(&view->head, view->cursor);
     buf_put(&sharing->encoded, view->encoded);
     enum err err = buf_result(&sharing->encoded);
     if (err == OK) err = item_decode(&sharing->item, bytes_of_buf(&sharing->encoded));
@@ -154,10 +158,21 @@ static enum err reader_judge(struct sharing *sharing, struct engine *engine, con
     return !allowed ? ERR_DENIED : sent ? ERR_EXISTS : OK;
 }
 
+/* No permission reaches a guest, so none can be asked for. */
+static enum err guest_share(struct sharing *sharing, struct engine *engine, const struct store_batch *batch, const uint8_t *guest) {
+    if (!leaving_allowed(engine, &sharing->leaving, guest, &sharing->verdict, &sharing->cause)) return ERR_DENIED;
+    if (share_needs_permission(sharing->item.tlp, &sharing->marks))
+        return refuse(sharing, ERR_DENIED, "reader.guest", "its markings need its author's permission, and a guest gets none");
+    if (guest_has(engine, guest, sharing->place)) return ERR_EXISTS;
+    if (batch) guest_share_note(engine, guest, sharing->cursor);
+    return OK;
+}
+
 enum err sharing_to(struct sharing *sharing, struct engine *engine, struct store_batch *batch, const uint8_t *reader) {
     SCOPED struct buf permission = {0};
     sharing->lacks = NULL;
     sharing->askable = false;
+    if (guest_is(reader)) return guest_share(sharing, engine, batch, reader);
     enum err err = reader_judge(sharing, engine, reader, &permission);
     if (err == OK) {
         err = sharing_say(sharing, engine, batch, bytes_of_buf(&permission), reader, 1, sharing->verdict.carriage);

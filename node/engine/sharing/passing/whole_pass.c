@@ -12,10 +12,11 @@
 #include "node/engine/base/runtime/request_answers.h"
 #include "node/engine/base/runtime/runtime.h"
 #include "node/formats/stix/title.h"
+#include "node/engine/base/runtime/guest_rows.h"
 
 #include <string.h>
 
-#define READERS_MAX 64
+#define READERS_MAX (64 + GUESTS_MAX)
 
 enum fate { FATE_GOES, FATE_KNOWN, FATE_NEEDS, FATE_ASKED, FATE_REFUSED };
 static const char *const FATES[] = {"goes", "known", "needs", "asked", "refused"};
@@ -41,8 +42,7 @@ static enum err begin(struct passing *passing, struct engine *engine, struct cli
     *passing = (struct passing){.engine = engine, .client = client, .ask = ask};
     engine_settle(engine); /* every listed permission is on disk, and can be proved */
     prove_many_begin(engine);
-    enum err err =
-        exchange_agencies(engine, client, &ask->readers, ERR_DENIED, passing->readers, READERS_MAX, &passing->reader_count);
+    enum err err = exchange_addressees(engine, client, &ask->readers, passing->readers, READERS_MAX, &passing->reader_count);
     if (err == OK) err = whole_asked(&passing->whole, engine, client, ask, ask->other);
     if (err == OK && passing->whole.authors) return server_refuse_as(client, ERR_DENIED, "whole.ambiguous");
     if (err == OK && passing->reader_count * passing->whole.count > WHOLE_OBJECTS_MAX)
@@ -160,7 +160,7 @@ static enum err reader_share(struct passing *passing, const uint8_t *reader) {
     if (err == OK && whole->heads > 0 && passing->fate > FATE_KNOWN)
         return head_refuse(passing, reader, passing->fate == FATE_NEEDS ? ": ask its author first" : "");
     /* A share that has no row would not follow its author's recall. */
-    if (shares->count + (queue->next - queue->first) + whole->count > RECORDS_MAX)
+    if (!guest_is(reader) && shares->count + (queue->next - queue->first) + whole->count > RECORDS_MAX)
         return server_refuse_as(passing->client, ERR_DENIED, "pass.records-full", WITH(most, RECORDS_MAX));
     for (size_t i = 0; err == OK && i < whole->count; i++) {
         const struct whole_part *part = &whole->parts[(i + whole->heads) % whole->count];

@@ -6,6 +6,7 @@
 #include "node/engine/base/policy/principals.h"
 #include "node/engine/base/runtime/acting.h"
 #include "node/engine/base/runtime/commonplace.h"
+#include "node/engine/base/runtime/guest_rows.h"
 
 #include <string.h>
 
@@ -23,8 +24,8 @@ static bool refuse(struct engine *engine) {
 }
 
 static bool reaches(const struct engine *engine, const struct principal *token, const uint8_t *agency_id) {
-    return agency_is_own(engine, agency_id) || list_is_author(agency_id) ||
-           principal_addresses(engine, token, bytes_of_text(engine_agency_name(engine, agency_id)));
+    return agency_is_own(engine, agency_id) || (list_is_author(agency_id) && !guest_is(agency_id)) ||
+           principal_addresses(engine, token, bytes_of_text(addressee_name(engine, agency_id)));
 }
 
 bool addressing_everybody(struct engine *engine) { return !token_of(engine) || refuse(engine); }
@@ -50,8 +51,9 @@ static bool holders_reached(struct engine *engine, struct bytes id, uint64_t upt
             continue;
         holders_of(engine, stored, each->version.modified_ms, NULL, &holders);
         reached = !holders.unknown;
-        for (size_t i = 0; reached && i < engine->name_count; i++)
-            reached = !holders_agency(&holders, engine->names[i].agency_id) || reaches(engine, token, engine->names[i].agency_id);
+        for (size_t i = 0; reached && i < addressee_count(engine); i++)
+            reached = !holders_agency(&holders, addressee_at(engine, i)->agency_id) ||
+                      reaches(engine, token, addressee_at(engine, i)->agency_id);
     }
     holders_free(&holders);
     return reached || refuse(engine);

@@ -13,6 +13,7 @@
 #include "node/formats/json/document_map.h"
 #include "node/formats/stix/correction.h"
 #include "node/formats/values/own_list.h"
+#include "node/access/guests.h"
 
 #include <string.h>
 
@@ -44,7 +45,7 @@ static enum err events_open(struct client *client, struct events **out) {
 static enum err terms_take(const struct engine *engine, struct events *events, struct client *client, const struct ask_event *ask) {
     const struct list_id list = publishing_of(client)->publication.list;
     if (ask->uuids.size % UUID_BYTES != 0) return ERR_FORMAT;
-    if (list_set(list) && (!own_list_is(list, engine->agency_id) || ask->source != 0)) return ERR_FORMAT;
+    if (list_set(list) && (!(own_list_is(list, engine->agency_id) || guest_list_is(list)) || ask->source != 0)) return ERR_FORMAT;
     if (client->principal.role != BY_LOGIN && (ask->certain || ask->source != 0))
         return server_refuse_as(client, ERR_DENIED, "publish.events-operator");
     events->certain = ask->certain;

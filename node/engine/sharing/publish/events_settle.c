@@ -17,6 +17,7 @@
 #include "node/engine/base/runtime/runtime.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/misp/misp_put.h"
+#include "node/engine/base/runtime/guest_rows.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -47,10 +48,10 @@ enum power { POWER_ABSENT, POWER_RECALLS, POWER_BARRED, POWER_HIDDEN }; /* of se
 static bool addresses_all(const struct settling *work, const struct holders *holders) {
     const struct engine *engine = work->engine;
     size_t named = 0;
-    for (size_t i = 0; i < engine->name_count; i++) {
-        const uint8_t *id = engine->names[i].agency_id;
+    for (size_t i = 0; i < addressee_count(engine); i++) {
+        const uint8_t *id = addressee_at(engine, i)->agency_id;
         named += holders_agency(holders, id) &&
-                 principal_addresses(engine, &work->client->principal, bytes_of_text(engine_agency_name(engine, id)));
+                 principal_addresses(engine, &work->client->principal, bytes_of_text(addressee_name(engine, id)));
     }
     return holders->shown && !holders->unknown && !holders->stranger && named == holders->agencies.size / 8;
 }
@@ -87,7 +88,7 @@ static enum power power_over(const struct settling *work, struct bytes id) {
     struct object_view view;
     if (!events_published(engine, work->client, id)) return POWER_ABSENT;
     if (is_later(work, id)) return POWER_HIDDEN;
-    if (principal->role == BY_LOGIN) return POWER_RECALLS;
+    if (principal->role & (BY_LOGIN | BY_GUEST)) return POWER_RECALLS;
     const struct list_id list = publishing_of(work->client)->publication.list;
     uint8_t author[AGENCY_ID_BYTES];
     list_author(author, list);
@@ -156,7 +157,9 @@ static void event_fold(struct settling *work, struct event_state *state, const s
     struct buf next = {0};
     bool stay = false;
     awaited_put(&next, work, state, has);
-    const bool doubt = changed && doubtful(events, (had.size - next.size) / UUID_BYTES, has.size / UUID_BYTES);
+    /* A guest's MISP pushes each event whole, and no person is there to overrule a doubt. */
+    const bool doubt =
+        changed && !guest_list_is(list_of(work)) && doubtful(events, (had.size - next.size) / UUID_BYTES, has.size / UUID_BYTES);
     buf_put(&next, has);
     for (size_t at = 0; at < had.size; at += UUID_BYTES) {
         const uint8_t *uuid = had.data + at;

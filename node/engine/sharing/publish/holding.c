@@ -33,6 +33,7 @@
 #include "node/formats/values/stixid.h"
 #include "node/neverblock/shipped.h"
 #include "node/formats/values/cve.h"
+#include "node/engine/base/runtime/guest_rows.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -77,8 +78,13 @@ struct tally {
     size_t own_count;
 };
 
+/* A guest's label binds this agency as a partner's does, and its values free none. */
+static bool is_ours(const struct engine *engine, const uint8_t *author) {
+    return agency_is_own(engine, author) || (list_is_author(author) && !guest_is(author));
+}
+
 static struct holder holder_of(const struct engine *engine, const struct object_view *view) {
-    struct holder holder = {.tlp = view->item.tlp, .own = agency_is_own(engine, view->author) || list_is_author(view->author)};
+    struct holder holder = {.tlp = view->item.tlp, .own = is_ours(engine, view->author)};
     struct finding_head head;
     struct marks marks;
     holder.notified = holder.own && finding_head_pick(&head, &view->item);
@@ -269,7 +275,7 @@ static void restriction_note(void *context, const struct restriction *restrictio
     if (!((user->labels | user->group_labels) >> holder.tlp & 1)) return;
     if (user->exit != POLICY_LOCAL && ((secrecy->closed >> user->exit & 1) || !scope_takes(&user->scope, secrecy_group(secrecy))))
         return;
-    holder.own = agency_is_own(ask->engine, restriction->author) || list_is_author(restriction->author);
+    holder.own = is_ours(ask->engine, restriction->author);
     memcpy(holder.author, restriction->author, AGENCY_ID_BYTES);
     memcpy(holder.via, restriction->via, AGENCY_ID_BYTES);
     memcpy(holder.group_id, secrecy->group_id, HASH_BYTES);
@@ -299,8 +305,9 @@ static bool needed_source(const struct tally *tally, uint64_t cursor) {
     bool beyond = true;
     for (const struct holder *each = tally->restricting; beyond && each < tally->restricting + tally->restricting_count; each++) {
         beyond = own.tlp < each->tlp;
-        for (size_t i = 0; !beyond && i < engine->name_count; i++)
-            beyond = holders_agency(&holders, engine->names[i].agency_id) && !in_audience(engine, each, engine->names[i].agency_id);
+        for (size_t i = 0; !beyond && i < addressee_count(engine); i++)
+            beyond = holders_agency(&holders, addressee_at(engine, i)->agency_id) &&
+                     !in_audience(engine, each, addressee_at(engine, i)->agency_id);
     }
     holders_free(&holders);
     return beyond;
@@ -320,8 +327,8 @@ static struct holder tally_against(const struct tally *tally) {
 /* Whoever marks one of these could stop all that mentions it. */
 static bool is_everybodys(const struct engine *engine, struct observable value) {
     if (value.kind == OBSERVABLE_TEXT) return cve_only(value.value);
-    for (size_t i = 0; value.kind == OBSERVABLE_DOMAIN && i < engine->name_count; i++)
-        if (bytes_equal_text(value.value, engine_agency_name(engine, engine->names[i].agency_id))) return true;
+    for (size_t i = 0; value.kind == OBSERVABLE_DOMAIN && i < addressee_count(engine); i++)
+        if (bytes_equal_text(value.value, engine_agency_name(engine, addressee_at(engine, i)->agency_id))) return true;
     if ((value.kind == OBSERVABLE_IPV4 || value.kind == OBSERVABLE_IPV6) && export_value_judge(value) == EXPORT_LOCAL) return true;
     if (value.kind == OBSERVABLE_DOMAIN && shipped_service(value.value)) return true;
     return neverblock_explain(engine, value).word == LISTS_STOPPED;

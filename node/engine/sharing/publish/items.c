@@ -28,6 +28,7 @@
 #include "node/store/read_failures.h"
 #include "node/engine/base/policy/groups.h"
 #include "node/engine/base/ownlog/novelty.h"
+#include "node/engine/holdings/objects/guest_objects.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -76,7 +77,7 @@ static bool all_have_later(struct engine *engine, const struct buf *lacks, const
     bool any = false;
     for (const uint8_t *id = lacks->data; id && id < lacks->data + lacks->size; id += AGENCY_ID_BYTES) {
         if (memcmp(id, engine->agency_id, AGENCY_ID_BYTES) == 0) continue;
-        if (later_versions_of(engine, item, engine_agency(engine, id)).read == 0) return false;
+        if (guest_is(id) || later_versions_of(engine, item, engine_agency(engine, id)).read == 0) return false;
         any = true;
     }
     return any;
@@ -101,8 +102,9 @@ static void later_judge(struct engine *engine, struct publication *publication, 
     for (size_t at = 0; at < lacks->size && verdict->err == OK; at += AGENCY_ID_BYTES) {
         const uint8_t *agency_id = lacks->data + at;
         if (memcmp(agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0 || publisher_agency_reads(engine, agency_id)) continue;
-        if (later_versions_of(engine, item, engine_agency(engine, agency_id)).read == 0 &&
-            !owed_has(engine, agency_id, newest.newest))
+        if (guest_is(agency_id) ? guest_lacks(engine, agency_id, item->id, newest.newest)
+                                : later_versions_of(engine, item, engine_agency(engine, agency_id)).read == 0 &&
+                                      !owed_has(engine, agency_id, newest.newest))
             *verdict = ITEMS_REPLACED;
     }
 }
@@ -261,6 +263,19 @@ static bool is_same_list(struct engine *engine, const struct publication *public
     return (own && !list_set(publication->list)) || !object_ended(engine, head, cursor, held);
 }
 
+/* Adds the guests to those who lack an item that is stored already. False: there is none. */
+static bool guests_lack(struct engine *engine, struct publication *publication, const struct item *item) {
+    const size_t before = publication->lacks.size;
+    for (size_t at = 0; publication->parts && publisher_of(engine)->same.size > 0 && at < publication->agencies.size;
+         at += AGENCY_ID_BYTES) {
+        const uint8_t *id = publication->agencies.data + at;
+        if (guest_is(id) && guest_lacks(engine, id, item->id, publication->held))
+            buf_put_raw(&publication->lacks, id, AGENCY_ID_BYTES);
+    }
+    if (publication->lacks.failed) engine_fail(engine, "out of memory for a publication");
+    return publication->lacks.size > before;
+}
+
 /* The copy of a kept event's part has one date, but names its file, and its object's texts, only if those go too. */
 static bool is_shared_part(struct engine *engine, const struct item *item) {
     struct object_view original;
@@ -310,6 +325,7 @@ static void judge(struct engine *engine, struct publication *publication, struct
     is_new = is_new || (ended && (flags & CONTROL_ITEM_AGAIN)); /* what is still stored of it is about to go */
     bool known = decision->allow && !is_new && publisher_known(engine, publication, item, flags, is_same_list);
     if (is_new) publisher_known_none(engine);
+    if (decision->allow && guests_lack(engine, publication, item)) known = false;
     const bool relabelled =
         decision->allow && publisher_of(engine)->same.size > 0 && outdated_relabelled(engine, publication, item, flags);
     if (relabelled && (flags & CONTROL_ITEM_AGAIN)) { /* only a later publication makes its label count again */

@@ -9,6 +9,8 @@
 #include "node/formats/stix/comment.h"
 #include "node/engine/sharing/publish/omitted.h"
 #include "node/engine/holdings/objects/personal.h"
+#include "node/access/guests.h"
+#include "node/formats/stix/sensitive.h"
 
 #include <string.h>
 
@@ -70,8 +72,9 @@ static bool decide_each(struct engine *engine, struct publication *publication, 
         policy_context_fill(facts, engine, POLICY_PUBLISH, id);
         facts->reader.recipients = publication->recipients, facts->reader.named = publication->named;
         facts->reader.exception = publication->exception;
-        /* A missing key must not lose an acknowledged object. The partner's copy waits for the key. */
-        const bool waits = publication->acknowledged && ids_have_agency(bytes_of_buf(&publication->away), id);
+        /* A missing key must not lose an acknowledged object. The partner's copy waits for the key, and a guest is judged
+           again when it reads. */
+        const bool waits = publication->acknowledged && (guest_is(id) || ids_have_agency(bytes_of_buf(&publication->away), id));
         if (waits) {
             facts->reader.strength |= STRENGTH_PRESHARED;
             facts->reader.strength_there |= STRENGTH_ML_KEM;
@@ -140,6 +143,18 @@ static bool findings_stray(const struct engine *engine, const struct publication
     return false;
 }
 
+/* Is it of no kind that guests are refused for its text? */
+static bool is_plain(struct engine *engine, const struct item *item) {
+    return sensitive_itself(item) == 0 && !about_person(item->type, item->text) &&
+           !personal_belongs(engine, item, UNKNOWN_IS_NOBODY);
+}
+
+static bool has_guests(const struct publication *publication) {
+    for (size_t at = 0; at < publication->agencies.size; at += AGENCY_ID_BYTES)
+        if (guest_is(publication->agencies.data + at)) return true;
+    return false;
+}
+
 const struct verdict *items_decide(struct engine *engine, struct publication *publication, const struct item *item) {
     struct marks marks;
     struct policy_facts facts;
@@ -163,6 +178,7 @@ const struct verdict *items_decide(struct engine *engine, struct publication *pu
     if (findings_stray(engine, publication, item)) return &stray;
     if (!readers_fit(engine, publication, item, &unfit)) return &unfit;
     const bool by_text =
+        (has_guests(publication) && !is_plain(engine, item)) ||
         (engine->policy.protected_roles.count > 0 && item->marks.size > 0) ||
         (suspended_partners_of(engine)->rows.size > 0 && (about_type_may_be_person(item->type) || personal_may_belong(item->type)));
     if (!by_text && decided_before(engine, decision, item, object.tlp, until_ms, now_ms)) return &decision->verdict;
@@ -172,6 +188,6 @@ const struct verdict *items_decide(struct engine *engine, struct publication *pu
     if (decision->agreements) until_ms = item->valid_until_ms;
     decision->facts = engine->facts_changes;
     decision_remember(decision, item, object.tlp, until_ms, now_ms);
-    if (!general) decision->made_ms = 0;
+    if (!general || by_text) decision->made_ms = 0;
     return &decision->verdict;
 }

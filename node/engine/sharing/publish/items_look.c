@@ -11,6 +11,8 @@
 #include "node/formats/derived.h"
 #include "node/formats/stix/about.h"
 #include "node/formats/text/person.h"
+#include "node/engine/sharing/publish/listing.h"
+#include "node/access/guests.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -46,6 +48,9 @@ void items_look(struct engine *engine, struct publication *publication, const st
     static struct stricter_answer answer;
     const struct publisher *publisher = publisher_of(engine);
     if (!publication->user.set) return;
+    const char *full = listing_over_quota(engine, publication);
+    if (full) deny(verdict, GUEST_RULE_QUOTA, full);
+    if (full) return;
     if (!addressing_publishes(engine, publication, item, flags)) deny(verdict, ADDRESSING_RULE, ADDRESSING_REASON);
     if (verdict->err == OK) kind_judge(publication, item, verdict);
     if (verdict->err == OK) outdated_judge(engine, publication, item, flags, verdict);

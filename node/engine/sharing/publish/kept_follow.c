@@ -254,6 +254,7 @@ static enum err is_over(struct following *work, const struct item *copy, bool *o
     struct object_view original;
     char id[MISP_ID_BYTES];
     *over = false;
+    if (!originals_names(work->engine, copy, work->change.author)) return OK;
     for (int form = -1; form <= (of_event ? MISP_REPORT : -1); form++) {
         if (form >= 0) misp_id(id, (enum misp_form)form, stixid_uuid(copy->id));
         const struct object_name name = {work->change.author, form < 0 ? copy->id : bytes_of_text(id)};

@@ -9,5 +9,7 @@
 enum err listing_take(struct engine *engine, struct client *client, const struct ask_publish *ask);
 /* Makes the list known to the agency's nodes. Call it when the publication is open. */
 void listing_open(struct engine *engine, const struct publication *publication, const struct ask_publish *ask);
+/* Why a guest's publication may store nothing more; null: it may, or it is no guest's. */
+const char *listing_over_quota(struct engine *engine, const struct publication *publication);
 
 #endif

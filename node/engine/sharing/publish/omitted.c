@@ -14,6 +14,7 @@
 #include "node/formats/text/name_list.h"
 #include "node/store/keys.h"
 #include "crypto/units.h"
+#include "node/engine/base/runtime/guest_rows.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -113,7 +114,8 @@ void omitted_apply(struct engine *engine, struct publication *publication, const
         memcpy(&note, notes->data + at, sizeof note);
         if (has_id(&publication->omitted, sizeof note, note.agency_id)) continue;
         omitted_unseal(&publication->audience, note.agency_id);
-        if (!has_id(&publication->away, AGENCY_ID_BYTES, note.agency_id))
+        /* A guest waits for no copy: each object is decided for it when it reads. */
+        if (!guest_is(note.agency_id) && !has_id(&publication->away, AGENCY_ID_BYTES, note.agency_id))
             buf_put_raw(&publication->away, note.agency_id, AGENCY_ID_BYTES);
         note_keep(engine, publication, &note);
     }
@@ -169,7 +171,8 @@ void omitted_list_settle(struct engine *engine, const char *list, const struct b
 }
 
 bool omitted_open(const struct engine *engine, size_t index, struct omitted_note *out) {
-    if (!note_at(engine, index, out) || !engine_agency(engine, out->agency_id)) return false;
+    if (!note_at(engine, index, out) || !(engine_agency(engine, out->agency_id) || guest_find(engine, out->agency_id)))
+        return false;
     if (out->list[0]) return true;
     if (engine_wall_ms(engine) >= out->at_ms + KEPT_MS) return false;
     return is_basic(out) ? agency_is_basic(engine, out->agency_id) : follows_tie(engine, out->agency_id).label_max != TLP_NONE;

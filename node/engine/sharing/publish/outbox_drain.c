@@ -7,6 +7,7 @@
 #include "node/engine/sharing/publish/outbox_record.h"
 #include "node/engine/base/runtime/rows.h"
 #include "node/engine/base/runtime/runtime.h"
+#include "node/access/guests.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -58,6 +59,10 @@ static void audience_again(struct engine *engine, struct publication *publicatio
     size_t left_out = 0;
     for (size_t at = 0; at < agencies.size; at += AGENCY_ID_BYTES) {
         size_t index = 0;
+        if (guest_is(agencies.data + at)) {
+            left_out += recipients_add_guest(engine, publication, agencies.data + at, NULL) != OK;
+            continue;
+        }
         while (index < gossip_agency_count(engine->gossip) &&
                memcmp(gossip_agency(engine->gossip, index)->id, agencies.data + at, AGENCY_ID_BYTES) != 0)
             index++;
@@ -85,7 +90,7 @@ static void audience_again(struct engine *engine, struct publication *publicatio
 static bool own_secret_awaited(struct engine *engine, const struct publication *publication) {
     for (size_t at = 0; at < publication->agencies.size; at += AGENCY_ID_BYTES) {
         const uint8_t *id = publication->agencies.data + at;
-        if (memcmp(id, engine->agency_id, AGENCY_ID_BYTES) != 0 && sealing_needs_key(engine, id))
+        if (memcmp(id, engine->agency_id, AGENCY_ID_BYTES) != 0 && !guest_is(id) && sealing_needs_key(engine, id))
             return sealing_awaits_key(engine, engine->agency_id);
     }
     return false;

@@ -2,6 +2,7 @@
 #include "node/engine/holdings/objects/queued.h"
 #include "node/engine/base/runtime/runtime.h"
 #include "node/engine/sharing/publish/outbox.h"
+#include "node/engine/holdings/objects/guest_objects.h"
 
 #include <string.h>
 
@@ -30,6 +31,11 @@ static void notes_take(struct engine *engine, struct store_batch *batch, struct 
     const struct span *list = (const struct span *)(void *)runs.data;
     const size_t count = runs.size / sizeof *list;
     if (runs.failed) engine_fail(engine, "out of memory for the list of objects owed to an agency");
+    if (guest_is(agency_id)) {
+        const enum err err = guest_give(engine, batch, agency_id, list, count);
+        if (err != OK) engine_fail(engine, "objects cannot be addressed to a guest: %s", err_text(err));
+        return;
+    }
     if (set)
         owed_file(engine, batch, agency_id, bytes_of(NULL, 0), list, count);
     else

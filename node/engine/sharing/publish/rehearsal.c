@@ -13,6 +13,7 @@
 #include "node/engine/base/runtime/runtime.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/values/observable.h"
+#include "node/engine/base/runtime/guest_rows.h"
 
 #include <string.h>
 
@@ -89,8 +90,8 @@ void rehearsal_raised(struct engine *engine, struct client *client, const struct
     struct publishing *publishing = publishing_of(client);
     /* Then rehearsal_note counts those who are left out. */
     if (is_successor(engine, verdict) && narrows(engine, &publishing->publication, item, flags)) return;
-    for (size_t i = 1; i < gossip_agency_count(engine->gossip); i++) {
-        const uint8_t *id = gossip_agency(engine->gossip, i)->id;
+    for (size_t i = 1; i < recipient_count(engine); i++) {
+        const uint8_t *id = recipient_at(engine, i);
         struct object_view view;
         if (ids_have_agency(bytes_of_buf(&publishing->publication.agencies), id)) continue;
         const struct stored_version *held = holders_version_at(engine, stored_versions(engine, item->id), id);
@@ -186,8 +187,8 @@ static enum err agency_tell(struct engine *engine, struct client *client, uint64
     SCOPED struct buf document = {0};
     fates_add(&fates, hashtable_find(&rehearsal->agencies, get_be64(id)), rehearsal->torn);
     if (recipient) fates_add(&fates, &rehearsal->common, rehearsal->torn);
-    document_map(&document, KEY("agency", engine_agency_name(engine, id)), FATE_KEYS("goes", FATE_GOES),
-                 FATE_KEYS("known", FATE_KNOWN), FATE_KEYS("passed_over", FATE_PASSED_OVER), FATE_KEYS("recalled", FATE_RECALLED),
+    document_map(&document, KEY("agency", addressee_name(engine, id)), FATE_KEYS("goes", FATE_GOES), FATE_KEYS("known", FATE_KNOWN),
+                 FATE_KEYS("passed_over", FATE_PASSED_OVER), FATE_KEYS("recalled", FATE_RECALLED),
                  KEY("refused", fates.counts[FATE_REFUSED] + (recipient ? unread : 0)),
                  KEY("refused_named", names_of(&fates, FATE_REFUSED)), FATE_KEYS("replaced", FATE_REPLACED));
     enum err err = buf_result(&document);
@@ -203,7 +204,7 @@ enum err rehearsal_ask(struct engine *engine, struct client *client, const struc
     const uint64_t unread = ((const struct ask_verb_number *)frame->record)->number;
     enum err err = publishing_open(client);
     if (err == OK && publishing_of(client)->rehearsal.failed) err = ERR_MEMORY;
-    for (size_t i = 1; err == OK && i < gossip_agency_count(engine->gossip); i++)
-        err = agency_tell(engine, client, frame->tag, gossip_agency(engine->gossip, i)->id, unread);
+    for (size_t i = 1; err == OK && i < recipient_count(engine); i++)
+        err = agency_tell(engine, client, frame->tag, recipient_at(engine, i), unread);
     return err == OK ? server_counts(client, frame->tag, NULL, 0) : err;
 }

@@ -164,6 +164,7 @@ static void access_tell(struct engine *engine, const struct matter_visitor *visi
     for (size_t i = 1; i < gossip_agency_count(engine->gossip); i++)
         short_names_add(&partners, bytes_of_text(engine_agency_name(engine, gossip_agency(engine->gossip, i)->id)), ACCESS_BYTES);
     access_add(&tokens, engine, ACCESS_CONSTITUENTS);
+    access_add(&partners, engine, ACCESS_GUESTS);
     moment_text(moment, restored_of(engine)->note.backup_ms);
     hex_encode(hex, bytes_of(engine->node_id, 4));
     matter_id(&matter, MATTER_PROBLEM, "restored-%s", hex);

@@ -12,6 +12,7 @@
 #include "node/engine/sharing/siblings/shared_access.h"
 #include "node/engine/sharing/siblings/shared_pins.h"
 #include "node/engine/sharing/siblings/standings.h"
+#include "node/engine/base/runtime/guest_rows.h"
 
 #include <stdio.h>
 #include <sys/param.h>
@@ -33,7 +34,8 @@ static void line_name(char out[static ORIGIN_NAME_BYTES], const struct engine *e
 static void partner_name(char out[static ORIGIN_NAME_BYTES], const struct engine *engine, struct bytes key) {
     struct pin pin;
     const struct bytes earlier = pin_find(engine, key.data, &pin) != SIZE_MAX ? pin.name : bytes_of(NULL, 0);
-    name_or_hex(out, engine_agency(engine, key.data) ? bytes_of_text(engine_agency_name(engine, key.data)) : earlier, key);
+    const bool named = engine_agency(engine, key.data) || guest_find(engine, key.data);
+    name_or_hex(out, named ? bytes_of_text(addressee_name(engine, key.data)) : earlier, key);
 }
 
 void grant_group_name(char out[static ORIGIN_NAME_BYTES], const struct engine *engine, struct bytes key) {
@@ -116,6 +118,7 @@ static enum err policy_state_impose(struct engine *engine, struct bytes key, str
 static const struct grant_kind KINDS[] = {
     {ACCESS_TOKENS, "token", 0, line_name, rights_back},
     {ACCESS_CONSTITUENTS, "token", 0, line_name, rights_back},
+    {ACCESS_GUESTS, "guest", 0, line_name, rights_back},
     {ACCESS_CLIENTS, "client", 0, line_name, rights_back},
     {ACCESS_USERS, "user", 0, line_name, rights_back},
     {ACCESS_RIGHTS, "user-rights", 0, line_name, rights_back},

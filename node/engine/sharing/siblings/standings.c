@@ -6,6 +6,7 @@
 #include "node/engine/base/runtime/runtime.h"
 #include "node/engine/sharing/exchange/reply.h"
 #include "node/engine/sharing/siblings/suspensions.h"
+#include "node/engine/base/runtime/guest_rows.h"
 
 #define STRICTEST (STANDING_THIRD_COUNTRY | STANDING_SUSPENDED)
 
@@ -49,7 +50,7 @@ enum err standing_ask_set(struct engine *engine, struct client *client, const st
     const unsigned bit = suspends || resumes ? STANDING_SUSPENDED : STANDING_THIRD_COUNTRY;
     const bool sets = suspends || bytes_equal_text(ask->verb, "third-country");
     uint8_t id[AGENCY_ID_BYTES];
-    if (!engine_agency_of_name(engine, ask->name, id) || memcmp(id, engine->agency_id, AGENCY_ID_BYTES) == 0)
+    if (!addressee_of_name(engine, ask->name, id) || memcmp(id, engine->agency_id, AGENCY_ID_BYTES) == 0)
         return server_refuse_as(client, ERR_NOT_FOUND, "partner.unknown");
     if (resumes && partner_pinned_by_thief(engine, id)) return server_refuse_as(client, ERR_DENIED, "partner.of-thief");
     const bool bound = is_bound(engine, id);

@@ -26,6 +26,7 @@ struct theft_rule theft_rule_of_fact(unsigned kind) {
     case FACT_STANDING_HOLD: return REVIEW("standing-hold", "comity evidence list");
     case FACT_LIST: return REVIEW("list", "comity publication list");
     case FACT_COPIED: return REVIEW("later-copy", "comity publication list");
+    case FACT_GUESTS: return REVIEW("guest-address", "comity guest list");
     case FACT_EVENT: return REVIEW("misp-event", "comity publication list");
     case FACT_PUBLICATION_HANDED:   /* the recall itself is listed */
     case FACT_PUBLICATION_COMMENTS: /* the publication itself is listed */
@@ -81,6 +82,7 @@ struct theft_rule theft_rule_of_setting(unsigned kind) {
     case ACCESS_FACTOR: return REVIEW("one-time-codes", "comity user list");
     case ACCESS_TOKENS:
     case ACCESS_CONSTITUENTS:
+    case ACCESS_GUESTS:
     case ACCESS_CLIENTS:
     case ACCESS_USERS:
     case ACCESS_RIGHTS:

@@ -12,6 +12,7 @@
 #include "node/engine/sharing/exchange/exchange.h"
 #include "node/store/keys.h"
 #include "node/engine/base/runtime/carried.h"
+#include "node/access/guests.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -79,10 +80,13 @@ static struct note *note_of(struct engine *engine, struct renewals *renewals, co
 void renewals_note(struct engine *engine, const struct publication *publication) {
     struct renewals *renewals = renewals_of(engine);
     const struct buf *same = &publisher_of(engine)->same;
-    if (!bytes_equal(bytes_of_buf(&renewals->agencies), bytes_of_buf(&publication->agencies))) {
+    SCOPED struct buf agencies = {0};
+    for (size_t at = 0; at < publication->agencies.size; at += AGENCY_ID_BYTES)
+        if (!guest_is(publication->agencies.data + at)) buf_put_raw(&agencies, publication->agencies.data + at, AGENCY_ID_BYTES);
+    if (!bytes_equal(bytes_of_buf(&renewals->agencies), bytes_of_buf(&agencies))) {
         renewals_send(engine);
         buf_clear(&renewals->agencies);
-        buf_put(&renewals->agencies, bytes_of_buf(&publication->agencies));
+        buf_put(&renewals->agencies, bytes_of_buf(&agencies));
     }
     for (size_t at = 0; at < same->size; at += 16) {
         struct page_head head;

@@ -76,6 +76,7 @@ static const struct {
     {BY_WEB,
      ",figures,watch,held,keep,markings,layouts,user salt,user login,user welcome,user passphrase,sso offer,sso begin,sso finish,"},
     {BY_SSO, ",sso found,sso next,sso token,"},
+    {BY_GUEST, ",guest hello,guest known,guest delivered,misp feed,markings,publish,publish items,publish commit,"},
     {BY_PORTAL, ",constituent page,constituent answer,"},
     {BY_FETCH,
      ",fetch done,publish,publish items,publish commit,publication draft,edition,edition end,notify begin,notify send,notify end,"},
@@ -100,7 +101,7 @@ static const char not_for_logins[] =
     "user passphrase,factor offer,factor enrol,factor show,own passphrase,misp search,"
     "sso offer,sso begin,sso finish,sso found,sso next,sso token,fetch done,parcel next,privacy preview,"
     "constituent page,constituent answer,constituent mail,constituent mail failed,"
-    "key begin,key resume,key end,privacy erase,";
+    "key begin,key resume,key end,privacy erase,guest hello,guest known,guest delivered,";
 
 static bool listed(const char *names, const char *name) {
     char text[64];

@@ -21,6 +21,8 @@
 #include "node/formats/values/own_list.h"
 #include "node/engine/holdings/objects/walk.h"
 #include "node/engine/base/runtime/list_rows.h"
+#include "node/access/guests.h"
+#include "node/engine/holdings/objects/originals.h"
 
 #include <string.h>
 
@@ -64,7 +66,9 @@ enum err belongings_event(struct belongings *belongings, struct engine *engine, 
     walk_find(&walk, (struct observable){OBSERVABLE_TEXT, head});
     while (walk_next(&walk, &view)) {
         misp_id(id, MISP_HEAD, property_event(view.item.text, (uint8_t[UUID_CHARS]){0}));
-        if (author_is_ours(engine, view.author) && bytes_equal_text(head, id))
+        /* A guest may put any id into its event. */
+        const bool usurped = guest_is(view.author) && originals_repeated(engine, &view);
+        if (author_is_ours(engine, view.author) && bytes_equal_text(head, id) && !usurped)
             name_add(belongings, engine, (struct object_name){engine->agency_id, view.item.id});
     }
     return walk_end(&walk);

@@ -5,6 +5,7 @@
 #include "node/engine/holdings/recall/recalls.h"
 #include "node/engine/base/runtime/rows.h"
 #include "node/engine/base/runtime/runtime.h"
+#include "node/engine/holdings/recall/receipts/recall_guests.h"
 
 #include <string.h>
 
@@ -18,6 +19,16 @@ void passed_on_await(struct engine *engine, struct store_batch *batch, const uin
 void passed_on_unconfirmed(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                            uint64_t block) {
     rows_put_numbers(batch, ROW_KEY(ROW_PASSED_ON_DOUBT, node_id, block), (uint64_t[]){engine_wall_ms(engine), 0}, 2);
+}
+
+void passed_on_guests(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
+                      const struct recall *recall) {
+    if (agency_node_find(gossip_agency(engine->gossip, 0), node_id)) return;
+    const enum guest_hold hold = recall_guests_hold(engine, node_id, recall->block, recall);
+    const uint64_t now_ms = engine_wall_ms(engine);
+    if (hold != GUEST_NEVER_FETCHED) passed_on_unconfirmed(engine, batch, node_id, recall->block);
+    if (hold == GUEST_HOLDS)
+        rows_put_numbers(batch, ROW_KEY(ROW_PASSED_ON, node_id, recall->block), (uint64_t[]){now_ms, now_ms}, 2);
 }
 
 /* A row that cannot be read counts. */
@@ -92,7 +103,8 @@ static enum err row_release(void *context, const struct stored_row *stored) {
         row.times[1] = engine_wall_ms(looking->engine);
         rows_put_numbers(looking->batch, stored->key, row.times, 2);
     }
-    if (any_due(looking->engine, &row)) return OK;
+    if (any_due(looking->engine, &row) || recall_guests_hold(looking->engine, row.node_id, row.block, NULL) == GUEST_HOLDS)
+        return OK;
     rows_drop(looking->batch, stored->key);
     struct recall_row recall;
     if (recall_row_find(looking->engine, row.node_id, row.block, &recall) && recall.state == RECALL_ERASED)
@@ -136,6 +148,15 @@ void passed_on_doubt(struct engine *engine, uint64_t recalled_ms) {
 }
 
 void passed_on_recalled(struct engine *engine) { release((struct looking){.engine = engine, .recalled = true}); }
+
+void passed_on_guests_moved(struct engine *engine) {
+    struct recalls *recalls = recalls_of(engine);
+    for (size_t i = 0; i < recalls->due_count; i++)
+        if (recalls->due[i].waiting > 0) recalls->due[i].look_ms = 1;
+    recalls->due_next_ms = 0;
+    recalls->passed_on_due = true;
+    engine_wake_at(engine, 0);
+}
 
 void passed_on_work(struct engine *engine) {
     if (!recalls_of(engine)->passed_on_due) return;

@@ -12,9 +12,15 @@
 
 struct engine;
 struct store_batch;
+struct recall;
 
 /* Call when an object of the block is recalled that this agency has passed on. */
 void passed_on_await(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t block);
+/* Call for each recall, before passed_on_await: the receipt waits until this node's guests have fetched the deletion. */
+void passed_on_guests(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
+                      const struct recall *recall);
+/* Call when a guest has fetched deletions, or is gone. Recalls and receipts that wait are looked at again. */
+void passed_on_guests_moved(struct engine *engine);
 /* Call when this agency has recalled all such copies. */
 void passed_on_recalled(struct engine *engine);
 /* Call when the recall of copies that was made at this time is over, and a reader may still have one. */

@@ -10,6 +10,7 @@
 #include "node/engine/base/policy/groups.h"
 #include "node/engine/base/runtime/runtime.h"
 #include "node/engine/holdings/objects/recall_rows.h"
+#include "node/engine/holdings/recall/receipts/recall_guests.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -208,6 +209,7 @@ enum err recall_readers(struct engine *engine, struct own_block block, recall_re
     }
     if (found != OK) listing.readers.count = 0;
     if (err == OK) others_tell(&listing, found == OK);
+    if (err == OK) err = recall_guests(engine, block, visit, context);
     sent_readers_free(&listing.readers);
     free(listing.receipts);
     return err;

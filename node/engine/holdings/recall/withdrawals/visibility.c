@@ -5,6 +5,8 @@
 #include "node/engine/base/runtime/runtime.h"
 #include "node/engine/base/policy/groups.h"
 #include "node/engine/holdings/recall/recalls.h"
+#include "node/engine/base/runtime/guest_rows.h"
+#include "node/engine/base/runtime/list_rows.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -123,6 +125,10 @@ static int ids_compare(const void *a, const void *b) { return memcmp(a, b, AGENC
 static void agencies_put(const struct engine *engine, struct buf *out) {
     for (size_t i = 1; i < gossip_agency_count(engine->gossip); i++)
         buf_put_raw(out, gossip_agency(engine->gossip, i)->id, AGENCY_ID_BYTES);
+    for (size_t i = 0; i < guest_rows_of(engine)->count; i++) { /* those that are sources */
+        const uint8_t *guest = guest_rows_of(engine)->rows[i].line.id;
+        if (list_row_find(engine, guest_list(guest))) buf_put_raw(out, guest, AGENCY_ID_BYTES);
+    }
     if (out->size > 0) qsort(out->data, out->size / AGENCY_ID_BYTES, AGENCY_ID_BYTES, ids_compare);
 }
 

@@ -1,0 +1,240 @@
+#!/usr/bin/python3
+"""Guests: the requests of a MISP 2.5's connection test, pull and push, and a firewall's lists."""
+import http.client
+import json
+import os
+import socket
+import ssl
+import sys
+import time
+import uuid
+
+sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../../e2e"))
+from lib import LATELY, OK, check, check_equal, free_port, indicator, main, must, story  # noqa: E402
+from web import Answer, configure, enable, start, token  # noqa: E402
+
+VIEW = "/events/view/%s/deleted[]:0/deleted[]:1/excludeGalaxy:1/includeEventCorrelations:0/includeFeedCorrelations:0.json"
+
+
+class Guest:
+    """Pulls as MISP does: only a strictly later timestamp updates, and an event without a live attribute is ignored."""
+
+    def __init__(self, node, name, *options, key=None, port=None):
+        self.name, self.events = name, {}
+        self.key = key or json.loads(good(node, "guest", "add", name, "--json", *options))["key"]
+        self.context = ssl.create_default_context(cafile=os.path.join(node.dir, "web.crt"))
+        self.port = port or node.guest_port
+
+    def __call__(self, path, body=None, method=None):
+        connection = http.client.HTTPSConnection("127.0.0.1", self.port, timeout=60, context=self.context)
+        connection.request(method or ("GET" if body is None else "POST"), path, body if body is None else json.dumps(body),
+                           {"Authorization": self.key, "Accept": "application/json", "Content-Type": "application/json"})
+        answer = Answer(connection.getresponse())
+        connection.close()
+        return answer
+
+    def index(self, **rules):
+        return self("/events/index", dict(rules, minimal=1, published=1)).value
+
+    def pull(self):
+        for row in self.index():
+            if row["uuid"] in self.events and int(row["timestamp"]) <= int(self.events[row["uuid"]]["timestamp"]):
+                continue
+            pulled = self(VIEW % row["uuid"]).value["Event"]
+            if any(not each.get("deleted") for each in attributes(pulled)):
+                self.events[row["uuid"]] = pulled
+        return sorted(each["value"] for pulled in self.events.values() for each in attributes(pulled)
+                      if not each.get("deleted") and each["type"] == "domain")
+
+    def comes_to(self, values, text):
+        must(lambda: self.pull() == sorted(values), 20, text, self.pull)
+
+    def listed(self):
+        return sorted(line for line in self("/lists/domain.txt").body.decode().splitlines() if line and line[0] != "#")
+
+
+def attributes(pulled):
+    return pulled.get("Attribute", []) + [each for part in pulled.get("Object", []) for each in part["Attribute"]]
+
+
+def good(node, *words):
+    result = node(*words)
+    check_equal(result.code, OK, "%s: %s" % (" ".join(words), result))
+    return result.text
+
+
+def hosts(place, *names):
+    """The first node serves guests."""
+    nodes = place.mesh(*names, start=False)
+    enable(nodes[0])
+    nodes[0].guest_port = free_port()
+    configure(nodes[0], "web.guests", "127.0.0.1:%d" % nodes[0].guest_port)
+    start(place, nodes[0])
+    if nodes[1:]:
+        place.start(*nodes[1:])
+    return nodes
+
+
+def publish(node, objects, label, *to):
+    path = os.path.join(os.path.dirname(node.dir), "objects.json")
+    with open(path, "w") as file:
+        json.dump({"type": "bundle", "id": "bundle--%s" % uuid.uuid4(), "objects": objects}, file)
+    return node("publish", path, "--tlp", label, *to)
+
+
+def sent(node, value, label, to):
+    made = indicator(value)
+    result = publish(node, [made], label, "--to", to)
+    check_equal(result.code, OK, "%s is published: %s" % (value, result))
+    return made
+
+
+def event(name, values, label="green", at=LATELY, **more):
+    return {"Event": dict({"uuid": str(uuid.uuid5(uuid.NAMESPACE_URL, name)), "info": name, "date": "2026-01-01", "published": True,
+                           "timestamp": str(at), "distribution": "1", "Tag": [{"name": "tlp:" + label}] if label else [],
+                           "Orgc": {"name": "agency.b", "uuid": str(uuid.uuid5(uuid.NAMESPACE_URL, "creator"))},
+                           "Attribute": [{"uuid": str(uuid.uuid5(uuid.NAMESPACE_DNS, value.lstrip("-"))), "type": "domain",
+                                          "category": "Network activity", "to_ids": True, "value": value.lstrip("-"),
+                                          "deleted": value[0] == "-", "timestamp": str(at)} for value in values]}, **more)}
+
+
+def status_says(node, key, words):
+    must(lambda: words in node("recall", "status", key).text, 20, words, lambda: node("recall", "status", key))
+
+
+@story
+def pull_and_recall(place):
+    """Test, pull, a correction, the recall of a whole event across a crash, and the removal."""
+    a, = hosts(place, "agency.a")
+    far, idle = Guest(a, "cert.far"), Guest(a, "cert.idle")
+    version = far("/servers/getVersion").value
+    check(version["version"].startswith("2.5.") and not version["perm_sync"], "a 2.5 that takes no push: %s" % version)
+    check_equal(far("/servers/postTest", {"testString": "abc"}).value["body"], {"testString": "abc"}, "the test is echoed")
+    check(not far("/users/view/me.json").value["Role"]["perm_sync_internal"], "a pull lowers the distribution")
+    typo, other = indicator("typo.example"), indicator("other.example")
+    check_equal(publish(a, [typo, other], "green", "--to", "guests").code, OK, "published to all guests")
+    check("has not fetched" in good(a, "why", typo["id"], "cert.far"), "why knows that nothing was fetched")
+    far.comes_to(["other.example", "typo.example"], "the guest has the publication")
+    check_equal([str(each["distribution"]) for each in far.events.values()], ["2"], "GREEN arrives as this community only")
+    check("which has fetched" in good(a, "why", typo["id"], "cert.far"), "why knows the fetch")
+    check("guest fetch" in good(a, "ledger", "show"), "and so does the ledger")
+    check_equal((len(far.index(tags=["tlp:green"])), far.index(tags=["!tlp:green"])), (1, []), "pull rules select")
+    later = time.strftime("%Y-%m-%dT%H:%M:%S.000Z", time.gmtime())
+    right = dict(typo, modified=later, pattern="[domain-name:value = 'right.example']")
+    check_equal(publish(a, [right], "green", "--to", "guests").code, OK, "corrected")
+    far.comes_to(["other.example", "right.example"], "the correction arrives")
+    good(a, "recall", other["id"], "--reason", "a mistake")
+    status_says(a, other["id"], "deletion waits")
+    status_says(a, other["id"], "never fetched")
+    far.comes_to(["right.example"], "a recall deletes")
+    status_says(a, other["id"], "fetched the deletion")
+    good(a, "recall", typo["id"], "--reason", "a mistake")
+    a.kill()
+    start(place, a)
+    status_says(a, typo["id"], "deletion waits")
+    far.comes_to([], "the whole event is emptied")
+    status_says(a, typo["id"], "fetched the deletion")
+    check_equal(idle.pull(), [], "a guest that comes late gets nothing")
+    kept = sent(a, "kept.example", "amber", "cert.far")
+    far.comes_to(["kept.example"], "AMBER arrives")
+    check("still holds 1 object" in good(a, "guest", "remove", "cert.far"), "the removal counts what stays")
+    check(far("/servers/getVersion").status in (401, 403), "the key has ended")
+    check_equal(Guest(a, "cert.far").pull(), [], "the name inherits nothing")
+    good(a, "recall", kept["id"], "--reason", "a mistake")
+    status_says(a, kept["id"], "was removed")
+
+
+@story
+def only_what_is_addressed(place):
+    """Two guests, a partner and a token: each word reaches only its addressee, by every route."""
+    a, b = hosts(place, "agency.a", "agency.b")
+    one, two = Guest(a, "cert.one", "--write"), Guest(a, "cert.two", "--tlp-max", "green")
+    sent(a, "one.example", "amber", "cert.one")
+    sent(a, "two.example", "green", "cert.two,agency.b")
+    sent(a, "both.example", "clear", "guests")
+    check_equal(publish(a, [indicator("secret-all.example")], "clear", "--to-all").code, OK, "published to all")
+    for label, to in (("red", "cert.one"), ("amber", "cert.two")):
+        check(publish(a, [indicator("secret-%s.example" % label)], label, "--to", to).code != OK, "%s is refused" % label)
+    check_equal(one("/events/add/metadata:1", event("pushed", ["secret-pushed.example"])).status, 200, "one pushes")
+    green, amber = sent(b, "shared.example", "green", "agency.a"), sent(b, "secret-amber.example", "amber", "agency.a")
+    must(lambda: a.finds("secret-amber.example") and a.finds("shared.example"), 20, "the partner's objects are here")
+    one.comes_to(["both.example", "one.example"], "one has its own")
+    two.comes_to(["both.example", "two.example"], "and two")
+    check_equal((one.listed(), two.listed()), (one.pull(), two.pull()), "the lists have the same")
+    check_equal(set(one.events) & set(two.events), set(), "each guest has its own UUIDs, which count no blocks")
+    for each in list(one.events) + [event("pushed", [])["Event"]["uuid"]]:
+        check_equal((two(VIEW % each).status, two("/events/view/" + each, method="HEAD").status), (404, 404), "no other's event")
+    check(a("share", amber["id"], "--to", "cert.one").code != OK, "a partner's AMBER is not shared")
+    good(a, "share", green["id"], "--to", "cert.two")
+    two.comes_to(["both.example", "shared.example", "two.example"], "a partner's GREEN is")
+    good(b, "recall", green["id"], "--reason", "a mistake")
+    two.comes_to(["both.example", "two.example"], "and its recall follows")
+    one.pull()
+    check("secret" not in json.dumps([one.events, two.events, one.index(), two.index()]), "no other word shows")
+    good(a, "guest", "change", "cert.one", "--tlp-max", "green")
+    one.comes_to(["both.example"], "a lower limit deletes")
+
+
+@story
+def doors(place):
+    """The guests' port takes only their keys, and has only their routes. A stalled guest holds nobody up."""
+    a, = hosts(place, "agency.a")
+    far = Guest(a, "cert.far")
+    sent(a, "one.example", "green", "cert.far")
+    tool, inside = Guest(a, "tool", key=token(a, "tool")), Guest(a, "cert.far", key=far.key, port=a.web_port)
+    for path in ("/servers/getVersion", "/lists/domain.txt", "/events/index"):
+        check(tool(path).status in (401, 403) and inside(path).status in (401, 403), "%s: each key has its own port" % path)
+    for path in ("/", "/login", "/taxii2/", "/misp/manifest.json", "/api/v1/status", "/attributes/restSearch", "/metrics"):
+        check_equal(far(path).status, 404, "%s is not here" % path)
+    check_equal(far("/events/add", event("x", ["x.example"])).status, 403, "no push without --write")
+    for body in ([], {"timestamp": "soon"}, {"tags": ["t"] * 300}):
+        check_equal(far("/events/index", body).status, 400, "bad rules are refused")
+    for words in (("cert.far",), ("agency.a",), ("guests",), ("cert.red", "--tlp-max", "red")):
+        check(a("guest", "add", *words).code != OK, "%s is no new guest" % words[0])
+    stalled = [far.context.wrap_socket(socket.create_connection(("127.0.0.1", far.port)), server_hostname="127.0.0.1")
+               for _ in range(3)]
+    for each in stalled:
+        each.sendall(b"POST /events/index HTTP/1.1\r\nHost: a\r\nAuthorization: %s\r\nContent-Length: 9\r\n\r\n{" % far.key.encode())
+    check_equal(Guest(a, "cert.next").pull(), [], "another guest is served meanwhile")
+    for each in stalled:
+        each.close()
+    renewed = Guest(a, "cert.far", key=json.loads(good(a, "guest", "change", "cert.far", "--new-key", "--json"))["key"])
+    check(far("/servers/getVersion").status in (401, 403), "the old key has ended")
+    renewed.comes_to(["one.example"], "the new one has the same objects")
+
+
+@story
+def push(place):
+    """Pushed events stand under the guest's name, change only its own, and end with it."""
+    a, b = hosts(place, "agency.a", "agency.b")
+    one, two = Guest(a, "cert.one", "--write"), Guest(a, "cert.two", "--write")
+    first = event("campaign", ["first.example", "wrong.example"])
+    key = first["Event"]["uuid"]
+    wanted = lambda guest, at: guest("/events/filterEventIdsForPush", [{"Event": {"uuid": key, "timestamp": str(at)}}]).value
+    check_equal(wanted(one, LATELY), [key], "a new event is wanted")
+    check("id" in one("/events/add/metadata:1", first).value["Event"], "and taken")
+    check("guest:cert.one" in good(a, "search", "first.example"), "under the guest's name, whatever it claims")
+    check_equal((wanted(one, LATELY), wanted(one, LATELY + 1), wanted(two, LATELY)), ([], [key], [key]), "each guest's own state")
+    two("/events/edit/%s/metadata:1" % key, event("campaign", ["-first.example", "-wrong.example"], at=LATELY + 9))
+    check(a.finds("first.example"), "another guest deletes nothing of it")
+    one("/events/edit/%s/metadata:1" % key, event("campaign", ["first.example", "-wrong.example"], at=LATELY + 5))
+    must(lambda: not a.finds("wrong.example"), 20, "its own deletion counts")
+    one("/events/add", event("bare", ["bare.example"], label=None))
+    check("AMBER" in good(a, "search", "bare.example"), "an event without a label is AMBER")
+    check_equal(one("/events/add", event("signed", ["signed.example"], protected=True)).status, 403, "a protected one is refused")
+    check_equal(one("/events/add", {"Event": {"uuid": "x"}}).status, 400, "and one without a UUID")
+    sent(a, "ours.example", "green", "cert.one")
+    one.comes_to(["ours.example"], "the guest has our event")
+    echo, = one.events.values()
+    check_equal(one("/events/add", {"Event": dict(echo, timestamp=str(int(echo["timestamp"]) + 9))}).status, 200, "an echo is taken")
+    check("guest:" not in good(a, "search", "ours.example"), "and dropped")
+    found = lambda value: json.loads(good(a, "search", value, "--json").splitlines()[0])["id"]
+    check(a("share", found("bare.example"), "--to", "agency.b").code != OK, "a guest's AMBER is not passed on")
+    check(not b.finds("first.example"), "nothing goes on by itself")
+    good(a, "share", found("first.example"), "--to", "agency.b")
+    must(lambda: b.finds("first.example"), 20, "its GREEN is, on request")
+    good(a, "guest", "remove", "cert.one")
+    must(lambda: not a.finds("bare.example"), 20, "what it pushed ends with it")
+
+
+main()
