@@ -59,9 +59,12 @@ def figure(bench: Any, count: int, guests: int, say: Callable[..., None]) -> Non
         def each(work: Callable[[Guest], Any], who: list[Guest], rounds: int) -> float:
             return cost(node, lambda: [work(guest) for guest in who * rounds]) / len(who) / rounds
 
-        say("guests: %d objects, %d guests; processor time of the node" % (count, guests))
-        say("  first pull of all objects: %.2f s" % each(Guest.pull, [large], 1))
-        say("  first pull of %d reports: %.2f s" % (COMMON_REPORTS, each(Guest.pull, others, 1)))
+        def row(name: str, unit: str, value: float, **target: float) -> None:
+            bench.table.add("guests: %s, %d objects" % (name, count), unit, [value], **target)
+
+        say("%d guests" % guests)
+        row("first pull of all", "s", each(Guest.pull, [large], 1))
+        row("first pull of %d reports" % COMMON_REPORTS, "s", each(Guest.pull, others, 1))
         settle(node)
-        say("  poll without news, %d reports: %.1f ms (target 10)" % (COMMON_REPORTS, 1000 * each(Guest.poll, others, ROUNDS)))
-        say("  poll without news, all objects: %.1f ms" % (1000 * each(Guest.poll, [large], ROUNDS)))
+        row("poll without news, %d reports" % COMMON_REPORTS, "ms", 1000 * each(Guest.poll, others, ROUNDS), at_most=10)
+        row("poll without news, all", "ms", 1000 * each(Guest.poll, [large], ROUNDS))

@@ -29,8 +29,7 @@ static void settings_put(struct buf *out, const struct invocation *invocation, c
     buf_put_text(out, "  Organisation Type        New external organisation; leave \"Internal instance\" off\n");
     buf_put_format(out, "  Authkey                  %.*s\n", TEXT(key));
     buf_put_format(out, "  Synchronisation methods  %s\n", writes ? "Pull, Push" : "Pull");
-    if (!config->web_certificate[0])
-        buf_put_format(out, "  Server certificate file  %s/" DIR_WEB_CERT ", renamed to comity.pem\n", invocation->dir);
+    if (!config->web_certificate[0]) buf_put_format(out, "  Server certificate file  %s/" DIR_WEB_CERT "\n", invocation->dir);
     buf_put_format(out,
                    "Without a MISP, its firewall fetches %.*s/lists/ipv4.txt (also ipv6, domain, url), with the key as password.\n",
                    TEXT(url));
@@ -121,7 +120,7 @@ static enum outcome remove_one(const struct invocation *invocation) {
 static const struct command_form forms[] = {
     {"add", "NAME", "[--tlp-max LABEL] [--write]", add},
     {"change", "NAME", "[--tlp-max LABEL] [--write] [--read-only] [--new-key]", change},
-    {"list", "", "", list},
+    {"list", "", "", list, .means = "show"},
     {"remove", "NAME", "", remove_one},
     {},
 };

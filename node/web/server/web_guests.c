@@ -1,5 +1,5 @@
-/* web_guests: the guests' port. It takes their keys and no token, and has only the routes that are meant for them. The engine admits
-   each request, so a key is refused from the moment of its removal. A stranger's body is never read. */
+/* web_guests: the guests' port. It takes their keys and no token, and has only the routes that are meant for them. The engine
+   admits each request, so a key is refused from the moment of its removal. A stranger's body is never read. */
 #include "node/access/credentials.h"
 #include "node/access/guests.h"
 #include "node/base/apps.h"

@@ -136,6 +136,7 @@ static bool word_of_reader(struct policy_case *c, const char *key, char *value) 
     if (WORD("all")) THEN(c->reader.named = false);
     if (WORD("exception")) THEN(c->reader.exception = true);
     if (WORD("third-country")) THEN(c->reader.standing |= STANDING_THIRD_COUNTRY);
+    if (WORD("guest")) THEN(c->reader.guest_max = TLP_AMBER);
     if (WORD("suspended")) THEN(c->reader.standing |= STANDING_SUSPENDED);
     if (WORD("nobody")) THEN(c->reader.recipients = 0);
     if (WORD("undeclared")) THEN(c->reader.agency = NULL);

@@ -135,7 +135,8 @@ static void event_head_write(struct misp_asking *asking, struct misp_head *event
     buf_put_text(&asking->out, asking->ask.api & MISP_API_METADATA ? "}}" : ",");
 }
 
-/* Returns the MISP event that the request names or, for a file that covers all events, the next event to write. Null: there is none. */
+/* Returns the MISP event that the request names or, for a file that covers all events, the next event to write. Null: there is
+   none. */
 static struct misp_head *event_asked(struct engine *engine, struct misp_asking *asking, const struct misp_catalogue *catalogue) {
     const struct misp_audience audience = audience_of(asking);
     if (asking->ask.file == MISP_FEED_EVENT) {

@@ -45,9 +45,7 @@ static void limits_fill(struct policy_reader *reader, const struct engine *engin
 }
 
 static bool is_sensitive(struct bytes type, struct bytes text) {
-    static struct item item;
-    item.type = type;
-    item.text = text;
+    const struct item item = {.type = type, .text = text};
     return sensitive_itself(&item) != 0 || finding_part_is(&item);
 }
 

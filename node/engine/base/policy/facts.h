@@ -31,8 +31,8 @@ struct policy_facts {
    the agreements with its author. */
 void policy_context_fill(struct policy_facts *out, struct engine *engine, enum policy_exit exit, const uint8_t *agency_id);
 
-/* Gathers the inputs for a guest that reads what was addressed to it. They leave out its suspension, while which its key is refused,
-   a policy file that is not in force yet, and the kinds of data that its scope withholds anyway. */
+/* Gathers the inputs for a guest that reads what was addressed to it. They leave out its suspension, while which its key is
+   refused, a policy file that is not in force yet, and the kinds of data that its scope withholds anyway. */
 void policy_context_guest(struct policy_facts *out, struct engine *engine, enum policy_exit exit,
                           const uint8_t guest[static AGENCY_ID_BYTES]);
 

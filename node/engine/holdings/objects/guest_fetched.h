@@ -25,7 +25,8 @@ enum guest_hold guest_hold_of(const struct guest_fetched *fetched, struct bytes 
 typedef void guest_fetched_visit(void *context, const uint8_t *mark, const struct guest_fetched *fetched);
 enum err guest_fetched_each(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq,
                             guest_fetched_visit *visit, void *context);
-/* Can this node know all that the guest has fetched of that block? Not if another node serves it, or did when the block was made. */
+/* Can this node know all that the guest has fetched of that block? Not if another node serves it, or did when the block was
+   made. */
 bool guest_fetched_known(struct engine *engine, const struct guest_row *guest, const uint8_t node_id[static NODE_ID_BYTES],
                          uint64_t seq);
 /* "yes", "no" or "unknown", of the item at this cursor. */

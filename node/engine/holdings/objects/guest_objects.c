@@ -206,8 +206,8 @@ enum err guest_shares_end(struct engine *engine, struct store_batch *batch) {
 
 /* --- a partner's later versions --- */
 
-/* A guest must not keep what the author has corrected, revoked or restricted. So it is given such a version too, which is a deletion
-   unless it may have it. No other version is passed on unasked. Every node comes to the same fact. */
+/* A guest must not keep what the author has corrected, revoked or restricted. So it is given such a version too, which is a
+   deletion unless it may have it. No other version is passed on unasked. Every node comes to the same fact. */
 static void later_give(struct engine *engine, struct store_batch *batch, const struct arrived *object) {
     struct object_view later = {.author = object->head->agency_id, .item = *object->item}, earlier;
     struct share_facts facts;
@@ -238,14 +238,15 @@ static void later_give(struct engine *engine, struct store_batch *batch, const s
 static struct guest_note *stored_note(struct engine *engine, const uint8_t *guest) {
     struct guest_note *note = guest_note_of(engine, guest);
     bool found;
-    if (note && !note->counted)
-        note->counted = rows_get_numbers(engine->store, ROW_KEY(ROW_GUEST_STORED, get_be64(guest)), &note->stored, 1, &found) == OK;
-    return note && note->counted ? note : nullptr;
+    if (!note || note->counted) return note;
+    if (rows_get_numbers(engine->store, ROW_KEY(ROW_GUEST_STORED, get_be64(guest)), &note->stored, 1, &found) != OK) return nullptr;
+    note->counted = true;
+    return note;
 }
 
 uint64_t guest_stored_bytes(struct engine *engine, const uint8_t *guest) {
     const struct guest_note *note = stored_note(engine, guest);
-    return note ? note->stored : 0;
+    return note ? note->stored : UINT64_MAX; /* what cannot be counted admits nothing more */
 }
 
 static void stored_count(struct engine *engine, struct store_batch *batch, const struct item *item, bool arrived) {

@@ -1,6 +1,6 @@
-/* guest_objects: the stored objects of a guest (node/access/guests.h). It has those that were addressed to it (memory/guest_address.h).
-   Of their versions the latest counts that it has, also if the agency has a later one for others. Whether the policy still lets it
-   have one is asked whenever it reads (blocking/egress.c).
+/* guest_objects: the stored objects of a guest (node/access/guests.h). It has those that were addressed to it
+   (memory/guest_address.h). Of their versions the latest counts that it has, also if the agency has a later one for others. Whether
+   the policy still lets it have one is asked whenever it reads (blocking/egress.c).
 
    What it has pushed stands in its kept list, and is counted here for its quota. */
 #ifndef NODE_GUEST_OBJECTS_H

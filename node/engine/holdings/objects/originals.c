@@ -30,7 +30,7 @@ static bool is_own_list(const struct engine *engine, const uint8_t *author) {
 }
 
 bool originals_names(const struct engine *engine, const struct item *copy, const uint8_t author[static AGENCY_ID_BYTES]) {
-    return !guest_is(author) || jsonpick_has(copy->text, ORIGINALS_SOURCE_KEY, engine_agency_name(engine, author));
+    return !guest_is(author) || jsonpick_has(copy->text, ORIGINALS_SOURCE_PROPERTY, engine_agency_name(engine, author));
 }
 
 /* Of the current versions, is this a kept one that may be an original? */

@@ -11,7 +11,7 @@
 
 /* A guest chooses the ids of what it pushes, so an id does not make its object an original. The copy also has to name it, in this
    property. originals_names is true for any other list. */
-#define ORIGINALS_SOURCE_KEY "x_comity_source"
+#define ORIGINALS_SOURCE_PROPERTY "x_comity_source"
 bool originals_names(const struct engine *engine, const struct item *copy, const uint8_t author[static AGENCY_ID_BYTES]);
 
 /* The id of an indicator's observation, or of an observation's indicator, if a kept MISP event has either; otherwise empty. */

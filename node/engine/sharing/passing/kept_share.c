@@ -69,7 +69,7 @@ static void source_put(struct buf *out, struct bytes object, const char *source)
     while (object.size > 0 && object.data[--object.size] != '}') {
     }
     buf_put(out, object);
-    buf_put_format(out, ",\"" ORIGINALS_SOURCE_KEY "\":\"%s\"}", source);
+    buf_put_format(out, ",\"" ORIGINALS_SOURCE_PROPERTY "\":\"%s\"}", source);
 }
 
 static enum err copy_send(struct turn *turn, const struct item *item) {

@@ -126,6 +126,7 @@ static struct name *name_find(const struct recalling *recalling, struct bytes te
 /* At the API, what the policy keeps from its exit does not exist either. */
 static bool sees(const struct recalling *recalling, const struct item *item, const uint8_t author[static AGENCY_ID_BYTES]) {
     const struct principal *principal = &recalling->client->principal;
+    if (principal->role == BY_GUEST) return true; /* it reaches only its own list */
     if (principal->role != BY_API) return principal_sees(principal, item);
     const struct secrecy secrecy = secrecy_of_item(recalling->engine, item, author, NULL);
     return secrecy_shown(recalling->engine, principal, &secrecy);
@@ -485,6 +486,8 @@ enum err recall_ask_go_on(struct engine *engine, struct client *client) {
 
 /* Only a login erases or reaches a kept list other than `own`, and a token of TAXII names the versions that it recalls. */
 static bool permitted(const struct engine *engine, const struct principal *principal, const struct ask_recall *asked) {
+    /* A guest makes no request for a recall. Its push does, with the list that the engine gave to its publication. */
+    if (principal->role == BY_GUEST) return asked->kept.size > 0 && (asked->cause & CONTROL_RECALL_BY_SOURCE);
     const struct list_id own = own_list(engine->agency_id);
     const bool reached = asked->kept.size == 0 || bytes_equal(asked->kept, bytes_of(own.bytes, LIST_ID_BYTES));
     const bool entitled = (principal->role & BY_ENTITLED) != 0;

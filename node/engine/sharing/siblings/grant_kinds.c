@@ -115,10 +115,12 @@ static enum err policy_state_impose(struct engine *engine, struct bytes key, str
 
 /* --- the table --- */
 
+static bool line_gone(struct bytes before, struct bytes after) { return before.size > 0 && after.size == 0; }
+
 static const struct grant_kind KINDS[] = {
     {ACCESS_TOKENS, "token", 0, line_name, rights_back},
     {ACCESS_CONSTITUENTS, "token", 0, line_name, rights_back},
-    {ACCESS_GUESTS, "guest", 0, line_name, rights_back},
+    {ACCESS_GUESTS, "guest", 0, line_name, rights_back, .drops = line_gone, .dropped = WORK_GUEST_GONE},
     {ACCESS_CLIENTS, "client", 0, line_name, rights_back},
     {ACCESS_USERS, "user", 0, line_name, rights_back},
     {ACCESS_RIGHTS, "user-rights", 0, line_name, rights_back},

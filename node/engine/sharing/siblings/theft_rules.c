@@ -125,6 +125,7 @@ struct theft_rule theft_rule_of_work(unsigned kind) {
     case WORK_UNROUTED: return REVIEW("removed-routes", "comity notify routes GROUP");
     case WORK_TAG: return REVIEW("tag", "comity tag");
     case WORK_UNCLAIMED: return REVIEW("removed-constituents", "comity constituent list");
+    case WORK_GUEST_GONE: return REVIEW("removed-guest", "comity guest list");
     case WORK_END: break;
     }
     return UNKNOWN;

@@ -18,6 +18,7 @@ enum sibling_work {
     WORK_UNROUTED = 5,     /* entries have left a routing table, so a wider entry gets their hosts */
     WORK_TAG = 6,          /* a private tag was written or removed */
     WORK_UNCLAIMED = 7,    /* a constituent has lost claims or was removed, so another gets its hosts, or nobody */
+    WORK_GUEST_GONE = 8,   /* a guest was removed, so no recall reaches it */
     WORK_END
 };
 

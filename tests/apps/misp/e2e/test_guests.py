@@ -59,19 +59,18 @@ def attributes(pulled):
 
 def good(node, *words):
     result = node(*words)
-    check_equal(result.code, OK, "%s: %s" % (" ".join(words), result))
+    if result.code != OK:
+        raise RuntimeError("%s: %s" % (" ".join(words), result))
     return result.text
 
 
 def hosts(place, *names):
-    """The first node serves guests."""
     nodes = place.mesh(*names, start=False)
-    enable(nodes[0])
-    nodes[0].guest_port = free_port()
-    configure(nodes[0], "web.guests", "127.0.0.1:%d" % nodes[0].guest_port)
-    start(place, nodes[0])
-    if nodes[1:]:
-        place.start(*nodes[1:])
+    for node in nodes:
+        enable(node)
+        node.guest_port = free_port()
+        configure(node, "web.guests", "127.0.0.1:%d" % node.guest_port)
+    start(place, *nodes)
     return nodes
 
 
@@ -84,14 +83,13 @@ def publish(node, objects, label, *to):
 
 def sent(node, value, label, to):
     made = indicator(value)
-    result = publish(node, [made], label, "--to", to)
-    check_equal(result.code, OK, "%s is published: %s" % (value, result))
+    check_equal(publish(node, [made], label, "--to", to).code, OK, "%s is published" % value)
     return made
 
 
 def event(name, values, label="green", at=LATELY, **more):
     return {"Event": dict({"uuid": str(uuid.uuid5(uuid.NAMESPACE_URL, name)), "info": name, "date": "2026-01-01", "published": True,
-                           "timestamp": str(at), "distribution": "1", "Tag": [{"name": "tlp:" + label}] if label else [],
+                           "timestamp": str(at), "distribution": "3", "Tag": [{"name": "tlp:" + label}] if label else [],
                            "Orgc": {"name": "agency.b", "uuid": str(uuid.uuid5(uuid.NAMESPACE_URL, "creator"))},
                            "Attribute": [{"uuid": str(uuid.uuid5(uuid.NAMESPACE_DNS, value.lstrip("-"))), "type": "domain",
                                           "category": "Network activity", "to_ids": True, "value": value.lstrip("-"),
@@ -194,7 +192,8 @@ def doors(place):
     stalled = [far.context.wrap_socket(socket.create_connection(("127.0.0.1", far.port)), server_hostname="127.0.0.1")
                for _ in range(3)]
     for each in stalled:
-        each.sendall(b"POST /events/index HTTP/1.1\r\nHost: a\r\nAuthorization: %s\r\nContent-Length: 9\r\n\r\n{" % far.key.encode())
+        each.sendall(b"POST /events/index HTTP/1.1\r\nHost: a\r\nAuthorization: %s\r\nContent-Length: 9\r\n\r\n{"
+                     % far.key.encode())
     check_equal(Guest(a, "cert.next").pull(), [], "another guest is served meanwhile")
     for each in stalled:
         each.close()
@@ -221,14 +220,17 @@ def push(place):
     must(lambda: not a.finds("wrong.example"), 20, "its own deletion counts")
     one("/events/add", event("bare", ["bare.example"], label=None))
     check("AMBER" in good(a, "search", "bare.example"), "an event without a label is AMBER")
+    one("/events/add", event("narrow", ["narrow.example"], distribution="1"))
+    check("AMBER" in good(a, "search", "narrow.example"), "and so is one for connected communities, which arrives as 1")
     check_equal(one("/events/add", event("signed", ["signed.example"], protected=True)).status, 403, "a protected one is refused")
     check_equal(one("/events/add", {"Event": {"uuid": "x"}}).status, 400, "and one without a UUID")
     sent(a, "ours.example", "green", "cert.one")
     one.comes_to(["ours.example"], "the guest has our event")
     echo, = one.events.values()
-    check_equal(one("/events/add", {"Event": dict(echo, timestamp=str(int(echo["timestamp"]) + 9))}).status, 200, "an echo is taken")
+    changed = dict(echo, timestamp=str(int(echo["timestamp"]) + 9))
+    check_equal(one("/events/add", {"Event": changed}).status, 200, "an echo is taken")
     check("guest:" not in good(a, "search", "ours.example"), "and dropped")
-    found = lambda value: json.loads(good(a, "search", value, "--json").splitlines()[0])["id"]
+    found = lambda value: json.loads(good(a, "search", value, "--json").splitlines()[0])["object"]["id"]
     check(a("share", found("bare.example"), "--to", "agency.b").code != OK, "a guest's AMBER is not passed on")
     check(not b.finds("first.example"), "nothing goes on by itself")
     good(a, "share", found("first.example"), "--to", "agency.b")

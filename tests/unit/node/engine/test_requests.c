@@ -76,7 +76,8 @@ static const struct {
     {BY_WEB,
      ",figures,watch,held,keep,markings,layouts,user salt,user login,user welcome,user passphrase,sso offer,sso begin,sso finish,"},
     {BY_SSO, ",sso found,sso next,sso token,"},
-    {BY_GUEST, ",guest hello,guest known,guest delivered,misp feed,markings,publish,publish items,publish commit,"},
+    {BY_GUEST, ",guest hello,guest known,guest delivered,misp feed,publish,publish items,publish commit,"
+               "publication event,publication gone,publication settle,"},
     {BY_PORTAL, ",constituent page,constituent answer,"},
     {BY_FETCH,
      ",fetch done,publish,publish items,publish commit,publication draft,edition,edition end,notify begin,notify send,notify end,"},

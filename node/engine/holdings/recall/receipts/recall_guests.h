@@ -7,8 +7,8 @@
 
 /* Visits the guests to which a recalled item of this agency's block was addressed. */
 enum err recall_guests(struct engine *engine, struct own_block block, recall_reader_visit *visit, void *context);
-/* The worst state of any guest of this node, in a recall of any agency's block. `recall` may be null, once that is stored. What cannot
-   be read counts as held. */
+/* The worst state of any guest of this node, in a recall of any agency's block. `recall` may be null, once that is stored. What
+   cannot be read counts as held. */
 enum guest_hold recall_guests_hold(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t block,
                                    const struct recall *recall);
 
