@@ -522,7 +522,8 @@ void web_share_json(struct json_out *json, struct web_sharing *share) {
     json_out_key(json, "recipients");
     json_out_array(json);
     while (!send->unsent && audience_rows_next(&recipients, &recipient))
-        json_out_map(json, KEY("name", recipient.name), KEY("nodes", recipient.nodes), KEY("away", recipient.away));
+        json_out_map(json, KEY("name", recipient.name), KEY("nodes", recipient.nodes), KEY("away", recipient.away),
+                     KEY_IF(recipient.notes & AUDIENCE_GUEST, KEY("guest", (bool)true)));
     json_out_array_end(json);
     json_out_key(json, "forecast");
     json_out_array(json);

@@ -110,7 +110,8 @@ static void matters_list(struct api_call *call) {
 
 static const struct api_field partner_fields[] = {
     TEXT("agency", "Its name at this node.", "police.example"),
-    FLAG("linked", "This node has a link to it now."),
+    FLAG("linked", "This node has a link to it now. Always true for a guest."),
+    FLAG("guest", "It has no node, and fetches what is addressed to it by name.", OPTIONAL),
     {0},
 };
 SHAPE(partner, "Partner", "An agency that is trusted here.");
@@ -207,20 +208,29 @@ static const struct api_field status_out_fields[] = {
 };
 SHAPE(status_out, "Status", "This node, as far as this token may know it.");
 
-static void linked_count(void *count, struct bytes row) { *(uint64_t *)count += document_flag(row, "linked"); }
+struct partner_counts {
+    uint64_t all, linked;
+};
+
+static void partner_count(void *context, struct bytes row) {
+    struct partner_counts *counts = context;
+    if (document_flag(row, "guest")) return;
+    counts->all++;
+    counts->linked += document_flag(row, "linked");
+}
 
 static void status_get(struct api_call *call) {
     const struct token *token = &call->request->user.token;
     SCOPED struct buf told = {0}, ignored = {0};
     struct json_out json = json_out_of(&told), others = json_out_of(&ignored);
-    uint64_t linked = 0;
+    struct partner_counts partners = {};
     bool good = api_ask_documents(call, QUESTION(REACH, ask_verb, asked_text("partners")), &others);
-    const uint64_t partners = document_each(bytes_of_buf(&call->document), "agencies", linked_count, &linked);
+    document_each(bytes_of_buf(&call->document), "agencies", partner_count, &partners);
     good = good && api_ask_documents(call, QUESTION(MATTER, ask_matters, .limit = 1), &others);
     const struct bytes counts = bytes_of_buf(&call->document);
     json_out_object(&json);
     json_out_keys(&json, KEY("agency", call->request->web->settings.agency_name), KEY("version", COMITY_VERSION),
-                  KEY_MOMENT("time", clock_wall_ms()), KEY("partners", partners), KEY("partners_linked", linked),
+                  KEY_MOMENT("time", clock_wall_ms()), KEY("partners", partners.all), KEY("partners_linked", partners.linked),
                   KEY("matters_open", document_number(counts, "matters_open")),
                   KEY("matters_urgent", document_number(counts, "matters_urgent")),
                   KEY("matters_due", document_number(counts, "matters_due")), KEY("token", token->name),

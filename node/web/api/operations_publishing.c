@@ -75,7 +75,8 @@ SHAPE(publish_in, "PublishInput", "What to publish, and to whom. Give one of `va
 
 static const struct api_field addressee_fields[] = {
     TEXT("agency", "Its name.", AN_AGENCY, .engine = "name"),
-    NUMBER("nodes", "How many nodes it has. 0: a group's member that is not trusted here, and gets nothing.", 1),
+    NUMBER("nodes", "How many nodes it has. 0: a guest, or a group's member that is not trusted here and gets nothing.", 1),
+    FLAG("guest", "It has no node, and fetches what is addressed to it by name.", OPTIONAL),
     TEXT("away", "Why it gets the objects only later.", "no key of it is known yet", UNKEPT),
     {0},
 };

@@ -638,6 +638,7 @@ class Addressee(TypedDict):
     """An agency that a publication goes to."""
     agency: str
     nodes: int
+    guest: NotRequired[bool]
     away: NotRequired[str]
 
 
@@ -968,6 +969,7 @@ class Partner(TypedDict):
     """An agency that is trusted here."""
     agency: str
     linked: bool
+    guest: NotRequired[bool]
 
 
 class Group(TypedDict):

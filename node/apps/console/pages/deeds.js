@@ -21,7 +21,7 @@ const unescaped = (text) => text.replace(/\\(.)/g, "$1");
 /** @param {Shown} object @param {Page} page */
 const reach_told = (object, page) => told("reach object", { name: object.id, note: object.author }, page.signal);
 /** @param {ObjectReach} answer */
-const holders = (answer) => object_rows(answer).filter((row) => !["unsent", "erased"].includes(row.state));
+const holders = (answer) => object_rows(answer).filter((row) => !["unsent", "erased", "guest: never fetched"].includes(row.state));
 
 /** @param {Page} page @param {string} place */
 function go(page, place) {

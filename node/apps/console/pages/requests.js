@@ -125,7 +125,7 @@ function retention_field(cases, filing, note) {
  * @param {Partial<Values>} given agency, kind, about, text, purpose, legal_basis, tlp, case
  */
 export async function ask_partner(given) {
-  const { agencies } = await told("reach partners");
+  const agencies = (await told("reach partners")).agencies.filter((each) => !each.guest);
   if (agencies.length === 0) throw new Error(t("requests.no.partner"));
   /** @param {string[]} names @param {string} prefix */
   const numbered = (names, prefix) => names.map((name, at) => [String(at + 1), t(prefix + name)]);

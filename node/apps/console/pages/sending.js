@@ -17,7 +17,11 @@ function recipients_choice(partners, chosen, keeps) {
   /** @param {string} value @param {...Content} text */
   const box = (value, ...text) => check(text, { name: "to", value, checked: chosen.includes(value) });
   const agencies = partners.agencies.map((each) =>
-    box(each.agency, foreign(each.agency, 80), each.linked ? null : el("small", {}, " ", t("sending.offline"))),
+    box(
+      each.agency,
+      foreign(each.agency, 80),
+      each.guest ? el("small", {}, " ", t("sending.guest")) : each.linked ? null : el("small", {}, " ", t("sending.offline")),
+    ),
   );
   // A group's label is its limit, and TLP:RED limits nothing.
   /** @param {{label: string}} given */
@@ -155,7 +159,7 @@ export async function sending(plan) {
     }
     if (signal.aborted) return;
     const rows = answers.length > 0 ? planned_rows(answers, acts(sure(answer))) : [];
-    const strangers = (answer?.recipients ?? []).filter((each) => each.nodes === 0 && !each.away);
+    const strangers = (answer?.recipients ?? []).filter((each) => each.nodes === 0 && !each.away && !each.guest);
     const facts = JSON.stringify([answers, answer && acts(answer), strangers]);
     if (facts !== drawn)
       redraw(

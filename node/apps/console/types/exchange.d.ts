@@ -55,7 +55,7 @@ interface Shared extends Offers, Freeing, Pick<Api["Published"], "format" | "acc
   prose: boolean;
   victims: boolean;
   kinds?: { tlp: string; type: string; marks: string }[];
-  recipients: { name: string; nodes: number; away?: string }[];
+  recipients: { name: string; nodes: number; away?: string; guest?: boolean }[];
   table?: TableRead;
   label?: string;
   aside: string[];

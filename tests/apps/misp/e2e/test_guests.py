@@ -11,7 +11,7 @@ import uuid
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../../e2e"))
 from lib import LATELY, OK, check, check_equal, free_port, indicator, main, must, story  # noqa: E402
-from web import Answer, configure, enable, start, token  # noqa: E402
+from web import Answer, Web, configure, enable, start, token  # noqa: E402
 
 VIEW = "/events/view/%s/deleted[]:0/deleted[]:1/excludeGalaxy:1/includeEventCorrelations:0/includeFeedCorrelations:0.json"
 
@@ -150,6 +150,9 @@ def only_what_is_addressed(place):
     sent(a, "one.example", "amber", "cert.one")
     sent(a, "two.example", "green", "cert.two,agency.b")
     sent(a, "both.example", "clear", "guests")
+    script = Web(a, "script", token(a, "script", "--may", "query,share", "--publish-to", "cert.one"), bearer=True)
+    listed = script("/api/v1/partners", Accept="application/json").value["agencies"]
+    check_equal(sorted(each["agency"] for each in listed if each.get("guest")), ["cert.one", "cert.two"], "the API names guests")
     check_equal(publish(a, [indicator("secret-all.example")], "clear", "--to-all").code, OK, "published to all")
     for label, to in (("red", "cert.one"), ("amber", "cert.two")):
         check(publish(a, [indicator("secret-%s.example" % label)], label, "--to", to).code != OK, "%s is refused" % label)
