@@ -151,7 +151,7 @@ def only_what_is_addressed(place):
     sent(a, "two.example", "green", "cert.two,agency.b")
     sent(a, "both.example", "clear", "guests")
     script = Web(a, "script", token(a, "script", "--may", "query,share", "--publish-to", "cert.one"), bearer=True)
-    listed = script("/api/v1/partners", Accept="application/json").value["agencies"]
+    listed = script("/api/v1/partners", Accept="application/json").value["items"]
     check_equal(sorted(each["agency"] for each in listed if each.get("guest")), ["cert.one", "cert.two"], "the API names guests")
     check_equal(publish(a, [indicator("secret-all.example")], "clear", "--to-all").code, OK, "published to all")
     for label, to in (("red", "cert.one"), ("amber", "cert.two")):
