@@ -172,7 +172,8 @@ static enum outcome add(const struct invocation *invocation) {
     outcome = change_make(invocation, &change);
     if (outcome == OUTCOME_SUCCESS) token_say(invocation, &config, &token, change.text);
     if (outcome == OUTCOME_SUCCESS && !invocation->json && token.about.size == 0 && (tool || terminal_present()))
-        fputs("This token is for your own tools: it reads partners' objects too. Another organisation needs `comity guest add`.\n", stderr);
+        fputs("This token is for your own tools: it reads partners' objects too. Another organisation needs `comity guest add`.\n",
+              stderr);
     secret_wipe(change.text, sizeof change.text);
     return outcome;
 }

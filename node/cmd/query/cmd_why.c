@@ -29,9 +29,10 @@ static void sent_put(struct buf *out, struct bytes decision, struct bytes to, bo
     }
     const struct bytes fetched = document_string(decision, "fetched");
     if (fetched.size > 0)
-        buf_put_text(out, bytes_equal_text(fetched, "yes")  ? ", a guest, which has fetched it"
-                          : bytes_equal_text(fetched, "no") ? ", a guest, which has not fetched it"
-                                                            : ", a guest. Only the node that serves it knows whether it has fetched it");
+        buf_put_text(out, bytes_equal_text(fetched, "yes") ? ", a guest, which has fetched it"
+                          : bytes_equal_text(fetched, "no")
+                              ? ", a guest, which has not fetched it"
+                              : ", a guest. Only the node that serves it knows whether it has fetched it");
     buf_put_text(out, ".\n");
 }
 
