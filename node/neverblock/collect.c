@@ -102,6 +102,7 @@ static void own_take(struct work *work) {
         endpoint_put(work, "", bytes_of_text(config->listen));
         for (struct bytes rest = bytes_of_text(config->advertise); rest.size > 0;) endpoint_put(work, "", fields_split(&rest, ','));
         endpoint_put(work, "tcp://", bytes_of_text(config->web_listen));
+        endpoint_put(work, "tcp://", bytes_of_text(config->web_guests));
         endpoint_put(work, "tcp://", bytes_of_text(config->live_listen));
     }
     for (size_t i = 0; own && i < own->node_count; i++)

@@ -26,6 +26,7 @@ struct theft_rule theft_rule_of_fact(unsigned kind) {
     case FACT_STANDING_HOLD: return REVIEW("standing-hold", "comity evidence list");
     case FACT_LIST: return REVIEW("list", "comity publication list");
     case FACT_COPIED: return REVIEW("later-copy", "comity publication list");
+    case FACT_GUESTS: return REVIEW("guest-address", "comity guest list");
     case FACT_EVENT: return REVIEW("misp-event", "comity publication list");
     case FACT_PUBLICATION_HANDED:   /* the recall itself is listed */
     case FACT_PUBLICATION_COMMENTS: /* the publication itself is listed */
@@ -81,6 +82,7 @@ struct theft_rule theft_rule_of_setting(unsigned kind) {
     case ACCESS_FACTOR: return REVIEW("one-time-codes", "comity user list");
     case ACCESS_TOKENS:
     case ACCESS_CONSTITUENTS:
+    case ACCESS_GUESTS:
     case ACCESS_CLIENTS:
     case ACCESS_USERS:
     case ACCESS_RIGHTS:
@@ -123,6 +125,7 @@ struct theft_rule theft_rule_of_work(unsigned kind) {
     case WORK_UNROUTED: return REVIEW("removed-routes", "comity notify routes GROUP");
     case WORK_TAG: return REVIEW("tag", "comity tag");
     case WORK_UNCLAIMED: return REVIEW("removed-constituents", "comity constituent list");
+    case WORK_GUEST_GONE: return REVIEW("removed-guest", "comity guest list");
     case WORK_END: break;
     }
     return UNKNOWN;
