@@ -11,6 +11,7 @@
 #define TASK_TYPE            "x-comity-task"
 #define ALERT_RECEIPT_TYPE   "comity-alert-receipt"
 #define ALERT_TEXT_BYTES_MAX 65536
+#define ALERT_NOTICE_KEY     "incident_notice" /* true in an alert that tells another state of an incident */
 
 /* The purposes of INTERPOL's notices, under names of their own: these are none of INTERPOL's. Null for a number without one. */
 const char *alert_kind_name(uint64_t number);

@@ -21,7 +21,8 @@ static const char *const KIND_NAMES[] = {[1] = "sample",
                                          "wanted",
                                          "missing",
                                          "preservation",
-                                         "production"};
+                                         "production",
+                                         "referral"};
 static const char *const URGENCY_NAMES[] = {
     [INQUIRY_NORMAL] = "normal", [INQUIRY_URGENT] = "urgent", [INQUIRY_IMMEDIATE] = "immediate"};
 

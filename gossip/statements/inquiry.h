@@ -24,7 +24,8 @@
 /* What is asked for, as a number that is part of the protocol: inquiry_kind_name. */
 #define INQUIRY_KIND_PRESERVATION 17
 #define INQUIRY_KIND_PRODUCTION   18
-#define INQUIRY_KIND_LAST         18
+#define INQUIRY_KIND_REFERRAL     19 /* hands a case to the police. It is personal data, not police data, and needs level 1 */
+#define INQUIRY_KIND_LAST         19
 #define INQUIRY_KIND_PERSON                                                                                                        \
     10 /* from here on about persons: such a request holds personal and police data. Only nodes that announced it know them */
 
@@ -81,6 +82,7 @@ struct inquiry_news {
 const char *inquiry_kind_name(uint64_t kind);
 const char *inquiry_urgency_name(uint64_t urgency);
 static inline bool inquiry_kind_personal(uint8_t kind) { return kind >= INQUIRY_KIND_PERSON; }
+static inline bool inquiry_kind_police(uint8_t kind) { return inquiry_kind_personal(kind) && kind != INQUIRY_KIND_REFERRAL; }
 
 SCHEMA_FOR(inquiry_news);                /* a new state: ACKNOWLEDGED to REFUSED */
 SCHEMA_AS(inquiry_cancel, inquiry_news); /* from the asker that it wants no answer any more, and back that this was heard */

@@ -22,8 +22,9 @@ const char *collection_alias(unsigned collection) { return collection < COLLECTI
 static const struct {
     enum user_right right;
     char letter;
-} letters[] = {{RIGHT_QUERY, 'Q'}, {RIGHT_SHARE, 'S'},   {RIGHT_REQUESTS, 'R'},    {RIGHT_DECIDE, 'D'}, {RIGHT_FINDINGS, 'F'},
-               {RIGHT_TAGS, 'G'},  {RIGHT_RECORDS, 'K'}, {RIGHT_CASE_EXPORT, 'X'}, {RIGHT_ASK, 'B'},    {RIGHT_CONSTITUENTS, 'N'}};
+} letters[] = {{RIGHT_QUERY, 'Q'},    {RIGHT_SHARE, 'S'},        {RIGHT_REQUESTS, 'R'}, {RIGHT_DECIDE, 'D'},
+               {RIGHT_FINDINGS, 'F'}, {RIGHT_TAGS, 'G'},         {RIGHT_RECORDS, 'K'},  {RIGHT_CASE_EXPORT, 'X'},
+               {RIGHT_ASK, 'B'},      {RIGHT_CONSTITUENTS, 'N'}, {RIGHT_CASES, 'E'}};
 #define LETTERS (sizeof letters / sizeof *letters)
 
 /* In the order of enum token_route and of enum gets. */
@@ -54,11 +55,12 @@ const char *token_right_name(const struct token *token, size_t index) {
 
 const char *token_rights_fault(const struct token *token) {
     if (token->rights & ~(unsigned)RIGHTS_TOKEN)
-        return "a token may have the rights query, share, requests, decide, findings, tags, ask, constituents, records and "
+        return "a token may have the rights query, share, requests, decide, findings, tags, ask, constituents, cases, records and "
                "case-export";
     if (token->rights != 0 && !(token->rights & RIGHT_QUERY)) return "each other right needs the right query";
-    if (!(token->rights & RIGHT_RECORDS) != !(token->rights & RIGHT_CASE_EXPORT))
-        return "a token has the rights records and case-export only together";
+    if (token->rights & RIGHT_RECORDS ? !(token->rights & (RIGHT_CASES | RIGHT_CASE_EXPORT))
+                                      : (token->rights & RIGHT_CASE_EXPORT) != 0)
+        return "a token has the rights records and case-export only together, or records with cases";
     return token->rights != 0 && !token->read ? "a token with the right query has to read" : NULL;
 }
 

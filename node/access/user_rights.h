@@ -17,7 +17,7 @@ enum user_right {
     RIGHT_PIN = 64,               /* invite and pin partners */
     RIGHT_ACCOUNTS = 128,         /* manage users and tokens */
     RIGHT_CONFIRM = 256,          /* confirm as second person */
-    RIGHT_CASES = 512,            /* open and close cases, add records, offer them for hit/no-hit */
+    RIGHT_CASES = 512,            /* open and close cases, add records, offer them for hit/no-hit; see incidents */
     RIGHT_HOLD = 1024,            /* place a legal hold */
     RIGHT_PASS_ON = 2048,         /* ask an author for permission, and pass a partner's object on */
     RIGHT_JOIN = 4096,            /* use a partner's invitation code, and pin that partner */
@@ -38,7 +38,8 @@ enum user_right {
 #define RIGHTS_ACT (RIGHT_SHARE | RIGHT_REQUESTS | RIGHT_DECIDE) /* the daily work; "act" in a list of rights */
 /* All that a token can have. */
 #define RIGHTS_TOKEN                                                                                                               \
-    (RIGHT_QUERY | RIGHT_FINDINGS | RIGHT_TAGS | RIGHTS_ACT | RIGHT_RECORDS | RIGHT_CASE_EXPORT | RIGHT_ASK | RIGHT_CONSTITUENTS)
+    (RIGHT_QUERY | RIGHT_FINDINGS | RIGHT_TAGS | RIGHTS_ACT | RIGHT_RECORDS | RIGHT_CASES | RIGHT_CASE_EXPORT | RIGHT_ASK |        \
+     RIGHT_CONSTITUENTS)
 /* Using one of these rights needs a second factor from the last few minutes. */
 #define RIGHTS_FRESH (RIGHT_PIN | RIGHT_JOIN | RIGHT_SUSPEND | RIGHT_ACCOUNTS | RIGHT_CONFIRM)
 

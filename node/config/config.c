@@ -189,6 +189,8 @@ YAML_TABLE(
              .about = "Where constituents open their page (HTTPS, without a login): HOST:PORT, or \"\" for no page."),
         TEXT("constituents.url", portal_url, .empty = true, .problem = url_problem, .such = "https://hosts.cert.example:8444",
              .read = url_read, .about = "The address that their links begin with. The page is off until both are set."),
+        TEXT("constituents.report", portal_report, .empty = true,
+             .about = "Where constituents report an incident: your portal's address and a telephone number, for their page."),
         PATH("constituents.certificate", portal_certificate,
              .about = "That page's certificate and key, PEM files; \"\" for a self-signed one, which only suits a proxy."),
         PATH("constituents.key", portal_key),

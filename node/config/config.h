@@ -33,6 +33,7 @@ struct config {
     char live_pub[CONFIG_TEXT_MAX]; /* its lossy publisher for tools that know MISP's ZeroMQ plugin, on the loopback; empty: none */
     char portal_listen[CONFIG_TEXT_MAX]; /* the listener of the constituents' page, "HOST:PORT"; empty: there is none */
     char portal_url[CONFIG_TEXT_MAX];    /* the address that their links begin with, as web_url */
+    char portal_report[CONFIG_TEXT_MAX]; /* where they report an incident: one line of their page */
     char portal_certificate[CONFIG_TEXT_MAX], portal_key[CONFIG_TEXT_MAX]; /* as web_certificate and web_key */
     char proxy_socks5[CONFIG_TEXT_MAX];  /* "HOST:PORT" of the proxy for outbound links; empty: they are direct */
     char proxy_login[CONFIG_TEXT_MAX];   /* file with USER:PASSWORD for it; empty: it asks for none */

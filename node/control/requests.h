@@ -18,7 +18,7 @@
              do. The ledger, `two_persons` and the origins of grants hang on that (node/engine/base/runtime/acting.h).
    NEEDS(X)  among the flags: a console user needs RIGHT_X (node/access/user_rights.h) and a second factor. NEEDS_TO_READ(X): only
              the right. The server checks both; the function only has to keep to the user's label and groups. BY_API needs the
-             right too, and RIGHT_QUERY.
+             right too, and RIGHT_QUERY. READS_CASES: `records`, or else `cases`, which shows only incidents.
 
    IF_STOLEN(UNDONE, LISTED or HARMLESS)   among the flags of a request that changes something: what `node revoke --stolen` does to
              its effect. tests/world/test_stolen_requests.c makes each request of the first two kinds, and checks that.

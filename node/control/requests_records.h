@@ -8,13 +8,12 @@ VERB(ASK_CASE, "revise", "case revise", TABLE(ask_case_revise), BY_LOGIN,
      CHANGES | NAME | MAY_DESTROY | WIDENS | OF_CASE | IF_STOLEN(LISTED), case_ask_revise,
      SECOND(when_overwriting, shows_name, seen_as_any_case))
 /* The cases under which this id is filed. Reply: a document {cases: [{name}...]}. */
-VERB(ASK_CASE, "having", "case having", TABLE(ask_named), BY_LOGIN | BY_USERS, NEEDS_TO_READ(RECORDS), case_ask_having)
+VERB(ASK_CASE, "having", "case having", TABLE(ask_named), BY_LOGIN | BY_USERS, READS_CASES, case_ask_having)
 /* Reply: a document {cases: [...]}. */
-VERB(ASK_CASE, "list", "case list", TABLE(ask_verb), BY_LOGIN | BY_USERS, SHOWS | NEEDS_TO_READ(RECORDS), case_ask_list)
+VERB(ASK_CASE, "list", "case list", TABLE(ask_verb), BY_LOGIN | BY_USERS, SHOWS | READS_CASES, case_ask_list)
 /* One step of a walk over own records. Reply: a document for each record or, with `encoded`, an ANSWER_HELD (told_own_record); then
    [records, `after` for the next step or 0 at the end]. */
-VERB(ASK_CASE, "records", "case records", TABLE(ask_case_records), BY_LOGIN | BY_USERS, SHOWS | NEEDS_TO_READ(RECORDS),
-     case_ask_records)
+VERB(ASK_CASE, "records", "case records", TABLE(ask_case_records), BY_LOGIN | BY_USERS, SHOWS | READS_CASES, case_ask_records)
 
 #elif !defined NODE_REQUESTS_RECORDS_H
 #define NODE_REQUESTS_RECORDS_H

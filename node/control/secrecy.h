@@ -13,6 +13,9 @@
 /* A bit of `closed` below that is no exit's: the source is an own record. Beyond the command line, such data needs an exit for
    which the policy says `own_records: yes`, and in the console the user's right as well. */
 #define SECRECY_OWN_RECORD 1u
+/* Another such bit: the source is an incident, or one of its records that is not personal. Whoever sees own records sees that,
+   and so does a console user with the right `cases`, under any policy. */
+#define SECRECY_INCIDENT (1u << 15)
 /* Above the exits, `closed` has the kinds of the source that a tool gets only by name (node/access/gets.h). */
 #define SECRECY_GETS_SHIFT 16
 #define SECRECY_EXITS      ((1u << SECRECY_GETS_SHIFT) - 1)

@@ -11,6 +11,7 @@
 
 #define NEEDS(right)         ((uint64_t)RIGHT_##right << REQUEST_RIGHT_SHIFT)
 #define NEEDS_TO_READ(right) (NEEDS(right) | REQUEST_TO_READ)
+#define READS_CASES          (NEEDS_TO_READ(RECORDS) | REQUEST_OR_CASES)
 #define OWN_ROW              REQUEST_OWN_ROW
 #define OWN_ACCOUNT          REQUEST_OWN_ACCOUNT
 

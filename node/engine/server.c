@@ -139,7 +139,7 @@ static enum err rights_good(struct engine *engine, struct client *client, const 
     const bool constituent = (principal->rights & RIGHT_FINDINGS) && strcmp(request->name, "notify rows") == 0;
     if (principal->role == BY_API && !(principal->rights & RIGHT_QUERY) && !constituent) right = RIGHT_QUERY;
     char who[PRINCIPAL_TEXT_BYTES];
-    if (of_role && (right & ~principal->rights) == 0)
+    if (of_role && (right == request_right(request) ? request_entitled(request, principal->rights) : right == 0))
         return right != 0 && request_acts(request) ? second_factor_check(engine, client, (right & RIGHTS_FRESH) != 0) : OK;
     principal_text(who, principal);
     engine_tell(engine, LOG_CONTROL_REFUSED,

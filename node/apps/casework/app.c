@@ -1,12 +1,14 @@
-/* Casework: the work on cases, their meetings with partners' objects, and their export. */
+/* Casework: the work on cases and incidents, their meetings with partners' objects, and their export. */
 #include "node/apps/app.h"
 #include "node/apps/casework/engine/cases/case_act.h"
 #include "node/apps/casework/engine/cases/case_copies.h"
 #include "node/apps/casework/engine/cases/filed.h"
 #include "node/apps/casework/engine/cases/meetings.h"
 #include "node/apps/casework/engine/export/case_export.h"
+#include "node/apps/casework/engine/incidents/steps.h"
 #include "node/apps/casework/requests.h"
 #include "node/cmd/cli/command.h"
+#include "node/engine/base/ledger/person_data.h"
 #include "node/engine/base/runtime/module.h"
 #include "node/engine/base/runtime/runtime.h"
 #include "node/refusals/refusal.h"
@@ -46,20 +48,28 @@ static const struct module modules[] = {
      .busy = meetings_busy,
      .withdrawn = meetings_withdrawn,
      .matters = meetings_matters},
+    {.name = "incidents", .withdrawn = steps_withdrawn, .matters = incident_matters},
     {},
 };
 
 extern const struct command cmd_case;
 static const struct command *const commands[] = {&cmd_case, nullptr};
 
-extern const struct api_subject api_cases;
-static const struct api_subject *const api[] = {&api_cases, nullptr};
+extern const struct api_subject api_cases, api_incidents;
+static const struct api_subject *const api[] = {&api_incidents, &api_cases, nullptr};
+
+/* All else that it keeps are rows of cases, which the core searches and erases. */
+static const struct person_answer person_answers[] = {
+    {"organisations of incidents", .gap = "letter.missed.titles"},
+    {"deadlines", .gap = "letter.missed.settings", ANSWER_FILES(DEADLINES_FOLDER)},
+    {},
+};
 
 /* clang-format off */
 APP(casework,
-    person = NONE("all that it keeps are rows of cases, which the core searches and erases"),
+    person = person_answers,
     grants = NONE("a case's lowered label is a grant of the core's table of own records"),
-    backup = NONE("all that it keeps is in the store"),
+    backup = ((const char *const[]){DEADLINES_FOLDER "/", nullptr}),
     status = NONE("it reports by matters"),
     metrics = NONE("it has no figures of its own"),
     .modules = modules,

@@ -4,6 +4,7 @@
 #include "gossip/statements/offer.h"
 #include "node/access/access_files.h"
 #include "node/apps/app.h"
+#include "node/apps/hits/engine/alarm_rows.h"
 #include "node/apps/hits/engine/answerer.h"
 #include "node/apps/hits/engine/answering.h"
 #include "node/apps/hits/engine/asking.h"
@@ -89,6 +90,11 @@ static const struct module modules[] = {
      CLIENT(hit_waiting)},
     {.name = "deconfliction", STATE(deconflict), .free = deconflict_free, .work = deconflict_work},
     {.name = "hits", STATE(finds), .free = finds_free, .work = finds_work, .matters = finds_matters},
+    {.name = "alarms of incidents",
+     STATE(alarm_rows),
+     .free = alarm_rows_free,
+     .work = alarm_rows_work,
+     .matters = alarm_rows_matters},
     {},
 };
 
@@ -108,7 +114,7 @@ static const struct message_type messages[] = {
 static bool offer_good(struct bytes key, struct bytes) { return key.size == HASH_BYTES; }
 
 static const struct grant_kind grants[] = {
-    {ACCESS_OFFER, "offer", HASH_BYTES, grant_group_name, grant_whole_back, .describe = offer_grant_describe,
+    {ACCESS_OFFER, "offer", HASH_BYTES, offer_grant_name, grant_whole_back, .describe = offer_grant_describe,
      .well_formed = offer_good},
     {ACCESS_LISTING, "listing", sizeof(struct case_grant_key), listing_grant_name, grant_whole_back, listing_grant_state,
      listing_grant_impose, listing_grant_describe},

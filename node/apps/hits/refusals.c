@@ -38,5 +38,6 @@ const struct refusal_row refusals_of_hits[] = {
      ", see `comity hit status`"},
     {"listing.hidden", "the case also has records that this user may not see: somebody who may has to list it", NULL},
     {"listing.partner", "refused for {agency}, so nothing was changed", ": {why}"},
+    {"alarm.right", "the alarm offers the values of incidents, so it also takes the right `cases`", NULL},
     {},
 };

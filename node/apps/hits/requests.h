@@ -37,8 +37,15 @@ VERB(ASK_HIT, "offer", "hit offer", TABLE(ask_offer), BY_LOGIN, SHOWS | WIDENS |
 /* Counts what such an offer would have. Reply: {group, tlp, offered: is it in force, values, members, refused: [{agency, why}],
    left_out: [{objects, reason}]}. */
 VERB(ASK_HIT, "count", "hit count", TABLE(ask_offer), BY_LOGIN, SHOWS, offer_ask_count)
-/* Ends the offer to the group `name`. Reply: {group}. */
+/* Ends the offer and the alarm in the group `name`. Reply: {group}. */
 VERB(ASK_HIT, "withdraw", "hit withdraw", TABLE(ask_named), BY_LOGIN, CHANGES | NAME | IF_STOLEN(HARMLESS), offer_ask_withdraw)
+/* Takes part in a group's alarm (engine/alarm.h); a console user also needs the right `cases`. Reply: as for "count"; a console user
+   gets {group}. */
+VERB(ASK_HIT, "alarm", "hit alarm", TABLE(ask_alarm), BY_LOGIN | BY_ANALYSTS,
+     SHOWS | NEEDS(GROUPS) | WIDENS | NAME | IF_STOLEN(UNDONE), offer_ask_alarm)
+VERB(ASK_HIT, "alarm-count", "hit alarm count", TABLE(ask_alarm), BY_LOGIN, SHOWS, offer_ask_alarm)
+VERB(ASK_HIT, "alarm-end", "hit alarm end", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS,
+     NEEDS(GROUPS) | CHANGES | NAME | IF_STOLEN(HARMLESS), offer_ask_withdraw)
 /* Asks a group's members blindly. Replies at once, as "answers" does; `skipped` has the values that cannot be asked. */
 VERB(ASK_HIT, "community", "hit community", TABLE(ask_community), BY_LOGIN | BY_USERS | BY_API,
      SHOWS | NEEDS(ASK) | OWN_ROW | IF_STOLEN(HARMLESS), community_ask)
@@ -99,6 +106,12 @@ struct ask_offer {
     struct schema_list cases; /* names */
 };
 SCHEMA_FOR(ask_offer);
+
+struct ask_alarm {
+    struct bytes verb, group;
+    enum tlp label_max; /* TLP_NONE: TLP:AMBER */
+};
+SCHEMA_FOR(ask_alarm);
 
 struct ask_community {
     struct bytes group;        /* its name, with or without "group:" */

@@ -49,11 +49,12 @@ static enum outcome rights_read(const struct invocation *invocation, struct toke
     if (rights_drop(invocation, token) != OUTCOME_SUCCESS) return OUTCOME_USAGE;
     const char *may = command_value(invocation, "may");
     if (may && !user_rights_parse_token(&token->rights, bytes_of_text(may)))
-        return command_usage(invocation,
-                             "--may %s: give some of query, share, requests, decide, findings, tags, ask, records, case-export and "
-                             "constituents, with "
-                             "commas between, or none",
-                             may);
+        return command_usage(
+            invocation,
+            "--may %s: give some of query, share, requests, decide, findings, tags, ask, cases, records, case-export and "
+            "constituents, with "
+            "commas between, or none",
+            may);
     if (gets_option(invocation, &token->gets) != OUTCOME_SUCCESS) return OUTCOME_USAGE;
     if (token->about.size > 0 || command_has(invocation, "about")) return about_read(invocation, token);
     if (token_rights_fault(token)) return command_usage(invocation, "--may: %s", token_rights_fault(token));

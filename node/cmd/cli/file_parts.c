@@ -74,9 +74,22 @@ static void bundle_put(const struct invocation *invocation, struct buf *out, con
     file_bundle_write(out, &file, id);
 }
 
+enum outcome file_parts_make(const struct invocation *invocation, const char *path, struct bytes content, const char *answers,
+                             struct buf *out, char id[static FILE_ID_BYTES], struct outer_label *label) {
+    SCOPED struct buf words = {};
+    if (content.size > FILE_PARTS_BYTES_MAX)
+        return command_fail(invocation, OUTCOME_REFUSED, "%s is larger than %u MiB, the limit for a file", path,
+                            FILE_PARTS_BYTES_MAX >> 20);
+    if (content.size == 0) return command_fail(invocation, OUTCOME_REFUSED, "%s is empty", path);
+    const enum outcome outcome = label ? content_read(invocation, label, &words, path, content) : OUTCOME_SUCCESS;
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    bundle_put(invocation, out, path, answers, content, label ? &words : nullptr, id);
+    return out->failed || words.failed ? command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY)) : OUTCOME_SUCCESS;
+}
+
 enum outcome file_parts_read(const struct invocation *invocation, const char *path, const char *answers, struct buf *out,
                              char id[static FILE_ID_BYTES], struct outer_label *label) {
-    SCOPED struct buf content = {0}, words = {0};
+    SCOPED struct buf content = {0};
     const int fd = strcmp(path, "-") == 0 ? STDIN_FILENO : open(path, O_RDONLY | O_CLOEXEC);
     enum outcome outcome = OUTCOME_SUCCESS;
     ssize_t got = fd < 0 ? -1 : 1;
@@ -87,15 +100,10 @@ enum outcome file_parts_read(const struct invocation *invocation, const char *pa
     }
     if (got < 0)
         outcome = command_fail(invocation, command_outcome(dir_err_of(errno)), "%s: %s", path, strerror(errno));
-    else if (content.size > FILE_PARTS_BYTES_MAX)
-        outcome = command_fail(invocation, OUTCOME_REFUSED, "%s is larger than %u MiB, the limit for a file", path,
-                               FILE_PARTS_BYTES_MAX >> 20);
-    else if (content.size == 0)
-        outcome = command_fail(invocation, OUTCOME_REFUSED, "%s is empty", path);
-    if (outcome == OUTCOME_SUCCESS && label) outcome = content_read(invocation, label, &words, path, bytes_of_buf(&content));
-    if (outcome == OUTCOME_SUCCESS) bundle_put(invocation, out, path, answers, bytes_of_buf(&content), label ? &words : NULL, id);
-    if (outcome == OUTCOME_SUCCESS && (out->failed || content.failed || words.failed))
+    else if (content.failed)
         outcome = command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
+    else
+        outcome = file_parts_make(invocation, path, bytes_of_buf(&content), answers, out, id, label);
     if (fd > STDIN_FILENO) close(fd);
     return outcome;
 }

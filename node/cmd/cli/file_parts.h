@@ -29,6 +29,9 @@ enum outcome file_parts_links_check(const struct invocation *invocation) MUST_US
    that cannot be read needs a person's yes, or --unread. */
 enum outcome file_parts_read(const struct invocation *invocation, const char *path, const char *answers, struct buf *out,
                              char id[static FILE_ID_BYTES], struct outer_label *label) MUST_USE;
+/* The same for a file that the command has made; `path` only names it. */
+enum outcome file_parts_make(const struct invocation *invocation, const char *path, struct bytes content, const char *answers,
+                             struct buf *out, char id[static FILE_ID_BYTES], struct outer_label *label) MUST_USE;
 /* Refuses a file whose marking is stricter than `tlp`. Otherwise adds its other markings to `marks`. */
 enum outcome file_parts_bind(const struct invocation *invocation, const struct outer_label *label, enum tlp tlp,
                              struct marks *marks) MUST_USE;

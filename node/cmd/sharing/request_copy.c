@@ -36,7 +36,8 @@ enum outcome request_copy(const struct invocation *invocation, struct bytes id, 
     if (outcome == OUTCOME_SUCCESS && !dry && !hex_decode(raw, sizeof raw, id))
         outcome = command_fail(invocation, OUTCOME_INTERNAL, "the node's answer cannot be read");
     if (outcome != OUTCOME_SUCCESS) return outcome;
-    if (inquiry_kind_personal(inquiry->kind)) marks.personal = marks.police = true;
+    marks.personal |= inquiry_kind_personal(inquiry->kind);
+    marks.police |= inquiry_kind_police(inquiry->kind);
     if (marks.retain_until_ms == 0 && (marks.personal || marks.police)) marks.retain_until_ms = inquiry->deadline_ms + KEPT_MORE_MS;
     request_object_uuid(uuid, raw);
     object_write(invocation, &object, uuid, now_ms);

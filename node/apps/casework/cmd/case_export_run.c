@@ -49,6 +49,20 @@ static enum err items_words(struct buf *out, struct bytes document) {
     return print_list(out, document, "items", "item: key, kind, goes, label: tlp, title 40, text 40, left out because", own, "");
 }
 
+enum outcome case_export_preview(const struct invocation *invocation, const struct ask_case_export *ask, struct buf *document,
+                                 struct buf *table) {
+    struct client client = {.link.channel.fd = -1};
+    struct exporting exporting = {};
+    enum outcome outcome = client_open(&client, invocation);
+    if (outcome == OUTCOME_SUCCESS)
+        outcome = client_exchange(&client, QUESTION_OF(CASE, ask_case_export, ask), part_take, &exporting, nullptr);
+    document_map(document, KEY("items", &exporting.items));
+    if (outcome == OUTCOME_SUCCESS && items_words(table, bytes_of_buf(document)) != OK) outcome = client_lost(&client, ERR_MEMORY);
+    client_close(&client);
+    buf_free(&exporting.items.values);
+    return outcome;
+}
+
 static void left_out_tell(const struct invocation *invocation, struct bytes rows) {
     SCOPED struct buf why = {0};
     for (struct bytes row; (row = document_value(rows)).size > 0; rows = bytes_of(rows.data + row.size, rows.size - row.size)) {

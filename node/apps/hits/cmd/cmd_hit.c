@@ -181,7 +181,9 @@ static enum err status_words(struct buf *out, struct bytes document) {
         buf_put_text(out, "It took over today, so all budgets count as spent until 00:00 UTC.\n");
     if (document_flag(document, "building")) buf_put_text(out, "The lists are being made; questions wait for them.\n");
     buf_put_u8(out, '\n');
-    const size_t offers = print_table(out, document, "offers", "offered to: group, up to: tlp, values, state, filter", NULL);
+    const size_t offers =
+        print_table(out, document, "offers",
+                    "offered to: group, up to: tlp, incidents, members that take part: peers, values, state, filter", NULL);
     const bool cases = offers == 0 || document_count(document, "cases") > 0;
     if (offers > 0 && cases) buf_put_u8(out, '\n');
     enum err err = cases ? cases_words(out, document) : OK;
@@ -249,7 +251,7 @@ static enum outcome found_run(const struct invocation *invocation) {
 /* --- listing --- */
 
 static enum outcome listing_run(const struct invocation *invocation, enum listing_mode mode) {
-    static const char *const of_groups[] = {"filter", "tlp-max", "internal", "cases", "dry-run"};
+    static const char *const of_groups[] = {"filter", "tlp-max", "internal", "cases", "dry-run", "incidents"};
     struct buf partners = {0};
     if (hit_to_group(invocation))
         return command_usage(invocation, "a group gets one offer, of the own archive: leave out CASE, and name cases with --cases");
@@ -306,6 +308,7 @@ static const struct command_option options[] = {
      "offer"},
     {"internal", NULL, "also offer this agency's own MISP events with the distribution 0", "offer"},
     {"cases", "NAME[,NAME...]", "also offer the values of these cases", "offer"},
+    {"incidents", NULL, "the group's alarm: learn when a member's open incident has a value of one of yours", "offer, withdraw"},
     {"dry-run", NULL, "only count what would be offered to the group", "offer"},
     {"covert", NULL, "ask regularly without listing the case, so that the partner's questions cannot hit it", "deconflict"},
     {"wait", "SPAN", "how long to wait for the answers: 20s by default, 1m at most", "ask"},

@@ -21,6 +21,8 @@ static void gap_put(void *out, struct bytes row) {
         {"role", "about victims, recipients, internal references or credentials"},
         {"revoked", "revoked"},
         {"own-host", "about your own or your constituents' hosts"},
+        {"allowlisted", "on an allowlist"},
+        {"unknown-victim", "of incidents whose organisation is not in the table of constituents"},
         {"restricted", "whose value you may not publish to this group"},
     };
     for (size_t i = 0; i < countof(words); i++)
@@ -33,7 +35,7 @@ static void refused_put(void *out, struct bytes row) {
     print_line(out, "not for", "%.*s: %.*s", (int)agency.size, (const char *)agency.data, (int)why.size, (const char *)why.data);
 }
 
-static enum err offer_words(struct buf *out, struct bytes document) {
+static void counts_put(struct buf *out, struct bytes document) {
     const struct bytes tlp = document_string(document, "tlp"), group = document_string(document, "group");
     const unsigned long long values = document_number(document, "values"), members = document_number(document, "members");
     print_line(out, document_flag(document, "offered") ? "offered" : "would offer",
@@ -41,6 +43,24 @@ static enum err offer_words(struct buf *out, struct bytes document) {
                (const char *)tlp.data, members, members == 1 ? "" : "s", (int)group.size, (const char *)group.data);
     document_each(document, "left_out", gap_put, out);
     document_each(document, "refused", refused_put, out);
+}
+
+static enum err alarm_words(struct buf *out, struct bytes document) {
+    counts_put(out, document);
+    buf_put_format(
+        out,
+        "\nThe list follows your open incidents, and you learn when another member's list has one of its values. The price:\n"
+        "  * All members learn that you take part. Those that do too see about how many values you list, and when that changes.\n"
+        "  * One that has a value, or guesses it, learns that you have an incident with it. It learns no victim, and no other "
+        "value.\n"
+        "  * It can hide its own incidents, and you do not learn what it asks.\n"
+        "Each may ask about %llu domains, URLs and hashes each, and %llu addresses, a day.\n",
+        (unsigned long long)document_number(document, "budget"), (unsigned long long)document_number(document, "address_budget"));
+    return buf_result(out);
+}
+
+static enum err offer_words(struct buf *out, struct bytes document) {
+    counts_put(out, document);
     buf_put_format(
         out,
         "\nA member learns whether you hold a value that it names, and about how many you offer. You do not learn what it\n"
@@ -60,6 +80,13 @@ enum outcome hit_offer_run(const struct invocation *invocation) {
     if (ask.filter.size > OFFER_FILTER_BYTES_MAX)
         return command_usage(invocation, "--filter takes at most %d bytes", OFFER_FILTER_BYTES_MAX);
     enum outcome outcome = dealing_label(invocation, "tlp-max", &ask.label_max);
+    if (outcome == OUTCOME_SUCCESS && command_has(invocation, "incidents")) {
+        if (ask.filter.size > 0 || ask.internal || command_has(invocation, "cases"))
+            return command_usage(invocation,
+                                 "--filter, --internal and --cases are for the archive, which is offered without --incidents");
+        const struct bytes verb = asked_text(command_has(invocation, "dry-run") ? "alarm-count" : "alarm");
+        return client_print(invocation, QUESTION(HIT, ask_alarm, verb, ask.group, ask.label_max), alarm_words);
+    }
     if (outcome == OUTCOME_SUCCESS) outcome = dealing_names(invocation, "cases", command_value(invocation, "cases"), &cases);
     if (outcome == OUTCOME_SUCCESS) {
         ask.cases = dealing_list(&cases);
@@ -75,6 +102,8 @@ static enum err withdrawn_words(struct buf *out, struct bytes document) {
 
 enum outcome hit_withdraw_run(const struct invocation *invocation) {
     if (!hit_to_group(invocation)) return command_usage(invocation, "give --to group:NAME, or a CASE");
-    return client_print(invocation, QUESTION(HIT, ask_named, asked_text("withdraw"), dealing_value(invocation, "to")),
+    return client_print(invocation,
+                        QUESTION(HIT, ask_named, asked_text(command_has(invocation, "incidents") ? "alarm-end" : "withdraw"),
+                                 dealing_value(invocation, "to")),
                         withdrawn_words);
 }

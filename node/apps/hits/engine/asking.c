@@ -232,7 +232,9 @@ static bool answer_proved(const struct engine *engine, const struct flight *flig
 }
 
 /* Removes the blinding from a proved answer. A value that was erased meanwhile gets a random tag, which hits nothing. */
-static enum hit_outcome answer_keep(struct engine *engine, struct flight *flight, size_t partner, const struct hit_answer *answer) {
+static enum hit_outcome answer_keep(struct engine *engine, struct flight *flight, size_t partner, const struct hit_address *from,
+                                    const struct offer_answer *wrapped) {
+    const struct hit_answer *answer = &wrapped->answer;
     struct hit_points points;
     struct hit_asked asked;
     struct flight_answer *grown = array_room(flight->answers, flight->answer_count, &flight->answer_capacity, sizeof *grown);
@@ -250,6 +252,7 @@ static enum hit_outcome answer_keep(struct engine *engine, struct flight *flight
         memcpy(kept->tags + i * HIT_TAG_BYTES, output, HIT_TAG_BYTES);
     }
     flight->answer_count++;
+    alarm_answered(engine, flight, from, wrapped, &points, kept->tags);
     return HIT_WAITING;
 }
 
@@ -288,7 +291,8 @@ static void answer_take(struct engine *engine, const struct hit_letter *letter, 
         else if (answer.list_count != partner->list_count || !answer_proved(engine, flight, &letter->from, &answer))
             partner->result.outcome = HIT_INVALID;
         else
-            partner->result.outcome = answer_keep(engine, flight, i, &answer);
+            partner->result.outcome = answer_keep(engine, flight, i, &letter->from, &wrapped);
+        if (answer.refusal != HIT_NOT_REFUSED) alarm_answered(engine, flight, &letter->from, &wrapped, nullptr, nullptr);
     }
 }
 
@@ -395,6 +399,7 @@ void asking_work(struct engine *engine) {
             continue;
         }
         flight_end(engine, flight);
+        alarm_asked(engine, flight);
         flight_free(flight);
         asking->flights[i] = asking->flights[--asking->flight_count];
         engine_wake_at(engine, 0);

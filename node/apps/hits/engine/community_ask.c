@@ -24,7 +24,7 @@ static struct bytes day_case_name(char out[static CASE_NAME_BYTES], uint64_t day
 }
 
 /* Nobody knows the label of an asked value, so the case has the strictest, also if a user has opened it first. */
-static enum err day_case_open(struct engine *engine, uint8_t id[static CASE_ID_BYTES]) {
+enum err day_case_open(struct engine *engine, uint8_t id[static CASE_ID_BYTES]) {
     const uint64_t day = engine_wall_ms(engine) / DAY_MS;
     char name[CASE_NAME_BYTES];
     struct case_file held;

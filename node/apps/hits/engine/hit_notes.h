@@ -16,7 +16,8 @@ enum {
     NOTE_QUESTION, /* a question that was sent; the row's key is the question's id */
     NOTE_RESULTS,  /* the partners' results for a question; the row's key is the question's id */
     NOTE_HIT,      /* a partner's hit on one value; the row's key is random */
-    NOTE_HOSTS     /* the case's URLs also hit for their hosts. A listing of release 0.6.0 has no such row, and discloses no more */
+    NOTE_HOSTS,    /* the case's URLs also hit for their hosts. A listing of release 0.6.0 has no such row, and discloses no more */
+    NOTE_ALARM     /* a struct alarm_found (alarm_rows.h) */
 };
 
 const char *listing_mode_name(enum listing_mode mode);

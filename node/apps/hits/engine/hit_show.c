@@ -1,6 +1,7 @@
 /* The results of blind questions, and the hits, as documents. */
 #include "node/apps/hits/engine/asking.h"
 #include "node/apps/hits/engine/finds.h"
+#include "node/apps/hits/engine/offers.h"
 #include "node/apps/hits/engine/keyless.h"
 #include "node/apps/hits/engine/hit_ask.h"
 #include "node/apps/hits/requests.h"
@@ -180,7 +181,7 @@ enum err hit_show(struct engine *engine, struct client *client, uint64_t tag, co
     if (!case_of_id(engine, case_id, &showing.file) || !question_read(&showing, id, &first))
         return server_refuse_as(client, ERR_NOT_FOUND, "hit.erased");
     showing.group_id = first.group.size > 0 ? first.group.data : NULL;
-    const struct group_known *group = showing.group_id ? groups_find(engine, showing.group_id) : NULL;
+    const struct group_known *group = showing.group_id ? community_of(engine, showing.group_id) : NULL;
     showing.partner_count = first.partners.size / AGENCY_ID_BYTES;
     showing.tallies = calloc(showing.partner_count + 1, sizeof *showing.tallies);
     if (!showing.tallies) return ERR_MEMORY;

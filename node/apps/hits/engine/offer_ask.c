@@ -115,7 +115,7 @@ static enum err cases_read(struct engine *engine, struct client *client, const s
     return buf_result(out);
 }
 
-static enum err count_open(struct engine *engine, struct client *client, const struct ask_offer *ask) {
+static enum err count_open(struct engine *engine, struct client *client, const struct ask_offer *ask, bool incidents) {
     struct offer_count *count = offer_count_of(client);
     struct offer_terms terms = {ask->label_max == TLP_NONE ? TLP_AMBER : ask->label_max, ask->internal, ask->filter, {0}};
     SCOPED struct buf cases = {0}, encoded = {0};
@@ -135,13 +135,13 @@ static enum err count_open(struct engine *engine, struct client *client, const s
     err = cases_read(engine, client, ask, terms.label_max, &cases);
     terms.cases = bytes_of_buf(&cases);
     if (err == OK) err = offer_terms_write(&encoded, &terms);
-    if (err == OK) err = offered_open(&count->offered, known->id, bytes_of_buf(&encoded));
+    if (err == OK) err = offered_open(&count->offered, known->id, incidents, bytes_of_buf(&encoded));
     count->offered.tlp = terms.label_max;
     return err;
 }
 
-static enum err terms_set(struct engine *engine, struct client *client, const uint8_t *group_id, struct bytes terms) {
-    const struct bytes key = bytes_of(group_id, HASH_BYTES);
+static enum err terms_set(struct engine *engine, struct client *client, const uint8_t *id, struct bytes terms) {
+    const struct bytes key = bytes_of(id, HASH_BYTES);
     struct access_line line;
     origins_asked_by(engine, ACCESS_OFFER, client);
     access_say(engine, ACCESS_OFFER, key, terms, false);
@@ -151,7 +151,7 @@ static enum err terms_set(struct engine *engine, struct client *client, const ui
 }
 
 enum err offer_ask_count(struct engine *engine, struct client *client, const struct frame *frame) {
-    const enum err err = count_open(engine, client, frame->record);
+    const enum err err = count_open(engine, client, frame->record, false);
     if (err != OK) return err;
     server_later(client, frame->tag, count_go_on);
     return count_go_on(engine, client);
@@ -160,27 +160,64 @@ enum err offer_ask_count(struct engine *engine, struct client *client, const str
 enum err offer_ask(struct engine *engine, struct client *client, const struct frame *frame) {
     struct offer_count *count = offer_count_of(client);
     answerer_look(engine);
-    enum err err = count_open(engine, client, frame->record);
-    if (err == OK) err = terms_set(engine, client, count->offered.group_id, bytes_of_buf(&count->offered.encoded));
+    enum err err = count_open(engine, client, frame->record, false);
+    if (err == OK) err = terms_set(engine, client, count->offered.id, bytes_of_buf(&count->offered.encoded));
     if (err != OK) return err;
     count->in_force = true;
     server_later(client, frame->tag, count_go_on);
     return count_go_on(engine, client);
 }
 
-static bool is_offered_to(const struct engine *engine, const struct group_known *known) {
+/* The count would tell a console user of records that the user may not see. */
+enum err offer_ask_alarm(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_alarm *ask = frame->record;
+    const bool counts = bytes_equal_text(ask->verb, "alarm-count");
+    struct offer_count *count = offer_count_of(client);
+    if (!(client->principal.rights & RIGHT_CASES)) return server_refuse_as(client, ERR_DENIED, "alarm.right");
+    answerer_look(engine);
+    enum err err = count_open(engine, client, &(struct ask_offer){.group = ask->group, .label_max = ask->label_max}, true);
+    if (err == OK && !counts) err = terms_set(engine, client, count->offered.id, bytes_of_buf(&count->offered.encoded));
+    if (err != OK) return err;
+    if (client->principal.role != BY_LOGIN) return reply(client, frame, KEY("group", group_name_of(ask->group)));
+    count->in_force = !counts;
+    server_later(client, frame->tag, count_go_on);
+    return count_go_on(engine, client);
+}
+
+static bool has_offer(const struct engine *engine, const struct group_known *known, bool incidents) {
+    uint8_t id[HASH_BYTES];
     struct access_line line;
-    return access_said(engine, ACCESS_OFFER, bytes_of(known->id, HASH_BYTES), &line) && line.text.size > 0;
+    offered_id(id, known->id, incidents);
+    return access_said(engine, ACCESS_OFFER, bytes_of(id, HASH_BYTES), &line) && line.text.size > 0;
+}
+
+static bool is_offered_to(const struct engine *engine, const struct group_known *known) {
+    return has_offer(engine, known, false) || has_offer(engine, known, true);
 }
 
 enum err offer_ask_withdraw(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_named *ask = frame->record;
+    const bool both = bytes_equal_text(ask->verb, "withdraw");
     struct group_known *known;
-    enum err err =
-        group_to_act_on(engine, client, group_name_of(((const struct ask_named *)frame->record)->name), is_offered_to, &known);
+    uint8_t id[HASH_BYTES];
+    enum err err = group_to_act_on(engine, client, group_name_of(ask->name), is_offered_to, &known);
     if (err != OK) return err;
-    if (!is_offered_to(engine, known)) return server_refuse_as(client, ERR_NOT_FOUND, "offer.none", WITH(group, group_name(known)));
-    err = terms_set(engine, client, known->id, bytes_of(NULL, 0));
+    if (!(both ? is_offered_to(engine, known) : has_offer(engine, known, true)))
+        return server_refuse_as(client, ERR_NOT_FOUND, "offer.none", WITH(group, group_name(known)));
+    for (int incidents = !both; err == OK && incidents <= 1; incidents++) {
+        offered_id(id, known->id, incidents);
+        if (has_offer(engine, known, incidents)) err = terms_set(engine, client, id, bytes_of(NULL, 0));
+    }
     return err == OK ? reply(client, frame, KEY("group", group_name(known))) : err;
+}
+
+void alarms_put(struct engine *engine, const struct client *client, struct document_rows *rows) {
+    const struct groups *groups = groups_of(engine);
+    for (size_t i = 0; i < groups->count; i++) {
+        const struct group_known *known = groups->list[i];
+        if (community_open(engine, known) && scope_takes(&client->principal.scope, bytes_of(known->id, HASH_BYTES)))
+            document_row(rows, KEY("alarm", has_offer(engine, known, true)), KEY("group", group_name(known)));
+    }
 }
 
 /* --- the state --- */
@@ -197,13 +234,17 @@ void offers_put(struct engine *engine, struct document_rows *rows) {
     struct offer_terms terms;
     offers_look(engine);
     for (size_t at = 0; access_each(engine, ACCESS_OFFER, &at, &line); at++) {
-        const struct group_known *known = line.key.size == HASH_BYTES ? groups_find(engine, line.key.data) : NULL;
+        const struct group_known *known = line.key.size == HASH_BYTES ? community_of(engine, line.key.data) : NULL;
         if (!known || !offer_terms_read(&terms, line.text)) continue;
-        const struct offer *offer = offer_to(engine, known->id);
-        uint64_t values = 0;
+        const struct offer *offer = offer_to(engine, line.key.data);
+        const bool incidents = memcmp(line.key.data, known->id, HASH_BYTES) != 0;
+        uint64_t values = 0, peers = 0;
+        for (size_t i = 0; offer && i < offer->alarm.peer_count; i++)
+            peers += offer_allows(engine, offer, offer->alarm.peers[i].address.agency_id);
         for (size_t kind = 1; offer && kind < COMPARISON_KIND_COUNT; kind++) values += offer->list->now->filters[kind].listed.count;
         document_row(rows, KEY("cases", terms.cases.size / OFFER_CASE_BYTES), KEY("filter", terms.filter),
-                     KEY("group", group_name(known)), KEY("internal", terms.internal),
+                     KEY("group", group_name(known)), KEY_IF(incidents, KEY("incidents", incidents)),
+                     KEY("internal", terms.internal), KEY_IF(incidents, KEY("peers", peers)),
                      KEY("state", offer_state(engine, known, offer)),
                      KEY("tlp", tlp_name(community_label(engine, known, terms.label_max))), KEY("values", values));
     }

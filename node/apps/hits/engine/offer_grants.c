@@ -2,7 +2,12 @@
 
 #include "gossip/codec/schema_table.h"
 #include "node/apps/hits/engine/hit_notes.h"
+#include "node/apps/hits/engine/offers.h"
 #include "node/apps/hits/requests.h"
+#include "node/engine/base/policy/groups.h"
+#include "node/engine/sharing/siblings/grant_kinds.h"
+
+#include <stdio.h>
 
 static bool terms_sound(const void *record) { return ((const struct offer_terms *)record)->cases.size % OFFER_CASE_BYTES == 0; }
 
@@ -16,11 +21,22 @@ bool offer_names_case(const struct offer_terms *terms, const uint8_t case_id[sta
     return false;
 }
 
-void offer_grant_describe(struct buf *out, const struct engine *, struct bytes, struct bytes encoded) {
+static const struct group_known *alarm_group(const struct engine *engine, struct bytes key) {
+    return groups_find(engine, key.data) ? nullptr : community_of(engine, key.data);
+}
+
+void offer_grant_name(char out[static ORIGIN_NAME_BYTES], const struct engine *engine, struct bytes key) {
+    const struct group_known *known = alarm_group(engine, key);
+    grant_group_name(out, engine, known ? bytes_of(known->id, HASH_BYTES) : key);
+    if (known) snprintf(out + strlen(out), ORIGIN_NAME_BYTES - strlen(out), "/incidents");
+}
+
+void offer_grant_describe(struct buf *out, const struct engine *engine, struct bytes key, struct bytes encoded) {
     struct offer_terms terms;
     if (!offer_terms_read(&terms, encoded)) return;
-    buf_put_format(out, "hits on the own archive up to %s%s%s", tlp_name(terms.label_max),
-                   terms.filter.size > 0 ? ", filtered" : "", terms.internal ? ", with internal events" : "");
+    buf_put_format(out, "hits on %s up to %s%s%s", alarm_group(engine, key) ? "the open incidents" : "the own archive",
+                   tlp_name(terms.label_max), terms.filter.size > 0 ? ", filtered" : "",
+                   terms.internal ? ", with internal events" : "");
     if (terms.cases.size > 0) buf_put_format(out, ", and on %zu of the cases", terms.cases.size / OFFER_CASE_BYTES);
 }
 

@@ -3,7 +3,10 @@
 
 #include "node/control/filter_refusal.h"
 #include "node/engine/holdings/blocking/sight.h"
-#include "node/engine/holdings/own_records/cases.h"
+#include "node/engine/base/policy/constituents.h"
+#include "node/engine/holdings/blocking/neverblock.h"
+#include "node/engine/holdings/own_records/victim.h"
+#include "node/neverblock/shipped.h"
 #include "node/engine/sharing/ingest/concerns.h"
 #include "node/engine/holdings/objects/personal.h"
 #include "node/engine/holdings/objects/versions.h"
@@ -28,9 +31,15 @@ const char *offered_gap_name(enum offered_gap gap) {
     return names[gap];
 }
 
-enum err offered_open(struct offered *out, const uint8_t group_id[static HASH_BYTES], struct bytes terms) {
+void offered_id(uint8_t out[static HASH_BYTES], const uint8_t group_id[static HASH_BYTES], bool incidents) {
+    memcpy(out, group_id, HASH_BYTES);
+    if (incidents) hash_of(out, "comity-incident-list", bytes_of(group_id, HASH_BYTES), (struct bytes){});
+}
+
+enum err offered_open(struct offered *out, const uint8_t group_id[static HASH_BYTES], bool incidents, struct bytes terms) {
     struct refusal why;
-    *out = (struct offered){0};
+    *out = (struct offered){.incidents = incidents};
+    offered_id(out->id, group_id, incidents);
     memcpy(out->group_id, group_id, HASH_BYTES);
     buf_put(&out->encoded, terms);
     if (out->encoded.failed) return ERR_MEMORY;
@@ -137,6 +146,12 @@ static bool marks_bind(struct marks marks) {
     return !marks_empty(&marks);
 }
 
+bool offered_record_bound(struct marks marks) {
+    marks.case_ref = (struct bytes){};
+    marks.retain_until_ms = 0;
+    return marks_bind(marks);
+}
+
 /* All but the label. */
 static enum offered_gap content_gap(const struct engine *engine, const struct item *item, const struct marks *marks) {
     if (marks->personal || marks->police || personal_itself(item)) return OMIT_PERSONAL;
@@ -164,6 +179,8 @@ struct reading {
     struct buf *keys;
     struct holding_ask holding;
     struct misp_out *out;
+    offered_visit *visit; /* gets an alarm's values */
+    void *context;
 };
 
 static bool part_find(void *context, struct bytes id, struct item *out) {
@@ -259,27 +276,79 @@ static enum err object_take(struct reading *reading, const struct object_view *v
 /* --- reading --- */
 
 /* The offer names the case, so the case's name and retention keep nothing out. */
+static enum offered_gap record_gap(const struct reading *reading, struct own_record *record) {
+    record->marks.case_ref = bytes_of(NULL, 0);
+    record->marks.retain_until_ms = 0;
+    const enum offered_gap gap = content_gap(reading->engine, &record->item, &record->marks);
+    if (gap != OMIT_NONE) return gap;
+    if (record->item.tlp > reading->offered->tlp) return OMIT_LABEL;
+    return record->item.tlp >= TLP_AMBER && origin_names_another(reading->engine, &record->item) ? OMIT_CREATOR : OMIT_NONE;
+}
+
 static enum err record_take(struct reading *reading, const struct case_row *row) {
     struct own_record record;
     if (!own_record_of(reading->engine, row, &record) || record.file.state != CASE_OPEN || !values_any(&record.item)) return OK;
     if (!offer_names_case(&reading->offered->terms, record.file.id, record.file.opened_ms)) return OK;
-    record.marks.case_ref = bytes_of(NULL, 0);
-    record.marks.retain_until_ms = 0;
-    enum offered_gap gap = content_gap(reading->engine, &record.item, &record.marks);
-    if (gap == OMIT_NONE && record.item.tlp > reading->offered->tlp) gap = OMIT_LABEL;
-    if (gap == OMIT_NONE && record.item.tlp >= TLP_AMBER && origin_names_another(reading->engine, &record.item)) gap = OMIT_CREATOR;
+    const enum offered_gap gap = record_gap(reading, &record);
     reading->offered->left_out[gap]++;
     return gap == OMIT_NONE ? values_take(reading, &record.item) : OK;
 }
 
+static bool is_allowlisted(const struct engine *engine, struct observable value) {
+    return neverblock_explain(engine, value).word == LISTS_STOPPED ||
+           (value.kind == OBSERVABLE_DOMAIN && shipped_service(value.value));
+}
+
+/* A URL also stands for its host, unless that is everybody's. */
+static void incident_value_visit(const struct reading *reading, const struct case_row *row, struct observable value) {
+    struct url_comparable url;
+    reading->visit(reading->context, row, value);
+    if (value.kind == OBSERVABLE_URL && url_comparable(&url, value.value) && !is_allowlisted(reading->engine, url.site))
+        reading->visit(reading->context, row, url.site);
+}
+
+/* After an error nothing of the record was visited. */
+static enum err incident_take(struct reading *reading, const struct case_row *row) {
+    struct engine *engine = reading->engine;
+    enum offered_gap gaps[ITEM_OBSERVABLES_MAX] = {};
+    struct incident incident;
+    struct own_record record;
+    const struct item *item = &record.item;
+    if (!incident_of(engine, row->case_id, &incident) || !own_record_of(engine, row, &record) || !values_any(item)) return OK;
+    const enum offered_gap gap = constituent_named(engine, incident.constituent) ? record_gap(reading, &record) : OMIT_STRANGER;
+    reading->offered->left_out[gap]++;
+    for (size_t i = 0; gap == OMIT_NONE && i < item->observable_count; i++) {
+        const struct observable *value = &item->observables[i];
+        bool may = true;
+        if (!value_fits(*value)) continue;
+        enum err err = value_judge(reading, item, *value, nullptr, &may);
+        if (err == OK && may) err = parts_judge(reading, item, value, &may);
+        if (err != OK) return err;
+        if (!may) gaps[i] = OMIT_RESTRICTED;
+        if (is_allowlisted(engine, *value)) gaps[i] = OMIT_ALLOWLISTED;
+        if (victim_in_value(engine, &incident, *value, nullptr) != VICTIM_ABSENT) gaps[i] = OMIT_OURS;
+    }
+    for (size_t i = 0; gap == OMIT_NONE && i < item->observable_count; i++) {
+        reading->offered->left_out[gaps[i]]++;
+        if (gaps[i] == OMIT_NONE && value_fits(item->observables[i])) incident_value_visit(reading, row, item->observables[i]);
+    }
+    return OK;
+}
+
+static bool is_named(const struct reading *reading, const struct case_row *row) {
+    struct case_file file;
+    if (!reading->offered->incidents) return offer_names_case(&reading->offered->terms, row->case_id, 0);
+    return case_of_id(reading->engine, row->case_id, &file) && file.incident && file.state == CASE_OPEN;
+}
+
 static enum err records_read(struct reading *reading, uint64_t *after, bool *ended) {
     struct case_row row;
-    *ended = reading->offered->terms.cases.size == 0;
+    *ended = reading->offered->terms.cases.size == 0 && !reading->offered->incidents;
     for (size_t work = 0; !*ended && work < ROWS_A_TURN; work++) {
         uint64_t number = *after;
         *ended = !case_row_next(reading->engine, NULL, CASE_ROW_RECORD, &number, &row);
-        const bool named = !*ended && offer_names_case(&reading->offered->terms, row.case_id, 0);
-        const enum err err = named ? record_take(reading, &row) : OK;
+        const bool named = !*ended && is_named(reading, &row);
+        const enum err err = !named ? OK : reading->offered->incidents ? incident_take(reading, &row) : record_take(reading, &row);
         if (err != OK) return err;
         work += named ? ROWS_A_TURN / ITEMS_A_TURN : 0;
         *after = number;
@@ -316,14 +385,33 @@ static enum err objects_read(struct reading *reading, uint64_t *after, bool *end
     return err != OK ? err : walked;
 }
 
-enum err offered_read(struct engine *engine, void *owner, struct tag_place *place, struct buf *keys, bool *ended) {
-    struct reading reading = {.engine = engine, .offered = owner, .keys = keys};
+static enum err turn_read(struct reading reading, struct tag_place *place, bool *ended) {
     const struct item words = {.type = bytes_of_text(STRICTER_WORDS_TYPE), .tlp = reading.offered->tlp};
     struct sender node;
     if (!sender_take(&node, &(struct ask_publish){0})) return ERR_RANGE;
     const struct stricter_question question = {
         .user = &node, .item = &words, .readers = bytes_of(reading.offered->group_id, HASH_BYTES), .more_readers = true};
-    holding_ask_open(&reading.holding, engine, &question);
+    holding_ask_open(&reading.holding, reading.engine, &question);
     const enum err err = records_read(&reading, &place->row, ended);
-    return err != OK || !*ended ? err : objects_read(&reading, &place->cursor, ended);
+    return err != OK || !*ended || reading.offered->incidents ? err : objects_read(&reading, &place->cursor, ended);
+}
+
+static void key_add(void *keys, const struct case_row *, struct observable value) {
+    tag_keys_add(keys, &(struct particular){.kind = PARTICULAR_OBSERVABLE, .observable = value}, nullptr, false);
+}
+
+enum err offered_read(struct engine *engine, void *owner, struct tag_place *place, struct buf *keys, bool *ended) {
+    return turn_read((struct reading){.engine = engine, .offered = owner, .keys = keys, .visit = key_add, .context = keys}, place,
+                     ended);
+}
+
+enum err offered_incidents(struct engine *engine, struct offered *offered, uint64_t *after, bool *ended, offered_visit *visit,
+                           void *context) {
+    struct tag_place place = {.row = *after};
+    *ended = case_entry_after(engine, *after) == nullptr;
+    if (*ended) return OK;
+    const enum err err =
+        turn_read((struct reading){.engine = engine, .offered = offered, .visit = visit, .context = context}, &place, ended);
+    *after = place.row;
+    return err;
 }

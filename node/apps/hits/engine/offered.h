@@ -1,6 +1,7 @@
 /* offered: which values an offer to a community has (offers.h). A yes tells a whole agency that this one holds the value, so it is
    judged like publishing the bare value to the group. The values are the domains, URLs with their hosts, single addresses and
-   hashes of the list `own`, and of the cases that the offer names. */
+   hashes of the list `own`, and of the cases that the offer names. An alarm's list (alarm.h) has those of the open incidents
+   instead, without their victims' and without allowlisted ones. */
 #ifndef NODE_OFFERED_H
 #define NODE_OFFERED_H
 
@@ -17,8 +18,10 @@
     X(PERSONAL, "personal")                                                                                                        \
     X(ROLE, "role") /* its role keeps it home, as a victim's does (node/formats/misp/misp_leaving.h) */                            \
     X(REVOKED, "revoked")                                                                                                          \
-    X(OURS, "own-host")         /* it names this agency or a constituent */                                                        \
-    X(RESTRICTED, "restricted") /* a value that may not be published to the group (publish/holding.h) */
+    X(OURS, "own-host") /* it names this agency or a constituent */                                                                \
+    X(ALLOWLISTED, "allowlisted")                                                                                                  \
+    X(STRANGER, "unknown-victim") /* the table of constituents lacks the incident's victim, and so its hosts */                    \
+    X(RESTRICTED, "restricted")   /* a value that may not be published to the group (publish/holding.h) */
 
 enum offered_gap {
     OMIT_NONE,
@@ -31,6 +34,8 @@ const char *offered_gap_name(enum offered_gap gap);
 
 struct offered {
     uint8_t group_id[HASH_BYTES];
+    uint8_t id[HASH_BYTES]; /* that names it in settings and messages: the group's, or for an alarm one derived from that */
+    bool incidents;
     struct buf encoded;
     struct offer_terms terms; /* a view of `encoded` */
     enum tlp tlp;             /* the offer's label: that of the terms, or the group's if that is lower */
@@ -45,10 +50,18 @@ struct offered {
     uint64_t left_out[OMIT_END]; /* counts up with each reading */
 };
 
+void offered_id(uint8_t out[static HASH_BYTES], const uint8_t group_id[static HASH_BYTES], bool incidents);
 /* ERR_FORMAT: the terms or their filter are not valid. ERR_MEMORY. Call offered_close in any case. */
-enum err offered_open(struct offered *out, const uint8_t group_id[static HASH_BYTES], struct bytes terms);
+enum err offered_open(struct offered *out, const uint8_t group_id[static HASH_BYTES], bool incidents, struct bytes terms);
 void offered_close(struct offered *offered);
 tag_source offered_read; /* its owner is a struct offered */
+
+/* Visits a few milliseconds' worth of an alarm's values behind the case row *after, as offered_read does. */
+typedef void offered_visit(void *context, const struct case_row *record, struct observable value);
+enum err offered_incidents(struct engine *engine, struct offered *offered, uint64_t *after, bool *ended, offered_visit *visit,
+                           void *context);
+/* Do an own record's marks bind a reader, beyond its case's name and retention? */
+bool offered_record_bound(struct marks marks);
 
 /* Has the next reading judge every value again: hourly, and after a change that may have restricted some. */
 void offered_doubt(struct offered *offered);

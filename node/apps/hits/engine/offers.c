@@ -11,7 +11,10 @@
 #include "node/engine/sharing/ingest/concerns.h"
 #include "node/engine/base/ledger/person_data.h"
 #include "node/engine/holdings/objects/ends.h"
+#include "node/engine/base/ownlog/node_levels.h"
+#include "node/engine/base/policy/constituents.h"
 #include "node/engine/base/policy/facts.h"
+#include "node/engine/holdings/own_records/case_notes.h"
 #include "node/engine/base/policy/groups.h"
 #include "node/engine/base/policy/kept.h"
 #include "node/engine/base/policy/suspended.h"
@@ -25,8 +28,9 @@
 
 #define LOOK_MS 1000
 /* New keys cost every member the whole list, so the erasures of some hours share them. */
-#define GRACE_MS (20 * HOUR_MS)
-#define KEEP_MS  (3 * HOUR_MS) /* a link outlasts two news that are lost */
+#define GRACE_MS       (20 * HOUR_MS)
+#define ALARM_PAUSE_MS 5000          /* between the news of an alarm's list, which do not wait for the hour */
+#define KEEP_MS        (3 * HOUR_MS) /* a link outlasts two news that are lost */
 
 /* --- who may --- */
 
@@ -35,9 +39,20 @@ bool community_open(const struct engine *engine, const struct group_known *known
            group_phase(known, engine_wall_ms(engine)) == ROSTER_RUNNING;
 }
 
+struct group_known *community_of(const struct engine *engine, const uint8_t id[static HASH_BYTES]) {
+    const struct groups *groups = groups_of(engine);
+    struct group_known *known = groups_find(engine, id);
+    uint8_t derived[HASH_BYTES];
+    for (size_t i = 0; !known && i < groups->count; i++) {
+        offered_id(derived, groups->list[i]->id, true);
+        if (memcmp(derived, id, HASH_BYTES) == 0) known = groups->list[i];
+    }
+    return known;
+}
+
 bool community_shares(const struct engine *engine, const uint8_t group_id[static HASH_BYTES],
                       const uint8_t agency_id[static AGENCY_ID_BYTES]) {
-    const struct group_known *known = groups_find(engine, group_id);
+    const struct group_known *known = community_of(engine, group_id);
     return community_open(engine, known) && group_standing(engine, known, agency_id) == ROSTER_MEMBER &&
            engine_agency(engine, agency_id) && !partner_suspended(engine, agency_id);
 }
@@ -61,9 +76,10 @@ void offer_decide(struct verdict *out, struct engine *engine, const struct offer
     const struct marks marks = {.group = bytes_of(offered->group_id, HASH_BYTES)};
     const struct policy_object value = {.tlp = offered->tlp, .type = bytes_of_text("indicator"), .marks = &marks};
     struct policy_facts facts;
-    if (!community_shares(engine, offered->group_id, agency_id)) {
-        *out = (struct verdict){.rule = "reader.untrusted"};
-        snprintf(out->reason, sizeof out->reason, "%s", hit_outcome_text(HIT_NOT_TRUSTED));
+    const bool shares = community_shares(engine, offered->group_id, agency_id);
+    if (!shares || (offered->incidents && !agency_has_level(engine, agency_id))) {
+        *out = (struct verdict){.rule = shares ? LEVEL_RULE : "reader.untrusted"};
+        snprintf(out->reason, sizeof out->reason, "%s", hit_outcome_text(shares ? HIT_OLDER_RELEASE : HIT_NOT_TRUSTED));
         return;
     }
     policy_context_fill(&facts, engine, POLICY_PUBLISH, agency_id);
@@ -71,10 +87,15 @@ void offer_decide(struct verdict *out, struct engine *engine, const struct offer
     policy_decide(out, &value, &facts.reader, &facts.context);
 }
 
-bool offer_allows(struct engine *engine, const struct offer *offer, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
+static bool policy_allows(struct engine *engine, const struct offer *offer, const uint8_t *agency_id) {
     struct verdict verdict;
     offer_decide(&verdict, engine, &offer->offered, agency_id);
     return verdict.allow;
+}
+
+bool offer_allows(struct engine *engine, const struct offer *offer, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
+    return (!offer->offered.incidents || alarm_peer_of(engine, &offer->alarm, agency_id)) &&
+           policy_allows(engine, offer, agency_id);
 }
 
 /* --- news --- */
@@ -84,21 +105,45 @@ static bool listens(const struct engine *engine, const uint8_t *agency_id, const
     return node && node->endpoint_count > 0;
 }
 
-static void news_send(struct engine *engine, const struct offer *offer, struct schema_list filters) {
+/* Unless it is for `all`, only the peers of an alarm get it to whom it is owed. */
+static void news_send(struct engine *engine, const struct offer *offer, struct schema_list filters, bool all) {
+    SCOPED struct buf greeting = {};
     const struct group_known *known = groups_find(engine, offer->offered.group_id);
     struct offer_news news = {.filters = filters};
     struct store_batch *batch = store_batch_new(engine->store);
-    memcpy(news.group_id, offer->offered.group_id, HASH_BYTES);
+    memcpy(news.group_id, offer->offered.id, HASH_BYTES);
+    const bool greets = offer->offered.incidents && filters.count > 0;
+    if (greets && hit_filter_write(&greeting, &(struct hit_filter){.kind = COMPARISON_DOMAIN}) != OK) all = false;
     size_t at = 0;
     for (const uint8_t *id; (id = community_next(engine, known, &at));) {
         const struct hit_address to = hit_address_of(id, NULL);
-        if (!offer_allows(engine, offer, id)) continue;
+        const struct alarm_peer *peer = alarm_peer_of(engine, &offer->alarm, id);
+        if ((!all && !(peer && peer->owed)) || !policy_allows(engine, offer, id)) continue;
+        news.filters = greets && !peer ? (struct schema_list){1, bytes_of_buf(&greeting)} : filters;
         /* A member that misses the news fetches when it asks. */
         if (hit_send(engine, batch, &to, OFFER_NEWS_TYPE, offer_news_schema(), &news) != OK || filters.count == 0) continue;
         /* Nobody can dial a node that only dials out, so it keeps a link to each node that may ask. */
         if (!listens(engine, engine->agency_id, engine->node_id)) hit_links_keep(engine, id, KEEP_MS);
     }
     store_commit(engine->store, batch, 0);
+}
+
+static uint64_t tags_count(const struct offer *offer) {
+    uint64_t count = 0;
+    for (size_t kind = 1; kind < COMPARISON_KIND_COUNT; kind++) count += offer->list->now->filters[kind].head.tag_count;
+    return count;
+}
+
+/* An alarm's peers do not ask again, so they need news of each change. Is some due now? */
+static bool peers_wait(struct engine *engine, struct offer *offer) {
+    bool changed = tags_count(offer) != offer->told_tags, owed = false;
+    for (const struct tag_filter *filter = offer->list->now->filters; filter < offer->list->now->filters + COMPARISON_KIND_COUNT;
+         filter++)
+        changed |= filter->grown || filter->gone.size > 0;
+    for (size_t i = 0; i < offer->alarm.peer_count; i++) owed |= offer->alarm.peers[i].owed |= changed;
+    if (owed && engine_monotonic_ms(engine) < offer->told_ms + ALARM_PAUSE_MS)
+        engine_wake_at(engine, offer->told_ms + ALARM_PAUSE_MS);
+    return owed && engine_monotonic_ms(engine) >= offer->told_ms + ALARM_PAUSE_MS;
 }
 
 /* Members hear of new keys at once, and otherwise hourly. An answer names the newest filter, so no withdrawal waits for that. */
@@ -109,16 +154,21 @@ static void news_work(struct engine *engine, struct offer *offer) {
     uint32_t count = 0;
     bool waits = false;
     if (memcmp(offer->told, key, VOPRF_POINT_BYTES) != 0) offer->news_ms = MIN(offer->news_ms, now_ms);
-    if (now_ms < offer->news_ms || !tag_list_ready(offer->list, offer->news_ms) || engine->unbriefed) return;
+    const bool all = now_ms >= offer->news_ms, owed = peers_wait(engine, offer);
+    if (offer->alarm.peer_count > 0 && !tag_list_ready(offer->list, now_ms)) engine_wake_at(engine, now_ms + LOOK_MS);
+    if (!(all || owed) || !tag_list_ready(offer->list, all ? offer->news_ms : offer->told_ms) || engine->unbriefed) return;
     for (enum comparison_kind kind = 1; kind < COMPARISON_KIND_COUNT; kind++) {
         const enum err err = member_budget(kind) > 0 ? tag_list_seal(engine, offer->list, kind) : ERR_RANGE;
         waits |= err == ERR_BUSY;
         if (err == OK) count += hit_filter_write(&heads, &offer->list->now->filters[kind].head) == OK;
     }
-    if (!waits && !heads.failed) news_send(engine, offer, (struct schema_list){count, bytes_of_buf(&heads)});
+    if (!waits && !heads.failed) news_send(engine, offer, (struct schema_list){count, bytes_of_buf(&heads)}, all);
     if (waits) return;
+    for (size_t i = 0; i < offer->alarm.peer_count; i++) offer->alarm.peers[i].owed = false;
+    offer->told_tags = tags_count(offer);
+    offer->told_ms = now_ms;
     memcpy(offer->told, key, VOPRF_POINT_BYTES);
-    offer->news_ms = now_ms + HOUR_MS;
+    if (all) offer->news_ms = now_ms + HOUR_MS;
 }
 
 void offers_news(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
@@ -127,17 +177,21 @@ void offers_news(struct engine *engine, struct store_batch *batch, const struct 
     (void)batch;
     if (!hit_from_partner(engine, seen) || !offer_news_read(&news, seen->item->text)) return;
     if (!community_shares(engine, news.group_id, seen->agency_id)) return;
-    filters_expect(engine, &holder, news.group_id, news.filters);
+    const bool of_alarm = !groups_find(engine, news.group_id);
+    struct offer *own = of_alarm ? offer_to(engine, news.group_id) : nullptr;
+    if (of_alarm && (!own || !policy_allows(engine, own, seen->agency_id))) return;
+    if (!own || alarm_news(engine, &own->alarm, &holder, news.filters))
+        filters_expect(engine, &holder, news.group_id, news.filters);
     if (news.filters.count > 0 && !listens(engine, seen->agency_id, seen->node_id))
         gossip_keep(engine->gossip, seen->node_id, KEEP_MS);
 }
 
 /* --- the offers --- */
 
-struct offer *offer_to(const struct engine *engine, const uint8_t group_id[static HASH_BYTES]) {
+struct offer *offer_to(const struct engine *engine, const uint8_t id[static HASH_BYTES]) {
     const struct offers *offers = offers_of(engine);
     for (size_t i = 0; i < offers->count; i++)
-        if (memcmp(offers->list[i]->offered.group_id, group_id, HASH_BYTES) == 0) return offers->list[i];
+        if (memcmp(offers->list[i]->offered.id, id, HASH_BYTES) == 0) return offers->list[i];
     return NULL;
 }
 
@@ -147,6 +201,7 @@ static void offer_drop(struct engine *engine, size_t index) {
     offers->list[index] = offers->list[--offers->count];
     tag_list_free(engine, offer->list);
     offered_close(&offer->offered);
+    alarm_free(&offer->alarm);
     free(offer);
 }
 
@@ -165,16 +220,19 @@ static struct offer *offer_add(struct engine *engine) {
 static uint64_t basis_of(const struct engine *engine, const struct offered *offered) {
     const struct policy_names *own = &engine->policy.own_identities;
     uint64_t hash = hashtable_hash(bytes_of_buf(&offered->encoded)) + concerns_stamp(engine) * (TLP_RED + 1) + offered->tlp;
+    /* A constituent without hosts changes no stamp, and its incidents' values may be offered from then on. */
+    if (offered->incidents) hash += constituents_of(engine)->generation;
     for (size_t i = 0; i < own->count; i++) hash = fnv_add(hash, bytes_of_text(own->names[i]));
     return hash;
 }
 
 /* Terms that this release cannot read offer nothing. */
-static void offer_follow(struct engine *engine, const struct group_known *known, struct bytes terms) {
-    struct offer *offer = offer_to(engine, known->id);
+static void offer_follow(struct engine *engine, const struct group_known *known, const uint8_t *id, struct bytes terms) {
+    const bool incidents = memcmp(id, known->id, HASH_BYTES) != 0;
+    struct offer *offer = offer_to(engine, id);
     if (!offer || !bytes_equal(bytes_of_buf(&offer->offered.encoded), terms)) {
         struct offered offered;
-        const bool good = offered_open(&offered, known->id, terms) == OK && (offer || (offer = offer_add(engine)));
+        const bool good = offered_open(&offered, known->id, incidents, terms) == OK && (offer || (offer = offer_add(engine)));
         offered_close(good ? &offer->offered : &offered);
         if (!good) return;
         offer->offered = offered;
@@ -186,6 +244,7 @@ static void offer_follow(struct engine *engine, const struct group_known *known,
     if (basis == offer->basis) return;
     buf_free(&offer->offered.cleared);
     offered_doubt(&offer->offered);
+    alarm_doubt(&offer->alarm);
     tag_list_lost(engine, offer->list, true);
     offer->review_ms = engine_monotonic_ms(engine) + HOUR_MS;
     offer->basis = basis;
@@ -197,12 +256,12 @@ void offers_look(struct engine *engine) {
     offers->due_ms = engine_monotonic_ms(engine) + LOOK_MS;
     for (size_t i = 0; i < offers->count; i++) offers->list[i]->used = false;
     for (size_t at = 0; answerer_is_here(engine) && access_each(engine, ACCESS_OFFER, &at, &line); at++) {
-        const struct group_known *known = line.key.size == HASH_BYTES ? groups_find(engine, line.key.data) : NULL;
-        if (line.text.size > 0 && community_open(engine, known)) offer_follow(engine, known, line.text);
+        const struct group_known *known = line.key.size == HASH_BYTES ? community_of(engine, line.key.data) : NULL;
+        if (line.text.size > 0 && community_open(engine, known)) offer_follow(engine, known, line.key.data, line.text);
     }
     for (size_t i = offers->count; i-- > 0;) {
         if (offers->list[i]->used) continue;
-        if (answerer_is_here(engine)) news_send(engine, offers->list[i], (struct schema_list){0});
+        if (answerer_is_here(engine)) news_send(engine, offers->list[i], (struct schema_list){0}, true);
         offer_drop(engine, i);
     }
 }
@@ -238,10 +297,12 @@ void offers_arrived(struct engine *engine, struct store_batch *batch, const stru
     const struct offers *offers = offers_of(engine);
     (void)batch;
     for (size_t i = 0; i < offers->count; i++)
-        offers->list[i]->narrowed |= offered_binds_others(engine, &offers->list[i]->offered, object->item);
+        offers->list[i]->narrowed |=
+            !offers->list[i]->offered.incidents && offered_binds_others(engine, &offers->list[i]->offered, object->item);
     if (offers->count == 0 || !offered_candidate(engine, object->item)) return;
     for (size_t i = 0; i < offers->count; i++) {
         struct offer *offer = offers->list[i];
+        if (offer->offered.incidents) continue;
         offer->arrived = object->cursor;
         if (!offer->narrowed)
             offer->narrowed = may_be_listed(offer, object->item) && offered_doubtful(engine, &offer->offered, object->item);
@@ -257,6 +318,7 @@ void offers_withdrawn(struct engine *engine, struct store_batch *batch, const st
     if (offers->count == 0 || !offered_candidate(engine, object->item)) return;
     for (size_t i = 0; i < offers->count; i++) {
         struct offer *offer = offers->list[i];
+        if (offer->offered.incidents) continue;
         offered_ended(&offer->offered, object->item);
         if (!offer->ended) offer->ended = may_be_listed(offer, object->item);
         if (!offer->erased) offer->erased = is_erased(engine, object);
@@ -267,6 +329,27 @@ enum err offers_person(struct person_query *query) {
     const struct offers *offers = offers_of(query->engine);
     for (size_t i = 0; query->eraser && i < offers->count; i++) offers->list[i]->erased = true;
     return OK;
+}
+
+/* New keys make every peer ask about all its values again. So closing an incident only withdraws its values, and they come with
+   an erasure, a stricter label, or a record that is taken out. */
+static void incidents_follow(struct engine *engine, struct offer *offer) {
+    bool lost = false, strict = false, added = false;
+    for (const struct case_entry *entry; (entry = case_entry_after(engine, offer->followed)); offer->followed = entry->number) {
+        const struct case_row *row = &entry->row;
+        const bool replaces = entry->label_before != TLP_NONE;
+        if (row->kind > CASE_ROW_ERASURE && row->kind != NOTE_INCIDENT) continue;
+        if (row->kind != CASE_ROW_ERASURE && !case_row_find(engine, row->case_id, NOTE_INCIDENT, nullptr, &(struct case_row){}))
+            continue;
+        added |= row->kind == CASE_ROW_RECORD;
+        lost |= replaces || row->kind == NOTE_INCIDENT;
+        strict |= row->kind == CASE_ROW_ERASURE ||
+                  (replaces && (row->kind == CASE_ROW_RECORD || case_row_label(row) > entry->label_before));
+    }
+    if (added) tag_list_added(engine, offer->list);
+    if (!lost && !strict) return;
+    tag_list_lost(engine, offer->list, strict);
+    alarm_doubt(&offer->alarm);
 }
 
 static void changes_follow(struct engine *engine, struct offer *offer) {
@@ -286,7 +369,9 @@ static void changes_follow(struct engine *engine, struct offer *offer) {
     }
     if (cases && offers->case_losses != cases_losses(engine)) tag_list_lost(engine, offer->list, true);
     if (cases && offers->case_changes != cases_changes(engine)) tag_list_added(engine, offer->list);
+    if (offer->offered.incidents) incidents_follow(engine, offer);
     if (engine_monotonic_ms(engine) < offer->review_ms) return;
+    alarm_doubt(&offer->alarm);
     offered_doubt(&offer->offered);
     tag_list_review(offer->list);
     offer->review_ms = engine_monotonic_ms(engine) + HOUR_MS;
@@ -298,6 +383,7 @@ void offers_work(struct engine *engine) {
     for (size_t i = 0; i < offers->count; i++) {
         changes_follow(engine, offers->list[i]);
         news_work(engine, offers->list[i]);
+        if (offers->list[i]->offered.incidents) alarm_work(engine, &offers->list[i]->alarm, &offers->list[i]->offered);
     }
     offers->case_losses = cases_losses(engine);
     offers->case_changes = cases_changes(engine);

@@ -7,6 +7,7 @@
 #ifndef NODE_OFFERS_H
 #define NODE_OFFERS_H
 
+#include "node/apps/hits/engine/alarm.h"
 #include "node/apps/hits/engine/hit_link.h"
 #include "node/apps/hits/engine/offered.h"
 
@@ -23,6 +24,11 @@ struct offer {
     uint64_t news_ms;
     uint8_t told[VOPRF_POINT_BYTES]; /* a key of the edition that the members were told of last */
     bool used;
+    /* Of a list of incidents. */
+    struct alarm alarm;
+    uint64_t followed;  /* the case rows up to this number have been looked at for losses */
+    uint64_t told_tags; /* how many its filters had in the last news */
+    uint64_t told_ms;
 };
 
 struct offers {
@@ -42,12 +48,14 @@ struct person_query;
 enum err offers_person(struct person_query *query);
 /* Brings the offers in line with the shared settings and the groups now. */
 void offers_look(struct engine *engine);
-/* Null: there is none, or another node answers. */
-struct offer *offer_to(const struct engine *engine, const uint8_t group_id[static HASH_BYTES]);
+/* By its id (struct offered). Null: there is none, or another node answers. */
+struct offer *offer_to(const struct engine *engine, const uint8_t id[static HASH_BYTES]);
+/* The group of an offer's id; null: it is unknown. The id is an alarm's unless it is the group's own. */
+struct group_known *community_of(const struct engine *engine, const uint8_t id[static HASH_BYTES]);
 
 /* Does the group run, has it an open roster, and is this agency a member? */
 bool community_open(const struct engine *engine, const struct group_known *known);
-/* Are this agency and the other, a partner in good standing, both members of that open group? */
+/* Are this agency and the other, a partner in good standing, both members of that open group? `group_id` may be an alarm's id. */
 bool community_shares(const struct engine *engine, const uint8_t group_id[static HASH_BYTES],
                       const uint8_t agency_id[static AGENCY_ID_BYTES]);
 /* Gets the next member but this agency. *at is 0 at the start. */

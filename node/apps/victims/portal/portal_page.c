@@ -187,6 +187,11 @@ void portal_page(struct buf *out, const struct portal_view *view) {
         buf_put_format(out, "<p>%s</p>\n", WORDS("none"));
     if (count > 0) form_put(out, view, (const void *)lines.data, count, document_number(head, "total"));
     if (count > 0) advice_put(out, view, (const void *)lines.data, count);
+    if (document_string(head, "report").size > 0) {
+        buf_put_format(out, "<p>%s ", WORDS("report"));
+        text_put(out, document_string(head, "report"));
+        buf_put_text(out, "</p>\n");
+    }
     buf_put_text(out, "</main></body></html>\n");
     out->failed |= lines.failed;
 }

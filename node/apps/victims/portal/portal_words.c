@@ -19,6 +19,7 @@ static const struct {
       "Die Liste wird gerade aktualisiert, und es können Systeme fehlen. Bitte sehen Sie in einigen Minuten wieder nach."}},
     {"more",
      {"Lines not shown here, which move up as you answer:", "Hier nicht gezeigte Zeilen, die nach Ihrer Antwort nachrücken:"}},
+    {"report", {"To report an incident:", "Einen Vorfall melden Sie hier:"}},
     {"host", {"System", "System"}},
     {"port", {"Port", "Port"}},
     {"seen", {"Last seen (UTC)", "Zuletzt gesehen (UTC)"}},

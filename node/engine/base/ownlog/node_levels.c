@@ -130,6 +130,13 @@ bool node_has_level(const struct engine *engine, const uint8_t node_id[static NO
     return memcmp(node_id, engine->node_id, NODE_ID_BYTES) == 0 || (row && (FEATURES_HERE & ~row->features) == 0);
 }
 
+bool agency_has_level(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
+    const struct agency *agency = engine_agency(engine, agency_id);
+    for (size_t i = 0; agency && i < agency->node_count; i++)
+        if (!agency->nodes[i].revoked && !node_has_level(engine, agency->nodes[i].id)) return false;
+    return agency != nullptr;
+}
+
 bool agency_is_basic(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
     const struct agency *agency = engine_agency(engine, agency_id);
     for (size_t i = 0; agency && i < agency->node_count; i++)

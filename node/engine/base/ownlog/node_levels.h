@@ -43,6 +43,8 @@ bool node_was_met(const struct engine *engine, const uint8_t node_id[static NODE
 bool node_is_basic(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);
 /* Has the node announced level 1 or later? A node of which nothing is known has level 0, and gets nothing that level 1 adds. */
 bool node_has_level(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);
+/* Have all unrevoked nodes of this pinned agency done so? */
+bool agency_has_level(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 /* False for an agency that is not pinned. */
 bool agency_is_basic(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 

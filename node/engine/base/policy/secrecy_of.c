@@ -11,6 +11,8 @@
 
 #include <string.h>
 
+static_assert(1u << POLICY_EXIT_END <= SECRECY_INCIDENT, "an exit has the bit of incidents");
+
 static struct secrecy of_marks(struct engine *engine, const struct item *item, const uint8_t *author, const struct permit *grant) {
     static const enum policy_exit exits[] = {POLICY_CONSOLE, POLICY_HOOK, POLICY_TAXII};
     struct policy_facts facts;
@@ -79,7 +81,10 @@ bool secrecy_shown(const struct engine *engine, const struct principal *principa
     if ((secrecy.closed >> exit & 1) != 0) return false;
     if (exit == POLICY_TAXII && limits->world && secrecy.tlp != TLP_CLEAR) return false;
     const bool entitled = principal->role == BY_HOOK || (principal->rights & RIGHT_RECORDS) != 0;
-    if ((secrecy.closed & SECRECY_OWN_RECORD) != 0 && (!limits->own_records || !entitled)) return false;
+    const bool records = limits->own_records && entitled;
+    const bool incidents = (principal->rights & RIGHT_CASES) != 0 && (entitled || (principal->role & BY_USERS) != 0);
+    if ((secrecy.closed & SECRECY_OWN_RECORD) != 0 && !records) return false;
+    if ((secrecy.closed & SECRECY_INCIDENT) != 0 && !records && !incidents) return false;
     /* A hook hears that there is news or a matter, without the words (node/engine/serving/matters/matters.c). */
     if (principal->role != BY_HOOK && secrecy_withheld(engine, principal, &secrecy) != 0) return false;
     if (secrecy.any_group && !principal->scope.any) return false;

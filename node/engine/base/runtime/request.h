@@ -51,6 +51,7 @@ enum request_flags {
     /* A tool takes the answer for all that there is, so a node that lacks objects refuses it. ASK_TAKE decides that itself.
        ASK_VERDICT is about one visitor, whom a refusal may lock out. */
     REQUEST_LISTS_ALL = 1 << 21,
+    REQUEST_OR_CASES = 1 << 23, /* the right `cases` does in place of the row's; secrecy_shown then shows only incidents */
 };
 #define REQUEST_EFFECTS                                                                                                            \
     (REQUEST_DESTROYS | REQUEST_MAY_DESTROY | REQUEST_CORRECTS | REQUEST_WIDENS | REQUEST_DISCLOSES | REQUEST_SIGNS |              \
@@ -74,6 +75,11 @@ struct request {
 
 /* The right that a console user needs for the request; 0: none. */
 static inline unsigned request_right(const struct request *request) { return (unsigned)(request->flags >> REQUEST_RIGHT_SHIFT); }
+
+/* Are these rights enough for it? */
+static inline bool request_entitled(const struct request *request, unsigned rights) {
+    return (request_right(request) & ~rights) == 0 || ((request->flags & REQUEST_OR_CASES) && (rights & RIGHT_CASES));
+}
 
 /* Is the request an action when a console user makes it? */
 static inline bool request_acts(const struct request *request) {

@@ -21,6 +21,7 @@ void engine_settings_of_config(struct engine_settings *out, const struct config 
     if (config->proxy_socks5[0]) snprintf(out->proxy, sizeof out->proxy, "tcp://%s", config->proxy_socks5);
     memcpy(out->proxy_except, config->proxy_except, sizeof out->proxy_except);
     memcpy(out->backup_folder, config->backup_folder, sizeof out->backup_folder);
+    memcpy(out->portal_report, config->portal_report, sizeof out->portal_report);
     if (config->portal_listen[0]) memcpy(out->portal_url, config->portal_url, sizeof out->portal_url);
     out->backup_other_means = config->backup_other_means;
     /* The configuration rejects an endpoint that would not fit. */
@@ -34,4 +35,4 @@ LAYOUT_WITH(engine_settings, 0, sound, IS8(1), U8(log_level), FLAG(sync), U64(ca
             CHARS16(advertise), U64(web_begins_ms), U64(web_ends_ms), U8(live_pub_max, 0, TLP_AMBER_STRICT),
             U64(allowance_disk_bytes), U64(allowance_entry_bytes), U64(allowance_time_ms), U64(scrub_every_ms), CHARS16(proxy),
             CHARS8(proxy_except), FLAG(factor_optional), FLAG(web_unlimited), CHARS16(web_lacking), CHARS8(backup_folder),
-            FLAG(backup_other_means), CHARS8(portal_url));
+            FLAG(backup_other_means), CHARS8(portal_url), CHARS8(portal_report));

@@ -25,7 +25,7 @@ struct engine_settings {
     bool factor_optional;                /* console users may act without a second factor */
     char backup_folder[CONFIG_TEXT_MAX]; /* as in struct config */
     bool backup_other_means;
-    char portal_url[CONFIG_TEXT_MAX]; /* as in struct config */
+    char portal_url[CONFIG_TEXT_MAX], portal_report[CONFIG_TEXT_MAX]; /* as in struct config */
 };
 SCHEMA_FOR(engine_settings);
 void engine_settings_of_config(struct engine_settings *out, const struct config *config, const char *dir);

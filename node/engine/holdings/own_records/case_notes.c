@@ -77,7 +77,7 @@ enum err case_ask_having(struct engine *engine, struct client *client, const str
     struct case_file file;
     struct case_row row;
     for (size_t at = 0; case_next(engine, &at, &file);) {
-        const struct secrecy secrecy = case_secrecy(&file);
+        const struct secrecy secrecy = case_file_secrecy(&file);
         if (secrecy_shown(engine, &client->principal, &secrecy) && case_tie_find(engine, client, &file, id, &row))
             document_row(&cases, KEY("name", file.name));
     }

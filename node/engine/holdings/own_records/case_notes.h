@@ -12,7 +12,9 @@ enum {
     NOTE_TIE,                        /* a struct case_tie; the key is own_record_key of its id */
     NOTE_CHANGE,                     /* a struct case_change (case_history.h), with the key of its CASE_ROW_EARLIER */
     NOTE_END = CASE_ROW_EARLIER + 1, /* a struct filed_end (node/apps/casework/engine/cases/filed.h) */
-    NOTE_SOURCE                      /* a struct case_source (case_copies.h); the row is about the copy */
+    NOTE_SOURCE,                     /* a struct case_source (case_copies.h); the row is about the copy */
+    NOTE_INCIDENT = 40,              /* a struct incident (incident.h); the key is zeros */
+    NOTE_STEP                        /* a struct incident_step (node/apps/casework/engine/incidents/steps.h) */
 };
 
 struct case_person {

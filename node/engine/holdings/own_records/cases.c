@@ -5,6 +5,8 @@
 #include "node/base/moment.h"
 #include "node/engine/base/ledger/ledger.h"
 #include "node/engine/holdings/objects/object.h"
+#include "node/engine/holdings/objects/personal.h"
+#include "node/engine/holdings/own_records/case_notes.h"
 #include "node/engine/base/policy/secrecy_of.h"
 #include "node/engine/base/runtime/acting.h"
 #include "node/engine/base/runtime/runtime.h"
@@ -28,15 +30,16 @@ void case_id_of(uint8_t out[static CASE_ID_BYTES], const struct engine *engine, 
     memcpy(out, hash, CASE_ID_BYTES);
 }
 
-static bool file_of(const struct case_row *row, struct case_file *out) {
+static bool file_of(const struct engine *engine, const struct case_row *row, struct case_file *out) {
     if (!case_file_read(out, row->body)) return false;
     memcpy(out->id, row->case_id, CASE_ID_BYTES);
+    out->incident = case_row_find(engine, row->case_id, NOTE_INCIDENT, nullptr, &(struct case_row){});
     return true;
 }
 
 bool case_of_id(const struct engine *engine, const uint8_t id[static CASE_ID_BYTES], struct case_file *out) {
     struct case_row row;
-    return case_row_find(engine, id, CASE_ROW_CASE, NULL, &row) && file_of(&row, out);
+    return case_row_find(engine, id, CASE_ROW_CASE, NULL, &row) && file_of(engine, &row, out);
 }
 
 bool case_named(const struct engine *engine, struct bytes name, struct case_file *out) {
@@ -49,7 +52,7 @@ bool case_next(const struct engine *engine, size_t *at, struct case_file *out) {
     struct case_row row;
     uint32_t place = (uint32_t)*at;
     bool found = false;
-    while (!found && case_row_of_cases(engine, &place, &row)) found = file_of(&row, out);
+    while (!found && case_row_of_cases(engine, &place, &row)) found = file_of(engine, &row, out);
     *at = place;
     return found;
 }
@@ -58,22 +61,38 @@ struct secrecy case_secrecy(const struct case_file *file) {
     return (struct secrecy){.tlp = file->tlp, .closed = SECRECY_OWN_RECORD};
 }
 
-enum err case_asked(struct engine *engine, struct client *client, struct bytes name, struct case_file *out) {
+struct secrecy case_file_secrecy(const struct case_file *file) {
+    return (struct secrecy){.tlp = file->tlp, .closed = file->incident ? SECRECY_INCIDENT : SECRECY_OWN_RECORD};
+}
+
+static enum err asked(struct engine *engine, struct client *client, struct bytes name, struct case_file *out,
+                      struct secrecy (*secrecy_of)(const struct case_file *)) {
     if (case_named(engine, name, out)) {
-        const struct secrecy secrecy = case_secrecy(out);
+        const struct secrecy secrecy = secrecy_of(out);
         if (secrecy_shown(engine, &client->principal, &secrecy)) return OK;
     }
     return server_refuse_as(client, ERR_NOT_FOUND, "case.unknown");
 }
 
+enum err case_asked(struct engine *engine, struct client *client, struct bytes name, struct case_file *out) {
+    return asked(engine, client, name, out, case_secrecy);
+}
+
+enum err case_file_asked(struct engine *engine, struct client *client, struct bytes name, struct case_file *out) {
+    return asked(engine, client, name, out, case_file_secrecy);
+}
+
 struct secrecy cases_named_secrecy(const struct engine *engine, struct bytes body) {
     struct pack_reader reader = pack_reader_of(body);
-    struct ask_case_open opened = {0};
     struct case_file file = {0};
     (void)pack_read_array(&reader);
-    const bool opens = bytes_equal_text(pack_read_str(&reader), "open") && ask_case_open_read(&opened, body);
-    if (!case_named(engine, pack_read_str(&reader), &file)) file.tlp = opens && opened.tlp != TLP_NONE ? opened.tlp : TLP_AMBER;
-    if (opens) file.tlp = MAX(file.tlp, opened.tlp);
+    const struct bytes verb = pack_read_str(&reader), name = pack_read_str(&reader);
+    /* The verbs that may open a case have its label behind the name. */
+    const bool opens = bytes_equal_text(verb, "open") || bytes_equal_text(verb, "incident") || bytes_equal_text(verb, "report");
+    const uint64_t given = opens ? pack_read_uint(&reader) : TLP_NONE;
+    const enum tlp label = (enum tlp)MIN(given, TLP_RED);
+    if (!case_named(engine, name, &file)) file.tlp = label != TLP_NONE ? label : TLP_AMBER;
+    file.tlp = MAX(file.tlp, label);
     return case_secrecy(&file);
 }
 
@@ -190,6 +209,10 @@ static bool description_item_of(const struct case_row *row, struct own_record *o
     return good;
 }
 
+static bool is_personal(const struct own_record *record) {
+    return record->marks.personal || record->marks.police || personal_itself(&record->item);
+}
+
 bool own_record_of(const struct engine *engine, const struct case_row *row, struct own_record *out) {
     const struct case_file *file = &out->file;
     struct marks *marks = &out->marks;
@@ -200,8 +223,9 @@ bool own_record_of(const struct engine *engine, const struct case_row *row, stru
     if (marks_decode(marks, out->item.marks) != OK) return false;
     if (row->kind == CASE_ROW_EARLIER) record_inherit(engine, row, out);
     out->item.tlp = MAX(out->item.tlp, file->tlp);
-    if (marks->purposes.count == 0 && file->purpose.size > 0) marks->purposes = (struct marks_names){{file->purpose}, 1};
-    if (marks->legal_basis.size == 0) marks->legal_basis = file->legal_basis;
+    const bool bound = !file->incident || is_personal(out);
+    if (bound && marks->purposes.count == 0 && file->purpose.size > 0) marks->purposes = (struct marks_names){{file->purpose}, 1};
+    if (bound && marks->legal_basis.size == 0) marks->legal_basis = file->legal_basis;
     marks->case_ref = file->name;
     marks->retain_until_ms = earlier(marks->retain_until_ms, file->retain_until_ms);
     return true;
@@ -228,7 +252,7 @@ enum err own_record_encode(struct buf *out, const struct own_record *record) {
 enum err case_description_remove(struct engine *engine, struct store_batch *batch, const struct case_row *row, bool late) {
     struct case_file file;
     SCOPED struct buf body = {0};
-    if (!file_of(row, &file)) return ERR_NOT_FOUND;
+    if (!file_of(engine, row, &file)) return ERR_NOT_FOUND;
     file.text = bytes_of_text("");
     enum err err = acting_destroys(engine);
     if (err == OK) err = late ? case_file_write(&body, &file) : case_put(engine, batch, &file);
@@ -253,7 +277,7 @@ enum err own_record_remove(struct engine *engine, struct store_batch *batch, con
 struct secrecy own_record_secrecy(struct engine *engine, const struct own_record *record) {
     struct item item = {.type = record->item.type, .id = record->item.id, .tlp = record->item.tlp};
     SCOPED struct buf marks = {0};
-    struct secrecy secrecy = case_secrecy(&record->file);
+    struct secrecy secrecy = (record->file.incident && is_personal(record) ? case_secrecy : case_file_secrecy)(&record->file);
     const bool written = marks_write(&marks, &record->marks) == OK;
     item.marks = bytes_of_buf(&marks);
     secrecy_join(&secrecy, written ? secrecy_of_item(engine, &item, engine->agency_id, NULL) : secrecy_unknown());
@@ -313,7 +337,7 @@ void cases_expiry_matters(struct engine *engine, const struct matter_visitor *vi
         char name[CASE_NAME_BYTES_MAX + 3], day[MOMENT_TEXT_BYTES];
         /* A case that nobody has opened is the node's own, and holds a day's questions to communities. */
         if (end_ms == 0 || end_ms > visitor->now_ms + CASE_WARNING_MS || file.by.size == 0) continue;
-        struct matter matter = {.source = case_secrecy(&file), .deadline_ms = end_ms};
+        struct matter matter = {.source = case_file_secrecy(&file), .deadline_ms = end_ms};
         matter.since_ms = MAX(file.opened_ms, end_ms - MIN(end_ms, CASE_WARNING_MS));
         case_name_quoted(name, file.name);
         moment_text(day, end_ms);

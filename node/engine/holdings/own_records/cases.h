@@ -36,6 +36,7 @@ struct case_file {
     struct bytes by; /* who opened it */
     uint64_t opened_ms;
     uint64_t retain_until_ms; /* the case is erased at this time; 0: never */
+    bool incident;            /* it has such a row (incident.h); not part of the encoding */
 };
 SCHEMA_FOR(case_file);
 
@@ -57,9 +58,13 @@ bool case_named(const struct engine *engine, struct bytes name, struct case_file
 bool case_next(const struct engine *engine, size_t *at, struct case_file *out);
 /* Like case_named, for a client: a case that it may not see is not found. Sets the client's error message. */
 enum err case_asked(struct engine *engine, struct client *client, struct bytes name, struct case_file *out);
+/* The same for the work on the case itself, which goes by case_file_secrecy. */
+enum err case_file_asked(struct engine *engine, struct client *client, struct bytes name, struct case_file *out);
 enum err case_put(struct engine *engine, struct store_batch *batch, const struct case_file *file);
 /* The secrecy of whatever is derived from the case. */
 struct secrecy case_secrecy(const struct case_file *file);
+/* That of its name, description and terms alone. An incident's reach more users. */
+struct secrecy case_file_secrecy(const struct case_file *file);
 /* The secrecy of the case that the body of a request FRAME_ASK_CASE names. */
 struct secrecy cases_named_secrecy(const struct engine *engine, struct bytes body);
 /* The secrecy of the cases that a request's row in the ledger names; zeros: it names none. */
@@ -73,8 +78,9 @@ enum tlp case_row_label(const struct case_row *row);
 enum err case_row_relabelled(struct buf *out, const struct case_row *row, enum tlp label);
 
 /* An own record as it is shown: with the label, purpose, legal basis, reference and retention that it inherits from its case. An
-   earlier text also inherits the label and marks that its record has now. A person's search and erasure read a private tag as a
-   record too, of a case that stands for all tags; and a case's row as a record with its description, if it has one. */
+   incident's purpose and legal basis bind only its personal records. An earlier text also inherits the label and marks that its
+   record has now. A person's search and erasure read a private tag as a record too, of a case that stands for all tags; and a
+   case's row as a record with its description, if it has one. */
 #define CASE_DESCRIPTION_TYPE "x-comity-case"
 struct own_record {
     struct case_file file;

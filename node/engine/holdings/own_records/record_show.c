@@ -98,7 +98,7 @@ enum err case_ask_list(struct engine *engine, struct client *client, const struc
     struct case_row row;
     size_t count = 0, capacity = 0;
     for (size_t at = 0; !document.failed && case_next(engine, &at, &one.file);) {
-        if (!sees(engine, client, case_secrecy(&one.file))) continue;
+        if (!sees(engine, client, case_file_secrecy(&one.file))) continue;
         struct listed *grown = array_room(list, count, &capacity, sizeof *grown);
         document.failed = !grown;
         if (grown) (list = grown)[count++] = one;
@@ -129,7 +129,7 @@ enum err own_record_asked(struct engine *engine, struct client *client, struct b
                           struct own_record *out) {
     struct case_file file;
     uint8_t key[CASE_KEY_BYTES];
-    const enum err err = case_asked(engine, client, name, &file);
+    const enum err err = case_file_asked(engine, client, name, &file);
     if (err != OK) return err;
     own_record_key(key, id);
     if (case_row_find(engine, file.id, CASE_ROW_RECORD, key, row) && own_record_shown(engine, client, row, out)) return OK;
@@ -175,7 +175,7 @@ enum err case_ask_records(struct engine *engine, struct client *client, const st
     bool more = true;
     struct sight sight;
     sight_of_person(&sight, engine, &client->principal);
-    enum err err = ask->name.size > 0 ? case_asked(engine, client, ask->name, &file) : OK;
+    enum err err = ask->name.size > 0 ? case_file_asked(engine, client, ask->name, &file) : OK;
     if (err == OK && ask->value.size > 0 && !case_sought_of(&sought, ask->value))
         err = server_refuse_as(client, ERR_FORMAT, "value.long", WITH(most, ITEM_VALUE_BYTES_MAX));
     struct case_search search = {.sought = ask->value.size > 0 ? &sought : NULL, .case_id = ask->name.size > 0 ? file.id : NULL};

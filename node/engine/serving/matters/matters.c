@@ -137,14 +137,28 @@ bool matter_acknowledged(const struct engine *engine, const struct acknowledgeme
 
 /* --- collecting the matters --- */
 
+static void words_drop(struct matter *matter) {
+    matter_cause(matter, "matter.withheld", "a matter of the kind %s waits for a person", matter_kind_name(matter->kind));
+    matter_command(matter, "comity matter show %s", matter->id);
+}
+
 /* A pager has to ring for an urgent request, also if its hook was not given requests. An alert's matter has none of its words, and
    those about own records need the policy's `own_records`. */
 static void words_withhold(const struct engine *engine, const struct principal *principal, struct matter *matter) {
     const unsigned harmless = matter->subject == ABOUT_ALERT ? GETS_ALL : GETS_ALERTS | GETS_TASKS | GETS_DISCUSSIONS;
-    if (!principal || (matter->source.closed & SECRECY_OWN_RECORD)) return;
-    if ((secrecy_withheld(engine, principal, &matter->source) & ~harmless) == 0) return;
-    matter_cause(matter, "matter.withheld", "a matter of the kind %s waits for a person", matter_kind_name(matter->kind));
-    matter_command(matter, "comity matter show %s", matter->id);
+    if (!principal || (matter->source.closed & (SECRECY_OWN_RECORD | SECRECY_INCIDENT))) return;
+    if ((secrecy_withheld(engine, principal, &matter->source) & ~harmless) != 0) words_drop(matter);
+}
+
+/* It has to ring for an incident too. Without `own_records` the hook learns neither the case nor the partner. */
+static bool incident_pages(struct collecting *collecting, struct matter *matter) {
+    struct secrecy source = matter->source;
+    source.closed &= ~SECRECY_INCIDENT;
+    if (collecting->question->principal->role != BY_HOOK || !sees(collecting, &source)) return false;
+    words_drop(matter);
+    matter->subject_id[0] = 0;
+    memset(matter->agency_id, 0, AGENCY_ID_BYTES);
+    return true;
 }
 
 static void take(void *context, const struct matter *matter) {
@@ -153,7 +167,7 @@ static void take(void *context, const struct matter *matter) {
     struct matters *out = collecting->out;
     struct matter_row row = {.matter = *matter};
     if (matter->source.tlp == TLP_NONE) row.matter.source = secrecy_unknown();
-    if (!sees(collecting, &row.matter.source)) return;
+    if (!sees(collecting, &row.matter.source) && !incident_pages(collecting, &row.matter)) return;
     /* What waits for a second person is theirs alone, and may name whom it would erase. */
     if (matter->subject == ABOUT_ACT && question->principal && question->principal->role == BY_API) return;
     const bool done = matter_acknowledged(collecting->engine, &collecting->acknowledgements, matter, &row.acknowledged);

@@ -96,11 +96,14 @@ bool alert_receipt_of(const struct engine *engine, struct bytes id, const uint8_
     return found;
 }
 
+static void notice_forget(struct engine *engine, struct store_batch *batch, uint64_t cursor);
+
 /* Deletes the receipts of a withdrawn alert. */
 void alert_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object) {
     struct alert_row row = {.receipt = {.id = object->item->id}}, held;
     memcpy(row.receipt.author, object->author, AGENCY_ID_BYTES);
     if (!bytes_equal_text(object->item->type, ALERT_TYPE)) return;
+    notice_forget(engine, batch, object->cursor);
     for (size_t at = 0; (at = dialogue_next(engine, &dialogue_alerts, at, &row, 2, &held)) != SIZE_MAX;)
         records_drop(alert_rows_of(engine), batch, at);
 }
@@ -133,19 +136,21 @@ enum err alert_seen(struct engine *engine, struct client *client, const struct f
 
 /* --- an index of the objects that are alerts, so that no search is needed --- */
 
+/* The law obliges a team to read a notice of an incident, so neither limit holds for one that nobody has seen. */
 #define ALERT_EACH_MAX 16 /* most alerts that are recorded per agency; the newest are kept */
 #define ALERT_READ_MAX 64 /* most alerts that are read from the store when the open matters are listed */
 
 struct alert_noted {
     uint64_t cursor;
     bool urgent;
+    struct bytes notice; /* its id, if it is a notice */
 };
 SCHEMA_FOR(alert_noted);
-SCHEMA(alert_noted, UINT(cursor), BOOL(urgent));
+SCHEMA_EITHER(alert_noted, 2, nullptr, UINT(cursor), BOOL(urgent), STR(notice, 0, ITEM_ID_BYTES_MAX));
 
 enum err alerts_load(struct engine *engine) {
     struct records *noted = noted_alert_rows_of(engine);
-    noted->each_max = ALERT_EACH_MAX;
+    noted->each_max = RECORDS_EACH_MAX;
     noted->max = RECORDS_MAX;
     return records_load(noted, engine->store, ROW_ALERT, engine->agency_id);
 }
@@ -175,6 +180,24 @@ static void task_done(struct engine *engine, struct store_batch *batch, const st
             records_drop(records, batch, i);
 }
 
+/* Drops the agency's notices that were seen, and its other alerts but the newest `kept`. */
+static void noted_trim(struct engine *engine, struct store_batch *batch, const uint8_t *agency_id, size_t kept) {
+    struct records *records = noted_alert_rows_of(engine);
+    struct alert_noted noted;
+    for (size_t i = records->count, others = 0; i-- > 0;)
+        if (memcmp(records->rows[i].agency_id, agency_id, AGENCY_ID_BYTES) == 0 && alert_noted_read(&noted, records_at(records, i)))
+            records->rows[i].gone = noted.notice.size > 0 ? was_seen(engine, agency_id, noted.notice) : ++others > kept;
+    records_sweep(records, batch);
+}
+
+static void notice_forget(struct engine *engine, struct store_batch *batch, uint64_t cursor) {
+    struct records *records = noted_alert_rows_of(engine);
+    struct alert_noted noted;
+    for (size_t i = records->count; i-- > 0;)
+        if (alert_noted_read(&noted, records_at(records, i)) && noted.cursor == cursor && noted.notice.size > 0)
+            records_drop(records, batch, i);
+}
+
 void alert_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object) {
     const struct page_head *page = object->head;
     const struct item *item = object->item;
@@ -182,8 +205,10 @@ void alert_arrived(struct engine *engine, struct store_batch *batch, const struc
     const bool own = memcmp(page->agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0;
     if (own && bytes_equal_text(item->type, TASK_TYPE)) task_done(engine, batch, item);
     if (own || (!alert && !task_for_us(engine, item))) return;
-    const struct alert_noted noted = {object->cursor, urgent(item->text)};
-    const struct records_cause cause = {page->agency_id, records_any_may_go, NULL};
+    const bool notice = alert && jsonpick_true(item->text, ALERT_NOTICE_KEY);
+    const struct alert_noted noted = {object->cursor, urgent(item->text), notice ? item->id : (struct bytes){}};
+    const struct records_cause cause = {page->agency_id, nullptr, nullptr};
+    noted_trim(engine, batch, page->agency_id, ALERT_EACH_MAX - !notice);
     exchange_kept(engine, page->agency_id,
                   records_keep(noted_alert_rows_of(engine), batch, SIZE_MAX, alert_noted_schema(), &noted, &cause));
     if (alert) alert_receive(engine, batch, page->agency_id, item);
@@ -232,8 +257,11 @@ void alert_matters(struct engine *engine, const struct matter_visitor *visitor) 
     struct object_view view;
     const struct records *records = noted_alert_rows_of(engine);
     struct alert_noted noted;
-    for (size_t i = records->count > ALERT_READ_MAX ? records->count - ALERT_READ_MAX : 0; i < records->count; i++)
-        if (alert_noted_read(&noted, records_at(records, i)) && current_at(engine, &view, noted.cursor) &&
-            !was_seen(engine, view.author, view.item.id))
+    for (size_t i = records->count, others = 0; i-- > 0;) {
+        if (!alert_noted_read(&noted, records_at(records, i))) continue;
+        if (noted.notice.size > 0 ? was_seen(engine, records->rows[i].agency_id, noted.notice) : ++others > ALERT_READ_MAX)
+            continue;
+        if (current_at(engine, &view, noted.cursor) && !was_seen(engine, view.author, view.item.id))
             alert_tell(engine, visitor, &view, noted.urgent);
+    }
 }

@@ -56,7 +56,8 @@ static enum err marks_of(struct marks *marks, const struct inquiry_row *row) {
     enum err err = marks_decode(marks, row->marks);
     if (err == OK) err = purposes_add(marks, inquiry->purpose);
     if (marks->legal_basis.size == 0) marks->legal_basis = mark_text(inquiry->legal_basis);
-    if (inquiry_kind_personal(inquiry->kind)) marks->personal = marks->police = true;
+    marks->personal |= inquiry_kind_personal(inquiry->kind);
+    marks->police |= inquiry_kind_police(inquiry->kind);
     return err;
 }
 
@@ -117,6 +118,15 @@ static void periods_set(const struct engine *engine, struct inquiry *inquiry) {
         inquiry->period_ms = periods->period_days * 24 * HOUR_MS;
 }
 
+/* Its sender is seldom police, and has to see it. So it has no mark as police data, by which the policy would check the reader. */
+static enum err referral_check(const struct engine *engine, struct client *client, const struct inquiry *inquiry) {
+    const char *name = engine_agency_name(engine, inquiry->asked);
+    const struct policy_agency *declared = policy_settings_agency(&engine->policy, name);
+    if (!declared || !declared->police) return server_refuse_as(client, ERR_DENIED, "request.not-police", WITH(agency, name));
+    if (agency_has_level(engine, inquiry->asked)) return OK;
+    return server_refuse_as(client, ERR_DENIED, "request.referral-level", WITH(agency, name));
+}
+
 enum err inquiry_send(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_request_send *ask = frame->record;
     struct inquiry_row row = {.head = {.state = INQUIRY_DRAFT, .at_ms = engine_wall_ms(engine)},
@@ -132,7 +142,8 @@ enum err inquiry_send(struct engine *engine, struct client *client, const struct
         return server_refuse_as(client, ERR_DENIED, "request.recipient");
     if (inquiry->deadline_ms <= inquiry->asked_ms) return server_refuse_as(client, ERR_DENIED, "request.deadline-past");
     struct follow_up_room room;
-    const enum err err = inquiry->follows.size > 0 ? follow_up_take(engine, client, &row, &room) : OK;
+    enum err err = inquiry->follows.size > 0 ? follow_up_take(engine, client, &row, &room) : OK;
+    if (err == OK && inquiry->kind == INQUIRY_KIND_REFERRAL) err = referral_check(engine, client, inquiry);
     if (err != OK) return err;
     if (inquiry->kind >= INQUIRY_KIND_PRESERVATION && (inquiry->about_text.size == 0 || inquiry->text.size == 0))
         return server_refuse_as(client, ERR_DENIED, "request.incomplete");

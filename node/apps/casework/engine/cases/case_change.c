@@ -1,7 +1,11 @@
 /* The requests that change cases and their records. Each is answered once the change is on disk. */
+#include "node/apps/casework/engine/cases/case_change.h"
+
 #include "node/access/user_rights.h"
 #include "node/apps/casework/engine/cases/case_copies.h"
+#include "node/apps/casework/engine/incidents/incident_show.h"
 #include "node/apps/casework/requests.h"
+#include "node/engine/sharing/exchange/reply.h"
 #include "node/engine/holdings/own_records/case_history.h"
 #include "node/engine/base/policy/secrecy_of.h"
 #include "node/engine/base/runtime/acting.h"
@@ -37,12 +41,21 @@ static size_t cases_count(const struct engine *engine) {
     return count;
 }
 
-static enum err file_store(struct engine *engine, struct client *client, const struct case_file *file) {
-    struct store_batch *batch = store_batch_new(engine->store);
-    enum err err = case_commit(engine, client, batch, case_put(engine, batch, file));
+enum err case_new_check(const struct engine *engine, struct client *client, struct bytes name) {
+    if (!name_good(name)) return server_refuse_as(client, ERR_FORMAT, "case.name", WITH(most, CASE_NAME_BYTES_MAX));
+    return cases_count(engine) < CASES_MAX ? OK : server_refuse_as(client, ERR_FULL, "cases.too-many", WITH(most, CASES_MAX));
+}
+
+enum err case_store_end(struct engine *engine, struct client *client, struct store_batch *batch, enum err err) {
+    err = case_commit(engine, client, batch, err);
     if (err != ERR_RANGE) return err;
     return server_refuse_as(client, ERR_FORMAT, "case.texts-long", WITH(most, MARKS_NAME_BYTES_MAX),
                             WITH(text_most, CASE_TEXT_BYTES_MAX));
+}
+
+static enum err file_store(struct engine *engine, struct client *client, const struct case_file *file) {
+    struct store_batch *batch = store_batch_new(engine->store);
+    return case_store_end(engine, client, batch, case_put(engine, batch, file));
 }
 
 static bool records_all_shown(struct engine *engine, const struct client *client, const struct case_file *file) {
@@ -80,7 +93,7 @@ static enum err opening_check(struct engine *engine, struct client *client, cons
     struct case_file file;
     const bool exists = case_named(engine, ask->name, &file);
     if (!exists) file = (struct case_file){.tlp = ask->tlp != TLP_NONE ? ask->tlp : TLP_AMBER};
-    const struct secrecy secrecy = case_secrecy(&file);
+    const struct secrecy secrecy = case_file_secrecy(&file);
     const bool shown = secrecy_shown(engine, &client->principal, &secrecy);
     if (exists && (ask->tlp != TLP_NONE || !shown)) return server_refuse_as(client, ERR_EXISTS, "case.exists");
     if (!shown) return server_refuse_as(client, ERR_DENIED, "case.unseen");
@@ -93,7 +106,6 @@ enum err case_ask_open(struct engine *engine, struct client *client, const struc
     const uint64_t now_ms = engine_wall_ms(engine);
     char by[PRINCIPAL_TEXT_BYTES];
     struct case_file file;
-    if (!name_good(ask->name)) return server_refuse_as(client, ERR_FORMAT, "case.name", WITH(most, CASE_NAME_BYTES_MAX));
     if (ask->retain_until_ms != 0 && ask->retain_until_ms <= now_ms)
         return server_refuse_as(client, ERR_DENIED, "case.retention-past");
     if (ask->purpose.size > 0 && policy->purposes.count > 0 && !policy_names_has(&policy->purposes, ask->purpose))
@@ -103,7 +115,7 @@ enum err case_ask_open(struct engine *engine, struct client *client, const struc
     enum err err = client->principal.role == BY_LOGIN ? OK : opening_check(engine, client, ask);
     if (err != OK) return err;
     if (!case_named(engine, ask->name, &file)) {
-        if (cases_count(engine) >= CASES_MAX) return server_refuse_as(client, ERR_FULL, "cases.too-many", WITH(most, CASES_MAX));
+        if ((err = case_new_check(engine, client, ask->name)) != OK) return err;
         principal_text(by, &client->principal);
         file = (struct case_file){.tlp = TLP_AMBER, .name = ask->name, .by = bytes_of_text(by), .opened_ms = now_ms};
     }
@@ -117,10 +129,30 @@ enum err case_ask_open(struct engine *engine, struct client *client, const struc
     return err == OK ? state_answer(client, frame, ask->name, "open") : err;
 }
 
+/* Closing ends an incident's matters, so the reply names what is owed, and a portal cannot close it before that is done. */
+static enum err incident_close(struct engine *engine, struct client *client, const struct frame *frame, struct bytes name) {
+    char room[INCIDENT_NAME_BYTES];
+    struct document_rows owed = {};
+    struct course course;
+    enum err err = course_asked(&course, engine, client, name);
+    if (err != OK) return err;
+    const bool open = course.file.state == CASE_OPEN;
+    if (open && client_is_portal(client) && course_next(&course)) return server_refuse_as(client, ERR_DENIED, "incident.owed");
+    incident_owed(&owed, &course);
+    course.file.state = CASE_CLOSED;
+    if (open) err = file_store(engine, client, &course.file);
+    if (err == OK)
+        err = reply(client, frame, KEY("name", incident_name(room, client, name)), KEY("owed", &owed), KEY("state", "closed"));
+    buf_free(&owed.values);
+    return err;
+}
+
 enum err case_ask_close(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_named *ask = frame->record;
     struct case_file file;
-    enum err err = case_asked(engine, client, ask->name, &file);
+    if (client->principal.role == BY_API || (case_named(engine, ask->name, &file) && file.incident))
+        return incident_close(engine, client, frame, ask->name);
+    enum err err = case_file_asked(engine, client, ask->name, &file);
     file.state = CASE_CLOSED;
     if (err == OK) err = file_store(engine, client, &file);
     return err == OK ? state_answer(client, frame, ask->name, "closed") : err;
@@ -129,7 +161,7 @@ enum err case_ask_close(struct engine *engine, struct client *client, const stru
 enum err case_ask_erase(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_noted *ask = frame->record;
     struct case_file file;
-    enum err err = case_asked(engine, client, ask->name, &file);
+    enum err err = case_file_asked(engine, client, ask->name, &file);
     if (err != OK) return err;
     if (client->principal.role != BY_LOGIN && case_row_next_item(engine, file.id, &(uint64_t){0}, &(struct case_row){0}))
         return server_refuse_as(client, ERR_DENIED, "case.not-empty");
@@ -199,7 +231,7 @@ enum err case_ask_add(struct engine *engine, struct client *client, const struct
     struct item item;
     SCOPED struct buf room = {0};
     uint64_t counts[3] = {0};
-    enum err err = case_asked(engine, client, ask->name, &file);
+    enum err err = case_file_asked(engine, client, ask->name, &file);
     if (err != OK) return err;
     if (file.state != CASE_OPEN) return server_refuse_as(client, ERR_DENIED, "case.closed");
     counts[2] = file.tlp;
@@ -254,11 +286,22 @@ enum err case_ask_amend(struct engine *engine, struct client *client, const stru
     return err;
 }
 
+static enum err step_remove(struct engine *engine, struct client *client, const struct frame *frame, const struct ask_noted *ask) {
+    struct case_file file;
+    enum err err = case_file_asked(engine, client, ask->name, &file);
+    if (err != OK) return err;
+    err = steps_remove(engine, client, &file, ask->note);
+    if (err == ERR_NOT_FOUND) return server_refuse_as(client, err, "record.unknown");
+    return err == OK ? reply(client, frame, KEY("name", ask->name), KEY("removed", ask->note)) : err;
+}
+
 enum err case_ask_remove(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_noted *ask = frame->record;
     struct buf document = {0};
     struct own_record record;
     struct case_row row;
+    /* A record's id is longer than any step's name. */
+    if (step_name_good(ask->note)) return step_remove(engine, client, frame, ask);
     enum err err = own_record_asked(engine, client, ask->name, ask->note, &row, &record);
     if (err == OK) err = acting_destroys(engine);
     if (err != OK) return err;

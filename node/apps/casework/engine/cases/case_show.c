@@ -1,6 +1,7 @@
 /* Requests that show a case, an own record, and the partners' objects that meet them. */
 #include "node/apps/casework/engine/cases/case_show.h"
 
+#include "node/apps/casework/engine/incidents/incident_show.h"
 #include "node/apps/casework/requests.h"
 #include "node/engine/holdings/own_records/case_history.h"
 #include "node/engine/holdings/own_records/case_notes.h"
@@ -113,6 +114,13 @@ static enum err meetings_put(struct engine *engine, struct client *client, const
     return err == ERR_FULL ? OK : err;
 }
 
+static void incident_add(struct buf *document, struct engine *engine, const struct client *client, const struct case_file *file) {
+    struct course course;
+    if (!course_of(&course, engine, file)) return;
+    pack_write_str(document, bytes_of_text("incident"));
+    incident_put(document, engine, client, &course);
+}
+
 enum err case_ask_show(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_named *ask = frame->record;
     struct document_rows records = {0}, meetings = {0};
@@ -123,7 +131,7 @@ enum err case_ask_show(struct engine *engine, struct client *client, const struc
     struct sight sight;
     uint64_t record_count = 0, meeting_count = 0;
     sight_of_person(&sight, engine, &client->principal);
-    enum err err = case_asked(engine, client, ask->name, &file);
+    enum err err = case_file_asked(engine, client, ask->name, &file);
     if (err != OK) return err;
     for (uint64_t after = 0; case_row_next(engine, file.id, CASE_ROW_RECORD, &after, &row);) {
         if (!own_record_shown(engine, client, &row, &record) || !own_record_listed(&record.item) ||
@@ -134,13 +142,16 @@ enum err case_ask_show(struct engine *engine, struct client *client, const struc
     }
     err = meetings_put(engine, client, file.id, &meetings, &meeting_count);
     case_look_note(engine, client, ask->name, records.count + meetings.count);
-    document_map(&document, KEY("by", file.by),
-                 KEY_IF(client->principal.role == BY_LOGIN, KEY("comparing", meetings_incomplete(engine))),
-                 KEY("legal_basis", file.legal_basis), KEY("meeting_count", meeting_count), KEY("meetings", &meetings),
-                 KEY("name", file.name), KEY("opened_ms", file.opened_ms), KEY("owner", case_owner(engine, &file)),
-                 KEY("purpose", file.purpose), KEY("record_count", record_count), KEY("records", &records),
-                 KEY("retain_until_ms", file.retain_until_ms), KEY("state", case_state_name(&file)), KEY("text", file.text),
-                 KEY("tlp", tlp_name(file.tlp)));
+    const size_t map = document_open(&document);
+    document_keys(&document, KEY("by", file.by),
+                  KEY_IF(client->principal.role == BY_LOGIN, KEY("comparing", meetings_incomplete(engine))),
+                  KEY("legal_basis", file.legal_basis), KEY("meeting_count", meeting_count), KEY("meetings", &meetings),
+                  KEY("name", file.name), KEY("opened_ms", file.opened_ms), KEY("owner", case_owner(engine, &file)),
+                  KEY("purpose", file.purpose), KEY("record_count", record_count), KEY("records", &records),
+                  KEY("retain_until_ms", file.retain_until_ms), KEY("state", case_state_name(&file)), KEY("text", file.text),
+                  KEY("tlp", tlp_name(file.tlp)));
+    incident_add(&document, engine, client, &file);
+    document_close(&document, map);
     buf_free(&records.values);
     buf_free(&meetings.values);
     if (err == OK) return server_document(client, frame->tag, &document);

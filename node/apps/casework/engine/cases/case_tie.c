@@ -29,10 +29,10 @@ enum err case_ask_assign(struct engine *engine, struct client *client, const str
     struct case_file file;
     char who[PRINCIPAL_TEXT_BYTES];
     struct buf document = {0};
-    enum err err = case_asked(engine, client, ask->name, &file);
+    enum err err = case_file_asked(engine, client, ask->name, &file);
     if (err != OK) return err;
     const struct user *user = users ? users_of_name(users, ask->note) : NULL;
-    if (!user || (user->rights & RIGHT_RECORDS) == 0 || user->label_max < file.tlp)
+    if (!user || (user->rights & (RIGHT_RECORDS | (file.incident ? RIGHT_CASES : 0))) == 0 || user->label_max < file.tlp)
         return server_refuse_as(client, ERR_RANGE, "case.owner");
     snprintf(who, sizeof who, "user %s", user->name);
     memcpy(row.case_id, file.id, CASE_ID_BYTES);
@@ -105,7 +105,7 @@ enum err case_ask_tie(struct engine *engine, struct client *client, const struct
     struct case_tie tie = {.kind = ask->kind, .id = ask->id};
     struct case_file file;
     char room[ID_BYTES];
-    enum err err = case_asked(engine, client, ask->name, &file);
+    enum err err = case_file_asked(engine, client, ask->name, &file);
     if (err != OK) return err;
     switch (ask->kind) {
     case CASE_TIE_NONE: return case_tie_remove(engine, client, frame, &file, ask->id);

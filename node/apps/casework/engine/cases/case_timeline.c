@@ -56,7 +56,7 @@ enum err case_ask_timeline(struct engine *engine, struct client *client, const s
     SCOPED struct buf document = {0};
     struct case_file file;
     uint64_t counts[2] = {0}, bytes = 0;
-    enum err err = case_asked(engine, client, ((const struct ask_named *)frame->record)->name, &file);
+    enum err err = case_file_asked(engine, client, ((const struct ask_named *)frame->record)->name, &file);
     for (size_t i = rows->count; err == OK && i-- > 0;) {
         const struct case_row *row = &rows->entries[i].row;
         if (!rows->entries[i].encoded || row->body.size == 0 || memcmp(row->case_id, file.id, CASE_ID_BYTES) != 0) continue;

@@ -235,7 +235,7 @@ static struct case_index_head head_of(struct case_export *work) {
 
 enum err case_ask_export(struct engine *engine, struct client *client, const struct frame *frame) {
     struct case_file file;
-    enum err err = case_asked(engine, client, ((const struct ask_case_export *)frame->record)->name, &file);
+    enum err err = case_file_asked(engine, client, ((const struct ask_case_export *)frame->record)->name, &file);
     if (err != OK) return err;
     case_export_left(engine, client);
     struct case_export *work = case_export_asked_of(client)->work = calloc(1, sizeof *work);
@@ -245,7 +245,7 @@ enum err case_ask_export(struct engine *engine, struct client *client, const str
     work->alive_ms = engine_monotonic_ms(engine) + SECOND_MS;
     buf_put(&work->body, frame->body);
     if (work->body.failed || !ask_case_export_read(&work->ask, bytes_of_buf(&work->body))) err = ERR_MEMORY;
-    work->finding = (struct exhibit_finding){engine, client, .exhibits = &work->exhibits};
+    work->finding = (struct exhibit_finding){engine, client, .exhibits = &work->exhibits, .own = work->ask.own};
     memcpy(work->finding.case_id, file.id, CASE_ID_BYTES);
     work->protection = (struct protection){&work->finding, .earlier = work->ask.earlier};
     work->files = (struct case_files){&work->finding, head_of(work), .archive = work->ask.form == CASE_EXPORT_ARCHIVE};

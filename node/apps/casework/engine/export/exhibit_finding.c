@@ -5,6 +5,9 @@
 #include "node/engine/holdings/own_records/case_notes.h"
 #include "node/apps/casework/engine/cases/case_show.h"
 #include "node/apps/casework/engine/cases/meetings.h"
+#include "node/apps/casework/engine/incidents/incident_show.h"
+#include "node/apps/casework/requests.h"
+#include "node/base/moment.h"
 #include "node/engine/sharing/exchange/reply.h"
 #include "node/apps/hits/engine/finds.h"
 #include "node/apps/casework/engine/cases/filed.h"
@@ -13,12 +16,70 @@
 #include "node/engine/base/runtime/runtime.h"
 #include "node/formats/stix/roles.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 
 #define TURN_ROWS 256
 
+/* --- an incident's fields and steps, with which its closing report begins --- */
+
+static struct bytes word_of(struct exhibits *exhibits, const char *list, struct bytes word) {
+    return word.size > 0 ? exhibits_word(exhibits, list, word) : word;
+}
+
+static const char *step_word(char out[static STEP_NAME_BYTES_MAX + 16], struct bytes step) {
+    snprintf(out, STEP_NAME_BYTES_MAX + 16, "incident.step.%.*s", (int)step.size, (const char *)step.data);
+    return out;
+}
+#define STEP_WORD(step) step_word((char[STEP_NAME_BYTES_MAX + 16]){}, step)
+
+/* It says what is missing or came late. */
+static void duty_add(struct exhibits *exhibits, const struct duty *duty) {
+    char due[MOMENT_TEXT_BYTES], text[MOMENT_TEXT_BYTES];
+    if (duty->state != DUTY_LATE && !duty_open(duty)) return;
+    moment_text(due, duty->due_ms);
+    snprintf(text, sizeof text, "%.10s %.8s UTC", due, due + 11);
+    FACT(exhibits, STEP_WORD(duty->rule->step), .value = bytes_of_text(text),
+         .word = word_of(exhibits, "incident.report.", bytes_of_text(duty->at_once ? "at-once" : duty_state_name(duty->state))));
+}
+
+static void incident_add(struct exhibit_finding *finding, const struct case_file *file) {
+    struct exhibits *exhibits = finding->exhibits;
+    struct course course;
+    if (!course_of(&course, finding->engine, file)) return;
+    const struct incident *incident = &course.incident;
+    const struct bytes abroad = bytes_of_text(incident->countries.size > 0 ? "" : incident_abroad_name(incident->abroad));
+    FACT(exhibits, "incident.constituent", .value = incident->constituent, .typed = true);
+    FACT(exhibits, "incident.sector", .value = course_sector(finding->engine, &course), .typed = true);
+    FACT(exhibits, "incident.kind", .word = word_of(exhibits, "incident.kind.", bytes_of_text(incident_kind_name(incident->kind))));
+    FACT(exhibits, "incident.type", .word = word_of(exhibits, "findings.type.", incident->type));
+    FACT(exhibits, "incident.cause", .word = word_of(exhibits, "incident.cause.", incident->cause));
+    FACT(exhibits, "incident.abroad", .value = incident->countries, .word = word_of(exhibits, "incident.abroad.", abroad));
+    FACT(exhibits, "incident.deadlines", .value = incident->regime);
+    for (const struct incident_step *step = course.steps; step < course.steps + course.step_count; step++) {
+        const bool revised = step->at_ms > course_first_ms(&course, step->step) && !bytes_equal_text(step->step, STEP_NOTICE) &&
+                             !bytes_equal_text(step->step, STEP_ABROAD);
+        const char *remark = step->recalled ? "recalled" : revised ? "revised" : "";
+        FACT(exhibits, STEP_WORD(step->step), .value = step->to.size > 0 ? step->to : step->countries, .time_ms = step->at_ms,
+             .word = word_of(exhibits, "incident.", bytes_of_text(remark)));
+    }
+    for (size_t i = 0; i < course.rules.count; i++) duty_add(exhibits, &course.duties[i]);
+}
+
+/* A note says of which step it is the text. */
+static void step_add(struct exhibit_finding *finding, const struct case_row *row, const struct own_record *record) {
+    struct course course;
+    if (!case_entry_is(&record->item) || !course_of(&course, finding->engine, &record->file)) return;
+    for (const struct incident_step *step = course.steps; step < course.steps + course.step_count; step++)
+        if (memcmp(step->note, row->key, CASE_KEY_BYTES) == 0)
+            FACT(finding->exhibits, STEP_WORD(step->step), .time_ms = step->at_ms);
+}
+
+/* --- the case --- */
+
 void exhibit_finding_begin(struct exhibit_finding *finding, const struct case_file *file) {
     struct exhibits *exhibits = finding->exhibits;
+    incident_add(finding, file);
     exhibits_deed(exhibits, "case.owner", case_owner(finding->engine, file), 0);
     exhibits_deed(exhibits, "case.opened", file->by, file->opened_ms);
     FACT(exhibits, "case.purpose", .value = file->purpose, .typed = true);
@@ -41,12 +102,16 @@ void exhibit_finding_free(struct exhibit_finding *finding) {
 
 enum seeing { UNSEEN, SEEN, WITHHELD };
 
-/* A token gets the records of persons only by name. Those that it does not get still protect their persons. */
+/* A token gets the records of persons only by name, and an incident's user only with own records. Those that they do not get
+   still protect their persons. */
 static enum seeing record_read(const struct exhibit_finding *finding, const struct case_row *row, struct own_record *out) {
     struct principal principal = finding->client->principal;
     if (own_record_read_by(finding->engine, &principal, row, out)) return SEEN;
     principal.scope.withheld = 0;
-    return own_record_read_by(finding->engine, &principal, row, out) && roles_of(out->item.text) != 0 ? WITHHELD : UNSEEN;
+    if (!own_record_of(finding->engine, row, out) || roles_of(out->item.text) == 0) return UNSEEN;
+    struct secrecy secrecy = own_record_secrecy(finding->engine, out);
+    if (out->file.incident) secrecy.closed &= ~SECRECY_OWN_RECORD;
+    return secrecy_shown(finding->engine, &principal, &secrecy) ? WITHHELD : UNSEEN;
 }
 
 static size_t record_add(struct exhibit_finding *finding, const struct own_record *record, struct exhibit exhibit) {
@@ -91,6 +156,7 @@ static void record_take(struct exhibit_finding *finding, const struct case_row *
     const enum seeing seeing = record_read(finding, row, &record);
     if (seeing == UNSEEN || !own_record_listed(&record.item)) return;
     const bool known = case_entered_of(finding->engine, row, &entered);
+    step_add(finding, row, &record);
     exhibits_deed(finding->exhibits, known ? "record.entered" : "modified", entered.who, entered.at_ms);
     changes_add(finding, row, EXHIBIT_NONE);
     const size_t place = record_add(finding, &record,
@@ -160,7 +226,7 @@ static void rows_turn(struct exhibit_finding *finding) {
     struct case_row row;
     for (size_t i = 0; i < TURN_ROWS && finding->tie == 0; i++) {
         if (!case_row_next(finding->engine, finding->case_id, kinds[finding->step], &finding->after, &row)) {
-            finding->step++;
+            finding->step = finding->own ? FINDING_DONE : finding->step + 1;
             finding->after = 0;
             return;
         }

@@ -7,12 +7,13 @@
 #include "node/engine/holdings/own_records/stored_file.h"
 #include "node/engine/serving/publications/sorting.h"
 
-/* Zero it, and set the first four members. */
+/* Zero it, and set the first five members. */
 struct exhibit_finding {
     struct engine *engine;
     struct client *client;
     struct exhibits *exhibits;
     uint8_t case_id[CASE_ID_BYTES];
+    bool own; /* it ends with the records */
 
     enum { FINDING_RECORDS, FINDING_FILED, FINDING_ENDS, FINDING_HITS, FINDING_MATCHES, FINDING_DONE } step;
     uint64_t after;          /* the step has seen the case's rows up to this number */

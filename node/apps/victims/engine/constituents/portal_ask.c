@@ -66,8 +66,8 @@ enum err portal_ask_page(struct engine *engine, struct client *client, const str
     buf_free(&listing.line);
     if (err != OK) return err;
     return reply(client, frame, KEY("agency", (const char *)engine->own_name), KEY("name", row->name),
-                 KEY("language", row->language), KEY("total", MAX(sum_of(&shown), listing.shown)),
-                 KEY("complete", constituent_hosts_complete(engine)));
+                 KEY("language", row->language), KEY("report", engine->settings.portal_report),
+                 KEY("total", MAX(sum_of(&shown), listing.shown)), KEY("complete", constituent_hosts_complete(engine)));
 }
 
 enum err portal_ask_answer(struct engine *engine, struct client *client, const struct frame *frame) {

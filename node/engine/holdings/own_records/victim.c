@@ -1,0 +1,192 @@
+#define _GNU_SOURCE /* memmem */
+#include "node/engine/holdings/own_records/victim.h"
+
+#include "node/base/fields.h"
+#include "node/base/texts.h"
+#include "node/engine/base/policy/constituents.h"
+#include "node/formats/text/fold.h"
+#include "node/formats/text/name.h"
+#include "node/formats/values/observable.h"
+#include "node/formats/values/url_form.h"
+
+#define INSIDE_FROM  8 /* so many letters are no chance inside a longer word */
+#define TELLING_FROM 4 /* letters of a word that tells something together with its neighbour */
+#define WORDS_MAX    64
+#define LEGAL_FORMS  "ab|ag|as|bv|co|ev|ggmbh|gmbh|inc|kg|limited|llc|ltd|nv|oy|plc|sa|sarl|sas|se|spa|srl|sro|the"
+
+/* --- names --- */
+
+/* A text's Latin letters and digits, without anything between them. */
+struct letters {
+    struct buf text, begins; /* for each letter: does a word begin there? */
+};
+
+static void letters_add(struct letters *letters, const struct name_word *word, bool alike) {
+    char spelling[NAME_WORD_BYTES];
+    const size_t size = alike ? name_spelling(spelling, word->latin, word->size) : word->size;
+    buf_put_raw(&letters->text, alike ? spelling : word->latin, size);
+    for (size_t i = 0; i < size; i++) buf_put_u8(&letters->begins, i == 0);
+}
+
+static void letters_free(struct letters *letters) {
+    buf_free(&letters->text);
+    buf_free(&letters->begins);
+}
+
+static bool word_ends_at(const struct letters *letters, size_t at) { return at == letters->text.size || letters->begins.data[at]; }
+
+static bool letters_have(const struct letters *letters, struct bytes sought) {
+    const struct bytes text = bytes_of_buf(&letters->text);
+    for (size_t at = 0; sought.size > 0 && at + sought.size <= text.size; at++) {
+        const uint8_t *found = memmem(text.data + at, text.size - at, sought.data, sought.size);
+        if (!found) return false;
+        at = (size_t)(found - text.data);
+        const size_t end = at + sought.size;
+        const bool ends = word_ends_at(letters, end) || (text.data[end] == 's' && word_ends_at(letters, end + 1));
+        if (sought.size >= INSIDE_FROM || (letters->begins.data[at] && ends)) return true;
+    }
+    return false;
+}
+
+static bool words_in(struct bytes text, const struct name_word *words, size_t count) {
+    bool found = false;
+    for (int alike = 0; alike <= 1 && !found; alike++) {
+        struct letters all = {}, sought = {};
+        struct name_word word;
+        for (size_t i = 0; i < count; i++) letters_add(&sought, &words[i], alike);
+        /* Short names would meet too many other words if letters stood for each other. */
+        const bool tried = !alike || sought.text.size >= TELLING_FROM;
+        for (struct bytes rest = text; tried && name_word_next(&word, &rest);) letters_add(&all, &word, alike);
+        found = all.text.failed || all.begins.failed || sought.text.failed || letters_have(&all, bytes_of_buf(&sought.text));
+        letters_free(&all);
+        letters_free(&sought);
+    }
+    return found;
+}
+
+static size_t words_read(struct name_word words[static WORDS_MAX], struct bytes text) {
+    size_t count = 0;
+    while (count < WORDS_MAX && name_word_next(&words[count], &text)) count++;
+    return count;
+}
+
+bool victim_words_in(struct bytes text, struct bytes words) {
+    struct name_word list[WORDS_MAX];
+    return words_in(text, list, words_read(list, words));
+}
+
+static bool pair_in(struct bytes text, struct bytes name) {
+    struct name_word words[WORDS_MAX];
+    for (size_t i = 1, count = words_read(words, name); i < count; i++)
+        if (words[i - 1].size >= TELLING_FROM && words[i].size >= TELLING_FROM && words_in(text, &words[i - 1], 2)) return true;
+    return false;
+}
+
+static bool name_in(struct bytes text, struct bytes name) {
+    struct name_word words[WORDS_MAX];
+    size_t first = 0, end = words_read(words, name);
+    while (end > 1 && (words[end - 1].size == 1 || fold_among(LEGAL_FORMS, words[end - 1].latin))) end--;
+    if (end > 1 && strcmp(words[0].latin, "the") == 0) first++;
+    /* Nothing is left of "A.B.C." but an initial. */
+    const bool bare = end - first > 1 || (end > first && words[first].size > 1);
+    return victim_words_in(text, name) || (bare && words_in(text, words + first, end - first)) || pair_in(text, name);
+}
+
+/* --- hosts --- */
+
+/* Also if two claim it. */
+static bool is_claimed(const struct engine *engine, struct route_host host) {
+    const struct route_table *claims = &constituents_of(engine)->claims;
+    return claims->count > 0 && route_table_find(claims, &host).entry;
+}
+
+static bool word_claimed(const struct engine *engine, struct bytes word, struct arena *arena) {
+    static const enum observable_kind kinds[] = {OBSERVABLE_IPV4, OBSERVABLE_IPV6, OBSERVABLE_DOMAIN};
+    struct observable host;
+    const char *reason;
+    const uint32_t number = bytes_begins_any_case(word, "as") ? route_as_read(word) : 0;
+    if (number != 0) return is_claimed(engine, (struct route_host){.asn = number});
+    if (word.size == 0 || (!memchr(word.data, '.', word.size) && !memchr(word.data, ':', word.size))) return false;
+    for (size_t i = 0; i < countof(kinds); i++) {
+        struct route_host asked = {};
+        if (observable_normalise(&host, kinds[i], word, arena, &reason) != OK) continue;
+        *(host.kind == OBSERVABLE_DOMAIN ? &asked.domain : &asked.address) = host.value;
+        if (is_claimed(engine, asked)) return true;
+    }
+    return false;
+}
+
+static bool in_ipv4(uint8_t c) { return c == '.' || (c >= '0' && c <= '9'); }
+static bool in_ipv6(uint8_t c) { return c == ':' || hex_digit_value(c) >= 0; }
+static bool in_name(uint8_t c) { return in_ipv4(c) || c == '-' || (ascii_lower(c) >= 'a' && ascii_lower(c) <= 'z'); }
+static bool in_wide_name(uint8_t c) { return in_name(c) || c >= 0x80; }
+
+/* Each kind of host ends at other signs: "IP:192.0.2.5-9". Empty: the text has none. */
+static struct bytes host_find(const struct engine *engine, struct bytes text, struct arena *arena) {
+    static bool (*const parts[])(uint8_t) = {in_ipv4, in_ipv6, in_name, in_wide_name};
+    for (size_t i = 0; i < countof(parts); i++)
+        for (size_t at = 0, end = 0; at < text.size; at = ++end) {
+            while (end < text.size && parts[i](text.data[end])) end++;
+            const struct bytes word = bytes_of(text.data + at, end - at), trimmed = bytes_trimmed_of(word, ".:-");
+            struct bytes labelled = word; /* the "6" of "IPv6:2001:db8::1" */
+            (void)fields_split(&labelled, ':');
+            if (word_claimed(engine, word, arena) || (trimmed.size < word.size && word_claimed(engine, trimmed, arena)) ||
+                word_claimed(engine, labelled, arena))
+                return trimmed;
+        }
+    return (struct bytes){};
+}
+
+/* --- the whole --- */
+
+static void percent_undo(struct buf *out, struct bytes text) {
+    for (size_t at = 0; at < text.size; at++) {
+        uint8_t byte;
+        const bool escape = text.data[at] == '%' && at + 2 < text.size && hex_decode(&byte, 1, bytes_of(text.data + at + 1, 2));
+        buf_put_u8(out, escape ? byte : text.data[at]);
+        if (escape) at += 2;
+    }
+}
+
+static struct bytes contact_find(const struct constituent *known, struct bytes text) {
+    for (struct bytes rest = known ? known->contact : (struct bytes){}; rest.size > 0;) {
+        const struct bytes address = fields_split(&rest, '\n');
+        struct bytes domain = address;
+        if (victim_words_in(text, address) || pair_in(text, fields_split(&domain, '@'))) return address;
+    }
+    return (struct bytes){};
+}
+
+enum victim_trace victim_in_text(const struct engine *engine, const struct incident *incident, struct bytes text,
+                                 struct buf *found) {
+    SCOPED struct buf plain = {};
+    struct arena arena = {};
+    percent_undo(&plain, text);
+    if (plain.size > 0) text = observable_refang(bytes_of_buf(&plain), &arena);
+    enum victim_trace trace = VICTIM_CONTACT;
+    struct bytes culprit = contact_find(constituent_named(engine, incident->constituent), text);
+    if (culprit.size == 0) {
+        trace = VICTIM_HOST;
+        culprit = host_find(engine, text, &arena);
+    }
+    if (culprit.size == 0) {
+        trace = plain.failed || name_in(text, incident->constituent) ? VICTIM_NAME : VICTIM_ABSENT;
+        culprit = incident->constituent;
+    }
+    if (found && trace != VICTIM_ABSENT) buf_put(found, pack_utf8_valid(culprit) ? culprit : incident->constituent);
+    arena_free(&arena);
+    return trace;
+}
+
+/* The host that a browser would reach counts, however the URL spells it. */
+enum victim_trace victim_in_value(const struct engine *engine, const struct incident *incident, struct observable value,
+                                  struct buf *found) {
+    SCOPED struct buf text = {};
+    struct url_comparable url;
+    observable_text(&text, value);
+    if (value.kind == OBSERVABLE_URL && url_comparable(&url, value.value)) {
+        buf_put_u8(&text, '\n');
+        observable_text(&text, url.site);
+    }
+    return text.failed ? VICTIM_NAME : victim_in_text(engine, incident, bytes_of_buf(&text), found);
+}
