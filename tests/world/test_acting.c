@@ -56,13 +56,15 @@ static const struct {
     {RIGHT_DECIDE, ",permission grant,permission deny,permission withdraw,held release,held refuse,held undo,matter acknowledge,"
                    "fetch retry,whole grant,whole deny,whole withdraw,"},
     {RIGHT_EVIDENCE, ",evidence export,whole export,ledger sign,ledger part,"},
-    {RIGHT_GROUPS, ",group create,group add,group remove,group join,group leave,group close,group confirm,"},
+    {RIGHT_GROUPS, ",group create,group add,group remove,group join,group leave,group close,group confirm,"
+                   "hit alarm,hit alarm end,"},
     {RIGHT_ROUTES, ",notify accept,notify unroute,"},
     {RIGHT_PIN, ",invite,invite show,invite accept,invite end,introduced,trust accept,"},
     {RIGHT_ACCOUNTS, ",user add,user link,user reset,user change,user lock,user remove,user end,user list,token add,"
                      "token remove,token list,token reach,"},
     {RIGHT_CONFIRM, ",matter act,matter confirm,matter refuse,"},
-    {RIGHT_CASES, ",case open,case close,case add,case assign,case tie,hit list,"},
+    {RIGHT_CASES, ",case open,case close,case add,case assign,case tie,hit list,case course,case incident,case report,case step,"
+                  "case notice,case incidents,case quarter,case choices,"},
     {RIGHT_AMEND, ",case amend,case remove,"},
     {RIGHT_GROUNDS, ",case erase,"},
     {RIGHT_CASE_EXPORT, ",case export,"},
@@ -126,7 +128,9 @@ static void test_each_right_opens_its_requests(void **state) {
         snprintf(options, sizeof options, "--may %s", name);
         user_enter(&user, world, A, name, options);
         for (const struct request *request = requests_all(); request->type != 0; request++) {
-            const bool may = (request->roles & BY_OPERATOR) != 0 && (right_listed(request) & ~right) == 0;
+            const bool reads_incidents = right == RIGHT_CASES && right_listed(request) == RIGHT_RECORDS &&
+                                         strncmp(request->name, "case ", 5) == 0 && strcmp(request->name, "case having") != 0;
+            const bool may = (request->roles & BY_OPERATOR) != 0 && ((right_listed(request) & ~right) == 0 || reads_incidents);
             if ((knock(&user, request) == ERR_DENIED) == may) fail_msg("'%s' with the right %s", request->name, name);
         }
         asker_close(&user);

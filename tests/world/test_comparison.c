@@ -336,7 +336,7 @@ static void dry_run_open(struct asker *asker) {
 
 /* Sends the request in all variants, and appends a line for each reply. Returns the number of replies that were not errors. */
 static size_t request_ask(struct asker *asker, const struct request *request, struct buf *out) {
-    const bool lacks_right = (asker->principal.role & BY_USERS) != 0 && (request_right(request) & ~asker->principal.rights) != 0;
+    const bool lacks_right = (asker->principal.role & BY_USERS) != 0 && !request_entitled(request, asker->principal.rights);
     const bool permitted = (request->roles & asker->principal.role) != 0 && !lacks_right;
     const size_t fields = permitted && request->table ? request->table()->count : 0;
     struct buf body = {0};

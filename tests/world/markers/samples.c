@@ -74,6 +74,11 @@ const struct sample samples[] = {
 
     /* --- cases and holds --- */
     {RECORD, {"case open {'name':'%'}"}, {0}},
+    {RECORD, {"case incident {'name':'%','tlp':3,'constituent':'%','type':'~','abroad':'~','deadlines':'~'}"}, {0}},
+    {RECORD, {"case report {'name':'%','tlp':3,'constituent':'%','type':'~','abroad':'~','deadlines':'~'}"}, {0}},
+    {RECORD,
+     {"case step {'name':'Stork','step':'handled','values':['~'],'to':['~'],'countries':'~','sent':'~'}"},
+     {"a: case open Stork --constituent Clinic"}},
     {RECORD, {"case add {'name':'Wren'}"}, {0}},
     {RECORD, {"case amend {'name':'Wren','id':'$draft'}"}, {"$+draft"}},
     {RECORD, {"case tie {'name':'Wren','kind':1,'id':'$asked'}"}, {0}},
@@ -133,7 +138,8 @@ const struct exemption exemptions[] = {
      "they name something that exists; a reason goes only to the ledger", "name,note,value"},
     {"hit ask,hit list", "partners get blinded values, in which no word can be found; police/test_hits.c tries them",
      "case_name,values,partners"},
-    {"hit community,hit offer,hit withdraw", "members get blinded values and tags; community/test_asking.c tries them",
+    {"hit community,hit offer,hit withdraw,hit alarm,hit alarm end",
+     "members get blinded values and tags; community/test_asking.c tries them",
      "group,values,filter,cases,name"},
     {"agreement propose,case revise", "a command prepares their bodies, and has a sample", "text,name,items"},
     {"privacy erase,erase for another node", "steps of an erasure, which needs a preview or a second node",

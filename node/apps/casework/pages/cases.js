@@ -5,6 +5,7 @@ import { grounds_fields, hold_marks, retention_ms, terms_buttons } from "./case_
 import { case_timeline, file_more } from "./case_timeline.js";
 import { area, button, check, dialog, field, tabs, toast } from "./forms.js";
 import { hits_table } from "./hits.js";
+import { closing_agreed, due_section, incident_buttons, incident_edit, incident_tab } from "./incident.js";
 import { markdown } from "./markdown.js";
 import { status_badges } from "./object.js";
 import { adding_buttons, record_address, record_kind, record_page, role_badges } from "./record.js";
@@ -107,7 +108,9 @@ function case_buttons(file, offers, page) {
   const open = file.state === "open",
     works = open && may("cases"),
     adding = adding_buttons(file, page),
-    switched = () => request(open ? "case close" : "case open", { name: file.name }).then(page.reload);
+    switched = async () =>
+      (!open || (await closing_agreed(file.incident))) &&
+      request(open ? "case close" : "case open", { name: file.name }).then(page.reload);
   return {
     records: works && adding.records,
     timeline: works && [adding.timeline, button(t("case.tie"), () => file_more(file, page), "link")],
@@ -118,6 +121,7 @@ function case_buttons(file, offers, page) {
     ],
     details: may("cases") && [
       button(t("case.assign"), () => assign(file, page)),
+      open && !file.incident && button(t("incident.make"), () => incident_edit(page, file.name)),
       button(t(open ? "case.close" : "case.reopen"), switched),
     ],
   };
@@ -125,8 +129,8 @@ function case_buttons(file, offers, page) {
 
 // --- the pages ---
 
-/** @param {{cases: CaseRow[]}} given */
-function list({ cases }) {
+/** @param {{cases: CaseRow[]}} given @param {boolean} all false: only incidents are shown @param {Content} due @param {Page} page */
+function list({ cases }, all, due, page) {
   /** @param {{name: string}} row */
   const link = (row) => el("a", { href: address("cases", { name: row.name }) }, el("strong", {}, cut(row.name, 80)));
   /** @type {Columns<CaseRow>} */
@@ -138,11 +142,11 @@ function list({ cases }) {
     { head: t("case.records"), cell: (row) => number(row.records), class: "number" },
     { head: t("case.until"), cell: (row) => (row.retain_until ? last_day(row.retain_until) : t("case.no.end")), class: "tight" },
   ];
-  const none = empty(t("case.none"), t("case.none.next"));
+  const none = all ? empty(t("case.none"), t("case.none.next")) : empty(t("case.policy"), t("policy.operator"));
   cases.sort((a, b) => Number(a.state !== "open") - Number(b.state !== "open") || a.name.localeCompare(b.name));
   const note = el("p", { class: "quiet" }, t("case.note")),
-    buttons = el("div", { class: "buttons" }, may("cases") && button(t("case.new"), case_open, "main"));
-  return [head(t("page.cases"), buttons), cases.length > 0 ? [note, table(t("page.cases"), columns, cases)] : none];
+    buttons = toolbar(may("cases") && [all && button(t("case.new"), case_open, "main"), incident_buttons(page)]);
+  return [head(t("page.cases"), buttons), due, cases.length > 0 ? [note, table(t("page.cases"), columns, cases)] : none];
 }
 
 // "case show" has the first records only.
@@ -235,13 +239,17 @@ function partners_section(file, { hits, more }, answers) {
   return { node, count };
 }
 
+/** Without the right `records`, or where the policy keeps cases from the console, a user sees only incidents. @param {AbortSignal} signal */
+const sees_all = async (signal) => may("records") && (await told("known limits", {}, signal)).cases !== "policy";
+
 /** @param {Page} page */
 async function case_page(page) {
   const { signal } = page,
     { name } = page.fields;
   const file = await told("case show", { name }, signal),
-    offers = (await told("hit offers", { name }, signal)).cases,
-    found = await told("hit found", { name }, signal),
+    compared = !file.incident || (await sees_all(signal)),
+    offers = compared ? (await told("hit offers", { name }, signal)).cases : [],
+    found = compared ? await told("hit found", { name }, signal) : { hits: [], more: 0 },
     timeline = await case_timeline(file, found.hits, page);
   const about = facts([
     [t("case.owner"), person(file.owner)],
@@ -256,6 +264,7 @@ async function case_page(page) {
   /** @param {string} key @param {Content} beside @param {...Content} content */
   const tab = (key, beside, ...content) => ({ name: key, title: [t("case.tab." + key), beside && [" ", beside]], content });
   const all = [
+    ...(file.incident ? [tab("incident", null, incident_tab(file, file.incident, page))] : []),
     tab("records", el("small", {}, number(file.record_count)), records_tab(file, buttons.records, page)),
     tab("timeline", timeline.ending && badge(t("case.ending"), "warn"), toolbar(buttons.timeline), timeline.nodes),
     tab(
@@ -269,7 +278,7 @@ async function case_page(page) {
   ];
   const exporting = may("case-export") && toolbar(button(t("case.export"), () => exported(file, page)));
   // Opening the case has marked its new matches as seen, so they come first.
-  const first = page.fields.tab ?? (fresh ? "partners" : "records");
+  const first = page.fields.tab ?? (fresh ? "partners" : all[0].name);
   put(
     page.main,
     el(
@@ -287,7 +296,7 @@ async function case_page(page) {
 /** @param {Page} page */
 export async function show(page) {
   if (page.fields.name) return page.fields.record ? record_page(page) : case_page(page);
-  const [cases, limits] = await Promise.all([told("case list", {}, page.signal), told("known limits", {}, page.signal)]);
-  if (limits.cases === "policy") return put(page.main, head(t("page.cases")), empty(t("case.policy"), t("policy.operator")));
-  put(page.main, list(cases));
+  const { signal } = page,
+    [cases, all, due] = await Promise.all([told("case list", {}, signal), sees_all(signal), may("cases") && due_section(page)]);
+  put(page.main, list(cases, all, due, page));
 }

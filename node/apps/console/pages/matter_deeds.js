@@ -12,7 +12,7 @@ function place_of({ subject, subject_id, agency }) {
   /** @type {Record<string, () => string | false>} */
   const places = {
     alert: () => address("alerts", { id }),
-    case: () => may("records") && address("cases", { name: id }),
+    case: () => (may("records") || may("cases")) && address("cases", { name: id }),
     constituents: () => may("constituents") && address("constituents"),
     group: () => address("groups", { name: id }),
     held: () => address("quarantine", { entry: id }),

@@ -36,7 +36,7 @@ export const pages = {
   feed: { under: "search", beside: true },
   dossiers: { section: "read" },
   dossier: { under: "dossiers" },
-  cases: { section: "read", may: holds("records"), counts: ["case", "hit"] },
+  cases: { section: "read", may: (user) => ["records", "cases"].some((right) => holds(right)(user)), counts: ["case", "hit"] },
   hits: { under: "cases", beside: true, may: (user) => analyst(user) && holds("records")(user) },
 
   // Exchange with partners

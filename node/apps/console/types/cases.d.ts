@@ -18,6 +18,7 @@ interface Case extends Omit<CaseRow, "records"> {
   record_count: number;
   meetings: Meeting[];
   meeting_count: number;
+  incident?: Incident;
 }
 /** A record as its case lists it. */
 interface RecordRow {
@@ -209,4 +210,63 @@ interface Holdings {
   gone_to?: string;
   letter?: string;
   neutral?: string;
+}
+
+/** A case with a constituent. */
+interface Incident {
+  name: string;
+  constituent: string;
+  known: boolean;
+  sector?: string;
+  kind: string;
+  type?: string;
+  cause?: string;
+  abroad: string;
+  countries?: string;
+  untold?: string;
+  deadlines?: string;
+  takes: string[];
+  duties: IncidentDuty[];
+  steps: IncidentStep[];
+  alarms: IncidentAlarm[];
+}
+interface IncidentDuty {
+  step: string;
+  state: "waiting" | "owed" | "overdue" | "done" | "late";
+  ours: boolean;
+  at_once?: boolean;
+  due?: string;
+  done?: string;
+}
+interface IncidentStep {
+  step: string;
+  at: string;
+  by: string;
+  text?: string;
+  to?: string;
+  countries?: string;
+  revised: boolean;
+  recalled: boolean;
+}
+interface IncidentAlarm {
+  agency: string;
+  record: string;
+  title: string;
+  found: string;
+  ended?: string;
+}
+interface IncidentRow extends Pick<IncidentDuty, "step" | "ours" | "at_once" | "due"> {
+  name: string;
+  constituent: string;
+  overdue: boolean;
+}
+interface IncidentChoices {
+  communities: { group: string; alarm: boolean }[];
+  deadlines: string[];
+  partners: { agency: string; country?: string; police: boolean }[];
+  types: string[];
+}
+interface IncidentQuarter {
+  limit?: string;
+  rows: { by: string; value: string; significant: number; incident: number; threat: number; near_miss: number }[];
 }

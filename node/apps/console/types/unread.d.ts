@@ -9,7 +9,7 @@ type UnreadRequest =
   | "fetch retry"
   | `group ${"add" | "close" | "confirm" | "join" | "leave" | "remove"}`
   | `held ${"refuse" | "release" | "release always" | "undo"}`
-  | "hit list"
+  | `hit ${"alarm" | "alarm end" | "list"}`
   | `${"invite" | "join"}${"" | " accept" | " end"}`
   | `matter ${"acknowledge" | "confirm" | "refuse"}`
   | "news read"

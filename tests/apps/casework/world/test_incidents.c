@@ -1,0 +1,201 @@
+/* Incidents: their deadlines in virtual time, notices without the victim, the community's alarm, a portal, and the police. */
+#include "tests/world/helpers/askers.h"
+#include "tests/world/helpers/members.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#define SHARED   "c2.attacker.example"
+#define MATTERS  "matter list"
+#define SHOW     "case show INC-14"
+#define NATIONS  "agencies: {b: {nation: DE}, c: {nation: IT}}\n"
+#define PRIVATE  "Wendelin", "wendelin-clinic", "198.51.100.7", "INC-14", "Brunhild", "brunhild-water", "Ottokar", "ottokar-rail"
+
+static void clinic_open(struct world *world) {
+    world_must(world, A,
+               "constituent add 'Wendelin clinic' --networks 198.51.100.0/24 --domains wendelin-clinic.example --sector health "
+               "--contact duty@mail.example");
+    world_must(world, A, "case open INC-14 --constituent 'Wendelin clinic' --type system-compromise --deadlines nis2 --abroad DE,IT");
+    world_must(world, A, "case add INC-14 --value " SHARED " --value vpn.wendelin-clinic.example --value 198.51.100.7");
+}
+
+static void other_open(struct world *world, size_t node, const char *name, const char *domain) {
+    world_must(world, node, "constituent add %s --domains %s --sector water", name, domain);
+    world_must(world, node, "case open OWN-1 --constituent %s --deadlines nis2", name);
+    world_must(world, node, "case add OWN-1 --value " SHARED " --value only-%zu.example --value %s", node, domain);
+}
+
+/* The clinic's deadlines, one after the other. `second` is a's other node. */
+static void deadlines_run(struct world *world, size_t second) {
+    assert_says(world, A, MATTERS, "we owe the step notice");
+    world_must(world, A, "case send INC-14 --to b --text 'Through a supplier' --record " SHARED " --yes");
+    assert_says(world, A, "case show INC-14 --json", "\"untold\":\"IT\"");
+    world_must(world, A, "case send INC-14 --to c --yes");
+    assert_silent(world, A, MATTERS, "we owe");
+    world_sleep(world, 25 * HOUR);
+    assert_says(world, A, MATTERS, "Wendelin clinic is late with the step early-warning");
+    assert_says(world, B, MATTERS, "Brunhild is late with the step early-warning");
+    world_must(world, A, "case add INC-14 --step early-warning --text 'Servers encrypted'");
+    world_run(world, 5 * SECOND);
+    world_crash(world, A);
+    world_run(world, 5 * SECOND);
+    assert_says(world, second, MATTERS, "we owe the step response");
+    world_must(world, second, "case add INC-14 --step response");
+    world_start(world, A);
+    world_run(world, MINUTE);
+    assert_silent(world, A, MATTERS, "the step");
+    world_must(world, A, "case add INC-14 --step early-warning --text 'And the backups'");
+    assert_silent(world, A, MATTERS, "we owe");
+    world_sleep(world, 48 * HOUR);
+    assert_says(world, second, MATTERS, "late with the step notification");
+    world_must(world, A, "case add INC-14 --step notification");
+    world_sleep(world, 27 * DAY);
+    world_must(world, A, "case add INC-14 --step notification --text 'Revised'");
+    assert_silent(world, A, MATTERS, "the step");
+    world_sleep(world, 5 * DAY);
+    assert_says(world, A, MATTERS, "late with the step final");
+    world_must(world, A, "case add INC-14 --step progress");
+    world_must(world, A, "case add INC-14 --step handled");
+    assert_silent(world, A, MATTERS, "the step");
+    world_sleep(world, 32 * DAY);
+    assert_says(world, second, MATTERS, "late with the step last-report");
+    assert_says(world, A, "case close INC-14", "last-report");
+}
+
+/* One campaign hits constituents of a, b and c. d and e are members too, and take part in the alarm. */
+static void test_campaign(void **) {
+    static const char *const private[] = {PRIVATE};
+    struct world *world = members_founded(5, E, 1);
+    const size_t second = world_join(world, "--from %s", world_dir(world, A));
+    world_start(world, second);
+    world_run(world, 2 * MINUTE);
+    members_policy_set(world, A, NATIONS);
+    for (size_t node = A; node <= E; node++) world_must(world, node, "hit offer --to group:net --incidents");
+    clinic_open(world);
+    other_open(world, B, "Brunhild", "brunhild-water.example");
+    other_open(world, C, "Ottokar", "ottokar-rail.example");
+    world_must(world, D, "case open K-1");
+    world_must(world, D, "case add K-1 --value " SHARED);
+    world_run(world, 30 * MINUTE);
+    assert_says(world, A, MATTERS, "b has an open incident with 1 value of INC-14");
+    assert_says(world, A, MATTERS, "c has an open incident with 1 value of INC-14");
+    assert_silent(world, A, MATTERS, "d has an open");
+    assert_says(world, B, MATTERS, "a has an open incident with 1 value of OWN-1");
+    assert_says(world, B, MATTERS, "c has an open incident");
+    assert_says(world, C, MATTERS, "a has an open incident");
+    assert_says(world, C, MATTERS, "b has an open incident");
+    deadlines_run(world, second);
+    assert_true(world_holds(world, B, "Through a supplier") && !world_holds(world, C, "Through a supplier"));
+    for (size_t node = D; node <= E; node++) {
+        assert_silent(world, node, MATTERS, "incident");
+        assert_false(world_holds(world, node, SHARED) || world_holds(world, node, "only-"));
+    }
+    for (size_t node = A; node <= E; node++)
+        for (size_t i = 0; i < countof(private); i++)
+            if (world_holds(world, node, private[i])) fail_msg("node %zu holds %s", node, private[i]);
+    world_close(world);
+}
+
+/* The alarm follows additions and closings, passes over the victim's hosts, and answers only those who take part. */
+static void test_alarm(void **) {
+    struct world *world = members_founded(3, C, 2);
+    clinic_open(world);
+    world_must(world, A, "hit offer --to group:net --incidents");
+    world_must(world, B, "hit offer --to group:net --incidents");
+    other_open(world, C, "Ottokar", "ottokar-rail.example");
+    world_must(world, B, "constituent add Brunhild --domains brunhild-water.example");
+    world_must(world, B, "case open OWN-1 --constituent Brunhild");
+    world_must(world, B, "case add OWN-1 --value 198.51.100.7 --value vpn.wendelin-clinic.example --value later.example");
+    world_run(world, 30 * MINUTE);
+    for (size_t node = A; node <= C; node++) assert_silent(world, node, MATTERS, "open incident");
+    world_ask(world, C, "search " SHARED " --ask group:net --json");
+    assert_null(strstr(world_said(world), "\"yes\":[\"a\""));
+    world_must(world, A, "case add INC-14 --value later.example");
+    world_run(world, 30 * MINUTE);
+    assert_says(world, A, MATTERS, "b has an open incident with 1 value of INC-14");
+    assert_says(world, B, MATTERS, "a has an open incident with 1 value of OWN-1");
+    world_must(world, A, "case close INC-14");
+    world_run(world, 30 * MINUTE);
+    assert_silent(world, B, MATTERS, "has an open incident");
+    world_close(world);
+}
+
+static void test_notice(void **) {
+    static const char *const naming[] = {"at the wendelin  CLINIC", "see vpn.wendelin-clinic[.]example", "from 198.51.100.9",
+                                         "ask duty@mail.example", "our INC-14"};
+    struct world *world = world_open(2, 3);
+    world_run(world, MINUTE);
+    clinic_open(world);
+    for (size_t i = 0; i < countof(naming); i++)
+        world_refused(world, A, "the notice would", "case send INC-14 --to b --text '%s' --yes", naming[i]);
+    world_refused(world, A, "constituent's", "case send INC-14 --to b --record 198.51.100.7 --yes");
+    for (int i = 0; i < 20; i++) world_must(world, A, "case send INC-14 --to b --for DE --text 'Update %d.' --yes", i);
+    world_run(world, MINUTE);
+    size_t count = 0;
+    for (const char *at = world_must(world, B, "matter list --kind alert --json"); (at = strstr(at, "\"id\":\"alert")); at++) count++;
+    assert_int_equal(count, 20);
+    world_close(world);
+}
+
+static void test_portal_and_users(void **) {
+    struct world *world = world_open(1, 4);
+    struct asker portal, user;
+    clinic_open(world);
+    world_must(world, A, "case open K-1");
+    world_must(world, A, "token add portal --may cases --max-label amber");
+    asker_of_api(&portal, world, A, "portal");
+    for (int twice = 0; twice < 2; twice++) {
+        assert_int_equal(asker_do(&portal, "case report", "{\"name\":\"7\",\"constituent\":\"Nobody\",\"deadlines\":\"nis2\"}"), OK);
+        assert_int_equal(asker_do(&portal, "case step", "{\"name\":\"7\",\"step\":\"early-warning\",\"text\":\"Down\"}"), OK);
+        world_run(world, MINUTE);
+    }
+    assert_silent(world, A, "case show portal:7 --json", "\"revised\":true");
+    assert_says(world, A, MATTERS, "not in the table of constituents");
+    assert_int_not_equal(asker_do(&portal, "case step", "{\"name\":\"7\",\"step\":\"response\"}"), OK);
+    assert_int_not_equal(asker_do(&portal, "case close", "{\"name\":\"7\"}"), OK);
+    assert_int_equal(asker_do(&portal, "case course", "{\"name\":\"INC-14\"}"), ERR_NOT_FOUND);
+    assert_int_equal(asker_do(&portal, "case incidents", "{}"), OK);
+    assert_true(strstr(asker_said(), "portal:7") && !strstr(asker_said(), "INC-14"));
+
+    world_must(world, A, "case open INC-14 --purpose response --legal-basis 'Article 23' --retain-until 365d");
+    world_must(world, A, "case add INC-14 --value 'Anna Beispiel 1980-03-04'");
+    world_must(world, A, "user add ana --role analyst --may cases --tlp-max amber");
+    asker_of_user(&user, world, A, "ana");
+    assert_int_equal(asker_do(&user, "case list", "{}"), OK);
+    assert_true(strstr(asker_said(), "INC-14") && !strstr(asker_said(), "K-1"));
+    assert_int_equal(asker_do(&user, "case show", "{\"name\":\"INC-14\"}"), OK);
+    assert_true(strstr(asker_said(), SHARED) && !strstr(asker_said(), "Beispiel"));
+    asker_close(&portal);
+    asker_close(&user);
+    world_close(world);
+}
+
+static void test_quarter_and_police(void **) {
+    struct world *world = world_open(2, 5);
+    world_run(world, MINUTE);
+    clinic_open(world);
+    world_must(world, A, "case open INC-15 --constituent 'Wendelin clinic' --kind near-miss");
+    const char *today = world_date(world, 0);
+    char line[80];
+    snprintf(line, sizeof line, "case list --quarter %.4s-Q%d --csv", today, ((today[5] - '0') * 10 + today[6] - '0' + 2) / 3);
+    assert_says(world, A, line, "sector,health,1,0,0,1");
+    assert_silent(world, A, line, "Wendelin");
+    world_refused(world, A, "only the police", "case send INC-14 --to b --police --legal-basis consent --yes");
+    members_policy_set(world, A, "agencies: {b: {police: yes}}\n");
+    world_must(world, A, "case send INC-14 --to b --police --legal-basis consent --yes");
+    world_run(world, MINUTE);
+    assert_says(world, B, "request list", "referral");
+    assert_says(world, A, SHOW, "referral");
+    world_close(world);
+}
+
+int main(int count, char **words) {
+    const struct CMUnitTest tests[] = {world_test(test_campaign), world_test(test_alarm), world_test(test_notice),
+                                       world_test(test_portal_and_users), world_test(test_quarter_and_police)};
+    if (count > 1) cmocka_set_test_filter(words[1]);
+    return cmocka_run_group_tests(tests, nullptr, nullptr);
+}
