@@ -57,6 +57,7 @@ const char *token_rights_fault(const struct token *token) {
     if (token->rights & ~(unsigned)RIGHTS_TOKEN)
         return "a token may have the rights query, share, requests, decide, findings, tags, ask, constituents, cases, records and "
                "case-export";
+    if (token->rights == RIGHT_CASES) return NULL; /* a reporting portal, which needs no objects */
     if (token->rights != 0 && !(token->rights & RIGHT_QUERY)) return "each other right needs the right query";
     if (token->rights & RIGHT_RECORDS ? !(token->rights & (RIGHT_CASES | RIGHT_CASE_EXPORT))
                                       : (token->rights & RIGHT_CASE_EXPORT) != 0)

@@ -3,7 +3,7 @@
 
   bench.py [--build build] [FIGURE...]     FIGURE: campaigns singles jobs publish latency bytes store search million export hooks recall
                                            expiry taxii subscriptions busy match logs related names console patterns observed hits sinks
-                                           editions notify constituents offers oneway api costs backups copies released versus questions archive persons files;
+                                           editions notify constituents incidents offers oneway api costs backups copies released versus questions archive persons files;
                                            all without one.
                                            Only if named: sizing community
 BENCH_API_OBJECTS=N sizes the store of `api`, and BENCH_QUESTION_OBJECTS=SMALL,LARGE those of `questions`.
@@ -34,6 +34,7 @@ import exports
 import files
 import hits
 import hookfiles
+import incidents
 import jobs
 import make_stix
 import matches
@@ -487,6 +488,7 @@ FIGURES = {"campaigns": figure_campaigns, "singles": figure_singles, "jobs": fig
            "patterns": figure_patterns, "observed": figure_observed, "hits": figure_hits,
            "files": lambda bench: files.figure(bench, say),
            "persons": lambda bench: persons.figure(bench, [200, 2000] if QUICK else [2000, 20_000], say),
+           "incidents": lambda bench: incidents.figure(bench, QUICK, RUNS, say),
            "offers": lambda bench: offers.figure(bench, QUICK, RUNS, say),
            "sinks": lambda bench: sinks.figure(bench, 10_000 if QUICK else 50_000, RUNS),
            "editions": figure_editions, "costs": figure_costs, "released": figure_released, "sizing": figure_sizing,

@@ -148,7 +148,8 @@ static enum outcome constituent_take(const struct invocation *invocation, struct
 static enum outcome add(const struct invocation *invocation) {
     struct token token = {.name = bytes_of_text(invocation->arguments[1]),
                           .label_max = TLP_AMBER,
-                          .read = !command_has(invocation, "write") && !command_has(invocation, "about"),
+                          .read = !command_has(invocation, "write") && !command_has(invocation, "about") &&
+                                  !bytes_equal_text(asked_text(command_value(invocation, "may")), "cases"),
                           .rate = token_tool_rate(token_tool_find(asked_text(command_value(invocation, "for")))),
                           .routes = token_tool_routes(token_tool_find(asked_text(command_value(invocation, "for")))),
                           .scope = bytes_of_text("*"),

@@ -23,10 +23,7 @@ static void moment_put(struct buf *out, uint64_t ms) {
 static void span_put(struct buf *out, uint64_t ms) {
     const bool minutes = 2 * HOUR_MS > ms, days = ms > 4 * DAY_MS;
     const uint64_t unit = minutes ? MINUTE_MS : days ? DAY_MS : HOUR_MS;
-    buf_put_format(out, "%" PRIu64 " %s", ms / unit,
-                   minutes ? "min"
-                   : days  ? "days"
-                           : "h");
+    buf_put_format(out, "%" PRIu64 " %s", ms / unit, minutes ? "min" : days ? "days" : "h");
 }
 
 static void owed_put(struct buf *out, struct bytes duty, struct bytes constituent) {

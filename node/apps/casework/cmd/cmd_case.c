@@ -276,7 +276,7 @@ const struct command cmd_case = {
         "A closed case keeps its records, takes no new ones and opens no matters. `open` changes a case, or opens it again.\n"
         "`erase` removes a case with all its records from every node. `comity help police` has the whole course of the work.\n"
         "With --constituent a case is an incident. `send` tells other states of it without naming the victim, and `export` writes\n"
-        "its closing report: see `comity help incidents`.",
+        "its closing report.",
     .prints_json = true,
     .options = options,
     .options_of_verbs = true,

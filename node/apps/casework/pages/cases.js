@@ -212,7 +212,7 @@ function records_tab(file, adding, page) {
   ];
 }
 
-/** @param {Case} file @param {Hits} hits @param {number} answers */
+/** @param {Case} file @param {Pick<Hits, "hits" | "more">} hits @param {number} answers */
 function partners_section(file, { hits, more }, answers) {
   /** @param {Meeting} row */
   const theirs = (row) => link_to({ id: row.object, title: row.object_title, type: row.object.split("--")[0] });

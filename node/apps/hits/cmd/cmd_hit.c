@@ -334,7 +334,9 @@ const struct command cmd_hit = {
     .details =
         "`offer --to group:NAME` lets the members of a community ask blindly (`comity search VALUE --ask group:NAME`) about the\n"
         "domains, URLs, addresses and hashes of the own archive. It needs no agreement, replaces the earlier offer to that group,\n"
-        "and stays current by itself. All the rest is for cases and their persons.\n"
+        "and stays current by itself. With --incidents it is the alarm: two members learn that their open incidents share a "
+        "value.\n"
+        "A member that guesses a value learns of your incident too. All the rest is for cases and their persons.\n"
         "`ask` asks blindly about the VALUEs, or about all values of the case (`comity case`): 'Anna Example 1980-03-04',\n"
         "'+43 660 555 0123', an IBAN, a wallet, 'plate:W 12345 X'. Each partner gives a hit, no hit or no answer, and learns only\n"
         "the kind of value. A hit comes with a drafted request. Exit code 0: a hit; 1: no hit anywhere; 3: no hit, but some\n"

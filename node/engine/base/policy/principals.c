@@ -197,6 +197,7 @@ static void api_take(struct principal *out, const struct token *token) {
     if (out->rights & RIGHT_QUERY) out->scope.withheld &= ~(unsigned)(GETS_DISCUSSIONS | GETS_TASKS | GETS_ALERTS);
     if (out->rights & RIGHT_REQUESTS) out->scope.withheld &= ~(unsigned)GETS_REQUESTS;
     out->withheld = out->scope.withheld;
+    if (out->rights == RIGHT_CASES) out->labels = token_labels_any(token);
     if (token->about.size == 0) return;
     /* Without the right query, a constituent can only ask for the rows of findings (server.c). */
     out->rights = RIGHT_FINDINGS;

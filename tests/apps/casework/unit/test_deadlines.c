@@ -5,6 +5,7 @@
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include <cmocka.h>
@@ -36,10 +37,8 @@ static const struct {
     {"nis2", "aware=2027-01-08T07:00:00Z", "2027-06-01T00:00:00Z", "notice", DUTY_WAITING, nullptr},
     {"nis2", "abroad=2027-01-08T07:00:00Z", "2027-06-01T00:00:00Z", "notice", DUTY_OWED, "2027-01-08T07:00:00Z"},
     /* Summer time begins on 28 March and ends on 31 October: 24 hours are 24 hours. */
-    {"nis2", "aware=2027-03-27T12:00:00+01:00", "2027-03-28T12:30:00+02:00", "early-warning", DUTY_OWED,
-     "2027-03-28T13:00:00+02:00"},
-    {"nis2", "aware=2027-10-30T12:00:00+02:00", "2027-10-31T11:30:00+01:00", "early-warning", DUTY_OVERDUE,
-     "2027-10-31T11:00:00+01:00"},
+    {"nis2", "aware=2027-03-27T11:00:00Z", "2027-03-28T10:30:00Z", "early-warning", DUTY_OWED, "2027-03-28T11:00:00Z"},
+    {"nis2", "aware=2027-10-30T10:00:00Z", "2027-10-31T10:30:00Z", "early-warning", DUTY_OVERDUE, "2027-10-31T10:00:00Z"},
     /* Month ends. */
     {"nis2", "notification=2027-01-31T09:30:00Z", "2027-02-01T00:00:00Z", "final", DUTY_OWED, "2027-02-28T09:30:00Z"},
     {"nis2", "notification=2028-01-30T09:30:00Z", "2028-02-01T00:00:00Z", "final", DUTY_OWED, "2028-02-29T09:30:00Z"},
@@ -91,6 +90,7 @@ static void test_bad_files(void **) {
 }
 
 int main() {
+    setenv("TZ", "CET-1CEST,M3.5.0,M10.5.0/3", 1);
     const struct CMUnitTest tests[] = {cmocka_unit_test(test_table), cmocka_unit_test(test_bad_files)};
     return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

@@ -9,17 +9,17 @@
 
 #include <cmocka.h>
 
-#define SHARED   "c2.attacker.example"
-#define MATTERS  "matter list"
-#define SHOW     "case show INC-14"
-#define NATIONS  "agencies: {b: {nation: DE}, c: {nation: IT}}\n"
-#define PRIVATE  "Wendelin", "wendelin-clinic", "198.51.100.7", "INC-14", "Brunhild", "brunhild-water", "Ottokar", "ottokar-rail"
+#define SHARED  "c2.attacker.example"
+#define MATTERS "matter list"
+#define SHOW    "case show INC-14"
+#define NATIONS "version: 1\nagencies: {b: {nation: DE}, c: {nation: IT}}\n"
 
 static void clinic_open(struct world *world) {
     world_must(world, A,
                "constituent add 'Wendelin clinic' --networks 198.51.100.0/24 --domains wendelin-clinic.example --sector health "
                "--contact duty@mail.example");
-    world_must(world, A, "case open INC-14 --constituent 'Wendelin clinic' --type system-compromise --deadlines nis2 --abroad DE,IT");
+    world_must(world, A,
+               "case open INC-14 --constituent 'Wendelin clinic' --type system-compromise --deadlines nis2 --abroad DE,IT");
     world_must(world, A, "case add INC-14 --value " SHARED " --value vpn.wendelin-clinic.example --value 198.51.100.7");
 }
 
@@ -68,7 +68,11 @@ static void deadlines_run(struct world *world, size_t second) {
 
 /* One campaign hits constituents of a, b and c. d and e are members too, and take part in the alarm. */
 static void test_campaign(void **) {
-    static const char *const private[] = {PRIVATE};
+    static const struct {
+        size_t node;
+        const char *text;
+    } private[] = {{A, "Wendelin"}, {A, "wendelin"}, {A, "198.51.100.7"}, {A, "INC-14"},
+                   {B, "Brunhild"}, {B, "brunhild"}, {C, "Ottokar"},      {C, "ottokar"}};
     struct world *world = members_founded(5, E, 1);
     const size_t second = world_join(world, "--from %s", world_dir(world, A));
     world_start(world, second);
@@ -96,7 +100,8 @@ static void test_campaign(void **) {
     }
     for (size_t node = A; node <= E; node++)
         for (size_t i = 0; i < countof(private); i++)
-            if (world_holds(world, node, private[i])) fail_msg("node %zu holds %s", node, private[i]);
+            if (node != private[i].node && world_holds(world, node, private[i].text))
+                fail_msg("node %zu holds %s", node, private[i].text);
     world_close(world);
 }
 
@@ -136,7 +141,8 @@ static void test_notice(void **) {
     for (int i = 0; i < 20; i++) world_must(world, A, "case send INC-14 --to b --for DE --text 'Update %d.' --yes", i);
     world_run(world, MINUTE);
     size_t count = 0;
-    for (const char *at = world_must(world, B, "matter list --kind alert --json"); (at = strstr(at, "\"id\":\"alert")); at++) count++;
+    for (const char *at = world_must(world, B, "matter list --kind alert --json"); (at = strstr(at, "\"id\":\"alert")); at++)
+        count++;
     assert_int_equal(count, 20);
     world_close(world);
 }
@@ -149,7 +155,8 @@ static void test_portal_and_users(void **) {
     world_must(world, A, "token add portal --may cases --max-label amber");
     asker_of_api(&portal, world, A, "portal");
     for (int twice = 0; twice < 2; twice++) {
-        assert_int_equal(asker_do(&portal, "case report", "{\"name\":\"7\",\"constituent\":\"Nobody\",\"deadlines\":\"nis2\"}"), OK);
+        assert_int_equal(asker_do(&portal, "case report", "{\"name\":\"7\",\"constituent\":\"Nobody\",\"deadlines\":\"nis2\"}"),
+                         OK);
         assert_int_equal(asker_do(&portal, "case step", "{\"name\":\"7\",\"step\":\"early-warning\",\"text\":\"Down\"}"), OK);
         world_run(world, MINUTE);
     }
@@ -158,6 +165,7 @@ static void test_portal_and_users(void **) {
     assert_int_not_equal(asker_do(&portal, "case step", "{\"name\":\"7\",\"step\":\"response\"}"), OK);
     assert_int_not_equal(asker_do(&portal, "case close", "{\"name\":\"7\"}"), OK);
     assert_int_equal(asker_do(&portal, "case course", "{\"name\":\"INC-14\"}"), ERR_NOT_FOUND);
+    assert_int_equal(asker_do(&portal, "matter list", "{}"), ERR_DENIED);
     assert_int_equal(asker_do(&portal, "case incidents", "{}"), OK);
     assert_true(strstr(asker_said(), "portal:7") && !strstr(asker_said(), "INC-14"));
 
@@ -185,7 +193,7 @@ static void test_quarter_and_police(void **) {
     assert_says(world, A, line, "sector,health,1,0,0,1");
     assert_silent(world, A, line, "Wendelin");
     world_refused(world, A, "only the police", "case send INC-14 --to b --police --legal-basis consent --yes");
-    members_policy_set(world, A, "agencies: {b: {police: yes}}\n");
+    members_policy_set(world, A, "version: 1\nagencies: {b: {police: yes}}\n");
     world_must(world, A, "case send INC-14 --to b --police --legal-basis consent --yes");
     world_run(world, MINUTE);
     assert_says(world, B, "request list", "referral");
