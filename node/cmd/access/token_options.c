@@ -60,7 +60,8 @@ static enum outcome rights_read(const struct invocation *invocation, struct toke
     if (token_rights_fault(token)) return command_usage(invocation, "--may: %s", token_rights_fault(token));
     if (to || !token_sends(token)) token->recipients = bytes_of_text(to ? to : "-");
     const bool group = !token_groups_all(token) && token_groups_some(token);
-    if (!token->read && !token->write) return command_usage(invocation, "a token must read or write; to end it, remove it");
+    if (!token->read && !token->write && token->rights != RIGHT_CASES)
+        return command_usage(invocation, "a token must read or write; to end it, remove it");
     if (token->misp_published && !token->read) return command_usage(invocation, "--misp-published needs --read");
     if (command_has(invocation, "gets") && token->gets != 0 && !token->read)
         return command_usage(invocation, "--gets needs --read");

@@ -413,6 +413,37 @@ class DisownedHostDecided(TypedDict):
     id: str
 
 
+class IncidentPage(TypedDict):
+    """Incidents, the newest first."""
+    items: list[IncidentSummary]
+    next: NotRequired[str]
+
+
+class Incident(TypedDict):
+    """A case with a constituent and deadlines."""
+    name: str
+    state: str
+    tlp: Literal["TLP:CLEAR", "TLP:GREEN", "TLP:AMBER", "TLP:AMBER+STRICT"]
+    constituent: NotRequired[str]
+    sector: NotRequired[str]
+    kind: Literal["significant", "incident", "threat", "near-miss"]
+    type: NotRequired[str]
+    cause: NotRequired[Literal["system-failures", "natural-phenomena", "human-errors", "malicious-actions", "third-party-failures"]]
+    abroad: str
+    countries: NotRequired[str]
+    deadlines: NotRequired[str]
+    aware: str
+    opened: str
+    duties: list[IncidentDuty]
+    steps: list[IncidentStep]
+
+
+class IncidentClosed(TypedDict):
+    """The incident is closed."""
+    name: str
+    owed: NotRequired[list[str]]
+
+
 class CasePreview(TypedDict):
     """What an export would have."""
     items: list[CaseItem]
@@ -933,6 +964,38 @@ class DisownedHost(TypedDict):
     constituent: str
     host: str
     since: str
+
+
+class IncidentSummary(TypedDict):
+    """An incident, and what is due next."""
+    name: str
+    state: str
+    tlp: Literal["TLP:CLEAR", "TLP:GREEN", "TLP:AMBER", "TLP:AMBER+STRICT"]
+    constituent: str
+    opened: str
+    step: NotRequired[str]
+    due: NotRequired[str]
+    ours: bool
+
+
+class IncidentDuty(TypedDict):
+    """Who owes a step by when."""
+    step: str
+    ours: bool
+    state: str
+    due: NotRequired[str]
+    at_once: bool
+    done: NotRequired[str]
+
+
+class IncidentStep(TypedDict):
+    """One step that was entered."""
+    step: str
+    at: str
+    entered: str
+    revised: bool
+    recalled: bool
+    text: NotRequired[str]
 
 
 class CaseItem(TypedDict):
@@ -1489,6 +1552,45 @@ class Client(Connection):
         """Show the host to the constituent again."""
         answer: DisownedHostDecided = self._call("POST", "/disowned-hosts/{}/rejection", id, {}, None,
             {"Idempotency-Key": idempotency_key})
+        return answer
+
+    def list_incidents(self, *, cursor: str | None = None, limit: int | None = None, reason: str | None = None) -> IncidentPage:
+        """List incidents."""
+        answer: IncidentPage = self._call("GET", "/incidents", "", {"cursor": cursor, "limit": limit}, None,
+            {"Comity-Reason": reason})
+        return answer
+
+    def iter_incidents(self, *, limit: int | None = None, reason: str | None = None) -> Iterator[IncidentSummary]:
+        """The items of all pages of list_incidents."""
+        return self._items("/incidents", "", {"limit": limit}, {"Comity-Reason": reason})
+
+    def report_incident(self, *, name: str, constituent: str | None = None, tlp: str | None = None, text: str | None = None,
+            sector: str | None = None, kind: str | None = None, type: str | None = None, cause: str | None = None,
+            abroad: str | None = None, deadlines: str | None = None, aware: str | datetime | None = None,
+            idempotency_key: str | None = None) -> Incident:
+        """Open an incident, or change its fields. A repeated call adds nothing. A portal changes neither the constituent nor the
+        deadlines, and takes no country away."""
+        answer: Incident = self._call("POST", "/incidents", "", {}, {"name": name, "constituent": constituent, "tlp": tlp,
+            "text": text, "sector": sector, "kind": kind, "type": type, "cause": cause, "abroad": abroad, "deadlines": deadlines,
+            "aware": aware}, {"Idempotency-Key": idempotency_key})
+        return answer
+
+    def get_incident(self, name: str, *, reason: str | None = None) -> Incident:
+        """Read an incident with its deadlines."""
+        answer: Incident = self._call("GET", "/incidents/{}", name, {}, None, {"Comity-Reason": reason})
+        return answer
+
+    def add_incident_step(self, name: str, *, step: str | None = None, at: str | datetime | None = None, text: str | None = None,
+            values: list[str] | None = None, idempotency_key: str | None = None) -> Incident:
+        """Add a report, a note or values. A repeated call adds nothing, and a revised step restarts no deadline. A portal cannot
+        enter a step that the team owes."""
+        answer: Incident = self._call("POST", "/incidents/{}/steps", name, {}, {"step": step, "at": at, "text": text,
+            "values": values}, {"Idempotency-Key": idempotency_key})
+        return answer
+
+    def close_incident(self, name: str, *, idempotency_key: str | None = None) -> IncidentClosed:
+        """Close an incident. A portal cannot while a step is owed."""
+        answer: IncidentClosed = self._call("POST", "/incidents/{}/closure", name, {}, None, {"Idempotency-Key": idempotency_key})
         return answer
 
     def preview_case_export(self, *, case: str, include: list[str] | None = None, without: list[str] | None = None,
