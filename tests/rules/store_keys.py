@@ -9,7 +9,7 @@ ANSWERS = re.compile(r"ANSWER_(?:ROWS|PREFIXES)\([^)]*\)")  # these name every k
 ROW = r'^(?:ROW_KIND\(|APP_ROW\(\w+, )(\w+), "([^"]*)"(.)'
 COMMENT_OR_LITERAL = re.compile(r"""/\*.*?\*/|'(?:\\.|[^'\\])'|"(?:\\.|[^"\\])*\"""", re.S)
 # A literal that begins like a path, that is passed to the store as a key, or that a macro names as one.
-STRAY = re.compile(r'(?<!#include )(?<!REQUEST_ROWS )(?<!\\)"[a-z][a-z-]+/[^" ]*"'
+STRAY = re.compile(r'(?<!#include )(?<!#embed )(?<!REQUEST_ROWS )(?<!\\)"[a-z][a-z-]+/[^" ]*"'
                    r'|store_\w*(?:meta\w*|erase_between)\([^,()]+, "[^"]*"|#define '
                    r'(?:\w+_)?KEY +"[^"]*"')
 # The store's own functions for keys as text, and the engine's files that may call them: the second keeps changes that are not on

@@ -128,8 +128,8 @@ static void test_each_right_opens_its_requests(void **state) {
         snprintf(options, sizeof options, "--may %s", name);
         user_enter(&user, world, A, name, options);
         for (const struct request *request = requests_all(); request->type != 0; request++) {
-            const bool reads_incidents = right == RIGHT_CASES && right_listed(request) == RIGHT_RECORDS &&
-                                         strncmp(request->name, "case ", 5) == 0 && strcmp(request->name, "case having") != 0;
+            const bool reads_incidents =
+                right == RIGHT_CASES && right_listed(request) == RIGHT_RECORDS && strncmp(request->name, "case ", 5) == 0;
             const bool may = (request->roles & BY_OPERATOR) != 0 && ((right_listed(request) & ~right) == 0 || reads_incidents);
             if ((knock(&user, request) == ERR_DENIED) == may) fail_msg("'%s' with the right %s", request->name, name);
         }

@@ -66,7 +66,7 @@ VERB(ASK_CASE, "report", "case report", TABLE(ask_incident), BY_LOGIN | BY_ANALY
      NEEDS(CASES) | CHANGES | NAME | OF_CASE | IF_STOLEN(LISTED), incident_ask_change)
 VERB(ASK_CASE, "step", "case step", TABLE(ask_step), BY_LOGIN | BY_ANALYSTS | BY_API,
      NEEDS(CASES) | CHANGES | NAME | OF_CASE | IF_STOLEN(LISTED), incident_ask_step)
-/* Drafts a notice, and sends nothing (engine/incidents/notice.h). Reply: {countries: those that it reaches, id, object: the alert,
+/* Drafts a notice, and sends nothing (engine/reporting/notice.h). Reply: {countries: those that it reaches, id, object: the alert,
    text: all that it says, tlp, untold, values}. */
 VERB(ASK_CASE, "notice", "case notice", TABLE(ask_notice), BY_LOGIN | BY_ANALYSTS, SHOWS | NEEDS_TO_READ(CASES),
      incident_ask_notice)

@@ -1,4 +1,4 @@
-/* comity case send: a notice for other states (engine/incidents/notice.h), or the whole case for the police. */
+/* comity case send: a notice for other states (engine/reporting/notice.h), or the whole case for the police. */
 #include "node/apps/casework/cmd/case_export_run.h"
 #include "node/apps/casework/cmd/case_incident.h"
 #include "node/apps/casework/requests.h"

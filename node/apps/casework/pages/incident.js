@@ -1,5 +1,5 @@
 // incident: what a case with a constituent has besides: its fields, who owes which step, and the sending of a notice or of the
-// whole case (node/apps/casework/engine/incidents/).
+// whole case (node/apps/casework/engine/reporting/).
 import { label_choice, labels, may, reasoned, request, told } from "./act.js";
 import { base64url } from "./attached.js";
 import { csv, download } from "./files.js";

@@ -1,7 +1,7 @@
 /* Enters a step, with its text as a note and its values as records: all of it or nothing, and nothing twice. */
 #include "gossip/statements/alert.h"
 #include "node/apps/casework/engine/incidents/incident_show.h"
-#include "node/apps/casework/engine/incidents/notice.h"
+#include "node/apps/casework/engine/reporting/notice.h"
 #include "node/apps/casework/requests.h"
 #include "node/base/texts.h"
 #include "node/engine/base/runtime/runtime.h"

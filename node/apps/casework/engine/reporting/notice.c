@@ -1,4 +1,4 @@
-#include "node/apps/casework/engine/incidents/notice.h"
+#include "node/apps/casework/engine/reporting/notice.h"
 
 #include "gossip/statements/alert.h"
 #include "node/apps/casework/engine/cases/case_copies.h"
