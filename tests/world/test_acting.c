@@ -63,7 +63,7 @@ static const struct {
     {RIGHT_ACCOUNTS, ",user add,user link,user reset,user change,user lock,user remove,user end,user list,token add,"
                      "token remove,token list,token reach,"},
     {RIGHT_CONFIRM, ",matter act,matter confirm,matter refuse,"},
-    {RIGHT_CASES, ",case open,case close,case add,case assign,case tie,hit list,case course,case incident,case report,case step,"
+    {RIGHT_CASES, ",case open,case close,case add,case assign,case tie,hit list,case course,case incident,case step,"
                   "case notice,case incidents,case quarter,case choices,"},
     {RIGHT_AMEND, ",case amend,case remove,"},
     {RIGHT_GROUNDS, ",case erase,"},

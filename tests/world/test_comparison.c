@@ -1,6 +1,7 @@
 /* Two worlds that differ only in data above a principal's label or outside its groups give that principal the same answer to every
    request. The questions are made from the table of requests and the tables of their fields, so a new request is tested as soon as
    it has a row. deploy/manual/CONSOLE.md lists the exceptions; askers.h says which parts of an answer are not compared. */
+#include "node/apps/casework/requests.h"
 #include "node/control/items_body.h"
 #include "node/control/requests.h"
 #include "node/engine/holdings/own_records/cases.h"
@@ -143,6 +144,7 @@ static const char *list_of(struct world *world, const char *stem, unsigned count
 static void open_before(const struct story *story) {
     struct world *world = story->world;
     world_must(world, A, "case open open-case --tlp green");
+    world_must(world, A, "case open open-incident --tlp green --constituent Clinic");
     world_must(world, A, "case add open-case --value asked.example");
     record_add(world, ID(1), "common.example", "green");
     world_must(world, A, "group create daylight");
@@ -203,6 +205,7 @@ static void secrets(const struct story *story) {
     secret_objects(world, story->above, NULL, (const char *const[]){ID(3), ID(4), ID(5), ID(6)});
     secret_objects(world, "green", "group:nightfall", (const char *const[]){ID(7), ID(8), ID(9), ID(a)});
     world_must(world, A, "case open covert-case --tlp %s", story->above);
+    world_must(world, A, "case open covert-incident --tlp %s --constituent Clinic --deadlines nis2 --abroad DE", story->above);
     world_must(world, A, "case add covert-case --value common.example --value asked.example");
     record_add(world, ID(3), "day.example", story->above);
     world_must(world, B, "correct " ID(7) " --set name=wrong --reason 'the name' --own-source 'we saw covert.example'");
@@ -251,6 +254,9 @@ static const char *const words[] = {"",
                                     "tap",
                                     "open-case",
                                     "covert-case",
+                                    "open-incident",
+                                    "covert-incident",
+                                    "2026-Q1",
                                     "request-1",
                                     "held",
                                     "b",
@@ -277,6 +283,7 @@ static bool body_make(struct buf *body, const struct request *request, const str
     const struct schema_field *field = &table->fields[varied];
     uint8_t *record = usual_record(&usual, request, principal, world_here->nodes[A].engine);
     if (strcmp(request->name, "case record") == 0) ((struct ask_noted *)(void *)record)->name = bytes_of_text("open-case");
+    if (strcmp(request->name, "case notice") == 0) ((struct ask_notice *)(void *)record)->name = bytes_of_text("open-incident");
     bool good = varied == table->count && variant == 0;
     if (varied < table->count && !(varied == 0 && request->verb)) {
         const bool number = field->kind == SCHEMA_UINT && !field->many && field->rows == 0 && !position(field);

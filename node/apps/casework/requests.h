@@ -57,12 +57,8 @@ VERB(ASK_CASE, "export", "case export", TABLE(ask_case_export), BY_LOGIN | BY_AN
    entered_ms, recalled, revised, sent, step, text, to}], takes: the steps that can be entered, tlp, type, untold: countries}. */
 VERB(ASK_CASE, "course", "case course", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS | BY_API, SHOWS | NEEDS_TO_READ(CASES),
      incident_ask_course)
-/* Opens an incident, makes an ordinary case one, or changes its fields. It reopens none. Reply, here and to the next two: as to
-   "course". */
-VERB(ASK_CASE, "incident", "case incident", TABLE(ask_incident), BY_LOGIN | BY_ANALYSTS,
-     NEEDS(CASES) | CHANGES | NAME | WIDENS | OF_CASE | IF_STOLEN(LISTED), incident_ask_change)
-/* The same, but it turns no ordinary case into an incident. */
-VERB(ASK_CASE, "report", "case report", TABLE(ask_incident), BY_LOGIN | BY_ANALYSTS | BY_API,
+/* Opens an incident, or changes its fields. It reopens none. Reply, here and to "step": as to "course". */
+VERB(ASK_CASE, "incident", "case incident", TABLE(ask_incident), BY_LOGIN | BY_ANALYSTS | BY_API,
      NEEDS(CASES) | CHANGES | NAME | OF_CASE | IF_STOLEN(LISTED), incident_ask_change)
 VERB(ASK_CASE, "step", "case step", TABLE(ask_step), BY_LOGIN | BY_ANALYSTS | BY_API,
      NEEDS(CASES) | CHANGES | NAME | OF_CASE | IF_STOLEN(LISTED), incident_ask_step)

@@ -75,7 +75,6 @@ const struct sample samples[] = {
     /* --- cases and holds --- */
     {RECORD, {"case open {'name':'%'}"}, {0}},
     {RECORD, {"case incident {'name':'%','tlp':3,'constituent':'%','type':'~','abroad':'~','deadlines':'~'}"}, {0}},
-    {RECORD, {"case report {'name':'%','tlp':3,'constituent':'%','type':'~','abroad':'~','deadlines':'~'}"}, {0}},
     {RECORD,
      {"case step {'name':'Stork','step':'handled','values':['~'],'to':['~'],'countries':'~','sent':'~'}"},
      {"a: case open Stork --constituent Clinic"}},

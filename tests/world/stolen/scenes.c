@@ -96,7 +96,7 @@ const struct scene scenes[] = {
      "thief@elsewhere.example",
      NULL},
     {"hit offer", {0}, {"t: hit offer --to group:net"}, "a: hit status --json", "\"group\":\"net\"", NULL},
-    {"hit alarm", {0}, {"t: hit offer --to group:net --incidents"}, "a: !case choices {}", "\"alarm\":true", NULL},
+    {"hit alarm", {0}, {"t: hit offer --to group:net --incidents"}, "a: !case choices {}", "alarm=true", NULL},
     {"reload", {0}, {"t: @policy", "t: reload"}, "a: policy show", "thiefs-friend", NULL},
     {"grant confirm", {"a: @suspension > id"}, {"t: grant confirm $kept"}, "a: token list", "suspended-one", NULL},
 
@@ -171,8 +171,7 @@ const struct scene scenes[] = {
      "a: case show K-3",
      "-+436605550103",
      "case"},
-    {"case incident", {OPEN("I-1")}, {"t: case open I-1 --constituent Forged"}, "a: case show I-1", "Forged", "case"},
-    {"case report", {0}, {"t: !case report {\"name\":\"I-2\",\"constituent\":\"Forged\"}"}, "a: case show I-2", "Forged", "case"},
+    {"case incident", {0}, {"t: case open I-1 --constituent Forged"}, "a: case show I-1", "Forged", "case"},
     {"case step",
      {"a: case open I-3 --constituent Clinic"},
      {"t: case add I-3 --step handled"},

@@ -5,7 +5,7 @@ import { grounds_fields, hold_marks, retention_ms, terms_buttons } from "./case_
 import { case_timeline, file_more } from "./case_timeline.js";
 import { area, button, check, dialog, field, tabs, toast } from "./forms.js";
 import { hits_table } from "./hits.js";
-import { closing_agreed, due_section, incident_buttons, incident_edit, incident_tab } from "./incident.js";
+import { closing_agreed, due_section, incident_buttons, incident_tab } from "./incident.js";
 import { markdown } from "./markdown.js";
 import { status_badges } from "./object.js";
 import { adding_buttons, record_address, record_kind, record_page, role_badges } from "./record.js";
@@ -121,7 +121,6 @@ function case_buttons(file, offers, page) {
     ],
     details: may("cases") && [
       button(t("case.assign"), () => assign(file, page)),
-      open && !file.incident && button(t("incident.make"), () => incident_edit(page, file.name)),
       button(t(open ? "case.close" : "case.reopen"), switched),
     ],
   };

@@ -32,7 +32,7 @@ const toolbar = (...buttons) => el("div", { class: "buttons" }, buttons);
 // --- acts ---
 
 /** Opens an incident, or changes one. @param {Page} page @param {string} [name] @param {Incident} [old] */
-export async function incident_edit(page, name, old) {
+async function incident_edit(page, name, old) {
   const { types, deadlines } = await told("case choices", {}, page.signal);
   const fields = [
     !name && field(t("case.name"), { name: "name", required: true, maxlength: 64, autocomplete: "off" }),

@@ -116,7 +116,7 @@ static const struct api_operation operations[] = {
     {"report_incident", "POST", "/incidents", "Open an incident, or change its fields",
      "A repeated call adds nothing. A portal changes neither the constituent nor the deadlines, and takes no country away.", CHANGE,
      .in = &report_in, .out = &incident,
-     .example = "{\"name\":\"2027-0014\",\"constituent\":\"City clinic\",\"deadlines\":\"nis2\"}", .request = "case report"},
+     .example = "{\"name\":\"2027-0014\",\"constituent\":\"City clinic\",\"deadlines\":\"nis2\"}", .request = "case incident"},
     {"get_incident", "GET", "/incidents/{name}", "Read an incident with its deadlines", .right = RIGHT_CASES, .reasoned = true,
      .in = &name_in, .out = &incident, .request = "case course"},
     {"add_incident_step", "POST", "/incidents/{name}/steps", "Add a report, a note or values",

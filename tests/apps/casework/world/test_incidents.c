@@ -152,10 +152,11 @@ static void test_portal_and_users(void **) {
     struct asker portal, user;
     clinic_open(world);
     world_must(world, A, "case open K-1");
+    world_refused(world, A, "name", "case open K-1 --constituent Nobody");
     world_must(world, A, "token add portal --may cases --max-label amber");
     asker_of_api(&portal, world, A, "portal");
     for (int twice = 0; twice < 2; twice++) {
-        assert_int_equal(asker_do(&portal, "case report", "{\"name\":\"7\",\"constituent\":\"Nobody\",\"deadlines\":\"nis2\"}"),
+        assert_int_equal(asker_do(&portal, "case incident", "{\"name\":\"7\",\"constituent\":\"Nobody\",\"deadlines\":\"nis2\"}"),
                          OK);
         assert_int_equal(asker_do(&portal, "case step", "{\"name\":\"7\",\"step\":\"early-warning\",\"text\":\"Down\"}"), OK);
         world_run(world, MINUTE);

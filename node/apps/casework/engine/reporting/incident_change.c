@@ -24,18 +24,6 @@ struct changing {
 
 /* --- the case --- */
 
-/* More users see an incident, and its values may enter an alarm. That is not for a case about persons. */
-static enum err conversion_check(const struct changing *work) {
-    struct own_record record;
-    struct case_row row;
-    for (uint64_t after = 0; case_row_next(work->engine, work->file.id, CASE_ROW_RECORD, &after, &row);) {
-        if (!own_record_shown(work->engine, work->client, &row, &record))
-            return server_refuse_as(work->client, ERR_DENIED, "case.partly-seen");
-        if (record.marks.personal || record.marks.police) return server_refuse_as(work->client, ERR_DENIED, "incident.of-persons");
-    }
-    return OK;
-}
-
 static enum err file_take(struct changing *work) {
     struct client *client = work->client;
     const struct ask_incident *ask = work->ask;
@@ -57,11 +45,9 @@ static enum err file_take(struct changing *work) {
     }
     /* As in "case open", a console user who gives a label means a new case. */
     const bool anew = (client->principal.role & BY_USERS) != 0 && ask->tlp != TLP_NONE;
-    const bool reached = work->file.incident ? incident_shown(work->engine, client, &work->file)
-                                             : bytes_equal_text(ask->verb, "incident") &&
-                                                   case_file_asked(work->engine, client, name, &work->file) == OK;
+    /* An ordinary case never becomes an incident: more users would see it, and the alarm would offer its values. */
+    const bool reached = work->file.incident && incident_shown(work->engine, client, &work->file);
     if (anew || !reached) return server_refuse_as(client, ERR_EXISTS, "case.exists");
-    if (!work->file.incident) return ask->constituent.size > 0 ? conversion_check(work) : OK;
     return incident_of(work->engine, work->file.id, &work->incident) ? OK : ERR_CORRUPT;
 }
 
