@@ -27,7 +27,7 @@
 
 #define ALERT(digit) "x-comity-alert--3f1c9a52-7b0e-4d68-9c41-5e2a8d7b600" #digit
 
-#define EVERY_RIGHT "act,records,evidence,groups,pin,join,accounts,confirm,privacy,policy,case-export,tags"
+#define EVERY_RIGHT "act,records,cases,evidence,groups,pin,join,accounts,confirm,privacy,policy,case-export,tags"
 
 /* Roles that no TLP label limits: a local login, another node of the agency, a fetch process, which reads no objects, the web
    and hook processes, which serve all their users, and the portal, which a link limits. */

@@ -61,7 +61,7 @@ static const struct api_subject *const api[] = {&api_incidents, &api_cases, null
 /* All else that it keeps are rows of cases, which the core searches and erases. */
 static const struct person_answer person_answers[] = {
     {"organisations of incidents", .gap = "letter.missed.titles"},
-    {"deadlines", .gap = "letter.missed.settings", ANSWER_FILES(DEADLINES_FOLDER)},
+    {"deadlines", .gap = "letter.missed.settings", ANSWER_FILES("deadlines")},
     {},
 };
 

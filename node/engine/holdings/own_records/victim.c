@@ -36,13 +36,13 @@ static void letters_free(struct letters *letters) {
 static bool word_ends_at(const struct letters *letters, size_t at) { return at == letters->text.size || letters->begins.data[at]; }
 
 static bool letters_have(const struct letters *letters, struct bytes sought) {
-    const struct bytes text = bytes_of_buf(&letters->text);
-    for (size_t at = 0; sought.size > 0 && at + sought.size <= text.size; at++) {
-        const uint8_t *found = memmem(text.data + at, text.size - at, sought.data, sought.size);
+    const struct bytes folded = bytes_of_buf(&letters->text);
+    for (size_t at = 0; sought.size > 0 && at + sought.size <= folded.size; at++) {
+        const uint8_t *found = memmem(folded.data + at, folded.size - at, sought.data, sought.size);
         if (!found) return false;
-        at = (size_t)(found - text.data);
+        at = (size_t)(found - folded.data);
         const size_t end = at + sought.size;
-        const bool ends = word_ends_at(letters, end) || (text.data[end] == 's' && word_ends_at(letters, end + 1));
+        const bool ends = word_ends_at(letters, end) || (folded.data[end] == 's' && word_ends_at(letters, end + 1));
         if (sought.size >= INSIDE_FROM || (letters->begins.data[at] && ends)) return true;
     }
     return false;
