@@ -30,6 +30,7 @@ struct app {
     /* --- In commands: --- */
     const struct command *const *commands;
     const struct search_part *search;   /* one; what it adds to `comity search` */
+    const struct alert_part *alerts;    /* one; further audiences of `comity alert` */
     const struct export_maker *exports; /* formats whose files its engine part makes */
     /* --- In the other processes: --- */
     const struct api_subject *const *api;

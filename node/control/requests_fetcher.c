@@ -4,7 +4,7 @@
 
 #include <stdio.h>
 
-SCHEMA_SHORT(fetcher_wish, 10, NULL, CHARS(url), UINT(kind, 0, FETCHER_NEVER_BLOCK), UINT(tlp, TLP_CLEAR, TLP_RED),
+SCHEMA_SHORT(fetcher_wish, 10, NULL, CHARS(url), UINT(kind, 0, FETCHER_CSAF_FOLDER), UINT(tlp, TLP_CLEAR, TLP_RED),
              UINT(every_ms, 1000, FETCHER_EVERY_MS_MAX), UINT(timeout_ms, 1000, FETCHER_TIMEOUT_MS_MAX),
              UINT(bytes_max, 1, FETCHER_SIZE_MAX), CHARS(credentials), CHARS(authorities), CHARS(proxy),
              STRS(words, 0, FETCHER_PATH_BYTES - 1), CHARS(certificate), CHARS(key), CHARS(hosts), UINT(age_max_ms),

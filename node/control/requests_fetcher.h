@@ -42,7 +42,15 @@ VERB(ASK_FETCH, "done", "fetch done", TABLE(ask_fetch_done), BY_FETCH, 0, fetche
 
 /* FETCHER_REPORT: a file about affected hosts, which goes to `comity notify` and is never published.
    FETCHER_NEVER_BLOCK: a file of what must not be blocked (node/engine/holdings/blocking/neverblock_edition.h). */
-enum fetcher_kind { FETCHER_FILE, FETCHER_MISP_FEED, FETCHER_TAXII, FETCHER_MISP_SERVER, FETCHER_REPORT, FETCHER_NEVER_BLOCK };
+enum fetcher_kind {
+    FETCHER_FILE,
+    FETCHER_MISP_FEED,
+    FETCHER_TAXII,
+    FETCHER_MISP_SERVER,
+    FETCHER_REPORT,
+    FETCHER_NEVER_BLOCK,
+    FETCHER_CSAF_FOLDER
+};
 static inline bool fetcher_kind_is_file(enum fetcher_kind kind) {
     return kind == FETCHER_FILE || kind == FETCHER_REPORT || kind == FETCHER_NEVER_BLOCK;
 }

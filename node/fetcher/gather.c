@@ -73,6 +73,7 @@ void gather(const struct fetcher_job *job, int fd, struct event_cache *cache, st
         event_cache_open(cache))
         out->whole = kind == FETCHER_TAXII         ? gather_taxii(&work)
                      : kind == FETCHER_MISP_FEED   ? gather_feed(&work)
+                     : kind == FETCHER_CSAF_FOLDER ? gather_csaf(&work)
                      : kind == FETCHER_MISP_SERVER ? gather_misp(&work)
                                                    : file_gather(&work, &stale);
     crypto_generichash_final(&work.digest, out->seen.digest, HASH_BYTES);

@@ -87,18 +87,20 @@ bool gathering_event_cached(struct gathering *work, struct event_cached *entry, 
     return download_count(work->download, work->page.size) && gathering_event(work);
 }
 
-bool gathering_event_missing(struct gathering *work, const char *uuid) {
+bool gathering_missing(struct gathering *work, const char *cached, const char *noun, const char *name) {
     const struct download_answer *answer = &work->answer;
     char why[FETCHER_ERROR_BYTES];
     bool had;
     memcpy(why, work->out->error, sizeof why);
     work->failures = answer->status == 200 || answer->status == 404 || answer->status == 410 ? 0 : work->failures + 1;
     if (answer->spent || answer->limited || work->failures == FAILURES_MAX)
-        return GATHERING_FAIL(work, "event %s: %.340s", uuid, why);
+        return GATHERING_FAIL(work, "%.8s %.60s: %.310s", noun, name, why);
     work->out->error[0] = 0;
-    if (!gathering_event_cached(work, event_cache_find(work->cache, uuid), &had)) return false;
-    gathering_left_out(work, 1, "events that cannot be downloaded; they keep their last values");
+    if (!gathering_event_cached(work, event_cache_find(work->cache, cached), &had)) return false;
+    char reason[80];
+    snprintf(reason, sizeof reason, "%.8ss that cannot be downloaded; they keep their last values", noun);
+    gathering_left_out(work, 1, reason);
     if (work->missing++ < NAMED_MAX)
-        gathering_note(work, "event %s%s: %s", uuid, had ? " keeps its last values" : " is missing", why);
+        gathering_note(work, "%s %s%s: %s", noun, name, had ? " keeps its last values" : " is missing", why);
     return true;
 }

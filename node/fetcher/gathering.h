@@ -48,8 +48,12 @@ bool gathering_events_end(struct gathering *work);
 bool gathering_event_cached(struct gathering *work, struct event_cached *entry, bool *had);
 /* Call when an event could not be downloaded, as out->error says: it keeps its last values, and is named. False: it is no use to
    go on. */
-bool gathering_event_missing(struct gathering *work, const char *uuid);
+bool gathering_missing(struct gathering *work, const char *cached, const char *noun, const char *name);
+static inline bool gathering_event_missing(struct gathering *work, const char *uuid) {
+    return gathering_missing(work, uuid, "event", uuid);
+}
 
+bool gather_csaf(struct gathering *work);
 bool gather_feed(struct gathering *work);
 bool gather_misp(struct gathering *work);
 bool gather_taxii(struct gathering *work);

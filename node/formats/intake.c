@@ -2,6 +2,7 @@
 #include "node/formats/intake.h"
 
 #include "node/base/budget.h"
+#include "node/formats/csaf.h"
 #include "node/formats/text/intake_quiet.h"
 #include "node/formats/rules/rulefile.h"
 #include "node/formats/sheets.h"
@@ -49,6 +50,7 @@ struct intake {
     struct markdown *markdown; /* tables, too */
     struct sheets *sheets;     /* a workbook's lists and tables */
     struct misp *misp;
+    struct csaf *csaf;
     bool rules, lists; /* of JSON; both are read as a whole */
     struct buf whole;
     enum err error; /* sticky */
@@ -74,6 +76,7 @@ void intake_free(struct intake *intake) {
     markdown_free(intake->markdown);
     sheets_free(intake->sheets);
     misp_free(intake->misp);
+    csaf_free(intake->csaf);
     buf_free(&intake->whole);
     free(intake);
 }
@@ -83,7 +86,7 @@ void intake_continue(struct intake *intake, struct list_section *section) { inta
 enum intake_format intake_format(const struct intake *intake) { return intake->format; }
 
 const char *intake_format_name(enum intake_format format) {
-    static const char *const names[] = {"auto", "stix", "list", "csv", "misp", "yara", "sigma", "suricata"};
+    static const char *const names[] = {"auto", "stix", "list", "csv", "misp", "yara", "sigma", "suricata", "csaf"};
     return (unsigned)format <= INTAKE_FORMAT_LAST ? names[format] : "unknown";
 }
 
@@ -103,6 +106,7 @@ static enum intake_format detect(const struct intake_options *options, struct by
     bool title = i + 1 < head.size && head.data[i] == '[' && isalpha(head.data[i + 1]);
     title = title || (i < head.size && markline_of(bytes_of(head.data + i, head.size - i)).size > 0);
     if (i < head.size && !title && options->sheet == 0 && (head.data[i] == '{' || head.data[i] == '[')) {
+        if (!keyed(options) && csaf_likely(head)) return INTAKE_CSAF;
         bool more, misp = misp_likely(bytes_of(head.data + i, head.size - i), &more);
         if (more && !last) return INTAKE_AUTO;
         if (misp) return INTAKE_MISP;
@@ -204,6 +208,7 @@ static enum err forward(struct intake *intake, struct bytes chunk) {
     case INTAKE_CSV:
         if (intake->markdown) return markdown_feed(intake->markdown, chunk);
         return intake->rows ? jsonrows_feed(intake->rows, chunk) : csv_feed(intake->csv, chunk);
+    case INTAKE_CSAF: return csaf_feed(intake->csaf, chunk);
     case INTAKE_MISP: return misp_feed(intake->misp, chunk);
     case INTAKE_YARA:
     case INTAKE_SIGMA:
@@ -236,6 +241,7 @@ static bool reader_new(struct intake *intake, struct bytes head, uint64_t offset
             return (intake->rows = jsonrows_new(&intake->options, offset_first)) != NULL;
         if (markdown_likely(head)) return (intake->markdown = markdown_new(&intake->options, offset_first)) != NULL;
         return (intake->csv = csv_new(&intake->options, offset_first)) != NULL;
+    case INTAKE_CSAF: return (intake->csaf = csaf_new(&intake->options)) != NULL;
     case INTAKE_MISP: return (intake->misp = misp_new(&intake->options, offset_first)) != NULL;
     case INTAKE_YARA:
     case INTAKE_SIGMA:
@@ -247,7 +253,7 @@ static bool reader_new(struct intake *intake, struct bytes head, uint64_t offset
 
 static bool started(const struct intake *intake) {
     return intake->stix || intake->list || intake->blocks || intake->csv || intake->rows || intake->markdown || intake->sheets ||
-           intake->misp || intake->rules || intake->lists;
+           intake->misp || intake->csaf || intake->rules || intake->lists;
 }
 
 /* Tells the operator if the input's own label says more than theirs. */
@@ -294,7 +300,7 @@ static enum err start(struct intake *intake, bool last) {
         return ERR_SYNTAX;
     }
     if (text_format(intake->format) && intake->options.sheet == 0) label_note(&intake->options);
-    if (intake->options.since_ms > 0 && intake->options.note && (intake->format == INTAKE_LIST || intake->format >= INTAKE_YARA))
+    if (intake->options.since_ms > 0 && intake->options.note && (intake->format == INTAKE_LIST || rulefile_reads(intake->format)))
         intake->options.note(intake->options.context, &(struct intake_place){.line = 1}, INTAKE_UNDATED);
     if (!reader_new(intake, head, skipped)) return ERR_MEMORY;
     enum err error = forward(intake, head);
@@ -337,6 +343,7 @@ enum err intake_finish(struct intake *intake) {
     case INTAKE_CSV:
         if (intake->markdown) return intake->error = markdown_finish(intake->markdown);
         return intake->error = intake->rows ? jsonrows_finish(intake->rows) : csv_finish(intake->csv);
+    case INTAKE_CSAF: return intake->error = csaf_finish(intake->csaf);
     case INTAKE_MISP: return intake->error = misp_finish(intake->misp);
     case INTAKE_YARA:
     case INTAKE_SIGMA:
@@ -365,7 +372,7 @@ enum err intake_read(const struct intake_options *options, struct intake_input i
     struct intake *intake = intake_new(options);
     enum err err = piece && intake ? OK : ERR_MEMORY;
     ssize_t got = 1;
-    for (uint64_t at = 0; err == OK && got > 0 && !(surveys && (intake->stix || intake->misp || intake->rules));
+    for (uint64_t at = 0; err == OK && got > 0 && !(surveys && (intake->stix || intake->misp || intake->csaf || intake->rules));
          at += (uint64_t)got) {
         got = input.read_at(input.context, at, piece, PIECE_BYTES);
         err = got < 0 ? ERR_IO : got > 0 ? intake_feed(intake, bytes_of(piece, (size_t)got)) : intake_finish(intake);

@@ -363,6 +363,14 @@ APP_ROW(victims, ROW_CONSTITUENT_MAIL, "secret/~mailed/", PER_NUMBER)
 APP_ROW(victims, ROW_CONSTITUENT_LINK, "secret/~link/", PER_ID(24)) /* per hash of a link: whose it is, and until when */
 /* per constituent's id and keyed hash of a host: when the constituent said that the host is not theirs */
 APP_ROW(victims, ROW_DISOWNED_WAITS, "secret/~not-theirs/", PER_NUMBER, PER_NUMBER)
+/* per keyed hash of a constituent, host and problem: when it answered about rows that it shares with another (owner_marks.h) */
+APP_ROW(victims, ROW_OWNER_MARK, "secret/~owner-mark/", PER_NUMBER)
+APP_ROW(victims, ROW_FINDINGS_REST, "secret/~rest/", PER_NUMBER) /* per cursor: where the partner's part stood (finding_rest.h) */
+APP_ROW(victims, ROW_BULLETIN, "secret/~bulletin/", PER_NUMBER) /* per keyed hash of its id: an alert to constituents */
+/* per keyed hash of such an alert, and constituent's id: whether it was mailed, and has opened its page */
+APP_ROW(victims, ROW_BULLETIN_MAIL, "secret/~bulletin-mail/", PER_NUMBER, PER_NUMBER)
+APP_ROW(victims, ROW_EXPLOITED, "secret/~exploited/", PER_NUMBER) /* per keyed hash of a CVE number: its news (exploited.h) */
+APP_ROW(victims, ROW_TOTALS, "secret/~totals/", PER_NUMBER) /* per row: a member's totals of a wave (totals.h) */
 /* per day on which they were seen, and keyed hash of their object: keyed hashes of findings that were sent */
 APP_ROW(victims, ROW_NOTIFIED, "secret/~notified/", PER_NUMBER, PER_NUMBER)
 /* per keyed hash of sender, member and host: when the member said that the host is not its own */

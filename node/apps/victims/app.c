@@ -3,6 +3,10 @@
 
 #include "node/access/access_files.h"
 #include "node/apps/app.h"
+#include "node/apps/victims/engine/advisories/bulletins.h"
+#include "node/apps/victims/engine/advisories/exploited.h"
+#include "node/apps/victims/engine/advisories/mails.h"
+#include "node/apps/victims/engine/advisories/totals.h"
 #include "node/apps/victims/engine/constituents/constituent_grants.h"
 #include "node/apps/victims/engine/constituents/contacts.h"
 #include "node/apps/victims/engine/constituents/disowned.h"
@@ -17,6 +21,7 @@
 #include "node/apps/victims/engine/notify/notifications.h"
 #include "node/apps/victims/engine/notify/notified.h"
 #include "node/apps/victims/engine/notify/notify_run.h"
+#include "node/apps/victims/engine/notify/owner_marks.h"
 #include "node/apps/victims/engine/routing/route_grants.h"
 #include "node/apps/victims/engine/routing/routing.h"
 #include "node/apps/victims/requests.h"
@@ -34,6 +39,7 @@
 #include "node/engine/request_table.h"
 
 extern const struct app_process portal_process;
+extern const struct alert_part alerts_to_constituents;
 extern const struct hook_part hooks_of_mails[];
 extern const struct refusal_row refusals_of_victims[];
 
@@ -43,9 +49,10 @@ static const struct person_answer person_answers[] = {
     {"routing tables", .gap = "letter.missed.settings", ANSWER_SETTINGS(ACCESS_ROUTES)},
     {"hashes of findings", .gap = "letter.missed.hashes",
      ANSWER_ROWS(ROW_FINDINGS, ROW_FINDINGS_ANSWER, ROW_DISOWNED_WAITS, ROW_DISOWNED, ROW_INDEXED, ROW_INDEXED_TERMS,
-                 ROW_FINDINGS_BY, ROW_FINDINGS_OF, ROW_FINDINGS_NAME, ROW_NOTIFIED)},
+                 ROW_FINDINGS_BY, ROW_FINDINGS_OF, ROW_FINDINGS_NAME, ROW_NOTIFIED, ROW_OWNER_MARK)},
     {"times of mails, keys of links and of the page",
-     ANSWER_ROWS(ROW_FINDINGS_UNLISTED, ROW_FINDINGS_UNNAMED, ROW_CONSTITUENT_MAIL, ROW_CONSTITUENT_LINK),
+     ANSWER_ROWS(ROW_FINDINGS_UNLISTED, ROW_FINDINGS_UNNAMED, ROW_CONSTITUENT_MAIL, ROW_CONSTITUENT_LINK, ROW_FINDINGS_REST,
+                 ROW_BULLETIN, ROW_BULLETIN_MAIL, ROW_EXPLOITED, ROW_TOTALS),
      ANSWER_SETTINGS(ACCESS_MAILER), ANSWER_FILES("constituents.key", "constituents.crt")},
     {},
 };
@@ -66,6 +73,7 @@ static const struct module modules[] = {
      .arrived = notifications_arrived,
      .withdrawn = notifications_withdrawn,
      .hidden = notifications_withdrawn,
+     .recalled = finding_rest_recalled,
      CLIENT(notifying),
      .left = notify_left,
      .matters = notifications_matters,
@@ -82,7 +90,34 @@ static const struct module modules[] = {
      .load = constituent_links_load,
      .free = constituent_links_free,
      .work = constituent_links_work},
-    {.name = "constituents' mails", .work = constituent_mails_work, .matters = constituent_mails_matters},
+    {.name = "owners' marks", .load = owner_marks_load, .free = owner_marks_free, .work = owner_marks_work},
+    {.name = "alerts to constituents",
+     STATE(bulletins),
+     .load = bulletins_load,
+     .free = bulletins_free,
+     .work = bulletins_work,
+     .arrived = bulletins_arrived,
+     .withdrawn = bulletins_withdrawn,
+     .hidden = bulletins_withdrawn,
+     CLIENT(exposure_question),
+     .left = exposure_left},
+    {.name = "exploited flaws",
+     STATE(exploited),
+     .load = exploited_load,
+     .free = exploited_free,
+     .work = exploited_work,
+     .arrived = exploited_arrived,
+     .withdrawn = exploited_withdrawn,
+     .hidden = exploited_withdrawn,
+     .news = exploited_news},
+    {.name = "totals of waves",
+     STATE(totals),
+     .load = totals_load,
+     .free = totals_free,
+     .work = totals_work,
+     .arrived = totals_arrived,
+     .news = totals_news},
+    {.name = "constituents' mails", .work = constituent_mailer_work, .matters = constituent_mails_matters},
     {.name = "constituents' answers",
      STATE(disowned_answers),
      .load = disowned_answers_load,
@@ -130,14 +165,16 @@ static const struct grant_kind grants[] = {
 extern const struct command cmd_notify, cmd_constituent;
 static const struct command *const commands[] = {&cmd_notify, &cmd_constituent, nullptr};
 
-extern const struct api_subject api_findings, api_findings_csv, api_constituents;
-static const struct api_subject *const api[] = {&api_findings, &api_findings_csv, &api_constituents, nullptr};
+extern const struct api_subject api_findings, api_findings_csv, api_constituents, api_advisories;
+static const struct api_subject *const api[] = {&api_findings, &api_findings_csv, &api_constituents, &api_advisories, nullptr};
+
+static const char *const backed_up[] = {"constituents.crt", "constituents.key", nullptr};
 
 /* clang-format off */
 APP(victims,
     person = person_answers,
     grants = grants,
-    backup = NONE("its tables are in the store; a restored node makes a new key for the constituents' page"),
+    backup = backed_up,
     status = NONE("it reports by matters"),
     metrics = NONE("it has no figures of its own"),
     .modules = modules,
@@ -146,6 +183,7 @@ APP(victims,
     .learners = learners,
     .refusals = refusals_of_victims,
     .commands = commands,
+    .alerts = &alerts_to_constituents,
     .api = api,
     .hooks = hooks_of_mails,
     .process = &portal_process);

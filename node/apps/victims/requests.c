@@ -17,6 +17,10 @@ SCHEMA(ask_notify_rows, WORD("rows"), STR(id), STR(from), RECORD(choice, finding
        UINT(limit, 0, NOTIFY_PAGE_MAX));
 SCHEMA(ask_notify_mark, WORD("mark"), STR(id), STR(from), RECORD(choice, finding_choice),
        UINT(state, FINDING_OPEN, FINDING_NOT_OURS));
+SCHEMA(ask_notify_count, WORD("count"), STR(id), STR(from), RECORD(choice, finding_choice));
+SCHEMA(ask_notify_flaw, WORD("flaw"), STR(cve, 0, 256));
+SCHEMA(ask_notify_totals, WORD("totals"), STR(problem, 0, 256));
+SCHEMA(ask_notify_tell, STR(verb), STR(group), STR(problem, 0, 256), UINT(tlp, TLP_NONE, TLP_RED));
 SCHEMA(ask_notify_wave, WORD("wave"), STR(problem, 0, 256));
 SCHEMA(ask_notify_hosts, WORD("hosts"), STR(problem, 0, 256), STR(constituent), STR(state), UINT(after, 0, UINT64_MAX >> 16),
        UINT(limit, 0, NOTIFY_PAGE_MAX));
@@ -89,6 +93,11 @@ SCHEMA(ask_routes_put, WORD("put"), STR(group), STR(member), BOOL(registry), BIN
 
 SCHEMA(ask_constituents, WORD("list"), STR(name), STR(search), UINT(from), UINT(limit, 0, CONSTITUENTS_PAGE_MAX));
 SCHEMA(ask_constituent, STR(verb), STR(name), STR(networks), STR(asns), STR(domains), STR(sector), STR(contact), STR(language));
-SCHEMA(ask_constituents_put, WORD("put"), RECORDS(rows, ask_constituent));
+SCHEMA(ask_constituents_put, WORD("put"), RECORDS(rows, ask_constituent), UINTS(joined));
+SCHEMA(ask_constituents_load, STR(verb), UINT(removals), UINT(joins));
+SCHEMA(ask_mail_done, WORD("mail done"), STR(ticket), BOOL(taken));
+SCHEMA(ask_bulletin, STR(verb), STR(to, 0, 256), STR(text), UINT(tlp, TLP_NONE, TLP_RED), UINT(until_ms), BOOL(urgent),
+       STR(corrects), STR(own_source));
+SCHEMA(ask_bulletins, WORD("alerts"), STR(id), UINT(from));
 SCHEMA(ask_portal_page, WORD("page"), STR(link), UINT(most, 0, PORTAL_TABLE_MAX));
-SCHEMA(ask_portal_answer, WORD("answer"), STR(link), BOOL(disowns), UINTS(keys));
+SCHEMA(ask_portal_answer, WORD("answer"), STR(link), BOOL(disowns), UINTS(keys), BOOL(undoes));

@@ -25,13 +25,30 @@ VERB(ASK_NOTIFY, "rows", "notify rows", TABLE(ask_notify_rows), BY_LOGIN | BY_US
 /* Reply, once it is on disk: {marked: how many rows changed, matched}. */
 VERB(ASK_NOTIFY, "mark", "notify mark", TABLE(ask_notify_mark), BY_LOGIN | BY_ANALYSTS | BY_API,
      SHOWS | CHANGES | NAME | NEEDS(SHARE) | DISCLOSES | IF_STOLEN(LISTED), finding_rows_ask_mark)
-/* Counts distinct hosts. A *line* is {hosts, open, back_again, fixed, no_longer_seen, not_ours}. Reply: a line, and {problem,
-   complete: false while the index is being made, days: [{day_ms, hosts: absent on a day without rows}...], sectors: [a line and
-   {sector, constituents: false for the hosts without one}...], problems: [a line and {problem, type, port}...], more_problems}. */
+/* The same choice, and no change. Reply: {matched}. */
+VERB(ASK_NOTIFY, "count", "notify count", TABLE(ask_notify_count), BY_LOGIN | BY_ANALYSTS, SHOWS, finding_rows_ask_count)
+/* Counts distinct hosts. A *line* is {hosts, open, back_again, fixed, no_longer_seen, not_ours, last_scan, earlier}: the last two
+   split the open and returned hosts. The whole and each sector also have {organisations, organisations_last_scan,
+   organisations_earlier, organisations_no_longer_seen, organisations_fixed}. Reply: a line, and {problem, scan_ms: the last scan's
+   day, complete: false while the index is being made, days: [{day_ms, hosts: absent on a day without rows}...], sectors: [a line
+   and {sector, constituents: false for the hosts without one}...], problems: [a line and {problem, type, port}...],
+   more_problems}. */
 VERB(ASK_NOTIFY, "wave", "notify wave", TABLE(ask_notify_wave), BY_LOGIN | BY_USERS | BY_API, SHOWS, host_waves_ask)
 /* Each host and problem once, in no useful order. Reply: {next: for `after`, 0 at the end, complete, hosts: [{host, port, type,
    problem, state, since_ms, seen_ms, notification, constituent, sector}...]}. A page may be empty before the end. */
 VERB(ASK_NOTIFY, "hosts", "notify hosts", TABLE(ask_notify_hosts), BY_LOGIN | BY_USERS | BY_API, SHOWS, host_waves_ask_hosts)
+/* What the sources say of a CVE number. Reply: {cve, exploited_ms: the earliest, more, sources: [{agency, id, tlp, title,
+   exploited_ms, patched_ms, fix, url, patch}...]}. */
+VERB(ASK_NOTIFY, "flaw", "notify flaw", TABLE(ask_notify_flaw), BY_LOGIN | BY_USERS | BY_API, SHOWS, exploited_ask)
+/* The members' totals of a wave. *Figures* are {NAME_least, NAME_most} for organisations, earlier, fixed and hosts. Reply:
+   {problem, groups: [the figures together, and {group, tlp, silent, members: [{agency, own, figures: false for a silent one; else
+   its figures, and id, scan_ms, counted_ms}...]}...]}. */
+VERB(ASK_NOTIFY, "totals", "notify totals", TABLE(ask_notify_totals), BY_LOGIN | BY_ANALYSTS | BY_API, SHOWS, totals_ask_list)
+/* "tell" counts this agency's totals and publishes them, and "preview" only counts. Reply to both: the figures, and {id, group,
+   problem, tlp, scan_ms, sent}. */
+VERB(ASK_NOTIFY, "preview", "notify preview", TABLE(ask_notify_tell), BY_LOGIN | BY_ANALYSTS, SHOWS, totals_ask_tell)
+VERB(ASK_NOTIFY, "tell", "notify tell", TABLE(ask_notify_tell), BY_LOGIN | BY_ANALYSTS | BY_API,
+     SHOWS | CHANGES | NAME | NEEDS(SHARE) | DISCLOSES | IF_STOLEN(LISTED), totals_ask_tell)
 
 VERBS(253, ASK_ROUTES)
 /* Reply: {entries: [{agency, entry, source}...], group, members: [{agency, claim, file, member, registry, waiting}...], next}.
@@ -48,16 +65,18 @@ VERB(ASK_ROUTES, "unroute", "notify unroute", TABLE(ask_routes), BY_LOGIN | BY_A
      CHANGES | NAMES | NEEDS(ROUTES) | IF_STOLEN(LISTED), routing_ask_unroute)
 /* Some entries of the files. They wait at this connection for "load", with which they replace all entries from files, or for
    "compare", which changes nothing. Reply to both: {loaded, members: [{added, agency, entries, removed, source}...]}. */
-VERB(ASK_ROUTES, "put", "notify put", TABLE(ask_routes_put), BY_LOGIN, 0, routing_ask_put)
-VERB(ASK_ROUTES, "compare", "notify compare", TABLE(ask_named), BY_LOGIN, 0, routing_ask_load)
-VERB(ASK_ROUTES, "load", "notify load", TABLE(ask_named), BY_LOGIN, CHANGES | NAME | WIDENS | IF_STOLEN(UNDONE), routing_ask_load)
+VERB(ASK_ROUTES, "put", "notify put", TABLE(ask_routes_put), BY_LOGIN | BY_ANALYSTS, NEEDS_TO_READ(ROUTES), routing_ask_put)
+VERB(ASK_ROUTES, "compare", "notify compare", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS, NEEDS_TO_READ(ROUTES), routing_ask_load)
+VERB(ASK_ROUTES, "load", "notify load", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS,
+     CHANGES | NAME | NEEDS(ROUTES) | WIDENS | IF_STOLEN(UNDONE), routing_ask_load)
 
 VERBS(252, ASK_CONSTITUENT)
 /* In the order of their names. Reply: {constituents: [{id, name, sector, contact, language, networks, asns, domains,
-   mailed_ms, mail_failed}...], mailer: "here", "elsewhere" or "", cursor: the `from` of the following page or 0, total}. */
+   mailed_ms, mail_failed}...], mailer: "here", "elsewhere" or "", off: what is missing for a mail ("page", "hook" or ""),
+   cursor: the `from` of the following page or 0, total}. */
 VERB(ASK_CONSTITUENT, "list", "constituent list", TABLE(ask_constituents), BY_LOGIN | BY_ANALYSTS | BY_API,
      NEEDS_TO_READ(CONSTITUENTS), constituents_ask_list)
-/* "edit" replaces all but the name. Reply to both: the constituent, as in the list. */
+/* "edit" replaces all but the name. Reply to both: the constituent, as in the list, and {off}. */
 VERB(ASK_CONSTITUENT, "add", "constituent add", TABLE(ask_constituent), BY_LOGIN | BY_ANALYSTS | BY_API,
      CHANGES | NAME | NEEDS(CONSTITUENTS) | WIDENS | IF_STOLEN(UNDONE), constituents_ask_set)
 VERB(ASK_CONSTITUENT, "edit", "constituent edit", TABLE(ask_constituent), BY_LOGIN | BY_ANALYSTS | BY_API,
@@ -68,26 +87,42 @@ VERB(ASK_CONSTITUENT, "remove", "constituent remove", TABLE(ask_named), BY_LOGIN
 VERB(ASK_CONSTITUENT, "unlink", "constituent unlink", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS | BY_API,
      CHANGES | NAME | NEEDS(CONSTITUENTS) | IF_STOLEN(HARMLESS), constituents_ask_end)
 /* Some rows of a file. They wait at this connection for "load", with which they replace the table, or for "compare", which changes
-   nothing. The number says how many constituents the load may remove. Reply to both: {added, changed, removed, unchanged, loaded,
-   changes: [{name, change}...]}. */
-VERB(ASK_CONSTITUENT, "put", "constituent put", TABLE(ask_constituents_put), BY_LOGIN, 0, constituents_ask_put)
-VERB(ASK_CONSTITUENT, "compare", "constituent compare", TABLE(ask_verb_number), BY_LOGIN, 0, constituents_ask_load)
-VERB(ASK_CONSTITUENT, "load", "constituent load", TABLE(ask_verb_number), BY_LOGIN, CHANGES | WIDENS | IF_STOLEN(UNDONE),
-     constituents_ask_load)
+   nothing. Reply to both: {added, changed, removed, unchanged, loaded, off, changes: [{name, change}...], joined: how many
+   constituents would newly be made of rows with different contacts, joins: [{name}...]}. */
+VERB(ASK_CONSTITUENT, "put", "constituent put", TABLE(ask_constituents_put), BY_LOGIN | BY_ANALYSTS, NEEDS_TO_READ(CONSTITUENTS),
+     constituents_ask_put)
+VERB(ASK_CONSTITUENT, "compare", "constituent compare", TABLE(ask_constituents_load), BY_LOGIN | BY_ANALYSTS,
+     NEEDS_TO_READ(CONSTITUENTS), constituents_ask_load)
+VERB(ASK_CONSTITUENT, "load", "constituent load", TABLE(ask_constituents_load), BY_LOGIN | BY_ANALYSTS,
+     CHANGES | NEEDS(CONSTITUENTS) | WIDENS | IF_STOLEN(UNDONE), constituents_ask_load)
 
 /* Reply: {link, until_ms}. */
-VERB(ASK_CONSTITUENT, "link", "constituent link", TABLE(ask_named), BY_LOGIN, CHANGES | NAME | WIDENS | IF_STOLEN(HARMLESS),
-     constituents_ask_link)
+VERB(ASK_CONSTITUENT, "link", "constituent link", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS,
+     CHANGES | NAME | NEEDS(CONSTITUENTS) | WIDENS | IF_STOLEN(HARMLESS), constituents_ask_link)
 /* Makes this node the one that mails. Reply: {from_ms}. */
 VERB(ASK_CONSTITUENT, "serve", "constituent serve", TABLE(ask_verb), BY_LOGIN, CHANGES | IF_STOLEN(HARMLESS),
      constituents_ask_serve)
-/* For a hook that mails. The number is 0, or the `last` of the reply before. Reply: {last, more, mails: [{text}...]}: the mails to
-   the constituent `last`, if it is due; they now count as sent. "mail failed" names that number, and has an empty reply. */
+/* For a hook that mails. The number is 0, or the `last` of the reply before. Reply: {last, more, mails: [{text,
+   ticket}...]}. A mail stays due until "mail done" says that the relay has taken it; that has an empty reply. */
 VERB(ASK_CONSTITUENT, "mail", "constituent mail", TABLE(ask_verb_number), BY_HOOK, SHOWS, constituents_ask_mail)
-VERB(ASK_CONSTITUENT, "mail failed", "constituent mail failed", TABLE(ask_verb_number), BY_HOOK, 0, constituents_ask_mail_failed)
+VERB(ASK_CONSTITUENT, "mail done", "constituent mail done", TABLE(ask_mail_done), BY_HOOK, 0, constituents_ask_mail_done)
+
+/* An alert to constituents. "audience" judges it and sends nothing; its reply: {constituents, without_contact, mail: "text" or
+   "link", off, tlp, until_ms}. Reply to "alert": {id, mail, off, tlp, until_ms}. */
+VERB(ASK_CONSTITUENT, "audience", "constituent audience", TABLE(ask_bulletin), BY_LOGIN | BY_ANALYSTS,
+     SHOWS | NEEDS_TO_READ(CONSTITUENTS), bulletin_ask_audience)
+VERB(ASK_CONSTITUENT, "alert", "constituent alert", TABLE(ask_bulletin), BY_LOGIN | BY_ANALYSTS | BY_API,
+     CHANGES | NAME | NEEDS(CONSTITUENTS) | DISCLOSES | IF_STOLEN(LISTED), bulletin_ask_send)
+/* Newest first. Reply: {mailer, off, alerts: [{id, title, to, tlp, urgent, sent_ms, until_ms, counted: false until this node has
+   begun to mail it, constituents, mailed, failed, waiting, without_contact, opened}...]}. With an id, that alert alone, and also
+   {text, cursor: the `from` of the following page or 0, constituents: [{name, mail: "mailed", "failed", "waiting" or "none",
+   mailed_ms, opened_ms}...]}. */
+VERB(ASK_CONSTITUENT, "alerts", "constituent alerts", TABLE(ask_bulletins), BY_LOGIN | BY_ANALYSTS | BY_API,
+     SHOWS | NEEDS_TO_READ(CONSTITUENTS), bulletins_ask_list)
 
 /* The portal process's two requests. ERR_NOT_FOUND: the link is unknown or has ended. Reply: a document {host_key, problem_key,
-   host, port, seen_ms, class, type, problem, state} for each line, and then {agency, name, language, total, complete}. */
+   host, port, seen_ms, class, type, problem, state, urls: [{url}...]} for each line, {alert: its text, tlp, urgent, sent_ms} for
+   each alert, and then {agency, name, language, total, complete, disowned: how many of its answers "not ours" wait}. */
 VERB(ASK_CONSTITUENT, "page", "constituent page", TABLE(ask_portal_page), BY_PORTAL, SHOWS, portal_ask_page)
 /* Reply: {answered}. */
 VERB(ASK_CONSTITUENT, "answer", "constituent answer", TABLE(ask_portal_answer), BY_PORTAL,
@@ -192,11 +227,33 @@ struct ask_notify_mark {
 };
 SCHEMA_FOR(ask_notify_mark);
 
+struct ask_notify_count {
+    struct bytes id, from;
+    struct finding_choice choice;
+};
+SCHEMA_FOR(ask_notify_count);
+
 /* `problem`: a CVE number, a malware's name, or a type or class of the taxonomy. An empty field selects all. */
 struct ask_notify_wave {
     struct bytes problem;
 };
 SCHEMA_FOR(ask_notify_wave);
+
+struct ask_notify_flaw {
+    struct bytes cve;
+};
+SCHEMA_FOR(ask_notify_flaw);
+
+struct ask_notify_totals {
+    struct bytes problem;
+};
+SCHEMA_FOR(ask_notify_totals);
+
+struct ask_notify_tell {
+    struct bytes verb, group, problem;
+    enum tlp tlp; /* TLP_NONE: TLP:AMBER */
+};
+SCHEMA_FOR(ask_notify_tell);
 
 struct ask_notify_hosts {
     struct bytes problem, constituent;
@@ -247,9 +304,43 @@ struct ask_constituent {
 SCHEMA_FOR(ask_constituent);
 
 struct ask_constituents_put {
-    struct schema_list rows; /* struct ask_constituent, with the row's place in its file as the verb */
+    struct schema_list rows;   /* struct ask_constituent, with the row's place in its file as the verb */
+    struct schema_list joined; /* the ids of those that are made of rows with different contacts */
 };
 SCHEMA_FOR(ask_constituents_put);
+
+struct ask_constituents_load {
+    struct bytes verb;
+    uint64_t removals, joins; /* how many constituents it may remove, and newly join */
+};
+SCHEMA_FOR(ask_constituents_load);
+
+struct ask_mail_done {
+    struct bytes ticket;
+    bool taken;
+};
+SCHEMA_FOR(ask_mail_done);
+
+#define BULLETIN_TEXT_BYTES_MAX 16000
+#define BULLETIN_USUAL_MS       (30 * DAY_MS)
+
+struct ask_bulletin {
+    struct bytes verb;
+    struct bytes to;   /* affected:PROBLEM, sector:NAME, sector:all or constituent:NAME */
+    struct bytes text; /* its first line is the title */
+    enum tlp tlp;
+    uint64_t until_ms; /* 0: BULLETIN_USUAL_MS from now */
+    bool urgent;
+    struct bytes corrects; /* the id of an alert that gets this text, and keeps all else; nobody is mailed again */
+    struct bytes own_source;
+};
+SCHEMA_FOR(ask_bulletin);
+
+struct ask_bulletins {
+    struct bytes id;
+    uint64_t from;
+};
+SCHEMA_FOR(ask_bulletins);
 
 struct ask_portal_page {
     struct bytes link;
@@ -261,6 +352,7 @@ struct ask_portal_answer {
     struct bytes link;
     bool disowns;            /* "not ours"; otherwise "fixed" */
     struct schema_list keys; /* host_key and problem_key of each line, in turn */
+    bool undoes;             /* takes back all "not ours" that wait; it has no keys */
 };
 SCHEMA_FOR(ask_portal_answer);
 

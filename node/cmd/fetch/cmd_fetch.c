@@ -212,7 +212,7 @@ static const struct command_option options[] = {
     {"to", "RECIPIENTS", "self (the default), NAME,NAME of trusted agencies, or group:NAME", "add"},
     {"tlp", "LABEL", "the TLP label; a stricter one inside the data applies. TLP:GREEN for a public list that goes to self", "add"},
     {"format", "FORMAT",
-     "a format of `comity publish`, misp-feed, misp-server or taxii; by default the address and the content decide", "add"},
+     "a format of `comity publish`, misp-feed, misp-server, csaf-folder or taxii; by default address and content decide", "add"},
     {"column", "NAME=KIND", "how to read a column of a table, as for `comity publish`; may be repeated", "add"},
     {"layout", "NAME", "read a table by this layout of DIR/layouts; by default by the one that fits its header", "add"},
     {"dates", "ORDER", "day-first or month-first, for a table", "add"},
@@ -233,7 +233,7 @@ static const struct command_option options[] = {
     {"personal", NULL, "the list has personal data; purpose, legal basis and retention are required", "add"},
     {"strict", NULL, "refuse STIX objects that violate the standard", "add"},
     {"never-block", NULL, "it lists what must not be blocked, as lines of text or as a MISP warninglist", "add"},
-    {"notify", NULL, "it is a report about affected hosts: give each member of the group its rows, and block nothing", "add"},
+    {"notify", NULL, "it is a report about affected hosts: give each member or constituent its rows, and block nothing", "add"},
     {"type", "TYPE", "with --notify: what is wrong, for rows that do not say it", "add"},
     {"zone", "ZONE", "with --notify: the zone of times that name none", "add"},
     {"text", "TEXT", "with --notify: your words to all recipients", "add"},
@@ -266,12 +266,14 @@ const struct command cmd_fetch = {
     .forms = forms,
     .summary = "have the node get a list from a web server, and keep it current",
     .details =
-        "URL is a file that `comity publish` reads, a MISP feed's manifest.json, a TAXII 2.1 collection or, with --tag, --org\n"
+        "URL is a file that `comity publish` reads, a MISP feed's manifest.json, the changes.csv of CSAF advisories (of the last\n"
+        "year, or of --max-age), a TAXII 2.1 collection or, with --tag, --org\n"
         "or --format misp-server, a MISP server. The node publishes each change as the next edition of the list NAME, so values\n"
         "that leave the list end. If a fetch fails, or brings an edition that is empty, broken or far smaller, the values stay\n"
         "as they are. `show` tells what the last edition took, ended and left out. A redirect to another host is followed once\n"
         "`allow` has named it. `add`, `now` and `allow` wait for the fetch, and exit 3 if it failed. `remove` ends the values.\n"
-        "With --notify and --to group:NAME, the file goes to `comity notify` instead. The rows of one day are one notification.\n"
+        "With --notify, the file goes to `comity notify` instead, for a group or for self. The rows of one day are one "
+        "notification.\n"
         "With --never-block, the file's names and addresses join the allowlist of this node.",
     .prints_json = true,
     .options = options,

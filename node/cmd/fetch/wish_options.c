@@ -1,3 +1,4 @@
+#include "node/base/texts.h"
 #include "node/cmd/fetch/wish_options.h"
 
 #include "node/cmd/cli/dealing.h"
@@ -16,10 +17,11 @@
 #include <string.h>
 #include <unistd.h>
 
-#define EVERY_MS_DEFAULT   3600000
-#define TIMEOUT_MS_DEFAULT 600000
-#define SIZE_DEFAULT       (UINT64_C(256) << 20)
-#define SPAN_MS_MAX        (3650 * 24 * 3600 * UINT64_C(1000))
+#define EVERY_MS_DEFAULT    3600000
+#define TIMEOUT_MS_DEFAULT  600000
+#define CSAF_AGE_MS_DEFAULT (365 * DAY_MS)
+#define SIZE_DEFAULT        (UINT64_C(256) << 20)
+#define SPAN_MS_MAX         (3650 * 24 * 3600 * UINT64_C(1000))
 
 void wish_texts_free(struct wish_texts *texts) {
     buf_free(&texts->words);
@@ -107,12 +109,13 @@ static void word_add(struct fetcher_wish *wish, struct buf *words, const char *o
     wish->words = (struct schema_list){wish->words.count + 1, bytes_of_buf(words)};
 }
 
-/* Without --format, the address tells a MISP feed and a TAXII collection from a file. */
+/* Without --format, the address tells a MISP feed, a CSAF folder and a TAXII collection from a file. */
 static const char *format_of(const struct invocation *invocation, const char *url, const struct origin_url *address) {
     static const char manifest[] = "/manifest.json", collections[] = "/collections/";
     const size_t end = address->query_at;
     const char *collection = strstr(url + address->path_at, collections);
     if (end >= strlen(manifest) && strncmp(url + end - strlen(manifest), manifest, strlen(manifest)) == 0) return "misp-feed";
+    if (bytes_ends(bytes_of(url, end), "/changes.csv")) return "csaf-folder";
     if (command_has(invocation, "tag") || command_has(invocation, "org")) return "misp-server";
     if (!collection || collection >= url + end) return "auto";
     const char *id = collection + strlen(collections), *rest = id + strcspn(id, "/?");
@@ -166,13 +169,17 @@ static enum outcome reading_read(const struct invocation *invocation, const stru
         return command_usage(invocation, "--type, --zone and --text are for a report about affected hosts: give --notify");
     wish->kind = strcmp(format, "misp-feed") == 0 ? FETCHER_MISP_FEED : strcmp(format, "taxii") == 0 ? FETCHER_TAXII : FETCHER_FILE;
     if (strcmp(format, "misp-server") == 0) wish->kind = FETCHER_MISP_SERVER;
-    if (wish->kind != FETCHER_FILE) format = wish->kind == FETCHER_TAXII ? "stix" : "misp";
+    if (strcmp(format, "csaf-folder") == 0) wish->kind = FETCHER_CSAF_FOLDER;
+    if (wish->kind == FETCHER_CSAF_FOLDER && wish->age_max_ms == 0) wish->age_max_ms = CSAF_AGE_MS_DEFAULT;
+    if (wish->kind != FETCHER_FILE)
+        format = wish->kind == FETCHER_TAXII ? "stix" : wish->kind == FETCHER_CSAF_FOLDER ? "csaf" : "misp";
     for (int known = INTAKE_AUTO; known <= INTAKE_FORMAT_LAST; known++)
         if (strcmp(format, known == INTAKE_AUTO ? "auto" : intake_format_name((enum intake_format)known)) == 0)
             word_add(wish, words, "format", format);
     if (wish->words.count == 0)
         return command_usage(
-            invocation, "--format %s: unknown; valid values: those of `comity publish`, misp-feed, misp-server and taxii", format);
+            invocation,
+            "--format %s: unknown; valid values: those of `comity publish`, misp-feed, misp-server, csaf-folder and taxii", format);
     for (size_t i = 0; i < countof(passed); i++)
         for (size_t at = 0; (value = command_value_at(invocation, passed[i], at)) != NULL; at++)
             word_add(wish, words, passed[i], value);

@@ -10,8 +10,8 @@ enum outcome input_format(const struct invocation *invocation, enum intake_forma
         *out = (enum intake_format)format;
         if (strcmp(name, intake_format_name(*out)) == 0) return OUTCOME_SUCCESS;
     }
-    return command_usage(invocation, "--format %s: unknown; valid values: stix, misp, list, csv, yara, sigma, suricata and auto",
-                         name);
+    return command_usage(invocation,
+                         "--format %s: unknown; valid values: stix, misp, list, csv, yara, sigma, suricata, csaf and auto", name);
 }
 
 void input_format_prose(struct buf *out, enum intake_format format) {

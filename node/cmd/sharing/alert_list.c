@@ -3,7 +3,9 @@
 #include "gossip/statements/alert.h"
 #include "node/control/requests_objects.h"
 #include "node/control/requests_sharing.h"
+#include "node/base/apps.h"
 #include "node/base/log.h"
+#include "node/cmd/sharing/alert_part.h"
 #include "node/cmd/cli/client_objects.h"
 #include "node/cmd/cli/object_texts.h"
 #include "node/cmd/cli/print.h"
@@ -57,11 +59,28 @@ enum outcome alert_show(const struct invocation *invocation) {
     return outcome;
 }
 
+const struct alert_part *alert_part_find(void) {
+    EACH_APP (app)
+        if (app->alerts) return app->alerts;
+    return nullptr;
+}
+
 static enum err receipts_words(struct buf *out, struct bytes document) {
+    if (alert_part_find()) alert_part_find()->status_words(out, document);
+    if (out->size > 0 && document_count(document, "receipts") == 0) return buf_result(out);
+    if (out->size > 0) buf_put_u8(out, '\n');
     return print_list(out, document, "receipts", "alert, agency, received (UTC): received_ms 16, seen by a person: seen_ms 16",
                       NULL, "No agency has confirmed receipt of an alert.\n");
 }
 
 enum outcome alert_status(const struct invocation *invocation) {
-    return client_print(invocation, QUESTION(REQUEST, ask_number, VERB_ALERT_RECEIPTS), receipts_words);
+    const struct alert_part *part = alert_part_find();
+    const bool named = part && invocation->argument_count > 1;
+    SCOPED struct buf receipts = {}, more = {};
+    enum outcome outcome =
+        named ? OUTCOME_SUCCESS : client_fetch(invocation, QUESTION(REQUEST, ask_number, VERB_ALERT_RECEIPTS), &receipts);
+    if (outcome == OUTCOME_SUCCESS && part) outcome = part->status(invocation, named ? &receipts : &more);
+    if (outcome == OUTCOME_SUCCESS && more.size > 0 && document_merge(&receipts, bytes_of_buf(&more)) != OK)
+        outcome = command_fail(invocation, OUTCOME_INTERNAL, "out of memory");
+    return outcome == OUTCOME_SUCCESS ? client_document_print(invocation, bytes_of_buf(&receipts), receipts_words) : outcome;
 }

@@ -4,7 +4,9 @@
 #include "node/base/clock.h"
 #include "node/formats/json/document_map.h"
 #include "node/cmd/sharing/alert_list.h"
+#include "node/cmd/sharing/alert_part.h"
 #include "node/cmd/cli/cmd.h"
+#include "node/cmd/cli/consent.h"
 #include "node/cmd/publish/cmd_publish.h"
 #include "node/cmd/cli/dealing.h"
 #include "node/cmd/publish/marking_options.h"
@@ -73,7 +75,7 @@ static void object_write(const struct invocation *invocation, struct buf *out, c
     json_out_object_end(&json);
 }
 
-static enum outcome send_run(const struct invocation *invocation) {
+static enum outcome agencies_send(const struct invocation *invocation) {
     struct audience_request request;
     struct marks marks;
     struct buf text = {0}, object = {0};
@@ -101,18 +103,29 @@ static enum outcome send_run(const struct invocation *invocation) {
     return outcome;
 }
 
+static enum outcome send_run(const struct invocation *invocation) {
+    const struct alert_part *part = alert_part_find();
+    SCOPED struct buf text = {};
+    if (!part || !part->takes(invocation))
+        return command_has(invocation, "dry-run") ? command_usage(invocation, "--dry-run is for an alert to constituents")
+                                                  : agencies_send(invocation);
+    const enum outcome outcome = text_take(invocation, &text);
+    return outcome == OUTCOME_SUCCESS ? part->send(invocation, bytes_of_buf(&text)) : outcome;
+}
+
 static const struct command_form forms[] = {
     {"send", "[FILE]", "--kind KIND --tlp LABEL --to NAME[,NAME...]|--to-all [--text TEXT] [--urgent]", send_run,
      .marks = FORM_WEIGHTY, .means = "add"},
     {"list", "", "", alert_list, .marks = FORM_LOOKS},
     {"show", "ALERT-ID", "", alert_show, .marks = FORM_LOOKS},
-    {"status", "", "", alert_status, .marks = FORM_LOOKS},
+    {"status", "[ALERT-ID]", "", alert_status, .marks = FORM_LOOKS},
     {0},
 };
 
 static const struct command_option options[] = {
     {"kind", "KIND", "wanted, missing, identify, unidentified-remains, warning, imminent-threat, modus-operandi, assets", "send"},
-    {"to", "NAME[,NAME...]", "the agencies that receive the alert", "send"},
+    {"to", "NAME[,NAME...]", "the agencies; or constituents, as affected:PROBLEM, sector:NAME, sector:all or constituent:NAME",
+     "send"},
     {"to-all", NULL, "all agencies that are trusted now", "send"},
     {"tlp", "LABEL", "the alert's TLP label", "send"},
     {"text", "TEXT", "the alert's text; or name a FILE that contains it", "send"},
@@ -120,6 +133,9 @@ static const struct command_option options[] = {
     {"no-person", NULL, "a warning is about nobody, so tools get it without personal-data; --personal says the opposite", "send"},
     {"urgent", NULL, "recipients see the alert first; always the case for the kind imminent-threat", "send"},
     {"until", "TIME", "when the alert expires (2026-12-31T12:00:00Z, or 3d from now)", "send"},
+    {"corrects", "ALERT-ID", "give an alert to constituents this text; nobody is mailed again", "send"},
+    {"dry-run", NULL, "count the constituents, and send nothing", "send"},
+    CONSENT_OPTION("send"),
     OWN_SOURCE_OPTION("send"),
     MARKING_OPTIONS,
     EXCEPTION_OPTION,
@@ -140,7 +156,7 @@ const struct command cmd_alert = {
     .name = "alert",
     .examples = examples,
     .forms = forms,
-    .summary = "warn chosen agencies, or ask them to look for somebody or something",
+    .summary = "warn agencies or constituents, or ask them to look for somebody or something",
     .details =
         "An alert is an object like any other: `comity recall` recalls it, `comity search` and `comity feed` show it. The kinds\n"
         "serve the same purposes as INTERPOL's notices, but an alert is not such a notice. FILE may be - for standard input.\n"
@@ -149,6 +165,8 @@ const struct command cmd_alert = {
         "--no-person.\n"
         "`show` prints an alert and notifies its author that a person has seen it. `status` shows the author which agencies have\n"
         "received an alert and which have seen it.\n"
+        "An alert to constituents needs no --kind, and its first line is its title. It stands on their page for 30 days, and is\n"
+        "mailed once. `status ALERT-ID` shows who was mailed, and who has opened the page.\n"
         "`search`, `match` and `case show` show a person's alerts. One that names the record by its id is certain, and follows\n"
         "the record's corrections; its recipients need the record too. One that has only a name or value says \"possibly\".",
     .prints_json = true,

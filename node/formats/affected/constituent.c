@@ -5,6 +5,7 @@
 #include "gossip/codec/schema_table.h"
 #include "node/base/fields.h"
 #include "node/base/texts.h"
+#include "node/formats/values/netmask.h"
 #include "node/formats/values/route_widths.h"
 
 #include <ctype.h>
@@ -143,26 +144,37 @@ struct claiming {
     struct bytes *culprit;
 };
 
-/* Joins "192.0.2.10 - 192.0.2.99", whose halves would each be an entry. */
-static struct bytes range_next(struct claiming *claiming, struct bytes *rest) {
-    const struct bytes first = word_next(rest, SEPARATORS);
-    struct bytes ahead = *rest;
-    if (!bytes_equal_text(word_next(&ahead, SEPARATORS), "-")) return first;
-    const struct bytes last = word_next(&ahead, SEPARATORS);
-    uint8_t *joined = arena_take(claiming->arena, first.size + 1 + last.size);
-    if (!joined || last.size == 0) return first;
-    memcpy(joined, first.data, first.size);
-    joined[first.size] = '-';
-    memcpy(joined + first.size + 1, last.data, last.size);
-    *rest = ahead;
-    return bytes_of(joined, first.size + 1 + last.size);
-}
-
 /* A spreadsheet writes AS64496 as "64,496", which is not the two numbers 64 and 496. */
 static bool has_thousands(struct bytes word, struct bytes rest) {
     uint64_t number;
     return word.size <= 3 && fields_number(&number, word, 999) && rest.size >= 4 && rest.data[0] == ',' &&
            fields_number(&number, bytes_of(rest.data + 1, 3), 999) && (rest.size == 4 || !isdigit(rest.data[4]));
+}
+
+static bool is_dash(struct bytes word) {
+    return bytes_equal_text(word, "-") || bytes_equal_text(word, "–") || is_word(word, "to") || is_word(word, "bis");
+}
+
+/* Joins "192.0.2.10 - 192.0.2.99" and "192.0.2.0 255.255.255.192", whose halves would each be an entry, and "AS 64496". */
+static struct bytes entry_next(struct claiming *claiming, struct bytes *rest) {
+    const struct bytes first = word_next(rest, SEPARATORS);
+    struct bytes ahead = *rest, mask = first;
+    const struct bytes second = word_next(&ahead, SEPARATORS), address = fields_split(&mask, '/');
+    const bool ranges = is_dash(second),
+               numbered = is_word(first, "AS") && second.size > 0 && isdigit(second.data[0]) && !has_thousands(second, ahead);
+    const struct bytes last = ranges ? word_next(&ahead, SEPARATORS) : second;
+    const int length = netmask_length(address.size < first.size ? mask : second, false);
+    SCOPED struct buf joined = {};
+    if (first.size == 0 || (ranges ? last.size == 0 : !numbered && length < 0)) return first;
+    buf_put(&joined, ranges ? first : address);
+    if (ranges) buf_put_u8(&joined, '-');
+    if (ranges || numbered)
+        buf_put(&joined, last);
+    else
+        buf_put_format(&joined, "/%d", length);
+    const struct bytes copy = joined.failed ? bytes_of(nullptr, 0) : arena_copy(claiming->arena, bytes_of_buf(&joined));
+    if (copy.size > 0 && (ranges || address.size == first.size)) *rest = ahead;
+    return copy.size > 0 ? copy : first;
 }
 
 /* "10.1.2.0/16" is a slip of the finger, and would take other people's hosts. */
@@ -175,8 +187,10 @@ static bool network_read(struct route_scope *out, struct bytes word, struct aren
 static bool claim_read(struct route_scope *out, enum route_kind kind, struct bytes word, struct arena *arena) {
     uint32_t number = 0;
     if (kind == ROUTE_DOMAIN) return route_scope_domain(out, word, arena);
-    if (kind != ROUTE_AS) return network_read(out, word, arena);
-    if (route_scope_read(out, word, arena) && out->kind == ROUTE_AS) return true;
+    /* One column may have both, where a number says that it is an AS. */
+    if (network_read(out, word, arena)) return true;
+    if (route_scope_read(out, word, arena) && out->kind == ROUTE_AS) return kind == ROUTE_AS || bytes_begins_any_case(word, "as");
+    if (kind != ROUTE_AS) return false;
     const bool good = route_as_written(&number, word) && number != 0;
     *out = (struct route_scope){.kind = ROUTE_AS, .first.low = number, .last.low = number};
     return good;
@@ -187,7 +201,7 @@ static enum constituent_fault claims_add(struct claiming *claiming, enum route_k
                                        : kind == ROUTE_AS   ? CONSTITUENT_BAD_NUMBER
                                                             : CONSTITUENT_BAD_NETWORK;
     struct route_scope scope;
-    for (struct bytes word; (word = *claiming->culprit = range_next(claiming, &text)).size > 0;) {
+    for (struct bytes word; (word = *claiming->culprit = entry_next(claiming, &text)).size > 0;) {
         if (kind == ROUTE_AS && is_word(word, "AS")) continue;
         if (kind == ROUTE_AS && has_thousands(word, text)) {
             claiming->culprit->size += 4;
@@ -262,4 +276,10 @@ void constituent_claims_text(struct buf *out, struct bytes claims, enum route_ki
 
 void constituent_contact_text(struct buf *out, struct bytes contact) {
     for (const size_t start = out->size; contact.size > 0;) listed_put(out, start, fields_split(&contact, '\n'));
+}
+
+uint64_t constituent_contact_bits(const struct constituent *row) {
+    uint64_t bits = 0;
+    for (struct bytes rest = row->contact; rest.size > 0; (void)fields_split(&rest, '\n')) bits = bits << 1 | 1;
+    return bits;
 }

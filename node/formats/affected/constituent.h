@@ -62,5 +62,7 @@ enum constituent_fault constituent_make(struct constituent *out, const struct co
 /* Appends the claims of these kinds, with ", " between them. */
 void constituent_claims_text(struct buf *out, struct bytes claims, enum route_kind first, enum route_kind last);
 void constituent_contact_text(struct buf *out, struct bytes contact);
+/* A bit for each of its contacts, in their order. */
+uint64_t constituent_contact_bits(const struct constituent *row);
 
 #endif

@@ -12,6 +12,7 @@ static const struct {
     [FATE_REFUSED] = {"refused", "its member may not get it"},
     [FATE_UNREAD] = {"unread", "its AS number or name cannot be read, and could choose another member"},
     [FATE_DISOWNED] = {"disowned", "its member has answered that the host is not its own"},
+    [FATE_FUTURE] = {"future", "its time is more than a day ahead"},
 };
 
 const char *finding_fate_name(enum finding_fate fate) { return fates[fate].name; }

@@ -13,6 +13,7 @@ enum finding_fate {
     FATE_REFUSED,
     FATE_UNREAD,
     FATE_DISOWNED,
+    FATE_FUTURE,
     FATE_COUNT
 };
 const char *finding_fate_name(enum finding_fate fate); /* "unrouted" */

@@ -235,6 +235,16 @@ void finding_reader_earlier(const struct finding_reader *reader, struct finding_
     }
 }
 
+bool finding_reader_origin(const struct finding_reader *reader, struct finding_origin *out) {
+    const struct jsontree *tree = &reader->tree;
+    const uint32_t origin = jsontree_member(tree, reader->root, bytes_of_text("origin"));
+    if (origin == 0 || jsontree_at(tree, origin)->kind != JSONTREE_OBJECT) return false;
+    out->block = number_of(tree, origin, "block", UINT64_MAX >> 8);
+    out->index = number_of(tree, origin, "index", UINT32_MAX);
+    return hex_decode(out->agency_id, AGENCY_ID_BYTES, jsontree_string(tree, origin, "agency")) &&
+           hex_decode(out->node_id, NODE_ID_BYTES, jsontree_string(tree, origin, "node"));
+}
+
 static void earlier_write(struct json_out *json, const struct finding_reader *reader, struct bytes id, struct bytes places) {
     struct finding_earlier earlier;
     uint8_t there[FINDINGS_ROWS_MAX];
@@ -242,7 +252,8 @@ static void earlier_write(struct json_out *json, const struct finding_reader *re
     json_out_key(json, "replaces");
     json_out_array(json);
     json_out_map(json, KEY("part", id), KEY_HEX("places", places.data, places.size));
-    for (size_t i = 0; i < earlier.count && i + 1 < FINDING_EARLIER_MAX; i++) {
+    for (size_t i = 0; i < earlier.count; i++) {
+        if (earlier.count == FINDING_EARLIER_MAX && i + 2 == earlier.count) continue; /* the first of all stays */
         for (size_t row = 0; row < places.size; row++) there[row] = earlier.list[i].places[places.data[row]];
         json_out_map(json, KEY("part", earlier.list[i].id), KEY_HEX("places", there, places.size));
     }
@@ -250,12 +261,18 @@ static void earlier_write(struct json_out *json, const struct finding_reader *re
 }
 
 void finding_rest_write(struct buf *out, const struct finding_reader *reader, const struct item *item, const char *id,
-                        struct bytes places, bool words) {
+                        struct bytes places, bool words, const struct finding_origin *origin) {
     const struct jsontree *tree = &reader->tree;
     struct json_out json = json_out_of(out);
     json_out_object(&json);
+    if (origin) {
+        json_out_key(&json, "origin");
+        json_out_map(&json, KEY_HEX("agency", origin->agency_id, AGENCY_ID_BYTES), KEY_HEX("node", origin->node_id, NODE_ID_BYTES),
+                     KEY("block", origin->block), KEY("index", origin->index));
+    }
     for (uint32_t node = jsontree_at(tree, reader->root)->child; node != 0; node = jsontree_at(tree, node)->next) {
         const struct bytes key = jsontree_at(tree, node)->key;
+        if (origin && bytes_equal_text(key, "origin")) continue;
         if (bytes_equal_text(key, "id")) json_out_keys(&json, KEY("id", id));
         if (bytes_equal_text(key, "id") || bytes_equal_text(key, "rows") || bytes_equal_text(key, "replaces")) continue;
         if (words || !bytes_equal_text(key, "description")) jsontree_member_out(&json, tree, node);

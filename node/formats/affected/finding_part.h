@@ -86,8 +86,16 @@ struct finding_earlier {
     } list[FINDING_EARLIER_MAX];
 };
 void finding_reader_earlier(const struct finding_reader *reader, struct finding_earlier *out);
-/* Appends the open part `item` under another id, with only the rows at these places. `words`: with the sender's words. */
+/* The partner's part of which a recipient keeps a rest. */
+struct finding_origin {
+    uint8_t agency_id[AGENCY_ID_BYTES], node_id[NODE_ID_BYTES];
+    uint64_t block, index;
+};
+/* False: the open part is no such rest. Believe it only of an own part. */
+bool finding_reader_origin(const struct finding_reader *reader, struct finding_origin *out);
+/* Appends the open part `item` under another id, with only the rows at these places. `words`: with the sender's words. `origin` is
+   null for an own part. */
 void finding_rest_write(struct buf *out, const struct finding_reader *reader, const struct item *item, const char *id,
-                        struct bytes places, bool words);
+                        struct bytes places, bool words, const struct finding_origin *origin);
 
 #endif

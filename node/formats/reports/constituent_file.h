@@ -1,13 +1,13 @@
 /* constituent_file: reads a spreadsheet of constituents by the common reader of tables (row_reader.h). The header says what each
-   column holds. Rows with the same name are one constituent, so a sheet may have a row for each network. The cells are only
-   collected here; formats/affected/constituent.h checks them. Pure. */
+   column holds. Rows with the same name are one constituent, so a sheet may have a row for each network. Each cell is checked as
+   formats/affected/constituent.h does, so that one run names all bad ones. Pure. */
 #ifndef NODE_CONSTITUENT_FILE_H
 #define NODE_CONSTITUENT_FILE_H
 
 #include "node/base/hashtable.h"
 #include "node/formats/row_reader.h"
 
-#define CONSTITUENT_FILE_WORDS "name, networks, asns, domains, sector, contact, language or none"
+#define CONSTITUENT_FILE_WORDS "name, networks, netmask, range_end, asns, domains, sector, contact, language or none"
 
 enum constituent_field {
     FIELD_NAME,
@@ -23,6 +23,8 @@ enum constituent_field {
 struct constituent_cells {
     struct buf fields[FIELD_COUNT];
     struct intake_place place; /* of its first row */
+    uint64_t contacts;         /* a hash of those of its first row that has some */
+    bool joined;               /* another of its rows has other contacts, so these may be two organisations of one name */
 };
 
 /* Zero-initialise what the caller does not set. */
@@ -35,11 +37,12 @@ struct constituent_file {
     size_t count, capacity;
     struct hashtable places; /* of the rows, by name */
     struct buf unread;       /* the names of the other columns, with ", " between */
-    char problem[INTAKE_REASON_BYTES];
-    struct intake_place place; /* of the problem */
+    struct buf notes;        /* what else was not read, a line each */
+    struct buf problems;     /* the first of them, a line each, such as "line 7: ..." */
+    size_t problem_count;
 };
 
-/* ERR_SYNTAX: `problem` says why. Release the file in any case. */
+/* ERR_SYNTAX: `problems` says why. Release the file in any case. */
 enum err constituent_file_read(struct constituent_file *file, struct intake_input input);
 void constituent_file_free(struct constituent_file *file);
 

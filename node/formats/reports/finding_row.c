@@ -177,6 +177,13 @@ static bool host_read(struct row *row, struct bytes text, struct observable *out
 
 static bool is_bot(const struct row *row) { return row->address_count > 0 && strcmp(row->host.type->name, "infected-system") == 0; }
 
+static bool is_at_address(const struct row *row, struct observable host, struct bytes url) {
+    char text[ADDRESS_TEXT_BYTES];
+    address_text(text, host.value);
+    return memchr(url.data, '/', url.size) &&
+           (row->address_count == 0 ? row->host.address.size == 0 : bytes_same_any_case(bytes_trimmed(row->addresses), text));
+}
+
 /* Takes the first name among the part's cells, and returns its field. A cell that is no name stays among the row's other cells,
    and so does a URL. An address there is the host's, if the row has no other. */
 static size_t name_read(struct row *row, enum affected_part part, struct finding *out) {
@@ -189,6 +196,11 @@ static size_t name_read(struct row *row, enum affected_part part, struct finding
         if (!host_read(row, cell, &host, &port)) {
             if (part == AFFECTED_NAME && memchr(cell.data, '.', cell.size)) row->unread_name = cell;
             continue;
+        }
+        /* A page at the row's own address is what needs repair. */
+        if (host.kind != OBSERVABLE_DOMAIN && part == AFFECTED_SITE && out == &row->host && is_at_address(row, host, cell)) {
+            if (row->address_count == 0) out->address = host.value;
+            return fields->list[i];
         }
         if (host.kind != OBSERVABLE_DOMAIN && (out != &row->host || row->address_count + out->address.size > 0)) continue;
         *(host.kind == OBSERVABLE_DOMAIN ? &out->name : &out->address) = host.value;

@@ -95,7 +95,7 @@ static enum err deliver(struct reading *reading, struct bytes key, struct bytes 
     buf_put_format(&whole_key, "%s:", language);
     buf_put(&whole_key, key);
     json_out_keys(&json, KEY("name", name), KEY("pattern", pattern), KEY("pattern_type", language));
-    const struct made made = {"indicator", bytes_of_buf(&whole_key), bytes_of_buf(&members), label.tlp, &label.marks, true};
+    const struct made made = {"indicator", bytes_of_buf(&whole_key), bytes_of_buf(&members), label.tlp, &label.marks, true, {}};
     const enum err err = members.failed || whole_key.failed ? ERR_MEMORY : made_deliver(&made, reading->options, reading->place);
     buf_free(&members);
     buf_free(&whole_key);

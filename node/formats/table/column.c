@@ -139,6 +139,8 @@ static const struct word {
     {"description", COLUMN_DESCRIPTION, 0, "description"},
     {"labels", COLUMN_LABELS, 0, "labels"},
     {"confidence", COLUMN_CONFIDENCE, 0, "confidence"},
+    {"exploited", COLUMN_EXPLOITED, 0, "exploited since"},
+    {"fix", COLUMN_FIX, 0, "what cures the vulnerability"},
     {"to_ids", COLUMN_TO_IDS, 0, "whether to raise alarms"},
     {"action", COLUMN_ACTION, 0, "whether to block or allow"},
     {"status", COLUMN_STATUS, 0, "whether the row still holds"},

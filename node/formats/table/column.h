@@ -25,7 +25,9 @@ enum column_use {
     COLUMN_REMOVED, /* any entry in it but "no", such as a date, says that the row no longer applies */
     /* a column with the id of the STIX object from which the row's value was exported, as `comity export csv` writes it */
     COLUMN_ID,
-    COLUMN_PERSON, /* a name, an identifier or another field of a person (persontable.h) */
+    COLUMN_EXPLOITED, /* since when the row's vulnerability is exploited */
+    COLUMN_FIX,       /* what to do about it */
+    COLUMN_PERSON,    /* a name, an identifier or another field of a person (persontable.h) */
     COLUMN_USE_COUNT
 };
 

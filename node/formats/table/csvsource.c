@@ -1,3 +1,4 @@
+#include "gossip/codec/pack.h"
 #include "node/formats/table/csvsource.h"
 
 #include "crypto/units.h"
@@ -247,6 +248,20 @@ static bool seen_read(struct csvsource *reader, const struct csvrow *row, struct
                ADVISED("is no clear time for the observation", "; see --dates, or leave the column out with --column NAME=none"));
 }
 
+/* A date in the column of the fix is the day since which there is a patch. */
+static bool flaw_take(struct csvsource *reader, const struct csvrow *row, struct flaw *flaw) {
+    const struct bytes since = cell_of(reader, row, COLUMN_EXPLOITED), fix = cell_of(reader, row, COLUMN_FIX);
+    if (since.size > 0 && !tablecells_empty(since) && date_parse(&flaw->exploited_ms, since, reader->table->dates) != DATE_GOOD)
+        return refuse_use(reader, COLUMN_EXPLOITED, since, "is no clear date, such as 2027-01-31");
+    if (fix.size == 0 || tablecells_empty(fix)) return true;
+    if (!pack_utf8_valid(fix)) return refuse_use(reader, COLUMN_FIX, fix, "is not UTF-8");
+    if (date_parse(&flaw->patched_ms, fix, reader->table->dates) != DATE_GOOD) {
+        flaw->patched_ms = 0;
+        flaw->fix = fix;
+    }
+    return true;
+}
+
 bool csvsource_row(struct csvsource *reader, const struct csvrow *row, const char *objection, struct generate_source *source) {
     struct bytes tlp = reader->tlp < 0 ? bytes_of(NULL, 0) : csvrow_field(row, (size_t)reader->tlp);
     struct bytes confidence = cell_of(reader, row, COLUMN_CONFIDENCE), cells[CSV_COLUMNS_MAX];
@@ -277,6 +292,7 @@ bool csvsource_row(struct csvsource *reader, const struct csvrow *row, const cha
     source->description = cell_of(reader, row, COLUMN_DESCRIPTION);
     if (source->description.size > DESCRIPTION_BYTES_MAX)
         return refuse_use(reader, COLUMN_DESCRIPTION, source->description, "is longer than 4096 bytes");
+    if (!flaw_take(reader, row, &source->flaw)) return false;
     remark_read(source->description, source);
     return labels_read(reader, cell_of(reader, row, COLUMN_LABELS), source);
 }

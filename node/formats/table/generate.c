@@ -220,11 +220,6 @@ static const char *type_of(const struct generate_source *source) {
     return source->person ? "identity" : is_vulnerability(source) ? "vulnerability" : source->told ? "observed-data" : "indicator";
 }
 
-static void put_vulnerability(struct buf *text, struct bytes number) {
-    buf_put_format(text, ",\"name\":\"%.*s\",\"external_references\":[{\"source_name\":\"cve\",\"external_id\":\"%.*s\"}]",
-                   (int)number.size, (const char *)number.data, (int)number.size, (const char *)number.data);
-}
-
 static uint64_t until_of(const struct generate *generate, const struct generate_source *source) {
     const struct intake_options *options = generate->options;
     if (source->told || source->person || is_vulnerability(source)) return 0;
@@ -428,7 +423,7 @@ enum err generate_indicator(struct generate *generate, const struct generate_sou
     if (source->person)
         put_person(generate, source->person);
     else if (is_vulnerability(source))
-        put_vulnerability(text, source->observable.value);
+        flaw_members_put(text, source->observable.value, &source->flaw);
     else
         source->told ? put_observation(generate, source) : put_indicator(generate, source);
     put_extras(text, source);
@@ -446,7 +441,9 @@ enum err generate_indicator(struct generate *generate, const struct generate_sou
     item->revoked = false;
     observables_set(item, source);
     item->text = bytes_of_buf(text);
-    place.generated = true;
+    /* A list that adds a date or a patch to a vulnerability makes a new version of it. */
+    place.converted = is_vulnerability(source) && flaw_says(&source->flaw);
+    place.generated = !place.converted;
     if (!source->told && !source->person) generate_remark(generate, source->description, &place);
     return generate->options->accept(generate->options->context, item, &place);
 }

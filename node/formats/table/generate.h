@@ -7,6 +7,7 @@
 #ifndef NODE_GENERATE_H
 #define NODE_GENERATE_H
 
+#include "node/formats/stix/flaw.h"
 #include "node/formats/text/input.h"
 #include "node/base/moment.h"
 #include "node/formats/table/repeats.h"
@@ -38,6 +39,7 @@ struct generate_source {
     uint64_t first_seen_ms, last_seen_ms; /* of an observation; 0: the row does not say, so it is now */
     int confidence;                       /* 0 to 100, or GENERATE_NO_CONFIDENCE */
     struct bytes description;             /* UTF-8; may be empty */
+    struct flaw flaw;                     /* counts only for a CVE number */
     struct bytes labels[GENERATE_LABELS_MAX];
     size_t label_count;
     const struct marks *marks;                  /* that the row says beside its labels; null: none */

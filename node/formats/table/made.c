@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-static enum err id_make(char out[static ITEM_ID_BYTES_MAX + 1], const struct made *made, const struct intake_options *options) {
+enum err made_id(char out[static ITEM_ID_BYTES_MAX + 1], const struct made *made, const struct intake_options *options) {
     uint8_t space[UUID_BYTES], uuid[UUID_BYTES];
     char text[UUID_CHARS + 1];
     SCOPED struct buf name = {0};
@@ -27,7 +27,7 @@ enum err made_deliver(const struct made *made, const struct intake_options *opti
     struct marks marks = options->marks ? *options->marks : (struct marks){0};
     SCOPED struct buf text = {0}, packed = {0};
     struct item *item = calloc(1, sizeof *item);
-    enum err err = item ? id_make(id, made, options) : ERR_MEMORY;
+    enum err err = item ? made_id(id, made, options) : ERR_MEMORY;
     if (made->marks) unknown_markings_merge(&marks, made->marks);
     if (err == OK && !marks_empty(&marks)) err = marks_write(&packed, &marks);
     if (err == OK) {
@@ -38,9 +38,11 @@ enum err made_deliver(const struct made *made, const struct intake_options *opti
         item->marks = bytes_of_buf(&packed);
         moment_text(now, options->now_ms);
         moment_text(from, options->now_ms - (report ? options->now_ms % DAY_MS : 0));
-        buf_put_format(
-            &text, "{\"type\":\"%s\",\"spec_version\":\"2.1\",\"id\":\"%s\",\"created\":\"%s\",\"modified\":\"%s\",\"%s\":\"%s\",",
-            made->type, id, now, now, report ? "published" : "valid_from", from);
+        buf_put_format(&text, "{\"type\":\"%s\",\"spec_version\":\"2.1\",\"id\":\"%s\",\"created\":\"%s\",\"modified\":\"%s\",",
+                       made->type, id, now, now);
+        if (strcmp(made->type, "vulnerability") != 0)
+            buf_put_format(&text, "\"%s\":\"%s\",", report ? "published" : "valid_from", from);
+        if (made->value.kind != 0) item->observables[item->observable_count++] = made->value;
         buf_put(&text, made->members);
         markrefs_member(&text, markrefs_label_of(item, item->tlp), false);
         buf_put_u8(&text, '}');

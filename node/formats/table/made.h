@@ -12,8 +12,10 @@ struct made {
     enum tlp tlp;              /* the options' label is added */
     const struct marks *marks; /* beside the options'; null: none */
     bool converted;            /* another content under its id is a new version that replaces it, as for a MISP attribute */
+    struct observable value;   /* under which it is found; kind 0: none */
 };
 
+enum err made_id(char out[static ITEM_ID_BYTES_MAX + 1], const struct made *made, const struct intake_options *options);
 /* Passes the object to options->accept, and returns that result. ERR_TOO_BIG, ERR_MEMORY. */
 enum err made_deliver(const struct made *made, const struct intake_options *options, struct intake_place place);
 

@@ -1,5 +1,6 @@
 #include "node/formats/table/table.h"
 
+#include "node/formats/table/catalogues.h"
 #include "node/formats/text/fold.h"
 #include "node/formats/values/observable.h"
 #include "node/formats/table/layouts.h"
@@ -265,7 +266,7 @@ static bool format_fits_row(const struct tablerows *walk, const char *file, bool
         }
         affected_header_add(&header, name);
     }
-    return header.count > 0 && affected_format(&header, file);
+    return header.count > 0 && (affected_format(&header, file) || catalogues_fit_row(row));
 }
 
 /* Starts `walk`, and moves it to a header that a layout or a known format fits. False: there is none, and `walk` has ended. */

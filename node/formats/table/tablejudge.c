@@ -1,3 +1,4 @@
+#include "node/formats/table/catalogues.h"
 #include "node/formats/table/tablejudge.h"
 
 #include "node/formats/markings/scheme.h"
@@ -520,6 +521,7 @@ static bool fail_none(struct judging *judging) {
 
 static bool all_settle(struct judging *judging, const struct column_choices *choices) {
     if (!layout_apply(judging->table, choices) || !choices_apply(judging, choices)) return false;
+    catalogues_settle(judging->table);
     if (!judging->table->own_records) victims_settle(judging->table, judging->cells, choices ? choices->file : NULL);
     if (!nested_settle(judging)) return false;
     types_settle(judging);

@@ -32,9 +32,10 @@ enum intake_format {
     INTAKE_MISP = 4,
     INTAKE_YARA = 5,
     INTAKE_SIGMA = 6,
-    INTAKE_SURICATA = 7
+    INTAKE_SURICATA = 7,
+    INTAKE_CSAF = 8
 };
-#define INTAKE_FORMAT_LAST INTAKE_SURICATA
+#define INTAKE_FORMAT_LAST INTAKE_CSAF
 
 /* A position in the input. */
 struct intake_place {

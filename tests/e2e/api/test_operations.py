@@ -182,6 +182,20 @@ def constituents(place):
     api.reject_disowned_host(waiting["5.47.0.2"])
     rows = run(node, "notify", "rows", "--json").value["rows"]
     check_equal((api.list_disowned_hosts()["total"], [row["state"] for row in rows]), (0, ["not-ours", "open"]), "decided")
+    alert = api.send_constituent_alert(text="Patch now", to="sector:all", tlp=GREEN)["id"]
+    check_equal([each["id"] for each in api.list_constituent_alerts()["items"]], [alert], "an alert to constituents")
+
+
+def advice(node):
+    api = Api(node, "adviser", *ALL[2:], "--may", "query,share,findings,constituents")
+    dairy = api.add_constituent(name="dairy", networks="5.45.0.0/24")["id"]
+    listed = b"cveID,vendorProject,dateAdded\nCVE-2031-1000,Maker,2026-04-12\n"
+    run(node, "publish", node.place.path("kev.csv", listed), "--to", "self", "--tlp", "clear")
+    must(lambda: api.get_flaw("CVE-2031-1000").get("exploited", "").startswith("2026-04-12"), 30, "a flaw is exploited")
+    api.publish_wave_totals(problem="scanner", group="harbour")
+    groups = must(lambda: api.get_wave_totals(problem="scanner")["groups"], 30, "totals are published")
+    check_equal((groups[0]["organisations_least"], groups[0]["organisations_most"]), (1, 4), "and blurred")
+    api.remove_constituent(dairy)
 
 
 def findings(a, b, plain):
@@ -263,6 +277,7 @@ def every_operation(place):
     tags(ours, theirs, one)
     requests(ours, theirs, one)
     findings(a, b, theirs)
+    advice(b)
     constituents(place)
     asking(b, ours, theirs)
     keeping(ours, theirs)

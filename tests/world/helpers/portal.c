@@ -1,3 +1,4 @@
+#define _GNU_SOURCE /* memmem */
 #include "tests/world/helpers/portal.h"
 
 #include "node/apps/victims/requests.h"
@@ -53,27 +54,52 @@ static const char *shown_text(void) {
     return (const char *)shown.data;
 }
 
-static void mail_keep(void *context, struct bytes mail) {
-    (void)context;
-    buf_put(&shown, document_string(mail, "text"));
+/* As a mail program shows it. */
+static void decoded_put(struct bytes text) {
+    const bool quoted = memmem(text.data, text.size, ": quoted-printable", strlen(": quoted-printable")) != NULL;
+    const uint8_t *body = memmem(text.data, text.size, "\r\n\r\n", 4), *end = text.data + text.size;
+    for (const uint8_t *at = text.data; at < end; at++) {
+        uint8_t byte = *at;
+        assert_true(byte < 0x80);
+        const bool escape = quoted && at > body && byte == '=';
+        if (!escape || hex_decode(&byte, 1, bytes_of(at + 1, 2))) buf_put_u8(&shown, byte);
+        at += escape ? 2 : 0;
+    }
 }
+
+struct relay {
+    struct world *world;
+    size_t node;
+    const char *refused;
+};
+
+static void mail_keep(void *context, struct bytes mail) {
+    const struct relay *relay = context;
+    const size_t from = shown.size;
+    decoded_put(document_string(mail, "text"));
+    const struct ask_mail_done done = {document_string(mail, "ticket"),
+                                       !relay->refused || !strstr(shown_text() + from, relay->refused)};
+    if (relay->refused == portal_cut_off) return;
+    assert_int_equal(ask(relay->world, relay->node, BY_HOOK, ask_mail_done_schema(), &done), OK);
+}
+
+const char portal_cut_off[] = "(cut off)";
 
 const char *portal_mails(struct world *world, size_t node, const char *refused) {
     const struct hook_settings hooks = {.dir = "/node", .file = bytes_of_text("version: 1\nhooks:\n  post: {mail: [/bin/true]}\n")};
     struct ask_verb_number next = {bytes_of_text("mail"), 0};
+    SCOPED struct buf mails = {};
     buf_clear(&shown);
     assert_int_equal(hook_settings_write(&shown, &hooks), OK);
     principals_hooks(world->nodes[node].engine, bytes_of_buf(&shown));
     buf_clear(&shown);
     for (bool more = true; more;) {
-        const size_t from = shown.size;
         assert_int_equal(ask(world, node, BY_HOOK, ask_verb_number_schema(), &next), OK);
-        next.number = document_number(bytes_of_buf(&answer), "last");
-        more = document_flag(bytes_of_buf(&answer), "more");
-        (void)document_each(bytes_of_buf(&answer), "mails", mail_keep, NULL);
-        const struct ask_verb_number failed = {bytes_of_text("mail failed"), next.number};
-        if (refused && strstr(shown_text() + from, refused))
-            assert_int_equal(ask(world, node, BY_HOOK, ask_verb_number_schema(), &failed), OK);
+        buf_clear(&mails);
+        buf_put(&mails, bytes_of_buf(&answer));
+        next.number = document_number(bytes_of_buf(&mails), "last");
+        more = document_flag(bytes_of_buf(&mails), "more");
+        (void)document_each(bytes_of_buf(&mails), "mails", mail_keep, &(struct relay){world, node, refused});
     }
     return shown_text();
 }
@@ -111,8 +137,15 @@ int portal_answer(struct world *world, size_t node, struct portal_link link, str
     struct buf keys = {0};
     pack_write_uint(&keys, key.host);
     pack_write_uint(&keys, key.problem);
-    const struct ask_portal_answer said = {bytes_of_text(link.text), disowns, {2, bytes_of_buf(&keys)}};
+    const struct ask_portal_answer said = {bytes_of_text(link.text), disowns, {2, bytes_of_buf(&keys)}, false};
     const enum err err = ask(world, node, BY_PORTAL, ask_portal_answer_schema(), &said);
     buf_free(&keys);
     return err == OK ? (int)document_number(bytes_of_buf(&answer), "answered") : -1;
+}
+
+int portal_undo(struct world *world, size_t node, struct portal_link link) {
+    const struct ask_portal_answer said = {.link = bytes_of_text(link.text), .undoes = true};
+    return ask(world, node, BY_PORTAL, ask_portal_answer_schema(), &said) == OK
+               ? (int)document_number(bytes_of_buf(&answer), "answered")
+               : -1;
 }

@@ -28,7 +28,8 @@ enum content {
     OFFICE = 1 << 7,     /* it has no label, and is for the agency's users */
     OPEN = 1 << 8,       /* it has no label, and is for anybody whom it reaches */
     PERMISSION = 1 << 9, /* the reason for asking for one, or for the answer */
-    ANY_CONTENT = (1 << 10) - 1
+    NOTICE = 1 << 10,    /* an alert to constituents */
+    ANY_CONTENT = (1 << 11) - 1
 };
 
 enum ending { RECALL, ERASURE, EXPIRY, LABEL, CORRECTION, WITNESS, THEFT, NARROWING, ENDINGS };

@@ -29,7 +29,7 @@
 /* These never end, or change what the other requests find. */
 static const char UNASKED[] = "watch,held,hook attach,hook run,scrub,verify,nodes verify,observed stop,observed erase,news read,"
                               "matter confirm,matter refuse,held release,held refuse,held undo,held release always,evidence await,"
-                              "constituent mail,constituent mail failed,constituent put,hit offer,recalling,"
+                              "constituent mail,constituent mail done,constituent put,hit offer,recalling,"
                               "publication continue,notify put,lint,edition,notify begin,key begin,key end,taken";
 /* The ledger keeps what was asked for and disclosed, and only officers and the login read it. */
 static const char AUDITS[] = "ledger,ledger newest,ledger part,ledger sign,subject";
@@ -51,7 +51,7 @@ static const struct reader {
     {"green-operator", USER, "--role operator --max-label green --may " EVERY_RIGHT, UNLABELLED, false, 0},
     {"analyst", USER, "--role analyst --max-label amber --groups none", ANY_CONTENT & ~(RECORD | TOPIC), false, 0},
     {"script", API, "--max-label amber --publish-to b --may query,act,findings,tags", ANY_CONTENT & ~(RECORD | PERSON), true, 0},
-    {"lookup", API, "--max-label amber --may query", OBJECT | TALK | TOPIC | PERMISSION | OPEN, false, 0},
+    {"lookup", API, "--max-label amber --may query", OBJECT | TALK | NOTICE | TOPIC | PERMISSION | OPEN, false, 0},
     {"green-script", API, "--max-label green --publish-to b --may query,act,findings,tags", OPEN, false, 0},
     {"school", API, "--about 203.0.113.0/24", FINDING | OPEN, false, 0},
     {"siem", TOKEN, "--max-label amber", OBJECT | OPEN, false, 0},
@@ -64,8 +64,8 @@ static const struct reader {
 };
 static const struct reader exports = {"an export", FILES, NULL, ANY_CONTENT, false, 0};
 static const struct reader everybody = {"every login", EVERYBODY, NULL, UNLABELLED, false, 0};
-/* The page has a row's address, and so none of the words in its other cells or the sender's text. */
-static const struct reader visitor = {"a constituent", EVERYBODY, NULL, 0, false, 0};
+/* The page has a row's address, and so none of the words in its other cells or the sender's text. It has our alerts. */
+static const struct reader visitor = {"a constituent", EVERYBODY, NULL, NOTICE, false, 0};
 static const struct reader store = {"a store", STORE, NULL, ANY_CONTENT, false, 0};
 
 static struct asker askers[2][COUNT(readers)]; /* at a and b; they stay connected through the ending */

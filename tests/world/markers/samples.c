@@ -42,6 +42,7 @@ const struct sample samples[] = {
     {TOPIC, {"topic start {'group':'net','title':'%','text':'%','tlp':3,'key':'~'}"}, {0}},
     {TOPIC, {"topic reply {'id':'$topic','text':'%','key':'~'}"}, {0}},
     {TALK, {"a: alert send --kind warning --about % --text % --tlp amber --to b"}, {0}},
+    {NOTICE, {"constituent alert {'to':'sector:all','text':'%','tlp':3,'corrects':'~'}"}, {0}},
     {TALK, {"tag add {'subjects':['$theirs'],'tags':['%'],'filter':'~'}"}, {0}},
     {TALK, {"tag remove {'subjects':['$theirs'],'tags':['gone'],'filter':'~'}"}, {0}},
     {TALK, {"alert seen {'id':'$alert'}"}, {0}},
@@ -70,6 +71,7 @@ const struct sample samples[] = {
      {"notify begin {'group':'net','source':'~'}", "notify send {'rows':[{" ROW ",'name':'%','account':'~','cells':['%','%']}]}",
       "notify end {}"},
      {0}},
+    {FINDING, {"notify tell {'group':'net','problem':'spam','tlp':3}"}, {0}},
     {FINDING, {"notify mark {'id':'$finding','state':2,'choice':{'to':'~','about':'~','words':'~','type':'~','rows':['~']}}"}, {0}},
 
     /* --- cases and holds --- */

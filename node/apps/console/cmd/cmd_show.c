@@ -49,23 +49,65 @@ static enum outcome tags_print(struct showing *showing, struct bytes subject, en
     return err == OK && end.err == ERR_NOT_FOUND ? OUTCOME_SUCCESS : client_ended(&showing->client, err, &end);
 }
 
-static enum err wave_put(void *out, const struct frame *frame) {
-    if (frame->type != FRAME_ANSWER_DOCUMENT || document_number(frame->body, "hosts") == 0) return OK;
-    buf_put_text(out, "\nAffected hosts\n");
-    wave_words(out, frame->body, NULL);
+/* What is known of a CVE number: its sources' words, this agency's hosts, and the members' totals. `out` gets them for people, or
+   as the members `flaw`, `wave` and `totals` of an open JSON object; nothing if there are none. */
+static enum err cve_add(struct showing *showing, struct bytes cve, struct buf *out) {
+    SCOPED struct buf flaw = {}, wave = {}, totals = {};
+    const struct link_question questions[] = {{ASK(NOTIFY, ask_notify_flaw, cve), .part = link_document, .context = &flaw},
+                                              {ASK(NOTIFY, ask_notify_wave, cve), .part = link_document, .context = &wave},
+                                              {ASK(NOTIFY, ask_notify_totals, cve), .part = link_document, .context = &totals}};
+    static const char *const keys[] = {"flaw", "wave", "totals"};
+    for (size_t i = 0; i < countof(questions); i++)
+        if (!engine_ask(showing, &questions[i])) return ERR_CLOSED;
+    const bool hosts = document_number(bytes_of_buf(&wave), "hosts") > 0 || !document_flag(bytes_of_buf(&wave), "complete");
+    if (!hosts && document_count(bytes_of_buf(&flaw), "sources") + document_count(bytes_of_buf(&totals), "groups") == 0) return OK;
+    if (showing->client.invocation->json) {
+        struct json_out json = {out, .comma = out->size > 1};
+        enum err err = OK;
+        for (size_t i = 0; err == OK && i < countof(keys); i++) {
+            struct pack_reader reader = pack_reader_of(bytes_of_buf(questions[i].context));
+            json_out_key(&json, keys[i]);
+            err = document_json(&json, &reader);
+        }
+        return err;
+    }
+    flaw_words(out, bytes_of_buf(&flaw));
+    if (hosts) buf_put_text(out, "\nAffected hosts\n");
+    if (hosts) wave_words(out, bytes_of_buf(&wave), NULL);
+    totals_words(out, bytes_of_buf(&totals));
     return OK;
 }
 
-/* A vulnerability's dossier ends with the hosts that have it. */
+/* A vulnerability's dossier ends with that. */
 static enum err wave_add(struct showing *showing, const struct dossier *dossier, struct buf *out) {
+    const bool json = showing->client.invocation->json;
     uint8_t room[CVE_BYTES_MAX];
-    struct ask_notify_wave ask = {0};
-    for (size_t i = 0; i < dossier->count && ask.problem.size == 0; i++) {
+    struct bytes cve = {};
+    for (size_t i = 0; i < dossier->count && cve.size == 0; i++) {
         const struct dossier_entry *entry = &dossier->entries[i];
-        if (entry->section == DOSSIER_HEAD) ask.problem = cve_read(room, entry->code.size > 0 ? entry->code : entry->title);
+        if (entry->section == DOSSIER_HEAD) cve = cve_read(room, entry->code.size > 0 ? entry->code : entry->title);
     }
-    if (ask.problem.size == 0) return OK;
-    return engine_ask(showing, QUESTION_OF(NOTIFY, ask_notify_wave, &ask, .part = wave_put, .context = out)) ? OK : ERR_CLOSED;
+    if (cve.size == 0 || out->failed) return OK;
+    out->size -= json; /* its closing brace */
+    const enum err err = cve_add(showing, cve, out);
+    if (json) buf_put_u8(out, '}');
+    return err;
+}
+
+/* For a number that has no dossier. ERR_NOT_FOUND: nothing is known of it. */
+static enum err cve_print(struct showing *showing, struct bytes name) {
+    const bool json = showing->client.invocation->json;
+    uint8_t room[CVE_BYTES_MAX];
+    const struct bytes cve = cve_read(room, name);
+    SCOPED struct buf out = {};
+    if (cve.size == 0) return ERR_NOT_FOUND;
+    buf_put_format(&out, json ? "{\"title\":\"%.*s\"" : "%.*s\n", (int)cve.size, (const char *)cve.data);
+    const size_t head = out.size;
+    const enum err err = cve_add(showing, cve, &out);
+    if (err != OK || out.size == head) return err != OK ? err : ERR_NOT_FOUND;
+    if (json) buf_put_text(&out, "}\n");
+    command_print_buf(&out);
+    return OK;
 }
 
 static enum outcome dossier_print(struct showing *showing, struct bytes id) {
@@ -74,7 +116,7 @@ static enum outcome dossier_print(struct showing *showing, struct bytes id) {
     SCOPED struct buf out = {0};
     enum err err = dossier_gather(&dossier, id, engine_ask, showing);
     if (err == OK) (invocation->json ? dossier_json : dossier_text)(&out, &dossier);
-    if (err == OK && !invocation->json) err = wave_add(showing, &dossier, &out);
+    if (err == OK) err = wave_add(showing, &dossier, &out);
     if (err == OK && invocation->json) buf_put_u8(&out, '\n');
     if (err == OK) err = buf_result(&out);
     if (err == OK) command_print_buf(&out);
@@ -179,6 +221,9 @@ static enum outcome named_print(struct showing *showing, struct bytes name, stru
         before = document_number(bytes_of_buf(&showing->document), "cursor");
         document_each(bytes_of_buf(&showing->document), "subjects", choose, &choice);
     }
+    const enum err err = choice.first.size == 0 ? cve_print(showing, name) : ERR_NOT_FOUND;
+    if (err != ERR_NOT_FOUND)
+        return err == OK || err == ERR_CLOSED ? showing->outcome : command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(err));
     if (choice.first.size == 0 && value.size > 0)
         return client_document_print(invocation, value, document_number(value, "found") > 0 ? value_words : unreported_words);
     if (choice.first.size == 0)
@@ -254,7 +299,8 @@ const struct command cmd_show = {
         "A dossier has the texts, indicators with their verdicts, techniques and relationships of all agencies, each with its\n"
         "source. A name may be an alias, a number in ATT&CK, or whole words of a title; case and punctuation do not count.\n"
         "If several dossiers fit, they are listed with their ids. For a value, the command prints the verdict, the\n"
-        "dossiers that the value belongs to, its constituent, findings, private tags and own records.",
+        "dossiers that the value belongs to, its constituent, findings, private tags and own records. For a CVE number, it\n"
+        "prints whether that is exploited, what cures it, and who is exposed.",
     .prints_json = true,
     .options = options,
     .run = run,

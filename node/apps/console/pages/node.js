@@ -180,7 +180,7 @@ async function running(page) {
     told("fetch list", {}, signal),
     may("accounts") ? told("token list", {}, signal) : null,
   ]);
-  const own = open.rows.filter((each) => each.subject === "node"),
+  const own = open.rows.filter((each) => each.subject === "node" || each.id === "delivery-constituents-mail"),
     left_out = open.counts.matters_open - open.rows.length;
   return {
     main: [first_steps(node, backup), health(node, own, left_out, page), fetched(lists, page)],

@@ -61,7 +61,8 @@ interface RouteReview {
 /** A dry run of api/notify, or what it has sent. */
 interface NotifySent
   extends Freeing,
-    Record<"sent" | "repeated" | "unrouted" | "tied" | "personal" | "stricter" | "refused" | "unread", number> {
+    Record<"sent" | "repeated" | "unrouted" | "tied" | "personal" | "stricter" | "refused" | "unread", number>,
+    Record<"disowned" | "future", number> {
   id: string;
   dry_run: boolean;
   group: string;
@@ -83,6 +84,7 @@ interface NotifySent
 interface Requests {
   "notify accept": RouteReview;
   "notify list": { notifications: Notified[]; more: boolean; cursor: number };
+  "notify count": { matched: number };
   "notify mark": { marked: number; matched: number };
   "notify review": RouteReview;
   "notify routes": Routes;
@@ -92,5 +94,7 @@ interface Requests {
 
 interface Questions {
   "notify": NotifySent;
+  "constituents": ConstituentsLoaded;
+  "routes": RoutesLoaded;
   "findings": { file: string; written: number };
 }

@@ -7,8 +7,17 @@ interface WaveCounts {
   fixed: number;
   no_longer_seen: number;
   not_ours: number;
+  last_scan: number;
+  earlier: number;
 }
-interface WaveSector extends WaveCounts {
+interface WaveOrganisations {
+  organisations?: number;
+  organisations_last_scan?: number;
+  organisations_earlier?: number;
+  organisations_no_longer_seen?: number;
+  organisations_fixed?: number;
+}
+interface WaveSector extends WaveCounts, WaveOrganisations {
   sector: string;
   constituents: boolean;
 }
@@ -17,7 +26,8 @@ interface WaveProblem extends WaveCounts {
   type: string;
   port?: number;
 }
-interface Wave extends WaveCounts {
+interface Wave extends WaveCounts, WaveOrganisations {
+  scan: string | null;
   problem: string;
   complete: boolean;
   days: { day: string; hosts?: number }[];
@@ -39,7 +49,47 @@ interface AffectedHost {
   sector: string;
 }
 
+interface FlawSource {
+  agency: string;
+  id: string;
+  tlp: string;
+  title: string;
+  exploited: string | null;
+  patched: string | null;
+  fix: string;
+  url: string;
+  patch: boolean;
+}
+
+type Figures = Partial<Record<`${"organisations" | "earlier" | "fixed" | "hosts"}_${"least" | "most"}`, number>>;
+interface MemberTotals extends Figures {
+  agency: string;
+  own: boolean;
+  figures: boolean;
+  id?: string;
+  scan?: string;
+  counted?: string;
+}
+interface GroupTotals extends Figures {
+  group: string;
+  tlp: string;
+  silent: number;
+  members: MemberTotals[];
+}
+interface OwnTotals extends Figures {
+  id: string;
+  group: string;
+  problem: string;
+  tlp: string;
+  scan: string;
+  sent: boolean;
+}
+
 interface Requests {
+  "notify flaw": { cve: string; exploited: string | null; more: boolean; sources: FlawSource[] };
+  "notify preview": OwnTotals;
+  "notify tell": OwnTotals;
+  "notify totals": { problem: string; groups: GroupTotals[] };
   "notify hosts": { hosts: AffectedHost[]; next: number; complete: boolean };
   "notify wave": Wave;
 }

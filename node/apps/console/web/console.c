@@ -157,6 +157,8 @@ static const struct {
     {"evidence", console_evidence, false},
     {"findings", console_findings, false},
     {"notify", console_notify, false},
+    {"constituents", console_constituents_load, false},
+    {"routes", console_routes_load, false},
     /* clang-format on */
 };
 

@@ -19,6 +19,8 @@ console_answer console_evidence;
 console_answer console_findings;
 /* "notify": see console_notify.c. */
 console_answer console_notify;
+/* "constituents" and "routes": see console_tables.c. */
+console_answer console_constituents_load, console_routes_load;
 
 /* Sends a request on a connection that the caller took from the pool for the session. A refusal becomes the response, as in
    console_engine; call console_link_give afterwards. */

@@ -8,7 +8,9 @@
 static void row_words(void *out, struct bytes row) {
     print_facts(out, row,
                 "news: id, time (UTC): time_ms, from: agency, kind, label: tlp, about: title, type, case, group, value, text");
-    if (document_number(row, "further") > 0) print_fact(out, "and others", row, "further");
+    /* The title of an exploited flaw has that count. */
+    if (document_number(row, "further") > 0 && !bytes_equal_text(document_string(row, "kind"), "exploited"))
+        print_fact(out, "and others", row, "further");
     print_facts(out, row, document_string(row, "comment").size > 0 ? "comment, request" : "object: about, request");
     buf_put_u8(out, '\n');
 }

@@ -7,6 +7,7 @@ import { mark_read } from "./unread.js";
 import { number, sentence, t, t_or } from "./words.js";
 
 const SHOWN = 6;
+const WAVES = ["exploited", "totals"]; // their value is the problem
 const ENDING = ["request-ends", "publication-ends", "filed-group-ends"]; // their value is the time of the end
 
 /** A failure does not take the rest of the inbox with it. @param {AbortSignal} signal */
@@ -17,7 +18,8 @@ export const news_load = (signal) =>
   });
 
 /** @param {NewsRow} row @param {Page} page */
-function place_of({ kind, request, about, comment, group, case: name }, page) {
+function place_of({ kind, request, about, comment, group, value, case: name }, page) {
+  if (WAVES.includes(kind)) return address("wave", { problem: value });
   if (ENDING.includes(kind)) return address("cases", { name, tab: "timeline" });
   if (kind === "topic") return address("topics", { id: about });
   const comments = comment ? 1 : null;
@@ -28,6 +30,9 @@ function place_of({ kind, request, about, comment, group, case: name }, page) {
 
 /** What has ended has neither a title nor a page. @param {NewsRow} each @param {Page} page */
 function subject(each, page) {
+  if (WAVES.includes(each.kind)) {
+    return el("a", { href: place_of(each, page) }, t("news.open." + each.kind, { count: each.further }));
+  }
   const further = each.further > 0 && t("and.more", { count: each.further });
   const others = each.kind === "reported" ? address("week", { figure: "concerns" }) : "#requests";
   if (each.type) return [type_name(each.type), further && [" ", further]];
@@ -71,7 +76,7 @@ function row(each, page) {
     { "class": "matter", "data-key": each.id },
     el("p", { class: "cause" }, t_or(key, "") ? sentence(key, { who, value }) : who),
     each.kind !== "new-node" && el("p", {}, subject(each, page), filed),
-    text && el("blockquote", {}, foreign(text, 300)),
+    text && each.kind !== "totals" && el("blockquote", {}, foreign(text, 300)),
     el("p", { class: "quiet" }, tlp(each.tlp), " ", when(each.time), " · ", button(t("news.mark"), read, "link")),
   );
 }

@@ -12,10 +12,15 @@ static struct bytes name_of(const struct invocation *invocation) {
     return asked_text(invocation->argument_count > 1 ? invocation->arguments[1] : "");
 }
 
-static void row_keep(void *context, struct bytes row) {
-    struct document_rows *rows = context;
-    buf_put(&rows->values, document_value(row));
-    rows->count++;
+void constituents_off_words(struct buf *out, struct bytes document) {
+    const struct bytes off = document_string(document, "off");
+    if (bytes_equal_text(off, "page"))
+        buf_put_text(
+            out, "Constituents get no mail, because this node has no page for them. Set constituents.listen and constituents.url "
+                 "with\n`comity config set`, add a hook with the line `mail` to hooks.yaml, and restart the node.\n");
+    if (bytes_equal_text(off, "hook"))
+        buf_put_text(out,
+                     "Constituents get no mail until hooks.yaml has a hook with the line `mail`; hooks.yaml.example shows one.\n");
 }
 
 /* --- reading --- */
@@ -42,7 +47,7 @@ static enum outcome list(const struct invocation *invocation) {
     do {
         buf_clear(&page);
         outcome = client_document(&client, QUESTION_OF(CONSTITUENT, ask_constituents, &ask), &page);
-        (void)document_each(bytes_of_buf(&page), "constituents", row_keep, &rows);
+        (void)document_each(bytes_of_buf(&page), "constituents", notify_row_keep, &rows);
         ask.from = document_number(bytes_of_buf(&page), "cursor");
     } while (outcome == OUTCOME_SUCCESS && ask.from != 0);
     client_close(&client);
@@ -51,7 +56,9 @@ static enum outcome list(const struct invocation *invocation) {
 
 static enum err row_words(struct buf *out, struct bytes row) {
     print_facts(out, row, "name, id, sector, networks, AS numbers: asns, domains, contact, language, last mail (UTC): mailed_ms");
-    if (document_flag(row, "mail_failed")) buf_put_text(out, "The hook could not send that mail; the log says why.\n");
+    if (document_flag(row, "mail_failed"))
+        buf_put_text(out, "The hook could not send its last mail, and tries again in each run; the log says why.\n");
+    if (document_string(row, "contact").size > 0) constituents_off_words(out, row);
     return buf_result(out);
 }
 
@@ -60,7 +67,7 @@ static enum outcome row_fetch(const struct invocation *invocation, struct docume
     const struct ask_constituents ask = {.name = name_of(invocation)};
     if (ask.name.size == 0) return command_usage(invocation, "give the constituent's name, in UTF-8");
     const enum outcome outcome = client_fetch(invocation, QUESTION_OF(CONSTITUENT, ask_constituents, &ask), &document);
-    (void)document_each(bytes_of_buf(&document), "constituents", row_keep, row);
+    (void)document_each(bytes_of_buf(&document), "constituents", notify_row_keep, row);
     return outcome;
 }
 
@@ -165,7 +172,7 @@ static enum outcome reject(const struct invocation *invocation) { return named_a
 static const struct command_form forms[] = {
     {"list", "[WORDS]", "", list},
     {"show", "NAME", "", show},
-    {"load", "FILE", "[--dry-run] [--yes]", constituents_load},
+    {"load", "FILE", "[--dry-run] [--yes] [--join]", constituents_load},
     {"add", "NAME", "[--networks LIST] [--asns LIST] [--domains LIST] [--sector TEXT] [--contact LIST]", add},
     {"edit", "NAME", "[--networks LIST] [--asns LIST] [--domains LIST] [--sector TEXT] [--contact LIST]", edit},
     {"remove", "NAME", "", remove_one},
@@ -179,8 +186,9 @@ static const struct command_form forms[] = {
 };
 
 static const struct command_option options[] = {
-    {"dry-run", NULL, "show what would change", "load"},
-    {"yes", NULL, "also remove the constituents that the file lacks, without asking", "load"},
+    {"dry-run", NULL, "show what was understood, and what would change", "load"},
+    {"join", NULL, "take rows of one name for one constituent, although their contacts differ", "load"},
+    {"yes", NULL, "do not ask, and also remove the constituents that the file lacks", "load"},
     {"column", "NAME=KIND", "read a column as " CONSTITUENT_FILE_WORDS, "load"},
     {"rows", "KEY", "the key under which JSON has its list, such as data.items", "load"},
     ENCODING_OPTION("load"),

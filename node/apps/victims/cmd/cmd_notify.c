@@ -1,5 +1,6 @@
 /* comity notify: tells each member of a group about the affected hosts in its own networks. */
 #include "node/cmd/cli/command.h"
+#include "node/cmd/cli/consent.h"
 #include "node/cmd/cli/textfile.h"
 #include "node/apps/victims/cmd/notify_verbs.h"
 #include "node/apps/victims/cmd/routes.h"
@@ -19,7 +20,7 @@ static const struct command_form forms[] = {
     {"export", "[NOTIFICATION]", "[--format csv|intelmq] [--out FILE]", notify_export, .marks = FORM_LOOKS},
     {"mark", "NOTIFICATION STATE [ROW...]", "[--about ENTRY]", notify_mark},
     {"hosts", "[PROBLEM]", "[--constituent NAME] [--state STATE]", notify_hosts, .marks = FORM_LOOKS},
-    {"wave", "[PROBLEM]", "[--per day|sector|problem] [--csv]", notify_wave, .marks = FORM_LOOKS},
+    {"wave", "[PROBLEM]", "[--per day|sector|problem] [--csv] [--to group:NAME]", notify_wave, .marks = FORM_LOOKS},
     {"routes", "GROUP [MEMBER]", "", routes_list},
     {"review", "GROUP [MEMBER] [ENTRY...]", "[--accept CODE]", routes_review},
     {"load", "GROUP FILE...", "[--dry-run]", routes_load},
@@ -30,6 +31,7 @@ static const struct command_form forms[] = {
 static const struct command_option options[] = {
     {"to", "group:NAME", "the group whose routing table chooses the recipients; or self, for your constituents alone", "send"},
     {"to", "NAME", "the rows that went to this member", "rows, export"},
+    {"to", "group:NAME", "publish this agency's totals to the group, and show all members'", "wave"},
     {"dry-run", NULL, "count each member's rows, and send nothing", "send"},
     {"dry-run", NULL, "show what would change", "load"},
     {"tlp", "LABEL", "the TLP label; TLP:AMBER by default, and never weaker than the file's own", "send"},
@@ -62,6 +64,9 @@ static const struct command_option options[] = {
     {"state", "STATE", "the rows that are open, handled or not-ours", CHOOSING},
     {"state", "STATE", "the hosts that are open, back-again, fixed, no-longer-seen or not-ours", "hosts"},
     {"constituent", "NAME", "the hosts of this constituent", "hosts"},
+    {"dry-run", NULL, "show the totals that would leave", "wave"},
+    CONSENT_OPTION("wave"),
+    {"tlp", "LABEL", "the TLP label of the totals; TLP:AMBER by default", "wave"},
     {"per", "WHAT", "only the table by day, sector or problem", "wave"},
     {"csv", NULL, "print that table as CSV; without --per, the one by day", "wave"},
     {"since", "TIME", "the rows that were seen since then", CHOOSING},
@@ -94,7 +99,8 @@ const struct command cmd_notify = {
         "A recipient reads its rows with `rows` or `export`. `mark` tells the sender that rows are handled or not-ours, or open\n"
         "again; without ROW or an option that chooses, it marks all.\n"
         "`hosts` shows each host and problem once, with its state. `wave` counts the hosts by day, sector and problem. PROBLEM is\n"
-        "a CVE number, a malware's name, or a type such as infected-system.",
+        "a CVE number, a malware's name, or a type such as infected-system. `wave` tells the last scan from earlier ones, counts\n"
+        "organisations too, and adds the totals that the members of your groups have published.",
     .prints_json = true,
     .options = options,
     .options_of_verbs = true,

@@ -136,7 +136,8 @@ static void unsent_words(struct buf *out, struct bytes document) {
     static const char *const remedies[FATE_COUNT] = {[FATE_PERSONAL] = "; give --personal, --purpose and --legal-basis",
                                                      [FATE_STRICTER] = "; change --text, or give --own-source",
                                                      [FATE_UNREAD] = "; correct that cell",
-                                                     [FATE_DISOWNED] = "; mend the routing table, or give --again"};
+                                                     [FATE_DISOWNED] = "; mend the routing table, or give --again",
+                                                     [FATE_FUTURE] = "; see --dates and --zone"};
     uint64_t unsent = 0;
     for (enum finding_fate fate = FATE_UNROUTED; fate < FATE_COUNT; fate++) {
         const uint64_t count = document_number(document, finding_fate_name(fate));
@@ -203,8 +204,8 @@ static enum outcome report_print(struct sending *sending, struct buf *document) 
                  KEY("out", sending->written > 0 ? sending->out_path : ""));
     document->failed |= document_merge(document, bytes_of_buf(&more)) != OK;
     buf_free(&more);
-    for (enum finding_fate fate = FATE_PERSONAL; fate <= FATE_UNREAD; fate++)
-        refused += document_number(bytes_of_buf(document), finding_fate_name(fate));
+    for (enum finding_fate fate = FATE_PERSONAL; fate < FATE_COUNT; fate++)
+        if (fate != FATE_DISOWNED) refused += document_number(bytes_of_buf(document), finding_fate_name(fate));
     const enum outcome outcome = client_document_print(sending->invocation, bytes_of_buf(document), report_words);
     return outcome == OUTCOME_SUCCESS && refused > 0 ? OUTCOME_REFUSED : outcome;
 }

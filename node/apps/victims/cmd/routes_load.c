@@ -3,8 +3,7 @@
 #include "node/cmd/cli/print.h"
 #include "node/apps/victims/cmd/routes.h"
 #include "node/cmd/publish/source.h"
-#include "node/apps/victims/requests.h"
-#include "node/formats/reports/route_file.h"
+#include "node/apps/victims/cmd/table_door.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -13,7 +12,6 @@
 #include <unistd.h>
 
 #define FILE_BYTES_MAX (128u << 20)
-#define PIECE_BYTES    (256 * 1024)
 
 static enum outcome text_read(const struct invocation *invocation, const char *path, struct buf *out) {
     const int fd = open(path, O_RDONLY | O_CLOEXEC);
@@ -32,64 +30,28 @@ static enum outcome text_read(const struct invocation *invocation, const char *p
     return outcome;
 }
 
-static enum outcome text_take(const struct invocation *invocation, const char *path, struct bytes text, struct route_file *file) {
-    const size_t before = file->table.registry ? file->table.registry->count : 0;
-    const enum err err = route_file_read(file, text);
-    char line[INTAKE_LINE_BYTES];
-    if (err == ERR_SYNTAX)
-        return command_fail(invocation, OUTCOME_REFUSED, "%s%s%s: %s. Nothing was changed", path, file->place.line ? ":" : "",
-                            file->place.line ? intake_line_text(line, &file->place) + strlen("line ") : "", file->problem);
-    if (err != OK) return command_fail(invocation, command_outcome(err), "%s: %s", path, err_text(err));
-    if (route_file_is_registry(text) && (!file->table.registry || file->table.registry->count == before))
-        return command_fail(invocation, OUTCOME_REFUSED,
-                            "%s adds no entry: give a plain table too, which says who gets a country, such as AT,NAME. Nothing was "
-                            "changed",
-                            path);
-    return OUTCOME_SUCCESS;
-}
-
 static enum outcome files_read(const struct invocation *invocation, struct route_file *file) {
     char *const *paths = invocation->arguments + 2;
     const size_t count = invocation->argument_count - 2;
     struct buf *texts = calloc(count, sizeof *texts);
-    if (!texts) return command_fail(invocation, OUTCOME_INTERNAL, "out of memory");
-    enum outcome outcome = OUTCOME_SUCCESS;
-    for (size_t i = 0; outcome == OUTCOME_SUCCESS && i < count; i++) outcome = text_read(invocation, paths[i], &texts[i]);
-    for (int registries = 0; registries <= 1; registries++)
-        for (size_t i = 0; outcome == OUTCOME_SUCCESS && i < count; i++)
-            if (route_file_is_registry(bytes_of_buf(&texts[i])) == registries)
-                outcome = text_take(invocation, paths[i], bytes_of_buf(&texts[i]), file);
-    for (size_t i = 0; i < count; i++) buf_free(&texts[i]);
-    free(texts);
-    if (outcome != OUTCOME_SUCCESS || file->table.count > 0) return outcome;
-    return command_fail(invocation, OUTCOME_REFUSED,
-                        "the files have no entry, so nothing was changed. `notify unroute` removes some");
-}
-
-static enum outcome member_send(struct client *client, const struct route_file *file, uint32_t member, bool registry) {
-    const struct route_table *table = registry ? file->table.registry : &file->table;
-    struct ask_routes_put ask = {routes_group(client->invocation), asked_text(file->names[member]), registry};
-    enum outcome outcome = OUTCOME_SUCCESS;
-    SCOPED struct buf piece = {0};
-    for (size_t i = 0; table && outcome == OUTCOME_SUCCESS && i < table->count; i++) {
-        if (table->entries[i].member == member) {
-            route_scope_text(&piece, &table->entries[i].scope);
-            buf_put_u8(&piece, '\n');
-        }
-        if (piece.failed) outcome = command_fail(client->invocation, OUTCOME_INTERNAL, "out of memory");
-        if (piece.failed || piece.size == 0 || (piece.size < PIECE_BYTES && i + 1 < table->count)) continue;
-        ask.entries = bytes_of_buf(&piece);
-        outcome = client_counts(client, QUESTION_OF(ROUTES, ask_routes_put, &ask), NULL, NULL, NULL, 0);
-        buf_clear(&piece);
+    struct bytes *views = calloc(count, sizeof *views);
+    enum outcome outcome = texts && views ? OUTCOME_SUCCESS : command_fail(invocation, OUTCOME_INTERNAL, "out of memory");
+    char line[INTAKE_LINE_BYTES];
+    size_t at = count;
+    for (size_t i = 0; texts && views && outcome == OUTCOME_SUCCESS && i < count; i++) {
+        outcome = text_read(invocation, paths[i], &texts[i]);
+        views[i] = bytes_of_buf(&texts[i]);
     }
-    return outcome;
-}
-
-static uint64_t ties_count(const struct route_table *table) {
-    uint64_t count = 0;
-    for (size_t i = 1; i < table->count; i++)
-        count += route_scope_compare(&table->entries[i - 1].scope, &table->entries[i].scope) == 0;
-    return count;
+    const enum err err = outcome == OUTCOME_SUCCESS ? routes_read_all(file, views, count, &at) : OK;
+    for (size_t i = 0; texts && i < count; i++) buf_free(&texts[i]);
+    free(texts);
+    free(views);
+    if (err == ERR_SYNTAX && at == count)
+        return command_fail(invocation, OUTCOME_REFUSED, "%s. Nothing was changed", file->problem);
+    if (err == ERR_SYNTAX)
+        return command_fail(invocation, OUTCOME_REFUSED, "%s%s%s: %s. Nothing was changed", paths[at], file->place.line ? ":" : "",
+                            file->place.line ? intake_line_text(line, &file->place) + strlen("line ") : "", file->problem);
+    return err == OK ? outcome : command_fail(invocation, command_outcome(err), "%s: %s", paths[at], err_text(err));
 }
 
 static enum err loaded_words(struct buf *out, struct bytes document) {
@@ -104,19 +66,13 @@ static enum err loaded_words(struct buf *out, struct bytes document) {
 }
 
 static enum outcome table_send(const struct invocation *invocation, const struct route_file *file) {
-    const struct bytes verb = asked_text(command_has(invocation, "dry-run") ? "compare" : "load");
-    SCOPED struct buf answer = {0}, more = {0};
-    struct client client;
-    enum outcome outcome = client_open(&client, invocation);
+    SCOPED struct buf answer = {0};
+    struct command_door door = {};
+    enum outcome outcome = client_open(&door.client, invocation);
     if (outcome != OUTCOME_SUCCESS) return outcome;
-    for (uint32_t i = 0; outcome == OUTCOME_SUCCESS && i < 2 * file->name_count; i++)
-        outcome = member_send(&client, file, i / 2, i % 2 == 1);
-    if (outcome == OUTCOME_SUCCESS)
-        outcome = client_document(&client, QUESTION(ROUTES, ask_named, verb, routes_group(invocation)), &answer);
-    client_close(&client);
-    document_map(&more, KEY("left_out", file->foreign), KEY("ties", ties_count(&file->table)));
-    if (outcome == OUTCOME_SUCCESS && document_merge(&answer, bytes_of_buf(&more)) != OK)
-        outcome = command_fail(invocation, OUTCOME_INTERNAL, "out of memory");
+    outcome = command_door_outcome(&door, routes_send((struct table_door){command_door_ask, &door}, file, routes_group(invocation),
+                                                      !command_has(invocation, "dry-run"), &answer));
+    client_close(&door.client);
     if (outcome == OUTCOME_SUCCESS) outcome = client_document_print(invocation, bytes_of_buf(&answer), loaded_words);
     return outcome;
 }

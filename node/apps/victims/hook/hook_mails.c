@@ -1,6 +1,6 @@
 /* hook_mails: hands the constituents' mails to the operator's program, one call for each message, which is its standard input. The
-   engine counts a mail as sent when it gives it out (node/apps/victims/engine/constituents/mails.c). So a call that fails is told
-   to the engine and not repeated, and the next mail follows at once. */
+   engine hears how each call has ended (node/apps/victims/engine/advisories/mails.h). After one that fails, the next mail follows
+   at once. */
 #include "crypto/secret.h"
 #include "node/apps/victims/requests.h"
 #include "node/base/clock.h"
@@ -12,38 +12,40 @@
 
 struct mailing {
     struct hook_work *work;
-    bool failed, over;
+    char *why;
+    enum err err;
 };
 
 static void mail_send(void *context, struct bytes mail) {
     struct mailing *mailing = context;
     char why[HOOK_WHY_BYTES] = "";
-    const enum err err = mailing->over ? ERR_CLOSED : hook_call(mailing->work, document_string(mail, "text"), why);
-    mailing->over = err == ERR_CLOSED;
-    mailing->failed |= err != OK;
+    if (mailing->err != OK) return;
+    const enum err err = hook_call(mailing->work, document_string(mail, "text"), why);
     if (err == OK) hook_count(mailing->work, &mailing->work->objects, 1);
-    if (err != OK && !mailing->over) log_warn("hook %s: a mail was not sent: %s", mailing->work->hook->name, why);
+    if (err != OK && err != ERR_CLOSED) log_warn("hook %s: a mail was not sent: %s", mailing->work->hook->name, why);
+    mailing->err = err == ERR_CLOSED
+                       ? err
+                       : hook_ask(mailing->work, QUESTION(CONSTITUENT, ask_mail_done, document_string(mail, "ticket"), err == OK),
+                                  mailing->why);
 }
 
-/* Asks once for each constituent that is due. */
+/* Asks until nothing more is due in this run. */
 static enum err pass(struct hook_work *work, char why[static HOOK_WHY_BYTES]) {
     struct ask_verb_number ask = {asked_text("mail"), 0};
+    struct mailing mailing = {work, why, OK};
     SCOPED struct buf answer = {0};
-    enum err err = OK;
-    for (bool more = true; err == OK && more;) {
-        struct mailing mailing = {.work = work};
+    for (bool more = true; mailing.err == OK && more;) {
         buf_clear(&answer);
-        err = hook_ask(work, QUESTION_OF(CONSTITUENT, ask_verb_number, &ask, .part = link_document, .context = &answer), why);
-        if (err != OK) break;
+        mailing.err =
+            hook_ask(work, QUESTION_OF(CONSTITUENT, ask_verb_number, &ask, .part = link_document, .context = &answer), why);
+        if (mailing.err != OK) break;
         ask.number = document_number(bytes_of_buf(&answer), "last");
         more = document_flag(bytes_of_buf(&answer), "more");
         (void)document_each(bytes_of_buf(&answer), "mails", mail_send, &mailing);
         if (answer.data) secret_wipe(answer.data, answer.size);
-        if (mailing.failed)
-            err = hook_ask(work, QUESTION(CONSTITUENT, ask_verb_number, asked_text("mail failed"), ask.number), why);
-        if (mailing.over || !hook_pause(work, 0, false)) err = ERR_CLOSED;
+        if (!hook_pause(work, 0, false)) mailing.err = ERR_CLOSED;
     }
-    return err;
+    return mailing.err;
 }
 
 static void hook_mails_main(struct hook_work *work) {

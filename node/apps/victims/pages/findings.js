@@ -108,11 +108,12 @@ async function mark_rows(rows, state) {
 }
 
 /** Marks all that the filter chooses, also rows that are not shown yet. @param {Fields} asked */
-function mark_all(asked) {
+async function mark_all(asked) {
+  const { matched: count } = await told("notify count", asked);
   const states = STATES.map((each) => [each, t("findings.state." + each)]);
   const submit = (/** @type {Values} */ { state }) => told("notify mark", { ...asked, state: STATES.indexOf(state) + 1 });
   const fields = choice(t("findings.state"), "state", states, "handled", t("findings.mark.note"));
-  return dialog(t("findings.mark.all"), fields, t("findings.mark"), submit);
+  return dialog(t("findings.mark.count", { count }), fields, t("findings.mark"), submit);
 }
 
 /**

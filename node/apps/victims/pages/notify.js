@@ -11,7 +11,6 @@ import {
   address,
   card,
   el,
-  empty,
   facts,
   foreign,
   head,
@@ -28,7 +27,7 @@ import {
 import { number, t } from "./words.js";
 
 const PAUSE_MS = 400; // after the last change, before the node is asked
-const FATES = /** @type {const} */ (["unrouted", "tied", "personal", "stricter", "refused", "unread"]);
+const FATES = /** @type {const} */ (["unrouted", "tied", "personal", "stricter", "refused", "unread", "disowned", "future"]);
 const TYPES = `infected-system vulnerable-system potentially-unwanted-accessible ddos-amplifier weak-crypto information-disclosure
   system-compromise application-compromise unprivileged-account-compromise data-leak c2-server malware-distribution phishing
   scanner brute-force spam other`.split(/\s+/);
@@ -139,7 +138,7 @@ export async function show(page) {
   await style("act.css");
   if (!may("share")) return put(page.main, head(t("page.notify")), lacking());
   const groups = group_words((await told("group list", {}, page.signal)).groups).map((word) => [word, plain(word, 64)]);
-  if (groups.length === 0) return put(page.main, head(t("page.notify")), empty(t("routes.no.group")));
+  groups.push(["", t("notify.self")]);
   const picking = field(t("notify.file"), { type: "file" }, t("notify.file.note")),
     picker = part_of(picking, "input"),
     reading = reading_fields(),

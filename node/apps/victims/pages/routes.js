@@ -1,8 +1,9 @@
 // Routes: who gets the findings about which hosts, for the group that the field `group` names. `member` and `covering` choose
 // entries. The members' claims are reviewed here.
-import { may, request, told } from "./act.js";
+import { may, reasoned, request, told } from "./act.js";
 import { blamed_on, button, choice, dialog, field, form, toast } from "./forms.js";
 import { address, badge, el, empty, foreign, head, plain, put, section, style, table } from "./show.js";
+import { table_upload } from "./table_upload.js";
 import { long_table } from "./terms.js";
 import { number, sentence, t } from "./words.js";
 
@@ -100,6 +101,25 @@ function entries(first, asked, page) {
   return section(t("routes.entries"), el("p", { class: "quiet" }, t("routes.order")), list, more);
 }
 
+/** @param {string} group @param {Page} page */
+async function load(group, page) {
+  /** @param {"entries" | "added" | "removed"} key @returns {Column<RoutesLoaded["members"][0]>} */
+  const count = (key) => ({ head: t("upload." + key), class: "number", cell: (row) => number(row[key]) });
+  /** @type {Columns<RoutesLoaded["members"][0]>} */
+  const columns = [
+    { head: t("notified.member"), cell: (row) => foreign(row.agency, 60) },
+    count("entries"),
+    count("added"),
+    count("removed"),
+  ];
+  const shown = (/** @type {RoutesLoaded} */ answer) => [
+    long_table(t("routes.members"), columns, answer.members),
+    answer.ties > 0 && el("p", { class: "notice" }, t("routes.ties", { count: answer.ties })),
+  ];
+  const words = { title: t("routes.load"), note: t("routes.load.note"), multiple: true };
+  if (await table_upload(words, (fields) => reasoned("routes", { ...fields, group }), shown, () => ({}))) await page.reload();
+}
+
 /** @param {Page} page */
 export async function show(page) {
   const { main, fields, signal } = page;
@@ -123,7 +143,11 @@ export async function show(page) {
   const routes = await told("notify routes", asked, signal).catch(blamed_on(filter));
   put(
     main,
-    head(t("page.routes"), member && el("a", { href: address("routes", { group }) }, t("routes.all"))),
+    head(
+      t("page.routes"),
+      member && el("a", { href: address("routes", { group }) }, t("routes.all")),
+      may("routes") && button(t("routes.load"), () => load(group, page)),
+    ),
     filter,
     routes && !covering && [routes.members.length > 0 && members(routes.members, group), waiting(review, group, member, page)],
     routes && entries(routes, asked, page),

@@ -1,19 +1,27 @@
 // A wave: the affected hosts with one problem, by day, sector and problem. The field `problem` is a CVE number, a malware's name or
 // a type; without it, all hosts count. A vulnerability's dossier shows the same.
-import { told } from "./act.js";
+import { may, told } from "./act.js";
 import { bars } from "./bars.js";
 import { csv, download } from "./files.js";
 import { type_name } from "./findings.js";
 import { button, field, form } from "./forms.js";
-import { address, el, empty, foreign, head, put, section, style, when } from "./show.js";
+import { address, el, empty, foreign, head, put, section, style, table, when } from "./show.js";
 import { long_table } from "./terms.js";
+import { day, flaw_section, totals_section } from "./wave_beyond.js";
 import { locale, number, t } from "./words.js";
 
 await style("notifications.css");
 
 const DAYS_DRAWN = 31,
   HOSTS_SHOWN = 500;
-const COUNTS = /** @type {const} */ (["hosts", "open", "back_again", "fixed", "no_longer_seen", "not_ours"]);
+const COUNTS = /** @type {const} */ (["hosts", "last_scan", "earlier", "fixed", "no_longer_seen", "not_ours"]);
+const SAVED = /** @type {const} */ (["hosts", "open", "back_again", "fixed", "no_longer_seen", "not_ours", "last_scan", "earlier"]);
+const ORGANISATIONS = /** @type {const} */ ([
+  "organisations",
+  "organisations_last_scan",
+  "organisations_earlier",
+  "organisations_fixed",
+]);
 const short = new Intl.DateTimeFormat(locale, { day: "numeric", month: "numeric", timeZone: "UTC" });
 const compact = new Intl.NumberFormat("en", { notation: "compact" });
 
@@ -30,8 +38,8 @@ const sector_name = (row) => row.sector || t(row.constituents ? "wave.sector.non
 
 /** @param {Wave} wave */
 function chart(wave) {
-  const days = wave.days.slice(-DAYS_DRAWN).map(({ day, hosts }) => {
-    const label = short.format(new Date(day));
+  const days = wave.days.slice(-DAYS_DRAWN).map(({ day: at, hosts }) => {
+    const label = short.format(new Date(at));
     return {
       value: hosts ?? null,
       text: hosts ? (hosts < 10000 ? number(hosts) : compact.format(hosts)) : "–",
@@ -53,16 +61,56 @@ const files = (wave) =>
     "div",
     { class: "buttons" },
     saving("day", [["day", "hosts"], ...wave.days.map((row) => [row.day.slice(0, 10), row.hosts ?? ""])]),
-    saving("sector", [["sector", ...COUNTS], ...wave.sectors.map((row) => [sector_name(row), ...COUNTS.map((key) => row[key])])]),
+    saving("sector", [
+      ["sector", ...SAVED, ...ORGANISATIONS],
+      ...wave.sectors.map((row) => [sector_name(row), ...[...SAVED, ...ORGANISATIONS].map((key) => row[key] ?? 0)]),
+    ]),
   );
+
+/** @param {Wave} wave */
+function summary(wave) {
+  const rows = [
+    {
+      name: t("wave.row.last_scan", { day: day(wave.scan ?? "") }),
+      hosts: wave.last_scan,
+      organisations: wave.organisations_last_scan,
+    },
+    { name: t("wave.row.earlier"), hosts: wave.earlier, organisations: wave.organisations_earlier },
+    { name: t("wave.fixed"), hosts: wave.fixed, organisations: wave.organisations_fixed },
+    { name: t("wave.no_longer_seen"), hosts: wave.no_longer_seen, organisations: wave.organisations_no_longer_seen },
+  ];
+  /** @type {Columns<typeof rows[0]>} */
+  const columns = [
+    { head: t("findings.state"), cell: (row) => row.name },
+    wave.organisations !== undefined && {
+      head: t("wave.organisations"),
+      cell: (row) => number(row.organisations ?? 0),
+      class: "number",
+    },
+    { head: t("wave.hosts"), cell: (row) => number(row.hosts), class: "number" },
+  ];
+  const href = address("advisories", { to: "affected:" + wave.problem }),
+    write = may("constituents") && wave.problem && el("a", { href }, t("wave.write")),
+    sum = t("wave.sum", { hosts: wave.hosts, back_again: wave.back_again, not_ours: wave.not_ours });
+  return [table(t("page.wave"), columns, rows, {}, false), el("p", {}, sum, " ", write)];
+}
 
 /** @param {Wave} wave */
 function picture(wave) {
   /** @type {Columns<WaveSector>} */
-  const columns = [{ head: t("wave.sector"), cell: (row) => foreign(sector_name(row), 60) }, ...counts];
+  const columns = [
+    { head: t("wave.sector"), cell: (row) => foreign(sector_name(row), 60) },
+    { head: t("wave.organisations"), cell: (row) => row.constituents && number(row.organisations ?? 0), class: "number" },
+    {
+      head: t("totals.organisations"),
+      cell: (row) => row.constituents && number(row.organisations_last_scan ?? 0),
+      class: "number",
+    },
+    ...counts,
+  ];
   return [
     !wave.complete && el("p", { class: "notice" }, t("wave.incomplete")),
-    el("p", {}, t("wave.sum", Object.fromEntries(COUNTS.map((key) => [key, wave[key]])))),
+    wave.hosts > 0 && summary(wave),
     wave.days.length > 0 && chart(wave),
     wave.sectors.length > 0 && long_table(t("wave.sectors"), columns, wave.sectors),
   ];
@@ -88,8 +136,10 @@ function problems(wave) {
 async function hosts_of(problem, page) {
   const { hosts, next } = await told("notify hosts", { problem, limit: HOSTS_SHOWN }, page.signal);
   /** @param {AffectedHost} row */
-  const host = (row) =>
-    el("a", { href: address("notifications", { id: row.notification, words: row.host }) }, foreign(row.host, 80));
+  const host = ({ host: name, notification: id }) => {
+    const chosen = /^[\d.]+$|^[\da-f]*:[\da-f:.]+$/.test(name) ? { about: name } : { words: name };
+    return el("a", { href: address("notifications", { id, ...chosen }) }, foreign(name, 80));
+  };
   /** @type {Columns<AffectedHost>} */
   const columns = [
     { head: t("findings.host"), cell: host, by: (row) => row.host },
@@ -103,11 +153,12 @@ async function hosts_of(problem, page) {
   return section(t("wave.hosts"), long_table(t("wave.hosts"), columns, hosts), more);
 }
 
-/** For a dossier. Null: no host has the problem. @param {string} problem @param {Page} page */
+/** For a dossier. @param {string} problem @param {Page} page */
 export async function wave_section(problem, page) {
   const wave = await told("notify wave", { problem }, page.signal),
     whole = el("p", {}, el("a", { href: address("wave", { problem }) }, t("wave.whole")));
-  return wave.hosts > 0 || !wave.complete ? section(t("page.notifications"), picture(wave), whole) : null;
+  const ours = (wave.hosts > 0 || !wave.complete) && section(t("page.notifications"), picture(wave), whole);
+  return [await flaw_section(problem, page), ours, await totals_section(wave, page)];
 }
 
 /** @param {Page} page */
@@ -127,8 +178,9 @@ export async function show(page) {
     head(t("page.wave"), el("span", { class: "quiet" }, wave.problem), wave.hosts > 0 && files(wave)),
     el("p", { class: "quiet" }, t("wave.ours")),
     choose,
-    wave.hosts > 0
-      ? [picture(wave), problems(wave), problem && (await hosts_of(problem, page))]
-      : empty(t(wave.complete ? "wave.none" : "wave.incomplete")),
+    wave.hosts > 0 ? picture(wave) : empty(t(wave.complete ? "wave.none" : "wave.incomplete")),
+    await flaw_section(wave.problem, page),
+    await totals_section(wave, page),
+    wave.hosts > 0 && [problems(wave), problem && (await hosts_of(problem, page))],
   );
 }

@@ -116,7 +116,7 @@ static enum portal_language language_of(const struct visit *visit, struct bytes 
 }
 
 static const char *const SAID[] = {
-    [NOTE_NONE] = "", [NOTE_FIXED] = "fixed", [NOTE_DISOWNED] = "not-ours", [NOTE_NOTHING] = "nothing"};
+    [NOTE_NONE] = "", [NOTE_FIXED] = "fixed", [NOTE_DISOWNED] = "not-ours", [NOTE_UNDONE] = "ours", [NOTE_NOTHING] = "nothing"};
 
 static enum portal_note note_named(struct bytes word) {
     enum portal_note note = NOTE_NOTHING;
@@ -162,7 +162,7 @@ static enum portal_note form_read(struct bytes form, struct buf *keys, uint32_t 
         uint8_t key[KEY_BYTES];
         if (bytes_equal_text(name, "answer") && said == NOTE_NONE) {
             said = note_named(value);
-            if (said != NOTE_FIXED && said != NOTE_DISOWNED) return NOTE_NONE;
+            if (said == NOTE_NONE || said == NOTE_NOTHING) return NOTE_NONE;
             continue;
         }
         if (!bytes_equal_text(name, "h") || value.size != 2 * sizeof key || !hex_decode(key, sizeof key, value) ||
@@ -181,9 +181,9 @@ static enum MHD_Result answer_post(struct visit *visit) {
     char location[LINK_CHARS + 64];
     uint32_t count = 0;
     enum portal_note said = form_read(bytes_of_buf(&visit->body), &keys, &count);
-    const struct ask_portal_answer ask = {visit->link, said == NOTE_DISOWNED, {count, bytes_of_buf(&keys)}};
+    const struct ask_portal_answer ask = {visit->link, said == NOTE_DISOWNED, {count, bytes_of_buf(&keys)}, said == NOTE_UNDONE};
     unsigned status = visit->link.size == 0 ? MHD_HTTP_NOT_FOUND : said == NOTE_NONE ? MHD_HTTP_BAD_REQUEST : 0;
-    if (status == 0 && count > 0)
+    if (status == 0 && (count > 0) != ask.undoes)
         status = engine_ask(visit, (struct link_question){ASK_OF(CONSTITUENT, ask_portal_answer, &ask)}, &answer);
     if (document_number(bytes_of_buf(&answer), "answered") == 0) said = NOTE_NOTHING;
     buf_free(&keys);

@@ -1,6 +1,8 @@
 #include "node/apps/victims/portal/portal_page.h"
 
+#include "node/base/fields.h"
 #include "node/base/moment.h"
+#include "node/base/texts.h"
 #include "node/formats/json/document.h"
 #include "node/formats/text/csvcell.h"
 #include "node/formats/values/route_scope.h"
@@ -12,16 +14,28 @@
 
 #define WORDS(id) portal_words(id, view->language)
 
+/* On a narrow screen each row of the table is a card. */
 const char portal_style[] =
-    ":root{color-scheme:light dark;background:Canvas}body{font:1rem/1.5 system-ui,sans-serif;max-width:64rem;margin:0 "
-    "auto;padding:1rem}"
-    "nav a{float:right;padding:.4rem}table{border-collapse:collapse;width:100%}th,td{text-align:left;padding:.4rem "
-    ".6rem;border-bottom:1px solid "
-    "#8886}"
-    ".wide{overflow-x:auto}label{white-space:nowrap}small{display:block;opacity:.75}.open,.back-again{font-weight:bold}"
-    "[role=status]{border-left:.3rem solid #27a;background:#27a2;padding:.6rem}.label{background:#000;color:#ffc000;padding:.3rem "
-    ".6rem}"
-    "button{font:inherit;padding:.5rem 1rem;margin:0 .6rem .6rem 0}dt{font-weight:bold}dd{margin:0 0 .8rem}\n";
+    ":root{color-scheme:light dark;background:Canvas}"
+    "body{font:1rem/1.5 system-ui,sans-serif;max-width:64rem;margin:0 auto;padding:1rem;overflow-wrap:anywhere}"
+    "nav a{float:right;padding:.4rem}table{border-collapse:collapse;width:100%}"
+    "th,td{text-align:left;vertical-align:top;padding:.4rem .6rem}tr{border-bottom:1px solid #8886}"
+    "th,td+td{overflow-wrap:break-word}td:first-child{border-left:.3rem solid "
+    "#8880}input{width:1.2rem;height:1.2rem;vertical-align:middle}"
+    "small,code{display:block}small{opacity:.75}"
+    ".open td:first-child,.back-again td:first-child{border-color:#d33}.fixed td:first-child{border-color:#2a5}"
+    ".open td:last-child,.back-again td:last-child,.open label,.back-again label{font-weight:bold}"
+    ".fixed,.no-longer-seen{background:#8881}.fixed td:last-child::before{content:'\\2713  '}"
+    "[role=status]{border-left:.3rem solid #27a;background:#27a2;padding:.6rem}"
+    ".label{background:#000;color:#ffc000;padding:.3rem .6rem}"
+    "article{border:1px solid #8886;border-left:.3rem solid #27a;padding:0 1rem;margin:1rem "
+    "0}article.urgent{border-left-color:#d33}"
+    ".words{white-space:pre-wrap}"
+    "button{font:inherit;padding:.5rem 1rem;margin:0 .6rem .6rem 0}dt{font-weight:bold}dd{margin:0 0 .8rem}"
+    "@media(max-width:48rem){h1{font-size:1.5rem}thead,td:empty{display:none}table,tbody,tr,td{display:block}"
+    "tr{padding:.5rem 0;border-left:.3rem solid #8886}tr.open,tr.back-again{border-left-color:#d33}tr.fixed{border-left-color:#2a5}"
+    "td{padding:.1rem .6rem}td:first-child{border:0}label{display:block;padding:.4rem 0}"
+    "td[data-head]::before{content:attr(data-head) ': '}td small{display:none}}\n";
 
 static const char *const STATES[] = {"back-again", "open", "no-longer-seen", "fixed"};
 #define STATE_COUNT countof(STATES)
@@ -114,35 +128,72 @@ static void address_put(struct buf *out, const char *before, const struct portal
     buf_put_format(out, "&amp;lang=%s", portal_language_code(language));
 }
 
+/* As text: the page may be a trap. */
+static void url_put(void *out, struct bytes row) {
+    buf_put_text(out, "<code dir=\"ltr\">");
+    text_put(out, document_string(row, "url"));
+    buf_put_text(out, "</code>");
+}
+
+/* Returns how many there are. */
+static size_t alerts_put(struct buf *out, const struct portal_view *view) {
+    struct bytes rest = view->answer;
+    size_t count = 0;
+    for (struct bytes document; (document = document_take(&rest)).size > 0;) {
+        struct bytes text = document_string(document, "alert");
+        const bool urgent = document_flag(document, "urgent");
+        char sent[MOMENT_TEXT_BYTES];
+        if (text.size == 0) continue;
+        count++;
+        moment_text(sent, document_number(document, "sent_ms"));
+        buf_put_format(out, "<article%s><h2 dir=\"auto\">", urgent ? " class=\"urgent\"" : "");
+        text_put(out, fields_split(&text, '\n'));
+        buf_put_format(out, "</h2><p><small>%s%s%.10s · ", urgent ? WORDS("urgent") : "", urgent ? " · " : "", sent);
+        text_put(out, document_string(document, "tlp"));
+        buf_put_text(out, "</small></p><p class=\"words\" dir=\"auto\">");
+        for (text = bytes_trimmed_of(text, "\n"); text.size > 0; buf_put_u8(out, '\n')) text_put(out, fields_split(&text, '\n'));
+        buf_put_text(out, "</p></article>\n");
+    }
+    return count;
+}
+
+static void undo_put(struct buf *out, const struct portal_view *view, uint64_t count) {
+    address_put(out, "<form method=\"post\" action=\"./", view, view->language);
+    buf_put_format(out, "\"><p>%s %" PRIu64 " <button name=\"answer\" value=\"ours\">%s</button></p></form>\n", WORDS("disowned"),
+                   count, WORDS("say-ours"));
+}
+
 static void line_put(struct buf *out, const struct portal_view *view, const struct line *line) {
     const struct portal_advice *advice = advice_of(line);
     const uint64_t port = document_number(line->document, "port");
     const bool fixed = line->state == STATE_COUNT - 1;
     char seen[MOMENT_TEXT_BYTES];
     moment_text(seen, document_number(line->document, "seen_ms"));
-    buf_put_format(out, "<tr><td><label><input type=\"checkbox\" name=\"h\" value=\"%016" PRIx64 "%08" PRIx32 "\"%s> ",
-                   document_number(line->document, "host_key"), (uint32_t)document_number(line->document, "problem_key"),
-                   view->ticked && !fixed ? " checked" : "");
+    buf_put_format(out, "<tr class=\"%s\"><td><label><input type=\"checkbox\" name=\"h\" value=\"%016" PRIx64 "%08" PRIx32 "\"%s> ",
+                   STATES[line->state], document_number(line->document, "host_key"),
+                   (uint32_t)document_number(line->document, "problem_key"), view->ticked && !fixed ? " checked" : "");
     text_put(out, line->host);
-    buf_put_text(out, "</label></td><td>");
+    buf_put_text(out, "</label>");
+    document_each(line->document, "urls", url_put, out);
+    buf_put_format(out, "</td><td data-head=\"%s\">", WORDS("port"));
     if (port != 0) buf_put_format(out, "%" PRIu64, port);
-    buf_put_format(out, "</td><td>%.10s %.8s</td><td><a href=\"#advice-%td\">%s</a><small>", seen, seen + 11,
-                   advice - portal_advices, advice->title[view->language]);
+    buf_put_format(out, "</td><td data-head=\"%s\">%.10s %.8s</td><td><a href=\"#advice-%td\">%s</a><small>", WORDS("seen"), seen,
+                   seen + 11, advice - portal_advices, advice->title[view->language]);
     text_put(out, document_string(line->document, "type"));
     buf_put_text(out, "</small></td><td>");
     text_put(out, document_string(line->document, "problem"));
-    buf_put_format(out, "</td><td class=\"%s\">%s</td></tr>\n", STATES[line->state], WORDS(STATES[line->state]));
+    buf_put_format(out, "</td><td>%s</td></tr>\n", WORDS(STATES[line->state]));
 }
 
 static void form_put(struct buf *out, const struct portal_view *view, const struct line *lines, size_t count, uint64_t total) {
     static const char *const headings[] = {"host", "port", "seen", "kind", "problem", "state"};
     buf_put_format(out, "<p>%s</p>\n", WORDS("intro"));
     address_put(out, "<form method=\"post\" action=\"./", view, view->language);
-    buf_put_text(out, "\"><div class=\"wide\"><table><thead><tr>");
+    buf_put_text(out, "\"><table><thead><tr>");
     for (size_t i = 0; i < countof(headings); i++) buf_put_format(out, "<th scope=\"col\">%s</th>", WORDS(headings[i]));
     buf_put_text(out, "</tr></thead><tbody>\n");
     for (size_t i = 0; i < count; i++) line_put(out, view, &lines[i]);
-    buf_put_text(out, "</tbody></table></div>\n");
+    buf_put_text(out, "</tbody></table>\n");
     if (total > count) buf_put_format(out, "<p>%s %" PRIu64 "</p>\n", WORDS("more"), total - count);
     address_put(out, "<p><a href=\"./", view, view->language);
     buf_put_format(out, "&amp;all=1\">%s</a> · ", WORDS("all"));
@@ -181,6 +232,8 @@ void portal_page(struct buf *out, const struct portal_view *view) {
     text_put(out, document_string(head, "name"));
     buf_put_format(out, "</h1>\n<p class=\"label\">%s</p>\n", WORDS("label"));
     if (view->note != NOTE_NONE) buf_put_format(out, "<p role=\"status\">%s</p>\n", portal_note_words(view->note, view->language));
+    if (document_number(head, "disowned") > 0) undo_put(out, view, document_number(head, "disowned"));
+    if (alerts_put(out, view) > 0) buf_put_format(out, "<h2>%s</h2>\n", WORDS("systems"));
     if (!document_flag(head, "complete"))
         buf_put_format(out, "<p role=\"status\">%s</p>\n", WORDS("partial"));
     else if (count == 0)

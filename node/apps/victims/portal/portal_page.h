@@ -8,14 +8,14 @@
 enum portal_language { PORTAL_ENGLISH, PORTAL_GERMAN, PORTAL_LANGUAGES };
 
 /* What a page says in the place of hosts, or above them. */
-enum portal_note { NOTE_NONE, NOTE_FIXED, NOTE_DISOWNED, NOTE_NOTHING, NOTE_NO_LINK, NOTE_BAD, NOTE_BUSY, NOTE_COUNT };
+enum portal_note { NOTE_NONE, NOTE_FIXED, NOTE_DISOWNED, NOTE_UNDONE, NOTE_NOTHING, NOTE_NO_LINK, NOTE_BAD, NOTE_BUSY, NOTE_COUNT };
 
 struct portal_view {
     struct bytes link; /* hexadecimal digits */
     enum portal_language language;
     enum portal_note note;
     bool ticked;         /* all hosts that can be answered */
-    struct bytes answer; /* the engine's documents, one behind the other: the lines, and the head last */
+    struct bytes answer; /* the engine's documents, one behind the other: the lines, the alerts, and the head last */
 };
 
 extern const char portal_style[];

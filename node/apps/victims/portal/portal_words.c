@@ -33,6 +33,12 @@ static const struct {
     {"csv", {"Download as a table (CSV)", "Als Tabelle herunterladen (CSV)"}},
     {"say-fixed", {"We have fixed these", "Diese haben wir behoben"}},
     {"say-disowned", {"These are not ours", "Diese gehören uns nicht"}},
+    {"disowned",
+     {"Reports about systems that you have called not yours, and that we are checking:",
+      "Meldungen zu Systemen, die Ihnen laut Ihrer Antwort nicht gehören und die wir prüfen:"}},
+    {"say-ours", {"Take that back", "Das zurücknehmen"}},
+    {"urgent", {"Urgent", "Dringend"}},
+    {"systems", {"Your systems", "Ihre Systeme"}},
     {"advice", {"What to do", "Was zu tun ist"}},
 };
 
@@ -49,6 +55,7 @@ const char *portal_note_words(enum portal_note note, enum portal_language langua
                         "Danke. Wir haben diese als behoben vermerkt und melden uns, wenn eines wieder auftritt."},
         [NOTE_DISOWNED] = {"Thank you. We will check whose systems these are. You no longer see them here.",
                            "Danke. Wir prüfen, wem diese Systeme gehören. Sie sehen sie hier nicht mehr."},
+        [NOTE_UNDONE] = {"You see these systems here again.", "Sie sehen diese Systeme hier wieder."},
         [NOTE_NOTHING] = {"Nothing was changed. Tick at least one system first.",
                           "Nichts wurde geändert. Kreuzen Sie zuerst mindestens ein System an."},
         [NOTE_NO_LINK] = {"This link is not valid, or not any more. Use the one in our latest mail, or ask us for a new one.",

@@ -194,7 +194,15 @@ static bool mark_more(struct api_call *call, struct json_out *json) {
     NUMBER("hosts", "Distinct hosts. Each counts under the most pressing state of its problems.", 70),                             \
         NUMBER("open", "Seen, and not answered.", 20), NUMBER("back_again", "Seen again after they were marked as fixed.", 2),     \
         NUMBER("fixed", "Marked as handled, and not seen since.", 40), NUMBER("no_longer_seen", "Without a row for 7 days.", 7),   \
-        NUMBER("not_ours", "Marked as not ours.", 1)
+        NUMBER("not_ours", "Marked as not ours.", 1),                                                                              \
+        NUMBER("last_scan", "The open and returned hosts that were seen on the day `scan`.", 15, OPTIONAL),                        \
+        NUMBER("earlier", "The open and returned hosts that were last seen before it.", 7, OPTIONAL)
+#define ORGANISATION_COUNTS                                                                                                        \
+    NUMBER("organisations", "Constituents. Each counts under its most pressing host.", 12, OPTIONAL),                              \
+        NUMBER("organisations_last_scan", "Those with an open host in the last scan.", 5, OPTIONAL),                               \
+        NUMBER("organisations_earlier", "Those whose open hosts were all seen earlier.", 2, OPTIONAL),                             \
+        NUMBER("organisations_no_longer_seen", "Those whose unanswered hosts are no longer seen.", 1, OPTIONAL),                   \
+        NUMBER("organisations_fixed", "Those that have fixed all their hosts.", 4, OPTIONAL)
 
 static const struct api_field hosts_in_fields[] = {
     PROBLEM,
@@ -245,6 +253,7 @@ static const struct api_field sector_fields[] = {
     TEXT("sector", "Its name in the table of constituents.", "health", OPTIONAL),
     FLAG("constituents", "False for the hosts that belong to no constituent."),
     STATE_COUNTS,
+    ORGANISATION_COUNTS,
     {0},
 };
 SHAPE(sector, "WaveSector", "The hosts of one sector.");
@@ -259,7 +268,9 @@ SHAPE(problem, "WaveProblem", "The hosts with one problem.");
 static const struct api_field wave_out_fields[] = {
     TEXT("problem", "What was asked for, in its normal form.", "CVE-2024-21887", OPTIONAL),
     COMPLETE,
+    TIME("scan", "The day of the last scan.", OPTIONAL),
     STATE_COUNTS,
+    ORGANISATION_COUNTS,
     RECORD("days", "From the first day with a row until today; at most 64.", day, MANY),
     RECORD("sectors", "The largest first.", sector, MANY),
     RECORD("problems", "The 50 largest.", problem, MANY),
@@ -400,6 +411,7 @@ static const struct api_field send_out_fields[] = {
     NUMBER("refused", "Those that their member may not get.", 0),
     NUMBER("unread", "Those whose AS number or name cannot be read, and could choose another member.", 0, OPTIONAL),
     NUMBER("disowned", "Those whose member has answered that the host is not its own.", 0, OPTIONAL),
+    NUMBER("future", "Those whose time is more than a day ahead.", 0, OPTIONAL),
     TEXT("columns_left_out", "The columns that go to no member. `columns` sends one, unless it has credentials.", "city, pin",
          UNKEPT),
     NUMBER("others_left_out", "The cells that were left out, because they name another row's host or account.", 0, UNKEPT),

@@ -5,6 +5,7 @@
 #include "node/engine/base/ownlog/statement.h"
 #include "node/engine/base/runtime/rows.h"
 #include "node/engine/base/runtime/runtime.h"
+#include "node/formats/affected/advice_objects.h"
 #include "node/formats/affected/finding_part.h"
 #include "node/formats/stix/comment.h"
 #include "node/formats/stix/request_object.h"
@@ -140,7 +141,7 @@ bool agency_is_basic(const struct engine *engine, const uint8_t agency_id[static
 /* --- sealing --- */
 
 enum level_reach level_reach_of(const struct engine *engine, const struct item *item) {
-    if (bytes_equal_text(item->type, REQUEST_OBJECT_TYPE)) return GOES_TO_FULL;
+    if (bytes_equal_text(item->type, REQUEST_OBJECT_TYPE) || totals_are(item)) return GOES_TO_FULL;
     if (!statement_is(item->type)) return finding_part_is(item) || comment_is(item) ? GOES_TO_FULL : GOES_TO_ALL;
     const struct message_type *message = statement_type(engine, item->type);
     return message ? message->reach : GOES_TO_FULL;

@@ -124,8 +124,9 @@ bool fetched_list_notifies(const struct engine *engine, const struct client *cli
                            enum tlp tlp) {
     char to[FETCHER_TEXT_BYTES];
     const struct fetched_list *list = list_of_client(engine, client, to);
-    if (!list || list->wish.kind != FETCHER_REPORT || list->group.size == 0) return false;
-    return bytes_equal_text(group, to + strlen(GROUP_PREFIX)) && bytes_equal_text(source, list->name) && tlp >= list->wish.tlp;
+    if (!list || list->wish.kind != FETCHER_REPORT || list->agencies.size > 0) return false;
+    return bytes_equal_text(group, list->group.size > 0 ? to + strlen(GROUP_PREFIX) : "") && bytes_equal_text(source, list->name) &&
+           tlp >= list->wish.tlp;
 }
 
 const char *fetched_list_refuses(const struct engine *engine, const struct client *client, const struct ask_publish *ask) {

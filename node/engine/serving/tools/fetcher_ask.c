@@ -64,7 +64,8 @@ static void omitted_put(const struct engine *engine, struct document_rows *notes
 
 /* An address may hold a key, so only `whole` shows more than its origin. */
 static void row_put(const struct engine *engine, struct document_rows *rows, bool whole, bool quotes) {
-    static const char *const kinds[] = {"file", "misp-feed", "taxii", "misp-server", "report", "never-block"};
+    static const char *const kinds[] = {"file", "misp-feed", "taxii", "misp-server", "report", "never-block", "csaf-folder"};
+    static_assert(countof(kinds) == FETCHER_CSAF_FOLDER + 1);
     struct document_rows remarks[3] = {0};
     const char *state = is_running(engine) ? "fetching" : list.failures > 0 ? "failing" : list.checked_ms ? "current" : "new";
     char to[FETCHER_TEXT_BYTES];
@@ -205,8 +206,8 @@ static const char *wish_problem(const struct fetcher_wish *wish, struct bytes to
     if (wish->certificate[0] && !origin.secure) return "a client certificate needs https://";
     if (wish->kind == FETCHER_MISP_SERVER && wish->organisations.count == 0 && !bytes_equal_text(to, LIST_SELF))
         return "partners get a MISP's events in this agency's name, so say with --org whose events those may be";
-    if (wish->kind == FETCHER_REPORT && !bytes_begins(to, "group:"))
-        return "--notify needs the group whose routing table chooses the recipients: --to group:NAME";
+    if (wish->kind == FETCHER_REPORT && !bytes_begins(to, "group:") && !bytes_equal_text(to, LIST_SELF))
+        return "--notify needs the group whose routing table chooses the recipients: --to group:NAME; or --to self";
     if (wish->kind == FETCHER_NEVER_BLOCK && !origin.secure && !origin.loopback) return "an allowlist needs https://";
     if (wish->every_ms < EVERY_MS_MIN && !origin.loopback) return "another machine is asked at most once a minute: raise --every";
     return wish->words.count > FETCHER_WORDS_MAX ? "it has too many options" : NULL;

@@ -115,13 +115,17 @@ enum err hooks_ask_list(struct engine *engine, struct client *client, const stru
     return server_document(client, frame->tag, &document);
 }
 
-enum err hooks_ask_run(struct engine *engine, struct client *client, const struct frame *frame) {
-    const struct ask_named *ask = frame->record;
+uint64_t hooks_run(struct engine *engine, struct bytes name) {
     struct client *process = process_of(engine);
-    if (!process) return server_refuse_as(client, ERR_NOT_FOUND, "hook.none");
-    const struct told_hook told = {++hook_desk_of(engine)->number, ask->name};
+    if (!process) return 0;
+    const struct told_hook told = {++hook_desk_of(engine)->number, name};
     server_record(process, FRAME_ANSWER_HOOK, hook_client_of(process)->tag, told_hook_schema(), &told);
-    return server_counts(client, frame->tag, &told.number, 1);
+    return told.number;
+}
+
+enum err hooks_ask_run(struct engine *engine, struct client *client, const struct frame *frame) {
+    const uint64_t number = hooks_run(engine, ((const struct ask_named *)frame->record)->name);
+    return number != 0 ? server_counts(client, frame->tag, &number, 1) : server_refuse_as(client, ERR_NOT_FOUND, "hook.none");
 }
 
 enum err hooks_ask_attach(struct engine *engine, struct client *client, const struct frame *frame) {

@@ -34,6 +34,8 @@ CLIENT_STATE(hook_client);
 
 void hooks_leave(struct engine *engine, struct client *client); /* call when a client disconnects */
 /* handles FRAME_RELOADED, the parent's report that it has read hooks.yaml again */
+/* Has the hook run now. Returns the number of that run; 0: there is no hook process. */
+uint64_t hooks_run(struct engine *engine, struct bytes name);
 void hooks_reloaded(struct engine *engine, const struct frame *frame);
 
 #endif

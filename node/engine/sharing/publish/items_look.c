@@ -7,6 +7,7 @@
 #include "node/engine/sharing/publish/outdated.h"
 #include "node/engine/sharing/publish/stricter.h"
 #include "node/engine/base/ownlog/exclusion.h"
+#include "node/formats/affected/advice_objects.h"
 #include "node/formats/affected/finding_part.h"
 #include "node/formats/derived.h"
 #include "node/formats/stix/about.h"
@@ -38,6 +39,11 @@ static void kind_judge(const struct publication *publication, const struct item 
     /* Only there do the routing table and the right `findings` bind them. */
     if (finding_part_is(item) && !publication->user.notifies && !shell)
         deny(verdict, FINDING_RULE, "findings are sent as a notification, and not as objects");
+    if (bulletin_is(item) && !publication->user.notifies)
+        deny(verdict, FINDING_RULE,
+             "an alert to constituents stays in the agency, and only `comity alert send` writes or corrects it");
+    if (totals_are(item) && !publication->user.notifies)
+        deny(verdict, FINDING_RULE, "the totals of a wave are counted by the node: see `comity notify wave --to`");
 }
 
 void items_look(struct engine *engine, struct publication *publication, const struct item *item, unsigned flags,

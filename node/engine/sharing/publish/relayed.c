@@ -3,6 +3,7 @@
 #include "node/base/texts.h"
 #include "node/engine/holdings/blocking/claims.h"
 #include "node/formats/stix/correction.h"
+#include "node/formats/stix/flaw.h"
 #include "node/formats/values/stixid.h"
 
 #include <string.h>
@@ -42,7 +43,8 @@ static bool gives_context(struct bytes type) {
 
 /* Comity's own properties tie an object to others of its author, or to a person. These few speak only of the object itself. */
 static void property_note(void *context, struct bytes name, struct bytes before, struct bytes after) {
-    static const char *const harmless[] = {"x_comity_correction", "x_comity_corrected", "x_comity_changed", "x_comity_roles"};
+    static const char *const harmless[] = {"x_comity_correction", "x_comity_corrected", "x_comity_changed",
+                                           "x_comity_roles",      FLAW_EXPLOITED_KEY,   FLAW_FIX_KEY};
     (void)before;
     (void)after;
     *(bool *)context |= bytes_begins(name, "x_comity_") && !among(name, harmless, countof(harmless));

@@ -2,13 +2,17 @@
 """From a foreign sender to a hospital without a node, and its answer all the way back: through a real mail server and Chromium."""
 import email
 import email.policy
+import functools
 import http.client
+import http.server
+import json
 import os
 import re
 import shutil
 import socket
 import ssl
 import sys
+import threading
 import time
 import urllib.parse
 
@@ -29,7 +33,7 @@ class Mailbox:
     """The mail server's handler. It knows no `gone`."""
 
     def __init__(self):
-        self.mails = []
+        self.mails, self.envelopes = [], []
 
     async def handle_RCPT(self, server, session, envelope, address, options):
         if address.startswith("gone@"):
@@ -38,8 +42,21 @@ class Mailbox:
         return "250 OK"
 
     async def handle_DATA(self, server, session, envelope):
+        self.envelopes.append((envelope.mail_from, bool(session.ssl)))
         self.mails.append((envelope.rcpt_tos, email.message_from_bytes(envelope.content, policy=email.policy.default)))
         return "250 OK"
+
+
+def serve(place, cert, relay_port, sender="notices@cert.example"):
+    web.enable(cert)
+    web.configure(cert, "web.second_factor", "optional")
+    cert.portal_port = free_port()
+    cert("config", "set", "constituents.listen", "127.0.0.1:%d" % cert.portal_port)
+    cert("config", "set", "constituents.url", "https://localhost:%d" % cert.portal_port)
+    script = shutil.copy(os.path.join(ROOT, "deploy", "examples", "clients", "mail_constituent.sh"), place.dir)
+    with open(os.path.join(cert.dir, "hooks.yaml"), "w") as file:
+        file.write("version: 1\nhooks:\n  constituents:\n    mail: [%s, 'smtp://127.0.0.1:%d', '%s']\n"
+                   "    runs: [/usr/bin/curl, /usr/bin/cat, /usr/bin/date]\n    network: yes\n" % (script, relay_port, sender))
 
 
 def community(place, relay_port):
@@ -48,15 +65,7 @@ def community(place, relay_port):
     cert.trust(abroad, older)
     for sender in (abroad, older):
         sender.trust(cert)
-    web.enable(cert)
-    web.configure(cert, "web.second_factor", "optional")
-    cert.portal_port = free_port()
-    cert("config", "set", "constituents.listen", "127.0.0.1:%d" % cert.portal_port)
-    cert("config", "set", "constituents.url", "https://localhost:%d" % cert.portal_port)
-    script = shutil.copy(os.path.join(ROOT, "deploy", "examples", "clients", "mail_constituent.sh"), place.dir)
-    with open(os.path.join(cert.dir, "hooks.yaml"), "w") as file:
-        file.write("version: 1\nhooks:\n  constituents:\n    mail: [%s, 'smtp://127.0.0.1:%d', notices@cert.example]\n"
-                   "    runs: [/usr/bin/curl, /usr/bin/cat, /usr/bin/date]\n    network: yes\n" % (script, relay_port))
+    serve(place, cert, relay_port)
     place.start(*nodes, link=False)
     check_equal(cert("constituent", "load", place.path("list.csv", TABLE.encode())).code, 0, "the table is loaded")
     cert("group", "create", "teams")
@@ -208,6 +217,82 @@ def there_and_back(place):
         relay.stop()
         if page:
             page.close()
+
+
+def sources_fetched(place, cert):
+    """A folder of advisories and a scan, from a web server."""
+    today = time.strftime("%Y-%m-%dT00:00:00Z", time.gmtime())
+    flaw = {"cve": "CVE-2031-4711", "product_status": {"known_affected": ["p"]},
+            "first_known_exploitation_dates": [{"date": today, "exploitation_date": today}],
+            "remediations": [{"category": "vendor_fix", "details": "Update to 11.1"}]}
+    document = {"category": "csaf_security_advisory", "csaf_version": "2.1", "title": "Gate", "publisher": {"name": "Maker"},
+                "tracking": {"id": "G-1", "status": "final", "initial_release_date": today, "current_release_date": today}}
+    os.mkdir(os.path.join(place.dir, "site"))
+    place.path("site/g-1.json", json.dumps({"document": document, "vulnerabilities": [flaw]}).encode())
+    place.path("site/changes.csv", ('"g-1.json","%s"\n"old.json","2020-01-01T00:00:00Z"\n' % today).encode())
+    place.path("site/scan.csv", ("timestamp,ip,port,cve\n%s,45.10.0.1,443,cve-2031-4711\n" % today).encode())
+    files = functools.partial(http.server.SimpleHTTPRequestHandler, directory=os.path.join(place.dir, "site"))
+    with http.server.ThreadingHTTPServer(("127.0.0.1", 0), files) as server:
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        site = "http://127.0.0.1:%d/" % server.server_port
+        for words in (("maker", site + "changes.csv", "--tlp", "clear"),
+                      ("scan", site + "scan.csv", "--notify", "--to", "self", "--type", "vulnerable-system")):
+            added = cert("fetch", "add", *words)
+            check_equal(added.code, 0, words[0] + " is fetched", str(added))
+        must(lambda: "exploited" in cert("news").text, 40, "both facts make news", cert.log_tail)
+        server.shutdown()
+
+
+@story
+def advice(place):
+    cert, mailbox, tls = Version(place, "cert.example"), Mailbox(), ssl.create_default_context(ssl.Purpose.CLIENT_AUTH)
+    relay = Controller(mailbox, hostname="127.0.0.1", port=free_port(), server_hostname="relay.example", tls_context=tls)
+    serve(place, cert, relay.port, "CERT Österreich <notices@cert.example>")
+    abroad = Version(place, "abroad.example")
+    cert.trust(abroad)
+    abroad.trust(cert)
+    place.start(cert, abroad, link=False)
+    page = Browser()
+    tls.load_cert_chain(os.path.join(cert.dir, "web.crt"), os.path.join(cert.dir, "web.key"))
+    relay.start()
+    try:
+        cert("group", "create", "teams")
+        cert("group", "add", "teams", abroad.name)
+        must(lambda: abroad("group", "join", "teams").code == 0, 30, "a member joins")
+        page.enter(cert, "anna", "analyst", "--may", "act,share,constituents", "--max-label", "amber+strict")
+        page.open(cert, "#constituents")
+        page.click("Load a table")
+        must(lambda: page.all("dialog input[type=file]"), 20, "the dialog opens")[0].send_keys(place.path("t.csv", TABLE.encode()))
+        page.sees("Added: 2", "45.10.0.0/24")
+        page.click("Load", "dialog")
+        must(lambda: not page.all("dialog[open]") and "Harbour Clinic" in page.text(), 20, "the table is loaded", page.text)
+        sources_fetched(place, cert)
+        page.open(cert, "#wave?problem=CVE-2031-4711")
+        page.sees("Update to 11.1", "Open in the last scan")
+        page.click("Publish our totals")
+        page.click("Count", "dialog")
+        page.click("Publish", "dialog")
+        page.sees("Together", "under 5", "no figures")
+        page.judge("wave-totals")
+        page.click("Write to the affected")
+        page.fill("Text", "Patch <b>Gate</b>\nToday, please.")
+        page.click("Check, and count")
+        page.sees("It goes to one constituent")
+        page.click("Send", "dialog")
+        page.sees("Correct the text")
+        page.judge("advisory")
+        mail = must(lambda: mailbox.mails, 30, "the mail goes at once", cert.log_tail)[0][1]
+        check_equal((set(mailbox.envelopes), mail["From"].addresses[0].display_name),
+                    ({("notices@cert.example", True)}, "CERT Österreich"), "with STARTTLS, and the sender's name")
+        check("Gate" not in mail.as_string(), "it has the link, so not the text")
+        page.driver.get(re.search(r"https://\S+", mail.get_content())[0])
+        page.sees("Patch <b>Gate</b>", "45.10.0.1")
+        page.judge("portal-alert")
+        check("1 have opened" in cert("alert", "status").text, "the visit counts", cert("alert", "status").text)
+        check_equal(page.wrong(), [], "no page did anything wrong")
+    finally:
+        relay.stop()
+        page.close()
 
 
 main()

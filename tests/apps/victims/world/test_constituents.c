@@ -33,7 +33,7 @@ static void test_a_spreadsheet_is_read_as_people_keep_it(void **state) {
              "Stadtwerke;Duty desk;\"Desk <Desk@Werke.example>, it@werke.example\";10.1.0.10 - 10.1.0.20;2001:db8:1::/48;"
              "AS 64500;*.werke.example;energy;Deutsch;call first\n"
              "stadtwerke;;it@werke.example;10.2.0.0/24;;64502.0;;;;\n",
-             "--json"),
+             "--json --join"),
         0);
     assert_non_null(strstr(world_said(world), "\"unread\":\"Contact, Notes\""));
     assert_says(
@@ -53,7 +53,7 @@ static void test_a_load_applies_whole_or_not_at_all(void **state) {
     } faults[] = {
         {"school,10.20.0.0/16,,,,", "both claim 10.20.0.0/16"},
         {"school,,64501,,,", "both claim AS64501"},
-        {"school,10.0.0.0/7,,,,", "line 3: 10.0.0.0/7 is too wide"},
+        {"school,10.0.0.0/7,,,,", "line 3: '10.0.0.0/7' is too wide"},
         {"school,,,com,,", "is too wide"},
         {"school,10.30.1.0/16,,,,", "'10.30.1.0/16' is no address"},
         {"school,school.example,,,,", "'school.example' is no address"},

@@ -276,10 +276,10 @@ static void test_the_index_answers_and_is_made_for_an_old_store(void **state) {
 
     world_must(world, B, "constituent add crane --networks 10.6.0.0/28 --sector works");
     assert_hosts(world, "--constituent port", 135);
-    assert_says(world, B, "notify wave --per sector --csv", "\r\nworks,16,16,0,0,0,0\r\n(no constituent),152,");
+    assert_says(world, B, "notify wave --per sector --csv", "\r\nworks,16,16,0,0,0,0,16,0,1,1,0,0\r\n(no constituent),152,");
     world_must(world, B, "constituent add hoist --networks 10.6.0.0/30 --sector Works");
     assert_hosts(world, "--constituent hoist", 4);
-    assert_says(world, B, "notify wave --per sector --csv", "orks,16,16,0,0,0,0\r\n(no constituent),152,");
+    assert_says(world, B, "notify wave --per sector --csv", "orks,16,16,0,0,0,0,16,0,2,2,0,0\r\n(no constituent),152,");
     days_pass(world, 31);
     world_run(world, 5 * MINUTE);
     for (size_t i = 0; i < countof(INDEX); i++) assert_false(has_rows(world, ROW_RANGE_AS(INDEX[i])));
@@ -317,7 +317,7 @@ static void test_a_wave_counts_what_its_reader_may_see(void **state) {
     seen(world, A, MINUTE, "10.6.0.1,443,," CVE "\n10.9.0.2,443,,CVE-2031-40118", FLAWED " --tlp green");
     world_run(world, SETTLE);
     assert_says(world, B, "notify wave cve-2031-40117 --json", "\"hosts\":3,\"open\":2,\"back_again\":0,\"fixed\":1,");
-    assert_says(world, B, "notify wave " CVE " --per problem --csv", "\r\n" CVE ",vulnerable-system,443,3,2,0,1,0,0\r\n");
+    assert_says(world, B, "notify wave " CVE " --per problem --csv", "\r\n" CVE ",vulnerable-system,443,3,2,0,1,0,0,0,2\r\n");
     assert_says(world, B, "notify wave " CVE " --per sector", "(no constituent)");
     assert_int_equal(said(world, B, "notify wave " CVE " --csv", ",\r\n"), 1); /* yesterday is a gap */
     assert_non_null(strstr(world_said(world), ",3\r\n"));
@@ -337,7 +337,8 @@ static void test_a_wave_counts_what_its_reader_may_see(void **state) {
     /* The mark stands at a row that this user may not see. */
     asker_of_user(&user, world, B, "gil");
     assert_int_equal(asker_do(&user, "notify wave", "{\"problem\":\"" CVE "\"}"), OK);
-    assert_non_null(strstr(asker_said(), "complete=true,hosts=1,open=1,"));
+    assert_non_null(strstr(asker_said(), ",hosts=1,open=1,"));
+    assert_null(strstr(asker_said(), "organisations"));
     assert_null(strstr(asker_said(), "transport")); /* nor may the user see the table */
     assert_int_equal(asker_do(&user, "notify hosts", "{\"constituent\":\"port\"}"), ERR_DENIED);
     assert_int_equal(asker_do(&user, "notify hosts", "{}"), OK);
@@ -350,7 +351,7 @@ static void test_a_wave_counts_what_its_reader_may_see(void **state) {
 }
 
 static bool host_keep(void *chosen, const struct constituent_host *host) {
-    assert_true(bytes_equal_text(host->text, "10.4.0.1") && bytes_equal_text(host->name, "wasp"));
+    assert_true(bytes_equal_text(host->text, "10.4.0.1") && host->name.size == 0);
     *(struct host_problem *)chosen = (struct host_problem){host->host, host->problem};
     return true;
 }

@@ -15,17 +15,6 @@
 
 #define SETTLE (10 * SECOND)
 
-#define assert_has(text, part)                                                                                                     \
-    do {                                                                                                                           \
-        const char *whole = text;                                                                                                  \
-        if (!whole || !strstr(whole, part)) fail_msg("no '%s' in: %s", part, whole ? whole : "(no page)");                         \
-    } while (0)
-#define assert_lacks(text, part)                                                                                                   \
-    do {                                                                                                                           \
-        const char *whole = text;                                                                                                  \
-        if (!whole || strstr(whole, part)) fail_msg("'%s' in: %s", part, whole ? whole : "(no page)");                             \
-    } while (0)
-
 static void report(struct world *world, const char *address, const char *options) {
     char rows[200];
     snprintf(rows, sizeof rows, "seen,ip,port,malware,protocol\n%s,%s,50123,Quiet<b>Loader,sinkproto\n", world_date(world, 0),
@@ -54,10 +43,10 @@ static void test_a_mail_comes_when_there_is_news_and_weekly(void **state) {
     assert_string_equal(portal_mails(world, B, NULL), "");
     report(world, "10.1.0.5", "");
     const char *mails = portal_mails(world, B, NULL);
-    assert_has(mails, "To: it@docks.example\r\n");
-    assert_has(mails, "To: desk@docks.example\r\n");
+    assert_page_has(mails, "To: it@docks.example\r\n");
+    assert_page_has(mails, "To: desk@docks.example\r\n");
     static const char *const secrets[] = {"10.1.0.5", "oader", "infected", "school"};
-    for (size_t i = 0; i < countof(secrets); i++) assert_lacks(mails, secrets[i]);
+    for (size_t i = 0; i < countof(secrets); i++) assert_page_lacks(mails, secrets[i]);
     const struct portal_link first = portal_link_in(mails);
     assert_false(world_holds(world, B, first.text));
 
@@ -66,14 +55,14 @@ static void test_a_mail_comes_when_there_is_news_and_weekly(void **state) {
     world_start(world, B);
     assert_string_equal(portal_mails(world, B, NULL), "");
     world_sleep(world, DAY);
-    assert_has(portal_mails(world, B, NULL), "docks.example");
+    assert_page_has(portal_mails(world, B, NULL), "docks.example");
     /* The daily scan repeats a host, which is no news. */
     for (int day = 1; day <= 7; day++) {
         world_sleep(world, DAY);
         if (day % 3 == 0) report(world, "10.1.0.6", "");
         assert_int_equal(portal_mails(world, B, NULL)[0] != 0, day == 7);
     }
-    assert_has(portal_shown(world, B, first), "10.1.0.6");
+    assert_page_has(portal_shown(world, B, first), "10.1.0.6");
     world_sleep(world, 6 * DAY);
     assert_null(portal_shown(world, B, first));
     world_close(world);
@@ -85,14 +74,87 @@ static void test_a_refused_address_holds_nobody_up(void **state) {
     report(world, "10.1.0.5", "");
     report(world, "10.2.0.5", "");
     const char *mails = portal_mails(world, B, "head@school");
-    assert_has(mails, "it@docks.example");
-    assert_has(mails, "Subject: Sicherheitshinweis\r\n");
+    assert_page_has(mails, "it@docks.example");
+    assert_page_has(mails, "Subject: Sicherheitshinweis\r\n");
     assert_says(world, B, "matter list", "could not mail");
     assert_says(world, B, "constituent list school", "FAILED");
-    assert_string_equal(portal_mails(world, B, NULL), "");
+    const char *again = portal_mails(world, B, "head@school");
+    assert_page_has(again, "head@school");
+    assert_page_lacks(again, "docks");
     world_must(world, B, "constituent edit school --contact office@school.example");
-    assert_has(portal_mails(world, B, NULL), "To: office@school.example");
+    assert_page_has(portal_mails(world, B, NULL), "To: office@school.example");
     assert_silent(world, B, "matter list", "could not mail");
+    world_close(world);
+}
+
+static void test_no_mail_is_lost(void **state) {
+    (void)state;
+    struct world *world = served(8);
+    report(world, "10.1.0.5", "");
+    assert_page_has(portal_mails(world, B, portal_cut_off), "it@docks");
+    world_run(world, SETTLE);
+    world_crash(world, B);
+    world_start(world, B);
+    assert_says(world, B, "constituent list Docks --json", "\"mailed\":null");
+    assert_page_has(portal_mails(world, B, "it@docks"), "desk@docks");
+    const char *mails = portal_mails(world, B, NULL);
+    assert_page_has(mails, "it@docks");
+    assert_page_lacks(mails, "desk@docks");
+    assert_string_equal(portal_mails(world, B, NULL), "");
+    assert_silent(world, B, "matter list", "could not mail");
+    world_close(world);
+}
+
+static void rows_send(struct world *world, const char *header, const char *cells, const char *type) {
+    char rows[400];
+    snprintf(rows, sizeof rows, "seen,%s\n%s,%s\n", header, world_date(world, 0), cells);
+    world_must(world, A, "notify %s --to group:net --type %s", world_file(world, "report.csv", rows), type);
+    world_run(world, SETTLE);
+}
+
+static void test_each_owner_has_its_own_mark(void **state) {
+    (void)state;
+    struct world *world = served(9);
+    world_must(world, B, "constituent add clinic --domains clinic.example");
+    rows_send(world, "ip,domain,cve", "10.2.0.5,www.clinic.example,CVE-2031-1000", "vulnerable-system");
+    assert_says(world, B, "notify wave CVE-2031-1000 --json", "\"organisations_last_scan\":2");
+    assert_says(world, B, "notify wave CVE-2031-1000 --per problem --csv", "vulnerable-system,,1,1,");
+    const struct portal_link school = link_of(world, B, "school"), clinic = link_of(world, B, "clinic");
+    const struct portal_key key = portal_key_of(portal_shown(world, B, school), "10.2.0.5");
+    assert_int_equal(portal_answer(world, B, school, key, false), 1);
+    world_crash(world, B);
+    world_start(world, B);
+    world_run(world, SETTLE);
+    assert_page_has(portal_shown(world, B, school), ",fixed\r\n");
+    assert_page_has(portal_shown(world, B, clinic), ",open\r\n");
+    assert_says(world, A, "notify list --json", "\"handled\":0");
+    assert_int_equal(portal_answer(world, B, clinic, key, false), 1);
+    world_run(world, SETTLE);
+    assert_says(world, A, "notify list --json", "\"handled\":1");
+
+    rows_send(world, "ip,domain,cve", "10.2.0.6,mail.clinic.example,CVE-2031-1000", "vulnerable-system");
+    assert_int_equal(portal_answer(world, B, school, portal_key_of(portal_shown(world, B, school), "10.2.0.6"), true), 1);
+    world_must(world, B, "constituent disowned --json");
+    world_must(world, B, "constituent confirm %s", police_string(world, "id"));
+    world_run(world, SETTLE);
+    assert_page_lacks(portal_shown(world, B, school), "10.2.0.6");
+    assert_page_has(portal_shown(world, B, clinic), "10.2.0.6");
+    assert_silent(world, A, "notify list --json", "\"not_ours\":1");
+    world_close(world);
+}
+
+static void test_the_page_has_urls_and_known_names_only(void **state) {
+    (void)state;
+    struct world *world = served(10);
+    rows_send(world, "ip,url", "10.2.0.5,http://10.2.0.5/kit/a&b", "phishing");
+    rows_send(world, "ip,url", "10.2.0.5,http://10.2.0.5/kit/two", "phishing");
+    rows_send(world, "ip,malware,url", "10.2.0.6,Win.Mirai: call 555 0100,http://sinkhole.example/gate", "infected-system");
+    const char *page = portal_shown(world, B, link_of(world, B, "school"));
+    assert_page_has(page, "/kit/a&#38;b</code>");
+    assert_page_has(page, "/kit/two</code>");
+    assert_page_has(page, ",mirai,");
+    assert_page_lacks(page, "555-0100");
+    assert_page_lacks(page, "sinkhole.example");
     world_close(world);
 }
 
@@ -108,10 +170,10 @@ static void test_the_page_shows_only_what_is_the_constituents(void **state) {
     assert_says(world, B, "notify rows", "10.1.0.8");
     const struct portal_link docks = link_of(world, B, "Docks <&> Co"), school = link_of(world, B, "school");
     const char *page = portal_shown(world, B, docks);
-    assert_has(page, "Docks &#60;&#38;&#62; Co");
-    assert_has(page, ",10.1.0.5,50123,malicious-code,infected-system,");
+    assert_page_has(page, "Docks &#60;&#38;&#62; Co");
+    assert_page_has(page, ",10.1.0.5,50123,malicious-code,infected-system,");
     static const char *const hidden[] = {"10.2.0.5", "10.1.0.7", "10.1.0.8", "sinkhole", "sinkproto", "<b>", "<script"};
-    for (size_t i = 0; i < countof(hidden); i++) assert_lacks(page, hidden[i]);
+    for (size_t i = 0; i < countof(hidden); i++) assert_page_lacks(page, hidden[i]);
 
     /* One constituent's link answers nothing for another. */
     const struct portal_key key = portal_key_of(page, "10.1.0.5");
@@ -119,7 +181,7 @@ static void test_the_page_shows_only_what_is_the_constituents(void **state) {
     assert_int_equal(portal_answer(world, B, school, key, true), 0);
     assert_int_equal(portal_answer(world, B, docks, key, false), 1);
     world_run(world, SETTLE);
-    assert_has(portal_shown(world, B, docks), ",fixed\r\n");
+    assert_page_has(portal_shown(world, B, docks), ",fixed\r\n");
     assert_says(world, A, "notify list --json", "\"handled\":1");
     assert_says(world, B, "ledger show", "Docks <&> Co: 1 fixed");
     int answers = 1;
@@ -135,24 +197,28 @@ static void test_not_ours_waits_for_a_person(void **state) {
     const struct portal_link link = link_of(world, B, "school");
     const struct portal_key key = portal_key_of(portal_shown(world, B, link), "10.2.0.5");
     assert_int_equal(portal_answer(world, B, link, key, true), 1);
+    assert_page_has(portal_shown(world, B, link), "Take that back");
+    assert_int_equal(portal_undo(world, B, link), 1);
+    assert_page_has(portal_shown(world, B, link), "10.2.0.5");
+    assert_int_equal(portal_answer(world, B, link, key, true), 1);
     world_crash(world, B);
     world_start(world, B);
     world_run(world, SETTLE);
-    assert_lacks(portal_shown(world, B, link), "10.2.0.5");
+    assert_page_lacks(portal_shown(world, B, link), "10.2.0.5");
     assert_string_equal(portal_mails(world, B, NULL), "");
     assert_says(world, A, "notify list --json", "\"not_ours\":0");
     assert_says(world, B, "matter list", "not theirs");
     assert_says(world, B, "constituent disowned --json", "\"constituent\":\"school\",\"host\":\"10.2.0.5\"");
     const char *id = police_string(world, "id");
     world_must(world, B, "constituent reject %s", id);
-    assert_has(portal_shown(world, B, link), "10.2.0.5");
+    assert_page_has(portal_shown(world, B, link), "10.2.0.5");
     assert_int_equal(world_ask(world, B, "constituent confirm %s", id), 1);
 
     assert_int_equal(portal_answer(world, B, link, key, true), 1);
     world_must(world, B, "constituent confirm %s", id);
     world_run(world, SETTLE);
     assert_says(world, A, "notify list --json", "\"not_ours\":1");
-    assert_lacks(portal_shown(world, B, link), "10.2.0.5");
+    assert_page_lacks(portal_shown(world, B, link), "10.2.0.5");
     assert_silent(world, B, "matter list", "not theirs");
 
     /* A mended table settles an answer too. */
@@ -161,7 +227,7 @@ static void test_not_ours_waits_for_a_person(void **state) {
     world_must(world, B, "constituent add neighbour --networks 10.2.0.6");
     world_run(world, MINUTE);
     assert_silent(world, B, "matter list", "not theirs");
-    assert_has(portal_shown(world, B, link_of(world, B, "neighbour")), "10.2.0.6");
+    assert_page_has(portal_shown(world, B, link_of(world, B, "neighbour")), "10.2.0.6");
     world_close(world);
 }
 
@@ -223,7 +289,7 @@ static void test_a_change_that_is_undone_revives_no_link_or_token(void **state) 
     world_must(world, second, "token add new --constituent school");
     world_run(world, SETTLE);
     assert_int_equal(rows_ask(world, "new"), OK);
-    assert_has(asker_said(), "10.2.0.5");
+    assert_page_has(asker_said(), "10.2.0.5");
     world_close(world);
 }
 
@@ -237,7 +303,7 @@ static void test_one_node_mails_and_a_theft_ends_the_thiefs_links(void **state) 
     portal_turn_on(world, second);
     report(world, "10.1.0.5", "");
     report(world, "10.2.0.5", "");
-    assert_has(portal_mails(world, B, NULL), "head@school");
+    assert_page_has(portal_mails(world, B, NULL), "head@school");
     world_run(world, SETTLE);
     assert_string_equal(portal_mails(world, second, NULL), "");
     world_must(world, second, "constituent serve");
@@ -257,8 +323,8 @@ static void test_one_node_mails_and_a_theft_ends_the_thiefs_links(void **state) 
     asker_close(&script);
     world_run(world, MINUTE);
     const struct portal_link indirect = portal_link_in(portal_mails(world, B, NULL));
-    assert_has(portal_shown(world, B, direct), "10.2.0.5");
-    assert_has(portal_shown(world, B, indirect), "10.1.0.5");
+    assert_page_has(portal_shown(world, B, direct), "10.2.0.5");
+    assert_page_has(portal_shown(world, B, indirect), "10.1.0.5");
 
     assert_int_equal(sscanf(strstr(world_must(world, second, "status"), "node "), "node %32s", id), 1);
     world_stop(world, second);
@@ -275,6 +341,9 @@ int main(void) {
     const struct CMUnitTest tests[] = {world_test(test_a_mail_comes_when_there_is_news_and_weekly),
                                        world_test(test_a_refused_address_holds_nobody_up),
                                        world_test(test_the_page_shows_only_what_is_the_constituents),
+                                       world_test(test_no_mail_is_lost),
+                                       world_test(test_each_owner_has_its_own_mark),
+                                       world_test(test_the_page_has_urls_and_known_names_only),
                                        world_test(test_not_ours_waits_for_a_person),
                                        world_test(test_a_link_ends_for_good),
                                        world_test(test_a_change_that_is_undone_revives_no_link_or_token),

@@ -61,11 +61,11 @@ static int teardown(void **state) {
     "show,person status,whole holds,known limits,known corrections,"                                                               \
     "own passphrase,dossier gather,dossier list,dossier values,dossier value,week,publication list,publication show,"              \
     "dossier sorted,dossier objects,dossier export,news list,news count,news read,comment list,topic list,"                        \
-    "news ended,objection list,notify list,notify status,notify rows,notify wave,notify hosts,"
+    "news ended,objection list,notify list,notify status,notify rows,notify wave,notify hosts,notify flaw,"
 #define FOR_ANALYSTS                                                                                                               \
     "look readers,why,peers,links,work,partners,group list,group show,request list,permission list,held list,held values,reach "   \
     "partners,reach object,backup show,reach probe,group directory,who,whole show,whole permissions,known requests,"               \
-    "notify routes,notify review,"
+    "notify routes,notify review,notify count,notify preview,notify totals,"
 #define FOR_OFFICERS "fetch list,ledger newest,nodes verify,"
 
 /* The requests that the network-facing processes may make, for themselves and for their users. */
@@ -84,7 +84,7 @@ static const struct {
     {BY_LIVE, ",page,watch,held,live clients,"},
     {BY_CLIENT, ",take,taken,subscription show,"},
     {BY_HOOKS, ",watch,hook attach,hook tell,"},
-    {BY_HOOK, ",constituent mail,constituent mail failed,blocklist,take,taken,subscription add,subscription show,matter "
+    {BY_HOOK, ",constituent mail,constituent mail done,blocklist,take,taken,subscription add,subscription show,matter "
               "list,matter show,misp feed,news list,news "
               "read,parcel next,parcel put,parcel settle,"},
     {BY_READER, FOR_READERS},
@@ -99,7 +99,7 @@ static const char not_for_logins[] =
     ",groups,keep,kept,markings,layouts,held,hook attach,hook tell,user self,user logout,user salt,user login,user welcome,"
     "user passphrase,factor offer,factor enrol,factor show,own passphrase,misp search,"
     "sso offer,sso begin,sso finish,sso found,sso next,sso token,fetch done,parcel next,privacy preview,"
-    "constituent page,constituent answer,constituent mail,constituent mail failed,"
+    "constituent page,constituent answer,constituent mail,constituent mail done,"
     "key begin,key resume,key end,privacy erase,";
 
 static bool listed(const char *names, const char *name) {

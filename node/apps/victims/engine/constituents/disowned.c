@@ -111,6 +111,17 @@ enum err disowned_note(struct engine *engine, uint64_t constituent, const struct
     return err;
 }
 
+size_t disowned_undo(struct engine *engine, uint64_t constituent) {
+    struct hashtable *all = waiting_all(engine);
+    const size_t before = all->count;
+    struct store_batch *batch = store_batch_new(engine->store);
+    for (size_t slot = 0; slot < all->capacity; slot++)
+        for (struct waiting *row; (row = hashtable_at(all, slot)) && row->constituent == constituent;)
+            waiting_drop(engine, batch, row);
+    store_commit(engine->store, batch, 0);
+    return before - all->count;
+}
+
 /* Calls `look` once for each constituent that has answers waiting. It sets `found` in those whose host it meets. */
 static enum err constituents_each(struct looking *looking, enum err (*look)(struct looking *looking)) {
     struct hashtable *all = waiting_all(looking->engine), done = {0};

@@ -27,5 +27,7 @@ bool disowned_waits(const struct engine *engine, uint64_t constituent, uint64_t 
 enum err disowned_sum_without(struct engine *engine, uint64_t constituent, struct constituent_sum *out);
 /* Notes the answer for those of the chosen hosts that the constituent has, and commits that. */
 enum err disowned_note(struct engine *engine, uint64_t constituent, const struct host_problem *chosen, size_t count, size_t *noted);
+/* Takes back all its answers that wait, and commits that. Returns how many. */
+size_t disowned_undo(struct engine *engine, uint64_t constituent);
 
 #endif

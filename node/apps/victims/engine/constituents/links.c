@@ -7,8 +7,9 @@
 #include "node/engine/base/runtime/rows.h"
 #include "node/engine/base/runtime/runtime.h"
 
-#define LINK_BYTES   32
-#define POST_NUMBERS 7
+#define LINK_BYTES            32
+#define POST_NUMBERS          9
+#define POST_NUMBERS_RELEASED 7 /* of 0.7.0, whose `failed` stood for all contacts */
 
 enum { LINK_OWNER, LINK_STAMP, LINK_UNTIL, LINK_NUMBERS };
 
@@ -16,12 +17,15 @@ enum { LINK_OWNER, LINK_STAMP, LINK_UNTIL, LINK_NUMBERS };
 
 static enum err post_load(void *context, const struct stored_row *row) {
     struct cursor in = cursor_of(row->value);
-    if (row->value.size != POST_NUMBERS * sizeof(uint64_t)) return ERR_CORRUPT;
+    const size_t count = row->value.size / sizeof(uint64_t);
+    if (row->value.size % sizeof(uint64_t) != 0 || (count != POST_NUMBERS && count != POST_NUMBERS_RELEASED)) return ERR_CORRUPT;
     struct constituent_post *post = hashtable_put(context, sizeof *post, row->numbers[0]);
     if (!post) return ERR_MEMORY;
-    uint64_t *const fields[POST_NUMBERS] = {&post->stamp,     &post->contact, &post->unlinked, &post->node,
-                                            &post->mailed_ms, &post->owed,    &post->failed};
-    for (size_t i = 0; i < POST_NUMBERS; i++) *fields[i] = cursor_u64(&in);
+    uint64_t *const fields[POST_NUMBERS] = {&post->stamp, &post->contact, &post->unlinked, &post->node,  &post->mailed_ms,
+                                            &post->owed,  &post->failed,  &post->pending,  &post->due_ms};
+    for (size_t i = 0; i < count; i++) *fields[i] = cursor_u64(&in);
+    if (count == POST_NUMBERS_RELEASED) post->owed |= post->failed;
+    if (count == POST_NUMBERS_RELEASED) post->due_ms = post->mailed_ms;
     return OK;
 }
 
@@ -33,8 +37,8 @@ enum err constituent_links_load(struct engine *engine) {
 void constituent_links_free(struct engine *engine) { hashtable_free(&constituent_links_of(engine)->posts); }
 
 void constituent_post_put(struct store_batch *batch, const struct constituent_post *post) {
-    const uint64_t numbers[POST_NUMBERS] = {post->stamp,     post->contact, post->unlinked, post->node,
-                                            post->mailed_ms, post->owed,    post->failed};
+    const uint64_t numbers[POST_NUMBERS] = {post->stamp, post->contact, post->unlinked, post->node,  post->mailed_ms,
+                                            post->owed,  post->failed,  post->pending,  post->due_ms};
     rows_put_numbers(batch, ROW_KEY(ROW_CONSTITUENT_MAIL, post->id), numbers, POST_NUMBERS);
 }
 
@@ -50,6 +54,7 @@ static bool post_follow(struct constituent_post *post, struct engine *engine, co
                                       .unlinked = unlinked,
                                       .node = node,
                                       .mailed_ms = post->contact == contact ? post->mailed_ms : 0,
+                                      .due_ms = post->contact == contact && post->pending == 0 ? post->due_ms : 0,
                                       .owed = 1};
     return true;
 }
@@ -86,14 +91,13 @@ static bool link_lasts(uint64_t until_ms, uint64_t now_ms) {
     return now_ms < until_ms && until_ms <= now_ms + (LINK_DAYS + 1) * DAY_MS;
 }
 
-static struct row_key link_key(const uint8_t secret[static LINK_BYTES]) {
-    uint8_t hash[HASH_BYTES];
+static struct row_key link_key(uint8_t hash[static HASH_BYTES], const uint8_t secret[static LINK_BYTES]) {
     hash_of(hash, "comity-constituent-link", bytes_of(secret, LINK_BYTES), bytes_of(NULL, 0));
     return ROW_KEY(ROW_CONSTITUENT_LINK, hash);
 }
 
-struct constituent_post *constituent_link_make(struct buf *url, struct engine *engine, struct store_batch *batch,
-                                               const struct constituent *row) {
+struct constituent_post *constituent_link_make(struct buf *url, uint8_t hash[static HASH_BYTES], struct engine *engine,
+                                               struct store_batch *batch, const struct constituent *row) {
     uint8_t secret[LINK_BYTES];
     char text[2 * LINK_BYTES + 1];
     struct constituent_post *post = hashtable_put(&constituent_links_of(engine)->posts, sizeof *post, row->id);
@@ -102,7 +106,7 @@ struct constituent_post *constituent_link_make(struct buf *url, struct engine *e
     constituent_post_put(batch, post);
     random_bytes(&engine->random, secret, sizeof secret);
     const uint64_t numbers[LINK_NUMBERS] = {row->id, post->stamp, engine_wall_ms(engine) + LINK_DAYS * DAY_MS};
-    rows_put_numbers(batch, link_key(secret), numbers, LINK_NUMBERS);
+    rows_put_numbers(batch, link_key(hash, secret), numbers, LINK_NUMBERS);
     hex_encode(text, bytes_of(secret, sizeof secret));
     buf_put_format(url, "%s/?link=%s", engine->settings.portal_url, text);
     secret_wipe(secret, sizeof secret);
@@ -114,7 +118,7 @@ enum err constituent_link_open(const struct constituent **out, struct engine *en
     uint8_t secret[LINK_BYTES];
     uint64_t numbers[LINK_NUMBERS] = {0};
     if (link.size != 2 * LINK_BYTES || !hex_decode(secret, sizeof secret, link)) return ERR_NOT_FOUND;
-    const enum err err = rows_get_numbers(engine->store, link_key(secret), numbers, LINK_NUMBERS, NULL);
+    const enum err err = rows_get_numbers(engine->store, link_key((uint8_t[HASH_BYTES]){}, secret), numbers, LINK_NUMBERS, NULL);
     if (err != OK) return err;
     const struct constituent_post *post = constituent_post_find(engine, numbers[LINK_OWNER]);
     *out = constituent_find(engine, numbers[LINK_OWNER]);
@@ -130,8 +134,9 @@ enum err constituents_ask_link(struct engine *engine, struct client *client, con
     if (!row) return err;
     if (!engine->settings.portal_url[0]) return server_refuse_as(client, ERR_DENIED, "constituent.no-page");
     struct store_batch *batch = store_batch_new(engine->store);
-    err = constituent_link_make(&url, engine, batch, row) ? OK : ERR_MEMORY;
+    err = constituent_link_make(&url, (uint8_t[HASH_BYTES]){}, engine, batch, row) ? OK : ERR_MEMORY;
     store_commit(engine->store, batch, 0);
+    if (err == OK) engine_settle(engine); /* the link may be opened at once */
     if (err == OK)
         err = reply(client, frame, KEY("link", bytes_of_buf(&url)), KEY("until_ms", engine_wall_ms(engine) + LINK_DAYS * DAY_MS));
     return err;

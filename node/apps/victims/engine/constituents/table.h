@@ -8,6 +8,7 @@
 #define NODE_CONSTITUENTS_TABLE_H
 
 #include "node/apps/victims/requests.h"
+#include "node/base/hashtable.h"
 #include "node/engine/base/policy/constituents.h"
 
 struct client;
@@ -47,6 +48,7 @@ enum err constituents_distinct(const struct constituents *table, struct client *
 struct constituents_upload {
     struct constituents table;
     size_t bytes;
+    struct hashtable joined; /* the ids of those that are made of rows with different contacts */
 };
 CLIENT_STATE(constituents_upload);
 void constituents_upload_left(struct engine *engine, struct client *client);

@@ -4,13 +4,12 @@
 #include "node/engine/sharing/exchange/reply.h"
 #include "node/engine/base/runtime/answer.h"
 #include "node/engine/base/runtime/runtime.h"
+#include "node/formats/json/document.h"
 
 #include <stdlib.h>
 #include <strings.h>
 
 #define PAGE_BYTES (512 * 1024)
-
-static const char *const MAILERS[] = {[MAILER_NONE] = "", [MAILER_HERE] = "here", [MAILER_ELSEWHERE] = "elsewhere"};
 
 static void row_put(struct buf *out, struct engine *engine, const struct constituent *row) {
     const struct constituent_post *post = constituent_post_find(engine, row->id);
@@ -75,7 +74,7 @@ enum err constituents_ask_list(struct engine *engine, struct client *client, con
         rows.count++;
     }
     err = reply(client, frame, KEY("constituents", &rows), KEY("cursor", at < count ? at : 0), KEY("total", count),
-                KEY("mailer", MAILERS[constituent_mailer(engine)]));
+                KEY("mailer", constituent_mailer_name(engine)), KEY("off", constituent_mails_off(engine)));
     buf_free(&rows.values);
     free(found);
     return err;
@@ -116,7 +115,10 @@ enum err constituents_ask_set(struct engine *engine, struct client *client, cons
         err = server_refuse_as(client, ERR_EXISTS, "constituent.exists", WITH(name, row.name));
     if (err == OK) err = row_fits(constituents_of(engine), client, &row);
     if (err == OK) err = change_commit(engine, client, row.id, &row);
+    SCOPED struct buf more = {};
+    document_map(&more, KEY("off", constituent_mails_off(engine)));
     if (err == OK) row_put(&document, engine, &row);
+    if (err == OK) document.failed |= document_merge(&document, bytes_of_buf(&more)) != OK;
     arena_free(&arena);
     return err == OK ? server_document(client, frame->tag, &document) : err;
 }

@@ -8,6 +8,7 @@
 #include "node/formats/affected/host_state.h"
 
 struct engine;
+struct hashtable;
 
 /* Its views are valid during the visit. */
 struct constituent_host {
@@ -16,8 +17,9 @@ struct constituent_host {
     enum host_state state;
     uint64_t news_ms;          /* when the row arrived that made it new, or brought it back */
     struct bytes text;         /* the address, or else the name */
-    struct bytes name;         /* of the problem: letters, digits and hyphens; may be empty */
+    struct bytes name;         /* of the problem, if it is a CVE number or a known name; else empty */
     const struct finding *row; /* the newest: time, type and port. Its other cells are the sender's, and must not be shown */
+    struct bytes urls;         /* the pages at this host that its rows name, a line each */
 };
 
 /* Visits each host and problem once, in all states and in no useful order, and at most `most` of them: open and returned ones go
@@ -35,12 +37,17 @@ typedef bool constituent_host_skips(void *context, uint64_t host);
 enum err constituent_hosts_sum(struct engine *engine, uint64_t constituent, constituent_host_skips *skips, void *context,
                                struct constituent_sum *out);
 
+/* Adds the hashtable_hash of the name, the type and the class of each problem that it has or has fixed. */
+enum err constituent_hosts_problems(struct engine *engine, uint64_t constituent, constituent_host_skips *skips, void *context,
+                                    struct hashtable *out);
+
 struct host_problem {
     uint64_t host;
     uint32_t problem;
 };
 /* Marks the rows of these hosts and problems in the agency's name, which tells their senders, and commits that. FINDING_NOT_OURS
-   takes all problems of the host. What the constituent does not have is passed over. `*marked`: how many of `chosen` it has. */
+   takes all problems of the host. What the constituent does not have is passed over. `*marked`: how many of `chosen` it has.
+   Where another constituent has a row too, the answer is this one's alone until both have answered (owner_marks.h). */
 enum err constituent_hosts_mark(struct engine *engine, uint64_t constituent, const struct host_problem *chosen, size_t count,
                                 enum finding_state state, size_t *marked);
 

@@ -6,6 +6,7 @@
 #include "node/formats/text/blanks.h"
 #include "node/formats/text/fold.h"
 
+#include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -47,6 +48,7 @@ enum err finding_filter_open(struct finding_filter *out, struct client *client, 
     out->words = words.size > 0 ? arena_copy(&out->arena, words) : words;
     free(made);
     if (out->words.size != words.size) return ERR_MEMORY;
+    out->whole = words.size > 0 && address_ipv4((uint8_t[ADDRESS_IPV6_BYTES]){}, out->words);
     while (type->name && !type_fits(type, choice->type)) type++;
     if (choice->type.size > 0 && !type->name) return server_refuse_as(client, ERR_FORMAT, "notify.type");
     if (choice->about.size > 0 && !route_scope_read(&out->about, choice->about, &out->arena))
@@ -102,12 +104,21 @@ static bool type_has(const char *name, struct bytes words) {
            (fold(spaced, sizeof spaced, bytes_of_text(name), false) && contains(bytes_of_text(spaced), words));
 }
 
-static bool has_words(const struct finding *row, struct bytes words) {
+static bool has_address(struct bytes text, struct bytes address) {
+    for (size_t at = 0, end = address.size; end <= text.size; at++, end++)
+        if (memcmp(text.data + at, address.data, address.size) == 0 && (at == 0 || !isdigit(text.data[at - 1])) &&
+            (end == text.size || !isdigit(text.data[end])))
+            return true;
+    return false;
+}
+
+static bool has_words(const struct finding *row, struct bytes words, bool whole) {
+    bool (*const has)(struct bytes, struct bytes) = whole ? has_address : contains;
     char address[ADDRESS_TEXT_BYTES] = "";
     if (row->address.size > 0) address_text(address, row->address);
     for (size_t i = 0; i < row->column_count; i++)
-        if (contains(row->columns[i].value, words)) return true;
-    return contains(bytes_of_text(address), words) || contains(row->name, words) || contains(row->account, words) ||
+        if (has(row->columns[i].value, words)) return true;
+    return has(bytes_of_text(address), words) || has(row->name, words) || has(row->account, words) ||
            has_code(row, address, words) || type_has(row->type->name, words) || type_has(row->type->class_name, words);
 }
 
@@ -143,5 +154,5 @@ bool finding_filter_takes(const struct finding_filter *filter, const struct find
            (choice->rows.count == 0 || hashtable_find(&filter->ids, hashtable_hash(bytes_of_text(id)))) &&
            (choice->type.size == 0 || type_fits(row->type, choice->type)) &&
            (choice->about.size == 0 || is_about(row, row->name, &filter->about)) &&
-           (filter->words.size == 0 || has_words(row, filter->words));
+           (filter->words.size == 0 || has_words(row, filter->words, filter->whole));
 }

@@ -18,6 +18,7 @@ struct finding_filter {
     const struct finding_choice *choice;
     struct route_scope about;
     struct bytes words; /* the choice's, without blanks around them, and folded to one case */
+    bool whole;         /* `words` are an address, which is no part of a longer one */
     bool limited;       /* a row must also be the constituent's, or about one of `within` */
     const struct engine *engine;
     uint64_t constituent;

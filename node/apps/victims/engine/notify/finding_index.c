@@ -113,13 +113,22 @@ void finding_index_free(struct engine *engine) {
     free(index->parts);
 }
 
+const uint8_t *finding_sender(const struct engine *engine, const struct object_view *view) {
+    const struct indexed_part *part = agency_is_own(engine, view->author) ? part_find(engine, view->cursor) : nullptr;
+    const struct notification *whole = part ? hashtable_find(&notifications_of(engine)->table, part->notification) : nullptr;
+    return whole ? whole->author : view->author;
+}
+
+/* Release 0.7.0 filed a row under its first constituent alone, so its stamps must not count as current. */
+uint64_t finding_index_generation(const struct engine *engine) { return 3 * constituents_of(engine)->generation; }
+
 bool indexed_is_current(const struct engine *engine, const struct indexed_part *part, bool owners) {
-    return part->stamp.kind != 0 && (!owners || part->stamp.generation == constituents_of(engine)->generation);
+    return part->stamp.kind != 0 && (!owners || part->stamp.generation == finding_index_generation(engine));
 }
 
 uint64_t finding_index_current_before(const struct engine *engine) {
     const struct finding_index *index = finding_index_of(engine);
-    return index->generation != constituents_of(engine)->generation || index->retry_ms != 0 ? 0 : index->next;
+    return index->generation != finding_index_generation(engine) || index->retry_ms != 0 ? 0 : index->next;
 }
 
 bool finding_index_complete(const struct engine *engine) {

@@ -10,6 +10,7 @@
 
 #include "node/apps/victims/engine/notify/finding_terms.h"
 #include "node/apps/victims/engine/notify/notifications.h"
+#include "node/apps/victims/engine/notify/owner_marks.h"
 #include "node/formats/affected/finding_part.h"
 #include "node/store/row_key.h"
 
@@ -51,15 +52,17 @@ struct finding_index {
     uint64_t generation; /* of the table of constituents, when `next` was set back for it */
     uint64_t retry_ms;   /* monotonic time at which damaged parts are tried again; 0: there is none */
     bool written;        /* a turn's batch may still be on its way */
+    struct owner_marks owners;
 };
 MODULE_STATE(finding_index);
 
-/* One row with one of its problems. Under a network, an AS number or a domain, an entry has only `row` and `span`. */
+/* One row with one of its problems and one of its constituents; the entries of its further constituents follow directly. Under a
+   network, an AS number or a domain, an entry has only `row` and `span`. */
 struct finding_entry {
     size_t row;
     struct finding_span span;
     uint64_t host;  /* its term */
-    uint64_t owner; /* the first of its constituents; 0: none */
+    uint64_t owner; /* 0: none */
     uint64_t seen_ms;
     uint32_t problem, essence;
 };
@@ -86,6 +89,10 @@ const struct indexed_part *finding_index_part(const struct engine *engine, uint6
 static inline struct row_mark indexed_mark(const struct indexed_part *part, size_t row) {
     return part->marks && row < part->count ? part->marks[row] : (struct row_mark){0};
 }
+/* The agency that has reported a stored part's rows. That is its author, but for the rest of a partner's part (finding_rest.h). */
+const uint8_t *finding_sender(const struct engine *engine, const struct object_view *view);
+/* Stands for the table of constituents, and for the way in which their rows are filed. */
+uint64_t finding_index_generation(const struct engine *engine);
 /* Does the index have the part's rows? With `owners`: also under today's constituents? */
 bool indexed_is_current(const struct engine *engine, const struct indexed_part *part, bool owners);
 /* All parts in front of this cursor are current. */

@@ -115,6 +115,7 @@ struct looking {
     const struct finding_entry *entry;
     struct host_history history;
     bool repeat;
+    bool of_owner; /* only the rows of the entry's constituent count */
 };
 
 /* Only parts of the same kind count, or a matter's number would betray rows that its reader may not see. */
@@ -127,19 +128,21 @@ static bool earlier_note(void *context, struct posting posting) {
     for (size_t i = 0; i < turn->earlier.count; i++) counts &= posting.part->mark != turn->replaced[i];
     while (posting_next(&posting, &entry)) {
         looking->repeat |= entry.essence == looking->entry->essence;
-        if (counts && entry.problem == looking->entry->problem)
+        if (counts && entry.problem == looking->entry->problem && (!looking->of_owner || entry.owner == looking->entry->owner))
             host_history_add(&looking->history, entry.seen_ms, posting.part->arrived_ms, indexed_mark(posting.part, entry.row));
     }
     return true;
 }
 
-static enum err news_note(struct turn *turn, const struct finding_entry *entry) {
+/* Clears *answered unless somebody has said "fixed" of this host and problem. */
+static enum err news_note(struct turn *turn, const struct finding_entry *entry, bool *answered) {
     const uint64_t arrived_ms = turn->part->arrived_ms;
     struct looking looking = {.turn = turn, .entry = entry};
     struct pair *pair = hashtable_put(&turn->pairs, sizeof *pair, entry->host ^ entry->problem ^ turn->stamp.kind);
     const enum err err = pair ? postings_each(turn->engine, ROW_FINDINGS_BY, entry->host, 0, earlier_note, &looking) : ERR_MEMORY;
     if (err != OK) return err;
     if (pair->history.arrived_ms == 0 || turn->earlier.count > 0) pair->history = looking.history;
+    *answered &= host_history_fixed(&looking.history);
     const enum host_news news = host_news_of(&pair->history, entry->seen_ms, arrived_ms);
     host_history_add(&pair->history, entry->seen_ms, arrived_ms, indexed_mark(turn->part, entry->row));
     turn->stamp.returned += news == HOST_RETURNED && !row_set_has(&turn->stamp.news, entry->row);
@@ -154,13 +157,31 @@ static void answer_add(struct turn *turn, size_t row, struct row_mark mark) {
         buf_put_raw(&turn->answers, &answer, sizeof answer);
 }
 
+/* A report may come days after its scan. A row that was seen before each of its constituents said "fixed" of each of its problems
+   is handled, as of that answer. */
+static enum err late_note(struct turn *turn, const struct finding *row, struct finding_entry entry, size_t name_count) {
+    const uint64_t *owners;
+    const size_t owner_count = constituents_of_row(turn->engine, row, &owners);
+    uint64_t fixed_ms = UINT64_MAX;
+    for (size_t i = 0; i < name_count * MAX(owner_count, 1); i++) {
+        struct looking looking = {.turn = turn, .entry = &entry, .of_owner = owner_count > 0};
+        entry.problem = finding_problem_key(turn->engine, row, &turn->names[i % name_count]);
+        entry.owner = owner_count > 0 ? owners[i / name_count] : 0;
+        const enum err err = postings_each(turn->engine, ROW_FINDINGS_BY, entry.host, 0, earlier_note, &looking);
+        if (err != OK || !host_history_fixed(&looking.history) || looking.history.fixed_ms < row->seen_ms) return err;
+        fixed_ms = MIN(fixed_ms, looking.history.fixed_ms);
+    }
+    answer_add(turn, entry.row, row_mark_of(fixed_ms, FINDING_HANDLED));
+    return OK;
+}
+
 /* A row that is indexed for the first time. If this agency has disowned its host, the sender hears that again. */
 static enum err first_note(struct turn *turn, const struct finding_entry *entry) {
     struct row_mark said;
     const enum err known = hashtable_note(&turn->essences, entry->host ^ entry->essence);
     if (known == ERR_MEMORY) return known;
     if (known == ERR_EXISTS) row_set_add(&turn->stamp.repeats, entry->row);
-    const uint64_t key = disowned_key(turn->engine, turn->view->author, turn->engine->agency_id, entry->host);
+    const uint64_t key = disowned_key(turn->engine, finding_sender(turn->engine, turn->view), turn->engine->agency_id, entry->host);
     const enum err err = disowning_get(&turn->disowning, turn->engine, key, &said);
     if (err == OK && said.state == FINDING_NOT_OURS) answer_add(turn, entry->row, said);
     return err;
@@ -193,33 +214,38 @@ static enum err row_file(struct turn *turn, size_t index, const struct finding *
                                   .host = host,
                                   .owner = owner_count > 0 ? owners[0] : 0,
                                   .seen_ms = row->seen_ms,
-                                  .essence = finding_essence_key(engine, turn->view->author, row)};
+                                  .essence = finding_essence_key(engine, finding_sender(turn->engine, turn->view), row)};
+    const size_t answers = turn->answers.size;
     enum err err = first ? first_note(turn, &entry) : OK;
+    bool answered = first && turn->answers.size == answers && turn->earlier.count == 0;
     turn->stamp.newest_ms = MAX(turn->stamp.newest_ms, row->seen_ms);
-    for (size_t i = 0; i < owner_count; i++) turn->stamp.owners += finding_term_owner(engine, owners[i]) * (2 * index + 1);
+    for (size_t i = 0; i < owner_count; i++) turn->stamp.owners += finding_term_owner(engine, owners[i]) * (2 * index + 1) + i;
     for (size_t i = finding_terms_of_row(scopes, engine, row); i-- > 0;) file(turn, scopes[i], false, ENTRY_PLACE_BYTES, &entry);
     for (const struct problem_name *name = turn->names; err == OK && name < turn->names + name_count; name++) {
         entry.problem = finding_problem_key(engine, row, name);
-        file(turn, host, false, ENTRY_BYTES, &entry);
-        for (size_t i = 0; i < owner_count; i++) file(turn, finding_term_owner(engine, owners[i]), false, ENTRY_BYTES, &entry);
-        file(turn, finding_term_type(engine, row->type), true, ENTRY_BYTES, &entry);
-        if (name->text[0]) file(turn, finding_term_name(engine, name), true, ENTRY_BYTES, &entry);
-        if (first) err = news_note(turn, &entry);
+        for (size_t i = 0; i < MAX(owner_count, 1); i++) {
+            entry.owner = owner_count > 0 ? owners[i] : 0;
+            file(turn, host, false, ENTRY_BYTES, &entry);
+            if (entry.owner != 0) file(turn, finding_term_owner(engine, entry.owner), false, ENTRY_BYTES, &entry);
+            file(turn, finding_term_type(engine, row->type), true, ENTRY_BYTES, &entry);
+            if (name->text[0]) file(turn, finding_term_name(engine, name), true, ENTRY_BYTES, &entry);
+        }
+        if (first) err = news_note(turn, &entry, &answered);
     }
-    return err;
+    return err == OK && answered ? late_note(turn, row, entry, name_count) : err;
 }
 
 static uint64_t kind_of(const struct engine *engine, const struct object_view *view) {
     uint8_t facts[AGENCY_ID_BYTES + 9] = {(uint8_t)view->item.tlp};
     put_be64(facts + 1, view->item.marks.size > 0 ? store_id_mark(engine->store, view->item.marks) : 0);
-    memcpy(facts + 9, view->author, AGENCY_ID_BYTES);
+    memcpy(facts + 9, finding_sender(engine, view), AGENCY_ID_BYTES);
     return store_id_mark(engine->store, bytes_of(facts, sizeof facts)) | 1;
 }
 
 static void stamp_begin(struct turn *turn) {
     const struct finding_span columns = finding_reader_span(&turn->reader, &turn->view->item, FINDING_SPAN_COLUMNS);
     turn->stamp.kind = kind_of(turn->engine, turn->view);
-    turn->stamp.generation = constituents_of(turn->engine)->generation;
+    turn->stamp.generation = finding_index_generation(turn->engine);
     turn->stamp.owners = 0;
     turn->stamp.columns = (uint64_t)columns.at << 32 | columns.size;
     finding_reader_earlier(&turn->reader, &turn->earlier);
@@ -230,7 +256,7 @@ static void stamp_begin(struct turn *turn) {
 
 static enum err claim_note(struct turn *turn, size_t row, uint64_t host) {
     const struct row_mark mark = indexed_mark(turn->part, row);
-    const uint64_t key = disowned_key(turn->engine, turn->view->author, turn->reader.head.to, host);
+    const uint64_t key = disowned_key(turn->engine, finding_sender(turn->engine, turn->view), turn->reader.head.to, host);
     uint8_t entry[ENTRY_BYTES];
     if (turn->part->ours && (mark.state == FINDING_NOT_OURS || mark.state == FINDING_OPEN)) {
         if (turn->claims.size == 0) buf_put_u8(&turn->claims, ENTRY_BYTES);
@@ -311,8 +337,8 @@ static bool needs_work(const struct engine *engine, const struct indexed_part *p
 static struct indexed_part *work_find(struct engine *engine) {
     struct finding_index *index = finding_index_of(engine);
     const bool again = index->retry_ms != 0 && engine_monotonic_ms(engine) >= index->retry_ms;
-    if (again || index->generation != constituents_of(engine)->generation) index->next = index->retry_ms = 0;
-    index->generation = constituents_of(engine)->generation;
+    if (again || index->generation != finding_index_generation(engine)) index->next = index->retry_ms = 0;
+    index->generation = finding_index_generation(engine);
     if (index->next == UINT64_MAX) return NULL;
     struct indexed_part *part = finding_index_from(engine, index->next), *end = finding_index_end(engine);
     while (part < end && !needs_work(engine, part)) part++;

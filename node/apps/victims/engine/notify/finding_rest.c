@@ -1,5 +1,10 @@
 #include "node/apps/victims/engine/notify/finding_rest.h"
 
+#include "gossip/records/recall.h"
+#include "node/apps/victims/engine/notify/finding_index.h"
+#include "node/base/texts.h"
+#include "node/engine/base/runtime/rows.h"
+#include "node/engine/holdings/recall/ends/ending.h"
 #include "node/engine/holdings/objects/object.h"
 #include "node/engine/holdings/objects/register.h"
 #include "node/engine/base/ownlog/exclusion.h"
@@ -13,6 +18,7 @@
 
 struct resting {
     const struct item *part;
+    const struct finding_origin *origin; /* null: the part is an own one */
     struct finding_reader reader;
     struct item rest;
     struct buf text;
@@ -26,7 +32,7 @@ static const struct item *rest_of(struct resting *resting, struct bytes places, 
     strcpy(resting->id, FINDING_PART_TYPE "--");
     request_object_uuid(resting->id + strlen(resting->id), hash);
     buf_clear(&resting->text);
-    finding_rest_write(&resting->text, &resting->reader, resting->part, resting->id, places, words);
+    finding_rest_write(&resting->text, &resting->reader, resting->part, resting->id, places, words, resting->origin);
     resting->rest = *resting->part;
     resting->rest.id = bytes_of_text(resting->id);
     resting->rest.text = bytes_of_buf(&resting->text);
@@ -74,14 +80,16 @@ static enum err rest_put(struct buf *records, struct engine *engine, struct rest
     return subject_told(erased, rest) ? OK : record_put(records, engine, rest, resting->reader.head.to);
 }
 
-static void rest_make(struct buf *records, struct engine *engine, const struct item *part, struct subject_asked erased) {
+static void rest_make(struct buf *records, struct engine *engine, const struct item *part, const struct finding_origin *origin,
+                      struct subject_asked erased) {
     if (lifetime_over(part, engine_wall_ms(engine))) return;
     struct resting *resting = calloc(1, sizeof *resting);
     records->failed |= !resting;
     if (!resting) return;
     resting->part = part;
+    resting->origin = origin;
     enum err err = finding_reader_open(&resting->reader, part);
-    if (err == OK && register_recalled(engine, resting->reader.head.notification) == ERR_NOT_FOUND)
+    if (err == OK && (origin || register_recalled(engine, resting->reader.head.notification) == ERR_NOT_FOUND))
         err = rest_put(records, engine, resting, erased);
     records->failed |= err == ERR_MEMORY;
     finding_reader_free(&resting->reader);
@@ -90,8 +98,65 @@ static void rest_make(struct buf *records, struct engine *engine, const struct i
 }
 
 void finding_rest(struct buf *records, struct engine *engine, const struct arrived *part, struct subject_asked erased) {
-    if (!finding_part_is(part->item)) return;
-    if (!part->head ||
-        (agency_is_own(engine, part->head->agency_id) && !object_ended(engine, part->head, part->cursor, part->item)))
-        rest_make(records, engine, part->item, erased);
+    const struct page_head *head = part->head;
+    if (!finding_part_is(part->item) || (head && object_ended(engine, head, part->cursor, part->item))) return;
+    const struct indexed_part *indexed = head ? finding_index_part(engine, part->cursor) : nullptr;
+    if (!head || agency_is_own(engine, head->agency_id)) {
+        rest_make(records, engine, part->item, nullptr, erased);
+    } else if (indexed && indexed->ours) {
+        struct finding_origin origin = {.block = head->seq, .index = head->item_first + (part->cursor - head->cursor)};
+        memcpy(origin.agency_id, head->agency_id, AGENCY_ID_BYTES);
+        memcpy(origin.node_id, head->node_id, NODE_ID_BYTES);
+        rest_make(records, engine, part->item, &origin, erased);
+    }
+}
+
+/* --- following the original --- */
+
+enum { ORIGIN_NODE, ORIGIN_BLOCK, ORIGIN_INDEX, ORIGIN_NUMBERS };
+
+void finding_rest_note(struct engine *engine, struct store_batch *batch, uint64_t cursor, const struct finding_origin *origin) {
+    const uint64_t numbers[] = {store_id_mark(engine->store, bytes_of(origin->node_id, NODE_ID_BYTES)), origin->block,
+                                origin->index};
+    rows_put_numbers(batch, ROW_KEY(ROW_FINDINGS_REST, cursor), numbers, ORIGIN_NUMBERS);
+}
+
+struct following {
+    struct store_batch *batch;
+    const struct recall *recall;
+    uint64_t node;
+    struct buf ended; /* cursors */
+};
+
+/* A recall of the block's other objects moves the original into a replacement. */
+static enum err rest_follow(void *context, const struct stored_row *row) {
+    struct following *following = context;
+    const struct recall *recall = following->recall;
+    uint64_t numbers[ORIGIN_NUMBERS];
+    if (row->value.size != sizeof numbers) return ERR_CORRUPT;
+    for (size_t i = 0; i < ORIGIN_NUMBERS; i++) numbers[i] = get_be64(row->value.data + 8 * i);
+    if (numbers[ORIGIN_NODE] != following->node || numbers[ORIGIN_BLOCK] != recall->block) return OK;
+    if (recall_marked(recall, (uint32_t)numbers[ORIGIN_INDEX])) {
+        buf_put_u64(&following->ended, row->numbers[0]);
+    } else if (recall->replacement != 0) {
+        numbers[ORIGIN_BLOCK] = recall->replacement;
+        numbers[ORIGIN_INDEX] = recall_index_behind(recall, (uint32_t)numbers[ORIGIN_INDEX]);
+        rows_put_numbers(following->batch, row->key, numbers, ORIGIN_NUMBERS);
+    }
+    return buf_result(&following->ended);
+}
+
+void finding_rest_recalled(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, const struct recall *recall) {
+    struct following following = {batch, recall, store_id_mark(engine->store, bytes_of(node_id, NODE_ID_BYTES)), {}};
+    const enum err err = rows_load(engine->store, ROW_RANGE(ROW_FINDINGS_REST), rest_follow, &following);
+    if (err != OK) engine_notice(engine, "findings that an erasure has left may outlast their recall: %s", err_text(err));
+    for (size_t at = 0; at + 8 <= following.ended.size; at += 8) {
+        struct object_view view;
+        char id[ITEM_ID_BYTES_MAX + 1];
+        if (object_view_at(engine, &view, get_be64(following.ended.data + at)) != OK) continue;
+        text_cut_copy(id, sizeof id, view.item.id);
+        ending_add(engine, batch, bytes_of_text(id), view.item.modified_ms, RECALL_BY_AUTHOR,
+                   bytes_of_text("its sender has recalled it"));
+    }
+    buf_free(&following.ended);
 }

@@ -150,7 +150,8 @@ static bool twin_note(void *context, struct posting posting) {
 /* ERR_EXISTS: it is a repeat. */
 static enum err repeat_check(struct scan *scan, const struct indexed_part *part, size_t index, const struct finding *row) {
     if (scan->only.number != 0 || !part->ours || (part->stamp.kind != 0 && !row_set_has(&part->stamp.repeats, index))) return OK;
-    struct twin_search search = {scan, index, finding_essence_key(scan->engine, scan->view.author, row), false};
+    struct twin_search search = {scan, index, finding_essence_key(scan->engine, finding_sender(scan->engine, &scan->view), row),
+                                 false};
     const uint64_t host = finding_term_host(scan->engine, finding_host(row));
     const enum err err = postings_each(scan->engine, ROW_FINDINGS_BY, host, 0, twin_note, &search);
     return err == OK && search.found ? ERR_EXISTS : err;
@@ -183,7 +184,8 @@ static enum err part_scan(struct scan *scan, size_t first) {
     const struct notification *whole = part ? hashtable_find(&notifications_of(scan->engine)->table, part->notification) : NULL;
     const struct planned_row *planned = plan_first(scan), *end = plan_end(scan);
     enum err err = OK;
-    if (!whole || !is_of_sender(scan, scan->view.author) || !finding_sight_part(&scan->sight, &scan->view)) return OK;
+    if (!whole || !is_of_sender(scan, finding_sender(scan->engine, &scan->view)) || !finding_sight_part(&scan->sight, &scan->view))
+        return OK;
     while (planned < end && planned->cursor < part->cursor) planned++;
     if (planned == end || planned->span.size == 0) return whole_scan(scan, part, first);
     scan->reader.head.notification = whole->number;
@@ -228,7 +230,7 @@ static bool row_put(struct scan *scan, const struct finding *row, size_t index, 
     for (size_t i = 0; i < row->column_count; i++)
         document_row(&columns, KEY("name", row->columns[i].name), KEY("value", row->columns[i].value));
     document_row(&scan->out, KEY("id", id), KEY("notification", notification),
-                 KEY_IF(!scan->filter.limited, KEY("agency", AGENCY(scan->engine, scan->view.author))),
+                 KEY_IF(!scan->filter.limited, KEY("agency", AGENCY(scan->engine, finding_sender(scan->engine, &scan->view)))),
                  KEY("to", AGENCY(scan->engine, head->to)), KEY("tlp", tlp_name(scan->view.item.tlp)),
                  KEY("state", finding_state_name(state)), KEY("received_ms", scan->view.head.arrived_ms),
                  KEY("seen_ms", row->seen_ms), KEY("class", row->type->class_name), KEY("type", row->type->name),
@@ -292,7 +294,7 @@ static enum err mark_turn(struct engine *engine, struct client *client, struct f
         scan->state = ask.state;
         err = scan_turn(scan, marking->after);
     }
-    if (err == OK) err = marks_say(scan);
+    if (err == OK && !marking->counts) err = marks_say(scan);
     if (err == OK) {
         marking->after = scan->next;
         marking->marked += scan->answers.size / sizeof(struct row_answer);
@@ -313,7 +315,7 @@ static enum err mark_go_on(struct engine *engine, struct client *client) {
     buf_free(&marking->request);
     if (err == OK) err = notifications_count(engine); /* the matter follows at once */
     if (err != OK) return err;
-    document_map(&document, KEY("marked", marking->marked), KEY("matched", marking->matched));
+    document_map(&document, KEY_IF(!marking->counts, KEY("marked", marking->marked)), KEY("matched", marking->matched));
     return server_document(client, client->tag, &document);
 }
 
@@ -323,6 +325,18 @@ enum err finding_rows_ask_mark(struct engine *engine, struct client *client, con
     server_later(client, frame->tag, mark_go_on);
     engine_wake_at(engine, 0);
     return OK;
+}
+
+enum err finding_rows_ask_count(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_notify_count *ask = frame->record;
+    struct finding_marking *marking = finding_marking_of(client);
+    finding_rows_left(engine, client);
+    marking->counts = true;
+    const enum err err =
+        ask_notify_mark_write(&marking->request, &(struct ask_notify_mark){ask->id, ask->from, ask->choice, FINDING_OPEN});
+    if (err == OK) server_later(client, frame->tag, mark_go_on);
+    engine_wake_at(engine, 0);
+    return err;
 }
 
 void finding_rows_left(struct engine *engine, struct client *client) {

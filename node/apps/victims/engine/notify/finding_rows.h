@@ -9,6 +9,7 @@
 struct finding_marking {
     struct buf request;
     uint64_t after, marked, matched;
+    bool counts; /* it is a "notify count", and changes nothing */
 };
 CLIENT_STATE(finding_marking);
 void finding_rows_left(struct engine *engine, struct client *client);

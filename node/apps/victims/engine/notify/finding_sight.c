@@ -51,8 +51,9 @@ enum finding_doubt finding_doubt_of(const struct engine *engine, const uint8_t a
 
 bool finding_sight_part(const struct finding_sight *sight, const struct object_view *view) {
     struct marks marks;
-    if (sight->vouched && (marks_decode(&marks, view->item.marks) != OK || (sight->plain && (marks.personal || marks.police)) ||
-                           finding_doubt_of(sight->sight.engine, view->author, marks.group) != FINDINGS_VOUCHED))
+    if (sight->vouched &&
+        (marks_decode(&marks, view->item.marks) != OK || (sight->plain && (marks.personal || marks.police)) ||
+         finding_doubt_of(sight->sight.engine, finding_sender(sight->sight.engine, view), marks.group) != FINDINGS_VOUCHED))
         return false;
     return !view->via && sight_allows(&sight->sight, view);
 }

@@ -176,6 +176,25 @@ static bool go_together(const struct saying *a, const struct saying *b) {
     return a->notification == b->notification && a->answer.mark.at_ms == b->answer.mark.at_ms;
 }
 
+/* The sender knows the rows of a recipient's rest (finding_rest.h) only as those of the original. */
+static bool original_put(struct buf *marked, const struct item *rest, struct bytes states) {
+    struct finding_reader reader = {};
+    struct finding_earlier earlier = {};
+    uint8_t there[FINDINGS_ROWS_MAX] = {FINDING_UNSAID};
+    size_t size = 0;
+    marked->failed |= finding_reader_open(&reader, rest) != OK;
+    if (!marked->failed) finding_reader_earlier(&reader, &earlier);
+    const struct finding_replaced *original = &earlier.list[earlier.count > 0 ? earlier.count - 1 : 0];
+    for (size_t i = 0; earlier.count > 0 && i < states.size && i < reader.count; i++) {
+        if (original->places[i] >= FINDINGS_ROWS_MAX) continue;
+        there[original->places[i]] = states.data[i];
+        size = MAX(size, original->places[i] + 1u);
+    }
+    if (size > 0) (void)findings_marked_write(marked, &(struct findings_marked){original->id, bytes_of(there, size)});
+    finding_reader_free(&reader);
+    return size > 0;
+}
+
 /* Makes one statement of the first answers, and moves *next behind them. */
 static enum err statement_say(struct engine *engine, struct store_batch *batch, const struct saying **next,
                               const struct saying *end) {
@@ -194,6 +213,8 @@ static enum err statement_say(struct engine *engine, struct store_batch *batch, 
         if (object_view_at(engine, &view, cursor) != OK) continue;
         (void)findings_marked_write(&marked, &(struct findings_marked){view.item.id, bytes_of(states, size)});
         count++;
+        if (agency_is_own(engine, view.author) && !agency_is_own(engine, finding_sender(engine, &view)))
+            count += original_put(&marked, &view.item, bytes_of(states, size));
     }
     *next = each;
     struct notification *notification = hashtable_find(&notifications_of(engine)->table, first->notification);

@@ -1,12 +1,13 @@
 #include "node/apps/victims/engine/notify/host_survey.h"
 
+#include "node/apps/victims/engine/notify/owner_marks.h"
 #include "node/engine/base/runtime/rows.h"
 #include "node/engine/base/runtime/runtime.h"
 #include "node/store/read_failures.h"
 
 #include <sys/param.h>
 
-#define PAIRS_MAX    390000 /* their table has 55 MB */
+#define PAIRS_MAX    390000 /* their table has 59 MB */
 #define TURN_ENTRIES 100000 /* a posting costs as much as POSTING_COST more */
 #define POSTING_COST 10
 
@@ -37,6 +38,7 @@ void host_survey_of_host(struct host_survey *survey, const struct engine *engine
 }
 
 void host_survey_of_constituent(struct host_survey *survey, const struct engine *engine, uint64_t constituent) {
+    survey->owner = constituent;
     term_add(survey, (struct term){finding_term_owner(engine, constituent), TERM_BY});
 }
 
@@ -69,7 +71,9 @@ struct turn {
     size_t cost;
 };
 
-static uint64_t pair_key(const struct finding_entry *entry) { return entry->host ^ (uint64_t)entry->problem * 0x9e3779b97f4a7c15u; }
+static uint64_t pair_key(const struct host_survey *survey, const struct finding_entry *entry) {
+    return entry->host ^ (uint64_t)entry->problem * 0x9e3779b97f4a7c15u ^ (survey->by_owner ? entry->owner << 1 : 0);
+}
 
 static void range_halve(struct host_survey *survey) {
     const uint64_t last = survey->first + (~survey->shrunk - survey->first) / 2;
@@ -79,17 +83,19 @@ static void range_halve(struct host_survey *survey) {
             hashtable_remove(&survey->pairs, pair);
 }
 
-static bool pair_add(struct host_survey *survey, const struct indexed_part *part, const struct finding_entry *entry) {
-    struct surveyed *pair = hashtable_put(&survey->pairs, sizeof *pair, pair_key(entry));
+static bool pair_add(struct host_survey *survey, const struct indexed_part *part, const struct finding_entry *entry, bool further) {
+    struct surveyed *pair = hashtable_put(&survey->pairs, sizeof *pair, pair_key(survey, entry));
     if (!pair) return false;
-    const uint64_t day = MIN(entry->seen_ms / DAY_MS, survey->today), arrived_ms = part->arrived_ms;
+    const uint64_t day = entry->seen_ms / DAY_MS, arrived_ms = part->arrived_ms;
     if (pair->news_ms == 0 || row_set_has(&part->stamp.news, entry->row)) pair->news_ms = MAX(pair->news_ms, arrived_ms);
-    if (survey->today - day < SURVEY_DAYS) pair->days |= UINT64_C(1) << (survey->today - day);
+    pair->scan_day = MAX(pair->scan_day, (uint32_t)MIN(day, arrived_ms / DAY_MS));
+    if (day <= arrived_ms / DAY_MS && survey->today - day < SURVEY_DAYS) pair->days |= UINT64_C(1) << (survey->today - day);
     host_history_add(&pair->history, entry->seen_ms, arrived_ms, indexed_mark(part, entry->row));
     if (entry->seen_ms < pair->seen_ms) return true;
     pair->host = entry->host;
     pair->problem = entry->problem;
     pair->owner = entry->owner;
+    pair->further = further;
     pair->seen_ms = entry->seen_ms;
     pair->cursor = part->cursor;
     pair->span = entry->span;
@@ -107,7 +113,8 @@ static bool claim_add(struct host_survey *survey, uint64_t host, struct row_mark
 static bool posting_take(void *context, struct posting posting) {
     struct turn *turn = context;
     struct host_survey *survey = turn->survey;
-    struct finding_entry entries[32];
+    struct finding_entry entries[32], last = {.row = SIZE_MAX};
+    const uint64_t arrived_day = posting.part->arrived_ms / DAY_MS;
     survey->cursor = posting.part->cursor;
     turn->paused = turn->cost >= TURN_ENTRIES;
     if (turn->paused) return false;
@@ -115,23 +122,39 @@ static bool posting_take(void *context, struct posting posting) {
     if (!finding_sight_indexed(turn->sight, &survey->verdicts, posting.part)) return true;
     while (posting.entries.size > 0 && !turn->failed) {
         size_t count = 0;
-        while (count < countof(entries) && posting_next(&posting, &entries[count]))
+        while (count < countof(entries) && posting_next(&posting, &entries[count])) {
+            const uint64_t day = entries[count].seen_ms / DAY_MS;
+            uint64_t *newest = day <= arrived_day ? &survey->scan_day : &survey->ahead_day;
+            if (!turn->claims_only) *newest = MAX(*newest, MIN(day, arrived_day));
             if (entries[count].host >= survey->first && entries[count].host <= ~survey->shrunk)
-                hashtable_prefetch(&survey->pairs, pair_key(&entries[count++]));
-        for (const struct finding_entry *entry = entries; entry < entries + count; entry++)
-            turn->failed |= !claim_add(survey, entry->host, indexed_mark(posting.part, entry->row)) ||
-                            (!turn->claims_only && !pair_add(survey, posting.part, entry));
+                hashtable_prefetch(&survey->pairs, pair_key(survey, &entries[count++]));
+        }
+        for (const struct finding_entry *entry = entries; entry < entries + count; last = *entry++) {
+            const bool further = entry->row == last.row && entry->problem == last.problem;
+            turn->failed |=
+                !claim_add(survey, entry->host, indexed_mark(posting.part, entry->row)) ||
+                (!turn->claims_only && (survey->by_owner || !further) && !pair_add(survey, posting.part, entry, further));
+        }
     }
     while (survey->pairs.count > (survey->pairs_max ? survey->pairs_max : PAIRS_MAX) && survey->first < ~survey->shrunk)
         range_halve(survey);
     return !turn->failed;
 }
 
-static void states_derive(struct host_survey *survey, uint64_t now_ms) {
-    static const struct host_claim unclaimed;
+/* The pair of one constituent also has that one's own marks. */
+static void states_derive(struct host_survey *survey, const struct engine *engine) {
+    const uint64_t now_ms = engine_wall_ms(engine);
+    if (survey->scan_day == 0) survey->scan_day = survey->ahead_day;
     for (struct surveyed *pair = NULL; (pair = hashtable_each(&survey->pairs, pair));) {
-        const struct claim *claim = hashtable_find(&survey->claims, pair->host);
-        pair->state = (uint8_t)host_state_of(&pair->history, claim ? &claim->claim : &unclaimed, now_ms);
+        const struct claim *held = hashtable_find(&survey->claims, pair->host);
+        const uint64_t owner = survey->by_owner ? pair->owner : survey->owner;
+        struct host_claim claim = held ? held->claim : (struct host_claim){};
+        const uint64_t fixed_ms = owner_mark_ms(engine, (struct owned){owner, pair->host, pair->problem});
+        const uint64_t disowned_ms = owner_mark_ms(engine, (struct owned){owner, pair->host, OWNER_DISOWNS});
+        pair->history.fixed_ms = MAX(pair->history.fixed_ms, fixed_ms);
+        claim.disowned_ms = MAX(claim.disowned_ms, disowned_ms);
+        const bool waits = survey->waits && survey->waits(engine, owner, pair->host);
+        pair->state = (uint8_t)(waits ? HOST_NOT_OURS : host_state_of(&pair->history, &claim, now_ms));
     }
 }
 
@@ -155,7 +178,7 @@ enum err host_survey_turn(struct host_survey *survey, const struct finding_sight
     }
     if (err == OK) err = store_read_since(engine->store, mark);
     survey->passed = err == OK && survey->term_at == count;
-    if (survey->passed) states_derive(survey, engine_wall_ms(engine));
+    if (survey->passed) states_derive(survey, engine);
     return err;
 }
 

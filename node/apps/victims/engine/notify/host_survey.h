@@ -22,6 +22,8 @@ struct surveyed {
     uint64_t cursor; /* of the row with the latest time */
     struct finding_span span;
     uint32_t problem;
+    uint32_t scan_day;  /* the latest day of a row, but none behind that of its arrival */
+    bool further;       /* `owner` is not the first constituent of the last row */
     uint8_t row, state; /* `state` is an enum host_state, once the pass is over */
 };
 
@@ -33,6 +35,12 @@ struct host_survey {
     uint64_t first, shrunk; /* of the range: its first term, and the complement of its last */
     uint64_t today;
     size_t pairs_max; /* 0: the usual number */
+    bool by_owner;    /* a host and problem of two constituents is a pair for each */
+    uint64_t owner;   /* of host_survey_of_constituent */
+    /* Has the constituent said "not ours" of the host, which waits for a person? Null: such hosts count. */
+    bool (*waits)(const struct engine *engine, uint64_t constituent, uint64_t host);
+    /* The day of the last scan; 0: there is no row. A row that is dated after its arrival sets it only for want of another. */
+    uint64_t scan_day, ahead_day;
     bool passed;
     struct hashtable pairs; /* struct surveyed */
     struct hashtable claims, verdicts;

@@ -2,7 +2,7 @@
 
 #include "node/apps/victims/requests.h"
 #include "node/engine/base/ledger/ledger.h"
-#include "node/apps/victims/engine/notify/host_survey.h"
+#include "node/apps/victims/engine/notify/host_tally.h"
 #include "node/engine/holdings/objects/register.h"
 #include "node/engine/base/policy/constituents.h"
 #include "node/engine/base/runtime/commonplace.h"
@@ -13,41 +13,17 @@
 #include <sys/param.h>
 
 #define PROBLEMS_SHOWN 50
-#define PROBLEMS_MAX   100000 /* a sender chooses their names */
 #define PAGE_PAIRS     1000
 #define WAIT_MS        15000 /* for an index that is behind */
-
-struct line {
-    uint64_t key, hosts, states[HOST_STATE_COUNT];
-};
-
-struct problem_line {
-    struct line line;
-    struct surveyed sample;
-};
-
-struct sector_line {
-    struct line line;
-    uint64_t owner; /* one of its constituents; 0: the hosts without one */
-};
-
-/* A host counts under the most pressing state of its problems. */
-struct host_line {
-    uint64_t host, owner, days, seen_ms;
-    uint8_t state;
-};
 
 struct waving {
     struct buf request;
     struct ask_notify_hosts ask; /* points into `request` */
     struct problem_name problem;
     uint64_t constituent;
-    struct host_survey survey;
-    uint64_t wait_ms; /* monotonic; 0: the survey has begun */
+    struct host_tally tally; /* a list of hosts uses only its survey */
+    uint64_t wait_ms;        /* monotonic; 0: the survey has begun */
     bool complete;
-    struct line all;
-    uint64_t days[SURVEY_DAYS];
-    struct hashtable problems, sectors;
     struct finding_reader reader;
 };
 
@@ -57,9 +33,7 @@ void host_waves_left(struct engine *engine, struct client *client) {
     host_question_of(client)->waving = NULL;
     if (!waving) return;
     buf_free(&waving->request);
-    host_survey_free(&waving->survey);
-    hashtable_free(&waving->problems);
-    hashtable_free(&waving->sectors);
+    host_tally_free(&waving->tally);
     finding_reader_free(&waving->reader);
     free(waving);
 }
@@ -88,17 +62,17 @@ static enum err begin(struct engine *engine, struct client *client, const struct
     if (err == OK) err = finding_index_settle(engine);
     if (err != OK) return err;
     if (named)
-        host_survey_of_constituent(&waving->survey, engine, waving->constituent);
+        host_survey_of_constituent(&waving->tally.survey, engine, waving->constituent);
     else
-        waving->problem = host_survey_of_problem(&waving->survey, engine, ask->problem);
-    waving->survey.first = ask->after << 16;
+        waving->problem = host_survey_of_problem(&waving->tally.survey, engine, ask->problem);
+    waving->tally.survey.first = ask->after << 16;
     waving->wait_ms = engine_monotonic_ms(engine) + WAIT_MS;
     server_later(client, frame->tag, go_on);
     engine_wake_at(engine, 0);
     return OK;
 }
 
-static enum err turn_take(struct finding_sight *sight, struct engine *engine, struct client *client) {
+static enum err turn_take(struct finding_sight *sight, struct engine *engine, struct client *client, bool counts) {
     struct waving *waving = host_question_of(client)->waving;
     enum err err = sight_take(sight, engine, client);
     if (err == OK && waving->wait_ms != 0) {
@@ -108,89 +82,54 @@ static enum err turn_take(struct finding_sight *sight, struct engine *engine, st
         waving->wait_ms = 0;
         err = finding_index_settle(engine);
     }
-    return err == OK ? host_survey_turn(&waving->survey, sight) : err;
+    if (err != OK) return err;
+    return counts ? host_tally_turn(&waving->tally, sight) : host_survey_turn(&waving->tally.survey, sight);
 }
 
 /* --- the wave --- */
 
-static void line_count(struct line *line, uint8_t state) {
-    line->hosts++;
-    line->states[state]++;
-}
-
-static bool pair_count(struct waving *waving, struct hashtable *hosts, const struct surveyed *pair) {
-    const uint64_t key = hashtable_hash(bytes_of((const uint8_t *)&pair->problem, sizeof pair->problem));
-    struct problem_line *problem = waving->problems.count < PROBLEMS_MAX ? hashtable_put(&waving->problems, sizeof *problem, key)
-                                                                         : hashtable_find(&waving->problems, key);
-    struct host_line *host = hashtable_put(hosts, sizeof *host, pair->host);
-    if (!host || (!problem && waving->problems.count < PROBLEMS_MAX)) return false;
-    if (problem && pair->cursor > problem->sample.cursor) problem->sample = *pair;
-    if (problem) line_count(&problem->line, pair->state);
-    host->state = host->seen_ms == 0 ? pair->state : MIN(host->state, pair->state);
-    host->days |= pair->days;
-    if (pair->seen_ms > host->seen_ms) host->owner = pair->owner;
-    host->seen_ms = MAX(host->seen_ms, pair->seen_ms);
-    return true;
-}
-
-/* Sectors are typed by hand, so they are compared as names are: "Health" is "health". The line has the spelling of the owner with
-   the highest id, whatever the order of the hosts. */
-static bool host_count(struct engine *engine, struct waving *waving, const struct host_line *host) {
-    const struct constituent *owner = host->owner != 0 ? constituent_find(engine, host->owner) : NULL;
-    struct sector_line *sector = hashtable_put(&waving->sectors, sizeof *sector, owner ? constituent_id(owner->sector) | 2 : 1);
-    if (!sector) return false;
-    if (owner) sector->owner = MAX(sector->owner, owner->id);
-    line_count(&sector->line, host->state);
-    line_count(&waving->all, host->state);
-    for (uint64_t days = host->days; days != 0; days &= days - 1) waving->days[__builtin_ctzll(days)]++;
-    return true;
-}
-
-static enum err pass_count(struct engine *engine, struct waving *waving) {
-    struct hashtable hosts = {0};
-    bool good = hashtable_reserve(&hosts, sizeof(struct host_line), waving->survey.pairs.count);
-    for (const struct surveyed *pair = NULL; good && (pair = hashtable_each(&waving->survey.pairs, pair));)
-        good = pair_count(waving, &hosts, pair);
-    for (const struct host_line *host = NULL; good && (host = hashtable_each(&hosts, host));)
-        good = host_count(engine, waving, host);
-    hashtable_free(&hosts);
-    return good ? OK : ERR_MEMORY;
-}
-
 #define LINE_KEYS(line)                                                                                                            \
     KEY("hosts", (line)->hosts), KEY("open", (line)->states[HOST_OPEN]), KEY("back_again", (line)->states[HOST_BACK]),             \
         KEY("fixed", (line)->states[HOST_FIXED]), KEY("no_longer_seen", (line)->states[HOST_GONE]),                                \
-        KEY("not_ours", (line)->states[HOST_NOT_OURS])
+        KEY("not_ours", (line)->states[HOST_NOT_OURS]), KEY("last_scan", (line)->last_scan),                                       \
+        KEY("earlier", (line)->states[HOST_OPEN] + (line)->states[HOST_BACK] - (line)->last_scan)
+#define ORGANISATION_KEYS(shown, counts)                                                                                           \
+    KEY_IF(shown,                                                                                                                  \
+           KEY("organisations", (counts)[RANK_SCAN] + (counts)[RANK_EARLIER] + (counts)[RANK_GONE] + (counts)[RANK_FIXED])),       \
+        KEY_IF(shown, KEY("organisations_last_scan", (counts)[RANK_SCAN])),                                                        \
+        KEY_IF(shown, KEY("organisations_earlier", (counts)[RANK_EARLIER])),                                                       \
+        KEY_IF(shown, KEY("organisations_no_longer_seen", (counts)[RANK_GONE])),                                                   \
+        KEY_IF(shown, KEY("organisations_fixed", (counts)[RANK_FIXED]))
 
 static int largest_first(const void *a, const void *b) {
-    const struct line *x = a, *y = b;
+    const struct tally_line *x = a, *y = b;
     return x->hosts != y->hosts ? (x->hosts < y->hosts) - (x->hosts > y->hosts) : (x->key > y->key) - (x->key < y->key);
 }
 
 /* Appends the table's rows, which begin with a line. */
 static void lines_sort(struct buf *out, const struct hashtable *table) {
-    for (const struct line *line = NULL; (line = hashtable_each(table, line));) buf_put_raw(out, line, table->row_bytes);
+    for (const struct tally_line *line = NULL; (line = hashtable_each(table, line));) buf_put_raw(out, line, table->row_bytes);
     if (out->data && !out->failed) qsort(out->data, table->count, table->row_bytes, largest_first);
 }
 
 static void days_put(struct document_rows *rows, const struct waving *waving) {
     size_t count = SURVEY_DAYS;
-    while (count > 0 && waving->days[count - 1] == 0) count--;
+    while (count > 0 && waving->tally.days[count - 1] == 0) count--;
     while (count-- > 0)
-        document_row(rows, KEY("day_ms", (waving->survey.today - count) * DAY_MS),
-                     KEY_IF(waving->days[count] > 0, KEY("hosts", waving->days[count])));
+        document_row(rows, KEY("day_ms", (waving->tally.survey.today - count) * DAY_MS),
+                     KEY_IF(waving->tally.days[count] > 0, KEY("hosts", waving->tally.days[count])));
 }
 
 static void sectors_put(struct document_rows *rows, const struct engine *engine, const struct waving *waving) {
-    const struct sector_line *others = hashtable_find(&waving->sectors, 1);
+    const struct sector_line *others = hashtable_find(&waving->tally.sectors, SECTOR_OF_NOBODY);
     SCOPED struct buf lines = {0};
-    lines_sort(&lines, &waving->sectors);
+    lines_sort(&lines, &waving->tally.sectors);
     for (size_t at = 0; at < lines.size; at += sizeof(struct sector_line)) {
         const struct sector_line *sector = (const struct sector_line *)(void *)(lines.data + at);
         const struct constituent *owner = constituent_find(engine, sector->owner);
         if (sector->owner != 0)
             document_row(rows, KEY("sector", owner ? owner->sector : bytes_of(NULL, 0)), KEY("constituents", (bool)true),
-                         LINE_KEYS(&sector->line));
+                         LINE_KEYS(&sector->line), ORGANISATION_KEYS(true, sector->organisations));
     }
     if (others) document_row(rows, KEY("sector", ""), KEY("constituents", (bool)false), LINE_KEYS(&others->line));
     rows->values.failed |= lines.failed;
@@ -198,7 +137,7 @@ static void sectors_put(struct document_rows *rows, const struct engine *engine,
 
 static enum err problems_put(struct document_rows *rows, const struct finding_sight *sight, struct waving *waving) {
     SCOPED struct buf lines = {0};
-    lines_sort(&lines, &waving->problems);
+    lines_sort(&lines, &waving->tally.problems);
     enum err err = buf_result(&lines);
     for (size_t at = 0; err == OK && at < lines.size && rows->count < PROBLEMS_SHOWN; at += sizeof(struct problem_line)) {
         const struct problem_line *problem = (const struct problem_line *)(void *)(lines.data + at);
@@ -221,8 +160,10 @@ static enum err wave_tell(struct engine *engine, struct client *client, const st
     const enum err err = problems_put(&problems, sight, waving);
     if (err == OK)
         document_map(&document, KEY("problem", (const char *)waving->problem.text), KEY("complete", waving->complete),
-                     LINE_KEYS(&waving->all), KEY("days", &days), KEY("sectors", &sectors), KEY("problems", &problems),
-                     KEY("more_problems", (bool)(waving->problems.count > PROBLEMS_SHOWN)));
+                     KEY("scan_ms", waving->tally.survey.scan_day * DAY_MS), LINE_KEYS(&waving->tally.all),
+                     ORGANISATION_KEYS(constituents_shown(&client->principal), waving->tally.organisations), KEY("days", &days),
+                     KEY("sectors", &sectors), KEY("problems", &problems),
+                     KEY("more_problems", (bool)(waving->tally.problems.count > PROBLEMS_SHOWN)));
     buf_free(&days.values);
     buf_free(&sectors.values);
     buf_free(&problems.values);
@@ -232,9 +173,8 @@ static enum err wave_tell(struct engine *engine, struct client *client, const st
 static enum err wave_go_on(struct engine *engine, struct client *client) {
     struct waving *waving = host_question_of(client)->waving;
     struct finding_sight sight;
-    enum err err = turn_take(&sight, engine, client);
-    if (err == OK && waving->survey.passed) err = pass_count(engine, waving);
-    if (err == OK && (!waving->survey.passed || host_survey_again(&waving->survey))) {
+    enum err err = turn_take(&sight, engine, client, true);
+    if (err == OK && !waving->tally.done) {
         engine_wake_at(engine, 0);
         return OK;
     }
@@ -284,7 +224,7 @@ static enum err host_put(struct document_rows *rows, const struct finding_sight 
 }
 
 static enum err hosts_tell(struct engine *engine, struct client *client, const struct finding_sight *sight, struct waving *waving) {
-    const struct host_survey *survey = &waving->survey;
+    const struct host_survey *survey = &waving->tally.survey;
     const struct ask_notify_hosts *ask = &waving->ask;
     const size_t most = ask->limit != 0 ? MIN(ask->limit, PAGE_PAIRS) : PAGE_PAIRS;
     struct document_rows rows = {0};
@@ -316,8 +256,8 @@ static enum err hosts_tell(struct engine *engine, struct client *client, const s
 static enum err hosts_go_on(struct engine *engine, struct client *client) {
     struct waving *waving = host_question_of(client)->waving;
     struct finding_sight sight;
-    enum err err = turn_take(&sight, engine, client);
-    if (err == OK && !waving->survey.passed) {
+    enum err err = turn_take(&sight, engine, client, false);
+    if (err == OK && !waving->tally.survey.passed) {
         engine_wake_at(engine, 0);
         return OK;
     }

@@ -2,6 +2,7 @@
 
 #include "gossip/codec/schema_table.h"
 #include "node/apps/victims/engine/notify/finding_index.h"
+#include "node/apps/victims/engine/notify/finding_rest.h"
 #include "node/apps/victims/engine/notify/finding_states.h"
 #include "node/apps/victims/engine/notify/host_index.h"
 #include "node/apps/victims/engine/notify/notified.h"
@@ -122,7 +123,11 @@ static void part_note(struct engine *engine, struct store_batch *batch, const st
                                 .until_ms = lifetime_end_ms(object->item),
                                 .least = secrecy_of_item(engine, object->item, head->agency_id, NULL)};
         part.least.closed = 0; /* that depends on the policy of the day */
-        memcpy(part.author, head->agency_id, AGENCY_ID_BYTES);
+        struct finding_origin origin;
+        const bool kept = agency_is_own(engine, head->agency_id) && agency_is_own(engine, reader.head.to) &&
+                          finding_reader_origin(&reader, &origin);
+        if (kept) finding_rest_note(engine, batch, object->cursor, &origin);
+        memcpy(part.author, kept ? origin.agency_id : head->agency_id, AGENCY_ID_BYTES);
         memcpy(part.to, reader.head.to, AGENCY_ID_BYTES);
         if (rows_read(engine, batch, &reader, &part) &&
             rows_put_record(batch, ROW_KEY(ROW_FINDINGS, object->cursor), part_row_schema(), &part) == OK)
@@ -139,8 +144,12 @@ void notifications_withdrawn(struct engine *engine, struct store_batch *batch, c
     struct finding_head head;
     if (!finding_head_pick(&head, object->item)) return;
     rows_drop(batch, ROW_KEY(ROW_FINDINGS, object->cursor));
+    const struct indexed_part *part = finding_index_part(engine, object->cursor);
+    const uint64_t key = notification_key(engine, object->author, head.notification);
+    if (agency_is_own(engine, object->author) && (!part || part->notification != key))
+        rows_drop(batch, ROW_KEY(ROW_FINDINGS_REST, object->cursor));
+    notification_touch(engine, part ? part->notification : key);
     finding_index_drop(engine, object->cursor);
-    notification_touch(engine, notification_key(engine, object->author, head.notification));
 }
 
 void notifications_recalled(struct engine *engine, struct store_batch *batch, const struct memory_fact *fact) {

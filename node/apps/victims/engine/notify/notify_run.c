@@ -281,6 +281,10 @@ static enum err row_route(struct engine *engine, struct client *client, struct n
     struct finding_parties parties = {.members = members};
     enum err err = OK;
     if (row->account.size > 0 && row->address.size > 0) return ERR_FORMAT; /* each goes in a finding of its own */
+    if (row->seen_ms > engine_wall_ms(engine) + DAY_MS) {
+        *fate = FATE_FUTURE;
+        return OK;
+    }
     finding_parties_find(&parties, &run->routes.table, row);
     const bool personal = row->account.size > 0 && !run->terms.marks.personal;
     /* If one of the parties does not get the row, the sender hears of that. */
@@ -349,7 +353,7 @@ static void summary_put(struct buf *out, struct engine *engine, const struct not
     document_map(out, KEY("id", id), KEY("dry_run", run->ask.dry_run), KEY("group", run->ask.group),
                  KEY("tlp", tlp_name(run->terms.tlp)), KEY("until_ms", run->until_ms), KEY("rows", rows), FATE(SENT),
                  FATE(REPEATED), FATE(UNROUTED), FATE(TIED), FATE(PERSONAL), FATE(STRICTER), FATE(REFUSED), FATE(UNREAD),
-                 FATE(DISOWNED), KEY("stricter_why", run->stricter), KEY("cells_left_out", run->cells_left_out),
+                 FATE(DISOWNED), FATE(FUTURE), KEY("stricter_why", run->stricter), KEY("cells_left_out", run->cells_left_out),
                  KEY("claims_waiting", run->routes.waiting), KEY("members", &members));
     buf_free(&members.values);
 }

@@ -1,0 +1,270 @@
+/* Writing a bulletin (bulletins.h). It stays in the agency, but its readers do not, so its words are judged as if they left. */
+#include "node/apps/victims/engine/advisories/bulletins.h"
+#include "node/apps/victims/engine/constituents/links.h"
+#include "node/base/texts.h"
+#include "node/engine/base/policy/secrecy_of.h"
+#include "node/engine/base/runtime/answer.h"
+#include "node/engine/base/runtime/commonplace.h"
+#include "node/engine/sharing/exchange/draft.h"
+#include "node/engine/sharing/exchange/reply.h"
+#include "node/engine/sharing/publish/notified_hosts.h"
+#include "node/engine/sharing/publish/sender.h"
+#include "node/engine/sharing/publish/stricter.h"
+#include "node/formats/affected/advice_objects.h"
+#include "node/formats/markings/typed_label.h"
+#include "node/formats/stix/about.h"
+#include "node/formats/stix/named.h"
+#include "node/formats/values/observable.h"
+#include "node/formats/values/url_form.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/param.h>
+
+struct writing {
+    struct engine *engine;
+    struct client *client;
+    struct bulletin_row row;
+    struct readership audience;
+    const struct constituent *only; /* of AUDIENCE_ONE */
+    struct draft_terms terms;
+    uint64_t modified_ms;
+    struct buf text, object, encoded;
+    struct arena arena;
+    struct item probe; /* its values are the hosts of `only` that the text names */
+    struct item item;
+    struct publication publication;
+    struct stricter_answer answer;
+    enum err err;
+};
+
+static void writing_free(struct writing *writing) {
+    if (!writing) return;
+    publisher_drop(writing->engine, &writing->publication);
+    buf_free(&writing->text);
+    buf_free(&writing->object);
+    buf_free(&writing->encoded);
+    arena_free(&writing->arena);
+    free(writing);
+}
+
+/* --- the request --- */
+
+/* Lines end with a line feed, whichever editor has saved the text. */
+static enum err text_take(struct writing *writing, struct bytes text) {
+    if (bytes_begins(text, "\xef\xbb\xbf")) text = bytes_of(text.data + 3, text.size - 3);
+    text = bytes_trimmed_of(text, " \t\r\n");
+    bool good = text.size > 0;
+    for (size_t i = 0; good && i < text.size; i++) {
+        const uint8_t byte = text.data[i] == '\r' ? '\n' : text.data[i];
+        if (text.data[i] != '\r' || text.data[i + 1] != '\n') buf_put_u8(&writing->text, byte);
+        good = (byte >= ' ' || byte == '\n' || byte == '\t') && byte != 0x7f && writing->text.size <= BULLETIN_TEXT_BYTES_MAX;
+    }
+    return good ? buf_result(&writing->text)
+                : server_refuse_as(writing->client, ERR_RANGE, "bulletin.text", WITH(most, BULLETIN_TEXT_BYTES_MAX));
+}
+
+static enum err audience_take(struct writing *writing, struct bytes to) {
+    const struct constituents *table = constituents_of(writing->engine);
+    char *stored = writing->row.audience;
+    enum err err = OK;
+    if (bytes_begins(to, "constituent:")) {
+        const size_t start = strlen("constituent:");
+        const struct constituent *row =
+            constituent_asked(writing->engine, writing->client, bytes_of(to.data + start, to.size - start), &err);
+        if (!row) return err;
+        snprintf(stored, AUDIENCE_BYTES, "serial:%016" PRIx64, row->serial);
+    } else if (to.size < AUDIENCE_BYTES && !bytes_begins(to, "serial:") &&
+               !(bytes_begins(to, "affected:") && memchr(to.data, ',', to.size))) {
+        text_cut_copy(stored, AUDIENCE_BYTES, to);
+    }
+    if (!readership_read(&writing->audience, bytes_of_text(stored)))
+        return server_refuse_as(writing->client, ERR_FORMAT, "bulletin.audience");
+    if (writing->audience.kind == AUDIENCE_AFFECTED)
+        snprintf(stored, AUDIENCE_BYTES, "affected:%s", writing->audience.problem.text);
+    bool any = writing->audience.kind == AUDIENCE_AFFECTED && table->count > 0;
+    for (size_t i = 0; !any && i < table->count; i++) any = readership_mails(&writing->audience, nullptr, &table->rows[i]);
+    return any ? OK : server_refuse_as(writing->client, ERR_DENIED, "bulletin.nobody", WITH(to, to));
+}
+
+static enum err new_take(struct writing *writing, const struct ask_bulletin *ask) {
+    struct engine *engine = writing->engine;
+    const uint64_t now_ms = writing->modified_ms = engine_wall_ms(engine);
+    writing->row = (struct bulletin_row){.id = ALERT_TYPE "--",
+                                         .sent_ms = now_ms,
+                                         .until_ms = ask->until_ms != 0 ? ask->until_ms : now_ms + BULLETIN_USUAL_MS,
+                                         .urgent = ask->urgent};
+    writing->terms.tlp = ask->tlp;
+    draft_uuid(engine, bytes_of(nullptr, 0), bytes_of(nullptr, 0), writing->row.id + strlen(writing->row.id));
+    if (writing->row.until_ms <= now_ms || writing->row.until_ms > now_ms + NOTIFY_LONGEST_MS)
+        return server_refuse_as(writing->client, ERR_RANGE, "bulletin.end");
+    if (bulletins_of(engine)->table.count >= BULLETINS_MAX)
+        return server_refuse_as(writing->client, ERR_LIMIT, "bulletin.full", WITH(most, BULLETINS_MAX));
+    return audience_take(writing, ask->to);
+}
+
+static enum err correction_take(struct writing *writing, const struct ask_bulletin *ask) {
+    const struct bulletin *held = bulletin_find(writing->engine, ask->corrects);
+    struct bulletin_text words;
+    const enum err err = held ? bulletin_read(&words, writing->engine, held) : ERR_NOT_FOUND;
+    if (err != OK && err != ERR_NOT_FOUND) return err;
+    if (err != OK || !secrecy_shown(writing->engine, &writing->client->principal, &words.secrecy))
+        return server_refuse_as(writing->client, ERR_NOT_FOUND, "bulletin.unknown");
+    if (ask->to.size > 0 || ask->until_ms != 0 || ask->urgent || (ask->tlp != TLP_NONE && ask->tlp != words.tlp))
+        return server_refuse_as(writing->client, ERR_DENIED, "bulletin.corrects");
+    writing->row = held->row;
+    writing->audience = held->audience;
+    writing->terms.tlp = words.tlp;
+    writing->modified_ms = MAX(engine_wall_ms(writing->engine), words.modified_ms + 1);
+    return OK;
+}
+
+/* --- the judge --- */
+
+static bool is_reported(struct writing *writing, struct observable value) {
+    struct notified_host host = {};
+    struct object_view view;
+    for (int received = 0; received < 2 && writing->err == OK; received++) {
+        writing->err = notified_host_find(writing->engine, value, received, &host);
+        if (writing->err == OK && host.cursor != 0 && object_view_at(writing->engine, &view, host.cursor) == OK &&
+            sender_reads(writing->engine, &writing->publication.user, &view))
+            return true;
+    }
+    return false;
+}
+
+/* A constituent's address is a victim's wherever it stands. Its name may be the advice's site, unless a finding has it. */
+static void value_look(void *context, struct observable value) {
+    struct writing *writing = context;
+    struct url_comparable url;
+    const struct observable site = value.kind == OBSERVABLE_URL && url_comparable(&url, value.value) ? url.site : value;
+    const bool named = site.kind == OBSERVABLE_DOMAIN;
+    if (writing->err != OK || (!named && site.kind != OBSERVABLE_IPV4 && site.kind != OBSERVABLE_IPV6)) return;
+    const struct constituent *owner = constituent_of_host(writing->engine, named ? &(struct route_host){.domain = site.value}
+                                                                                 : &(struct route_host){.address = site.value});
+    struct item *probe = &writing->probe;
+    if (owner && owner == writing->only && probe->observable_count < ITEM_OBSERVABLES_MAX) {
+        const struct bytes copy = arena_copy(&writing->arena, value.value);
+        if (copy.size > 0) probe->observables[probe->observable_count++] = (struct observable){value.kind, copy};
+    }
+    if (!owner || owner == writing->only || (named && !is_reported(writing, site))) return;
+    SCOPED struct buf host = {};
+    observable_text(&host, site);
+    writing->err =
+        server_refuse_as(writing->client, ERR_DENIED, "bulletin.host", WITH(host, bytes_of_buf(&host)), WITH(name, owner->name));
+}
+
+static enum err words_judge(struct writing *writing) {
+    static const uint8_t anybody[AGENCY_ID_BYTES];
+    const struct constituents *table = constituents_of(writing->engine);
+    struct naming naming = {.visit = value_look, .context = writing};
+    struct stricter_answer *answer = &writing->answer;
+    for (size_t i = 0; writing->audience.kind == AUDIENCE_ONE && i < table->count; i++)
+        if (table->rows[i].serial == writing->audience.number) writing->only = &table->rows[i];
+    named_in_prose(&naming, bytes_of_buf(&writing->text));
+    const enum err err = naming_end(&naming);
+    if (err != OK || writing->err != OK) return err != OK ? err : writing->err;
+    if (writing->probe.observable_count > 1) item_sort_observables(&writing->probe);
+    writing->probe.type = bytes_of_text(STRICTER_WORDS_TYPE);
+    writing->probe.tlp = writing->terms.tlp;
+    const struct stricter_question question = {.user = &writing->publication.user,
+                                               .item = &writing->probe,
+                                               .readers = bytes_of(anybody, sizeof anybody),
+                                               .more_readers = true,
+                                               .words = bytes_of_buf(&writing->text),
+                                               .affected = true};
+    stricter_judge(writing->engine, &question, answer);
+    if (answer->err == ERR_BUSY) return server_refuse_as(writing->client, ERR_BUSY, "node.starting");
+    if (answer->err != ERR_DENIED) return answer->err;
+    return server_refuse_as(writing->client, ERR_DENIED, "comment.policy", WITH(reason, answer->reason), WITH(rule, answer->rule));
+}
+
+static enum err object_make(struct writing *writing) {
+    const struct bulletin_row *row = &writing->row;
+    struct json_out json = json_out_of(&writing->object);
+    const enum tlp marked = typed_label(bytes_of_buf(&writing->text));
+    if (marked > writing->terms.tlp)
+        return server_refuse_as(writing->client, ERR_DENIED, "bulletin.marked", WITH(label, tlp_name(marked)));
+    json_out_map(&json, KEY("type", ALERT_TYPE), KEY("spec_version", "2.1"), KEY("id", (const char *)row->id),
+                 KEY_MOMENT("created", row->sent_ms), KEY_MOMENT("modified", writing->modified_ms), KEY("alert_kind", "warning"),
+                 KEY_MOMENT("valid_until", row->until_ms), KEY_IF(row->urgent, KEY("urgent", (bool)true)),
+                 KEY(ABOUT_PERSON_KEY, (bool)false), KEY(BULLETIN_AUDIENCE_KEY, (const char *)row->audience),
+                 KEY("description", bytes_of_buf(&writing->text)));
+    if (writing->object.failed) return ERR_MEMORY;
+    return draft_make(writing->engine, writing->client, INTAKE_STIX, bytes_of_buf(&writing->object), &writing->terms,
+                      &writing->encoded, &writing->item);
+}
+
+/* All checks. Free *out in any case. */
+static enum err writing_open(struct writing **out, struct engine *engine, struct client *client, const struct ask_bulletin *ask) {
+    struct writing *writing = *out = calloc(1, sizeof *writing);
+    if (!writing) return ERR_MEMORY;
+    writing->engine = engine;
+    writing->client = client;
+    enum err err = constituents_allowed(client);
+    if (err == OK) err = ask->corrects.size > 0 ? correction_take(writing, ask) : new_take(writing, ask);
+    if (err != OK) return err;
+    if (writing->terms.tlp == TLP_NONE || writing->terms.tlp > TLP_AMBER)
+        return server_refuse_as(client, ERR_DENIED, "bulletin.label");
+    if ((client->principal.role & BY_ENTITLED) && writing->terms.tlp > client->principal.write_max)
+        return server_refuse_as(client, ERR_DENIED, "notify.label");
+    if (strcmp(constituent_mails_off(engine), "page") == 0) return server_refuse_as(client, ERR_DENIED, "constituent.no-page");
+    err = text_take(writing, ask->text);
+    if (err == OK) err = sender_of_client(&writing->publication.user, client, ask->own_source);
+    writing->publication.user.notifies = true;
+    if (err == OK) err = words_judge(writing);
+    return err == OK ? object_make(writing) : err;
+}
+
+#define COMMON_KEYS(writing)                                                                                                       \
+    KEY("mail", bulletin_mails_text(&(writing)->audience, (writing)->terms.tlp) ? "text" : "link"),                                \
+        KEY("off", constituent_mails_off((writing)->engine)), KEY("tlp", tlp_name((writing)->terms.tlp)),                          \
+        KEY("until_ms", (writing)->row.until_ms)
+
+/* --- who would get it --- */
+
+static enum err audience_tell(const struct writing *writing, uint64_t tag, const struct host_tally *tally) {
+    const struct constituents *table = constituents_of(writing->engine);
+    struct buf document = {};
+    uint64_t count = 0, without = 0;
+    for (size_t i = 0; i < table->count; i++) {
+        const bool gets = readership_mails(&writing->audience, tally, &table->rows[i]);
+        count += gets;
+        without += gets && table->rows[i].contact.size == 0;
+    }
+    document_map(&document, KEY("constituents", count), KEY("without_contact", without), COMMON_KEYS(writing));
+    return server_document(writing->client, tag, &document);
+}
+
+static enum err affected_tell(struct engine *engine, struct client *client, struct bytes body, const struct host_tally *tally) {
+    struct ask_bulletin ask;
+    struct writing *writing = nullptr;
+    enum err err = ask_bulletin_read(&ask, body) ? writing_open(&writing, engine, client, &ask) : ERR_FORMAT;
+    if (err == OK) err = audience_tell(writing, client->tag, tally);
+    writing_free(writing);
+    return err;
+}
+
+enum err bulletin_ask_audience(struct engine *engine, struct client *client, const struct frame *frame) {
+    struct writing *writing;
+    enum err err = writing_open(&writing, engine, client, frame->record);
+    if (err == OK)
+        err = writing->audience.kind == AUDIENCE_AFFECTED
+                  ? exposure_later(engine, client, frame, bytes_of_text(writing->audience.problem.text), affected_tell)
+                  : audience_tell(writing, frame->tag, nullptr);
+    writing_free(writing);
+    return err;
+}
+
+enum err bulletin_ask_send(struct engine *engine, struct client *client, const struct frame *frame) {
+    struct writing *writing;
+    struct buf document = {};
+    enum err err = writing_open(&writing, engine, client, frame->record);
+    if (err == OK) err = draft_audience(engine, &writing->publication, &writing->terms, bytes_of(nullptr, 0));
+    if (err == OK) err = draft_add(engine, client, &writing->publication, bytes_of_buf(&writing->encoded), 0);
+    if (err == OK) err = draft_commit(engine, client, &writing->publication);
+    if (err == OK) document_map(&document, KEY("id", (const char *)writing->row.id), COMMON_KEYS(writing));
+    writing_free(writing);
+    return err == OK ? draft_answer(engine, client, frame->tag, &document) : err;
+}
