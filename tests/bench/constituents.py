@@ -81,6 +81,30 @@ def questions(bench: Any, node: Node, port: int, constituents: int, each: int, d
     connection.close()
 
 
+def command_timed(node: Node, right: Callable[[str], bool], *words: str) -> float:
+    begun = time.monotonic()
+    said = node.must(*words)
+    seconds = time.monotonic() - begun
+    if not right(said):
+        raise RuntimeError("%s: not the expected answer: %r" % (" ".join(words), said[:300]))
+    return seconds
+
+
+def advice(bench: Any, node: Node, path: str, constituents: int) -> None:
+    """No mail program runs: its time is the relay's."""
+    with open(path, "w", encoding="utf-8") as file:
+        file.write("cveID,vendorProject,dateAdded\n%s,Maker,%s\n" % (FLAWS[0], date(1)))
+    node.must("publish", path, "--to", "self", "--tlp", "clear")
+    bench.table.add("constituents: a CVE's page", "s",
+                    [command_timed(node, lambda said: "exploited" in said and " %d " % constituents in said, "show", FLAWS[0])
+                     for _ in range(3)], at_most=1)
+    for name, audience in (("all", "sector:all"), ("the affected", "affected:" + FLAWS[0])):
+        send = ("alert", "send", "--text", "Patch now", "--to", audience, "--tlp", "amber", "--json")
+        bench.table.add("constituents: an alert to %s, counted and sent" % name, "s",
+                        [command_timed(node, lambda said: json.loads(said)["constituents"] == constituents, *send, "--dry-run") +
+                         command_timed(node, lambda said: "id" in json.loads(said), *send) for _ in range(3)], at_most=1)
+
+
 def crash_start(node: Node) -> float:
     """Until it answers a question that needs the index."""
     node.stop(crash=True)
@@ -100,9 +124,12 @@ def figure(bench: Any, quick: bool, say: Callable[[str], None]) -> None:
     os.makedirs(folder)
     node, path = Node(bench.comity, folder, "team", listen=False), os.path.join(folder, "table.csv")
     node.must("config", "set", "web.listen", "127.0.0.1:%d" % port)
+    page = "127.0.0.1:%d" % free_port()
+    node.must("config", "set", "constituents.listen", page)
+    node.must("config", "set", "constituents.url", "https://" + page)
     with open(path, "w", encoding="utf-8") as file:
-        file.write("name,networks,sector\n")
-        file.writelines("c%d,%s.0/24,%s\n" % (number, network(number), SECTORS[number % len(SECTORS)])
+        file.write("name,networks,sector,contact\n")
+        file.writelines("c%d,%s.0/24,%s,it@c%d.example\n" % (number, network(number), SECTORS[number % len(SECTORS)], number)
                         for number in range(constituents))
     try:
         node.start()
@@ -120,6 +147,7 @@ def figure(bench: Any, quick: bool, say: Callable[[str], None]) -> None:
         bench.table.add("constituents: the node's processor time for a day of %d rows" % (each * constituents), "s", used)
         bench.table.add("constituents: the disk after %d days" % days, "MB", [node.disk_bytes() / 1e6])
         questions(bench, node, port, constituents, each, days)
+        advice(bench, node, path, constituents)
         bench.table.add("constituents: the node's memory", "MB", [node.memory_bytes() / 1e6])
         bench.table.add("constituents: a start after a crash", "s", [crash_start(node) for _ in range(3)], at_most=5)
     finally:
