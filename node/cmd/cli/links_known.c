@@ -180,7 +180,7 @@ void links_awaited_text(struct buf *out, const struct invocation *invocation, st
         buf_put_format(
             out,
             "warning: TLP:AMBER+STRICT and TLP:RED cannot reach %s: they need a direct link, and both sides only dial out.\n"
-            "They wait until one side has a node that listens (`comity config show listen`). TLP:AMBER passes through others.\n",
+            "They wait until one side listens, or both allow the same carrier (`comity peers --carriers`).\n",
             trouble.indirect.text);
     buf_free(&awaited.lines);
     links_free(&links);

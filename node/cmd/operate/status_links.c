@@ -24,7 +24,7 @@ struct saying {
 };
 
 static struct name_list *line_of(struct saying *saying, struct bytes cause) {
-    static const char *const absent[] = {"refused", "no-route", "no-answer", "ended", "dialling", "waits", "dial-out"};
+    static const char *const absent[] = {"refused", "no-route", "no-answer", "ended", "dialling", "waits", "dial-out", "no-pipe"};
     for (size_t i = 0; i < countof(absent); i++)
         if (bytes_equal_text(cause, absent[i])) return &saying->absent;
     return bytes_equal_text(cause, reach_word(REACH_NOT_ADMITTED)) ? &saying->refusing : NULL;
@@ -94,7 +94,7 @@ static void links_say(struct saying *saying, struct bytes document) {
     snprintf(
         text, sizeof text,
         "TLP:AMBER+STRICT or TLP:RED waits for a link that cannot be made: this node and %s only dial out. One side needs a node "
-        "that listens",
+        "that listens, or both a carrier in common",
         saying->indirect.text);
     if (saying->indirect.count > 0) saying->wrong(saying->context, text);
 }

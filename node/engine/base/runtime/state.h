@@ -12,7 +12,7 @@
 #include <assert.h>
 #include <stddef.h>
 
-#define STATE_SLOTS 192 /* most states of an engine, or of a connection; modules_new checks that they fit */
+#define STATE_SLOTS 224 /* most states of an engine, or of a connection; modules_new checks that they fit */
 
 struct client;
 struct engine;
