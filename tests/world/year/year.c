@@ -3,6 +3,8 @@
    community, as a check of the calculation, and for communities that are too large to run.
 
    Usage: year [AGENCIES [DAYS]] */
+#include "gossip/records/limits.h"
+#include "node/engine/base/ownlog/carriage.h"
 #include "tests/world/parts.h"
 
 #include "crypto/pair.h"
@@ -22,8 +24,8 @@
 struct kept {
     double keys;         /* PREKEY and KEM_KEY entries */
     double epochs;       /* EPOCH entries */
-    double text_entries; /* entries that carry or name ML-KEM ciphertexts */
-    double payloads;     /* payloads with ML-KEM ciphertexts */
+    double text_entries; /* entries that carry or name ML-KEM ciphertexts or slots */
+    double payloads;     /* payloads with those */
 };
 
 struct counting {
@@ -52,21 +54,25 @@ static struct kept measured(const struct world *world) {
     return counting.kept;
 }
 
+enum keeper { AT_MEMBER, AT_CARRIER, AT_LEVEL_0 /* a member where all run release 0.7.0 */ };
+
 /* One node for each agency, one epoch a day, and one ciphertext for each pair and prekey. */
-static struct kept calculated(unsigned agencies, unsigned days, enum pairs_form form) {
+static struct kept calculated(unsigned agencies, unsigned days, enum keeper keeper) {
     const unsigned prekey_days = (agencies + PREKEYS_NODES_EACH - 1) / PREKEYS_NODES_EACH;
     const unsigned texts = (agencies - 1 + prekey_days - 1) / prekey_days; /* of one author on one day */
     const unsigned bodies = (texts + PAIR_TEXTS_MAX - 1) / PAIR_TEXTS_MAX;
     const double text_bytes = (double)texts * PAIR_TEXT_BYTES + (double)bodies * PAIR_HEAD_BYTES;
     const double author_days = (double)agencies * days;
-    const unsigned kept_days = days < PAIRS_PAYLOAD_KEPT_MS / DAY ? days : PAIRS_PAYLOAD_KEPT_MS / DAY;
+    const uint64_t kept_ms = keeper == AT_MEMBER && agencies > OVERLAY_FULL + 1 ? KEYS_BRIEF_MS : PAIRS_PAYLOAD_KEPT_MS;
+    const double kept_days = (double)(days < kept_ms / DAY ? days : kept_ms / DAY);
+    const bool apart = keeper != AT_LEVEL_0 && agencies > CARRIAGE_READERS_FEW;
     unsigned slots = 16;
     while (slots < agencies) slots *= 2;
     struct kept kept = {.keys = author_days / prekey_days * (2 * ENTRY_OVERHEAD + PREKEY_BODY_BYTES + 4 + MLKEM_PUBLIC_BYTES),
-                        .epochs = author_days * (ENTRY_OVERHEAD + EPOCH_HEAD_BYTES + slots * EPOCH_SLOT_BYTES),
-                        .text_entries = author_days * bodies * ENTRY_OVERHEAD};
-    kept.text_entries += author_days * (form == PAIRS_IN_ENTRY ? text_bytes : (double)bodies * BLOCK_BODY_BYTES);
-    kept.payloads = form == PAIRS_IN_ENTRY ? 0 : (double)agencies * kept_days * text_bytes;
+                        .epochs = author_days *
+                                  (ENTRY_OVERHEAD + EPOCH_HEAD_BYTES + (apart ? EPOCH_SLOTS_MIN : slots) * EPOCH_SLOT_BYTES),
+                        .text_entries = author_days * (bodies + apart) * (ENTRY_OVERHEAD + BLOCK_BODY_BYTES)};
+    kept.payloads = agencies * kept_days * (text_bytes + (apart ? EPOCH_HEAD_BYTES + slots * EPOCH_SLOT_BYTES : 0));
     return kept;
 }
 
@@ -115,10 +121,11 @@ int main(int argc, char **argv) {
     printf("MB at each node after %u days\n", days);
     printf("%8s  %-28s %8s %8s %12s %9s %9s\n", "agencies", "", "keys", "epochs", "text entries", "payloads", "all");
     row_print(agencies, "measured", measured(world));
-    const unsigned sizes[] = {agencies, 40, 200};
+    const unsigned sizes[] = {agencies, 200, 1000};
     for (size_t i = 0; i < countof(sizes); i++) {
-        row_print(sizes[i], "calculated", calculated(sizes[i], days, PAIRS_IN_PAYLOAD));
-        row_print(sizes[i], "calculated, readers of 0.2.0", calculated(sizes[i], days, PAIRS_IN_ENTRY));
+        row_print(sizes[i], "calculated", calculated(sizes[i], days, AT_MEMBER));
+        row_print(sizes[i], "calculated, at a carrier", calculated(sizes[i], days, AT_CARRIER));
+        row_print(sizes[i], "calculated, under 0.7.0", calculated(sizes[i], days, AT_LEVEL_0));
     }
     printf("a start with these logs: %.2f s of processor time\n", start_s(world));
     world_close(world);
