@@ -39,7 +39,7 @@ VERB(ASK_HIT, "offer", "hit offer", TABLE(ask_offer), BY_LOGIN, SHOWS | WIDENS |
 VERB(ASK_HIT, "count", "hit count", TABLE(ask_offer), BY_LOGIN, SHOWS, offer_ask_count)
 /* Ends the offer and the alarm in the group `name`. Reply: {group}. */
 VERB(ASK_HIT, "withdraw", "hit withdraw", TABLE(ask_named), BY_LOGIN, CHANGES | NAME | IF_STOLEN(HARMLESS), offer_ask_withdraw)
-/* Takes part in a group's alarm (engine/alarm.h); a console user also needs the right `cases`. Reply: as for "count"; a console user
+/* Takes part in a group's alarm (engine/alarm.h); a user also needs the right `cases`. Reply: as for "count"; a console user
    gets {group}. */
 VERB(ASK_HIT, "alarm", "hit alarm", TABLE(ask_alarm), BY_LOGIN | BY_ANALYSTS,
      SHOWS | NEEDS(GROUPS) | WIDENS | NAME | IF_STOLEN(UNDONE), offer_ask_alarm)

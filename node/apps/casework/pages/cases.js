@@ -128,7 +128,7 @@ function case_buttons(file, offers, page) {
 
 // --- the pages ---
 
-/** @param {{cases: CaseRow[]}} given @param {boolean} all false: only incidents are shown @param {Content} due @param {Page} page */
+/** @param {{cases: CaseRow[]}} given @param {boolean} all false: only incidents @param {Content} due @param {Page} page */
 function list({ cases }, all, due, page) {
   /** @param {{name: string}} row */
   const link = (row) => el("a", { href: address("cases", { name: row.name }) }, el("strong", {}, cut(row.name, 80)));
@@ -238,7 +238,7 @@ function partners_section(file, { hits, more }, answers) {
   return { node, count };
 }
 
-/** Without the right `records`, or where the policy keeps cases from the console, a user sees only incidents. @param {AbortSignal} signal */
+/** Without `records`, or if the policy hides cases, a user sees only incidents. @param {AbortSignal} signal */
 const sees_all = async (signal) => may("records") && (await told("known limits", {}, signal)).cases !== "policy";
 
 /** @param {Page} page */

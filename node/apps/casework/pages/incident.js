@@ -33,11 +33,12 @@ const toolbar = (...buttons) => el("div", { class: "buttons" }, buttons);
 
 /** Opens an incident, or changes one. @param {Page} page @param {string} [name] @param {Incident} [old] */
 async function incident_edit(page, name, old) {
-  const { types, deadlines } = await told("case choices", {}, page.signal);
+  const { types, deadlines } = await told("case choices", {}, page.signal),
+    regimes = options("incident.deadlines.", [...deadlines, "none"]).slice(1);
   const fields = [
     !name && field(t("case.name"), { name: "name", required: true, maxlength: 64, autocomplete: "off" }),
     field(t("incident.constituent"), { name: "constituent", required: true, value: old?.constituent ?? "" }),
-    choice(t("incident.deadlines"), "deadlines", options("incident.deadlines.", [...deadlines, "none"]).slice(1), old && (old.deadlines || "none")),
+    choice(t("incident.deadlines"), "deadlines", regimes, old && (old.deadlines || "none")),
     time_field(t("incident.step.aware"), "aware"),
     choice(t("incident.kind"), "kind", options("incident.kind.", KINDS), old?.kind),
     choice(t("incident.type"), "type", options("findings.type.", types), old?.type),
@@ -91,7 +92,9 @@ async function notice_send({ name, records, tlp: label }, page) {
     el("p", {}, t("incident.notice.note")),
     group(
       t("incident.to"),
-      partners.map(({ agency, country }) => check([foreign(agency, 80), country && ` (${country})`], { name: "to", value: agency })),
+      partners.map(({ agency, country }) =>
+        check([foreign(agency, 80), country && ` (${country})`], { name: "to", value: agency }),
+      ),
     ),
     field(t("incident.for"), { name: "countries" }, t("incident.for.note")),
     area(t("incident.text"), { name: "text" }),
@@ -106,7 +109,8 @@ async function notice_send({ name, records, tlp: label }, page) {
   const submit = async ({ text, countries, own_source, tlp: chosen }, form) => {
     const data = new FormData(form),
       to = data.getAll("to").map(String),
-      draft = await told("case notice", { name, text, countries, to, records: data.getAll("record"), tlp: labels.indexOf(chosen) + 1 });
+      asked = { name, text, countries, to, records: data.getAll("record"), tlp: labels.indexOf(chosen) + 1 },
+      draft = await told("case notice", asked);
     const outlook = [
       facts([
         [t("incident.to"), joined(to.map((each) => foreign(each, 80)))],
@@ -134,7 +138,8 @@ async function hand_over({ name, constituent }, page) {
     sum = /** @type {ExportSum} */ (documents.pop()),
     label = labels[Math.max(labels.indexOf(sum.tlp), labels.indexOf("TLP:AMBER"))];
   const fields = [
-    el("p", {}, t("incident.police.note"), " ", t("export.sum", { count: sum.count - sum.left_out, all: sum.count }), " ", tlp(label)),
+    el("p", {}, t("incident.police.note")),
+    el("p", {}, t("export.sum", { count: sum.count - sum.left_out, all: sum.count }), " ", tlp(label)),
     choice(t("incident.to"), "asked", police.map(({ agency }) => [agency, agency])),
     field(t("requests.basis"), { name: "basis", required: true, maxlength: 64 }),
     area(t("incident.text"), { name: "text", required: true }),
@@ -188,7 +193,8 @@ async function quarter_save() {
     download(`incidents-${name.trim()}.csv`, csv([[...heads], ...rows.map((row) => heads.map((key) => row[key]))]), "text/csv");
     if (limit) toast(t("incident.quarter.limit", { label: limit }), true);
   };
-  await dialog(t("incident.quarter"), field(t("incident.quarter.which"), { name: "name", value, required: true }), t("export.go"), submit);
+  const which = field(t("incident.quarter.which"), { name: "name", value, required: true });
+  await dialog(t("incident.quarter"), which, t("export.go"), submit);
 }
 
 /** @param {Page} page */
@@ -200,7 +206,8 @@ async function alarm_choose(page) {
   const submit = async (_, form) => {
     const chosen = new FormData(form).getAll("group");
     for (const { group, alarm } of communities)
-      if (chosen.includes(group) !== alarm) await (alarm ? request("hit alarm end", { name: group }) : request("hit alarm", { group }));
+      if (chosen.includes(group) !== alarm)
+        await (alarm ? request("hit alarm end", { name: group }) : request("hit alarm", { group }));
   };
   await dialog(t("incident.alarm"), [el("p", {}, t("incident.alarm.note")), boxes], t("record.save"), submit);
 }
@@ -242,7 +249,8 @@ function incident_tables({ duties, steps, alarms, constituent }, name) {
     { head: t("incident.due"), cell: (row) => (row.done ? !row.at_once && row.due && exact(row.due) : row.due && due(row)) },
   ];
   /** @param {IncidentStep} row */
-  const remark = (row) => (row.recalled || row.revised) && [" ", badge(t(row.recalled ? "incident.recalled" : "incident.revised"))];
+  const remark = (row) =>
+    (row.recalled || row.revised) && [" ", badge(t(row.recalled ? "incident.recalled" : "incident.revised"))];
   /** @type {Columns<IncidentStep>} */
   const entered = [
     { head: t("time"), cell: (row) => exact(row.at), class: "tight" },
@@ -279,7 +287,8 @@ export function incident_tab(file, incident, page) {
     may("cases") && [
       button(t("incident.enter"), () => step_enter(incident, page), "main"),
       may("share") && button(t("incident.notice"), () => notice_send(file, page)),
-      ["share", "requests", "case-export"].every((right) => may(right)) && button(t("incident.police"), () => hand_over(incident, page)),
+      ["share", "requests", "case-export"].every((right) => may(right)) &&
+        button(t("incident.police"), () => hand_over(incident, page)),
       button(t("incident.edit"), () => incident_edit(page, file.name, incident)),
     ];
   return [toolbar(buttons), card(about), incident_tables(incident, file.name)];

@@ -96,7 +96,7 @@ def portal(place):
     for _ in range(2):
         call("/api/v1/incidents", {"name": "7", "constituent": "Waterworks", "deadlines": "nis2"})
         status, told = call("/api/v1/incidents/7/steps", {"step": "early-warning", "text": "Down", "values": ["evil.example"]})
-    check_equal((status, [each["step"] for each in told["steps"]]), (200, ["aware", "early-warning"]), "a repeated call adds nothing")
+    check_equal((status, [each["step"] for each in told["steps"]]), (200, ["aware", "early-warning"]), "repeating adds nothing")
     check_equal([each["name"] for each in call("/api/v1/incidents")[1]["items"]], ["portal:7"], "it lists only its own")
     check_equal([call(path)[0] for path in ("/api/v1/incidents/INC-14", "/api/v1/objects")], [404, 403], "and reads nothing else")
 
