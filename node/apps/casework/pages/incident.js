@@ -254,7 +254,7 @@ function incident_tables({ duties, steps, alarms, constituent }, name) {
   /** @type {Columns<IncidentStep>} */
   const entered = [
     { head: t("time"), cell: (row) => exact(row.at), class: "tight" },
-    { head: t("incident.step"), cell: (row) => [step_name(row.step), remark(row), " ", foreign(row.to || row.countries || "", 80)] },
+    { head: t("incident.step"), cell: (row) => [step_name(row.step), remark(row), " ", foreign(row.to || row.countries || "")] },
     { head: t("incident.text"), cell: (row) => foreign(row.text ?? "", 200) },
     { head: t("incident.by"), cell: (row) => person(row.by) },
   ];
