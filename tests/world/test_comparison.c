@@ -283,11 +283,6 @@ static bool body_make(struct buf *body, const struct request *request, const str
     const struct schema_field *field = &table->fields[varied];
     uint8_t *record = usual_record(&usual, request, principal, world_here->nodes[A].engine);
     if (strcmp(request->name, "case record") == 0) ((struct ask_noted *)(void *)record)->name = bytes_of_text("open-case");
-    if (strcmp(request->name, "case notice") == 0)
-        *(struct ask_notice *)(void *)record = (struct ask_notice){.name = bytes_of_text("open-incident"),
-                                                                   .text = bytes_of_text("Beware"),
-                                                                   .tlp = TLP_GREEN,
-                                                                   .to = {.count = 1, .values = bytes_of_text("\241b")}};
     bool good = varied == table->count && variant == 0;
     if (varied < table->count && !(varied == 0 && request->verb)) {
         const bool number = field->kind == SCHEMA_UINT && !field->many && field->rows == 0 && !position(field);
