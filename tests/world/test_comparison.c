@@ -424,6 +424,8 @@ static void everything_ask(const struct story *story, struct buf *out) {
         if (is(request, "whole show")) world_run(story->world, 5 * SECOND);
         for (struct asker *asker = askers; asker < askers + count; asker++) {
             if (excepted(request, &asker->principal)) continue;
+            /* The right is for reading incidents here: opening a case tells whether its name is taken. */
+            if (request_acts(request) && (request_right(request) & asker->principal.rights & RIGHT_CASES)) continue;
             askers_permitted += (request->roles & asker->principal.role) != 0;
             answered += request_ask(asker, request, out);
         }
