@@ -423,7 +423,7 @@ static void everything_ask(const struct story *story, struct buf *out) {
         if (is(request, "whole show")) world_must(story->world, B, "permission ask " ID(2) " --to d");
         if (is(request, "whole show")) world_run(story->world, 5 * SECOND);
         for (struct asker *asker = askers; asker < askers + count; asker++) {
-            if (excepted(request, &asker->principal)) continue;
+            if (excepted(request, &asker->principal) || is(request, "case notice")) continue; /* a draft has a random id */
             /* The right is for reading incidents here: opening a case tells whether its name is taken. */
             if (request_acts(request) && (request_right(request) & asker->principal.rights & RIGHT_CASES)) continue;
             askers_permitted += (request->roles & asker->principal.role) != 0;

@@ -18,8 +18,6 @@ static bool administers(const struct request *request) {
 }
 
 bool refused_here(const struct request *request) {
-    /* A drafted notice has a random id. */
-    if (is(request, "case notice")) return true;
     /* A request for a permission is granted before it can be denied. */
     if (is(request, "permission deny") || is(request, "whole deny")) return true;
     if (request->type == FRAME_ASK_QUARANTINE && request_acts(request)) return true;
