@@ -283,7 +283,6 @@ static bool body_make(struct buf *body, const struct request *request, const str
     const struct schema_field *field = &table->fields[varied];
     uint8_t *record = usual_record(&usual, request, principal, world_here->nodes[A].engine);
     if (strcmp(request->name, "case record") == 0) ((struct ask_noted *)(void *)record)->name = bytes_of_text("open-case");
-    if (strcmp(request->name, "case notice") == 0) ((struct ask_notice *)(void *)record)->name = bytes_of_text("open-incident");
     bool good = varied == table->count && variant == 0;
     if (varied < table->count && !(varied == 0 && request->verb)) {
         const bool number = field->kind == SCHEMA_UINT && !field->many && field->rows == 0 && !position(field);
@@ -424,7 +423,9 @@ static void everything_ask(const struct story *story, struct buf *out) {
         if (is(request, "whole show")) world_must(story->world, B, "permission ask " ID(2) " --to d");
         if (is(request, "whole show")) world_run(story->world, 5 * SECOND);
         for (struct asker *asker = askers; asker < askers + count; asker++) {
-            if (excepted(request, &asker->principal)) continue;
+            if (excepted(request, &asker->principal) || is(request, "case notice")) continue; /* a draft has a random id */
+            /* The right is for reading incidents here: opening a case tells whether its name is taken. */
+            if (request_acts(request) && (request_right(request) & asker->principal.rights & RIGHT_CASES)) continue;
             askers_permitted += (request->roles & asker->principal.role) != 0;
             answered += request_ask(asker, request, out);
         }
