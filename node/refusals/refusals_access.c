@@ -62,6 +62,8 @@ const struct refusal_row refusals_of_access[] = {
     {"guest.partner", "{name} is the name of an agency with a node: choose another", NULL},
     {"guest.reads", "this guest may not push", "; `comity guest change NAME --write` allows that"},
     {"guest.refused", "this key is not accepted here", NULL},
+    {"guest.rival", "{name} has pushed an event under the UUID of another author's, and nothing was shared",
+     "; `--from {name}` means the guest's"},
     {"guest.share", "the object of {name} is {label}, and a guest's objects are passed on only up to TLP:GREEN", NULL},
     {"guest.too-many", "there are {most} guests already: remove some", NULL},
     {"guest.twice", "both a partner and a guest are named {name}", "; `comity guest remove {name}` frees the name"},

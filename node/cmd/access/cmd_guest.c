@@ -71,7 +71,7 @@ static enum outcome guest_put(const struct invocation *invocation, struct ask_gu
     if (ask->label_max == TLP_RED)
         return command_usage(invocation, "--tlp-max: TLP:RED never goes to a guest; amber+strict is the most");
     if (!ask->new_key && ask->label_max == TLP_NONE && !writes && !reads)
-        return command_usage(invocation, "say what changes: --tlp-max, --write, --read-only or --new-key");
+        return command_usage(invocation, "say what changes: --tlp-max, --write, --read-only, --new-key or --move");
     outcome = setup_config(invocation, &config);
     if (outcome == OUTCOME_SUCCESS && ask->new_key && !config.web_guests[0])
         return command_fail(
@@ -87,8 +87,37 @@ static enum outcome add(const struct invocation *invocation) {
     return guest_put(invocation, &(struct ask_guest){.verb = asked_text("add"), .new_key = true});
 }
 
+struct serving {
+    const char *name;
+    struct bytes node; /* that serves the guest; empty: this one, or there is no such guest */
+};
+
+/* Only the serving node knows what a guest holds. */
+static void serving_note(void *context, struct bytes row) {
+    struct serving *serving = context;
+    if (bytes_equal_text(document_string(row, "name"), serving->name) && !document_uint(&(uint64_t){0}, row, "holds"))
+        serving->node = document_string(row, "node");
+}
+
+/* A move loses the deletions that wait, so no new key brings one about by itself. */
+static enum outcome move_refuse(const struct invocation *invocation) {
+    struct serving serving = {.name = invocation->arguments[1]};
+    SCOPED struct buf document = {};
+    const enum outcome outcome = client_fetch(invocation, QUESTION(GUEST, ask_verb, asked_text("list")), &document);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    document_each(bytes_of_buf(&document), "guests", serving_note, &serving);
+    if (serving.node.size == 0) return OUTCOME_SUCCESS;
+    return command_fail(invocation, OUTCOME_REFUSED,
+                        "the node %.*s serves %s: make the key there. --move makes this node serve it, and loses each deletion "
+                        "that the guest has not fetched there, up to its first pull here",
+                        TEXT(serving.node), serving.name);
+}
+
 static enum outcome change(const struct invocation *invocation) {
-    return guest_put(invocation, &(struct ask_guest){.verb = asked_text("change"), .new_key = command_has(invocation, "new-key")});
+    const bool moves = command_has(invocation, "move"), new_key = moves || command_has(invocation, "new-key");
+    const enum outcome outcome = new_key && !moves ? move_refuse(invocation) : OUTCOME_SUCCESS;
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    return guest_put(invocation, &(struct ask_guest){.verb = asked_text("change"), .new_key = new_key});
 }
 
 /* --- list, remove --- */
@@ -119,7 +148,7 @@ static enum outcome remove_one(const struct invocation *invocation) {
 
 static const struct command_form forms[] = {
     {"add", "NAME", "[--tlp-max LABEL] [--write]", add},
-    {"change", "NAME", "[--tlp-max LABEL] [--write] [--read-only] [--new-key]", change},
+    {"change", "NAME", "[--tlp-max LABEL] [--write] [--read-only] [--new-key] [--move]", change},
     {"list", "", "", list, .means = "show"},
     {"remove", "NAME", "", remove_one},
     {},
@@ -129,7 +158,8 @@ static const struct command_option options[] = {
     {"tlp-max", "LABEL", "the most restrictive TLP label that it may get (default: TLP:AMBER); never TLP:RED", "add change"},
     {"write", nullptr, "its MISP may push events, which stand here under the name guest:NAME", "add change"},
     {"read-only", nullptr, "it may push no more; what it has pushed stays", "change"},
-    {"new-key", nullptr, "replace its key; this node serves it from now on", "change"},
+    {"new-key", nullptr, "replace its key, at the node that serves it", "change"},
+    {"move", nullptr, "serve it at this node from now on, with a new key; deletions that it has not fetched are lost", "change"},
     {},
 };
 

@@ -21,6 +21,7 @@
 #include "node/cmd/cli/terminal.h"
 #include "node/control/requests_sharing.h"
 #include "node/cmd/cli/out_option.h"
+#include "node/access/guests.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -506,9 +507,18 @@ static enum err standing_words(struct buf *out, struct bytes document) {
     return buf_result(out);
 }
 
+static enum err guest_standing_words(struct buf *out, struct bytes document) {
+    if (!bytes_equal_text(document_string(document, "standing"), "suspended")) return standing_words(out, document);
+    buf_put(out, document_string(document, "name"));
+    buf_put_text(out,
+                 " is suspended, and its key is refused. It keeps what it has, and gets no recall before `comity trust resume`.\n");
+    return buf_result(out);
+}
+
 static enum outcome standing_set(const struct invocation *invocation) {
     struct having having = {.name = invocation->arguments[1]};
-    const enum outcome outcome = dealing_print(invocation, FRAME_ASK_GUARD, standing_words);
+    const bool guest = guests_file_has(invocation->dir, having.name);
+    const enum outcome outcome = dealing_print(invocation, FRAME_ASK_GUARD, guest ? guest_standing_words : standing_words);
     if (outcome == OUTCOME_SUCCESS && !invocation->json && strcmp(invocation->arguments[0], "suspend") == 0)
         having_ask(&having, invocation->dir);
     command_print_buf(&having.text);

@@ -162,7 +162,11 @@ enum MHD_Result guest_push(struct guest_asked *asked) {
     uint8_t uuid[UUID_BYTES];
     const uint32_t event = guest_member(asked, asked->root, "Event") ? event_of(asked, asked->root, uuid) : 0;
     if (event == 0) return web_error(request, MHD_HTTP_BAD_REQUEST, "Send one event, as {\"Event\": {\"uuid\": UUID, ...}}");
-    if (is_echo(asked, event)) return taken_answer(request, uuid, nullptr);
+    SCOPED struct buf time = {};
+    const enum err asking = times_get(request, bytes_of(uuid, sizeof uuid), &time);
+    if (asking != OK) return guest_failed(request, asking);
+    /* An event that the guest gets from here is an echo too, whichever creator it names now. */
+    if (is_echo(asked, event) || get_be64(time.data) == MISP_GUEST_ECHO) return taken_answer(request, uuid, nullptr);
     if (misp_select_number(&asked->tree, event, "protected") != 0)
         return web_error(request, MHD_HTTP_FORBIDDEN,
                          "A protected event is not taken, because this node cannot check its signature");

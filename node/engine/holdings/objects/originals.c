@@ -190,3 +190,26 @@ bool originals_repeated(struct engine *engine, const struct object_view *view) {
         if (each->shown && (!first || each->cursor < first->cursor)) first = each;
     return first && memcmp(first->author, view->author, AGENCY_ID_BYTES) != 0;
 }
+
+static bool has_current(struct engine *engine, const uint8_t *author, struct bytes id) {
+    return !versions_none(engine, id) && stored_current(stored_versions(engine, id), author);
+}
+
+static bool has_any_form(struct engine *engine, const uint8_t *author, struct bytes id) {
+    char other[MISP_ID_BYTES];
+    bool has = has_current(engine, author, id);
+    for (enum misp_form form = MISP_INDICATOR; !has && form <= MISP_REPORT; form++) {
+        misp_id(other, form, stixid_uuid(id));
+        has = has_current(engine, author, bytes_of_text(other));
+    }
+    return has;
+}
+
+/* The guest's other parts need its own head and its own files. */
+bool originals_echo(struct engine *engine, struct list_id guest, struct bytes id) {
+    uint8_t author[AGENCY_ID_BYTES], archive[AGENCY_ID_BYTES];
+    if (!stixid_named(id) || stixid_observable(stixid_type(id)) || bytes_equal_text(stixid_type(id), MISP_HEAD_TYPE)) return false;
+    list_author(author, guest);
+    list_author(archive, own_list(engine->agency_id));
+    return (has_any_form(engine, engine->agency_id, id) || has_any_form(engine, archive, id)) && !has_any_form(engine, author, id);
+}

@@ -7,6 +7,7 @@
 #ifndef NODE_ORIGINALS_H
 #define NODE_ORIGINALS_H
 
+#include "gossip/records/list_id.h"
 #include "node/engine/holdings/objects/object.h"
 
 /* A guest chooses the ids of what it pushes, so an id does not make its object an original. The copy also has to name it, in this
@@ -40,5 +41,8 @@ bool originals_shared(struct engine *engine, const struct object_view *view);
 bool originals_second(struct engine *engine, const struct object_view *view);
 /* Is it a guest's object whose id another author had here before? MISP servers hand events on, so that is one report. */
 bool originals_repeated(struct engine *engine, const struct object_view *view);
+/* Does a guest bring an id, in any form, that this agency has published or archived and the guest has not? Stored, it would be
+   shared in place of the agency's object, and recalled with it. */
+bool originals_echo(struct engine *engine, struct list_id guest, struct bytes id);
 
 #endif

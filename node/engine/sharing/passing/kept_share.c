@@ -12,6 +12,7 @@
 #include "node/engine/base/policy/kept.h"
 #include "node/engine/sharing/publish/kept_out.h"
 #include "node/engine/base/runtime/carried.h"
+#include "node/engine/base/runtime/commonplace.h"
 #include "node/engine/base/runtime/request_answers.h"
 #include "node/engine/base/runtime/runtime.h"
 #include "node/formats/markings/conditions.h"
@@ -210,6 +211,21 @@ static enum err parts_want(struct kept_sharing *sharing, struct engine *engine, 
     return walk_end(&walk);
 }
 
+/* A guest may give its event any UUID, so a bare one does not mean the guest's if the user sees another author's too. */
+static enum err rivals_refuse(struct engine *engine, struct client *client, struct bytes head) {
+    const uint8_t *guest = kept_sharing_of(client)->author;
+    struct walk walk = {.engine = engine, .depth = WALK_CURRENT};
+    struct object_view view;
+    bool rival = false;
+    walk_find(&walk, (struct observable){OBSERVABLE_TEXT, head});
+    while (!rival && walk_next(&walk, &view))
+        rival = memcmp(view.author, guest, AGENCY_ID_BYTES) != 0 && kept_out_within(&view.item, head) &&
+                !(agency_is_own(engine, view.author) && originals_names(engine, &view.item, guest)) &&
+                object_shown(engine, &client->principal, &view);
+    const enum err err = walk_end(&walk);
+    return rival ? server_refuse_as(client, ERR_DENIED, "guest.rival", WITH(name, engine_agency_name(engine, guest))) : err;
+}
+
 /* Whoever names a text or an attachment means that. ERR_NOT_FOUND: no list has such an object for this user. */
 static enum err begin(struct engine *engine, struct client *client, const struct ask_outgoing *ask) {
     struct kept_sharing *sharing = kept_sharing_of(client);
@@ -235,7 +251,8 @@ static enum err begin(struct engine *engine, struct client *client, const struct
         return server_refuse_as(client, ERR_DENIED, "guest.share", WITH(name, engine_agency_name(engine, sharing->author)),
                                 WITH(label, tlp_name(view.item.tlp)));
     misp_id(head, MISP_HEAD, property_event(view.item.text, (uint8_t[UUID_CHARS]){0}));
-    if (event || object) err = parts_want(sharing, engine, bytes_of_text(head), object ? sharing->id : NULL);
+    if (event && guest_is(sharing->author) && ask->author.size == 0) err = rivals_refuse(engine, client, ask->id);
+    if (err == OK && (event || object)) err = parts_want(sharing, engine, bytes_of_text(head), object ? sharing->id : NULL);
     want(sharing, ask->id, false); /* a head goes last, so that its parts are there when it arrives */
     return err == OK ? buf_result(&sharing->group) : err;
 }

@@ -18,6 +18,7 @@
 #include "node/formats/json/document_map.h"
 #include "node/formats/misp/misp_put.h"
 #include "node/engine/base/runtime/guest_rows.h"
+#include "node/engine/sharing/publish/listing.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -37,6 +38,7 @@ struct settling {
     struct buf changed; /* UUIDs of the events that were known, and have another state now */
     struct buf risen;   /* struct event_sent: the last states of the events whose timestamps have risen */
     bool again, awaits; /* as in events_settle_again */
+    bool full;          /* a guest is past its quota, so parts may have been refused */
     size_t feed_had;
     struct ending_wait wait;
 };
@@ -155,12 +157,13 @@ static void event_fold(struct settling *work, struct event_state *state, const s
     const bool changed = work->again || events->certain || sent->timestamp > state->timestamp || sent->timestamp == 0;
     const bool limited = work->client->principal.role != BY_LOGIN && !work->again;
     struct buf next = {0};
-    bool stay = false;
+    bool stay = work->full; /* the guest is to push this state again */
     awaited_put(&next, work, state, has);
     /* A guest's MISP pushes each event whole, and no person is there to overrule a doubt. */
     const bool doubt =
         changed && !guest_list_is(list_of(work)) && doubtful(events, (had.size - next.size) / UUID_BYTES, has.size / UUID_BYTES);
-    buf_put(&next, has);
+    for (size_t at = 0; at < has.size; at += UUID_BYTES)
+        if (!work->full || attribute_power(work, has.data + at) != POWER_ABSENT) buf_put_raw(&next, has.data + at, UUID_BYTES);
     for (size_t at = 0; at < had.size; at += UUID_BYTES) {
         const uint8_t *uuid = had.data + at;
         const bool missing = !event_uuids_have(has, uuid);
@@ -191,7 +194,7 @@ static enum err event_settle(struct settling *work, const struct event_sent *sen
     enum err err = event_memory_get(work->engine, sent->uuid, &before, &stored, &found);
     bool known = found;
     state = before;
-    if (sent[count - 1].timestamp > before.timestamp) buf_put_raw(&work->risen, &sent[count - 1], sizeof *sent);
+    if (sent[count - 1].timestamp > before.timestamp && !work->full) buf_put_raw(&work->risen, &sent[count - 1], sizeof *sent);
     if (work->again && (!found || before.timestamp > sent->timestamp)) {
         buf_clear(&work->events->gone);
         count = 0;
@@ -204,6 +207,7 @@ static enum err event_settle(struct settling *work, const struct event_sent *sen
     }
     const bool same = found && state.timestamp == before.timestamp && state.source == before.source &&
                       bytes_equal(state.attributes, before.attributes);
+    known &= found || !work->full || state.attributes.size > 0; /* or refused events would fill the disk */
     if (err == OK && known && !same) event_memory_put(&work->memory, &state);
     if (found && (!same || (work->events->certain && !work->again))) buf_put_raw(&work->changed, sent->uuid, UUID_BYTES);
     if (err == OK) buf_put(&work->present, state.attributes);
@@ -463,6 +467,7 @@ static enum err settle_go_on(struct engine *engine, struct client *client) {
         return OK;
     }
     engine_settle(engine);
+    work.full = listing_over_quota(engine, &publishing_of(client)->publication) != NULL;
     enum err err = settle(&work);
     if (err == OK && !publishing_of(client)->publication.lint) err = memory_keep(&work);
     settling_free(&work);

@@ -14,6 +14,7 @@
 #include "node/formats/text/person.h"
 #include "node/engine/sharing/publish/listing.h"
 #include "node/access/guests.h"
+#include "node/engine/holdings/objects/originals.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -57,6 +58,11 @@ void items_look(struct engine *engine, struct publication *publication, const st
     const char *full = listing_over_quota(engine, publication);
     if (full) deny(verdict, GUEST_RULE_QUOTA, full);
     if (full) return;
+    /* Only behind the quota does the answer not tell the guest that the id is here. */
+    if (guest_list_is(publication->list) && originals_echo(engine, publication->list, item->id)) {
+        *verdict = ITEMS_KNOWN;
+        return;
+    }
     if (!addressing_publishes(engine, publication, item, flags)) deny(verdict, ADDRESSING_RULE, ADDRESSING_REASON);
     if (verdict->err == OK) kind_judge(publication, item, verdict);
     if (verdict->err == OK) outdated_judge(engine, publication, item, flags, verdict);

@@ -10,7 +10,8 @@ import time
 import uuid
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../../e2e"))
-from lib import LATELY, OK, check, check_equal, free_port, indicator, main, must, story  # noqa: E402
+from lib import COMITY, LATELY, OK, check, check_equal, free_port, indicator, main, must, story  # noqa: E402
+from versions import Version  # noqa: E402
 from web import Answer, Web, configure, enable, start, token  # noqa: E402
 
 VIEW = "/events/view/%s/deleted[]:0/deleted[]:1/excludeGalaxy:1/includeEventCorrelations:0/includeFeedCorrelations:0.json"
@@ -240,6 +241,60 @@ def push(place):
     must(lambda: b.finds("first.example"), 20, "its GREEN is, on request")
     good(a, "guest", "remove", "cert.one")
     must(lambda: not a.finds("bare.example"), 20, "what it pushed ends with it")
+
+
+@story
+def borrowed_uuids(place):
+    """A guest that pushes under the UUIDs of others takes the place of none of their objects."""
+    a, = hosts(place, "agency.a")
+    one, two = Guest(a, "cert.one", "--write"), Guest(a, "cert.two", "--write")
+    ours = event("ours", ["ours.example"])
+    key, attribute = ours["Event"]["uuid"], ours["Event"]["Attribute"][0]
+    good(a, "publish", place.path("ours.json", json.dumps(ours)), "--to", "cert.one")
+    one.comes_to(["ours.example"], "one has our event")
+    check_equal(one("/events/add", event("ours", ["planted.example"], at=LATELY + 9)).status, 200, "it names another creator")
+    check(not a.finds("planted.example"), "which is an echo all the same")
+    for to_ids in (True, False):
+        other = event("other %s" % to_ids, ["new.example"], at=LATELY + 9)
+        other["Event"]["Attribute"].append(dict(attribute, value="swapped.example", to_ids=to_ids, timestamp=str(LATELY + 9)))
+        check_equal(sorted(one("/events/add", other).value["Event"]), ["id", "uuid"], "the answer tells of no refusal")
+        check(a.finds("new.example") and not a.finds("swapped.example"), "our attribute's UUID is dropped, and the rest taken")
+    two("/events/add", event("ours", ["rival.example"], at=LATELY + 9))
+    refused = a("share", key, "--to", "cert.one")
+    check(refused.code != OK and b"--from guest:cert.two" in refused.err, "our event's UUID does not mean a guest's", str(refused))
+    good(a, "share", key, "--from", "guest:cert.two", "--to", "cert.one")
+    one.comes_to(["ours.example", "rival.example"], "unless it is named")
+    for _ in range(2):
+        good(a, "share", other["Event"]["uuid"], "--to", "cert.two")
+    check("gets no recall" in good(a, "trust", "suspend", "cert.one"), "a suspension promises no recalls")
+
+
+@story
+def quota_and_move(place):
+    """What the quota refuses is asked for again. Only --move takes a guest to another node."""
+    a = Version(place, "agency.a")
+    configure(a, "allowance.disk", "1 MiB")
+    second = Version(place, "second", COMITY, a)
+    for node in (a, second):
+        node.guest_port = free_port()
+        configure(node, "web.guests", "127.0.0.1:%d" % node.guest_port)
+        node.web_port = node.guest_port
+        start(place, node, link=False)
+    must(a.writes, 40, "the node writes")
+    far = Guest(a, "cert.far", "--write")
+    large, late = event("large", ["v%d.example" % i for i in range(1200)]), event("late", ["late.example"])
+    far("/events/add", large)
+    check_equal(far("/events/add", late).status, 507, "past the quota, an event is refused")
+    check_equal(far("/events/filterEventIdsForPush", [late]).value, [late["Event"]["uuid"]], "and still wanted")
+    far("/events/add", event("large", [], at=LATELY + 5))
+    must(lambda: far("/events/add", late).status == 200 and a.finds("late.example"), 20, "deletions make room for it")
+    check_equal(far("/events/filterEventIdsForPush", [late]).value, [], "then it is wanted no more")
+    must(lambda: "cert.far" in good(second, "guest", "list"), 20, "the second node knows the guest")
+    refused = second("guest", "change", "cert.far", "--new-key")
+    check(refused.code != OK and b"--move" in refused.err, "a new key does not move it", str(refused))
+    moved = Guest(second, "cert.far", key=json.loads(good(second, "guest", "change", "cert.far", "--move", "--json"))["key"])
+    check_equal(moved("/servers/getVersion").status, 200, "--move does")
+    must(lambda: far("/servers/getVersion").status == 403, 20, "and the old key ends")
 
 
 main()
