@@ -32,6 +32,7 @@ struct reading {
     const char *unfit;                 /* why the first such sheet is */
     struct buf above[CSV_COLUMNS_MAX]; /* the last row's cells */
     struct buf fields[FIELD_COUNT];    /* of the row at hand */
+    uint64_t unread;                   /* a hash of its unread cells */
     struct hashtable claims;           /* struct place: whose each is, from 1 */
     struct hashtable languages;        /* that were noted */
     struct arena arena;
@@ -169,12 +170,20 @@ static struct bytes language_of(struct reading *reading, const struct table_row 
 static void fields_gather(struct reading *reading, const struct table_row *row, const struct bytes *cells) {
     struct bytes network = {};
     size_t network_at = 0;
+    reading->unread = 0;
     for (size_t i = 0; i < row->count; i++) {
         const unsigned role = cells[i].size > 0 ? cell_role(reading->roles[i], cells[i], network) : HOLDS_NONE;
         const struct bytes cell = role == FIELD_LANGUAGE ? language_of(reading, row, cells[i]) : cells[i];
         if (role == HOLDS_UNKNOWN && is_address(network) && network_at + 1 == i && is_address(cell))
             problem_add(reading->file, &row->place, "'%.*s' may be the end of a range: say --column '%.*s=range_end', or =none",
                         QUOTED(cell), QUOTED(row->names[i]));
+        if (role == HOLDS_UNKNOWN && is_address(network) && network_at + 1 == i && bytes_ends(network, ".0") &&
+            fields_number(&(uint64_t){}, cell, UINT32_MAX))
+            problem_add(
+                reading->file, &row->place,
+                "'%.*s' may be the network's size: write it as a mask or a length, and say --column '%.*s=netmask'; or say =none",
+                QUOTED(cell), QUOTED(row->names[i]));
+        if (role == HOLDS_UNKNOWN) reading->unread += hashtable_hash(cell);
         if (role > HOLDS_LAST || cell.size == 0) continue;
         if (!pack_utf8_valid(cell)) {
             problem_add(reading->file, &row->place, "this row is not UTF-8; name its encoding with --encoding");
@@ -241,6 +250,14 @@ static void contacts_note(struct constituent_cells *cells, struct bytes contacts
     if (cells->contacts == 0) cells->contacts = hash;
 }
 
+/* A row without a contact continues its namesake, unless another column tells them apart. */
+static void blanks_note(struct constituent_cells *cells, const struct reading *reading) {
+    cells->unreached |= reading->fields[FIELD_CONTACT].size == 0;
+    cells->varies |= reading->unread != 0 && cells->unread != 0 && reading->unread != cells->unread;
+    if (cells->unread == 0) cells->unread = reading->unread;
+    cells->joined |= cells->unreached && cells->varies && cells->contacts != 0;
+}
+
 static enum err field_keep(struct reading *reading, const struct table_row *row, size_t index, enum constituent_field field) {
     struct constituent_cells *cells = &reading->file->rows[index];
     const struct bytes text = bytes_of_buf(&reading->fields[field]);
@@ -289,6 +306,7 @@ static enum err row_keep(struct reading *reading, const struct table_row *row) {
         return row_sink_fail(&reading->reader, &row->place, "a table has at most 20,000 constituents");
     for (enum constituent_field field = 0; err == OK && field < FIELD_COUNT; field++)
         if (reading->fields[field].size > 0 || reading->fields[field].failed) err = field_keep(reading, row, index, field);
+    if (err == OK) blanks_note(&file->rows[index], reading);
     return err;
 }
 

@@ -24,7 +24,10 @@ struct constituent_cells {
     struct buf fields[FIELD_COUNT];
     struct intake_place place; /* of its first row */
     uint64_t contacts;         /* a hash of those of its first row that has some */
-    bool joined;               /* another of its rows has other contacts, so these may be two organisations of one name */
+    uint64_t unread;           /* a hash of the unread cells of its first row that has some */
+    bool unreached;            /* one of its rows has no contact */
+    bool varies;               /* its rows differ in unread cells, such as a state */
+    bool joined;               /* its rows have different contacts, so these may be two organisations of one name */
 };
 
 /* Zero-initialise what the caller does not set. */

@@ -258,6 +258,23 @@ static void cves_settle(struct judging *judging) {
     }
 }
 
+/* These names mean something only beside CVE numbers. "yes" under "exploited" is no date, and stays left out. */
+static void flaws_settle(struct judging *judging) {
+    struct table *table = judging->table;
+    bool flaws = false;
+    for (size_t i = 0; i < table->count; i++) flaws |= table->columns[i].column.kinds == KINDS_CVE;
+    for (size_t i = 0; flaws && i < table->count; i++) {
+        struct table_column *column = &table->columns[i];
+        const struct tablecells_column *seen = &judging->cells->columns[i];
+        char folded[32];
+        if (!free_to_judge(column, COLUMN_LEFT_OUT) || !fold(folded, sizeof folded, column->name, true)) continue;
+        const bool fix = fold_among("fix", folded);
+        if (!fix && !(fold_among("exploited|exploited since", folded) && seen->dates * 2 > seen->filled)) continue;
+        column->column = column->meant = (struct column){.use = fix ? COLUMN_FIX : COLUMN_EXPLOITED, .exact = true};
+        column->by = TABLE_BY_NAME;
+    }
+}
+
 /* If no column's name says that it holds values, chooses by the cells: the first column of hosts or URLs, and the first column of
    each kind of hash. */
 static void cells_settle(struct judging *judging) {
@@ -529,6 +546,7 @@ static bool all_settle(struct judging *judging, const struct column_choices *cho
     if (!generics_settle(judging)) return false;
     named_settle(judging);
     cves_settle(judging);
+    flaws_settle(judging);
     /* JSON names its members, so the look of one counts only if the operator has said that these are the rows. */
     if (!judging->table->json || (choices && choices->rows.size > 0)) cells_settle(judging);
     paths_settle(judging);

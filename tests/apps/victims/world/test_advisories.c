@@ -128,6 +128,10 @@ static void test_an_advisory_has_its_own_label_and_may_be_revised(void **) {
     world_ask(world, A, "publish %s --tlp clear --to b", advisory(world, "AMBER", "known_not_affected"));
     world_run(world, SETTLE);
     assert_int_equal(world_ask(world, B, "show " FLAW), 1);
+    world_must(world, A, "publish %s --tlp clear --to self",
+               world_file(world, "own.csv", "cve,exploited,fix\nCVE-2031-2000,2026-01-02,Unplug it\nCVE-2031-2001,,\n"));
+    assert_says(world, A, "show CVE-2031-2000", "since 2026-01-02");
+    assert_says(world, A, "show CVE-2031-2000", "Unplug it");
     world_refused(world, A, "no label of TLP", "publish %s --tlp clear --to b", advisory(world, "PURPLE", "fixed"));
     world_close(world);
 }
@@ -154,6 +158,7 @@ static void test_the_affected_read_the_teams_words(void **) {
     assert_page_has(portal_shown(world, B, link), ">Patch &#60;now&#62;</h2>");
     assert_says(world, B, "alert status", "1 mailed, 0 failed, 0 waiting, 1 without a contact; 1 have opened");
     assert_page_has(page_of(world, "site2"), "Call us");
+    assert_says(world, B, "alert status", "; 1 have opened"); /* the team's own look does not count */
     assert_page_lacks(page_of(world, "site3"), "Call us");
     scan(world, 0, "10.3.0.1");
     assert_page_has(page_of(world, "site3"), "Call us");
@@ -176,7 +181,7 @@ static void test_a_bulletin_is_mailed_once_also_after_a_takeover(void **) {
     struct world *world = served(2, 5);
     const size_t second = police_sibling(world, B);
     portal_turn_on(world, second);
-    world_must(world, second, "alert send --to sector:Health --tlp green --text 'Grüße\n.\nRead = this'");
+    world_must(world, second, "alert send --to sector:Health --tlp green --text 'TLP:GREEN\n\nGrüße\n.\nRead = this'");
     world_run(world, SETTLE);
     const char *mails = portal_mails(world, B, NULL);
     assert_page_has(mails, "To: it@s2.example\r\nSubject: =?utf-8?Q?=5BTLP=3AGREEN=5D_Gr=C3=BC=C3=9Fe?=\r\n");
@@ -202,6 +207,14 @@ static void test_the_words_pass_the_judge(void **) {
     world_refused(world, B, "no password", "alert send --to sector:all --tlp amber+strict --text Words");
     world_refused(world, B, "is marked", "alert send --to sector:all --tlp green --text 'TLP:AMBER words'");
     world_refused(world, B, "no constituent", "alert send --to sector:helth --tlp green --text Words");
+    static const char *const nobody[] = {"CVE-2031-100", FLAW " CVE-2031-1001", "all"};
+    for (size_t i = 0; i < countof(nobody); i++)
+        world_refused(world, B, "name one problem", "alert send --to 'affected:%s' --tlp green --text Words", nobody[i]);
+    world_must(world, B,
+               "alert send --to sector:all --tlp green --text 'Update to 10.2.9.1, or to versions 10.3.1.2 and 10.4.1.2'");
+    world_refused(world, B, "host of site2", "alert send --to sector:all --tlp green --text 'Update 10.2.9.1'");
+    world_refused(world, B, "host of site2", "alert send --to sector:all --tlp green --text 'Version 7 runs on 10.2.9.1'");
+    world_refused(world, B, "host of site1", "alert send --to sector:all --tlp amber --text 'Version 10.1.0.1'");
     world_must(world, B, "alert send --to constituent:site1 --tlp amber --text 'Look at 10.1.0.1'");
     const char *forged = world_file(
         world, "forged.json",
@@ -239,6 +252,11 @@ static void test_a_group_adds_up_blurred_totals(void **) {
     world_sleep(world, DAY + 2 * HOUR);
     world_run(world, MINUTE);
     assert_says(world, C, "notify wave " FLAW, "6-9");
+    /* No further scan comes, which is no zero: neither in the renewal, nor when a user publishes. */
+    world_sleep(world, 8 * DAY);
+    world_run(world, MINUTE);
+    assert_says(world, C, "notify wave " FLAW, "6-9");
+    assert_says(world, B, "notify wave " FLAW " --to group:net", "6-9");
     world_must(world, B, "recall %s --reason over", id);
     world_sleep(world, DAY + 2 * HOUR);
     world_run(world, MINUTE);
@@ -283,6 +301,15 @@ static void test_a_table_is_read_as_it_is_meant(void **) {
     assert_int_not_equal(world_ask(world, A, "constituent load %s", table), 0);
     static const char *const cells[] = {"line 2: '192.0.2.300'", "line 2: 'nobody'", "line 3: '192.0.2.1/24'"};
     for (size_t i = 0; i < countof(cells); i++) assert_page_has(world_blamed(world), cells[i]);
+
+    table = world_file(world, "bits.csv", "name,network,bits\nOne,192.0.2.0,24\n");
+    assert_page_has(world_must(world, A, "constituent load %s --dry-run", table), "192.0.2.0/24");
+    table = world_file(world, "size.csv", "name,network,size\nOne,192.0.2.0,256\n");
+    world_refused(world, A, "the network's size", "constituent load %s", table);
+    table = world_file(world, "states.csv",
+                       "name,state,networks,contact\nMill,IL,192.0.2.0/25,\nMill,MO,192.0.2.128/25,a@mo.example\n");
+    world_refused(world, A, "different contacts", "constituent load %s", table);
+    assert_page_has(world_must(world, A, "constituent load %s --column state=none --dry-run --json", table), "\"joined\":0");
 
     table = world_file(world, "towns.csv",
                        "name,town,first ip,last ip,contact\nHall,North,192.0.2.0,192.0.2.127,a@north.example\n"

@@ -1,6 +1,8 @@
 /* Writing a bulletin (bulletins.h). It stays in the agency, but its readers do not, so its words are judged as if they left. */
+#define _GNU_SOURCE /* memmem */
 #include "node/apps/victims/engine/advisories/bulletins.h"
 #include "node/apps/victims/engine/constituents/links.h"
+#include "node/base/fields.h"
 #include "node/base/texts.h"
 #include "node/engine/base/policy/secrecy_of.h"
 #include "node/engine/base/runtime/answer.h"
@@ -14,9 +16,11 @@
 #include "node/formats/markings/typed_label.h"
 #include "node/formats/stix/about.h"
 #include "node/formats/stix/named.h"
+#include "node/formats/text/fold.h"
 #include "node/formats/values/observable.h"
 #include "node/formats/values/url_form.h"
 
+#include <ctype.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -51,10 +55,14 @@ static void writing_free(struct writing *writing) {
 
 /* --- the request --- */
 
-/* Lines end with a line feed, whichever editor has saved the text. */
+/* Lines end with a line feed, whichever editor has saved the text. A first line with only the alert's label is no title, and page
+   and mail show the label anyway. */
 static enum err text_take(struct writing *writing, struct bytes text) {
     if (bytes_begins(text, "\xef\xbb\xbf")) text = bytes_of(text.data + 3, text.size - 3);
     text = bytes_trimmed_of(text, " \t\r\n");
+    struct bytes rest = text;
+    if (bytes_equal_text(bytes_trimmed_of(fields_split(&rest, '\n'), " \t\r[]"), tlp_name(writing->terms.tlp)))
+        text = bytes_trimmed_of(rest, " \t\r\n");
     bool good = text.size > 0;
     for (size_t i = 0; good && i < text.size; i++) {
         const uint8_t byte = text.data[i] == '\r' ? '\n' : text.data[i];
@@ -63,6 +71,13 @@ static enum err text_take(struct writing *writing, struct bytes text) {
     }
     return good ? buf_result(&writing->text)
                 : server_refuse_as(writing->client, ERR_RANGE, "bulletin.text", WITH(most, BULLETIN_TEXT_BYTES_MAX));
+}
+
+/* No scan would ever find "all", two problems, or a mistyped CVE number. A right one is in upper case. */
+static bool is_one_problem(struct bytes typed) {
+    const struct problem_name name = problem_name_of(typed);
+    const bool number = text_begins(name.text, "cve") && (isdigit(name.text[3]) || name.text[3] == '-');
+    return !number && strcmp(name.text, "all") != 0 && !memchr(typed.data, ',', typed.size);
 }
 
 static enum err audience_take(struct writing *writing, struct bytes to) {
@@ -75,8 +90,10 @@ static enum err audience_take(struct writing *writing, struct bytes to) {
             constituent_asked(writing->engine, writing->client, bytes_of(to.data + start, to.size - start), &err);
         if (!row) return err;
         snprintf(stored, AUDIENCE_BYTES, "serial:%016" PRIx64, row->serial);
-    } else if (to.size < AUDIENCE_BYTES && !bytes_begins(to, "serial:") &&
-               !(bytes_begins(to, "affected:") && memchr(to.data, ',', to.size))) {
+    } else if (bytes_begins(to, "affected:") &&
+               !is_one_problem(bytes_of(to.data + strlen("affected:"), to.size - strlen("affected:")))) {
+        return server_refuse_as(writing->client, ERR_FORMAT, "bulletin.problem");
+    } else if (to.size < AUDIENCE_BYTES && !bytes_begins(to, "serial:")) {
         text_cut_copy(stored, AUDIENCE_BYTES, to);
     }
     if (!readership_read(&writing->audience, bytes_of_text(stored)))
@@ -134,7 +151,35 @@ static bool is_reported(struct writing *writing, struct observable value) {
     return false;
 }
 
-/* A constituent's address is a victim's wherever it stands. Its name may be the advice's site, unless a finding has it. */
+/* Does the text end like "Update to " or "versions 9.1.2.3 and "? */
+static bool leads_to_version(struct bytes front) {
+    char folded[400];
+    const size_t size = MIN(front.size, sizeof folded / 2);
+    bool between = false;
+    if (!fold(folded, sizeof folded, bytes_of(front.data + front.size - size, size), false)) return false;
+    for (char *word; folded[0]; between = true) {
+        char *blank = strrchr(folded, ' ');
+        word = blank ? blank + 1 : folded;
+        if (fold_find("version versions versionen firmware release releases build builds", word)) return true;
+        if (fold_find("update upgrade", word)) return between;
+        if (!blank || (word[strspn(word, "0123456789")] != 0 && !fold_find("and or to before through und oder auf vor bis", word)))
+            break;
+        *blank = 0;
+    }
+    return false;
+}
+
+/* Many products number their versions like addresses. */
+static bool is_version(struct writing *writing, struct observable address) {
+    const struct bytes text = bytes_of_buf(&writing->text);
+    SCOPED struct buf number = {};
+    observable_text(&number, address);
+    const uint8_t *first =
+        address.kind == OBSERVABLE_IPV4 && number.size > 0 ? memmem(text.data, text.size, number.data, number.size) : nullptr;
+    return first && leads_to_version(bytes_of(text.data, (size_t)(first - text.data)));
+}
+
+/* A constituent's address is a victim's. Its name may be the advice's site, and its address a version, unless a finding has it. */
 static void value_look(void *context, struct observable value) {
     struct writing *writing = context;
     struct url_comparable url;
@@ -148,7 +193,7 @@ static void value_look(void *context, struct observable value) {
         const struct bytes copy = arena_copy(&writing->arena, value.value);
         if (copy.size > 0) probe->observables[probe->observable_count++] = (struct observable){value.kind, copy};
     }
-    if (!owner || owner == writing->only || (named && !is_reported(writing, site))) return;
+    if (!owner || owner == writing->only || ((named || is_version(writing, site)) && !is_reported(writing, site))) return;
     SCOPED struct buf host = {};
     observable_text(&host, site);
     writing->err =

@@ -228,7 +228,7 @@ static enum err opened_note(struct engine *engine, struct bulletin *bulletin, ui
     return OK;
 }
 
-enum err bulletins_show(struct engine *engine, const struct constituent *row, bulletin_visit *visit, void *context) {
+enum err bulletins_show(struct engine *engine, const struct constituent *row, bool opens, bulletin_visit *visit, void *context) {
     struct hashtable problems = {};
     struct bulletin_text words;
     SCOPED struct buf sorted = {};
@@ -248,7 +248,7 @@ enum err bulletins_show(struct engine *engine, const struct constituent *row, bu
         err = bulletin_read(&words, engine, each);
         if (err == OK) visit(context, each, &words);
         shown += err == OK;
-        err = err == OK ? opened_note(engine, each, row->id) : err == ERR_NOT_FOUND ? OK : err;
+        err = err == OK && opens ? opened_note(engine, each, row->id) : err == ERR_NOT_FOUND ? OK : err;
     }
     hashtable_free(&problems);
     return err;

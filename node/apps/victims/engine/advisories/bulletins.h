@@ -86,9 +86,9 @@ struct bulletin_text {
 /* Its current version. ERR_NOT_FOUND: it has ended. Views end. */
 enum err bulletin_read(struct bulletin_text *out, struct engine *engine, const struct bulletin *bulletin);
 
-/* Visits the bulletins for a constituent's page, the newest first, and notes that it has opened them. */
+/* Visits the bulletins for a constituent's page, the newest first, and if it `opens` them, notes that. */
 typedef void bulletin_visit(void *context, const struct bulletin *bulletin, const struct bulletin_text *words);
-enum err bulletins_show(struct engine *engine, const struct constituent *row, bulletin_visit *visit, void *context);
+enum err bulletins_show(struct engine *engine, const struct constituent *row, bool opens, bulletin_visit *visit, void *context);
 
 /* --- for the node that mails --- */
 

@@ -70,7 +70,8 @@ enum err portal_ask_page(struct engine *engine, struct client *client, const str
     const struct constituent *row = NULL;
     struct constituent_sum all = {0}, shown = {0};
     size_t total;
-    enum err err = constituent_link_open(&row, engine, ask->link);
+    bool by_team = false;
+    enum err err = constituent_link_open(&row, &by_team, engine, ask->link);
     if (err != OK) return err;
     struct listing listing = {engine, client, frame->tag, row->id, .most = ask->most != 0 ? ask->most : PORTAL_PAGE_MAX};
     visit_record(engine, client, row);
@@ -80,7 +81,7 @@ enum err portal_ask_page(struct engine *engine, struct client *client, const str
     const uint64_t hidden = sum_of(&all) - MIN(sum_of(&all), sum_of(&shown));
     if (err == OK) err = constituent_hosts_each(engine, row->id, listing.most + hidden, line_send, &listing, &total);
     /* A script that pulls the table has read no alert. */
-    if (err == OK && listing.most <= PORTAL_PAGE_MAX) err = bulletins_show(engine, row, alert_send, &listing);
+    if (err == OK && listing.most <= PORTAL_PAGE_MAX) err = bulletins_show(engine, row, !by_team, alert_send, &listing);
     if (err == OK) err = buf_result(&listing.line);
     buf_free(&listing.line);
     if (err != OK) return err;
@@ -97,7 +98,7 @@ enum err portal_ask_answer(struct engine *engine, struct client *client, const s
     const struct constituent *row = NULL;
     const size_t count = ask->keys.count / 2;
     size_t answered = 0;
-    enum err err = constituent_link_open(&row, engine, ask->link);
+    enum err err = constituent_link_open(&row, &(bool){}, engine, ask->link);
     if (err != OK) return err;
     if ((count == 0) != ask->undoes || count > PORTAL_PAGE_MAX || ask->keys.count % 2 != 0) return ERR_RANGE;
     for (size_t i = 0; i < count; i++) {

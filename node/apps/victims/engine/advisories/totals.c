@@ -219,6 +219,7 @@ void totals_work(struct engine *engine) {
         state->looked = rows->rows[at].number + 1;
         state->counting = found && renewed_in(engine, &looked);
         if (state->counting) exposure_begin(&state->tally, engine, bytes_of_text(looked.problem.text));
+        state->tally.survey.as_of_scan = true;
         /* A young row's object may still be on its way to the disk. */
         if (found || store_read_since(engine->store, mark) != OK || looked.row.first_ms + HOUR_MS > engine_wall_ms(engine)) {
             at++;

@@ -39,6 +39,7 @@ void totals_news(struct news_desk *desk);
 bool totals_find(struct wave_totals *out, struct object_view *view, struct engine *engine,
                  const uint8_t agency_id[static AGENCY_ID_BYTES], const uint8_t group_id[static HASH_BYTES],
                  const struct problem_name *problem) MUST_USE;
+/* Count `as_of_scan`, or a scanner that falls silent turns them into zeros. */
 struct wave_totals totals_counted(const struct host_tally *tally, const struct problem_name *problem);
 /* Publishes this agency's. With a client, an error comes with its message; without one, it is a renewal. */
 enum err totals_publish(struct engine *engine, struct client *client, const struct group_known *known,

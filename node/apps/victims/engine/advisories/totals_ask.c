@@ -116,6 +116,8 @@ static enum err counted_tell(struct engine *engine, struct client *client, struc
 enum err totals_ask_tell(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_notify_tell *ask = frame->record;
     struct group_known *known;
-    const enum err err = tell_check(engine, client, ask, &known);
-    return err == OK ? exposure_later(engine, client, frame, ask->problem, counted_tell) : err;
+    enum err err = tell_check(engine, client, ask, &known);
+    if (err == OK) err = exposure_later(engine, client, frame, ask->problem, counted_tell);
+    if (err == OK) exposure_question_of(client)->tally.survey.as_of_scan = true;
+    return err;
 }

@@ -91,13 +91,14 @@ static bool link_lasts(uint64_t until_ms, uint64_t now_ms) {
     return now_ms < until_ms && until_ms <= now_ms + (LINK_DAYS + 1) * DAY_MS;
 }
 
-static struct row_key link_key(uint8_t hash[static HASH_BYTES], const uint8_t secret[static LINK_BYTES]) {
-    hash_of(hash, "comity-constituent-link", bytes_of(secret, LINK_BYTES), bytes_of(NULL, 0));
+static struct row_key link_key(uint8_t hash[static HASH_BYTES], const uint8_t secret[static LINK_BYTES], bool shown) {
+    hash_of(hash, shown ? "comity-constituent-shown-link" : "comity-constituent-link", bytes_of(secret, LINK_BYTES),
+            bytes_of(NULL, 0));
     return ROW_KEY(ROW_CONSTITUENT_LINK, hash);
 }
 
-struct constituent_post *constituent_link_make(struct buf *url, uint8_t hash[static HASH_BYTES], struct engine *engine,
-                                               struct store_batch *batch, const struct constituent *row) {
+static struct constituent_post *link_make(struct buf *url, uint8_t hash[static HASH_BYTES], struct engine *engine,
+                                          struct store_batch *batch, const struct constituent *row, bool shown) {
     uint8_t secret[LINK_BYTES];
     char text[2 * LINK_BYTES + 1];
     struct constituent_post *post = hashtable_put(&constituent_links_of(engine)->posts, sizeof *post, row->id);
@@ -106,7 +107,7 @@ struct constituent_post *constituent_link_make(struct buf *url, uint8_t hash[sta
     constituent_post_put(batch, post);
     random_bytes(&engine->random, secret, sizeof secret);
     const uint64_t numbers[LINK_NUMBERS] = {row->id, post->stamp, engine_wall_ms(engine) + LINK_DAYS * DAY_MS};
-    rows_put_numbers(batch, link_key(hash, secret), numbers, LINK_NUMBERS);
+    rows_put_numbers(batch, link_key(hash, secret, shown), numbers, LINK_NUMBERS);
     hex_encode(text, bytes_of(secret, sizeof secret));
     buf_put_format(url, "%s/?link=%s", engine->settings.portal_url, text);
     secret_wipe(secret, sizeof secret);
@@ -114,12 +115,21 @@ struct constituent_post *constituent_link_make(struct buf *url, uint8_t hash[sta
     return url->failed ? NULL : post;
 }
 
-enum err constituent_link_open(const struct constituent **out, struct engine *engine, struct bytes link) {
+struct constituent_post *constituent_link_make(struct buf *url, uint8_t hash[static HASH_BYTES], struct engine *engine,
+                                               struct store_batch *batch, const struct constituent *row) {
+    return link_make(url, hash, engine, batch, row, false);
+}
+
+enum err constituent_link_open(const struct constituent **out, bool *shown, struct engine *engine, struct bytes link) {
     uint8_t secret[LINK_BYTES];
     uint64_t numbers[LINK_NUMBERS] = {0};
     if (link.size != 2 * LINK_BYTES || !hex_decode(secret, sizeof secret, link)) return ERR_NOT_FOUND;
-    const enum err err = rows_get_numbers(engine->store, link_key((uint8_t[HASH_BYTES]){}, secret), numbers, LINK_NUMBERS, NULL);
-    if (err != OK) return err;
+    for (int kind = 0; kind < 2 && numbers[LINK_UNTIL] == 0; kind++) {
+        *shown = kind == 1;
+        const enum err err =
+            rows_get_numbers(engine->store, link_key((uint8_t[HASH_BYTES]){}, secret, *shown), numbers, LINK_NUMBERS, NULL);
+        if (err != OK && err != ERR_NOT_FOUND) return err;
+    }
     const struct constituent_post *post = constituent_post_find(engine, numbers[LINK_OWNER]);
     *out = constituent_find(engine, numbers[LINK_OWNER]);
     return *out && post && post->stamp == numbers[LINK_STAMP] && link_lasts(numbers[LINK_UNTIL], engine_wall_ms(engine))
@@ -134,7 +144,7 @@ enum err constituents_ask_link(struct engine *engine, struct client *client, con
     if (!row) return err;
     if (!engine->settings.portal_url[0]) return server_refuse_as(client, ERR_DENIED, "constituent.no-page");
     struct store_batch *batch = store_batch_new(engine->store);
-    err = constituent_link_make(&url, (uint8_t[HASH_BYTES]){}, engine, batch, row) ? OK : ERR_MEMORY;
+    err = link_make(&url, (uint8_t[HASH_BYTES]){}, engine, batch, row, true) ? OK : ERR_MEMORY;
     store_commit(engine->store, batch, 0);
     if (err == OK) engine_settle(engine); /* the link may be opened at once */
     if (err == OK)

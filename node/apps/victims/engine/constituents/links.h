@@ -50,8 +50,8 @@ void constituent_post_put(struct store_batch *batch, const struct constituent_po
 /* Appends a new link's URL. `hash` is what the store knows it by. Null: out of memory. */
 struct constituent_post *constituent_link_make(struct buf *url, uint8_t hash[static HASH_BYTES], struct engine *engine,
                                                struct store_batch *batch, const struct constituent *row);
-/* ERR_NOT_FOUND, alike for a link that has ended and one that never was. */
-enum err constituent_link_open(const struct constituent **out, struct engine *engine, struct bytes link);
+/* ERR_NOT_FOUND, alike for a link that has ended and one that never was. *shown: it was made for a user, and not for a mail. */
+enum err constituent_link_open(const struct constituent **out, bool *shown, struct engine *engine, struct bytes link);
 
 /* --- mailer.c: one node of the agency mails --- */
 

@@ -143,8 +143,8 @@ static bool posting_take(void *context, struct posting posting) {
 
 /* The pair of one constituent also has that one's own marks. */
 static void states_derive(struct host_survey *survey, const struct engine *engine) {
-    const uint64_t now_ms = engine_wall_ms(engine);
     if (survey->scan_day == 0) survey->scan_day = survey->ahead_day;
+    const uint64_t now_ms = MIN(engine_wall_ms(engine), survey->as_of_scan ? (survey->scan_day + 1) * DAY_MS : UINT64_MAX);
     for (struct surveyed *pair = NULL; (pair = hashtable_each(&survey->pairs, pair));) {
         const struct claim *held = hashtable_find(&survey->claims, pair->host);
         const uint64_t owner = survey->by_owner ? pair->owner : survey->owner;

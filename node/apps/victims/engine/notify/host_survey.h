@@ -36,6 +36,7 @@ struct host_survey {
     uint64_t today;
     size_t pairs_max; /* 0: the usual number */
     bool by_owner;    /* a host and problem of two constituents is a pair for each */
+    bool as_of_scan;  /* the days since the last scan make no host "no longer seen" */
     uint64_t owner;   /* of host_survey_of_constituent */
     /* Has the constituent said "not ours" of the host, which waits for a person? Null: such hosts count. */
     bool (*waits)(const struct engine *engine, uint64_t constituent, uint64_t host);
