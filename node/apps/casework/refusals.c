@@ -47,6 +47,7 @@ const struct refusal_row refusals_of_casework[] = {
     {"incident.abroad", "say whether it concerns other countries: unknown, no, possible, or their codes, such as DE,IT", NULL},
     {"incident.texts-long", "a constituent's name and a sector have at most {most} bytes, and no control characters", NULL},
     {"incident.quarter", "give a quarter such as 2027-Q1", NULL},
+    {"incident.slash", "an incident's name becomes part of a path, so it cannot have a slash: write 2027-14", NULL},
     {"incident.owed", "a step is still owed, so only the team can close this incident", NULL},
     {"deadlines.unknown", "there are no deadlines of this name: give {names}, or none",
      ". Further ones are files in DIR/deadlines"},

@@ -13,6 +13,12 @@
 
 /* --- words --- */
 
+/* 0: the duty has no such time. */
+static uint64_t moment_of(struct bytes duty, const char *key) {
+    uint64_t ms;
+    return moment_parse(&ms, document_string(duty, key)) ? ms : 0;
+}
+
 static void moment_put(struct buf *out, uint64_t ms) {
     char text[MOMENT_TEXT_BYTES];
     moment_text(text, ms);
@@ -27,7 +33,7 @@ static void span_put(struct buf *out, uint64_t ms) {
 }
 
 static void owed_put(struct buf *out, struct bytes duty, struct bytes constituent) {
-    const uint64_t due_ms = document_number(duty, "due"), now_ms = clock_wall_ms();
+    const uint64_t due_ms = moment_of(duty, "due"), now_ms = clock_wall_ms();
     buf_put(out, document_flag(duty, "ours") ? bytes_of_text("we") : constituent);
     buf_put_text(out, document_flag(duty, "ours") ? " owe it" : " owes it");
     if (document_flag(duty, "at_once")) {
@@ -43,9 +49,9 @@ static void duty_cell(struct buf *out, struct bytes row, struct bytes incident) 
     if (bytes_equal_text(state, "waiting")) {
         buf_put_text(out, "not begun; it follows ");
         buf_put(out, document_string(row, "after"));
-    } else if (document_number(row, "done") != 0) {
+    } else if (moment_of(row, "done") != 0) {
         buf_put_text(out, document_flag(row, "ours") ? "done " : "received ");
-        moment_put(out, document_number(row, "done"));
+        moment_put(out, moment_of(row, "done"));
         if (bytes_equal_text(state, "late")) buf_put_text(out, ", LATE");
     } else {
         owed_put(out, row, document_string(incident, "constituent"));
@@ -56,7 +62,7 @@ static void duty_cell(struct buf *out, struct bytes row, struct bytes incident) 
 }
 
 static void due_cell(struct buf *out, struct bytes row, struct bytes) {
-    if (document_number(row, "due") != 0 && !document_flag(row, "at_once")) moment_put(out, document_number(row, "due"));
+    if (moment_of(row, "due") != 0 && !document_flag(row, "at_once")) moment_put(out, moment_of(row, "due"));
 }
 
 static void remark_cell(struct buf *out, struct bytes row, struct bytes) {
@@ -140,7 +146,12 @@ enum outcome incident_open(const struct invocation *invocation, struct buf *docu
     if (outcome == OUTCOME_SUCCESS && command_has(invocation, "cause"))
         outcome = dealing_word(invocation, "cause", incident_cause_name, &ask.cause);
     if (outcome == OUTCOME_SUCCESS) outcome = past_read(invocation, "aware", &ask.aware_ms);
-    return outcome == OUTCOME_SUCCESS ? client_fetch(invocation, QUESTION_OF(CASE, ask_incident, &ask), document) : outcome;
+    if (outcome == OUTCOME_SUCCESS) outcome = client_fetch(invocation, QUESTION_OF(CASE, ask_incident, &ask), document);
+    if (outcome == OUTCOME_SUCCESS && document_number(bytes_of_buf(document), "aware_ms") < ask.aware_ms)
+        fputs("comity case: the clocks still run from the earlier --aware. If that was a mistake, take it out with\n"
+              "`comity case remove NAME aware`, and give the right time again.\n",
+              stderr);
+    return outcome;
 }
 
 enum outcome incident_step_run(const struct invocation *invocation) {

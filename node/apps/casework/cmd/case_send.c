@@ -53,12 +53,17 @@ static void notice_outlook(struct sending *sending, struct bytes draft) {
     buf_put_text(out, "\n\n");
 }
 
+/* As a file and the case's note have it: the label is the first line. */
+static void labelled_put(struct buf *out, struct bytes draft) {
+    buf_put(out, document_string(draft, "tlp"));
+    buf_put_text(out, "\n\n");
+    buf_put(out, document_string(draft, "text"));
+}
+
 static enum outcome notice_write(const struct invocation *invocation, struct bytes draft) {
     struct private_file file = {};
     SCOPED struct buf text = {};
-    buf_put(&text, document_string(draft, "tlp"));
-    buf_put_text(&text, "\n\n");
-    buf_put(&text, document_string(draft, "text"));
+    labelled_put(&text, draft);
     buf_put_u8(&text, '\n');
     const enum outcome outcome = private_file_open(&file, invocation, command_value(invocation, "out"));
     if (outcome == OUTCOME_SUCCESS) private_file_write(&file, &text);
@@ -92,7 +97,7 @@ static enum outcome notice_send(struct sending *sending) {
                              .to = sending->step.to,
                              .countries = dealing_value(invocation, "for"),
                              .own_source = dealing_value(invocation, "own-source")};
-    SCOPED struct buf drafted = {}, incident = {}, result = {};
+    SCOPED struct buf drafted = {}, labelled = {}, incident = {}, result = {};
     bool goes = false;
     if (command_has(invocation, "legal-basis") || command_has(invocation, "purpose") || command_has(invocation, "without"))
         return command_usage(invocation, "--legal-basis, --purpose and --without are for a hand-over: add --police");
@@ -108,12 +113,13 @@ static enum outcome notice_send(struct sending *sending) {
     if (outcome != OUTCOME_SUCCESS || !goes) return outcome;
     outcome = path ? notice_write(invocation, draft) : notice_publish(invocation, draft, false);
     sending->step.step = asked_text("notice");
-    sending->step.text = document_string(draft, "text");
+    labelled_put(&labelled, draft);
+    sending->step.text = bytes_of_buf(&labelled);
     sending->step.countries = ask.countries;
     if (!path) sending->step.sent = document_string(draft, "id");
     if (outcome == OUTCOME_SUCCESS) outcome = step_enter(sending, &incident);
     document_map(&result, KEY_IF(path, KEY("file", asked_text(path))), KEY_IF(!path, KEY("id", sending->step.sent)),
-                 KEY("text", sending->step.text), KEY("untold", document_string(bytes_of_buf(&incident), "untold")));
+                 KEY("text", document_string(draft, "text")), KEY("untold", document_string(bytes_of_buf(&incident), "untold")));
     return outcome == OUTCOME_SUCCESS ? client_document_print(invocation, bytes_of_buf(&result), notice_words) : outcome;
 }
 

@@ -61,6 +61,9 @@ async function incident_edit(page, name, old) {
       // Naming them again would copy the rules anew.
       deadlines: old && values.deadlines === (old.deadlines || "none") ? "" : values.deadlines,
       aware_ms: moment(values.aware),
+    }).then((changed) => {
+      if (moment(changed.aware) < moment(values.aware)) toast(t("incident.aware.earlier"), true);
+      return changed;
     });
   const made = await dialog(t(name ? "incident.edit" : "incident.new"), fields, t("record.save"), submit);
   if (made && name) await page.reload();
@@ -80,6 +83,15 @@ async function step_enter({ name, takes, duties }, page) {
   const submit = (/** @type {Values} */ { at, values, ...texts }) =>
     told("case step", { name, ...texts, at_ms: moment(at), values: values.split(/\s+/).filter(Boolean) });
   if (await dialog(t("incident.enter"), fields, t("record.save"), submit)) await page.reload();
+}
+
+/** @param {Incident} incident @param {Page} page */
+async function step_remove({ name, steps }, page) {
+  const names = [...new Set(steps.map((row) => row.step))],
+    which = choice(t("incident.step"), "step", options("incident.step.", names).slice(1)),
+    fields = [el("p", {}, t("incident.remove.note")), which],
+    submit = (/** @type {Values} */ { step }) => request("case remove", { name, note: step });
+  if (await dialog(t("incident.remove"), fields, t("incident.remove"), submit, { kind: "danger" })) await page.reload();
 }
 
 /** The node drafts the notice, and the user sees all of it before it goes. @param {Case} file @param {Page} page */
@@ -121,7 +133,7 @@ async function notice_send({ name, records, tlp: label }, page) {
     ];
     const go = async () => {
       one_sent(await reasoned("share", { step: "send", text: draft.object, tlp: draft.tlp, to: to.join(" + "), own_source }));
-      await told("case step", { name, step: "notice", text: draft.text, to, countries, sent: draft.id });
+      await told("case step", { name, step: "notice", text: `${draft.tlp}\n\n${draft.text}`, to, countries, sent: draft.id });
     };
     if (!(await dialog(t("incident.notice.all"), outlook, t("incident.send"), go))) throw new Error(t("incident.unsent"));
   };
@@ -290,6 +302,7 @@ export function incident_tab(file, incident, page) {
       ["share", "requests", "case-export"].every((right) => may(right)) &&
         button(t("incident.police"), () => hand_over(incident, page)),
       button(t("incident.edit"), () => incident_edit(page, file.name, incident)),
+      may("amend") && incident.steps.length > 0 && button(t("incident.remove"), () => step_remove(incident, page)),
     ];
   return [toolbar(buttons), card(about), incident_tables(incident, file.name)];
 }

@@ -225,6 +225,7 @@ interface Incident {
   countries?: string;
   untold?: string;
   deadlines?: string;
+  aware: string;
   takes: string[];
   duties: IncidentDuty[];
   steps: IncidentStep[];

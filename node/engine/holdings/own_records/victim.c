@@ -9,10 +9,35 @@
 #include "node/formats/values/observable.h"
 #include "node/formats/values/url_form.h"
 
+#include <stdio.h>
+
 #define INSIDE_FROM  8 /* so many letters are no chance inside a longer word */
 #define TELLING_FROM 4 /* letters of a word that tells something together with its neighbour */
 #define WORDS_MAX    64
 #define LEGAL_FORMS  "ab|ag|as|bv|co|ev|ggmbh|gmbh|inc|kg|limited|llc|ltd|nv|oy|plc|sa|sarl|sas|se|spa|srl|sro|the"
+
+/* Words that many organisations have in their names and domains, and that a notice may need. */
+static const char COMMON[] =
+    "academy|access|account|admin|administration|agency|air|airlines|airport|airways|alliance|amt|and|app|apps|association|"
+    "austria|austrian|authority|auto|bahn|bank|banking|board|bundes|bundesamt|business|campus|capital|care|center|central|centre|"
+    "centro|chemical|chemicals|city|clinic|clinica|clinics|clinique|cloud|college|commission|communications|company|control|corp|"
+    "corporation|council|county|credit|cyber|das|data|dem|den|department|der|des|deutsche|deutschland|die|digital|district|dns|"
+    "drinking|east|electric|electricity|energia|energie|energy|engineering|enterprise|europe|european|example|exchange|federal|"
+    "finance|financial|first|food|foods|for|foundation|france|fuer|fur|gas|gemeinde|general|german|germany|global|government|"
+    "grid|group|gruppe|health|healthcare|holding|home|hopital|hospital|hospitals|host|hosting|ict|industrial|industries|industry|"
+    "info|information|infrastructure|institut|institute|insurance|international|internet|intranet|klinik|kliniken|klinikum|"
+    "krankenhaus|land|lines|login|logistics|mail|managed|management|manufacturing|market|media|medical|ministerium|ministry|"
+    "mobile|municipal|municipality|national|net|network|networks|netz|netze|new|north|office|oil|online|open|operator|ospedale|"
+    "osterreich|osterreichische|pharma|police|port|portal|post|postal|power|private|public|rail|railway|railways|regional|remote|"
+    "research|royal|saint|sankt|school|secure|security|server|service|services|shop|smart|software|solutions|south|space|spital|"
+    "stadt|stadtwerke|state|supply|support|system|systems|tech|technical|technologies|technology|telecom|test|trade|traffic|"
+    "transport|trust|und|union|united|universitaet|universitat|university|utilities|utility|van|verband|von|vpn|wasser|waste|"
+    "water|waterworks|web|webmail|werke|west|with|works|www|zentrum";
+/* Sectors of Directive 2022/2555, and the like. */
+static const char COMMON_PAIRS[] =
+    "digital infrastructure|drinking water|financial market|health care|incident response|"
+    "market infrastructure|postal services|public administration|service management|waste management|"
+    "waste water";
 
 /* --- names --- */
 
@@ -77,9 +102,50 @@ bool victim_words_in(struct bytes text, struct bytes words) {
 
 static bool pair_in(struct bytes text, struct bytes name) {
     struct name_word words[WORDS_MAX];
-    for (size_t i = 1, count = words_read(words, name); i < count; i++)
-        if (words[i - 1].size >= TELLING_FROM && words[i].size >= TELLING_FROM && words_in(text, &words[i - 1], 2)) return true;
+    char pair[2 * NAME_WORD_BYTES];
+    for (size_t i = 1, count = words_read(words, name); i < count; i++) {
+        if (words[i - 1].size < TELLING_FROM || words[i].size < TELLING_FROM) continue;
+        snprintf(pair, sizeof pair, "%.63s %.63s", words[i - 1].latin, words[i].latin);
+        if (!fold_among(COMMON_PAIRS, pair) && words_in(text, &words[i - 1], 2)) return true;
+    }
     return false;
+}
+
+/* Three letters tell something only as capitals: "AKH". */
+static bool word_tells(const struct name_word *word, struct bytes written) {
+    bool capitals = word->size == TELLING_FROM - 1, letters = false;
+    for (size_t i = 0; i < written.size; i++) capitals &= written.data[i] < 'a' || written.data[i] > 'z';
+    for (size_t i = 0; i < word->size; i++) letters |= word->latin[i] > '9';
+    if (!letters || (word->size < TELLING_FROM && !capitals)) return false;
+    return !fold_among(COMMON, word->latin) && !fold_among(LEGAL_FORMS, word->latin);
+}
+
+/* A word of the name that gives it away alone. Empty: the text has none. */
+static struct bytes word_find(struct bytes text, struct bytes name) {
+    struct name_word word;
+    while (name_word_next(&word, &name)) {
+        const struct bytes written = bytes_of(word.at, (size_t)(name.data - word.at));
+        if (word_tells(&word, written) && words_in(text, &word, 1)) return written;
+    }
+    return (struct bytes){};
+}
+
+/* Windows domains and phishing domains repeat the name in a victim's domain. That is its first label that tells something: later
+   ones may be a provider's. Empty: the text has none. */
+static struct bytes label_find(const struct constituent *known, struct bytes text, struct arena *arena) {
+    for (struct bytes claims = known ? known->claims : (struct bytes){}; claims.size > 0;) {
+        const struct bytes claim = fields_split(&claims, '\n');
+        struct route_scope scope;
+        if (!route_scope_read(&scope, claim, arena) || scope.kind != ROUTE_DOMAIN) continue;
+        for (struct bytes rest = scope.name, label; label = fields_split(&rest, '.'), rest.size > 0;) {
+            struct name_word words[WORDS_MAX];
+            const size_t count = words_read(words, label);
+            if (count == 0 || (count == 1 && !word_tells(words, label))) continue;
+            if (words_in(text, words, count)) return label;
+            break;
+        }
+    }
+    return (struct bytes){};
 }
 
 static bool name_in(struct bytes text, struct bytes name) {
@@ -164,14 +230,17 @@ enum victim_trace victim_in_text(const struct engine *engine, const struct incid
     percent_undo(&plain, text);
     if (plain.size > 0) text = observable_refang(bytes_of_buf(&plain), &arena);
     enum victim_trace trace = VICTIM_CONTACT;
-    struct bytes culprit = contact_find(constituent_named(engine, incident->constituent), text);
+    const struct constituent *known = constituent_named(engine, incident->constituent);
+    struct bytes culprit = contact_find(known, text);
     if (culprit.size == 0) {
         trace = VICTIM_HOST;
         culprit = host_find(engine, text, &arena);
     }
     if (culprit.size == 0) {
-        trace = plain.failed || name_in(text, incident->constituent) ? VICTIM_NAME : VICTIM_ABSENT;
-        culprit = incident->constituent;
+        culprit =
+            plain.failed || name_in(text, incident->constituent) ? incident->constituent : word_find(text, incident->constituent);
+        if (culprit.size == 0) culprit = label_find(known, text, &arena);
+        trace = culprit.size > 0 ? VICTIM_NAME : VICTIM_ABSENT;
     }
     if (found && trace != VICTIM_ABSENT) buf_put(found, pack_utf8_valid(culprit) ? culprit : incident->constituent);
     arena_free(&arena);

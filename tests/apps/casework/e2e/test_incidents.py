@@ -41,7 +41,7 @@ def console(place):
     node("case", "open", "K-1")
     page = Browser()
     try:
-        page.enter(node, "anna", "analyst", "--may", "act,cases,case-export,records", "--groups", "*", "--tlp-max", "amber")
+        page.enter(node, "anna", "analyst", "--may", "act,amend,cases,case-export,records", "--groups", "*", "--tlp-max", "amber")
         page.open(node, "#cases")
         page.click("New incident")
         for label, value in ("Name", "INC-14"), ("Organisation", "City clinic"), ("Which countries", "DE,IT"):
@@ -61,6 +61,12 @@ def console(place):
         submit(page, "Send")
         page.sees("Hand-over to the police")
         must(lambda: "referral" in partner("request", "list").out.decode(), 30, "the police get the case")
+        page.click("Take a step out")
+        page.fill("Step", "Hand-over")
+        submit(page, "Take a step out")
+        steps = [each["step"] for each in node("case", "show", "INC-14", "--json").value["incident"]["steps"]]
+        check_equal(sorted(steps), ["abroad", "aware", "early-warning", "notice"], "a wrong step is taken out")
+        must(lambda: "Hand-over to the police" not in page.text(), 20, "and leaves the page")
         tab(page, "Details")
         page.click("Close the case")
         page.sees("These steps are still owed")

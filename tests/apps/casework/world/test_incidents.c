@@ -130,8 +130,9 @@ static void test_alarm(void **) {
 }
 
 static void test_notice(void **) {
-    static const char *const naming[] = {"at the wendelin  CLINIC", "see vpn.wendelin-clinic[.]example", "from 198.51.100.9",
-                                         "ask duty@mail.example", "our INC-14"};
+    static const char *const naming[] = {
+        "at the wendelin  CLINIC", "see vpn.wendelin-clinic[.]example", "from 198.51.100.9", "ask duty@mail.example", "our INC-14",
+        "Wendelin was hit",        "see wendelin-login.example"};
     struct world *world = world_open(2, 3);
     world_run(world, MINUTE);
     clinic_open(world);
@@ -144,6 +145,26 @@ static void test_notice(void **) {
     for (const char *at = world_must(world, B, "matter list --kind alert --json"); (at = strstr(at, "\"id\":\"alert")); at++)
         count++;
     assert_int_equal(count, 20);
+
+    world_must(world, A, "constituent add 'TWV Tullnau Drinking Water' --domains www.aquatull.example --sector 'drinking water'");
+    world_must(world, A, "case open INC-15 --constituent 'TWV Tullnau Drinking Water' --abroad No");
+    assert_says(world, A, "case show INC-15 --json", "\"abroad\":\"no\"");
+    world_refused(world, A, "the victim, TWV:", "case send INC-15 --to b --text 'at TWV' --yes");
+    world_refused(world, A, "the victim, aquatull:", "case send INC-15 --to b --text 'dc01.aquatull.local' --yes");
+    world_must(world, A, "case send INC-15 --to b --text 'A water supplier, through its www server' --yes");
+
+    /* The case's copy of a notice is as strict as the notice. */
+    struct asker user;
+    world_must(world, A, "case add INC-15 --value source.example --tlp red");
+    world_must(world, A, "case send INC-15 --to b --record source.example --yes");
+    world_must(world, A, "case send INC-15 --to b --text 'From an informer' --tlp red --yes");
+    world_must(world, A, "user add ana --role analyst --may cases --tlp-max amber");
+    asker_of_user(&user, world, A, "ana");
+    assert_int_equal(asker_do(&user, "case show", "{\"name\":\"INC-15\"}"), OK);
+    assert_true(strstr(asker_said(), "water supplier") && !strstr(asker_said(), "source.example") &&
+                !strstr(asker_said(), "informer"));
+    assert_says(world, A, "case show INC-15 --json", "informer");
+    asker_close(&user);
     world_close(world);
 }
 
@@ -165,6 +186,20 @@ static void test_portal_and_users(void **) {
     assert_says(world, A, MATTERS, "not in the table of constituents");
     assert_int_not_equal(asker_do(&portal, "case step", "{\"name\":\"7\",\"step\":\"response\"}"), OK);
     assert_int_not_equal(asker_do(&portal, "case close", "{\"name\":\"7\"}"), OK);
+    assert_says(world, A, "case show portal:7", "early-warning  received 20");
+    assert_says(world, A, "case list --due", "we owe it in 23 h");
+    world_must(world, A, "case open portal:7 --sector water --aware 1s");
+    assert_non_null(strstr(world_blamed(world), "from the earlier --aware"));
+    assert_int_equal(asker_do(&portal, "case incident", "{\"name\":\"7\",\"kind\":4,\"sector\":\"Huber\"}"), OK);
+    assert_says(world, A, "case show portal:7 --json", "\"kind\":\"significant\"");
+    assert_silent(world, A, "case show portal:7 --json", "Huber");
+    world_must(world, A, "case add portal:7 --step response");
+    world_must(world, A, "case add portal:7 --step notification");
+    world_must(world, A, "case add portal:7 --step progress");
+    assert_int_equal(asker_do(&portal, "case close", "{\"name\":\"7\"}"), ERR_DENIED);
+    world_must(world, A, "case add portal:7 --step final");
+    assert_int_equal(asker_do(&portal, "case close", "{\"name\":\"7\"}"), OK);
+    assert_int_equal(asker_do(&portal, "case incident", "{\"name\":\"2027/8\",\"constituent\":\"Nobody\"}"), ERR_FORMAT);
     assert_int_equal(asker_do(&portal, "case course", "{\"name\":\"INC-14\"}"), ERR_NOT_FOUND);
     assert_int_equal(asker_do(&portal, "matter list", "{}"), ERR_DENIED);
     assert_int_equal(asker_do(&portal, "case incidents", "{}"), OK);

@@ -137,10 +137,10 @@ static enum err incident_close(struct engine *engine, struct client *client, con
     enum err err = course_asked(&course, engine, client, name);
     if (err != OK) return err;
     const bool open = course.file.state == CASE_OPEN;
-    if (open && client_is_portal(client) && course_next(&course)) return server_refuse_as(client, ERR_DENIED, "incident.owed");
     incident_owed(&owed, &course);
+    if (open && client_is_portal(client) && owed.count > 0) err = server_refuse_as(client, ERR_DENIED, "incident.owed");
     course.file.state = CASE_CLOSED;
-    if (open) err = file_store(engine, client, &course.file);
+    if (err == OK && open) err = file_store(engine, client, &course.file);
     if (err == OK)
         err = reply(client, frame, KEY("name", incident_name(room, client, name)), KEY("owed", &owed), KEY("state", "closed"));
     buf_free(&owed.values);

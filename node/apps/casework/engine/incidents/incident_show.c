@@ -46,9 +46,18 @@ struct bytes partner_country(const struct engine *engine, const uint8_t agency_i
 
 /* --- one incident --- */
 
+/* Its clock has not begun, but it will be owed: a progress report has put the final one off until the incident is handled. */
+static bool duty_ahead(const struct course *course, const struct duty *duty) {
+    const struct deadline_rule *rule = duty->rule;
+    if (duty->state != DUTY_WAITING || (rule->instead.size > 0 && course_first_ms(course, rule->instead) != 0)) return false;
+    for (struct bytes rest = rule->after; rest.size > 0;)
+        if (course_first_ms(course, fields_split(&rest, ',')) != 0) return true;
+    return false;
+}
+
 void incident_owed(struct document_rows *out, const struct course *course) {
     for (size_t i = 0; i < course->rules.count; i++)
-        if (duty_open(&course->duties[i])) word_add(out, course->rules.list[i].step);
+        if (duty_open(&course->duties[i]) || duty_ahead(course, &course->duties[i])) word_add(out, course->rules.list[i].step);
 }
 
 static void note_text(struct buf *out, struct engine *engine, const struct client *client, const struct course *course,

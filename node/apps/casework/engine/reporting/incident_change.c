@@ -30,6 +30,9 @@ static enum err file_take(struct changing *work) {
     const struct bytes name = incident_name(work->name, client, ask->name);
     work->exists = case_named(work->engine, name, &work->file);
     if (!work->exists) {
+        /* The API could open it, but no path would reach it. */
+        if (client->principal.role == BY_API && name.size > 0 && memchr(name.data, '/', name.size))
+            return server_refuse_as(client, ERR_FORMAT, "incident.slash");
         principal_text(work->by, &client->principal);
         work->file = (struct case_file){.state = CASE_OPEN,
                                         .tlp = ask->tlp != TLP_NONE ? ask->tlp : TLP_AMBER,
@@ -63,7 +66,8 @@ static enum err constituent_take(struct changing *work) {
         incident->constituent = name;
         if (known && known->sector.size > 0) incident->sector = known->sector;
     }
-    if (work->ask->sector.size > 0) incident->sector = bytes_trimmed(work->ask->sector);
+    const bool settled = client_is_portal(work->client) && incident->sector.size > 0;
+    if (work->ask->sector.size > 0 && !settled) incident->sector = bytes_trimmed(work->ask->sector);
     return incident->constituent.size > 0 ? OK : server_refuse_as(work->client, ERR_FORMAT, "incident.whose");
 }
 
@@ -83,8 +87,8 @@ static enum err abroad_take(struct changing *work) {
     enum incident_abroad abroad = ABROAD_UNKNOWN;
     struct countries countries = {};
     if (typed.size == 0) return OK;
-    /* "NO" is Norway. */
-    while (abroad < ABROAD_NAMED && !bytes_equal_text(typed, incident_abroad_name(abroad))) abroad++;
+    while (abroad < ABROAD_NAMED && !bytes_same_any_case(typed, incident_abroad_name(abroad))) abroad++;
+    if (bytes_equal_text(typed, "NO")) abroad = ABROAD_NAMED; /* Norway */
     if (abroad == ABROAD_NAMED && (countries_add(&countries, typed).size > 0 || !countries_any(&countries)))
         return server_refuse_as(work->client, ERR_FORMAT, "incident.abroad");
     if (portal && abroad < incident->abroad) return OK;
@@ -135,7 +139,8 @@ static enum err fields_take(struct changing *work) {
     enum err err = OK;
     for (size_t i = 0; err == OK && i < countof(takers); i++) err = takers[i](work);
     if (ask->cause != 0) incident->cause = bytes_of_text(incident_cause_name(ask->cause));
-    if (ask->kind != 0) incident->kind = (enum incident_kind)ask->kind;
+    const bool stays = client_is_portal(work->client) && incident->kind == INCIDENT_SIGNIFICANT;
+    if (ask->kind != 0 && !stays) incident->kind = (enum incident_kind)ask->kind;
     if (incident->kind == 0) incident->kind = incident->regime.size > 0 ? INCIDENT_SIGNIFICANT : INCIDENT_PLAIN;
     if (err == OK && ask->aware_ms > engine_wall_ms(work->engine) + STEP_AHEAD_MS)
         return server_refuse_as(work->client, ERR_RANGE, "step.future");

@@ -3,6 +3,7 @@
 #include "node/apps/casework/engine/incidents/incident_show.h"
 #include "node/apps/casework/engine/reporting/notice.h"
 #include "node/apps/casework/requests.h"
+#include "node/base/fields.h"
 #include "node/base/texts.h"
 #include "node/engine/base/runtime/runtime.h"
 #include "node/engine/holdings/own_records/case_history.h"
@@ -47,8 +48,21 @@ static enum err item_add(struct adding *adding, const struct item *item) {
     return err == OK ? buf_result(&adding->items) : err;
 }
 
+/* A notice may be stricter than its case, by a value or by choice. Its text then begins with a line that has its label, which this
+   takes off `text`. */
+static enum tlp note_label(const struct adding *adding, struct bytes *text) {
+    struct bytes rest = *text;
+    enum tlp own = TLP_NONE;
+    const bool labelled = bytes_equal_text(adding->ask->step, STEP_NOTICE) && bytes_begins(rest, "TLP:") &&
+                          tlp_parse(&own, fields_split(&rest, '\n')) && rest.size > 1;
+    if (!labelled) return adding->course->file.tlp;
+    *text = bytes_trimmed_of(rest, "\n");
+    return tlp_stricter(own, adding->course->file.tlp);
+}
+
 static enum err note_add(struct adding *adding) {
-    const struct bytes text = adding->ask->text;
+    struct bytes text = adding->ask->text;
+    const enum tlp tlp = note_label(adding, &text);
     const uint64_t now_ms = engine_wall_ms(adding->engine);
     char id[sizeof OWN_NOTE_TYPE "--" + UUID_CHARS] = OWN_NOTE_TYPE "--";
     SCOPED struct buf object = {}, marks = {};
@@ -57,7 +71,7 @@ static enum err note_add(struct adding *adding) {
     if (text.size == 0) return OK;
     if (text.size > (bytes_equal_text(adding->ask->step, STEP_NOTICE) ? ALERT_TEXT_BYTES_MAX : STEP_TEXT_BYTES_MAX))
         return server_refuse_as(adding->client, ERR_RANGE, "step.text-long", WITH(most, STEP_TEXT_BYTES_MAX));
-    uuid_v5(uuid, adding->engine->agency_id, text);
+    uuid_v5(uuid, adding->engine->agency_id, adding->ask->text);
     uuid_text(id + strlen(id), uuid);
     own_record_key(adding->step.note, bytes_of_text(id));
     json_out_map(&json, KEY("type", OWN_NOTE_TYPE), KEY("spec_version", "2.1"), KEY("id", id), KEY_MOMENT("created", now_ms),
@@ -67,7 +81,7 @@ static enum err note_add(struct adding *adding) {
     return item_add(adding, &(struct item){.type = bytes_of_text(OWN_NOTE_TYPE),
                                            .id = bytes_of_text(id),
                                            .modified_ms = now_ms,
-                                           .tlp = adding->course->file.tlp,
+                                           .tlp = tlp,
                                            .text = bytes_of_buf(&object),
                                            .marks = bytes_of_buf(&marks)});
 }
