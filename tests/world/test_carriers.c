@@ -105,6 +105,32 @@ static void test_a_feed_is_nobody_elses_business(void **) {
     world_close(world);
 }
 
+static void test_a_reader_that_uses_no_carrier_gets_a_feed(void **) {
+    struct world *world = community(311);
+    for (const char *name = "abc"; *name; name++) world_must(world, E, "trust third-country %c", *name);
+    world_run(world, 5 * SECOND);
+    assert_says(world, E, "peers --carriers", "Nobody carries for us");
+    (void)sized_publish(world, "large.example", 60000, "amber", "e");
+    world_run(world, 10 * SECOND);
+    assert_true(world_finds(world, E, "large.example"));
+    world_close(world);
+}
+
+static void test_a_list_covers_sightings(void **) {
+    struct world *world = community(312);
+    uint64_t before = 0, seq = 0;
+    members_policy_set(world, D, "version: 1\ncarriers: [b]\n");
+    world_publish(world, E, "seen.example", "amber", "d");
+    world_run(world, 5 * SECOND);
+    assert_int_equal(store_entries(world->nodes[D].engine->store, world->nodes[D].engine->node_id, 1, block_note, &before), OK);
+    world_must(world, D, "sighting seen.example --seen");
+    world_run(world, MINUTE);
+    assert_int_equal(store_entries(world->nodes[D].engine->store, world->nodes[D].engine->node_id, 1, block_note, &seq), OK);
+    assert_true(seq > before);
+    assert_string_equal(holders(world, seq), "e");
+    world_close(world);
+}
+
 static void test_carriers_keep_for_a_late_reader(void **) {
     struct world *world = community(303);
     world_stop(world, E);
@@ -183,6 +209,7 @@ static void test_without_a_path_both_ends_have_a_matter(void **) {
     assert_false(world_finds(world, E, "red.example"));
     assert_says(world, D, "matter --json", "problem-no-path");
     assert_says(world, E, "matter --json", "problem-no-source");
+    assert_says(world, E, "peers", "under any label");
     members_policy_set(world, E, "version: 1\n");
     world_run(world, 2 * MINUTE);
     assert_true(world_finds(world, E, "red.example"));
@@ -202,6 +229,8 @@ static void test_a_listener_refuses_to_carry(void **) {
     world_run(world, 2 * MINUTE);
     assert_string_equal(holders(world, seq), "bc");
     assert_silent(world, D, "peers --carriers", "admin of net");
+    members_policy_set(world, D, "version: 1\ncarriers: [a]\n");
+    assert_says(world, D, "peers --carriers", "refuses unless its carry_for names us");
     world_close(world);
 }
 
@@ -271,6 +300,8 @@ static void test_slots_of_many_readers_expire(void **) {
 int main(void) {
     const struct CMUnitTest tests[] = {world_test(test_red_passes_a_pipe),
                                        world_test(test_a_feed_is_nobody_elses_business),
+                                       world_test(test_a_reader_that_uses_no_carrier_gets_a_feed),
+                                       world_test(test_a_list_covers_sightings),
                                        world_test(test_carriers_keep_for_a_late_reader),
                                        world_test(test_no_carrier_is_a_centre),
                                        world_test(test_a_list_excludes_all_others),

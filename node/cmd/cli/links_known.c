@@ -177,11 +177,10 @@ void links_awaited_text(struct buf *out, const struct invocation *invocation, st
     if (trouble.silent.count > awaited.names.count)
         buf_put_format(out, "Nothing was heard of %s: this arrives there on their return.\n", trouble.silent.text);
     if (trouble.indirect.count > 0 && (direct || trouble.direct_waits))
-        buf_put_format(
-            out,
-            "warning: TLP:AMBER+STRICT and TLP:RED cannot reach %s: they need a direct link, and both sides only dial out.\n"
-            "They wait until one side listens, or both allow the same carrier (`comity peers --carriers`).\n",
-            trouble.indirect.text);
+        buf_put_format(out,
+                       "warning: %s cannot reach %s: they need a direct link, and both sides only dial out.\n"
+                       "They wait until one side listens, or both allow the same carrier (`comity peers --carriers`).\n",
+                       direct ? "TLP:AMBER+STRICT and TLP:RED" : "some of your objects", trouble.indirect.text);
     buf_free(&awaited.lines);
     links_free(&links);
 }

@@ -125,7 +125,8 @@ enum err peers_carriers_page(struct buf *out, struct bytes document) {
     if (print_table(out, document, "carriers", "agency, role, state", role) == 0)
         buf_put_text(out, bytes_equal_text(setting, "list")
                               ? "Nobody carries for us: policy.yaml says so.\n"
-                              : "Nobody carries for us: that takes two partners, of which one listens and runs 0.8.0 or later.\n");
+                              : "Nobody carries for us: that takes two partners, of which one listens, runs 0.8.0 or later,\n"
+                                "is willing, and is neither suspended nor marked as a third country.\n");
     human_size(size, document_number(document, "carried_bytes"));
     buf_put_format(out, "\nWe carry for %llu agenc%s, and keep %s for them.\n", (unsigned long long)agencies,
                    agencies == 1 ? "y" : "ies", size);

@@ -91,11 +91,10 @@ static void links_say(struct saying *saying, struct bytes document) {
              saying->refusing.text);
     if (saying->refusing.count > 0) saying->wrong(saying->context, text);
     document_each(document, "partners", indirect_add, saying);
-    snprintf(
-        text, sizeof text,
-        "TLP:AMBER+STRICT or TLP:RED waits for a link that cannot be made: this node and %s only dial out. One side needs a node "
-        "that listens, or both a carrier in common",
-        saying->indirect.text);
+    snprintf(text, sizeof text,
+             "objects wait for a link that cannot be made: this node and %s only dial out. One side needs a node "
+             "that listens, or both a carrier in common",
+             saying->indirect.text);
     if (saying->indirect.count > 0) saying->wrong(saying->context, text);
 }
 

@@ -135,9 +135,7 @@ static void mesh_judge(struct page *page) {
               logs->refused_ones.names.text);
     document_each(page->document, "lacking_there", lacking_judge, page);
     if (page->direct_late > 0)
-        wrong(page,
-              "%llu batches of TLP:AMBER+STRICT or TLP:RED have waited more than an hour for a direct link to a recipient: `comity "
-              "peers` says why",
+        wrong(page, "%llu batches have waited more than an hour for a direct link to a recipient: `comity peers` says why",
               (unsigned long long)page->direct_late);
 }
 

@@ -2,6 +2,8 @@
 
 #include "gossip/core/carriers.h"
 #include "gossip/records/limits.h"
+#include "gossip/statements/sighting.h"
+#include "node/engine/base/ledger/ledger.h"
 #include "node/engine/base/ownlog/node_levels.h"
 #include "node/engine/base/policy/follows.h"
 #include "node/engine/base/policy/groups.h"
@@ -25,18 +27,25 @@ static bool community_has(const struct engine *engine, const uint8_t *one, const
     return false;
 }
 
-/* Can the reader fetch from one of this node's carriers? */
+static bool names_a_used_carrier(const struct engine *engine, const struct level *level) {
+    for (size_t i = 0; i < level->carrier_count; i++)
+        if (gossip_terms(engine->gossip, level->carriers[i]).used) return true;
+    return false;
+}
+
+/* Can the reader fetch from one of this node's carriers? One that it does not name may be a third country to it, so that one counts
+   only if a pipe remains. */
 static bool carrier_in_common(const struct engine *engine, const struct epoch_reader *reader) {
     const struct level *ours = gossip_level(engine->gossip, engine->node_id),
                        *theirs = gossip_level(engine->gossip, reader->node_id);
+    const bool uses_others = !theirs->listed && names_a_used_carrier(engine, theirs);
     struct gossip_log_view carrier;
     for (size_t i = 0; theirs->number > 0 && i < ours->carrier_count; i++) {
         if (!gossip_terms(engine->gossip, ours->carriers[i]).used ||
             !gossip_log_find(engine->gossip, ours->carriers[i], &carrier) ||
             memcmp(carrier.node_id, reader->node_id, NODE_ID_BYTES) == 0)
             continue;
-        if (level_names(theirs, carrier.node_id) ||
-            (!theirs->listed && community_has(engine, carrier.agency_id, reader->agency_id)))
+        if (level_names(theirs, carrier.node_id) || (uses_others && community_has(engine, carrier.agency_id, reader->agency_id)))
             return true;
     }
     return false;
@@ -51,6 +60,11 @@ static size_t partners_among(const struct engine *engine, const struct audience 
         count += first == reader && memcmp(reader->agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0;
     }
     return count;
+}
+
+bool carriage_like_object(struct bytes type, const struct ledger_basis *cause) {
+    if (bytes_equal_text(type, SIGHTING_TYPE) || bytes_equal_text(type, SIGHTING_TOLD_TYPE)) return true;
+    return cause && (cause->labels != 0 || cause->rules[0][0]);
 }
 
 bool carriage_by_carriers(const struct engine *engine, const struct audience *audience, size_t payload_bytes) {

@@ -8,10 +8,13 @@
 
 struct engine;
 struct group_known;
+struct ledger_basis;
 
 /* Above so many readers, an epoch's slots go into a payload, and carriers keep a block without waiting to hear who lacks it. */
 #define CARRIAGE_READERS_FEW EPOCH_SLOTS_MIN
 
+/* Does a statement of this type travel as objects do? It does if it discloses something, or says what an agency has seen. */
+bool carriage_like_object(struct bytes type, const struct ledger_basis *cause);
 /* Is a block with objects that could go `relay` to go through carriers instead? */
 bool carriage_by_carriers(const struct engine *engine, const struct audience *audience, size_t payload_bytes);
 /* Did this own block go so? */

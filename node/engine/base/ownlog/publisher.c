@@ -397,7 +397,7 @@ enum err publisher_statement(struct engine *engine, struct publication *publicat
     err = publisher_block_put(engine, publication, carriage, &item, encoded);
     if (err == OK) ledger_basis_add(&publication->builders[carriage].cause, NULL, "statement");
     if (err == OK) ledger_basis_join(&publication->builders[carriage].cause, cause);
-    if (err == OK) publication->builders[carriage].objects |= cause && (cause->labels != 0 || cause->rules[0][0]);
+    if (err == OK) publication->builders[carriage].objects |= carriage_like_object(item.type, cause);
     return err;
 }
 

@@ -139,6 +139,11 @@ void missing_link(const struct engine *engine, const struct gossip_peer_view *vi
         SAY(out, "dialling", "%s: being dialled, without an answer so far", node->endpoints[0].text);
     else if (self && self->endpoint_count == 0 && gossip_route(engine->gossip, view->node_id).possible)
         SAY(out, "no-pipe", "both nodes only dial out, and it does not answer through any carrier");
+    else if (self && self->endpoint_count == 0 &&
+             (gossip_level(engine->gossip, engine->node_id)->listed || gossip_level(engine->gossip, view->node_id)->listed))
+        SAY(out, "dial-out",
+            "both nodes only dial out, and have no carrier in common: no objects pass from a node that has a list in `carriers`, "
+            "under any label");
     else if (self && self->endpoint_count == 0)
         SAY(out, "dial-out",
             "both nodes only dial out, and have no carrier in common: all but TLP:AMBER+STRICT and TLP:RED passes "

@@ -46,9 +46,12 @@ static void named_put(const struct engine *engine, struct document_rows *rows, c
     struct gossip_log_view log;
     if (!gossip_log_find(engine->gossip, node_id, &log)) return;
     const struct carrier_rank rank = carrier_rank_of(engine, log.agency_id);
+    const char *state = !log.linked                                      ? "not linked"
+                        : gossip_level(engine->gossip, node_id)->carries ? "linked"
+                                                                         : "linked, but it refuses unless its carry_for names us";
     document_row(rows, KEY("agency", engine_agency_name(engine, log.agency_id)), KEY("carries", (bool)true),
                  KEY("ground", grounds[rank.ground]), KEY("group", rank.group ? rank.group : ""),
-                 KEY_HEX("node", node_id, NODE_ID_BYTES), KEY("state", log.linked ? "linked" : "not linked"));
+                 KEY_HEX("node", node_id, NODE_ID_BYTES), KEY("state", state));
 }
 
 /* Why a name in the policy's list is no carrier; null: it is one. */
