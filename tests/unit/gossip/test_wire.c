@@ -215,7 +215,7 @@ static void test_invalid(void **state) {
 /* A message of a later version is passed over, whatever it holds. */
 static void test_later_messages(void **state) {
     (void)state;
-    static const char *const later[] = {"9119", "931981a16101c0", "92cd01f4c3", "92cdffffa0"};
+    static const char *const later[] = {"911d", "931d81a16101c0", "92cd01f4c3", "92cdffffa0"};
     struct message message;
     uint8_t bytes[16];
     for (size_t i = 0; i < sizeof later / sizeof *later; i++) {

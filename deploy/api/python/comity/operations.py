@@ -311,6 +311,7 @@ class NotificationSent(TypedDict):
     refused: int
     unread: NotRequired[int]
     disowned: NotRequired[int]
+    future: NotRequired[int]
     columns_left_out: NotRequired[str]
     others_left_out: NotRequired[int]
     cells_left_out: int
@@ -365,12 +366,20 @@ class Wave(TypedDict):
     """This agency's affected hosts, by day, sector and problem."""
     problem: NotRequired[str]
     complete: bool
+    scan: NotRequired[str]
     hosts: int
     open: int
     back_again: int
     fixed: int
     no_longer_seen: int
     not_ours: int
+    last_scan: NotRequired[int]
+    earlier: NotRequired[int]
+    organisations: NotRequired[int]
+    organisations_last_scan: NotRequired[int]
+    organisations_earlier: NotRequired[int]
+    organisations_no_longer_seen: NotRequired[int]
+    organisations_fixed: NotRequired[int]
     days: list[WaveDay]
     sectors: list[WaveSector]
     problems: list[WaveProblem]
@@ -411,6 +420,51 @@ class DisownedHostPage(TypedDict):
 class DisownedHostDecided(TypedDict):
     """The answer waits no longer."""
     id: str
+
+
+class Flaw(TypedDict):
+    """Whether a vulnerability is exploited, and what cures it."""
+    cve: str
+    exploited: NotRequired[str]
+    sources: list[FlawSource]
+    more: bool
+
+
+class ConstituentAlertPage(TypedDict):
+    """The alerts that are in force, the newest first."""
+    items: list[ConstituentAlert]
+    off: NotRequired[str]
+
+
+class ConstituentAlertSent(TypedDict):
+    """The alert is on disk."""
+    id: str
+    mail: str
+    off: NotRequired[str]
+    tlp: Literal["TLP:CLEAR", "TLP:GREEN", "TLP:AMBER", "TLP:AMBER+STRICT"]
+    until: str
+
+
+class WaveTotals(TypedDict):
+    """A wave in this agency's groups."""
+    problem: NotRequired[str]
+    groups: list[GroupTotals]
+
+
+class WaveTotalsPublished(TypedDict):
+    """What has left."""
+    id: str
+    problem: NotRequired[str]
+    tlp: Literal["TLP:CLEAR", "TLP:GREEN", "TLP:AMBER", "TLP:AMBER+STRICT"]
+    scan: str
+    organisations_least: NotRequired[int]
+    organisations_most: NotRequired[int]
+    earlier_least: NotRequired[int]
+    earlier_most: NotRequired[int]
+    fixed_least: NotRequired[int]
+    fixed_most: NotRequired[int]
+    hosts_least: NotRequired[int]
+    hosts_most: NotRequired[int]
 
 
 class IncidentPage(TypedDict):
@@ -944,6 +998,13 @@ class WaveSector(TypedDict):
     fixed: int
     no_longer_seen: int
     not_ours: int
+    last_scan: NotRequired[int]
+    earlier: NotRequired[int]
+    organisations: NotRequired[int]
+    organisations_last_scan: NotRequired[int]
+    organisations_earlier: NotRequired[int]
+    organisations_no_longer_seen: NotRequired[int]
+    organisations_fixed: NotRequired[int]
 
 
 class WaveProblem(TypedDict):
@@ -957,6 +1018,8 @@ class WaveProblem(TypedDict):
     fixed: int
     no_longer_seen: int
     not_ours: int
+    last_scan: NotRequired[int]
+    earlier: NotRequired[int]
 
 
 class DisownedHost(TypedDict):
@@ -965,6 +1028,53 @@ class DisownedHost(TypedDict):
     constituent: str
     host: str
     since: str
+
+
+class FlawSource(TypedDict):
+    """What one list or advisory says of a vulnerability."""
+    agency: str
+    id: str
+    tlp: Literal["TLP:CLEAR", "TLP:GREEN", "TLP:AMBER", "TLP:AMBER+STRICT"]
+    title: NotRequired[str]
+    exploited: NotRequired[str]
+    patched: NotRequired[str]
+    fix: NotRequired[str]
+    url: NotRequired[str]
+    patch: bool
+
+
+class ConstituentAlert(TypedDict):
+    """An alert to constituents, and the fate of its mail."""
+    id: str
+    title: str
+    to: str
+    tlp: Literal["TLP:CLEAR", "TLP:GREEN", "TLP:AMBER", "TLP:AMBER+STRICT"]
+    urgent: bool
+    sent: str
+    until: str
+    counted: bool
+    constituents: int
+    mailed: int
+    failed: int
+    waiting: int
+    without_contact: int
+    opened: int
+
+
+class GroupTotals(TypedDict):
+    """The sum of a group's totals. An organisation that two members serve counts twice."""
+    group: str
+    tlp: Literal["TLP:CLEAR", "TLP:GREEN", "TLP:AMBER", "TLP:AMBER+STRICT"]
+    silent: int
+    organisations_least: NotRequired[int]
+    organisations_most: NotRequired[int]
+    earlier_least: NotRequired[int]
+    earlier_most: NotRequired[int]
+    fixed_least: NotRequired[int]
+    fixed_most: NotRequired[int]
+    hosts_least: NotRequired[int]
+    hosts_most: NotRequired[int]
+    members: list[MemberTotals]
 
 
 class IncidentSummary(TypedDict):
@@ -1121,6 +1231,24 @@ class FindingColumn(TypedDict):
     """A further cell of a row."""
     name: str
     value: str
+
+
+class MemberTotals(TypedDict):
+    """One member's totals of a wave. Counts from 1 to 4 are not told apart."""
+    agency: str
+    own: bool
+    figures: bool
+    id: NotRequired[str]
+    scan: NotRequired[str]
+    counted: NotRequired[str]
+    organisations_least: NotRequired[int]
+    organisations_most: NotRequired[int]
+    earlier_least: NotRequired[int]
+    earlier_most: NotRequired[int]
+    fixed_least: NotRequired[int]
+    fixed_most: NotRequired[int]
+    hosts_least: NotRequired[int]
+    hosts_most: NotRequired[int]
 
 
 class Client(Connection):
@@ -1554,6 +1682,37 @@ class Client(Connection):
         """Show the host to the constituent again."""
         answer: DisownedHostDecided = self._call("POST", "/disowned-hosts/{}/rejection", id, {}, None,
             {"Idempotency-Key": idempotency_key})
+        return answer
+
+    def get_flaw(self, cve: str, *, reason: str | None = None) -> Flaw:
+        """Get whether a vulnerability is exploited, and what cures it."""
+        answer: Flaw = self._call("GET", "/flaws/{}", cve, {}, None, {"Comity-Reason": reason})
+        return answer
+
+    def list_constituent_alerts(self, *, reason: str | None = None) -> ConstituentAlertPage:
+        """List the alerts to constituents, with who was mailed."""
+        answer: ConstituentAlertPage = self._call("GET", "/constituent-alerts", "", {}, None, {"Comity-Reason": reason})
+        return answer
+
+    def send_constituent_alert(self, *, text: str, to: str | None = None, tlp: str | None = None,
+            until: str | datetime | None = None, urgent: bool | None = None, corrects: str | None = None,
+            own_source: str | None = None, idempotency_key: str | None = None) -> ConstituentAlertSent:
+        """Write to constituents, on their page and by mail. The text is judged as if it left the agency."""
+        answer: ConstituentAlertSent = self._call("POST", "/constituent-alerts", "", {}, {"text": text, "to": to, "tlp": tlp,
+            "until": until, "urgent": urgent, "corrects": corrects, "own_source": own_source},
+            {"Idempotency-Key": idempotency_key})
+        return answer
+
+    def get_wave_totals(self, *, problem: str | None = None, reason: str | None = None) -> WaveTotals:
+        """Get the members' totals of a wave."""
+        answer: WaveTotals = self._call("GET", "/wave-totals", "", {"problem": problem}, None, {"Comity-Reason": reason})
+        return answer
+
+    def publish_wave_totals(self, *, problem: str, group: str, tlp: str | None = None, idempotency_key: str | None = None,
+            reason: str | None = None) -> WaveTotalsPublished:
+        """Publish this agency's totals of a wave to a group. It also needs the right `findings`. The node renews them daily."""
+        answer: WaveTotalsPublished = self._call("POST", "/wave-totals", "", {}, {"problem": problem, "group": group, "tlp": tlp},
+            {"Idempotency-Key": idempotency_key, "Comity-Reason": reason})
         return answer
 
     def list_incidents(self, *, cursor: str | None = None, limit: int | None = None, reason: str | None = None) -> IncidentPage:
