@@ -51,7 +51,7 @@ static const struct {
      ",publish,lint,publish items,publish commit,recall,publication recall,correct,sighting,reach planned,"
      "whole outgoing,comment plan,comment add,comment accept,comment close,topic start,topic reply,publication whole,group terms,"
      "publication torn,publication rehearsal,publication event,publication draft,publication gone,publication settle,"
-     "notify begin,notify send,notify end,notify mark,objection accept,objection decline,"},
+     "notify begin,notify send,notify end,notify mark,notify tell,objection accept,objection decline,"},
     {RIGHT_REQUESTS, ",hit ask,request send,request asker,request tell,request show,request extend,alert seen,"},
     {RIGHT_DECIDE, ",permission grant,permission deny,permission withdraw,held release,held refuse,held undo,matter acknowledge,"
                    "fetch retry,whole grant,whole deny,whole withdraw,"},

@@ -6,6 +6,7 @@
 #include "node/base/dir.h"
 #include "node/base/moment.h"
 #include "node/control/page_record.h"
+#include "node/engine/base/runtime/guest_rows.h"
 #include "node/web/request_json.h"
 #include "node/engine/base/policy/accounts.h"
 #include "node/engine/base/policy/principals.h"
@@ -79,6 +80,15 @@ void asker_of_token(struct asker *out, struct world *world, size_t node, const c
 
 void asker_of_api(struct asker *out, struct world *world, size_t node, const char *name) {
     token_show(out, world, node, name, TOKEN_PROOF_API_HASH);
+}
+
+void asker_of_guest(struct asker *out, struct world *world, size_t node, const char *name) {
+    uint8_t proof[TOKEN_PROOF_BYTES] = {TOKEN_PROOF_GUEST};
+    const struct guest_rows *guests = guest_rows_of(world->nodes[node].engine);
+    for (size_t i = 0; i < guests->count; i++)
+        if (strcmp(guests->rows[i].line.name, name) == 0) memcpy(proof + 1, guests->rows[i].line.key_hash, HASH_BYTES);
+    proof_show(out, world, node, proof);
+    assert_int_equal(out->principal.role, BY_GUEST);
 }
 
 void asker_of_principal(struct asker *out, struct world *world, size_t node, const struct principal *principal) {

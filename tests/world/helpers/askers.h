@@ -22,6 +22,7 @@ void asker_of_user(struct asker *out, struct world *world, size_t node, const ch
 void asker_of_token(struct asker *out, struct world *world, size_t node, const char *name);
 /* Connects as this token does in an operation of /api/v1. */
 void asker_of_api(struct asker *out, struct world *world, size_t node, const char *name);
+void asker_of_guest(struct asker *out, struct world *world, size_t node, const char *name);
 /* Connects with the given rights directly, for roles whose process the simulation does not run. */
 void asker_of_principal(struct asker *out, struct world *world, size_t node, const struct principal *principal);
 /* Shows the proof again, as the web process does before each request. */

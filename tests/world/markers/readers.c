@@ -36,7 +36,7 @@ static const char AUDITS[] = "ledger,ledger newest,ledger part,ledger sign,subje
 /* What a stolen node wrote is hidden, but not erased. These tell of all that a node holds. */
 static const char HOLDINGS[] = "privacy find,privacy preview,values";
 
-enum door { LOGIN, USER, TOKEN, API, PROCESS, FILES, EVERYBODY, STORE };
+enum door { LOGIN, USER, TOKEN, API, GUEST, PROCESS, FILES, EVERYBODY, STORE };
 
 static const struct reader {
     const char *name;
@@ -58,6 +58,7 @@ static const struct reader {
     {"mirror", TOKEN, "--max-label amber --gets discussions,alerts,requests,personal-data",
      ANY_CONTENT & ~(RECORD | FINDING | OFFICE), true, 0},
     {"green-siem", TOKEN, "--max-label green", OPEN, false, 0},
+    {"guest.example", GUEST, "--write", 0, false, 0}, /* nothing is addressed to it */
     {"hook", PROCESS, NULL, OBJECT | PERMISSION | RECORD | OFFICE | OPEN, false, BY_HOOK},
     {"live", PROCESS, NULL, OBJECT | OPEN, false, BY_CLIENT},
     {"web", PROCESS, NULL, OPEN, false, BY_WEB},
@@ -128,6 +129,7 @@ static void reader_connect(struct asker *asker, const struct reader *reader, siz
     if (reader->door == USER) asker_of_user(asker, scene.world, node, reader->name);
     if (reader->door == TOKEN) asker_of_token(asker, scene.world, node, reader->name);
     if (reader->door == API) asker_of_api(asker, scene.world, node, reader->name);
+    if (reader->door == GUEST) asker_of_guest(asker, scene.world, node, reader->name);
     if (!reader->how) asker_of_principal(asker, scene.world, node, &principal);
 }
 
@@ -135,8 +137,9 @@ void readers_open(void) {
     for (size_t node = A; node <= B; node++)
         for (size_t i = 0; i < COUNT(readers); i++) {
             const struct reader *reader = &readers[i];
-            if (reader->how)
-                world_must(scene.world, node, "%s add %s %s", reader->door == USER ? "user" : "token", reader->name, reader->how);
+            const char *kind = reader->door == USER ? "user" : reader->door == GUEST ? "guest" : "token";
+            if (reader->door == GUEST) world_must(scene.world, node, "config set web.guests 127.0.0.1:8444");
+            if (reader->how) world_must(scene.world, node, "%s add %s %s", kind, reader->name, reader->how);
             reader_connect(&askers[node][i], reader, node);
         }
 }
