@@ -58,7 +58,7 @@ static const struct {
     {RIGHT_EVIDENCE, ",evidence export,whole export,ledger sign,ledger part,"},
     {RIGHT_GROUPS, ",group create,group add,group remove,group join,group leave,group close,group confirm,"
                    "hit alarm,hit alarm end,"},
-    {RIGHT_ROUTES, ",notify accept,notify unroute,"},
+    {RIGHT_ROUTES, ",notify accept,notify unroute,notify put,notify compare,notify load,"},
     {RIGHT_PIN, ",invite,invite show,invite accept,invite end,introduced,trust accept,"},
     {RIGHT_ACCOUNTS, ",user add,user link,user reset,user change,user lock,user remove,user end,user list,token add,"
                      "token remove,token list,token reach,"},
@@ -69,7 +69,8 @@ static const struct {
     {RIGHT_GROUNDS, ",case erase,"},
     {RIGHT_CASE_EXPORT, ",case export,"},
     {RIGHT_CONSTITUENTS, ",constituent list,constituent add,constituent edit,constituent remove,constituent unlink,"
-                         "constituent disowned,constituent confirm,constituent reject,"},
+                         "constituent disowned,constituent confirm,constituent reject,constituent put,constituent compare,"
+                         "constituent load,constituent link,constituent audience,constituent alert,constituent alerts,"},
     {RIGHT_ASK, ",hit community,hit answers,"},
     {RIGHT_TAGS, ",tag show,tag add,tag remove,"},
     {RIGHT_HOLD, ",evidence hold,evidence hold standing,whole hold,"},

@@ -278,11 +278,7 @@ static void test_siblings(void **state) {
 /* Two members only dial out. TLP:AMBER passes between them, and `publish` says what does not. */
 static void test_dial_out(void **state) {
     struct world *world = *state = members_founded(2, B, 9);
-    for (size_t node = A; node <= B; node++) {
-        world_must(world, node, "config set carry_for []");
-        world_stop(world, node);
-        world_start(world, node);
-    }
+    members_carry_nothing(world);
     const size_t north = world_agency(world, "north", false), south = world_agency(world, "south", false);
     members_admit(world, north, south);
     world_publish(world, north, "amber.example", "amber", "south");

@@ -113,9 +113,10 @@ static void basic_member_gets_no_findings(void **state) {
     world_close(world);
 }
 
-/* Both only dial out, so they never have a link. */
+/* Both only dial out and have no carrier, so they never have a link. */
 static struct world *two_behind_a_relay(uint64_t seed, size_t *north, size_t *south) {
     struct world *world = members_founded(2, B, seed);
+    members_carry_nothing(world);
     *north = world_agency(world, "north", false);
     *south = world_agency(world, "south", false);
     members_admit(world, *north, *south);
@@ -135,6 +136,7 @@ static void members_without_a_link_use_everything(void **state) {
     assert_true(world_holds(world, north, "Seen here too"));
 
     const size_t second = world_join(world, "--from %s", world_dir(world, north));
+    world_cut(world, north, south); /* the new node listens, and would be their carrier */
     world_start(world, second);
     world_run(world, 2 * MINUTE);
     world_publish(world, north, "orphan.example", "amber", "south");

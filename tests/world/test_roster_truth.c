@@ -178,6 +178,7 @@ static void test_certificate_of_the_removed(void **state) {
 
 static void test_two_that_dial_out(void **state) {
     struct world *world = *state = members_founded(2, B, 27);
+    members_carry_nothing(world);
     const size_t north = world_agency(world, "north", false), south = world_agency(world, "south", false);
     members_admit(world, north, world_agency(world, "west", false));
     world_publish(world, north, "wrong.example", "amber", "south");

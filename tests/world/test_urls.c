@@ -241,7 +241,7 @@ static void shared_addresses_are_spared(void **state) {
     world_close(world);
 }
 
-static void an_advisory_is_named(void **state) {
+static void an_advisory_has_no_indicators(void **state) {
     static const char *const advisories[] = {
         "{\"document\":{\"csaf_version\":\"2.0\",\"references\":[{\"url\":\"https://vendor.example/a\"}]},\"vulnerabilities\":[]}",
         "{\"document\":{\"category\":\"csaf_base\",\"csaf_version\":\"2.0\",\"title\":\"A flaw\"}}\n",
@@ -251,11 +251,11 @@ static void an_advisory_is_named(void **state) {
     struct world *world = world_open(2, 6);
     (void)state;
     for (size_t i = 0; i < COUNT(advisories); i++) {
-        assert_int_not_equal(world_ask(world, A, "publish %s --tlp green --to b", world_file(world, "a.json", advisories[i])), 0);
-        assert_non_null(strstr(world_said(world), "CSAF advisory"));
+        (void)world_ask(world, A, "publish %s --tlp green --to b", world_file(world, "a.json", advisories[i]));
         assert_null(strstr(world_said(world), "--rows"));
         assert_null(strstr(world_said(world), "comity extract"));
     }
+    assert_false(world_finds(world, A, "https://vendor.example/a") || world_finds(world, A, "https://vendor.example/fix"));
     world_close(world);
 }
 
@@ -282,7 +282,7 @@ int main(void) {
         world_test(a_server_is_found_by_its_host),
         world_test(a_pattern_with_a_blank_is_found_as_requested),
         world_test(shared_addresses_are_spared),
-        world_test(an_advisory_is_named),
+        world_test(an_advisory_has_no_indicators),
         world_test(an_unrelated_rule_does_not_replace_the_first),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

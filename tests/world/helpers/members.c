@@ -66,3 +66,11 @@ void members_policy_set(struct world *world, size_t node, const char *text) {
     world_start(world, node);
     world_run(world, 10 * SECOND);
 }
+
+void members_carry_nothing(struct world *world) {
+    for (size_t node = A; node <= B; node++) {
+        world_must(world, node, "config set carry_for []");
+        world_stop(world, node);
+        world_start(world, node);
+    }
+}

@@ -24,6 +24,7 @@ void members_join(struct world *world, size_t admin, size_t first, size_t last);
 void members_admit(struct world *world, size_t first, size_t last);
 /* a is the one admin, and the nodes up to `last` are members. */
 struct world *members_founded(size_t nodes, size_t last, uint64_t seed);
+void members_carry_nothing(struct world *world); /* neither a nor b is a carrier */
 void members_policy_set(struct world *world, size_t node, const char *text);
 
 #endif

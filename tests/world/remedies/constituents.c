@@ -18,3 +18,36 @@ struct world *story_constituents(void) {
     step(world, A, "constituent reject %s", police_string(world, "id"));
     return world;
 }
+
+struct world *story_incidents(void) {
+    struct world *world = world_open(1, 63);
+    step(world, A, "case open INC-1 --constituent Clinic --deadlines nis2");
+    waits(world, A, "incident.stranger", "INC-1", "table of constituents");
+    step(world, A, "constituent add Clinic --domains clinic.example");
+    settled(world);
+    world_sleep(world, 25 * HOUR);
+    waits(world, A, "incident.theirs", "INC-1", "the step early-warning");
+    step(world, A, "case add INC-1 --step early-warning");
+    waits(world, A, "incident.ours", "INC-1", "the step response");
+    step(world, A, "case add INC-1 --step response");
+    return world;
+}
+
+struct world *story_alarm(void) {
+    struct world *world = members_founded(2, B, 64);
+    for (size_t node = A; node <= B; node++) {
+        step(world, node, "hit offer --to group:net --incidents");
+        step(world, node, "constituent add Clinic --domains clinic%zu.example", node);
+        step(world, node, "case open INC-1 --constituent Clinic");
+        step(world, node, "case add INC-1 --value one.example");
+    }
+    world_run(world, 10 * MINUTE);
+    shows(world, A, "alarm.shared.one", "one.example");
+    for (size_t node = A; node <= B; node++) step(world, node, "case add INC-1 --value two.example");
+    world_run(world, 10 * MINUTE);
+    shows(world, A, "alarm.shared", "two.example");
+    step(world, A, "case close INC-1");
+    world_run(world, 10 * MINUTE);
+    shows(world, B, "alarm.ended", "one.example");
+    return world;
+}

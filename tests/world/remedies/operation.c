@@ -229,8 +229,17 @@ struct world *story_no_path(void) {
     world_sleep(world, HOUR);
     world_run(world, MINUTE);
     waits(world, A, "delivery.no-path", "b", "needs a node that listens");
+    waits(world, B, "delivery.no-source", "a", "neither a link nor a carrier");
     world_heal(world, A, B);
     world_run(world, 2 * MINUTE);
+    return world;
+}
+
+struct world *story_carriers(void) {
+    struct world *world = world_open(3, 62);
+    world_announce(world, A, WORLD_LEVEL_0);
+    world_announce(world, A, WORLD_CURRENT);
+    shows(world, A, "carriers.new", "carries for us");
     return world;
 }
 

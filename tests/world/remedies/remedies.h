@@ -52,7 +52,7 @@ const char *treaty(struct world *world, const char *title, const char *more);
 typedef struct world *story(void);
 story story_alerts, story_tasks, story_requests, story_preservation, story_permissions, story_corrections, story_objections,
     story_findings, story_cases, story_hits, story_police_data, story_quarantine;
-story story_constituents, story_weak_labels, story_no_path;
+story story_constituents, story_weak_labels, story_no_path, story_carriers, story_incidents, story_alarm;
 story story_agreements, story_signatures, story_introductions, story_new_nodes, story_incomplete_nodes, story_preshared_keys,
     story_required_keys, story_followed_group, story_many_members, story_own_policy, story_places, story_full_lists;
 story story_certificates, story_tools, story_filters, story_root_keys, story_clocks, story_backups, story_allowances, story_lists,

@@ -79,7 +79,7 @@ static void test_malformed(void **state) {
         {UINT32_MAX, FRAME_NET_SEND, 0, ERR_FORMAT},
         {0, 0, 0, ERR_FORMAT},
         {0, 19, 0, ERR_FORMAT},
-        {0, 29, 0, ERR_FORMAT},
+        {0, 18, 0, ERR_FORMAT},
         {0, UINT16_MAX, 0, ERR_FORMAT},
         {0, FRAME_STOP, 1, ERR_FORMAT},
     };
