@@ -171,12 +171,12 @@ static bool leads_to_version(struct bytes front) {
 
 /* Many products number their versions like addresses. */
 static bool is_version(struct writing *writing, struct observable address) {
-    const struct bytes text = bytes_of_buf(&writing->text);
+    const struct bytes prose = bytes_of_buf(&writing->text);
     SCOPED struct buf number = {};
     observable_text(&number, address);
     const uint8_t *first =
-        address.kind == OBSERVABLE_IPV4 && number.size > 0 ? memmem(text.data, text.size, number.data, number.size) : nullptr;
-    return first && leads_to_version(bytes_of(text.data, (size_t)(first - text.data)));
+        address.kind == OBSERVABLE_IPV4 && number.size > 0 ? memmem(prose.data, prose.size, number.data, number.size) : nullptr;
+    return first && leads_to_version(bytes_of(prose.data, (size_t)(first - prose.data)));
 }
 
 /* A constituent's address is a victim's. Its name may be the advice's site, and its address a version, unless a finding has it. */
