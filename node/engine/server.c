@@ -137,7 +137,8 @@ static enum err rights_good(struct engine *engine, struct client *client, const 
     const bool of_role = (request->roles & principal->role) != 0;
     unsigned right = principal->role & BY_ENTITLED ? request_right(request) : 0;
     const bool constituent = (principal->rights & RIGHT_FINDINGS) && strcmp(request->name, "notify rows") == 0;
-    const bool portal = principal->rights == RIGHT_CASES && (right == RIGHT_CASES || strcmp(request->name, "reason") == 0);
+    const bool of_any_call = request->type == FRAME_ASK_ONCE || strcmp(request->name, "reason") == 0;
+    const bool portal = principal->rights == RIGHT_CASES && (right == RIGHT_CASES || of_any_call);
     if (principal->role == BY_API && !(principal->rights & RIGHT_QUERY) && !constituent && !portal) right = RIGHT_QUERY;
     char who[PRINCIPAL_TEXT_BYTES];
     if (of_role && (right == request_right(request) ? request_entitled(request, principal->rights) : right == 0))

@@ -184,6 +184,18 @@ def constituents(place):
     check_equal((api.list_disowned_hosts()["total"], [row["state"] for row in rows]), (0, ["not-ours", "open"]), "decided")
     alert = api.send_constituent_alert(text="Patch now", to="sector:all", tlp=GREEN)["id"]
     check_equal([each["id"] for each in api.list_constituent_alerts()["items"]], [alert], "an alert to constituents")
+    incidents(node)
+
+
+def incidents(node):
+    api = Api(node, "portal", "--may", "cases", "--max-label", "amber", "--rate", "5000")
+    name = api.report_incident(name="2027-14", constituent="Port", deadlines="nis2")["name"]
+    check_equal(api.refusal("close_incident", name)[0], 403, "a portal closes no incident while a step is owed")
+    api.add_incident_step(name, step="early-warning", text="The cranes stand still")
+    check_equal([each["step"] for each in api.get_incident(name)["steps"]], ["early-warning"], "it adds a step")
+    other = api.report_incident(name="2027-15", constituent="Port", kind="near-miss")["name"]
+    check_equal(api.close_incident(other)["name"], other, "and closes one without deadlines")
+    check_equal([each["name"] for each in api.all("list_incidents", limit=1)], [other, name], "the newest is listed first")
 
 
 def advice(node):
