@@ -206,6 +206,8 @@ class Scene:
             self.receiver_start()
         if command == "hit":
             self.hits_allow()
+        if command == "guest":
+            self.own("config", "set", "web.guests", "127.0.0.1:%d" % free_port())
         if command == "policy":
             self.place.path("cert.example/policy.yaml", "version: 1\n")
         if command == "rebuild":

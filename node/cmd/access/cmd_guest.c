@@ -5,6 +5,7 @@
 #include "node/cmd/cli/client.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/dealing.h"
+#include "node/cmd/cli/print.h"
 #include "node/cmd/cli/setup.h"
 #include "node/control/requests_login.h"
 #include "node/formats/json/document.h"
@@ -122,8 +123,14 @@ static enum outcome change(const struct invocation *invocation) {
 
 /* --- list, remove --- */
 
+static enum err list_words(struct buf *out, struct bytes document) {
+    return print_list(out, document, "guests",
+                      "name, labels up to: label, pushes: write, standing, node, came last (UTC): came, holds", nullptr,
+                      "There is no guest. `comity guest add NAME` creates one.\n");
+}
+
 static enum outcome list(const struct invocation *invocation) {
-    return client_print(invocation, QUESTION(GUEST, ask_verb, asked_text("list")), nullptr);
+    return client_print(invocation, QUESTION(GUEST, ask_verb, asked_text("list")), list_words);
 }
 
 static enum err removal_words(struct buf *out, struct bytes document) {

@@ -192,7 +192,7 @@ def incidents(node):
     name = api.report_incident(name="2027-14", constituent="Port", deadlines="nis2")["name"]
     check_equal(api.refusal("close_incident", name)[0], 403, "a portal closes no incident while a step is owed")
     api.add_incident_step(name, step="early-warning", text="The cranes stand still")
-    check_equal([each["step"] for each in api.get_incident(name)["steps"]], ["early-warning"], "it adds a step")
+    check_equal([each["step"] for each in api.get_incident(name)["steps"]], ["aware", "early-warning"], "it adds a step")
     other = api.report_incident(name="2027-15", constituent="Port", kind="near-miss")["name"]
     check_equal(api.close_incident(other)["name"], other, "and closes one without deadlines")
     check_equal([each["name"] for each in api.all("list_incidents", limit=1)], [other, name], "the newest is listed first")

@@ -151,7 +151,8 @@ static int ranked_compare(const void *one, const void *other) {
 /* 0: it is not listed. The rank of the newest is the lowest, and stays while others come and go. */
 static uint64_t rank_of(const struct engine *engine, const struct ask_incidents *ask, const struct case_file *file) {
     struct course course;
-    if (!ask->due) return ~(file->opened_ms << 20 | get_be32(file->id) >> 12);
+    /* The API takes a cursor of at most 18 digits. */
+    if (!ask->due) return (UINT64_C(1) << 59) - (file->opened_ms << 17 | get_be32(file->id) >> 15);
     const struct duty *next = file->state == CASE_OPEN && course_of(&course, engine, file) ? course_next(&course) : nullptr;
     return next ? next->due_ms : 0;
 }
