@@ -124,7 +124,8 @@ def refusals(page, node):
 def hidden_group(page, node):
     check_equal(node("group", "create", "shrike", "--hidden").code, 0, "the agency makes a hidden group")
     read(page, node, "#notify")
-    check_equal(page.texts("select[name=group] option")[-1:], ["kestrel"], "which is not offered for notifications")
+    check_equal(page.texts("select[name=group] option")[-2:], ["kestrel", "None: only our constituents"],
+                "which is not offered for notifications")
     check("shrike" not in page.text(), "nor named there")
 
 

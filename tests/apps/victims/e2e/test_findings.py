@@ -139,6 +139,7 @@ def work_off(page, isp, sent):
     page.driver.execute_script("arguments[0].click()", page.all(".findings input[type=checkbox]")[0])
     page.judge("findings")
     page.click("Mark all these rows")
+    must(lambda: page.all("dialog[open]"), 20, "the page has counted them, and asks", page.text)
     page.fill("State", "not ours")
     page.click("Mark")
     page.sees("241 open, 2 handled, 7 not ours")
