@@ -121,9 +121,10 @@ def a_carrier_dies_in_the_midst(place):
     grown = {node.name: node.held_bytes() - before[node] for node in (dying, old, *carriers.values())}
     check(max(grown.values()) < 50_000, "neither a carrier nor the old node has stored any of it", grown)
 
-    check_equal(east("recall", "first.example", "--reason", "a mistake").code, OK, "a recall")
-    must(lambda: "complete: yes" in east("recall", "status", "first.example").text, 60, "gets both receipts",
-         lambda: east("recall", "status", "first.example"))
+    recalled = indicator("first.example")["id"]
+    check_equal(east("recall", recalled, "--reason", "a mistake").code, OK, "a recall")
+    must(lambda: "complete: yes" in east("recall", "status", recalled).text, 60, "gets both receipts",
+         lambda: east("recall", "status", recalled))
     check(not west.finds("first.example") and not old.finds("first.example"), "and has taken effect")
     check(old.linked(east, west), "the old node has refused nobody", old.log_tail)
 

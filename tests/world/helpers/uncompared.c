@@ -14,7 +14,7 @@ static bool administers(const struct request *request) {
     const unsigned rights = RIGHT_ACCOUNTS | RIGHT_PIN | RIGHT_JOIN | RIGHT_GROUPS | RIGHT_CASES | RIGHT_AMEND | RIGHT_HOLD |
                             RIGHT_PASS_ON | RIGHT_SUSPEND | RIGHT_GROUNDS | RIGHT_ROUTES;
     const bool changes = request_acts(request) && (request_right(request) & rights) != 0;
-    return changes || is(request, "invite show");
+    return changes || is(request, "invite show") || is(request, "notify put") || is(request, "notify compare");
 }
 
 bool refused_here(const struct request *request) {
