@@ -413,9 +413,21 @@ static void test_surplus_links(void **state) {
     world_close(world);
 }
 
+static void test_through_a_carrier(void **state) {
+    struct world *world = *state = members_founded(2, B, 5290);
+    (void)world_agency(world, "c", false);
+    (void)world_agency(world, "d", false);
+    members_admit(world, C, D);
+    for (size_t node = A; node <= D; node++) world_must(world, node, "hit offer --to group:net");
+    world_run(world, 2 * MINUTE);
+    assert_int_equal(ask(world, C, "nobody-has.example"), NO);
+    world_close(world);
+}
+
 /* A basic member, and one that cannot be linked, are not answered for their true reasons. */
 static void test_absent_members(void **state) {
     struct world *world = *state = members_founded(2, B, 5286);
+    members_carry_nothing(world);
     (void)world_agency(world, "c", false);
     (void)world_agency(world, "d", false);
     members_admit(world, C, D);
@@ -465,7 +477,7 @@ int main(void) {
         world_test(test_bound_by_another), world_test(test_keys),
         world_test(test_budget),           world_test(test_rights),
         world_test(test_absent_members),   world_test(test_beside_an_agreement),
-        world_test(test_surplus_links),
+        world_test(test_surplus_links),    world_test(test_through_a_carrier),
     };
     const int failed = cmocka_run_group_tests(tests, NULL, NULL);
     buf_free(&tap.heard);
