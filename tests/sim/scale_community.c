@@ -194,7 +194,9 @@ static void gossipsub_measure(struct report *report, uint32_t members) {
 }
 
 void figure_community(struct report *report) {
-    const uint32_t members = report->quick ? 40 : 1000;
+    const char *asked = getenv("SCALE_MEMBERS");
+    const uint32_t members = report->quick ? 40 : asked ? (uint32_t)strtoul(asked, nullptr, 10) : 1000;
+    assert(members > LISTENERS + 2 * AUTHORS);
     community_measure(report, members, false);
     community_measure(report, members, true);
     gossipsub_measure(report, members);

@@ -39,7 +39,7 @@ def notifies(place):
     served, day = [report("45.10.0.1", "45.20.0.1", "45.30.0.1", "no address")], time.gmtime().tm_yday
     with server(lambda request: (200, {}, served[-1])) as url:
         adding = ("add", "sinkhole", url + NAME, "--to", "group:teams")
-        check("--to group:NAME" in fetch(cert, *adding[:3], "--notify")[1], "a report needs a group")
+        check("--to group:NAME" in fetch(cert, *adding[:4], "isp.example", "--notify")[1], "a report needs a group, or self")
         check("does not apply" in fetch(cert, *adding, "--notify", "--pap", "red")[1], "no marking is dropped in silence")
         code, row = fetch(cert, *adding, "--notify")
         check_equal((code, row["format"], row["objects"], row["refused"], [each["count"] for each in row["left_out"]]),
