@@ -33,8 +33,8 @@ enum err recv_want(struct gossip *gossip, struct link *link, struct message *mes
     return OK;
 }
 
-/* PROTOCOL.md 5.4: a `direct` payload goes from a node of its author's agency to the members of its audience, or to a carrier that was sent
-   KEEP; and from these back to that agency. */
+/* PROTOCOL.md 5.4: a `direct` payload goes from a node of its author's agency to the members of its audience, or to a
+   carrier that was sent KEEP; and from these back to that agency. */
 static bool may_have(const struct gossip *gossip, const struct link *link, const struct peer *author, const struct event *event) {
     const struct block_body *body = &event->loaded_payload.body;
     if (body->carriage == CARRIAGE_RELAY) return true;

@@ -120,8 +120,8 @@ void recipients_close(struct engine *engine, struct publication *publication) {
 
 /* --- expressions --- */
 
-/* A set contains the pinned agencies by their index, then the named guests and the members of named groups that are not pinned here. The last element
-   represents every other agency. */
+/* A set contains the pinned agencies by their index, then the named guests and the members of named groups that are not
+   pinned here. The last element represents every other agency. */
 #define ANYBODY (SETEXPR_SET_MAX - 1)
 struct resolving {
     struct engine *engine;
