@@ -30,11 +30,31 @@ void match_input_close(struct match_input *input) {
     *input = (struct match_input){.fd = -1};
 }
 
-/* Reads the last bytes before the file's current offset, by which a later truncation is detected. Returns their number. */
-static size_t tail_read(const struct match_input *input, uint8_t out[static MATCH_TAIL_BYTES]) {
-    off_t at = lseek(input->fd, 0, SEEK_CUR), size = at < MATCH_TAIL_BYTES ? at : MATCH_TAIL_BYTES;
+/* Reads the last bytes before this offset, by which a later truncation is detected. Returns their number. */
+static size_t tail_read(const struct match_input *input, off_t at, uint8_t out[static MATCH_TAIL_BYTES]) {
+    off_t size = at < MATCH_TAIL_BYTES ? at : MATCH_TAIL_BYTES;
     ssize_t got = at > 0 ? pread(input->fd, out, (size_t)size, at - size) : 0;
     return got > 0 ? (size_t)got : 0;
+}
+
+/* Truncation is detected by content, not by size: the file may have grown again. */
+static bool tail_gone(const struct match_input *input, off_t at) {
+    uint8_t tail[MATCH_TAIL_BYTES];
+    return input->tail_size > 0 &&
+           !bytes_equal(bytes_of(tail, tail_read(input, at, tail)), bytes_of(input->tail, input->tail_size));
+}
+
+/* `text` was just read from the offset `at` of a followed file, which its writer may have emptied just before or just after. Returns
+   how much of it belongs to this log. What stands there in the new log is not counted, for that log is read from its start. */
+static size_t tail_follow(struct match_input *input, off_t at, struct bytes text) {
+    uint8_t tail[MATCH_TAIL_BYTES], there[MATCH_TAIL_BYTES];
+    const size_t size = tail_read(input, lseek(input->fd, 0, SEEK_CUR), tail);
+    input->cut = input->fd != STDIN_FILENO && !input->text.packed && tail_gone(input, at);
+    memcpy(input->tail, tail, size);
+    input->tail_size = size;
+    if (!input->cut) return text.size;
+    const size_t head = text.size < sizeof there ? text.size : sizeof there;
+    return pread(input->fd, there, head, at) == (ssize_t)head && memcmp(there, text.data, head) == 0 ? 0 : text.size;
 }
 
 /* Fills the buffer from a file; from a pipe, reads only what is available. */
@@ -44,10 +64,11 @@ static enum err fill(struct match_input *input) {
     input->text.growing = input->follow;
     while (err == OK && input->size < MATCH_PIECE_BYTES && !input->ended) {
         size_t got;
+        const off_t at = input->follow ? lseek(input->fd, 0, SEEK_CUR) : 0;
         err = textfile_read(&input->text, input->data + input->size, MATCH_PIECE_BYTES - input->size, &got);
+        if (got > 0 && input->follow) got = tail_follow(input, at, bytes_of(input->data + input->size, got));
         input->size += got;
-        input->ended = got == 0;
-        if (got > 0 && input->follow) input->tail_size = tail_read(input, input->tail);
+        input->ended = got == 0 || input->cut;
         if (!regular) break;
     }
     return err;
@@ -84,12 +105,9 @@ enum err match_input_next(struct match_input *input, struct bytes *lines) {
 }
 
 void match_input_again(struct match_input *input) {
-    uint8_t tail[MATCH_TAIL_BYTES];
-    if (input->fd == STDIN_FILENO || input->text.packed || input->cut || lseek(input->fd, 0, SEEK_CUR) < 0) return;
-    /* Detect truncation by content too, not only by size: the file may have grown again since it was truncated. */
-    input->cut =
-        input->tail_size > 0 && !bytes_equal(bytes_of(tail, tail_read(input, tail)), bytes_of(input->tail, input->tail_size));
-    input->ended = input->cut;
+    const off_t at = lseek(input->fd, 0, SEEK_CUR);
+    if (input->fd == STDIN_FILENO || input->text.packed || input->cut || at < 0) return;
+    input->ended = input->cut = tail_gone(input, at);
 }
 
 bool match_input_replaced(const struct match_input *input) {
