@@ -236,7 +236,8 @@ int world_teardown(void **state) {
     in_turns = false;
     if (!world) return 0;
     world_streams_back(world);
-    if (folder_remove(world->dir) != OK) return -1;
-    world_here = NULL; /* the test was aborted midway, so its memory is leaked */
-    return 0;
+    world_here = NULL; /* its memory is leaked */
+    fprintf(stderr, "The story has failed, or has ended without world_close()\n");
+    (void)!folder_remove(world->dir);
+    return -1;
 }

@@ -1,5 +1,5 @@
 /* Tests the export of objects as evidence for a court, which others can verify without a node. */
-#include "tests/world/world.h"
+#include "tests/world/parts.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -17,6 +17,7 @@ static const char *checked(const char *checker, const char *path, const char *ag
     char line[1024];
     if (system("/usr/bin/python3 -c 'import cryptography' 2>/dev/null") != 0) {
         print_message("python3-cryptography is not installed\n");
+        world_close(world_here);
         skip();
     }
     snprintf(line, sizeof line, "/usr/bin/python3 -B deploy/audit/verify_%s.py '%s' '%s' 2>&1", checker, path, agency);

@@ -93,6 +93,7 @@ static void test_detection_off_is_told(void **state) {
     assert_null(strstr(publish(world, A, stix(world, 11, 1, 1, ",\"x_opencti_detection\":true"), TO_B), "detection off"));
     assert_false(blocks(world, B, "203.0.113.10"));
     assert_true(blocks(world, B, "203.0.113.11"));
+    world_close(world);
 }
 
 static void test_own_dates_count(void **state) {
