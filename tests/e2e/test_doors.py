@@ -13,8 +13,8 @@ import sys
 import time
 
 from commands import SANITISED
-from lib import PATIENCE, ROOT, _die_with_parent, check, check_equal, indicator, indicators, main, must, note, skip, story
-from web import MEDIA, Web, enable, start, token, web_mesh
+from lib import PATIENCE, ROOT, _die_with_parent, check, check_equal, free_port, indicator, indicators, main, must, note, skip, story
+from web import MEDIA, Web, configure, enable, start, token, web_mesh
 
 try:
     import live
@@ -32,9 +32,9 @@ def memory_bytes(pid):
         return next(int(line.split()[1]) * 1024 for line in file if line.startswith("VmRSS:"))
 
 
-def reach(node, source):
+def reach(node, source, port=None):
     """A connection from another address of this machine: another client, to the server."""
-    made = socket.create_connection(("127.0.0.1", node.web_port), timeout=20, source_address=(source, 0))
+    made = socket.create_connection(("127.0.0.1", port or node.web_port), timeout=20, source_address=(source, 0))
     made.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
     return made
 
@@ -53,10 +53,10 @@ def ended(connections):
     return count
 
 
-def secure(node, source, text):
+def secure(node, source, text, port=None):
     """One over which TLS is done and `text` was sent."""
     context = ssl.create_default_context(cafile=os.path.join(node.dir, "web.crt"))
-    wrapped = context.wrap_socket(reach(node, source), server_hostname="127.0.0.1")
+    wrapped = context.wrap_socket(reach(node, source, port), server_hostname="127.0.0.1")
     wrapped.sendall(text)
     return wrapped
 
@@ -162,6 +162,43 @@ def bodies(place):
     check(503 in statuses, "one that posts without end is put off", statuses)
     check_equal(second(objects, method="POST", body=body).status, 202, "and no other")
     check_equal(reader(objects, method="POST", body=b" " * (9 << 20)).status, 403, "a reader's large body is read and refused, not cut off")
+    check_equal(pid, node.pid_of("web"), "the web process is the same")
+
+
+@story
+def guests(place):
+    """At the guests' port, unfinished bodies take a bounded part of the memory. Neither they nor a silent crowd hold up anybody."""
+    node, = place.mesh("agency.a", start=False)
+    port = free_port()
+    enable(node)
+    configure(node, "web.guests", "127.0.0.1:%d" % port)
+    start(place, node, link=False)
+    keys = {name: node("guest", "add", name, "--json", *options).value["key"]
+            for name, *options in (("cert.reads",), ("cert.writes", "--write"), ("cert.honest",))}
+    inside, pid = Web(node, "soc", token(node, "soc")), node.pid_of("web")
+
+    def status(name):
+        with secure(node, "127.0.0.2", b"GET /servers/getVersion HTTP/1.1\r\nHost: x\r\nAuthorization: %s\r\n\r\n" % keys[name].encode(),
+                    port) as connection:
+            return int(connection.recv(4096).split()[1])
+
+    check_equal(status("cert.honest"), 200, "a guest is served")
+    held = []
+    for name, key, most in (("a stranger", "x" * 40, 40), ("a reader", keys["cert.reads"], 40), ("a writer", keys["cert.writes"], 80)):
+        before = memory_bytes(pid)
+        head = "POST /events/add HTTP/1.1\r\nHost: x\r\nAuthorization: %s\r\nContent-Length: %d\r\n\r\n" % (key, 8 << 20)
+        for _ in range(16):
+            held.append(secure(node, "127.0.0.4", head.encode(), port))
+            try:
+                held[-1].sendall(b" " * (7 << 20))
+            except OSError:
+                pass
+        grown = memory_bytes(pid) - before
+        check(grown < (most << 20) + FREED, "of 112 MiB from %s, less than %d are kept" % (name, most), grown)
+    held += [reach(node, "127.0.0.%d" % (20 + at // 150), port) for at in range(600)]
+    check_equal((status("cert.honest"), answered(inside)), (200, 200), "another guest and a tool are served beside them")
+    close_all(held)
+    must(lambda: status("cert.writes") == 200, 20, "and the writer is, afterwards")
     check_equal(pid, node.pid_of("web"), "the web process is the same")
 
 
