@@ -17,7 +17,8 @@
 
 SCHEMA_SHORT(misp_row, 11, NULL, FIXED(uuid), FIXED_OR_EMPTY(object), UINT(cursor), UINT(first), UINT(report), UINT(changed_s),
              UINT(bytes), UINT(index, 0, ITEM_OBSERVABLES_MAX - 1), UINT(tlp, 0, TLP_RED), UINT(labels_before), BITS(to_ids, stale),
-             UINT(kinds), UINT(got.item), UINT(got.ways), UINT(outdated.item), UINT(outdated.ways));
+             UINT(kinds), UINT(got.item), UINT(got.ways), UINT(outdated.item), UINT(outdated.ways), UINT(got.report),
+             UINT(outdated.report));
 SCHEMA_WITH(misp_head, 24, NULL, FIXED(uuid), FIXED_OR_EMPTY(extends), FIXED(author),
             UINT(kind, MISP_EVENT_ORIGINAL, MISP_EVENT_RELEASED), UINT(part), UINT(number), UINT(arrived_s), UINT(made_s),
             UINT(changed_s), UINT(source_s), UINT(top), UINT(due_s), UINT(touched_from), UINT(touched_to), UINT(tlp, 0, TLP_RED),

@@ -63,9 +63,10 @@ struct misp_row {
     /* Only for a guest, whose attribute is `fresh` until it has fetched it: */
     unsigned kinds; /* of the values that it gives to block lists, as bits of enum observable_kind */
     struct misp_held {
-        uint64_t item; /* guest_item_of; 0: none */
-        unsigned ways; /* by which the guest has it (MISP_WAY_EVENT) */
-    } got, outdated;   /* as it is now; and an earlier state, whose replacement or deletion the guest has yet to fetch */
+        uint64_t item;   /* guest_item_of; 0: none */
+        uint64_t report; /* the same of the report whose title came with it */
+        unsigned ways;   /* by which the guest has it (MISP_WAY_EVENT) */
+    } got, outdated;     /* as it is now; and an earlier state, whose replacement or deletion the guest has yet to fetch */
 };
 SCHEMA_FOR(misp_row);
 

@@ -99,7 +99,8 @@ static void row_set(struct comparing *comparing, struct misp_head *event, struct
     if (!row->deleted && row->cursor == wanted->cursor && row->first == wanted->first && row->report == wanted->report &&
         row->index == wanted->index && row->to_ids == wanted->to_ids && row->kinds == wanted->kinds)
         return;
-    if (row->cursor != wanted->cursor) guest_fetch_outdate(comparing->engine, comparing->catalogue, row);
+    if (row->cursor != wanted->cursor || (row->got.report != 0 && row->report != wanted->report))
+        guest_fetch_outdate(comparing->engine, comparing->catalogue, row);
     const struct misp_row before = *row;
     *row = *wanted;
     row->fresh = before.fresh;

@@ -20,14 +20,23 @@
 
 static void outdated_drop(struct engine *engine, struct misp_catalogue *catalogue, struct misp_row *row) {
     guest_tally_add(engine, &catalogue->tally, catalogue_guest(catalogue), row->outdated.item, true);
-    row->outdated.item = 0;
+    if (row->outdated.report != 0)
+        guest_tally_add(engine, &catalogue->tally, catalogue_guest(catalogue), row->outdated.report, true);
+    row->outdated.item = row->outdated.report = 0;
+}
+
+/* Counts the object at this cursor as fetched, unless `*item` says that it is. */
+static void got_count(struct engine *engine, struct misp_catalogue *catalogue, uint64_t *item, uint64_t cursor) {
+    if (*item == 0 && cursor != 0 && (*item = guest_item_of(engine, cursor)) != 0)
+        guest_tally_add(engine, &catalogue->tally, catalogue_guest(catalogue), *item, false);
 }
 
 void guest_fetch_outdate(struct engine *engine, struct misp_catalogue *catalogue, struct misp_row *row) {
     if (row->got.item == 0) return;
     /* Of two earlier states, the later one stands for both. */
+    if (row->got.report == 0) row->got.report = row->outdated.report, row->outdated.report = 0;
     if (row->outdated.item != 0) outdated_drop(engine, catalogue, row);
-    row->outdated = (struct misp_held){row->got.item, row->got.ways | row->outdated.ways};
+    row->outdated = (struct misp_held){row->got.item, row->got.report, row->got.ways | row->outdated.ways};
     row->got = (struct misp_held){};
 }
 
@@ -66,9 +75,9 @@ enum err guest_fetch_begin(struct engine *engine, const struct client *client, s
     for (size_t i = 0; rows && i < rows->count; i++) {
         struct misp_row *row = &rows->list[i];
         if (ways_new(row, ways) == 0) continue;
-        if (row->got.item == 0 && (row->got.item = guest_item_of(engine, row->cursor)) != 0)
-            guest_tally_add(engine, &catalogue->tally, catalogue_guest(catalogue), row->got.item, false);
+        got_count(engine, catalogue, &row->got.item, row->cursor);
         if (row->got.item == 0) continue; /* its object has just gone, and is not sent */
+        if (ways & MISP_WAY_EVENT) got_count(engine, catalogue, &row->got.report, row->report);
         row->got.ways |= ways_new(row, ways);
         row->fresh = false;
         count++;

@@ -144,6 +144,23 @@ def pull_and_recall(place):
 
 
 @story
+def a_report_alone(place):
+    """A report gives an event its title. So the guest has fetched it, and its recall waits for the next pull."""
+    a, = hosts(place, "agency.a")
+    far, part = Guest(a, "cert.far"), indicator("part.example")
+    report = {"type": "report", "spec_version": "2.1", "id": "report--%s" % uuid.uuid4(), "name": "Operation Heron",
+              "object_refs": [part["id"]], **{key: part["created"] for key in ("created", "modified", "published")}}
+    check_equal(publish(a, [report, part], "green", "--to", "cert.far").code, OK, "it is published")
+    far.comes_to(["part.example"], "the guest has the part")
+    check("Heron" in json.dumps(far.events), "and the title")
+    check("which has fetched" in good(a, "why", report["id"], "cert.far"), "why knows that")
+    good(a, "recall", report["id"], "--reason", "the title says too much")
+    status_says(a, report["id"], "deletion waits")
+    must(lambda: far.pull() == ["part.example"] and "Heron" not in json.dumps(far.events), 20, "the title goes", lambda: far.events)
+    status_says(a, report["id"], "fetched the deletion")
+
+
+@story
 def only_what_is_addressed(place):
     """Two guests, a partner and a token: each word reaches only its addressee, by every route."""
     a, b = hosts(place, "agency.a", "agency.b")
