@@ -10,6 +10,7 @@
 #include "node/control/requests_login.h"
 #include "node/formats/json/document.h"
 #include "node/formats/json/document_map.h"
+#include "node/formats/misp/misp_uuid.h"
 
 #include <inttypes.h>
 #include <sodium.h>
@@ -23,11 +24,15 @@
 static void settings_put(struct buf *out, const struct invocation *invocation, const struct config *config, struct bytes document,
                          struct bytes url) {
     const struct bytes name = document_string(document, "name"), key = document_string(document, "key");
+    const struct bytes agency = document_string(document, "agency");
     const bool writes = document_flag(document, "write");
+    char uuid[UUID_CHARS + 1];
+    misp_made_uuid(uuid, MISP_UUID_ORGANISATION, agency, bytes_of(nullptr, 0));
     buf_put_format(out, "In its MISP, %.*s enters under Sync Actions, Remote Servers, New Server:\n", TEXT(name));
     buf_put_format(out, "  Base URL                 %.*s\n", TEXT(url));
-    buf_put_text(out, "  Instance name            your agency's name\n");
+    buf_put_format(out, "  Instance name            %.*s\n", TEXT(agency));
     buf_put_text(out, "  Organisation Type        New external organisation; leave \"Internal instance\" off\n");
+    buf_put_format(out, "  Its name and UUID        %.*s  %s\n", TEXT(agency), uuid);
     buf_put_format(out, "  Authkey                  %.*s\n", TEXT(key));
     buf_put_format(out, "  Synchronisation methods  %s\n", writes ? "Pull, Push" : "Pull");
     if (!config->web_certificate[0]) buf_put_format(out, "  Server certificate file  %s/" DIR_WEB_CERT "\n", invocation->dir);

@@ -56,8 +56,8 @@ static enum err line_take(struct engine *engine, struct client *client, const st
     if (new_key && memcmp(line.node_id, engine->node_id, NODE_ID_BYTES) != 0) line.since_ms = engine_wall_ms(engine);
     if (new_key) memcpy(line.node_id, engine->node_id, NODE_ID_BYTES);
     enum err err = file_change(engine, client, ask->name, &line);
-    document_map(&document, KEY("key", (const char *)key), KEY("label", tlp_name(line.label_max)), KEY("name", ask->name),
-                 KEY("write", line.writes));
+    document_map(&document, KEY("agency", (const char *)engine->own_name), KEY("key", (const char *)key),
+                 KEY("label", tlp_name(line.label_max)), KEY("name", ask->name), KEY("write", line.writes));
     if (err == OK) err = buf_result(&document);
     if (err == OK) server_answer(client, FRAME_ANSWER_DOCUMENT, frame->tag, bytes_of_buf(&document));
     if (document.data) sodium_memzero(document.data, document.size);

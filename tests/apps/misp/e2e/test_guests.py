@@ -115,6 +115,8 @@ def pull_and_recall(place):
     check("has not fetched" in good(a, "why", typo["id"], "cert.far"), "why knows that nothing was fetched")
     far.comes_to(["other.example", "typo.example"], "the guest has the publication")
     check_equal([str(each["distribution"]) for each in far.events.values()], ["2"], "GREEN arrives as this community only")
+    creator = "%(name)s  %(uuid)s" % next(iter(far.events.values()))["Orgc"]
+    check(creator in good(a, "guest", "add", "cert.late"), "the settings name the events' organisation")
     check("which has fetched" in good(a, "why", typo["id"], "cert.far"), "why knows the fetch")
     check("guest fetch" in good(a, "ledger", "show"), "and so does the ledger")
     check_equal((len(far.index(tags=["tlp:green"])), far.index(tags=["!tlp:green"])), (1, []), "pull rules select")
