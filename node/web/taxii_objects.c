@@ -237,11 +237,11 @@ static enum MHD_Result list_filtered(struct web_request *request, const struct w
     err = definitions_list(filter, &listing, &end);
     if (err != OK) return listing_failed(request, &listing, err);
     filter->limit -= listing.page.count;
-    /* Most polls find nothing new: they cost the engine nothing. */
+    /* Most polls find nothing new: they cost the engine nothing. A `next` always asks it, for the last page may have come from the
+       engine before its news did. */
     const bool recalls = list == TAXII_OBJECTS && !one && taxii_recalls_wanted(web, filter);
     bool nothing = filter->limit == 0;
     nothing |= filter->after_us > 0 && filter->after_us >= atomic_load(&web->newest_us);
-    nothing |= filter->position > 0 && filter->position >= atomic_load(&web->newest_cursor);
     struct taxii_page recalled = {0};
     if (recalls) err = taxii_recalls_find(&recalled, web, filter, labels);
     nothing &= recalled.count == 0 || filter->limit == 0;
