@@ -18,7 +18,7 @@ SLOW = {
     "unit/node/store/test_erasure", "unit/node/store/test_store_faults", "world/test_clocks", "world/test_comparison",
     "world/test_community", "world/siblings/test_memory", "world/test_publications", "world/siblings/test_restored",
     "world/siblings/test_agency_state", "world/test_years", "world/community/test_year", "world/test_markers",
-    "world/apps/hits/test_asking", "world/community/test_large_roster",
+    "world/apps/hits/test_asking", "world/community/test_large_roster", "world/apps/casework/test_incidents",
 }
 
 ONLY_PLAIN = {

@@ -20,6 +20,14 @@ def timed(work: Callable[[], object]) -> float:
     return 1000 * (time.monotonic() - began)
 
 
+def spent(node: Node, work: Callable[[], object], times: int = 10) -> float:
+    """The node's processor time for one call, in milliseconds. The system counts it in hundredths of a second."""
+    used = sum(node.cpu_s().values())
+    for _ in range(times):
+        work()
+    return 1000 * (sum(node.cpu_s().values()) - used) / times
+
+
 def due(bench: Any, node: Node, count: int, runs: int) -> None:
     """All are open and overdue, which is the most work."""
     asked, now = control.Control(node), int(1000 * time.time())
@@ -30,7 +38,9 @@ def due(bench: Any, node: Node, count: int, runs: int) -> None:
                     [timed(lambda: node.must("case", "list", "--due")) for _ in range(runs + 2)], at_most=50)
     bench.table.add("  the node's part", "ms",
                     [timed(lambda: asked.document(ASK_CASE, ["incidents", True, 0, 0])) for _ in range(runs + 2)])
-    bench.table.add("  `matter list`", "ms", [timed(lambda: node.run("matter", "list")) for _ in range(runs)])
+    bench.table.add("  the node's processor time", "ms", [spent(node, lambda: node.must("case", "list", "--due"))])
+    bench.table.add("`matter list`, with a matter for each", "ms", [timed(lambda: node.run("matter", "list")) for _ in range(runs)])
+    bench.table.add("  the node's processor time for that", "ms", [spent(node, lambda: node.run("matter", "list"))])
     asked.close()
 
 

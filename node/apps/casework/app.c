@@ -5,7 +5,7 @@
 #include "node/apps/casework/engine/cases/filed.h"
 #include "node/apps/casework/engine/cases/meetings.h"
 #include "node/apps/casework/engine/export/case_export.h"
-#include "node/apps/casework/engine/incidents/steps.h"
+#include "node/apps/casework/engine/incidents/agenda.h"
 #include "node/apps/casework/requests.h"
 #include "node/cmd/cli/command.h"
 #include "node/engine/base/ledger/person_data.h"
@@ -48,7 +48,7 @@ static const struct module modules[] = {
      .busy = meetings_busy,
      .withdrawn = meetings_withdrawn,
      .matters = meetings_matters},
-    {.name = "incidents", .withdrawn = steps_withdrawn, .matters = incident_matters},
+    {.name = "incidents", STATE(agenda), .free = agenda_free, .withdrawn = steps_withdrawn, .matters = agenda_matters},
     {},
 };
 

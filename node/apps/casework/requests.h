@@ -53,7 +53,8 @@ VERB(ASK_CASE, "export", "case export", TABLE(ask_case_export), BY_LOGIN | BY_AN
 /* --- incidents (engine/incidents/steps.h) --- */
 
 /* Reply: {abroad, alarms: [...], aware_ms, cause, constituent, countries, deadlines, duties: [{after, at_once, done, due, ours,
-   state, step}], kind, known: the table has the constituent, name, opened_ms, sector, state, steps: [{at_ms, by, countries,
+   state, step}], kind, known: the table has the constituent, name, opened_ms, owed: the steps that closing would name,
+   quarter, receipts: [{agency, at_ms, sent, state}], sector, sector_told: to others, state, steps: [{at_ms, by, countries,
    entered_ms, recalled, revised, sent, step, text, to}], takes: the steps that can be entered, tlp, type, untold: countries}. */
 VERB(ASK_CASE, "course", "case course", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS | BY_API, SHOWS | NEEDS_TO_READ(CASES),
      incident_ask_course)

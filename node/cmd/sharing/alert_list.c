@@ -4,13 +4,12 @@
 #include "node/control/requests_objects.h"
 #include "node/control/requests_sharing.h"
 #include "node/base/apps.h"
-#include "node/base/log.h"
 #include "node/cmd/sharing/alert_part.h"
 #include "node/cmd/cli/client_objects.h"
 #include "node/cmd/cli/object_texts.h"
 #include "node/cmd/cli/print.h"
 
-#define ALERT_TEXT_BYTES 65536 /* enough for an alert's whole text */
+#define HEADING_WIDTH 10
 
 static void alert_words(struct buf *out, const struct answer *answer) {
     static const char *const shown[][2] = {
@@ -22,15 +21,15 @@ static void alert_words(struct buf *out, const struct answer *answer) {
 static void alert_whole(struct buf *out, const struct answer *answer) {
     static const char *const names[] = {"alert_kind", "about", "valid_until", "description"}, *const headings[] = {"kind", "about",
                                                                                                                    "until", "text"};
-    static char safe[4 * ALERT_TEXT_BYTES + 1]; /* static, because it is too large for the stack */
     SCOPED struct buf conditions = {0};
     struct object_texts alert = {.names = names, .count = 4};
     answer_conditions(&conditions, answer);
     if (conditions.size > 0) print_text(out, "conditions", bytes_of_buf(&conditions));
     answer_block(out, answer);
     for (int i = 0, read = object_texts_read(&alert, answer->item.text); read && i < alert.count; i++) {
-        log_escape(safe, sizeof safe, bytes_of_buf(&alert.texts[i]));
-        if (alert.texts[i].size > 0) buf_put_format(out, "%-9s %s\n", headings[i], safe);
+        if (alert.texts[i].size == 0) continue;
+        buf_put_format(out, "%-*s", HEADING_WIDTH, headings[i]);
+        print_lines(out, HEADING_WIDTH, bytes_of_buf(&alert.texts[i]));
     }
     object_texts_free(&alert);
 }

@@ -1,5 +1,6 @@
 #include "node/apps/casework/cmd/case_export_run.h"
 
+#include "node/apps/casework/cmd/case_incident.h"
 #include "node/apps/casework/requests.h"
 #include "node/cmd/cli/dealing.h"
 #include "node/cmd/cli/own_records.h"
@@ -45,7 +46,7 @@ static void reason_cell(struct buf *out, struct bytes row, struct bytes document
 }
 
 static enum err items_words(struct buf *out, struct bytes document) {
-    static const struct print_own own[] = {{"left out because", reason_cell}, {0}};
+    static const struct print_own own[] = {{"text", case_text_cell}, {"left out because", reason_cell}, {0}};
     return print_list(out, document, "items", "item: key, kind, goes, label: tlp, title 40, text 40, left out because", own, "");
 }
 

@@ -2,7 +2,9 @@
 
 #include "node/apps/casework/requests.h"
 #include "node/base/clock.h"
+#include "node/base/fields.h"
 #include "node/base/moment.h"
+#include "node/base/texts.h"
 #include "node/cmd/cli/dealing.h"
 #include "node/cmd/cli/print.h"
 #include "node/formats/text/csvcell.h"
@@ -69,6 +71,30 @@ static void remark_cell(struct buf *out, struct bytes row, struct bytes) {
     buf_put_text(out, document_flag(row, "recalled") ? "RECALLED" : document_flag(row, "revised") ? "revised" : "");
 }
 
+static void receipt_cell(struct buf *out, struct bytes row, struct bytes) {
+    static const char *const words[][2] = {{"seen", "seen by a person"},
+                                           {"received", "received; nobody has opened it"},
+                                           {"awaited", "none yet"},
+                                           {"slow", "none yet; it runs 0.7.0, whose receipt takes a day without a direct link"},
+                                           {"never", "none will come: ask it another way"}};
+    for (size_t i = 0; i < countof(words); i++)
+        if (bytes_equal_text(document_string(row, "state"), words[i][0])) buf_put_text(out, words[i][1]);
+}
+
+static void alarm_cell(struct buf *out, struct bytes row, struct bytes) {
+    const uint64_t ended_ms = moment_of(row, "ended");
+    buf_put_text(out, ended_ms != 0 ? "ended " : "open");
+    if (ended_ms != 0) moment_put(out, ended_ms);
+}
+
+void case_text_cell(struct buf *out, struct bytes row, struct bytes) {
+    for (struct bytes rest = document_string(row, "text"); rest.size > 0;) {
+        const struct bytes line = bytes_trimmed(fields_split(&rest, '\n'));
+        if (line.size > 0 && out->size > 0) buf_put_u8(out, ' ');
+        buf_put(out, line);
+    }
+}
+
 static void listed_cell(struct buf *out, struct bytes row, struct bytes) {
     owed_put(out, row, document_string(row, "constituent"));
 }
@@ -85,23 +111,27 @@ static void duties_put(struct buf *out, struct bytes incident) {
 }
 
 static enum err changed_words(struct buf *out, struct bytes incident) {
-    print_facts(out, incident, "incident: name, constituent, deadlines");
+    print_facts(out, incident, "incident: name, constituent, deadlines, counts in: quarter");
     buf_put_u8(out, '\n');
     duties_put(out, incident);
     return buf_result(out);
 }
 
 enum err incident_words(struct buf *out, struct bytes incident) {
-    static const struct print_own cells[] = {{"remark", remark_cell}, {}};
-    print_facts(out, incident, "constituent, sector, kind, type, cause, abroad, countries, deadlines");
+    static const struct print_own cells[] = {
+        {"remark", remark_cell}, {"text", case_text_cell}, {"receipt", receipt_cell}, {"alarm", alarm_cell}, {}};
+    print_facts(out, incident, "constituent, sector, kind, type, cause, abroad, countries, deadlines, counts in: quarter");
+    if (bytes_equal_text(document_string(incident, "sector_told"), "other"))
+        buf_put_text(out, "Notices and the quarter's table give the sector as \"other\": use one of NIS2's, or a constituent's.\n");
     buf_put_u8(out, '\n');
     duties_put(out, incident);
     buf_put_u8(out, '\n');
     print_table(out, incident, "steps", "entered: step, at (UTC): at_ms 16, remark, by, to, for: countries, text 60, id: sent",
                 cells);
+    if (document_count(incident, "receipts") > 0) buf_put_u8(out, '\n');
+    print_table(out, incident, "receipts", "notice to: agency, sent (UTC): at_ms 16, receipt", cells);
     if (document_count(incident, "alarms") > 0) buf_put_text(out, "\nOther members' incidents with the same value:\n");
-    print_table(out, incident, "alarms", "agency, value: title, label: tlp, since (UTC): found_ms 16, until (UTC): ended 16",
-                nullptr);
+    print_table(out, incident, "alarms", "agency, value: title, label: tlp, since (UTC): found_ms 16, alarm", cells);
     return buf_result(out);
 }
 

@@ -14,6 +14,8 @@ enum outcome incident_due_run(const struct invocation *invocation) MUST_USE;
 enum outcome incident_quarter_run(const struct invocation *invocation) MUST_USE;
 /* Prints the document of "case course". */
 enum err incident_words(struct buf *out, struct bytes incident);
+/* A table's cell with the row's "text", on one line. */
+void case_text_cell(struct buf *out, struct bytes row, struct bytes document);
 
 /* case_send.c */
 enum outcome case_send(const struct invocation *invocation) MUST_USE;

@@ -49,8 +49,8 @@ static void notice_outlook(struct sending *sending, struct bytes draft) {
         buf_put_text(out,
                      "No recipient has a country in the policy (`nation`) or in its profile. --for DE says for whom it counts.\n");
     buf_put_text(out, "\nThis is all that it says:\n\n");
-    buf_put(out, document_string(draft, "text"));
-    buf_put_text(out, "\n\n");
+    print_lines(out, 0, document_string(draft, "text"));
+    buf_put_u8(out, '\n');
 }
 
 /* As a file and the case's note have it: the label is the first line. */
@@ -84,7 +84,7 @@ static enum outcome notice_publish(const struct invocation *invocation, struct b
 static enum err notice_words(struct buf *out, struct bytes document) {
     const struct bytes id = document_string(document, "id");
     print_facts(out, document, "sent: id, written to: file, still untold: untold");
-    if (id.size > 0) buf_put_text(out, "`comity alert status` has the receipts, and `comity recall ID` takes it back.\n");
+    if (id.size > 0) buf_put_text(out, "`comity case show` has the receipts, and `comity recall ID` takes it back.\n");
     return buf_result(out);
 }
 

@@ -57,7 +57,8 @@ async function incident_edit(page, name, old) {
       type: values.type,
       kind: KINDS.indexOf(values.kind) + 1,
       cause: CAUSES.indexOf(values.cause) + 1,
-      abroad: values.countries.trim() || values.abroad,
+      // Countries that the form has merely kept give way to a choice.
+      abroad: (values.abroad && values.countries === old?.countries ? "" : values.countries.trim()) || values.abroad,
       // Naming them again would copy the rules anew.
       deadlines: old && values.deadlines === (old.deadlines || "none") ? "" : values.deadlines,
       aware_ms: moment(values.aware),
@@ -191,8 +192,8 @@ async function hand_over({ name, constituent }, page) {
 
 /** May the case be closed? Asks if a step is owed. @param {Incident | undefined} incident */
 export async function closing_agreed(incident) {
-  const owed = incident?.duties.filter((duty) => duty.state === "owed" || duty.state === "overdue") ?? [],
-    text = t("incident.close.owed", { steps: owed.map((duty) => step_name(duty.step)).join(", ") });
+  const owed = incident?.owed ?? [],
+    text = t("incident.close.owed", { steps: owed.map(step_name).join(", ") });
   return owed.length === 0 || dialog(t("case.close"), el("p", {}, text), t("case.close"), () => true);
 }
 
@@ -240,7 +241,7 @@ const debtor = ({ ours }, constituent) => (ours ? t("incident.we") : foreign(con
 
 /** What is owed, by its deadline. @param {Page} page */
 export async function due_section(page) {
-  const { incidents } = await told("case incidents", { due: true, limit: 50 }, page.signal);
+  const { incidents, more } = await told("case incidents", { due: true, limit: 50 }, page.signal);
   /** @type {Columns<IncidentRow>} */
   const columns = [
     { head: t("case"), cell: ({ name }) => el("a", { href: address("cases", { name }) }, el("strong", {}, cut(name, 80))) },
@@ -248,11 +249,12 @@ export async function due_section(page) {
     { head: t("incident.debtor"), cell: (row) => debtor(row, row.constituent) },
     { head: t("incident.due"), cell: (row) => [due(row), row.overdue && [" ", badge(t("incident.state.overdue"), "bad")]] },
   ];
-  return incidents.length > 0 && section(t("incident.owed"), table(t("incident.owed"), columns, incidents));
+  const later = more > 0 && el("p", {}, t("and.more", { count: more }));
+  return incidents.length > 0 && section(t("incident.owed"), table(t("incident.owed"), columns, incidents), later);
 }
 
 /** @param {Incident} incident @param {string} name of the case */
-function incident_tables({ duties, steps, alarms, constituent }, name) {
+function incident_tables({ duties, steps, receipts, alarms, constituent }, name) {
   /** @type {Columns<IncidentDuty>} */
   const owing = [
     { head: t("incident.step"), cell: (row) => step_name(row.step) },
@@ -270,9 +272,19 @@ function incident_tables({ duties, steps, alarms, constituent }, name) {
     { head: t("incident.text"), cell: (row) => foreign(row.text ?? "", 200) },
     { head: t("incident.by"), cell: (row) => person(row.by) },
   ];
+  /** @type {Columns<IncidentReceipt>} */
+  const confirmed = [
+    { head: t("time"), cell: (row) => exact(row.at), class: "tight" },
+    { head: t("incident.to"), cell: (row) => foreign(row.agency, 60) },
+    { head: t("state"), cell: (row) => t("incident.receipt." + row.state) },
+    {
+      head: t("incident.step.notice"),
+      cell: (row) => el("a", { href: address("sent", { id: row.sent }) }, t("incident.receipts.open")),
+    },
+  ];
   /** @type {Columns<IncidentAlarm>} */
   const shared = [
-    { head: t("incident.member"), cell: (row) => [foreign(row.agency, 60), row.ended && [" ", badge(t("case.closed"))]] },
+    { head: t("incident.member"), cell: (row) => [foreign(row.agency, 60), row.ended && [" ", badge(t("incident.alarm.ended"))]] },
     { head: t("case.ours"), cell: (row) => el("a", { href: address("cases", { name, record: row.record }) }, cut(row.title, 80)) },
     { head: t("time"), cell: (row) => exact(row.found), class: "tight" },
   ];
@@ -280,15 +292,18 @@ function incident_tables({ duties, steps, alarms, constituent }, name) {
     alarms.length > 0 && section(t("incident.alarms"), table(t("incident.alarms"), shared, alarms)),
     duties.length > 0 && section(t("incident.deadlines"), table(t("incident.deadlines"), owing, duties)),
     section(t("incident.steps"), table(t("incident.steps"), entered, steps)),
+    receipts.length > 0 && section(t("incident.receipts"), table(t("incident.receipts"), confirmed, receipts)),
   ];
 }
 
 /** @param {Case} file @param {Incident} incident @param {Page} page */
 export function incident_tab(file, incident, page) {
-  const { kind, type, cause, abroad, countries } = incident;
+  const { kind, type, cause, abroad, countries } = incident,
+    unlisted = incident.sector_told === "other";
   const about = facts([
     [t("incident.constituent"), [foreign(incident.constituent), !incident.known && [" ", badge(t("incident.stranger"), "warn")]]],
-    [t("incident.sector"), incident.sector && foreign(incident.sector)],
+    [t("incident.sector"), incident.sector && [foreign(incident.sector), unlisted && [" ", badge(t("incident.sector.other"))]]],
+    [t("incident.quarter.which"), incident.quarter],
     [t("incident.kind"), t("incident.kind." + kind)],
     [t("incident.type"), type && t_or("findings.type." + type, type)],
     [t("incident.cause"), cause && t_or("incident.cause." + cause, cause)],

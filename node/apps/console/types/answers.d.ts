@@ -61,7 +61,7 @@ interface Requests {
   "case export": Exhibit | ExportSum | Working;
   "case having": { cases: { name: string }[] };
   "case incident": Incident;
-  "case incidents": { incidents: IncidentRow[] };
+  "case incidents": { incidents: IncidentRow[]; more: number };
   "case list": { cases: CaseRow[] };
   "case notice": { id: string; object: string; text: string; tlp: string; untold?: string };
   "case open": Pick<CaseRow, "name" | "state">;

@@ -226,7 +226,11 @@ interface Incident {
   untold?: string;
   deadlines?: string;
   aware: string;
+  quarter: string;
+  sector_told?: string;
   takes: string[];
+  owed: string[];
+  receipts: IncidentReceipt[];
   duties: IncidentDuty[];
   steps: IncidentStep[];
   alarms: IncidentAlarm[];
@@ -248,6 +252,12 @@ interface IncidentStep {
   countries?: string;
   revised: boolean;
   recalled: boolean;
+}
+interface IncidentReceipt {
+  agency: string;
+  at: string;
+  sent: string;
+  state: "seen" | "received" | "awaited" | "slow" | "never";
 }
 interface IncidentAlarm {
   agency: string;

@@ -2,6 +2,7 @@
 
 #include "gossip/statements/offer.h"
 #include "node/apps/hits/engine/alarm_rows.h"
+#include "node/apps/hits/engine/answerer.h"
 #include "node/apps/hits/engine/filters.h"
 #include "node/apps/hits/engine/hit_budgets.h"
 #include "node/apps/hits/engine/offer_ask.h"
@@ -72,8 +73,7 @@ bool alarm_news(struct engine *engine, struct alarm *alarm, const struct hit_add
     struct hit_filter head;
     bool greets = heads.count > 0;
     if (!peer) {
-        struct alarm_peer *grown =
-            greets ? array_room(alarm->peers, alarm->peer_count, &alarm->peer_capacity, sizeof *grown) : nullptr;
+        struct alarm_peer *grown = array_room(alarm->peers, alarm->peer_count, &alarm->peer_capacity, sizeof *grown);
         if (!grown) return !greets;
         alarm->peers = grown;
         peer = &grown[alarm->peer_count++];
@@ -89,7 +89,7 @@ bool alarm_news(struct engine *engine, struct alarm *alarm, const struct hit_add
     peer->heard_ms = engine_monotonic_ms(engine);
     peer->ended = heads.count == 0;
     peer->owed |= greets || !known;
-    if (peer->ended) peer->look_ms = 0;
+    if (peer->ended || !known) peer->look_ms = 0;
     engine_wake_at(engine, 0);
     return !greets;
 }
@@ -346,4 +346,29 @@ void alarm_work(struct engine *engine, struct alarm *alarm, struct offered *offe
         busy = peer_look_up(engine, alarm, offered, &alarm->peers[i]) ||
                (asking_of(engine)->flight_count < FLIGHTS_MAX / 4 && peer_ask(engine, alarm, offered, &alarm->peers[i]));
     if (busy) engine_wake_at(engine, 0);
+}
+
+/* --- ends that nobody tells --- */
+
+/* After a start the peers are unknown until their next news. */
+static bool is_watched(const struct engine *engine, const uint8_t list[static CASE_KEY_BYTES], const uint8_t *agency_id) {
+    const struct offers *offers = offers_of(engine);
+    const bool fresh = engine_monotonic_ms(engine) < alarm_rows_of(engine)->answers_ms + SILENCE_MS;
+    for (size_t i = 0; i < offers->count; i++)
+        if (memcmp(offers->list[i]->offered.id, list, CASE_KEY_BYTES) == 0)
+            return fresh || alarm_peer_of(engine, &offers->list[i]->alarm, agency_id);
+    return false;
+}
+
+void alarms_lapse(struct engine *engine) {
+    struct alarm_rows *rows = alarm_rows_of(engine);
+    const uint64_t now_ms = engine_monotonic_ms(engine);
+    if (!answerer_is_here(engine) || engine->unbriefed) {
+        rows->answers_ms = 0;
+    } else if (rows->answers_ms == 0) {
+        rows->answers_ms = now_ms;
+    } else if (now_ms >= rows->lapse_ms) {
+        rows->lapse_ms = now_ms + MINUTE_MS;
+        alarm_rows_lapse(engine, is_watched);
+    }
 }

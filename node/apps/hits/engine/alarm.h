@@ -54,6 +54,9 @@ void alarm_free(struct alarm *alarm);
 /* The own list may have lost values, or gained some of earlier records. */
 void alarm_doubt(struct alarm *alarm);
 void alarm_work(struct engine *engine, struct alarm *alarm, struct offered *offered);
+/* Ends what was found at a member that has left, has been silent for hours, or is no longer asked. Call it when the offers are
+   up to date. */
+void alarms_lapse(struct engine *engine);
 
 /* Null: the member is no peer, or has been silent for hours. */
 struct alarm_peer *alarm_peer_of(const struct engine *engine, const struct alarm *alarm,

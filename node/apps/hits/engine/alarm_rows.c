@@ -30,6 +30,26 @@ enum err alarm_row_note(struct engine *engine, struct store_batch **batch, const
                                            alarm_found_schema(), &found});
 }
 
+void alarm_rows_lapse(struct engine *engine, alarm_watched *watched) {
+    const struct alarm_rows *rows = alarm_rows_of(engine);
+    struct store_batch *batch = nullptr;
+    struct alarm_found found;
+    struct case_file file;
+    struct case_row row;
+    enum err err = OK;
+    for (size_t i = 0; err == OK && i < rows->count; i++) {
+        uint8_t record[CASE_KEY_BYTES], list[CASE_KEY_BYTES];
+        if (!case_row_at(engine, rows->numbers[i], &row) || row.about.size != CASE_KEY_BYTES) continue;
+        if (!alarm_found_read(&found, row.body) || found.ended_ms != 0) continue;
+        memcpy(record, row.about.data, CASE_KEY_BYTES);
+        for (size_t k = 0; k < CASE_KEY_BYTES; k++) list[k] = row.key[k] ^ record[k] ^ found.agency_id[k];
+        if (watched(engine, list, found.agency_id) && case_of_id(engine, row.case_id, &file) && file.state == CASE_OPEN) continue;
+        err = alarm_row_note(engine, &batch, &(struct alarm_result){row.case_id, record, list, found.agency_id, found.tlp, false});
+    }
+    if (batch) store_commit(engine->store, batch, 0);
+    if (err != OK) engine_notice(engine, "the end of an incident's alarm cannot be stored: %s", err_text(err));
+}
+
 /* False: its record is gone. */
 static bool found_read(struct engine *engine, const struct case_row *row, struct alarm_found *found, struct own_record *record,
                        struct secrecy *secrecy) {

@@ -9,7 +9,7 @@
 struct alarm_found {
     uint8_t agency_id[AGENCY_ID_BYTES];
     enum tlp tlp;                /* of the member's list */
-    uint64_t found_ms, ended_ms; /* `ended_ms`: since when its list lacks the value; 0: it has it */
+    uint64_t found_ms, ended_ms; /* `ended_ms`: since when its list is not known to have the value; 0: it has it */
 };
 SCHEMA_FOR(alarm_found);
 
@@ -18,6 +18,7 @@ struct alarm_rows {
     uint64_t *numbers;
     size_t count, capacity;
     uint64_t after;
+    uint64_t answers_ms, lapse_ms; /* alarm.c: since when this node answers (0: it does not), and when it next ends rows */
 };
 MODULE_STATE(alarm_rows);
 void alarm_rows_work(struct engine *engine);
@@ -31,6 +32,10 @@ struct alarm_result {
     bool hit;
 };
 enum err alarm_row_note(struct engine *engine, struct store_batch **batch, const struct alarm_result *result);
+
+/* Ends the rows of closed cases, and those of which nothing would tell the end. `list` is the beginning of a list's id. */
+typedef bool alarm_watched(const struct engine *engine, const uint8_t list[static CASE_KEY_BYTES], const uint8_t *agency_id);
+void alarm_rows_lapse(struct engine *engine, alarm_watched *watched);
 
 /* Adds {agency, ended_ms, found_ms, record, title, tlp} for each row of the case that the client may see. */
 void alarm_rows_put(struct document_rows *out, struct engine *engine, const struct client *client,

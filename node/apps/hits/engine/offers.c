@@ -225,8 +225,9 @@ static struct offer *offer_add(struct engine *engine) {
 static uint64_t basis_of(const struct engine *engine, const struct offered *offered) {
     const struct policy_names *own = &engine->policy.own_identities;
     uint64_t hash = hashtable_hash(bytes_of_buf(&offered->encoded)) + concerns_stamp(engine) * (TLP_RED + 1) + offered->tlp;
-    /* A constituent without hosts changes no stamp, and its incidents' values may be offered from then on. */
-    if (offered->incidents) hash += constituents_of(engine)->generation;
+    /* A constituent without hosts changes no stamp, and its incidents' values may be offered from then on. Nor does a
+       contact, whose name and domain must leave the list. */
+    if (offered->incidents) hash += constituents_of(engine)->generation + constituents_of(engine)->contacts;
     for (size_t i = 0; i < own->count; i++) hash = fnv_add(hash, bytes_of_text(own->names[i]));
     return hash;
 }
@@ -269,6 +270,7 @@ void offers_look(struct engine *engine) {
         if (answerer_is_here(engine)) news_send(engine, offers->list[i], (struct schema_list){0}, true);
         offer_drop(engine, i);
     }
+    alarms_lapse(engine);
 }
 
 /* --- changes of the objects --- */

@@ -9,6 +9,7 @@
 #include "node/formats/values/observable.h"
 #include "node/formats/values/url_form.h"
 
+#include <libpsl.h>
 #include <stdio.h>
 
 #define INSIDE_FROM  8 /* so many letters are no chance inside a longer word */
@@ -38,6 +39,23 @@ static const char COMMON_PAIRS[] =
     "digital infrastructure|drinking water|financial market|health care|incident response|"
     "market infrastructure|postal services|public administration|service management|waste management|"
     "waste water";
+/* Words before the @ of an address that are nobody's name. */
+static const char ROLES[] =
+    "abuse|admins|administrator|alarm|alert|alerts|an|assistance|at|bereitschaft|buero|call|cdc|ceo|cert|cio|cirt|ciso|compliance|"
+    "contact|contacts|csirt|cto|cybersecurity|datenschutz|defence|defense|desk|director|dpo|duty|edv|emergency|hello|help|helpdesk|"
+    "hostmaster|hotline|in|incident|incidents|informatik|infosec|isb|it|itsec|itsecurity|kontakt|lead|legal|leitung|manager|"
+    "monitoring|netadmin|no|noc|noreply|notfall|notification|notifications|officer|on|oncall|operations|ops|postmaster|press|"
+    "privacy|psirt|reception|reply|report|reports|response|risk|root|sec|secops|sekretariat|servicedesk|sicherheit|soc|staff|"
+    "sysadmin|team|technik|threat|ticket|tickets|vulnerability|webmaster";
+/* Names that are everyday words, and so count only with a capital. */
+static const char WORDLIKE[] =
+    "best|bill|black|block|case|chance|chase|cross|field|free|gates|good|grant|green|hall|hope|lang|little|"
+    "lock|long|major|mark|north|page|park|power|price|read|rich|short|small|strong|weeks|west|white|will|young";
+/* Anybody has an address there, attackers too. */
+static const char MAIL_PROVIDERS[] =
+    "abv|aol|aon|bluewin|btinternet|centrum|chello|email|fastmail|free|freemail|freenet|gmail|gmx|googlemail|hotmail|icloud|inbox|"
+    "interia|laposte|libero|live|mail|mailbox|me|msn|onet|orange|outlook|pm|posteo|proton|protonmail|sapo|seznam|sfr|skynet|"
+    "t-online|telenet|tiscali|tuta|tutanota|ukr|virgilio|wanadoo|web|wp|yahoo|yandex|ziggo|zoho";
 
 /* --- names --- */
 
@@ -131,21 +149,24 @@ static struct bytes word_find(struct bytes text, struct bytes name) {
 }
 
 /* Windows domains and phishing domains repeat the name in a victim's domain. That is its first label that tells something: later
-   ones may be a provider's. Empty: the text has none. */
-static struct bytes label_find(const struct constituent *known, struct bytes text, struct arena *arena) {
-    for (struct bytes claims = known ? known->claims : (struct bytes){}; claims.size > 0;) {
-        const struct bytes claim = fields_split(&claims, '\n');
-        struct route_scope scope;
-        if (!route_scope_read(&scope, claim, arena) || scope.kind != ROUTE_DOMAIN) continue;
-        for (struct bytes rest = scope.name, label; label = fields_split(&rest, '.'), rest.size > 0;) {
-            struct name_word words[WORDS_MAX];
-            const size_t count = words_read(words, label);
-            if (count == 0 || (count == 1 && !word_tells(words, label))) continue;
-            if (words_in(text, words, count)) return label;
-            break;
-        }
+   ones may be a provider's. Empty: the text lacks it. */
+static struct bytes label_in(struct bytes text, struct bytes domain) {
+    for (struct bytes label; label = fields_split(&domain, '.'), domain.size > 0;) {
+        struct name_word words[WORDS_MAX];
+        const size_t count = words_read(words, label);
+        if (count == 0 || (count == 1 && !word_tells(words, label))) continue;
+        return words_in(text, words, count) ? label : (struct bytes){};
     }
     return (struct bytes){};
+}
+
+static struct bytes label_find(const struct constituent *known, struct bytes text, struct arena *arena) {
+    struct bytes label = {};
+    struct route_scope scope;
+    for (struct bytes claims = known ? known->claims : (struct bytes){}; label.size == 0 && claims.size > 0;)
+        if (route_scope_read(&scope, fields_split(&claims, '\n'), arena) && scope.kind == ROUTE_DOMAIN)
+            label = label_in(text, scope.name);
+    return label;
 }
 
 static bool name_in(struct bytes text, struct bytes name) {
@@ -203,6 +224,60 @@ static struct bytes host_find(const struct engine *engine, struct bytes text, st
     return (struct bytes){};
 }
 
+/* --- contacts --- */
+
+static bool word_personal(const struct name_word *word) {
+    if (word->size < 2 || word->latin[0] <= '9' || name_word_minor(word) || fold_among(ROLES, word->latin)) return false;
+    return fold_among(WORDLIKE, word->latin) || !fold_among(COMMON, word->latin);
+}
+
+/* Is a word with a capital this part of an address, or one of its ends? "Huber" is in "ahuber" and "huber2", and "Li" in "li". */
+static bool capital_in(struct bytes text, const struct name_word *part) {
+    char whole[NAME_WORD_BYTES], piece[NAME_WORD_BYTES];
+    const struct bytes spelled = bytes_of(whole, name_spelling(whole, part->latin, part->size));
+    for (struct name_word word; name_word_next(&word, &text);) {
+        if (word.small || !word_personal(&word)) continue;
+        if (strcmp(word.latin, part->latin) == 0) return true;
+        const size_t size = name_spelling(piece, word.latin, word.size);
+        if (word.size < TELLING_FROM || size == 0 || size > spelled.size) continue;
+        if (memcmp(whole, piece, size) == 0 || memcmp(whole + spelled.size - size, piece, size) == 0) return true;
+    }
+    return false;
+}
+
+/* The table has only addresses, so a contact's name is what stands before the @. */
+static bool person_in(struct bytes text, struct bytes mailbox) {
+    struct bytes rest = mailbox;
+    for (struct name_word part; name_word_next(&part, &rest);) {
+        if (!word_personal(&part)) continue;
+        if (capital_in(text, &part) || pair_in(text, mailbox)) return true;
+        if (part.size >= TELLING_FROM && !fold_among(WORDLIKE, part.latin) && words_in(text, &part, 1)) return true;
+    }
+    return false;
+}
+
+/* A contact's domain is the victim's, or that of its parent or its provider of IT, whether or not the table lists it. */
+static bool employer_in(struct bytes text, struct bytes domain) {
+    char name[CONSTITUENT_CONTACT_BYTES_MAX + 1], first[sizeof name];
+    text_cut_copy(name, sizeof name, domain);
+    const char *registered = psl_registrable_domain(psl_builtin(), name);
+    if (!registered) registered = name;
+    text_cut_copy(first, sizeof first, bytes_of(registered, strcspn(registered, ".")));
+    if (fold_among(MAIL_PROVIDERS, first)) return false;
+    return victim_words_in(text, bytes_of_text(registered)) || label_in(text, domain).size > 0 ||
+           label_in(text, bytes_of_text(registered)).size > 0;
+}
+
+static struct bytes contact_find(const struct constituent *known, struct bytes text) {
+    for (struct bytes rest = known ? known->contact : (struct bytes){}; rest.size > 0;) {
+        const struct bytes address = fields_split(&rest, '\n');
+        struct bytes domain = address;
+        const struct bytes mailbox = fields_split(&domain, '@');
+        if (victim_words_in(text, address) || person_in(text, mailbox) || employer_in(text, domain)) return address;
+    }
+    return (struct bytes){};
+}
+
 /* --- the whole --- */
 
 static void percent_undo(struct buf *out, struct bytes text) {
@@ -214,33 +289,24 @@ static void percent_undo(struct buf *out, struct bytes text) {
     }
 }
 
-static struct bytes contact_find(const struct constituent *known, struct bytes text) {
-    for (struct bytes rest = known ? known->contact : (struct bytes){}; rest.size > 0;) {
-        const struct bytes address = fields_split(&rest, '\n');
-        struct bytes domain = address;
-        if (victim_words_in(text, address) || pair_in(text, fields_split(&domain, '@'))) return address;
-    }
-    return (struct bytes){};
-}
-
 enum victim_trace victim_in_text(const struct engine *engine, const struct incident *incident, struct bytes text,
                                  struct buf *found) {
     SCOPED struct buf plain = {};
     struct arena arena = {};
     percent_undo(&plain, text);
     if (plain.size > 0) text = observable_refang(bytes_of_buf(&plain), &arena);
-    enum victim_trace trace = VICTIM_CONTACT;
+    enum victim_trace trace = VICTIM_HOST;
     const struct constituent *known = constituent_named(engine, incident->constituent);
-    struct bytes culprit = contact_find(known, text);
+    struct bytes culprit = host_find(engine, text, &arena);
     if (culprit.size == 0) {
-        trace = VICTIM_HOST;
-        culprit = host_find(engine, text, &arena);
-    }
-    if (culprit.size == 0) {
+        trace = VICTIM_NAME;
         culprit =
             plain.failed || name_in(text, incident->constituent) ? incident->constituent : word_find(text, incident->constituent);
         if (culprit.size == 0) culprit = label_find(known, text, &arena);
-        trace = culprit.size > 0 ? VICTIM_NAME : VICTIM_ABSENT;
+    }
+    if (culprit.size == 0) {
+        culprit = contact_find(known, text);
+        trace = culprit.size > 0 ? VICTIM_CONTACT : VICTIM_ABSENT;
     }
     if (found && trace != VICTIM_ABSENT) buf_put(found, pack_utf8_valid(culprit) ? culprit : incident->constituent);
     arena_free(&arena);

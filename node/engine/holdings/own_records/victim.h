@@ -2,7 +2,8 @@
 
    Say the victim is "St. Hedwig Hospital GmbH". Its name counts in any case, script or spacing, without the legal form, inside a
    longer word such as a phishing domain, and as two neighbouring words ("hedwig hospital"). So do one word that is not common
-   ("Hedwig"), the name in its domain ("sthw" of sthw.example), and its contacts. A host, network or AS number counts if it is any
+   ("Hedwig"), the name in its domain ("sthw" of sthw.example). Of its contact a.huber@medit.example, the address, the name and the
+   domain each count, unless they are a role ("abuse") or a public mail provider. A host, network or AS number counts if it is any
    constituent's, defanged or not. A description such as "the largest clinic in town" is not found: only a person can judge that. */
 #ifndef NODE_VICTIM_H
 #define NODE_VICTIM_H

@@ -67,9 +67,14 @@ def console(place):
         steps = [each["step"] for each in node("case", "show", "INC-14", "--json").value["incident"]["steps"]]
         check_equal(sorted(steps), ["abroad", "aware", "early-warning", "notice"], "a wrong step is taken out")
         must(lambda: "Hand-over to the police" not in page.text(), 20, "and leaves the page")
+        page.sees("received; nobody has opened it", "Read or recall")
+        for step in "notification", "progress":
+            node("case", "add", "INC-14", "--step", step)
+        page.driver.refresh()
+        page.sees("Progress report")
         tab(page, "Details")
         page.click("Close the case")
-        page.sees("These steps are still owed")
+        page.sees("still owed: Response to the organisation, Notice to other states, Final report after the handling.")
         page.click("Cancel", "dialog .buttons")
         page.enter(node, "ben", "analyst", "--may", "cases", "--groups", "*", "--tlp-max", "amber")
         page.open(node, "#cases")

@@ -6,6 +6,7 @@
 #include "node/apps/casework/engine/cases/case_show.h"
 #include "node/apps/casework/engine/cases/meetings.h"
 #include "node/apps/casework/engine/incidents/incident_show.h"
+#include "node/apps/casework/engine/incidents/sector.h"
 #include "node/apps/casework/requests.h"
 #include "node/base/moment.h"
 #include "node/engine/sharing/exchange/reply.h"
@@ -34,8 +35,10 @@ static const char *step_word(char out[static STEP_NAME_BYTES_MAX + 16], struct b
 #define STEP_WORD(step) step_word((char[STEP_NAME_BYTES_MAX + 16]){}, step)
 
 /* It says what is missing or came late. */
-static void duty_add(struct exhibits *exhibits, const struct duty *duty) {
+static void duty_add(struct exhibits *exhibits, const struct course *course, const struct duty *duty) {
     char due[MOMENT_TEXT_BYTES], text[MOMENT_TEXT_BYTES];
+    if (course_owes_later(course, duty))
+        FACT(exhibits, STEP_WORD(duty->rule->step), .word = bytes_of_text("incident.report.waiting"));
     if (duty->state != DUTY_LATE && !duty_open(duty)) return;
     moment_text(due, duty->due_ms);
     snprintf(text, sizeof text, "%.10s %.8s UTC", due, due + 11);
@@ -50,7 +53,7 @@ static void incident_add(struct exhibit_finding *finding, const struct case_file
     const struct incident *incident = &course.incident;
     const struct bytes abroad = bytes_of_text(incident->countries.size > 0 ? "" : incident_abroad_name(incident->abroad));
     FACT(exhibits, "incident.constituent", .value = incident->constituent, .typed = true);
-    FACT(exhibits, "incident.sector", .value = course_sector(finding->engine, &course), .typed = true);
+    FACT(exhibits, "incident.sector", .value = sector_of(finding->engine, incident), .typed = true);
     FACT(exhibits, "incident.kind", .word = word_of(exhibits, "incident.kind.", bytes_of_text(incident_kind_name(incident->kind))));
     FACT(exhibits, "incident.type", .word = word_of(exhibits, "findings.type.", incident->type));
     FACT(exhibits, "incident.cause", .word = word_of(exhibits, "incident.cause.", incident->cause));
@@ -63,7 +66,7 @@ static void incident_add(struct exhibit_finding *finding, const struct case_file
         FACT(exhibits, STEP_WORD(step->step), .value = step->to.size > 0 ? step->to : step->countries, .time_ms = step->at_ms,
              .word = word_of(exhibits, "incident.", bytes_of_text(remark)));
     }
-    for (size_t i = 0; i < course.rules.count; i++) duty_add(exhibits, &course.duties[i]);
+    for (size_t i = 0; i < course.rules.count; i++) duty_add(exhibits, &course, &course.duties[i]);
 }
 
 /* A note says of which step it is the text. */

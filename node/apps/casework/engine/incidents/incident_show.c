@@ -1,16 +1,20 @@
 #include "node/apps/casework/engine/incidents/incident_show.h"
 
+#include "node/apps/casework/engine/incidents/agenda.h"
+#include "node/apps/casework/engine/incidents/sector.h"
 #include "node/apps/casework/requests.h"
 #include "node/apps/hits/engine/alarm_rows.h"
 #include "node/apps/hits/engine/offer_ask.h"
 #include "node/base/dir.h"
 #include "node/base/fields.h"
 #include "node/base/texts.h"
+#include "node/engine/base/ownlog/node_levels.h"
 #include "node/engine/base/policy/constituents.h"
 #include "node/engine/base/policy/profile_rows.h"
 #include "node/engine/base/runtime/runtime.h"
 #include "node/engine/holdings/own_records/record_show.h"
 #include "node/engine/sharing/exchange/reply.h"
+#include "node/engine/sharing/inquiries/inquiries.h"
 #include "node/formats/json/jsonpick.h"
 #include "node/formats/text/country.h"
 
@@ -46,18 +50,10 @@ struct bytes partner_country(const struct engine *engine, const uint8_t agency_i
 
 /* --- one incident --- */
 
-/* Its clock has not begun, but it will be owed: a progress report has put the final one off until the incident is handled. */
-static bool duty_ahead(const struct course *course, const struct duty *duty) {
-    const struct deadline_rule *rule = duty->rule;
-    if (duty->state != DUTY_WAITING || (rule->instead.size > 0 && course_first_ms(course, rule->instead) != 0)) return false;
-    for (struct bytes rest = rule->after; rest.size > 0;)
-        if (course_first_ms(course, fields_split(&rest, ',')) != 0) return true;
-    return false;
-}
-
 void incident_owed(struct document_rows *out, const struct course *course) {
     for (size_t i = 0; i < course->rules.count; i++)
-        if (duty_open(&course->duties[i]) || duty_ahead(course, &course->duties[i])) word_add(out, course->rules.list[i].step);
+        if (duty_open(&course->duties[i]) || course_owes_later(course, &course->duties[i]))
+            word_add(out, course->rules.list[i].step);
 }
 
 static void note_text(struct buf *out, struct engine *engine, const struct client *client, const struct course *course,
@@ -91,6 +87,26 @@ static void steps_put(struct document_rows *out, struct engine *engine, const st
     }
 }
 
+/* A basic node confirms nothing. One of level 0 uses no carrier, so without a link its receipt comes by its log, a day later. */
+static const char *receipt_state(const struct engine *engine, struct bytes id, struct bytes agency) {
+    uint8_t agency_id[AGENCY_ID_BYTES];
+    uint64_t seen_ms;
+    if (!engine_agency_of_name(engine, agency, agency_id)) return "never";
+    if (alert_receipt_of(engine, id, agency_id, &seen_ms)) return seen_ms != 0 ? "seen" : "received";
+    return agency_is_basic(engine, agency_id) ? "never" : agency_told_level_0(engine, agency_id) ? "slow" : "awaited";
+}
+
+static void receipts_put(struct document_rows *out, const struct engine *engine, const struct course *course) {
+    for (const struct incident_step *step = course->steps; step < course->steps + course->step_count; step++) {
+        if (!bytes_equal_text(step->step, STEP_NOTICE) || step->sent.size == 0 || step->recalled) continue;
+        for (struct bytes rest = step->to; rest.size > 0;) {
+            const struct bytes agency = fields_split(&rest, ',');
+            document_row(out, KEY("agency", agency), KEY("at_ms", step->at_ms), KEY("sent", step->sent),
+                         KEY("state", receipt_state(engine, step->sent, agency)));
+        }
+    }
+}
+
 static void duties_put(struct document_rows *out, const struct course *course) {
     for (const struct duty *duty = course->duties; duty < course->duties + course->rules.count; duty++)
         document_row(out, KEY("after", duty->rule->after), KEY("at_once", duty->at_once), KEY_TIME("done", duty->done_ms),
@@ -101,10 +117,12 @@ static void duties_put(struct document_rows *out, const struct course *course) {
 void incident_put(struct buf *out, struct engine *engine, const struct client *client, const struct course *course) {
     const struct incident *incident = &course->incident;
     const bool team = !client_is_portal(client);
-    struct document_rows steps = {}, duties = {}, alarms = {}, takes = {};
+    struct document_rows steps = {}, duties = {}, alarms = {}, takes = {}, owed = {}, receipts = {};
     struct bytes step;
     steps_put(&steps, engine, client, course);
     duties_put(&duties, course);
+    incident_owed(&owed, course);
+    if (team) receipts_put(&receipts, engine, course);
     if (team) alarm_rows_put(&alarms, engine, client, course->file.id);
     for (size_t at = 0; deadline_step_next(&course->rules, &at, &step);) word_add(&takes, step);
     document_map(out, KEY("abroad", incident_abroad_name(incident->abroad)), KEY("alarms", &alarms),
@@ -112,14 +130,18 @@ void incident_put(struct buf *out, struct engine *engine, const struct client *c
                  KEY("constituent", incident->constituent), KEY("countries", incident->countries),
                  KEY("deadlines", incident->regime), KEY("duties", &duties), KEY("kind", incident_kind_name(incident->kind)),
                  KEY_IF(team, KEY("known", (bool)(constituent_named(engine, incident->constituent) != nullptr))),
-                 KEY("name", course->file.name), KEY("opened_ms", course->file.opened_ms),
-                 KEY_IF(team, KEY("sector", course_sector(engine, course))), KEY("state", case_state_name(&course->file)),
+                 KEY("name", course->file.name), KEY("opened_ms", course->file.opened_ms), KEY("owed", &owed),
+                 KEY("quarter", QUARTER_OF(course)), KEY("receipts", &receipts),
+                 KEY_IF(team, KEY("sector", sector_of(engine, incident))),
+                 KEY_IF(team, KEY("sector_told", sector_anonymous(engine, incident))), KEY("state", case_state_name(&course->file)),
                  KEY("steps", &steps), KEY("takes", &takes), KEY("tlp", tlp_name(course->file.tlp)), KEY("type", incident->type),
                  KEY("untold", COUNTRIES(&course->untold)));
     buf_free(&steps.values);
     buf_free(&duties.values);
     buf_free(&alarms.values);
     buf_free(&takes.values);
+    buf_free(&owed.values);
+    buf_free(&receipts.values);
 }
 
 enum err incident_answer(struct engine *engine, struct client *client, const struct frame *frame, struct bytes name) {
@@ -148,13 +170,28 @@ static int ranked_compare(const void *one, const void *other) {
     return a->rank != b->rank ? (a->rank < b->rank ? -1 : 1) : memcmp(a->id, b->id, CASE_ID_BYTES);
 }
 
-/* 0: it is not listed. The rank of the newest is the lowest, and stays while others come and go. */
-static uint64_t rank_of(const struct engine *engine, const struct ask_incidents *ask, const struct case_file *file) {
-    struct course course;
-    /* The API takes a cursor of at most 18 digits. */
-    if (!ask->due) return (UINT64_C(1) << 59) - (file->opened_ms << 17 | get_be32(file->id) >> 15);
-    const struct duty *next = file->state == CASE_OPEN && course_of(&course, engine, file) ? course_next(&course) : nullptr;
-    return next ? next->due_ms : 0;
+static void ranked_add(struct buf *found, const struct ask_incidents *ask, uint64_t rank, const uint8_t *id) {
+    struct ranked one = {.rank = rank};
+    memcpy(one.id, id, CASE_ID_BYTES);
+    if (rank > ask->after) buf_put_raw(found, &one, sizeof one);
+}
+
+/* The rank of the newest is the lowest, and stays while others come and go. The API takes a cursor of at most 18 digits. */
+static void all_rank(struct buf *found, struct engine *engine, const struct client *client, const struct ask_incidents *ask) {
+    struct case_file file;
+    for (size_t at = 0; case_next(engine, &at, &file);)
+        if (incident_shown(engine, client, &file))
+            ranked_add(found, ask, (UINT64_C(1) << 59) - (file.opened_ms << 17 | get_be32(file.id) >> 15), file.id);
+}
+
+static void due_rank(struct buf *found, struct engine *engine, const struct client *client, const struct ask_incidents *ask) {
+    const struct hashtable *lines = agenda_lines(engine);
+    found->failed |= !lines;
+    for (const struct agenda_line *line = nullptr; lines && (line = hashtable_each(lines, line));) {
+        struct case_file file = {.tlp = line->tlp, .incident = true}; /* only a portal is judged by more */
+        if ((!client_is_portal(client) || case_of_id(engine, line->case_id, &file)) && incident_shown(engine, client, &file))
+            ranked_add(found, ask, line->due_ms, line->case_id);
+    }
 }
 
 static void row_put(struct document_rows *rows, const struct engine *engine, const uint8_t *id) {
@@ -173,12 +210,7 @@ enum err incident_ask_list(struct engine *engine, struct client *client, const s
     const struct ask_incidents *ask = frame->record;
     struct document_rows rows = {};
     SCOPED struct buf found = {};
-    struct case_file file;
-    for (size_t at = 0; case_next(engine, &at, &file);) {
-        struct ranked one = {.rank = incident_shown(engine, client, &file) ? rank_of(engine, ask, &file) : 0};
-        memcpy(one.id, file.id, CASE_ID_BYTES);
-        if (one.rank > ask->after) buf_put_raw(&found, &one, sizeof one);
-    }
+    (ask->due ? due_rank : all_rank)(&found, engine, client, ask);
     if (found.failed) return ERR_MEMORY;
     const struct ranked *list = (const void *)found.data;
     const size_t count = found.size / sizeof *list, shown = MIN(count, ask->limit > 0 ? ask->limit : INCIDENTS_SHOWN_MAX);

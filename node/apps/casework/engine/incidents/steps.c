@@ -2,9 +2,9 @@
 
 #include "gossip/codec/schema_table.h"
 #include "gossip/statements/alert.h"
+#include "node/base/fields.h"
+#include "node/base/moment.h"
 #include "node/base/texts.h"
-#include "node/control/matter.h"
-#include "node/engine/base/policy/constituents.h"
 #include "node/engine/base/policy/secrecy_of.h"
 #include "node/engine/base/runtime/acting.h"
 #include "node/engine/base/runtime/runtime.h"
@@ -50,6 +50,18 @@ uint64_t course_first_ms(const struct course *course, struct bytes step) {
 
 static uint64_t first_of(const void *course, struct bytes step) { return course_first_ms(course, step); }
 
+/* An opening without `aware` enters its own time. Once the true one is known, that is no revision of it. */
+static void guess_drop(struct course *course) {
+    size_t kept = 0;
+    bool known = false;
+    for (size_t i = 0; i < course->step_count; i++) {
+        const bool aware = bytes_equal_text(course->steps[i].step, STEP_AWARE);
+        if (!(aware && known && course->steps[i].at_ms == course->steps[i].entered_ms)) course->steps[kept++] = course->steps[i];
+        known |= aware;
+    }
+    course->step_count = kept;
+}
+
 bool course_of(struct course *out, const struct engine *engine, const struct case_file *file) {
     struct countries told = {};
     struct case_row row;
@@ -63,11 +75,12 @@ bool course_of(struct course *out, const struct engine *engine, const struct cas
         if (!step->recalled && bytes_equal_text(step->step, STEP_NOTICE)) (void)countries_add(&told, step->countries);
     }
     qsort(out->steps, out->step_count, sizeof *out->steps, step_compare);
+    guess_drop(out);
     out->untold = (struct countries){};
     (void)countries_add(&out->untold, out->incident.countries);
     countries_remove(&out->untold, &told);
-    for (size_t i = 0; i < out->rules.count; i++)
-        out->duties[i] = duty_of(&out->rules.list[i], first_of, out, engine_wall_ms(engine));
+    const uint64_t now_ms = engine_wall_ms(engine);
+    for (size_t i = 0; i < out->rules.count; i++) out->duties[i] = duty_of(&out->rules.list[i], first_of, out, now_ms);
     return true;
 }
 
@@ -78,10 +91,24 @@ const struct duty *course_next(const struct course *course) {
     return next;
 }
 
-struct bytes course_sector(const struct engine *engine, const struct course *course) {
-    const struct constituent *known =
-        course->incident.sector.size == 0 ? constituent_named(engine, course->incident.constituent) : nullptr;
-    return known ? known->sector : course->incident.sector;
+bool course_owes_later(const struct course *course, const struct duty *duty) {
+    const struct deadline_rule *rule = duty->rule;
+    if (duty->state != DUTY_WAITING || (rule->instead.size > 0 && course_first_ms(course, rule->instead) != 0)) return false;
+    for (struct bytes rest = rule->after; rest.size > 0;) {
+        const struct bytes step = fields_split(&rest, ',');
+        if (!bytes_equal_text(step, STEP_HANDLED) && course_first_ms(course, step) == 0) return false;
+    }
+    return true;
+}
+
+struct bytes course_quarter(char room[static QUARTER_TEXT_BYTES], const struct course *course) {
+    char day[MOMENT_TEXT_BYTES];
+    uint64_t first_ms = course->file.opened_ms;
+    for (const struct incident_step *step = course->steps; step < course->steps + course->step_count; step++)
+        if (!bytes_equal_text(step->step, STEP_AWARE)) first_ms = MIN(first_ms, step->at_ms);
+    moment_text(day, first_ms);
+    snprintf(room, QUARTER_TEXT_BYTES, "%.4s-Q%c", day, '0' + ((day[5] - '0') * 10 + day[6] - '0' + 2) / 3);
+    return bytes_of_text(room);
 }
 
 /* --- who reaches an incident --- */
@@ -190,69 +217,5 @@ void steps_withdrawn(struct engine *engine, struct store_batch *batch, const str
         step.recalled = true;
         if (incident_step_write(&body, &step) != OK || case_row_amend(engine, batch, &row, bytes_of_buf(&body)) != OK)
             engine_notice(engine, "the recall of a notice cannot be noted in its incident");
-    }
-}
-
-/* --- matters --- */
-
-static void matter_tell(const struct matter_visitor *visitor, struct matter *matter, const struct case_file *file,
-                        const char *what) {
-    char name[CASE_NAME_BYTES_MAX + 3];
-    case_name_quoted(name, file->name);
-    matter->source = case_file_secrecy(file);
-    matter_id(matter, MATTER_CASE, "%s-%016llx", what, (unsigned long long)get_be64(file->id));
-    matter_command(matter, "comity case show %s", name);
-    matter_subject(matter, ABOUT_CASE, file->name, 0);
-    visitor->visit(visitor->context, matter);
-}
-
-/* Ours comes before the constituent's, and a real deadline that has passed before all others. */
-static bool presses_more(const struct duty *duty, const struct duty *other) {
-    if (duty->rule->ours != other->rule->ours) return duty->rule->ours;
-    return duty->state != other->state ? duty->state == DUTY_OVERDUE : duty->due_ms < other->due_ms;
-}
-
-/* An acknowledgement holds until another duty joins the matter. */
-static void duties_tell(const struct matter_visitor *visitor, const struct course *course) {
-    const struct duty *first = nullptr;
-    uint64_t renewed_ms = 0;
-    for (const struct duty *duty = course->duties; duty < course->duties + course->rules.count; duty++) {
-        if (duty->rule->ours ? !duty_open(duty) : duty->state != DUTY_OVERDUE) continue;
-        if (!first || presses_more(duty, first)) first = duty;
-        renewed_ms = MAX(renewed_ms, duty->state == DUTY_OVERDUE ? duty->due_ms : duty->began_ms);
-    }
-    if (!first) return;
-    for (size_t i = 0; i < course->step_count; i++) renewed_ms = MAX(renewed_ms, course->steps[i].entered_ms);
-    const struct bytes step = first->rule->step, name = course->file.name, whose = course->incident.constituent;
-    struct matter matter = {.urgent = first->rule->ours && first->state == DUTY_OVERDUE,
-                            .renewed_ms = MIN(renewed_ms, visitor->now_ms),
-                            .since_ms = first->began_ms,
-                            .deadline_ms = first->due_ms};
-    if (first->rule->ours)
-        matter_cause(&matter, "incident.ours", "we owe the step %.*s of the incident %.*s", (int)step.size, (const char *)step.data,
-                     (int)name.size, (const char *)name.data);
-    else
-        matter_cause(&matter, "incident.theirs", "%.*s is late with the step %.*s of the incident %.*s", (int)whose.size,
-                     (const char *)whose.data, (int)step.size, (const char *)step.data, (int)name.size, (const char *)name.data);
-    matter_tell(visitor, &matter, &course->file, "due");
-}
-
-static void stranger_tell(const struct matter_visitor *visitor, const struct course *course) {
-    const struct bytes name = course->file.name, whose = course->incident.constituent;
-    struct matter matter = {.since_ms = course->file.opened_ms};
-    matter_cause(&matter, "incident.stranger",
-                 "%.*s, of the incident %.*s, is not in the table of constituents. Until its hosts are known there, the incident's "
-                 "values go into no notice and no alarm",
-                 (int)whose.size, (const char *)whose.data, (int)name.size, (const char *)name.data);
-    matter_tell(visitor, &matter, &course->file, "stranger");
-}
-
-void incident_matters(struct engine *engine, const struct matter_visitor *visitor) {
-    struct course course;
-    struct case_file file;
-    for (size_t at = 0; case_next(engine, &at, &file);) {
-        if (file.state != CASE_OPEN || !course_of(&course, engine, &file)) continue;
-        duties_tell(visitor, &course);
-        if (!constituent_named(engine, course.incident.constituent)) stranger_tell(visitor, &course);
     }
 }

@@ -15,6 +15,7 @@
 #define STEPS_MAX         200 /* that can be entered; two nodes may each do so before they hear of the other */
 #define STEP_TO_BYTES_MAX 512
 #define STEP_AHEAD_MS     (5 * MINUTE_MS) /* another machine's clock may be so far ahead */
+#define STEP_EARLY_MS     DAY_MS          /* a step may lie so long before `aware`, which is often a guess */
 
 struct incident_step {
     struct bytes step;
@@ -46,8 +47,12 @@ bool course_of(struct course *out, const struct engine *engine, const struct cas
 uint64_t course_first_ms(const struct course *course, struct bytes step);
 /* The open duty that is due first; null: nothing is owed. */
 const struct duty *course_next(const struct course *course);
-/* The incident's own, or else that of its constituent. */
-struct bytes course_sector(const struct engine *engine, const struct course *course);
+/* Does this duty's clock wait only for the incident's end? A progress report puts the final one off until then. */
+bool course_owes_later(const struct course *course, const struct duty *duty);
+/* The quarter in which it counts, such as "2027-Q1": that of its first report, or of its opening if that came before. */
+#define QUARTER_TEXT_BYTES sizeof "2027-Q1"
+struct bytes course_quarter(char room[static QUARTER_TEXT_BYTES], const struct course *course);
+#define QUARTER_OF(course) course_quarter((char[QUARTER_TEXT_BYTES]){}, course)
 
 bool client_is_portal(const struct client *client);
 /* A portal may leave out the beginning of its incidents' names. The result may lie in `room`. */
@@ -67,7 +72,5 @@ bool step_is_known(const struct engine *engine, const uint8_t case_id[static CAS
 enum err steps_remove(struct engine *engine, struct client *client, const struct case_file *file, struct bytes name);
 /* A notice that is recalled is owed again. */
 void steps_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
-
-void incident_matters(struct engine *engine, const struct matter_visitor *visitor);
 
 #endif

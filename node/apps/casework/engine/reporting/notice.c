@@ -3,6 +3,7 @@
 #include "gossip/statements/alert.h"
 #include "node/apps/casework/engine/cases/case_copies.h"
 #include "node/apps/casework/engine/incidents/incident_show.h"
+#include "node/apps/casework/engine/incidents/sector.h"
 #include "node/apps/casework/requests.h"
 #include "node/apps/hits/engine/offered.h"
 #include "node/base/moment.h"
@@ -159,12 +160,13 @@ static enum err text_write(struct drafting *draft, const struct ask_notice *ask)
     buf_put_text(&draft->text, "Notice of an incident that may concern ");
     buf_put(&draft->text, incident->countries.size > 0 ? incident->countries : bytes_of_text("other states"));
     buf_put_text(&draft->text, ".\n");
-    enum err err = words_add(draft, "\n- Sector: ", course_sector(draft->engine, draft->course));
+    const struct bytes sector = sector_anonymous(draft->engine, incident);
+    if (sector.size > 0) buf_put_format(&draft->text, "\n- Sector: %.*s", (int)sector.size, (const char *)sector.data);
     if (incident->type.size > 0)
         buf_put_format(&draft->text, "\n- Type: %.*s", (int)incident->type.size, (const char *)incident->type.data);
     buf_put_format(&draft->text, "\n- Known since: %.10s %.5s UTC", aware, aware + 11);
     if (ask->text.size > STEP_TEXT_BYTES_MAX || ask->records.count > STEP_VALUES_MAX) return ERR_TOO_BIG;
-    if (err == OK) err = words_add(draft, "\n\n", ask->text);
+    enum err err = words_add(draft, "\n\n", ask->text);
     for (uint32_t i = 0; err == OK && i < ask->records.count; i++) err = record_add(draft, pack_read_str(&records));
     return err == OK ? buf_result(&draft->text) : err;
 }

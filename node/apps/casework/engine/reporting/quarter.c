@@ -1,18 +1,17 @@
 /* The quarter's anonymous table (Directive 2022/2555, Article 23(9)). It counts by one property at a time: two together, such as a
    sector and a country, could point to one victim. */
 #include "node/apps/casework/engine/incidents/incident_show.h"
+#include "node/apps/casework/engine/incidents/sector.h"
 #include "node/apps/casework/requests.h"
 #include "node/base/fields.h"
 #include "node/base/texts.h"
-#include "node/engine/base/policy/constituents.h"
 #include "node/engine/base/policy/secrecy_of.h"
 #include "node/engine/base/runtime/runtime.h"
-#include "node/engine/holdings/own_records/victim.h"
 #include "node/engine/sharing/exchange/reply.h"
+#include "node/formats/affected/constituent.h"
+#include "node/formats/affected/finding.h"
 
 #include <stdlib.h>
-#include <sys/param.h>
-#include <time.h>
 
 enum { OF_ALL, OF_SECTOR, OF_CLASS, OF_CAUSE, OF_BORDER };
 
@@ -34,22 +33,11 @@ static int counted_compare(const void *one, const void *other) {
     return a->by != b->by ? (a->by < b->by ? -1 : 1) : strcmp(a->value, b->value);
 }
 
-/* The first report counts, or the opening if that came before it. Without a report, it is the time when the victim knew. */
-static uint64_t counted_ms(const struct course *course) {
-    for (const struct incident_step *step = course->steps; step < course->steps + course->step_count; step++)
-        if (!bytes_equal_text(step->step, STEP_AWARE) && !bytes_equal_text(step->step, STEP_ABROAD))
-            return MIN(step->at_ms, course->file.opened_ms);
-    return course_first_ms(course, bytes_of_text(STEP_AWARE));
-}
-
-/* A sector is free text, so it may be a name. */
 static void incident_count(struct buf *all, const struct engine *engine, const struct course *course) {
     const struct incident *incident = &course->incident;
     const struct finding_type *type = finding_type_named(incident->type);
-    const struct bytes sector = course_sector(engine, course);
-    const bool names = constituent_named(engine, sector) || victim_in_text(engine, incident, sector, nullptr) != VICTIM_ABSENT;
     count(all, OF_ALL, bytes_of_text("all"), incident->kind);
-    count(all, OF_SECTOR, names ? bytes_of_text("other") : sector, incident->kind);
+    count(all, OF_SECTOR, sector_anonymous(engine, incident), incident->kind);
     count(all, OF_CLASS, bytes_of_text(type ? type->class_name : ""), incident->kind);
     count(all, OF_CAUSE, incident->cause, incident->kind);
     count(all, OF_BORDER, bytes_of_text(incident_abroad_name(incident->abroad)), incident->kind);
@@ -69,10 +57,6 @@ static void table_put(struct document_rows *rows, struct buf *all) {
     }
 }
 
-static uint64_t quarter_begin_ms(uint64_t year, uint64_t quarter) {
-    return (uint64_t)timegm(&(struct tm){.tm_year = (int)year - 1900, .tm_mon = 3 * ((int)quarter - 1), .tm_mday = 1}) * SECOND_MS;
-}
-
 enum err incident_ask_quarter(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct bytes name = ((const struct ask_named *)frame->record)->name;
     struct document_rows rows = {};
@@ -84,11 +68,13 @@ enum err incident_ask_quarter(struct engine *engine, struct client *client, cons
     if (name.size != 7 || !fields_number(&year, bytes_of(name.data, 4), 9999) || year < 1970 || name.data[4] != '-' ||
         ascii_lower(name.data[5]) != 'q' || !fields_number(&quarter, bytes_of(name.data + 6, 1), 4) || quarter == 0)
         return server_refuse_as(client, ERR_FORMAT, "incident.quarter");
-    const uint64_t from_ms = quarter_begin_ms(year, quarter), end_ms = quarter_begin_ms(year, quarter + 1);
+    char wanted[QUARTER_TEXT_BYTES];
+    text_cut_copy(wanted, sizeof wanted, name);
+    wanted[5] = 'Q';
     count(&all, OF_ALL, bytes_of_text("all"), 0);
     for (size_t at = 0; case_next(engine, &at, &file);) {
         if (!incident_shown(engine, client, &file) || !course_of(&course, engine, &file)) continue;
-        if (counted_ms(&course) >= from_ms && counted_ms(&course) < end_ms) incident_count(&all, engine, &course);
+        if (bytes_equal_text(QUARTER_OF(&course), wanted)) incident_count(&all, engine, &course);
     }
     if (all.failed) return ERR_MEMORY;
     table_put(&rows, &all);

@@ -4,6 +4,7 @@
 #include "node/apps/casework/engine/reporting/notice.h"
 #include "node/apps/casework/requests.h"
 #include "node/base/fields.h"
+#include "node/base/moment.h"
 #include "node/base/texts.h"
 #include "node/engine/base/runtime/runtime.h"
 #include "node/engine/holdings/own_records/case_history.h"
@@ -141,6 +142,18 @@ static enum err name_check(const struct adding *adding) {
     return ours && client_is_portal(adding->client) ? server_refuse_as(adding->client, ERR_DENIED, "step.ours") : OK;
 }
 
+/* The earliest time of a step counts, so a mistyped date would move its deadlines and the incident's quarter. */
+static enum err time_check(const struct adding *adding) {
+    const struct ask_step *ask = adding->ask;
+    const uint64_t aware_ms = course_first_ms(adding->course, bytes_of_text(STEP_AWARE));
+    char aware[MOMENT_TEXT_BYTES];
+    if (ask->at_ms > engine_wall_ms(adding->engine) + STEP_AHEAD_MS)
+        return server_refuse_as(adding->client, ERR_RANGE, "step.future");
+    if (ask->at_ms == 0 || ask->at_ms + STEP_EARLY_MS >= aware_ms || bytes_equal_text(ask->step, STEP_AWARE)) return OK;
+    moment_text(aware, aware_ms);
+    return server_refuse_as(adding->client, ERR_RANGE, "step.early", WITH(day, bytes_of(aware, sizeof "2027-01-08" - 1)));
+}
+
 /* A notice that names neither recipients nor countries was given to all. */
 static enum err recipients_take(struct adding *adding) {
     const struct ask_step *ask = adding->ask;
@@ -199,8 +212,8 @@ static enum err step_add(struct adding *adding) {
     struct client *client = adding->client;
     const struct ask_step *ask = adding->ask;
     if (ask->step.size + ask->text.size + ask->values.count == 0) return server_refuse_as(client, ERR_FORMAT, "step.empty");
-    if (ask->at_ms > engine_wall_ms(adding->engine) + STEP_AHEAD_MS) return server_refuse_as(client, ERR_RANGE, "step.future");
-    enum err err = ask->step.size > 0 ? name_check(adding) : OK;
+    enum err err = time_check(adding);
+    if (err == OK && ask->step.size > 0) err = name_check(adding);
     if (err == OK) err = recipients_take(adding);
     if (err == OK) err = note_add(adding);
     if (err == OK) err = values_add(adding);
