@@ -1,8 +1,6 @@
 #include "node/cmd/cli/print.h"
 
-#include "node/base/fields.h"
 #include "node/base/log.h"
-#include "node/base/texts.h"
 #include "node/cmd/cli/terminal.h"
 
 #include <stdio.h>
@@ -129,19 +127,6 @@ void print_text(struct buf *out, const char *heading, struct bytes text) {
     buf_put_format(out, "%*s", strlen(heading) < HEADING_WIDTH ? (int)(HEADING_WIDTH - strlen(heading)) : 1, "");
     terminal_cell(out, safe);
     buf_put_u8(out, '\n');
-}
-
-void print_lines(struct buf *out, int indent, struct bytes text) {
-    const size_t room = 8 * text.size + 8;
-    char *safe = malloc(room);
-    out->failed |= !safe;
-    for (int blanks = 0; safe && text.size > 0; blanks = indent) {
-        const size_t size = log_escape(safe, room, bytes_trimmed_of(fields_split(&text, '\n'), "\r"));
-        buf_put_format(out, "%*s", size > 0 ? blanks : 0, "");
-        buf_put_raw(out, safe, size);
-        buf_put_u8(out, '\n');
-    }
-    free(safe);
 }
 
 void print_fact(struct buf *out, const char *heading, struct bytes document, const char *key) {

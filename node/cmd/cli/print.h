@@ -29,8 +29,6 @@ void print_facts(struct buf *out, struct bytes document, const char *facts);
 /* Prints each text of an array as "  * TEXT". */
 void print_items(struct buf *out, struct bytes document, const char *array);
 void print_text(struct buf *out, const char *heading, struct bytes text);
-/* Prints a text of any length with its line ends. Each further line is indented, so that none passes for a line of the command. */
-void print_lines(struct buf *out, int indent, struct bytes text);
 #define print_line(out, heading, ...)                                                                                              \
     do {                                                                                                                           \
         struct buf print_line_text = {0};                                                                                          \

@@ -93,7 +93,7 @@ static void on_told(struct publish_send *send, const struct publish_verdict *ver
         work->sourceless += bytes_equal_text(verdict->rule, DERIVED_HELD);
         break;
     }
-    if (send->dry || verdict->state == PUBLISH_REFUSED) publish_verdict_put(work, verdict);
+    if ((send->dry && !work->task->silent) || verdict->state == PUBLISH_REFUSED) publish_verdict_put(work, verdict);
 }
 
 static bool on_again(struct publish_send *send, struct bytes id) { return still_recalled_again(&work_of(send)->recalled, id); }

@@ -8,6 +8,7 @@
 #include "node/cmd/cli/client_objects.h"
 #include "node/cmd/cli/object_texts.h"
 #include "node/cmd/cli/print.h"
+#include "node/cmd/cli/print_lines.h"
 
 #define HEADING_WIDTH 10
 

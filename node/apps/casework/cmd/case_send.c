@@ -7,6 +7,7 @@
 #include "node/cmd/cli/file_parts.h"
 #include "node/cmd/cli/own_records.h"
 #include "node/cmd/cli/print.h"
+#include "node/cmd/cli/print_lines.h"
 #include "node/cmd/cli/private_file.h"
 #include "node/cmd/publish/own_object.h"
 #include "node/cmd/sharing/attachments.h"

@@ -227,7 +227,9 @@ static uint64_t basis_of(const struct engine *engine, const struct offered *offe
     uint64_t hash = hashtable_hash(bytes_of_buf(&offered->encoded)) + concerns_stamp(engine) * (TLP_RED + 1) + offered->tlp;
     /* A constituent without hosts changes no stamp, and its incidents' values may be offered from then on. Nor does a
        contact, whose name and domain must leave the list. */
-    if (offered->incidents) hash += constituents_of(engine)->generation + constituents_of(engine)->contacts;
+    const struct constituents *table = constituents_of(engine);
+    if (offered->incidents) hash += table->generation;
+    for (size_t i = 0; offered->incidents && i < table->count; i++) hash = fnv_add(hash, table->rows[i].contact);
     for (size_t i = 0; i < own->count; i++) hash = fnv_add(hash, bytes_of_text(own->names[i]));
     return hash;
 }

@@ -89,12 +89,11 @@ enum err constituents_finish(struct constituents *table) {
     table->places = calloc(table->count, sizeof *table->places);
     table->ids = calloc(table->count, sizeof *table->ids);
     if (!table->places || !table->ids) return ERR_MEMORY;
-    table->generation = table->contacts = FNV_START;
+    table->generation = FNV_START;
     for (size_t i = 0; err == OK && i < table->count; i++) {
         uint8_t id[8];
         put_be64(id, table->rows[i].id);
         table->generation = fnv_add(fnv_add(table->generation, bytes_of(id, sizeof id)), table->rows[i].claims);
-        table->contacts = fnv_add(table->contacts, table->rows[i].contact);
         err = route_table_add_lines(&table->claims, table->rows[i].claims, (uint32_t)i);
     }
     return err == OK ? route_table_finish(&table->claims) : err;

@@ -21,7 +21,6 @@ struct constituents {
     struct arena texts;
     uint32_t *places; /* room for constituents_of_row */
     uint64_t *ids;
-    uint64_t contacts; /* a hash of all contacts */
 };
 MODULE_STATE(constituents);
 

@@ -190,6 +190,7 @@ static void test_receipts(void **) {
     world_stop(world, D);
     clinic_open(world);
     assert_says(world, A, "case send INC-14 --to b,c,d --text 'First\nSecond\033[2J' --yes", "First\nSecond\\x1b[2J\n");
+    assert_null(strstr(world_said(world), "may go"));
     world_run(world, MINUTE);
     assert_says(world, A, SHOW, "received; nobody has opened it");
     assert_says(world, A, SHOW, "it runs 0.7.0");

@@ -1,0 +1,10 @@
+/* print_lines: somebody's text of any length, with its line ends, and with its other controls escaped. */
+#ifndef NODE_PRINT_LINES_H
+#define NODE_PRINT_LINES_H
+
+#include "crypto/bytes.h"
+
+/* Each line after the first is indented, so that none passes for a line of the command. */
+void print_lines(struct buf *out, int indent, struct bytes text);
+
+#endif
