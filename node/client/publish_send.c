@@ -54,9 +54,9 @@ static void tell(struct publish_send *send, struct publish_verdict verdict) {
     send->door->told(send, &verdict);
 }
 
-static void refusal_tell(struct publish_send *send, const struct intake_place *place, struct bytes id, const char *rule,
+static void refusal_tell(struct publish_send *send, const struct intake_place *place, const struct item *item, const char *rule,
                          const char *reason) {
-    tell(send, (struct publish_verdict){PUBLISH_REFUSED, place, id, bytes_of_text(rule), bytes_of_text(reason), false});
+    tell(send, (struct publish_verdict){PUBLISH_REFUSED, place, item->id, bytes_of_text(rule), bytes_of_text(reason), false, item});
 }
 
 static enum publish_state state_of(const struct told_item *told) {
@@ -135,6 +135,7 @@ static void on_told(void *context, const struct told_item *told, const struct it
     if (item_decode(&item, row->encoded) == OK) {
         if (remark_take(send, told, &item, place)) return;
         verdict.id = item.id;
+        verdict.item = &item;
         send->labels[item.tlp] -= told->err != OK;
         send->undetected -= told->err != OK && undetected(send, &item, place);
     }
@@ -170,7 +171,7 @@ static bool refused_here(struct publish_send *send, const struct item *item, con
     }
     if (!rule) return false;
     send->refused_here++;
-    refusal_tell(send, place, item->id, rule, reason);
+    refusal_tell(send, place, item, rule, reason);
     return true;
 }
 
@@ -187,7 +188,7 @@ static enum err item_add(struct publish_send *send, const struct item *item, con
     if (err == OK) send->undetected += undetected(send, item, place);
     if (err == OK || err == ERR_CLOSED || err == ERR_MEMORY) return err;
     send->unread++;
-    refusal_tell(send, place, item->id, "", items_body_why(err));
+    refusal_tell(send, place, item, "", items_body_why(err));
     return OK;
 }
 
@@ -225,7 +226,7 @@ static bool valid_enough(struct publish_send *send, const struct item *item, con
     if (!send->check || stixcheck_valid(send->check, item, place->shape, reason)) return true;
     if (send->strict) {
         send->unread++;
-        refusal_tell(send, place, item->id, "stix.invalid", reason);
+        refusal_tell(send, place, item, "stix.invalid", reason);
     } else if (send->invalid++ == 0) {
         snprintf(send->invalid_example, sizeof send->invalid_example, "%.*s (%s)", (int)item->id.size, (const char *)item->id.data,
                  reason);
@@ -236,7 +237,7 @@ static bool valid_enough(struct publish_send *send, const struct item *item, con
 void publish_send_item_refuse(struct publish_send *send, const struct item *item, const struct intake_place *place,
                               const char *rule, const char *reason) {
     send->refused_here++;
-    refusal_tell(send, place, item->id, rule, reason);
+    refusal_tell(send, place, item, rule, reason);
 }
 
 enum err publish_send_item(struct publish_send *send, const struct item *item, const struct intake_place *place,
@@ -279,7 +280,7 @@ static void entry_refuse(struct publish_send *send, const struct intake_place *p
     if (!account_refusal(&send->account, place->sound, send->edition)) return;
     send->unread++;
     send->door->told(send, &(struct publish_verdict){PUBLISH_REFUSED, &here, id, bytes_of_text(rule), bytes_of_text(reason),
-                                                     place->sound != NULL});
+                                                     place->sound != NULL, NULL});
 }
 
 void publish_send_refuse(struct publish_send *send, const struct intake_place *place, const char *reason) {

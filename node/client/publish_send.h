@@ -43,7 +43,8 @@ struct publish_verdict {
     struct bytes id;                  /* empty: it has none */
     struct bytes rule;                /* empty: the entry cannot be read */
     struct bytes reason;
-    bool sound; /* it is refused, but the account has it as left out too */
+    bool sound;              /* it is refused, but the account has it as left out too */
+    const struct item *item; /* null: the entry became no object */
 };
 
 enum publish_choice { PUBLISH_TAKE, PUBLISH_LEAVE, PUBLISH_STOP };

@@ -359,7 +359,7 @@ static void roles_show(struct buf *out, const struct item *item) {
     buf_free(&text);
 }
 
-void answer_block(struct buf *out, const struct answer *answer) {
+void answer_facts(struct buf *out, const struct answer *answer) {
     struct marks marks;
     const struct item *item = &answer->item;
     char moment[MOMENT_TEXT_BYTES];
@@ -405,5 +405,9 @@ void answer_block(struct buf *out, const struct answer *answer) {
         put_safe(out, "told to", bytes_of_text("its audience: sightings and opinions, with the agency's name"));
     if (answer->sightings.agencies > 0) put_sightings(out, answer);
     if (answer->problem) put_safe(out, "BEWARE", bytes_of_text(answer->problem));
+}
+
+void answer_block(struct buf *out, const struct answer *answer) {
+    answer_facts(out, answer);
     buf_put_format(out, "%-10s%" PRIu64 "\n\n", "cursor", answer->cursor);
 }

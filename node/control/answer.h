@@ -130,7 +130,8 @@ void answer_object_seen(struct buf *out, const struct answer *answer, struct mar
 /* Appends one line of JSON: {"author","agency","tlp","cursor","arrived","title","object"}, plus "alerts", "conditions", "via",
    "link", "sightings", "verdict", "verdict_reason" and "problem" if the answer has them. */
 void answer_json(struct buf *out, const struct answer *answer);
-/* Appends the object as several lines for a person to read. */
+/* Appends the object as several lines for a person to read. The block adds its cursor, and an empty line. */
+void answer_facts(struct buf *out, const struct answer *answer);
 void answer_block(struct buf *out, const struct answer *answer);
 
 #endif

@@ -39,7 +39,8 @@ REQUEST(242, ASK_RECALLING, "recalling", TABLE(ask_nothing), BY_LOGIN, 0, recove
 /* Recalls objects. Reply: a document, once the RECALL entries are stored and this node no longer shows the objects. */
 REQUEST(94, ASK_RECALL, "recall", TABLE(ask_recall), BY_LOGIN | BY_TOKEN | BY_ANALYSTS | BY_API,
         NEEDS(SHARE) | OWN_ROW | CORRECTS | IF_STOLEN(LISTED), recall_ask)
-/* Asks which readers have sent receipts for the recall of an object. Reply: one key-value map. */
+/* Asks which readers have sent receipts for the recall of an object. A blank and a value may follow its id, and stand for the
+   recalled objects that had it. Reply: one key-value map. */
 REQUEST(95, ASK_RECALL_STATUS, "recall status", TABLE(ask_name), BY_LOGIN, 0, recall_status_ask)
 /* The objects in the outbox that match this filter. Reply: several documents {objects: [{id}...]}. */
 REQUEST(241, ASK_WAITING, "waiting", TABLE(ask_name), BY_LOGIN, 0, waiting_ask)

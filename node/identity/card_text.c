@@ -42,7 +42,7 @@ static void put_date(struct buf *out, uint64_t time_ms) {
     buf_put_format(out, "%.10s", text);
 }
 
-static void node_text(struct buf *out, const struct card *card, const struct agency_node *node, uint64_t now_ms) {
+static void node_text(struct buf *out, const struct card *card, const struct agency_node *node, uint64_t now_ms, bool prekeys) {
     char id[2 * NODE_ID_BYTES + 1];
     struct prekey prekey;
     const char *problem = card_node_problem(card, node, now_ms);
@@ -57,25 +57,25 @@ static void node_text(struct buf *out, const struct card *card, const struct age
         if (i > 0) buf_put_text(out, ", ");
         put_safe(out, node->endpoints[i].text);
     }
-    buf_put_text(out, node->endpoint_count == 0 ? "none: it only dials out\n  prekey     " : "\n  prekey     ");
-    if (node_prekey(card, node, &prekey)) {
-        buf_put_format(out, "number %u, made ", (unsigned)prekey.id);
+    if (node->endpoint_count == 0) buf_put_text(out, "none: it only dials out");
+    if (prekeys && node_prekey(card, node, &prekey)) {
+        buf_put_format(out, "\n  prekey     number %u, made ", (unsigned)prekey.id);
         put_date(out, prekey.created_ms);
         buf_put_text(out, ", used until ");
         put_date(out, prekey.created_ms + PREKEY_SEAL_MS);
-    } else {
-        buf_put_text(out, "none");
+    } else if (prekeys) {
+        buf_put_text(out, "\n  prekey     none");
     }
     buf_put_format(out, "\n  today      %s%s\n", problem ? "not usable: " : "usable", problem ? problem : "");
 }
 
-void card_text(struct buf *out, const struct card *card, uint64_t now_ms) {
+void card_text(struct buf *out, const struct card *card, uint64_t now_ms, bool prekeys) {
     char fingerprint[AGENCY_FINGERPRINT_CHARS + 1];
     agency_fingerprint(fingerprint, card->agency.id);
     buf_put_text(out, "Agency       ");
     put_safe(out, card->agency.name);
     buf_put_format(out, "\nFingerprint  %s\n", fingerprint);
-    for (size_t i = 0; i < card->agency.node_count; i++) node_text(out, card, &card->agency.nodes[i], now_ms);
+    for (size_t i = 0; i < card->agency.node_count; i++) node_text(out, card, &card->agency.nodes[i], now_ms, prekeys);
     if (card->agency.node_count == 0) buf_put_text(out, "It names no node.\n");
 }
 

@@ -11,7 +11,7 @@ const char *card_node_problem(const struct card *card, const struct agency_node 
 bool card_usable(const struct card *card, uint64_t now_ms);
 
 /* Lines for people: name, fingerprint, nodes with validity, endpoints and prekeys. Foreign text is made safe for a terminal. */
-void card_text(struct buf *out, const struct card *card, uint64_t now_ms);
+void card_text(struct buf *out, const struct card *card, uint64_t now_ms, bool prekeys);
 /* The keys of one object, which the caller opened: agency, agency_id, fingerprint, generation, usable, nodes [...]. */
 void card_json(struct json_out *json, const struct card *card, uint64_t now_ms);
 

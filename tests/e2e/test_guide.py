@@ -356,7 +356,7 @@ def tables(place):
     for line in ("token add soc --tlp-max green", "user add analyst1 --role analyst --tlp-max green",
                  "group create nightfall --tlp-max green"):
         check_equal(node(*line.split()).code, 0, line)
-    for line, heading in (("feed", "cursor"), ("get evil.example", "cursor"), ("token list", "name"),
+    for line, heading in (("feed", "arrived"), ("get evil.example", "cursor"), ("token list", "name"),
                           ("user list", "name"), ("group list", "name")):
         coloured, plain, piped = on_terminal(node, line), on_terminal(node, line, NO_COLOR="1"), node(*line.split()).text
         check(coloured.startswith("\033[1m" + heading) and "\033[32mTLP:GREEN\033[0m" in coloured, line + ": colour", coloured)

@@ -165,7 +165,7 @@ static void repeated_options(void **state) {
     world_close(world);
 }
 
-/* A recalled object is not stored, so only its whole id names it. Each command that gets less says so. */
+/* A recalled object is not stored, so only its whole id names it, or for its receipts its value. Each command that gets less says so. */
 static void ids_of_recalled_objects(void **state) {
     (void)state;
     struct world *world = world_open(2, 7);
@@ -173,7 +173,8 @@ static void ids_of_recalled_objects(void **state) {
     assert_true(says(world, A, "get 3F1C9A52-7B", ONE));
     assert_true(says(world, A, "recall evil.example --reason wrong", "recall status " ONE));
     world_run(world, 5 * SECOND);
-    assert_int_equal(world_ask(world, A, "recall status evil.example"), 1);
+    assert_true(says(world, A, "recall status evil.example", "complete: yes"));
+    assert_int_equal(world_ask(world, A, "recall status other.example"), 1);
     assert_non_null(strstr(world_blamed(world), "whole id"));
     world_must(world, A, "recall status " ONE);
     assert_int_equal(

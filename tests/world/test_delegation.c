@@ -270,7 +270,7 @@ static void test_changed_token(void **state) {
     world_stop(world, second);
     world_must(world, A, "node revoke %s --stolen --key %s/root.key", id, world_dir(world, A));
     world_run(world, 10 * SECOND);
-    assert_non_null(strstr(world_must(world, A, "token list"), "TLP:GREEN\tread \t"));
+    assert_non_null(strstr(world_must(world, A, "token list"), "TLP:GREEN\tread\t"));
     world_close(world);
 }
 

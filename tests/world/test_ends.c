@@ -83,6 +83,27 @@ static void test_open_recalls_say_which_they_are(void **state) {
     world_close(world);
 }
 
+/* Two objects had the value, and the recipient of one is off. Its recall stays open, also after a restart, and the list names it. */
+static void test_a_value_finds_all_its_recalls(void **state) {
+    (void)state;
+    struct world *world = world_open(3, 3);
+    publish(world, A, 1, "one.example", "--tlp green --to b");
+    world_publish(world, A, "one.example", "green", "c");
+    world_run(world, MINUTE);
+    world_crash(world, B);
+    world_must(world, A, "recall --filter 'value = one.example' --reason misread");
+    world_run(world, MINUTE);
+    world_crash(world, A);
+    world_start(world, A);
+    world_run(world, MINUTE);
+    assert_non_null(strstr(world_must(world, A, "recall status one.example --json"), "\"complete\":false"));
+    assert_non_null(strstr(world_must(world, A, "recall status"), ID));
+    world_start(world, B);
+    world_run(world, 10 * MINUTE);
+    assert_non_null(strstr(world_must(world, A, "recall status one.example --json"), "\"complete\":true"));
+    world_close(world);
+}
+
 static void test_open_recalls_name_an_absent_node(void **state) {
     (void)state;
     struct world *world = world_open(2, 2);
@@ -532,6 +553,7 @@ static void test_a_recall_outlasts_a_read_error(void **state) {
 int main(void) {
     const struct CMUnitTest tests[] = {
         world_test(test_open_recalls_say_which_they_are),
+        world_test(test_a_value_finds_all_its_recalls),
         world_test(test_open_recalls_name_an_absent_node),
         world_test(test_narrowing_keeps_the_newest),
         world_test(test_older_version_of_an_absent_node),

@@ -80,7 +80,8 @@ static void test_a_title_makes_a_report(void **state) {
     world_run(world, MINUTE); /* until the nodes have compared their logs */
     assert_has(world_must(world, A, "publication show %s --json", id.text),
                "\"b\",\"arrival\":\"received\",\"linked\":true,\"received\":true,\"seen\":false,\"state\":\"sent\"}");
-    assert_has(world_must(world, A, "recall %s --reason 'a wrong title'", report.text), "2 other parts of its publication remain");
+    assert_has(world_must(world, A, "recall %s --reason 'a wrong title'", report.text),
+               "2 other objects of its publication remain");
     assert_has(world_said(world), id.text);
     world_run(world, SECOND);
     recall(world, A, id, "2 parts withdrawn");

@@ -389,8 +389,8 @@ static void test_kinds_are_shared_and_taken_back(void **state) {
     world_stop(world, second);
     world_must(world, A, "node revoke %s --stolen --key %s/root.key", node, world_dir(world, A));
     world_run(world, MINUTE);
-    assert_true(police_says(world, A, "token list", "only lists\n"));
-    assert_true(police_says(world, A, "client list", "subscriptions *\n"));
+    assert_true(police_says(world, A, "token list", "only lists\t-\n"));
+    assert_true(police_says(world, A, "client list", "subscriptions *\t-\n"));
     world_close(world);
 }
 

@@ -25,8 +25,8 @@ static const struct module modules[] = {
     {},
 };
 
-extern const struct command cmd_show;
-static const struct command *const commands[] = {&cmd_show, nullptr};
+extern const struct command cmd_show, cmd_inbox;
+static const struct command *const commands[] = {&cmd_show, &cmd_inbox, nullptr};
 
 extern const struct api_subject api_lookups, api_dossiers;
 static const struct api_subject *const api[] = {&api_lookups, &api_dossiers, nullptr};

@@ -261,6 +261,7 @@ static enum outcome certificate_write(const struct invocation *invocation, const
 
 static void told_key(const struct invocation *invocation, const uint8_t key[static CURVE_KEY_BYTES], const char *where,
                      const char *value) {
+    terminal_data();
     struct buf out = {0};
     char text[CURVE_KEY_CHARS + 1];
     curve_key_text(text, key);

@@ -7,6 +7,7 @@
 #include "node/cmd/cli/dealing.h"
 #include "node/cmd/cli/print.h"
 #include "node/cmd/cli/setup.h"
+#include "node/cmd/cli/terminal.h"
 #include "node/control/requests_login.h"
 #include "node/formats/json/document.h"
 #include "node/formats/json/document_map.h"
@@ -38,6 +39,7 @@ static void settings_put(struct buf *out, const struct invocation *invocation, c
 }
 
 static void guest_say(const struct invocation *invocation, const struct config *config, struct bytes document) {
+    terminal_data();
     const struct bytes name = document_string(document, "name"), key = document_string(document, "key");
     const struct bytes label = document_string(document, "label");
     SCOPED struct buf out = {}, url = {};

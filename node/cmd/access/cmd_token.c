@@ -11,6 +11,8 @@
 #include "node/cmd/access/web_address.h"
 #include "node/cmd/cli/client.h"
 #include "node/cmd/cli/cmd.h"
+#include "node/cmd/cli/human.h"
+#include "node/cmd/cli/print.h"
 #include "node/cmd/cli/setup.h"
 #include "node/cmd/cli/stopped_change.h"
 #include "node/cmd/cli/terminal.h"
@@ -93,6 +95,7 @@ static enum outcome change_make(const struct invocation *invocation, struct toke
 /* Prints the token, or the tool's settings with it. The address goes to standard error where standard output is the bare token. */
 static void token_say(const struct invocation *invocation, const struct config *config, const struct token *token,
                       const char *text) {
+    terminal_data();
     const struct token_tool *tool = token_tool_find(asked_text(command_value(invocation, "for")));
     struct buf out = {0}, settings = {0}, address = {0};
     struct json_out json = json_out_of(&out);
@@ -128,6 +131,23 @@ static void token_say(const struct invocation *invocation, const struct config *
     buf_free(&out);
     buf_free(&settings);
     buf_free(&address);
+}
+
+static void limits_say(const struct token *token, const char *name) {
+    SCOPED struct buf out = {0};
+    char until[HUMAN_BYTES];
+    human_moment(until, token->expires_ms);
+    buf_put_format(&out, "The token %s %s up to %s, and %s%s.\n", name,
+                   token->about.size > 0               ? "reads its constituent's findings"
+                   : token->read || token->rights != 0 ? "reads"
+                                                       : "only writes,",
+                   tlp_name(token->label_max), token->expires_ms ? "ends on " : "never ends", token->expires_ms ? until : "");
+    if (!token->expires_ms) buf_put_format(&out, "To give it an end: comity token change %s --until 365d\n", name);
+    if (token->about.size == 0 && token->read)
+        buf_put_text(
+            &out,
+            "This token is for your own tools: it reads partners' objects too. Another organisation needs `comity guest add`.\n");
+    terminal_say(bytes_of_buf(&out));
 }
 
 /* The request names the constituent's id, and the node binds the token to it. */
@@ -172,9 +192,7 @@ static enum outcome add(const struct invocation *invocation) {
     struct token_change change = {.question = QUESTION_OF(TOKEN, ask_token, &ask), .added = &token};
     outcome = change_make(invocation, &change);
     if (outcome == OUTCOME_SUCCESS) token_say(invocation, &config, &token, change.text);
-    if (outcome == OUTCOME_SUCCESS && !invocation->json && token.about.size == 0 && (tool || terminal_present()))
-        fputs("This token is for your own tools: it reads partners' objects too. Another organisation needs `comity guest add`.\n",
-              stderr);
+    if (outcome == OUTCOME_SUCCESS && !invocation->json) limits_say(&token, invocation->arguments[1]);
     secret_wipe(change.text, sizeof change.text);
     return outcome;
 }
@@ -208,28 +226,77 @@ static void token_json(struct json_out *json, const struct token *token) {
     json_out_object_end(json);
 }
 
-static void token_line(struct buf *out, const struct token *token) {
+static void item_begin(struct buf *list, const char *words) { buf_put_format(list, "%s%s", list->size > 0 ? "; " : "", words); }
+
+static const char *token_may(const struct token *token) {
+    return token->read && token->write ? "read write" : token->read ? "read" : token->write ? "write" : "-";
+}
+
+/* Its further rights and limits, as one cell. */
+static void terms_put(struct buf *out, const struct token *token) {
     const struct bytes constituent = constituent_about_name(token->about);
+    if (token->about.size > 0)
+        item_begin(out, constituent.size > 0 ? "only findings about the constituent " : "only findings about ");
+    buf_put(out, constituent.size > 0 ? constituent : token->about);
+    if (token->bound) item_begin(out, "with its certificate");
+    if (token->sightings) item_begin(out, "reports sightings");
+    if (token->misp_published) item_begin(out, "MISP events published");
+    for (size_t i = 0; token_right_name(token, i); i++) {
+        i == 0 ? item_begin(out, "API: ") : buf_put_u8(out, ',');
+        buf_put_text(out, token_right_name(token, i));
+    }
+    for (unsigned i = 0; i < TOKEN_ROUTES_COUNT; i++) {
+        if (!(token->routes >> i & 1)) continue;
+        token->routes &((1u << i) - 1) ? buf_put_u8(out, ',') : item_begin(out, "only ");
+        buf_put_text(out, token_route_name(i));
+    }
+}
+
+static void token_line(struct buf *out, const struct token *token) {
+    SCOPED struct buf terms = {0};
     char moment[MOMENT_TEXT_BYTES] = "never";
     if (token->expires_ms) moment_text(moment, token->expires_ms);
     buf_put(out, token->name);
-    buf_put_format(out, "\t%s\t%s%s\texpires %s\t%u requests/s\t", tlp_name(token->label_max), token->read ? "read " : "",
-                   token->write ? "write" : "", moment, token->rate);
+    buf_put_format(out, "\t%s\t%s\texpires %s\t%u requests/s\t", tlp_name(token->label_max), token_may(token), moment, token->rate);
     buf_put(out, token->scope);
     buf_put_text(out, "\tto ");
     buf_put(out, token->recipients);
-    if (token->about.size > 0) buf_put_format(out, "\tonly findings about %s", constituent.size > 0 ? "the constituent " : "");
-    buf_put(out, constituent.size > 0 ? constituent : token->about);
-    if (token->bound) buf_put_text(out, "\twith its certificate");
-    if (token->sightings) buf_put_text(out, "\treports sightings");
-    if (token->misp_published) buf_put_text(out, "\tMISP events published");
-    for (size_t i = 0; token_right_name(token, i); i++)
-        buf_put_format(out, "%s%s", i == 0 ? "\tAPI: " : ",", token_right_name(token, i));
-    for (unsigned i = 0; i < TOKEN_ROUTES_COUNT; i++)
-        if (token->routes >> i & 1)
-            buf_put_format(out, "%s%s", token->routes & ((1u << i) - 1) ? "," : "\tonly ", token_route_name(i));
+    terms_put(&terms, token);
+    buf_put_u8(out, '\t');
+    buf_put(out, terms.size > 0 ? bytes_of_buf(&terms) : bytes_of_text("-"));
     gets_column(out, token->gets);
     buf_put_text(out, "\n");
+}
+
+/* A row for a terminal has only what differs from the defaults. */
+static void token_row(struct document_rows *rows, const struct token *token) {
+    SCOPED struct buf terms = {0};
+    char until[HUMAN_BYTES] = "no end";
+    if (token->expires_ms) human_moment(until, token->expires_ms);
+    terms_put(&terms, token);
+    if (!bytes_equal_text(token->scope, "*")) item_begin(&terms, "collections ");
+    if (!bytes_equal_text(token->scope, "*")) buf_put(&terms, token->scope);
+    if (!bytes_equal_text(token->recipients, "-")) item_begin(&terms, "publishes to ");
+    if (!bytes_equal_text(token->recipients, "-")) buf_put(&terms, token->recipients);
+    if (token->gets != 0) item_begin(&terms, "gets ");
+    gets_put(&terms, token->gets, ",");
+    if (token->rate != token_tool_rate(NULL)) item_begin(&terms, "");
+    if (token->rate != token_tool_rate(NULL)) buf_put_format(&terms, "%u requests/s", token->rate);
+    document_row(rows, KEY("name", token->name), KEY("label", tlp_name(token->label_max)), KEY("may", token_may(token)),
+                 KEY("until", until), KEY("terms", bytes_of_buf(&terms)));
+}
+
+/* For people and scripts. */
+static void tokens_put(struct buf *out, const struct token *list, size_t count, const char *only) {
+    struct document_rows rows = {0};
+    SCOPED struct buf table = {0};
+    for (size_t i = 0; i < count; i++)
+        if (!only || bytes_equal_text(list[i].name, only))
+            terminal_present() ? token_row(&rows, &list[i]) : token_line(out, &list[i]);
+    document_map(&table, KEY("rows", &rows));
+    print_table(out, bytes_of_buf(&table), "rows", "name, labels up to: label, may, valid until: until, terms", NULL);
+    out->failed |= table.failed;
+    buf_free(&rows.values);
 }
 
 static enum outcome list(const struct invocation *invocation) {
@@ -242,13 +309,11 @@ static enum outcome list(const struct invocation *invocation) {
     if (outcome == OUTCOME_SUCCESS && token_file_read(&tokens, NULL, invocation->dir, why) != OK)
         outcome = command_fail(invocation, OUTCOME_INTERNAL, "%s", why);
     if (outcome == OUTCOME_SUCCESS) {
-        terminal_table("name 16, labels up to 16, may 10, validity 32, rate 15, collections 16, may publish");
         const char *only = command_shown(invocation);
         if (invocation->json && !only) json_out_array(&json);
-        for (size_t i = 0; i < tokens.count; i++) {
-            if (only && !bytes_equal_text(tokens.items[i].name, only)) continue;
-            invocation->json ? token_json(&json, &tokens.items[i]) : token_line(&out, &tokens.items[i]);
-        }
+        for (size_t i = 0; invocation->json && i < tokens.count; i++)
+            if (!only || bytes_equal_text(tokens.items[i].name, only)) token_json(&json, &tokens.items[i]);
+        if (!invocation->json) tokens_put(&out, tokens.items, tokens.count, only);
         if (invocation->json && !only) json_out_array_end(&json);
         if (out.size > 0 && invocation->json) json_out_line(&json);
         if (out.size == 0 && only) outcome = command_not_listed(invocation);
@@ -293,7 +358,7 @@ static enum outcome lines_change(const struct invocation *invocation, struct byt
         if (outcome == OUTCOME_SUCCESS) {
             if (elsewhere) buf_put_text(lines, ACCESS_ELSEWHERE "\n");
             token_write(lines, one.items);
-            invocation->json ? token_json(&json, one.items) : token_line(said, one.items);
+            invocation->json ? token_json(&json, one.items) : tokens_put(said, one.items, 1, NULL);
             if (invocation->json) json_out_line(&json);
         }
         tokens_free(&one);

@@ -19,6 +19,6 @@ void gets_member(struct json_out *json, unsigned gets) {
 }
 
 void gets_column(struct buf *out, unsigned gets) {
-    if (gets != 0) buf_put_text(out, "\tgets ");
+    buf_put_text(out, gets != 0 ? "\tgets " : "\t-");
     gets_put(out, gets, ",");
 }

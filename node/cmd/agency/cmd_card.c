@@ -1,4 +1,5 @@
 /* comity card: this agency's card, and what any card says. */
+#include "node/cmd/cli/terminal.h"
 #include "node/identity/card_text.h"
 #include "node/base/clock.h"
 #include "node/cmd/cli/cmd.h"
@@ -18,7 +19,7 @@ static enum outcome facts_print(const struct invocation *invocation, const struc
         json_out_object_end(&json);
         buf_put_text(&out, "\n");
     } else {
-        card_text(&out, card, now_ms);
+        card_text(&out, card, now_ms, true);
         buf_put_format(&out, "\nEverything in this card is signed. %s\n",
                        card_usable(card, now_ms)
                            ? "It is usable today."
@@ -30,6 +31,7 @@ static enum outcome facts_print(const struct invocation *invocation, const struc
 }
 
 static enum outcome own_write(const struct invocation *invocation) {
+    terminal_data();
     struct card_file own;
     struct buf text = {0};
     enum outcome outcome = setup_own_card(invocation, &own);

@@ -1,5 +1,6 @@
 /* comity init: a new agency with its first node, in an empty directory. */
 #include "crypto/secret.h"
+#include "node/cmd/cli/terminal.h"
 #include "node/identity/card_text.h"
 #include "node/formats/json/document_map.h"
 #include "node/base/clock.h"
@@ -117,7 +118,8 @@ static void told_json(struct buf *out, const struct invocation *invocation, cons
 static void told_text(struct buf *out, const struct invocation *invocation, const struct card *card, const struct config *config,
                       bool sealed) {
     const char *dir = invocation->dir;
-    card_text(out, card, clock_wall_ms());
+    terminal_page();
+    card_text(out, card, clock_wall_ms(), false);
     buf_put_format(out, "\n%s now holds:\n", dir);
     buf_put_format(out, "  " DIR_CONFIG "  the configuration%s\n",
                    config->listen[0] ? "" : "; without --listen this node only dials out, so partners must listen");
@@ -132,14 +134,10 @@ static void told_text(struct buf *out, const struct invocation *invocation, cons
     if (strcmp(dir, DIR_SYSTEM) == 0)
         buf_put_text(out, "  1. systemctl enable --now comity; where the service finds the passphrase: man 8 comity\n");
     else
-        buf_put_format(out, "  1. comity run --dir %s\n", dir);
-    if (config->listen[0])
-        buf_put_format(out, "  2. comity invite --dir %s, and read the code to a partner, who types: comity join CODE\n", dir);
-    else
-        buf_put_format(out, "  2. let a partner that listens run comity invite, and type its code: comity join CODE --dir %s\n",
-                       dir);
-    buf_put_format(out, "     Or exchange cards and read each other the fingerprints: comity card --dir %s, comity trust add\n",
-                   dir);
+        buf_put_text(out, "  1. Start the node: comity run --background\n");
+    buf_put_text(out, config->listen[0] ? "  2. Make a code, and read it to a partner: comity invite\n"
+                                        : "  2. Ask a partner that listens for a code: comity join CODE\n");
+    buf_put_text(out, "     Or exchange cards and read each other the fingerprints: `comity card`, `comity trust add FILE`\n");
 }
 
 static enum outcome agency_make(const struct invocation *invocation, const struct config *config, const struct seals *seals,

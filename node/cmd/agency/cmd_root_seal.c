@@ -2,6 +2,7 @@
 #include "crypto/secret.h"
 #include "node/cmd/agency/cmd_root.h"
 #include "node/cmd/cli/setup.h"
+#include "node/cmd/cli/terminal.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
 #include "node/identity/recovery_phrase.h"
@@ -35,6 +36,7 @@ static bool output_is_dropped(void) {
 }
 
 static void phrase_tell(const struct invocation *invocation, const struct passphrase *phrase) {
+    terminal_data();
     char text[2 * RECOVERY_PHRASE_CHARS];
     SCOPED struct buf out = {0};
     struct json_out json = json_out_of(&out);

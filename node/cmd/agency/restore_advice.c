@@ -2,6 +2,8 @@
 
 #include "node/base/dir.h"
 #include "node/base/moment.h"
+#include "node/cmd/cli/hint.h"
+#include "node/cmd/cli/terminal.h"
 #include "node/identity/root_file.h"
 #include "node/engine/base/policy/policy_file.h"
 
@@ -35,10 +37,10 @@ void restore_missing_tell(const struct invocation *invocation, const struct conf
 
 /* "sudo -u USER comity COMMAND --dir DIR", as far as that is needed. */
 static void command_put(struct buf *out, const struct invocation *invocation, const struct owner *owner, const char *command) {
-    if (owner->uid != 0) buf_put_format(out, strchr(owner->name, '#') ? "sudo -u '%s' " : "sudo -u %s ", owner->name);
-    buf_put_format(out, "comity %s", command);
-    if (strcmp(invocation->dir, DIR_SYSTEM) != 0)
-        buf_put_format(out, strpbrk(invocation->dir, " \t\"$&;()*?<>|\\") ? " --dir '%s'" : " --dir %s", invocation->dir);
+    char line[80];
+    snprintf(line, sizeof line, "comity %s", command);
+    hint_put(out, bytes_of_text(line), strcmp(invocation->dir, DIR_SYSTEM) != 0 ? invocation->dir : NULL,
+             owner->uid != 0 ? owner->name : NULL);
 }
 
 static void run_put(struct buf *out, const struct invocation *invocation, const struct restore_facts *facts) {
@@ -66,6 +68,7 @@ static void start_put(struct buf *out, const struct invocation *invocation, cons
 void restore_next_tell(const struct invocation *invocation, const struct restore_facts *facts) {
     char moment[MOMENT_TEXT_BYTES], hex[9] = "OLD", revoke[48];
     SCOPED struct buf out = {0};
+    terminal_data(); /* its commands are complete, and some are for another node */
     moment_text(moment, facts->backup_ms);
     if (facts->backup_ms != 0) buf_put_format(&out, "It has the state of %.19sZ.\n", moment);
     if (facts->owner->uid != 0) buf_put_format(&out, "%s belongs to the user %s.\n", invocation->dir, facts->owner->name);
@@ -92,6 +95,7 @@ void restore_next_tell(const struct invocation *invocation, const struct restore
 
 void restore_sibling_tell(const struct invocation *invocation, const struct restore_facts *facts) {
     SCOPED struct buf out = {0};
+    terminal_data(); /* its commands are complete, and some are for another node */
     buf_put_text(&out,
                  "It has the other node's objects, partners, policy and access, but not its settings, hooks, fetches or ops.key.\n"
                  "\nNext:\n  1. Leave the other node running, and start this one: ");

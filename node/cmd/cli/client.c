@@ -58,8 +58,7 @@ enum outcome client_open(struct client *client, const struct invocation *invocat
         if (strcmp(invocation->dir, DIR_SYSTEM) == 0)
             return command_fail(invocation, OUTCOME_NOT_RUNNING,
                                 "no node runs in " DIR_SYSTEM ": start the service (systemctl start comity), or `comity run`");
-        return command_fail(invocation, OUTCOME_NOT_RUNNING, "no node runs in %s: start it with `comity run --dir %s`",
-                            invocation->dir, invocation->dir);
+        return command_fail(invocation, OUTCOME_NOT_RUNNING, "no node runs in %s: start it with `comity run`", invocation->dir);
     case ERR_DENIED:
         return command_fail(invocation, OUTCOME_REFUSED,
                             "the node in %s accepts only its own user and root: run the command as that user", invocation->dir);

@@ -1,11 +1,13 @@
 #include "node/cmd/cli/command.h"
 
 #include "node/client/lacking.h"
+#include "node/cmd/cli/client.h"
 #include "node/cmd/cli/command_help.h"
 #include "node/cmd/cli/complete.h"
 #include "node/cmd/cli/error_line.h"
 #include "node/cmd/cli/guesses.h"
 #include "node/cmd/cli/guide.h"
+#include "node/cmd/cli/hint.h"
 #include "node/cmd/cli/ids.h"
 #include "node/cmd/cli/manual.h"
 #include "node/cmd/cli/overview.h"
@@ -366,6 +368,7 @@ enum outcome command_main(const struct command *const *table, int argc, char **a
     const int at = 1 + common_count(argc - 1, argv + 1), behind = argc - at - 1;
     bool done;
     error_line_begin(json_named(argc, argv));
+    hints_begin(table, NULL);
     if (at >= argc) {
         overview_first(stderr, table);
         return OUTCOME_USAGE;
@@ -385,6 +388,8 @@ enum outcome command_main(const struct command *const *table, int argc, char **a
     if (done) return outcome;
     error_line_begin(invocation.json);
     terminal_begin(invocation.json);
+    /* The messages of a fetch are stored, and their hints are written when somebody asks for them. */
+    if (!client_is_given()) hints_begin(table, invocation.dir);
     outcome = arguments_run(&invocation);
     command_show();
     return outcome;
@@ -410,14 +415,19 @@ bool command_has(const struct invocation *invocation, const char *name) { return
 /* A line at a time, so that a text may have several and no foreign byte in it forges one. */
 static void say(const struct invocation *invocation, char *text) {
     char safe[COMMAND_MESSAGE_BYTES * 4];
+    SCOPED struct buf lines = {};
+    const char *usage = strstr(text, "usage:");
     fflush(stdout);
-    fprintf(stderr, "comity %s: ", invocation->command->name);
+    buf_put_format(&lines, "comity %s: ", invocation->command->name);
     for (char *line = text, *next; line; line = next) {
+        const size_t start = lines.size;
         next = strchr(line, '\n');
         if (next) *next++ = 0;
         log_escape(safe, sizeof safe, bytes_of_text(line));
-        fprintf(stderr, "%s\n", safe);
+        buf_put_format(&lines, "%s\n", safe);
+        if (usage && (!next || next > usage)) hints_shield(&lines, start); /* usage lines are no hints */
     }
+    terminal_say(lines.failed ? bytes_of_text("comity: out of memory\n") : bytes_of_buf(&lines));
 }
 
 static char failure[COMMAND_MESSAGE_BYTES];
@@ -494,7 +504,7 @@ void command_print_buf(struct buf *text) {
     struct buf shown = {0}, rows = {0}, remarks = {0};
     bool revealed = log_reveal(&shown, bytes_of_buf(text));
     const struct bytes lines = bytes_of_buf(revealed ? &shown : text);
-    const bool tabled = terminal_rows(&rows, &remarks, lines);
+    const bool tabled = terminal_render(&rows, &remarks, lines);
     if (shown.failed || rows.failed || remarks.failed) {
         errno = ENOMEM;
         output_failed();
@@ -502,7 +512,7 @@ void command_print_buf(struct buf *text) {
     command_print(tabled ? bytes_of_buf(&rows) : lines);
     if (remarks.size > 0) {
         command_show();
-        (void)fwrite(remarks.data, 1, remarks.size, stderr);
+        terminal_say(bytes_of_buf(&remarks));
     }
     buf_free(&remarks);
     buf_free(&rows);

@@ -2,13 +2,16 @@
 
 #include "node/cmd/cli/ids.h"
 #include "node/cmd/cli/grammar.h"
+#include "node/cmd/cli/terminal.h"
 
 #include <ctype.h>
 #include <string.h>
 
-#define OPTION_COLUMNS 24 /* an option that is longer has a line of its own */
-#define FORM_INDENT    11
-#define FILLED_COLUMNS 90 /* a line of the details that is so long was ended by the margin, and its paragraph goes on */
+#define OPTION_COLUMNS    24 /* an option that is longer has a line of its own */
+#define COLUMNS_LEAST     60
+#define RARE_MARKINGS_MAX 5 /* a first page of help with more leaves them out */
+#define FORM_INDENT       11
+#define FILLED_COLUMNS    90 /* a line of the details that is so long was ended by the margin, and its paragraph goes on */
 
 #define MARKINGS                                                                                                                   \
     "tlp pap handling handling-text level caveat releasable-to purpose legal-basis case grading retain-until sightings personal "  \
@@ -24,10 +27,16 @@ static const struct {
 
 /* --- lines --- */
 
+static size_t columns_of(FILE *out) {
+    const size_t width = terminal_width(out);
+    return width >= COLUMNS_LEAST && width < HELP_COLUMNS ? width : HELP_COLUMNS;
+}
+
 void help_wrap(FILE *out, struct bytes text, size_t column, size_t indent) {
+    const size_t columns = columns_of(out);
     bool begun = false;
     for (struct bytes word; grammar_word(&word, &text, " \n"); begun = true) {
-        const bool breaks = begun && column + 1 + word.size > HELP_COLUMNS;
+        const bool breaks = begun && column + 1 + word.size > columns;
         fprintf(out, "%s%*s%.*s", breaks ? "\n" : "", breaks ? (int)indent : begun, "", (int)word.size, (const char *)word.data);
         column = (breaks ? indent : column + begun) + word.size;
     }
@@ -36,8 +45,8 @@ void help_wrap(FILE *out, struct bytes text, size_t column, size_t indent) {
 
 void help_shell_line(FILE *out, const char *front, const char *line, size_t indent) {
     size_t column = (size_t)fprintf(out, "%*s%s", (int)indent, "", front);
-    while (column + strlen(line) > HELP_COLUMNS) {
-        size_t size = HELP_COLUMNS - column - strlen(" \\");
+    while (column + strlen(line) > columns_of(out)) {
+        size_t size = columns_of(out) - column - strlen(" \\");
         while (size > 0 && strncmp(line + size, " --", 3) != 0) size--;
         if (size == 0) break;
         column = indent + 4;
@@ -66,7 +75,7 @@ static void details_print(FILE *out, const char *details) {
             last = end + 1;
             end = last + strcspn(last, "\n");
         }
-        const bool fits = last == line && end - line <= HELP_COLUMNS;
+        const bool fits = last == line && (size_t)(end - line) <= columns_of(out);
         fprintf(out, "%.*s%s", (int)(fits ? (size_t)(end - line) : margin), line, fits ? "\n" : "");
         if (!fits)
             help_wrap(out, bytes_of(line + margin, (size_t)(end - line) - margin), margin, margin + (line[0] == ' ' ? 4 : 0));
@@ -81,6 +90,7 @@ struct page {
     const struct command *command;
     const char *verb;    /* null: all */
     const char *options; /* names with spaces between; null: all */
+    bool unmarked;       /* without the markings that no usage line has */
 };
 
 static bool example_shown(const struct page *page, const struct example *example) {
@@ -93,7 +103,11 @@ static void examples_print(FILE *out, const struct page *page) {
     bool any = false;
     for (const struct example *example = page->command->examples; example && example->what; example++) {
         if (!example_shown(page, example)) continue;
-        fprintf(out, "%s  # %s\n", any ? "" : "Examples:\n", example->what);
+        SCOPED struct buf what = {};
+        screen_wrap(&what, bytes_of_text(example->what), columns_of(out) - strlen("  # "));
+        fprintf(out, "%s", any ? "" : "Examples:\n");
+        for (struct bytes rest = bytes_of_buf(&what), line; grammar_word(&line, &rest, "\n");)
+            fprintf(out, "  # %.*s\n", (int)line.size, (const char *)line.data);
         help_shell_line(out, "comity ", example->line, 2);
         any = true;
     }
@@ -119,11 +133,20 @@ static void option_print(FILE *out, const char *name, const char *argument, stru
     help_wrap(out, help, (size_t)indent, (size_t)indent);
 }
 
+static bool is_rare_marking(const struct command *command, const struct command_option *option) {
+    char dashed[GRAMMAR_TEXT_BYTES];
+    snprintf(dashed, sizeof dashed, "--%s ", option->name);
+    for (const struct command_form *form = NULL; (form = grammar_next(command, form)) != NULL;)
+        if (strstr(form->options, dashed)) return false;
+    return grammar_names(MARKINGS, bytes_of_text(option->name)) && !grammar_names("tlp personal", bytes_of_text(option->name));
+}
+
 static void options_print(FILE *out, const struct page *page) {
     char help[GRAMMAR_TEXT_BYTES];
     fprintf(out, "\nOptions:\n");
     for (const struct command_option *option = NULL; (option = grammar_option_next(page->command, option)) != NULL;) {
         if (page->options && !grammar_names(page->options, bytes_of_text(option->name))) continue;
+        if (page->unmarked && is_rare_marking(page->command, option)) continue;
         if (page->verb && !grammar_option_of(option, page->verb)) continue;
         option_print(out, option->name, option->argument, bytes_of_text(grammar_option_help(help, option, page->verb)));
     }
@@ -153,9 +176,13 @@ void help_first(FILE *out, const struct command *command, const char *word) {
     if (word) page.verb = grammar_verb(command, word);
     for (size_t i = 0; i < countof(mains); i++)
         if (strcmp(mains[i].command, command->name) == 0) page.options = mains[i].options;
+    size_t rare = 0;
+    for (const struct command_option *option = NULL; (option = grammar_option_next(command, option)) != NULL;)
+        rare += is_rare_marking(command, option);
+    page.unmarked = !page.options && !page.verb && rare > RARE_MARKINGS_MAX;
     page_print(out, &page);
-    if (page.options)
-        fprintf(out, "\n`comity help %s` has all options; `comity help markings` has those for conditions of use.\n",
+    if (page.options || page.unmarked)
+        fprintf(out, "\n`comity help %s` has all options.\n`comity help markings` has those for conditions of use.\n",
                 command->name);
     else if (page.verb)
         fprintf(out, "\n`comity help %s` explains the whole command.\n", command->name);

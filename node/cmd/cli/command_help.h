@@ -1,4 +1,4 @@
-/* command_help: a command's help, printed from its definition within 100 columns. */
+/* command_help: a command's help, printed from its definition within 100 columns, or a narrower terminal. */
 #ifndef NODE_COMMAND_HELP_H
 #define NODE_COMMAND_HELP_H
 

@@ -1,5 +1,6 @@
 #include "node/cmd/cli/consent.h"
 
+#include "node/cmd/cli/terminal.h"
 #include "node/identity/passphrase.h"
 
 #include <stdio.h>
@@ -14,7 +15,8 @@ enum outcome consent_ask(const struct invocation *invocation, struct bytes outlo
     char answer[16] = "";
     if (!consent_wanted(invocation)) return OUTCOME_SUCCESS;
     command_flush();
-    (void)fprintf(stderr, "%.*s%s [y/N] ", (int)outlook.size, outlook.size > 0 ? (const char *)outlook.data : "", question);
+    terminal_say(outlook);
+    (void)fprintf(stderr, "%s [y/N] ", question);
     if (terminal_ask("", answer, sizeof answer) == OK && (strcasecmp(answer, "y") == 0 || strcasecmp(answer, "yes") == 0))
         return OUTCOME_SUCCESS;
     return command_fail(invocation, OUTCOME_REFUSED, "nothing was changed");

@@ -1,5 +1,8 @@
 #include "node/cmd/cli/human.h"
 
+#include "crypto/units.h"
+#include "node/base/moment.h"
+
 #include <inttypes.h>
 #include <stdio.h>
 
@@ -55,4 +58,26 @@ void human_rate(char out[static HUMAN_BYTES], uint64_t more, uint64_t ms) {
         snprintf(out, HUMAN_BYTES, "0");
     else
         snprintf(out, HUMAN_BYTES, "%" PRIu64 ".%" PRIu64, tenths / 10, tenths % 10);
+}
+
+void human_moment(char out[static HUMAN_BYTES], uint64_t ms) {
+    char text[MOMENT_TEXT_BYTES];
+    moment_text(text, ms);
+    snprintf(out, HUMAN_BYTES, "%.10s %.5s UTC", text, text + 11);
+}
+
+void human_when(char out[static HUMAN_BYTES], uint64_t ms, uint64_t now_ms) {
+    const uint64_t ago_ms = now_ms - ms;
+    human_moment(out, ms);
+    if (ms > now_ms) return;
+    if (ago_ms < MINUTE_MS)
+        snprintf(out, HUMAN_BYTES, "just now");
+    else if (ago_ms < HOUR_MS)
+        snprintf(out, HUMAN_BYTES, "%u min ago", (unsigned)(ago_ms / MINUTE_MS));
+    else if (ago_ms < 2 * DAY_MS)
+        snprintf(out, HUMAN_BYTES, "%u h ago", (unsigned)(ago_ms / HOUR_MS));
+    else if (ago_ms < 31 * DAY_MS)
+        snprintf(out, HUMAN_BYTES, "%u d ago", (unsigned)(ago_ms / DAY_MS));
+    else
+        out[sizeof "2027-01-12" - 1] = 0;
 }

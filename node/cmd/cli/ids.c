@@ -4,6 +4,7 @@
 #include "node/cmd/cli/client.h"
 #include "node/cmd/cli/matter_list.h"
 #include "node/cmd/cli/grammar.h"
+#include "node/cmd/cli/terminal.h"
 #include "node/control/matter.h"
 #include "node/control/requests_objects.h"
 #include "node/formats/json/document.h"
@@ -291,6 +292,7 @@ static enum outcome text_resolve(const struct invocation *invocation, const char
     char *id = strdup(found.ids[0]);
     if (!id) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
     *out = replaced->texts[replaced->count++] = id;
+    if (terminal_present() && !may_begin_id(typed)) return OUTCOME_SUCCESS; /* a person goes on with the value */
     return command_fail(invocation, OUTCOME_SUCCESS, "note: %s is %s", typed, id);
 }
 

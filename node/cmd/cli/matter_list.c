@@ -2,6 +2,8 @@
 
 #include "node/base/clock.h"
 #include "node/base/log.h"
+#include "node/cmd/cli/human.h"
+#include "node/cmd/cli/print.h"
 #include "node/control/requests_node.h"
 #include "node/control/matter.h"
 #include "node/formats/json/document.h"
@@ -72,6 +74,11 @@ static void text_put(struct buf *out, struct bytes text) {
 static void moment_put(struct buf *out, const char *before, uint64_t ms) {
     char text[MOMENT_TEXT_BYTES];
     if (ms == 0) return;
+    if (terminal_present()) {
+        human_moment(text, ms);
+        buf_put_format(out, "%s%s", before, text);
+        return;
+    }
     moment_text(text, ms);
     buf_put_format(out, "%s%.10s %.5s", before, text, text + 11); /* print the date and the time without seconds */
 }
@@ -99,10 +106,28 @@ void matter_words(struct buf *out, struct bytes matter) {
     }
     if (seen_ms == 0) return;
     buf_put_text(out, "      acknowledged by ");
-    text_put(out, document_string(matter, "acknowledged_by"));
+    SCOPED struct buf person = {0};
+    print_person(&person, document_string(matter, "acknowledged_by"));
+    text_put(out, bytes_of_buf(&person));
     moment_put(out, " on ", seen_ms);
     if (document_string(matter, "note").size > 0) buf_put_text(out, ": ");
-    text_put(out, document_string(matter, "note"));
+    print_safe(out, document_string(matter, "note"));
+    buf_put_u8(out, '\n');
+}
+
+void matter_item(struct buf *out, struct bytes matter, bool marked) {
+    char deadline[HUMAN_BYTES];
+    human_moment(deadline, document_number(matter, "deadline_ms"));
+    buf_put_text(out, "  * ");
+    if (marked && document_flag(matter, "urgent")) {
+        terminal_cell(out, "URGENT");
+        buf_put_text(out, ": ");
+    }
+    text_put(out, document_string(matter, "cause"));
+    if (document_number(matter, "deadline_ms") > 0)
+        buf_put_format(out, " (%s %s)", overdue(matter) ? "OVERDUE since" : "until", deadline);
+    buf_put_text(out, "\n    ");
+    text_put(out, document_string(matter, "command"));
     buf_put_u8(out, '\n');
 }
 
@@ -117,6 +142,10 @@ static void pressing_put(void *context, struct bytes matter) {
     struct pressing *pressing = context;
     if (document_number(matter, "acknowledged_ms") > 0) return;
     pressing->shown++;
+    if (terminal_present()) {
+        matter_item(pressing->out, matter, true);
+        return;
+    }
     buf_put_text(pressing->out, document_flag(matter, "urgent") ? "  * URGENT: " : "  * ");
     text_put(pressing->out, document_string(matter, "cause"));
     moment_put(pressing->out, overdue(matter) ? ", overdue since " : ", until ", document_number(matter, "deadline_ms"));
@@ -129,8 +158,7 @@ size_t matter_status(struct buf *out, struct bytes document) {
     struct pressing pressing = {.out = out};
     uint64_t open = document_number(document, "matters_open") - document_number(document, "matters_acknowledged");
     if (open == 0) return 0;
-    terminal_cell(out, "NEEDS ATTENTION");
-    buf_put_u8(out, '\n');
+    if (!terminal_present()) buf_put_text(out, "NEEDS ATTENTION\n");
     document_each(document, "matters", pressing_put, &pressing);
     uint64_t more = open - (pressing.shown < open ? pressing.shown : open);
     if (more > 0) buf_put_format(out, "  * and %" PRIu64 " more: `comity matter`\n", more);

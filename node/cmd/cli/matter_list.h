@@ -12,6 +12,8 @@ enum outcome matter_list(struct client *client, const char *kind, uint64_t limit
 
 /* Formats one matter as lines of text. */
 void matter_words(struct buf *out, struct bytes matter);
+/* The same as an item of a list: its cause, and below it its command. `marked`: an urgent one says so. */
+void matter_item(struct buf *out, struct bytes matter, bool marked);
 /* Formats the most urgent open matters for `comity status`, followed by the number of those not shown. Returns how many matters are
    unacknowledged. */
 size_t matter_status(struct buf *out, struct bytes document);

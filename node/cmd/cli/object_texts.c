@@ -53,6 +53,7 @@ void object_texts_line(struct buf *out, const struct answer *answer, bool label,
     const char *names[OBJECT_TEXTS_MAX];
     struct object_texts texts = {.names = names};
     char moment[MOMENT_TEXT_BYTES], safe[4 * LINE_TEXT_BYTES];
+    const size_t start = out->size;
     for (; shown[texts.count][0]; texts.count++) names[texts.count] = shown[texts.count][0];
     moment_text(moment, answer->item.modified_ms);
     log_escape(safe, sizeof safe, answer->author);
@@ -75,5 +76,6 @@ void object_texts_line(struct buf *out, const struct answer *answer, bool label,
     }
     log_escape(safe, sizeof safe, answer->item.id);
     buf_put_format(out, "%s%s\n", piped ? gap : "\n                  ", safe);
+    terminal_foreign(out, start);
     object_texts_free(&texts);
 }

@@ -29,16 +29,18 @@ static void row_print(FILE *out, const char *name, const char *summary) {
 }
 
 void overview_first(FILE *out, const struct command *const *table) {
-    fprintf(out, "Comity shares threat indicators between agencies without a hub; only named recipients can read them.\n"
-                 "To start, make a node with `init` and `run` (as a service: `comity-setup`), and `invite` a partner.\n\n"
+    fprintf(out, "Comity shares threat indicators between agencies without a hub. Only named\n"
+                 "recipients can read them. To start, make a node with `init` and `run` (as a\n"
+                 "service: `comity-setup`), and `invite` a partner.\n\n"
                  "Usage: comity COMMAND [--dir DIR] [OPTIONS] [ARGUMENTS]\n\nCommands:\n");
     for (; *table; table++)
         for (size_t i = 0; i < countof(first_week); i++)
             if (strcmp(first_week[i], (*table)->name) == 0) row_print(out, (*table)->name, (*table)->summary);
     fprintf(out, "\n"
+                 "comity inbox             what waits for you, each with its next step\n"
                  "comity help --all        all commands, the node's directory, and exit codes\n"
                  "comity help COMMAND      one command, with examples\n"
-                 "comity help WORDS        the command for a task, such as: comity help firewall\n"
+                 "comity help WORDS        the command for a task: comity help firewall\n"
                  "comity help node         further nodes, certificates and the passphrase\n"
                  "comity help police       cases, wanted persons and hit/no-hit\n");
 }

@@ -1,5 +1,5 @@
 /* print: formats a document from the node for people, as tables of selected keys and lines of facts. `--json` prints all keys.
-   On a terminal, headings and some words have colour (terminal.h). */
+   A terminal (terminal.h) gets times and persons as people say them. */
 #ifndef NODE_PRINT_H
 #define NODE_PRINT_H
 
@@ -28,14 +28,23 @@ void print_fact(struct buf *out, const char *heading, struct bytes document, con
 void print_facts(struct buf *out, struct bytes document, const char *facts);
 /* Prints each text of an array as "  * TEXT". */
 void print_items(struct buf *out, struct bytes document, const char *array);
+/* Print a line with a heading: of somebody else's text, or of the program's own sentence, which may have hints. */
 void print_text(struct buf *out, const char *heading, struct bytes text);
+void print_sentence(struct buf *out, const char *heading, struct bytes text);
 #define print_line(out, heading, ...)                                                                                              \
     do {                                                                                                                           \
         struct buf print_line_text = {0};                                                                                          \
         buf_put_format(&print_line_text, __VA_ARGS__);                                                                             \
-        print_text(out, heading, bytes_of_buf(&print_line_text));                                                                  \
+        print_sentence(out, heading, bytes_of_buf(&print_line_text));                                                              \
         buf_free(&print_line_text);                                                                                                \
     } while (0)
+
+/* Appends somebody else's text, safe for a terminal and on one line. */
+void print_safe(struct buf *out, struct bytes text);
+/* Appends a time as human_when says it. */
+void print_when(struct buf *out, uint64_t ms);
+/* Appends who acted, such as "login 1000". A terminal gets the login's name. */
+void print_person(struct buf *out, struct bytes by);
 
 /* Prints an array of the document as a table, or the text `none` if it has no rows. */
 enum err print_list(struct buf *out, struct bytes document, const char *array, const char *columns, const struct print_own *own,

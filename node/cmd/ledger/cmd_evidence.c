@@ -9,6 +9,7 @@
 #include "node/cmd/cli/private_file.h"
 #include "node/cmd/cli/recall_notice.h"
 #include "node/cmd/cli/setup.h"
+#include "node/cmd/cli/terminal.h"
 #include "node/cmd/cli/wholes.h"
 #include "node/cmd/ledger/standing_hold.h"
 #include "node/control/readers/evidence_file.h"
@@ -80,6 +81,7 @@ static enum outcome versions_ask(const struct invocation *invocation, struct evi
 }
 
 static enum outcome export_object(const struct invocation *invocation) {
+    terminal_data();
     const char *id = invocation->arguments[1], *path = invocation->argument_count > 2 ? invocation->arguments[2] : "-";
     struct evidence_file exporting;
     struct private_file file = {0};

@@ -2,6 +2,7 @@
 #include "node/cmd/operate/background.h"
 
 #include "node/base/dir.h"
+#include "node/cmd/cli/terminal.h"
 #include "node/formats/json/document_map.h"
 
 #include <errno.h>
@@ -20,6 +21,7 @@ static void log_print(const char *path, off_t from) {
 }
 
 static void started_print(const struct invocation *invocation, pid_t child) {
+    terminal_page();
     SCOPED struct buf out = {0};
     struct json_out json = json_out_of(&out);
     char log[COMMAND_DIR_MAX + sizeof "/" BACKGROUND_LOG];

@@ -4,6 +4,7 @@
 #include "node/base/texts.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/setup.h"
+#include "node/cmd/cli/terminal.h"
 #include "node/formats/explain/explain_file.h"
 #include "node/formats/json/json_out.h"
 
@@ -41,6 +42,7 @@ static enum err bytes_read(struct buf *out, const char *path) {
 }
 
 static enum outcome run(const struct invocation *invocation) {
+    terminal_data();
     const char *path = invocation->arguments[0];
     struct buf file = {0}, out = {0};
     struct explain explain = {.out = &out};

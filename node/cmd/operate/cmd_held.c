@@ -108,8 +108,9 @@ static enum err list_words(struct buf *out, struct bytes document) {
     if (document_each(document, "entries", entry_words, &words) > 0) {
         buf_put_text(out, "\n"
                           "`comity held release ENTRY` lets it block, with --always also this source's future objects with this "
-                          "reason; `comity held refuse ENTRY`\n"
-                          "excludes it permanently; `comity held undo ENTRY` reverts a decision.\n");
+                          "reason.\n"
+                          "`comity held refuse ENTRY` excludes it permanently.\n"
+                          "`comity held undo ENTRY` reverts a decision.\n");
         return OK;
     }
     out->size = before;

@@ -5,6 +5,7 @@
 #include "node/cmd/cli/dealing.h"
 #include "node/cmd/cli/matter_list.h"
 #include "node/cmd/cli/print.h"
+#include "node/cmd/cli/terminal.h"
 #include "node/engine/serving/matters/acknowledgements.h"
 #include "node/formats/json/document.h"
 #include "node/formats/json/document_map.h"
@@ -17,6 +18,7 @@
 static void row_words(void *context, struct bytes row) { matter_words(context, row); }
 
 static enum err list_words(struct buf *out, struct bytes document) {
+    terminal_page();
     if (document_each(document, "matters", row_words, out) == 0) buf_put_text(out, "Nothing needs attention.\n");
     return buf_result(out);
 }
@@ -117,6 +119,7 @@ static enum outcome second(const struct invocation *invocation, const char *id) 
 /* --- showing one matter --- */
 
 static enum err one_words(struct buf *out, struct bytes document) {
+    terminal_page();
     matter_words(out, document);
     return buf_result(out);
 }

@@ -1,5 +1,6 @@
 /* comity policy: which policy a directory's node has, and whether a policy file is one. */
 #include "node/cmd/cli/cmd.h"
+#include "node/cmd/cli/terminal.h"
 #include "node/formats/json/document_map.h"
 #include "node/base/dir.h"
 #include "node/base/fields.h"
@@ -62,6 +63,7 @@ static void still_two_text(struct buf *out, const char *before, const struct sti
 }
 
 static enum outcome show(const struct invocation *invocation) {
+    terminal_data();
     static struct policy_settings settings;
     struct buf out = {0};
     bool found;

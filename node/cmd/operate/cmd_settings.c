@@ -4,6 +4,7 @@
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/settings_source.h"
 #include "node/cmd/cli/setup.h"
+#include "node/cmd/cli/terminal.h"
 #include "node/formats/text/suggestion.h"
 #include "node/cmd/operate/low_port.h"
 #include "node/config/config_edit.h"
@@ -56,6 +57,7 @@ static void values_put(struct buf *out, const struct invocation *invocation, con
 
 /* With a NAME, `show` also says what the setting is for; `get` prints the value alone. */
 static enum outcome values_print(const struct invocation *invocation, bool explained) {
+    terminal_data();
     const struct yaml_field *only = NULL;
     struct config config;
     struct yaml_tree values;

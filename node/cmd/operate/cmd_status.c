@@ -1,4 +1,5 @@
 /* comity status, comity peers: the engine's own words about itself. */
+#include "node/cmd/cli/terminal.h"
 #include "node/cmd/operate/status_page.h"
 #include "node/formats/json/document_map.h"
 #include "node/cmd/agency/single_copy.h"
@@ -119,6 +120,7 @@ static enum outcome alive_run(const struct invocation *invocation) {
 }
 
 static enum outcome status_run(const struct invocation *invocation) {
+    terminal_page();
     struct buf document = {0};
     if (command_has(invocation, "alive")) return alive_run(invocation);
     enum outcome outcome = ask(invocation, FRAME_ASK_STATUS, &document);
@@ -137,6 +139,7 @@ static enum outcome status_run(const struct invocation *invocation) {
 }
 
 static enum outcome peers_run(const struct invocation *invocation) {
+    terminal_page();
     if (command_has(invocation, "accounts"))
         return client_print(invocation, &(struct link_question){.type = FRAME_ASK_ALLOWANCES}, peers_accounts_page);
     struct buf document = {0};

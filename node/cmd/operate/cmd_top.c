@@ -2,6 +2,7 @@
 #define _GNU_SOURCE
 #include "node/cmd/cli/client.h"
 #include "node/cmd/cli/cmd.h"
+#include "node/cmd/cli/terminal.h"
 #include "node/cmd/operate/top_page.h"
 #include "node/control/metrics.h"
 #include "node/formats/json/document_map.h"
@@ -127,6 +128,7 @@ static bool keys_begin(struct termios *before) {
 
 /* Two questions make rates; a screen goes on with the next. */
 static enum outcome pages(struct client *client, bool screen, uint64_t every_ms) {
+    terminal_data();
     struct buf now = {0}, before = {0}, text = {0};
     uint64_t before_ms = clock_monotonic_ms();
     bool leave = false;

@@ -42,6 +42,8 @@ struct page {
     struct bytes document;
     struct logs logs;
     size_t wrong;
+    status_say *say; /* takes the problems in place of `out`; may be null */
+    void *context;
     uint64_t direct_late;
     size_t notice_skip, notice_at;
     uint64_t notice_ms[16];
@@ -63,10 +65,11 @@ static void wrong(struct page *page, const char *format, ...) {
     va_start(arguments, format);
     vsnprintf(text, sizeof text, format, arguments);
     va_end(arguments);
-    if (page->wrong++ == 0) {
-        terminal_cell(page->out, "PROBLEMS");
-        buf_put_u8(page->out, '\n');
+    if (page->say) {
+        page->say(page->context, text);
+        return;
     }
+    if (page->wrong++ == 0 && !terminal_present()) buf_put_text(page->out, "PROBLEMS\n");
     buf_put_format(page->out, "  * %s\n", text);
 }
 
@@ -135,7 +138,7 @@ static void mesh_judge(struct page *page) {
               logs->refused_ones.names.text);
     document_each(page->document, "lacking_there", lacking_judge, page);
     if (page->direct_late > 0)
-        wrong(page, "%llu batches have waited more than an hour for a direct link to a recipient: `comity peers` says why",
+        wrong(page, "%llu deliveries have waited more than an hour for a direct link to a recipient: `comity peers` says why",
               (unsigned long long)page->direct_late);
 }
 
@@ -156,7 +159,11 @@ static void warning_judge(void *context, struct bytes warning) {
     char cause[SAFE_BYTES], command[SAFE_BYTES];
     document_each(page->document, "matters", matter_compare, &sought);
     if (sought.open || document_number(warning, "deadline_ms") > clock_wall_ms()) return;
-    wrong(page, "%s: `%s`", safe(cause, document_string(warning, "cause")), safe(command, document_string(warning, "command")));
+    safe(cause, document_string(warning, "cause"));
+    if (strstr(cause, safe(command, document_string(warning, "command"))) && terminal_present())
+        wrong(page, "%s", cause);
+    else
+        wrong(page, "%s: `%s`", cause, command);
 }
 
 static void rest_judge(struct page *page) {
@@ -262,7 +269,7 @@ static void notice_show(void *context, struct bytes value) {
     char text[SAFE_BYTES], when[MOMENT_TEXT_BYTES];
     size_t at = page->notice_at++;
     if (at < page->notice_skip) return;
-    moment_text(when, at < 16 ? page->notice_ms[at] : 0);
+    (terminal_present() ? human_moment : moment_text)(when, at < 16 ? page->notice_ms[at] : 0);
     buf_put_format(page->out, "  %s  %s\n", when, safe(text, pack_read_str(&reader)));
 }
 
@@ -329,7 +336,7 @@ static void mesh_show(struct page *page) {
 /* What has yet to reach a recipient. The objects in the outbox are among the problems. */
 static void waiting_show(struct page *page) {
     if (number(page, "direct_pending_count") > 0)
-        buf_put_format(page->out, "%-12s batches that wait for a direct link, or for its receipt: %llu\n", "sending",
+        buf_put_format(page->out, "%-12s deliveries that wait for a direct link, or for its receipt: %llu\n", "sending",
                        (unsigned long long)number(page, "direct_pending_count"));
     document_each(page->document, "direct_pending", direct_show, page);
     if (number(page, "recalls_waiting") > 0)
@@ -354,9 +361,11 @@ static void own_show(struct page *page) {
 
 static void copy_show(struct page *page) {
     char path[SAFE_BYTES], time[SAFE_BYTES];
+    uint64_t ms;
     if (!safe(path, document_string(page->document, "backup_copy"))[0]) return;
-    buf_put_format(page->out, "%-12s the last single copy went to %s at %s, %s\n", "", path,
-                   safe(time, document_string(page->document, "backup_copy_time")),
+    safe(time, document_string(page->document, "backup_copy_time"));
+    if (terminal_present() && moment_parse(&ms, bytes_of_text(time))) human_moment(time, ms);
+    buf_put_format(page->out, "%-12s the last single copy went to %s at %s, %s\n", "", path, time,
                    document_flag(page->document, "backup_copy_same_disk") ? "on the node's own disk" : "on another disk");
 }
 
@@ -443,19 +452,64 @@ static void details_show(struct page *page) {
     logs_show(page);
 }
 
+static void problems_judge(struct page *page) {
+    status_links(page->document, link_wrong, page);
+    node_judge(page);
+    mesh_judge(page);
+    rest_judge(page);
+    document_each(page->document, "warnings", warning_judge, page);
+}
+
+static void tasks_show(struct page *page) {
+    head_show(page);
+    const bool waits = matter_status(page->out, page->document) > 0;
+    if (waits) buf_put_text(page->out, "\n");
+    problems_judge(page);
+    buf_put_text(page->out, page->wrong ? "\n" : waits ? "" : "All is well.\n\n");
+}
+
+/* A terminal gets the answer in the first line, and then one list of problems and matters. */
+static void answer_show(struct page *page, bool details) {
+    char name[SAFE_BYTES];
+    struct buf *out = page->out;
+    SCOPED struct buf list = {0};
+    page->out = &list;
+    problems_judge(page);
+    const size_t count = page->wrong + matter_status(&list, page->document);
+    page->out = out;
+    if (details) head_show(page);
+    buf_put_format(out, "%s is running. ", safe(name, document_string(page->document, "agency")));
+    if (count == 0) buf_put_text(out, "All is well.\n");
+    if (count > 0) buf_put_format(out, "%zu %s attention:\n", count, count == 1 ? "thing needs" : "things need");
+    buf_put(out, bytes_of_buf(&list));
+    buf_put_u8(out, '\n');
+    out->failed |= list.failed;
+}
+
+static void page_begin(struct page *page) {
+    page->logs.own = document_string(page->document, "agency");
+    document_each(page->document, "logs", log_count, &page->logs);
+    document_each(page->document, "direct_pending", direct_count, page);
+}
+
+static void page_free(struct page *page) {
+    buf_free(&page->logs.partners.seen);
+    buf_free(&page->logs.frozen_ones.seen);
+    buf_free(&page->logs.pathless_ones.seen);
+    buf_free(&page->logs.refused_ones.seen);
+}
+
+void status_problems(struct bytes document, status_say *say, void *context) {
+    struct page page = {.document = document, .say = say, .context = context};
+    page_begin(&page);
+    problems_judge(&page);
+    page_free(&page);
+}
+
 size_t status_page(struct buf *out, struct bytes document, bool details) {
-    struct page page = {.out = out, .document = document, .logs.own = document_string(document, "agency")};
-    document_each(document, "logs", log_count, &page.logs);
-    document_each(document, "direct_pending", direct_count, &page);
-    head_show(&page);
-    const bool waits = matter_status(out, document) > 0;
-    if (waits) buf_put_text(out, "\n");
-    status_links(document, link_wrong, &page);
-    node_judge(&page);
-    mesh_judge(&page);
-    rest_judge(&page);
-    document_each(document, "warnings", warning_judge, &page);
-    buf_put_text(out, page.wrong ? "\n" : waits ? "" : "All is well.\n\n");
+    struct page page = {.out = out, .document = document};
+    page_begin(&page);
+    terminal_present() ? answer_show(&page, details) : tasks_show(&page);
     mesh_show(&page);
     waiting_show(&page);
     backup_show(&page);
@@ -465,9 +519,7 @@ size_t status_page(struct buf *out, struct bytes document, bool details) {
     document_each(document, "never_block", old_list_show, out);
     if (details) details_show(&page);
     notices_show(&page);
-    buf_free(&page.logs.partners.seen);
-    buf_free(&page.logs.frozen_ones.seen);
-    buf_free(&page.logs.pathless_ones.seen);
-    buf_free(&page.logs.refused_ones.seen);
+    if (terminal_present()) buf_put_text(out, "\n`comity inbox` has all that waits for you, with your news.\n");
+    page_free(&page);
     return page.wrong;
 }

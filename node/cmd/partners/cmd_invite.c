@@ -2,6 +2,7 @@
 #include "node/cmd/cli/client.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/dealing.h"
+#include "node/cmd/cli/terminal.h"
 #include "node/cmd/partners/newcomer.h"
 #include "node/cmd/cli/partner_names.h"
 #include "node/control/requests_node.h"
@@ -67,8 +68,8 @@ static enum outcome guest_accept(const struct invocation *invocation, struct buf
 static enum outcome stay(const struct invocation *invocation, struct buf *document) {
     enum outcome outcome = OUTCOME_SUCCESS;
     bool asked = false;
-    fprintf(stderr, "\nWaiting for your partner. Ctrl-C leaves the code open: `comity invite accept` resumes, `comity invite end` "
-                    "cancels it.\n");
+    terminal_say(bytes_of_text("\nWaiting for your partner. Ctrl-C leaves the code open: `comity invite accept` resumes, "
+                               "`comity invite end` cancels it.\n"));
     while (outcome == OUTCOME_SUCCESS && document_flag(bytes_of_buf(document), "open")) {
         if (!asked && document_string(bytes_of_buf(document), "name").size > 0) {
             outcome = guest_accept(invocation, document);
@@ -84,6 +85,7 @@ static enum outcome stay(const struct invocation *invocation, struct buf *docume
 /* --- output --- */
 
 static enum err words(struct buf *out, struct bytes document) {
+    terminal_page();
     struct bytes name = document_string(document, "name"), problem = document_string(document, "problem"),
                  code = document_string(document, "code"), ends = document_string(document, "ends");
     if (document_flag(document, "used"))
@@ -104,13 +106,13 @@ static void code_print(struct bytes document) {
     struct bytes code = document_string(document, "code");
     char text[512];
     snprintf(text, sizeof text, "%.*s", (int)code.size, (const char *)code.data);
-    fprintf(stderr,
-            "Read this code to your partner, or send it over a private channel. It is valid for one agency and one hour:\n");
+    terminal_say(bytes_of_text(
+        "Read this code to your partner, or send it over a private channel. It is valid for one agency and one hour:\n"));
     printf("%s\n", text);
     command_flush();
     newcomer_qr(text);
     fprintf(stderr, "Your partner types: comity join %s\n", text);
-    fprintf(stderr, "If this node is behind NAT or a firewall, the code cannot work: let your partner invite you.\n");
+    terminal_say(bytes_of_text("If this node is behind NAT or a firewall, the code cannot work: let your partner invite you.\n"));
 }
 
 static enum outcome run(const struct invocation *invocation) {

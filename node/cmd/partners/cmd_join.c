@@ -4,6 +4,7 @@
 #include "node/base/log.h"
 #include "node/cmd/cli/client.h"
 #include "node/cmd/cli/cmd.h"
+#include "node/cmd/cli/terminal.h"
 #include "node/cmd/partners/guest_link.h"
 #include "node/cmd/partners/newcomer.h"
 #include "node/cmd/cli/setup.h"
@@ -185,6 +186,7 @@ static enum outcome pin(struct join *join) {
 }
 
 static void done_print(struct join *join) {
+    terminal_page();
     SCOPED struct buf out = {0};
     if (join->invocation->json) {
         struct json_out json = json_out_of(&out);

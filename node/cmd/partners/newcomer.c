@@ -15,7 +15,7 @@ enum outcome newcomer_confirm(const struct invocation *invocation, const struct 
     SCOPED struct buf text = {0};
     char prompt[256], answer[16] = "";
     if (command_has(invocation, "yes")) return OUTCOME_SUCCESS;
-    card_text(&text, card, clock_wall_ms());
+    card_text(&text, card, clock_wall_ms(), false);
     buf_put_u8(&text, 0);
     if (!text.failed) fprintf(stderr, "\n%s\n", (const char *)text.data);
     snprintf(prompt, sizeof prompt, "Trust this agency as %s? [y/N] ", name);

@@ -201,6 +201,16 @@ static void warnings_text(struct buf *out, const struct summary *summary) {
                        summary->weak.text);
 }
 
+/* Frees the summary. */
+static void remarks_text(struct buf *out, struct summary *summary, bool idle_too, const struct audience_request *request) {
+    if (idle_too) buf_put(out, bytes_of_buf(&summary->idle));
+    if (summary->idle_count > LISTED_MAX)
+        buf_put_format(out, "%zu more get nothing: --json lists all.\n", summary->idle_count - LISTED_MAX);
+    if (!request->lint) warnings_text(out, summary);
+    buf_free(&summary->aways);
+    buf_free(&summary->idle);
+}
+
 void audience_text(struct buf *out, struct bytes audience, const struct audience_request *request) {
     struct audience_rows rows = audience_rows_of(audience);
     struct audience_row *sorted = calloc(rows.left + 1u, sizeof *sorted);
@@ -224,11 +234,13 @@ void audience_text(struct buf *out, struct bytes audience, const struct audience
     }
     if (count > LISTED_MAX) buf_put_format(out, " %s (%" PRIu64 " nodes)", summary.all.text, summary.nodes);
     buf_put_text(out, "\n");
-    if (count > LISTED_MAX) buf_put(out, bytes_of_buf(&summary.idle));
-    if (summary.idle_count > LISTED_MAX)
-        buf_put_format(out, "%zu more get nothing: --json lists all.\n", summary.idle_count - LISTED_MAX);
-    if (!request->lint) warnings_text(out, &summary);
-    buf_free(&summary.aways);
-    buf_free(&summary.idle);
+    remarks_text(out, &summary, count > LISTED_MAX, request);
     free(sorted);
+}
+
+void audience_remarks(struct buf *out, struct bytes audience, const struct audience_request *request) {
+    struct audience_rows rows = audience_rows_of(audience);
+    struct summary summary = {0};
+    for (struct audience_row row; audience_rows_next(&rows, &row);) summary_add(&summary, &row);
+    remarks_text(out, &summary, true, request);
 }

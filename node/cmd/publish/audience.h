@@ -41,6 +41,8 @@ enum outcome audience_check(const struct invocation *invocation, const struct au
 
 void audience_json(struct json_out *json, struct bytes audience);
 void audience_text(struct buf *out, struct bytes audience, const struct audience_request *request);
+/* Without the recipients' names: only those who get it later, or not at all. */
+void audience_remarks(struct buf *out, struct bytes audience, const struct audience_request *request);
 
 #define OWN_SOURCE_OPTION(verbs)                                                                                                   \
     { "own-source", "TEXT", "your own source for restricted values; it frees a TLP:RED value only if TEXT names it", verbs }

@@ -6,6 +6,7 @@
 #include "node/base/log.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/setup.h"
+#include "node/cmd/cli/terminal.h"
 #include "node/cmd/cli/textfile.h"
 #include "node/formats/file_text.h"
 #include "node/formats/misp/misp.h"
@@ -140,6 +141,7 @@ static void notes_write(const struct invocation *invocation, const struct report
 }
 
 static void rows_write(const struct invocation *invocation, const struct report *report) {
+    terminal_data();
     struct buf out = {0}, marking = {0};
     textlabel_put(&marking, &report->label);
     if (marking.size > 0)

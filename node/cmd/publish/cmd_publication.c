@@ -1,13 +1,17 @@
 /* comity publication: lists, shows and recalls publications as wholes. */
 #include "node/cmd/cli/client.h"
 #include "node/cmd/cli/cmd.h"
+#include "node/cmd/cli/object_row.h"
 #include "node/cmd/cli/print.h"
+#include "node/cmd/cli/terminal.h"
 #include "node/cmd/publish/recalling.h"
 #include "node/control/requests_publications.h"
 #include "node/formats/affected/finding_part.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
+
+#define READER_COLUMNS "agency, state, through, arrival, linked"
 
 static enum outcome number_option(const struct invocation *invocation, const char *name, uint64_t *out) {
     const char *text = command_value(invocation, name);
@@ -30,7 +34,10 @@ static void title_cell(struct buf *out, struct bytes row, struct bytes document)
     (void)document;
     buf_put(out, document_string(row, "heading"));
     if (document_number(row, "parts") > 0) return;
-    buf_put_format(out, "(%s; it had %" PRIu64 ")", document_number(row, "recalled_ms") != 0 ? "recalled" : "no part is stored",
+    buf_put_format(out, "(%s; it had %" PRIu64 ")",
+                   document_number(row, "recalled_ms") != 0 ? "recalled"
+                   : terminal_present()                     ? "nothing is stored"
+                                                            : "no part is stored",
                    document_number(row, "published"));
     if (document_string(row, "reason").size > 0) buf_put_text(out, " reason: ");
     buf_put(out, document_string(row, "reason"));
@@ -53,12 +60,17 @@ static enum err list_words(struct buf *out, struct bytes document, const char *c
 }
 
 static enum err own_words(struct buf *out, struct bytes document) {
-    return list_words(out, document, "id, published (UTC): time_ms, label, parts, to, title",
+    return list_words(out, document,
+                      terminal_present() ? "title 36, objects: parts, label, to, published (UTC): time_ms, id"
+                                         : "id, published (UTC): time_ms, label, parts, to, title",
                       "No publications of this agency. --received lists those of partners.\n");
 }
 
 static enum err received_words(struct buf *out, struct bytes document) {
-    return list_words(out, document, "id, arrived (UTC): time_ms, from: author, label, parts, title", "No publications.\n");
+    return list_words(out, document,
+                      terminal_present() ? "title 36, objects: parts, label, from: author, arrived (UTC): time_ms, id"
+                                         : "id, arrived (UTC): time_ms, from: author, label, parts, title",
+                      "No publications.\n");
 }
 
 static enum outcome list_run(const struct invocation *invocation) {
@@ -87,18 +99,33 @@ static void keeper_put(void *out, struct bytes reader) {
                    (const char *)keeper.data);
 }
 
+static void id_cell(struct buf *out, struct bytes row, struct bytes document) {
+    (void)document;
+    buf_put(out, object_row_id(document_string(row, "id")));
+}
+
+static const struct print_own short_ids[] = {{"id", id_cell}, {0}};
+
 static enum err show_words(struct buf *out, struct bytes document) {
+    const bool screen = terminal_present();
+    print_facts(out, document, screen ? "title: heading, publication: id" : "publication: id, title: heading, report: cover");
     print_facts(out, document,
-                "publication: id, title: heading, report: cover, author, by, group, label, sent as: sent_as, "
-                "time (UTC): time_ms, recalled (UTC): recalled_ms, reason, parts stored: parts, parts published: published");
+                "author, by, group, label, sent as: sent_as, time (UTC): time_ms, recalled (UTC): recalled_ms, reason");
+    if (screen)
+        print_line(out, "objects", "%" PRIu64 " published, %" PRIu64 " still stored", document_number(document, "published"),
+                   document_number(document, "parts"));
+    else
+        print_facts(out, document, "parts stored: parts, parts published: published");
     if (document_number(document, "shared") > 0) print_fact(out, "also in other publications", document, "shared");
-    (void)print_table(out, document, "readers", "reader: agency, state, through, arrival, linked", NULL);
+    (void)print_table(out, document, "readers", screen ? "recipient: " READER_COLUMNS : "reader: " READER_COLUMNS, NULL);
     document_each(document, "readers", keeper_put, out);
     size_t unknown = 0;
     document_each(document, "readers", unknown_count, &unknown);
     if (unknown > 0)
-        buf_put_text(out, "unknown: there was no link to that reader since. --ask dials the readers that have an address.\n");
-    const size_t shown = print_table(out, document, "objects", "part: id, label, name: heading", NULL);
+        buf_put_text(out, "unknown: there was no link to that recipient since. --ask dials the recipients that have an address.\n");
+    const size_t shown =
+        print_table(out, document, "objects", screen ? "object: heading, label, id" : "part: id, label, name: heading",
+                    screen ? short_ids : NULL);
     if (shown < document_number(document, "parts"))
         buf_put_format(out, "%zu of %" PRIu64 " parts; --offset and --limit show others.\n", shown,
                        document_number(document, "parts"));
@@ -125,6 +152,15 @@ static enum err recall_words(struct buf *out, struct bytes document) {
     const uint64_t ended = document_number(document, "ended"), kept = document_number(document, "kept");
     const struct bytes id = document_string(document, "id");
     const bool dry = document_flag(document, "dry_run");
+    terminal_page();
+    if (terminal_present()) {
+        buf_put_format(out, "%s %" PRIu64 " object%s.", dry ? "Would recall" : "Recalled", ended, ended == 1 ? "" : "s");
+        if (kept > 0) buf_put_format(out, " Other publications keep %" PRIu64 " more, for their own recipients alone.", kept);
+        if (dry) buf_put_text(out, " Nothing was done.\n");
+        if (!dry)
+            buf_put_format(out, "\nTo see who has erased it: comity publication show %.*s\n", (int)id.size, (const char *)id.data);
+        return buf_result(out);
+    }
     buf_put_format(out, "%" PRIu64 " part%s %s", ended, ended == 1 ? "" : "s", dry ? "would be recalled" : "withdrawn");
     if (kept > 0)
         buf_put_format(out, "; %" PRIu64 " more %s with the readers of other publications alone", kept,
@@ -165,15 +201,15 @@ static const struct command_form forms[] = {
 
 static const struct command_option options[] = {
     {"received", NULL, "the partners' publications, and not this agency's", "list"},
-    {"search", "WORDS", "only those with a part that has all these words", "list"},
+    {"search", "WORDS", "only those with an object that has all these words", "list"},
     {"before", "POSITION", "go on where an earlier list ended", "list"},
-    {"limit", "N", "so many publications or parts; 50 by default, 1,000 at most", "list, show"},
+    {"limit", "N", "so many publications or objects; 50 by default, 1,000 at most", "list, show"},
     {"ask", NULL, "first dial the partners that have no link, to learn whether they have received it", "show"},
-    {"offset", "N", "pass over so many parts", "show"},
+    {"offset", "N", "pass over so many objects", "show"},
     {"from", "NAME", "the object's author, if several agencies have an object with that id", "show"},
-    {"reason", "TEXT", "the reason, sealed to the readers", "recall"},
+    {"reason", "TEXT", "the reason, which only the recipients can read", "recall"},
     {"reason", "TEXT", "the reason for looking, for the audit log", "list, show"},
-    {"erasure", NULL, "the law requires it, so the parts are erased from all other publications too", "recall"},
+    {"erasure", NULL, "the law requires it, so the objects are erased from all other publications too", "recall"},
     {"dry-run", NULL, "count what would be recalled, and change nothing", "recall"},
     {0},
 };
@@ -181,7 +217,7 @@ static const struct command_option options[] = {
 static const struct example examples[] = {
     {"List this agency's publications", "publication list"},
     {"Find a partner's publication", "publication list --received --search evil.example"},
-    {"See the parts and the readers of the publication that has a value", "publication show misdirected.example"},
+    {"See the objects and the recipients of the publication that has a value", "publication show misdirected.example"},
     {"See what recalling all of it would do", "publication recall misdirected.example --reason 'the wrong recipient' --dry-run"},
     {},
 };
@@ -194,8 +230,8 @@ const struct command cmd_publication = {
     .details =
         "A publication is what one `comity publish`, one upload or one TAXII POST sent: a list, a bundle, a MISP event. An input\n"
         "that mostly repeats an earlier one to the same recipients continues it. An object stands for its newest publication.\n"
-        "`recall` takes all parts back. A part that another publication of this agency has too stays at that one's readers alone.\n"
-        "Any node of the agency that has the parts can do it, and completes it even if the command is interrupted.\n"
+        "`recall` takes all objects back. One that another publication of this agency has too stays at that one's recipients.\n"
+        "Any node of the agency that has the objects can do it, and completes it even if the command is interrupted.\n"
         "Partners' objects, and those that earlier releases published, are grouped as they arrived.",
     .prints_json = true,
     .options = options,

@@ -6,6 +6,7 @@
 #include "node/base/clock.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/setup.h"
+#include "node/cmd/cli/terminal.h"
 #include "node/cmd/publish/input_format.h"
 #include "node/cmd/publish/preview.h"
 #include "node/cmd/publish/publish_report.h"
@@ -152,6 +153,7 @@ static enum publish_choice on_offer(struct publish_send *send, const struct item
     if (work->edition.refused || !takes) return PUBLISH_LEAVE;
     place_move(work, place);
     if (work->ids) id_add(work->ids, item->id);
+    if (terminal_present() && !work->screen.first.text[0]) (void)title_of(&work->screen.first, item);
     neverblock_warning_item(work->neverblock_warning, item);
     return PUBLISH_TAKE;
 }
@@ -305,6 +307,9 @@ static enum outcome publish(struct work *work, int fd) {
     const bool short_of =
         work->idle || send->cut || send->torn || send->counts.refused + send->unread + send->losses.kept_events > 0;
     if (outcome != OUTCOME_USAGE && (short_of || !task->silent)) publish_report(work, outcome);
+    SCOPED struct buf unreported = {};
+    publish_screen_sums(work, &unreported);
+    command_print_buf(&unreported);
     neverblock_warning_end(work->neverblock_warning, work->invocation);
     if (task->talk && !told_before(work)) task->talk->others = send->counts.refused + send->unread - task->talk->objects;
     if (task->recalled) *task->recalled = work->recalled.count;

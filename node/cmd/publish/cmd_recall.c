@@ -2,6 +2,10 @@
 #include "gossip/statements/inquiry.h"
 #include "gossip/policy/policy_facts.h"
 #include "gossip/records/list_id.h"
+#include "node/cmd/cli/hint.h"
+#include "node/cmd/cli/ids.h"
+#include "node/cmd/cli/print.h"
+#include "node/cmd/publish/recall_screen.h"
 #include "node/control/answer.h"
 #include "node/control/requests_objects.h"
 #include "node/control/requests_publish.h"
@@ -9,6 +13,8 @@
 #include "node/cmd/publish/recalling.h"
 #include "node/formats/misp/misp_archive.h"
 #include "node/formats/stix/subject.h"
+#include "node/formats/stix/title.h"
+#include "node/formats/values/observable.h"
 #include "node/formats/values/stixid.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/consent.h"
@@ -69,7 +75,9 @@ static enum err answer_take(void *context, const struct answer *answer) {
     const uint32_t count = recalling->id_count;
     if (own && takes(recalling, answer)) id_add(recalling, answer->item.id);
     if (recalling->id_count == count || recalling->shown_count == SHOWN_MAX) return OK;
-    answer_line(&recalling->shown, answer);
+    buf_put_format(&recalling->shown, "  %s  ", tlp_name(answer->tlp));
+    print_safe(&recalling->shown, bytes_of_text(TITLE_OF(&answer->item)));
+    buf_put_u8(&recalling->shown, '\n');
     recalling->shown_count++;
     return OK;
 }
@@ -143,7 +151,7 @@ static enum outcome query(struct recalling *recalling, const char *text) {
 static enum outcome filtered_confirm(struct recalling *recalling) {
     const uint32_t count = recalling->id_count;
     if (count > recalling->shown_count) buf_put_format(&recalling->shown, "and %" PRIu32 " more\n", count - recalling->shown_count);
-    buf_put_format(&recalling->shown, "%" PRIu32 " object%s would be erased at all readers.\n", count, count == 1 ? "" : "s");
+    buf_put_format(&recalling->shown, "%" PRIu32 " object%s would be erased at all recipients.\n", count, count == 1 ? "" : "s");
     return consent_ask(recalling->client.invocation, bytes_of_buf(&recalling->shown), "Recall for good?");
 }
 
@@ -160,6 +168,28 @@ static void sums_tell(const uint64_t *sums, bool dry, struct bytes id) {
                        (const char *)id.data);
     command_print_buf(&out);
     buf_free(&out);
+}
+
+/* An erasure leaves nothing by which its value could be found. */
+static void sums_show(const struct recalling *recalling, uint64_t objects, bool dry) {
+    const struct invocation *invocation = recalling->client.invocation;
+    const char *value = recalling->filter ? NULL : ids_value_typed(invocation, 0);
+    SCOPED struct buf out = {0};
+    buf_put_text(&out, dry ? "Would recall " : "Recalled ");
+    if (value) print_safe(&out, bytes_of_text(value));
+    if (!value || objects != 1)
+        buf_put_format(&out,
+                       value          ? " (%" PRIu64 " objects)"
+                       : objects == 1 ? "%" PRIu64 " object"
+                                      : "%" PRIu64 " objects",
+                       objects);
+    buf_put_text(&out, dry ? ". Nothing was done.\n" : ".\nTo see who has erased it: comity recall status");
+    if (!dry && !recalling->filter) {
+        buf_put_u8(&out, ' ');
+        hint_word(&out, value && !command_has(invocation, "erasure") ? bytes_of_text(value) : bytes_of_buf(&recalling->last));
+    }
+    if (!dry) buf_put_u8(&out, '\n');
+    command_print_buf(&out);
 }
 
 enum outcome recalling_open(struct client *client, const struct invocation *invocation) {
@@ -228,7 +258,7 @@ static void rest_tell(const struct rest *rest) {
     struct buf out = {0};
     if (rest->parts > 0)
         buf_put_format(&out,
-                       "%" PRIu64 " other part%s of its publication remain%s with the readers: `comity publication recall %s "
+                       "%" PRIu64 " other object%s of its publication remain%s with the recipients: `comity publication recall %s "
                        "--reason TEXT` takes %s too.\n",
                        rest->parts, rest->parts == 1 ? "" : "s", rest->parts == 1 ? "s" : "", rest->publication,
                        rest->parts == 1 ? "it" : "them");
@@ -268,7 +298,10 @@ static enum outcome recall(struct recalling *recalling, const char *reason) {
     document_map(&document, KEY("blocks", sums[0]), KEY("dry_run", dry), KEY("objects", sums[1]),
                  KEY_IF(rest.parts > 0, KEY("parts_remaining", rest.parts)),
                  KEY_IF(rest.parts > 0, KEY("publication", rest.publication)), KEY("versions", sums[2]));
-    if (outcome == OUTCOME_SUCCESS && !invocation->json)
+    terminal_page();
+    if (outcome == OUTCOME_SUCCESS && terminal_present())
+        sums_show(recalling, sums[1], dry);
+    else if (outcome == OUTCOME_SUCCESS && !invocation->json)
         sums_tell(sums, dry,
                   recalling->last.size > 0 && !recalling->filter ? bytes_of_buf(&recalling->last) : bytes_of_text("OBJECT-ID"));
     else if (outcome == OUTCOME_SUCCESS)
@@ -336,6 +369,15 @@ static enum err part_skip(void *context, const struct frame *frame) {
     return OK;
 }
 
+/* Appends a blank, and the value as the node writes it. */
+static void value_text_put(struct buf *out, const char *typed) {
+    struct observable values[OBSERVABLE_CANDIDATES_MAX];
+    struct arena arena = {0};
+    buf_put_u8(out, ' ');
+    if (observable_guess(values, bytes_of_text(typed), &arena) > 0) observable_text(out, values[0]);
+    arena_free(&arena);
+}
+
 static enum outcome status(const struct invocation *invocation) {
     char request[REQUEST_ID_BYTES], made[VALUE_ID_BYTES];
     const char *name = invocation->argument_count == 2 ? invocation->arguments[1] : "", *id = object_id(request, name);
@@ -351,17 +393,24 @@ static enum outcome status(const struct invocation *invocation) {
         if (link_ask(&client.link, &question, &end) != OK || end.err != ERR_NOT_FOUND) derived = NULL;
         client_close(&client);
     }
-    const enum outcome outcome =
-        client_print(invocation, QUESTION(RECALL_STATUS, ask_name, asked_text(derived ? derived : id)), status_words);
+    SCOPED struct buf asked = {0};
+    buf_put_text(&asked, derived ? derived : id);
+    if (derived) value_text_put(&asked, name);
+    buf_put_u8(&asked, 0);
+    if (asked.failed) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
+    const char *text = (const char *)asked.data;
+    const enum outcome outcome = terminal_present() && !command_has(invocation, "details")
+                                     ? recall_screen(invocation, text, name)
+                                     : client_print(invocation, QUESTION(RECALL_STATUS, ask_name, asked_text(text)), status_words);
     if (outcome != OUTCOME_NOT_FOUND || !derived) return outcome;
     return command_fail(invocation, outcome,
-                        "a value finds what was published from a list, a table or --value. For a STIX or MISP object, give the "
-                        "whole id that `comity recall` printed");
+                        "after an erasure, or a recall of hundreds of objects at once, a STIX or MISP object needs its whole id; "
+                        "`comity publication list` has the recalled publications");
 }
 
 enum outcome recalling_reason(const struct invocation *invocation) {
     const char *reason = command_value(invocation, "reason");
-    if (!reason || !*reason) return command_usage(invocation, "give a reason: --reason TEXT; it goes to the readers");
+    if (!reason || !*reason) return command_usage(invocation, "give a reason: --reason TEXT; it goes to the recipients");
     if (!pack_utf8_valid(bytes_of_text(reason)) || strlen(reason) > RECALL_REASON_BYTES_MAX)
         return command_usage(invocation, "--reason: at most %d bytes of UTF-8", RECALL_REASON_BYTES_MAX);
     return OUTCOME_SUCCESS;
@@ -396,10 +445,11 @@ static enum outcome run(const struct invocation *invocation) {
 
 static const struct command_option options[] = {
     {"filter", "FILTER", "all own objects that match, such as 'type = indicator and label = test'; see comity-filter(7)"},
-    {"reason", "TEXT", "the reason; sealed to the readers, like the objects"},
+    {"reason", "TEXT", "the reason, which only the recipients can read"},
     {"erasure", NULL, "state that the law requires the recall: a duty to erase, not a mistake"},
     {"dry-run", NULL, "count the objects that would be recalled, and change nothing; `comity feed --filter` shows objects"},
     CONSENT_OPTION(NULL),
+    {"details", NULL, "at a terminal, show the receipt of each node, with exact times", "status"},
     {0},
 };
 
@@ -420,22 +470,22 @@ const struct command cmd_recall = {
     .name = "recall",
     .examples = examples,
     .forms = forms,
-    .summary = "recall objects that this agency published, and see which readers complied",
+    .summary = "recall objects that this agency published, and see who has erased them",
     .details =
         "Every version of the object is recalled. A request for information that this agency sent is recalled in the same way.\n"
         "With --filter, a person at a terminal sees the objects first, and is asked.\n"
-        "A report is one object: its parts remain, and `comity publication recall` takes them too.\n"
+        "A report is one object: the objects that it lists remain, and `comity publication recall` takes them too.\n"
         "A node that receives the recall stops showing the object (withdrawn), and soon afterwards removes it from all its files\n"
-        "(erased). Each reader's node replies with a signed receipt. Any node of the publishing agency that has the object\n"
+        "(erased). Each recipient's node replies with a signed receipt. Any node of the publishing agency that has the object\n"
         "can recall it.\n"
-        "`status` lists the readers: which withdrew the object, which erased it, when they did, and which were not reached.\n"
-        "A recall is complete when every reader has confirmed it. One that cannot answer leaves it unconfirmed.\n"
-        "It also takes a recalled value that was published from a list, a table or --value.\n"
-        "Without an id it lists the oldest recalls for which the node still waits, each with its reason, time and readers.\n"
+        "`status` lists the recipients: which withdrew the object, which erased it, when they did, and which were not reached.\n"
+        "A recall is complete when every recipient has confirmed it. One that cannot answer leaves it unconfirmed.\n"
+        "It also takes a recalled value.\n"
+        "Without an id it lists the oldest recalls for which the node still waits, each with its reason, time and recipients.\n"
         "\n"
         "Exit 0 when the recall is on this node's disk, 1 when there is no such object, 3 when the object is another agency's.\n"
         "The node completes a recall even if the command is interrupted, or the node itself stops. A recall cannot remove\n"
-        "copies that a reader has made.",
+        "copies that a recipient has made.",
     .prints_json = true,
     .options = options,
     .run = run,

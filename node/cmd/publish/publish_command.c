@@ -205,7 +205,7 @@ static const struct command_option options_known[] = {
     {"strict", NULL,
      "refuse STIX objects that violate the standard for their type; by default they pass unchanged and are counted"},
     {"dry-run", NULL, "show what each recipient would get, keep and lose, and what is refused by which rule; change nothing"},
-    {"verbose", NULL, "list all refusals, not just 20"},
+    {"verbose", NULL, "print a line for each refusal, with its place in the file"},
     {"quiet", NULL, "print no progress and no notes"},
     {0},
 };

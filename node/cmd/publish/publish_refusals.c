@@ -3,6 +3,8 @@
 #include "node/cmd/publish/publish_report.h"
 
 #include "node/base/log.h"
+#include "node/cmd/cli/cmd.h"
+#include "node/cmd/cli/terminal.h"
 #include "node/cmd/publish/input_format.h"
 #include "node/formats/json/document.h"
 #include "node/formats/json/document_map.h"
@@ -16,6 +18,11 @@
 
 const char *publish_path_of(const struct work *work, const struct intake_place *place) {
     return work->folder ? misp_folder_path(work->folder, place->source) : work->path;
+}
+
+const char *publish_value_typed(const struct work *work, const struct intake_place *place) {
+    const bool listed = work->invocation->command == &cmd_publish || work->invocation->command == &cmd_lint;
+    return listed && place->line > 0 ? command_value_at(work->invocation, "value", place->line - 1) : NULL;
 }
 
 static const struct {
@@ -57,12 +64,13 @@ static void verdict_text(struct work *work, const struct publish_verdict *verdic
     }
     progress_end(&work->progress);
     work->listed++;
-    log_escape(safe, sizeof safe, bytes_of_text(publish_path_of(work, place)));
-    buf_put_format(out, "%s: %s", states[verdict->state].words, intake_line_text(line, place));
-    if (place->column > 0) buf_put_format(out, ", column %" PRIu64, place->column);
-    buf_put_format(out, " (byte %" PRIu64 ") of %s", place->byte_offset, safe);
+    const char *typed = publish_value_typed(work, place);
+    log_escape(safe, sizeof safe, bytes_of_text(typed ? typed : publish_path_of(work, place)));
+    buf_put_format(out, "%s: %s", states[verdict->state].words, typed ? safe : intake_line_text(line, place));
+    if (!typed && place->column > 0) buf_put_format(out, ", column %" PRIu64, place->column);
+    if (!typed) buf_put_format(out, " (byte %" PRIu64 ") of %s", place->byte_offset, safe);
     if (id.size > 0) {
-        log_escape(safe, sizeof safe, id);
+        log_escape(safe, sizeof safe, terminal_present() && verdict->item ? bytes_of_text(TITLE_OF(verdict->item)) : id);
         buf_put_format(out, ", %s", safe);
     }
     log_escape(safe, sizeof safe, reason);
@@ -76,7 +84,7 @@ static void verdict_text(struct work *work, const struct publish_verdict *verdic
 }
 
 void publish_verdict_put(struct work *work, const struct publish_verdict *verdict) {
-    (work->invocation->json ? verdict_json : verdict_text)(work, verdict);
+    (work->invocation->json ? verdict_json : publish_screen_wanted(work) ? publish_screen_add : verdict_text)(work, verdict);
 }
 
 void publish_note(struct work *work, const struct intake_place *place, const char *text) {

@@ -275,17 +275,16 @@ static const char *torn_words(const struct publish_send *send) {
                        : " Nothing was published: a report goes whole or not at all.\n";
 }
 
-static void dry_end_text(const struct work *work, struct buf *out) {
+static void dry_counts_text(const struct work *work, struct buf *out) {
     const struct publish_send *send = &work->send;
     const uint64_t known = send->counts.known - work->recalled.count;
-    publish_rehearsal_text(work, out);
     buf_put_format(out, "%" PRIu64 " may go, ", send->counts.accepted);
     if (known > 0) buf_put_format(out, "%" PRIu64 " known already, ", known);
     buf_put_format(out, "%" PRIu64 " refused (%s).%s", send->counts.refused + send->unread, intake_format_name(send->format),
                    send->torn ? torn_words(send) : " Nothing was published.\n");
 }
 
-static void end_text(const struct work *work, struct buf *out) {
+static void counts_text(const struct work *work, struct buf *out) {
     const struct publish_send *send = &work->send;
     const struct publish_part *part = work->task->part;
     const uint64_t taken = send->counts.accepted + send->counts.known, refused = send->counts.refused + send->unread;
@@ -300,6 +299,12 @@ static void end_text(const struct work *work, struct buf *out) {
         buf_put_text(out, " Nothing was published.\n");
     else if (send->committed && !part)
         buf_put_format(out, " On disk; cursor %" PRIu64 ".\n", send->counts.cursor);
+}
+
+/* What has not gone as the counts suggest. */
+static void caveats_text(const struct work *work, struct buf *out) {
+    const struct publish_send *send = &work->send;
+    const struct publish_part *part = work->task->part;
     if (send->committed && !part && send->counts.accepted > 0)
         links_awaited_text(out, work->invocation, bytes_of_buf(&send->audience), work->task->request->tlp >= TLP_AMBER_STRICT);
     if (send->cover.left_out > 0 && !send->torn)
@@ -313,11 +318,15 @@ static void end_text(const struct work *work, struct buf *out) {
                        send->committed ? ": correct it and publish again, which creates no duplicates" : "");
 }
 
-static void report_text(const struct work *work) {
+static void report_text(struct work *work) {
     const struct publish_send *send = &work->send;
     const struct publish_part *part = work->task->part;
     const bool none = !part && !send->cut && send->counts.accepted + send->counts.known + send->counts.refused == 0;
+    /* A publication that has failed midway needs its counts. */
+    const bool screen = publish_screen_wanted(work) && (send->committed || send->dry);
     SCOPED struct buf out = {0};
+    if (screen) publish_screen_answer(work, &out);
+    publish_screen_sums(work, &out);
     if (work->left_out > 0) buf_put_format(&out, "... and %" PRIu64 " more refusals; --verbose lists all\n", work->left_out);
     if (work->task->talk && (part || !marking_talk_asks(work->invocation, work->task->path)))
         marking_questions_text(&work->task->talk->questions, &out);
@@ -329,8 +338,9 @@ static void report_text(const struct work *work) {
     if (work->folder && misp_folder_unchanged(work->folder) > 0)
         buf_put_format(&out, "%" PRIu64 " events of the feed did not change since they were published last.\n",
                        misp_folder_unchanged(work->folder));
-    if (!part) labels_text(send, &out);
-    if (!part) audience_text(&out, bytes_of_buf(&send->audience), work->task->request);
+    if (!part && !screen) labels_text(send, &out);
+    if (!part && !screen) audience_text(&out, bytes_of_buf(&send->audience), work->task->request);
+    if (screen && send->counts.accepted > 0) audience_remarks(&out, bytes_of_buf(&send->audience), work->task->request);
     document_each(bytes_of_buf(&work->omitted), "left_out", omitted_text, &out);
     if (none && !work->victims && send->unread > 0) input_format_prose(&out, send->format);
     still_recalled_text(&work->recalled, &out);
@@ -341,11 +351,14 @@ static void report_text(const struct work *work) {
         buf_put_format(&out, "Nothing of %s goes: %s.\n", work->path, work->idle);
     else if (none && !work->folder && send->unread + send->losses.outdated + send->losses.drafts == 0)
         buf_put_format(&out, "%s contains nothing to publish: is it the right file, and complete?\n", work->path);
-    (send->dry ? dry_end_text : end_text)(work, &out);
+    if (send->dry) publish_rehearsal_text(work, &out);
+    if (!screen) (send->dry ? dry_counts_text : counts_text)(work, &out);
+    if (!send->dry) caveats_text(work, &out);
+    if (screen) publish_screen_undo(work, &out);
     command_print_buf(&out);
 }
 
-void publish_report(const struct work *work, enum outcome outcome) {
+void publish_report(struct work *work, enum outcome outcome) {
     struct publish_part *part = work->task->part;
     if (part) {
         part->cut_short = outcome == OUTCOME_SUCCESS && work->send.cut && part->lines > 1;
@@ -359,7 +372,7 @@ void publish_report(const struct work *work, enum outcome outcome) {
         buf_free(&out);
         return;
     }
-    (work->invocation->json ? report_json : report_text)(work);
+    work->invocation->json ? report_json(work) : report_text(work);
 }
 
 void publish_report_layout(void *context, const struct table *table) {

@@ -7,6 +7,7 @@
 #include "node/cmd/publish/edition.h"
 #include "node/cmd/publish/neverblock_warning.h"
 #include "node/cmd/publish/misp_folder.h"
+#include "node/cmd/publish/publish_screen.h"
 #include "node/cmd/publish/still_recalled.h"
 #include "node/cmd/publish/table_options.h"
 #include "node/base/progress.h"
@@ -27,6 +28,7 @@ struct work {
        being built */
     struct buf refusals;
     uint64_t listed, left_out;
+    struct publish_screen screen;
     bool victims;                   /* a row was refused as a victim's */
     struct buf notes;               /* as comma-separated JSON strings */
     uint64_t bytes_read, bytes_all; /* progress through the input; bytes_all is 0 if its size is unknown */
@@ -55,7 +57,7 @@ struct work {
 };
 
 /* Prints the publication's report. `outcome`: of all steps so far. */
-void publish_report(const struct work *work, enum outcome outcome);
+void publish_report(struct work *work, enum outcome outcome);
 void publish_report_progress(struct work *work); /* call while the input is being read; prints the progress at intervals */
 /* A callback for struct intake_options, with which `comity lint` reports how each column of a table is read. */
 void publish_report_layout(void *context, const struct table *table);
@@ -69,6 +71,8 @@ void publish_report_corrected(struct publish_send *send, const struct intake_pla
 /* publish_refusals.c */
 /* The file in which a place is: answers come later than their objects were read. */
 const char *publish_path_of(const struct work *work, const struct intake_place *place);
+/* The --value that a place stands for; null: the input is a file. */
+const char *publish_value_typed(const struct work *work, const struct intake_place *place);
 /* Reports an object that is refused or, in a dry run, any object. */
 void publish_verdict_put(struct work *work, const struct publish_verdict *verdict);
 /* Append what a dry run would do at each agency. */

@@ -1,6 +1,7 @@
 /* comity feed, comity get: objects in the order of their arrival, or by their id. */
 #include "gossip/records/label.h"
 #include "gossip/policy/policy_facts.h"
+#include "node/cmd/cli/terminal.h"
 #include "node/control/requests_objects.h"
 #include "node/control/status_told.h"
 #include "node/cmd/cli/client_objects.h"
@@ -66,8 +67,10 @@ static enum outcome feed_print(const struct invocation *invocation) {
     struct ask_feed ask;
     uint64_t count = 0;
     enum outcome outcome = feed_read(invocation, &ask);
-    return outcome == OUTCOME_SUCCESS ? client_objects(invocation, QUESTION_OF(FEED, ask_feed, &ask), answer_line_marked, &count, 1)
-                                      : outcome;
+    if (outcome == OUTCOME_SUCCESS)
+        outcome = client_objects(invocation, QUESTION_OF(FEED, ask_feed, &ask), answer_line_marked, &count, 1);
+    if (outcome == OUTCOME_SUCCESS && count == 0 && terminal_present()) command_print(bytes_of_text("No objects.\n"));
+    return outcome;
 }
 
 /* The file appears only at a good end. A subscription would by then have moved past lines that a failure drops. */
@@ -97,6 +100,7 @@ static enum outcome get_run(const struct invocation *invocation) {
     const char *path = command_value(invocation, "out");
     if (path) return file_parts_save(invocation, FILE_STORED, invocation->arguments[0], command_value(invocation, "from"), path);
     uint64_t count = 0;
+    terminal_data();
     const struct ask_get ask = {asked_text(invocation->arguments[0]), asked_text(command_value(invocation, "from"))};
     enum outcome outcome = client_objects(invocation, QUESTION_OF(GET, ask_get, &ask), get_words, &count, 1);
     return outcome != OUTCOME_SUCCESS || count > 0 ? outcome : recall_notice_unreadable(invocation, invocation->arguments[0]);
@@ -137,8 +141,9 @@ const struct command cmd_feed = {
     .examples = feed_examples,
     .forms = feed_forms,
     .summary = "print objects in the order of their arrival, one per line",
-    .details = "Each line has these tab-separated fields: cursor, author, label, object. The command ends at the newest object\n"
-               "unless --follow is given.\n"
+    .details = "A terminal shows each object's title, and `comity get ID` prints the whole object. In a pipe, each line has these\n"
+               "tab-separated fields: cursor, author, label, object. The command ends at the newest object unless --follow is\n"
+               "given.\n"
                "\n"
                "With --subscription or --withdrawn a line may also report a withdrawal: cursor, author, label, \"withdrawn ID\n"
                "(cause)\". In JSON this is {\"withdrawn\": ID, \"cause\": ..., \"cursor\": ..., \"gone\": ...}. To resume, use "

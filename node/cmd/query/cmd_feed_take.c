@@ -178,6 +178,7 @@ static void reset_tell(struct feeding *feeding) {
 }
 
 static enum outcome page(struct feeding *feeding, bool follow) {
+    terminal_data();
     struct fetch_end *end = &feeding->end;
     feeding->ask.limit = feeding->left < PAGE_LINES ? feeding->left : PAGE_LINES;
     feeding->ask.at = end->at;

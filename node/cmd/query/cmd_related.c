@@ -106,6 +106,7 @@ static enum outcome show(const struct invocation *invocation, struct related_loo
     enum outcome outcome = OUTCOME_SUCCESS;
     size_t count;
     uint32_t *list = related_list(&look->related, false, command_has(invocation, "all") ? RELATED_FOLLOWED : RELATED_SHOWN, &count);
+    if (command_has(invocation, "svg")) terminal_data();
     if (!command_has(invocation, "svg")) terminal_table("strength 8, value 40, linked through");
     if (command_has(invocation, "svg")) related_svg(&out, &look->related, start, list, count);
     for (size_t i = 0; i < count && outcome == OUTCOME_SUCCESS && !command_has(invocation, "svg"); i++) {

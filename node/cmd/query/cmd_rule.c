@@ -1,6 +1,7 @@
 /* comity rule: lists detection rules, and releases those of partners for this agency's sensors. */
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/print.h"
+#include "node/cmd/cli/terminal.h"
 #include "node/cmd/query/rule_list.h"
 #include "node/control/answer.h"
 #include "node/control/requests_objects.h"
@@ -134,6 +135,7 @@ static enum err pattern_take(void *context, const struct answer *answer) {
 }
 
 static enum err show_words(struct buf *out, struct bytes document) {
+    terminal_data();
     print_facts(out, document, "rule: id, name, from: author, language, label, state, never-block: never_block");
     buf_put_u8(out, '\n');
     /* Nothing that a sensor would read may be hidden from the person who decides. */

@@ -67,7 +67,10 @@ static enum err object_show(void *context, const struct answer *answer) {
     buf_put_u64(&search->texts.shown, answer->cursor);
     if (search->sum) search_sum_add(search->sum, answer);
     if (json && search->sum) return OK;
-    (json ? answer_json : answer_block)(json ? &search->out : &search->objects, answer);
+    if (search_screen_wanted(search->client.invocation))
+        search_screen_add(&search->texts.screen, answer, search->texts.value, bytes_of(NULL, 0));
+    else
+        (json ? answer_json : answer_block)(json ? &search->out : &search->objects, answer);
     command_print_buf(&search->out);
     return OK;
 }
@@ -80,7 +83,10 @@ static enum err inner_show(void *context, const struct answer *answer) {
     if (search_texts_shown(&search->texts, answer->cursor, search->texts.indexed)) return OK;
     buf_put_u64(&search->texts.shown, answer->cursor);
     search->inside++;
-    (search->client.invocation->json ? answer_json : answer_block)(&search->out, answer);
+    if (search_screen_wanted(search->client.invocation))
+        search_screen_add(&search->texts.screen, answer, search->texts.value, bytes_of(NULL, 0));
+    else
+        (search->client.invocation->json ? answer_json : answer_block)(&search->out, answer);
     command_print_buf(&search->out);
     return buf_result(&search->texts.shown);
 }
@@ -103,7 +109,7 @@ static enum outcome count_ask(struct search *search, uint64_t *count) {
 static enum outcome texts_one(struct search *search, const char *value, uint64_t count) {
     const struct invocation *invocation = search->client.invocation;
     struct search_texts *texts = &search->texts;
-    texts->client = &search->client, texts->value = value;
+    texts->client = &search->client;
     texts->others = search->others;
     texts->read_objects = command_has(invocation, "texts") || search_texts_wanted(value);
     enum outcome outcome = search_texts_run(texts);
@@ -114,6 +120,10 @@ static enum outcome texts_one(struct search *search, const char *value, uint64_t
     if (!invocation->json && search->client.incomplete) {
         if (count > 0) buf_put_format(&search->out, "%" PRIu64 " found, but ", count);
         buf_put_text(&search->out, "not everything could be read\n");
+        command_print_buf(&search->out);
+    } else if (search_screen_wanted(invocation)) {
+        if (texts->namesakes > 0 && !found) buf_put_text(&search->out, "Found only with another date of birth.\n");
+        if (!search->more && count == 0) buf_put(&search->out, bytes_of_buf(&texts->words));
         command_print_buf(&search->out);
     } else if (!invocation->json) {
         if (!search->more) buf_put(&search->out, bytes_of_buf(&texts->words));
@@ -152,6 +162,7 @@ static enum outcome search_one(struct search *search, const char *value) {
     struct told_verdict told;
     struct observable candidates[OBSERVABLE_CANDIDATES_MAX];
     bool explain = command_has(invocation, "explain");
+    search->texts.value = value;
     if (within_mistyped(bytes_of_text(value))) return command_usage(invocation, "invalid search: " WITHIN_MISTYPED);
     if (!search_pack(search, bytes_of_text(value)))
         return command_usage(invocation, "invalid search: the value is empty, or longer than %d bytes", ITEM_VALUE_BYTES_MAX);
@@ -180,6 +191,8 @@ static enum outcome search_one(struct search *search, const char *value) {
     if (outcome != OUTCOME_SUCCESS) return outcome;
     if (search->sum && invocation->json)
         search_sum_json(search->sum, &search->out);
+    else if (search->sum && search_screen_wanted(invocation))
+        search->texts.screen.headed = search_sum_brief(search->sum, value, &search->out);
     else if (search->sum)
         search_sum_put(search->sum, explain, &search->out);
     buf_put(&search->out, bytes_of_buf(&search->objects));
@@ -251,7 +264,8 @@ static enum outcome search_each(struct search *search, const char *argument) {
         const char *value = (const char *)values.data + at;
         next = at + strlen(value) + 1;
         search->more = next < values.size;
-        if ((at > 0 || search->more) && !search->client.invocation->json)
+        if (at > 0 && search_screen_wanted(search->client.invocation)) command_print(bytes_of_text("\n"));
+        if ((at > 0 || search->more) && !search->client.invocation->json && !search_screen_wanted(search->client.invocation))
             buf_put_format(&search->out, "%s== %s\n", at > 0 ? "\n" : "", value);
         pack_write_str(&search->asked.values, bytes_of_text(value));
         search->asked.count++;
@@ -323,6 +337,7 @@ static enum outcome run(const struct invocation *invocation) {
 static const struct command_option options[] = {
     REASON_OPTION,
     {"explain", NULL, "show how the score is calculated, term by term; with --json, print this instead of the objects"},
+    {"details", NULL, "at a terminal, show each object in full, as a pipe gets it"},
     {"texts", NULL,
      "also search the texts of all objects for URLs at a host or in a network, an address or a number; always done for names and "
      "other words"},

@@ -4,10 +4,14 @@
 #include "node/base/log.h"
 #include "node/cmd/cli/client.h"
 #include "node/cmd/cli/cmd.h"
+#include "node/cmd/cli/print.h"
+#include "node/cmd/cli/terminal.h"
 #include "node/formats/json/document.h"
 #include "node/formats/text/when.h"
 
 #include <inttypes.h>
+
+#define COUNTING "Objects that arrived before the node started are still being counted.\n"
 
 static void source_words(void *context, struct bytes row) {
     struct buf *out = context;
@@ -44,8 +48,7 @@ static enum err words(struct buf *out, struct bytes document) {
                    " were published, %" PRIu64 " before\n",
                    document_number(document, "now"), document_number(document, "hours"), document_number(document, "before"),
                    document_number(document, "own_now"), document_number(document, "own_before"));
-    if (document_flag(document, "counting"))
-        buf_put_text(out, "Objects that arrived before the node started are still being counted.\n");
+    if (document_flag(document, "counting")) buf_put_text(out, COUNTING);
     document_each(document, "sources", source_words, out);
     document_each(document, "concerns", concern_words, &concerns);
     buf_put(out, bytes_of_buf(&concerns));
@@ -54,12 +57,42 @@ static enum err words(struct buf *out, struct bytes document) {
     return buf_result(out);
 }
 
+static void source_take(void *rows, struct bytes row) {
+    const struct bytes agency = document_string(row, "agency");
+    if (document_number(row, "now") == 0) return;
+    document_row((struct document_rows *)rows, KEY("from", agency.size > 0 ? agency : bytes_of_text("(others)")),
+                 KEY("kind", document_string(row, "kind")), KEY("objects", document_number(row, "now")),
+                 KEY("before", document_number(row, "before")));
+}
+
+static enum err screen_words(struct buf *out, struct bytes document) {
+    struct document_rows rows = {0};
+    SCOPED struct buf table = {0};
+    const uint64_t arrived = document_number(document, "now");
+    buf_put_format(out,
+                   "In the last %" PRIu64 " hours, %" PRIu64 " object%s arrived (before: %" PRIu64
+                   "), and this agency published %" PRIu64 " (before: %" PRIu64 ").\n",
+                   document_number(document, "hours"), arrived, arrived == 1 ? "" : "s", document_number(document, "before"),
+                   document_number(document, "own_now"), document_number(document, "own_before"));
+    if (document_flag(document, "counting")) buf_put_text(out, COUNTING);
+    if (document_count(document, "concerns") > 0) buf_put_u8(out, '\n');
+    print_table(out, document, "concerns", "concerns this agency: value, from: agency, on the list: list, seen here: seen", NULL);
+    if (document_number(document, "concerns_more") > 0)
+        buf_put_format(out, "and %" PRIu64 " more\n", document_number(document, "concerns_more"));
+    document_each(document, "sources", source_take, &rows);
+    document_map(&table, KEY("rows", &rows));
+    if (rows.count > 0) buf_put_u8(out, '\n');
+    print_table(out, bytes_of_buf(&table), "rows", "from, kind, objects, before", NULL);
+    buf_free(&rows.values);
+    return table.failed ? ERR_MEMORY : buf_result(out);
+}
+
 static enum outcome run(const struct invocation *invocation) {
     const char *text = command_value(invocation, "hours");
     uint64_t hours = 24;
     if (text && (!when_units_parse(&hours, bytes_of_text(text), 3600 * 1000, 168) || hours < 24))
         return command_usage(invocation, "--hours %s: give 24 to 168", text);
-    return client_print(invocation, QUESTION(TODAY, ask_number, hours), words);
+    return client_print(invocation, QUESTION(TODAY, ask_number, hours), terminal_present() ? screen_words : words);
 }
 
 static const struct command_option options[] = {
@@ -83,7 +116,7 @@ const struct command cmd_today = {
         "in a group, or a host or mail address below one of these. It also does if its value appeared earlier in this agency's\n"
         "own logs (`comity observed`).\n"
         "The node updates these figures as objects arrive and are withdrawn, so the answer is immediate. Counting starts with\n"
-        "the first query, from this command or from the console. `comity matter` lists the open matters.",
+        "the first query, from this command or from the console. `comity inbox` shows what waits.",
     .prints_json = true,
     .options = options,
     .run = run,

@@ -2,6 +2,8 @@
 #include "gossip/codec/pack.h"
 #include "node/cmd/cli/client.h"
 #include "node/cmd/cli/cmd.h"
+#include "node/cmd/cli/ids.h"
+#include "node/cmd/cli/terminal.h"
 #include "node/formats/json/document.h"
 #include "node/base/log.h"
 #include "node/control/requests_objects.h"
@@ -39,6 +41,7 @@ static void sent_put(struct buf *out, struct bytes decision, struct bytes to, bo
 struct telling {
     struct buf *out;
     struct bytes to;
+    struct bytes name; /* of the object, for a terminal's short answer; empty: all inputs are shown */
 };
 
 static void input_put(void *context, struct bytes input) {
@@ -50,10 +53,25 @@ static void input_put(void *context, struct bytes input) {
     buf_put_text(out, "\n");
 }
 
-static void decision_put(void *context, struct bytes decision) {
-    const struct telling *telling = context;
+static void answer_put(const struct telling *telling, struct bytes decision, bool allow) {
     struct buf *out = telling->out;
-    const bool allow = document_flag(decision, "allow");
+    buf_put_text(out, allow ? "Yes: " : "No: ");
+    put_safe(out, telling->name);
+    buf_put_text(out, " (");
+    put_safe(out, document_string(decision, "label"));
+    buf_put_text(out, ", from ");
+    put_safe(out, document_string(decision, "author"));
+    buf_put_text(out, allow ? ") may go to " : ") may NOT go to ");
+    put_safe(out, telling->to);
+    buf_put_text(out, ".\n  ");
+    put_safe(out, document_string(decision, "reason"));
+    buf_put_text(out, " [");
+    put_safe(out, document_string(decision, "rule"));
+    buf_put_text(out, "]\n");
+}
+
+static void inputs_put(struct telling *telling, struct bytes decision, bool allow) {
+    struct buf *out = telling->out;
     put_safe(out, document_string(decision, "label"));
     buf_put_text(out, " of ");
     put_safe(out, document_string(decision, "author"));
@@ -64,7 +82,14 @@ static void decision_put(void *context, struct bytes decision) {
     buf_put_text(out, "\n  reason  ");
     put_safe(out, document_string(decision, "reason"));
     buf_put_text(out, "\n  inputs\n");
-    document_each(decision, "inputs", input_put, context);
+    document_each(decision, "inputs", input_put, telling);
+}
+
+static void decision_put(void *context, struct bytes decision) {
+    struct telling *telling = context;
+    struct buf *out = telling->out;
+    const bool allow = document_flag(decision, "allow");
+    telling->name.size > 0 ? answer_put(telling, decision, allow) : inputs_put(telling, decision, allow);
     sent_put(out, decision, telling->to, allow);
     if (document_string(decision, "sent_known_at").size == 0) return;
     buf_put_text(out, "This node does not know whether it was sent there: ask this agency's node ");
@@ -82,18 +107,32 @@ static enum err text_put(struct buf *out, struct bytes document) {
     return buf_result(out);
 }
 
+static enum outcome answer_print(const struct invocation *invocation, const struct link_question *question) {
+    SCOPED struct buf document = {0}, out = {0};
+    const char *value = ids_value_typed(invocation, 0);
+    const enum outcome outcome = client_fetch(invocation, question, &document);
+    struct telling telling = {&out, document_string(bytes_of_buf(&document), "to"),
+                              bytes_of_text(value ? value : invocation->arguments[0])};
+    document_each(bytes_of_buf(&document), "decisions", decision_put, &telling);
+    command_print_buf(&out);
+    return outcome;
+}
+
 static enum outcome run(const struct invocation *invocation) {
     for (size_t i = 0; i < 2; i++)
         if (!pack_utf8_valid(bytes_of_text(invocation->arguments[i])))
             return command_usage(invocation, "'%s' is not UTF-8", invocation->arguments[i]);
-    enum outcome outcome = client_print(
-        invocation, QUESTION(WHY, ask_why, asked_text(invocation->arguments[0]), asked_text(invocation->arguments[1])), text_put);
+    const struct link_question *question =
+        QUESTION(WHY, ask_why, asked_text(invocation->arguments[0]), asked_text(invocation->arguments[1]));
+    const bool brief = terminal_present() && !command_has(invocation, "details");
+    const enum outcome outcome = brief ? answer_print(invocation, question) : client_print(invocation, question, text_put);
     if (outcome == OUTCOME_SUCCESS) client_policy_note(invocation);
     return outcome;
 }
 
 static const struct command_option options[] = {
     REASON_OPTION,
+    {"details", NULL, "at a terminal, also show the facts from which the rule decides"},
     {0},
 };
 

@@ -3,6 +3,8 @@
 
 #include "node/base/clock.h"
 #include "node/cmd/cli/human.h"
+#include "node/cmd/cli/print.h"
+#include "node/cmd/cli/terminal.h"
 #include "node/formats/json/document.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
@@ -82,19 +84,23 @@ static void authors_put(const struct search_sum *sum, struct buf *out) {
     buf_put_text(out, "\n");
 }
 
-static void verdict_put(const struct value_verdict *verdict, bool explain, struct buf *out) {
-    const enum verdict_word word = verdict_word_of(verdict->reason);
-    buf_put_format(out, "%-13s%s: ", "may block", word == VERDICT_BLOCK ? "yes" : "no");
-    value_verdict_why(out, verdict);
-    buf_put_format(out, "\n%-13s%s\n", "verdict", verdict_word_text(word));
+/* The verdict gives only the strongest reason. These are the weaker reasons that other reports of the value yield: all of them with
+   --explain, and otherwise only those that call the value harmless. */
+static void others_put(const struct value_verdict *verdict, bool explain, struct buf *out) {
     if (verdict->lacking[0]) buf_put_format(out, "%-13snot in every firewall's list: %s\n", "but", verdict->lacking);
-    /* The verdict gives only the strongest reason. Also list the weaker reasons that other reports of the value yield: all of them
-       with --explain, and otherwise only those that call the value harmless. */
     for (int other = (int)verdict->reason - 1; other > VERDICT_MENTIONED; other--) {
         const enum verdict_reason reason = (enum verdict_reason)other;
         if ((verdict->reasons >> other & 1) && (explain || verdict_word_of(reason) == VERDICT_HARMLESS))
             buf_put_format(out, "  of another report: %s\n", verdict_reason_text(reason));
     }
+}
+
+static void verdict_put(const struct value_verdict *verdict, bool explain, struct buf *out) {
+    const enum verdict_word word = verdict_word_of(verdict->reason);
+    buf_put_format(out, "%-13s%s: ", "may block", word == VERDICT_BLOCK ? "yes" : "no");
+    value_verdict_why(out, verdict);
+    buf_put_format(out, "\n%-13s%s\n", "verdict", verdict_word_text(word));
+    others_put(verdict, explain, out);
 }
 
 struct objecting {
@@ -128,8 +134,35 @@ static uint64_t objections_put(const struct search_sum *sum, struct buf *out) {
     return objecting.count;
 }
 
+static void sightings_put(const struct search_sum *sum, struct buf *out) {
+    char count[HUMAN_BYTES];
+    human_count(count, sum->seen_times);
+    if (sum->seen_times > 0)
+        buf_put_format(out, "%-13s%s times, by %" PRIu64 " agenc%s\n", "seen", count, sum->of.score.seen,
+                       sum->of.score.seen == 1 ? "y" : "ies");
+    if (sum->of.score.harmless > 0)
+        buf_put_format(out, "%-13sfor %" PRIu64 " agenc%s\n", "false alarm", sum->of.score.harmless,
+                       sum->of.score.harmless == 1 ? "y" : "ies");
+}
+
+bool search_sum_brief(struct search_sum *sum, const char *value, struct buf *out) {
+    const enum verdict_word word = verdict_word_of(sum->verdict.reason);
+    score_end(&sum->of.score);
+    if (sum->of.score.count == 0) return false;
+    print_safe(out, bytes_of_text(value));
+    buf_put_text(out, ": ");
+    terminal_cell(out, word == VERDICT_BLOCK ? "BLOCK" : verdict_word_text(word));
+    buf_put_format(out, ", score %u of 100 (", sum->of.score.points);
+    value_verdict_why(out, &sum->verdict);
+    buf_put_text(out, ")\n");
+    others_put(&sum->verdict, false, out);
+    sightings_put(sum, out);
+    (void)objections_put(sum, out);
+    return true;
+}
+
 void search_sum_put(struct search_sum *sum, bool explain, struct buf *out) {
-    char first[MOMENT_TEXT_BYTES], last[MOMENT_TEXT_BYTES], count[HUMAN_BYTES];
+    char first[MOMENT_TEXT_BYTES], last[MOMENT_TEXT_BYTES];
     score_end(&sum->of.score);
     if (sum->of.score.count == 0) return;
     authors_put(sum, out);
@@ -138,13 +171,7 @@ void search_sum_put(struct search_sum *sum, bool explain, struct buf *out) {
     buf_put_format(out, "%-13s%s", "reported", first);
     if (sum->last_ms != sum->first_ms) buf_put_format(out, " to %s", last);
     buf_put_format(out, "\n%-13s%s\n", "label", tlp_name(sum->tlp));
-    human_count(count, sum->seen_times);
-    if (sum->seen_times > 0)
-        buf_put_format(out, "%-13s%s times, by %" PRIu64 " agenc%s\n", "seen", count, sum->of.score.seen,
-                       sum->of.score.seen == 1 ? "y" : "ies");
-    if (sum->of.score.harmless > 0)
-        buf_put_format(out, "%-13sfor %" PRIu64 " agenc%s\n", "false alarm", sum->of.score.harmless,
-                       sum->of.score.harmless == 1 ? "y" : "ies");
+    sightings_put(sum, out);
     verdict_put(&sum->verdict, explain, out);
     (void)objections_put(sum, out);
     if (explain) {

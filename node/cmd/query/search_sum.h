@@ -23,6 +23,8 @@ void search_sum_add(struct search_sum *sum, const struct answer *answer);
 /* Appends the summary of the value searched for, which is printed before its objects; with `explain`, also the terms of the formula
    for its score. */
 void search_sum_put(struct search_sum *sum, bool explain, struct buf *out);
+/* The same in few lines, the verdict first. False: no object reports the value, and nothing was appended. */
+bool search_sum_brief(struct search_sum *sum, const char *value, struct buf *out);
 /* Appends the value's score and the terms of its formula, as one JSON object on a line. */
 void search_sum_json(struct search_sum *sum, struct buf *out);
 

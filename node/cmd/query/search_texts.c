@@ -1,6 +1,7 @@
 #include "node/cmd/query/search_texts.h"
 
 #include "node/base/apps.h"
+#include "node/cmd/cli/object_row.h"
 #include "node/cmd/cli/own_records.h"
 #include "node/cmd/cli/print.h"
 #include "node/cmd/query/search_part.h"
@@ -98,17 +99,31 @@ static void excerpt_scalar(void *context, enum jsonwalk_scalar scalar, struct by
     excerpt_string(context, number);
 }
 
-/* Prints the words around the match, from the first text of the object that has it. If the match spans properties, as a name with
+/* Gets the words around the match, from the first text of the object that has it. If the match spans properties, as a name with
    a date of birth does, the lines about the object show it. */
-static void excerpt_print(struct search_texts *search, struct bytes object) {
+static void excerpt_get(const struct search_texts *search, struct bytes object, struct buf *out) {
     static const struct jsonwalk_events events = {excerpt_nest, excerpt_nest, excerpt_key, excerpt_string, excerpt_scalar};
     struct excerpt excerpt = {.wanted = &search->wanted};
     struct jsonwalk_fault fault;
     struct jsonwalk *walk = jsonwalk_new(&events);
-    if (walk && jsonwalk_run(walk, object, &excerpt, &fault) == OK && excerpt.words.size > 0)
-        print_text(&search->out, "it says", bytes_of_buf(&excerpt.words));
+    if (walk && jsonwalk_run(walk, object, &excerpt, &fault) == OK) buf_put(out, bytes_of_buf(&excerpt.words));
     jsonwalk_free(walk);
     buf_free(&excerpt.words);
+}
+
+static void match_text(struct search_texts *search, const struct answer *answer, struct particular_match match) {
+    const bool screen = search_screen_wanted(search->client->invocation);
+    struct buf *out = screen ? &search->screen.blocks : &search->out;
+    SCOPED struct buf words = {0};
+    excerpt_get(search, answer->item.text, &words);
+    if (screen && !search_screen_in_full(answer) && !counts(&search->wanted, match, &answer->item) && !match.birth) {
+        search_screen_add(&search->screen, answer, search->value, bytes_of_buf(&words));
+        return;
+    }
+    print_text(out, "it says", bytes_of_buf(&words));
+    const char *how = match.closeness == PERSON_ABSENT ? "in a part of this event" : person_closeness_text(match.closeness);
+    buf_put_format(out, "%-10s%s%s%s\n", "match", how, match.birth ? "; " : "", particular_birth_text(match.birth));
+    screen ? object_block_put(out, answer) : answer_block(out, answer);
 }
 
 static enum err object_take(void *context, const struct answer *answer) {
@@ -127,10 +142,7 @@ static enum err object_take(void *context, const struct answer *answer) {
         answer_json(&search->out, answer);
         match_json(&search->out, match);
     } else {
-        excerpt_print(search, answer->item.text);
-        const char *how = match.closeness == PERSON_ABSENT ? "in a part of this event" : person_closeness_text(match.closeness);
-        buf_put_format(&search->out, "%-10s%s%s%s\n", "match", how, match.birth ? "; " : "", particular_birth_text(match.birth));
-        answer_block(&search->out, answer);
+        match_text(search, answer, match);
     }
     command_print_buf(&search->out);
     return buf_result(&search->shown);
@@ -227,6 +239,12 @@ enum outcome search_texts_run(struct search_texts *search) {
     const char *caveat = person_caveat(&search->wanted);
     if (caveat) command_fail(search->client->invocation, OUTCOME_SUCCESS, "note: %s", caveat);
     enum outcome outcome = search->read_objects ? objects_ask(search) : OUTCOME_SUCCESS;
+    if (search_screen_wanted(search->client->invocation)) {
+        /* What could not be read is not "none". */
+        search->screen.headed |= outcome != OUTCOME_SUCCESS || search->client->incomplete;
+        search_screen_put(&search->out, &search->screen, search->value, search->shown.size / 8);
+        command_print_buf(&search->out);
+    }
     if (outcome == OUTCOME_SUCCESS) outcome = requests_ask(search);
     if (outcome == OUTCOME_SUCCESS) outcome = records_ask(search);
     if (outcome == OUTCOME_SUCCESS && !search->client->incomplete) outcome = facts_ask(search);
@@ -239,6 +257,7 @@ enum outcome search_texts_run(struct search_texts *search) {
 }
 
 void search_texts_free(struct search_texts *search) {
+    search_screen_free(&search->screen);
     buf_free(&search->shown);
     buf_free(&search->out);
     buf_free(&search->words);

@@ -4,6 +4,7 @@
 #define NODE_SEARCH_TEXTS_H
 
 #include "node/cmd/cli/client.h"
+#include "node/cmd/query/search_screen.h"
 #include "node/control/answer.h"
 #include "node/formats/text/person.h"
 
@@ -17,14 +18,15 @@ struct search_texts {
     struct buf shown;
     /* how many of the objects in `shown` were found through the index of values, rather than by scanning texts */
     size_t indexed;
-    uint64_t found;        /* number of objects found only by scanning their text */
-    uint64_t persons;      /* how many of the objects and requests found by their text mention a person of this name */
-    uint64_t namesakes;    /* how many of these objects describe a person with another date of birth */
-    uint64_t requests;     /* number of requests for information that mention the value */
-    bool others;           /* the search value was extracted from a longer argument, whose other words are not searched */
-    bool below;            /* what is below the domain was searched */
-    bool more;             /* there are more results than are shown */
-    struct buf out, words; /* out: the output being built. words: a line that tells the user which data was not searched. */
+    uint64_t found;              /* number of objects found only by scanning their text */
+    uint64_t persons;            /* how many of the objects and requests found by their text mention a person of this name */
+    uint64_t namesakes;          /* how many of these objects describe a person with another date of birth */
+    uint64_t requests;           /* number of requests for information that mention the value */
+    bool others;                 /* the search value was extracted from a longer argument, whose other words are not searched */
+    bool below;                  /* what is below the domain was searched */
+    bool more;                   /* there are more results than are shown */
+    struct search_screen screen; /* a terminal gets the objects when all are found */
+    struct buf out, words;       /* out: the output being built. words: a line that tells the user which data was not searched. */
 };
 
 /* True for a name or other word, for which texts are scanned by default. An address needs no scan: its index is complete. */

@@ -1,6 +1,7 @@
 #include "node/cmd/sharing/alert_list.h"
 
 #include "gossip/statements/alert.h"
+#include "node/cmd/cli/object_row.h"
 #include "node/control/requests_objects.h"
 #include "node/control/requests_sharing.h"
 #include "node/base/apps.h"
@@ -27,7 +28,7 @@ static void alert_whole(struct buf *out, const struct answer *answer) {
     struct object_texts alert = {.names = names, .count = 4};
     answer_conditions(&conditions, answer);
     if (conditions.size > 0) print_text(out, "conditions", bytes_of_buf(&conditions));
-    answer_block(out, answer);
+    object_block_put(out, answer);
     for (int i = 0, read = object_texts_read(&alert, answer->item.text); read && i < alert.count; i++) {
         log_escape(safe, sizeof safe, bytes_of_buf(&alert.texts[i]));
         if (alert.texts[i].size > 0) buf_put_format(out, "%-9s %s\n", headings[i], safe);

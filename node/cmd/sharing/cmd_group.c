@@ -3,6 +3,7 @@
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/consent.h"
 #include "node/cmd/cli/dealing.h"
+#include "node/cmd/cli/terminal.h"
 #include "node/cmd/publish/audience.h"
 #include "node/cmd/sharing/group_conflict.h"
 #include "node/cmd/sharing/group_task.h"
@@ -26,9 +27,35 @@ static enum err list_words(struct buf *out, struct bytes document) {
                       "There is no group. `comity group create NAME` creates one.\n");
 }
 
+static void founder_find(void *document, struct bytes row) {
+    struct bytes *group = document;
+    if (bytes_equal(document_string(row, "id"), document_string(*group, "own_id")) &&
+        !bytes_equal(document_string(row, "agency"), document_string(*group, "originator")))
+        *group = bytes_of(NULL, 0);
+}
+
+/* An agency is on the roster before it has agreed. It knows that itself, and the group's founder is told. */
+static void standing_cell(struct buf *out, struct bytes row, struct bytes document) {
+    const struct bytes standing = document_string(row, "standing");
+    struct bytes founded = document; /* empty: by another agency */
+    bool invited = terminal_present() && bytes_equal_text(standing, "member") && document_string(row, "agreed").size == 0 &&
+                   !bytes_equal(document_string(row, "agency"), document_string(document, "originator"));
+    if (invited && !bytes_equal(document_string(row, "id"), document_string(document, "own_id")))
+        document_each(document, "members", founder_find, &founded);
+    buf_put(out, invited && founded.size > 0 ? bytes_of_text("invited") : standing);
+}
+
 static enum err group_words(struct buf *out, struct bytes document) {
     uint64_t threshold = document_number(document, "threshold"), contradicted = document_number(document, "contradicted");
-    print_facts(out, document, "group: name, id, state, purpose, agreement, case, labels: tlp_max, starts, ends, admins");
+    const struct bytes ceiling = document_string(document, "tlp_max");
+    print_facts(out, document,
+                terminal_present() ? "group: name, state, purpose, agreement, case"
+                                   : "group: name, id, state, purpose, agreement, case, labels: tlp_max");
+    if (terminal_present() && bytes_equal_text(ceiling, tlp_name(TLP_RED)))
+        print_line(out, "labels", "no limit");
+    else if (terminal_present())
+        print_line(out, "labels", "up to %.*s", (int)ceiling.size, (const char *)ceiling.data);
+    print_facts(out, document, "starts, ends, admins");
     if (threshold > 1) print_line(out, "changes", "need the signatures of %llu admins", (unsigned long long)threshold);
     if (contradicted > 0)
         print_line(out, "BEWARE",
@@ -51,7 +78,7 @@ static enum err group_words(struct buf *out, struct bytes document) {
         out, document, "members",
         "agency, is: standing, since (UTC): since 16, agreed (UTC): agreed 16, removed (UTC): removed 16, cannot be reached: "
         "unreachable",
-        NULL);
+        (const struct print_own[]){{"is", standing_cell}, {0}});
     return buf_result(out);
 }
 

@@ -10,6 +10,7 @@
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <stdio_ext.h>
 #include <string.h>
 #include <sys/mman.h>
@@ -107,6 +108,7 @@ static int ask(struct world *world, size_t node, const char *format, va_list arg
     if (turns) world_run(world, TURN_MS);
     words[count++] = folder;
     words[count++] = world->nodes[node].dir;
+    setenv("COMITY_DIR", world->nodes[node].dir, 1); /* as at that node's own machine, where hints need no --dir */
     const char *copy = strcmp(words[1], "backup") == 0 && words[2][0] == '/' ? words[2] : NULL;
     const int code = world_command(world, count, words, bytes_of(NULL, 0));
     if (code == 0 && copy) root_keys_bring(world->nodes[node].dir, copy);

@@ -4,6 +4,7 @@
 #include "node/cmd/cli/command.h"
 #include "node/cmd/cli/print.h"
 #include "node/apps/console/cmd/fact_words.h"
+#include "node/cmd/cli/terminal.h"
 #include "node/cmd/query/tag_words.h"
 #include "node/apps/victims/cmd/wave_words.h"
 #include "node/apps/console/requests.h"
@@ -116,6 +117,7 @@ static enum outcome dossier_print(struct showing *showing, struct bytes id) {
     SCOPED struct buf out = {0};
     enum err err = dossier_gather(&dossier, id, engine_ask, showing);
     if (err == OK) (invocation->json ? dossier_json : dossier_text)(&out, &dossier);
+    terminal_foreign(&out, 0);
     if (err == OK) err = wave_add(showing, &dossier, &out);
     if (err == OK && invocation->json) buf_put_u8(&out, '\n');
     if (err == OK) err = buf_result(&out);

@@ -1,9 +1,11 @@
 /* comity news: what this agency has been waiting for, until this login has read it. */
+#include "node/apps/discussions/cmd/news_words.h"
 #include "node/cmd/cli/command.h"
 #include "node/cmd/cli/shown_rows.h"
 #include "node/cmd/cli/dealing.h"
 #include "node/cmd/cli/print.h"
 #include "node/apps/discussions/requests.h"
+#include "node/cmd/cli/terminal.h"
 
 static void row_words(void *out, struct bytes row) {
     print_facts(out, row,
@@ -15,8 +17,8 @@ static void row_words(void *out, struct bytes row) {
     buf_put_u8(out, '\n');
 }
 
-static enum err list_words(struct buf *out, struct bytes document) {
-    if (document_each(document, "news", row_words, out) == 0)
+static enum err end_words(struct buf *out, struct bytes document) {
+    if (document_count(document, "news") == 0)
         buf_put_text(out, "There is no news.\n");
     else
         buf_put_format(out, "%s`comity news read --all` marks %s as read.\n",
@@ -25,8 +27,21 @@ static enum err list_words(struct buf *out, struct bytes document) {
     return buf_result(out);
 }
 
+static enum err list_words(struct buf *out, struct bytes document) {
+    document_each(document, "news", row_words, out);
+    return end_words(out, document);
+}
+
+static enum err screen_words(struct buf *out, struct bytes document) {
+    news_words(out, document, SIZE_MAX);
+    return end_words(out, document);
+}
+
 static enum outcome list_run(const struct invocation *invocation) {
-    return shown_rows_ask(invocation, QUESTION(NEWS, ask_verb, asked_text("list")), &(struct shown_list){"news", "id", list_words});
+    const bool brief = terminal_present() && !command_shown(invocation) && !command_has(invocation, "details");
+    terminal_page();
+    return shown_rows_ask(invocation, QUESTION(NEWS, ask_verb, asked_text("list")),
+                          &(struct shown_list){"news", "id", brief ? screen_words : list_words});
 }
 
 static enum err read_words(struct buf *out, struct bytes document) {
@@ -38,7 +53,8 @@ static enum err read_words(struct buf *out, struct bytes document) {
 static enum outcome read_run(const struct invocation *invocation) {
     struct ask_news_read ask = {.all = command_has(invocation, "all")};
     struct buf ids = {0}, document = {0};
-    if (ask.all == (invocation->argument_count > 1)) return command_usage(invocation, "give the ids from `comity news`, or --all");
+    if (ask.all == (invocation->argument_count > 1))
+        return command_usage(invocation, "give the ids from `comity news --details`, or --all");
     for (size_t i = 1; i < invocation->argument_count; i++, ask.ids.count++)
         pack_write_str(&ids, asked_text(invocation->arguments[i]));
     ask.ids.values = bytes_of_buf(&ids);
@@ -61,6 +77,7 @@ static const struct command_form forms[] = {
 
 static const struct command_option options[] = {
     {"all", NULL, "all that `list` shows", "read"},
+    {"details", NULL, "at a terminal, show all facts of each item, with the id that `read` takes", "list"},
     {"reason", "TEXT", "why you look at the list; the audit log records it"},
     {0},
 };

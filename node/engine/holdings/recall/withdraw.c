@@ -49,6 +49,8 @@ static void page_change(struct change *change, const struct page *page) {
             ending_follows(change->engine, change->batch, &(struct arrived){&page->head, page->head.cursor + i, &item},
                            change->cause);
             recalled_item_removed(change->engine, change->batch, &page->head, page->head.item_first + i, &item);
+            if (change->cause == TOMBSTONE_RECALL && memcmp(page->head.agency_id, change->engine->agency_id, AGENCY_ID_BYTES) == 0)
+                notices_values_note(change->engine, change->batch, &item);
             store_batch_terms_delete(change->batch, page->head.cursor + i, &item);
             if (!recall_marked(&change->hidden, page->head.item_first + i))
                 tombstones_note(change->engine, change->batch, &page->head, page->head.cursor + i, &item, change->cause);

@@ -130,7 +130,7 @@ static void go_on(struct engine *engine) {
             return;
         }
         invitation->pinned = true;
-        engine_notice(engine, "%s used an invitation and is pinned", invitation->name);
+        engine_notice(engine, "%s used an invitation and is trusted now", invitation->name);
         guest_introduce(engine);
     }
     say_kind(engine, INVITATION_AGREED, "");

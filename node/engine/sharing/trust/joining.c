@@ -155,7 +155,7 @@ static void pin(struct engine *engine) {
         fail(engine, "card", problem);
         return;
     }
-    engine_notice(engine, "%s invited this agency and is pinned", guest->name);
+    engine_notice(engine, "%s invited this agency and is trusted now", guest->name);
     for (uint32_t i = 0; !joining->alone && i < guest->other_count; i++) {
         struct guest_other *other = &guest->others[i];
         enum err err = guest_other_admit(guest, other, &admission);

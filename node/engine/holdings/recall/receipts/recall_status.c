@@ -1,5 +1,6 @@
 /* comity recall status: how far the readers of a recalled object have come. Every node of the agency gives the same answer, or
    names the nodes whose part it lacks. */
+#include "node/base/fields.h"
 #include "node/control/requests_publish.h"
 #include "node/engine/base/memory/address.h"
 #include "node/engine/base/memory/memory_sync.h"
@@ -12,6 +13,7 @@
 #include "node/engine/holdings/recall/recalls.h"
 #include "node/engine/base/runtime/request_answers.h"
 #include "node/engine/base/runtime/runtime.h"
+#include "node/engine/holdings/recall/withdrawals/notices.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/document_put.h"
 #include "node/formats/values/stixid.h"
@@ -23,6 +25,7 @@
 #include <string.h>
 
 #define UNFINISHED_ROWS_MAX 1000
+#define NAMED_MAX           2000 /* recalled objects that are looked up to name the open recalls */
 #define NOT_KNOWN           "its recalls are not known here"
 
 struct status {
@@ -33,6 +36,15 @@ struct status {
     uint64_t blocks, since_ms, waiting, silent;
     struct bytes reason;
     struct document_rows recalls; /* without an id: when and why each listed block was recalled */
+    struct buf named;             /* struct named: the blocks from which objects were recalled lately */
+    size_t looked;
+    bool carried; /* one of the objects has `left` by a one-way link */
+    struct carried_left left;
+};
+
+struct named {
+    struct own_block block;
+    struct bytes id; /* in its notice */
 };
 
 static void row_put(void *context, const struct recall_reader *reader) {
@@ -89,13 +101,30 @@ static void lagging_put(struct status *status, unsigned lags) {
     for (size_t i = 0; i < count; i++) own_node_put(status, nodes[i], NOT_KNOWN);
 }
 
-/* The object is erased and its id with it, so the reason and the time tell the operator which recall a block stands for. */
+static void notice_look(void *context, const struct object_notice *notice) {
+    struct status *status = context;
+    struct object_recall recall = {0};
+    if (status->looked++ >= NAMED_MAX) return;
+    if (object_recall_get(status->engine, notice->id, &recall) == OK)
+        for (size_t i = 0; i < recall.count; i++)
+            buf_put_raw(&status->named, &(struct named){recall.blocks[i].block, notice->id}, sizeof(struct named));
+    object_recall_free(&recall);
+}
+
+static struct bytes id_of(const struct status *status, struct own_block block) {
+    const struct named *list = (const void *)status->named.data;
+    for (size_t i = 0; i < status->named.size / sizeof *list; i++)
+        if (list[i].block.seq == block.seq && memcmp(list[i].block.node_id, block.node_id, NODE_ID_BYTES) == 0) return list[i].id;
+    return bytes_of_text("");
+}
+
+/* The object is erased, so its notice, the reason and the time tell the operator which recall a block stands for. */
 static enum err due_put(struct status *status, const struct recall_due *due) {
     struct own_recall recalled;
     SCOPED struct buf text = {0};
     const bool known = recalled_get(status->engine, due->block, &recalled, &text) == OK;
-    document_row(&status->recalls, KEY("block", due->block.seq), KEY("reason", known ? recalled.reason : bytes_of_text("")),
-                 KEY("recalled_ms", due->noted_ms));
+    document_row(&status->recalls, KEY("block", due->block.seq), KEY("id", id_of(status, due->block)),
+                 KEY("reason", known ? recalled.reason : bytes_of_text("")), KEY("recalled_ms", due->noted_ms));
     return block_put(status, due->block, due->noted_ms);
 }
 
@@ -103,6 +132,7 @@ static enum err due_put(struct status *status, const struct recall_due *due) {
 static enum err unfinished_put(struct status *status) {
     const struct recalls *recalls = recalls_of(status->engine);
     enum err err = OK;
+    if (recalls->due_count > 0) notices_own_each(status->engine, bytes_of_text(""), notice_look, status);
     for (size_t i = 0; err == OK && i < recalls->due_count && status->row_count < UNFINISHED_ROWS_MAX; i++)
         if (recalls->due[i].waiting > 0) err = due_put(status, &recalls->due[i]);
     const struct agency *own = gossip_agency(status->engine->gossip, 0);
@@ -156,15 +186,34 @@ static void ordered_put(struct status *status) {
     }
 }
 
-/* ERR_NOT_FOUND: no recall of it is known. */
-static enum err object_put(struct status *status, struct bytes id, struct object_recall *recall) {
-    struct engine *engine = status->engine;
-    const bool ordered = orders_missing(engine, id, node_await, recall);
+struct gathering {
+    struct status *status;
+    struct object_recall *recall;
+    bool ordered, known;
+    enum err err;
+};
+
+static void object_gather(struct gathering *all, struct bytes id) {
+    struct engine *engine = all->status->engine;
+    const bool ordered = orders_missing(engine, id, node_await, all->recall);
     bool known = ordered;
+    if (all->err == OK) all->err = object_recall_get(engine, id, all->recall);
+    if (all->err == OK) all->err = stored_await(engine, id, all->recall, &known);
+    if (all->err == OK && known) all->err = parts_get(engine, id, all->recall);
+    if (!all->status->carried) all->status->carried = carried_left_get(engine, id, &all->status->left) == OK;
+    all->ordered |= ordered;
+    all->known |= known;
+}
+
+static void notice_gather(void *all, const struct object_notice *notice) { object_gather(all, notice->id); }
+
+/* Of the object, and of all that had the value. ERR_NOT_FOUND: no such recall is known. */
+static enum err object_put(struct status *status, struct bytes id, struct bytes value, struct object_recall *recall) {
+    struct gathering all = {.status = status, .recall = recall};
     uint64_t last_ms = 0;
-    enum err err = object_recall_get(engine, id, recall);
-    if (err == OK) err = stored_await(engine, id, recall, &known);
-    if (err == OK && known) err = parts_get(engine, id, recall);
+    object_gather(&all, id);
+    if (value.size > 0) notices_own_each(status->engine, value, notice_gather, &all);
+    enum err err = all.err;
     for (size_t i = 0; err == OK && i < recall->count; i++) {
         const struct recalled_from *from = &recall->blocks[i];
         if (from->time_ms >= last_ms) status->reason = bytes_of_buf(&from->reason);
@@ -172,8 +221,8 @@ static enum err object_put(struct status *status, struct bytes id, struct object
         err = block_put(status, from->block, from->time_ms);
     }
     for (size_t i = 0; i < recall->awaited_count; i++) own_node_put(status, recall->awaited[i], "not reached");
-    if (err == OK && !known && status->row_count == 0) return ERR_NOT_FOUND;
-    if (ordered && status->row_count == 0) ordered_put(status);
+    if (err == OK && !all.known && status->row_count == 0) return ERR_NOT_FOUND;
+    if (all.ordered && status->row_count == 0) ordered_put(status);
     lagging_put(status, MEMORY_ARRIVING);
     return err;
 }
@@ -198,16 +247,16 @@ static enum err unknown_refuse(struct engine *engine, struct client *client, str
 }
 
 enum err recall_status_ask(struct engine *engine, struct client *client, const struct frame *frame) {
-    const struct bytes id = ((const struct ask_name *)frame->record)->name;
+    struct bytes value = ((const struct ask_name *)frame->record)->name;
+    const struct bytes id = fields_split(&value, ' ');
     struct status status = {.engine = engine};
     struct object_recall recall = {0};
     struct buf body = {0};
-    enum err err = id.size > 0 ? object_put(&status, id, &recall) : unfinished_put(&status);
+    enum err err = id.size > 0 ? object_put(&status, id, value, &recall) : unfinished_put(&status);
     if (err == OK) err = buf_result(&status.rows);
-    struct carried_left left;
+    const struct carried_left left = status.left;
     char oneway[sizeof left.link + 64] = "";
-    if (id.size > 0 && carried_left_get(engine, id, &left) == OK)
-        snprintf(oneway, sizeof oneway, "left by the one-way link %s; " CARRIED_UNCONFIRMED, left.link);
+    if (status.carried) snprintf(oneway, sizeof oneway, "left by the one-way link %s; " CARRIED_UNCONFIRMED, left.link);
     status.silent += oneway[0] != 0;
     if (err == OK) {
         document_map(&body, KEY("blocks", status.blocks), KEY("complete", (bool)(status.waiting + status.silent == 0)),
@@ -222,6 +271,7 @@ enum err recall_status_ask(struct engine *engine, struct client *client, const s
         err = server_refuse_as(client, err, "recall.records-unreadable", WITH(why, err_text(err)));
     }
     buf_free(&status.rows);
+    buf_free(&status.named);
     buf_free(&status.recalls.values);
     object_recall_free(&recall);
     return err;

@@ -3,7 +3,10 @@
 #include "crypto/units.h"
 #include "gossip/codec/schema_table.h"
 #include "node/engine/base/runtime/runtime.h"
+#include "node/engine/holdings/objects/register.h"
 #include "node/engine/holdings/recall/recalls.h"
+#include "node/engine/holdings/recall/receipts/recalled.h"
+#include "node/formats/values/observable.h"
 #include "node/formats/values/stixid.h"
 #include "node/store/keys.h"
 
@@ -14,9 +17,11 @@
    only for its first object and its reports */
 #define OBJECTS_MAX 256
 #define EACH_MAX    4096
+#define VALUES_MAX  8
 
-SCHEMA(object_notice, IS(1), STR(id, 1, ITEM_ID_BYTES_MAX), FIXED(agency_id), UINT(cause, RECALL_BY_AUTHOR, RECALL_BY_ERASURE),
-       UINT(time_ms), STR(reason, 0, RECALL_REASON_BYTES_MAX));
+SCHEMA_WITH(object_notice, 6, NULL, IS(1), STR(id, 1, ITEM_ID_BYTES_MAX), FIXED(agency_id),
+            UINT(cause, RECALL_BY_AUTHOR, RECALL_BY_ERASURE), UINT(time_ms), STR(reason, 0, RECALL_REASON_BYTES_MAX),
+            BIN(values, 0, 8 * VALUES_MAX));
 
 static struct records *notices(const struct engine *engine) { return (struct records *)(uintptr_t)&recalls_of(engine)->notices; }
 
@@ -42,27 +47,66 @@ enum err notices_load(struct engine *engine) {
     return err;
 }
 
-static size_t find(const struct engine *engine, struct bytes id, struct object_notice *out) {
+/* Among the `newest` rows. */
+static size_t find(const struct engine *engine, struct bytes id, size_t newest, struct object_notice *out) {
     const struct records *records = notices(engine);
     const uint64_t mark = store_id_mark(engine->store, id);
-    for (size_t i = records->count; i > 0; i--)
+    for (size_t i = records->count; i > 0 && records->count - i < newest; i--)
         if (records->rows[i - 1].mark == mark && object_notice_read(out, records_at(records, i - 1)) && bytes_equal(out->id, id))
             return i - 1;
     return SIZE_MAX;
 }
 
 bool notices_find(const struct engine *engine, struct bytes id, struct object_notice *out) {
-    return find(engine, id, out) != SIZE_MAX;
+    return find(engine, id, SIZE_MAX, out) != SIZE_MAX;
 }
 
 static void keep(struct engine *engine, struct store_batch *batch, const struct object_notice *notice) {
     const struct records_cause cause = {notice->agency_id, over, NULL};
     struct object_notice held;
-    const size_t at = find(engine, notice->id, &held);
+    const size_t at = find(engine, notice->id, SIZE_MAX, &held);
     struct records *records = notices(engine);
-    const enum err err = records_keep(records, batch, at, object_notice_schema(), notice, &cause);
+    struct object_notice whole = *notice;
+    uint8_t values[8 * VALUES_MAX];
+    /* An object that stood in several blocks has a notice from each. */
+    if (at != SIZE_MAX && notice->values.size == 0 && held.values.size > 0 && notice->cause != RECALL_BY_ERASURE)
+        whole.values = bytes_of(memcpy(values, held.values.data, held.values.size), held.values.size);
+    const enum err err = records_keep(records, batch, at, object_notice_schema(), &whole, &cause);
     if (err == OK && at == SIZE_MAX) records->rows[records->count - 1].mark = store_id_mark(engine->store, notice->id);
     if (err == ERR_MEMORY) engine_fail(engine, "out of memory for the notice of a recall");
+}
+
+void notices_values_note(struct engine *engine, struct store_batch *batch, const struct item *item) {
+    SCOPED struct buf row = {}, marks = {}, text = {};
+    struct object_notice notice;
+    const size_t at = item->observable_count > 0 ? find(engine, item->id, 2 * OBJECTS_MAX, &notice) : SIZE_MAX;
+    if (at == SIZE_MAX || notice.cause == RECALL_BY_ERASURE || memcmp(notice.agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0)
+        return;
+    buf_put(&row, records_at(notices(engine), at)); /* the row is about to change */
+    if (!object_notice_read(&notice, bytes_of_buf(&row))) return;
+    buf_put(&marks, notice.values);
+    for (size_t i = 0; i < item->observable_count && marks.size < 8 * VALUES_MAX; i++) {
+        buf_clear(&text);
+        observable_text(&text, item->observables[i]);
+        buf_put_u64(&marks, recalled_mark(engine, batch, bytes_of_buf(&text)));
+    }
+    notice.values = bytes_of_buf(&marks);
+    if (!marks.failed) keep(engine, batch, &notice);
+}
+
+void notices_own_each(const struct engine *engine, struct bytes value, notices_visit *visit, void *context) {
+    const struct records *records = notices(engine);
+    uint64_t marks[REGISTER_MARKS_MAX];
+    const size_t count = value.size > 0 ? register_marks(engine, value, marks) : 0;
+    for (size_t i = records->count; i-- > 0;) {
+        struct object_notice notice;
+        if (memcmp(records->rows[i].agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0) continue;
+        if (!object_notice_read(&notice, records_at(records, i))) continue;
+        bool had = value.size == 0;
+        for (size_t at = 0; at + 8 <= notice.values.size; at += 8)
+            for (size_t key = 0; key < count; key++) had |= get_be64(notice.values.data + at) == marks[key];
+        if (had) visit(context, &notice);
+    }
 }
 
 void notices_take(struct engine *engine, struct store_batch *batch, const struct page_head *head,

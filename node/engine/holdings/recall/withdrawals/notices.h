@@ -8,6 +8,7 @@
 #include "node/engine/holdings/objects/recall_text.h"
 
 struct engine;
+struct item;
 struct page_head;
 struct store_batch;
 
@@ -17,6 +18,7 @@ struct object_notice {
     enum recall_cause cause;
     uint64_t time_ms;
     struct bytes reason; /* empty for an erasure: the reason may name the person whose data was erased */
+    struct bytes values; /* of an own object that was not erased: the marks of its first values (recalled.h), 8 bytes each */
 };
 SCHEMA_FOR(object_notice);
 
@@ -27,5 +29,11 @@ void notices_take(struct engine *engine, struct store_batch *batch, const struct
 /* Finds the newest recall notice about this object; false: there is none. The pointers in `out` are valid until the next notice
    arrives. */
 bool notices_find(const struct engine *engine, struct bytes id, struct object_notice *out);
+/* Notes the values of an own object that leaves its page, if it has one of the newest notices. */
+void notices_values_note(struct engine *engine, struct store_batch *batch, const struct item *item);
+/* Visits the notices of this agency's objects, the newest first. With a `value`, as observable_text writes it, only those of objects
+   that had it. */
+typedef void notices_visit(void *context, const struct object_notice *notice);
+void notices_own_each(const struct engine *engine, struct bytes value, notices_visit *visit, void *context);
 
 #endif
