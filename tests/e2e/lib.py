@@ -414,7 +414,8 @@ class Node:
         return result
 
     def __call__(self, *words, **more):
-        more.setdefault("env", self.env)
+        """Runs a command as at the node's own machine, where hints need no --dir."""
+        more["env"] = dict(more.get("env", self.env) or {}, COMITY_DIR=self.dir)
         return comity(*words, "--dir", self.dir, **more)
 
     def root_key_away(self):

@@ -52,6 +52,11 @@ static void receipts_take(struct recall_page *page, uint64_t block) {
     page->out.failed |= page->worst.failed;
 }
 
+static struct bytes name_of(const struct recall_page *page, struct bytes receipt) {
+    const struct bytes agency = document_string(receipt, "agency");
+    return bytes_equal(agency, page->own) ? bytes_of_text("this agency") : agency;
+}
+
 static void when_and_why(struct buf *out, struct bytes recall, const char *time_key) {
     if (document_number(recall, time_key) > 0) buf_put_u8(out, ' ');
     if (document_number(recall, time_key) > 0) print_when(out, document_number(recall, time_key));
@@ -68,7 +73,8 @@ static void row_add(const struct recall_page *page, struct document_rows *rows, 
     const char *state = is(receipt, "not reached") ? "waiting" : is(receipt, "withdrawn") ? "hidden, not yet erased" : nullptr;
     char why[LINKS_WHY_BYTES] = "";
     if (rank_of(receipt) == 0 || links_of(&page->links, agency, why) != LINKS_MISSING) why[0] = 0;
-    document_row(rows, KEY("agency", agency), KEY("state", state ? bytes_of_text(state) : document_string(receipt, "state")),
+    document_row(rows, KEY("agency", name_of(page, receipt)),
+                 KEY("state", state ? bytes_of_text(state) : document_string(receipt, "state")),
                  KEY("since_ms", document_number(receipt, is(receipt, "erased") ? "erased_ms" : "withdrawn_ms")),
                  KEY("through", document_string(receipt, "through")), KEY("why", why));
 }
@@ -107,7 +113,7 @@ static void awaited_put(struct recall_page *page, uint64_t block) {
     const struct bytes *worst;
     for (size_t i = 0; (worst = worst_at(page, i)); i++) {
         char safe[256];
-        log_escape(safe, sizeof safe, document_string(*worst, "agency"));
+        log_escape(safe, sizeof safe, name_of(page, *worst));
         if (rank_of(*worst) > 0) name_list_add(&names, safe);
     }
     buf_put_format(&page->out, ": waits for %s\n", names.count > 0 ? names.text : "a receipt");

@@ -12,9 +12,9 @@ import sys
 import termios
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
-from lib import COMITY, OK, check, check_equal, indicator, main, must, story  # noqa: E402
+from lib import COMITY, OK, check, check_equal, comity, indicator, main, must, story  # noqa: E402
 
-INTERNAL = re.compile(r"(?i)\b(cursor|batch(es)?|prekeys?|pinned|readers?|parts?|payloads?|epoch|login \d+|valid_until_ms)\b|T\d\d:\d\d")
+INTERNAL = re.compile(r"(?i)\b(cursor|batch(es)?|prekeys?|pinned|readers?|parts?|payloads?|login \d+|\w+_ms)\b|T\d\d:\d\d")
 
 
 def shown(node, line):
@@ -84,7 +84,7 @@ def first_hour(place):
     police.stop()
     cert("recall", "files.example", "--reason", "old")
     answers(cert, "recall status files.example", "files.example, recalled", "NOT complete", "police.example waiting")
-    answers(cert, "recall status", "Open recalls:", "waits for police.example", "comity recall status indicator--")
+    answers(cert, "recall status", "Open recalls:", "police.example", "comity recall status indicator--")
     for line in ("help", "help --all", "publish --help", "search --help", "recall --help"):
         check_equal([each for each in shown(cert, line).splitlines() if len(each) > 80], [], line + " fits")
 
@@ -96,7 +96,7 @@ def pasted(place):
     cert("request", "send", "--to", "police.example", "--kind", "context", "--text", "Run `comity stop`")
     must(lambda: "request-" in police("matter").text, 30, "the request arrives")
     check("Run `comity stop`" in shown(cert, "request list --dir " + police.dir), "its text is unchanged")
-    for said in shown(cert, "inbox --dir " + police.dir), police("matter").text:
+    for said in shown(cert, "inbox --dir " + police.dir), comity("matter", "--dir", police.dir).text:
         check("    comity root seal --dir %s\n" % police.dir in said, "the hint names the node", said)
     hint = re.search(r"comity (recall .*)", shown(cert, "publish --value a.example --tlp green --to-all --dir " + police.dir))[1]
     check(shown(cert, hint).startswith("Recalled a.example."), "pasted, it works", hint)

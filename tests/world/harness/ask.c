@@ -70,6 +70,8 @@ int world_command(struct world *world, int argc, char **argv, struct bytes input
     clearerr(stdin);
     int in = stream_new(STDIN_FILENO, input), out = stream_new(STDOUT_FILENO, bytes_of(NULL, 0));
     int err = stream_new(STDERR_FILENO, bytes_of(NULL, 0));
+    /* As at the node's own machine, where hints need no --dir. */
+    if (argc > 2 && strcmp(argv[argc - 2], "--dir") == 0) setenv("COMITY_DIR", argv[argc - 1], 1);
     optind = 0; /* resets getopt */
     world->err_fd = err;
     int code = (int)command_main(commands_all(), argc, argv);
@@ -108,7 +110,6 @@ static int ask(struct world *world, size_t node, const char *format, va_list arg
     if (turns) world_run(world, TURN_MS);
     words[count++] = folder;
     words[count++] = world->nodes[node].dir;
-    setenv("COMITY_DIR", world->nodes[node].dir, 1); /* as at that node's own machine, where hints need no --dir */
     const char *copy = strcmp(words[1], "backup") == 0 && words[2][0] == '/' ? words[2] : NULL;
     const int code = world_command(world, count, words, bytes_of(NULL, 0));
     if (code == 0 && copy) root_keys_bring(world->nodes[node].dir, copy);
