@@ -29,7 +29,7 @@ VARYING = [re.compile(each) for each in (
     r"\b([A-Z0-9]{4}-){3,}[A-Z0-9]{4}\b",                       # a fingerprint
     r"\b[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}\b|\b[0-9a-f]{8,}\b",  # an id
     r"\b\d{4}-\d\d-\d\d([T ]\d\d:\d\d(:[\d.]+)?Z?)?",           # a time
-    r"just now|(a moment|\b\d+ (s|min)) ago",                  # a time in words
+    r"just now|(a moment|\b\d+ (ms|s|min)) ago",               # a time in words
     r"\b\d+(\.\d+)? ?(ms|s|min|h|[KMG]iB)\b( \d+ (s|min)\b)?",  # a span or a size
     r"\b\d+\.\d+\.\d+\b(?!\.\d)",                               # the version
 )]

@@ -54,8 +54,12 @@ void overview_print(FILE *out, const struct command *const *table) {
     }
     row_print(out, "help",
               "explain a command, or find the command for a task: comity help wanted person; all tasks: comity help steps");
-    fprintf(out, "\n"
-                 "The node's directory DIR is --dir, else $COMITY_DIR, else /var/lib/comity (for root and for users\n"
-                 "who may write there) or ~/.local/share/comity. Exit codes: 0 success, 1 not found, 2 usage,\n"
-                 "3 refused (some or all), 4 not running, 5 internal.\n");
+    fprintf(out, "\n");
+    help_wrap(out,
+              bytes_of_text("The node's directory DIR is --dir, else $COMITY_DIR, else /var/lib/comity (for root and for users "
+                            "who may write there) or ~/.local/share/comity."),
+              0, 0);
+    help_wrap(out,
+              bytes_of_text("Exit codes: 0 success, 1 not found, 2 usage, 3 refused (some or all), 4 not running, 5 internal."), 0,
+              0);
 }
