@@ -165,7 +165,8 @@ static void repeated_options(void **state) {
     world_close(world);
 }
 
-/* A recalled object is not stored, so only its whole id names it, or for its receipts its value. Each command that gets less says so. */
+/* A recalled object is not stored, so only its whole id names it; `recall status` also takes its value. Each command that gets
+   less says so. */
 static void ids_of_recalled_objects(void **state) {
     (void)state;
     struct world *world = world_open(2, 7);

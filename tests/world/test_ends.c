@@ -83,7 +83,7 @@ static void test_open_recalls_say_which_they_are(void **state) {
     world_close(world);
 }
 
-/* Two objects had the value, and the recipient of one is off. Its recall stays open, also after a restart, and the list names it. */
+/* Two objects had the value, and the recipient of one is off. Its recall stays open after a restart, and the list names it. */
 static void test_a_value_finds_all_its_recalls(void **state) {
     (void)state;
     struct world *world = world_open(3, 3);

@@ -106,7 +106,7 @@ void hint_word(struct buf *out, struct bytes text) {
     bool plain = text.size > 0;
     for (size_t i = 0; i < text.size; i++) plain &= isalnum(text.data[i]) || memchr("%+,-./:@_", text.data[i], 9);
     if (!plain) buf_put_u8(out, '\'');
-    for (size_t i = 0; i < text.size; i++) text.data[i] == '\'' ? buf_put_text(out, "'\\''") : buf_put_u8(out, text.data[i]);
+    for (size_t i = 0; i < text.size; i++) buf_put(out, text.data[i] == '\'' ? bytes_of_text("'\\''") : bytes_of(text.data + i, 1));
     if (!plain) buf_put_u8(out, '\'');
 }
 

@@ -121,7 +121,8 @@ static void cell_read(char out[static CELL_BYTES_MAX], const struct table *table
     log_escape(out, CELL_BYTES_MAX, bytes_of_buf(&text));
     const size_t whole = strlen(out);
     if (column->most > 0) cut(out, column->most);
-    if (terminal_present() && strcmp(column->key, "title") == 0 && strlen(out) < whole) strcat(out, "...");
+    if (terminal_present() && strcmp(column->key, "title") == 0 && strlen(out) < whole)
+        memcpy(out + strlen(out), "...", sizeof "...");
     if (ms > 0) human_when(out, ms, clock_wall_ms());
     shield(out, column->key);
 }

@@ -181,7 +181,10 @@ static void prose_put(struct buf *out, struct bytes lines, size_t width) {
     while (lines.size > 0) {
         const struct bytes line = line_next(&lines), text = without_end(line);
         buf_clear(&hinted);
-        has_tab(line) ? buf_put(&hinted, text) : hints_put(&hinted, text);
+        if (has_tab(line))
+            buf_put(&hinted, text);
+        else
+            hints_put(&hinted, text);
         screen_wrap(out, bytes_of_buf(&hinted), has_tab(line) ? 0 : width);
         if (text.size < line.size) buf_put_u8(out, '\n');
         out->failed |= hinted.failed;
@@ -201,7 +204,10 @@ bool terminal_render(struct buf *out, struct buf *remarks, struct bytes lines) {
             line = bytes_of_buf(&row);
             out->failed |= row.failed;
         }
-        for_people() && to == out ? prose_put(out, line, terminal.width) : buf_put(to, line);
+        if (for_people() && to == out)
+            prose_put(out, line, terminal.width);
+        else
+            buf_put(to, line);
     }
     return true;
 }

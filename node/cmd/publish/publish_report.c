@@ -372,7 +372,10 @@ void publish_report(struct work *work, enum outcome outcome) {
         buf_free(&out);
         return;
     }
-    work->invocation->json ? report_json(work) : report_text(work);
+    if (work->invocation->json)
+        report_json(work);
+    else
+        report_text(work);
 }
 
 void publish_report_layout(void *context, const struct table *table) {

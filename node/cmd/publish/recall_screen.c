@@ -151,7 +151,10 @@ enum outcome recall_screen(const struct invocation *invocation, const char *aske
     if (outcome != OUTCOME_SUCCESS) return outcome;
     struct recall_page page = {.document = bytes_of_buf(&document), .own = document_string(bytes_of_buf(&status), "agency")};
     links_ask(&page.links, invocation, true);
-    *name ? one_put(&page, name) : all_put(&page);
+    if (*name)
+        one_put(&page, name);
+    else
+        all_put(&page);
     command_print_buf(&page.out);
     links_free(&page.links);
     buf_free(&page.worst);

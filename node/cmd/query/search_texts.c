@@ -123,7 +123,7 @@ static void match_text(struct search_texts *search, const struct answer *answer,
     print_text(out, "it says", bytes_of_buf(&words));
     const char *how = match.closeness == PERSON_ABSENT ? "in a part of this event" : person_closeness_text(match.closeness);
     buf_put_format(out, "%-10s%s%s%s\n", "match", how, match.birth ? "; " : "", particular_birth_text(match.birth));
-    screen ? object_block_put(out, answer) : answer_block(out, answer);
+    (screen ? object_block_put : answer_block)(out, answer);
 }
 
 static enum err object_take(void *context, const struct answer *answer) {

@@ -31,8 +31,8 @@ void notices_take(struct engine *engine, struct store_batch *batch, const struct
 bool notices_find(const struct engine *engine, struct bytes id, struct object_notice *out);
 /* Notes the values of an own object that leaves its page, if it has one of the newest notices. */
 void notices_values_note(struct engine *engine, struct store_batch *batch, const struct item *item);
-/* Visits the notices of this agency's objects, the newest first. With a `value`, as observable_text writes it, only those of objects
-   that had it. */
+/* Visits the notices of this agency's objects, the newest first. With a `value`, as observable_text writes it, only those of
+   objects that had it. */
 typedef void notices_visit(void *context, const struct object_notice *notice);
 void notices_own_each(const struct engine *engine, struct bytes value, notices_visit *visit, void *context);
 
