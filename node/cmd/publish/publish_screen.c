@@ -1,6 +1,7 @@
 #include "node/cmd/publish/publish_screen.h"
 
 #include "node/base/log.h"
+#include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/hint.h"
 #include "node/cmd/cli/human.h"
 #include "node/cmd/cli/print.h"
@@ -82,7 +83,7 @@ static void labels_put(const struct publish_send *send, struct buf *out) {
     }
 }
 
-static void recipients_put(const struct work *work, struct buf *out) {
+static struct name_list recipients_of(const struct work *work) {
     struct audience_rows rows = audience_rows_of(bytes_of_buf(&work->send.audience));
     struct name_list names = {};
     for (struct audience_row row; audience_rows_next(&rows, &row);) {
@@ -90,7 +91,7 @@ static void recipients_put(const struct work *work, struct buf *out) {
         log_escape(safe, sizeof safe, row.name);
         if (row.nodes > 0 || row.away.size > 0 || (row.notes & AUDIENCE_GUEST)) name_list_add(&names, safe);
     }
-    buf_put_format(out, names.count > 0 ? " to %s" : ", for this agency alone%s", names.text);
+    return names;
 }
 
 static void subject_put(const struct work *work, struct buf *out, uint64_t refused) {
@@ -113,10 +114,12 @@ void publish_screen_answer(const struct work *work, struct buf *out) {
     const uint64_t known = send->counts.known - work->recalled.count, refused = send->counts.refused + send->unread;
     const bool went = send->counts.accepted > 0 && !send->torn;
     if (went) {
-        buf_put_text(out, send->dry ? "Would publish " : "Published ");
+        const struct name_list names = recipients_of(work);
+        static const char *const verbs[2][2] = {{"Stored ", "Would store "}, {"Published ", "Would publish "}};
+        buf_put_text(out, verbs[names.count > 0][send->dry]);
         subject_put(work, out, refused);
         labels_put(send, out);
-        recipients_put(work, out);
+        buf_put_format(out, "%s%s", names.count > 0 ? " to " : ", for this agency alone", names.text);
     } else {
         buf_put_format(out, "Nothing %s%s published", known > 0 && !send->torn ? "new " : "", send->dry ? "would be" : "was");
     }
@@ -137,8 +140,8 @@ void publish_screen_answer(const struct work *work, struct buf *out) {
 
 void publish_screen_undo(const struct work *work, struct buf *out) {
     const struct publish_send *send = &work->send;
+    if (work->invocation->command != &cmd_publish || send->dry || send->torn || send->counts.accepted == 0 || !send->id[0]) return;
     const char *value = command_value_at(work->invocation, "value", 1) ? nullptr : command_value(work->invocation, "value");
-    if (send->dry || send->torn || send->counts.accepted == 0 || !send->id[0]) return;
     const bool single = value && *value != '-' && send->counts.accepted == 1 && send->words.title.size == 0;
     buf_put_format(out, "To take it back: comity %s ", single ? "recall" : "publication recall");
     hint_word(out, bytes_of_text(single ? value : send->id));

@@ -51,6 +51,7 @@ def first_hour(place):
             "host0.example (line 1), host1.example", "no TLP label", lines=5)
     answers(cert, "publish %s --tlp amber --to police.example --title 'Bank phishing'" % two,
             'Published "Bank phishing" (a report and 2 objects) as TLP:AMBER to police.example.', "comity publication recall")
+    answers(cert, "publish --value own.example --tlp green --to self", "Stored own.example as TLP:GREEN, for this agency alone.")
     answers(cert, "publication list", "title", "Bank phishing 3 TLP:AMBER police.example")
     answers(cert, "publication show files.example", "title Bank phishing", "police.example sent")
     answers(police, "search bank-login.example --wait 60", "bank-login.example: BLOCK", "cert.example TLP:AMBER",
