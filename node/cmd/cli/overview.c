@@ -29,16 +29,18 @@ static void row_print(FILE *out, const char *name, const char *summary) {
 }
 
 void overview_first(FILE *out, const struct command *const *table) {
-    fprintf(out, "Comity shares threat indicators between agencies without a hub; only named recipients can read them.\n"
-                 "To start, make a node with `init` and `run` (as a service: `comity-setup`), and `invite` a partner.\n\n"
+    fprintf(out, "Comity shares threat indicators between agencies without a hub. Only named\n"
+                 "recipients can read them. To start, make a node with `init` and `run` (as a\n"
+                 "service: `comity-setup`), and `invite` a partner.\n\n"
                  "Usage: comity COMMAND [--dir DIR] [OPTIONS] [ARGUMENTS]\n\nCommands:\n");
     for (; *table; table++)
         for (size_t i = 0; i < countof(first_week); i++)
             if (strcmp(first_week[i], (*table)->name) == 0) row_print(out, (*table)->name, (*table)->summary);
     fprintf(out, "\n"
+                 "comity inbox             what waits for you, each with its next step\n"
                  "comity help --all        all commands, the node's directory, and exit codes\n"
                  "comity help COMMAND      one command, with examples\n"
-                 "comity help WORDS        the command for a task, such as: comity help firewall\n"
+                 "comity help WORDS        the command for a task: comity help firewall\n"
                  "comity help node         further nodes, certificates and the passphrase\n"
                  "comity help police       cases, wanted persons and hit/no-hit\n");
 }
@@ -52,8 +54,12 @@ void overview_print(FILE *out, const struct command *const *table) {
     }
     row_print(out, "help",
               "explain a command, or find the command for a task: comity help wanted person; all tasks: comity help steps");
-    fprintf(out, "\n"
-                 "The node's directory DIR is --dir, else $COMITY_DIR, else /var/lib/comity (for root and for users\n"
-                 "who may write there) or ~/.local/share/comity. Exit codes: 0 success, 1 not found, 2 usage,\n"
-                 "3 refused (some or all), 4 not running, 5 internal.\n");
+    fprintf(out, "\n");
+    help_wrap(out,
+              bytes_of_text("The node's directory DIR is --dir, else $COMITY_DIR, else /var/lib/comity (for root and for users "
+                            "who may write there) or ~/.local/share/comity."),
+              0, 0);
+    help_wrap(out,
+              bytes_of_text("Exit codes: 0 success, 1 not found, 2 usage, 3 refused (some or all), 4 not running, 5 internal."), 0,
+              0);
 }

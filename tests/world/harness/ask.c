@@ -10,6 +10,7 @@
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <stdio_ext.h>
 #include <string.h>
 #include <sys/mman.h>
@@ -69,6 +70,8 @@ int world_command(struct world *world, int argc, char **argv, struct bytes input
     clearerr(stdin);
     int in = stream_new(STDIN_FILENO, input), out = stream_new(STDOUT_FILENO, bytes_of(NULL, 0));
     int err = stream_new(STDERR_FILENO, bytes_of(NULL, 0));
+    /* As at the node's own machine, where hints need no --dir. */
+    if (argc > 2 && strcmp(argv[argc - 2], "--dir") == 0) setenv("COMITY_DIR", argv[argc - 1], 1);
     optind = 0; /* resets getopt */
     world->err_fd = err;
     int code = (int)command_main(commands_all(), argc, argv);
