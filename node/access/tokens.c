@@ -24,7 +24,7 @@ static const struct {
     char letter;
 } letters[] = {{RIGHT_QUERY, 'Q'},    {RIGHT_SHARE, 'S'},        {RIGHT_REQUESTS, 'R'}, {RIGHT_DECIDE, 'D'},
                {RIGHT_FINDINGS, 'F'}, {RIGHT_TAGS, 'G'},         {RIGHT_RECORDS, 'K'},  {RIGHT_CASE_EXPORT, 'X'},
-               {RIGHT_ASK, 'B'},      {RIGHT_CONSTITUENTS, 'N'}, {RIGHT_CASES, 'E'}};
+               {RIGHT_ASK, 'B'},      {RIGHT_CONSTITUENTS, 'N'}, {RIGHT_CASES, 'E'},    {RIGHT_ADVISE, 'V'}};
 #define LETTERS (sizeof letters / sizeof *letters)
 
 /* In the order of enum token_route and of enum gets. */
@@ -55,8 +55,8 @@ const char *token_right_name(const struct token *token, size_t index) {
 
 const char *token_rights_fault(const struct token *token) {
     if (token->rights & ~(unsigned)RIGHTS_TOKEN)
-        return "a token may have the rights query, share, requests, decide, findings, tags, ask, constituents, cases, records and "
-               "case-export";
+        return "a token may have the rights query, share, requests, decide, findings, tags, ask, constituents, advise, cases, "
+               "records and case-export";
     if (token->rights == RIGHT_CASES) return NULL; /* a reporting portal, which needs no objects */
     if (token->rights != 0 && !(token->rights & RIGHT_QUERY)) return "each other right needs the right query";
     if (token->rights & RIGHT_RECORDS ? !(token->rights & (RIGHT_CASES | RIGHT_CASE_EXPORT))

@@ -11,25 +11,23 @@
 
 /* --- rights --- */
 
-static const char *const names[] = {"records", "share",    "requests",     "decide",  "evidence", "groups",
-                                    "pin",     "accounts", "confirm",      "cases",   "hold",     "pass-on",
-                                    "join",    "amend",    "privacy",      "suspend", "policy",   "case-export",
-                                    "tags",    "ask",      "constituents", "routes",  "grounds"};
+static const char *const names[] = {"records",  "share",   "requests", "decide",      "evidence", "groups", "pin",
+                                    "accounts", "confirm", "cases",    "hold",        "pass-on",  "join",   "amend",
+                                    "privacy",  "suspend", "policy",   "case-export", "tags",     "ask",    "constituents",
+                                    "routes",   "grounds", "query",    "findings",    "tables",   "advise"};
 #define NAME_COUNT countof(names)
-static_assert(RIGHTS_ALL == (1u << NAME_COUNT) - 1, "each right has a name");
+static_assert((RIGHTS_ALL | RIGHTS_TOKEN) == (1u << NAME_COUNT) - 1, "each right has a name");
 
 const char *user_right_name(enum user_right right) {
-    if (right == RIGHT_QUERY) return "query";
-    if (right == RIGHT_FINDINGS) return "findings";
     for (size_t i = 0; i < NAME_COUNT; i++)
         if (right == 1u << i) return names[i];
     return "unknown";
 }
 
-/* Returns 0 for an unknown name. */
-static unsigned right_named(struct bytes name) {
+/* Returns 0 for a name that is none of these rights. */
+static unsigned right_named(struct bytes name, unsigned known) {
     for (size_t i = 0; i < NAME_COUNT; i++)
-        if (bytes_equal_text(name, names[i])) return 1u << i;
+        if (bytes_equal_text(name, names[i])) return 1u << i & known;
     return 0;
 }
 
@@ -38,7 +36,7 @@ bool user_rights_parse(unsigned *out, struct bytes text) {
     if (bytes_equal_text(text, "none")) return true;
     do {
         const struct bytes name = fields_split(&text, ',');
-        const unsigned rights = bytes_equal_text(name, "act") ? RIGHTS_ACT : right_named(name);
+        const unsigned rights = bytes_equal_text(name, "act") ? RIGHTS_ACT : right_named(name, RIGHTS_ALL);
         if (rights == 0) return false;
         *out |= rights;
     } while (text.size > 0);
@@ -49,8 +47,8 @@ bool user_rights_parse_token(unsigned *out, struct bytes text) {
     *out = 0;
     do {
         const struct bytes name = fields_split(&text, ',');
-        unsigned rights = bytes_equal_text(name, user_right_name(RIGHT_FINDINGS)) ? RIGHT_FINDINGS : RIGHT_QUERY;
-        if (!bytes_equal_text(name, user_right_name(rights)) && !user_rights_parse(&rights, name)) return false;
+        unsigned rights = right_named(name, RIGHTS_TOKEN);
+        if (rights == 0 && !user_rights_parse(&rights, name)) return false;
         *out |= rights;
     } while (text.size > 0);
     return (*out & ~(unsigned)RIGHTS_TOKEN) == 0;
@@ -59,7 +57,7 @@ bool user_rights_parse_token(unsigned *out, struct bytes text) {
 uint32_t user_rights_pack(struct buf *out, unsigned rights) {
     uint32_t count = 0;
     for (size_t i = 0; i < NAME_COUNT; i++) {
-        if ((rights >> i & 1) == 0) continue;
+        if (((rights & RIGHTS_ALL) >> i & 1) == 0) continue;
         pack_write_str(out, bytes_of_text(names[i]));
         count++;
     }
@@ -78,7 +76,7 @@ static bool line_read(struct users *users, struct bytes line) {
     if (persons.size == 0 || persons.size >= USER_SET_UP_BY_BYTES || memchr(persons.data, 0, persons.size)) return false;
     if (!user || memcmp(user->salt, salt, sizeof salt) != 0) return true;
     user->rights = 0;
-    while (rights.size > 0) user->rights |= right_named(fields_split(&rights, ','));
+    while (rights.size > 0) user->rights |= right_named(fields_split(&rights, ','), RIGHTS_ALL);
     const int size = bytes_equal_text(persons, NONE) ? 0 : (int)persons.size;
     snprintf(user->set_up_by, sizeof user->set_up_by, "%.*s", size, (const char *)persons.data);
     return true;

@@ -33,20 +33,23 @@ enum user_right {
     RIGHT_GROUNDS = 1 << 22,      /* replace a case's grounds, and delete an empty case */
     RIGHT_QUERY = 1 << 23,        /* a token uses /api/v1. No user has it: every user may read */
     RIGHT_FINDINGS = 1 << 24,     /* a token gets findings there. No user has it either */
+    RIGHT_TABLES = 1 << 25,       /* replace a routing table, or the table of constituents, with a file's */
+    RIGHT_ADVISE = 1 << 26,       /* send alerts to constituents, see who was mailed, and get a constituent's link */
 };
-#define RIGHTS_ALL (RIGHT_QUERY - 1u)
+/* Those of users. A request that waits for a second person is stored with these numbers, so none ever changes. */
+#define RIGHTS_ALL ((2u * RIGHT_ADVISE - 1) & ~(unsigned)(RIGHT_QUERY | RIGHT_FINDINGS))
 #define RIGHTS_ACT (RIGHT_SHARE | RIGHT_REQUESTS | RIGHT_DECIDE) /* the daily work; "act" in a list of rights */
 /* All that a token can have. */
 #define RIGHTS_TOKEN                                                                                                               \
     (RIGHT_QUERY | RIGHT_FINDINGS | RIGHT_TAGS | RIGHTS_ACT | RIGHT_RECORDS | RIGHT_CASES | RIGHT_CASE_EXPORT | RIGHT_ASK |        \
-     RIGHT_CONSTITUENTS)
+     RIGHT_CONSTITUENTS | RIGHT_ADVISE)
 /* Using one of these rights needs a second factor from the last few minutes. */
 #define RIGHTS_FRESH (RIGHT_PIN | RIGHT_JOIN | RIGHT_SUSPEND | RIGHT_ACCOUNTS | RIGHT_CONFIRM)
 
 #define USER_RIGHTS_FILE "web.rights"
 #define USER_RIGHTS_WORDS                                                                                                          \
     "act (share, requests and decide), records, cases, amend, case-export, hold, pass-on, evidence, privacy, groups, pin, join, "  \
-    "suspend, policy, tags, ask, constituents, routes, grounds, accounts, confirm, or none"
+    "suspend, policy, tags, ask, constituents, advise, routes, tables, grounds, accounts, confirm, or none"
 #define USER_SET_UP_BY_BYTES 512
 
 const char *user_right_name(enum user_right right);

@@ -58,7 +58,9 @@ static const struct {
     {RIGHT_EVIDENCE, ",evidence export,whole export,ledger sign,ledger part,"},
     {RIGHT_GROUPS, ",group create,group add,group remove,group join,group leave,group close,group confirm,"
                    "hit alarm,hit alarm end,"},
-    {RIGHT_ROUTES, ",notify accept,notify unroute,notify put,notify compare,notify load,"},
+    {RIGHT_ROUTES, ",notify accept,notify unroute,"},
+    {RIGHT_TABLES, ",notify put,notify compare,notify load,constituent put,constituent compare,constituent load,"},
+    {RIGHT_ADVISE, ",constituent link,constituent audience,constituent alert,constituent alerts,"},
     {RIGHT_PIN, ",invite,invite show,invite accept,invite end,introduced,trust accept,"},
     {RIGHT_ACCOUNTS, ",user add,user link,user reset,user change,user lock,user remove,user end,user list,token add,"
                      "token remove,token list,token reach,"},
@@ -69,8 +71,7 @@ static const struct {
     {RIGHT_GROUNDS, ",case erase,"},
     {RIGHT_CASE_EXPORT, ",case export,"},
     {RIGHT_CONSTITUENTS, ",constituent list,constituent add,constituent edit,constituent remove,constituent unlink,"
-                         "constituent disowned,constituent confirm,constituent reject,constituent put,constituent compare,"
-                         "constituent load,constituent link,constituent audience,constituent alert,constituent alerts,"},
+                         "constituent disowned,constituent confirm,constituent reject,"},
     {RIGHT_ASK, ",hit community,hit answers,"},
     {RIGHT_TAGS, ",tag show,tag add,tag remove,"},
     {RIGHT_HOLD, ",evidence hold,evidence hold standing,whole hold,"},
@@ -147,7 +148,7 @@ static void test_second_factor(void **state) {
     user_enter(
         &user, world, A, "anna",
         "--may act,records,evidence,groups,pin,accounts,confirm,cases,hold,pass-on,privacy,join,amend,suspend,policy,case-export,"
-        "ask,tags,constituents,routes,grounds");
+        "ask,tags,constituents,routes,grounds,tables,advise");
     world_sleep(world, 10 * MINUTE);
     for (unsigned needing = RIGHTS_FRESH, round = 0; round < 2; needing = RIGHTS_ALL, round++) {
         for (const struct request *request = requests_all(); request->type != 0; request++) {

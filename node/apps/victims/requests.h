@@ -65,10 +65,10 @@ VERB(ASK_ROUTES, "unroute", "notify unroute", TABLE(ask_routes), BY_LOGIN | BY_A
      CHANGES | NAMES | NEEDS(ROUTES) | IF_STOLEN(LISTED), routing_ask_unroute)
 /* Some entries of the files. They wait at this connection for "load", with which they replace all entries from files, or for
    "compare", which changes nothing. Reply to both: {loaded, members: [{added, agency, entries, removed, source}...]}. */
-VERB(ASK_ROUTES, "put", "notify put", TABLE(ask_routes_put), BY_LOGIN | BY_ANALYSTS, NEEDS_TO_READ(ROUTES), routing_ask_put)
-VERB(ASK_ROUTES, "compare", "notify compare", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS, NEEDS_TO_READ(ROUTES), routing_ask_load)
+VERB(ASK_ROUTES, "put", "notify put", TABLE(ask_routes_put), BY_LOGIN | BY_ANALYSTS, NEEDS_TO_READ(TABLES), routing_ask_put)
+VERB(ASK_ROUTES, "compare", "notify compare", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS, NEEDS_TO_READ(TABLES), routing_ask_load)
 VERB(ASK_ROUTES, "load", "notify load", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS,
-     CHANGES | NAME | NEEDS(ROUTES) | WIDENS | IF_STOLEN(UNDONE), routing_ask_load)
+     CHANGES | NAME | NEEDS(TABLES) | WIDENS | IF_STOLEN(UNDONE), routing_ask_load)
 
 VERBS(252, ASK_CONSTITUENT)
 /* In the order of their names. Reply: {constituents: [{id, name, sector, contact, language, networks, asns, domains,
@@ -89,16 +89,16 @@ VERB(ASK_CONSTITUENT, "unlink", "constituent unlink", TABLE(ask_named), BY_LOGIN
 /* Some rows of a file. They wait at this connection for "load", with which they replace the table, or for "compare", which changes
    nothing. Reply to both: {added, changed, removed, unchanged, loaded, off, changes: [{name, change}...], joined: how many
    constituents would newly be made of rows with different contacts, joins: [{name}...]}. */
-VERB(ASK_CONSTITUENT, "put", "constituent put", TABLE(ask_constituents_put), BY_LOGIN | BY_ANALYSTS, NEEDS_TO_READ(CONSTITUENTS),
+VERB(ASK_CONSTITUENT, "put", "constituent put", TABLE(ask_constituents_put), BY_LOGIN | BY_ANALYSTS, NEEDS_TO_READ(TABLES),
      constituents_ask_put)
-VERB(ASK_CONSTITUENT, "compare", "constituent compare", TABLE(ask_constituents_load), BY_LOGIN | BY_ANALYSTS,
-     NEEDS_TO_READ(CONSTITUENTS), constituents_ask_load)
+VERB(ASK_CONSTITUENT, "compare", "constituent compare", TABLE(ask_constituents_load), BY_LOGIN | BY_ANALYSTS, NEEDS_TO_READ(TABLES),
+     constituents_ask_load)
 VERB(ASK_CONSTITUENT, "load", "constituent load", TABLE(ask_constituents_load), BY_LOGIN | BY_ANALYSTS,
-     CHANGES | NEEDS(CONSTITUENTS) | WIDENS | IF_STOLEN(UNDONE), constituents_ask_load)
+     CHANGES | NEEDS(TABLES) | WIDENS | IF_STOLEN(UNDONE), constituents_ask_load)
 
 /* Reply: {link, until_ms}. */
 VERB(ASK_CONSTITUENT, "link", "constituent link", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS,
-     CHANGES | NAME | NEEDS(CONSTITUENTS) | WIDENS | IF_STOLEN(HARMLESS), constituents_ask_link)
+     CHANGES | NAME | NEEDS(ADVISE) | WIDENS | IF_STOLEN(HARMLESS), constituents_ask_link)
 /* Makes this node the one that mails. Reply: {from_ms}. */
 VERB(ASK_CONSTITUENT, "serve", "constituent serve", TABLE(ask_verb), BY_LOGIN, CHANGES | IF_STOLEN(HARMLESS),
      constituents_ask_serve)
@@ -110,15 +110,15 @@ VERB(ASK_CONSTITUENT, "mail done", "constituent mail done", TABLE(ask_mail_done)
 /* An alert to constituents. "audience" judges it and sends nothing; its reply: {constituents, without_contact, mail: "text" or
    "link", off, tlp, until_ms}. Reply to "alert": {id, mail, off, tlp, until_ms}. */
 VERB(ASK_CONSTITUENT, "audience", "constituent audience", TABLE(ask_bulletin), BY_LOGIN | BY_ANALYSTS,
-     SHOWS | NEEDS_TO_READ(CONSTITUENTS), bulletin_ask_audience)
+     SHOWS | NEEDS_TO_READ(ADVISE), bulletin_ask_audience)
 VERB(ASK_CONSTITUENT, "alert", "constituent alert", TABLE(ask_bulletin), BY_LOGIN | BY_ANALYSTS | BY_API,
-     CHANGES | NAME | NEEDS(CONSTITUENTS) | DISCLOSES | IF_STOLEN(LISTED), bulletin_ask_send)
+     CHANGES | NAME | NEEDS(ADVISE) | DISCLOSES | IF_STOLEN(LISTED), bulletin_ask_send)
 /* Newest first. Reply: {mailer, off, alerts: [{id, title, to, tlp, urgent, sent_ms, until_ms, counted: false until this node has
    begun to mail it, constituents, mailed, failed, waiting, without_contact, opened}...]}. With an id, that alert alone, and also
    {text, cursor: the `from` of the following page or 0, constituents: [{name, mail: "mailed", "failed", "waiting" or "none",
    mailed_ms, opened_ms}...]}. */
 VERB(ASK_CONSTITUENT, "alerts", "constituent alerts", TABLE(ask_bulletins), BY_LOGIN | BY_ANALYSTS | BY_API,
-     SHOWS | NEEDS_TO_READ(CONSTITUENTS), bulletins_ask_list)
+     SHOWS | NEEDS_TO_READ(ADVISE), bulletins_ask_list)
 
 /* The portal process's two requests. ERR_NOT_FOUND: the link is unknown or has ended. Reply: a document {host_key, problem_key,
    host, port, seen_ms, class, type, problem, state, urls: [{url}...]} for each line, {alert: its text, tlp, urgent, sent_ms} for

@@ -415,10 +415,8 @@ static const struct command_option options[] = {
     {"read", NULL, "may read; this is the default for a new token without --write", "add, change"},
     {"write", NULL, "may post objects, which the node publishes", "add, change"},
     {"may", "RIGHT,...",
-     "its rights at /api/v1: query, and with it share, requests, decide, findings, tags, ask, cases, records, case-export or "
-     "constituents; or "
-     "none, the "
-     "default",
+     "its rights at /api/v1: query, and with it share, requests, decide, findings, tags, ask, cases, records, case-export, "
+     "constituents or advise; or none, the default",
      "add, change"},
     GETS_OPTION,
     {"constituent", "NAME", "a token that gets this constituent's findings, by the table, and nothing else", "add"},

@@ -51,9 +51,8 @@ static enum outcome rights_read(const struct invocation *invocation, struct toke
     if (may && !user_rights_parse_token(&token->rights, bytes_of_text(may)))
         return command_usage(
             invocation,
-            "--may %s: give some of query, share, requests, decide, findings, tags, ask, cases, records, case-export and "
-            "constituents, with "
-            "commas between, or none",
+            "--may %s: give some of query, share, requests, decide, findings, tags, ask, cases, records, case-export, "
+            "constituents and advise, with commas between, or none",
             may);
     if (gets_option(invocation, &token->gets) != OUTCOME_SUCCESS) return OUTCOME_USAGE;
     if (token->about.size > 0 || command_has(invocation, "about")) return about_read(invocation, token);

@@ -199,7 +199,7 @@ def incidents(node):
 
 
 def advice(node):
-    api = Api(node, "adviser", *ALL[2:], "--may", "query,share,findings,constituents")
+    api = Api(node, "adviser", *ALL[2:], "--may", "query,share,findings,constituents,advise")
     dairy = api.add_constituent(name="dairy", networks="5.45.0.0/24")["id"]
     listed = b"cveID,vendorProject,dateAdded\nCVE-2031-1000,Maker,2026-04-12\n"
     run(node, "publish", node.place.path("kev.csv", listed), "--to", "self", "--tlp", "clear")

@@ -12,7 +12,7 @@ static bool is(const struct request *request, const char *name) { return strcmp(
    test_console.c make them, and notify/test_routing.c those of routes. */
 static bool administers(const struct request *request) {
     const unsigned rights = RIGHT_ACCOUNTS | RIGHT_PIN | RIGHT_JOIN | RIGHT_GROUPS | RIGHT_CASES | RIGHT_AMEND | RIGHT_HOLD |
-                            RIGHT_PASS_ON | RIGHT_SUSPEND | RIGHT_GROUNDS | RIGHT_ROUTES;
+                            RIGHT_PASS_ON | RIGHT_SUSPEND | RIGHT_GROUNDS | RIGHT_ROUTES | RIGHT_TABLES;
     const bool changes = request_acts(request) && (request_right(request) & rights) != 0;
     return changes || is(request, "invite show") || is(request, "notify put") || is(request, "notify compare");
 }

@@ -179,7 +179,7 @@ export async function show(page) {
       answers.map((each) => alert_card(each, unseen.includes(each.object.id), page)),
     );
   const fresh = may("share") && button(t("alerts.new"), () => (location.hash = "#alerts?new"), fields.id ? "" : "main");
-  const theirs = may("constituents") && el("a", { href: "#advisories" }, t("page.advisories"));
+  const theirs = may("advise") && el("a", { href: "#advisories" }, t("page.advisories"));
   const top = head(
     t("page.alerts"),
     el("div", { class: "buttons" }, fields.id && el("a", { href: "#alerts" }, t("alerts.all")), theirs, fresh),

@@ -30,7 +30,7 @@ export const pages = {
   wave: { under: "notifications" },
   routes: { under: "notifications", may: analyst },
   constituents: { under: "inbox", beside: true, may: (user) => analyst(user) && holds("constituents")(user) },
-  advisories: { under: "constituents", may: (user) => analyst(user) && holds("constituents")(user) },
+  advisories: { under: "constituents", may: (user) => analyst(user) && holds("advise")(user) },
   week: { section: "read" },
   search: { section: "read" },
   question: { under: "search", may: holds("ask") },

@@ -18,7 +18,7 @@ const jobs = [
     role: "analyst",
     rights: "share requests decide records cases amend grounds pass-on evidence case-export tags ask".split(" "),
   },
-  { name: "warning", role: "analyst", rights: ["share", "constituents", "routes"] },
+  { name: "warning", role: "analyst", rights: ["share", "constituents", "advise", "routes", "tables"] },
   { name: "privacy", role: "officer", rights: ["records", "privacy"], label: "TLP:AMBER+STRICT" },
   {
     name: "node",

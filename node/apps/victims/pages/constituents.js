@@ -1,6 +1,6 @@
 // Constituents: the table of the organisations that this agency warns, and the hosts that they call not theirs. The field `search`
 // chooses rows.
-import { reasoned, told } from "./act.js";
+import { may, reasoned, told } from "./act.js";
 import { off_note } from "./advisories.js";
 import { area, button, check, choice, dialog, field, form, toast } from "./forms.js";
 import { address, badge, copier, el, empty, foreign, head, put, section, style, table, when } from "./show.js";
@@ -133,9 +133,11 @@ function listing(first, asked, reload) {
     {
       head: t("constituents.deeds"),
       cell: (row) => [
-        el("a", { href: address("advisories", { to: "constituent:" + row.name }) }, t("constituents.write")),
-        " ",
-        first.off !== "page" && [button(t("constituents.link"), () => link_show(row), "link"), " "],
+        may("advise") && [
+          el("a", { href: address("advisories", { to: "constituent:" + row.name }) }, t("constituents.write")),
+          " ",
+          first.off !== "page" && [button(t("constituents.link"), () => link_show(row), "link"), " "],
+        ],
         deeds(["unlink", "remove"], row.id, row.name, reload),
       ],
     },
@@ -176,8 +178,8 @@ export async function show({ main, fields, signal, reload }) {
       el(
         "div",
         { class: "buttons" },
-        el("a", { href: "#advisories" }, t("page.advisories")),
-        button(t("constituents.load"), async () => (await load()) && reload()),
+        may("advise") && el("a", { href: "#advisories" }, t("page.advisories")),
+        may("tables") && button(t("constituents.load"), async () => (await load()) && reload()),
         button(t("constituents.add"), async () => (await edit(null, first.off)) && reload(), "main"),
       ),
     ),

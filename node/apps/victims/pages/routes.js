@@ -146,7 +146,7 @@ export async function show(page) {
     head(
       t("page.routes"),
       member && el("a", { href: address("routes", { group }) }, t("routes.all")),
-      may("routes") && button(t("routes.load"), () => load(group, page)),
+      may("tables") && button(t("routes.load"), () => load(group, page)),
     ),
     filter,
     routes && !covering && [routes.members.length > 0 && members(routes.members, group), waiting(review, group, member, page)],

@@ -90,7 +90,7 @@ function summary(wave) {
     { head: t("wave.hosts"), cell: (row) => number(row.hosts), class: "number" },
   ];
   const href = address("advisories", { to: "affected:" + wave.problem }),
-    write = may("constituents") && wave.problem && el("a", { href }, t("wave.write")),
+    write = may("advise") && wave.problem && el("a", { href }, t("wave.write")),
     sum = t("wave.sum", { hosts: wave.hosts, back_again: wave.back_again, not_ours: wave.not_ours });
   return [table(t("page.wave"), columns, rows, {}, false), el("p", {}, sum, " ", write)];
 }

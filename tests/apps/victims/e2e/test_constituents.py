@@ -259,7 +259,7 @@ def advice(place):
         cert("group", "create", "teams")
         cert("group", "add", "teams", abroad.name)
         must(lambda: abroad("group", "join", "teams").code == 0, 30, "a member joins")
-        page.enter(cert, "anna", "analyst", "--may", "act,share,constituents", "--max-label", "amber+strict")
+        page.enter(cert, "anna", "analyst", "--may", "act,share,constituents,advise,tables", "--max-label", "amber+strict")
         page.open(cert, "#constituents")
         page.click("Load a table")
         must(lambda: page.all("dialog input[type=file]"), 20, "the dialog opens")[0].send_keys(place.path("t.csv", TABLE.encode()))
