@@ -48,6 +48,10 @@ const struct refusal_row refusals_of_victims[] = {
     {"bulletin.nobody", "{to} has no constituent", ": `comity constituent list` shows their sectors"},
     {"bulletin.problem",
      "name one problem, such as affected:CVE-2024-3400 or affected:vulnerable; sector:all is for all constituents", NULL},
+    {"bulletin.reported",
+     "the text names {host}, which a finding reports as affected. Take it out; if it is a constituent's, add it to that one's "
+     "networks or domains, and write to that one alone",
+     NULL},
     {"bulletin.text", "the text must have 1 to {most} bytes, and no control characters", NULL},
     {"bulletin.unknown", "there is no such alert to constituents; it may have ended or been recalled",
      ". `comity alert status` lists them"},

@@ -19,6 +19,8 @@
 #include "node/formats/text/fold.h"
 #include "node/formats/values/observable.h"
 #include "node/formats/values/url_form.h"
+#include "node/neverblock/shipped.h"
+#include "node/store/keys.h"
 
 #include <ctype.h>
 #include <inttypes.h>
@@ -151,6 +153,53 @@ static bool is_reported(struct writing *writing, struct observable value) {
     return false;
 }
 
+struct seeking {
+    struct writing *writing;
+    bool found;
+};
+
+static bool part_read(struct writing *writing, uint64_t cursor, struct object_view *view) {
+    return cursor != 0 && object_view_at(writing->engine, view, cursor) == OK &&
+           sender_reads(writing->engine, &writing->publication.user, view);
+}
+
+static bool posting_seek(void *context, struct posting posting) {
+    struct seeking *seeking = context;
+    struct object_view view;
+    seeking->found = part_read(seeking->writing, posting.part->cursor, &view);
+    return !seeking->found;
+}
+
+/* Beside an account, the name is the site where it logs in. */
+static bool part_is_about(struct writing *writing, uint64_t cursor, struct observable host) {
+    struct finding_reader reader = {};
+    struct object_view view;
+    struct finding row;
+    bool found = false;
+    if (writing->err != OK || !part_read(writing, cursor, &view)) return false;
+    writing->err = finding_reader_open(&reader, &view.item);
+    for (size_t i = 0; writing->err == OK && !found && i < reader.count; i++)
+        found = finding_reader_row(&reader, i, &row) &&
+                (host.kind == OBSERVABLE_DOMAIN ? row.account.size == 0 && bytes_equal(row.name, host.value)
+                                                : bytes_equal(row.address, host.value));
+    finding_reader_free(&reader);
+    return found;
+}
+
+/* Is a finding about the host? A row's other cells name the attacker's servers, of which an alert may warn. */
+static bool is_victim(struct writing *writing, struct observable host) {
+    struct seeking seeking = {writing, false};
+    struct notified_host parts;
+    if (host.kind == OBSERVABLE_DOMAIN && shipped_service(host.value)) return false;
+    writing->err =
+        postings_each(writing->engine, ROW_FINDINGS_BY, finding_term_host(writing->engine, host), 0, posting_seek, &seeking);
+    for (int received = 0; received < 2 && writing->err == OK && !seeking.found; received++) {
+        writing->err = notified_host_find(writing->engine, host, received, &parts);
+        seeking.found = part_is_about(writing, parts.cursor, host) || part_is_about(writing, parts.earlier, host);
+    }
+    return seeking.found;
+}
+
 /* Does the text end like "Update to " or "versions 9.1.2.3 and "? */
 static bool leads_to_version(struct bytes front) {
     char folded[400];
@@ -179,7 +228,8 @@ static bool is_version(struct writing *writing, struct observable address) {
     return first && leads_to_version(bytes_of(prose.data, (size_t)(first - prose.data)));
 }
 
-/* A constituent's address is a victim's. Its name may be the advice's site, and its address a version, unless a finding has it. */
+/* A constituent's address is a victim's. Its name may be the advice's site, and its address a version, unless a finding has it. A
+   host that a finding is about is a victim's too, whoever owns it. */
 static void value_look(void *context, struct observable value) {
     struct writing *writing = context;
     struct url_comparable url;
@@ -193,11 +243,14 @@ static void value_look(void *context, struct observable value) {
         const struct bytes copy = arena_copy(&writing->arena, value.value);
         if (copy.size > 0) probe->observables[probe->observable_count++] = (struct observable){value.kind, copy};
     }
-    if (!owner || owner == writing->only || ((named || is_version(writing, site)) && !is_reported(writing, site))) return;
+    if (!owner ? !is_victim(writing, site)
+               : owner == writing->only || ((named || is_version(writing, site)) && !is_reported(writing, site)))
+        return;
     SCOPED struct buf host = {};
     observable_text(&host, site);
-    writing->err =
-        server_refuse_as(writing->client, ERR_DENIED, "bulletin.host", WITH(host, bytes_of_buf(&host)), WITH(name, owner->name));
+    writing->err = owner ? server_refuse_as(writing->client, ERR_DENIED, "bulletin.host", WITH(host, bytes_of_buf(&host)),
+                                            WITH(name, owner->name))
+                         : server_refuse_as(writing->client, ERR_DENIED, "bulletin.reported", WITH(host, bytes_of_buf(&host)));
 }
 
 static enum err words_judge(struct writing *writing) {
