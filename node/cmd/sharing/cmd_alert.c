@@ -12,12 +12,30 @@
 #include "node/cmd/publish/marking_options.h"
 #include "node/cmd/publish/own_object.h"
 #include "node/cmd/cli/setup.h"
-#include "node/base/dir.h"
+#include "node/cmd/cli/textfile.h"
 #include "node/cmd/cli/file_parts.h"
 #include "node/formats/stix/about.h"
 #include "node/formats/stix/references.h"
 
 #include <string.h>
+#include <unistd.h>
+
+#define FILE_BYTES_MAX (1u << 20)
+
+static enum outcome file_read(const struct invocation *invocation, const char *path, struct buf *out) {
+    struct textfile file = {.purpose = CONVERSION_TABLES, .encoding_name = command_value(invocation, "encoding")};
+    enum outcome outcome = setup_input(invocation, path, &file.fd);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    out->size_max = FILE_BYTES_MAX;
+    const enum err err = textfile_read_all(&file, out);
+    if (err != OK && out->size <= ALERT_TEXT_BYTES_MAX)
+        outcome = command_fail(invocation, OUTCOME_USAGE, "%s: %s", path, file.reason);
+    else if (err == OK && (!pack_utf8_valid(bytes_of_buf(out)) || encoding_unmarked_wide(bytes_of_buf(out))))
+        outcome = command_fail(invocation, OUTCOME_USAGE, "%s: %s", path, ENCODING_REFUSAL);
+    textfile_close(&file);
+    if (file.fd != STDIN_FILENO) close(file.fd);
+    return outcome;
+}
 
 /* From --text, or the file that is named. */
 static enum outcome text_take(const struct invocation *invocation, struct buf *out) {
@@ -25,16 +43,11 @@ static enum outcome text_take(const struct invocation *invocation, struct buf *o
     bool named = invocation->argument_count == 2;
     if ((text != NULL) == named)
         return command_usage(invocation, "give the alert's text with --text TEXT, or a FILE that contains it");
-    if (text) {
-        buf_put_text(out, text);
-    } else {
-        enum err err = dir_read_given(out, invocation->arguments[1], ALERT_TEXT_BYTES_MAX);
-        if (err != OK && err != ERR_TOO_BIG) return setup_unreadable(invocation, invocation->arguments[1], err);
-        if (err == ERR_TOO_BIG) buf_clear(out); /* said below */
-    }
-    if (out->size == 0 || out->size > ALERT_TEXT_BYTES_MAX || !pack_utf8_valid(bytes_of_buf(out)))
+    if (text) buf_put_text(out, text);
+    const enum outcome outcome = text ? OUTCOME_SUCCESS : file_read(invocation, invocation->arguments[1], out);
+    if (outcome == OUTCOME_SUCCESS && (out->size == 0 || out->size > ALERT_TEXT_BYTES_MAX || !pack_utf8_valid(bytes_of_buf(out))))
         return command_usage(invocation, "the alert's text must be 1 to %d bytes of UTF-8", ALERT_TEXT_BYTES_MAX);
-    return OUTCOME_SUCCESS;
+    return outcome;
 }
 
 static bool says_person(const struct invocation *invocation) {
@@ -135,6 +148,7 @@ static const struct command_option options[] = {
     {"until", "TIME", "when the alert expires (2026-12-31T12:00:00Z, or 3d from now)", "send"},
     {"corrects", "ALERT-ID", "give an alert to constituents this text; nobody is mailed again", "send"},
     {"dry-run", NULL, "count the constituents, and send nothing", "send"},
+    ENCODING_OPTION("send"),
     CONSENT_OPTION("send"),
     OWN_SOURCE_OPTION("send"),
     MARKING_OPTIONS,

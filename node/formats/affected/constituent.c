@@ -90,12 +90,23 @@ bool constituent_decode(struct constituent *out, struct bytes encoded) {
     return true;
 }
 
+/* The bytes of a separator at this place; 0: there is none. A no-break space is one, unless it groups a number's thousands. */
+static size_t separator_at(struct bytes text, size_t at, const char *separators) {
+    const struct bytes rest = bytes_of(text.data + at, text.size - at);
+    const size_t size = bytes_begins(rest, "\u00a0") ? 2 : bytes_begins(rest, "\u202f") ? 3 : 0;
+    if (size == 0) return is_one_of(text.data[at], separators);
+    const struct bytes after = bytes_of(rest.data + size, rest.size - size);
+    const bool three = after.size >= 3 && fields_number(&(uint64_t){}, bytes_of(after.data, 3), 999) &&
+                       (after.size == 3 || (!isdigit(after.data[3]) && after.data[3] != '.'));
+    return three && at > 0 && isdigit(text.data[at - 1]) ? 0 : size;
+}
+
 /* Empty at the end. */
 static struct bytes word_next(struct bytes *rest, const char *separators) {
     size_t from = 0;
-    while (from < rest->size && is_one_of(rest->data[from], separators)) from++;
+    for (size_t size; from < rest->size && (size = separator_at(*rest, from, separators)) > 0;) from += size;
     size_t to = from;
-    while (to < rest->size && !is_one_of(rest->data[to], separators)) to++;
+    while (to < rest->size && separator_at(*rest, to, separators) == 0) to++;
     if (to == from) return *rest = bytes_of(NULL, 0);
     const struct bytes word = bytes_of(rest->data + from, to - from);
     *rest = bytes_of(rest->data + to, rest->size - to);
@@ -126,6 +137,7 @@ static enum constituent_fault contact_read(struct buf *out, struct bytes text, s
     size_t count = 0;
     while ((*culprit = word_next(&text, SEPARATORS "<>")).size > 0) {
         if (named && !memchr(culprit->data, '@', culprit->size)) continue;
+        if (bytes_begins_any_case(*culprit, "mailto:")) *culprit = bytes_of(culprit->data + 7, culprit->size - 7);
         if (!address_good(*culprit)) return CONSTITUENT_BAD_CONTACT;
         for (size_t i = 0; i < culprit->size; i++) lower[i] = (uint8_t)tolower(culprit->data[i]);
         if (has_line(bytes_of_buf(out), bytes_of(lower, culprit->size))) continue;
@@ -152,7 +164,8 @@ static bool has_thousands(struct bytes word, struct bytes rest) {
 }
 
 static bool is_dash(struct bytes word) {
-    return bytes_equal_text(word, "-") || bytes_equal_text(word, "–") || is_word(word, "to") || is_word(word, "bis");
+    return bytes_equal_text(word, "-") || bytes_equal_text(word, "–") || bytes_equal_text(word, "—") || is_word(word, "to") ||
+           is_word(word, "bis");
 }
 
 /* Joins "192.0.2.10 - 192.0.2.99" and "192.0.2.0 255.255.255.192", whose halves would each be an entry, and "AS 64496". */

@@ -35,6 +35,8 @@ struct reading {
     uint64_t unread;                   /* a hash of its unread cells */
     struct hashtable claims;           /* struct place: whose each is, from 1 */
     struct hashtable languages;        /* that were noted */
+    size_t last;                       /* the constituent of the row above, from 1; 0: there is none */
+    uint64_t next_line;                /* the line behind that row */
     struct arena arena;
 };
 
@@ -126,6 +128,20 @@ static void field_add(struct buf *field, struct bytes cell, const char *between)
     buf_put(field, cell);
 }
 
+/* A spreadsheet's cell may have its text on several lines. */
+static void lines_join(struct buf *field) {
+    size_t size = 0;
+    bool broken = false;
+    for (size_t i = 0; i < field->size; i++) {
+        const bool breaks = has_byte(bytes_of(field->data + i, 1), "\t\r\n");
+        if (broken && (breaks || field->data[i] == ' ')) continue;
+        while (breaks && size > 0 && field->data[size - 1] == ' ') size--;
+        field->data[size++] = breaks ? ' ' : field->data[i];
+        broken = breaks;
+    }
+    field->size = size;
+}
+
 /* The role that this cell has. `network`: the row's last cell with networks. */
 static unsigned cell_role(unsigned role, struct bytes cell, struct bytes network) {
     uint64_t number;
@@ -158,6 +174,7 @@ static void extent_add(struct reading *reading, const struct table_row *row, uns
 
 /* The mail is in English and German, so any other language gets both. */
 static struct bytes language_of(struct reading *reading, const struct table_row *row, struct bytes cell) {
+    if (cell.size > 1 && bytes_ends(cell, ".")) cell.size--;
     const bool regional = cell.size > 3 && (cell.data[2] == '-' || cell.data[2] == '_');
     if (regional) cell.size = 2;
     if (is_among(cell, "en|eng|english|englisch|")) return bytes_of_text("en");
@@ -198,6 +215,8 @@ static void fields_gather(struct reading *reading, const struct table_row *row, 
         network = cell;
         network_at = i;
     }
+    lines_join(&reading->fields[FIELD_NAME]);
+    lines_join(&reading->fields[FIELD_SECTOR]);
 }
 
 /* A sum has counts in its cells, and no network, domain or contact. */
@@ -216,8 +235,8 @@ static bool is_sum(const struct reading *reading, const struct table_row *row, c
 
 static const char *fault_text(enum constituent_fault fault) {
     static const char *const texts[] = {
-        [CONSTITUENT_BAD_NAME] = "is no name, which is one line of at most 120 bytes",
-        [CONSTITUENT_BAD_SECTOR] = "is no sector, which is one line of at most 120 bytes",
+        [CONSTITUENT_BAD_NAME] = "is no name: it has a control character, or more than 120 bytes",
+        [CONSTITUENT_BAD_SECTOR] = "is no sector: it has a control character, or more than 120 bytes",
         [CONSTITUENT_BAD_LANGUAGE] = "is not one language",
         [CONSTITUENT_BAD_CONTACT] = "is no e-mail address",
         [CONSTITUENT_BAD_NETWORK] = "is no address, range or network with its first address, such as 192.0.2.0/24",
@@ -295,12 +314,31 @@ static size_t constituent_of(struct constituent_file *file, struct bytes name, c
     return rows[place->index].fields[FIELD_NAME].failed ? SIZE_MAX : place->index;
 }
 
+/* A merged cell has its text in its first row only. But a row with a contact of its own may be somebody else's, whose name was
+   forgotten. */
+static void name_continue(struct reading *reading, const struct table_row *row) {
+    const struct constituent_cells *above = reading->last > 0 ? &reading->file->rows[reading->last - 1] : nullptr;
+    const struct bytes name = above ? bytes_of_buf(&above->fields[FIELD_NAME]) : (struct bytes){};
+    const struct bytes contact = bytes_of_buf(&reading->fields[FIELD_CONTACT]);
+    if (!above) {
+        problem_add(reading->file, &row->place, "this row has no name");
+    } else if (contact.size > 0 && !bytes_equal(contact, bytes_of_buf(&above->fields[FIELD_CONTACT]))) {
+        problem_add(reading->file, &row->place, "this row has no name, and another contact than %.*s above it; write its name",
+                    QUOTED(name));
+    } else {
+        note_add(reading->file, &row->place, "this row has no name, and belongs to ", name);
+        buf_put(&reading->fields[FIELD_NAME], name);
+    }
+}
+
 static enum err row_keep(struct reading *reading, const struct table_row *row) {
     struct constituent_file *file = reading->file;
+    if (reading->fields[FIELD_NAME].size == 0) name_continue(reading, row);
     const struct bytes name = bytes_of_buf(&reading->fields[FIELD_NAME]);
-    if (name.size == 0) problem_add(file, &row->place, "this row has no name");
-    if (name.size == 0) return OK;
+    reading->last = 0;
+    if (name.size == 0) return buf_result(&reading->fields[FIELD_NAME]);
     const size_t index = constituent_of(file, name, row);
+    reading->last = index + 1;
     enum err err = index != SIZE_MAX ? OK : ERR_MEMORY;
     if (file->count > CONSTITUENTS_MAX)
         return row_sink_fail(&reading->reader, &row->place, "a table has at most 20,000 constituents");
@@ -317,6 +355,11 @@ static enum err on_row(void *context, const struct table_row *row) {
     if (unfit && row->place.sheet == 0) return row_sink_fail(&reading->reader, &row->place, unfit);
     if (unfit)
         note_add(reading->file, &row->place, "this sheet is no table of constituents, and is not read", bytes_of(nullptr, 0));
+    /* The reader passes over empty rows and headings, which may begin somebody else's rows. */
+    if (row->first || !row->whole || row->place.line != reading->next_line) reading->last = 0;
+    reading->next_line = row->place.line + 1;
+    for (size_t i = 0; row->place.sheet == 0 && i < row->count; i++)
+        for (size_t k = 0; k < row->cells[i].size; k++) reading->next_line += row->cells[i].data[k] == '\n';
     if (row->first) reading->passes = unfit != nullptr;
     if (!reading->unfit) reading->unfit = unfit;
     if (reading->passes) return OK;
@@ -335,6 +378,7 @@ static enum err on_row(void *context, const struct table_row *row) {
     }
     if (is_sum(reading, row, cells)) {
         note_add(reading->file, &row->place, "this row is a sum, and no constituent", bytes_of(nullptr, 0));
+        reading->last = 0;
         return OK;
     }
     for (size_t field = 0; field < FIELD_COUNT; field++) buf_clear(&reading->fields[field]);

@@ -321,8 +321,8 @@ static enum err row_sink(struct csv *csv) {
     const struct csvrow *row = &csv->row;
     if (csvrow_blank(row)) return OK;
     const struct bytes alone = csv->table.count > 1 ? rowshape_alone(row) : bytes_of(NULL, 0);
-    const bool remark =
-        alone.size > 0 && alone.data[0] > '9' && memchr(alone.data, ' ', alone.size) && !prose_valued(alone) && !csv->sink->plain;
+    const bool words = alone.size > 0 && alone.data[0] > '9' && memchr(alone.data, ' ', alone.size) && !prose_valued(alone);
+    const bool remark = (words || bytes_equal_text(alone, "```") /* a table from a chat ends so */) && !csv->sink->plain;
     if (remark || (row->field_count <= 2 && row->field_count != csv->table.count))
         (void)textlabel_read(&csv->sink->label, row->text);
     csv->place.index += !remark;

@@ -1,3 +1,4 @@
+#define _GNU_SOURCE /* memmem */
 #include "node/formats/values/route_scope.h"
 
 #include "node/base/fields.h"
@@ -6,6 +7,7 @@
 #include "node/formats/values/observable.h"
 
 #include <ctype.h>
+#include <stdio.h>
 
 #define SCOPE_TEXT_BYTES_MAX 1024 /* a name of 253 characters, also before IDNA has encoded it */
 
@@ -125,13 +127,40 @@ bool route_scope_domain(struct route_scope *out, struct bytes text, struct arena
     return !isdigit(out->name.data[out->name.size - 1]);
 }
 
+/* "192.0.2.*", "10.1.x.x" and "10.1.*". */
+static bool wildcard_read(uint8_t value[static ADDRESS_IPV6_BYTES], struct bytes text) {
+    char network[sizeof "255.255.255.0/24"];
+    size_t open = 0, given = 1;
+    for (; bytes_ends(text, ".*") || bytes_ends(text, ".x") || bytes_ends(text, ".X"); open++) text.size -= 2;
+    if (open == 0 || text.size > strlen("255.255.255")) return false;
+    for (size_t i = 0; i < text.size; i++) {
+        if (text.data[i] != '.' && !isdigit(text.data[i])) return false;
+        given += text.data[i] == '.';
+    }
+    return given + open <= 4 &&
+           snprintf(network, sizeof network, "%.*s%.*s/%zu", (int)text.size, (const char *)text.data, (int)(8 - 2 * given),
+                    ".0.0.0", 8 * given) < (int)sizeof network &&
+           address_ipv4(value, bytes_of_text(network));
+}
+
+/* Empty: the text has none. */
+static struct bytes dash_find(struct bytes text) {
+    static const char *const dashes[] = {"-", "\u2013", "\u2014", "\u2011", "\u2212"};
+    for (size_t i = 0; i < countof(dashes); i++) {
+        const uint8_t *at = memmem(text.data, text.size, dashes[i], strlen(dashes[i]));
+        if (at) return bytes_of(at, strlen(dashes[i]));
+    }
+    return (struct bytes){};
+}
+
 /* An address, a network or an AS number. */
 static bool numbers_read(struct route_scope *out, struct bytes text) {
     uint8_t value[ADDRESS_IPV6_BYTES];
     while (text.size > 0 && text.data[text.size - 1] == ' ') text.size--;
     while (text.size > 0 && text.data[0] == ' ') text = bytes_of(text.data + 1, text.size - 1);
     if (text.size == 0) return false;
-    if (address_ipv4(value, text)) return route_scope_of_network(out, bytes_of(value, ADDRESS_IPV4_BYTES));
+    if (address_ipv4(value, text) || wildcard_read(value, text))
+        return route_scope_of_network(out, bytes_of(value, ADDRESS_IPV4_BYTES));
     if (address_ipv6(value, text)) return route_scope_of_network(out, bytes_of(value, ADDRESS_IPV6_BYTES));
     const uint32_t number = route_as_read(text);
     *out = (struct route_scope){.kind = ROUTE_AS, .first.low = number, .last.low = number};
@@ -142,9 +171,10 @@ bool route_scope_read(struct route_scope *out, struct bytes text, struct arena *
     struct route_scope end;
     if (text.size == 0) return false;
     if (numbers_read(out, text)) return true;
-    const uint8_t *dash = memchr(text.data, '-', text.size);
-    const size_t before = dash ? (size_t)(dash - text.data) : 0;
-    if (dash && numbers_read(out, bytes_of(text.data, before)) && numbers_read(&end, bytes_of(dash + 1, text.size - before - 1))) {
+    const struct bytes dash = dash_find(text);
+    const size_t before = dash.size > 0 ? (size_t)(dash.data - text.data) : 0;
+    if (dash.size > 0 && numbers_read(out, bytes_of(text.data, before)) &&
+        numbers_read(&end, bytes_of(dash.data + dash.size, text.size - before - dash.size))) {
         out->last = end.last;
         return end.kind == out->kind && route_point_compare(out->first, end.first) <= 0;
     }

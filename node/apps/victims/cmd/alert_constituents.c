@@ -19,7 +19,7 @@ static bool takes(const struct invocation *invocation) {
 /* A condition that the page and the mail cannot show would bind nobody. */
 static enum outcome options_check(const struct invocation *invocation) {
     static const char *const known[] = {"to",      "tlp", "text",      "urgent", "until",   "corrects", "own-source",
-                                        "dry-run", "yes", "no-person", "quiet",  "verbose", "kind"};
+                                        "dry-run", "yes", "no-person", "quiet",  "verbose", "kind",     "encoding"};
     const char *kind = command_value(invocation, "kind");
     for (size_t i = 0; i < invocation->given_count; i++) {
         const char *name = invocation->command->options[invocation->given[i].option].name;
