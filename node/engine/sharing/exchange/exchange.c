@@ -33,6 +33,8 @@ void exchange_free(struct engine *engine) {
     records_free(noted_alert_rows_of(engine));
     records_free(pin_rows_of(engine));
     records_free(access_rows_of(engine));
+    records_index_free(&exchanges->access_index);
+    hashtable_free(&exchanges->access_replaced);
     records_free(sighting_rows_of(engine));
     records_free(inquiry_rows_of(engine));
     records_free(alert_rows_of(engine));

@@ -12,6 +12,7 @@
 #include "node/engine/base/runtime/records.h"
 #include "node/engine/base/runtime/answer.h"
 #include "node/engine/base/ownlog/statement.h"
+#include "node/engine/base/runtime/records_index.h"
 #include "node/engine/base/runtime/state.h"
 
 struct client;
@@ -36,6 +37,10 @@ struct exchanges {
        applied. access_noted: the sibling nodes must be notified of a change. */
     bool access_changed, access_waits, access_begun, access_noted;
     uint64_t full; /* statements that were skipped because their author has used up its quota of rows */
+    struct records_index access_index;
+    /* Since access_news_each: the rows that were replaced, as they were before; the number of the first row that was added. */
+    struct hashtable access_replaced;
+    uint64_t access_added;
 };
 MODULE_STATE(exchanges);
 

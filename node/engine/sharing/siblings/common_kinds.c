@@ -27,7 +27,7 @@ static void each_visit(void *context, struct bytes value, struct bytes essence) 
 }
 
 /* Visits all records that this agency's nodes share. With `news`, which selects what is sent to the sibling nodes unasked, omits
-   sightings, because those nodes receive sightings directly. */
+   sightings, because those nodes receive sightings directly, and the settings that have not changed, for they may be very many. */
 static void records_each(struct engine *engine, bool news, common_record_visit *visit, void *context) {
     struct each each = {visit, context, COMMON_GROUP};
     const struct copy_visitor visitor = {each_visit, &each};
@@ -58,7 +58,10 @@ static void records_each(struct engine *engine, bool news, common_record_visit *
     each.kind = COMMON_PIN;
     dialogue_copies(engine, &dialogue_pins, each_visit, &each);
     each.kind = COMMON_ACCESS;
-    dialogue_copies(engine, &dialogue_access, each_visit, &each);
+    if (news)
+        access_news_each(engine, visit, context);
+    else
+        dialogue_copies(engine, &dialogue_access, each_visit, &each);
 }
 
 void common_records_each(struct engine *engine, common_record_visit *visit, void *context) {

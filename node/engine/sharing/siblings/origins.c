@@ -61,15 +61,21 @@ enum err origins_load(struct engine *engine) {
     return err;
 }
 
-void origins_free(struct engine *engine) { records_free(&origins_of(engine)->rows); }
+void origins_free(struct engine *engine) {
+    records_free(&origins_of(engine)->rows);
+    records_index_free(&origins_of(engine)->index);
+}
+
+static size_t row_keys(const struct records *records, size_t at, uint64_t out[static RECORDS_KEYS_MAX]) {
+    out[0] = records->rows[at].mark;
+    return 1;
+}
 
 size_t origin_next(const struct engine *engine, size_t at, uint64_t kind, struct bytes key, struct origin_row *out) {
     const struct records *rows = &origins_of(engine)->rows;
     const uint64_t mark = mark_of(kind, key);
-    for (; at < rows->count; at++)
-        if (rows->rows[at].mark == mark && origin_at(engine, at, out) && out->change.kind == kind &&
-            bytes_equal(out->change.key, key))
-            return at;
+    for (; (at = records_index_next(&origins_of(engine)->index, rows, row_keys, mark, at)) < rows->count; at++)
+        if (origin_at(engine, at, out) && out->change.kind == kind && bytes_equal(out->change.key, key)) return at;
     return SIZE_MAX;
 }
 

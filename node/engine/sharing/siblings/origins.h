@@ -15,6 +15,7 @@
 
 #include "node/access/access_files.h"
 #include "node/engine/base/ownlog/statement.h"
+#include "node/engine/base/runtime/records_index.h"
 #include "node/engine/base/runtime/request.h"
 
 #define ORIGIN_TYPE       "comity-change"
@@ -60,6 +61,7 @@ struct origins {
     bool swept;                    /* the spent rows that an earlier release has left are gone */
     uint64_t noted;                /* counts the changes of grants */
     struct lost_grants_walk *walk; /* set while lost_grants_settle runs */
+    struct records_index index;
 };
 MODULE_STATE(origins);
 

@@ -1,5 +1,6 @@
 #include "node/engine/sharing/siblings/shared_access.h"
 
+#include "crypto/bisect.h"
 #include "gossip/codec/schema_table.h"
 #include "node/access/access_files.h"
 #include "node/base/dir.h"
@@ -26,17 +27,54 @@ SCHEMA(access_line, IS(1), UINT(file, 1, 255), UINT(generation), UINT(changed_ms
 
 /* --- rows --- */
 
+static size_t row_keys(const struct records *records, size_t at, uint64_t out[static RECORDS_KEYS_MAX]) {
+    struct access_line line;
+    if (!access_line_read(&line, records_at(records, at))) return 0;
+    out[0] = line.file;
+    out[1] = hashtable_hash(line.key);
+    return 2;
+}
+
+/* Reads the next line of the file from index *at on that may be filed under `key`, one of row_keys. */
+static bool row_under(const struct engine *engine, uint64_t file, uint64_t key, size_t *at, struct access_line *out) {
+    const struct records *rows = access_rows_of(engine);
+    for (; (*at = records_index_next(&exchanges_of(engine)->access_index, rows, row_keys, key, *at)) < rows->count; ++*at)
+        if (dialogue_at(engine, &dialogue_access, *at, out) && out->file == file) return true;
+    *at = SIZE_MAX;
+    return false;
+}
+
 static size_t row_find(const struct engine *engine, uint64_t file, struct bytes key, struct access_line *out) {
-    return dialogue_find(engine, &dialogue_access, &(struct access_line){.file = file, .key = key}, out);
+    size_t at = 0;
+    while (row_under(engine, file, hashtable_hash(key), &at, out) && !bytes_equal(out->key, key)) at++;
+    return at;
 }
 
 /* Finds the next shared line of this access file, from index *at on. With `due`, finds only lines from sibling nodes that have not
    been applied here yet. */
 static bool row_next(const struct engine *engine, uint64_t file, bool due, size_t *at, struct access_line *out) {
-    while ((*at = dialogue_next(engine, &dialogue_access, *at, NULL, 0, out)) != SIZE_MAX &&
-           (out->file != file || (due && !out->due)))
-        ++*at;
+    while (row_under(engine, file, file, at, out) && due && !out->due) ++*at;
     return *at != SIZE_MAX;
+}
+
+struct replaced {
+    uint64_t number, version;
+};
+
+static uint64_t version_of(const struct access_line *line) {
+    const uint64_t facts[] = {line->generation, line->changed_ms, hashtable_hash(line->text)};
+    return hashtable_hash(bytes_of(facts, sizeof facts)) | 1;
+}
+
+/* Call before the row at `index` is replaced. Without memory, all rows count as new. */
+static void replaced_note(struct engine *engine, size_t index) {
+    struct exchanges *exchanges = exchanges_of(engine);
+    struct access_line held;
+    if (index == SIZE_MAX || !dialogue_at(engine, &dialogue_access, index, &held)) return;
+    struct replaced *replaced =
+        hashtable_put(&exchanges->access_replaced, sizeof *replaced, access_rows_of(engine)->rows[index].number);
+    if (!replaced) exchanges->access_added = 0;
+    if (replaced && replaced->version == 0) replaced->version = version_of(&held);
 }
 
 /* Stores a shared access setting in the row at `index`, or (SIZE_MAX) in a new row, and notes that the sibling nodes must be
@@ -44,6 +82,7 @@ static bool row_next(const struct engine *engine, uint64_t file, bool due, size_
 static enum err row_put(struct engine *engine, struct store_batch *batch, size_t index, const struct access_line *line) {
     if (index == SIZE_MAX && !access_room_for(engine, line->file)) return ERR_FULL;
     exchanges_of(engine)->access_noted = true;
+    replaced_note(engine, index);
     return dialogue_keep(engine, batch, &dialogue_access, index, engine->agency_id, line);
 }
 
@@ -159,6 +198,26 @@ static bool plain(void *row) {
     return line->key.size > 0;
 }
 
+void access_news_each(struct engine *engine, common_record_visit *visit, void *context) {
+    struct exchanges *exchanges = exchanges_of(engine);
+    const struct records *rows = access_rows_of(engine);
+    SCOPED struct buf essence = {};
+    struct access_line line;
+    uint64_t first = exchanges->access_added;
+    for (const struct replaced *each = nullptr; (each = hashtable_each(&exchanges->access_replaced, each));)
+        if (each->number < first) first = each->number;
+    for (size_t at = BISECT(i, 0, rows->count, rows->rows[i].number < first); at < rows->count; at++) {
+        const bool added = rows->rows[at].number >= exchanges->access_added;
+        const struct replaced *was = added ? nullptr : hashtable_find(&exchanges->access_replaced, rows->rows[at].number);
+        if ((!added && !was) || !dialogue_at(engine, &dialogue_access, at, &line)) continue;
+        buf_clear(&essence);
+        if ((added || was->version != version_of(&line)) && plain(&line) && access_line_write(&essence, &line) == OK)
+            visit(context, COMMON_ACCESS, records_at(rows, at), bytes_of_buf(&essence));
+    }
+    hashtable_free(&exchanges->access_replaced);
+    exchanges->access_added = rows->next;
+}
+
 /* Only access_room_work drops rows, because a walk over the table may add some. */
 static bool stays(const void *row) { return row != NULL; }
 
@@ -198,6 +257,7 @@ enum err access_take(struct engine *engine, struct store_batch *batch, struct by
     const struct grant_change change = change_of(&said, bytes_of_buf(&before));
     const bool taken = !recorded || !lost_grant_refuse(engine, batch, COMMON_ACCESS, value, &change, origin);
     enum err err = buf_result(&before);
+    if (known) replaced_note(engine, row_find(engine, said.file, said.key, &held));
     if (err == OK && taken) err = dialogue_copy_take(engine, batch, &dialogue_access, value);
     if (err == OK && taken && access_said(engine, said.file, said.key, &held) && held.generation == said.generation &&
         held.changed_ms == said.changed_ms)

@@ -32,6 +32,8 @@ bool access_said(const struct engine *engine, uint64_t file, struct bytes key, s
 /* Finds the next setting of the kind `file` that the agency's nodes share, such as a line of the tokens file, from index *at on.
    Removed settings are included. False: there are no more. */
 bool access_each(const struct engine *engine, uint64_t file, size_t *at, struct access_line *out);
+/* Visits, in their order, the settings that were added or changed since the last call, as dialogue_copies does. */
+void access_news_each(struct engine *engine, common_record_visit *visit, void *context);
 /* The rights that a line grants: its text or, for the policy's entry, the policy file inside the text. */
 struct bytes access_state(const struct access_line *line);
 /* Changes a shared access setting as if a sibling node had done so, so that access_look or access_do applies it here too.
