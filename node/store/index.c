@@ -171,7 +171,7 @@ static void sealed_retire(struct index *index, bool wait) {
     index->sealed = NULL;
 }
 
-static enum err table_seal(struct index *index, uint64_t mark) {
+enum err index_seal(struct index *index, uint64_t mark) {
     sealed_retire(index, true);
     enum err error = index_error(index, NULL);
     if (error != OK) return error;
@@ -202,7 +202,7 @@ enum err index_add(struct index *index, const struct term *terms, size_t count, 
     for (size_t i = 0; i < 3; i++) index->lengths.ipv6[i] |= lengths->ipv6[i];
     for (size_t i = 0; i < count; i++)
         if (terms[i].cursor >= index->end) index->end = terms[i].cursor + 1;
-    return index->live->count >= index->table_terms || index->page_bytes >= INDEX_PAGE_BYTES ? table_seal(index, mark) : OK;
+    return index->live->count >= index->table_terms || index->page_bytes >= INDEX_PAGE_BYTES ? index_seal(index, mark) : OK;
 }
 
 bool index_writing(struct index *index) {

@@ -45,6 +45,8 @@ uint64_t index_page_bytes(const struct index *index); /* of those from index_mar
    be missing. Waits when the table before is still being written. ERR_MEMORY, or what the ingestion met. */
 enum err index_add(struct index *index, const struct term *terms, size_t count, const struct index_lengths *lengths,
                    uint64_t mark) MUST_USE;
+/* Hands the table over although it is not full. */
+enum err index_seal(struct index *index, uint64_t mark) MUST_USE;
 
 /* Is a file of terms being written? Until it is done none of its terms can be taken out. */
 bool index_writing(struct index *index);

@@ -369,6 +369,8 @@ APP_ROW(victims, ROW_FINDINGS, "secret/~findings/", PER_NUMBER) /* per cursor: a
 APP_ROW(victims, ROW_FINDINGS_UNLISTED, "findings-unlisted") /* a cursor; the objects in front of it have no ROW_FINDINGS yet */
 /* per keyed hash of a notification, time of an answer or count of a receipt, and hash: what a recipient has said */
 APP_ROW(victims, ROW_FINDINGS_ANSWER, "secret/~said/", PER_NUMBER, PER_NUMBER, PER_NUMBER)
+/* per serial number: changes of a loaded table of constituents that are no shared settings yet (constituents/table_journal.h) */
+APP_ROW(victims, ROW_CONSTITUENT_LOAD, "secret/constituent-load/", PER_NUMBER)
 /* per constituent's id: when it was mailed, and which of its links hold (constituents/links.h) */
 APP_ROW(victims, ROW_CONSTITUENT_MAIL, "secret/~mailed/", PER_NUMBER)
 APP_ROW(victims, ROW_CONSTITUENT_LINK, "secret/~link/", PER_ID(24)) /* per hash of a link: whose it is, and until when */
@@ -389,6 +391,7 @@ APP_ROW(victims, ROW_DISOWNED, "secret/~disowned/", PER_NUMBER)
 /* The index of findings (finding_index.h). Per cursor: how that object was indexed, and under which keyed hashes */
 APP_ROW(victims, ROW_INDEXED, "~indexed/", PER_HEX(12))
 APP_ROW(victims, ROW_INDEXED_TERMS, "~terms/", PER_HEX(12))
+APP_ROW(victims, ROW_INDEXED_TABLE, "indexed-table") /* which table of constituents the index has followed (finding_refile.h) */
 /* per keyed hash and cursor: the places of that object's rows of one constituent, host, network or domain; of one problem */
 APP_ROW(victims, ROW_FINDINGS_BY, "~by/", PER_NUMBER, PER_HEX(12))
 APP_ROW(victims, ROW_FINDINGS_OF, "~of/", PER_NUMBER, PER_HEX(12))

@@ -31,10 +31,11 @@
 #define CACHE_BYTES_MIN (8ULL * 1024 * 1024)
 /* The first byte of the identity record. Raise it when earlier programs would misread the node's directory: every release refuses
    a number above its own. The first two releases both wrote 2. */
-#define FORMAT         6
-#define REPLAY_TOLD_MS 5000 /* between two lines on the progress of a long start */
-#define FORMAT_OLDEST  2
-#define COUNTS_BYTES   48
+#define FORMAT             6
+#define REPLAY_CHEAP_BYTES (2u << 20)
+#define REPLAY_TOLD_MS     5000 /* between two lines on the progress of a long start */
+#define FORMAT_OLDEST      2
+#define COUNTS_BYTES       48
 
 /* Makes the directory when it is missing, and its name durable. */
 static enum err directory_make(const char *path, char *why) {
@@ -478,6 +479,13 @@ enum err store_index_replay(struct store *store, uint64_t cursor, store_progress
         cursor = page.head.cursor + page.head.item_count;
         if (progress != NULL) progress(context, cursor - begin, store->totals.cursor_next - begin);
     }
+}
+
+enum err store_index_file(struct store *store) {
+    if (store->error != OK || index_page_bytes(store->index) < REPLAY_CHEAP_BYTES) return store->error;
+    store->error = index_seal(store->index, store_cursor_uncompleted(store));
+    if (store->error != OK) (void)index_error(store->index, store->why);
+    return store->error;
 }
 
 enum err store_index_rebuild(struct store *store, store_progress *progress, void *context) {

@@ -45,14 +45,14 @@ extern const struct refusal_row refusals_of_victims[];
 
 static const struct person_answer person_answers[] = {
     {"constituents", constituents_person, .behind = "objects and own records", .rest = finding_rest,
-     ANSWER_ROWS(ROW_ACCESS, ROW_ORIGIN), ANSWER_SETTINGS(ACCESS_CONSTITUENT)},
+     ANSWER_ROWS(ROW_ACCESS, ROW_ORIGIN, ROW_CONSTITUENT_LOAD), ANSWER_SETTINGS(ACCESS_CONSTITUENT)},
     {"routing tables", .gap = "letter.missed.settings", ANSWER_SETTINGS(ACCESS_ROUTES)},
     {"hashes of findings", .gap = "letter.missed.hashes",
      ANSWER_ROWS(ROW_FINDINGS, ROW_FINDINGS_ANSWER, ROW_DISOWNED_WAITS, ROW_DISOWNED, ROW_INDEXED, ROW_INDEXED_TERMS,
                  ROW_FINDINGS_BY, ROW_FINDINGS_OF, ROW_FINDINGS_NAME, ROW_NOTIFIED, ROW_OWNER_MARK)},
     {"times of mails, keys of links and of the page",
      ANSWER_ROWS(ROW_FINDINGS_UNLISTED, ROW_FINDINGS_UNNAMED, ROW_CONSTITUENT_MAIL, ROW_CONSTITUENT_LINK, ROW_FINDINGS_REST,
-                 ROW_BULLETIN, ROW_BULLETIN_MAIL, ROW_EXPLOITED, ROW_TOTALS),
+                 ROW_BULLETIN, ROW_BULLETIN_MAIL, ROW_EXPLOITED, ROW_TOTALS, ROW_INDEXED_TABLE),
      ANSWER_SETTINGS(ACCESS_MAILER), ANSWER_FILES("constituents.key", "constituents.crt")},
     {},
 };
@@ -61,7 +61,8 @@ static const struct module modules[] = {
     {.name = "table of constituents",
      .behind = "constituents",
      STATE(constituents_watch),
-     .load = constituents_read,
+     .load = constituents_open,
+     .free = constituents_close,
      .work = constituents_work,
      CLIENT(constituents_upload),
      .left = constituents_upload_left},

@@ -3,6 +3,7 @@
 #include "crypto/bisect.h"
 #include "node/base/fields.h"
 
+#include <assert.h>
 #include <ctype.h>
 #include <stdlib.h>
 
@@ -48,6 +49,24 @@ enum err route_table_add_lines(struct route_table *table, struct bytes lines, ui
 }
 
 /* --- finishing --- */
+
+#define INSERTED_MAX 64
+
+/* A large table is finished again after each small change, and is then nearly in order. */
+static void sort(void *list, size_t count, size_t size, int (*order)(const void *, const void *)) {
+    uint8_t *const first = list, moved[sizeof(struct route_entry)];
+    size_t inserted = 0;
+    assert(size <= sizeof moved);
+    for (size_t at = 1; at < count && inserted <= INSERTED_MAX; at++) {
+        uint8_t *const each = first + at * size;
+        if (order(each - size, each) <= 0 || inserted++ == INSERTED_MAX) continue;
+        uint8_t *const place = first + BISECT(i, 0, at, order(first + i * size, each) <= 0) * size;
+        memcpy(moved, each, size);
+        memmove(place + size, place, (size_t)(each - place));
+        memcpy(place, moved, size);
+    }
+    if (inserted > INSERTED_MAX) qsort(list, count, size, order);
+}
 
 static int entries_order(const void *a, const void *b) {
     const struct route_entry *one = a, *other = b;
@@ -114,7 +133,7 @@ static enum err stretches_make(struct route_table *table, enum route_kind kind, 
             list[2 * i].first = entries[i].scope.first;
             list[2 * i + 1].first = route_point_next(entries[i].scope.last);
         }
-        qsort(list, 2 * count, sizeof *list, stretches_order);
+        sort(list, 2 * count, sizeof *list, stretches_order);
         for (size_t i = 0; i < 2 * count; i++)
             if (distinct == 0 || stretches_order(&list[distinct - 1], &list[i]) != 0) list[distinct++] = list[i];
         qsort((void *)order, count, sizeof(const struct route_entry *), narrowest_first);
@@ -132,7 +151,7 @@ enum err route_table_finish(struct route_table *table) {
     size_t distinct = 0;
     enum err err = table->registry ? route_table_finish(table->registry) : OK;
     if (table->count == 0) return err;
-    qsort(table->entries, table->count, sizeof *table->entries, entries_order);
+    sort(table->entries, table->count, sizeof *table->entries, entries_order);
     for (size_t i = 0; i < table->count; i++)
         if (distinct == 0 || entries_order(&table->entries[distinct - 1], &table->entries[i]) != 0)
             table->entries[distinct++] = table->entries[i];

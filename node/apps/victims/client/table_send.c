@@ -6,7 +6,7 @@
 
 #include <stdio.h>
 
-#define PIECE_BYTES (256 * 1024)
+#define PIECE_BYTES (64 * 1024)
 #define CELL(name)  bytes_of_buf(&cells->fields[FIELD_##name])
 
 static enum err door_ask(struct table_door door, const struct link_question *question) {

@@ -1,5 +1,6 @@
 #include "node/engine/base/policy/constituents.h"
 
+#include "crypto/bisect.h"
 #include "node/base/hashtable.h"
 #include "node/engine/base/runtime/principal.h"
 #include "node/formats/affected/finding_parties.h"
@@ -82,21 +83,59 @@ enum err constituents_add(struct constituents *table, const struct constituent *
     return OK;
 }
 
-enum err constituents_finish(struct constituents *table) {
-    enum err err = OK;
-    if (table->count == 0) return OK;
-    qsort(table->rows, table->count, sizeof *table->rows, id_order);
-    table->places = calloc(table->count, sizeof *table->places);
-    table->ids = calloc(table->count, sizeof *table->ids);
-    if (!table->places || !table->ids) return ERR_MEMORY;
-    table->generation = FNV_START;
-    for (size_t i = 0; err == OK && i < table->count; i++) {
+/* Call once the rows are in order, and all their claims are added. */
+static enum err claims_finish(struct constituents *table) {
+    free(table->places);
+    free(table->ids);
+    table->places = calloc(table->count + 1, sizeof *table->places);
+    table->ids = calloc(table->count + 1, sizeof *table->ids);
+    table->generation = table->count > 0 ? FNV_START : 0;
+    for (size_t i = 0; i < table->count; i++) {
         uint8_t id[8];
         put_be64(id, table->rows[i].id);
         table->generation = fnv_add(fnv_add(table->generation, bytes_of(id, sizeof id)), table->rows[i].claims);
-        err = route_table_add_lines(&table->claims, table->rows[i].claims, (uint32_t)i);
     }
-    return err == OK ? route_table_finish(&table->claims) : err;
+    if (table->claims.count == 0) route_table_free(&table->claims);
+    return table->places && table->ids ? route_table_finish(&table->claims) : ERR_MEMORY;
+}
+
+enum err constituents_order(struct constituents *table) {
+    enum err err = OK;
+    if (table->count == 0 || table->claims.count > 0) return OK;
+    qsort(table->rows, table->count, sizeof *table->rows, id_order);
+    for (size_t i = 0; err == OK && i < table->count; i++)
+        err = route_table_add_lines(&table->claims, table->rows[i].claims, (uint32_t)i);
+    return err;
+}
+
+enum err constituents_finish(struct constituents *table) {
+    const enum err err = constituents_order(table);
+    return err == OK && table->count > 0 ? claims_finish(table) : err;
+}
+
+enum err constituents_put(struct constituents *table, uint64_t id, const struct constituent *row) {
+    const size_t count = table->count, at = BISECT(i, 0, count, table->rows[i].id < id);
+    const bool held = at < count && table->rows[at].id == id;
+    const bool same_claims = held && row && bytes_equal(table->rows[at].claims, row->claims);
+    if (!row && !held) return OK;
+    enum err err = row ? constituents_add(table, row) : OK;
+    if (err != OK) return err;
+    const struct constituent copy = table->rows[table->count - 1];
+    table->count = count - held + (row != nullptr);
+    if (table->count != count) memmove(table->rows + at + !held, table->rows + at + held, (count - at - held) * sizeof copy);
+    if (row) table->rows[at] = copy;
+    if (same_claims) return OK;
+    struct route_table *claims = &table->claims;
+    size_t kept = 0;
+    for (size_t i = 0; i < claims->count; i++) {
+        struct route_entry entry = claims->entries[i];
+        if (held && entry.member == at) continue;
+        if (entry.member >= at) entry.member = (uint32_t)(entry.member + table->count - count);
+        claims->entries[kept++] = entry;
+    }
+    claims->count = kept;
+    if (row) err = route_table_add_lines(claims, copy.claims, (uint32_t)at);
+    return err == OK ? claims_finish(table) : err;
 }
 
 void constituents_release(struct constituents *table) {

@@ -45,6 +45,9 @@ enum err constituents_route(struct route_table *out, const struct engine *engine
 /* Builds a table: zero-initialise, add each row, which is copied, and finish. Release it in any case. */
 enum err constituents_add(struct constituents *table, const struct constituent *row);
 enum err constituents_finish(struct constituents *table);
+enum err constituents_order(struct constituents *table); /* the first half of finishing, if that is to take two turns */
+/* Changes one row of a finished table; null removes it. The old texts stay in the arena. After an error, release the table. */
+enum err constituents_put(struct constituents *table, uint64_t id, const struct constituent *row);
 const struct constituent *constituents_row(const struct constituents *table, uint64_t id);
 void constituents_release(struct constituents *table);
 void constituents_free(struct engine *engine);

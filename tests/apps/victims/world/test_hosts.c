@@ -298,8 +298,8 @@ static void test_a_survey_keeps_to_its_memory(void **state) {
     (void)host_survey_of_problem(&survey, engine, bytes_of_text("wasp"));
     do {
         while (!survey.passed) assert_int_equal(host_survey_turn(&survey, &sight), OK);
-        assert_in_range(survey.pairs.count, 0, 40);
-        count += survey.pairs.count;
+        assert_in_range(survey.count, 0, 40);
+        count += survey.count;
     } while (host_survey_again(&survey));
     assert_int_equal(count, 450);
     host_survey_free(&survey);

@@ -79,20 +79,15 @@ static int latest_first(const void *a, const void *b) {
 /* The index has the findings that were sent to this agency under their hosts. */
 static enum err host_find(struct asking *asking) {
     struct host_survey survey = {0};
-    SCOPED struct buf pairs = {0};
     enum err err = OK;
     host_survey_of_host(&survey, asking->engine, asking->value);
     for (size_t turn = 0; err == OK && !survey.passed && turn < SURVEY_TURNS; turn++)
         err = host_survey_turn(&survey, &asking->sight);
     asking->facts->cut |= !survey.passed || !finding_index_complete(asking->engine);
-    for (const struct surveyed *pair = NULL; survey.passed && (pair = hashtable_each(&survey.pairs, pair));)
-        buf_put_raw(&pairs, pair, sizeof *pair);
-    if (err == OK) err = buf_result(&pairs);
-    const struct surveyed *sorted = (const struct surveyed *)(void *)pairs.data;
-    const size_t count = pairs.size / sizeof *sorted;
-    if (count > 1) qsort(pairs.data, count, sizeof *sorted, latest_first);
+    const size_t count = survey.passed ? survey.count : 0;
+    if (count > 1) qsort(survey.pairs, count, sizeof *survey.pairs, latest_first);
     for (size_t i = 0; err == OK && i < count && has_room(asking, &asking->facts->findings); i++)
-        err = pair_put(asking, &sorted[i]);
+        err = pair_put(asking, &survey.pairs[i]);
     host_survey_free(&survey);
     return err;
 }

@@ -97,6 +97,7 @@ static void suspensions_search(struct searching *searching, const struct client 
 static enum err address_search(struct searching *searching, const struct client *eraser) {
     struct engine *engine = searching->engine;
     const struct constituents *table = constituents_of(engine);
+    if (eraser) journal_drain(engine);
     struct store_batch *batch = eraser ? store_batch_new(engine->store) : NULL;
     for (size_t i = 0; searching->err == OK && i < table->count; i++) {
         struct constituent row = table->rows[i];

@@ -1,4 +1,5 @@
 /* Listing constituents, and changing one. */
+#include "crypto/bisect.h"
 #include "node/apps/victims/engine/constituents/links.h"
 #include "node/apps/victims/requests.h"
 #include "node/engine/sharing/exchange/reply.h"
@@ -82,23 +83,21 @@ enum err constituents_ask_list(struct engine *engine, struct client *client, con
 
 /* --- changing --- */
 
-static enum err change_commit(struct engine *engine, const struct client *client, uint64_t id, const struct constituent *row) {
-    struct store_batch *batch = store_batch_new(engine->store);
-    const enum err err = constituent_say(engine, batch, client, id, row);
-    store_commit(engine->store, batch, 0);
-    return err == OK ? constituents_read(engine) : err;
-}
-
 static enum err row_fits(const struct constituents *table, struct client *client, const struct constituent *row) {
-    struct constituents after = {0};
-    enum err err = constituents_add(&after, row);
-    for (size_t i = 0; err == OK && i < table->count; i++)
-        if (table->rows[i].id != row->id) err = constituents_add(&after, &table->rows[i]);
-    if (err == OK && after.count > CONSTITUENTS_MAX && after.count > table->count)
-        err = server_refuse_as(client, ERR_LIMIT, "constituent.full", WITH(most, CONSTITUENTS_MAX));
-    if (err == OK) err = constituents_finish(&after);
-    if (err == OK) err = constituents_distinct(&after, client, row->id);
-    constituents_release(&after);
+    const struct route_table *claims = &table->claims;
+    struct route_table own = {};
+    if (table->count >= CONSTITUENTS_MAX && !constituents_row(table, row->id))
+        return server_refuse_as(client, ERR_LIMIT, "constituent.full", WITH(most, CONSTITUENTS_MAX));
+    enum err err = route_table_add_lines(&own, row->claims, 0);
+    for (size_t k = 0; err == OK && k < own.count; k++) {
+        const struct route_scope *scope = &own.entries[k].scope;
+        size_t at = BISECT(i, 0, claims->count, route_scope_compare(&claims->entries[i].scope, scope) < 0);
+        for (; err == OK && at < claims->count && route_scope_compare(&claims->entries[at].scope, scope) == 0; at++) {
+            const struct constituent *other = &table->rows[claims->entries[at].member];
+            if (other->id != row->id) err = constituents_refuse_equal(client, other, row, scope);
+        }
+    }
+    route_table_free(&own);
     return err;
 }
 
@@ -114,7 +113,7 @@ enum err constituents_ask_set(struct engine *engine, struct client *client, cons
     if (err == OK && !held && constituent_find(engine, row.id))
         err = server_refuse_as(client, ERR_EXISTS, "constituent.exists", WITH(name, row.name));
     if (err == OK) err = row_fits(constituents_of(engine), client, &row);
-    if (err == OK) err = change_commit(engine, client, row.id, &row);
+    if (err == OK) err = constituent_change(engine, client, row.id, &row);
     SCOPED struct buf more = {};
     document_map(&more, KEY("off", constituent_mails_off(engine)));
     if (err == OK) row_put(&document, engine, &row);
@@ -132,7 +131,7 @@ enum err constituents_ask_end(struct engine *engine, struct client *client, cons
     struct constituent row = *held;
     row.unlinked++;
     document_map(&document, KEY("name", row.name));
-    err = change_commit(engine, client, row.id, bytes_equal_text(ask->verb, "remove") ? NULL : &row);
+    err = constituent_change(engine, client, row.id, bytes_equal_text(ask->verb, "remove") ? NULL : &row);
     if (err == OK) return server_document(client, frame->tag, &document);
     buf_free(&document);
     return err;

@@ -22,7 +22,7 @@ static enum err pairs_each(struct engine *engine, struct finding_sight *sight, u
     host_survey_of_constituent(&survey, engine, constituent);
     do {
         while (err == OK && !survey.passed) err = host_survey_turn(&survey, sight);
-        for (const struct surveyed *pair = NULL; err == OK && (pair = hashtable_each(&survey.pairs, pair));) visit(context, pair);
+        for (size_t i = 0; err == OK && i < survey.count; i++) visit(context, &survey.pairs[i]);
     } while (err == OK && host_survey_again(&survey));
     host_survey_free(&survey);
     return err;

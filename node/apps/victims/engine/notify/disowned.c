@@ -1,6 +1,6 @@
 #include "node/apps/victims/engine/notify/disowned.h"
 
-#include "node/apps/victims/engine/notify/finding_terms.h"
+#include "node/apps/victims/engine/notify/finding_index.h"
 #include "node/engine/base/runtime/rows.h"
 #include "node/engine/base/runtime/runtime.h"
 
@@ -20,7 +20,9 @@ uint64_t disowned_key(const struct engine *engine, const uint8_t *sender, const 
 enum err disowning_get(const struct disowning *disowning, struct engine *engine, uint64_t key, struct row_mark *out) {
     const struct changed *changed = hashtable_find(&disowning->changed, key);
     uint64_t numbers[3] = {0};
-    const enum err err = changed ? OK : rows_get_numbers(engine->store, ROW_KEY(ROW_DISOWNED, key), numbers, 3, NULL);
+    const enum err err = changed || !finding_index_of(engine)->disowned
+                             ? OK
+                             : rows_get_numbers(engine->store, ROW_KEY(ROW_DISOWNED, key), numbers, 3, NULL);
     *out = changed ? changed->mark : row_mark_of(numbers[1], (uint8_t)numbers[2]);
     if (out->at_ms + DISOWNED_MS < engine_wall_ms(engine)) *out = (struct row_mark){0};
     return err;
@@ -40,6 +42,7 @@ enum err disowning_note(struct disowning *disowning, struct engine *engine, uint
     if (err != OK || mark.at_ms <= said.at_ms || (mark.state == FINDING_HANDLED && said.state != FINDING_NOT_OURS)) return err;
     struct changed *changed = hashtable_put(&disowning->changed, sizeof *changed, key);
     if (changed) changed->mark = mark;
+    finding_index_of(engine)->disowned = true;
     return changed ? OK : ERR_MEMORY;
 }
 

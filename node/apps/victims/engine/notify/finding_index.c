@@ -105,12 +105,28 @@ static enum err stamp_load(void *engine, const struct stored_row *row) {
     return OK;
 }
 
-enum err finding_index_load(struct engine *engine) { return rows_load(engine->store, ROW_RANGE(ROW_INDEXED), stamp_load, engine); }
+void finding_stamp_put(struct store_batch *batch, const struct indexed_part *part) {
+    uint64_t numbers[sizeof part->stamp / 8];
+    memcpy(numbers, &part->stamp, sizeof numbers);
+    rows_put_numbers(batch, ROW_KEY(ROW_INDEXED, part->cursor), numbers, sizeof numbers / 8);
+}
+
+enum err finding_index_load(struct engine *engine) {
+    enum err err = finding_refile_load(engine);
+    if (err == OK) err = rows_any(engine->store, ROW_RANGE(ROW_DISOWNED), &finding_index_of(engine)->disowned);
+    return err == OK ? rows_load(engine->store, ROW_RANGE(ROW_INDEXED), stamp_load, engine) : err;
+}
+
+void finding_index_wait(struct engine *engine) {
+    if (finding_index_of(engine)->written) store_wait(engine->store);
+    finding_index_of(engine)->written = false;
+}
 
 void finding_index_free(struct engine *engine) {
     struct finding_index *index = finding_index_of(engine);
     for (size_t i = 0; i < index->count; i++) marks_free(&index->parts[i]);
     free(index->parts);
+    hashtable_free(&index->refiling.terms);
 }
 
 const uint8_t *finding_sender(const struct engine *engine, const struct object_view *view) {
@@ -119,16 +135,18 @@ const uint8_t *finding_sender(const struct engine *engine, const struct object_v
     return whole ? whole->author : view->author;
 }
 
-/* Release 0.7.0 filed a row under its first constituent alone, so its stamps must not count as current. */
-uint64_t finding_index_generation(const struct engine *engine) { return 3 * constituents_of(engine)->generation; }
+static bool table_is_followed(const struct engine *engine) {
+    return finding_index_of(engine)->refiling.followed == constituents_of(engine)->generation;
+}
 
 bool indexed_is_current(const struct engine *engine, const struct indexed_part *part, bool owners) {
-    return part->stamp.kind != 0 && (!owners || part->stamp.generation == finding_index_generation(engine));
+    return part->stamp.kind != 0 &&
+           (!owners || (table_is_followed(engine) && part->stamp.generation == finding_index_of(engine)->refiling.filing));
 }
 
 uint64_t finding_index_current_before(const struct engine *engine) {
     const struct finding_index *index = finding_index_of(engine);
-    return index->generation != finding_index_generation(engine) || index->retry_ms != 0 ? 0 : index->next;
+    return !table_is_followed(engine) || index->retry_ms != 0 ? 0 : index->next;
 }
 
 bool finding_index_complete(const struct engine *engine) {

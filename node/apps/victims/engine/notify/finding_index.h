@@ -3,11 +3,12 @@
 
    A *posting* is one row of the store: the entries of one part under one term (finding_terms.h). Memory has a struct indexed_part
    for each part, and the store its *stamp*, which says what the postings were made from. A job (finding_indexer.c) works off each
-   difference between the two, in the order of arrival: a new part, one that is gone, another table of constituents. So a crash, an
-   upgrade and a changed table need no steps of their own. Readers ignore the postings of parts that are gone. */
+   difference between the two, in the order of arrival: a new part, one that is gone, one whose constituents have changed
+   (finding_refile.h). So a crash and an upgrade need no steps of their own. Readers ignore the postings of parts that are gone. */
 #ifndef NODE_FINDING_INDEX_H
 #define NODE_FINDING_INDEX_H
 
+#include "node/apps/victims/engine/notify/finding_refile.h"
 #include "node/apps/victims/engine/notify/finding_terms.h"
 #include "node/apps/victims/engine/notify/notifications.h"
 #include "node/apps/victims/engine/notify/owner_marks.h"
@@ -24,7 +25,7 @@ static inline void row_set_add(struct row_set *set, size_t row) { set->words[row
 /* It is stored as its numbers. */
 struct part_stamp {
     uint64_t kind; /* a keyed hash of its author, label and marks: one reader sees all parts of a kind or none. 0: no postings */
-    uint64_t generation;    /* of the table of constituents */
+    uint64_t generation;    /* the `filing` under which its constituents were looked up (finding_refile.h) */
     uint64_t owners;        /* a digest of its rows' constituents */
     uint64_t disowning;     /* the digest of the marks that disowned.h has followed */
     uint64_t newest_ms;     /* the latest time of a row */
@@ -48,10 +49,12 @@ struct indexed_part {
 struct finding_index {
     struct indexed_part *parts; /* by cursor */
     size_t count, capacity;
-    uint64_t next;       /* no part in front of this cursor needs work */
-    uint64_t generation; /* of the table of constituents, when `next` was set back for it */
-    uint64_t retry_ms;   /* monotonic time at which damaged parts are tried again; 0: there is none */
-    bool written;        /* a turn's batch may still be on its way */
+    uint64_t next;     /* no part in front of this cursor needs work */
+    uint64_t rest_ms;  /* monotonic time at which the rows count as having stopped coming; 0: that is past */
+    uint64_t retry_ms; /* monotonic time at which damaged parts are tried again; 0: there is none */
+    bool written;      /* a turn's batch may still be on its way */
+    bool disowned;     /* there may be a ROW_DISOWNED */
+    struct finding_refiling refiling;
     struct owner_marks owners;
 };
 MODULE_STATE(finding_index);
@@ -91,8 +94,6 @@ static inline struct row_mark indexed_mark(const struct indexed_part *part, size
 }
 /* The agency that has reported a stored part's rows. That is its author, but for the rest of a partner's part (finding_rest.h). */
 const uint8_t *finding_sender(const struct engine *engine, const struct object_view *view);
-/* Stands for the table of constituents, and for the way in which their rows are filed. */
-uint64_t finding_index_generation(const struct engine *engine);
 /* Does the index have the part's rows? With `owners`: also under today's constituents? */
 bool indexed_is_current(const struct engine *engine, const struct indexed_part *part, bool owners);
 /* All parts in front of this cursor are current. */
@@ -124,6 +125,9 @@ uint32_t finding_essence_key(struct engine *engine, const uint8_t *author, const
 /* --- finding_indexer.c, and what it needs --- */
 
 void finding_index_work(struct engine *engine);
+/* Waits until the postings that were written can be read. */
+void finding_index_wait(struct engine *engine);
+void finding_stamp_put(struct store_batch *batch, const struct indexed_part *part);
 #define ENTRY_PLACE_BYTES 9
 #define ENTRY_BYTES       41
 void finding_entry_write(uint8_t out[static ENTRY_BYTES], const struct finding_entry *entry);

@@ -15,6 +15,8 @@
 #define PART_ROWS    10
 #define SETTLE_TURNS 4
 #define RETRY_MS     30000
+#define KEPT_BYTES   (1u << 20)
+#define REST_MS      1000
 
 /* A ROW_INDEXED_TERMS has the node that is charged for the postings, their bytes (8), and for each its kind (1) and term (8). */
 #define TERMS_HEAD_BYTES (NODE_ID_BYTES + 8)
@@ -25,6 +27,7 @@ struct filed {
     uint64_t term;
     uint32_t order;
     uint8_t problem, width; /* `problem`: it goes to ROW_FINDINGS_OF */
+    bool stored;            /* the part has a posting under this term already; set in one of its entries */
     uint8_t entry[ENTRY_BYTES];
 };
 
@@ -48,12 +51,14 @@ struct turn {
     struct indexed_part *part;
     struct part_stamp stamp;
     uint64_t replaced[FINDING_EARLIER_MAX]; /* the marks of the parts in whose place it stands */
+    uint64_t kept_host;                     /* whose earlier postings `kept` has; 0: nobody's */
+    struct buf kept;                        /* a struct posting and its entries, in turn */
 };
 
 /* --- writing and dropping postings --- */
 
 static void file(struct turn *turn, uint64_t term, bool problem, size_t width, const struct finding_entry *entry) {
-    struct filed filed = {term, (uint32_t)(turn->filed.size / sizeof filed), problem, (uint8_t)width, {0}};
+    struct filed filed = {term, (uint32_t)(turn->filed.size / sizeof filed), problem, (uint8_t)width, false, {0}};
     finding_entry_write(filed.entry, entry);
     buf_put_raw(&turn->filed, &filed, sizeof filed);
 }
@@ -67,25 +72,39 @@ static struct row_key posting_key(bool problem, uint64_t term, uint64_t cursor) 
     return problem ? ROW_KEY(ROW_FINDINGS_OF, term, cursor) : ROW_KEY(ROW_FINDINGS_BY, term, cursor);
 }
 
-static enum err postings_drop(struct turn *turn, const struct indexed_part *part) {
+static int term_compare(const void *term, const void *filed) {
+    const uint64_t one = *(const uint64_t *)term, other = ((const struct filed *)filed)->term;
+    return (one > other) - (one < other);
+}
+
+/* Drops those that are not among `filed`, which is sorted. */
+static enum err postings_drop(struct turn *turn, const struct indexed_part *part, struct filed *filed, size_t count) {
     buf_clear(&turn->terms);
     if (part->stamp.kind == 0) return OK;
     const enum err err = rows_get(turn->engine->store, ROW_KEY(ROW_INDEXED_TERMS, part->cursor), &turn->terms, NULL);
     if (err != OK) return err;
     if (turn->terms.size >= TERMS_HEAD_BYTES)
         store_batch_charge(turn->batch, turn->terms.data, -(int64_t)get_be64(turn->terms.data + NODE_ID_BYTES));
-    for (size_t at = TERMS_HEAD_BYTES; at + 9 <= turn->terms.size; at += 9)
-        rows_drop(turn->batch, posting_key(turn->terms.data[at], get_be64(turn->terms.data + at + 1), part->cursor));
+    for (size_t at = TERMS_HEAD_BYTES; at + 9 <= turn->terms.size; at += 9) {
+        const uint64_t term = get_be64(turn->terms.data + at + 1);
+        struct filed *stays = count > 0 ? bsearch(&term, filed, count, sizeof *filed, term_compare) : nullptr;
+        if (stays)
+            stays->stored = true;
+        else
+            rows_drop(turn->batch, posting_key(turn->terms.data[at], term, part->cursor));
+    }
     rows_drop(turn->batch, ROW_KEY(ROW_INDEXED_TERMS, part->cursor));
     return OK;
 }
 
+/* An entry that has only its place does not depend on the constituents. */
 static enum err postings_put(struct turn *turn) {
-    const struct filed *filed = (const struct filed *)(void *)turn->filed.data;
+    struct filed *filed = (struct filed *)(void *)turn->filed.data;
     const size_t count = turn->filed.size / sizeof *filed;
-    const enum err err = turn->filed.failed ? ERR_MEMORY : postings_drop(turn, turn->part);
+    if (turn->filed.failed) return ERR_MEMORY;
+    if (count > 0) qsort(filed, count, sizeof *filed, filed_compare);
+    const enum err err = postings_drop(turn, turn->part, filed, count);
     if (err != OK || count == 0) return err;
-    qsort(turn->filed.data, count, sizeof *filed, filed_compare);
     uint64_t bytes = 0;
     buf_clear(&turn->terms);
     buf_put_raw(&turn->terms, turn->view->head.node_id, NODE_ID_BYTES);
@@ -94,9 +113,14 @@ static enum err postings_put(struct turn *turn) {
         const struct filed *first = &filed[i];
         buf_clear(&turn->value);
         buf_put_u8(&turn->value, first->width);
-        for (; i < count && filed[i].term == first->term; i++) buf_put_raw(&turn->value, filed[i].entry, first->width);
+        bool stored = false;
+        for (; i < count && filed[i].term == first->term; i++) {
+            buf_put_raw(&turn->value, filed[i].entry, first->width);
+            stored |= filed[i].stored;
+        }
         turn->terms.failed |= turn->value.failed;
-        rows_put(turn->batch, posting_key(first->problem, first->term, turn->part->cursor), bytes_of_buf(&turn->value));
+        if (!stored || first->width != ENTRY_PLACE_BYTES)
+            rows_put(turn->batch, posting_key(first->problem, first->term, turn->part->cursor), bytes_of_buf(&turn->value));
         buf_put_u8(&turn->terms, first->problem);
         buf_put_u64(&turn->terms, first->term);
         bytes += KEY_BYTES + turn->value.size;
@@ -134,12 +158,41 @@ static bool earlier_note(void *context, struct posting posting) {
     return true;
 }
 
+static bool posting_keep(void *context, struct posting posting) {
+    struct turn *turn = context;
+    if (posting.part->cursor >= turn->part->cursor) return false;
+    buf_put_raw(&turn->kept, &posting, sizeof posting);
+    buf_put(&turn->kept, posting.entries);
+    return turn->kept.size < KEPT_BYTES;
+}
+
+/* A row may have many problems, and a sinkhole has many rows of a host together. They share one reading of the store. */
+static enum err earlier_look(struct looking *looking) {
+    struct turn *turn = looking->turn;
+    const uint64_t host = looking->entry->host;
+    if (turn->kept_host != host) {
+        turn->kept_host = 0;
+        buf_clear(&turn->kept);
+        const enum err err = postings_each(turn->engine, ROW_FINDINGS_BY, host, 0, posting_keep, turn);
+        if (err != OK || turn->kept.failed) return err != OK ? err : ERR_MEMORY;
+        turn->kept_host = host;
+    }
+    if (turn->kept.size >= KEPT_BYTES) return postings_each(turn->engine, ROW_FINDINGS_BY, host, 0, earlier_note, looking);
+    struct posting posting;
+    for (size_t at = 0; at < turn->kept.size; at += sizeof posting + posting.entries.size) {
+        memcpy(&posting, turn->kept.data + at, sizeof posting);
+        posting.entries.data = turn->kept.data + at + sizeof posting;
+        (void)earlier_note(looking, posting);
+    }
+    return OK;
+}
+
 /* Clears *answered unless somebody has said "fixed" of this host and problem. */
 static enum err news_note(struct turn *turn, const struct finding_entry *entry, bool *answered) {
     const uint64_t arrived_ms = turn->part->arrived_ms;
     struct looking looking = {.turn = turn, .entry = entry};
     struct pair *pair = hashtable_put(&turn->pairs, sizeof *pair, entry->host ^ entry->problem ^ turn->stamp.kind);
-    const enum err err = pair ? postings_each(turn->engine, ROW_FINDINGS_BY, entry->host, 0, earlier_note, &looking) : ERR_MEMORY;
+    const enum err err = pair ? earlier_look(&looking) : ERR_MEMORY;
     if (err != OK) return err;
     if (pair->history.arrived_ms == 0 || turn->earlier.count > 0) pair->history = looking.history;
     *answered &= host_history_fixed(&looking.history);
@@ -167,7 +220,7 @@ static enum err late_note(struct turn *turn, const struct finding *row, struct f
         struct looking looking = {.turn = turn, .entry = &entry, .of_owner = owner_count > 0};
         entry.problem = finding_problem_key(turn->engine, row, &turn->names[i % name_count]);
         entry.owner = owner_count > 0 ? owners[i / name_count] : 0;
-        const enum err err = postings_each(turn->engine, ROW_FINDINGS_BY, entry.host, 0, earlier_note, &looking);
+        const enum err err = earlier_look(&looking);
         if (err != OK || !host_history_fixed(&looking.history) || looking.history.fixed_ms < row->seen_ms) return err;
         fixed_ms = MIN(fixed_ms, looking.history.fixed_ms);
     }
@@ -245,8 +298,8 @@ static uint64_t kind_of(const struct engine *engine, const struct object_view *v
 static void stamp_begin(struct turn *turn) {
     const struct finding_span columns = finding_reader_span(&turn->reader, &turn->view->item, FINDING_SPAN_COLUMNS);
     turn->stamp.kind = kind_of(turn->engine, turn->view);
-    turn->stamp.generation = finding_index_generation(turn->engine);
-    turn->stamp.owners = 0;
+    turn->stamp.generation = finding_index_of(turn->engine)->refiling.filing;
+    turn->stamp.owners = turn->kept_host = 0;
     turn->stamp.columns = (uint64_t)columns.at << 32 | columns.size;
     finding_reader_earlier(&turn->reader, &turn->earlier);
     for (size_t i = 0; i < turn->earlier.count; i++)
@@ -294,17 +347,15 @@ static enum err part_index(struct turn *turn) {
     if (err == OK && files && (first || turn->stamp.owners != part->stamp.owners)) err = postings_put(turn);
     if (err != OK) return err;
     if (follows) claims_put(turn, part);
-    uint64_t numbers[sizeof turn->stamp / 8];
-    memcpy(numbers, &turn->stamp, sizeof numbers);
-    rows_put_numbers(turn->batch, ROW_KEY(ROW_INDEXED, part->cursor), numbers, sizeof numbers / 8);
     part->stamp = turn->stamp;
+    finding_stamp_put(turn->batch, part);
     part->stamped = true;
     if (first) notification_touch(engine, part->notification);
     return OK;
 }
 
 static enum err part_forget(struct turn *turn, struct indexed_part *part) {
-    const enum err err = postings_drop(turn, part);
+    const enum err err = postings_drop(turn, part, nullptr, 0);
     claims_put(turn, part);
     if (err == OK && part->stamped) rows_drop(turn->batch, ROW_KEY(ROW_INDEXED, part->cursor));
     part->stamped &= err != OK;
@@ -337,8 +388,7 @@ static bool needs_work(const struct engine *engine, const struct indexed_part *p
 static struct indexed_part *work_find(struct engine *engine) {
     struct finding_index *index = finding_index_of(engine);
     const bool again = index->retry_ms != 0 && engine_monotonic_ms(engine) >= index->retry_ms;
-    if (again || index->generation != finding_index_generation(engine)) index->next = index->retry_ms = 0;
-    index->generation = finding_index_generation(engine);
+    if (again) index->next = index->retry_ms = 0;
     if (index->next == UINT64_MAX) return NULL;
     struct indexed_part *part = finding_index_from(engine, index->next), *end = finding_index_end(engine);
     while (part < end && !needs_work(engine, part)) part++;
@@ -365,6 +415,7 @@ static void turn_end(struct turn *turn) {
     buf_free(&turn->value);
     buf_free(&turn->terms);
     buf_free(&turn->claims);
+    buf_free(&turn->kept);
     buf_free(&turn->answers);
     free(turn);
 }
@@ -372,12 +423,14 @@ static void turn_end(struct turn *turn) {
 /* False: there was nothing to do. A part that cannot be read is passed over for a while, which leaves the index incomplete. */
 static bool turn_run(struct engine *engine) {
     struct finding_index *index = finding_index_of(engine);
+    if (finding_refile_turn(engine)) return true;
     struct indexed_part *part = work_find(engine);
     struct turn *turn = part ? calloc(1, sizeof *turn) : NULL;
     bool dropped = false;
     if (!turn) return false;
-    if (index->written) store_wait(engine->store);
+    finding_index_wait(engine);
     index->written = true;
+    index->rest_ms = engine_monotonic_ms(engine) + REST_MS;
     turn->engine = engine;
     turn->batch = store_batch_new(engine->store);
     for (size_t rows = 0; part && rows < TURN_ROWS; part = work_find(engine)) {
@@ -393,11 +446,23 @@ static bool turn_run(struct engine *engine) {
     return true;
 }
 
+/* Parts are large and have few terms in the store's own index, so it would keep those of half a million rows only in memory. */
+static void store_rest(struct engine *engine) {
+    struct finding_index *index = finding_index_of(engine);
+    if (engine_monotonic_ms(engine) < index->rest_ms) {
+        engine_wake_at(engine, index->rest_ms);
+        return;
+    }
+    index->rest_ms = 0;
+    if (store_index_file(engine->store) != OK) engine_fail(engine, "the store failed: %s", store_why(engine->store));
+}
+
 void finding_index_work(struct engine *engine) {
     const struct finding_index *index = finding_index_of(engine);
     if (engine->replaying || !notifications_of(engine)->counted) return;
     if (turn_run(engine)) engine_wake_at(engine, 0);
     if (index->retry_ms != 0) engine_wake_at(engine, index->retry_ms);
+    if (index->rest_ms != 0) store_rest(engine);
 }
 
 /* A job that is far behind would make every question wait, and gain nothing. */
@@ -410,13 +475,12 @@ static bool is_near(struct engine *engine) {
 }
 
 enum err finding_index_settle(struct engine *engine) {
-    struct finding_index *index = finding_index_of(engine);
     const enum err err = notifications_count(engine);
     size_t turns = 0;
     if (err != OK || engine->replaying) return err;
+    for (size_t i = 0; i < SETTLE_TURNS && finding_refile_turn(engine);) i++;
     const bool near = is_near(engine);
     while (near && turns < SETTLE_TURNS && turn_run(engine)) turns++;
-    if (index->written) store_wait(engine->store);
-    index->written = false;
+    finding_index_wait(engine);
     return turns > 0 ? notifications_count(engine) : OK;
 }

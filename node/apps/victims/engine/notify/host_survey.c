@@ -1,19 +1,25 @@
 #include "node/apps/victims/engine/notify/host_survey.h"
 
 #include "node/apps/victims/engine/notify/owner_marks.h"
+#include "node/base/huge_pages.h"
 #include "node/engine/base/runtime/rows.h"
 #include "node/engine/base/runtime/runtime.h"
 #include "node/store/read_failures.h"
 
 #include <sys/param.h>
 
-#define PAIRS_MAX    390000 /* their table has 59 MB */
+#define PAIRS_MAX    520000 /* they and their places have 75 MB */
+#define PAIRS_STEP   458752 /* the most by which their room grows */
 #define TURN_ENTRIES 100000 /* a posting costs as much as POSTING_COST more */
 #define POSTING_COST 10
 
 struct term {
     uint64_t term;
     enum { TERM_BY, TERM_OF, TERM_CLAIMS } use;
+};
+
+struct place {
+    uint64_t key, at;
 };
 
 struct claim {
@@ -23,7 +29,8 @@ struct claim {
 
 void host_survey_free(struct host_survey *survey) {
     buf_free(&survey->terms);
-    hashtable_free(&survey->pairs);
+    huge_pages_free(survey->pairs, survey->capacity * sizeof *survey->pairs);
+    hashtable_free(&survey->places);
     hashtable_free(&survey->claims);
     hashtable_free(&survey->verdicts);
     *survey = (struct host_survey){0};
@@ -75,32 +82,67 @@ static uint64_t pair_key(const struct host_survey *survey, const struct finding_
     return entry->host ^ (uint64_t)entry->problem * 0x9e3779b97f4a7c15u ^ (survey->by_owner ? entry->owner << 1 : 0);
 }
 
-static void range_halve(struct host_survey *survey) {
-    const uint64_t last = survey->first + (~survey->shrunk - survey->first) / 2;
-    survey->shrunk = ~last;
-    for (size_t slot = 0; slot < survey->pairs.capacity; slot++)
-        for (struct surveyed *pair; (pair = hashtable_at(&survey->pairs, slot)) && pair->host > last;)
-            hashtable_remove(&survey->pairs, pair);
+static bool pairs_grow(struct host_survey *survey) {
+    const size_t capacity = survey->capacity + MIN(MAX(7 * survey->capacity, 16), PAIRS_STEP);
+    struct surveyed *pairs = huge_pages_new(capacity * sizeof *pairs);
+    if (!pairs) return false;
+    if (survey->count > 0) memcpy(pairs, survey->pairs, survey->count * sizeof *pairs);
+    huge_pages_free(survey->pairs, survey->capacity * sizeof *pairs);
+    survey->pairs = pairs;
+    survey->capacity = capacity;
+    return true;
 }
 
-static bool pair_add(struct host_survey *survey, const struct indexed_part *part, const struct finding_entry *entry, bool further) {
-    struct surveyed *pair = hashtable_put(&survey->pairs, sizeof *pair, pair_key(survey, entry));
-    if (!pair) return false;
+/* The place of the pair with this key, which is added if there is none. SIZE_MAX: out of memory. */
+static size_t pair_place(struct host_survey *survey, uint64_t key) {
+    struct place *place = hashtable_find(&survey->places, key);
+    if (place) return place->at;
+    if (survey->count == survey->capacity && !pairs_grow(survey)) return SIZE_MAX;
+    if (!(place = hashtable_add(&survey->places, sizeof *place, key))) return SIZE_MAX;
+    survey->pairs[survey->count] = (struct surveyed){.key = key};
+    return place->at = survey->count++;
+}
+
+static bool range_halve(struct host_survey *survey) {
+    const uint64_t last = survey->first + (~survey->shrunk - survey->first) / 2;
+    const size_t count = survey->count;
+    survey->shrunk = ~last;
+    survey->count = 0;
+    hashtable_clear(&survey->places);
+    for (size_t i = 0; i < count; i++) {
+        const struct surveyed pair = survey->pairs[i];
+        if (pair.host > last) continue;
+        const size_t at = pair_place(survey, pair.key);
+        if (at == SIZE_MAX) return false;
+        survey->pairs[at] = pair;
+    }
+    return true;
+}
+
+/* An entry on its way into its pair. */
+struct taken {
+    struct finding_entry entry;
+    size_t at; /* of its pair; SIZE_MAX: it has none */
+    bool further;
+};
+
+static void pair_add(struct host_survey *survey, const struct indexed_part *part, const struct taken *taken) {
+    const struct finding_entry *entry = &taken->entry;
+    struct surveyed *pair = &survey->pairs[taken->at];
     const uint64_t day = entry->seen_ms / DAY_MS, arrived_ms = part->arrived_ms;
     if (pair->news_ms == 0 || row_set_has(&part->stamp.news, entry->row)) pair->news_ms = MAX(pair->news_ms, arrived_ms);
     pair->scan_day = MAX(pair->scan_day, (uint32_t)MIN(day, arrived_ms / DAY_MS));
     if (day <= arrived_ms / DAY_MS && survey->today - day < SURVEY_DAYS) pair->days |= UINT64_C(1) << (survey->today - day);
     host_history_add(&pair->history, entry->seen_ms, arrived_ms, indexed_mark(part, entry->row));
-    if (entry->seen_ms < pair->seen_ms) return true;
+    if (entry->seen_ms < pair->seen_ms) return;
     pair->host = entry->host;
     pair->problem = entry->problem;
     pair->owner = entry->owner;
-    pair->further = further;
+    pair->further = taken->further;
     pair->seen_ms = entry->seen_ms;
     pair->cursor = part->cursor;
     pair->span = entry->span;
     pair->row = (uint8_t)entry->row;
-    return true;
 }
 
 static bool claim_add(struct host_survey *survey, uint64_t host, struct row_mark mark) {
@@ -110,34 +152,46 @@ static bool claim_add(struct host_survey *survey, uint64_t host, struct row_mark
     return claim != NULL;
 }
 
+/* The pairs do not fit the processor's cache. So each step asks for the next one's memory, for many entries at once. */
+static bool entries_take(struct turn *turn, struct posting *posting, struct finding_entry *last) {
+    struct host_survey *survey = turn->survey;
+    const uint64_t arrived_day = posting->part->arrived_ms / DAY_MS;
+    struct taken list[64], *end = list;
+    while (end < list + countof(list) && posting_next(posting, &end->entry)) {
+        const uint64_t day = end->entry.seen_ms / DAY_MS;
+        uint64_t *newest = day <= arrived_day ? &survey->scan_day : &survey->ahead_day;
+        if (!turn->claims_only) *newest = MAX(*newest, MIN(day, arrived_day));
+        if (end->entry.host >= survey->first && end->entry.host <= ~survey->shrunk)
+            hashtable_prefetch(&survey->places, pair_key(survey, &end++->entry));
+    }
+    for (struct taken *each = list; each < end; *last = each++->entry) {
+        each->further = each->entry.row == last->row && each->entry.problem == last->problem;
+        each->at = SIZE_MAX;
+        if (!claim_add(survey, each->entry.host, indexed_mark(posting->part, each->entry.row))) return false;
+        if (turn->claims_only || (each->further && !survey->by_owner)) continue;
+        if ((each->at = pair_place(survey, pair_key(survey, &each->entry))) == SIZE_MAX) return false;
+        const struct surveyed *pair = &survey->pairs[each->at];
+        __builtin_prefetch(pair, 1);
+        __builtin_prefetch(&pair->history.fixed_ms, 1);
+        __builtin_prefetch(&pair->state, 1);
+    }
+    for (const struct taken *each = list; each < end; each++)
+        if (each->at != SIZE_MAX) pair_add(survey, posting->part, each);
+    return true;
+}
+
 static bool posting_take(void *context, struct posting posting) {
     struct turn *turn = context;
     struct host_survey *survey = turn->survey;
-    struct finding_entry entries[32], last = {.row = SIZE_MAX};
-    const uint64_t arrived_day = posting.part->arrived_ms / DAY_MS;
+    struct finding_entry last = {.row = SIZE_MAX};
     survey->cursor = posting.part->cursor;
     turn->paused = turn->cost >= TURN_ENTRIES;
     if (turn->paused) return false;
     turn->cost += POSTING_COST + posting.entries.size / posting.entry_bytes;
     if (!finding_sight_indexed(turn->sight, &survey->verdicts, posting.part)) return true;
-    while (posting.entries.size > 0 && !turn->failed) {
-        size_t count = 0;
-        while (count < countof(entries) && posting_next(&posting, &entries[count])) {
-            const uint64_t day = entries[count].seen_ms / DAY_MS;
-            uint64_t *newest = day <= arrived_day ? &survey->scan_day : &survey->ahead_day;
-            if (!turn->claims_only) *newest = MAX(*newest, MIN(day, arrived_day));
-            if (entries[count].host >= survey->first && entries[count].host <= ~survey->shrunk)
-                hashtable_prefetch(&survey->pairs, pair_key(survey, &entries[count++]));
-        }
-        for (const struct finding_entry *entry = entries; entry < entries + count; last = *entry++) {
-            const bool further = entry->row == last.row && entry->problem == last.problem;
-            turn->failed |=
-                !claim_add(survey, entry->host, indexed_mark(posting.part, entry->row)) ||
-                (!turn->claims_only && (survey->by_owner || !further) && !pair_add(survey, posting.part, entry, further));
-        }
-    }
-    while (survey->pairs.count > (survey->pairs_max ? survey->pairs_max : PAIRS_MAX) && survey->first < ~survey->shrunk)
-        range_halve(survey);
+    while (posting.entries.size > 0 && !turn->failed) turn->failed = !entries_take(turn, &posting, &last);
+    while (!turn->failed && survey->count > (survey->pairs_max ? survey->pairs_max : PAIRS_MAX) && survey->first < ~survey->shrunk)
+        turn->failed = !range_halve(survey);
     return !turn->failed;
 }
 
@@ -145,7 +199,8 @@ static bool posting_take(void *context, struct posting posting) {
 static void states_derive(struct host_survey *survey, const struct engine *engine) {
     if (survey->scan_day == 0) survey->scan_day = survey->ahead_day;
     const uint64_t now_ms = MIN(engine_wall_ms(engine), survey->as_of_scan ? (survey->scan_day + 1) * DAY_MS : UINT64_MAX);
-    for (struct surveyed *pair = NULL; (pair = hashtable_each(&survey->pairs, pair));) {
+    for (size_t i = 0; i < survey->count; i++) {
+        struct surveyed *pair = &survey->pairs[i];
         const struct claim *held = hashtable_find(&survey->claims, pair->host);
         const uint64_t owner = survey->by_owner ? pair->owner : survey->owner;
         struct host_claim claim = held ? held->claim : (struct host_claim){};
@@ -189,7 +244,8 @@ bool host_survey_again(struct host_survey *survey) {
     survey->shrunk = width < UINT64_MAX - survey->first ? ~(survey->first + width) : 0;
     survey->term_at = 0;
     survey->passed = false;
-    hashtable_clear(&survey->pairs);
+    survey->count = 0;
+    hashtable_clear(&survey->places);
     hashtable_clear(&survey->claims);
     return true;
 }

@@ -4,7 +4,7 @@
    Memory is bounded: a *pass* covers the hosts whose terms lie in a range, which shrinks until they fit.
 
        while (err == OK && !survey.passed) err = host_survey_turn(&survey, &sight);
-       ... hashtable_each(&survey.pairs, ...) ...
+       ... survey.pairs[0] to survey.pairs[survey.count - 1] ...
        if (host_survey_again(&survey)) ... the next pass */
 #ifndef NODE_HOST_SURVEY_H
 #define NODE_HOST_SURVEY_H
@@ -43,7 +43,9 @@ struct host_survey {
     /* The day of the last scan; 0: there is no row. A row that is dated after its arrival sets it only for want of another. */
     uint64_t scan_day, ahead_day;
     bool passed;
-    struct hashtable pairs; /* struct surveyed */
+    struct surveyed *pairs;
+    size_t count, capacity;
+    struct hashtable places; /* of the pairs, by their keys */
     struct hashtable claims, verdicts;
 };
 void host_survey_free(struct host_survey *survey);

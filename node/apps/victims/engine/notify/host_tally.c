@@ -5,6 +5,7 @@
 #include <sys/param.h>
 
 #define PROBLEMS_MAX 100000 /* a sender chooses their names */
+#define AHEAD        16
 
 /* Of a host, or of one of its problems. */
 struct standing {
@@ -62,7 +63,8 @@ static bool problem_count(struct host_tally *tally, const struct standing *stand
 static bool problems_count(struct host_tally *tally, const struct hashtable *hosts, bool any_shared) {
     struct hashtable shared = {};
     bool good = true;
-    for (const struct surveyed *pair = nullptr; good && (pair = hashtable_each(&tally->survey.pairs, pair));) {
+    for (size_t i = 0; good && i < tally->survey.count; i++) {
+        const struct surveyed *pair = &tally->survey.pairs[i];
         const struct standing *host = any_shared ? hashtable_find(hosts, pair->host) : nullptr;
         struct standing alone = {}, *standing = &alone;
         if (host && host->shared) standing = hashtable_put(&shared, sizeof alone, pair->host ^ (uint64_t)pair->problem << 1);
@@ -77,10 +79,13 @@ static bool problems_count(struct host_tally *tally, const struct hashtable *hos
 /* Sectors are typed by hand, so they are compared as names are: "Health" is "health". The line has the spelling of the owner with
    the highest id, whatever the order of the hosts. */
 static struct sector_line *sector_of(struct host_tally *tally, const struct engine *engine, uint64_t id) {
-    const struct constituent *owner = id != 0 ? constituent_find(engine, id) : nullptr;
-    struct sector_line *sector =
-        hashtable_put(&tally->sectors, sizeof *sector, owner ? constituent_id(owner->sector) | 2 : SECTOR_OF_NOBODY);
-    if (sector && owner) sector->owner = MAX(sector->owner, owner->id);
+    struct tally_owner *owner = id != 0 ? hashtable_find(&tally->owners, id) : nullptr;
+    if (owner && owner->sector == 0) {
+        const struct constituent *row = constituent_find(engine, id);
+        owner->sector = row ? constituent_id(row->sector) | 2 : SECTOR_OF_NOBODY;
+    }
+    struct sector_line *sector = hashtable_put(&tally->sectors, sizeof *sector, owner ? owner->sector : SECTOR_OF_NOBODY);
+    if (sector && sector->line.key != SECTOR_OF_NOBODY) sector->owner = MAX(sector->owner, id);
     return sector;
 }
 
@@ -103,8 +108,10 @@ static bool owner_note(struct host_tally *tally, const struct surveyed *pair) {
 
 static enum err pass_count(struct host_tally *tally, const struct engine *engine) {
     struct hashtable hosts = {};
-    bool good = hashtable_reserve(&hosts, sizeof(struct standing), tally->survey.pairs.count), any_shared = false;
-    for (const struct surveyed *pair = nullptr; good && (pair = hashtable_each(&tally->survey.pairs, pair));) {
+    bool good = hashtable_reserve(&hosts, sizeof(struct standing), tally->survey.count), any_shared = false;
+    for (size_t i = 0; good && i < tally->survey.count; i++) {
+        const struct surveyed *pair = &tally->survey.pairs[i];
+        if (i + AHEAD < tally->survey.count) hashtable_prefetch(&hosts, pair[AHEAD].host);
         struct standing *host = hashtable_put(&hosts, sizeof *host, pair->host);
         if (host) standing_add(host, tally, pair);
         any_shared |= host && host->shared;

@@ -28,6 +28,7 @@ struct sector_line {
 
 struct tally_owner {
     uint64_t id;
+    uint64_t sector; /* the key of its line; 0: not looked up yet */
     enum host_rank rank;
 };
 

@@ -229,9 +229,9 @@ static enum err hosts_tell(struct engine *engine, struct client *client, const s
     const size_t most = ask->limit != 0 ? MIN(ask->limit, PAGE_PAIRS) : PAGE_PAIRS;
     struct document_rows rows = {0};
     struct buf chosen = {0}, document = {0};
-    for (const struct surveyed *pair = NULL; (pair = hashtable_each(&survey->pairs, pair));)
-        if (ask->state.size == 0 || bytes_equal_text(ask->state, host_state_name(pair->state)))
-            buf_put_raw(&chosen, pair, sizeof *pair);
+    for (size_t i = 0; i < survey->count; i++)
+        if (ask->state.size == 0 || bytes_equal_text(ask->state, host_state_name(survey->pairs[i].state)))
+            buf_put_raw(&chosen, &survey->pairs[i], sizeof *survey->pairs);
     const struct surveyed *pairs = (const struct surveyed *)(void *)chosen.data;
     const size_t count = chosen.size / sizeof *pairs;
     uint64_t next = survey->shrunk != 0 ? MAX(~survey->shrunk >> 16, ask->after + 1) : 0;
