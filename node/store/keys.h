@@ -384,6 +384,7 @@ APP_ROW(victims, ROW_BULLETIN, "secret/~bulletin/", PER_NUMBER) /* per keyed has
 APP_ROW(victims, ROW_BULLETIN_MAIL, "secret/~bulletin-mail/", PER_NUMBER, PER_NUMBER)
 APP_ROW(victims, ROW_EXPLOITED, "secret/~exploited/", PER_NUMBER) /* per keyed hash of a CVE number: its news (exploited.h) */
 APP_ROW(victims, ROW_TOTALS, "secret/~totals/", PER_NUMBER) /* per row: a member's totals of a wave (totals.h) */
+APP_ROW(victims, ROW_TOTALS_UNLISTED, "totals-unlisted") /* the cursors between which old totals have no ROW_TOTALS yet */
 /* per day on which they were seen, and keyed hash of their object: keyed hashes of findings that were sent */
 APP_ROW(victims, ROW_NOTIFIED, "secret/~notified/", PER_NUMBER, PER_NUMBER)
 /* per keyed hash of sender, member and host: when the member said that the host is not its own */

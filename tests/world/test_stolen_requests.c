@@ -30,9 +30,6 @@ static const struct {
     {"match --tell", "sighting"},          /* it sends sightings */
     {"constituent answer", "notify mark"}, /* both make marks */
     {"constituent confirm", "notify mark"},
-    /* These need a page, or constituents with findings. Each is one own object, or a deed of its user. */
-    {"constituent alert", "notify mark"},
-    {"notify tell", "notify mark"},
     {"publication settle", "recall"},    /* it makes recalls */
     {"user welcome", "user passphrase"}, /* its first step */
     {"group confirm", "group create"},   /* only a restored node takes it; the same suspension stops the group */

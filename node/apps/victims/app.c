@@ -52,7 +52,7 @@ static const struct person_answer person_answers[] = {
                  ROW_FINDINGS_BY, ROW_FINDINGS_OF, ROW_FINDINGS_NAME, ROW_NOTIFIED, ROW_OWNER_MARK)},
     {"times of mails, keys of links and of the page",
      ANSWER_ROWS(ROW_FINDINGS_UNLISTED, ROW_FINDINGS_UNNAMED, ROW_CONSTITUENT_MAIL, ROW_CONSTITUENT_LINK, ROW_FINDINGS_REST,
-                 ROW_BULLETIN, ROW_BULLETIN_MAIL, ROW_EXPLOITED, ROW_TOTALS, ROW_INDEXED_TABLE),
+                 ROW_BULLETIN, ROW_BULLETIN_MAIL, ROW_EXPLOITED, ROW_TOTALS, ROW_TOTALS_UNLISTED, ROW_INDEXED_TABLE),
      ANSWER_SETTINGS(ACCESS_MAILER), ANSWER_FILES("constituents.key", "constituents.crt")},
     {},
 };
@@ -117,7 +117,8 @@ static const struct module modules[] = {
      .free = totals_free,
      .work = totals_work,
      .arrived = totals_arrived,
-     .news = totals_news},
+     .news = totals_news,
+     .pass = &(const struct pass){ROW_TOTALS_UNLISTED, 2, totals_take_up}},
     {.name = "constituents' mails", .work = constituent_mailer_work, .matters = constituent_mails_matters},
     {.name = "constituents' answers",
      STATE(disowned_answers),

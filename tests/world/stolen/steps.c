@@ -15,6 +15,7 @@
 #include "tests/world/helpers/askers.h"
 #include "tests/world/helpers/members.h"
 #include "tests/world/helpers/police.h"
+#include "tests/world/helpers/portal.h"
 #include "tests/world/parts.h"
 
 #include <setjmp.h>
@@ -224,6 +225,11 @@ static bool person_erase(const struct call *call) {
     return err == OK;
 }
 
+static bool page_turn_on(const struct call *call) {
+    portal_turn_on(call->world, call->node);
+    return true;
+}
+
 static const struct {
     const char *name;
     bool (*take)(const struct call *call);
@@ -232,7 +238,7 @@ static const struct {
             {"tokens", token_forge},     {"policy", policy_loosen},       {"rule", rule_send},
             {"card", card_add},          {"suspension", suspension_make}, {"held", held_decide},
             {"standing", standing_find}, {"amend", record_amend},         {"erase", person_erase},
-            {"use", token_use}};
+            {"use", token_use},          {"page", page_turn_on}};
 
 /* --- reading a step --- */
 

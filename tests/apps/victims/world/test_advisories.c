@@ -2,8 +2,13 @@
 #include "tests/world/helpers/members.h"
 #include "tests/world/helpers/police.h"
 #include "tests/world/helpers/portal.h"
+#include "tests/world/parts.h"
 
+#include "node/apps/victims/engine/advisories/totals.h"
+#include "node/apps/victims/engine/constituents/table.h"
 #include "node/base/moment.h"
+#include "node/engine/base/runtime/runtime.h"
+#include "node/store/keys.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -199,6 +204,7 @@ static void test_a_bulletin_is_mailed_once_also_after_a_takeover(void **) {
 
 static void test_the_words_pass_the_judge(void **) {
     struct world *world = served(2, 6);
+    char rows[200];
     scan(world, 0, "10.1.0.1");
     world_publish(world, B, "secret.example", "red", "self");
     world_run(world, SETTLE);
@@ -216,6 +222,13 @@ static void test_the_words_pass_the_judge(void **) {
     world_refused(world, B, "host of site2", "alert send --to sector:all --tlp green --text 'Version 7 runs on 10.2.9.1'");
     world_refused(world, B, "host of site1", "alert send --to sector:all --tlp amber --text 'Version 10.1.0.1'");
     world_must(world, B, "alert send --to constituent:site1 --tlp amber --text 'Look at 10.1.0.1'");
+    snprintf(rows, sizeof rows, "seen,ip,hostname,cc_ip\n%s,10.99.0.1,gate.stranger.example,45.9.0.7\n", world_date(world, 0));
+    world_must(world, A, "notify %s --to group:net --type infected-system", world_file(world, "bots.csv", rows));
+    world_run(world, SETTLE);
+    world_refused(world, B, "reports as affected", "alert send --to sector:all --tlp amber --text 'Like 10.99.0.1'");
+    world_refused(world, B, "reports as affected",
+                  "alert send --to constituent:site1 --tlp amber --text 'See https://gate.stranger.example/a'");
+    world_must(world, B, "alert send --to sector:all --tlp amber --text 'Block 45.9.0.7'");
     const char *forged = world_file(
         world, "forged.json",
         "{\"type\":\"x-comity-alert\",\"spec_version\":\"2.1\",\"id\":\"x-comity-alert--8e2e2d2b-17d4-4cbf-938f-98ee46b3cd3f\","
@@ -224,6 +237,36 @@ static void test_the_words_pass_the_judge(void **) {
         "\"x_comity_constituents\":\"sector:all\",\"description\":\"Forged\"}");
     world_refused(world, B, "only `comity alert send`", "publish %s --tlp green --to a", forged);
     world_close(world);
+}
+
+static void test_an_alerts_file_may_have_another_encoding(void **) {
+    static const char wide[] = "\xff\xfeG\0r\0\xfc\0n\0";
+    struct world *world = served(2, 10);
+    const char *path = world_file(world, "latin.txt",
+                                  "Gr\xfc\xdf"
+                                  "e");
+    assert_int_not_equal(world_ask(world, B, "alert send %s --to sector:all --tlp green", path), 0);
+    assert_page_has(world_blamed(world), "--encoding");
+    world_must(world, B, "alert send %s --encoding latin1 --to sector:all --tlp green", path);
+    FILE *file = fopen(path, "w");
+    assert_true(file && fwrite(wide, sizeof wide - 1, 1, file) == 1 && fclose(file) == 0);
+    world_must(world, B, "alert send %s --to sector:all --tlp green", path);
+    world_run(world, SETTLE);
+    assert_says(world, B, "alert status", "Grüße");
+    assert_says(world, B, "alert status", "Grün");
+    world_close(world);
+}
+
+/* Release 0.7.0 has kept no row for them. */
+static void totals_unlist(struct world *world, size_t node) {
+    struct engine *engine = world->nodes[node].engine;
+    struct store_batch *batch = store_batch_new(engine->store);
+    while (totals_of(engine)->rows.count > 0) records_drop(&totals_of(engine)->rows, batch, 0);
+    store_batch_meta_delete(batch, ROW_TOTALS_UNLISTED->prefix);
+    store_commit(engine->store, batch, 0);
+    world_stop(world, node);
+    world_start(world, node);
+    world_run(world, SETTLE);
 }
 
 static void test_a_group_adds_up_blurred_totals(void **) {
@@ -241,6 +284,7 @@ static void test_a_group_adds_up_blurred_totals(void **) {
     world_run(world, SETTLE);
     world_must(world, A, "notify wave " FLAW " --to group:net");
     world_run(world, SETTLE);
+    totals_unlist(world, C);
     const char *picture = world_must(world, C, "notify wave " FLAW);
     static const char *const parts[] = {"under 5", "no figures", "7-10", "2 of 3"};
     for (size_t i = 0; i < countof(parts); i++) assert_page_has(picture, parts[i]);
@@ -283,6 +327,44 @@ static void test_a_recipient_erases_one_host(void **) {
     world_must(world, A, "publication recall %s --reason wrong", id);
     world_run(world, MINUTE);
     assert_page_lacks(page_of(world, "site3"), "10.3.0.3");
+    world_close(world);
+}
+
+/* Returns how many parts the index has to read again. */
+static size_t spoilt_by(struct world *world, const char *name, const char *claims) {
+    struct engine *engine = world->nodes[B].engine;
+    const struct client client = {.principal = {.role = BY_LOGIN}};
+    struct constituent row = {
+        .id = constituent_id(bytes_of_text(name)), .name = bytes_of_text(name), .claims = bytes_of_text(claims ? claims : "")};
+    size_t count = 0;
+    assert_int_equal(constituent_change(engine, &client, row.id, claims ? &row : nullptr), OK);
+    assert_false(finding_index_complete(engine));
+    while (finding_refile_turn(engine)) continue;
+    for (const struct indexed_part *part = finding_index_from(engine, 0); part < finding_index_end(engine); part++)
+        count += !indexed_is_current(engine, part, true);
+    store_wait(engine->store);
+    world_crash(world, B);
+    world_start(world, B);
+    return count;
+}
+
+static void test_a_changed_constituent_spoils_only_its_parts(void **) {
+    struct world *world = served(2, 11);
+    scan(world, 0, "10.1.0.1 10.2.0.1");
+    scan(world, 0, "10.3.0.1 10.3.1.1");
+    scan(world, 0, "10.99.0.1");
+    assert_int_equal(spoilt_by(world, "school", "192.0.2.0/24\n"), 0);
+    assert_true(finding_index_complete(world->nodes[B].engine));
+    assert_int_equal(spoilt_by(world, "school", "10.3.1.0/24\n"), 1);
+    assert_says(world, B, "notify hosts --constituent school", "10.3.1.1");
+    assert_silent(world, B, "notify hosts --constituent site3", "10.3.1.1");
+    assert_int_equal(spoilt_by(world, "school", "10.96.0.0/12\n"), 2);
+    assert_says(world, B, "notify hosts --constituent school", "10.99.0.1");
+    assert_says(world, B, "notify hosts --constituent site3", "10.3.1.1");
+    assert_says(world, B, "notify rows --about 10.3.1.0/24", "10.3.1.1");
+    assert_int_equal(spoilt_by(world, "site1", nullptr), 1);
+    assert_says(world, B, "notify wave " FLAW " --json", "\"organisations\":3,");
+    assert_int_equal(spoilt_by(world, "carrier", "AS64496\n"), 3); /* the first AS number */
     world_close(world);
 }
 
@@ -329,6 +411,8 @@ int main(void) {
                                        world_test(test_the_affected_read_the_teams_words),
                                        world_test(test_a_bulletin_is_mailed_once_also_after_a_takeover),
                                        world_test(test_the_words_pass_the_judge),
+                                       world_test(test_an_alerts_file_may_have_another_encoding),
+                                       world_test(test_a_changed_constituent_spoils_only_its_parts),
                                        world_test(test_a_group_adds_up_blurred_totals),
                                        world_test(test_a_recipient_erases_one_host),
                                        world_test(test_a_table_is_read_as_it_is_meant)};

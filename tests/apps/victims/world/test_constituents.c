@@ -1,9 +1,13 @@
 /* The table of constituents: how it is loaded and changed, whom it routes to, and what it keeps from being blocked. */
 #define _GNU_SOURCE /* memmem */
+#include "node/access/access_files.h"
+#include "node/apps/victims/engine/constituents/table.h"
 #include "node/engine/base/runtime/runtime.h"
+#include "node/engine/sharing/siblings/shared_access.h"
 #include "tests/world/helpers/askers.h"
 #include "tests/world/helpers/members.h"
 #include "tests/world/helpers/police.h"
+#include "tests/world/helpers/portal.h"
 #include "tests/world/parts.h"
 
 #include <setjmp.h>
@@ -47,6 +51,75 @@ static void test_a_spreadsheet_is_read_as_people_keep_it(void **state) {
     world_close(world);
 }
 
+static void test_cells_are_read_as_people_write_them(void **) {
+    struct world *world = world_open(1, 7);
+    assert_int_equal(load(world,
+                          HEADER "\"City \r\n clinic\",81.4.0.*,64\u00a0496,,health,MAILTO:it@clinic.example\n"
+                                 ",81.5.x.x\u00a0181.6.0.1\u2013181.6.0.9,,,,\n"
+                                 ",,,clinic.example,,\n"
+                                 "School,81.7.0.1 \u2014 81.7.0.4,,,,Head <mailto:head@school.example>\n```\n",
+                          "--dry-run --json"),
+                     0);
+    assert_page_has(world_said(world),
+                    "\"name\":\"City clinic\",\"sector\":\"health\",\"contact\":\"it@clinic.example\",\"language\":\"\","
+                    "\"claims\":\"81.4.0.0/24, 81.5.0.0/16, 181.6.0.1-181.6.0.9, AS64496, clinic.example\"");
+    assert_page_has(world_said(world), "\"contact\":\"head@school.example\",\"language\":\"\",\"claims\":\"81.7.0.1-81.7.0.4\"");
+    assert_page_has(world_said(world), "this row has no name, and belongs to City clinic");
+    world_close(world);
+}
+
+static size_t settings_count(const struct engine *engine) {
+    struct access_line line;
+    size_t count = 0;
+    for (size_t i = 0; access_each(engine, ACCESS_CONSTITUENT, &i, &line); i++) count += line.text.size > 0;
+    return count;
+}
+
+/* The node stops when it has made settings of the first piece. */
+static void test_a_large_load_is_whole_after_a_crash(void **) {
+    enum { ROWS = 1000 };
+    struct world *world = world_open(1, 8);
+    const size_t second = police_sibling(world, A);
+    SCOPED struct buf text = {};
+    assert_int_equal(load(world, HEADER WATER, ""), 0);
+    struct engine *engine = world->nodes[A].engine;
+    struct journal_draft draft = {.engine = engine, .batch = store_batch_new(engine->store), .by = "login 0"};
+    journal_draft_add(&draft, constituent_id(bytes_of_text("waterworks")), (struct bytes){});
+    for (int i = 0; i < ROWS; i++) {
+        char name[20];
+        snprintf(name, sizeof name, "site%d", i);
+        const struct constituent row = {
+            .id = constituent_id(bytes_of_text(name)), .name = bytes_of_text(name), .serial = 2u * (unsigned)i + 1};
+        buf_clear(&text);
+        assert_int_equal(constituent_write(&text, &row), OK);
+        journal_draft_add(&draft, row.id, bytes_of_buf(&text));
+    }
+    assert_int_equal(journal_draft_commit(&draft), OK);
+    assert_in_range(settings_count(engine), 1, ROWS / 2);
+    assert_int_equal(constituents_read(engine), OK);
+    assert_int_equal(constituents_of(engine)->count, ROWS);
+    store_wait(engine->store);
+    world_crash(world, A);
+    world_start(world, A);
+    assert_int_equal(constituents_of(world->nodes[A].engine)->count, ROWS);
+    world_run(world, MINUTE);
+    for (size_t node = A; node <= second; node += second) {
+        assert_int_equal(settings_count(world->nodes[node].engine), ROWS);
+        assert_silent(world, node, "constituent list waterworks", "10.20.0.0/16");
+    }
+
+    buf_clear(&text);
+    buf_put_text(&text, "name,networks\n");
+    for (int i = 0; i < ROWS; i++) buf_put_format(&text, "site%d,10.%d.%d.0/24\n", i, i / 256, i % 256);
+    buf_put_u8(&text, 0);
+    assert_int_equal(load(world, (const char *)text.data, "--json"), 0);
+    assert_page_has(world_said(world), "\"changed\":1000");
+    assert_true(journal_is_empty(world->nodes[A].engine));
+    world_run(world, MINUTE);
+    assert_says(world, second, "constituent list 10.3.231.1", "site999");
+    world_close(world);
+}
+
 static void test_a_load_applies_whole_or_not_at_all(void **state) {
     static const struct {
         const char *row, *why;
@@ -61,8 +134,10 @@ static void test_a_load_applies_whole_or_not_at_all(void **state) {
         {"school,,,not a..domain,,", "is no domain"},
         {"school,10.30.0.0/24,,,,-oQ/tmp@school.example", "is no e-mail address"},
         {"school,10.30.0.0/24,,,,the caretaker", "'the' is no e-mail address"},
-        {"\"school\nBcc: x\",10.30.0.0/24,,,,", "is one line"},
-        {",10.30.0.0/24,,,,", "has no name"},
+        {"sch\033ool,10.30.0.0/24,,,,", "has a control character"},
+        {",10.30.0.0/24,,,,head@school.example", "has no name, and another contact than waterworks"},
+        {"Town hall,,,,,\n,10.30.0.0/24,,,,", "line 4: this row has no name"},
+        {"school,10.*.0.1,,,,", "'10.*.0.1' is no address"},
         {"waterworks,10.30.0.0/24,,,energy,", "another sector"},
     };
     (void)state;
@@ -155,6 +230,9 @@ static void test_the_table_needs_the_right_and_the_sight_of_all_findings(void **
         assert_int_equal(asker_do(&asker, "constituent add", "{\"name\":\"school\",\"contact\":\"head@school.example\"}"),
                          users[i].err);
         assert_int_equal(asker_do(&asker, "constituent list", "{}"), users[i].err);
+        /* Release 0.7.0 gave that right without these. */
+        static const char *const beyond[] = {"constituent compare", "constituent alerts", "constituent link"};
+        for (size_t k = 0; k < countof(beyond); k++) assert_int_equal(asker_do(&asker, beyond[k], "{}"), ERR_DENIED);
         asker_close(&asker);
     }
     assert_says(world, A, "grant list", "user u3");
@@ -200,6 +278,8 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         world_test(test_a_spreadsheet_is_read_as_people_keep_it),
         world_test(test_a_load_applies_whole_or_not_at_all),
+        world_test(test_cells_are_read_as_people_write_them),
+        world_test(test_a_large_load_is_whole_after_a_crash),
         world_test(test_the_table_routes_own_rows),
         world_test(test_a_contact_is_found_and_erased),
         world_test(test_a_partners_word_does_not_block_a_constituent),

@@ -78,6 +78,10 @@ void totals_arrived(struct engine *engine, struct store_batch *batch, const stru
         engine_notice(engine, "the totals of %s cannot be noted", engine_agency_name(engine, author));
 }
 
+void totals_take_up(struct engine *engine, struct store_batch *batch, const struct object_view *view) {
+    totals_arrived(engine, batch, &(struct arrived){&view->head, view->cursor, &view->item});
+}
+
 /* --- publishing --- */
 
 struct wave_totals totals_counted(const struct host_tally *tally, const struct problem_name *problem) {

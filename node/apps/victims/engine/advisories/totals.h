@@ -33,6 +33,8 @@ enum err totals_load(struct engine *engine);
 void totals_free(struct engine *engine);
 void totals_work(struct engine *engine);
 void totals_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);
+/* For those that an earlier release has stored as plain objects (migrations/passes.h). */
+void totals_take_up(struct engine *engine, struct store_batch *batch, const struct object_view *view);
 void totals_news(struct news_desk *desk);
 
 /* The current totals of one member. False: there are none, or this agency does not vouch for that member. Views end. */
