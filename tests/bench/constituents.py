@@ -2,14 +2,16 @@
 Each day a twentieth of the hosts is replaced by others, and the rows come in no order. All days are sent at once, each with its
 own date. Measures what one constituent, the director and the operator then wait for, over HTTPS on one open connection.
 
-BENCH_CONSTITUENTS=CONSTITUENTS,ROWS,DAYS gives other sizes, such as 500,30000,3."""
+BENCH_CONSTITUENTS=CONSTITUENTS,ROWS,DAYS gives other sizes, such as 500,30000,3.
+BENCH_CONSTITUENTS_ORDER=hosts sends the same rows in as many reports, but each host's together. That is far cheaper. A wave
+then reads as many entries, but one constituent's rows stand in far fewer objects."""
 import http.client
 import json
 import os
 import random
 import ssl
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from typing import Any
 
 from nodes import Node, free_port, wait_until
@@ -34,15 +36,31 @@ def hosts_of(day: int, each: int) -> range:
     return range(1 + first, 1 + first + each)
 
 
-def report_write(path: str, constituents: int, each: int, day: int, days: int) -> None:
-    hosts = [(constituent, host) for constituent in range(constituents) for host in hosts_of(day, each)]
-    random.Random(day).shuffle(hosts)
-    seen = date(days - day)
+Row = tuple[int, int, int]  # day, constituent, host
+
+
+def reports_by_day(constituents: int, each: int, days: int) -> Iterator[list[Row]]:
+    for day in range(days):
+        rows = [(day, constituent, host) for constituent in range(constituents) for host in hosts_of(day, each)]
+        random.Random(day).shuffle(rows)
+        yield rows
+
+
+def reports_by_host(constituents: int, each: int, days: int) -> Iterator[list[Row]]:
+    seen = [[day for day in range(days) if host in hosts_of(day, each)] for host in range(HOSTS_MAX + 1)]
+    hosts = [(constituent, host) for constituent in range(constituents) for host in range(HOSTS_MAX + 1) if seen[host]]
+    random.Random(0).shuffle(hosts)
+    for report in range(days):
+        yield [(day, constituent, host) for constituent, host in hosts[report::days] for day in seen[host]]
+
+
+def report_write(path: str, rows: list[Row], days: int) -> None:
+    dates = [date(days - day) for day in range(days)]
     with open(path, "w", encoding="utf-8") as file:
         file.write("timestamp,ip,port,cve\n")
-        file.writelines("%sT%02d:%02d:%02dZ,%s.%d,443,%s\n" % (seen, row // 3600 % 24, row // 60 % 60, row % 60,
+        file.writelines("%sT%02d:%02d:%02dZ,%s.%d,443,%s\n" % (dates[day], row // 3600 % 24, row // 60 % 60, row % 60,
                                                                network(constituent), host, FLAWS[host % len(FLAWS)])
-                        for row, (constituent, host) in enumerate(hosts))
+                        for row, (day, constituent, host) in enumerate(rows))
 
 
 def timed(connection: http.client.HTTPSConnection, token: str, path: str, right: Callable[[bytes], bool]) -> float:
@@ -81,13 +99,28 @@ def questions(bench: Any, node: Node, port: int, constituents: int, each: int, d
     connection.close()
 
 
-def command_timed(node: Node, right: Callable[[str], bool], *words: str) -> float:
-    begun = time.monotonic()
+def command_timed(node: Node, right: Callable[[str], bool], *words: str) -> tuple[float, float]:
+    """By the clock, and the node's processor time."""
+    used, begun = sum(node.cpu_s().values()), time.monotonic()
     said = node.must(*words)
     seconds = time.monotonic() - begun
     if not right(said):
         raise RuntimeError("%s: not the expected answer: %r" % (" ".join(words), said[:300]))
-    return seconds
+    return seconds, sum(node.cpu_s().values()) - used
+
+
+def both_add(bench: Any, name: str, runs: list[tuple[float, ...]]) -> None:
+    bench.table.add("constituents: " + name, "s", [run[0] for run in runs], at_most=1)
+    bench.table.add("constituents: the same, the node's processor time", "s", [run[1] for run in runs])
+
+
+def rest(node: Node) -> None:
+    """Until the node's background work is done."""
+    def calm() -> bool:
+        used = sum(node.cpu_s().values())
+        time.sleep(3)
+        return bool(sum(node.cpu_s().values()) - used < 0.05)
+    wait_until(calm, 300)
 
 
 def advice(bench: Any, node: Node, path: str, constituents: int) -> None:
@@ -95,14 +128,23 @@ def advice(bench: Any, node: Node, path: str, constituents: int) -> None:
     with open(path, "w", encoding="utf-8") as file:
         file.write("cveID,vendorProject,dateAdded\n%s,Maker,%s\n" % (FLAWS[0], date(1)))
     node.must("publish", path, "--to", "self", "--tlp", "clear")
-    bench.table.add("constituents: a CVE's page", "s",
-                    [command_timed(node, lambda said: "exploited" in said and " %d " % constituents in said, "show", FLAWS[0])
-                     for _ in range(3)], at_most=1)
+    rest(node)
+    both_add(bench, "a CVE's page",
+             [command_timed(node, lambda said: "exploited" in said and " %d " % constituents in said, "show", FLAWS[0])
+              for _ in range(3)])
     for name, audience in (("all", "sector:all"), ("the affected", "affected:" + FLAWS[0])):
         send = ("alert", "send", "--text", "Patch now", "--to", audience, "--tlp", "amber", "--json")
-        bench.table.add("constituents: an alert to %s, counted and sent" % name, "s",
-                        [command_timed(node, lambda said: json.loads(said)["constituents"] == constituents, *send, "--dry-run") +
-                         command_timed(node, lambda said: "id" in json.loads(said), *send) for _ in range(3)], at_most=1)
+        runs = [zip(command_timed(node, lambda said: json.loads(said)["constituents"] == constituents, *send, "--dry-run"),
+                    command_timed(node, lambda said: "id" in json.loads(said), *send)) for _ in range(3)]
+        both_add(bench, "an alert to %s, counted and sent" % name, [tuple(map(sum, run)) for run in runs])
+
+
+def change(node: Node, number: int) -> float:
+    """The node's processor time for a constituent that takes a part of another's network, until the index has followed."""
+    used = sum(node.cpu_s().values())
+    node.must("constituent", "add", "annex%d" % number, "--networks", network(number) + ".0/26")
+    node.must("notify", "hosts", "--constituent", "annex%d" % number)
+    return float(sum(node.cpu_s().values()) - used)
 
 
 def crash_start(node: Node) -> float:
@@ -110,7 +152,7 @@ def crash_start(node: Node) -> float:
     node.stop(crash=True)
     begun = time.monotonic()
     node.start()
-    node.must("notify", "hosts", "--constituent", "c0")
+    node.must("notify", "hosts", "--constituent", "c3")
     return time.monotonic() - begun
 
 
@@ -135,19 +177,27 @@ def figure(bench: Any, quick: bool, say: Callable[[str], None]) -> None:
         node.start()
         node.must("constituent", "load", path)
         used = []
-        for day in range(days):
-            say("constituents: day %d of %d" % (day + 1, days))
-            report_write(path, constituents, each, day, days)
+        by_host = os.environ.get("BENCH_CONSTITUENTS_ORDER") == "hosts"
+        for number, report in enumerate((reports_by_host if by_host else reports_by_day)(constituents, each, days)):
+            say("constituents: report %d of %d" % (number + 1, days))
+            report_write(path, report, days)
             before = sum(node.cpu_s().values())
-            node.must("notify", path, "--to", "self", "--type", "vulnerable-system", "--out", path + ".unsent")
+            node.must("notify", path, "--to", "self", "--type", "vulnerable-system", "--out", path + ".unsent",
+                      *["--again"] * by_host)
             if not wait_until(lambda: node.status()["outbox"] == 0 and node.run("notify", "wave", "spam").returncode == 1,
                               1800, 0.5):
                 raise RuntimeError("the rows are not indexed: " + node.log_tail())
             used.append(sum(node.cpu_s().values()) - before)
-        bench.table.add("constituents: the node's processor time for a day of %d rows" % (each * constituents), "s", used)
+        bench.table.add("constituents: the node's processor time for a report of %d rows" % (each * constituents), "s", used)
         bench.table.add("constituents: the disk after %d days" % days, "MB", [node.disk_bytes() / 1e6])
+        rest(node)
+        node.stop()  # so that no answer comes from what the sending has left in memory
+        node.start()
+        rest(node)
         questions(bench, node, port, constituents, each, days)
         advice(bench, node, path, constituents)
+        bench.table.add("constituents: a new one that has rows, the node's processor time", "s",
+                        [change(node, i) for i in range(3)])
         bench.table.add("constituents: the node's memory", "MB", [node.memory_bytes() / 1e6])
         bench.table.add("constituents: a start after a crash", "s", [crash_start(node) for _ in range(3)], at_most=5)
     finally:
