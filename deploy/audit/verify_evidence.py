@@ -1,10 +1,11 @@
 #!/usr/bin/python3
-"""verify_evidence.py FILE [AGENCY]: checks an object that `comity evidence export` wrote (LAW.md): that a node of its author
+"""verify_evidence.py FILE [AGENCY...]: checks an object that `comity evidence export` wrote (LAW.md): that a node of its author
 signed it, in this wording, and who its author permitted to have it. AGENCY: the file of the author's current card, as you got it
-from the author; or, which proves less, its fingerprint or id in hexadecimal. Prints what the author signed, then what the exporter
-only claims, then what was not checked. FILE may also be the unpacked folder of a case's export: its exporter's signature and
-all its files are then checked. Exit 0: every signature is good; 1: not, with each fault. Needs verify_ledger.py beside it,
-Python 3.7 and cryptography (Debian: python3-cryptography), and nothing of Comity."""
+from the author; or, which proves less, its fingerprint or id in hexadecimal; one for each author, as a request and its answer have
+two. Prints what the author signed, then what the exporter only claims, then what was not checked. FILE may also be the unpacked
+folder of a case's export: its exporter's signature and all its files are then checked. Exit 0: every signature is good; 1: not,
+with each fault. Needs verify_ledger.py beside it, Python 3.7 and cryptography (Debian: python3-cryptography), and
+nothing of Comity."""
 import base64, hashlib, json, os, sys
 from verify_ledger import DAMAGE, Signers, digest, escaped, moment, number, run, shown, signed, unpack
 
@@ -131,10 +132,14 @@ def content(*path: str) -> bytes:
     with open(os.path.join(*path), "rb") as file:
         return file.read()
 
-def case_check(folder: str, named: str) -> None:
+def signers_of(chain: str, named: list) -> Signers:
+    """Of the agencies that the command line names, the one whose chain this is counts. Its card wins over its fingerprint."""
+    return max((Signers(bytes.fromhex(chain), each) for each in named or [""]), key=lambda each: (each.meant, each.by_card))
+
+def case_check(folder: str, named: list) -> None:
     """The node has signed the list of checksums. The folder must have exactly the files of that list."""
     sums, seal = content(folder, "SHA256SUMS"), json.loads(content(folder, "SHA256SUMS.sig"))
-    signers, node = Signers(bytes.fromhex(seal["chain"]), named), bytes.fromhex(seal["node"])
+    signers, node = signers_of(seal["chain"], named), bytes.fromhex(seal["node"])
     if not signers.meant:
         sys.exit("NOT PROVEN: its exporter is agency %s" % signers.agency.hex())
     if node not in signers.keys or not signed(signers.keys[node], bytes.fromhex(seal["signature"]), 7, 1, signers.agency,
@@ -155,15 +160,15 @@ def case_check(folder: str, named: str) -> None:
     sys.exit(1 if faults else 0)
 
 def main():
-    if len(sys.argv) not in (2, 3):
+    if len(sys.argv) < 2:
         sys.exit(__doc__)
     if os.path.isdir(sys.argv[1]):
-        case_check(sys.argv[1], "".join(sys.argv[2:]))
+        case_check(sys.argv[1], sys.argv[2:])
     with open(sys.argv[1], encoding="utf-8") as file:
         evidence = json.load(file)
     authors, limits, faults = {}, [], 0
     for name, chain in evidence["chains"].items():
-        authors[name] = Signers(bytes.fromhex(chain), "".join(sys.argv[2:]))
+        authors[name] = signers_of(chain, sys.argv[2:])
         if authors[name].agency.hex() != name:
             sys.exit("the chain of agency %s is that of another one: nothing in this file is proven" % shown(name))
         limits += [line for line in authors[name].limits if line not in limits]

@@ -35,7 +35,10 @@ static bool zeros(const uint8_t *at, size_t size) {
     return true;
 }
 
-static bool zero(const struct schema_field *field, const uint8_t *record) { return zeros(record + field->at, field->size); }
+/* An array is zero if it has no rows, whatever its first row has. */
+static bool zero(const struct schema_field *field, const uint8_t *record) {
+    return field->rows > 0 ? zeros(record + field->length_at, field->length_size) : zeros(record + field->at, field->size);
+}
 
 /* --- rows of an array --- */
 

@@ -77,6 +77,7 @@ struct policy_accreditation {
 #define POLICY_HIT_KINDS 16
 struct policy_hits {
     bool said, allowed;                 /* the file has the setting; this node may ask the partner, and answer it */
+    uint16_t written;                   /* the kinds whose budgets the file names, as bits */
     unsigned budgets[POLICY_HIT_KINDS]; /* by kind of value: the points that the partner may have answered in a day */
 };
 

@@ -4,6 +4,7 @@
 #include "node/base/dir.h"
 
 #include <stdio.h>
+#include <strings.h>
 
 #define REFUSE(err, ...) (snprintf(why, TOKEN_FILE_WHY_BYTES, __VA_ARGS__), (err))
 
@@ -72,6 +73,14 @@ enum err token_file_add(const char *dir, const struct token *token, char why[sta
     /* Each node of the agency may issue one token of a name. */
     if (err == OK && !access_is_elsewhere(bytes_of_buf(&text), token->name))
         err = REFUSE(ERR_EXISTS, "%.*s has a token already: `comity token remove %.*s` revokes it", size, name, size, name);
+    /* In the ledger, nobody would tell FW from fw. */
+    for (size_t i = 0; err == OK && i < tokens.count; i++) {
+        const struct token *other = &tokens.items[i];
+        if (other->name.size == token->name.size && strncasecmp((const char *)other->name.data, name, token->name.size) == 0 &&
+            !bytes_equal(other->name, token->name))
+            err = REFUSE(ERR_EXISTS, "there is a token %.*s already: names must differ by more than capitals", size,
+                         (const char *)other->name.data);
+    }
     if (err == OK && tokens.count == TOKENS_MAX) err = REFUSE(ERR_LIMIT, "there are %d tokens already; remove some", TOKENS_MAX);
     if (err == OK && (line.failed || text.size + line.size >= TOKENS_FILE_BYTES_MAX))
         err =

@@ -14,7 +14,7 @@
 static const char *const names[] = {"records", "share",    "requests",     "decide",  "evidence", "groups",
                                     "pin",     "accounts", "confirm",      "cases",   "hold",     "pass-on",
                                     "join",    "amend",    "privacy",      "suspend", "policy",   "case-export",
-                                    "tags",    "ask",      "constituents", "routes",  "grounds"};
+                                    "tags",    "ask",      "constituents", "routes",  "grounds",  "sign"};
 #define NAME_COUNT countof(names)
 static_assert(RIGHTS_ALL == (1u << NAME_COUNT) - 1, "each right has a name");
 
@@ -66,6 +66,16 @@ uint32_t user_rights_pack(struct buf *out, unsigned rights) {
     return count;
 }
 
+void user_rights_text(struct buf *out, unsigned rights) {
+    const char *separator = "";
+    if (rights == 0) buf_put_text(out, "none");
+    for (size_t i = 0; i < NAME_COUNT; i++) {
+        if ((rights >> i & 1) == 0) continue;
+        buf_put_format(out, "%s%s", separator, names[i]);
+        separator = ",";
+    }
+}
+
 /* --- the file --- */
 
 static bool line_read(struct users *users, struct bytes line) {
@@ -96,16 +106,11 @@ bool user_rights_read(struct users *users, struct bytes file, size_t *line) {
 void user_rights_write(struct buf *out, const struct users *users) {
     for (size_t i = 0; i < users->count; i++) {
         const struct user *user = &users->items[i];
-        const char *separator = "";
         char salt[2 * USERS_SALT_BYTES + 1];
         if (user->rights == 0 && !user->set_up_by[0]) continue;
         hex_encode(salt, bytes_of(user->salt, sizeof user->salt));
         buf_put_format(out, "%s\t%s\t%s", user->name, salt, user->rights == 0 ? NONE : "");
-        for (size_t k = 0; k < NAME_COUNT; k++) {
-            if ((user->rights >> k & 1) == 0) continue;
-            buf_put_format(out, "%s%s", separator, names[k]);
-            separator = ",";
-        }
+        if (user->rights != 0) user_rights_text(out, user->rights);
         buf_put_format(out, "\t%s\n", user->set_up_by[0] ? user->set_up_by : NONE);
     }
 }

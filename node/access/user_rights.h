@@ -31,8 +31,9 @@ enum user_right {
     RIGHT_CONSTITUENTS = 1 << 20, /* read and change the table of constituents, and decide on their answers */
     RIGHT_ROUTES = 1 << 21,       /* accept members' claims for a routing table, and remove its entries */
     RIGHT_GROUNDS = 1 << 22,      /* replace a case's grounds, and delete an empty case */
-    RIGHT_QUERY = 1 << 23,        /* a token uses /api/v1. No user has it: every user may read */
-    RIGHT_FINDINGS = 1 << 24,     /* a token gets findings there. No user has it either */
+    RIGHT_SIGN = 1 << 23,         /* propose, sign and end agreements */
+    RIGHT_QUERY = 1 << 24,        /* a token uses /api/v1. No user has it: every user may read */
+    RIGHT_FINDINGS = 1 << 25,     /* a token gets findings there. No user has it either */
 };
 #define RIGHTS_ALL (RIGHT_QUERY - 1u)
 #define RIGHTS_ACT (RIGHT_SHARE | RIGHT_REQUESTS | RIGHT_DECIDE) /* the daily work; "act" in a list of rights */
@@ -41,12 +42,12 @@ enum user_right {
     (RIGHT_QUERY | RIGHT_FINDINGS | RIGHT_TAGS | RIGHTS_ACT | RIGHT_RECORDS | RIGHT_CASES | RIGHT_CASE_EXPORT | RIGHT_ASK |        \
      RIGHT_CONSTITUENTS)
 /* Using one of these rights needs a second factor from the last few minutes. */
-#define RIGHTS_FRESH (RIGHT_PIN | RIGHT_JOIN | RIGHT_SUSPEND | RIGHT_ACCOUNTS | RIGHT_CONFIRM)
+#define RIGHTS_FRESH (RIGHT_PIN | RIGHT_JOIN | RIGHT_SUSPEND | RIGHT_ACCOUNTS | RIGHT_CONFIRM | RIGHT_SIGN)
 
 #define USER_RIGHTS_FILE "web.rights"
 #define USER_RIGHTS_WORDS                                                                                                          \
     "act (share, requests and decide), records, cases, amend, case-export, hold, pass-on, evidence, privacy, groups, pin, join, "  \
-    "suspend, policy, tags, ask, constituents, routes, grounds, accounts, confirm, or none"
+    "suspend, policy, sign, tags, ask, constituents, routes, grounds, accounts, confirm, or none"
 #define USER_SET_UP_BY_BYTES 512
 
 const char *user_right_name(enum user_right right);
@@ -56,6 +57,8 @@ bool user_rights_parse(unsigned *out, struct bytes text) MUST_USE;
 bool user_rights_parse_token(unsigned *out, struct bytes text) MUST_USE;
 /* Appends the names as MessagePack strings, and returns how many there are. */
 uint32_t user_rights_pack(struct buf *out, unsigned rights);
+/* Appends the names with commas between them, or "none". */
+void user_rights_text(struct buf *out, unsigned rights);
 
 struct user;
 struct users;

@@ -140,6 +140,8 @@ VERB(ASK_MATTER, "act", "matter act", TABLE(ask_named), BY_LOGIN | BY_USERS, NEE
 VERB(ASK_MATTER, "confirm", "matter confirm", TABLE(ask_named), BY_LOGIN | BY_USERS, NEEDS(CONFIRM), second_person_ask)
 /* Refuses an action that waited for a second person's approval. Reply: empty. */
 VERB(ASK_MATTER, "refuse", "matter refuse", TABLE(ask_named), BY_LOGIN | BY_USERS, NEEDS(CONFIRM), second_person_ask)
+/* The same by the user who has asked for the action. */
+VERB(ASK_MATTER, "withdraw", "matter withdraw", TABLE(ask_named), BY_LOGIN | BY_USERS, 0, second_person_ask)
 /* Returns each reporting agency's reliability (node/engine/sharing/sources/sources.h). Reply: a document {sources: [{agency,
    confirmed, contradicted, ...}...]}. */
 REQUEST(147, ASK_SOURCES, "sources", TABLE(ask_nothing), BY_LOGIN, 0, sources_ask)

@@ -14,7 +14,8 @@ SCHEMA(ask_group_card, WORD("card"), STR(name), BIN(card));
 SCHEMA_SHORT(ask_group_profile, 11, NULL, WORD("profile"), STR(name), BOOL(anew), STR_OR_NIL(team), STR_OR_NIL(country),
              STR_OR_NIL(email), STR_OR_NIL(phone), STR_OR_NIL(release), STR_OR_NIL(networks), STR_OR_NIL(asns), STR_OR_NIL(domains),
              STR(own_source));
-SCHEMA(ask_agreement_propose, WORD("propose"), BIN(text));
+SCHEMA_SHORT(ask_agreement_propose, 2, NULL, WORD("propose"), BIN(text), STR(budgets));
+SCHEMA_SHORT(ask_agreement_sign, 2, NULL, WORD("sign"), STR(name), STR(budgets));
 SCHEMA(ask_permission, UINT(verb), STR(object), STR_OR_NIL(other), STRS(readers), STR(reason));
 SCHEMA_OF(ask_permission_grant, ask_permission, UINT(verb), STR(object), STR_OR_NIL(other), STRS(readers), UINT(until_ms),
           UINT(codes, 0, PERMIT_CODES_MAX));

@@ -55,12 +55,14 @@ VERB(ASK_GROUP, "left-out", "group left out", TABLE(ask_verb), BY_LOGIN, 0, publ
 VERBS(111, ASK_AGREEMENT)
 VERB(ASK_AGREEMENT, "list", "agreement list", TABLE(ask_verb), BY_LOGIN | BY_ANALYSTS, NEEDS_TO_READ(POLICY), agreement_ask_list)
 VERB(ASK_AGREEMENT, "show", "agreement show", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS, NEEDS_TO_READ(POLICY), agreement_ask_show)
-VERB(ASK_AGREEMENT, "propose", "agreement propose", TABLE(ask_agreement_propose), BY_LOGIN,
-     CHANGES | SIGNS | WIDENS | IF_STOLEN(UNDONE), agreement_ask_propose, SECOND(when_signing, shows_agreement, seen_in_agency))
-VERB(ASK_AGREEMENT, "sign", "agreement sign", TABLE(ask_named), BY_LOGIN, CHANGES | NAMES | SIGNS | WIDENS | IF_STOLEN(UNDONE),
-     agreement_ask_say, SECOND(when_signing, shows_name, seen_in_agency))
-VERB(ASK_AGREEMENT, "terminate", "agreement terminate", TABLE(ask_named), BY_LOGIN, CHANGES | NAMES | WIDENS | IF_STOLEN(UNDONE),
-     agreement_ask_say)
+VERB(ASK_AGREEMENT, "propose", "agreement propose", TABLE(ask_agreement_propose), BY_LOGIN | BY_ANALYSTS,
+     NEEDS(SIGN) | CHANGES | SIGNS | WIDENS | IF_STOLEN(UNDONE), agreement_ask_propose,
+     SECOND(when_signing, shows_agreement, seen_in_agency))
+VERB(ASK_AGREEMENT, "sign", "agreement sign", TABLE(ask_agreement_sign), BY_LOGIN | BY_ANALYSTS,
+     NEEDS(SIGN) | CHANGES | NAMES | SIGNS | WIDENS | IF_STOLEN(UNDONE), agreement_ask_sign,
+     SECOND(when_signing, shows_name, seen_in_agency))
+VERB(ASK_AGREEMENT, "terminate", "agreement terminate", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS,
+     NEEDS(SIGN) | CHANGES | NAMES | WIDENS | IF_STOLEN(UNDONE), agreement_ask_terminate)
 
 VERBS(120, ASK_PERMISSION)
 VERB(ASK_PERMISSION, "1", "permission ask", TABLE(ask_permission), BY_LOGIN | BY_ANALYSTS,
@@ -177,10 +179,15 @@ struct ask_group_profile {
 };
 SCHEMA_FOR(ask_group_profile);
 
+/* `budgets`: for hit/no-hit, as "person=1024,phone=64"; empty: the signature sets none. */
 struct ask_agreement_propose {
-    struct bytes text;
+    struct bytes text, budgets;
 };
 SCHEMA_FOR(ask_agreement_propose);
+struct ask_agreement_sign {
+    struct bytes name, budgets;
+};
+SCHEMA_FOR(ask_agreement_sign);
 
 enum { VERB_PERMISSION_ASK = 1, VERB_PERMISSION_GRANT, VERB_PERMISSION_DENY, VERB_PERMISSION_LIST, VERB_PERMISSION_WITHDRAW };
 struct ask_permission {

@@ -5,8 +5,9 @@ VERBS(249, ASK_TAG)
 /* The tags of a value and of the objects that have it, or of an object and of its values. Reply: a document {cursor: 0, tags: [{by,
    subject, tag, time_ms, tlp}...]}. */
 VERB(ASK_TAG, "show", "tag show", TABLE(ask_tags), BY_LOGIN | BY_USERS | BY_API, SHOWS | NEEDS_TO_READ(TAGS), tags_ask_show)
-/* Some of all tags, the oldest first, from behind `number`. Reply: as for "show", with the next `number` as `cursor`, or 0. */
-VERB(ASK_TAG, "list", "tag list", TABLE(ask_verb_number), BY_LOGIN, SHOWS, tags_ask_list)
+/* Some of all tags, the oldest first, from behind `number`. Reply: as for "show", with the next `number` as `cursor`, or 0. A
+   console user gets {tag} alone. */
+VERB(ASK_TAG, "list", "tag list", TABLE(ask_verb_number), BY_LOGIN | BY_USERS, SHOWS | NEEDS_TO_READ(TAGS), tags_ask_list)
 /* Reply, once it is on disk: a document {changed: tags, cursor: `after` for the next step of a filter, or 0; subjects: how many
    were found in objects, unknown: [{subject}...] the others}. `values` of those take tags all the same, and `changed_unknown`
    counts these tags. "remove" takes away what "show" lists. */

@@ -1,5 +1,6 @@
 /* The level "service" (modules.c): requests of local clients, the ledger, reading new entries, and the node's health. */
 #include "node/engine/operation/migrations/event_import.h"
+#include "node/engine/base/ledger/ledger_shown.h"
 #include "node/engine/modules.h"
 
 #include "node/engine/operation/accounts/tool_losses.h"
@@ -75,6 +76,7 @@ const struct module modules_service[] = {
      .load = ledger_open,
      .due_ms = ledger_due_ms,
      .stored = ledger_stored,
+     .free = ledger_shown_free,
      CLIENT(ledger_client),
      .left = ledger_left},
     {.name = "ledger witness", .work = witness_work},

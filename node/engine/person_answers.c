@@ -15,6 +15,7 @@
 #include "node/access/access_files.h"
 #include "node/base/apps.h"
 #include "node/engine/base/ledger/person_data.h"
+#include "node/engine/holdings/recall/withdrawals/footprints.h"
 #include "node/engine/serving/matters/acknowledgements.h"
 #include "node/engine/base/memory/fact_kinds.h"
 #include "node/engine/modules.h"
@@ -75,6 +76,7 @@ static const struct person_answer answers[] = {
                   "never-block.skipped", "joined")},
     {"logs and caches", .gap = "letter.missed.logs",
      ANSWER_FILES("node.log", "stopped", "fetched", "never-block.fetched", "never-block.offered")},
+    {"footprints of withdrawn objects", footprints_person, ANSWER_ROWS(ROW_FOOTPRINT)},
     {"hashes", .gap = "letter.missed.hashes",
      ANSWER_ROWS(ROW_API_KEY, ROW_EVENT_PUBLISHED, ROW_EVENT_SENT, ROW_KEPT_CHANGE, ROW_ALIAS, ROW_RECEIPT_OWED, ROW_NARROWED,
                  ROW_END, ROW_WHOLE_KEPT, ROW_RECALLED_VERSION, ROW_LOST_RECALLED, ROW_TOMBSTONES, ROW_CONSUMER,

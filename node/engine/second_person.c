@@ -135,7 +135,8 @@ enum err second_person_confirms(struct engine *engine, struct client *client, co
     const struct ask_named *ask = frame->record;
     const struct bytes id = ask->name;
     char row[REQUEST_ABOUT_BYTES + PRINCIPAL_TEXT_BYTES + 96];
-    const bool refuses = bytes_equal_text(ask->verb, "refuse"), looks = bytes_equal_text(ask->verb, "act");
+    const bool withdraws = bytes_equal_text(ask->verb, "withdraw");
+    const bool refuses = withdraws || bytes_equal_text(ask->verb, "refuse"), looks = bytes_equal_text(ask->verb, "act");
     const size_t begin = strlen(WAITING_ACT_PREFIX);
     const bool named = id.size == begin + 16 && memcmp(id.data, WAITING_ACT_PREFIX, begin) == 0;
     char number[17] = "";
@@ -148,6 +149,9 @@ enum err second_person_confirms(struct engine *engine, struct client *client, co
     const struct secrecy secrecy = request ? request->approval->seen(engine, out) : secrecy_unknown();
     if (!request || waiting_act_over(out, engine_wall_ms(engine)) || !secrecy_shown(engine, &client->principal, &secrecy))
         return server_refuse_as(client, ERR_NOT_FOUND, "second.unknown");
+    char asker[PRINCIPAL_TEXT_BYTES];
+    principal_text(asker, &client->principal);
+    if (withdraws && strcmp(asker, out->by) != 0) return server_refuse_as(client, ERR_NOT_FOUND, "second.unknown");
     if (looks) return act_answer(engine, client, frame, out);
     err = refuses ? OK : confirmation_check(engine, client, out);
     if (err != OK) return err;
@@ -156,7 +160,9 @@ enum err second_person_confirms(struct engine *engine, struct client *client, co
     if (!refuses && request->approval->confirmed) request->approval->confirmed(engine, batch, client, out);
     snprintf(row, sizeof row, "%s %s%s" LEDGER_ASKED_BY "%s", out->name, out->about, out->about[0] ? ", " : "", out->by);
     const struct secrecy label = cases_request_secrecy(engine, request, out->body);
-    ledger_act_of(engine, batch, client, refuses ? "refuse as second person" : "confirm as second person", row, label);
+    if (withdraws) snprintf(row, sizeof row, "%s %s", out->name, out->about);
+    const char *deed = withdraws ? "withdraw a waiting act" : refuses ? "refuse as second person" : "confirm as second person";
+    ledger_act_of(engine, batch, client, deed, row, label);
     store_commit(engine->store, batch, 0);
     store_wait(engine->store);
     *confirmed = !refuses;

@@ -1,6 +1,7 @@
 #define _GNU_SOURCE /* struct ucred, accept4 */
 
 #include "node/process/program_mark.h"
+#include "node/engine/base/ledger/ledger_shown.h"
 #include "node/engine/holdings/recall/recalls.h"
 #include "node/engine/base/runtime/runtime.h"
 #include "node/engine/operation/backups/backups.h"
@@ -177,6 +178,13 @@ static enum err request_good(struct engine *engine, struct client *client, struc
     return (request->flags & REQUEST_LISTS_ALL) ? completeness_admit(engine, client) : OK;
 }
 
+/* Ends a turn of a request, which began with this backlog. */
+static void turn_end(struct engine *engine, struct client *client, const struct request *request, size_t backlog) {
+    const size_t now = channel_backlog(&client->channel);
+    ledger_shown_turn(engine, client, request && !request_changes(request) && now > backlog ? now - backlog : 0);
+    server_turn_end(client);
+}
+
 /* `first`: who asked for it, if the client confirms it as the second person; otherwise null. */
 static enum err carry_out(struct engine *engine, struct client *client, const struct frame *frame, const struct request *request,
                           const char *first) {
@@ -205,8 +213,9 @@ static enum err carry_out(struct engine *engine, struct client *client, const st
     client->reads = (struct reply_reads){.whole = (request->flags & (REQUEST_SHOWS | REQUEST_CHANGES)) == REQUEST_SHOWS,
                                          .changes = (request->flags & REQUEST_CHANGES) != 0};
     server_turn_begin(client, engine->store);
+    const size_t backlog = channel_backlog(&client->channel);
     enum err err = request->answer(engine, client, frame);
-    server_turn_end(client);
+    turn_end(engine, client, request, backlog);
     if (err == OK) descent_deed(engine, client, request);
     const bool held = acting_of(engine)->held;
     err = acting_end(engine, err);
@@ -297,8 +306,10 @@ void server_progress(struct engine *engine) {
         if (client->go_on) {
             server_turn_begin(client, engine->store);
             *acting_of(engine) = acting_client_of(client)->later;
+            const struct request *request = acting_of(engine)->request;
+            const size_t backlog = channel_backlog(&client->channel);
             server_end(client, client->tag, acting_end(engine, client->go_on(engine, client)));
-            server_turn_end(client);
+            turn_end(engine, client, request, backlog);
         }
         if (!waiting(client)) frames_go_on(engine, client);
         if (client->closing || client->channel.fd < 0) last_words(engine, client);

@@ -6,6 +6,8 @@ const struct refusal_row refusals_of_partners[] = {
     {"group.last-admin-leaves", "the last admin of {group} cannot leave", ": `comity group close {group}` ends the group"},
     {"group.hidden", "{group} is hidden: its members must not know each other", NULL},
     {"group.no-profiles", "{group} is hidden, and has no profiles: its members must not know each other", NULL},
+    {"agreement.budgets", "a budget is for a kind that the agreement lists, from 0 to 1000000: person=1024,phone=64", NULL},
+    {"agreement.budgets-early", "another node of this agency runs an earlier release: upgrade it, or sign without budgets", NULL},
     {"agreement.done", "this agency has done that already, or the agreement was ended", ": see `comity agreement show`"},
     {"agreement.no-party", "this agency is not a party to the agreement: list it as self", NULL},
     {"agreement.refused", "{why}; nothing was changed", NULL},

@@ -267,6 +267,8 @@ ROW_KIND(ROW_HOLDS_OF_BLOCK, "held/", PER_NODE, PER_NUMBER)
 /* per serial number: a batch of tombstones (records of removed objects, for consumers), of which the last has that
    number */
 ROW_KIND(ROW_TOMBSTONES, "secret/~gone/", PER_NUMBER)
+/* per keyed hash of a value or id, and cursor: where a withdrawn object was, for questions to the ledger */
+ROW_KIND(ROW_FOOTPRINT, "secret/~footprint/", PER_NUMBER, PER_NUMBER)
 /* the serial numbers of the first and the last stored tombstone (record of a removed object) */
 ROW_KIND(ROW_TOMBSTONE_RANGE, "gone")
 /* for each exit, the number of the tombstone (record of a removed object) at which its consumers were last reset */

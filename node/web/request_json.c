@@ -131,14 +131,24 @@ static void verb_set(uint8_t *record, const struct request *row) {
     if (field->kind == SCHEMA_UINT) layout_number_set(record + field->at, field->size, strtoull(row->verb, NULL, 10));
 }
 
-enum err request_json_read(struct request_json *out, struct bytes name, struct bytes json) {
+static const struct request *request_named(struct bytes name) {
     const struct request *row = requests_all();
+    while (row->name && !(row->table && bytes_equal_text(name, row->name))) row++;
+    return row->name ? row : NULL;
+}
+
+bool request_json_changes(struct bytes name) {
+    const struct request *row = request_named(name);
+    return row && request_changes(row);
+}
+
+enum err request_json_read(struct request_json *out, struct bytes name, struct bytes json) {
+    const struct request *row = request_named(name);
     struct reading reading = {.problem = out->problem};
     struct jsonwalk_fault fault;
     uint32_t root = 0;
     *out = (struct request_json){0};
-    while (row->name && !(row->table && bytes_equal_text(name, row->name))) row++;
-    if (!row->name) {
+    if (!row) {
         (void)refuse(&reading, name, "is no request");
         return ERR_NOT_FOUND;
     }

@@ -18,5 +18,7 @@ struct request_json {
 /* Empty `json` stands for {}. ERR_NOT_FOUND: no request with a table of fields has this name. ERR_SYNTAX, ERR_FORMAT, ERR_RANGE,
    ERR_MEMORY. The caller frees out->body, also after an error. */
 enum err request_json_read(struct request_json *out, struct bytes name, struct bytes json);
+/* Does the request of this name change anything? */
+bool request_json_changes(struct bytes name);
 
 #endif

@@ -20,7 +20,7 @@ OK, LIMIT = 200, 100
 UNASKED = {"watch", "taken", "recalling", "verify", "nodes verify", "nodes transfers", "reach probe", "scrub",
            "hook run", "evidence await", "news read", "matter act", "matter confirm", "matter refuse", "notify put", "parcel put",
            "observed start", "observed stop", "observed erase", "observed put", "publication continue", "group invite",
-           "factor offer"}
+           "factor offer", "matter withdraw"}
 NUMBERS = {"limit": LIMIT, "labels": 0x3E, "exit": 3, "hours": 24}  # all labels, the local exit; any other is as small as it may be
 DOMAIN = 3  # enum observable_kind
 # Requests that only a token makes are reached by its routes.

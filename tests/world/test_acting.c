@@ -71,13 +71,14 @@ static const struct {
     {RIGHT_CONSTITUENTS, ",constituent list,constituent add,constituent edit,constituent remove,constituent unlink,"
                          "constituent disowned,constituent confirm,constituent reject,constituent put,constituent compare,"
                          "constituent load,constituent link,constituent audience,constituent alert,constituent alerts,"},
-    {RIGHT_ASK, ",hit community,hit answers,"},
-    {RIGHT_TAGS, ",tag show,tag add,tag remove,"},
+    {RIGHT_ASK, ",hit community,hit answers,hit questions,"},
+    {RIGHT_TAGS, ",tag show,tag list,tag add,tag remove,"},
     {RIGHT_HOLD, ",evidence hold,evidence hold standing,whole hold,"},
     {RIGHT_PASS_ON, ",permission ask,share,whole ask,whole share,"},
     {RIGHT_PRIVACY, ",privacy find,privacy preview,privacy erase,"},
     {RIGHT_SUSPEND, ",trust suspend,"},
     {RIGHT_POLICY, ",policy text,agreement list,agreement show,"},
+    {RIGHT_SIGN, ",agreement propose,agreement sign,agreement terminate,"},
     {RIGHT_JOIN, ",join,join show,join accept,join end,"},
 };
 
@@ -147,7 +148,7 @@ static void test_second_factor(void **state) {
     user_enter(
         &user, world, A, "anna",
         "--may act,records,evidence,groups,pin,accounts,confirm,cases,hold,pass-on,privacy,join,amend,suspend,policy,case-export,"
-        "ask,tags,constituents,routes,grounds");
+        "sign,ask,tags,constituents,routes,grounds");
     world_sleep(world, 10 * MINUTE);
     for (unsigned needing = RIGHTS_FRESH, round = 0; round < 2; needing = RIGHTS_ALL, round++) {
         for (const struct request *request = requests_all(); request->type != 0; request++) {
@@ -157,6 +158,44 @@ static void test_second_factor(void **state) {
         accounts_session_numbered(world->nodes[A].engine, user.principal.session)->factor_ms = 0;
     }
     asker_close(&user);
+    world_close(world);
+}
+
+/* A job gives a role, a label and rights at once. A role alone still gives no right. */
+static void test_jobs(void **) {
+    struct world *world = world_open(1, 21);
+    world_must(world, A, "user add anna --job analysis");
+    assert_true(user_at(world, A, "anna")->role == USER_ANALYST && user_at(world, A, "anna")->label_max == TLP_AMBER);
+    assert_int_equal(user_at(world, A, "anna")->rights, RIGHTS_ACT | RIGHT_PASS_ON | RIGHT_TAGS | RIGHT_ASK);
+    world_must(world, A, "user change anna --job privacy");
+    assert_true(user_at(world, A, "anna")->role == USER_OFFICER && user_at(world, A, "anna")->label_max == TLP_AMBER);
+    assert_int_equal(user_at(world, A, "anna")->rights, RIGHT_RECORDS | RIGHT_PRIVACY);
+    world_must(world, A, "user add alone --job node,casework,warning,privacy,supervision");
+    assert_true(user_at(world, A, "alone")->role == USER_OPERATOR && user_at(world, A, "alone")->label_max == TLP_AMBER_STRICT);
+    assert_int_equal(user_at(world, A, "alone")->rights, RIGHTS_ALL);
+    assert_int_equal(world_ask(world, A, "user add ben --job cooking"), 2);
+    assert_int_equal(world_ask(world, A, "user add ben --job reading --may act"), 2);
+    /* In the ledger, nobody would tell these two apart. */
+    world_must(world, A, "token add fw");
+    world_refused(world, A, "there is a token fw", "token add FW");
+    world_close(world);
+}
+
+/* Nobody here may confirm, so Otto takes his own act back. A colleague cannot. */
+static void test_waiting_act_is_withdrawn(void **) {
+    struct world *world = world_open(1, 22);
+    struct asker otto, ben;
+    char id[32];
+    user_enter(&otto, world, A, "otto", "--tlp-max amber+strict --may accounts");
+    user_enter(&ben, world, A, "ben", "--tlp-max amber+strict");
+    assert_int_equal(asker_do(&otto, "user change", "{\"name\":\"ben\",\"rights\":\"records\"}"), ERR_UNCONFIRMED);
+    snprintf(id, sizeof id, "%.30s", strstr(world_must(world, A, "matter list --json"), "signature-act-"));
+    assert_int_equal(asker_do(&ben, "matter withdraw", "{\"name\":\"%s\"}", id), ERR_NOT_FOUND);
+    assert_int_equal(asker_do(&otto, "matter withdraw", "{\"name\":\"%s\"}", id), OK);
+    assert_null(strstr(world_must(world, A, "matter list --json"), id));
+    assert_int_equal(user_at(world, A, "ben")->rights, 0);
+    asker_close(&otto);
+    asker_close(&ben);
     world_close(world);
 }
 
@@ -375,6 +414,8 @@ int main(void) {
         world_test(test_second_factor),
         world_test(test_rights_are_kept_and_shared),
         world_test(test_rights_from_a_stolen_node),
+        world_test(test_jobs),
+        world_test(test_waiting_act_is_withdrawn),
         world_test(test_second_person),
         world_test(test_one_person_with_two_accounts),
         world_test(test_names_of_cases),

@@ -12,7 +12,7 @@ const struct refusal_row refusals_of_casework[] = {
     {"case.texts-long",
      "a case's purpose and legal basis have at most {most} bytes and no control characters, and its text at most {text_most}",
      NULL},
-    {"case.exists", "a case has this name already", NULL},
+    {"case.exists", "this name is not available; choose another", NULL},
     {"case.amend", "changing what a case has, or ending the retention of its records, takes the right `grounds`", NULL},
     {"case.partly-seen", "this case has records that you may not see, so you cannot change its grounds", NULL},
     {"case.not-empty", "this case has records, or their earlier texts, so only the node's operator can erase it",

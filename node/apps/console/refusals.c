@@ -3,14 +3,15 @@
 
 const struct refusal_row refusals_of_console[] = {
     {"ledger.too-many-objects", "too many objects have this value: give the id of one of them", NULL},
-    {"ledger.unknown-object", "no object that you may see has this id. The audit log can name an object only while it is stored",
-     NULL},
+    {"ledger.unknown-object",
+     "no object that you may see has this id. The audit log cannot name an object that has expired or was erased", NULL},
     {"ledger.search-right", "searching the audit log for a value needs the right evidence", NULL},
     {"console.encoding", "that encoding is unknown: name one such as windows-1250, or save the file as UTF-8", NULL},
     {"file.name", "a file's name has 1 to 255 bytes, on one line", NULL},
     {"file.too-many", "at most 20 files go with a report or an alert", NULL},
     {"share.too-long", "the text is longer than 8 MiB: split it", NULL},
     {"console.too-many", "too many requests: wait a moment", NULL},
+    {"console.still-working", "the node is still working on this: send it again in a moment, and it is done only once", NULL},
     {"console.answer-unreadable", "this page cannot read the node's answer", NULL},
     {"console.method", "requests are sent by POST, with the header Comity-Console", NULL},
     {"console.other-site", "requests from other sites' pages are refused", NULL},

@@ -46,7 +46,7 @@ VERB(ASK_OFFICE, "policy", "policy text", TABLE(ask_verb), BY_LOGIN | BY_ANALYST
    the end; rows: [{by, fields: [{key, values}...], kind, number, object, text, time_ms, title, type}...]}. */
 VERB(ASK_OFFICE, "ledger", "ledger newest", TABLE(ask_rows), BY_LOGIN | BY_OFFICERS, 0, ledger_pages_ask_rows)
 /* Reply: for each pinned agency, a document {agency, agreements, carriers, confirmed, contact, contradicted, fingerprint, groups,
-   standing, suspended, taken_back, title, trust}. */
+   id, standing, suspended, taken_back, title, trust}. */
 REQUEST(218, ASK_PARTNERS, "partners", TABLE(ask_nothing), BY_LOGIN | BY_ANALYSTS, 0, partners_ask)
 /* A part of an export of the ledger. Reply: a document {next: for the next request, or 0 at the end; rows; text}. */
 REQUEST(219, ASK_LEDGER_PART, "ledger part", TABLE(ask_ledger_part), BY_LOGIN | BY_OFFICERS,

@@ -53,6 +53,9 @@ VERB(ASK_HIT, "community", "hit community", TABLE(ask_community), BY_LOGIN | BY_
    that offer it, and `no`, the number of those that do not. */
 VERB(ASK_HIT, "answers", "hit answers", TABLE(ask_answers), BY_LOGIN | BY_USERS | BY_API, SHOWS | NEEDS_TO_READ(ASK),
      community_ask_answers)
+/* The asker's questions to communities, as long as they are kept. Reply: {questions: [{asked, group, id, values}], newest first;
+   budgets: [{kind, budget: what a member answers in a day, used: what this agency has asked today}]}. */
+VERB(ASK_HIT, "questions", "hit questions", TABLE(ask_verb), BY_LOGIN | BY_USERS, NEEDS_TO_READ(ASK), community_ask_questions)
 
 #elif !defined NODE_HITS_REQUESTS_H
 #define NODE_HITS_REQUESTS_H

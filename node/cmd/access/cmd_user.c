@@ -1,5 +1,6 @@
 /* comity user: the people who use the console. */
 #include "gossip/codec/pack.h"
+#include "node/access/user_jobs.h"
 #include "node/base/dir.h"
 #include "node/base/fields.h"
 #include "node/cmd/access/user_link.h"
@@ -73,19 +74,35 @@ static enum outcome facts_change(const struct invocation *invocation) {
     const char *role = command_value(invocation, "role"), *label = command_value(invocation, "tlp-max"),
                *groups = command_value(invocation, "groups"), *rights = command_value(invocation, "may");
     unsigned parsed;
+    const char *jobs = command_value(invocation, "job");
+    struct user_job job = {.label = TLP_AMBER};
+    SCOPED struct buf of_job = {0};
+    if (jobs && (role || rights))
+        return command_usage(invocation, "--job sets the role and the rights: leave out --role and --may");
+    if (jobs && !user_jobs_parse(&job, bytes_of_text(jobs)))
+        return command_usage(invocation, "--job %s: the jobs are " USER_JOBS_WORDS, jobs);
+    if (jobs) {
+        user_rights_text(&of_job, job.rights);
+        buf_put_u8(&of_job, 0);
+        if (of_job.failed) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
+        role = user_role_name(job.role);
+        rights = (const char *)of_job.data;
+    }
     if (rights && !user_rights_parse(&parsed, bytes_of_text(rights)))
         return command_usage(invocation, "--may %s: the rights are " USER_RIGHTS_WORDS, rights);
     if (fresh && !role)
-        return command_usage(invocation, "give %s a role: --role reader, analyst, officer or operator", invocation->arguments[1]);
+        return command_usage(
+            invocation, "give %s a job: --job " USER_JOBS_WORDS "; or give %s a role: --role reader, analyst, officer or operator",
+            invocation->arguments[1], invocation->arguments[1]);
     if (!fresh && !role && !label && !groups && !rights)
-        return command_usage(invocation, "specify what to change: --role, --tlp-max, --groups or --may");
+        return command_usage(invocation, "specify what to change: --job, --role, --tlp-max, --groups or --may");
     struct user user;
     if (!user_groups_set(&user, bytes_of_text(groups ? groups : "*")))
         return command_fail(invocation, OUTCOME_REFUSED, "the groups are names with commas between, or * for all");
     const struct ask_user ask = {.verb = asked_text(invocation->arguments[0]),
                                  .name = asked_text(invocation->arguments[1]),
                                  .role = asked_text(role),
-                                 .label = asked_text(!label && fresh ? "TLP:AMBER" : label),
+                                 .label = asked_text(!label && fresh ? tlp_name(job.label) : label),
                                  .collections = asked_text(groups || fresh ? user.scope : NULL),
                                  .rights = asked_text(rights)};
     return change(invocation, QUESTION_OF(USER, ask_user, &ask), fresh ? NULL : "is changed, with immediate effect.");
@@ -128,13 +145,13 @@ static enum outcome show(const struct invocation *invocation) {
 }
 
 static const struct command_form forms[] = {
-    {"add", "NAME", "--role ROLE [--tlp-max LABEL] [--groups NAME,...] [--may RIGHT,...]", facts_change},
+    {"add", "NAME", "--job JOB,...|--role ROLE [--tlp-max LABEL] [--groups NAME,...] [--may RIGHT,...]", facts_change},
     {"list", "", "", list},
     {"show", "NAME", "", show},
     {"link", "NAME", "", named},
     {"reset", "NAME", "", named},
     {"lock", "NAME", "", named},
-    {"change", "NAME", "[--role ROLE] [--tlp-max LABEL] [--groups NAME,...] [--may RIGHT,...]", facts_change},
+    {"change", "NAME", "[--job JOB,...|--role ROLE] [--tlp-max LABEL] [--groups NAME,...] [--may RIGHT,...]", facts_change},
     {"remove", "NAME", "", named},
     {"sessions", "", "", sessions},
     {"end", "NAME [NUMBER]", "", end},
@@ -142,8 +159,10 @@ static const struct command_form forms[] = {
 };
 
 static const struct command_option options[] = {
+    {"job", "JOB[,JOB...]", "what the user does, which sets the role and the rights; the jobs are listed above", "add, change"},
     {"role", "ROLE", "reader, analyst, officer or operator; each role includes the ones before it", "add, change"},
-    {"tlp-max", "LABEL", "the most restrictive TLP label that the user sees (default: TLP:AMBER); never TLP:RED", "add, change"},
+    {"tlp-max", "LABEL", "the most restrictive TLP label that the user sees (default: the job's, or TLP:AMBER); never TLP:RED",
+     "add, change"},
     {"groups", "NAME[,NAME...]", "the groups whose objects the user sees; * for all (the default), - for none", "add, change"},
     {"may", "RIGHT[,RIGHT...]", "all that the user may do besides reading (default: none); the rights are listed above",
      "add, change"},
@@ -151,6 +170,7 @@ static const struct command_option options[] = {
 };
 
 static const struct example examples[] = {
+    {"Add an investigator, who keeps cases and asks partners", "user add officer1 --job casework"},
     {"Give an analyst access to the console", "user add analyst1 --role analyst --tlp-max amber"},
     {"Replace the passphrase and one-time codes of a user whose telephone is lost", "user reset analyst1"},
     {"List the users", "user list"},
@@ -163,6 +183,9 @@ const struct command cmd_user = {
     .forms = forms,
     .summary = "create, list and remove the accounts of people who use the console in a browser",
     .details =
+        "The jobs are reading, analysis (reports, shares, asks and answers), casework (the same, and cases), warning (tells\n"
+        "constituents), privacy (answers citizens), supervision (audits, signs agreements, is the second person) and node (runs\n"
+        "it). The last three see up to TLP:AMBER+STRICT. In place of a job, give a role and single rights.\n"
         "A reader sees objects. An analyst also sees open matters, the mesh, and why an agency may read an object. An officer\n"
         "also sees the audit log. An operator sees the same as an officer.\n"
         "A user only reads, unless --may gives rights: share (publish, correct, recall, sightings, alerts), requests (ask and\n"
@@ -170,7 +193,8 @@ const struct command cmd_user = {
         "(invite partners), accounts (users and tokens), confirm (as second person), cases (open them, add records, offer them),\n"
         "amend (correct and remove records), hold (legal holds), pass-on (partners' objects), join (by a partner's code),\n"
         "privacy (an officer finds and erases a person's data), case-export (a whole case), suspend (a partner), policy (read it\n"
-        "and the agreements), tags (private tags), ask (a community, blindly), constituents (their table), or none.\n"
+        "and the agreements), sign (agreements), tags (private tags), ask (a community, blindly), constituents (their table),\n"
+        "routes (routing tables), grounds (of a case), or none.\n"
         "`add` and `link` print a link that works once within three days; there the user chooses a passphrase. A session lasts\n"
         "twelve hours, or two hours without use. It survives a restart of the node, and ends when the user's passphrase changes.\n"
         "Users set up one-time codes in the console; a link does not replace them. For a lost device, `reset` takes away\n"

@@ -35,6 +35,8 @@ static enum err agreement_words(struct buf *out, struct bytes document) {
     buf_put_u8(out, '\n');
     print_table(out, document, "clauses",
                 "clause, from, to, labels up to: label_max, kinds, purposes, passed on: reshare, kept for: retention", NULL);
+    if (document_count(document, "budgets") > 0) buf_put_u8(out, '\n');
+    print_table(out, document, "budgets", "hit/no-hit: kind, answered a day: budget", NULL);
     if (document_count(document, "equivalences") > 0) buf_put_u8(out, '\n');
     print_table(out, document, "equivalences", "authority, level, counts at: counts_as_authority, as: counts_as_level", NULL);
     return buf_result(out);
@@ -85,6 +87,8 @@ static bool name_resolve(void *context, const char *name, uint8_t agency_id[stat
     return found;
 }
 
+static struct bytes budgets_of(const struct invocation *invocation) { return asked_text(command_value(invocation, "budgets")); }
+
 static enum outcome propose_run(const struct invocation *invocation) {
     const char *path = invocation->arguments[1];
     char message[AGREEMENT_FILE_TEXT_MAX] = "";
@@ -109,10 +113,16 @@ static enum outcome propose_run(const struct invocation *invocation) {
                                    message[0] ? message : err_text(err));
     }
     if (outcome == OUTCOME_SUCCESS)
-        outcome = client_print(invocation, QUESTION(AGREEMENT, ask_agreement_propose, bytes_of_buf(&text)), agreement_words);
+        outcome = client_print(invocation, QUESTION(AGREEMENT, ask_agreement_propose, bytes_of_buf(&text), budgets_of(invocation)),
+                               agreement_words);
     card_file_free(&own);
     buf_free(&yaml), buf_free(&text);
     return outcome;
+}
+
+static enum outcome sign_run(const struct invocation *invocation) {
+    const struct bytes name = asked_text(invocation->arguments[1]);
+    return client_print(invocation, QUESTION(AGREEMENT, ask_agreement_sign, name, budgets_of(invocation)), agreement_words);
 }
 
 static enum outcome one_run(const struct invocation *invocation) {
@@ -139,8 +149,8 @@ static enum outcome list_run(const struct invocation *invocation) {
 }
 
 static const struct command_form forms[] = {
-    {"propose", "FILE", "", propose_run, .marks = FORM_WEIGHTY, .means = "add"},
-    {"sign", "ID", "", one_run},
+    {"propose", "FILE", "[--budgets KIND=NUMBER,...]", propose_run, .marks = FORM_WEIGHTY, .means = "add"},
+    {"sign", "ID", "[--budgets KIND=NUMBER,...]", sign_run},
     {"show", "ID", "", one_run},
     {"list", "", "", list_run},
     {"terminate", "ID", "[--dry-run] [--yes]", terminate_run, .marks = FORM_WEIGHTY, .means = "remove"},
@@ -148,6 +158,8 @@ static const struct command_form forms[] = {
 };
 
 static const struct command_option options[] = {
+    {"budgets", "KIND=NUMBER,...", "allow hit/no-hit under it, and answer each party so many values a day; policy.yaml wins",
+     "propose, sign"},
     {"dry-run", NULL, "only say for whom the agreement would end, and what could be sent afterwards", "terminate"},
     CONSENT_OPTION("terminate"),
     {0},

@@ -3,6 +3,7 @@
 #include "node/formats/json/jsontree.h"
 #include "node/formats/stix/particular_terms.h"
 #include "node/formats/stix/references.h"
+#include "node/formats/text/date.h"
 #include "node/formats/text/fold.h"
 #include "node/formats/text/identifier_scan.h"
 #include "gossip/statements/inquiry.h"
@@ -71,6 +72,7 @@ static void on_identifier(void *context, const struct identifier_found *found) {
     struct noting *noting = context;
     SCOPED struct buf text = {0};
     if (found->guessed || found->cut || found->text.data < noting->number_end) return;
+    if (date_birth(&(uint32_t){0}, found->text, DATE_DAY_FIRST) == DATE_GOOD) return; /* 19.07.1941 is no telephone */
     noting->number_end = found->text.data + found->text.size;
     particular_text(&text, &particular);
     other_add(noting, bytes_of_buf(&text));

@@ -12,7 +12,7 @@ static bool is(const struct request *request, const char *name) { return strcmp(
    test_console.c make them, and notify/test_routing.c those of routes. */
 static bool administers(const struct request *request) {
     const unsigned rights = RIGHT_ACCOUNTS | RIGHT_PIN | RIGHT_JOIN | RIGHT_GROUPS | RIGHT_CASES | RIGHT_AMEND | RIGHT_HOLD |
-                            RIGHT_PASS_ON | RIGHT_SUSPEND | RIGHT_GROUNDS | RIGHT_ROUTES;
+                            RIGHT_PASS_ON | RIGHT_SUSPEND | RIGHT_GROUNDS | RIGHT_ROUTES | RIGHT_SIGN;
     const bool changes = request_acts(request) && (request_right(request) & rights) != 0;
     return changes || is(request, "invite show") || is(request, "notify put") || is(request, "notify compare");
 }
@@ -22,6 +22,7 @@ bool refused_here(const struct request *request) {
     if (is(request, "permission deny") || is(request, "whole deny")) return true;
     if (request->type == FRAME_ASK_QUARANTINE && request_acts(request)) return true;
     /* An act that waits for a second person has a random id; test_acting.c hides one from a user. */
+    if (is(request, "matter withdraw")) return true;
     /* A blind question has a random id; test_hits.c hides its values and hits from a user. */
     if (is(request, "hit ask") || is(request, "hit show")) return true;
     /* So has one to a community; community/test_asking.c hides the answers from a user. */

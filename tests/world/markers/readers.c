@@ -30,7 +30,7 @@
 static const char UNASKED[] = "watch,held,hook attach,hook run,scrub,verify,nodes verify,observed stop,observed erase,news read,"
                               "matter confirm,matter refuse,held release,held refuse,held undo,held release always,evidence await,"
                               "constituent mail,constituent mail done,constituent put,hit offer,hit alarm,hit alarm end,recalling,"
-                              "publication continue,notify put,lint,edition,notify begin,key begin,key end,taken";
+                              "matter withdraw,publication continue,notify put,lint,edition,notify begin,key begin,key end,taken";
 /* The ledger keeps what was asked for and disclosed, and only officers and the login read it. */
 static const char AUDITS[] = "ledger,ledger newest,ledger part,ledger sign,subject";
 /* What a stolen node wrote is hidden, but not erased. These tell of all that a node holds. */

@@ -129,7 +129,8 @@ const struct exemption exemptions[] = {
      "chain,prekeys,name,note,as,address,partners,code,fingerprint,agency,key,file"},
     {"group add,group remove,group admins,group join,group leave,group close,group confirm,group follow,group unfollow,group card,"
      "agreement sign,agreement terminate,notify accept,notify unroute,notify load",
-     "they name a group, agreement, member or route that exists", "name,agencies,admins,file,card,group,member,entries,code"},
+     "they name a group, agreement, member or route that exists",
+     "name,agencies,admins,file,card,group,member,entries,code,budgets"},
     {"constituent add,constituent edit,constituent remove,constituent unlink,constituent load,constituent link,"
      "constituent serve,constituent answer,constituent confirm,constituent reject",
      "the table stays in the agency, and an answer only names hosts that exist",
@@ -142,7 +143,7 @@ const struct exemption exemptions[] = {
      "case_name,values,partners"},
     {"hit community,hit offer,hit withdraw,hit alarm,hit alarm end",
      "members get blinded values and tags; community/test_asking.c tries them", "group,values,filter,cases,name"},
-    {"agreement propose,case revise", "a command prepares their bodies, and has a sample", "text,name,items"},
+    {"agreement propose,case revise", "a command prepares their bodies, and has a sample", "text,name,items,budgets"},
     {"privacy erase,erase for another node", "steps of an erasure, which needs a preview or a second node",
      "value,marks,reason,by"},
     {"publication event,publication gone", "they name an event's objects within an open publication", "uuids,ids"},

@@ -133,7 +133,12 @@ static void test_card_decides(void **unused) {
     assert_int_equal(against(world, second, listed), 0);
     assert_int_equal(against(world, second, before), 1);
     assert_int_equal(against_planted(world, second), 0);
+    /* A request and its answer have two authors, so the checker takes several cards. */
+    char cards[700];
     snprintf(path, sizeof path, "%s/exhibit", world_dir(world, second));
+    snprintf(cards, sizeof cards, "%s' '%s", world_file(world, "b.card", world_must(world, B, "card")), listed);
+    (void)checked("evidence", path, cards, &code);
+    assert_int_equal(code, 0);
     const char *signer = strstr(audited(path, &code), " of node ");
     assert_true(signer && sscanf(signer, " of node %32[0-9a-f]", id) == 1);
     world_stop(world, second);

@@ -252,6 +252,100 @@ static void result_goes_with_its_task(void **state) {
     world_close(world);
 }
 
+/* Gives a person's record another telephone number. */
+static void record_correct(struct world *world, const char *id, const char *name) {
+    SCOPED struct buf encoded = {0};
+    char text[500], digits[1200], body[1600];
+    snprintf(text, sizeof text,
+             "{\"type\":\"identity\",\"spec_version\":\"2.1\",\"id\":\"%.100s\","
+             "\"identity_class\":\"individual\",\"name\":\"%s\",\"extensions\":{\"extension-definition--"
+             "c41e6b92-8d37-4a55-b0f3-6e19a7d2c580\":{\"extension_type\":\"property-extension\",\"phone\":[\"+436645550172\"]}}}",
+             id, name);
+    const struct item item = {
+        .type = bytes_of_text("identity"), .id = bytes_of_text(id), .tlp = TLP_GREEN, .text = bytes_of_text(text)};
+    assert_int_equal(item_encode(&encoded, &item), OK);
+    hex_encode(digits, bytes_of_buf(&encoded));
+    snprintf(body, sizeof body, "{\"name\":\"K-1\",\"id\":\"%.100s\",\"item\":{\"hex\":\"%s\"}}", id, digits);
+    world_must(world, A, "user change anna --may act,records,cases,case-export,privacy,amend");
+    told(world, "case amend", body);
+}
+
+/* Her telephone was entered for Ulf, and corrected: that earlier text has her data. Ida shares the telephone. */
+static void corrected_number_is_found(void **) {
+    struct world *world = world_of_case(1, 41);
+    victim_add(world);
+    const char *table = "full_name,date_of_birth,phone\nUlf Dahl,1970-02-03,+436645550171\nIda Berg,1971-02-03,+436645550171\n";
+    world_must(world, A, "case add K-1 %s --personal", world_file(world, "more.csv", table));
+    world_must(world, A, "case find 'Ulf Dahl' --json");
+    const struct word ulf = word_of(police_string(world, "id"));
+    record_correct(world, ulf.text, "Ulf Dahl");
+    const char *text = told(world, "privacy find", "{\"name\":\"" HER "\"}");
+    says(text, "earlier=true", 1);
+    says(text, "title=Ulf Dahl", 1);
+    says(text, "title=Ida Berg", 0);
+    world_must(world, A, "ledger erase '" HER "' --linked --reason DS-15 --yes");
+    world_run(world, MINUTE);
+    text = world_must(world, A, "ledger subject +436645550171 --json");
+    says(text, "Ulf Dahl", 0);
+    has(text, "Ida Berg");
+    assert_true(police_says(world, A, "case show K-1", "Ulf Dahl"));
+    world_close(world);
+}
+
+/* The file has her name only inside. Its sealed copy is listed with hers, also in the letter. */
+static void sealed_file_is_listed(void **) {
+    struct world *world = world_of_case(1, 42);
+    victim_add(world);
+    world_must(world, A, "case add K-1 %s --file", world_file(world, "visit.txt", "Greta Lindqvist opened the door."));
+    world_must(world, A, "case add K-1 %s --file", world_file(world, "boats.txt", "Otto Brandner sells boats."));
+    world_must(world, A, "evidence hold --case K-1 --order 'court 13'");
+    world_run(world, SETTLE);
+    world_must(world, A, "ledger erase 'Otto Brandner' --linked --reason DS-16 --yes");
+    world_run(world, MINUTE);
+    world_must(world, A, "ledger erase '" HER "' --linked --reason DS-17 --yes");
+    world_run(world, MINUTE);
+    const char *text = told(world, "privacy find", "{\"name\":\"" HER "\"}");
+    says(text, "title=visit.txt", 1);
+    has(text, "<mark>visit.txt");
+    says(text, "boats.txt", 0);
+    world_close(world);
+}
+
+/* The letter gives an account as its number, and a date of birth is nobody's telephone. */
+static void letter_has_words(void **) {
+    struct world *world = world_of_case(1, 43);
+    victim_add(world);
+    world_must(world, A, "case add K-1 --text 'Greta Lindqvist has a brother, born 19.07.1941.'");
+    world_must(world, A, "publish --value " IBAN " --tlp green --to self --personal --own-source bank " GROUNDS);
+    world_run(world, SETTLE);
+    const char *text = told(world, "privacy find", "{\"name\":\"" HER "\"}");
+    says(text, "19071941", 0);
+    text = strstr(text, "<!doctype");
+    has(text, "{letter.line.pattern}<td><mark>" IBAN);
+    says(text, ":iban", 0);
+    says(text, "<mark>iban:", 0);
+    world_close(world);
+}
+
+/* The admin closes a group that this agency has filed under a case. */
+static void closed_group_is_news(void **) {
+    struct world *world = world_of_case(2, 44);
+    world_must(world, B, "group create wren --json");
+    const struct word group = word_of(police_string(world, "id"));
+    world_must(world, B, "group add wren a");
+    world_run(world, SETTLE);
+    world_must(world, A, "group join wren");
+    world_run(world, SETTLE);
+    tie(world, CASE_TIE_GROUP, group.text);
+    world_run(world, SETTLE);
+    says(told(world, "news list", "{}"), "filed-group-ended", 0);
+    world_must(world, B, "group close wren --yes");
+    world_run(world, 2 * MINUTE);
+    says(told(world, "news list", "{}"), "kind=filed-group-ended", 1);
+    has(asker_said(), "case=K-1");
+    world_close(world);
+}
+
 int main(int count, char **words) {
     const struct CMUnitTest tests[] = {world_test(numbers_are_found_and_erased),
                                        world_test(notes_are_found_by_one_word),
@@ -262,6 +356,10 @@ int main(int count, char **words) {
                                        world_test(held_description_is_said_to_stay),
                                        world_test(similar_erases_no_file),
                                        world_test(attachments_are_listed_by_their_fate),
+                                       world_test(corrected_number_is_found),
+                                       world_test(sealed_file_is_listed),
+                                       world_test(letter_has_words),
+                                       world_test(closed_group_is_news),
                                        world_test(hold_wins),
                                        world_test(result_goes_with_its_task)};
     if (count > 1) cmocka_set_test_filter(words[1]);

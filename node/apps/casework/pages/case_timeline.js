@@ -6,6 +6,7 @@ import { file_line, recorded } from "./attached.js";
 import { button, choice, dialog, toast } from "./forms.js";
 import { hit_value } from "./hit_grid.js";
 import { markdown } from "./markdown.js";
+import { is_alert } from "./publications.js";
 import { last_change, record_address } from "./record.js";
 import { answer_words, is_open, of_us, request_title, state_badge } from "./requests.js";
 import { address, badge, deadline, el, foreign, last_day, part_of, person, plain, tlp, when } from "./show.js";
@@ -178,7 +179,7 @@ function publication_event(row, take_out) {
     ),
     el("p", { class: "quiet" }, row.own && to ? [t("publication.to"), " ", foreign(to, 120)] : foreign(row.author, 60), take_out),
   ];
-  return { at: row.time, kind: "publication", content };
+  return { at: row.time, kind: is_alert(row) ? "alert" : "publication", content };
 }
 
 /**

@@ -4,10 +4,11 @@ import { may, reasoned, request, told } from "./act.js";
 import { ask, matters } from "./ask.js";
 import { file_fields } from "./attached.js";
 import { comments } from "./comments.js";
+import { recall } from "./deeds.js";
 import { area, button, check, choice, field, toast, values_of } from "./forms.js";
 import { markdown } from "./markdown.js";
 import { newest } from "./newest.js";
-import { object_link } from "./object.js";
+import { object_link, shown } from "./object.js";
 import { photographs } from "./photograph.js";
 import { reach_of } from "./reach.js";
 import { particulars_of, role_badges } from "./record.js";
@@ -146,6 +147,7 @@ function alert_card(answer, unseen, page) {
       "div",
       { class: "buttons" },
       unseen && may("requests") && button(t("alerts.mark"), () => mark_seen(alert.id, page), "main"),
+      own && page.fields.id && may("share") && button(t("alerts.end"), () => recall(shown(answer, page.user), page), "danger"),
       !page.fields.id && el("a", { href: address("alerts", { id: alert.id }) }, t(own ? "alerts.who" : "comments.title")),
     ),
   );

@@ -44,6 +44,10 @@ export function renewing(change) {
   return change;
 }
 
+// By these two the node tells a form that is sent again, because its reply was lost, from a new one (web/console_once.h).
+sessionStorage.tab ??= crypto.randomUUID();
+const seen = () => Number(sessionStorage.seen ?? 0);
+
 /** @param {string} name @param {Fields} fields @param {AbortSignal} [signal] @returns {Promise<never>} */
 async function once(name, fields, signal) {
   const known = renewals;
@@ -52,7 +56,12 @@ async function once(name, fields, signal) {
   try {
     response = await fetch("api/" + name, {
       method: "POST",
-      headers: { "Comity-Console": "1", "Content-Type": "application/x-www-form-urlencoded" },
+      headers: {
+        "Comity-Console": "1",
+        "Comity-Tab": sessionStorage.tab,
+        "Comity-Seen": String(seen()),
+        "Content-Type": "application/x-www-form-urlencoded",
+      },
       body: new URLSearchParams(/** @type {Values} */ (fields)),
       cache: "no-store",
       referrerPolicy: "same-origin", // so that every browser names the origin
@@ -64,9 +73,11 @@ async function once(name, fields, signal) {
     throw new Refused(0, { error: "OFFLINE", text: "" });
   }
   if (response.headers.get("Content-Type") === "application/zip") return /** @type {never} */ (await response.blob());
-  const text = await response.text().catch(() => ""),
+  const text = await response.text().catch(() => null),
     answer = await new Response(text).json().catch(() => ({}));
   if (signal?.aborted) throw signal.reason;
+  if (text === null) throw new Refused(0, { error: "OFFLINE", text: "" });
+  sessionStorage.seen = Math.max(seen(), Number(response.headers.get("Comity-Act")));
   if (!["glance", "unread"].includes(name)) for (const [tail] of text.matchAll(/[0-9a-f]{12}(?=")/g)) named.add(tail);
   if (response.status === 403 && name !== "glance") events.dispatchEvent(new Event("denied"));
   if (response.ok) return /** @type {never} */ (answer);

@@ -5,7 +5,7 @@ import { choices, chosen, listed, narrows } from "./choices.js";
 import { object } from "./object.js";
 import { selection } from "./selection.js";
 import { address, el, empty, head, line, problem, put, tlp, when } from "./show.js";
-import { marking, row_tags, stages } from "./tags.js";
+import { all_tags, marking, row_tags, stages } from "./tags.js";
 import { kind_label, title_of, type_name } from "./terms.js";
 import { t } from "./words.js";
 
@@ -102,10 +102,9 @@ function row_draw(row, box, open) {
       { type: "button", onclick: () => open(row) },
       el("span", { class: "time" }, when(row.arrived)),
       tlp(row.tlp),
-      line(title),
+      el("span", { class: "named" }, line(title), row_tags(row)),
       el("span", { class: "quiet wide" }, kind_of(row)),
       el("span", { class: "quiet" }, line(row.author)),
-      row_tags(row),
     ),
   );
 }
@@ -234,7 +233,7 @@ export async function show(page) {
   put(
     main,
     head(t("page.feed"), status),
-    el("div", { class: "long" }, controls, stages(now), typed_filter(now), selected.node),
+    el("div", { class: "long" }, controls, stages(now), typed_filter(now), all_tags(), selected.node),
     el("div", { class: "split" }, el("div", {}, headings(controls), box), detail),
   );
   const scrolled = () => {

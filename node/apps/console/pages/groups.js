@@ -1,6 +1,7 @@
 // Groups: joint operations of several agencies, with their members.
 import { may, request, told } from "./act.js";
 import { day_end, explained, label_choice, labels, name_props } from "./agency.js";
+import { asker } from "./ask.js";
 import { button, check, dialog, field, toast } from "./forms.js";
 import { filter_text } from "./newest.js";
 import {
@@ -47,8 +48,12 @@ const objects_link = (group) =>
   el("a", { href: address("feed", { filter: "group = " + filter_text(group.name) }) }, t("groups.objects"));
 
 /** @param {Group | GroupRow} group */
-function state_badge({ state, membership }) {
+function state_badge(group) {
+  const { state, membership } = group,
+    own = "members" in group && group.members?.find((each) => each.agency === sure(asker.user).agency);
   if (state === "over") return badge(t("groups.state.over"));
+  if (("standing" in group && group.standing === "left") || (own && ["left", "removed"].includes(own.state)))
+    return badge(t("groups.state.removed"));
   if (membership && membership !== "member") return badge(t("groups.state." + membership), membership === "invited" ? "warn" : "");
   return badge(t("groups.state." + state), state === "running" ? "good" : "info");
 }

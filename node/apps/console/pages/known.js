@@ -25,7 +25,7 @@ const ROWS_MOST = 1000;
 
 // Unlike request(), this opens no dialog if the policy wants a reason.
 /** @template {string} Name @param {Name} name @param {Fields} body @param {AbortSignal} [signal] */
-const unreasoned = (name, body, signal) =>
+export const unreasoned = (name, body, signal) =>
   /** @type {Promise<Done<Name>>} */ (ask("do", { request: name, body: JSON.stringify(body) }, signal));
 /** @param {AbortSignal} signal */
 export const limits = async (signal) => (await patiently(() => unreasoned("known limits", {}, signal))).documents[0];
@@ -85,7 +85,7 @@ export function record_name(row) {
 /** @param {KnownRequest} row */
 export const request_link = (row) => [
   el("a", { href: address("requests", { id: row.id }) }, t_or("request.kind." + row.kind, plain(row.kind, 40))),
-  row.about && [": ", cut(row.about, 80)],
+  row.about && [": ", cut(title_of({ title: row.about }), 80)],
   row.answer && [" ", badge(t("known.in.answer"), "info")],
 ];
 /** @param {KnownRequest} row */

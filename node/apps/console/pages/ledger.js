@@ -73,7 +73,8 @@ function look_sentence(who, details, row) {
     key = "ledger.look." + (has("ledger.look." + command) ? command : command.split(" ")[0]);
   if (row.outcome === "ended") return sentence("ledger.look.ended", { who, count });
   const what = has(key) ? sentence(key, { who }) : sentence("ledger.look.other", { who, command: foreign(command, 80) });
-  return [what, count > 0 ? [" ", t("ledger.shown", { count })] : null];
+  const among = row.object && [" ", sentence("ledger.among", { what: thing(row) })];
+  return [what, count > 0 && [" ", t("ledger.shown", { count })], among];
 }
 
 /** @param {LedgerRow} row @param {Details} details */
@@ -167,6 +168,18 @@ async function download(notes, signal, { since, until }, about) {
 
 /** Who asks about one value or object wants to know of its readers too. @param {Values} fields */
 const sought = (fields) => Boolean(fields.value?.trim() || fields.object?.trim());
+
+const unknowable = () =>
+  el(
+    "div",
+    { class: "quiet unknowable" },
+    el("p", {}, t("ledger.unknown")),
+    el(
+      "ul",
+      {},
+      ["tools", "ended", "cases", "elsewhere"].map((each) => el("li", {}, t("ledger.unknown." + each))),
+    ),
+  );
 
 /** @param {Values} fields @param {string[]} partners */
 function sieve(fields, partners) {
@@ -272,6 +285,7 @@ export async function show({ main, fields, signal }) {
     notes,
     sieve(fields, partners),
     (sought(fields) || kind === "look") && note,
+    sought(fields) && unknowable(),
     body,
     foot,
   );

@@ -1,5 +1,7 @@
 // lookup: many values in one table: known, never to be blocked, unknown.
+import { may } from "./act.js";
 import { ask } from "./ask.js";
+import { budget_left, questions } from "./earlier.js";
 import { csv, download } from "./files.js";
 import { button, progress } from "./forms.js";
 import { known as own_search, known_sections } from "./known.js";
@@ -11,7 +13,7 @@ import { number, t, t_or } from "./words.js";
 
 const PIECE = 500; // values in one request
 const PIECE_LETTERS = 32000;
-const GROUPS = ["known", "never", "open", "unknown", "other"];
+const GROUPS = ["recalled", "known", "never", "open", "unknown", "other"];
 const INSIDE_MOST = 1000; // objects that are counted inside one network
 
 /** @template {string} Name @param {Name} name @param {Fields} fields @param {AbortSignal} signal */
@@ -129,12 +131,16 @@ const known = (row) => stored(row) || Boolean(row.own?.size);
 /** @param {ValueRow} row */
 function group_of(row) {
   if (row.never_block) return "never";
+  if (row.recalled && !stored(row)) return "recalled";
   if (known(row)) return "known";
   if (row.matched_cut || (row.network && !row.searched)) return "open";
   return row.line ? "other" : "unknown";
 }
 /** @param {ValueRow} row */
-const agencies = (row) => [...new Set([row, ...row.matched].flatMap((each) => each.authors.map((one) => one.agency)))];
+const agencies = (row) =>
+  row.recalled_by && !stored(row)
+    ? [row.recalled_by]
+    : [...new Set([row, ...row.matched].flatMap((each) => each.authors.map((one) => one.agency)))];
 
 const VERDICTS = ["block", "detect", "context", "harmless"];
 /** @param {Judged} each */
@@ -163,7 +169,8 @@ function state(row) {
     row.inside !== undefined &&
     row.inside > 0 &&
     badge(t(row.inside >= INSIDE_MOST ? "pasted.inside.least" : "pasted.inside", { count: row.inside }), "info");
-  if (said || inner || row.own) return joined([said, inner, ...own], " ");
+  const recalled = row.recalled && badge(t("pasted.recalled.one"), "warn");
+  if (said || inner || row.own || recalled) return joined([said, inner, recalled, ...own], " ");
   return el("span", { class: "quiet" }, t("pasted." + group_of(row) + ".one"));
 }
 
@@ -173,8 +180,8 @@ const named = (row) => [
   row.matched.length > 0 && el("p", { class: "quiet note" }, t("pasted.through"), " ", joined(row.matched.map(match_link))),
 ];
 
-/** @param {ValueRow[]} rows @param {Page} page */
-function results(rows, page) {
+/** @param {ValueRow[]} rows @param {string} left of the budget for blind questions @param {Page} page */
+function results(rows, left, page) {
   const grave = (/** @type {ValueRow} */ row) => row.alerts?.length || (strongest(row).verdict === "block" && !row.never_block);
   const rank = (/** @type {ValueRow} */ row) => (grave(row) ? 0 : 1 + GROUPS.indexOf(group_of(row)));
   rows.sort((a, b) => rank(a) - rank(b) || strongest(b).score - strongest(a).score);
@@ -184,17 +191,24 @@ function results(rows, page) {
     { head: t("kind"), cell: (row) => !row.line && kind_label(row), class: "tight wide" },
     { head: t("verdict"), cell: state, class: "tight" },
     { head: t("pasted.score"), cell: (row) => strongest(row).score > 0 && number(strongest(row).score), class: "number" },
-    { head: t("source"), cell: (row) => stored(row) && sources(agencies(row)), class: "name" },
+    { head: t("source"), cell: (row) => (stored(row) || row.recalled) && sources(agencies(row)), class: "name" },
     { head: t("page.dossiers"), cell: (row) => joined(row.dossiers.map((each) => link_to(each, 40))) },
   ];
   const of = (/** @type {string} */ name) =>
       rows.filter((row) => name === "all" || (name === "known" ? known(row) : group_of(row) === name)),
-    place = el("div", {});
+    place = el("div", {}),
+    deeds = el("span", { class: "buttons" }),
+    budget = el("p", { class: "quiet" });
+  /** @param {ValueRow[]} some */
+  const texts = (some) => some.filter((row) => !row.line && !["never", "open"].includes(group_of(row))).map((row) => row.value);
   const choose = (/** @type {string} */ name) => {
+    const shown = texts(of(name));
+    put(deeds, slots.values?.({ shown, unknown: texts(of("unknown")) }, page));
+    put(budget, left && shown.length > 0 && [t("hits.community.these", { count: shown.length }), " ", left]);
     tabs.forEach((tab) => tab.setAttribute("aria-pressed", String(tab.value === name)));
     put(place, of(name).length > 0 ? long_table(t("page.search"), columns, of(name), 250) : empty(t("pasted.none")));
   };
-  const tabs = ["all", "known", "never", "unknown", ...(of("other").length > 0 ? ["other"] : [])].map((name) =>
+  const tabs = ["all", "known", "never", "unknown", ...["recalled", "other"].filter((name) => of(name).length > 0)].map((name) =>
     el(
       "button",
       { type: "button", value: name, onclick: () => choose(name) },
@@ -212,10 +226,9 @@ function results(rows, page) {
   };
   const lines = () => rows.map(line);
   const heads = ["value", "kind", "state", "verdict", "reason", "score", "never_block", "sources", "dossiers", "found_through"];
-  const found = { known: of("known").map((row) => row.value), unknown: of("unknown").map((row) => row.value) };
   const save = button(t("download.csv"), () => download("values.csv", csv([heads, ...lines()]), "text/csv"));
   const group = el("div", { class: "switch", role: "group", "aria-label": t("filter") }, tabs);
-  return [el("div", { class: "tools" }, group, el("div", { class: "buttons" }, slots.values?.(found, page), save)), place];
+  return [el("div", { class: "tools" }, group, el("div", { class: "buttons" }, deeds, save)), budget, place];
 }
 
 /**
@@ -239,6 +252,7 @@ export async function lookup({ values, lines, words }, more, page) {
     if (error.name !== "AbortError" || page.signal.aborted) throw error;
   });
   const own = await own_note(texts, answers, page);
+  const budget = may("ask") ? await questions(page.signal).then(budget_left, () => "") : "";
   bar.end();
   const rows = lines_sort(answers, values, lines),
     others = rows.filter((row) => group_of(row) === "other").length;
@@ -248,5 +262,5 @@ export async function lookup({ values, lines, words }, more, page) {
   const cancelled =
     bar.signal.aborted && el("p", { class: "notice" }, t("pasted.cancelled", { count: answers.length, all: texts.length }));
   const left = el("p", { class: "quiet" }, t("pasted.left"));
-  put(page.main, page.main.firstChild, cancelled, results(rows, page), own, left, words && more);
+  put(page.main, page.main.firstChild, cancelled, results(rows, budget, page), own, left, words && more);
 }

@@ -3,7 +3,7 @@ import { may, request, told } from "./act.js";
 import { cause } from "./causes.js";
 import { button, dialog, field, toast } from "./forms.js";
 import { address, el, facts, foreign, person, sure, when } from "./show.js";
-import { t, t_or } from "./words.js";
+import { sentence, t, t_or } from "./words.js";
 
 // The page that settles a matter, by its subject (node/control/matter.h). An empty id opens the page's list.
 /** @param {Matter} matter */
@@ -60,6 +60,19 @@ async function acknowledge(matter, page) {
   if (await dialog(t("settle.acknowledge"), fields, t("settle.acknowledge"), submit)) await page.reload();
 }
 
+/** An act waits for somebody who may confirm it; whoever asked may take it back. @param {Matter} matter @param {Page} page */
+function unconfirmed(matter, page) {
+  const own = matter.values?.[0] === "user " + page.user.name,
+    withdraw = () => request("matter withdraw", { name: matter.id }).then(page.reload);
+  if (may("confirm") && !own)
+    return [
+      button(t("settle.confirm"), () => second_person(matter, "confirm", page), "main"),
+      button(t("settle.refuse"), () => second_person(matter, "refuse", page)),
+    ];
+  const command = el("code", {}, foreign(matter.command));
+  return [own && button(t("settle.withdraw"), withdraw), el("span", { class: "quiet" }, sentence("settle.who", { command }))];
+}
+
 /** The page "This node" has the command. @param {Matter} matter @param {Page} page */
 function remedy(matter, page) {
   if (page.user.role !== "operator") return el("span", { class: "quiet" }, t("matter.operator"));
@@ -72,20 +85,18 @@ function remedy(matter, page) {
 export function matter_buttons(matter, page) {
   const place = page.user.role === "reader" ? null : place_of(matter),
     waits = matter.subject === "act",
+    signs = matter.cause_id === "agreement.to-sign" && may("sign") && may("policy"),
     claims = page.user.role !== "reader" && matter.cause_id === "routing.claims",
     alert = place && matter.acts.includes("mark-seen") && matter.subject_id;
   const seen = async () => (await import("./alerts.js")).mark_seen(sure(matter.subject_id), page);
   const acknowledges = !alert && may("decide") && matter.acts.includes("acknowledge");
   return [
     // Acknowledging settles nothing, so the user learns who can.
-    !waits && !place_of(matter) && remedy(matter, page),
+    !waits && !signs && !place_of(matter) && remedy(matter, page),
     place && el("a", { href: place }, t("settle.open." + matter.subject)),
     claims && el("a", { href: address("routes", { group: sure(matter.values)[0] }) }, t("page.routes")),
-    waits &&
-      may("confirm") && [
-        button(t("settle.confirm"), () => second_person(matter, "confirm", page), "main"),
-        button(t("settle.refuse"), () => second_person(matter, "refuse", page)),
-      ],
+    waits && unconfirmed(matter, page),
+    signs && el("a", { href: address("node", { agreements: 1 }) }, t("agreement.read")),
     alert && may("requests") && button(t("settle.seen"), seen),
     acknowledges && button(t("settle.acknowledge"), () => acknowledge(matter, page)),
   ];

@@ -191,6 +191,7 @@ async function running(page) {
 
 /** @param {Page} page */
 export async function show(page) {
+  if (page.fields.agreements) return put(page.main, head(t("page.node")), await terms(page));
   const [state, agencies, rules] = await Promise.all([
     page.user.role === "operator" ? running(page) : null,
     request("partners", {}, page.signal),

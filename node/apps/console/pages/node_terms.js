@@ -1,11 +1,14 @@
 // node_terms: the policy and the agreements, to read.
-import { may, told } from "./act.js";
+import { may, request, told } from "./act.js";
+import { budget_words, propose, sign, terminate } from "./agreements.js";
+import { button } from "./forms.js";
 import { badge, date, el, empty, facts, foreign, problem, put, section, table, tlp } from "./show.js";
 import { joined } from "./terms.js";
 import { t, t_or } from "./words.js";
 
 /** @param {AgreementTerms} agreement */
-function clauses_of({ title, from, until, parties, clauses, hit_no_hit, equivalences }) {
+function clauses_of(agreement, signing = false) {
+  const { title, from, until, parties, clauses, hit_no_hit, equivalences } = agreement;
   const party = (/** @type {string} */ name) => (name === "any" ? t("node.clause.any") : foreign(name, 80));
   const words = (/** @type {string} */ text) => (text === "all" ? t("node.clause.all") : foreign(text, 200));
   const kept = (/** @type {Clause} */ { retention_hours: hours }) =>
@@ -29,10 +32,26 @@ function clauses_of({ title, from, until, parties, clauses, hit_no_hit, equivale
       [t("node.valid.from"), from && date(from)],
       [t("valid.until"), until ? date(until) : t("agency.no.end")],
       [t("node.hits"), hit_no_hit && el("span", { lang: "en" }, hit_no_hit)],
+      [t("agreement.budgets"), hit_no_hit && !signing && budget_words(agreement)],
       [t("node.levels"), levels.length > 0 && levels],
     ]),
     clauses.length > 0 && table(title, columns, clauses),
   ];
+}
+
+/** @param {AgreementTerms} terms @param {Page} page */
+function buttons(terms, page) {
+  const unsigned = terms.parties.some((each) => each.agency === page.user.agency && !each.signed),
+    runs = may("sign") && !["over", "ended"].includes(terms.state);
+  return (
+    runs &&
+    el(
+      "div",
+      { class: "buttons" },
+      unsigned && button(t("agreement.sign"), () => sign(terms, clauses_of(terms, true), page), "main"),
+      button(t("agreement.end"), () => terminate(terms, page)),
+    )
+  );
 }
 
 /** Its terms are asked for when it is first opened. @param {AgreementRow} row @param {Page} page */
@@ -40,8 +59,10 @@ function agreement({ id, title, state }, page) {
   const body = el("div", { class: "column" }),
     standing = state === "in-force" ? badge(t("node.in.force"), "good") : badge(t_or("partners.agreement." + state, state)),
     node = el("details", { class: "terms" }, el("summary", {}, foreign(title, 120), " ", standing), body);
-  const fill = async () => put(body, await told("agreement show", { name: id }, page.signal).then(clauses_of, problem));
+  const draw = (/** @type {AgreementTerms} */ terms) => [clauses_of(terms), buttons(terms, page)],
+    fill = async () => put(body, await told("agreement show", { name: id }, page.signal).then(draw, problem));
   node.addEventListener("toggle", fill, { once: true });
+  node.open = state === "proposed" && may("sign");
   return node;
 }
 
@@ -59,13 +80,16 @@ export async function terms(page) {
     told("policy text", {}, page.signal).then(file, problem),
     told("agreement list", {}, page.signal),
   ]);
-  return [
+  const begin = async () => propose((await request("partners")).documents, page);
+  const sections = [
     section(t("node.policy"), policy),
     section(
       t("partners.agreements"),
       agreements.length > 0
         ? agreements.map((each) => agreement(each, page))
         : el("p", { class: "quiet" }, t("node.agreements.none")),
+      may("sign") && el("div", { class: "buttons" }, button(t("agreement.propose"), begin)),
     ),
   ];
+  return page.fields.agreements ? sections[1] : sections;
 }

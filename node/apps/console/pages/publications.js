@@ -19,7 +19,14 @@ const is_file = ({ types }) =>
 /** @param {Pick<PublicationRow, "types">} row */
 const is_notification = ({ types }) => types.length === 1 && types[0].type === "x-comity-findings";
 /** @param {PublicationRow} row */
-const name_of = (row) => (row.parts > 0 ? title_of({ title: row.heading, type: row.types[0].type }) : t("sent.gone"));
+function name_of(row) {
+  if (row.parts > 0) return title_of({ title: row.heading, type: row.types[0].type });
+  // A recall erases the title too.
+  return row.recalled && row.published > 0 ? t("sent.recalled", { count: row.published, id: row.id.slice(0, 8) }) : t("sent.gone");
+}
+
+/** @param {Pick<PublicationRow, "types">} row */
+export const is_alert = ({ types }) => types.some((each) => each.type === "x-comity-alert");
 
 // A MISP event's dossier merges its attributes, and so would count its indicators differently.
 /** @param {PublicationRow} row */
@@ -65,6 +72,7 @@ function item(row, since, concerns) {
       el("a", { href }, cut(name_of(row), 200)),
       others && el("span", { class: "quiet" }, t("and.more", { count: row.parts - 1 })),
       Date.parse(row.time) > since && badge(t("new"), "info"),
+      is_alert(row) && row.parts > 1 && badge(type_name("x-comity-alert")),
       row.recalled && badge(t("publication.recalled"), "warn"),
       count > 0 && badge(t("count.concerns", { count }), "bad"),
     ),

@@ -298,7 +298,9 @@ export function redraw(place, ...parts) {
 // A recall is complete only when every reader has confirmed it.
 /** @param {{waiting?: number, receipts?: Api["Receipt"][]}} recall */
 export function recall_badge({ waiting = 0, receipts = [] }) {
-  if (waiting > 0) return badge(t("reach.missing", { count: waiting }), "bad");
+  // `waiting` counts a receipt for each block and node.
+  const silent = recall_rows(receipts).filter((row) => !/^(erased|kept|guest: never)/.test(row.state)).length;
+  if (waiting > 0) return badge(t("reach.missing", { count: Math.max(1, silent) }), "bad");
   const confirmed = receipts.every((each) => ["erased", "kept: court order"].includes(each.state));
   return confirmed ? badge(t("reach.complete"), "good") : badge(t("reach.unconfirmed"), "warn");
 }

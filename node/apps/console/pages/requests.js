@@ -28,7 +28,7 @@ import {
   tlp,
   when,
 } from "./show.js";
-import { conditions, joined } from "./terms.js";
+import { conditions, joined, title_of } from "./terms.js";
 import { sentence, t, t_or } from "./words.js";
 
 await style("act.css");
@@ -276,8 +276,11 @@ function request_buttons(row, page) {
 
 // --- a conversation ---
 
+/** "IBAN NL91…" for "iban:NL91…". @param {string} title */
+const subject = (title) => foreign(title_of({ title }), 120);
+
 /** @param {string} value */
-const found = (value) => el("a", { class: "value", href: address("search", { value }) }, foreign(value, 120));
+const found = (value) => el("a", { class: "value", href: address("search", { value }) }, subject(value));
 
 /** @param {string} id @param {string} author @param {Inquiry} row @param {number} at @param {Page} page */
 function file_part(id, author, row, at, page) {
@@ -341,7 +344,7 @@ function question(row, page) {
 /** @param {Inquiry} row of "request list" */
 export const request_title = (row) => [
   t_or("request.kind." + row.kind, row.kind),
-  row.about ? [": ", foreign(row.about, 120)] : null,
+  row.about ? [": ", subject(row.about)] : null,
 ];
 
 /** @param {Inquiry} row of "request list" */

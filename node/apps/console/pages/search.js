@@ -1,16 +1,19 @@
 // Look up: decides what a text is, and shows the page for it: an id's dossier, a value's page, a table of many values, or the
 // dossiers with this name. Each page also has what known.js finds in the agency's cases and requests.
+import { may } from "./act.js";
 import { ask } from "./ask.js";
+import { earlier_hits } from "./earlier.js";
 import { area, button, form, progress } from "./forms.js";
 import { known, known_sections } from "./known.js";
 import { lookup, match_badge, match_link } from "./lookup.js";
 import { object, person_of } from "./object.js";
-import { address, card, el, empty, foreign, head, part_of, problem, put, section, table } from "./show.js";
+import { address, card, el, empty, foreign, head, part_of, problem, put, section, table, when } from "./show.js";
 import { slots } from "./slots.js";
 import { subject_list, subjects } from "./subjects.js";
+import { tags_like } from "./tags.js";
 import { kind_label, search_address, searched, sources } from "./terms.js";
 import { affected, claimants, value_page, verdict } from "./value.js";
-import { t } from "./words.js";
+import { sentence, t } from "./words.js";
 
 const VALUE_LONGEST = 2000;
 const NAME_LONGEST = 250;
@@ -66,7 +69,7 @@ function offer(now, label, title, fields, page) {
 }
 
 /** @param {Page} page */
-function blank({ main }) {
+function blank({ main, fields }) {
   const props = {
     name: "text",
     rows: 12,
@@ -78,7 +81,9 @@ function blank({ main }) {
   const look = (/** @type {Values} */ values) => (location.hash = search_address(values.text.trim()));
   const node = form(area(t("search.paste"), props, t("search.paste.note")), t("search.go"), look);
   node.addEventListener("keydown", (event) => event.key === "Enter" && (event.ctrlKey || event.metaKey) && node.requestSubmit());
-  put(main, head(t("page.search")), el("div", { class: "narrow" }, card(node)));
+  const earlier = may("ask") && el("div", { class: "buttons" }, el("a", { href: "#question" }, t("hits.earlier"))),
+    cleaning = fields.recalled && el("p", { class: "notice" }, t("search.cleaning"));
+  put(main, head(t("page.search"), earlier), el("div", { class: "narrow" }, cleaning, card(node)));
   part_of(node, "textarea").focus();
 }
 
@@ -103,6 +108,8 @@ function unknown(told, named, own, page) {
     told.value_kind && el("p", { class: "eyebrow" }, kind_label(told)),
     head(el("span", { class: valued ? "value" : null }, foreign(told.value, 200)), el("div", { class: "buttons" }, buttons)),
     told.never_block && verdict(told, null),
+    told.recalled &&
+      el("p", { class: "notice" }, sentence("search.recalled", { who: foreign(told.recalled_by, 80), when: when(told.recalled) })),
     affected(told),
     own,
     told.matched.length > 0 && el("p", { class: "notice" }, t("search.matched.note")),
@@ -139,7 +146,8 @@ export async function show(page) {
     main,
     told.found > 0
       ? value_page(told, search, [own, matches(told)], page)
-      : [unknown(told, named, own, page), claimants(value, page), matches(told)],
+      : [unknown(told, named, own, page), claimants(value, page), earlier_hits(told.value, page), matches(told)],
+    told.kind === "text" && tags_like(value, page),
     named.subjects.length > 0 && section(t("search.dossiers"), subject_list(named, { words: value }, signal)),
     el(
       "div",

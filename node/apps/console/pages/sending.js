@@ -248,7 +248,7 @@ function outcome(answer, fields, rows) {
     left_out = excluded.filter((row) => !stops(row)).map((row) => row.agency);
   const reasons = [...new Set(answer.rows.filter((row) => row.state === "refused" && row.rule !== "input").map(ruled))];
   return [
-    el("p", {}, el("strong", {}, counts(answer, "sending.will"))),
+    el("p", {}, el("strong", {}, counts(answer, sure(fields).to === "self" ? "sending.will.kept" : "sending.will"))),
     answer.torn ? el("p", { class: "problem" }, t("report.whole")) : null,
     answer.forecast?.flatMap(losses),
     left_out.length > 0 ? el("p", { class: "problem" }, t("sending.left.out"), " ", foreign(left_out.join(", "))) : null,
@@ -258,12 +258,19 @@ function outcome(answer, fields, rows) {
   ];
 }
 
+/** The rows that only repeat an earlier one of the same text. @param {SharedRow[]} rows */
+export function repeats(rows) {
+  const going = new Set(rows.filter((row) => row.state === "goes").map((row) => row.id));
+  return new Set(rows.filter((row) => row.state === "known" && going.has(row.id)));
+}
+
 /** "3 objects will be sent. One is refused." @param {Shared} answer of api/share @param {string} key of the first sentence */
 export function counts(answer, key) {
-  const refused = answer.refused - answer.rows.filter((row) => row.left_out).length;
+  const refused = answer.refused - answer.rows.filter((row) => row.left_out).length,
+    known = answer.known - repeats(answer.rows).size;
   return [
     t(answer.accepted > 0 ? key : key + ".none", { count: answer.accepted }),
-    answer.known > 0 ? t("sending.known", { count: answer.known }) : "",
+    known > 0 ? t(key.endsWith(".kept") ? "sending.known.kept" : "sending.known", { count: known }) : "",
     refused > 0 ? t("sending.refused", { count: refused }) : "",
   ]
     .filter(Boolean)

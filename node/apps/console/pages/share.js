@@ -10,7 +10,7 @@ import { patch } from "./patch.js";
 import { publication_reach } from "./reach.js";
 import { particulars_of, role_badges } from "./record.js";
 import { earlier_load, report_part } from "./report.js";
-import { counts, sending } from "./sending.js";
+import { counts, repeats, sending } from "./sending.js";
 import { address, badge, card, el, empty, facts, foreign, head, part_of, plain, put, section, sure, table, tlp } from "./show.js";
 import { offered } from "./statement.js";
 import { FOLLOWED, kind_label, patiently, searched, title_of, type_name } from "./terms.js";
@@ -115,12 +115,14 @@ const link = (text, onclick) => Object.assign(el("button", { type: "button", cla
 
 /**
  * @param {SharedRow[]} rows
- * @param {{toggle?: (number: number, taken: boolean) => void, most?: number, persons?: Persons, torn?: boolean}} view
+ * @param {{toggle?: (number: number, taken: boolean) => void, most?: number, persons?: Persons, torn?: boolean,
+ *   kept?: boolean}} view
  * `toggle` leaves an object out or takes it back in; without it the list is final. Of a `torn` report, a line that cannot be read
  * can be left out too. `most` rows are shown; it grows when the user asks for more, so pass the same view each time.
  */
 function review(rows, view = {}) {
-  const { toggle, most = ROWS_SHOWN } = view;
+  const { toggle, most = ROWS_SHOWN } = view,
+    twice = repeats(rows);
   // Rows that are refused for the same reason follow each other, and only the first one gives it.
   /** @type {Map<string | undefined, SharedRow[]>} */
   const refusals = new Map();
@@ -157,8 +159,9 @@ function review(rows, view = {}) {
     ];
   };
   const state = (/** @type {SharedRow} */ row) => {
-    const shown = row.left_out ? "left" : row.state;
-    return badge(t(shown === "goes" && !toggle ? "reach.sent" : "share.state." + shown), TONES[shown]);
+    const shown = row.left_out ? "left" : row.state,
+      done = shown === "goes" && !toggle && (view.kept ? "share.state.kept" : "reach.sent");
+    return badge(t(done || (twice.has(row) ? "share.state.twice" : "share.state." + shown)), TONES[shown]);
   };
   /** @type {Columns<SharedRow>} */
   const columns = [
@@ -241,8 +244,8 @@ async function answer_tell(id, asker, answer) {
   return t("share.answered");
 }
 
-/** @param {Page} page @param {Shared} answer @param {Content} note */
-function result(page, answer, note) {
+/** @param {Page} page @param {Shared} answer @param {Content} note @param {boolean} kept it stays with this agency */
+function result(page, answer, note, kept) {
   const first = answer.rows.filter((row) => row.state === "goes").pop() ?? answer.rows.find((row) => row.state === "known");
   const next = [
     button(t("share.again"), () => (page.fields.answer ? (location.hash = "#share") : page.reload())),
@@ -250,11 +253,11 @@ function result(page, answer, note) {
   ];
   put(
     page.main,
-    head(counts(answer, "sending.done"), el("div", { class: "buttons" }, next)),
+    head(counts(answer, kept ? "sending.done.kept" : "sending.done"), el("div", { class: "buttons" }, next)),
     note ? el("p", {}, note) : null,
     answer.withdrawn > 0 ? el("p", {}, t("share.withdrawn.done", { count: answer.withdrawn })) : null,
     first ? publication_reach(first.id, page.signal) : null,
-    section(t("share.review"), review(answer.rows.filter((row) => row.state !== "left"))),
+    section(t("share.review"), review(answer.rows.filter((row) => row.state !== "left"), { kept })),
   );
   part_of(page.main, "h1").focus();
 }
@@ -402,12 +405,12 @@ export async function show(page) {
     if (!running.aborted) report.show(answer, cover.words(), form?.node.tlp.value);
     return false;
   };
-  const sent = async (/** @type {Shared} */ answer) => {
+  const sent = async (/** @type {Shared} */ answer, /** @type {Fields} */ { to }) => {
     const refused = answer.torn && answer.rows.find((row) => row.state === "refused" && row.rule !== "report.whole");
     if (refused) throw new Error(`${t("report.whole")} ${plain(name_of(refused), 120)}: ${ruled(refused)}`);
     page.draft(null);
     if (report.wanted() && !asked) location.hash = address("dossier", { id: report.id });
-    else result(page, answer, asked && (await answer_tell(asked.id, asked.asker, answer)));
+    else result(page, answer, asked && (await answer_tell(asked.id, asked.asker, answer)), to === "self");
     if (fields.case) await (await import("./case_timeline.js")).file_shared(fields.case, answer);
   };
   const text = asked ? t("share.answer.send") : undefined,

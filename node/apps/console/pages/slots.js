@@ -18,7 +18,7 @@ import { hold_mark, kept_evidence } from "./wholes.js";
  * @property {(object: Shown, page: Page) => Content} [reach] who has an object
  * @property {(id: string, page: Page) => Promise<Content>} [kept] what a legal hold keeps of an object that has ended
  * @property {(found: {value: string, verdict: string, objects: Shown[]}, page: Page) => Content} [value] the buttons of a value
- * @property {(found: {known: string[], unknown: string[]}, page: Page) => Content} [values] the buttons of a bulk look-up
+ * @property {(found: {shown: string[], unknown: string[]}, page: Page) => Content} [values] the buttons of a bulk look-up
  */
 
 /** @type {Slots} */
@@ -37,5 +37,5 @@ export const slots = {
     value_buttons(found, page),
     tags_of(found.value, page),
   ],
-  values: (found) => [community_button([...found.known, ...found.unknown]), values_buttons(found)],
+  values: (found) => [community_button(found.shown), values_buttons(found)],
 };

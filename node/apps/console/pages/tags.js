@@ -2,11 +2,15 @@
 import { may, told } from "./act.js";
 import { asker } from "./ask.js";
 import { button, dialog, field, toast } from "./forms.js";
-import { address, badge, el, foreign, plain, put, sure } from "./show.js";
-import { t } from "./words.js";
+import { unreasoned } from "./known.js";
+import { patiently } from "./terms.js";
+import { address, badge, el, empty, foreign, plain, problem, put, section, sure } from "./show.js";
+import { number, t } from "./words.js";
 
 const AT_ONCE = 1000; // objects in one request
 const REVIEWED = "reviewed";
+const LIST_STEPS = 20; // requests for the list of all tags
+const changes = new EventTarget(); // a page may show the tags of one value in several places
 const mine = () => "owner=" + sure(asker.user).name;
 const writes = () => may("tags") && sure(asker.user).role !== "reader";
 /** @param {string} tag */
@@ -31,6 +35,7 @@ export function tags_of(subject, page, author = "") {
   const change = async (verb, tag) => {
     await told("tag " + verb, { tags: [tag], subjects: [subject], author });
     await load();
+    changes.dispatchEvent(new CustomEvent("changed", { detail: list }));
     node.querySelector("button")?.focus();
     return true;
   };
@@ -44,14 +49,53 @@ export function tags_of(subject, page, author = "") {
   const untagged = (error) => (error.id === "tag.unknown" ? { tags: [] } : Promise.reject(error));
   const load = async () => put(list, (await told("tag show", { subject, author }, page.signal).catch(untagged)).tags.map(chip));
   const node = el("span", { class: "tags" }, writes() && button(t("tags.add"), () => asked((tag) => change("add", tag))), list);
+  const show = () => load().catch((error) => page.signal.aborted || put(list, error.message));
   const watcher = new IntersectionObserver((entries) => {
     if (!entries.some((each) => each.isIntersecting)) return;
     watcher.disconnect();
-    load().catch((error) => page.signal.aborted || put(list, error.message));
+    show();
   });
   watcher.observe(node);
+  const stale = (/** @type {Event} */ event) => /** @type {CustomEvent} */ (event).detail === list || watcher.observe(node);
+  changes.addEventListener("changed", stale, { signal: page.signal });
   page.signal.addEventListener("abort", () => watcher.disconnect());
   return node;
+}
+
+/** Each tag that has these letters, the most used first. @param {string} letters @param {AbortSignal} [signal] */
+async function tag_links(letters, signal) {
+  /** @type {Map<string, number>} */
+  const counts = new Map();
+  let cursor = 0;
+  for (let step = 0; step === 0 || (cursor !== 0 && step < LIST_STEPS); step++) {
+    const [answer] = (await patiently(() => unreasoned("tag list", { number: cursor }, signal))).documents;
+    for (const { tag } of answer.tags) counts.set(tag, (counts.get(tag) ?? 0) + 1);
+    cursor = answer.cursor;
+  }
+  const link = (/** @type {[string, number]} */ [tag, count]) =>
+    badge([el("a", { href: address("feed", { filter: fitting(tag) }) }, foreign(tag, 80)), " ", number(count)]);
+  const found = [...counts].filter(([tag]) => tag.toLowerCase().includes(letters.toLowerCase())).sort((a, b) => b[1] - a[1]);
+  const cut = cursor !== 0 && el("span", { class: "quiet" }, t("tags.cut"));
+  return (found.length > 0 || cut) && el("p", { class: "tags" }, found.slice(0, 500).map(link), cut);
+}
+
+/** For Look up. It stays empty unless a tag has the text. @param {string} text @param {Page} page */
+export function tags_like(text, { signal }) {
+  const place = el("div", {}),
+    fill = async () => {
+      const links = await tag_links(text, signal);
+      put(place, links && section(t("tags.all"), links));
+    };
+  if (may("tags")) fill().catch(() => {}); // the feed's list says why
+  return place;
+}
+
+export function all_tags() {
+  const node = el("details", { class: "typed" }, el("summary", {}, t("tags.all"))),
+    place = node.appendChild(el("div", {}));
+  const fill = async () => put(place, (await tag_links("").catch(problem)) || empty(t("tags.none")));
+  node.addEventListener("toggle", () => node.open && fill());
+  return may("tags") && node;
 }
 
 /** @param {ObjectRow} row */
@@ -121,9 +165,9 @@ export function marking(space, listed, signal) {
         if (event.key === "x") row?.querySelector("input")?.click();
         if (!tag || event.repeat || (!row && ticked.length === 0)) return;
         if (ticked.length === 0) enter(row?.nextElementSibling);
-        selected.clear();
-        selected.draw();
         toast(await mark(ticked.length > 0 ? ticked : [sure(row?.getAttribute("data-key"))], tag));
+        for (const key of ticked) selected.keys.delete(key); // only now, so that a failure leaves them ticked
+        selected.draw();
       };
       if (writes()) addEventListener("keydown", (event) => pressed(event).catch(toast), { signal });
     },

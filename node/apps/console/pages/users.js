@@ -9,24 +9,9 @@ import { t, t_or } from "./words.js";
 /** @typedef {Omit<AccountRow, "rights"> & Account} Colleague */
 
 const roles = ["reader", "analyst", "officer", "operator"];
-/** @typedef {{name: string, role: string, rights: string[], label?: string}} Job */
-/** @type {Job[]} */
-const jobs = [
-  { name: "reading", role: "reader", rights: [] },
-  {
-    name: "casework",
-    role: "analyst",
-    rights: "share requests decide records cases amend grounds pass-on evidence case-export tags ask".split(" "),
-  },
-  { name: "warning", role: "analyst", rights: ["share", "constituents", "routes"] },
-  { name: "privacy", role: "officer", rights: ["records", "privacy"], label: "TLP:AMBER+STRICT" },
-  {
-    name: "node",
-    role: "operator",
-    rights: ["decide", "groups", "routes", "pin", "join", "suspend", "policy", "accounts"],
-    label: "TLP:AMBER+STRICT",
-  },
-];
+/** The node lists them with the users. @type {Job[]} */
+let jobs = [];
+
 /** @param {string} name @param {Fields} body */
 const send = (name, body) => explained("users", request(name, body));
 
@@ -81,9 +66,9 @@ function job_fields(me) {
   let label_chosen = false;
   label.addEventListener("change", () => (label_chosen = true));
   const take = (/** @type {Job} */ job) => {
-    const beyond = job.rights.filter((each) => !me.rights.includes(each)),
-      wanted = job.label ?? "TLP:AMBER";
-    put(single, role_choice(me, job.role), rights_fields(me, job));
+    const beyond = job.rights.filter((each) => each === "confirm" || !me.rights.includes(each)),
+      wanted = job.label;
+    put(single, role_choice(me, job.role), rights_fields(me, { rights: job.rights.filter((each) => each !== "confirm") }));
     put(lacking, beyond.length > 0 && t("users.job.beyond", { rights: rights_text(beyond) }));
     if (!label_chosen) label.value = [...label.options].some((each) => each.value === wanted) ? wanted : me.label;
   };
@@ -179,6 +164,7 @@ const login_of = (row) =>
 /** @param {Page} page */
 export async function show(page) {
   const [listed] = (await request("user list", {}, page.signal)).documents;
+  jobs = listed.jobs;
   const users = listed.users.map((user) => ({ ...user, rights: user.rights === "none" ? [] : user.rights.split(",") }));
   const name = (/** @type {Colleague} */ row) => [
     el("strong", {}, foreign(row.name)),

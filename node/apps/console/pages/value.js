@@ -1,5 +1,6 @@
 // value: the page of one value. It begins with the verdict: block or not, and why.
 import { told as answer_to } from "./act.js";
+import { earlier_hits } from "./earlier.js";
 import { object, quoted, shown } from "./object.js";
 import { objections_to } from "./objections.js";
 import { address, distance, el, foreign, head, section, style, sure, table, tlp, when } from "./show.js";
@@ -182,6 +183,7 @@ export function value_page(told, search, matches, page) {
     affected(told),
     objections_to(told.normal || told.value, page),
     claimants(told.normal || told.value, page),
+    earlier_hits(told.normal || told.value, page),
     matches,
     told.dossiers.length > 0 && section(t("value.dossiers"), el("ul", { class: "plain names leads" }, told.dossiers.map(lead))),
     related(search.objects, told.normal || told.value),

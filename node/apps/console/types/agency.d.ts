@@ -28,6 +28,12 @@ interface User extends Account {
 interface Nobody {
   name?: undefined;
 }
+interface Job {
+  name: string;
+  role: string;
+  label: string;
+  rights: string[];
+}
 interface AccountRow extends Omit<Account, "rights"> {
   rights: string;
   sessions: number;
@@ -122,7 +128,14 @@ interface AgreementRow {
 interface Clause extends Record<"from" | "to" | "label_max" | "kinds" | "purposes" | "reshare", string> {
   retention_hours: number;
 }
+interface Budget {
+  kind: string;
+  budget: number;
+  policy: { agency: string; budget: number }[];
+}
 interface AgreementTerms extends AgreementRow {
+  budgets: Budget[];
+  budgets_set: boolean;
   from?: string;
   until?: string;
   hit_no_hit: string;
@@ -164,6 +177,7 @@ interface Worth {
   sample: number;
 }
 interface PartnerRow extends Worth {
+  id: string;
   agency: string;
   title: string;
   fingerprint: string;
@@ -242,6 +256,7 @@ interface Member extends Pick<Api["GroupMember"], "agency" | "state" | "since" |
   unreachable?: string;
 }
 interface GroupRow extends Pick<Api["GroupDetails"], "id" | "name" | "state" | "tlp_max" | "hidden"> {
+  standing: string;
   membership: string;
 }
 interface Group extends Omit<Api["GroupDetails"], "members"> {

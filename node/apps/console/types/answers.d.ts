@@ -20,6 +20,7 @@ type Lacking<Type, Names extends keyof Type> = Omit<Type, Names> & Partial<Pick<
 
 /** ask(NAME) */
 interface Questions {
+  "agreement": { hex: string };
   "dossier": Dossier;
   "bundle": { file: string; written: number };
   "evidence": { file: string; versions: number; objects: number; unproved: number; cut: boolean };
@@ -55,7 +56,10 @@ type AnswerTo<Name extends string> = Name extends keyof Questions ? Questions[Na
 /** request(NAME) and told(NAME): one document of the answer. */
 interface Requests {
   "agreement list": { agreements: AgreementRow[] };
+  "agreement propose": AgreementTerms;
   "agreement show": AgreementTerms;
+  "agreement sign": AgreementTerms;
+  "agreement terminate": AgreementTerms;
   "backup show": Backup;
   "case choices": IncidentChoices;
   "case export": Exhibit | ExportSum | Working;
@@ -92,6 +96,7 @@ interface Requests {
   "hit community": HitQuestion;
   "hit found": Hits;
   "hit offers": { cases: Offer[] };
+  "hit questions": HitQuestions;
   "hit show": HitQuestion;
   "introduced": { introductions: Introduction[] };
   "invite show": Invitation;
@@ -129,11 +134,12 @@ interface Requests {
   "token list": { tokens: Token[]; started: string };
   "token reach": { reasons: Api["Omission"][]; unseen: number; after: number; end: number };
   "tag add": { subjects: number };
+  "tag list": { tags: { tag: string }[]; cursor: number };
   "tag show": { tags: Api["Tag"][] };
   "topic list": { topics: (Api["Topic"] & { group?: string })[]; more: boolean };
   "topic reply": Posted;
   "topic start": Posted;
-  "user list": { users: AccountRow[] };
+  "user list": { users: AccountRow[]; jobs: Job[] };
   "week": { sums: WeekSum[]; objects: WeekObject[]; cursor: number };
   "who": { claims: Api["Contact"][] };
   "whole ask": WholeAccount;

@@ -107,6 +107,10 @@ interface HitPartner {
   result: string;
   complete: boolean;
 }
+interface HitQuestions {
+  questions: { id: string; group: string; asked: string; values: number }[];
+  budgets: { kind: string; budget: number; used: number }[];
+}
 interface HitQuestion {
   id: string;
   group?: string;

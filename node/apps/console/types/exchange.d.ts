@@ -72,6 +72,7 @@ interface PublicationRow extends Pick<Api["Publication"], "id" | "author" | "own
   time: string;
   cover: string;
   parts: number;
+  published: number;
   rough?: boolean;
   types: { type: string; count: number }[];
 }

@@ -127,6 +127,8 @@ interface Match extends Judged {
   doubt: string;
 }
 interface Value extends Judged {
+  recalled?: string;
+  recalled_by?: string;
   normal?: string;
   found: number;
   never_block: string;

@@ -1,5 +1,6 @@
 #include "node/apps/console/web/console.h"
 
+#include "node/apps/console/web/console_once.h"
 #include "node/client/freed.h"
 #include "node/access/users.h"
 #include "node/formats/json/document_map.h"
@@ -9,6 +10,7 @@
 #include "node/apps/console/web/console_report.h"
 #include "node/formats/text/encoding.h"
 #include "node/refusals/refusal_rows.h"
+#include "node/web/request_json.h"
 #include "node/web/web_route.h"
 
 #include <stdlib.h>
@@ -147,6 +149,7 @@ static const struct {
     {"readers", console_readers, false},
     {"why", console_why, false},
     {"work", console_work, false},
+    {"agreement", console_agreement, false},
     {"do", console_do, false},
     {"share", console_share, false},
     {"objects", console_objects, false},
@@ -199,7 +202,7 @@ static void console_body_take(struct web_request *request, struct bytes piece) {
 }
 
 /* The field "text" of any form may be a file's bytes, whose encoding the field "encoding" names. */
-static void converted_answer(struct console_ask *ask, struct buf *out, void (*answer)(struct console_ask *ask, struct buf *out)) {
+static void converted_answer(struct console_ask *ask, struct buf *out) {
     char name[ENCODING_NAME_BYTES];
     struct encoding encoding = {0};
     SCOPED struct buf freed = {0};
@@ -212,10 +215,18 @@ static void converted_answer(struct console_ask *ask, struct buf *out, void (*an
     if (encoding.name && text < ask->fields + ask->field_count) text->value = encoding_whole(&encoding, text->value);
     out->failed |= encoding.text.failed;
     freed_listen(&freed);
-    if (!encoding.text.failed) answer(ask, out);
+    if (!encoding.text.failed) ask->answer(ask, out);
     if (ask->status == 0) freed_add(out);
     freed_listen(NULL);
     encoding_free(&encoding);
+}
+
+/* Does the request change something? A form with a dry run does so in its last step. */
+static bool acts(const struct console_ask *ask) {
+    const struct bytes step = console_field(ask, "step");
+    if (ask->answer == console_do) return request_json_changes(console_field(ask, "request"));
+    return ask->answer == console_records || ask->answer == console_file_attach || bytes_equal_text(step, "send") ||
+           bytes_equal_text(step, "load");
 }
 
 static enum MHD_Result question(struct web_request *request, const char *name) {
@@ -241,7 +252,8 @@ static enum MHD_Result question(struct web_request *request, const char *name) {
         console_refuse_as(&ask, &out, MHD_HTTP_TOO_MANY_REQUESTS, ERR_LIMIT, "console.too-many");
     } else {
         console_fields_read(&ask, &request->body);
-        converted_answer(&ask, &out, questions[at].answer);
+        ask.answer = questions[at].answer;
+        console_once(&ask, &out, converted_answer, acts(&ask));
         fair_slots_give(&ask.web->calls, slot);
         if (ask.logged_in && ask.status == 0) web_request_known(request, key_of(&ask));
     }

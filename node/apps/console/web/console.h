@@ -42,6 +42,8 @@ struct console_ask {
     char cookies[CONSOLE_COOKIES][224]; /* the cookies to set in the response; "": this slot is unused */
     const char *type;                   /* of the response; null: JSON */
     unsigned status;                    /* HTTP error status; 0: success */
+    uint64_t act;                       /* the number of the act that this is (console_once.h); 0: it is none */
+    void (*answer)(struct console_ask *ask, struct buf *out); /* the route's handler */
 };
 /* console_fields.c: decodes the body in place; the fields point into it. Fields past CONSOLE_FIELDS_MAX are ignored. */
 void console_fields_read(struct console_ask *ask, struct buf *body);
@@ -86,6 +88,7 @@ console_answer console_photograph;             /* console_photograph.c */
 console_answer console_records;                /* console_records.c */
 console_answer console_bundle;                 /* console_bundle.c */
 console_answer console_file_attach;            /* console_file.c */
+console_answer console_agreement;              /* console_agreement.c */
 
 /* --- console_http.c --- */
 /* Reads a cookie that this agency's console has set. A cookie's name ends with the agency, because browsers share cookies between

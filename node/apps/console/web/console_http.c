@@ -80,6 +80,9 @@ enum MHD_Result console_json_answer(struct console_ask *ask, struct buf *body) {
     bool good = headers_add(response, policy) &&
                 MHD_add_response_header(response, "Content-Type", ask->type ? ask->type : "application/json") == MHD_YES &&
                 MHD_add_response_header(response, "Cache-Control", "no-store") == MHD_YES;
+    char act[24];
+    snprintf(act, sizeof act, "%" PRIu64, ask->act);
+    if (ask->act != 0) good = good && MHD_add_response_header(response, "Comity-Act", act) == MHD_YES;
     for (size_t i = 0; i < CONSOLE_COOKIES; i++)
         if (ask->cookies[i][0]) good = good && MHD_add_response_header(response, "Set-Cookie", ask->cookies[i]) == MHD_YES;
     return queue(ask->request, ask->status ? ask->status : MHD_HTTP_OK, response, good);

@@ -20,7 +20,7 @@ export const news_load = (signal) =>
 /** @param {NewsRow} row @param {Page} page */
 function place_of({ kind, request, about, comment, group, value, case: name }, page) {
   if (WAVES.includes(kind)) return address("wave", { problem: value });
-  if (ENDING.includes(kind)) return address("cases", { name, tab: "timeline" });
+  if (ENDING.includes(kind) || kind === "filed-group-ended") return address("cases", { name, tab: "timeline" });
   if (kind === "topic") return address("topics", { id: about });
   const comments = comment ? 1 : null;
   if (request) return address("requests", { id: request, comments });
@@ -35,7 +35,8 @@ function subject(each, page) {
   }
   const further = each.further > 0 && t("and.more", { count: each.further });
   const others = each.kind === "reported" ? address("week", { figure: "concerns" }) : "#requests";
-  if (each.type) return [type_name(each.type), further && [" ", further]];
+  const clean = each.kind === "recalled" && [" · ", el("a", { href: address("search", { recalled: 1 }) }, t("news.clean"))];
+  if (each.type) return [type_name(each.type), further && [" ", further], clean];
   return [
     el("a", { href: place_of(each, page) }, each.title ? cut(each.title, 160) : t("news.request")),
     further && [" ", el("a", { href: each.comment ? place_of(each, page) : others }, further)],

@@ -261,7 +261,6 @@ void answering_member_fetch(struct engine *engine, struct store_batch *batch, co
 static void news_tell(struct engine *engine, const uint8_t *agency_id) {
     const struct hit_lists *lists = hit_lists_of(engine);
     const struct hit_address to = hit_address_of(agency_id, NULL);
-    const struct policy_agency *declared = policy_settings_agency(&engine->policy, engine_agency_name(engine, agency_id));
     struct hit_account *asker = hit_account_of(engine, agency_id, false);
     struct hit_news news = {0};
     bool listed = false;
@@ -270,9 +269,8 @@ static void news_tell(struct engine *engine, const uint8_t *agency_id) {
         listed = true;
         news.grown |= lists->lists[i]->tags->grown;
     }
-    if (listed && declared) news.offered = hit_kinds_agreed(engine, agency_id, HIT_ANY_USE, NULL);
-    for (size_t kind = 0; declared && kind < COMPARISON_KIND_COUNT; kind++)
-        if (declared->hits.budgets[kind] == 0) news.offered &= ~(1u << kind);
+    for (enum comparison_kind kind = 1; listed && kind < COMPARISON_KIND_COUNT; kind++)
+        if (hit_budget(engine, agency_id, kind) > 0) news.offered |= 1u << kind;
     news.grown &= news.offered;
     if (!asker) return;
     const bool due = news.grown != 0 || (news.offered & ~asker->offered) != 0;

@@ -9,12 +9,15 @@
 #include "node/engine/base/policy/groups.h"
 #include "node/engine/base/runtime/answer.h"
 #include "node/engine/base/runtime/runtime.h"
+#include "node/engine/sharing/exchange/reply.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 
-#define VALUES_MAX      1024
-#define SKIPPED_SHOWN   200 /* bytes of a value that cannot be asked */
-#define CASE_NAME_BYTES 48
+#define VALUES_MAX       1024
+#define SKIPPED_SHOWN    200 /* bytes of a value that cannot be asked */
+#define CASE_NAME_BYTES  48
+#define QUESTIONS_LISTED 200
 
 static struct bytes day_case_name(char out[static CASE_NAME_BYTES], uint64_t day) {
     char date[MOMENT_TEXT_BYTES];
@@ -124,4 +127,61 @@ enum err community_ask_answers(struct engine *engine, struct client *client, con
             return hit_answers_await(engine, client, frame->tag, client->principal.role == BY_LOGIN ? ask->wait_ms : 0);
     }
     return server_refuse_as(client, ERR_NOT_FOUND, "community.question-unknown");
+}
+
+/* --- earlier questions --- */
+
+/* A question has a row for each kind and 64 values, and those share the beginning of their ids. */
+struct earlier {
+    uint64_t asked_ms, values;
+    uint8_t id[HIT_GROUP_BYTES];
+    const struct group_known *group;
+};
+
+static int latest_first(const void *one, const void *other) {
+    const struct earlier *a = one, *b = other;
+    return a->asked_ms != b->asked_ms ? (a->asked_ms < b->asked_ms ? 1 : -1) : memcmp(a->id, b->id, sizeof a->id);
+}
+
+static void earlier_add(struct buf *list, const struct engine *engine, const struct hit_asked *asked) {
+    struct earlier *known = (struct earlier *)(void *)list->data;
+    struct earlier one = {asked->asked_ms, asked->subjects.size / HIT_REFERENCE_BYTES,
+                          .group = groups_find(engine, asked->group.data)};
+    memcpy(one.id, asked->id, sizeof one.id);
+    for (size_t i = list->size / sizeof one; i-- > 0;) {
+        if (memcmp(known[i].id, one.id, sizeof one.id) != 0) continue;
+        known[i].values += one.values;
+        return;
+    }
+    buf_put_raw(list, &one, sizeof one);
+}
+
+enum err community_ask_questions(struct engine *engine, struct client *client, const struct frame *frame) {
+    struct document_rows questions = {0}, budgets = {0};
+    SCOPED struct buf list = {0};
+    uint64_t used[COMPARISON_KIND_COUNT] = {0};
+    char by[PRINCIPAL_TEXT_BYTES];
+    struct hit_asked asked;
+    struct case_row row;
+    principal_text(by, &client->principal);
+    for (uint64_t after = 0; case_row_next(engine, NULL, NOTE_QUESTION, &after, &row);) {
+        if (!hit_asked_read(&asked, row.body) || asked.group.size != HASH_BYTES) continue;
+        if (asked.asked_ms / DAY_MS == engine_wall_ms(engine) / DAY_MS)
+            used[asked.kind] += asked.subjects.size / HIT_REFERENCE_BYTES;
+        if (bytes_equal_text(asked.by, by)) earlier_add(&list, engine, &asked);
+    }
+    struct earlier *all = (struct earlier *)(void *)list.data;
+    const size_t count = list.size / sizeof *all;
+    if (count > 1) qsort(all, count, sizeof *all, latest_first);
+    for (size_t i = 0; i < count && i < QUESTIONS_LISTED; i++)
+        document_row(&questions, KEY_TIME("asked", all[i].asked_ms), KEY("group", all[i].group ? group_name(all[i].group) : ""),
+                     KEY_HEX("id", all[i].id, HIT_GROUP_BYTES), KEY("values", all[i].values));
+    for (enum comparison_kind kind = 1; kind < COMPARISON_KIND_COUNT; kind++)
+        if (member_budget(kind) > 0)
+            document_row(&budgets, KEY("budget", member_budget(kind)), KEY("kind", comparison_kind_name(kind)),
+                         KEY("used", used[kind]));
+    const enum err err = list.failed ? ERR_MEMORY : reply(client, frame, KEY("budgets", &budgets), KEY("questions", &questions));
+    buf_free(&questions.values);
+    buf_free(&budgets.values);
+    return err;
 }

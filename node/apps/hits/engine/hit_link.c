@@ -13,6 +13,7 @@
 
 #include <sodium.h>
 #include <stdlib.h>
+#include <sys/param.h>
 
 /* most messages from one agency that may wait: enough for the answers from all its lists to the largest `comity hit ask` */
 #define LETTERS_OF_ONE_MAX 1024
@@ -24,43 +25,71 @@ static const struct policy_agency *declared(const struct engine *engine, const u
     return policy_settings_agency(&engine->policy, engine_agency_name(engine, agency_id));
 }
 
-static uint32_t kinds_of_agreements(const struct engine *engine, const uint8_t *agency_id, uint32_t uses) {
-    uint32_t kinds = 0;
+/* What the agreements in force with one agency allow. */
+struct agreed {
+    uint32_t kinds;
+    bool signed_for;                                  /* one of them was signed with budgets */
+    uint32_t signed_kinds, budgets[POLICY_HIT_KINDS]; /* of those alone */
+};
+
+static struct agreed agreed_with(const struct engine *engine, const uint8_t *agency_id, uint32_t uses) {
+    struct agreed agreed = {0};
     for (size_t i = 0; i < agreements_of(engine)->count; i++) {
         const struct agreement_known *known = agreements_of(engine)->list[i];
         if (agreement_party(&known->agreement, agency_id) < 0) continue;
         if (agreement_phase(&known->state, &known->agreement, engine_wall_ms(engine)) != AGREEMENT_IN_FORCE) continue;
         const struct hit_terms terms = hit_terms_of(&known->agreement);
-        if (terms.uses & uses) kinds |= terms.kinds;
+        const uint32_t kinds = terms.uses & uses ? terms.kinds : 0;
+        agreed.kinds |= kinds;
+        if (known->budget_count == 0 || bond_suspended(engine, known->id)) continue;
+        agreed.signed_for = true;
+        agreed.signed_kinds |= kinds;
+        for (size_t kind = 0; kind < POLICY_HIT_KINDS; kind++)
+            agreed.budgets[kind] = MAX(agreed.budgets[kind], known->budgets[kind]);
     }
-    return kinds;
+    return agreed;
+}
+
+static struct policy_hits policy_of(const struct engine *engine, const uint8_t *agency_id) {
+    const struct policy_agency *agency = declared(engine, agency_id);
+    return agency ? agency->hits : (struct policy_hits){0};
 }
 
 uint32_t hit_kinds_agreed(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], uint32_t uses,
                           enum hit_outcome *why) {
     const bool pinned = engine_agency(engine, agency_id) && memcmp(agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0;
-    const struct policy_agency *agency = pinned ? declared(engine, agency_id) : NULL;
+    const struct policy_hits policy = pinned ? policy_of(engine, agency_id) : (struct policy_hits){0};
+    const struct agreed agreed = agreed_with(engine, agency_id, uses);
     enum hit_outcome reason = HIT_NO_AGREEMENT;
     /* A roster's pin is bound by the group's label, which the policy applies to each record. */
     if (!pinned || partner_suspended(engine, agency_id) ||
         (engine_agency_by_policy(engine, agency_id) && !follows_tie(engine, agency_id).by_roster))
         reason = HIT_NOT_TRUSTED;
-    else if (!agency || !agency->hits.allowed)
+    else if (policy.said ? !policy.allowed : !agreed.signed_for)
         reason = HIT_NO_POLICY;
     if (why) *why = reason;
-    return reason == HIT_NO_AGREEMENT ? kinds_of_agreements(engine, agency_id, uses) : 0;
+    return reason != HIT_NO_AGREEMENT ? 0 : policy.allowed ? agreed.kinds : agreed.signed_kinds;
 }
 
+/* A number in the policy file wins over a signature's, and that over the default. */
 uint32_t hit_budget(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], enum comparison_kind kind) {
-    return hit_kinds_agreed(engine, agency_id, HIT_ANY_USE, NULL) >> kind & 1 ? declared(engine, agency_id)->hits.budgets[kind] : 0;
+    if ((hit_kinds_agreed(engine, agency_id, HIT_ANY_USE, NULL) >> kind & 1) == 0) return 0;
+    const struct policy_hits policy = policy_of(engine, agency_id);
+    const struct agreed agreed = agreed_with(engine, agency_id, HIT_ANY_USE);
+    return (agreed.signed_kinds >> kind & 1) && !hit_budget_fixed(&policy, kind) ? agreed.budgets[kind] : policy.budgets[kind];
 }
 
+/* First those that the policy file names, then those that only a signature allows. */
 bool hit_partner_next(const struct engine *engine, size_t *at, uint8_t agency_id[static AGENCY_ID_BYTES]) {
     while (*at < engine->policy.agency_count) {
         const struct policy_agency *agency = &engine->policy.agencies[(*at)++];
         if (agency->hits.allowed && engine_agency_of_name(engine, bytes_of_text(agency->name), agency_id) &&
             memcmp(agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0)
             return true;
+    }
+    while (agreements_of(engine)->count > 0 && ++*at - engine->policy.agency_count < gossip_agency_count(engine->gossip)) {
+        memcpy(agency_id, gossip_agency(engine->gossip, *at - engine->policy.agency_count)->id, AGENCY_ID_BYTES);
+        if (agreed_with(engine, agency_id, HIT_ANY_USE).signed_for && !policy_of(engine, agency_id).said) return true;
     }
     return false;
 }

@@ -68,7 +68,8 @@ async function one({ main, fields, signal }) {
 
 /** @param {Page} page @param {{agency: string}[]} agencies whom the policy allows to be asked */
 async function asking(page, agencies) {
-  if (agencies.length === 0) return empty(t("hits.no-partner"), t("policy.operator"));
+  const agree = may("sign") && may("policy") && el("a", { href: address("node", { agreements: 1 }) }, t("agreement.propose"));
+  if (agencies.length === 0) return empty(t("hits.no-partner"), agree || t("hits.no-partner.next"));
   const cases = (await told("case list", {}, page.signal)).cases.filter((each) => each.state === "open");
   if (cases.length === 0) return empty(t("hits.no.case"), el("a", { href: "#cases" }, t("page.cases")));
   const boxes = agencies.map((each) => check(foreign(each.agency, 80), { name: "partner", value: each.agency }));

@@ -9,6 +9,7 @@
 #define NODE_LEDGER_H
 
 #include "node/control/requests_ledger.h"
+#include "node/base/hashtable.h"
 #include "node/control/secrecy.h"
 #include "gossip/records/entry.h"
 #include "gossip/codec/pack.h"
@@ -118,6 +119,8 @@ struct ledger {
     struct disclosure_head head;
     struct ledger_session sessions[LEDGER_SESSIONS_MAX];
     uint64_t sessions_due_ms; /* monotonic time at which to check next for query sessions that have expired */
+    struct hashtable listed;  /* what console sessions were shown in lists (ledger_shown.h), until this monotonic time: */
+    uint64_t listed_until_ms;
 };
 MODULE_STATE(ledger);
 
@@ -130,8 +133,9 @@ struct ledger_access {
     struct buf asked; /* salted hashes of the queried values */
     /* id of the commit of a ledger row that must be on disk before this client gets its replies; 0: the replies need not wait */
     uint64_t hold;
-    uint64_t ticket; /* id of the store commit that writes the last ledger row about this client's queries */
-    uint64_t ahead;  /* number of queries that were answered although the ledger rows that record them are not on disk yet */
+    uint64_t ticket;   /* id of the store commit that writes the last ledger row about this client's queries */
+    uint64_t ahead;    /* number of queries that were answered although the ledger rows that record them are not on disk yet */
+    struct buf places; /* uint64_t: the cursors of the objects that were shown */
 };
 
 /* State of a client's iteration over the ledger's rows, which spans several rounds of the engine's loop. */
@@ -212,7 +216,7 @@ void ledger_access_end(struct engine *engine, struct client *client);
 bool ledger_access_holds(const struct engine *engine, const struct client *client);
 /* Writes at once one ledger row for the client's queries that are collected in `look`. `ticket` identifies the commit, as in
    store_commit. */
-void ledger_access_put(struct engine *engine, const struct ledger_access *look, const struct ledger_asker *asker, uint64_t ticket);
+void ledger_access_put(struct engine *engine, struct ledger_access *look, const struct ledger_asker *asker, uint64_t ticket);
 
 /* --- ledger_session.c: recording repeated queries as sessions --- */
 /* Records that the user `who` (a token's name, at most LEDGER_WHO_MAX bytes), for whom the client's process acts, requests objects

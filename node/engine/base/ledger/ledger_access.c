@@ -1,6 +1,7 @@
 /* ledger: access records. One row covers a client's queries of one turn, or those made while its previous row was being written. So
    a bulk search costs one hash a query and one sync a row. */
 #include "node/engine/base/ledger/ledger_values.h"
+#include "node/engine/base/ledger/ledger_shown.h"
 #include "node/formats/json/document_open.h"
 #include "node/formats/values/search_key.h"
 #include "node/engine/base/runtime/runtime.h"
@@ -46,12 +47,13 @@ void ledger_access_asked(struct engine *engine, struct client *client, uint8_t k
     if (look->asked.failed) engine_fail(engine, "out of memory for a row of the audit log");
 }
 
-static void details_put(struct buf *out, const struct ledger_access *look, const struct ledger_asker *asker) {
+static void details_put(struct buf *out, struct ledger_access *look, const struct ledger_asker *asker) {
     const size_t map = document_open(out);
     document_put_bins(out, "asked", bytes_of_buf(&look->asked), DISCLOSURE_ASKED_BYTES);
     ledger_by_put(out, &asker->principal);
-    document_keys(out, KEY("command", look->command), KEY("pid", asker->pid), KEY("questions", look->questions),
-                  KEY("shown", look->shown), KEY("uid", asker->uid));
+    document_keys(out, KEY("command", look->command), KEY("pid", asker->pid));
+    ledger_places_put(out, &look->places);
+    document_keys(out, KEY("questions", look->questions), KEY("shown", look->shown), KEY("uid", asker->uid));
     document_close(out, map);
 }
 
@@ -59,7 +61,7 @@ static bool under_way(const struct engine *engine, const struct ledger_access *l
     return look->ticket > ledger_of(engine)->tickets_durable;
 }
 
-void ledger_access_put(struct engine *engine, const struct ledger_access *look, const struct ledger_asker *asker, uint64_t ticket) {
+void ledger_access_put(struct engine *engine, struct ledger_access *look, const struct ledger_asker *asker, uint64_t ticket) {
     struct buf details = {0};
     struct store_batch *batch = store_batch_new(engine->store);
     details_put(&details, look, asker);
@@ -82,6 +84,7 @@ static void row_write(struct engine *engine, struct client *client) {
     const struct ledger_asker asker = {client->pid, client->uid, client->principal};
     ledger_access_put(engine, look, &asker, ticket_of(TICKET_LEDGER, look->ticket));
     buf_clear(&look->asked);
+    buf_clear(&look->places);
     look->command[0] = 0;
     look->questions = 0, look->shown = 0;
 }
@@ -93,6 +96,7 @@ void ledger_access_end(struct engine *engine, struct client *client) {
 void ledger_left(struct engine *engine, struct client *client) {
     ledger_access_end(engine, client);
     buf_free(&ledger_client_of(client)->look.asked);
+    buf_free(&ledger_client_of(client)->look.places);
 }
 
 void ledger_access_turn(struct engine *engine, struct client *client) {

@@ -2,6 +2,7 @@
 
 #include "node/base/fields.h"
 #include "node/base/texts.h"
+#include "node/engine/base/ledger/ledger_shown.h"
 #include "node/formats/json/document_open.h"
 #include "node/formats/json/json_out.h"
 #include "node/formats/json/document.h"
@@ -140,6 +141,11 @@ void ledger_details_facts(struct buf *out, struct bytes details) {
 
 /* --- a human-readable line --- */
 
+/* What only a proof or a filter needs. */
+static bool is_technical(struct bytes key) {
+    return bytes_equal_text(key, "root") || bytes_equal_text(key, "asked") || bytes_equal_text(key, LEDGER_PLACES);
+}
+
 static bool is_array(const struct pack_reader *reader) {
     uint8_t first = reader->cursor.left ? *reader->cursor.at : 0;
     return (first >= 0x90 && first <= 0x9f) || first == 0xdc || first == 0xdd;
@@ -178,6 +184,10 @@ void ledger_details_line(struct buf *out, struct bytes details, ledger_name *nam
     uint32_t count = pack_read_map(&reader);
     for (uint32_t i = 0; i < count && !pack_failed(&reader); i++) {
         struct bytes key = pack_read_str(&reader);
+        if (bytes_equal_text(key, LEDGER_PLACES)) {
+            for (uint32_t j = pack_read_array(&reader); j > 0 && !pack_failed(&reader); j--) (void)pack_read_uint(&reader);
+            continue;
+        }
         buf_put_format(out, "%s%.*s=", i ? " " : "", (int)key.size, (const char *)key.data);
         uint32_t values = 1;
         bool many = is_array(&reader);
@@ -209,7 +219,7 @@ void ledger_details_words(struct buf *out, struct bytes details, ledger_name *na
             if (i > 0) buf_put_text(out, ", ");
             put_scalar(out, &reader, name, context);
         }
-        if (out->size == empty || bytes_equal_text(key, "root") || bytes_equal_text(key, "asked")) out->size = before;
+        if (out->size == empty || is_technical(key)) out->size = before;
     }
 }
 
@@ -230,7 +240,7 @@ uint32_t ledger_details_fields(struct buf *out, struct bytes details, ledger_nam
                 put_scalar(&text, &reader, name, context);
             pack_write_str(&values.values, bytes_of_buf(&text));
         }
-        if (pack_failed(&reader) || bytes_equal_text(key, "root") || bytes_equal_text(key, "asked")) continue;
+        if (pack_failed(&reader) || is_technical(key)) continue;
         document_map(out, KEY("key", key), KEY("values", &values));
         fields++;
     }

@@ -51,8 +51,9 @@ enum err agreements_named(const struct engine *engine, struct bytes digits, stru
 
 /* --- storage --- */
 
-SCHEMA_OF(agreement_kept, agreement_known, IS(1), FIXED(introducer), BIN(text), UINT_ROWS(state.signed_ms, agreement.party_count),
-          UINT(state.ended_ms), UINT(state.ended_by));
+SCHEMA_NAMED(agreement_kept, agreement_known, SCHEMA_EITHER, 6, NULL, IS(1), FIXED(introducer), BIN(text),
+             UINT_ROWS(state.signed_ms, agreement.party_count), UINT(state.ended_ms), UINT(state.ended_by),
+             UINT_ROWS(budgets, budget_count));
 
 /* Copies the agreement's text, which was borrowed until now, into memory that `known` owns. */
 static enum err text_take(struct agreement_known *known) {
@@ -151,6 +152,19 @@ enum err agreements_take(struct engine *engine, struct store_batch *batch, const
     return word_take(engine, batch, author, said, false, out);
 }
 
+enum err agreements_budget(struct engine *engine, struct store_batch *batch, struct agreement_known *known,
+                           const uint32_t budgets[static POLICY_HIT_KINDS]) {
+    bool changed = false;
+    for (size_t i = 0; i < POLICY_HIT_KINDS; i++) {
+        if (known->budget_count > 0 && known->budgets[i] <= budgets[i]) continue;
+        known->budgets[i] = budgets[i];
+        changed = true;
+    }
+    known->budget_count = POLICY_HIT_KINDS;
+    engine->facts_changes += changed;
+    return changed ? agreement_keep(batch, known) : OK;
+}
+
 enum err agreements_merge(struct engine *engine, struct store_batch *batch, struct bytes value) {
     struct agreement_known *told = NULL, *known;
     enum err err = kept_read(&told, value);
@@ -164,6 +178,8 @@ enum err agreements_merge(struct engine *engine, struct store_batch *batch, stru
     said.time_ms = state->ended_ms;
     if (state->ended_ms && (err == OK || err == ERR_EXISTS))
         err = word_take(engine, batch, parties[state->ended_by], &said, true, &known);
+    if (told->budget_count > 0 && (err == OK || err == ERR_EXISTS) && (known = agreements_find(engine, told->id)))
+        err = agreements_budget(engine, batch, known, told->budgets);
     known_free(told);
     return err == ERR_EXISTS ? OK : err;
 }

@@ -23,6 +23,9 @@ struct agreement_known {
     struct bytes text; /* a view of `encoded` */
     struct agreement agreement;
     struct agreement_state state;
+    /* The daily budgets of hit/no-hit, by kind, that this agency set when it signed. The other parties are not told. */
+    uint32_t budgets[POLICY_HIT_KINDS];
+    size_t budget_count; /* 0: none were set, and the policy file alone decides */
 };
 /* The form that is stored, and sent to other nodes of this agency. */
 SCHEMA_AS(agreement_kept, agreement_known);
@@ -55,6 +58,9 @@ enum err agreements_named(const struct engine *engine, struct bytes digits, stru
    batch. */
 enum err agreements_take(struct engine *engine, struct store_batch *batch, const uint8_t author[static AGENCY_ID_BYTES],
                          const struct agreement_said *said, struct agreement_known **out) MUST_USE;
+/* Stores the budgets of this agency's signature. If two of its nodes have signed at once, the lower of each counts. */
+enum err agreements_budget(struct engine *engine, struct store_batch *batch, struct agreement_known *known,
+                           const uint32_t budgets[static POLICY_HIT_KINDS]) MUST_USE;
 /* Sends the statement to the other parties, or to `only`. */
 enum err agreements_say(struct engine *engine, struct store_batch *batch, const struct agreement_known *known,
                         enum agreement_word word, uint64_t time_ms, const uint8_t *only) MUST_USE;

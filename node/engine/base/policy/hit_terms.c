@@ -8,6 +8,7 @@
 #include <stdio.h>
 
 #define BUDGET_MAX     1000000
+#define BUDGET_SMALL   64 /* offered for the kinds that are easy to guess, and so have no default */
 #define EXAMPLE_LISTED 100000
 
 static_assert(COMPARISON_KIND_COUNT <= POLICY_HIT_KINDS, "each kind has a budget");
@@ -117,6 +118,8 @@ bool hit_budgets_read(struct yaml_tree *tree, const struct yaml_node *node, void
     if (node->kind == YAML_VALUE && strcmp(node->text, "no") == 0) return true;
     hits->allowed = true;
     for (size_t kind = 0; kind < COMPARISON_KIND_COUNT; kind++) hits->budgets[kind] = kinds[kind].budget;
+    for (enum comparison_kind kind = 1; node->kind == YAML_MAP && kind < COMPARISON_KIND_COUNT; kind++)
+        if (yaml_tree_find(node, comparison_kind_name(kind))) hits->written |= (uint16_t)(1u << kind);
     if (node->kind == YAML_MAP) return yaml_table_read(tree, node, budgets_table(), hits);
     return (node->kind == YAML_VALUE && strcmp(node->text, "yes") == 0) ||
            yaml_tree_refuse(tree, node, "write \"yes\" or \"no\", or budgets for a day, such as {person: 2048, phone: 64}");
@@ -131,6 +134,26 @@ void hit_budgets_write(struct json_out *json, const void *member, bool yaml) {
     json_out_object(json);
     yaml_table_write(json, budgets_table(), hits, yaml);
     json_out_object_end(json);
+}
+
+/* --- budgets that come with a signature --- */
+
+uint32_t hit_budget_offered(enum comparison_kind kind) { return kinds[kind].budget != 0 ? kinds[kind].budget : BUDGET_SMALL; }
+
+bool hit_budgets_parse(uint32_t out[static POLICY_HIT_KINDS], struct bytes text, uint32_t listed) {
+    for (size_t kind = 0; kind < COMPARISON_KIND_COUNT; kind++) out[kind] = listed >> kind & 1 ? kinds[kind].budget : 0;
+    while (text.size > 0) {
+        struct bytes number = fields_split(&text, ',');
+        const uint32_t kind = word_terms(fields_split(&number, '=')).kinds & listed;
+        uint64_t budget;
+        if (kind == 0 || !fields_number(&budget, number, BUDGET_MAX)) return false;
+        out[__builtin_ctz(kind)] = (uint32_t)budget;
+    }
+    return true;
+}
+
+bool hit_budget_fixed(const struct policy_hits *hits, enum comparison_kind kind) {
+    return hits->said && (!hits->allowed || (hits->written >> kind & 1));
 }
 
 /* --- what guessing yields --- */

@@ -42,6 +42,13 @@ const struct yaml_table *hit_terms_table(void);
 bool hit_budgets_read(struct yaml_tree *tree, const struct yaml_node *node, void *member);
 void hit_budgets_write(struct json_out *json, const void *member, bool yaml);
 
+/* Whoever signs an agreement may set the daily budgets of its kinds, in place of a line in the policy file. */
+uint32_t hit_budget_offered(enum comparison_kind kind); /* what the console's form begins with */
+/* Reads "person=2048,phone=64"; other `listed` kinds get their defaults. False: a kind is not listed, or has no valid number. */
+bool hit_budgets_parse(uint32_t out[static POLICY_HIT_KINDS], struct bytes text, uint32_t listed) MUST_USE;
+/* Does the policy file decide this budget, whatever was signed? It does by naming it, or by `hit_no_hit: no`. */
+bool hit_budget_fixed(const struct policy_hits *hits, enum comparison_kind kind);
+
 /* The size of hit_yield's text, which estimates what a partner could find by spending its budget on guessed values. */
 #define HIT_YIELD_BYTES 24
 /* Writes, as a decimal number, how many of this agency's `listed` keys a partner can expect to find in a day by spending its

@@ -76,6 +76,12 @@ struct request {
 /* The right that a console user needs for the request; 0: none. */
 static inline unsigned request_right(const struct request *request) { return (unsigned)(request->flags >> REQUEST_RIGHT_SHIFT); }
 
+/* Does it change anything? Each such request says what a theft makes of it, or is a second person's word. */
+static inline bool request_changes(const struct request *request) {
+    return (request->flags & REQUEST_THEFT) != 0 ||
+           (request_right(request) == RIGHT_CONFIRM && !(request->flags & REQUEST_TO_READ));
+}
+
 /* Are these rights enough for it? */
 static inline bool request_entitled(const struct request *request, unsigned rights) {
     return (request_right(request) & ~rights) == 0 || ((request->flags & REQUEST_OR_CASES) && (rights & RIGHT_CASES));

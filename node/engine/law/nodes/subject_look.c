@@ -16,6 +16,7 @@
 #include <string.h>
 
 #define BLOCK_BYTES (NODE_ID_BYTES + 8)
+#define ERASURE_MS  2000 /* what was erased within this time went together */
 
 struct subject_look *subject_look_new(struct engine *engine, struct bytes value, struct bytes by, subject_found *found,
                                       void *context) {
@@ -134,22 +135,36 @@ static void texts_turn(struct engine *engine, struct subject_look *look) {
 struct keeping {
     struct engine *engine;
     struct subject_look *look;
+    struct buf erased; /* uint64_t: when the copies that have the value were erased */
+    bool files;        /* the second pass over the copies */
 };
+
+/* A file's text goes when the file is erased. Its copy concerns the person if it went in one erasure with the person's data. */
+static bool erased_along(const struct keeping *keeping, uint64_t gone_ms) {
+    for (size_t at = 0; at < keeping->erased.size; at += sizeof gone_ms) {
+        const uint64_t other_ms = get_be64(keeping->erased.data + at);
+        if (gone_ms <= other_ms + ERASURE_MS && other_ms <= gone_ms + ERASURE_MS) return true;
+    }
+    return false;
+}
 
 /* Callback for each object that was removed from the store's pages but is kept under an evidence hold: reports it if it contains
    the searched value. */
 static void kept_visit(void *context, uint64_t cursor, const struct evidence_copy *copy, uint64_t gone_ms,
                        enum tombstone_cause cause) {
     struct item item;
-    const struct keeping *keeping = context;
+    struct keeping *keeping = context;
     struct subject_look *look = keeping->look;
     struct told_held told = {.cursor = cursor, .arrived_ms = copy->received_ms, .encoded = copy->item};
     struct proof proof;
     SCOPED struct buf body = {0};
-    (void)cause;
     if (told.encoded.size == 0 && proof_decode(&proof, copy->proof) == OK) told.encoded = proof.item;
     if (gone_ms == 0 || item_decode(&item, told.encoded) != OK) return;
-    if (subject_in_kept(&item, bytes_of_buf(&look->value)) != SUBJECT_ABSENT) {
+    const bool erased = cause == TOMBSTONE_ERASURE;
+    if (keeping->files && !(erased && bytes_equal_text(item.type, "file") && erased_along(keeping, gone_ms))) return;
+    const enum subject_match match = subject_in_kept(&item, bytes_of_buf(&look->value));
+    if (erased && match == SUBJECT_EXACT && !erased_along(keeping, gone_ms)) buf_put_u64(&keeping->erased, gone_ms);
+    if ((match == SUBJECT_ABSENT) == keeping->files) {
         told.author = bytes_of_text(engine_agency_name(keeping->engine, copy->agency_id));
         memcpy(told.agency_id, copy->agency_id, AGENCY_ID_BYTES);
         if (told_held_write(&body, &told) == OK)
@@ -159,9 +174,13 @@ static void kept_visit(void *context, uint64_t cursor, const struct evidence_cop
 
 static void kept_turn(struct engine *engine, struct subject_look *look) {
     const struct records *records = &recalls_of(engine)->holds;
-    struct keeping keeping = {engine, look};
-    for (size_t i = 0; i < records->count && look->err == OK; i++)
-        look->err = hold_copies(engine, records->rows[i].number, kept_visit, &keeping);
+    struct keeping keeping = {.engine = engine, .look = look};
+    do
+        for (size_t i = 0; i < records->count && look->err == OK; i++)
+            look->err = hold_copies(engine, records->rows[i].number, kept_visit, &keeping);
+    while ((keeping.files = !keeping.files) && keeping.erased.size > 0);
+    if (keeping.erased.failed) look->err = ERR_MEMORY;
+    buf_free(&keeping.erased);
     look->part = SUBJECT_ENTRIES;
 }
 
@@ -183,7 +202,7 @@ static void entries_turn(struct engine *engine, struct subject_look *look) {
     struct person_query query = {.engine = engine,
                                  .asked = {look->meanings.list, look->meanings.count},
                                  .visit = entry_visit,
-                                 .context = &(struct keeping){engine, look}};
+                                 .context = &(struct keeping){.engine = engine, .look = look}};
     const enum err err = person_data_each(&query);
     if (err != OK) look->err = err;
     look->part = SUBJECT_ROWS;

@@ -117,12 +117,13 @@ void findings_kept(struct findings *findings, const struct told_held *told) {
     struct item item;
     const enum subject_match match =
         item_decode(&item, told->encoded) == OK ? subject_in_kept(&item, findings->value) : SUBJECT_ABSENT;
-    struct subject_object *held = match != SUBJECT_ABSENT ? held_add(findings, told, true) : NULL;
+    struct subject_object *held = held_add(findings, told, true);
     if (!held) return;
     held->kept = held->on_hold = true;
     held->by_text = false;
     held->cursor = 0;
-    held->named = match == SUBJECT_EXACT;
+    held->linked = match == SUBJECT_ABSENT; /* a file that was erased with the person's data */
+    held->named = match != SUBJECT_SIMILAR_NAME;
 }
 
 /* A sibling may store the same version in another block, and its cursors are unrelated to this node's. */
@@ -137,6 +138,7 @@ void findings_elsewhere(struct findings *findings, const struct told_held *told,
     held->kept = held->on_hold = kept;
     values_compare(findings, held);
     memcpy(held->at, findings->at, sizeof held->at);
+    if (kept && !held->named && held->match.closeness == PERSON_ABSENT) held->named = held->linked = true;
 }
 
 void findings_record(struct findings *findings, const struct told_own_record *told, const char *own_name) {
@@ -343,14 +345,21 @@ static bool link_counts(const struct item *item, struct bytes link) {
            bytes_equal_text(item->type, TAG_TYPE);
 }
 
-static void linked_take(struct links *links, struct subject_object *found, struct bytes link) {
+/* Say a victim's telephone was entered for somebody else, and corrected. The earlier text has the victim's data under that name. */
+static bool was_corrected_away(const struct findings *by_link, const struct subject_object *found) {
+    for (const struct subject_object *now = by_link->held; now < by_link->held + by_link->count; now++)
+        if (now->own_record && !now->earlier && now->thing == found->thing) return false;
+    return found->earlier;
+}
+
+static void linked_take(struct links *links, const struct findings *by_link, struct subject_object *found, struct bytes link) {
     struct findings *findings = links->findings;
     struct item item;
     bool passed_on;
     /* People write a telephone number with its country or without, whatever the record has. */
     found->named |= found->match.closeness == PERSON_NO_COUNTRY;
     if (!found->named || !finding_object(found, &item, &passed_on) || !link_counts(&item, link)) return;
-    if (is_another(&item) && !bytes_equal(item.id, link)) return;
+    if (is_another(&item) && !bytes_equal(item.id, link) && !was_corrected_away(by_link, found)) return;
     for (struct subject_object *known = findings->held; known < findings->held + findings->count; known++) {
         const bool same_entry = person_entry_numbered(found->cursor) && found->cursor == known->cursor;
         if (!same_entry && !bytes_equal(bytes_of_buf(&known->encoded), bytes_of_buf(&found->encoded))) continue;
@@ -388,7 +397,7 @@ void findings_linked(struct findings *findings, struct findings *other, struct b
     const struct bytes link = bytes_of(memcpy(room, other->value.data, other->value.size), other->value.size);
     for (size_t i = 0; i < other->count; i++) {
         if (person_record_type(stixid_type(link))) ties_link(&links, &other->held[i], link);
-        linked_take(&links, &other->held[i], link);
+        linked_take(&links, other, &other->held[i], link);
     }
     findings->more |= other->more;
     findings->memory_failed |= other->memory_failed;

@@ -3,6 +3,7 @@
 #include "gossip/records/marks.h"
 #include "gossip/statements/inquiry.h"
 #include "gossip/statements/share.h"
+#include "node/base/texts.h"
 #include "node/engine/law/privacy/letter_words.h"
 #include "node/engine/law/privacy/plain_words.h"
 #include "node/formats/json/document.h"
@@ -10,6 +11,7 @@
 #include "node/formats/json/jsonpick.h"
 #include "node/formats/json/jsonwalk.h"
 #include "node/base/moment.h"
+#include "node/formats/pattern/pattern.h"
 #include "node/formats/stix/person_record.h"
 #include "node/formats/stix/references.h"
 #include "node/formats/stix/roles.h"
@@ -94,11 +96,11 @@ static bool said_before(struct letter *letter, struct bytes value) {
     return false;
 }
 
-static void on_string(void *context, struct bytes value) {
-    struct letter *letter = context;
+static void value_put(struct letter *letter, struct bytes value) {
     struct buf *out = &letter->out;
     const bool reference = references_is_id(value);
     uint64_t ms;
+    (void)value_kind_of_title(&value); /* takes "iban:" off */
     if (moment_parse(&ms, value)) value.size = sizeof "2026-01-31" - 1;
     if (reference) value = bytes_of_text("{letter.value.record}");
     if (value.size == 0 || letter->passed_over || said_before(letter, value)) return;
@@ -115,6 +117,18 @@ static void on_string(void *context, struct bytes value) {
         letter_text_put(out, value);
     line_end(out, letter->reason);
     out->failed |= name.failed;
+}
+
+static void on_comparison(void *letter, const struct pattern_comparison *comparison) { value_put(letter, comparison->value); }
+
+/* Of a pattern, a lay reader needs the values. */
+static void on_string(void *context, struct bytes value) {
+    struct letter *letter = context;
+    struct pattern_fault fault;
+    struct arena arena = {0};
+    if (!bytes_begins(value, "[") || pattern_read(value, PATTERN_21, &arena, on_comparison, letter, &fault) != OK)
+        value_put(letter, value);
+    arena_free(&arena);
 }
 
 static void on_scalar(void *context, enum jsonwalk_scalar scalar, struct bytes number) {

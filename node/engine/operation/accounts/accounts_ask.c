@@ -1,5 +1,6 @@
 /* Operators' requests about accounts, and users' requests about their own accounts. */
 #include "node/base/dir.h"
+#include "node/access/user_jobs.h"
 #include "node/control/requests_users.h"
 #include "node/engine/operation/accounts/accounts_ask.h"
 #include "node/engine/operation/accounts/factors.h"
@@ -317,6 +318,16 @@ enum err accounts_ask_logout(struct engine *engine, struct client *client, const
 
 /* --- lists --- */
 
+static void jobs_put(struct document_rows *jobs) {
+    for (const struct user_job *job = user_jobs; job->name; job++) {
+        struct document_rows rights = {0};
+        rights.count = user_rights_pack(&rights.values, job->rights);
+        document_row(jobs, KEY("label", tlp_name(job->label)), KEY("name", job->name), KEY("rights", &rights),
+                     KEY("role", user_role_name(job->role)));
+        buf_free(&rights.values);
+    }
+}
+
 enum err accounts_ask_list(struct engine *engine, struct client *client, const struct frame *frame) {
     uint64_t now_ms = engine_wall_ms(engine);
     struct document_rows rows = {0};
@@ -328,9 +339,7 @@ enum err accounts_ask_list(struct engine *engine, struct client *client, const s
         bool open = user->linked && user->link_ends_ms > now_ms;
         struct buf names = {0};
         /* One text, like the collections, so that the command can print the users as a table. */
-        for (unsigned right = 1; right <= RIGHTS_ALL; right *= 2)
-            if (user->rights & right) buf_put_format(&names, "%s%s", names.size > 0 ? "," : "", user_right_name(right));
-        if (names.size == 0) buf_put_text(&names, "none");
+        user_rights_text(&names, user->rights);
         const struct token token = user_token(user);
         const bool within = giving_user_beyond(engine, &client->principal, user) == NULL;
         document_row(&rows, KEY_IF(giving_groups_known(engine, &client->principal, &token), KEY("collections", user->scope)),
@@ -342,7 +351,10 @@ enum err accounts_ask_list(struct engine *engine, struct client *client, const s
         rows.values.failed |= names.failed;
         buf_free(&names);
     }
-    (void)reply(client, frame, KEY("users", &rows));
+    struct document_rows jobs = {0};
+    jobs_put(&jobs);
+    (void)reply(client, frame, KEY_IF(client->principal.role != BY_LOGIN, KEY("jobs", &jobs)), KEY("users", &rows));
+    buf_free(&jobs.values);
     buf_free(&rows.values);
     return OK;
 }

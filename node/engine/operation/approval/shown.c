@@ -50,6 +50,8 @@ enum err shows_agreement(struct engine *engine, struct client *client, const str
         }
         if (clause->retention_ms) buf_put_format(text, ", kept %llu hours", (unsigned long long)(clause->retention_ms / HOUR_MS));
     }
+    if (proposed.budgets.size > 0) buf_put_text(text, "; hit/no-hit, a day: ");
+    buf_put(text, proposed.budgets);
     return OK;
 }
 

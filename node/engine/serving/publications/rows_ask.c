@@ -2,6 +2,7 @@
 #include "gossip/statements/alert.h"
 #include "node/base/ids.h"
 #include "node/control/answer.h"
+#include "node/engine/base/ledger/ledger_shown.h"
 #include "node/engine/serving/publications/asking.h"
 #include "node/engine/serving/publications/parts.h"
 #include "node/engine/serving/publications/whole_recall.h"
@@ -139,6 +140,7 @@ static void row_keys_put(struct engine *engine, struct client *client, struct bu
     memcpy(author, engine->agency_id, AGENCY_ID_BYTES);
     if (sorting->own && !sorting_head(engine, row, &head, &readers)) head = (struct publication_head){0};
     if (row->parts > 0 && object_view_at(engine, &view, row->title) == OK) {
+        ledger_shown(engine, client, view.cursor);
         name_put(&title, &view.item, &cover);
         if (cover.size == 0 || title.size == 0) (void)title_of(&heading, &view.item);
         memcpy(id, view.item.id.data, view.item.id.size);

@@ -232,6 +232,13 @@ enum err tags_ask_show(struct engine *engine, struct client *client, const struc
     return rows_reply(&tagging, client, frame, 0);
 }
 
+/* A user's list has no subjects, so the ledger need not say which values it has shown. */
+static void name_put(void *context, const struct case_entry *, const struct tag *tag) {
+    struct tagging *tagging = context;
+    const struct secrecy secrecy = tag_secrecy(tagging->engine, tag);
+    if (secrecy_shown(tagging->engine, tagging->principal, &secrecy)) document_row(&tagging->rows, KEY("tag", tag->text));
+}
+
 enum err tags_ask_list(struct engine *engine, struct client *client, const struct frame *frame) {
     uint64_t after = ((const struct ask_verb_number *)frame->record)->number;
     struct tagging tagging;
@@ -243,7 +250,7 @@ enum err tags_ask_list(struct engine *engine, struct client *client, const struc
     ledger_access(engine, client, "tag");
     for (; looked < LISTED_MAX && tagging.err == OK && case_row_next(engine, NULL, CASE_ROW_TAG, &after, &row); looked++)
         if (tag_read(&tag, row.body) && (tagging.err = tag_stands(engine, &tag, &stands)) == OK && stands)
-            row_put(&tagging, case_entry_at(engine, after), &tag);
+            (client->principal.role == BY_LOGIN ? row_put : name_put)(&tagging, case_entry_at(engine, after), &tag);
     return rows_reply(&tagging, client, frame, looked == LISTED_MAX ? after : 0);
 }
 

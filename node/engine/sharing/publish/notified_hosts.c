@@ -22,6 +22,15 @@ static bool cursor_note(void *context, const struct stored_row *row) {
     return host->earlier == 0;
 }
 
+static bool cursor_add(void *cursors, const struct stored_row *row) {
+    buf_put_raw(cursors, &(uint64_t){CURSOR_MAX - row->numbers[1]}, sizeof(uint64_t));
+    return true;
+}
+
+enum err notified_host_parts(struct buf *cursors, struct engine *engine, struct observable value, bool received) {
+    return rows_each(engine->store, ROW_RANGE(ROW_FINDINGS_NAME, notified_host_key(engine, value, received)), cursor_add, cursors);
+}
+
 enum err notified_host_find(struct engine *engine, struct observable value, bool received, struct notified_host *out) {
     struct notified_hosts *hosts = notified_hosts_of(engine);
     *out = (struct notified_host){0};

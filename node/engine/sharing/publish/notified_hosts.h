@@ -34,5 +34,7 @@ MODULE_STATE(notified_hosts);
 uint64_t notified_host_key(const struct engine *engine, struct observable value, bool received);
 struct row_key notified_host_row(uint64_t key, uint64_t cursor);
 enum err notified_host_find(struct engine *engine, struct observable value, bool received, struct notified_host *out);
+/* Appends the cursors of all parts that name the value, each a uint64_t. */
+enum err notified_host_parts(struct buf *cursors, struct engine *engine, struct observable value, bool received);
 
 #endif

@@ -1,5 +1,6 @@
 #include "node/control/requests_sharing.h"
 
+#include "node/engine/base/ownlog/node_levels.h"
 #include "node/engine/base/ownlog/recipients.h"
 #include "node/engine/base/policy/agreements.h"
 #include "node/engine/base/policy/facts.h"
@@ -54,12 +55,33 @@ static void clause_put(const struct engine *engine, struct document_rows *clause
                  KEY("retention_hours", hours), PARTY("to", clause->to));
 }
 
+/* For each kind that the agreement lists: what this agency's signature has set, or else what a signature is offered; and the
+   parties for which the policy file says otherwise. */
+static void budgets_put(const struct engine *engine, struct document_rows *rows, const struct agreement_known *known) {
+    const struct agreement *agreement = &known->agreement;
+    for (enum comparison_kind kind = 1; kind < COMPARISON_KIND_COUNT; kind++) {
+        struct document_rows fixed = {0};
+        if ((hit_terms_of(agreement).kinds >> kind & 1) == 0) continue;
+        for (size_t i = 0; i < agreement->party_count; i++) {
+            const struct policy_agency *party =
+                policy_settings_agency(&engine->policy, engine_agency_name(engine, agreement->parties[i]));
+            if (party && hit_budget_fixed(&party->hits, kind))
+                document_row(&fixed, KEY("agency", party->name), KEY("budget", party->hits.budgets[kind]));
+        }
+        document_row(rows, KEY("budget", known->budget_count > 0 ? known->budgets[kind] : hit_budget_offered(kind)),
+                     KEY("kind", comparison_kind_name(kind)), KEY("policy", &fixed));
+        buf_free(&fixed.values);
+    }
+}
+
 static enum err known_send(struct engine *engine, struct client *client, const struct frame *frame,
                            const struct agreement_known *known) {
     const struct agreement *agreement = &known->agreement;
     const struct agreement_state *state = &known->state;
-    struct document_rows clauses = {0}, levels = {0}, parties = {0};
+    struct document_rows clauses = {0}, levels = {0}, parties = {0}, budgets = {0};
+    const bool set = known->budget_count > 0, told = set || client->principal.role != BY_LOGIN;
     SCOPED struct buf hits = {0};
+    budgets_put(engine, &budgets, known);
     for (size_t i = 0; i < agreement->clause_count; i++) clause_put(engine, &clauses, agreement);
     for (const struct agreement_level *level = agreement->levels; level < agreement->levels + agreement->level_count; level++)
         if (!bytes_equal_text(level->authority, AGREEMENT_HIT_NO_HIT))
@@ -71,11 +93,13 @@ static enum err known_send(struct engine *engine, struct client *client, const s
                      KEY("unreachable", unreachable ? unreachable : ""));
     }
     hit_terms_text(&hits, hit_terms_of(agreement));
-    (void)reply(client, frame, KEY("clauses", &clauses), KEY_TIME("ended", state->ended_ms),
+    (void)reply(client, frame, KEY_IF(told, KEY("budgets", &budgets)), KEY_IF(told, KEY("budgets_set", set)),
+                KEY("clauses", &clauses), KEY_TIME("ended", state->ended_ms),
                 state->ended_ms ? PARTY("ended_by", state->ended_by) : KEY("ended_by", ""), KEY("equivalences", &levels),
                 KEY_TIME("from", agreement->from_ms), KEY("hit_no_hit", bytes_of_buf(&hits)), KEY_HEX("id", known->id, HASH_BYTES),
                 KEY("parties", &parties), KEY("state", state_of(engine, known)), KEY("title", agreement->title),
                 KEY_TIME("until", agreement->until_ms));
+    buf_free(&budgets.values);
     buf_free(&clauses.values);
     buf_free(&levels.values);
     buf_free(&parties.values);
@@ -176,16 +200,29 @@ enum err agreement_ask_outlook(struct engine *engine, struct client *client, con
 
 /* --- signing and ending --- */
 
+/* A node of an earlier release would not take the agreement's record from this one. */
+static enum err budgets_read(struct engine *engine, struct client *client, uint32_t out[static POLICY_HIT_KINDS], struct bytes text,
+                             struct bytes budgets) {
+    struct agreement agreement;
+    if (agreement_decode(&agreement, text) != OK || !hit_budgets_parse(out, budgets, hit_terms_of(&agreement).kinds))
+        return server_refuse_as(client, ERR_RANGE, "agreement.budgets");
+    return agency_told_level_0(engine, engine->agency_id) ? server_refuse_as(client, ERR_DENIED, "agreement.budgets-early") : OK;
+}
+
 static enum err say(struct engine *engine, struct client *client, const struct frame *frame, enum agreement_word word,
-                    struct bytes text) {
+                    struct bytes text, struct bytes budgets) {
+    uint32_t daily[POLICY_HIT_KINDS] = {0};
     const struct agreement_said said = {.word = word, .text = text, .time_ms = engine_wall_ms(engine)};
     struct agreement_known *known = NULL;
     /* A new node normally may not publish until it has received the records that its agency's nodes share. It may sign agreements
        all the same: if the agency has lost its other nodes, the new node has to sign again the agreements that partners send it. */
     const char *why = agreements_of(engine)->awaited ? NULL : publisher_barred(engine);
     if (why) return server_refuse_as(client, ERR_DENIED, "agreement.refused", WITH(why, why));
+    enum err err = budgets.size > 0 ? budgets_read(engine, client, daily, text, budgets) : OK;
+    if (err != OK) return err;
     struct store_batch *batch = store_batch_new(engine->store);
-    enum err err = agreements_take(engine, batch, engine->agency_id, &said, &known);
+    err = agreements_take(engine, batch, engine->agency_id, &said, &known);
+    if (err == OK && budgets.size > 0) err = agreements_budget(engine, batch, known, daily);
     if (err == OK) err = agreements_say(engine, batch, known, said.word, said.time_ms, NULL);
     err = dialogue_commit(engine, batch, err);
     if (err == OK && known) return known_send(engine, client, frame, known);
@@ -197,15 +234,21 @@ static enum err say(struct engine *engine, struct client *client, const struct f
 }
 
 enum err agreement_ask_propose(struct engine *engine, struct client *client, const struct frame *frame) {
-    return say(engine, client, frame, AGREEMENT_SIGN, ((const struct ask_agreement_propose *)frame->record)->text);
+    const struct ask_agreement_propose *ask = frame->record;
+    return say(engine, client, frame, AGREEMENT_SIGN, ask->text, ask->budgets);
 }
 
-enum err agreement_ask_say(struct engine *engine, struct client *client, const struct frame *frame) {
-    const struct ask_named *ask = frame->record;
+enum err agreement_ask_sign(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_agreement_sign *ask = frame->record;
     struct agreement_known *known;
-    enum err err = named(engine, client, ask->name, &known);
-    if (err != OK) return err;
-    return say(engine, client, frame, bytes_equal_text(ask->verb, "sign") ? AGREEMENT_SIGN : AGREEMENT_END, known->text);
+    const enum err err = named(engine, client, ask->name, &known);
+    return err == OK ? say(engine, client, frame, AGREEMENT_SIGN, known->text, ask->budgets) : err;
+}
+
+enum err agreement_ask_terminate(struct engine *engine, struct client *client, const struct frame *frame) {
+    struct agreement_known *known;
+    const enum err err = named(engine, client, ((const struct ask_named *)frame->record)->name, &known);
+    return err == OK ? say(engine, client, frame, AGREEMENT_END, known->text, (struct bytes){}) : err;
 }
 
 /* This section sends and handles the statements that the parties of an agreement exchange, such as their signatures. */

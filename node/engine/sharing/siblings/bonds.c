@@ -209,10 +209,12 @@ enum err bonds_agreement_take(struct engine *engine, struct store_batch *batch, 
     if (traced) agreement_id(told->id, told->text);
     const struct agreement_known *known = agreements_find(engine, told->id);
     const uint64_t before[] = {0, word_ms(engine, known, AGREEMENT_SIGN), word_ms(engine, known, AGREEMENT_END)};
+    const bool budgets = told->budget_count > 0 && known && known->budget_count == 0; /* they widen as a signature does */
     enum err err = agreements_merge(engine, batch, value);
     for (enum agreement_word word = AGREEMENT_SIGN; traced && err == OK && word <= AGREEMENT_END; word++) {
         const struct agreement_said said = {word, told->text, word_ms(engine, agreements_find(engine, told->id), word)};
-        if (said.time_ms != before[word] && said.time_ms != 0) err = word_note(engine, batch, &said, origin);
+        if ((said.time_ms != before[word] || (budgets && word == AGREEMENT_SIGN)) && said.time_ms != 0)
+            err = word_note(engine, batch, &said, origin);
     }
     free(told);
     return err;

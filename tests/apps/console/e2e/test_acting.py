@@ -230,7 +230,7 @@ def permit_and_recall(page, node, police, energy, press):
     page.click("Recall")
     must(lambda: states(page).get(police.name) == "not reached", 20, "an agency that is away has not erased it", page.text)
     page.go("Sent")
-    page.sees("one receipt missing", MARKUP, "to police.example")
+    page.sees("one agency has not answered", MARKUP, "to police.example")
     page.judge("sent")
     page.open(node, "#sent?id=" + made)
     police.start()
@@ -376,6 +376,7 @@ def alerts(page, node, police, energy, press):
     must(lambda: energy("alert", "show", page.driver.current_url.rpartition("=")[2]).code == 0, 20, "a person reads it")
     page.driver.refresh()
     shows(page, {police.name: "sent", energy.name: "seen", press.name: "unsent"}, "which the picture shows")
+    page.sees("End the alert")
 
 
 def flood(node, energy):

@@ -67,7 +67,7 @@ def keyboard(page, node, amber):
     page.sees("agency.b asks for information", "(in 3 hours)")
     check(page.tab_to("Sent"), "the way to the pages is a few tabs long")
     page.type(browser.Keys.ENTER)
-    page.sees("one receipt missing", "withdrawn for the test", "agency.c", "not reached")
+    page.sees("one agency has not answered", "withdrawn for the test", "agency.c", "not reached")
     page.type("/")
     page.type("amber.example", browser.Keys.ENTER)
     page.sees("Sources", "agency.b", "about amber.example")

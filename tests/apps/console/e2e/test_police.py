@@ -111,6 +111,37 @@ def person(page, place, node, police, ministry):
     must(lambda: ministry.finds("+436645550188"), 20, "the third agency gets it", page.text)
 
 
+def agreements(page, node, ministry):
+    """A supervisor sets hit/no-hit up. The policy has no line on it."""
+    def budgets():
+        return {(each["agency"], each["kind"]): each["budget"] for each in node("hit", "status", "--json").value["budgets"]}
+
+    page.enter(node, "chief", "officer", "--job", "supervision")
+    page.click("Read and sign", "main")
+    page.click("Sign", "main")
+    page.fill("Domains", "300")
+    page.judge("agreement-sign")
+    page.click("Sign")
+    must(lambda: budgets() == {("police.example", "domain"): 300}, 20, "the signature sets the budget", page.text)
+    page.click("Propose an agreement")
+    page.fill("Title", "Wanted persons")
+    page.fill("Agency", ministry.name)
+    page.fill("Telephones", "20")
+    page.judge("agreement-propose")
+    page.click("Sign and send")
+    offered, = must(lambda: ministry("agreement", "list", "--json").value["agreements"], 20, "a proposal arrives", page.text)
+    ministry("agreement", "sign", offered["id"])
+    must(lambda: budgets().get((ministry.name, "phone")) == 20, 20, "its budgets count once both have signed")
+    page.driver.refresh()
+    page.click("Wanted persons", "main")
+    page.sees("Telephones: 20")
+    page.judge("agreements")
+    page.click("End the agreement", "details[open]")
+    page.click("End the agreement")
+    must(lambda: len(budgets()) == 1, 20, "and end with it", page.text)
+    page.driver.get("about:blank")
+
+
 def community(page, node, police):
     """One button asks the group, and one drafts the request to the member that says yes. Neither needs the right to cases."""
     node("group", "create", "certs")
@@ -128,6 +159,17 @@ def community(page, node, police):
     page.click("Send")
     must(lambda: "seen-there.example" in [each["about"] for each in police("request", "list", "--json").value["requests"]], 20,
          "the request arrives", page.text)
+    page.open(node, "#search?value=seen-there.example")
+    page.sees("Members that have seen it")
+    page.open(node, "#search?value=one.example%0Atwo.example")
+    page.sees("asks about 2 values", "Left for this agency today")
+    page.judge("lookup-budget")
+    page.click("Known", "main .tools")
+    must(lambda: "Who has seen this?" not in page.text(), 20, "only the values of the chosen tab are asked", page.text)
+    page.open(node, "#search")
+    page.click("Earlier questions")
+    page.sees("certs")
+    page.judge("questions")
 
 
 @story
@@ -137,24 +179,25 @@ def hit(place):
     nodes = node, police
     web.enable(node)
     web.configure(node, "web.second_factor", "optional")
-    for one, other in (nodes, nodes[::-1]):
+    for one, line in ((node, ""), (police, "agencies: {%s: {hit_no_hit: yes}}\n" % node.name)):
         with open(os.path.join(one.dir, "policy.yaml"), "w") as file:
-            file.write("version: 1\nagencies: {%s: {hit_no_hit: yes}}\nexits: {console: {own_records: yes}}\n" % other.name)
+            file.write("version: 1\n%sexits: {console: {own_records: yes}}\n" % line)
     place.start(*nodes, ministry)
     terms = b"""agreement: Police
-parties: [self, police.example]
+parties: [self, cert.example]
 clauses: [{from: any, to: any, label_max: TLP:RED, reshare: with-permission}]
 hit_no_hit: {kinds: [domain]}
 """
-    agreement = node("agreement", "propose", place.path("agreement.yaml", terms), "--json").value["id"]
-    must(lambda: police("agreement", "sign", agreement).code == 0, 20, "both agree to answer")
+    check_equal(police("agreement", "propose", place.path("agreement.yaml", terms)).code, 0, "the partner proposes")
     for each in nodes:
         each("case", "open", "lark", "--tlp", "amber", "--purpose", "fraud", "--legal-basis", "Art. 3", "--retain-until", "90d")
     police("case", "add", "lark", "--value", "listed.example")
-    check_equal(police("hit", "offer", "lark", "--to", node.name).code, 0, "the partner lists its case")
-    must(lambda: web.listens(node) and node("hit", "ask", "lark", "other.example").code == 1, 30, "and answers", node.log_tail)
+    must(lambda: web.listens(node) and "Police" in node("agreement", "list").text, 30, "which arrives", node.log_tail)
     page = Browser()
     try:
+        agreements(page, node, ministry)
+        must(lambda: police("hit", "offer", "lark", "--to", node.name).code == 0, 20, "the partner lists its case")
+        must(lambda: node("hit", "ask", "lark", "other.example").code == 1, 30, "and answers", node.log_tail)
         page.enter(node, "anna", "analyst", "--may", "requests,records,cases,hold,pass-on,ask", "--groups", "*")
         page.go("Hits")
         page.fill("Values or persons", "listed.example\n" + HOSTILE)

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""What the console offers after a refusal, in Chromium: Share's two questions, and a topic's form that is sent again."""
+"""What the console offers after a refusal, in Chromium: Share's two questions, and forms that are sent again."""
 import os
 import sys
 
@@ -77,6 +77,31 @@ def topic_sent_again(page, place, cert, police):
          "the member has the post with both files")
 
 
+def reply_lost(page, cert):
+    """The node has acted, but the browser does not learn it."""
+    def sent():
+        return len(cert("topic", "list", "ports", "--json").value["topics"]) - 1
+
+    for times in (1, 2):
+        page.open(cert, "#groups?name=ports")
+        page.click("Start a topic")
+        page.fill("Title", "Tugs")
+        page.fill("Your words", "Which ones?")
+        if times == 1:
+            page.driver.execute_script("""const real = fetch;
+                window.fetch = async (...all) => {
+                  const response = await real(...all);
+                  if (!response.headers.has("Comity-Act")) return response;
+                  window.fetch = real;
+                  throw new TypeError("lost");
+                }""")
+            page.click("Send to the group")
+            must(lambda: sent() == 1 and page.all("dialog[open] button.main:enabled"), 20, "the form stays open", page.text)
+        page.click("Send to the group")
+        page.sees("Your reply")
+        check_equal(sent(), times, "a form that is sent again acts once; one that is filled in again acts again")
+
+
 @story
 def second_tries(place):
     """A user answers each refusal in the same form."""
@@ -92,6 +117,7 @@ def second_tries(place):
         recalled_value(page, cert, police, energy)
         check_equal(page.wrong(), [], "no page did anything wrong")
         topic_sent_again(page, place, cert, police)
+        reply_lost(page, cert)
     finally:
         page.close()
 

@@ -12,7 +12,7 @@ import web  # noqa: E402
 from browser import Browser  # noqa: E402
 from lib import ROOT, check_equal, indicator, main, must, settle, story  # noqa: E402
 
-TITLES = ".rows button > .line"
+TITLES = ".rows button .named > .line"
 
 
 def tags(node):
@@ -29,6 +29,21 @@ def started(place, before=lambda node: None):
     place.start(*nodes)
     must(lambda: web.listens(node), 20, "the web process listens")
     return node, bank
+
+
+def recalled(page, node, bank):
+    """She finds what to take out of another tool, and the audit log still knows who saw it."""
+    bank("recall", "two.example", "--reason", "wrong")
+    must(lambda: not node.finds("two.example"), 20, "a value is recalled")
+    page.open(node, "#search?value=one.example%0Atwo.example")
+    page.click("Recalled", "main .tools")
+    must(lambda: ["two.example" in each for each in page.texts("main tbody tr")] == [True], 20, "Look up says which", page.text)
+    page.judge("lookup-recalled")
+    page.driver.get("about:blank")
+    page.enter(node, "olga", "officer", "--job", "supervision")
+    page.open(node, "#ledger?value=two.example")
+    page.sees("anna saw objects in a list", "The audit log cannot know")
+    page.judge("ledger-seen")
 
 
 @story
@@ -48,6 +63,8 @@ def triage(place):
         must(lambda: tags(node) == ["owner=anna", "owner=anna", "reviewed"], 20, "keys mark a row, and the ticked ones",
              lambda: tags(node))
         must(lambda: page.texts(".rows .badge") == ["reviewed", "owner=anna", "owner=anna"], 20, "the rows show it", page.text)
+        page.click("Tags", "main")
+        page.sees("owner=anna 2")
         page.judge("feed-tags")
         page.click("Mine", ".stages")
         must(lambda: page.texts(TITLES) == ["three.example", "two.example"], 20, "two are hers", page.text)
@@ -68,8 +85,9 @@ def triage(place):
         page.click("This agency alone", ".recipients")
         must(lambda: page.all(".sending button.main:enabled"), 20, "a value can be kept for the agency", page.text)[0].click()
         must(lambda: node("search", "kept.example", "--json").values, 20, "it is stored", page.text)
-        page.sees("kept.example")
+        page.sees("kept.example", "One object was kept for this agency")
         check_equal(node("search", "kept.example", "--json").value["author"], "list:own", "in the list own")
+        recalled(page, node, bank)
         check_equal(page.wrong(), [], "the browser has nothing to complain about")
     finally:
         page.close()

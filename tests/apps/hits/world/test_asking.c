@@ -395,6 +395,11 @@ static void test_rights(void **state) {
         assert_int_equal(asker_do(&user, "hit answers", "{\"id\": \"%.16s\"}", last + strlen("\"id\":\"")), OK);
         assert_true((strstr(asker_said(), "above-label") != NULL) == green);
         assert_true((strstr(asker_said(), "comity request send") == NULL) == green);
+        assert_int_equal(asker_do(&user, "hit questions", "{}"), OK);
+        size_t listed = 0; /* her own questions, and not the login's; the budget counts them all */
+        for (const char *at = asker_said(); (at = strstr(at, "group=")); at++) listed++;
+        assert_int_equal(listed, green + 1);
+        assert_non_null(strstr(asker_said(), green ? "kind=domain,used=3" : "kind=domain,used=2"));
         asker_close(&user);
     }
     world_close(world);

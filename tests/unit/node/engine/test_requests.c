@@ -61,7 +61,7 @@ static int teardown(void **state) {
     "show,person status,whole holds,known limits,known corrections,"                                                               \
     "own passphrase,dossier gather,dossier list,dossier values,dossier value,week,publication list,publication show,"              \
     "dossier sorted,dossier objects,dossier export,news list,news count,news read,comment list,topic list,"                        \
-    "news ended,objection list,notify list,notify status,notify rows,notify wave,notify hosts,notify flaw,"
+    "matter withdraw,news ended,objection list,notify list,notify status,notify rows,notify wave,notify hosts,notify flaw,"
 #define FOR_ANALYSTS                                                                                                               \
     "look readers,why,peers,links,work,partners,group list,group show,request list,permission list,held list,held values,reach "   \
     "partners,reach object,backup show,reach probe,group directory,who,whole show,whole permissions,known requests,"               \

@@ -139,6 +139,7 @@ uint64_t filed_until_ms(struct engine *engine, const struct client *client, cons
 struct ending {
     uint64_t number; /* of the tie's row */
     uint64_t until_ms;
+    bool over; /* it is a group that has ended then */
 };
 
 static void look_soon(struct engine *engine) {
@@ -160,9 +161,13 @@ static void look_turn(struct engine *engine) {
             filed->looked = 0;
             return;
         }
-        if (case_tie_read(&tie, row.body)) tie_date(&dating, &tie);
+        if (!case_tie_read(&tie, row.body)) continue;
+        const struct group_known *group = group_of(engine, &tie);
+        if (group && group_phase(group, engine_wall_ms(engine)) == ROSTER_OVER && group_end_ms(group) > tie.at_ms)
+            buf_put_raw(&filed->next, &(struct ending){filed->looked, group_end_ms(group), true}, sizeof(struct ending));
+        tie_date(&dating, &tie);
         if (dating.until_ms != 0 && dating.until_ms <= engine_wall_ms(engine) + FILED_WARNING_MS + LOOK_MS)
-            buf_put_raw(&filed->next, &(struct ending){filed->looked, dating.until_ms}, sizeof(struct ending));
+            buf_put_raw(&filed->next, &(struct ending){filed->looked, dating.until_ms, false}, sizeof(struct ending));
     }
 }
 
@@ -181,6 +186,8 @@ void filed_work(struct engine *engine) {
         index_drop(filed);
         look_soon(engine);
     }
+    if (filed->groups_over != groups_of(engine)->over) look_soon(engine);
+    filed->groups_over = groups_of(engine)->over;
     if (recalls_of(engine)->writing) return;
     if (filed->looked == 0 && now_ms >= filed->look_ms) {
         filed->look_ms = now_ms + LOOK_MS;
@@ -243,6 +250,22 @@ static void warning_tell(struct news_desk *desk, const struct news_lead *lead, s
     if (is_for(engine, principal, case_owner(engine, &file), &news->secrecy)) desk->show(desk, news);
 }
 
+/* An admin may close a group at any time, and every member's case then loses the group's tasks and results. */
+static void group_over_tell(struct news_desk *desk, const struct news_lead *lead, struct news *news) {
+    struct engine *engine = desk->engine;
+    struct case_file file;
+    struct case_tie tie;
+    struct case_row row;
+    const struct group_known *group = tie_at(engine, lead->index, &row, &tie, &file) ? group_of(engine, &tie) : NULL;
+    if (!group || file.state != CASE_OPEN) return;
+    news->secrecy = case_secrecy(&file);
+    secrecy_join(&news->secrecy, tie.secrecy);
+    news->agency = engine->own_name;
+    news->case_name = file.name;
+    news->title = bytes_of_text(group_name(group));
+    if (is_for(engine, &desk->client->principal, case_owner(engine, &file), &news->secrecy)) desk->show(desk, news);
+}
+
 void filed_news(struct news_desk *desk) {
     const struct engine *engine = desk->engine;
     const struct buf *list = &filed_of(engine)->ending;
@@ -253,6 +276,10 @@ void filed_news(struct news_desk *desk) {
     struct case_row row;
     for (size_t i = 0; i < list->size / sizeof *endings; i++) {
         const uint64_t until_ms = endings[i].until_ms;
+        if (endings[i].over && tie_at(engine, endings[i].number, &row, &tie, &file))
+            news_offer(desk, news_lead_of("filed-group-ended", engine->agency_id, tie.id, get_be64(file.id)), group_over_tell,
+                       endings[i].number, until_ms);
+        if (endings[i].over) continue;
         if (until_ms <= now_ms || until_ms > now_ms + FILED_WARNING_MS || !tie_at(engine, endings[i].number, &row, &tie, &file))
             continue;
         if (file.retain_until_ms != 0 && file.retain_until_ms <= until_ms + DAY_MS) continue; /* the case has its own warning */

@@ -34,6 +34,7 @@ struct filed {
     uint64_t looked;         /* the running look has seen the ties up to this number; 0: none runs */
     uint64_t noticed;        /* the ties up to this number have called for a look */
     uint64_t request_writes; /* when they last did: a changed request may have other pieces */
+    size_t groups_over;      /* likewise */
     uint64_t look_ms;        /* monotonic time of the next one */
 };
 MODULE_STATE(filed);

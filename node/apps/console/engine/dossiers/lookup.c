@@ -5,6 +5,8 @@
 #include "node/apps/console/engine/dossiers/timeline.h"
 #include "node/apps/console/engine/dossiers/value_facts.h"
 #include "node/engine/base/ledger/ledger.h"
+#include "node/engine/base/ledger/ledger_shown.h"
+#include "node/engine/holdings/recall/withdrawals/footprints.h"
 #include "node/engine/serving/query/query.h"
 #include "node/engine/serving/query/value_score.h"
 #include "node/engine/base/runtime/answer.h"
@@ -58,6 +60,7 @@ static void objects_add(struct lookup *lookup, const struct observable *values, 
         size_t first = 0;
         while (first <= index && !query_item_has(&reading->view.item, values[first])) first++;
         if (first != index || !sight_shows(&reading->sight, &reading->view)) continue;
+        ledger_shown(reading->engine, reading->client, cursor);
         author_add(lookup);
         if (++lookup->found_count > (lookup->full ? LED_FULL : LED_BRIEF)) continue;
         leads_add(&lookup->leads, reading);
@@ -75,6 +78,16 @@ static struct document_rows reasons_of(const struct value_verdict *verdict) {
         names.count++;
     }
     return names;
+}
+
+/* A recall has erased the value here, so only whoever names it can learn that other tools should lose it too. */
+static struct footprint recall_of(const struct lookup *lookup, const struct observable *values, size_t count) {
+    struct reading *reading = lookup->reading;
+    const struct principal *principal = &reading->client->principal;
+    struct footprint newest = {0};
+    for (size_t i = 0; i < count && lookup->found_count == 0 && (principal->role & BY_USERS) && reading->err == OK; i++)
+        reading->err = footprints_recall(reading->engine, principal, values[i], &newest);
+    return newest;
 }
 
 static void value_send(struct lookup *lookup, uint64_t tag, struct bytes text) {
@@ -120,6 +133,7 @@ static void value_send(struct lookup *lookup, uint64_t tag, struct bytes text) {
     if (err != OK) reading->err = err;
     ledger_client_of(reading->client)->look.shown += value_facts_shown(&facts);
     struct document_rows reasons = reasons_of(&verdict);
+    const struct footprint recall = recall_of(lookup, values, count);
     const char *value_kind = count > 0 ? value_kind_of(values[meant]) : "";
     document_map(&lookup->document, KEY("authors", &lookup->authors), KEY("dossiers", &lookup->leads.rows),
                  KEY_IF(lookup->full, KEY("events", &lookup->timeline.events)),
@@ -129,6 +143,8 @@ static void value_send(struct lookup *lookup, uint64_t tag, struct bytes text) {
                  KEY("network", within_read(&outer, text, &lookup->arena)),
                  KEY("never_block", count > 0 && listed.word == LISTS_STOPPED ? listed.list : ""),
                  KEY_IF(lookup->normal.size > 0, KEY("normal", bytes_of_buf(&lookup->normal))),
+                 KEY_IF(recall.at_ms != 0, KEY("recalled_by", engine_agency_name(engine, recall.author))),
+                 KEY_IF(recall.at_ms != 0, KEY("recalled_ms", recall.at_ms)),
                  KEY("score", judged ? value_score(&verdicts->sight, cover.value.kind ? cover.value : values[meant]) : 0),
                  KEY_IF(lookup->full, KEY("scores", &lookup->scores)), KEY("value", text), VALUE_KIND_KEY(value_kind),
                  KEY("verdict", verdict_word_name(verdict_word_of(verdict.reason))), KEY("verdict_detail", verdict.detail),

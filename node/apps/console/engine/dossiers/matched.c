@@ -1,6 +1,7 @@
 #include "node/apps/console/engine/dossiers/matched.h"
 
 #include "node/engine/base/ledger/ledger.h"
+#include "node/engine/base/ledger/ledger_shown.h"
 #include "node/engine/serving/query/query.h"
 #include "node/engine/serving/query/value_score.h"
 #include "node/formats/stix/particular_terms.h"
@@ -75,6 +76,7 @@ static void row_add(struct matched *matched, struct reading *reading, struct obs
         const struct item *item = &reading->view.item;
         size_t at = 0;
         if (!query_item_has(item, value) || !sight_shows(&reading->sight, &reading->view)) continue;
+        ledger_shown(reading->engine, reading->client, reading->view.cursor);
         if (found++ == 0) buf_put(&id, item->id);
         if (value.kind == OBSERVABLE_TEXT && text.size == 0) (void)particular_terms_include(item, value.value, &text);
         while (at < names.count && memcmp(authors[at], reading->view.author, AGENCY_ID_BYTES) != 0) at++;

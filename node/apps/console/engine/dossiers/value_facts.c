@@ -2,6 +2,7 @@
 
 #include "node/apps/console/requests.h"
 #include "node/control/requests_wholes.h"
+#include "node/engine/base/ledger/ledger_shown.h"
 #include "node/engine/holdings/own_records/case_keys.h"
 #include "node/engine/sharing/exchange/reply.h"
 #include "node/engine/base/ledger/ledger.h"
@@ -52,6 +53,7 @@ static void finding_put(struct asking *asking, const struct finding_head *head, 
                         const struct problem_name *problem, enum host_state state) {
     char id[REGISTER_ID_CHARS + 1];
     if (!has_room(asking, &asking->facts->findings)) return;
+    ledger_shown(asking->engine, asking->client, asking->view.cursor);
     register_id_text(id, head->notification);
     document_row(&asking->facts->findings.rows, KEY("agency", AGENCY(asking->engine, asking->view.author)),
                  KEY("notification", (const char *)id), KEY_IF(finding_problem_port(row), KEY("port", row->port)),

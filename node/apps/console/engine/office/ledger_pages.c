@@ -118,17 +118,13 @@ static void thing_read(const struct reading *reading, struct thing *out, const s
     (void)title_of(&out->title, &view.item);
 }
 
-static bool concerns_objects(struct engine *engine, const struct ledger_objects *objects, const struct disclosure_row *row,
-                             struct bytes details, const uint8_t salt[static DISCLOSURE_SALT_BYTES]) {
-    return ledger_objects_named(objects, details, salt) || ledger_objects_carried(objects, engine, row, details) != 0;
-}
-
 /* Does the row pass the filters by value and by object? */
 static bool is_sought(const struct reading *reading, const struct disclosure_row *row, struct bytes details,
                       const uint8_t salt[static DISCLOSURE_SALT_BYTES]) {
-    if (reading->ask->object.size > 0 && !concerns_objects(reading->engine, &reading->of_id, row, details, salt)) return false;
+    if (reading->ask->object.size > 0 && !ledger_objects_concerned(&reading->of_id, reading->engine, row, details, salt))
+        return false;
     return reading->ask->value.size == 0 || subject_in_row(&reading->meanings, details, salt) == SUBJECT_EXACT ||
-           concerns_objects(reading->engine, &reading->of_value, row, details, salt);
+           ledger_objects_concerned(&reading->of_value, reading->engine, row, details, salt);
 }
 
 static bool row_take(void *context, uint64_t number, const struct disclosure_record *record) {

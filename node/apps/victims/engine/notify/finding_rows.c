@@ -1,6 +1,7 @@
 #include "node/apps/victims/engine/notify/finding_rows.h"
 
 #include "node/apps/victims/requests.h"
+#include "node/engine/base/ledger/ledger_shown.h"
 #include "node/engine/sharing/exchange/exchange.h"
 #include "node/engine/sharing/exchange/reply.h"
 #include "node/engine/base/ledger/ledger.h"
@@ -28,6 +29,7 @@ typedef bool row_visit(struct scan *scan, const struct finding *row, size_t inde
 /* One turn. */
 struct scan {
     struct engine *engine;
+    struct client *client;
     struct finding_sight sight;
     struct finding_filter filter;
     struct notification only; /* number 0: all */
@@ -63,6 +65,7 @@ static enum err scan_open(struct scan **out, struct engine *engine, struct clien
     struct scan *scan = *out = calloc(1, sizeof *scan);
     if (!scan) return ERR_MEMORY;
     scan->engine = engine;
+    scan->client = client;
     scan->any_member = !marks && ask->id.size > 0 && ask->choice.to.size == 0;
     memcpy(scan->to, engine->agency_id, AGENCY_ID_BYTES);
     enum err err =
@@ -225,6 +228,7 @@ static bool row_put(struct scan *scan, const struct finding *row, size_t index, 
     char address[ADDRESS_TEXT_BYTES] = "", notification[REGISTER_ID_CHARS + 1];
     (void)index;
     if (scan->out.count == scan->limit || scan->out.values.size > PAGE_BYTES) return false;
+    ledger_shown(scan->engine, scan->client, scan->view.cursor);
     if (row->address.size > 0) address_text(address, row->address);
     register_id_text(notification, head->notification);
     for (size_t i = 0; i < row->column_count; i++)

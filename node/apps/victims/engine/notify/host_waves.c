@@ -3,6 +3,7 @@
 #include "node/apps/victims/requests.h"
 #include "node/engine/base/ledger/ledger.h"
 #include "node/apps/victims/engine/notify/host_tally.h"
+#include "node/engine/base/ledger/ledger_shown.h"
 #include "node/engine/holdings/objects/register.h"
 #include "node/engine/base/policy/constituents.h"
 #include "node/engine/base/runtime/commonplace.h"
@@ -195,8 +196,8 @@ static int host_order(const void *a, const void *b) {
     return x->host != y->host ? (x->host > y->host) - (x->host < y->host) : (x->key > y->key) - (x->key < y->key);
 }
 
-static enum err host_put(struct document_rows *rows, const struct finding_sight *sight, struct waving *waving,
-                         const struct surveyed *pair) {
+static enum err host_put(struct document_rows *rows, struct client *client, const struct finding_sight *sight,
+                         struct waving *waving, const struct surveyed *pair) {
     struct engine *engine = sight->sight.engine;
     const uint64_t *owners;
     struct problem_name name;
@@ -213,6 +214,7 @@ static enum err host_put(struct document_rows *rows, const struct finding_sight 
     const struct notification *notification =
         hashtable_find(&notifications_of(engine)->table, finding_index_part(engine, pair->cursor)->notification);
     if (notification) register_id_text(id, notification->number);
+    ledger_shown(engine, client, pair->cursor);
     finding_host_text(&host, &row);
     document_row(rows, KEY("host", bytes_of_buf(&host)), KEY_IF(finding_problem_port(&row), KEY("port", row.port)),
                  KEY("type", row.type->name), KEY("problem", (const char *)name.text), KEY("state", host_state_name(pair->state)),
@@ -241,7 +243,7 @@ static enum err hosts_tell(struct engine *engine, struct client *client, const s
         if (i >= most && pairs[i].host >> 16 != pairs[i - 1].host >> 16)
             next = pairs[i].host >> 16;
         else
-            err = host_put(&rows, sight, waving, &pairs[i]);
+            err = host_put(&rows, client, sight, waving, &pairs[i]);
     }
     if (err == OK) {
         ledger_access(engine, client, "notify hosts");

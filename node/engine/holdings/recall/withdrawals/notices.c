@@ -55,6 +55,15 @@ bool notices_find(const struct engine *engine, struct bytes id, struct object_no
     return find(engine, id, out) != SIZE_MAX;
 }
 
+bool notices_erased(const struct engine *engine, uint64_t id_mark) {
+    const struct records *records = notices(engine);
+    struct object_notice notice;
+    for (size_t i = 0; i < records->count; i++)
+        if (records->rows[i].mark == id_mark && object_notice_read(&notice, records_at(records, i)))
+            return notice.cause == RECALL_BY_ERASURE;
+    return false;
+}
+
 static void keep(struct engine *engine, struct store_batch *batch, const struct object_notice *notice) {
     const struct records_cause cause = {notice->agency_id, over, NULL};
     struct object_notice held;

@@ -27,5 +27,7 @@ void notices_take(struct engine *engine, struct store_batch *batch, const struct
 /* Finds the newest recall notice about this object; false: there is none. The pointers in `out` are valid until the next notice
    arrives. */
 bool notices_find(const struct engine *engine, struct bytes id, struct object_notice *out);
+/* Has the author of the object with this store_id_mark said that it is erased? */
+bool notices_erased(const struct engine *engine, uint64_t id_mark);
 
 #endif

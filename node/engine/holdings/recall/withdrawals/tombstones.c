@@ -6,6 +6,7 @@
 #include "node/engine/base/runtime/rows.h"
 #include "node/engine/base/runtime/runtime.h"
 #include "node/engine/base/policy/secrecy_of.h"
+#include "node/engine/holdings/recall/withdrawals/footprints.h"
 #include "node/formats/stix/sensitive.h"
 #include "node/engine/holdings/recall/withdrawals/asserted.h"
 #include "node/engine/base/policy/reading_facts.h"
@@ -227,11 +228,13 @@ static void end_tell(struct engine *engine, struct store_batch *batch, const str
     struct share_facts facts;
     struct item original;
     const bool passed_on = bytes_equal_text(item->type, SHARE_TYPE);
-    if (owed_is_copy(engine, stored->cursor) || (passed_on && share_read(&facts, &original, item->text) != OK)) return;
+    if (passed_on && share_read(&facts, &original, item->text) != OK) return;
     struct page_head own = *stored->head;
     kept_head(engine, &own, item);
     const struct withdrawn object = {&own, passed_on ? facts.object.entry.agency_id : own.agency_id, stored->cursor,
                                      passed_on ? &original : item, cause};
+    if (!stays) footprints_note(engine, batch, &object);
+    if (owed_is_copy(engine, stored->cursor)) return;
     (stays ? modules_hidden : modules_withdrawn)(engine, batch, &object);
     if (!statement_is(object.item->type))
         row_add(engine, batch, &object, passed_on && facts.permitted ? &facts.grant : NULL, cause);
