@@ -181,8 +181,9 @@ class Browser:
         self.driver.get("https://127.0.0.1:%d/console/%s" % (node.web_port, page))
 
     def enter(self, node, name, role, *options):
-        """A new user opens the link and chooses a passphrase."""
-        self.driver.get(node("user", "add", name, "--role", role, *options, "--json").value["link"])
+        """A new user opens the link and chooses a passphrase. `role` may be a job."""
+        kind = "--role" if role in ("reader", "analyst", "officer", "operator") else "--job"
+        self.driver.get(node("user", "add", name, kind, role, *options, "--json").value["link"])
         must(lambda: self.all("input[type=password]"), 30, "the link asks for a passphrase", self.text)
         self.type(PASSPHRASE, Keys.TAB, PASSPHRASE, Keys.ENTER)
         self.ready()

@@ -5,7 +5,7 @@ import { ask } from "./ask.js";
 import { check, choice, dialog, field, toast } from "./forms.js";
 import { el, foreign, part_of, plain } from "./show.js";
 import { joined } from "./terms.js";
-import { number, t } from "./words.js";
+import { number, t, t_or } from "./words.js";
 
 const BUDGET_MOST = 1000000;
 /** The kinds of a police unit's cases, with what hit_budget_offered gives. Other kinds need an agreement's file. */
@@ -13,6 +13,12 @@ const OFFERED = { person: 1024, phone: 64, iban: 1024, wallet: 1024, vehicle: 25
 
 /** @param {string} kind */
 const kind_words = (kind) => t("agreement.kind." + kind);
+
+/** @param {string} terms as hit_terms_text writes them: "questions, deconfliction about person, phone" */
+export function hit_words(terms) {
+  const [uses, kinds] = terms.split(" about ").map((list) => list.split(", "));
+  return uses.map((use) => t_or("agreement.use." + use, use)).join(", ") + ": " + kinds.map(kind_words).join(", ");
+}
 
 /** Where the policy file decides otherwise. @param {Budget} row */
 const overruled = ({ policy }) =>

@@ -198,13 +198,14 @@ function results(rows, left, page) {
       rows.filter((row) => name === "all" || (name === "known" ? known(row) : group_of(row) === name)),
     place = el("div", {}),
     deeds = el("span", { class: "buttons" }),
-    budget = el("p", { class: "quiet" });
+    budget = el("div", {});
   /** @param {ValueRow[]} some */
   const texts = (some) => some.filter((row) => !row.line && !["never", "open"].includes(group_of(row))).map((row) => row.value);
   const choose = (/** @type {string} */ name) => {
     const shown = texts(of(name));
     put(deeds, slots.values?.({ shown, unknown: texts(of("unknown")) }, page));
-    put(budget, left && shown.length > 0 && [t("hits.community.these", { count: shown.length }), " ", left]);
+    const cost = el("p", { class: "quiet" }, t("hits.community.these", { count: shown.length }), " ", left);
+    put(budget, left && shown.length > 0 && cost);
     tabs.forEach((tab) => tab.setAttribute("aria-pressed", String(tab.value === name)));
     put(place, of(name).length > 0 ? long_table(t("page.search"), columns, of(name), 250) : empty(t("pasted.none")));
   };

@@ -1,6 +1,6 @@
 // node_terms: the policy and the agreements, to read.
 import { may, request, told } from "./act.js";
-import { budget_words, propose, sign, terminate } from "./agreements.js";
+import { budget_words, hit_words, propose, sign, terminate } from "./agreements.js";
 import { button } from "./forms.js";
 import { badge, date, el, empty, facts, foreign, problem, put, section, table, tlp } from "./show.js";
 import { joined } from "./terms.js";
@@ -31,7 +31,7 @@ function clauses_of(agreement, signing = false) {
       [t("node.parties"), joined(signed)],
       [t("node.valid.from"), from && date(from)],
       [t("valid.until"), until ? date(until) : t("agency.no.end")],
-      [t("node.hits"), hit_no_hit && el("span", { lang: "en" }, hit_no_hit)],
+      [t("node.hits"), hit_no_hit && hit_words(hit_no_hit)],
       [t("agreement.budgets"), hit_no_hit && !signing && budget_words(agreement)],
       [t("node.levels"), levels.length > 0 && levels],
     ]),

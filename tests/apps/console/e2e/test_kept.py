@@ -87,7 +87,7 @@ def one_object(place):
         page.go("Dossiers")
         must(lambda: page.text().count("Bittern") == 1 and "Rest" not in page.text(), 20, "the list has the event once", page.text)
         page.go("Feed")
-        must(lambda: [each for each in page.texts(".rows button > .line") if "Monday" not in each] == ["Bittern dropper"], 20,
+        must(lambda: [each for each in page.texts(".rows .named > .line") if "Monday" not in each] == ["Bittern dropper"], 20,
              "and so has the feed, without its parts", page.text)
         page.open(node, "#search?value=sedge.example")
         must(lambda: len(page.all("article.object")) == 1, 20, "a value has one card", page.text)

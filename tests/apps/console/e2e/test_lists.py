@@ -107,7 +107,7 @@ def downloads(page, node, bank):
 
 
 def feed(page):
-    titles = ".rows button > .line"
+    titles = ".rows .named > .line"
     page.go("Feed")
     page.sees("filler-599.example")
     page.fill("Kind", "IP address")

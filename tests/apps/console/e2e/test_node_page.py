@@ -52,7 +52,8 @@ def add_user(page, node):
     page.click("Add a user")
     page.fill("Name", "ines")
     page.click("Investigates")
-    page.sees("The account will lack what you may not do yourself: correct and remove records", "a second person confirms")
+    page.sees("The account will lack what you may not do yourself", "correct and remove records", "a second person confirms")
+    check("users.duties" not in page.text(), "each job says what it does")
     check("see own records" not in page.texts("dialog")[0], "the single rights are folded away")
     page.judge("user-jobs")
     for name, groups, refusal in (("Otto", "*", "a user of this name already"), ("ines", "typo", "knows no group typo")):

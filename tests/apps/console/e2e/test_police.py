@@ -116,7 +116,7 @@ def agreements(page, node, ministry):
     def budgets():
         return {(each["agency"], each["kind"]): each["budget"] for each in node("hit", "status", "--json").value["budgets"]}
 
-    page.enter(node, "chief", "officer", "--job", "supervision")
+    page.enter(node, "chief", "supervision")
     page.click("Read and sign", "main")
     page.click("Sign", "main")
     page.fill("Domains", "300")

@@ -12,7 +12,7 @@ import web  # noqa: E402
 from browser import Browser  # noqa: E402
 from lib import ROOT, check_equal, indicator, main, must, settle, story  # noqa: E402
 
-TITLES = ".rows button .named > .line"
+TITLES = ".rows .named > .line"
 
 
 def tags(node):
@@ -40,7 +40,7 @@ def recalled(page, node, bank):
     must(lambda: ["two.example" in each for each in page.texts("main tbody tr")] == [True], 20, "Look up says which", page.text)
     page.judge("lookup-recalled")
     page.driver.get("about:blank")
-    page.enter(node, "olga", "officer", "--job", "supervision")
+    page.enter(node, "olga", "supervision")
     page.open(node, "#ledger?value=two.example")
     page.sees("anna saw objects in a list", "The audit log cannot know")
     page.judge("ledger-seen")
