@@ -35,21 +35,22 @@ enum user_right {
     RIGHT_FINDINGS = 1 << 24,     /* a token gets findings there. No user has it either */
     RIGHT_TABLES = 1 << 25,       /* replace a routing table, or the table of constituents, with a file's */
     RIGHT_ADVISE = 1 << 26,       /* send alerts to constituents, see who was mailed, and get a constituent's link */
+    RIGHT_SIGN = 1 << 27,         /* propose, sign and end agreements */
 };
 /* Those of users. A request that waits for a second person is stored with these numbers, so none ever changes. */
-#define RIGHTS_ALL ((2u * RIGHT_ADVISE - 1) & ~(unsigned)(RIGHT_QUERY | RIGHT_FINDINGS))
+#define RIGHTS_ALL ((2u * RIGHT_SIGN - 1) & ~(unsigned)(RIGHT_QUERY | RIGHT_FINDINGS))
 #define RIGHTS_ACT (RIGHT_SHARE | RIGHT_REQUESTS | RIGHT_DECIDE) /* the daily work; "act" in a list of rights */
 /* All that a token can have. */
 #define RIGHTS_TOKEN                                                                                                               \
     (RIGHT_QUERY | RIGHT_FINDINGS | RIGHT_TAGS | RIGHTS_ACT | RIGHT_RECORDS | RIGHT_CASES | RIGHT_CASE_EXPORT | RIGHT_ASK |        \
      RIGHT_CONSTITUENTS | RIGHT_ADVISE)
 /* Using one of these rights needs a second factor from the last few minutes. */
-#define RIGHTS_FRESH (RIGHT_PIN | RIGHT_JOIN | RIGHT_SUSPEND | RIGHT_ACCOUNTS | RIGHT_CONFIRM)
+#define RIGHTS_FRESH (RIGHT_PIN | RIGHT_JOIN | RIGHT_SUSPEND | RIGHT_ACCOUNTS | RIGHT_CONFIRM | RIGHT_SIGN)
 
 #define USER_RIGHTS_FILE "web.rights"
 #define USER_RIGHTS_WORDS                                                                                                          \
     "act (share, requests and decide), records, cases, amend, case-export, hold, pass-on, evidence, privacy, groups, pin, join, "  \
-    "suspend, policy, tags, ask, constituents, advise, routes, tables, grounds, accounts, confirm, or none"
+    "suspend, policy, sign, tags, ask, constituents, advise, routes, tables, grounds, accounts, confirm, or none"
 #define USER_SET_UP_BY_BYTES 512
 
 const char *user_right_name(enum user_right right);
@@ -59,6 +60,8 @@ bool user_rights_parse(unsigned *out, struct bytes text) MUST_USE;
 bool user_rights_parse_token(unsigned *out, struct bytes text) MUST_USE;
 /* Appends the names as MessagePack strings, and returns how many there are. */
 uint32_t user_rights_pack(struct buf *out, unsigned rights);
+/* Appends the names with commas between them, or "none". */
+void user_rights_text(struct buf *out, unsigned rights);
 
 struct user;
 struct users;

@@ -35,5 +35,7 @@ void notices_values_note(struct engine *engine, struct store_batch *batch, const
    objects that had it. */
 typedef void notices_visit(void *context, const struct object_notice *notice);
 void notices_own_each(const struct engine *engine, struct bytes value, notices_visit *visit, void *context);
+/* Has the author of the object with this store_id_mark said that it is erased? */
+bool notices_erased(const struct engine *engine, uint64_t id_mark);
 
 #endif
