@@ -26,7 +26,7 @@ bool refused_here(const struct request *request) {
     /* A blind question has a random id; test_hits.c hides its values and hits from a user. */
     if (is(request, "hit ask") || is(request, "hit show")) return true;
     /* So has one to a community; community/test_asking.c hides the answers from a user. */
-    if (is(request, "hit community") || is(request, "hit answers")) return true;
+    if (is(request, "hit community") || is(request, "hit answers") || is(request, "hit questions")) return true;
     /* A comment has a random id. "comment plan" makes the same decisions, and test_comments.c the comments. */
     if (is(request, "comment add") || is(request, "comment accept")) return true;
     /* A notification has a random id, and its rows come in several requests; test_findings.c hides one from a user. */
