@@ -137,6 +137,9 @@ bool references_indexed_with(const struct item *item, struct bytes event_uuid, r
     if (event_uuid.size == UUID_CHARS) {
         memcpy(event + strlen(REFERENCES_EVENT), event_uuid.data, UUID_CHARS);
         on_indexed(&indexing, bytes_of(event, sizeof event - 1), REFERENCE_OTHER);
+        /* The id of the event's head, by which its parts are recalled, has no capitals. */
+        if (!bytes_equal(bytes_lowered(event + strlen(REFERENCES_EVENT), event_uuid), event_uuid))
+            on_indexed(&indexing, bytes_of(event, sizeof event - 1), REFERENCE_OTHER);
     }
     if (item->text.size == 0 || bytes_equal_text(item->type, "indicator")) return true;
     return references_each(item->text, on_indexed, &indexing) != ERR_MEMORY;

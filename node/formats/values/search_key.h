@@ -7,7 +7,7 @@
 
 #include "gossip/records/item.h"
 
-#define SEARCH_KEY_REVISION 2 /* a new one has the store's index made anew */
+#define SEARCH_KEY_REVISION 3 /* a new one has the store's index made anew */
 
 /* `value` must be in normal form (observable.h). Returns it unchanged if that is its search key, or else the key, written into
    `room`. */
