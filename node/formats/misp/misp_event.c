@@ -1,5 +1,6 @@
 #include "node/formats/misp/misp_event.h"
 
+#include "node/formats/markings/scheme.h"
 #include "node/formats/misp/misp_context.h"
 #include "node/formats/misp/misp_put.h"
 
@@ -411,6 +412,12 @@ static size_t staying_names(struct misp_event *event) {
     return count;
 }
 
+static bool is_plain(struct bytes tag) {
+    struct marks marks = {0};
+    enum tlp tlp = TLP_NONE;
+    return scheme_tag(tag, &marks, &tlp) == SCHEME_OTHER;
+}
+
 static void tags_settle(struct misp_event *event) {
     static const char galaxy[] = "misp-galaxy:";
     for (size_t k = 0; k < event->cluster_count; k++) event->clusters[k].stays = cluster_stays(event, &event->clusters[k]);
@@ -422,6 +429,7 @@ static void tags_settle(struct misp_event *event) {
         for (size_t k = 0; k < staying && tag->leaves; k++) tag->leaves = !bytes_equal(tag->name, event->clusters[k].tag_name);
         bool of_galaxy = tag->name.size >= sizeof galaxy - 1 && memcmp(tag->name.data, galaxy, sizeof galaxy - 1) == 0;
         if (staying > STAYING_MAX && of_galaxy) tag->leaves = false;
+        tag->plain = !tag->leaves && is_plain(tag->name);
     }
 }
 

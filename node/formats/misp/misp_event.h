@@ -50,6 +50,7 @@ struct misp_reference {
 struct misp_tag {
     struct bytes name, local, exportable;
     bool leaves;    /* it may be told to others */
+    bool plain;     /* it is known to be no marking */
     size_t cluster; /* from 1, the one that it stands for, if that may go where the event goes; 0: none */
 };
 

@@ -64,8 +64,8 @@ bool misp_marks_find(struct misp *misp, struct misp_put *put) {
     }
     for (size_t k = 0; k < countof(spans); k++)
         for (size_t i = spans[k].first; i < spans[k].first + spans[k].count; i++) {
+            if (event->all_tags[i].leaves || event->all_tags[i].plain) continue;
             struct marks said = {0};
-            if (event->all_tags[i].leaves) continue;
             marks_own(misp);
             if (scheme_tag(event->all_tags[i].name, &said, &put->tlp) == SCHEME_UNKNOWN)
                 unknown_markings_add(&misp->unclear, event->all_tags[i].name, bytes_of(NULL, 0), &misp->marks, &put->tlp);

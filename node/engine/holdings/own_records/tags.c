@@ -161,6 +161,12 @@ static uint64_t key_of(enum key key, struct bytes bytes) {
     return hashtable_hash(key == BY_TEXT ? small(room, bytes) : bytes) + key;
 }
 
+/* A subject may have thousands of tags, and each change asks for those of one name. */
+#define ALL_NAMES bytes_of(NULL, 0)
+static uint64_t subject_key(const struct tag_subject *subject, struct bytes name) {
+    return key_of(BY_SUBJECT, bytes_of(subject->id, CASE_ID_BYTES)) + (name.size > 0 ? key_of(BY_TEXT, name) : 0);
+}
+
 static void index_follow(struct engine *engine) {
     struct tags *tags = tags_of(engine);
     struct case_row row;
@@ -169,10 +175,10 @@ static void index_follow(struct engine *engine) {
     while (case_row_next(engine, NULL, CASE_ROW_TAG, &tags->indexed, &row)) {
         if (!tag_read(&tag, row.body)) continue;
         const struct tag_subject subject = place_of(row.case_id, &tag);
-        const uint64_t keys[] = {key_of(BY_SUBJECT, bytes_of(subject.id, CASE_ID_BYTES)), key_of(BY_WITNESS, tag.id),
-                                 key_of(BY_TEXT, name_of(tag.text)), key_of(BY_TEXT, tag.text)};
-        for (size_t i = 0; i < 4; i++)
-            if ((i < 3 || keys[3] != keys[2]) && !multimap_add(&tags->index, keys[i], tags->indexed))
+        const uint64_t keys[] = {subject_key(&subject, ALL_NAMES), subject_key(&subject, name_of(tag.text)),
+                                 key_of(BY_WITNESS, tag.id), key_of(BY_TEXT, name_of(tag.text)), key_of(BY_TEXT, tag.text)};
+        for (size_t i = 0; i < 5; i++)
+            if ((i < 4 || keys[4] != keys[3]) && !multimap_add(&tags->index, keys[i], tags->indexed))
                 engine_fail(engine, "out of memory for private tags");
     }
 }
@@ -188,10 +194,9 @@ static const struct case_entry *found_next(struct engine *engine, uint64_t key, 
     return NULL;
 }
 
-/* The same for a subject, and only those that a principal may see; null: all. */
+/* The same under a subject_key, and only those that a principal may see; null: all. */
 static const struct case_entry *subject_next(struct engine *engine, const struct principal *principal,
-                                             const struct tag_subject *subject, uint32_t *at, struct tag *out) {
-    const uint64_t key = key_of(BY_SUBJECT, bytes_of(subject->id, CASE_ID_BYTES));
+                                             const struct tag_subject *subject, uint64_t key, uint32_t *at, struct tag *out) {
     for (const struct case_entry *entry; (entry = found_next(engine, key, at, out));) {
         if (memcmp(place_of(entry->row.case_id, out).id, subject->id, CASE_ID_BYTES) != 0) continue;
         const uint64_t pin = subject->pin != 0 ? pin_read(engine, out, entry->row.changed_ms) : 0;
@@ -202,23 +207,41 @@ static const struct case_entry *subject_next(struct engine *engine, const struct
 
 /* --- reading --- */
 
+static bool is_later(const struct case_entry *entry, const struct case_entry *other) {
+    return !other || entry->row.changed_ms > other->row.changed_ms ||
+           (entry->row.changed_ms == other->row.changed_ms && entry->digest > other->digest);
+}
+
 static const struct case_entry *latest(struct engine *engine, const struct principal *principal, const struct tag_subject *subject,
                                        struct bytes name) {
     const struct case_entry *entry, *best = NULL;
     struct tag tag;
-    for (uint32_t at = 0; (entry = subject_next(engine, principal, subject, &at, &tag));)
-        if (tag_fits(name, tag.text) && (!best || entry->row.changed_ms > best->row.changed_ms ||
-                                         (entry->row.changed_ms == best->row.changed_ms && entry->digest > best->digest)))
-            best = entry;
+    const uint64_t key = subject_key(subject, name);
+    for (uint32_t at = 0; (entry = subject_next(engine, principal, subject, key, &at, &tag));)
+        if (tag_fits(name, tag.text) && is_later(entry, best)) best = entry;
     return best;
 }
 
 void tags_each(struct engine *engine, const struct principal *principal, struct tag_subject subject, tag_visit *visit,
                void *context) {
+    struct named {
+        uint64_t name;
+        const struct case_entry *latest;
+    } * named;
+    struct hashtable names = {0};
+    const uint64_t key = subject_key(&subject, ALL_NAMES);
     const struct case_entry *entry;
     struct tag tag;
-    for (uint32_t at = 0; (entry = subject_next(engine, principal, &subject, &at, &tag));)
-        if (latest(engine, principal, &subject, name_of(tag.text)) == entry) visit(context, entry, &tag);
+    for (uint32_t at = 0; (entry = subject_next(engine, principal, &subject, key, &at, &tag));) {
+        named = hashtable_put(&names, sizeof *named, key_of(BY_TEXT, name_of(tag.text)));
+        if (!named) engine_fail(engine, "out of memory for private tags");
+        if (named && is_later(entry, named->latest)) named->latest = entry;
+    }
+    for (uint32_t at = 0; names.count > 0 && (entry = subject_next(engine, principal, &subject, key, &at, &tag));) {
+        named = hashtable_find(&names, key_of(BY_TEXT, name_of(tag.text)));
+        if (named && named->latest == entry) visit(context, entry, &tag);
+    }
+    hashtable_free(&names);
 }
 
 static void line_put(void *out, const struct case_entry *entry, const struct tag *tag) {
@@ -336,8 +359,9 @@ enum err tags_remove(struct engine *engine, struct store_batch *batch, const str
     const struct case_entry *entry;
     struct tag tag;
     enum err err = OK;
+    const uint64_t key = subject_key(&subject, name_of(asked));
     subject.pin = 0;
-    for (uint32_t at = 0; err == OK && (entry = subject_next(engine, principal, &subject, &at, &tag));) {
+    for (uint32_t at = 0; err == OK && (entry = subject_next(engine, principal, &subject, key, &at, &tag));) {
         if (!tag_fits(asked, tag.text)) continue;
         err = row_remove(engine, batch, entry->row);
         *changed += err == OK;
@@ -355,7 +379,8 @@ struct doubt {
 static void doubt(struct engine *engine, struct tag_subject subject) {
     const struct doubt doubt = {engine_monotonic_ms(engine) + DOUBT_MS, subject};
     struct tag tag;
-    if (subject_next(engine, NULL, &subject, &(uint32_t){0}, &tag)) buf_put_raw(&tags_of(engine)->doubted, &doubt, sizeof doubt);
+    if (subject_next(engine, NULL, &subject, subject_key(&subject, ALL_NAMES), &(uint32_t){0}, &tag))
+        buf_put_raw(&tags_of(engine)->doubted, &doubt, sizeof doubt);
 }
 
 /* A tag on a value outlasts its witness if another object has the value. It keeps the label that the witness had come to. */
@@ -392,7 +417,7 @@ static enum err subject_sweep(struct engine *engine, struct store_batch **batch,
     struct tag tag;
     enum err err = OK;
     bool stands;
-    for (uint32_t at = 0; err == OK && (entry = subject_next(engine, NULL, subject, &at, &tag));) {
+    for (uint32_t at = 0; err == OK && (entry = subject_next(engine, NULL, subject, subject_key(subject, ALL_NAMES), &at, &tag));) {
         err = tag_stands(engine, &tag, &stands);
         if (err != OK || stands) continue;
         if (!*batch) *batch = store_batch_new(engine->store);
