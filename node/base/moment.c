@@ -49,9 +49,16 @@ bool moment_parse_signed(int64_t *out_us, struct bytes text) {
     if (hour > 23 || minute > 59 || second > 60) return false;
     unsigned us = text.size > 20 ? fraction_us(text, 19) : 0;
     if (us >= SECOND_US) return false;
-    struct tm date = {.tm_year = (int)year - 1900, .tm_mon = (int)month - 1, .tm_mday = (int)day};
-    const int64_t seconds = (int64_t)timegm(&date) + hour * 3600 + minute * 60 + second;
-    if (date.tm_mday != (int)day) return false; /* the month is shorter, and timegm has gone on into the next */
+    static thread_local uint8_t last_day[10]; /* timegm is slow, and the times of one input mostly have the same day */
+    static thread_local int64_t midnight;
+    if (memcmp(last_day, at, sizeof last_day) != 0) {
+        struct tm date = {.tm_year = (int)year - 1900, .tm_mon = (int)month - 1, .tm_mday = (int)day};
+        const int64_t begins = (int64_t)timegm(&date);
+        if (date.tm_mday != (int)day) return false; /* the month is shorter, and timegm has gone on into the next */
+        memcpy(last_day, at, sizeof last_day);
+        midnight = begins;
+    }
+    const int64_t seconds = midnight + hour * 3600 + minute * 60 + second;
     *out_us = seconds * SECOND_US + us;
     return true;
 }

@@ -31,9 +31,10 @@ static const struct dialogue *const dialogues[] = {
     &dialogue_permissions, &dialogue_inquiries, &dialogue_sightings, &dialogue_alerts, &dialogue_pins, &dialogue_access, NULL};
 
 static struct module table[320];
+static typeof(table->arrived) hearers[countof(table)];
 static struct message_type messages[128];
-static const struct modules all = {table,           messages,           dialogues,          leaving_judge,
-                                   introduced_name, ranks_of_statement, outgoing_statement, outgoing_reason};
+static const struct modules all = {
+    table, messages, dialogues, leaving_judge, introduced_name, ranks_of_statement, outgoing_statement, outgoing_reason, hearers};
 
 static void all_join(void) {
     struct joined modules = JOINED(table), types = JOINED(messages);
@@ -45,6 +46,8 @@ static void all_join(void) {
         at = row->behind ? joined_behind(&modules, row->behind) : at + 1;
         joined_insert(&modules, at, row);
     }
+    for (size_t row = 0, count = 0; table[row].name; row++)
+        if (table[row].arrived) hearers[count++] = table[row].arrived;
     for (const struct message_type *row = engine_messages; row->type; row++) joined_add(&types, row);
     EACH_APP_ROW (row, messages, type) joined_add(&types, row);
 }

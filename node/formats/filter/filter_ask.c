@@ -1,6 +1,7 @@
 #include "node/formats/filter/filter_tree.h"
 
 #include "node/base/fields.h"
+#include "node/formats/json/jsonpick.h"
 #include "node/formats/values/within.h"
 
 #include <ctype.h>
@@ -100,6 +101,8 @@ static struct bytes text_view(const struct filter_text *text, uint32_t at, uint3
 }
 
 static bool labels_fit(struct question *question, const struct filter_node *node, const struct filter_value *value) {
+    const bool exact = node->sign != SIGN_LIKE && node->sign != SIGN_UNLIKE;
+    if (exact && !question->filter->text.read && !jsonpick_may_have(question->subject->item->text, value->text)) return false;
     const struct filter_text *text = text_of(question);
     for (size_t i = 0; i < text->label_count; i++)
         if (text_fits(node, value, text_view(text, text->labels[i].at, text->labels[i].size))) return true;

@@ -1,6 +1,6 @@
-#define _GNU_SOURCE /* memmem */
 #include "node/formats/json/jsonpick.h"
 
+#include "node/base/contains.h"
 #include "node/formats/json/jsonwalk.h"
 
 #include <string.h>
@@ -92,36 +92,23 @@ static void on_scalar(void *context, enum jsonwalk_scalar scalar, struct bytes n
     if (value_begin(pick)) pick->is_true = scalar == JSONWALK_TRUE;
 }
 
-/* Most texts have no backslash at all, which memchr finds out many times faster than memmem. */
-static bool has_escape(struct bytes text) { return memchr(text.data, '\\', text.size) && memmem(text.data, text.size, "\\u", 2); }
-
-typedef uint8_t sixteen __attribute__((vector_size(16)));
-
-/* memmem prepares a table at each call, which takes longer than searching an object's text. This compares the string's first and
-   last byte at sixteen places at once. */
-static bool contains(struct bytes text, const char *string, size_t size) {
-    size_t at = 0;
-    for (; size > 0 && at + size + sizeof(sixteen) <= text.size; at += sizeof(sixteen)) {
-        sixteen firsts, lasts;
-        uint64_t halves[2];
-        memcpy(&firsts, text.data + at, sizeof firsts);
-        memcpy(&lasts, text.data + at + size - 1, sizeof lasts);
-        const sixteen met = (sixteen)((firsts == (uint8_t)string[0]) & (lasts == (uint8_t)string[size - 1]));
-        memcpy(halves, &met, sizeof halves);
-        for (size_t i = 0; (halves[0] | halves[1]) != 0 && i < sizeof met; i++)
-            if (met[i] && memcmp(text.data + at + i, string, size) == 0) return true;
-    }
-    for (; at + size <= text.size; at++)
-        if (size == 0 || (text.data[at] == (uint8_t)string[0] && memcmp(text.data + at, string, size) == 0)) return true;
-    return false;
-}
+/* Most texts have no backslash at all, which memchr finds out fastest. */
+static bool has_escape(struct bytes text) { return memchr(text.data, '\\', text.size) && bytes_contain_text(text, "\\u"); }
 
 /* A quick check that saves parsing most texts: false if the JSON text cannot contain the string. JSON writes letters, digits, '_'
    and '-' literally or as \u escapes. Other strings have more spellings, so the result for them is true. */
 static bool may_contain(struct bytes text, const char *string, size_t size) {
     for (const char *at = string; at < string + size; at++)
         if (!(*at >= 'a' && *at <= 'z') && !(*at >= '0' && *at <= '9') && *at != '_' && *at != '-') return true;
-    return contains(text, string, size) || has_escape(text);
+    return bytes_contain(text, bytes_of(string, size)) || has_escape(text);
+}
+
+bool jsonpick_may_have(struct bytes text, struct bytes part) {
+    bool escapable = false; /* JSON has a short escape for one of its bytes */
+    for (size_t i = 0; i < part.size; i++) escapable |= part.data[i] < ' ' || strchr("\"\\/", part.data[i]);
+    if (text.size == 0) return false;
+    return escapable ? memchr(text.data, '\\', text.size) || bytes_contain_any_case(text, part)
+                     : has_escape(text) || bytes_contain_any_case(text, part);
 }
 
 static bool pick_run(struct pick *pick, struct bytes text, const char *path) {

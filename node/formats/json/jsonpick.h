@@ -27,4 +27,7 @@ bool jsonpick_any(struct bytes text, const char *path, bool (*fits)(struct bytes
 bool jsonpick_true(struct bytes text, const char *path);
 bool jsonpick_exists(struct bytes text, const char *path);
 
+/* A check that saves parsing most texts: false if no string of the text has these bytes, in any case. */
+bool jsonpick_may_have(struct bytes text, struct bytes part);
+
 #endif

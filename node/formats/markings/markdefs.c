@@ -1,6 +1,6 @@
-#define _GNU_SOURCE /* memmem */
 #include "node/formats/markings/markdefs.h"
 
+#include "node/base/contains.h"
 #include "node/formats/markings/stixmarks.h"
 #include "node/formats/text/input.h"
 
@@ -139,7 +139,7 @@ size_t markdefs_find(struct bytes id) {
 unsigned markdefs_extensions_in(struct bytes text) {
     unsigned set = 0;
     for (size_t i = EXTENSION_FIRST; text.size > 0 && i < CREATOR_INDEX; i++)
-        if (memmem(text.data, text.size, markdefs[i].id, strlen(markdefs[i].id))) set |= 1u << i;
+        if (bytes_contain_text(text, markdefs[i].id)) set |= 1u << i;
     return set;
 }
 

@@ -1,6 +1,7 @@
 #define _GNU_SOURCE /* memmem */
 #include "node/formats/markings/typed_label.h"
 
+#include "node/base/contains.h"
 #include "node/formats/markings/textlabel.h"
 
 #include <ctype.h>
@@ -13,7 +14,7 @@ static bool begins_line(struct bytes text, const uint8_t *at) {
 
 enum tlp typed_label(struct bytes text) {
     static const char head[] = "TLP:";
-    if (text.size == 0 || !memmem(text.data, text.size, head, sizeof head - 1)) return TLP_NONE;
+    if (!bytes_contain_text(text, head)) return TLP_NONE;
     struct textlabel label = {0};
     const uint8_t *const end = text.data + text.size;
     for (const uint8_t *at = text.data, *next; (at = memmem(at, (size_t)(end - at), head, sizeof head - 1)); at = next) {

@@ -1,8 +1,8 @@
-#define _GNU_SOURCE /* memmem */
 #include "node/formats/misp/misp_archive.h"
 
 #include "crypto/hash.h"
 #include "gossip/codec/pack.h"
+#include "node/base/contains.h"
 #include "node/base/texts.h"
 #include "node/formats/json/jsonpick.h"
 #include "node/formats/json/jsontree_out.h"
@@ -369,7 +369,7 @@ enum err misp_archive_event(struct misp *misp, const struct misp_event *event) {
 /* --- stored parts --- */
 
 static bool has_member(const struct item *item, const char *key, const char *path) {
-    return item->text.size > 0 && memmem(item->text.data, item->text.size, key, strlen(key)) && jsonpick_exists(item->text, path);
+    return bytes_contain_text(item->text, key) && jsonpick_exists(item->text, path);
 }
 
 bool misp_archive_has(const struct item *item) {

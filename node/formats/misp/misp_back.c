@@ -1,6 +1,6 @@
-#define _GNU_SOURCE /* memmem */
 #include "node/formats/misp/misp_back.h"
 
+#include "node/base/contains.h"
 #include "node/base/texts.h"
 #include "node/formats/json/jsonpick.h"
 #include "node/formats/misp/misp.h"
@@ -234,8 +234,7 @@ bool misp_back_carried(struct bytes type) {
 }
 
 bool misp_back_stored_file(const struct item *item) {
-    return bytes_equal_text(item->type, "file") &&
-           memmem(item->text.data, item->text.size, FILE_OBJECT_PARTS_KEY, strlen(FILE_OBJECT_PARTS_KEY)) &&
+    return bytes_equal_text(item->type, "file") && bytes_contain_text(item->text, FILE_OBJECT_PARTS_KEY) &&
            jsonpick_exists(item->text, FILE_OBJECT_PARTS_KEY);
 }
 
@@ -274,7 +273,7 @@ static bool agrees(struct misp_back_reader *reader, const struct item *item) {
 const struct misp_back *misp_back_read(struct misp_back_reader *reader, const struct item *item) {
     struct jsonwalk_fault fault;
     struct misp_back *back = &reader->back;
-    if (!memmem(item->text.data, item->text.size, MISP_EXTENSION, strlen(MISP_EXTENSION))) return NULL;
+    if (!bytes_contain_text(item->text, MISP_EXTENSION)) return NULL;
     *back = (struct misp_back){.references = reader->references};
     arena_reset(&reader->arena);
     reader->text = item->text;

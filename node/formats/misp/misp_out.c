@@ -1,8 +1,8 @@
 /* The part, its object and its head are put together as a small MISP event, which is read, judged and written by the same code as a
    file. So a copy has the text that `publish` gives the same attribute. */
-#define _GNU_SOURCE /* memmem */
 #include "node/formats/misp/misp_out.h"
 
+#include "node/base/contains.h"
 #include "node/base/texts.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/markings/conditions.h"
@@ -253,7 +253,7 @@ enum err misp_out_judge(struct misp_out *out, const struct item *part, struct mi
     const struct jsontree *tree = &out->stored.tree;
     const enum misp_form form = form_of(part->id);
     *result = (struct misp_outgoing){.stay = MISP_NO_PART};
-    if (!memmem(part->text.data, part->text.size, MISP_EXTENSION, strlen(MISP_EXTENSION))) return OK;
+    if (!bytes_contain_text(part->text, MISP_EXTENSION)) return OK;
     jsontree_clear(&out->stored.tree);
     arena_reset(&out->arena);
     out->thing = load_begin(out, &out->part, part);

@@ -1,7 +1,6 @@
-#define _GNU_SOURCE /* memmem */
-
 #include "node/formats/stix/correction.h"
 
+#include "node/base/contains.h"
 #include "node/formats/json/json_out.h"
 #include "node/formats/json/jsonpick.h"
 #include "node/formats/json/jsontree.h"
@@ -437,7 +436,7 @@ struct bytes correction_reason(struct bytes text, uint8_t room[static CORRECTION
     return jsonpick_string(text, REASON_KEY, room, CORRECTION_REASON_BYTES_MAX);
 }
 
-bool correction_may_be(struct bytes text) { return memmem(text.data, text.size, TIME_KEY, sizeof TIME_KEY - 1) != NULL; }
+bool correction_may_be(struct bytes text) { return bytes_contain_text(text, TIME_KEY); }
 
 bool correction_is(struct bytes text) {
     uint8_t room[CORRECTION_REASON_BYTES_MAX];

@@ -125,11 +125,11 @@ static bool may_be_artifact(struct bytes encoded) {
 
 enum err file_words_take(struct bytes *encoded, struct buf *room, struct buf *words) {
     const size_t skip = strlen(BEGINNING);
-    struct item item;
-    SCOPED struct buf text = {0};
     buf_clear(words);
-    if (!may_be_artifact(*encoded) || item_decode(&item, *encoded) != OK) return OK;
-    if (!file_words_in(item.text)) return OK;
+    if (!may_be_artifact(*encoded)) return OK;
+    struct item item; /* its 24 KB are zeroed here */
+    SCOPED struct buf text = {0};
+    if (item_decode(&item, *encoded) != OK || !file_words_in(item.text)) return OK;
     const uint8_t *const start = item.text.data + skip, *const end = item.text.data + item.text.size;
     const uint8_t *quote = memchr(start, '"', (size_t)(end - start));
     if (!quote || end - quote < 3 || quote[1] != ',') return ERR_FORMAT;

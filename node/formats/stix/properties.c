@@ -1,6 +1,6 @@
-#define _GNU_SOURCE /* memmem */
 #include "node/formats/stix/properties.h"
 
+#include "node/base/contains.h"
 #include "node/base/fields.h"
 #include "node/formats/json/jsonpick.h"
 #include "node/formats/text/date.h"
@@ -54,17 +54,15 @@ uint64_t property_last_seen_ms(struct bytes text) {
     return ms > 0 ? ms : property_moment_ms(text, ATTRIBUTE ".last_seen");
 }
 
-static bool has_word(struct bytes text, const char *word) {
-    return text.size > 0 && memmem(text.data, text.size, word, strlen(word));
+bool property_dates_possible(struct bytes text) {
+    return bytes_contain_text(text, "\"last_seen\"") || bytes_contain_text(text, "\"updated\"");
 }
-
-bool property_dates_possible(struct bytes text) { return has_word(text, "\"last_seen\"") || has_word(text, "\"updated\""); }
 
 struct property_dates property_dates(struct bytes text) {
     uint8_t room[24];
     uint64_t seconds;
-    struct property_dates dates = {.last_seen_ms = has_word(text, "\"last_seen\"") ? property_last_seen_ms(text) : 0};
-    if (has_word(text, "\"updated\"") &&
+    struct property_dates dates = {.last_seen_ms = bytes_contain_text(text, "\"last_seen\"") ? property_last_seen_ms(text) : 0};
+    if (bytes_contain_text(text, "\"updated\"") &&
         fields_number(&seconds, jsonpick_string(text, ATTRIBUTE ".updated", room, sizeof room), UINT64_MAX / 1000))
         dates.attribute_ms = 1000 * seconds;
     return dates;

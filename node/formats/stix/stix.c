@@ -103,8 +103,8 @@ static void alert_index(struct stix *stix) {
     struct item *item = &stix->item;
     struct observable *value = &item->observables[item->observable_count];
     const char *reason;
-    uint8_t room[ITEM_VALUE_BYTES_MAX];
     if (!bytes_equal_text(item->type, "x-comity-alert") || item->observable_count > 0) return;
+    uint8_t room[ITEM_VALUE_BYTES_MAX];
     struct bytes about = jsonpick_string(item->text, "about", room, sizeof room);
     if (about.size > 0) about = arena_copy(stix->object.arena, about);
     if (about.size == 0) return;
@@ -116,9 +116,9 @@ static void alert_index(struct stix *stix) {
 /* A person's record has the same observables whether it comes from a table, from MISP or from an export. */
 static enum err person_index(struct stix *stix) {
     struct item *item = &stix->item;
+    if (!bytes_equal_text(item->type, "identity")) return OK;
     struct person_record record;
     struct jsontree tree;
-    if (!bytes_equal_text(item->type, "identity")) return OK;
     enum err err = jsontree_init(&tree);
     if (err != OK) return err;
     const size_t before = item->observable_count;

@@ -32,14 +32,20 @@ static void on_close(void *context, bool object) {
     reader->expect = EXPECT_NONE;
 }
 
+/* Without a call, since it runs for every key of every indicator. */
+#define KEY_IS(text) (key.size == sizeof(text) - 1 && memcmp(key.data, text, sizeof(text) - 1) == 0)
+
 static void on_key(void *context, struct bytes key) {
-    static const char *const keys[] = {NULL, "id", "type", "modified", "created", "spec_version"};
     struct web_facts_reader *reader = context;
     blockable_key(reader->blockable, key);
     reader->expect = EXPECT_NONE;
-    if (reader->depth == 1) markrefs_key(&reader->out->places, reader->item->text, key);
-    for (int i = EXPECT_ID; reader->depth == 1 && i <= EXPECT_SPEC; i++)
-        if (bytes_equal_text(key, keys[i])) reader->expect = i;
+    if (reader->depth != 1) return;
+    markrefs_key(&reader->out->places, reader->item->text, key);
+    if (KEY_IS("id")) reader->expect = EXPECT_ID;
+    if (KEY_IS("type")) reader->expect = EXPECT_TYPE;
+    if (KEY_IS("modified")) reader->expect = EXPECT_MODIFIED;
+    if (KEY_IS("created")) reader->expect = EXPECT_CREATED;
+    if (KEY_IS("spec_version")) reader->expect = EXPECT_SPEC;
 }
 
 static void keep(char *out, size_t size, struct bytes text) {

@@ -62,8 +62,9 @@ struct observable search_key_for_hits(struct observable value, uint8_t room[stat
 }
 
 struct observable search_key_of(struct observable value, uint8_t room[static ITEM_VALUE_BYTES_MAX]) {
-    struct url_comparable url;
-    if (value.kind != OBSERVABLE_URL || !url_comparable(&url, value.value)) return search_key_for_hits(value, room);
+    if (value.kind != OBSERVABLE_URL) return search_key_for_hits(value, room);
+    struct url_comparable url; /* its 6 KB are zeroed here */
+    if (!url_comparable(&url, value.value)) return search_key_for_hits(value, room);
     url_fold(&url);
     if (url.text.size > ITEM_VALUE_BYTES_MAX) return search_key_for_hits(value, room);
     if (!bytes_equal(url.text, value.value)) value.value = bytes_of(memcpy(room, url.text.data, url.text.size), url.text.size);
@@ -78,13 +79,15 @@ static bool is_odd_link(struct bytes link) {
 }
 
 bool search_key_implied(struct observable *out, struct observable value, uint8_t room[static ITEM_VALUE_BYTES_MAX]) {
-    struct url_comparable form;
+    if (value.kind != OBSERVABLE_TEXT && value.kind != OBSERVABLE_URL) return false;
     const bool web = bytes_begins_any_case(value.value, "http://") || bytes_begins_any_case(value.value, "https://");
     if (value.kind == OBSERVABLE_TEXT && web && is_odd_link(value.value)) {
         *out = search_key_of((struct observable){OBSERVABLE_URL, value.value}, room);
         return observable_valid(*out);
     }
-    if (value.kind != OBSERVABLE_URL || web || !url_comparable(&form, value.value) || !form.server) return false;
+    if (value.kind != OBSERVABLE_URL || web) return false;
+    struct url_comparable form;
+    if (!url_comparable(&form, value.value) || !form.server) return false;
     memcpy(room, form.site.value.data, form.site.value.size);
     *out = (struct observable){form.site.kind, bytes_of(room, form.site.value.size)};
     /* In s3://bucket/key and the like, no machine is named. */

@@ -90,8 +90,8 @@ void modules_stored(struct engine *engine, uint64_t ticket) {
 }
 
 void modules_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object) {
-    EACH_MODULE (module, engine->modules)
-        if (module->arrived) module->arrived(engine, batch, object);
+    for (auto hearer = engine->modules ? engine->modules->hearers : NULL; hearer && *hearer; hearer++)
+        (*hearer)(engine, batch, object);
 }
 
 void modules_found(struct engine *engine, struct store_batch *batch, const struct arrived *object) {

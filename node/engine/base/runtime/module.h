@@ -135,6 +135,8 @@ struct modules {
     /* The judge of what leaves (publish/outgoing.h). */
     enum err (*statement_goes)(struct engine *engine, const struct statement *statement);
     bool (*reason_goes)(struct engine *engine, struct bytes reason, enum tlp tlp, struct bytes readers);
+    /* The `arrived` of those modules that have one, up to a null: each object would otherwise go through the whole table. */
+    const typeof(((struct module *)NULL)->arrived) *hearers;
 };
 
 /* Loops over all modules, in their order. `modules` may be null. */

@@ -216,6 +216,11 @@ bool walk_unwrap(struct object_view *view) {
     return true;
 }
 
+const struct item *walk_inside(const struct item *item, struct item *room) {
+    struct share_facts facts;
+    return !bytes_equal_text(item->type, SHARE_TYPE) ? item : share_read(&facts, room, item->text) == OK ? room : NULL;
+}
+
 static bool item_view(struct walk *walk, uint64_t cursor, struct object_view *out) {
     const struct page_head *head = &walk->own.head;
     const struct bytes encoded = ((const struct bytes *)(const void *)walk->own.items.data)[cursor - head->cursor];

@@ -80,5 +80,7 @@ void walk_leave(struct walk *walk);
 
 /* Turns a view of WALK_STORED into one of WALK_UNVERIFIED. False: it is a share that is not well formed. */
 bool walk_unwrap(struct object_view *view) MUST_USE;
+/* The item itself, or for a share the object inside, which is decoded into `room`. Null: the share is not well formed. */
+const struct item *walk_inside(const struct item *item, struct item *room);
 
 #endif

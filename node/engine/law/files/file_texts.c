@@ -143,10 +143,11 @@ static void part_changed(struct engine *engine, struct store_batch *batch, struc
 }
 
 void file_texts_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object) {
-    struct object_view view = {.item = *object->item};
-    if (!walk_unwrap(&view)) return;
-    if (bytes_equal_text(view.item.type, "artifact")) part_changed(engine, batch, view.item.id, false);
-    if (has_content(&view.item)) (void)file_queue(engine, object->cursor);
+    struct item room;
+    const struct item *item = walk_inside(object->item, &room);
+    if (!item) return;
+    if (bytes_equal_text(item->type, "artifact")) part_changed(engine, batch, item->id, false);
+    if (has_content(item)) (void)file_queue(engine, object->cursor);
 }
 
 void file_texts_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object) {

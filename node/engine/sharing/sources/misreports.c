@@ -204,12 +204,11 @@ static void dispute_add(struct engine *engine, struct misreports *misreports, co
 }
 
 void misreports_hear(struct engine *engine, struct misreports *misreports, const struct object_view *view, uint32_t source,
-                     bool sighted) {
+                     bool sighted, bool harmless) {
     const struct item *item = &view->item;
     bool own = memcmp(view->author, engine->agency_id, AGENCY_ID_BYTES) == 0,
          passed_on = memcmp(view->author, view->head.agency_id, AGENCY_ID_BYTES) != 0;
-    const bool indicator = bytes_equal_text(item->type, "indicator") && !item->revoked,
-               benign = indicator && sources_harmless(item);
+    const bool indicator = bytes_equal_text(item->type, "indicator") && !item->revoked, benign = indicator && harmless;
     if (benign) benign_note(engine, misreports, item);
     if (own || passed_on || source == NOBODY || item->observable_count == 0 || view->head.arrived_ms < misreports->since_ms) return;
     struct source *known = &misreports->sources[source];

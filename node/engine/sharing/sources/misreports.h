@@ -29,7 +29,7 @@ void misreports_begin(struct engine *engine, struct misreports *misreports);
    or disputed. `sighted`: readers may have sent sightings or opinions about the object. Loads other pages, so earlier views into
    pages become invalid. */
 void misreports_hear(struct engine *engine, struct misreports *misreports, const struct object_view *view, uint32_t source,
-                     bool sighted);
+                     bool sighted, bool harmless);
 /* Decides which disputed reports are false. Call after the scan's last object, on any thread. `sampled`: the estimate of the
    sources' reliability was computed from only one in that many values. */
 void misreports_judge(struct misreports *misreports, const struct reliability *estimate, unsigned sampled);

@@ -235,15 +235,16 @@ static void object_hear(struct engine *engine, struct sources *sources, const st
     const struct item *item = &view->item;
     uint64_t mark = dialogue_mark(item->id) % SIGHTED_BITS;
     bool sighted = sources->sighted[mark / 8] >> mark % 8 & 1, report = bytes_equal_text(item->type, "indicator");
+    const bool harmless = report && sources_harmless(item);
     if (report || item->observable_count > 0)
-        misreports_hear(engine, sources->misreports, view, agency_number(sources, view->author), sighted);
+        misreports_hear(engine, sources->misreports, view, agency_number(sources, view->author), sighted, harmless);
     if (!report && !bytes_equal_text(item->type, "opinion") && !bytes_equal_text(item->type, "sighting")) return;
     const unsigned level = sources_level_of(engine, view);
     if (!report) {
         reactions_hear(engine, &sources->next.reactions, view, level);
         return;
     }
-    const bool harmless = sources_harmless(item), twin = originals_second(engine, view);
+    const bool twin = originals_second(engine, view);
     if (item->revoked) {
         uint32_t number = agency_number(sources, view->author);
         if (number != UINT32_MAX) sources->taken_back[number][sources->level]++;
