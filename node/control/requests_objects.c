@@ -18,7 +18,7 @@ SCHEMA(told_listed, UINT(stamp), UINT(until_ms));
 SCHEMA(ask_get, STR(id, 0, ITEM_ID_BYTES_MAX), STR_OR_NIL(author));
 SCHEMA_SHORT(ask_feed, 6, NULL, UINT(after), BOOL(follow), STR_OR_NIL(type, 0, ITEM_TYPE_BYTES_MAX), UINT(tlp_max, 0, TLP_RED),
              STR_OR_NIL(author), UINT(limit), UINT(exit, POLICY_LOCAL, POLICY_CONSOLE), STR(filter, 0, FILTER_BYTES_MAX),
-             STR(subscription), UINT(rules, 0, 3));
+             STR(subscription), UINT(rules, 0, 3), STR(event, 0, 36));
 SCHEMA_SHORT(ask_page, 9, NULL, UINT(after), UINT(after_us), UINT(labels), UINT(versions), UINT(limit),
              UINT(exit, POLICY_LOCAL + 1, POLICY_METRICS), STR(who, 0, TOKENS_NAME_BYTES_MAX), STRS(types, 0, ITEM_TYPE_BYTES_MAX),
              STRS(ids, 0, ITEM_ID_BYTES_MAX), BOOL(scope.only), OWN(scope, scope));

@@ -152,7 +152,8 @@ struct ask_feed {
     enum policy_exit exit;
     struct bytes filter;
     struct bytes subscription;
-    unsigned rules; /* an enum rule_language: only its rules, as far as they may enter a sensor's file; 0: any object */
+    unsigned rules;     /* an enum rule_language: only its rules, as far as they may enter a sensor's file; 0: any object */
+    struct bytes event; /* a UUID: only the parts of that MISP event, and then the files that they name; empty: any object */
 };
 SCHEMA_FOR(ask_feed);
 

@@ -19,7 +19,7 @@
 #include "node/export/export_misp.h"
 #include "node/export/export_maker.h"
 #include "node/base/texts.h"
-#include "node/formats/stix/properties.h"
+#include "node/formats/text/uuid.h"
 #include "node/formats/values/own_list.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
@@ -208,7 +208,8 @@ static enum outcome options_read(struct work *work, struct export_options *optio
                              .author = asked_text(archive && !from ? LIST_AUTHOR_PREFIX : from),
                              .exit = archive ? POLICY_LOCAL : export_exit(work->format),
                              .filter = filter,
-                             .subscription = bytes_of_text(subscription ? subscription : "")};
+                             .subscription = bytes_of_text(subscription ? subscription : ""),
+                             .event = bytes_of_text(command_has(invocation, "event") ? command_value(invocation, "event") : "")};
     return OUTCOME_SUCCESS;
 }
 
@@ -281,16 +282,7 @@ static enum outcome end_take(struct work *work, const struct client *client, str
     return OUTCOME_SUCCESS;
 }
 
-/* A file names no event. It is only written if its attribute is. */
-static bool of_other_event(const struct work *work, const struct answer *answer) {
-    uint8_t room[UUID_CHARS];
-    const char *uuid = command_value(work->invocation, "event");
-    const struct bytes event = uuid ? property_event(answer->item.text, room) : bytes_of(NULL, 0);
-    return event.size > 0 && !bytes_begins_any_case(event, uuid);
-}
-
 static bool wanted(const struct work *work, const struct answer *answer) {
-    if (of_other_event(work, answer)) return false;
     for (size_t i = 0; i < work->definition_count; i++)
         if (bytes_equal(work->definitions[i], answer->item.id)) return true;
     return work->definition_count == 0;

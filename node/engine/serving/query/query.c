@@ -126,6 +126,7 @@ void query_feed_end(struct engine *engine, struct client *client) {
     if (!query_client_of(client)->feed.active) return;
     query_client_of(client)->feed.active = false;
     selection_free(&query_client_of(client)->feed.selection);
+    event_feed_free(&query_client_of(client)->feed.event);
     feed_look(engine, client, LEDGER_ENDED);
 }
 
@@ -149,6 +150,11 @@ enum err query_feed(struct engine *engine, struct client *client, const struct f
                                       .exit = feed->exit, .tags = feed->exit == POLICY_LOCAL || feed->exit == POLICY_STIX};
     if (err == OK) err = selection_read(&feed->selection, engine, client, &selector);
     if (err != OK) return err;
+    if (ask->event.size > 0 && (err = event_feed_begin(&feed->event, engine, ask->event)) != OK) {
+        selection_free(&feed->selection);
+        return err;
+    }
+    feed->follow &= !feed->event.active;
     feed->active = true;
     if (feed->exit == POLICY_BLOCKING) neverblock_fresh(engine);
     /* The ledger records the feed when it begins, since it may run for a long time, and again with its count when it ends. */
@@ -170,7 +176,7 @@ static bool feed_takes(struct feed_state *feed, const struct sight *sight, const
 /* Must this feed wait before it starts? Checking the index for newer versions of every object takes longer than reading all
    objects. A long feed therefore waits for the background scan that finds out which ids occur only once. */
 static bool feed_waits(struct engine *engine, const struct feed_state *feed) {
-    if (store_cursor_next(engine->store) < feed->after + FEED_LONG_ITEMS) return false;
+    if (feed->event.active || store_cursor_next(engine->store) < feed->after + FEED_LONG_ITEMS) return false;
     versions_begin(engine);
     return versions_busy(engine);
 }
@@ -189,14 +195,17 @@ static bool feed_turn(struct verdict_reader *reader, struct client *client) {
                         .now_ms = sight.facts.context.now_ms,
                         .valueless = feed->rules != RULE_NONE ? "indicator" : NULL};
     plan_walk(&plan, &walk);
+    if (feed->event.active) walk.among = &feed->event.cursors;
     while (room && walk_next(&walk, &view)) {
-        if (!feed_takes(feed, &sight, &view)) continue;
+        if ((feed->event.active && !event_feed_has(&feed->event, &view.item)) || !feed_takes(feed, &sight, &view)) continue;
+        if (feed->event.active) event_feed_sent(&feed->event, engine, &view.item);
         verdict_attach(reader, feed->exit, &view, &feed->stopped);
         query_object_answer(engine, client, feed->tag, &view);
         room = ++feed->count != feed->limit && client_has_room(client);
     }
     walk_leave(&walk);
     plan_free(&plan);
+    if (walk.done && feed->event.active && event_feed_next(&feed->event)) walk = (struct walk){0};
     feed->after = walk.after;
     feed->going = !walk.done;
     /* A feed that follows new objects stays open, unless it has to say that it missed some. */

@@ -10,6 +10,7 @@
 #include "node/control/scope.h"
 #include "node/engine/holdings/blocking/neverblock.h"
 #include "node/engine/holdings/objects/walk.h"
+#include "node/engine/serving/query/event_feed.h"
 #include "node/engine/serving/query/selection.h"
 #include "node/engine/base/runtime/state.h"
 #include "node/engine/holdings/blocking/verdicts.h"
@@ -34,6 +35,7 @@ struct feed_state {
        feed's verdicts are current; set by verdict_reader_turn */
     uint64_t claims_goal;
     bool going; /* the feed has more to send; otherwise it waits for new objects, or for the scan of ids */
+    struct event_feed event;
 };
 
 /* The state of an unfinished reply to an ASK_PAGE. */
