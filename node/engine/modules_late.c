@@ -1,6 +1,7 @@
 /* The level "late" (modules.c): the review of new pages, and what all other modules use. */
 #include "node/engine/modules.h"
 
+#include "node/engine/serving/publications/counts.h"
 #include "node/engine/sharing/passing/kept_share.h"
 #include "node/engine/holdings/blocking/weak_labels.h"
 #include "node/engine/sharing/publish/kept_follow.h"
@@ -37,6 +38,13 @@ const struct module modules_late[] = {
      .free = versions_free,
      .busy = versions_busy,
      .arrived = versions_arrived},
+    {.name = "counts of publications", /* after the versions, which tell it whether an id is new */
+     STATE(counts),
+     .load = counts_load,
+     .work = counts_work,
+     .arrived = counts_arrived,
+     .withdrawn = counts_withdrawn,
+     .hidden = counts_withdrawn},
     {.name = "weak labels", STATE(weak_labels)},
     {.name = "kept changes", /* after the versions, which tell it whether an id is new */
      STATE(kept_follow),

@@ -19,6 +19,7 @@
 #include "node/engine/serving/publications/whole_recall.h"
 #include "node/engine/sharing/publish/held_posts.h"
 #include "node/engine/sharing/publish/publishing.h"
+#include "node/engine/sharing/publish/recall_job.h"
 #include "node/engine/sharing/publish/rechecks.h"
 #include "node/engine/serving/query/arrival.h"
 #include "node/engine/serving/query/blocklist_ask.h"
@@ -54,6 +55,7 @@ const struct module modules_service[] = {
      .busy = publication_asking_busy,
      CLIENT(publication_asking),
      .left = publication_asking_end},
+    {.name = "large recalls", STATE(recall_jobs), .load = recall_jobs_load, .work = recall_jobs_work},
     {.name = "editions",
      STATE(editions_open),
      .free = editions_free,

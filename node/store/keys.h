@@ -231,6 +231,8 @@ ROW_KIND(ROW_LEFT, "left/", PER_NODE, PER_NUMBER) /* per node id and block numbe
 ROW_KIND(ROW_ENDING_SEARCH, "ending-search") /* a flag that the store is to be searched for ended versions */
 ROW_KIND(ROW_WHOLE_KEPT, "secret/whole-kept/", PER_NUMBER) /* per publication: recalled parts stay for it */
 ROW_KIND(ROW_WHOLE_RECALL, "secret/whole-recall/", PER_NUMBER) /* per publication: how far its recall has come */
+ROW_KIND(ROW_RECALL_JOB, "secret/recall-job/", PER_NUMBER) /* per serial number: objects of a large recall that have no end yet */
+ROW_KIND(ROW_COUNTS, "secret/counts/", PER_NUMBER) /* per 4,096 cursors: how many parts of own publications they have */
 ROW_KIND(ROW_ENDING, "secret/ending/", PER_NUMBER) /* per serial number: an end that is to be carried out */
 /* per serial number: an ended item that another node of this agency has yet to recall */
 ROW_KIND(ROW_AWAITED_RECALL, "secret/awaited/", PER_NUMBER)

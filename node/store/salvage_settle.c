@@ -95,6 +95,7 @@ static bool meta_sound(struct settling *settling, struct bytes key, struct bytes
         salvage->entries_before = get_be64(value.data + 40);
     }
     if (bytes_equal_text(key, META_INDEX_MARK) || bytes_begins(key, META_BUCKET_PAGES)) return false;
+    if (bytes_begins(key, ROW_COUNTS->prefix)) return false; /* they may count what is lost */
     if (settling->work->salvage->hurt[ROCKS_META] && is_findings_index(key)) return false;
     if (!bytes_begins(key, META_SEALED) || bytes_begins(key, META_LEDGER_DETAILS)) return true;
     buf_clear(&settling->plain);

@@ -10,6 +10,7 @@ enum fact_kind {
        other keeps it as an end of its own. */
     MEMORY_END_OF_ONE = 3,
     FACT_OVERRULED = 4,        /* a keyed hash of the form: a struct overruling */
+    FACT_PACK = 5,             /* a hash of the value: many facts of one kind (fact_pack.h) */
     FACT_EPOCH = 10,           /* node, epoch: its audience */
     FACT_AUDIENCE = 11,        /* hash, part: some readers */
     FACT_HEIR = 12,            /* a reader's restored node, the own node that heard of it: the lost node */

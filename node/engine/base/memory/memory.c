@@ -2,21 +2,30 @@
 
 #include "crypto/units.h"
 #include "gossip/codec/schema_table.h"
+#include "node/engine/base/memory/fact_pack.h"
+#include "node/engine/base/memory/siblings.h"
+#include "node/engine/base/ownlog/node_levels.h"
 #include "node/engine/base/runtime/runtime.h"
 #include "node/store/keys.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #define FRESH_BYTES_MAX (1u << 20) /* of one round; the siblings fetch the rest, without hints */
 #define SWEEP_MS        HOUR_MS
 #define SWEEP_FACTS     2048 /* in one round */
+#define PACKED_MIN      16   /* objects */
+#define PACK_KEY_BYTES  16
 
 SCHEMA_SHORT(memory_fact, 3, NULL, UINT(kind), BIN(key, 0, MEMORY_KEY_BYTES_MAX), BIN(value, 0, MEMORY_VALUE_BYTES_MAX),
              UINT(until_ms), BIN(hint, 0, MEMORY_HINT_BYTES_MAX));
 
 /* A fact is stored under META_FACT and its name: kind and key. The value is its end (8 bytes) and its own value. An empty row
-   under META_FACT_PLACE and its place lists it in its bucket. */
+   under META_FACT_PLACE and its place lists it in its bucket. In the place of an end of 0, these may stand: */
+#define AS_MEMBER   UINT64_MAX       /* it came in a pack, and is in no bucket and no sum */
+#define AS_UNPACKED (UINT64_MAX - 1) /* it is a pack, and its members are stored */
+
 struct place {
     uint8_t bytes[MEMORY_PLACE_BYTES_MAX];
     size_t size;
@@ -62,7 +71,7 @@ static bool fact_read(struct memory_fact *fact, const struct place *place, struc
     *fact = (struct memory_fact){.kind = place->bytes[2],
                                  .key = bytes_of(place->bytes + 3, place->size - 3),
                                  .value = bytes_of(stored.data + 8, stored.size - 8),
-                                 .until_ms = get_be64(stored.data)};
+                                 .until_ms = get_be64(stored.data) < AS_UNPACKED ? get_be64(stored.data) : 0};
     return true;
 }
 
@@ -74,7 +83,7 @@ static enum err fact_get(const struct engine *engine, const struct place *place,
     return err == OK && !fact_read(fact, place, bytes_of_buf(stored)) ? ERR_CORRUPT : err;
 }
 
-/* Adds a fact to the counts and sums, or takes it out. */
+/* Adds a fact to the sums, or takes it out. */
 static void fact_count(struct memory *memory, const struct place *place, const struct memory_fact *fact, bool in) {
     struct memory_shelf *shelf = &memory->shelves[place->bytes[0]];
     const uint64_t step = in ? 1 : UINT64_MAX;
@@ -86,7 +95,6 @@ static void fact_count(struct memory *memory, const struct place *place, const s
     shelf->sum ^= get_be64(hash);
     shelf->buckets[place->bytes[1]] ^= get_be64(hash);
     memory->count += step;
-    memory->counts[fact->kind] += step;
     shelf->count += step;
     if (in && fact->until_ms != 0 && fact->until_ms < memory->until_ms) memory->until_ms = fact->until_ms;
 }
@@ -96,48 +104,124 @@ static bool fact_wins(const struct memory_fact *fact, const struct memory_fact *
     return order != 0 ? order > 0 : held->until_ms != 0 && (fact->until_ms == 0 || fact->until_ms > held->until_ms);
 }
 
-static enum err fact_write(struct memory *memory, struct store_batch *batch, const struct place *place,
-                           const struct memory_fact *fact, bool listed) {
-    const struct store_key key = key_of(META_FACT, place_name(place));
-    const struct store_key list_key = key_of(META_FACT_PLACE, bytes_of(place->bytes, place->size));
+static enum err name_write(struct memory *memory, struct store_batch *batch, const struct place *place, uint64_t until_ms,
+                           struct bytes value) {
     SCOPED struct buf stored = {0};
-    buf_put_u64(&stored, fact->until_ms);
-    buf_put(&stored, fact->value);
-    const struct bytes value = bytes_of_buf(&stored), nothing = bytes_of_text("");
-    const bool written = !stored.failed && (listed || unwritten_set(&memory->unwritten, batch, list_key.text, &nothing)) &&
-                         unwritten_set(&memory->unwritten, batch, key.text, &value);
-    return written ? OK : ERR_MEMORY;
+    buf_put_u64(&stored, until_ms);
+    buf_put(&stored, value);
+    const struct bytes row = bytes_of_buf(&stored);
+    return !stored.failed && unwritten_set(&memory->unwritten, batch, key_of(META_FACT, place_name(place)).text, &row) ? OK
+                                                                                                                       : ERR_MEMORY;
 }
 
-static enum err fact_merge(struct engine *engine, struct store_batch *batch, const struct memory_fact *fact, const uint8_t *from,
-                           bool *changed) {
+static enum err place_write(struct memory *memory, struct store_batch *batch, const struct place *place) {
+    const struct bytes nothing = bytes_of_text("");
+    const struct store_key key = key_of(META_FACT_PLACE, bytes_of(place->bytes, place->size));
+    return unwritten_set(&memory->unwritten, batch, key.text, &nothing) ? OK : ERR_MEMORY;
+}
+
+/* Who has made a fact, and with which batch it becomes durable. */
+struct merging {
+    struct engine *engine;
+    struct store_batch *batch;
+    const uint8_t *from; /* null: it was stored before the start, and no module is told */
+};
+
+/* A member is written only once, in the next round. If a crash comes first, the start makes it again from its pack. */
+static enum err fact_merge(const struct merging *merging, const struct memory_fact *fact, bool member, bool *changed) {
+    struct engine *engine = merging->engine;
     struct memory *memory = memory_of(engine);
     struct memory_fact held;
     SCOPED struct buf stored = {0};
     *changed = false;
     if (fact->key.size > MEMORY_KEY_BYTES_MAX || fact->value.size > MEMORY_VALUE_BYTES_MAX ||
-        fact->hint.size > MEMORY_HINT_BYTES_MAX)
+        fact->hint.size > MEMORY_HINT_BYTES_MAX || fact->until_ms >= AS_UNPACKED)
         return ERR_RANGE;
     const struct place place = place_of(fact->kind, fact->key);
     enum err err = fact_get(engine, &place, &stored, &held);
-    const bool replaces = err == OK;
-    if (replaces ? fact_wins(fact, &held) : err == ERR_NOT_FOUND) {
-        err = memory->came_from ? memory->came_from(engine, batch, fact, from) : OK;
-        if (err == OK) err = fact_write(memory, batch, &place, fact, replaces);
-        *changed = err == OK;
-    }
-    if (*changed && replaces) fact_count(memory, &place, &held, false);
-    if (*changed) fact_count(memory, &place, fact, true);
-    memory->changes += *changed;
+    const bool replaces = err == OK, listed = replaces && get_be64(stored.data) != AS_MEMBER;
+    if (!replaces && err != ERR_NOT_FOUND) return err;
+    if (replaces && (listed == member ? member : !fact_wins(fact, &held))) return OK;
+    err = memory->came_from && merging->from ? memory->came_from(engine, merging->batch, fact, merging->from) : OK;
+    if (err == OK && !member && !listed) err = place_write(memory, merging->batch, &place);
+    if (err == OK)
+        err = name_write(memory, member ? NULL : merging->batch, &place, member ? AS_MEMBER : fact->until_ms, fact->value);
+    if (err != OK) return err;
+    if (listed) fact_count(memory, &place, &held, false);
+    if (!member) fact_count(memory, &place, fact, true);
+    memory->counts[fact->kind] += !replaces;
+    memory->cost += MEMORY_FACT_COST + fact->key.size + fact->value.size;
+    memory->changes++;
+    *changed = true;
+    return OK;
+}
+
+static enum err fact_make(struct engine *engine, struct store_batch *batch, const struct memory_fact *fact) {
+    struct buf *fresh = &memory_of(engine)->fresh;
+    bool changed;
+    const enum err err = fact_merge(&(struct merging){engine, batch, engine->node_id}, fact, false, &changed);
+    if (changed && fresh->size < FRESH_BYTES_MAX) (void)memory_fact_write(fresh, fact);
     return err;
 }
 
-enum err memory_put(struct engine *engine, struct store_batch *batch, const struct memory_fact *fact) {
-    struct buf *fresh = &memory_of(engine)->fresh;
-    bool changed;
-    const enum err err = fact_merge(engine, batch, fact, engine->node_id, &changed);
-    if (changed && fresh->size < FRESH_BYTES_MAX) (void)memory_fact_write(fresh, fact);
+/* --- packs --- */
+
+static bool is_pack(const struct memory_fact *fact) { return fact->kind == FACT_PACK && fact->until_ms == 0; }
+
+/* Reaches the disk in one batch with the members. */
+static enum err unpacked_note(struct memory *memory, const struct memory_fact *pack) {
+    const struct place place = place_of(pack->kind, pack->key);
+    return name_write(memory, NULL, &place, AS_UNPACKED, pack->value);
+}
+
+static enum err pack_put(struct engine *engine) {
+    struct memory *memory = memory_of(engine);
+    uint8_t hash[HASH_BYTES];
+    const struct memory_fact pack = {FACT_PACK, bytes_of(hash, PACK_KEY_BYTES), bytes_of_buf(&memory->pack->value), 0,
+                                     bytes_of_buf(&memory->pack->hint)};
+    if (pack.value.size == 0) return OK;
+    hash_of(hash, "comity-fact-pack", pack.value, bytes_of(NULL, 0));
+    enum err err = fact_make(engine, memory->pack_batch, &pack);
+    if (err == OK) err = unpacked_note(memory, &pack);
+    fact_pack_free(memory->pack);
     return err;
+}
+
+void memory_pack_begin(struct engine *engine, struct store_batch *batch, size_t count) {
+    memory_pack_end(engine);
+    if (count < PACKED_MIN || !batch) return;
+    /* Release 0.7.0 would keep a pack, and act on none of its members. */
+    for (size_t i = 0; i < AGENCY_NODES_MAX; i++)
+        if (sibling_at(engine, i) && !node_has_level(engine, sibling_at(engine, i))) return;
+    memory_of(engine)->pack = calloc(1, sizeof(struct fact_pack));
+    memory_of(engine)->pack_batch = batch;
+}
+
+void memory_pack_end(struct engine *engine) {
+    struct memory *memory = memory_of(engine);
+    const enum err err = memory->pack ? pack_put(engine) : OK;
+    if (err != OK) engine_fail(engine, "a recall cannot be stored: %s", err_text(err));
+    free(memory->pack);
+    memory->pack = NULL;
+}
+
+/* ERR_FULL: it fits into no pack, and has to be put alone. */
+static enum err member_make(struct engine *engine, struct store_batch *batch, const struct memory_fact *fact) {
+    struct fact_pack *pack = memory_of(engine)->pack;
+    bool changed;
+    enum err err = fact_merge(&(struct merging){engine, batch, engine->node_id}, fact, true, &changed);
+    if (!changed) return err;
+    err = fact_pack_add(pack, fact);
+    return err == ERR_FULL && (err = pack_put(engine)) == OK ? fact_pack_add(pack, fact) : err;
+}
+
+/* --- putting and learning --- */
+
+enum err memory_put(struct engine *engine, struct store_batch *batch, const struct memory_fact *fact) {
+    const struct memory *memory = memory_of(engine);
+    const bool packs = memory->pack && batch == memory->pack_batch && fact_pack_takes(fact);
+    const enum err err = packs ? member_make(engine, batch, fact) : ERR_FULL;
+    return err == ERR_FULL ? fact_make(engine, batch, fact) : err;
 }
 
 enum err memory_put_record(struct engine *engine, struct store_batch *batch, uint8_t kind, struct bytes key,
@@ -148,13 +232,31 @@ enum err memory_put_record(struct engine *engine, struct store_batch *batch, uin
     return err;
 }
 
+static enum err fact_learn(const struct merging *merging, const struct memory_fact *fact, bool member, bool *changed) {
+    const enum err err = fact_merge(merging, fact, member, changed);
+    for (const struct memory_kind *row = memory_of(merging->engine)->kinds; *changed && merging->from && row->learned; row++)
+        if (row->kind == fact->kind) row->learned(merging->engine, merging->batch, fact);
+    return err;
+}
+
+static enum err member_learn(void *merging, const struct memory_fact *member) {
+    return fact_learn(merging, member, true, &(bool){0});
+}
+
+static enum err pack_learn(struct merging *merging, const struct memory_fact *pack) {
+    const enum err err = fact_pack_each(pack, member_learn, merging);
+    return err == OK ? unpacked_note(memory_of(merging->engine), pack) : err;
+}
+
 enum err memory_learn(struct engine *engine, struct store_batch *batch, const struct memory_fact *fact,
                       const uint8_t from[static NODE_ID_BYTES], bool *changed) {
     *changed = false;
     if (fact->until_ms != 0 && fact->until_ms < clock_earliest_ms(engine) / DAY_MS * DAY_MS) return OK;
-    const enum err err = fact_merge(engine, batch, fact, from, changed);
-    for (const struct memory_kind *row = memory_of(engine)->kinds; *changed && row->learned; row++)
-        if (row->kind == fact->kind) row->learned(engine, batch, fact);
+    struct merging merging = {engine, batch, from};
+    enum err err = fact_learn(&merging, fact, false, changed);
+    if (!*changed || !is_pack(fact)) return err;
+    /* The sums have the pack now, so no sibling would send it again. The next start unpacks it. */
+    if ((err = pack_learn(&merging, fact)) != OK) engine_fail(engine, "a sibling's recall cannot be stored: %s", err_text(err));
     return err;
 }
 
@@ -256,6 +358,7 @@ static bool sweep_visit(void *context, const struct memory_fact *fact) {
     if (fact->until_ms == 0) return true;
     if (fact->until_ms < sweep->before_ms && unwritten_set(&memory->unwritten, NULL, key.text, NULL)) {
         fact_count(memory, &place, fact, false);
+        memory->counts[fact->kind]--;
         memory->ended++;
         return unwritten_set(&memory->unwritten, NULL, list_key.text, NULL);
     }
@@ -279,15 +382,38 @@ static void sweep_turn(struct engine *engine) {
 
 /* --- the module --- */
 
-static bool load_visit(void *context, const struct memory_fact *fact) {
-    const struct place place = place_of(fact->kind, fact->key);
-    fact_count(context, &place, fact, true);
-    return true;
+struct loading {
+    struct memory *memory;
+    struct buf packs; /* those whose members are not stored */
+    enum err err;
+};
+
+static bool load_visit(void *context, const char *key, struct bytes stored) {
+    struct loading *loading = context;
+    struct memory_fact fact;
+    struct place place;
+    if (!place_read(&place, 2, key + strlen(META_FACT)) || !fact_read(&fact, &place, stored)) loading->err = ERR_CORRUPT;
+    if (loading->err != OK) return false;
+    loading->memory->counts[fact.kind]++;
+    if (get_be64(stored.data) == AS_MEMBER) return true;
+    const struct place whole = place_of(fact.kind, fact.key);
+    fact_count(loading->memory, &whole, &fact, true);
+    if (is_pack(&fact) && get_be64(stored.data) != AS_UNPACKED) loading->err = memory_fact_write(&loading->packs, &fact);
+    return loading->err == OK;
 }
 
 enum err memory_load(struct engine *engine) {
-    memory_of(engine)->until_ms = UINT64_MAX;
-    return names_walk(engine, META_FACT, META_FACT, load_visit, memory_of(engine));
+    struct loading loading = {.memory = memory_of(engine)};
+    struct memory_fact pack;
+    loading.memory->until_ms = UINT64_MAX;
+    enum err err = unwritten_from(&loading.memory->unwritten, engine->store, META_FACT, META_FACT, load_visit, &loading);
+    if (err == OK) err = loading.err;
+    struct pack_reader packs = pack_reader_of(bytes_of_buf(&loading.packs));
+    loading.memory->unpacked_late = loading.packs.size > 0;
+    while (err == OK && packs.cursor.left > 0 && schema_next(&pack, memory_fact_schema(), &packs))
+        err = pack_learn(&(struct merging){.engine = engine}, &pack);
+    buf_free(&loading.packs);
+    return err;
 }
 
 void memory_free(struct engine *engine) {

@@ -6,6 +6,9 @@
    Of two values for one kind and key the bytewise greater wins, so neither order nor repetition matters. Nothing is taken back: a
    fact is replaced by a greater value, or ends at its date. Kinds that this release does not know are kept and passed on.
 
+   A large recall makes thousands of facts, which go into *packs* (fact_pack.h). Only the pack is summed and sent. Each node also
+   stores its members under their own names, so that they are read like any fact. A fact that came alone wins over a member.
+
    Values are sealed on disk. Keys are not, so a key holds no indicator, name or object id. Only sums of the facts are in memory.
    memory_sync.h brings the facts to the siblings, and says what is known of them. */
 #ifndef NODE_MEMORY_H
@@ -20,6 +23,7 @@
 #define MEMORY_KEY_BYTES_MAX   24
 #define MEMORY_VALUE_BYTES_MAX 2048
 #define MEMORY_HINT_BYTES_MAX  2048
+#define MEMORY_FACT_COST       128 /* against a sibling's limit, a fact counts with its key, its value and this */
 
 /* Kinds 1 to 9: the ends of objects. 10 to 19: disclosures and receipts. 20 to 29: what readers are owed. */
 struct memory_fact {
@@ -47,6 +51,10 @@ enum err memory_put(struct engine *engine, struct store_batch *batch, const stru
 /* The same for a value that is a table of fields, without an end. */
 enum err memory_put_record(struct engine *engine, struct store_batch *batch, uint8_t kind, struct bytes key,
                            const struct schema *schema, const void *record);
+/* Between these two, the facts that are put with `batch` go into packs, if they are of a kind for that. `count`: about how many
+   objects they are for. Call memory_pack_end before the batch is committed. */
+void memory_pack_begin(struct engine *engine, struct store_batch *batch, size_t count);
+void memory_pack_end(struct engine *engine);
 /* Appends the value, unless `value` is null. ERR_NOT_FOUND; ERR_MEMORY, ERR_CORRUPT, ERR_IO. */
 enum err memory_get(const struct engine *engine, uint8_t kind, struct bytes key, struct buf *value);
 
@@ -84,6 +92,10 @@ struct memory {
     uint64_t until_ms;                        /* no fact ends earlier, apart from those that a sweep has yet to reach */
     uint64_t sweep_ms;                        /* monotonic time of the next look for facts that have ended */
     char swept[STORE_META_KEY_BYTES_MAX + 1]; /* where the sweep goes on; empty: none is under way */
+    struct fact_pack *pack;                   /* that is being filled; null: none is */
+    struct store_batch *pack_batch;
+    uint64_t cost;      /* of all facts and members that were added since the start; see MEMORY_FACT_COST */
+    bool unpacked_late; /* the start has found packs without their members, whose handlers may never have run */
 };
 MODULE_STATE(memory);
 

@@ -283,6 +283,7 @@ static bool facts_take(struct engine *engine, struct store_batch *batch, size_t 
     while (reader.cursor.left > 0) {
         struct memory_fact fact;
         bool changed;
+        const uint64_t cost = memory_of(engine)->cost;
         if (engine->room.full || is_over_limit(engine, sibling)) return false;
         const enum err err = schema_next(&fact, memory_fact_schema(), &reader)
                                  ? memory_learn(engine, batch, &fact, sibling_at(engine, index), &changed)
@@ -291,7 +292,7 @@ static bool facts_take(struct engine *engine, struct store_batch *batch, size_t 
             engine_notice(engine, "facts from another node of this agency were rejected: %s", err_text(err));
             return false;
         }
-        if (changed) sibling->day_bytes += MEMORY_FACT_COST + fact.key.size + fact.value.size;
+        sibling->day_bytes += memory_of(engine)->cost - cost;
     }
     return true;
 }

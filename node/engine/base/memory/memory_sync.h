@@ -10,10 +10,8 @@
 #define MEMORY_NEWS_TYPE  "comity-memory-news"
 #define MEMORY_FETCH_TYPE "comity-memory-fetch"
 #define MEMORY_FACTS_TYPE "comity-memory-facts"
-#define MEMORY_PART_BYTES (7 * 1024) /* of facts in one message */
-/* What one sibling may add in a day. A fact counts with its key, its value and MEMORY_FACT_COST. */
-#define MEMORY_DAY_BYTES (256ull << 20)
-#define MEMORY_FACT_COST 128
+#define MEMORY_PART_BYTES (7 * 1024)     /* of facts in one message */
+#define MEMORY_DAY_BYTES  (256ull << 20) /* what one sibling may add in a day */
 
 /* A mark names a state of this node's table. Marks rise with each new fact, and mean nothing after a restart. */
 uint64_t memory_mark(const struct engine *engine);

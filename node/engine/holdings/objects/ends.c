@@ -16,7 +16,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define SLOT_ENDS_KEPT 16   /* room for more is given back when the slot gets another object */
+#define SLOT_WAYS      4    /* an object may have any of so many neighbouring slots */
+#define SLOT_ENDS_KEPT 2    /* room for more is given back when the slot gets another object */
 #define SWEEP_ROWS     2048 /* in one round */
 #define MARK_BYTES     8
 #define NO_MEMORY      "out of memory for the ends of objects"
@@ -92,8 +93,10 @@ static bool list_includes(const struct end_list *list, const struct end *end) {
 }
 
 static enum err list_append(struct end_list *list, const struct end *end) {
-    struct end *grown = array_room(list->ends, list->count, &list->capacity, sizeof *grown);
+    const bool first = list->capacity == 0; /* most objects have one end */
+    struct end *grown = first ? malloc(sizeof *grown) : array_room(list->ends, list->count, &list->capacity, sizeof *grown);
     if (!grown) return ERR_MEMORY;
+    list->capacity += first;
     list->ends = grown;
     list->ends[list->count++] = *end;
     return OK;
@@ -151,8 +154,13 @@ static enum err list_read(struct engine *engine, struct end_list *list, const ui
 /* Gets the slot with the ends under this hash. If they have to be read, the fact `but` is left out; it may be null. */
 static enum err slot_get(struct engine *engine, struct end_slot **out, const uint8_t *hash, const struct memory_fact *but) {
     if (!table_open(engine)) return ERR_MEMORY;
-    struct end_slot *slot = *out = &end_table_of(engine)->slots[get_be64(hash) % END_SLOTS];
-    if (slot->whole && memcmp(slot->hash, hash, END_HASH_BYTES) == 0) return OK;
+    struct end_table *table = end_table_of(engine);
+    struct end_slot *ways = &table->slots[get_be64(hash) % (END_SLOTS / SLOT_WAYS) * SLOT_WAYS], *slot = NULL;
+    for (*out = ways; *out < ways + SLOT_WAYS; ++*out) {
+        if ((*out)->whole && memcmp((*out)->hash, hash, END_HASH_BYTES) == 0) return OK;
+        if (!(*out)->whole) slot = *out;
+    }
+    *out = slot = slot ? slot : &ways[table->misses++ % SLOT_WAYS];
     if (slot->list.capacity > SLOT_ENDS_KEPT) {
         free(slot->list.ends);
         slot->list = (struct end_list){0};
@@ -321,8 +329,14 @@ static bool row_keep(struct engine *engine, struct store_batch *batch, const uin
     return true;
 }
 
+static void own_tell(struct engine *engine, struct store_batch *batch, struct object_name name) {
+    if (end_table_of(engine)->own_ends && memcmp(name.author, engine->agency_id, AGENCY_ID_BYTES) == 0)
+        end_table_of(engine)->own_ends(engine, batch, name.id);
+}
+
 void ends_add(struct engine *engine, struct store_batch *batch, struct object_name name, const struct end *end) {
     uint8_t hash[END_HASH_BYTES];
+    own_tell(engine, batch, name);
     ends_hash(engine, ends_key(engine, batch), name, hash);
     row_keep(engine, batch, hash, end);
 }
@@ -336,6 +350,7 @@ static void share_until(struct engine *engine, struct store_batch *batch, struct
     const bool of_one = !author_is_ours(engine, name.author) && !erasing_takes_two(engine);
     uint8_t hash[END_HASH_BYTES];
     SCOPED struct buf value = {0};
+    own_tell(engine, batch, name);
     ends_hash(engine, ends_key(engine, batch), name, hash);
     if (of_one)
         row_keep(engine, batch, hash, end);

@@ -31,7 +31,7 @@ struct object_name {
 };
 
 #define END_FILTER_WORDS (1u << 21) /* 16 MB. It errs for one object in 3,000 at a million ends, and one in 17 at 20 million. */
-#define END_SLOTS        4096
+#define END_SLOTS        32768      /* a recall asks for the same few thousand objects in each of its passes */
 
 /* Ends of which none includes another. */
 struct end_list {
@@ -57,6 +57,9 @@ struct end_table {
     struct end_list found;
     uint64_t until_ms; /* no end of this node's own is over earlier, apart from those that a sweep has yet to reach; 0: none is */
     char swept[STORE_META_KEY_BYTES_MAX + 1]; /* where the sweep goes on; empty: none is under way */
+    /* Is told of each end that this node gives to an object of its agency; may be null. `batch` may be null too. */
+    void (*own_ends)(struct engine *engine, struct store_batch *batch, struct bytes id);
+    unsigned misses; /* chooses the slot that is given to another object */
 };
 MODULE_STATE(end_table);
 

@@ -76,12 +76,16 @@ static struct registered *row_take(struct registry *registry, uint64_t id) {
 }
 
 static bool part_index(struct registry *registry, struct registered *row, struct part part) {
-    bool counted = false;
+    bool counted = false, several = false;
+    uint64_t sharer = 0;
     for (const struct inclusion *other = NULL; (other = hashtable_next(&registry->inclusions, part.mark, other));) {
-        if (other->id != row->id) continue;
-        if (other->version == part.version) return true;
-        counted = true;
+        if (other->id == row->id && other->version == part.version) return true;
+        counted |= other->id == row->id;
+        several |= sharer != 0 && sharer != other->id;
+        sharer = other->id;
     }
+    if (!counted && sharer != 0) row->shared_sum += part.mark;
+    if (!counted && sharer != 0 && !several) registry->list[place_of(registry, sharer)].shared_sum += part.mark;
     struct inclusion *added = hashtable_add(&registry->inclusions, sizeof *added, part.mark);
     if (!added) return false;
     *added = (struct inclusion){added->mark, row->id, part.version, (uint32_t)(registry->times.size / 8 - 1)};

@@ -69,9 +69,10 @@ enum err register_comments(const struct engine *engine, uint64_t id, enum commen
 struct registered {
     uint64_t id, recalled_ms; /* recalled_ms 0: it stands */
     uint64_t parts;
-    uint64_t marks[2]; /* of the part that was indexed first, and last */
-    struct buf listed; /* the marks of all parts, each a uint64_t; empty if they are more than REGISTER_LISTED_MAX */
-    struct buf head;   /* encoded; empty: a sibling's fact is still on its way */
+    uint64_t shared_sum; /* of the marks that another publication has too, or had */
+    uint64_t marks[2];   /* of the part that was indexed first, and last */
+    struct buf listed;   /* the marks of all parts, each a uint64_t; empty if they are more than REGISTER_LISTED_MAX */
+    struct buf head;     /* encoded; empty: a sibling's fact is still on its way */
 };
 
 /* That one publication has an object in one version. */

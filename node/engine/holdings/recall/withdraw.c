@@ -1,3 +1,4 @@
+#include "node/engine/base/memory/memory.h"
 #include "node/engine/base/runtime/meter.h"
 #include "node/engine/holdings/recall/ends/left.h"
 #include "node/engine/base/runtime/runtime.h"
@@ -78,11 +79,13 @@ size_t withdraw_items(struct engine *engine, struct store_batch *batch, const st
     struct change change = {.engine = engine, .batch = batch, .marked = marked, .cause = cause};
     struct page page;
     holds_keep(engine, batch, place, marked, cause);
+    memory_pack_begin(engine, batch, recall_count(marked));
     for (uint64_t cursor = place->cursor; !engine->stopping && recall_page_next(engine, place, &cursor, &page);) {
         if (page.plain.size == 0 || !page_marked(marked, &page.head)) continue;
         if (change.removed == 0) left_remove(engine, batch, &page.head, place, marked, &change.hidden);
         page_change(&change, &page);
     }
+    memory_pack_end(engine);
     buf_free(&change.copy), buf_free(&change.plain);
     /* An item may once have waited in the outbox, sealed with the store's key. */
     if (change.removed > 0) store_batch_erase_between(batch, META_SEALED, META_SEALED_END);

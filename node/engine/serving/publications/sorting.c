@@ -8,6 +8,7 @@
 #include "node/engine/base/owed/owed.h"
 #include "node/engine/base/ownlog/recipients.h"
 #include "node/engine/base/policy/secrecy_of.h"
+#include "node/engine/serving/publications/counts.h"
 #include "node/engine/serving/publications/parts.h"
 #include "node/engine/serving/query/plan.h"
 #include "node/engine/holdings/recall/receipts/recalled.h"
@@ -88,12 +89,6 @@ static void row_join(struct row *row, const struct row *more) {
     for (size_t i = 0; i < ROW_TYPES_MAX; i++) type_add(row, more->types[i]);
 }
 
-/* A report names a publication best, then an actor or malware, then a value. */
-static unsigned title_rank(const struct item *item) {
-    const enum subject_class class = subject_class_of(item->type);
-    return class == SUBJECT_REPORT ? 3 : class != SUBJECT_NONE ? 2 : item->observable_count > 0;
-}
-
 static struct row row_of_object(struct sorting *sorting, const struct object_view *view) {
     const bool matches =
         !sorting->words || words_take(sorting->words, &view->item) ||
@@ -101,7 +96,7 @@ static struct row row_of_object(struct sorting *sorting, const struct object_vie
     return (struct row){.first = view->cursor,
                         .parts = 1,
                         .title = view->cursor,
-                        .title_rank = title_rank(&view->item),
+                        .title_rank = counts_title_rank(&view->item),
                         .tlp = view->item.tlp,
                         .matches = matches,
                         .types = {type_of(sorting, view->item.type)}};
@@ -361,37 +356,97 @@ static void marks_put(struct buf *out, const struct sorting *sorting) {
     if (out->failed) buf_free(out);
 }
 
-enum err sorting_turn(struct sorting *sorting, struct engine *engine, const struct principal *principal) {
-    struct walk walk = {.engine = engine,
+/* Adds the sorts that begin before the cursor, in their order among the odd objects. */
+static enum err sorts_take(struct sorting *sorting, const struct sight *sight, struct pack_reader *sorts, uint64_t before) {
+    struct counts_sort sort;
+    for (struct pack_reader next = *sorts; next.cursor.left > 0 && schema_next(&sort, counts_sort_schema(), &next); *sorts = next) {
+        if (sort.cursor >= before) break;
+        if (!counts_shown(sight, &sort)) continue;
+        struct row *row = sorting_row(sorting, sort.publication);
+        struct row_type type = type_of(sorting, sort.type);
+        if (!row) return ERR_MEMORY;
+        type.count *= (uint32_t)sort.count;
+        row_join(row, &(struct row){.first = sort.cursor,
+                                    .parts = sort.count,
+                                    .title = sort.cursor,
+                                    .title_rank = sort.title_rank,
+                                    .tlp = sort.tlp,
+                                    .matches = true,
+                                    .types = {type}});
+    }
+    return OK;
+}
+
+/* Takes the objects of the walk, and ends it. */
+static enum err objects_take(struct sorting *sorting, const struct sight *sight, struct walk *walk, struct pack_reader sorts) {
+    struct object_view view;
+    SCOPED struct buf ids = {0};
+    enum err err = OK;
+    while (err == OK && walk_next(walk, &view)) {
+        err = sorts_take(sorting, sight, &sorts, view.cursor);
+        if (err == OK && agency_is_own(sorting->engine, view.author) == sorting->own && !(sorting->own && view.via))
+            err = object_take(sorting, sight, &view, &ids);
+    }
+    const enum err read = walk_end(walk);
+    if (err == OK) err = sorts_take(sorting, sight, &sorts, UINT64_MAX);
+    return err != OK ? err : ids.failed ? ERR_MEMORY : read;
+}
+
+/* Takes the next tiles by their counts, until a turn's work is done or one has none. False: not even the first has. */
+static bool tiles_take(struct sorting *sorting, const struct sight *sight, enum err *err) {
+    SCOPED struct buf room = {0}, odd = {0};
+    struct counts_tile tile;
+    const uint64_t after = sorting->after;
+    bool made = false;
+    for (size_t work = 0; *err == OK && work < TURN_ITEMS && !made; work += 1 + tile.odd.count + tile.sorts.count / 4) {
+        const uint64_t first = sorting->after > 0 ? sorting->after + 1 : 0;
+        if (first % COUNTS_TILE != 0 || !counts_get(&tile, &room, &made, sight, first / COUNTS_TILE)) break;
+        buf_clear(&odd);
+        for (struct pack_reader each = pack_reader_of(tile.odd.values); each.cursor.left > 0 && !each.cursor.failed;)
+            buf_put_raw(&odd, &(uint64_t){pack_read_uint(&each)}, sizeof(uint64_t));
+        const struct found among = {(uint64_t *)(void *)odd.data, odd.size / sizeof(uint64_t)};
+        struct walk walk = {.engine = sight->engine, .depth = WALK_OBJECTS, .among = &among, .past_damage = true};
+        *err = odd.failed ? ERR_MEMORY : objects_take(sorting, sight, &walk, pack_reader_of(tile.sorts.values));
+        sorting->after = tile.end - 1;
+    }
+    return sorting->after != after;
+}
+
+/* `before`: 0, or where the turn ends at the latest. */
+static enum err pages_take(struct sorting *sorting, const struct sight *sight, uint64_t before) {
+    struct walk walk = {.engine = sight->engine,
                         .depth = WALK_OBJECTS,
                         .after = sorting->after,
+                        .before = before,
                         .past_damage = true,
                         .items_max = TURN_ITEMS,
                         .skip = pages_skip,
                         .context = sorting};
-    struct object_view view;
-    struct sight sight;
-    struct buf ids = {0}, marks = {0};
-    enum err err = sorting->own ? register_open(engine) : additions_load(&sorting->additions, engine);
-    sorting->engine = engine;
-    sight_of_person(&sight, engine, principal);
-    if (err == OK) marks_put(&marks, sorting);
+    SCOPED struct buf marks = {0};
+    marks_put(&marks, sorting);
     struct plan plan = {.side = sorting->own ? TEXT_INDEX_OWN : TEXT_INDEX_OTHERS,
                         .marks = (const uint64_t *)(const void *)marks.data,
                         .mark_count = marks.size / sizeof(uint64_t)};
     plan_walk(&plan, &walk);
-    while (err == OK && walk_next(&walk, &view))
-        if (agency_is_own(engine, view.author) == sorting->own && !(sorting->own && view.via))
-            err = object_take(sorting, &sight, &view, &ids);
-    const enum err read = walk_end(&walk);
+    const enum err err = objects_take(sorting, sight, &walk, pack_reader_of(bytes_of(NULL, 0)));
     plan_free(&plan);
-    buf_free(&marks);
-    sorting->after = walk.after;
-    sorting->done = walk.done;
+    sorting->done = walk.done && before == 0;
+    sorting->after = walk.done && before != 0 ? before - 1 : walk.after;
+    return err;
+}
+
+enum err sorting_turn(struct sorting *sorting, struct engine *engine, const struct principal *principal) {
+    struct sight sight;
+    enum err err = sorting->own ? register_open(engine) : additions_load(&sorting->additions, engine);
+    if (err != OK) return err;
+    sorting->engine = engine;
+    sight_of_person(&sight, engine, principal);
+    const bool counted = sorting->own && !sorting->single && !sorting->words;
+    const uint64_t tile_end = ((sorting->after + 1) / COUNTS_TILE + 1) * COUNTS_TILE;
+    if (!counted || !tiles_take(sorting, &sight, &err))
+        err = pages_take(sorting, &sight, counted && tile_end < sorting->until ? tile_end : 0);
     while (sorting->done && sorting->run_count > 0) run_close(sorting, 0);
-    if (err == OK && (ids.failed || sorting->members.failed || sorting->kept.failed)) err = ERR_MEMORY;
-    buf_free(&ids);
-    return err != OK ? err : read;
+    return err == OK && (sorting->members.failed || sorting->kept.failed) ? ERR_MEMORY : err;
 }
 
 void sorting_all(struct sorting *sorting, bool own, uint64_t from, uint64_t until) {

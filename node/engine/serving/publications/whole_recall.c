@@ -183,6 +183,7 @@ static enum err step_make(struct step *step, struct whole_job *job) {
     struct object_view view;
     size_t parts = 0;
     enum err err = OK;
+    memory_pack_begin(engine, step->batch, MAX(step->head.last_count, register_find(engine, job->id, NULL)->parts));
     while (err == OK && parts < TURN_PARTS && walk_next(&walk, &view)) {
         const bool own = !view.via && memcmp(view.author, engine->agency_id, AGENCY_ID_BYTES) == 0;
         if (!own || !parts_include(engine, job->id, &view.item)) continue;
@@ -193,6 +194,7 @@ static enum err step_make(struct step *step, struct whole_job *job) {
         if (err != OK) walk_back(&walk);
         parts++;
     }
+    memory_pack_end(engine);
     const enum err read = walk_end(&walk);
     for (size_t i = 0; i < step->record_count; i++)
         if (!step->records[i].failed) outbox_add(engine, step->batch, bytes_of_buf(&step->records[i]));

@@ -23,6 +23,7 @@
 
 #define FEW        5    /* so many objects may leave any list, if one stays */
 #define TURN_ITEMS 8192 /* are looked at in one round */
+#define TURN_ENDS  512  /* after so many, the round takes no further block */
 
 /* --- one edition of a list at a time --- */
 
@@ -254,7 +255,7 @@ static enum err end_go_on(struct engine *engine, struct client *client) {
     uint64_t looked = 0;
     size_t at = 0;
     bool more = true;
-    while (looked < TURN_ITEMS && (more = block_next(engine, edition, &at))) {
+    while (looked < TURN_ITEMS && ending_of(engine)->next < jobs + TURN_ENDS && (more = block_next(engine, edition, &at))) {
         const enum err err = block_compare(engine, edition, batch, &looked);
         if (err != OK) edition->err = err;
     }
@@ -264,6 +265,7 @@ static enum err end_go_on(struct engine *engine, struct client *client) {
     } else if (batch) {
         store_batch_free(batch);
     }
+    ending_of(engine)->more_made |= more && ending_of(engine)->next >= jobs + TURN_ENDS;
     engine_wake_at(engine, 0);
     if (!more) server_later(client, client->tag, end_wait);
     return OK;

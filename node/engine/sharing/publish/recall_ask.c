@@ -21,11 +21,10 @@
 #include "node/engine/base/runtime/list_rows.h"
 #include "node/engine/base/runtime/request_answers.h"
 #include "node/engine/base/runtime/runtime.h"
-#include "node/formats/json/document_map.h"
+#include "node/engine/sharing/publish/recall_job.h"
 #include "node/formats/values/observable.h"
 #include "node/formats/values/own_list.h"
 #include "node/formats/values/stixid.h"
-#include "node/engine/holdings/recall/ends/awaited.h"
 #include "node/engine/holdings/objects/originals.h"
 #include "node/formats/misp/misp_archive.h"
 
@@ -34,28 +33,20 @@
 #include <string.h>
 #include <sys/param.h>
 
-#define BLOCK_NOTE_BYTES (NODE_ID_BYTES + 8)
-
-/* What the request ends of one object. */
-struct target {
-    uint8_t author[AGENCY_ID_BYTES]; /* this agency, or a list that it keeps */
-    uint8_t id[ITEM_ID_BYTES_MAX];
-    size_t id_bytes;
-    uint64_t modified_ms, said;
-    bool alone;      /* one version goes, and others stay; otherwise all up to `modified_ms` go */
-    uint64_t cursor; /* of that version; 0: it waits in the outbox */
-};
+#define EVENT_PARTS_A_TARGET 8 /* so many parts of an event are listed in the time in which one is weighed */
 
 struct recalling {
     struct engine *engine;
     struct client *client;
-    struct ask_recall *ask; /* a copy: the ids of the parts are added to it */
-    uint32_t asked_count;   /* of the ids that the client gave */
+    struct ask_recall *ask, whole; /* the first points to the second, a copy to which the ids of the parts are added */
+    struct buf body;               /* of the request, if it lasts for several turns */
+    uint8_t reason[RECALL_REASON_BYTES_MAX];
+    struct schema_list asked; /* the ids that the client gave */
     struct buf ids;
     struct belongings belongings, staying; /* of the versions that end, and of those that do not */
     bool part;                 /* the object at hand is one: the cursors of the request do not choose among its versions */
     struct store_batch *batch; /* null in a dry run */
-    struct buf targets;        /* struct target */
+    struct buf targets;        /* struct recall_target */
     struct buf blocks;
     bool single;                 /* CONTROL_RECALL_SINGLE */
     bool unaddressed, of_others; /* a version is not this token's to recall (addressing.h) */
@@ -64,28 +55,18 @@ struct recalling {
         uint64_t mark;
         bool waits; /* in the outbox */
     } * names;      /* of the request, sorted */
+    /* A pass goes through all ids, and another follows if that has found parts. */
+    bool passing, waiting; /* one is under way; it has found objects in the outbox */
+    struct pack_reader rest;
+    uint32_t at, known;   /* the number of the next id; of the first that no pass has seen */
+    struct buf events;    /* the ids of their heads, as MessagePack strings */
+    size_t event_at;      /* those before this byte are listed */
+    uint64_t event_after; /* and the next one up to this cursor */
+    size_t allowed;       /* so many targets are */
 };
 
-void recall_block_note(struct buf *blocks, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq) {
-    buf_put_raw(blocks, node_id, NODE_ID_BYTES);
-    buf_put_u64(blocks, seq);
-}
-
-static int block_compare(const void *a, const void *b) { return memcmp(a, b, BLOCK_NOTE_BYTES); }
-
-void recall_blocks_count(struct recall_asked *asked, struct buf *blocks) {
-    const size_t count = blocks->size / BLOCK_NOTE_BYTES;
-    if (count > 1) qsort(blocks->data, count, BLOCK_NOTE_BYTES, block_compare);
-    for (size_t i = 0; i < count; i++) {
-        const uint8_t *each = blocks->data + i * BLOCK_NOTE_BYTES;
-        asked->blocks += i == 0 || block_compare(each - BLOCK_NOTE_BYTES, each) != 0;
-    }
-    asked->versions += count;
-    buf_free(blocks);
-}
-
-static struct target target_of(struct recalling *recalling, const struct item *item, uint64_t cursor, bool alone) {
-    struct target target = {.id_bytes = item->id.size, .modified_ms = item->modified_ms, .alone = alone, .cursor = cursor};
+static struct recall_target target_of(struct recalling *recalling, const struct item *item, uint64_t cursor, bool alone) {
+    struct recall_target target = {.id_bytes = item->id.size, .modified_ms = item->modified_ms, .alone = alone, .cursor = cursor};
     memcpy(target.id, item->id.data, item->id.size);
     kept_author(target.author, recalling->engine, item);
     belongings_add(&recalling->belongings, recalling->engine, target.author, item);
@@ -94,7 +75,7 @@ static struct target target_of(struct recalling *recalling, const struct item *i
     return target;
 }
 
-static void target_add(struct recalling *recalling, const struct target *target) {
+static void target_add(struct recalling *recalling, const struct recall_target *target) {
     buf_put_raw(&recalling->targets, (const uint8_t *)target, sizeof *target);
 }
 
@@ -149,10 +130,10 @@ static bool waiting_take(void *context, const struct item *item, const struct ou
     recalling->unaddressed |= !record ? !addressing_everybody(recalling->engine)
                                       : !record->group_set && !addressing_agencies(recalling->engine, record->agencies);
     /* Only a login is sure to see all stored versions. */
-    const struct target target = target_of(recalling, item, 0, record && recalling->client->principal.role != BY_LOGIN);
+    const struct recall_target target = target_of(recalling, item, 0, record && recalling->client->principal.role != BY_LOGIN);
     target_add(recalling, &target);
     recall_asked_of(recalling->client)->versions++;
-    name->waits = true;
+    name->waits = recalling->waiting = true;
     return true;
 }
 
@@ -231,7 +212,7 @@ static uint64_t staying_ms(const struct recalling *recalling, struct stored_vers
 static struct versions_found author_add(struct recalling *recalling, struct stored_versions stored, const uint8_t *author,
                                         struct versions_found found) {
     struct engine *engine = recalling->engine;
-    struct target upto = {0};
+    struct recall_target upto = {0};
     const uint64_t stays_ms = staying_ms(recalling, stored, author);
     const bool keeps_older = recalling->single;
     for (const struct stored_version *each = stored.list; each < stored.list + stored.count && found.err == OK; each++) {
@@ -255,7 +236,7 @@ static struct versions_found author_add(struct recalling *recalling, struct stor
             continue;
         }
         recalling->of_others |= !recalling->part && addressing_of_others(engine, &item);
-        const struct target target = target_of(recalling, &item, each->cursor, item.modified_ms >= stays_ms);
+        const struct recall_target target = target_of(recalling, &item, each->cursor, item.modified_ms >= stays_ms);
         /* Another node can only be told to recall all up to a version. And older versions end with the current one. */
         found.too_wide |= target.alone && (!here || (each->current && item.modified_ms > stays_ms && !keeps_older));
         if (target.alone) target_add(recalling, &target);
@@ -303,7 +284,10 @@ static enum err relatives_add(struct recalling *recalling, struct bytes id, bool
 /* A person's recall of a MISP event's head means all of the event, and that of an attribute its twin in the other form too. */
 static enum err archived_add(struct recalling *recalling, struct bytes id) {
     char room[ITEM_ID_BYTES_MAX + 1];
-    if (bytes_equal_text(stixid_type(id), MISP_HEAD_TYPE)) return belongings_event(&recalling->belongings, recalling->engine, id);
+    if (bytes_equal_text(stixid_type(id), MISP_HEAD_TYPE)) {
+        if (recalling->at >= recalling->known) pack_write_str(&recalling->events, id);
+        return buf_result(&recalling->events);
+    }
     const struct bytes other = originals_other_form(recalling->engine, id, room);
     return other.size > 0 ? versions_add(recalling, other, true, true).err : OK;
 }
@@ -372,46 +356,45 @@ static enum err object_add(struct recalling *recalling, struct bytes id) {
 
 /* --- the request --- */
 
-static void target_end(struct recalling *recalling, const struct target *target) {
-    struct engine *engine = recalling->engine;
-    const struct object_name name = {target->author, bytes_of(target->id, target->id_bytes)};
-    const struct ending_reason reason = {recalling->ask->reason, recalling->source};
-    const enum recall_cause cause = recalling->ask->cause & ~(unsigned)CONTROL_RECALL_BY_SOURCE;
-    const enum end_kind kind = cause == RECALL_BY_ERASURE       ? END_ERASED
-                               : cause != recalling->ask->cause ? END_DROPPED
-                                                                : END_RECALLED;
-    struct end end = ending_upto(engine, name, kind, target->modified_ms);
-    if (kind != END_DROPPED) end.said = target->said;
-    if (!target->alone) {
-        relatives_bar(engine, recalling->batch, name, &end);
-        ending_put(engine, recalling->batch, name, &end, reason);
-        const struct end unseen = {.kind = END_UNSEEN, .at_ms = MIN(end.at_ms, recalling->client->unseen_ms)};
-        if (unseen.at_ms != 0 && is_general(recalling->ask)) ends_add(engine, recalling->batch, name, &unseen);
-        return;
-    }
-    end.modified_ms = end.written_ms = 0; /* it bars this content, and covers no other version */
-    ends_share(engine, recalling->batch, name, &end, bytes_of(NULL, 0));
-    if (target->cursor != 0) ending_one(engine, recalling->batch, name, target->cursor, cause, reason);
-}
-
-static enum err targets_find(struct recalling *recalling) {
-    struct pack_reader ids = pack_reader_of(recalling->ask->ids.values);
-    *recall_asked_of(recalling->client) = (struct recall_asked){0};
+static enum err pass_begin(struct recalling *recalling) {
+    *recall_asked_of(recalling->client) = (struct recall_asked){.finding = recall_asked_of(recalling->client)->finding};
     buf_clear(&recalling->targets);
     buf_clear(&recalling->blocks);
     free(recalling->names);
     recalling->names = calloc(recalling->ask->ids.count, sizeof *recalling->names);
-    enum err err = recalling->names ? waiting_find(recalling, NULL) : ERR_MEMORY;
-    if (err != OK) return server_refuse_as(recalling->client, err, "recall.outbox-unreadable", WITH(why, err_text(err)));
-    for (uint32_t i = 0; err == OK && i < recalling->ask->ids.count; i++) {
-        recalling->part = i >= recalling->asked_count;
-        const struct bytes id = pack_read_str(&ids);
-        if (recalling->ask->kept.size > 0 && (recalling->ask->cause & CONTROL_RECALL_BY_SOURCE))
-            kept_part_files(&recalling->staying, recalling->engine, id);
-        err = object_add(recalling, id);
-    }
-    if (err == OK) err = buf_result(&recalling->staying.ids);
-    return err == OK ? buf_result(&recalling->targets) : err;
+    recalling->rest = pack_reader_of(recalling->ask->ids.values);
+    recalling->known = recalling->at;
+    recalling->at = 0;
+    recalling->passing = true;
+    recalling->waiting = false;
+    const enum err err = recalling->names ? waiting_find(recalling, NULL) : ERR_MEMORY;
+    return err == OK ? OK : server_refuse_as(recalling->client, err, "recall.outbox-unreadable", WITH(why, err_text(err)));
+}
+
+static enum err id_weigh(struct recalling *recalling) {
+    const struct bytes id = pack_read_str(&recalling->rest);
+    recalling->part = recalling->at >= recalling->asked.count;
+    if (recalling->ask->kept.size > 0 && (recalling->ask->cause & CONTROL_RECALL_BY_SOURCE))
+        kept_part_files(&recalling->staying, recalling->engine, id);
+    const enum err err = object_add(recalling, id);
+    recalling->at++;
+    return err != OK ? err : recalling->staying.ids.failed || recalling->targets.failed ? ERR_MEMORY : OK;
+}
+
+/* Lists further parts of the next event, and adds its work to *steps. */
+static enum err event_list(struct recalling *recalling, size_t *steps) {
+    const struct buf *events = &recalling->events;
+    struct pack_reader rest = pack_reader_of(bytes_of(events->data + recalling->event_at, events->size - recalling->event_at));
+    const struct bytes head = pack_read_str(&rest);
+    struct walk walk = {.engine = recalling->engine,
+                        .depth = WALK_OBJECTS,
+                        .after = recalling->event_after,
+                        .items_max = (uint64_t)EVENT_PARTS_A_TARGET * RECALL_SLICE};
+    const enum err err = belongings_event(&recalling->belongings, &walk, head);
+    recalling->event_after = walk.done ? 0 : walk.after;
+    if (walk.done) recalling->event_at = events->size - rest.cursor.left;
+    *steps += walk.looked / EVENT_PARTS_A_TARGET;
+    return err == OK ? OK : server_refuse_as(recalling->client, err, "recall.unreadable", WITH(id, head), WITH(why, err_text(err)));
 }
 
 /* Adds the parts that the request does not name yet, and that no staying version needs. False: there are none. */
@@ -433,55 +416,62 @@ static bool parts_name(struct recalling *recalling) {
     return added > 0 || recalling->belongings.ids.failed;
 }
 
-static enum err targets_allowed(struct recalling *recalling) {
-    struct target target;
-    if (recalling->of_others) return server_refuse_as(recalling->client, ERR_DENIED, "recall.token");
-    for (size_t at = 0; !recalling->unaddressed && at < recalling->targets.size; at += sizeof target) {
-        memcpy(&target, recalling->targets.data + at, sizeof target);
-        recalling->unaddressed = !list_is_author(target.author) &&
-                                 !addressing_ends(recalling->engine, bytes_of(target.id, target.id_bytes), target.modified_ms);
-    }
-    return recalling->unaddressed ? ERR_DENIED : OK;
+static enum err target_allow(struct recalling *recalling) {
+    const struct recall_target *target = (const struct recall_target *)(const void *)recalling->targets.data + recalling->allowed++;
+    const struct bytes id = bytes_of(target->id, target->id_bytes);
+    return list_is_author(target->author) || addressing_ends(recalling->engine, id, target->modified_ms) ? OK : ERR_DENIED;
 }
 
-static void targets_end(struct recalling *recalling) {
+/* Finds what the request ends, and whether it may. This changes nothing, so other requests can come in between; but what waits in
+   the outbox would leave it meanwhile. *found stays false if more than `steps_max` objects were to be weighed. */
+static enum err targets_find(struct recalling *recalling, size_t steps_max, bool *found) {
+    enum err err = OK;
+    for (size_t steps = 0; err == OK && !*found && (steps < steps_max || recalling->waiting); steps++) {
+        if (!recalling->passing)
+            err = pass_begin(recalling);
+        else if (recalling->at < recalling->ask->ids.count)
+            err = id_weigh(recalling);
+        else if (recalling->event_at < recalling->events.size)
+            err = event_list(recalling, &steps);
+        else if (recalling->allowed == 0 && parts_name(recalling))
+            err = recalling->ids.failed || recalling->belongings.ids.failed ? ERR_MEMORY : pass_begin(recalling);
+        else if (recalling->of_others)
+            err = server_refuse_as(recalling->client, ERR_DENIED, "recall.token");
+        else if (recalling->unaddressed)
+            err = ERR_DENIED;
+        else if (recalling->allowed < recalling->targets.size / sizeof(struct recall_target))
+            err = target_allow(recalling);
+        else
+            *found = true;
+    }
+    return err;
+}
+
+/* `sliced`: many objects may get their ends in later rounds. */
+static void targets_end(struct recalling *recalling, bool sliced) {
+    struct engine *engine = recalling->engine;
     struct recall_asked *asked = recall_asked_of(recalling->client);
-    const struct recall_asked counted = *asked;
-    struct target target;
-    bool waits = false;
-    asked->wait.first = ending_of(recalling->engine)->next;
-    for (size_t at = 0; at < recalling->targets.size; at += sizeof target) {
-        memcpy(&target, recalling->targets.data + at, sizeof target);
-        target_end(recalling, &target);
+    const unsigned cause = recalling->ask->cause;
+    const struct recall_job job = {.kind = (cause & ~(unsigned)CONTROL_RECALL_BY_SOURCE) == RECALL_BY_ERASURE ? END_ERASED
+                                           : cause & CONTROL_RECALL_BY_SOURCE                                 ? END_DROPPED
+                                                                                                              : END_RECALLED,
+                                   .reason = recalling->ask->reason,
+                                   .source = recalling->source,
+                                   .unseen_ms = is_general(recalling->ask) ? recalling->client->unseen_ms : 0};
+    const struct recall_target *targets = (const void *)recalling->targets.data;
+    const size_t count = recalling->targets.size / sizeof *targets;
+    const uint64_t versions = asked->versions;
+    asked->wait.first = ending_of(engine)->next;
+    if (sliced && count > RECALL_SLICE && !recalling->waiting) {
+        recall_job_keep(engine, recalling->batch, job, targets, count);
+        asked->jobs_end = recall_jobs_of(engine)->next;
+    } else {
+        recall_job_run(engine, recalling->batch, &job, targets, count);
     }
-    asked->wait.end = ending_of(recalling->engine)->next;
-    for (uint32_t i = 0; i < recalling->ask->ids.count; i++) waits = waits || recalling->names[i].waits;
+    asked->wait.end = ending_of(engine)->next;
     /* If that fails, their ends still keep them from leaving. */
-    if (waits && waiting_find(recalling, recalling->batch) != OK) engine_notice(recalling->engine, "the outbox cannot be read");
-    asked->versions = counted.versions;
-}
-
-static enum err answer(const struct engine *engine, struct client *client, uint64_t tag, bool dry) {
-    const struct recall_asked *asked = recall_asked_of(client);
-    struct buf body = {0};
-    const bool unlinked = !dry && client->principal.role == BY_LOGIN && awaited_unlinked(engine);
-    document_map(&body, KEY("blocks", asked->blocks), KEY("dry_run", dry), KEY("objects", asked->objects),
-                 KEY_IF(unlinked, KEY("unlinked", unlinked)), KEY("versions", asked->versions));
-    return server_document(client, tag, &body);
-}
-
-enum err recall_ask_wait(struct engine *engine, struct client *client) {
-    const struct ending_wait wait = recall_asked_of(client)->wait;
-    const enum err err = ending_done(engine, wait);
-    const char *why = wait.own ? publisher_barred(engine) : NULL;
-    if (err == OK) return OK;
-    if (err != ERR_BUSY) return server_refuse_as(client, err, "recall.pending");
-    return why ? server_refuse_as(client, ERR_DENIED, "recall.unsent", WITH(why, why)) : ERR_BUSY;
-}
-
-enum err recall_ask_go_on(struct engine *engine, struct client *client) {
-    const enum err err = recall_ask_wait(engine, client);
-    return err == OK ? answer(engine, client, client->tag, false) : err == ERR_BUSY ? OK : err;
+    if (recalling->waiting && waiting_find(recalling, recalling->batch) != OK) engine_notice(engine, "the outbox cannot be read");
+    asked->versions = versions;
 }
 
 /* Only a login erases or reaches a kept list other than `own`, and a token of TAXII names the versions that it recalls. */
@@ -501,55 +491,98 @@ static bool well_formed(const struct ask_recall *ask) {
            ask->reason.size <= RECALL_REASON_BYTES_MAX && (cause == RECALL_BY_AUTHOR || cause == RECALL_BY_ERASURE);
 }
 
-static void act_record(struct engine *engine, struct client *client, const struct ask_recall *ask) {
-    struct pack_reader ids = pack_reader_of(ask->ids.values);
+static void act_record(struct engine *engine, struct client *client, struct schema_list asked) {
+    struct pack_reader ids = pack_reader_of(asked.values);
     const struct bytes id = pack_read_str(&ids);
     const uint64_t objects = recall_asked_of(client)->objects;
     char first[ITEM_ID_BYTES_MAX + 1];
     snprintf(first, sizeof first, "%.*s", (int)(id.size < sizeof first ? id.size : sizeof first - 1), (const char *)id.data);
-    const char *what = ask->ids.count > 1 ? "several objects" : stixid_type(id).size > 0 ? first : "waiting objects";
+    const char *what = asked.count > 1 ? "several objects" : stixid_type(id).size > 0 ? first : "waiting objects";
     ledger_act(engine, NULL, client, "recall", what);
     log_event(LOG_RECALL_ASKED, LOG_FIELDS(LOG_NUMBER("objects", objects), LOG_NUMBER("uid", client->uid)),
               "user %u recalled %llu object%s", (unsigned)client->uid, (unsigned long long)objects, objects == 1 ? "" : "s");
 }
 
-enum err recall_begin(struct engine *engine, struct client *client, const struct ask_recall *sent) {
-    struct ask_recall plain = *sent, *ask = &plain;
+void recall_ask_left(struct engine *engine, struct client *client) {
+    struct recalling *recalling = recall_asked_of(client)->finding;
+    (void)engine;
+    if (!recalling) return;
+    buf_free(&recalling->targets);
+    buf_free(&recalling->blocks);
+    buf_free(&recalling->ids);
+    buf_free(&recalling->events);
+    buf_free(&recalling->body);
+    belongings_free(&recalling->belongings);
+    belongings_free(&recalling->staying);
+    free(recalling->names);
+    free(recalling);
+    recall_asked_of(client)->finding = NULL;
+}
+
+/* Checks the request, and makes it the client's `finding`. */
+static enum err finding_begin(struct engine *engine, struct client *client, const struct ask_recall *sent) {
+    struct ask_recall ask = *sent;
     const bool single = sent->cause == (RECALL_BY_AUTHOR | CONTROL_RECALL_SINGLE) && by_cursors(sent);
-    uint8_t room[RECALL_REASON_BYTES_MAX];
-    if (single) plain.cause = RECALL_BY_AUTHOR;
-    if (!permitted(engine, &client->principal, ask))
+    if (single) ask.cause = RECALL_BY_AUTHOR;
+    if (!permitted(engine, &client->principal, &ask))
         return server_refuse_as(client, ERR_DENIED, "recall.unseen", WITH(role, principal_role_name(client->principal.role)));
-    if (!well_formed(ask)) return server_refuse_as(client, ERR_FORMAT, "recall.malformed");
+    if (!well_formed(&ask)) return server_refuse_as(client, ERR_FORMAT, "recall.malformed");
+    struct recalling *recalling = recall_asked_of(client)->finding = malloc(sizeof *recalling);
+    if (!recalling) return ERR_MEMORY;
+    *recalling = (struct recalling){
+        .engine = engine, .client = client, .ask = &recalling->whole, .whole = ask, .asked = ask.ids, .single = single};
+    recalling->whole.reason = single ? recall_ground_text(GROUND_SINGLE) : recall_reason_typed(ask.reason, recalling->reason);
+    return OK;
+}
+
+/* One turn. The client's `finding` is null afterwards, unless another turn has to follow. */
+static enum err finding_turn(struct engine *engine, struct client *client, bool sliced) {
+    struct recalling *recalling = recall_asked_of(client)->finding;
+    bool found = false;
     engine_settle(engine);
-    struct ask_recall whole = *ask;
-    whole.reason = single ? recall_ground_text(GROUND_SINGLE) : recall_reason_typed(ask->reason, room);
-    struct recalling recalling = {
-        .engine = engine, .client = client, .ask = &whole, .asked_count = ask->ids.count, .single = single};
-    if (!ask->dry_run) recalling.batch = store_batch_new(engine->store);
-    enum err err = targets_find(&recalling);
-    while (err == OK && parts_name(&recalling))
-        err = recalling.ids.failed || recalling.belongings.ids.failed ? ERR_MEMORY : targets_find(&recalling);
-    if (err == OK) err = targets_allowed(&recalling);
-    if (err == OK && recalling.batch) targets_end(&recalling);
-    recall_blocks_count(recall_asked_of(client), &recalling.blocks);
-    buf_free(&recalling.targets);
-    buf_free(&recalling.ids);
-    belongings_free(&recalling.belongings);
-    belongings_free(&recalling.staying);
-    free(recalling.names);
-    if (recalling.batch) {
-        store_commit(engine->store, recalling.batch, 0);
-        engine_settle(engine); /* the outbox reads its records again */
+    recalling->batch = recalling->ask->dry_run ? NULL : store_batch_new(engine->store);
+    const enum err err = targets_find(recalling, sliced ? RECALL_SLICE : SIZE_MAX, &found);
+    if (found && recalling->batch) targets_end(recalling, sliced);
+    if (recalling->batch && (found || store_batch_bytes(recalling->batch) > 0))
+        store_commit(engine->store, recalling->batch, 0);
+    else if (recalling->batch)
+        store_batch_free(recalling->batch);
+    if (err == OK && !found) {
+        engine_wake_at(engine, 0);
+        return OK;
     }
-    if (err == OK && !ask->dry_run) act_record(engine, client, ask);
+    recall_blocks_count(recall_asked_of(client), &recalling->blocks);
+    if (recalling->batch) engine_settle(engine); /* the outbox reads its records again */
+    if (found && recalling->batch) act_record(engine, client, recalling->asked);
+    recall_ask_left(engine, client);
     return err;
 }
 
-enum err recall_ask(struct engine *engine, struct client *client, const struct frame *frame) {
-    const struct ask_recall *ask = frame->record;
-    const enum err err = recall_begin(engine, client, ask);
-    if (err != OK || ask->dry_run) return err != OK ? err : answer(engine, client, frame->tag, true);
-    server_later(client, frame->tag, recall_ask_go_on);
+enum err recall_begin(struct engine *engine, struct client *client, const struct ask_recall *sent) {
+    const enum err err = finding_begin(engine, client, sent);
+    return err == OK ? finding_turn(engine, client, false) : err;
+}
+
+static enum err finding_go_on(struct engine *engine, struct client *client) {
+    const bool dry = recall_asked_of(client)->finding->ask->dry_run;
+    const enum err err = finding_turn(engine, client, true);
+    if (err != OK || recall_asked_of(client)->finding) return err;
+    if (dry) return recall_answer(engine, client, client->tag, true);
+    server_later(client, client->tag, recall_ask_go_on);
     return recall_ask_go_on(engine, client);
+}
+
+enum err recall_ask(struct engine *engine, struct client *client, const struct frame *frame) {
+    struct buf body = {0};
+    struct ask_recall ask;
+    buf_put(&body, frame->body);
+    const enum err err =
+        !body.failed && ask_recall_read(&ask, bytes_of_buf(&body)) ? finding_begin(engine, client, &ask) : ERR_MEMORY;
+    if (err != OK) {
+        buf_free(&body);
+        return err;
+    }
+    recall_asked_of(client)->finding->body = body;
+    server_later(client, frame->tag, finding_go_on);
+    return finding_go_on(engine, client);
 }

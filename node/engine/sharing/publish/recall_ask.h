@@ -8,12 +8,19 @@
 struct recall_asked {
     struct ending_wait wait;
     uint64_t objects, versions, blocks; /* of this agency, for the answer */
+    struct recalling *finding;          /* a large request, while its objects are looked for in turns; null: none */
+    uint64_t jobs_end;                  /* then its slices (recall_job.h) lie before this number; 0: it has its ends */
 };
 CLIENT_STATE(recall_asked);
 
 /* Ends the objects durably, and does not answer. An error comes with its message, and nothing is recalled then. */
 struct ask_recall;
 enum err recall_begin(struct engine *engine, struct client *client, const struct ask_recall *sent);
+void recall_ask_left(struct engine *engine, struct client *client);
+
+/* --- recall_answer.c --- */
+
+enum err recall_answer(const struct engine *engine, struct client *client, uint64_t tag, bool dry);
 /* Are the jobs in `wait` done? ERR_BUSY: not yet. Any other error comes with its message. */
 enum err recall_ask_wait(struct engine *engine, struct client *client);
 /* Answers with the counts once the jobs in `wait` are done. */

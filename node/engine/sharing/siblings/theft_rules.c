@@ -30,6 +30,7 @@ struct theft_rule theft_rule_of_fact(unsigned kind) {
     case FACT_EVENT: return REVIEW("misp-event", "comity publication list");
     case FACT_PUBLICATION_HANDED:   /* the recall itself is listed */
     case FACT_PUBLICATION_COMMENTS: /* the publication itself is listed */
+    case FACT_PACK:                 /* each member counts by its own kind */
     case FACT_NEWS_READ:            /* the answers and comments themselves stay */
     /* What follows from an end, or only keeps an old input out. */
     case MEMORY_END_KEY:

@@ -59,19 +59,19 @@ void belongings_add(struct belongings *belongings, struct engine *engine, const 
     belongings->ids.failed |= content.failed;
 }
 
-enum err belongings_event(struct belongings *belongings, struct engine *engine, struct bytes head) {
-    struct walk walk = {.engine = engine, .depth = WALK_OBJECTS};
+enum err belongings_event(struct belongings *belongings, struct walk *walk, struct bytes head) {
+    struct engine *engine = walk->engine;
     struct object_view view;
     char id[MISP_ID_BYTES];
-    walk_find(&walk, (struct observable){OBSERVABLE_TEXT, head});
-    while (walk_next(&walk, &view)) {
+    walk_find(walk, (struct observable){OBSERVABLE_TEXT, head});
+    while (walk_next(walk, &view)) {
         misp_id(id, MISP_HEAD, property_event(view.item.text, (uint8_t[UUID_CHARS]){0}));
         /* A guest may put any id into its event. */
         const bool usurped = guest_is(view.author) && originals_repeated(engine, &view);
         if (author_is_ours(engine, view.author) && bytes_equal_text(head, id) && !usurped)
             name_add(belongings, engine, (struct object_name){engine->agency_id, view.item.id});
     }
-    return walk_end(&walk);
+    return walk_end(walk);
 }
 
 bool belongings_have(const struct belongings *belongings, struct object_name name) {

@@ -15,6 +15,7 @@
 #include "node/engine/base/ownlog/inflight.h"
 
 struct inquiry;
+struct walk;
 
 /* Zero-initialise. A part may have parts itself, so the list grows while it is worked off. */
 struct belongings {
@@ -27,8 +28,9 @@ struct belongings {
 
 void belongings_add(struct belongings *belongings, struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES],
                     const struct item *whole);
-/* Adds what this agency and its lists have of the MISP event with this head. Views end. */
-enum err belongings_event(struct belongings *belongings, struct engine *engine, struct bytes head);
+/* Adds what this agency and its lists have of the MISP event with this head. The caller sets up the walk, which may
+   be limited to a turn, and this ends it. Views end. */
+enum err belongings_event(struct belongings *belongings, struct walk *walk, struct bytes head);
 bool belongings_have(const struct belongings *belongings, struct object_name name);
 /* belongings_add for a version that is erased. */
 void belongings_erased(struct belongings *belongings, struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES],

@@ -230,7 +230,9 @@ static void others_remove(struct engine *engine) {
     const uint64_t end = ending->next; /* settling may add jobs, which cannot be read yet */
     engine_settle(engine);
     struct step step = {.engine = engine, .end = end, .slice_end = SLICE_JOBS, .batch = store_batch_new(engine->store)};
+    memory_pack_begin(engine, step.batch, end - ending->removed);
     step_run(&step, ending->removed, others_find);
+    memory_pack_end(engine);
     lost_recall_make(engine, &step.lost, step.cause, bytes_of_buf(&step.reason), step.source.tlp ? step.source : secrecy_unknown());
     leaving_remove(&step);
     withdraw_commit(engine, step.batch);
@@ -404,6 +406,11 @@ enum err ending_load(struct engine *engine) {
     bool due;
     ending->next = 1;
     ending->searches = rows_get(engine->store, ROW_KEY(ROW_ENDING_SEARCH), NULL, &due) != OK || due;
+    if (memory_of(engine)->unpacked_late) {
+        struct store_batch *batch = store_batch_new(engine->store);
+        ending_search(engine, batch);
+        store_commit(engine->store, batch, 0);
+    }
     const enum err err = rows_each(engine->store, ROW_RANGE(ROW_ENDING), job_load, ending);
     if (ending->next == 1) ending->removed = ending->recalled = 1;
     return err;

@@ -106,9 +106,11 @@ void recalled_note(struct engine *engine, struct store_batch *batch, struct own_
     buf_free(&text);
     enum err err = lost ? sent_audience_of_all(engine, batch, &recalled.told) : OK;
     if (err == OK) err = recalled_put(engine, batch, block, &recalled);
+    memory_pack_begin(engine, batch, marks.size / 8);
     for (size_t at = 0; err == OK && at < marks.size; at += 8)
         err = recalled_object_put(engine, batch, block, get_be64(marks.data + at),
                                   &(struct recalled_object){recalled.time_ms, cause, reason});
+    memory_pack_end(engine);
     failure_tell(engine, err);
     recall_due_add(engine, block, &recalled, false);
 }
