@@ -20,13 +20,13 @@ def attribute(number, now):
             "to_ids": kind != "text", "distribution": "5", "timestamp": now, "comment": ""}
 
 
-def events_write(path, count):
+def events_write(path, count, distribution="1"):
     now = str(int(time.time()))
     with open(path, "w", encoding="utf-8") as file:
         for first in range(0, count, EVENT_ATTRIBUTES):
             json.dump({"Event": {"uuid": str(uuid.UUID(int=first + 1, version=4)), "info": "Campaign %d" % first,
                                  "date": "2026-01-01",
-                                 "timestamp": now, "published": True, "distribution": "1", "Tag": [{"name": "tlp:amber"}],
+                                 "timestamp": now, "published": True, "distribution": distribution, "Tag": [{"name": "tlp:amber"}],
                                  "Attribute": [attribute(number, now)
                                                for number in range(first, min(count, first + EVENT_ATTRIBUTES))]}},
                       file)

@@ -4,8 +4,8 @@
   bench.py [--build build] [FIGURE...]     FIGURE: campaigns singles jobs publish latency bytes store search million export hooks recall
                                            expiry taxii subscriptions busy match logs related names console patterns observed hits sinks
                                            editions notify constituents incidents offers oneway api costs backups copies released versus questions archive persons files;
-                                           all without one.
-                                           Only if named: sizing community
+                                           whole-recall turns; all without one.
+                                           Only if named: sizing community carried, and rest, which is a part of publish
 BENCH_API_OBJECTS=N sizes the store of `api`, and BENCH_QUESTION_OBJECTS=SMALL,LARGE those of `questions`.
 BENCH_QUICK=1 takes fewer and smaller runs. Everything stands in a temporary folder and is removed; `comity run` processes are ended
 by their pids. Durable means fsync (fdatasync by RocksDB's log) before the acknowledgement, at both nodes, group commit on."""
@@ -50,10 +50,12 @@ import questions
 import recalls
 import relations
 import released
+import rest
 import singles
 import sinks
 import subscriptions
 import taxii
+import turns
 import verdicts
 import versus
 from nodes import Pair, Relay, wait_until
@@ -183,6 +185,11 @@ def figure_publish(bench):
     bench.table.note("indicators of %.0f bytes; sealed %.1f bytes each; %s" % (
         size, status["payload_bytes"] / PUBLISH_ITEMS,
         "NATS: " + nats.why_not(bench) if nats.why_not(bench) else "NATS: TLS, file store with its own lazy sync, all acknowledged"))
+    figure_rest(bench)
+
+
+def figure_rest(bench):
+    rest.figure_publish(bench, int(os.environ.get("BENCH_REST_ITEMS", PUBLISH_ITEMS)), say)
 
 
 def figure_latency(bench):
@@ -508,7 +515,8 @@ FIGURES = {"campaigns": figure_campaigns, "singles": figure_singles, "jobs": fig
            "versus": lambda bench: versus.figure(bench, 40 if QUICK else 200),
            "constituents": lambda bench: constituents.figure(bench, QUICK, say),
            "notify": figure_notify, "oneway": figure_oneway, "questions": figure_questions, "community": figure_community,
-           "carried": figure_carried}
+           "carried": figure_carried, "rest": figure_rest, "whole-recall": rest.figure_recall,
+           "turns": lambda bench: turns.figure(bench, say)}
 
 
 def main():
@@ -523,7 +531,7 @@ def main():
     bench = Bench(options.build)
     failed = False
     try:
-        for name in options.figures or [name for name in FIGURES if name not in ("sizing", "community", "carried")]:
+        for name in options.figures or [name for name in FIGURES if name not in ("sizing", "community", "carried", "rest")]:
             try:
                 FIGURES[name](bench)
             except (RuntimeError, OSError, KeyError) as error:

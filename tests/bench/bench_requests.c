@@ -1,5 +1,6 @@
-/* bench_requests: the engine's table of requests, for questions.py.
+/* bench_requests: the engine's table of requests, for questions.py and turns.py.
    bench_requests          prints a line of JSON for each request that only reads: its name, who may make it, and its fields
+   bench_requests writing  the same for each other request
    bench_requests encode   turns each line "NAME<tab>JSON" into a line "FRAME-TYPE BODY-IN-HEX", or "-" if it is not well formed */
 #include "node/control/bodies.h"
 #include "node/web/request_json.h"
@@ -12,7 +13,7 @@
 #include <string.h>
 
 static bool reads(const struct request *request) {
-    return request->table && !(request->flags & (REQUEST_CHANGES | REQUEST_OWN_ROW | REQUEST_EFFECTS | REQUEST_THEFT));
+    return !(request->flags & (REQUEST_CHANGES | REQUEST_OWN_ROW | REQUEST_EFFECTS | REQUEST_THEFT));
 }
 
 /* Null: questions.py leaves such a field empty. */
@@ -37,12 +38,13 @@ static void fields_print(const struct schema *schema, size_t first, const char *
     }
 }
 
-static void table_print(void) {
+static void table_print(bool writing) {
     for (const struct request *request = requests_all(); request->type != 0; request++) {
         bool comma = false;
-        if (!reads(request)) continue;
+        if (!request->table || reads(request) == writing) continue;
         const char *asker = request->roles & BY_LOGIN ? "login" : request->roles & BY_OPERATOR ? "user" : "process";
-        printf("{\"name\":\"%s\",\"asker\":\"%s\",\"fields\":[", request->name, asker);
+        const bool ends = (request->flags & (REQUEST_DESTROYS | REQUEST_CORRECTS | REQUEST_CLOSES)) != 0;
+        printf("{\"name\":\"%s\",\"asker\":\"%s\",\"ends\":%s,\"fields\":[", request->name, asker, ends ? "true" : "false");
         fields_print(request->table(), request->verb ? 1 : 0, "", &comma);
         puts("]}");
     }
@@ -64,10 +66,12 @@ static void lines_encode(void) {
 
 int main(int argc, char **argv) {
     const bool encodes = argc == 2 && strcmp(argv[1], "encode") == 0;
-    if (argc > 1 && !encodes) {
-        fprintf(stderr, "usage: bench_requests [encode]\n");
+    const bool writing = argc == 2 && strcmp(argv[1], "writing") == 0;
+    if (argc > 1 && !encodes && !writing) {
+        fprintf(stderr, "usage: bench_requests [writing|encode]\n");
         return 2;
     }
-    (encodes ? lines_encode : table_print)();
+    if (encodes) lines_encode();
+    if (!encodes) table_print(writing);
     return 0;
 }

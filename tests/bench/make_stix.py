@@ -107,6 +107,11 @@ def _id(value):
     return str(uuid.UUID(bytes=hashlib.md5(value.encode()).digest(), version=4))
 
 
+def id_of(value):
+    """Of the indicator for that value."""
+    return "indicator--" + _id(value)
+
+
 def indicator(number, path, value, family):
     at = START + datetime.timedelta(milliseconds=number * 20 + number * 7919 % 19)
     stamp = at.strftime("%Y-%m-%dT%H:%M:%S.") + "%03dZ" % (at.microsecond // 1000)

@@ -102,6 +102,9 @@ class Node:
                                                              result.stderr[-2000:]))
         return result.stdout
 
+    def json(self, *words):
+        return json.loads(self.must(*words, "--json"))
+
     def trust(self, other):
         self.must("trust", "add", other.card, "--as", other.name, "--yes")
 
