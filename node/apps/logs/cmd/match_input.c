@@ -44,8 +44,8 @@ static bool tail_gone(const struct match_input *input, off_t at) {
            !bytes_equal(bytes_of(tail, tail_read(input, at, tail)), bytes_of(input->tail, input->tail_size));
 }
 
-/* `text` was just read from the offset `at` of a followed file, which its writer may have emptied just before or just after. Returns
-   how much of it belongs to this log. What stands there in the new log is not counted, for that log is read from its start. */
+/* `text` was just read from the offset `at` of a followed file, which its writer may have emptied just before or just after.
+   Returns how much of it belongs to this log. What stands there in the new log does not, for that log is read from its start. */
 static size_t tail_follow(struct match_input *input, off_t at, struct bytes text) {
     uint8_t tail[MATCH_TAIL_BYTES], there[MATCH_TAIL_BYTES];
     const size_t size = tail_read(input, lseek(input->fd, 0, SEEK_CUR), tail);

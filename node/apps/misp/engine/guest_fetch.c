@@ -34,7 +34,10 @@ static void got_count(struct engine *engine, struct misp_catalogue *catalogue, u
 void guest_fetch_outdate(struct engine *engine, struct misp_catalogue *catalogue, struct misp_row *row) {
     if (row->got.item == 0) return;
     /* Of two earlier states, the later one stands for both. */
-    if (row->got.report == 0) row->got.report = row->outdated.report, row->outdated.report = 0;
+    if (row->got.report == 0) {
+        row->got.report = row->outdated.report;
+        row->outdated.report = 0;
+    }
     if (row->outdated.item != 0) outdated_drop(engine, catalogue, row);
     row->outdated = (struct misp_held){row->got.item, row->got.report, row->got.ways | row->outdated.ways};
     row->got = (struct misp_held){};
