@@ -212,11 +212,21 @@ static bool ledger_awaited(const struct engine *engine) {
     return false;
 }
 
+/* A tool's call at the web process is several requests, like a command. */
+static bool web_asks(const struct engine *engine) {
+    for (const struct client *client = engine->clients; client < engine->clients + CONTROL_CLIENTS_MAX; client++) {
+        if (!client->used || client->process != ROLE_WEB) continue;
+        if (ledger_access_holds(engine, client) || poll(&(struct pollfd){.fd = client->channel.fd, .events = POLLIN}, 1, 0) > 0)
+            return true;
+    }
+    return false;
+}
+
 void engine_commands_serve(struct engine *engine, uint64_t round_ms, uint64_t *new_until_ms) {
     struct pollfd fds[POLL_CLIENTS + CONTROL_CLIENTS_MAX], listener = {.fd = engine->listener, .events = POLLIN};
     uint64_t now_ms = engine_monotonic_ms(engine);
     const uint64_t end_ms = now_ms + (round_ms < SERVE_MS ? round_ms : SERVE_MS);
-    if (poll(&listener, 1, 0) > 0) *new_until_ms = now_ms + COMMAND_MS;
+    if (poll(&listener, 1, 0) > 0 || web_asks(engine)) *new_until_ms = now_ms + COMMAND_MS;
     for (; now_ms < *new_until_ms && now_ms < end_ms && !engine->stopping; now_ms = engine_monotonic_ms(engine)) {
         poll_fill(engine, fds);
         if (poll(fds, sizeof fds / sizeof *fds, ledger_awaited(engine) ? (int)(end_ms - now_ms) : SILENCE_MS) <= 0) break;
