@@ -163,7 +163,7 @@ def constituents(place):
     configure(node, "constituents.listen", "127.0.0.1:%d" % port)
     configure(node, "constituents.url", "https://127.0.0.1:%d" % port)
     start(place, node, link=False)
-    api = Api(node, "register", "--may", "query,constituents", "--rate", "5000")
+    api = Api(node, "register", "--may", "query,constituents,advise", "--rate", "5000")
     made = [api.add_constituent(name=name, networks="5.47.%d.0/24" % at) for at, name in enumerate(("Port", "dairy"))]
     check_equal(api.refusal("replace_constituent", made[1]["id"], networks="5.47.0.0/24")[1], "constituent.equal", "one owner")
     edited = api.replace_constituent(made[0]["id"], asns="64500", contact="IT@port.example")

@@ -18,6 +18,7 @@
 #include "node/engine/holdings/recall/ends/orders.h"
 #include "node/engine/holdings/recall/ends/belongings.h"
 #include "node/engine/holdings/recall/ends/relatives.h"
+#include "node/engine/base/runtime/acting.h"
 #include "node/engine/base/runtime/list_rows.h"
 #include "node/engine/base/runtime/request_answers.h"
 #include "node/engine/base/runtime/runtime.h"
@@ -503,9 +504,8 @@ static void act_record(struct engine *engine, struct client *client, struct sche
               "user %u recalled %llu object%s", (unsigned)client->uid, (unsigned long long)objects, objects == 1 ? "" : "s");
 }
 
-void recall_ask_left(struct engine *engine, struct client *client) {
+static void finding_free(struct client *client) {
     struct recalling *recalling = recall_asked_of(client)->finding;
-    (void)engine;
     if (!recalling) return;
     buf_free(&recalling->targets);
     buf_free(&recalling->blocks);
@@ -554,7 +554,7 @@ static enum err finding_turn(struct engine *engine, struct client *client, bool 
     recall_blocks_count(recall_asked_of(client), &recalling->blocks);
     if (recalling->batch) engine_settle(engine); /* the outbox reads its records again */
     if (found && recalling->batch) act_record(engine, client, recalling->asked);
-    recall_ask_left(engine, client);
+    finding_free(client);
     return err;
 }
 
@@ -570,6 +570,17 @@ static enum err finding_go_on(struct engine *engine, struct client *client) {
     if (dry) return recall_answer(engine, client, client->tag, true);
     server_later(client, client->tag, recall_ask_go_on);
     return recall_ask_go_on(engine, client);
+}
+
+/* A recall that the node has begun to weigh is carried out, whether or not anybody waits for the answer. */
+void recall_ask_left(struct engine *engine, struct client *client) {
+    const struct recall_asked *asked = recall_asked_of(client);
+    while (asked->finding && !asked->finding->ask->dry_run && !engine->stopping) {
+        *acting_of(engine) = acting_client_of(client)->later;
+        if (acting_end(engine, finding_turn(engine, client, true)) != OK)
+            engine_notice(engine, "a recall failed, and its client is gone");
+    }
+    finding_free(client);
 }
 
 enum err recall_ask(struct engine *engine, struct client *client, const struct frame *frame) {
