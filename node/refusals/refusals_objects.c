@@ -86,8 +86,9 @@ const struct refusal_row refusals_of_objects[] = {
     {"recall.right", "this {role} may not recall; nothing was recalled", NULL},
     {"recall.erase-right", "this {role} may not erase; nothing was recalled", NULL},
     {"recall.unknown", "{id} is not stored here", "; if it was recalled already, `comity recall status` with this id says so"},
-    {"recall.not-own", "this agency has published no object with the id or value {id}, and only the author can recall an object",
-     ". `comity search VALUE` shows who reported it; `comity never-block add VALUE` keeps it off your block lists"},
+    {"recall.not-own", "this agency has published no object with the id or value {id}, or has recalled it already",
+     ": only the author can recall an object. `comity recall status VALUE` shows a recall, and `comity search VALUE` shows who "
+     "reported it; `comity never-block add VALUE` keeps it off your block lists"},
     {"recall.malformed", "the recall is not well formed", NULL},
     {"recall.none", "no recall of this object by this agency is known", NULL},
     {"recall.none-but-lost", "no recall of this object by this agency is known. A node that was lost may have recalled it", NULL},
@@ -102,8 +103,8 @@ const struct refusal_row refusals_of_objects[] = {
     {"recall.records-unreadable", "the records of recalls cannot be read: {why}", NULL},
     {"recall.token", "a token deletes only what it alone has posted", NULL},
     {"recall.whole-id", "give the whole id",
-     ", which `comity recall` printed: a recalled object is no longer stored, so its value or the beginning of its id finds "
-     "nothing. For a whole publication, give no id"},
+     ", which `comity recall` printed: no recall of such a value is known, and the beginning of an id finds no recalled object. "
+     "For a publication, run `comity publication show ID`"},
     {"own-source.long", "the own source has at most {most} bytes", NULL},
     {"node.incomplete", "this node lacks objects that its agency has: ask another of its nodes", NULL},
     {"node.restoring", "{why}", NULL},

@@ -40,7 +40,7 @@ static void test_removed_while_away(void **state) {
     struct world *world = group_open(2);
     world_crash(world, C);
     world_publish(world, A, "before.example", "green", "group:nightfall");
-    world_must(world, A, "group remove nightfall c");
+    world_must(world, A, "group remove nightfall c --yes");
     world_run(world, 2 * SECOND);
     world_publish(world, B, "after.example", "green", "group:nightfall");
     world_refused(world, B, "group.removed", "publish %s --format list --tlp green --to 'group:nightfall + c'",

@@ -9,6 +9,7 @@
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/print.h"
 #include "node/cmd/cli/setup.h"
+#include "node/cmd/cli/terminal.h"
 #include "node/control/requests_users.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
@@ -35,6 +36,9 @@ enum outcome user_link_say(const struct invocation *invocation, struct bytes nam
         json_out_map(&json, KEY("name", name), KEY("link", bytes_of_buf(&link)));
         json_out_line(&json);
     } else {
+        if (terminal_present())
+            buf_put_format(&out, "Send this link to %.*s. It works once, within three days:\n", (int)name.size,
+                           (const char *)name.data);
         buf_put(&out, bytes_of_buf(&link));
         buf_put_text(&out, "\n");
     }

@@ -43,7 +43,8 @@ static enum outcome unknown_name(const struct invocation *invocation, struct byt
                             "partners get. Nothing was published");
     trust_names(invocation->dir, &known);
     enum outcome outcome = command_fail(
-        invocation, OUTCOME_REFUSED, "--to: no trusted agency is named '%.*s'; trusted agencies: %.*s\nNothing was published",
+        invocation, OUTCOME_REFUSED,
+        "--to: no trusted agency is named '%.*s'; trusted agencies: %.*s\nNothing was published. A group is written group:NAME",
         (int)name.size, (const char *)name.data, (int)known.size, known.data ? (const char *)known.data : "");
     buf_free(&known);
     return outcome;

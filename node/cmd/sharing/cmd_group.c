@@ -217,7 +217,8 @@ static enum outcome members_run(const struct invocation *invocation) {
     struct document_rows agencies = {0};
     struct buf directory = {0};
     enum outcome outcome = options_own(invocation);
-    if (outcome == OUTCOME_SUCCESS && (by_cards == (invocation->argument_count > 2) || (!by_cards && invocation->given_count > 0)))
+    const bool stray = !by_cards && command_has(invocation, "fingerprints");
+    if (outcome == OUTCOME_SUCCESS && (by_cards == (invocation->argument_count > 2) || stray))
         outcome = command_usage(invocation, "give the agencies' names, or else --cards FOLDER --fingerprints FILE");
     if (outcome == OUTCOME_SUCCESS) outcome = group_conflict(invocation);
     if (outcome == OUTCOME_SUCCESS && by_cards) outcome = group_cards_pin(invocation, &agencies);
