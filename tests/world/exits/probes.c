@@ -55,10 +55,10 @@ bool ledger_export_shows(struct scene *scene) {
     return strstr(text, PARTNERS) || strstr(text, OURS) || strstr(text, RECORD);
 }
 
-/* The letter repeats the value that was asked for, so the indicator's pattern is what counts. */
+/* The letter repeats the value that was asked for, so what the indicator looks for is what counts. */
 bool letter_shows(struct scene *scene) {
     (void)world_ask(scene->world, B, "ledger subject " PARTNERS " --answer %s", path_of(scene, "letter"));
-    return strstr(police_read(path_of(scene, "letter")), "domain-name:value") != NULL;
+    return strstr(police_read(path_of(scene, "letter")), "looks for<td>" PARTNERS) != NULL;
 }
 
 /* The restored node hears from nobody, so it has only what the backup had. */
