@@ -55,10 +55,11 @@ bool ledger_export_shows(struct scene *scene) {
     return strstr(text, PARTNERS) || strstr(text, OURS) || strstr(text, RECORD);
 }
 
-/* The letter repeats the value that was asked for, so what the indicator looks for is what counts. */
+/* The letter repeats the value that was asked for, so only a second mention counts. */
 bool letter_shows(struct scene *scene) {
     (void)world_ask(scene->world, B, "ledger subject " PARTNERS " --answer %s", path_of(scene, "letter"));
-    return strstr(police_read(path_of(scene, "letter")), "looks for<td>" PARTNERS) != NULL;
+    const char *asked = strstr(police_read(path_of(scene, "letter")), PARTNERS);
+    return asked && strstr(asked + 1, PARTNERS);
 }
 
 /* The restored node hears from nobody, so it has only what the backup had. */
