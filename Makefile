@@ -31,7 +31,7 @@ endif
 PACKAGES_BUILD = $(filter $(CLANG),$(CC)) binutils make pkg-config libc6-dev libzmq3-dev libczmq-dev libsodium-dev libmsgpack-dev librocksdb-dev libzstd-dev \
                  libyajl-dev libyaml-dev libidn2-dev libpsl-dev publicsuffix libgnutls28-dev libp11-kit-dev nettle-dev libmicrohttpd-dev zlib1g-dev libseccomp-dev libsystemd-dev libqrencode-dev libpcre2-dev libunistring-dev \
                  liblzma-dev libbz2-dev libxxhash-dev libminizip-dev libexpat1-dev libgmime-3.0-dev libssl-dev libcurl4-gnutls-dev \
-                 libxml2-dev libarchive-dev libqpdf-dev libyara-dev uuid-dev libmaxminddb-dev tzdata poppler-utils
+                 libxml2-dev libarchive-dev libqpdf-dev libyara-dev uuid-dev libmaxminddb-dev tzdata poppler-utils zopfli
 # comity-sink links these as well; the node does not.
 PACKAGES_SINK  = libnats-dev
 # What single tests need beyond these stands in tests/tools/needs.py.
@@ -198,7 +198,7 @@ build/generated/node/apps/console/languages.json.gz: $(LANGUAGES) node/languages
 	    sed 's/.*/{&}/' | gzip -9n >$@
 build/generated/%.gz: %
 	@mkdir -p $(@D)
-	$(Q)gzip -9nc $< >$@
+	$(Q)zopfli --i1 -c $< >$@
 
 $(B)/crypto.a: $(call objects,$(CRYPTO_SOURCES))
 $(B)/gossip.a: $(call objects,$(GOSSIP_SOURCES))

@@ -11,7 +11,7 @@ sign_of() {
     case $1 in
     binutils) kind=command name=objdump ;;
     make | pkg-config | python3 | jq | curl | zstd | valgrind | clang-22 | clang-format | git) kind=command name=$1 ;;
-    mmdebstrap | umoci) kind=command name=$1 ;;
+    mmdebstrap | umoci | zopfli) kind=command name=$1 ;;
     mkdocs-material) kind=command name=mkdocs ;;
     dpkg-dev) kind=command name=dpkg-deb ;;
     poppler-utils) kind=command name=pdftotext ;;
