@@ -12,7 +12,7 @@
 #define FOR_SUPERVISION (RIGHT_RECORDS | RIGHT_EVIDENCE | RIGHT_HOLD | RIGHT_POLICY | RIGHT_SIGN | RIGHT_CONFIRM)
 #define FOR_NODE                                                                                                                   \
     (RIGHT_DECIDE | RIGHT_GROUPS | RIGHT_ROUTES | RIGHT_PIN | RIGHT_JOIN | RIGHT_SUSPEND | RIGHT_POLICY | RIGHT_ACCOUNTS)
-static_assert((FOR_CASEWORK | FOR_WARNING | FOR_PRIVACY | FOR_SUPERVISION | FOR_NODE) == RIGHTS_ALL,
+static_assert((RIGHTS_ALL & ~FOR_CASEWORK & ~FOR_WARNING & ~FOR_PRIVACY & ~FOR_SUPERVISION & ~FOR_NODE) == 0,
               "the jobs together reach every page: give a new right to a job");
 
 const struct user_job user_jobs[] = {

@@ -34,7 +34,7 @@ lint() {
         echo "ok $number - $name"
     else
         echo "not ok $number - $name"
-        grep -v ' warnings\? generated' "$found" | sed 's/^/#   /' | head -n 80
+        grep -v -e ' warnings\? generated' -e '] Processing file ' "$found" | sed 's/^/#   /' | head -n 80
         broken=1
     fi
 }

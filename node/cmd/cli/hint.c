@@ -31,13 +31,15 @@ static bool ends(struct bytes text, const char *end) {
     return text.size >= strlen(end) && begins(behind(text, text.size - strlen(end)), end);
 }
 
+static bool is_among(uint8_t byte, const char *bytes) { return byte != 0 && strchr(bytes, byte); }
+
 /* --- reading a command line --- */
 
 /* Takes a shell's next word off `rest`. False at the end of the command, where a pipe or a redirection may follow. */
 static bool word_next(struct bytes *out, struct bytes *rest) {
     size_t start = 0, end;
     while (start < rest->size && rest->data[start] == ' ') start++;
-    if (start == rest->size || memchr("<>|;&", rest->data[start], 5)) return false;
+    if (start == rest->size || is_among(rest->data[start], "<>|;&")) return false;
     uint8_t quote = 0;
     for (end = start; end < rest->size && (quote || (rest->data[end] != ' ' && rest->data[end] != ';')); end++) {
         const uint8_t byte = rest->data[end];
@@ -87,7 +89,8 @@ static enum hint_kind forms_judge(const struct command *command, const struct re
 enum hint_kind hint_judge(const struct command *const *table, struct bytes line) {
     struct reading reading = {};
     struct bytes word;
-    if (!word_next(&word, &line) || !word_next(&word, &line)) return HINT_WRONG;
+    (void)word_next(&word, &line); /* the program */
+    if (!word_next(&word, &line)) return HINT_WRONG;
     if (grammar_names("help version --help --version", word)) return HINT_NAME;
     while (*table && !bytes_equal_text(word, (*table)->name)) table++;
     if (!*table) return HINT_WRONG;
@@ -104,7 +107,7 @@ enum hint_kind hint_judge(const struct command *const *table, struct bytes line)
 
 void hint_word(struct buf *out, struct bytes text) {
     bool plain = text.size > 0;
-    for (size_t i = 0; i < text.size; i++) plain &= isalnum(text.data[i]) || memchr("%+,-./:@_", text.data[i], 9);
+    for (size_t i = 0; i < text.size; i++) plain &= isalnum(text.data[i]) || is_among(text.data[i], "%+,-./:@_");
     if (!plain) buf_put_u8(out, '\'');
     for (size_t i = 0; i < text.size; i++) buf_put(out, text.data[i] == '\'' ? bytes_of_text("'\\''") : bytes_of(text.data + i, 1));
     if (!plain) buf_put_u8(out, '\'');

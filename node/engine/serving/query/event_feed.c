@@ -19,7 +19,7 @@ enum err event_feed_begin(struct event_feed *feed, struct engine *engine, struct
     char head[sizeof REFERENCES_EVENT + UUID_CHARS] = REFERENCES_EVENT;
     if (!uuid_valid(uuid)) return ERR_FORMAT;
     *feed = (struct event_feed){.active = true};
-    strcat(head, (const char *)bytes_lowered((uint8_t *)feed->uuid, uuid).data);
+    memcpy(head + strlen(head), bytes_lowered((uint8_t *)feed->uuid, uuid).data, UUID_CHARS);
     enum err err = found_add(&feed->cursors, engine, found_id(bytes_of_text(head)));
     if (err == OK) err = found_add(&feed->cursors, engine, (struct observable){OBSERVABLE_TEXT, bytes_of_text(head)});
     if (err != OK) event_feed_free(feed);
