@@ -499,7 +499,7 @@ def as_readme_says(place, shell):
                                "sudo -u comity comity trust add - --as police.example --yes </tmp/police/card")
             answers = "/srv/stick\n/var/backups/comity\na passphrase\na passphrase\n"
             said = newcomer.types(line, answers=answers if "comity-setup" in line else None)
-        check("cert.example" in said and "root keys" not in said, "the service's node answers, and its root keys are away", said)
+        check("wait for you" in said and "root keys" not in said.lower(), "the service's node answers, and its root keys are away", said)
         newcomer.as_the_user()
         newcomer.installed_session("/usr")
         newcomer.types("dpkg --purge comity")
