@@ -2,6 +2,6 @@
 #ifndef NODE_VERSION_H
 #define NODE_VERSION_H
 
-#define COMITY_VERSION "0.7.0"
+#define COMITY_VERSION "0.8.0"
 
 #endif

@@ -329,7 +329,8 @@ void store_growth(struct store *store, bool growth);
 /* Drops the index and makes it again from the pages; damaged pages are counted and passed over. `progress` may be null. */
 typedef void store_progress(void *context, uint64_t done, uint64_t total);
 enum err store_index_rebuild(struct store *store, store_progress *progress, void *context) MUST_USE;
-/* After a crash, the pages whose terms were only in memory are read again. If they are many, this writes the terms to a file now. */
+/* After a crash, the pages whose terms were only in memory are read again.
+   If they are many, this writes the terms to a file now. */
 enum err store_index_file(struct store *store) MUST_USE;
 
 #endif

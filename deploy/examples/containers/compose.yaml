@@ -6,7 +6,7 @@
 name: comity
 
 x-comity: &comity
-  image: comity:0.7.0
+  image: comity:0.8.0
   read_only: true
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]

@@ -62,7 +62,7 @@ spec:
       # node, until you restore a backup.
       initContainers:
         - name: init
-          image: &image registry.example/comity:0.7.0
+          image: &image registry.example/comity:0.8.0
           args: [init, --if-missing]
           env: &env
             # A folder below the volume's root, which belongs to root.

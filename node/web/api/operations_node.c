@@ -194,7 +194,7 @@ SHAPE(who_out, "ContactPage", "Those who claim the value, the narrowest claim fi
 
 static const struct api_field status_out_fields[] = {
     TEXT("agency", "This agency's name.", AN_AGENCY),
-    TEXT("version", "The node's release.", "0.7.0"),
+    TEXT("version", "The node's release.", "0.8.0"),
     TIME("time", "Its clock."),
     NUMBER("partners", "Trusted agencies.", 12),
     NUMBER("partners_linked", "Those with a link now.", 11),
