@@ -23,8 +23,8 @@ LIB    = $(DESTDIR)$(PREFIX)/lib
 DOC    = $(SHARE)/doc/comity
 ZSHDIR = $(PREFIX)/share/zsh/site-functions
 # Pages that are also installed beside the files that they explain. These copies name other pages, and do not link them.
-POLICY_PAGES = $(patsubst %,deploy/manual/%.md,POLICY)
-AUDIT_PAGES  = $(patsubst %,deploy/manual/%.md,LEDGER)
+POLICY_PAGES = deploy/manual/POLICY.md
+AUDIT_PAGES  = gossip/LEDGER.md
 # A text whose paths are those of the installation: from, to, more of sed.
 put = install -D -m 0644 /dev/null $(2) && sed $(3) -e 's,/usr/share/doc/comity,$(PREFIX)/share/doc/comity,g' $(1) >$(2)
 NAMED  = -f deploy/man/installed.sed -f deploy/man/paths.sed

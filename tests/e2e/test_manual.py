@@ -58,7 +58,7 @@ def pages(place):
 def in_the_console(place):
     """The manual gives each command and verb a page of the console, or a reason why it has none."""
     del place
-    text = pathlib.Path(ROOT, "deploy", "manual", "console", "commands.md").read_text(encoding="utf-8")
+    text = pathlib.Path(ROOT, "node", "apps", "console", "COMMANDS.md").read_text(encoding="utf-8")
     listed = [name for cell in re.findall(r"^\| (`.*?) \| \S", text, re.MULTILINE) for name in re.findall(r"`(.*?)`", cell)]
     known, unlisted = set(), []
     for command in commands():
@@ -66,7 +66,7 @@ def in_the_console(place):
         forms = {"%s %s" % (command, verb) for verb in re.findall(r"comity %s ([a-z][a-z-]*)" % command, usage)}
         known |= forms | {command}
         unlisted += [form for form in sorted(forms or {command}) if form not in listed and command not in listed]
-    check_equal(unlisted, [], "console/commands.md has a row for each")
+    check_equal(unlisted, [], "COMMANDS.md has a row for each")
     check_equal([name for name in listed if name not in known or listed.count(name) > 1], [], "and names no other, nor one twice")
 
 
@@ -126,7 +126,7 @@ def files(place):
     templates = os.path.join(ROOT, "deploy", "man")
     for template in sorted(os.listdir(templates)):
         with open(os.path.join(templates, template), encoding="utf-8") as file:
-            found = re.search(r"^@(?:MARKDOWN|PAGES)((?: deploy/manual/\S+)+) ?(.*)@$", file.read(), re.MULTILINE)
+            found = re.search(r"^@(?:MARKDOWN|PAGES)((?: \S+\.md)+) ?(.*)@$", file.read(), re.MULTILINE)
         if not found:
             continue
         name, source = template.removesuffix(".in"), found[1].strip()

@@ -189,7 +189,7 @@ for script in tests/mutants/*_mutants.py; do
 done >"$found"
 verdict "planted bugs name code that stands exactly once"
 
-/usr/bin/python3 -B tests/rules/named_tests.py deploy/manual/*.md deploy/manual/*/*.md >"$found" 2>&1
+/usr/bin/python3 -B tests/rules/named_tests.py deploy/manual/*.md deploy/manual/*/*.md tests/PROMISES.md >"$found" 2>&1
 verdict "the tests that the manual names exist"
 
 sed -n '/define EXEMPTIONS/,/^$/s/^ *X([A-Z_]*, "\([a-z-]*\)").*/\1/p' tests/world/histories/model.h | while read -r name; do
@@ -199,6 +199,7 @@ verdict "each exemption of the histories' model is explained"
 
 files '*' | xargs -r grep -HnoIE '\b[A-Z][A-Z0-9]+\.md\b' | while IFS=: read -r file line page; do
     [ "$page" = README.md ] || [ -e "deploy/manual/$page" ] || [ -e "gossip/$page" ] || [ -e "deploy/$page" ] || [ -e ".github/$page" ] ||
+        [ -e "node/apps/console/$page" ] ||
         echo "$file:$line: $page"
 done >"$found"
 verdict "the pages that are named exist"

@@ -1,6 +1,6 @@
 /* Two worlds that differ only in data above a principal's label or outside its groups give that principal the same answer to every
    request. The questions are made from the table of requests and the tables of their fields, so a new request is tested as soon as
-   it has a row. deploy/manual/CONSOLE.md lists the exceptions; askers.h says which parts of an answer are not compared. */
+   it has a row. deploy/manual/console/users.md lists the exceptions; askers.h says which parts of an answer are not compared. */
 #include "node/apps/casework/requests.h"
 #include "node/control/items_body.h"
 #include "node/control/requests.h"

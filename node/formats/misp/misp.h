@@ -1,6 +1,6 @@
 /* misp: events of the MISP core format (draft-dulaunoy-misp-core-format) in, STIX 2.1 objects out: an attribute with to_ids is an indicator,
    one without is observed-data, a sighting is a sighting. Takes {"Event": ...}, {"response": [...]}, arrays and lines of them. Memory is
-   bounded by the largest event. deploy/manual/tools/misp-files.md says what maps to what. */
+   bounded by the largest event. deploy/manual/misp/files.md says what maps to what. */
 #ifndef NODE_MISP_H
 #define NODE_MISP_H
 

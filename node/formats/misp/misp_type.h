@@ -1,5 +1,5 @@
 /* misp_type: maps each MISP attribute type (draft-dulaunoy-misp-core-format 2.3.2.3) to searchable values, a STIX pattern and a
-   STIX observable. deploy/manual/tools/misp-files.md documents the mapping. */
+   STIX observable. deploy/manual/misp/files.md documents the mapping. */
 #ifndef NODE_MISP_TYPE_H
 #define NODE_MISP_TYPE_H
 

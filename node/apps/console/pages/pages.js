@@ -65,29 +65,29 @@ export const pages = {
 
 export const home = "inbox";
 
-/** The manual's page for a page, or for the one that it stands under; the others have CONSOLE.html. @type {Values} */
+/** The manual's page for a page, or for the one that it stands under; the others have console/users.html. @type {Values} */
 const manual = {
-  inbox: "console/comments.html",
-  topics: "console/discussions.html",
-  objections: "console/objections.html",
-  notifications: "publish/notify.html",
-  constituents: "publish/constituents.html",
-  advisories: "publish/advisories.html",
-  wave: "publish/hosts.html",
-  week: "CONSOLE.html#the-week",
+  inbox: "discussions/comments.html",
+  topics: "discussions/topics.html",
+  objections: "discussions/objections.html",
+  notifications: "victims/notify.html",
+  constituents: "victims/constituents.html",
+  advisories: "victims/advisories.html",
+  wave: "victims/hosts.html",
+  week: "console/users.html#the-week",
   search: "console/searching.html",
-  question: "groups/asking.html",
-  dossiers: "CONSOLE.html#dossiers",
-  cases: "console/cases.html",
-  hits: "police/hits.html",
+  question: "hits/communities.html",
+  dossiers: "console/users.html#dossiers",
+  cases: "casework/files.html",
+  hits: "hits/partners.html",
   share: "console/reports.html",
   sent: "PUBLISH.html",
-  requests: "POLICE.html",
-  alerts: "POLICE.html",
+  requests: "casework/cases.html",
+  alerts: "casework/cases.html",
   quarantine: "POLICY.html#62-the-quarantine",
   groups: "GROUPS.html",
   tools: "TOOLS.html",
   privacy: "console/data-protection.html",
 };
 /** @param {string} name */
-export const help_of = (name) => "help/" + (manual[name] ?? manual[pages[name]?.under ?? ""] ?? "CONSOLE.html");
+export const help_of = (name) => "help/" + (manual[name] ?? manual[pages[name]?.under ?? ""] ?? "console/users.html");

@@ -1,4 +1,4 @@
-/* comity hit: hit/no-hit and deconfliction with partners. deploy/manual/POLICE.md */
+/* comity hit: hit/no-hit and deconfliction with partners. deploy/manual/casework/cases.md */
 #include "node/base/fields.h"
 #include "node/apps/hits/cmd/hit_audit.h"
 #include "node/apps/hits/cmd/hit_offer.h"

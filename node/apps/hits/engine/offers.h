@@ -3,7 +3,7 @@
    fetch. B asks all members at once (community_ask.c), and A answers (answering.h) within B's budget (hit_budgets.h).
 
    No agreement is needed. The roster and the policy are asked at each question and each fetch, so an expelled member gets no more.
-   What it has fetched answers no new value, so the keys stay. deploy/manual/groups/asking.md */
+   What it has fetched answers no new value, so the keys stay. deploy/manual/hits/communities.md */
 #ifndef NODE_OFFERS_H
 #define NODE_OFFERS_H
 

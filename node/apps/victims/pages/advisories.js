@@ -12,7 +12,7 @@ const COUNTS = /** @type {const} */ (["mailed", "failed", "waiting", "without_co
 
 /** Says what this node lacks for a mail. @param {string} off */
 export function off_note(off) {
-  const how = el("a", { href: "help/publish/constituents.html" }, t("constituents.off.how"));
+  const how = el("a", { href: "help/victims/constituents.html" }, t("constituents.off.how"));
   return off && el("p", { class: "notice" }, t("constituents.off." + off), " ", how);
 }
 

@@ -4,7 +4,7 @@
 
    This file: the engine's writes to the disclosure ledger: a row for each own block, each block read, each query of a local
    user, and each administrative act; and signatures over the newest row of the hash chain. The store numbers and keeps the rows
-   (store_ledger.c). deploy/manual/LEDGER.md has the layout of each kind's details. */
+   (store_ledger.c). gossip/LEDGER.md has the layout of each kind's details. */
 #ifndef NODE_LEDGER_H
 #define NODE_LEDGER_H
 

@@ -1,4 +1,4 @@
-/* ledger_details: reads the details of disclosure ledger rows. Pure. deploy/manual/LEDGER.md has the layouts. */
+/* ledger_details: reads the details of disclosure ledger rows. Pure. gossip/LEDGER.md has the layouts. */
 #ifndef NODE_LEDGER_DETAILS_H
 #define NODE_LEDGER_DETAILS_H
 

@@ -1,4 +1,4 @@
-/* ledger_export: the JSON lines of an export of the ledger (deploy/manual/LEDGER.md), for the command line and the console.
+/* ledger_export: the JSON lines of an export of the ledger (gossip/LEDGER.md), for the command line and the console.
    Pure. */
 #ifndef NODE_LEDGER_EXPORT_H
 #define NODE_LEDGER_EXPORT_H

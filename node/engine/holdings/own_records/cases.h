@@ -4,7 +4,7 @@
 
    This file: an agency's cases and their own records: objects that it keeps for itself alone. case_rows.h stores them,
    case_sync.h copies them to the agency's other nodes, and meetings.h finds the partners' objects that concern them.
-   deploy/manual/POLICE.md
+   deploy/manual/casework/cases.md
 
    case_notes.h has a case's owner and what is filed under it, and node/apps/casework/engine/cases/filed.h warns before that ends.
    node/formats/stix/amendment.h completes a record that a user corrects, and case_history.h keeps what it said before.

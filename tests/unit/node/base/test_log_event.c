@@ -36,7 +36,7 @@ static void test_ids(void **state) {
 
 /* The operators' manual has a row for each: "| `id` |". */
 static void test_documented(void **state) {
-    FILE *file = fopen("deploy/manual/monitor/log-events.md", "r");
+    FILE *file = fopen("gossip/EVENTS.md", "r");
     static char text[256 * 1024];
     (void)state;
     assert_non_null(file);
@@ -46,7 +46,7 @@ static void test_documented(void **state) {
     for (int i = LOG_EVENT_NONE + 1; i < LOG_EVENT_COUNT; i++) {
         char row[80];
         snprintf(row, sizeof row, "\n| `%s` |", log_event_id((enum log_event)i));
-        if (!strstr(text, row)) fail_msg("deploy/manual/monitor/log-events.md has no row for %s", log_event_id((enum log_event)i));
+        if (!strstr(text, row)) fail_msg("gossip/EVENTS.md has no row for %s", log_event_id((enum log_event)i));
     }
 }
 
