@@ -1,4 +1,4 @@
-# Benchmarks, for the Makefile: make bench prints one table; NATS is measured beside where it is installed.
+# Benchmarks, for the Makefile: make bench prints README.md's table, and make bench PARTS="api notify" others.
 .PHONY: bench soak evaluate figures
 
 BENCH_PROGRAMS = $(patsubst %.c,$(B)/%,$(filter-out $(if $(shell pkg-config --exists libnats 2>/dev/null && echo yes),,tests/bench/bench_nats.c),$(wildcard tests/bench/bench_*.c)))
@@ -8,8 +8,7 @@ $(B)/tests/bench/bench_%: $(B)/tests/bench/bench_%.o $(BENCH_HELPERS) $(ARCHIVES
 bench: all sink
 	@tests/run.py --provide clusters/test_jetstream
 	@$(MAKE) --no-print-directory $(BENCH_PROGRAMS) $(E2E_TOOLS)
-	@/usr/bin/python3 -B tests/bench/bench.py --build $(B)
-	@$(MAKE) --no-print-directory figures year
+	@/usr/bin/python3 -B tests/bench/bench.py --build $(B) $(PARTS)
 
 # Two nodes under a steady load for two hours, or SOAK_MINUTES: do memory, files and descriptors stay level?
 soak: all

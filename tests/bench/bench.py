@@ -1,12 +1,8 @@
 #!/usr/bin/python3 -B
-"""bench: measures the product on real processes, and prints one table with each figure beside its target and a reference.
+"""bench: measures the product on real processes, and prints one table with each figure beside its peer.
 
-  bench.py [--build build] [FIGURE...]     FIGURE: campaigns singles jobs publish latency bytes store search million export hooks recall
-                                           expiry taxii subscriptions busy match logs related names console patterns observed hits sinks
-                                           editions notify constituents incidents offers oneway api costs backups copies released versus questions archive persons files;
-                                           whole-recall turns; all without one.
-                                           Only if named: sizing community carried, and rest, which is a part of publish
-BENCH_API_OBJECTS=N sizes the store of `api`, and BENCH_QUESTION_OBJECTS=SMALL,LARGE those of `questions`.
+  bench.py [--build build] [PART...]     without a part, those of README.md's table; README.md names the others too
+BENCH_API_OBJECTS=N sizes the store of `api`, and BENCH_QUESTION_OBJECTS=SMALL,LARGE those of `all-questions`.
 BENCH_QUICK=1 takes fewer and smaller runs. Everything stands in a temporary folder and is removed; `comity run` processes are ended
 by their pids. Durable means fsync (fdatasync by RocksDB's log) before the acknowledgement, at both nodes, group commit on."""
 import argparse
@@ -58,8 +54,8 @@ import taxii
 import turns
 import verdicts
 import versus
-from nodes import Pair, Relay, wait_until
-from table import Table, say
+from nodes import Node, Pair, Relay, wait_until
+from table import Table, human, say
 
 QUICK = os.environ.get("BENCH_QUICK") == "1"
 RUNS = 1 if QUICK else 3
@@ -71,7 +67,6 @@ MIXED_ITEMS = 40_000
 SINGLES = 200 if QUICK else 300  # all runs together stay below the 1,000 blocks after which a node paces itself
 SEARCHES = 20_000 if QUICK else 100_000
 PATTERNS = 200_000 if QUICK else 1_000_000
-CURVE_BYTES_MIN = 200_000_000
 KINDS = {"ipv4-addr:value": 1, "domain-name:value": 3, "url:value": 4}
 
 
@@ -84,7 +79,7 @@ class Bench:
         self.dir = tempfile.mkdtemp(prefix="comity-bench-")
         self.table = Table()
         self.values = make_stix.values(HELD_ITEMS)
-        self.made = {}
+        self.made, self.jetstream = {}, []
 
     def path(self, name):
         return os.path.join(self.dir, name)
@@ -138,24 +133,10 @@ def publish_timed(pair, path, values):
 
 # --- publish, and one at a time ---
 
-def raw_publish(bench, status, plain_bytes):
-    """What the machine does with the same bytes and keys: items/s."""
-    blocks = max(1, status["payloads"])
-    rates = {}
-    for name, total in (("raw CURVE, sealed bytes", status["payload_bytes"]), ("raw CURVE, plain bytes", plain_bytes)):
-        size = max(1, int(total / blocks))
-        # The sealed bytes alone would fit into the socket's buffers: enough messages for a rate.
-        got = bench.measure("bench_raw", "curve", size, max(blocks, CURVE_BYTES_MIN // size))
-        rates[name] = PUBLISH_ITEMS / total * got["curve_bytes"] / (got["curve_us"] / 1e6)
-    got = bench.rocks("rocks", PUBLISH_ITEMS)
-    rates["raw RocksDB, 2 keys"] = got["rocks_items"] / (got["rocks_us"] / 1e6)
-    return rates
-
-
 def figure_publish(bench):
     path, size = bench.bundle(0, PUBLISH_ITEMS)
     last = [value[1] for value in bench.values[PUBLISH_ITEMS - 3:PUBLISH_ITEMS]]
-    rates, beside, cpu = [], {}, {}
+    rates, theirs, cpu = [], [], {}
     for run in range(RUNS):
         say("publish, run %d" % (run + 1))
         with bench.pair("publish-%d" % run).start() as pair:
@@ -167,17 +148,12 @@ def figure_publish(bench):
                 for role, used in node.cpu_s().items():
                     cpu.setdefault("%s %s" % (node.name, role), []).append((used - earlier.get(role, 0)) / PUBLISH_ITEMS * 1e6)
             status = pair.a.status()
-        for name, rate in raw_publish(bench, status, size * PUBLISH_ITEMS).items():
-            beside.setdefault(name, []).append(rate)
-        rate = nats.rate(bench, path, PUBLISH_ITEMS)
-        if rate:
-            beside.setdefault("NATS JetStream", []).append(rate)
+        theirs.append(nats.rate(bench, path, PUBLISH_ITEMS))
         shutil.rmtree(bench.path("publish-%d" % run))
-    bench.table.add("publish to durable and searchable, %d" % PUBLISH_ITEMS, "items/s", rates, at_least=100_000,
-                    beside=[(name, statistics.median(values)) for name, values in beside.items()])
-    if "NATS JetStream" in beside:
-        bench.table.add("the same, ratio to NATS JetStream", "times",
-                        [ours / theirs for ours, theirs in zip(rates, beside["NATS JetStream"])])
+    peer = [("NATS JetStream, in %.0f MB" % (max(memory for _, memory in bench.jetstream) / 1e6), statistics.median(theirs))
+            ] if bench.jetstream else []
+    bench.table.add("%s indicators, until a partner has them on disk and finds them" % human(PUBLISH_ITEMS), "a second", rates,
+                    at_least=1.5 * peer[0][1] if peer else None, beside=peer, memory=Node.largest_bytes)
     used = {role: statistics.median(samples) for role, samples in cpu.items()}
     bench.table.note("CPU, us an item: " + ", ".join("%s %.2f" % each for each in used.items() if each[1] >= 0.05)
                      + "; sum %.2f, so %d processors alone could do %d items/s" % (
@@ -206,9 +182,9 @@ def figure_latency(bench):
             sums.append((puts["puts_us_p50"] + trip["trip_us_p50"]) / 1000)
             pairs.append((puts["puts_us_p50"], trip["trip_us_p50"]))
     reference = statistics.median(sums)
-    bench.table.add("one indicator until visible at the subscriber, p50", "ms", p50, at_most=1.5 * reference + 1,
-                    beside=[("two synced puts + CURVE trip", reference)])
-    bench.table.add("one indicator until visible at the subscriber, p99", "ms", p99)
+    bench.table.add("one indicator, until a partner sees it: the median", "ms", p50, at_most=1.5 * reference + 1,
+                    beside=[("two synced writes of RocksDB and a CURVE round trip", reference)])
+    bench.table.add("one indicator, until a partner sees it: 99 %", "ms", p99)
     bench.table.note("two synced puts and the CURVE round trip of each run, us: "
                      + ", ".join("%.0f + %.0f" % each for each in pairs))
 
@@ -225,7 +201,7 @@ def figure_bytes(bench):
     if not os.path.exists(os.path.join(bench.build, "tests", "e2e", "link_relay")):
         bench.table.note("bytes on the link: build/tests/e2e/link_relay is missing, not measured")
         return
-    path, _ = bench.bundle(0, PUBLISH_ITEMS)
+    path, size = bench.bundle(0, PUBLISH_ITEMS)
     # The first ones were published already when all were mixed: take from those that were not.
     published = {value[1] for value in bench.values[:PUBLISH_ITEMS]}
     mixed = [value for value in make_stix.values(2 * MIXED_ITEMS, True) if value[1] not in published][:MIXED_ITEMS]
@@ -246,9 +222,10 @@ def figure_bytes(bench):
     finally:
         for relay in relays:
             relay.close()
-    bench.table.add("bytes on the link per indicator, full blocks", "bytes", [full / PUBLISH_ITEMS], at_most=70)
-    bench.table.add("the same, values of all lists mixed", "bytes", [mixed_bytes / len(mixed)])
-    bench.table.add("bytes on the link, block of one", "bytes", [single / SINGLES], at_most=700)
+    bench.table.add("on the link: one indicator of a long list", "bytes", [full / PUBLISH_ITEMS], at_most=70,
+                    beside=[("its STIX", size)])
+    bench.table.add("on the link: one indicator of many lists, mixed", "bytes", [mixed_bytes / len(mixed)])
+    bench.table.add("on the link: one indicator that is published alone", "bytes", [single / SINGLES], at_most=700)
     bench.table.note("bytes on the link: all that TCP carried in both directions (CURVE, headers, signatures, padding, credit, "
                      "keep-alives); TCP's and IP's own headers are not in it")
 
@@ -288,8 +265,8 @@ def figure_search(bench):
             if got["objects"] < got["searches"]:
                 bench.table.note("search over the socket: %d of %d values were found" % (got["objects"], got["searches"]))
             misses.append(bench.measure("bench_control", "search", pair.b.dir, SEARCHES, "-")["searches_per_s"])
-    bench.table.add("search over the control socket, hit with object", "1/s", hits, at_least=20_000)
-    bench.table.add("search over the control socket, miss", "1/s", misses, at_least=20_000)
+    bench.table.add("look-ups over the control socket, each with its object", "a second", hits, at_least=20_000)
+    bench.table.add("look-ups over the control socket, of unknown values", "a second", misses, at_least=20_000)
 
 
 # --- a million ---
@@ -329,14 +306,15 @@ def figure_million(bench):
                 shutil.copytree(away, pair.b.dir)
             rate, peak = catch_up(pair, last)
             rates.append(rate)
-            memory.append(pair.b.memory_bytes() / 1e6)
+            memory.append(pair.b.memory_bytes())
             peaks.append(peak / 1e6)
             pair.b.stop()
             disk.append(pair.b.disk_bytes() / HELD_ITEMS)
         memory_a = pair.a.memory_bytes() / 1e6
-    bench.table.add("catch-up of a node that missed %d" % HELD_ITEMS, "items/s", rates, at_least=100_000)
-    bench.table.add("memory of all its processes, %d held" % HELD_ITEMS, "MB", memory, at_most=400)
-    bench.table.add("disk, payloads for relaying included", "bytes/item", disk, at_most=220)
+    bench.table.add("a node that has missed %s indicators catches up" % human(HELD_ITEMS), "a second", rates,
+                    at_least=100_000, memory=max(memory))
+    bench.table.add("its disk for each, with the copy that it relays", "bytes", disk, at_most=220, beside=[("its STIX", size)],
+                    memory=max(memory))
     bench.table.note("catch-up counts from the start of the processes, linking included; peak memory meanwhile %d MB; the publisher "
                      "alone took %d items/s and stands at %d MB" % (max(peaks), alone, memory_a))
 
@@ -469,9 +447,9 @@ def figure_costs(bench):
     costs.figure(bench, [int(size) for size in sizes.split(",")], say)
 
 
-def figure_questions(bench):
+def figure_all_questions(bench):
     sizes = os.environ.get("BENCH_QUESTION_OBJECTS", "5000,50000" if QUICK else "%d,%d" % questions.SIZES)
-    questions.run(bench.build, [int(size) for size in sizes.split(",")], beside=os.environ.get("BENCH_OLD"))
+    questions.run(bench.build, [int(size) for size in sizes.split(",")])
 
 
 def figure_sizing(bench):
@@ -514,15 +492,17 @@ FIGURES = {"campaigns": figure_campaigns, "singles": figure_singles, "jobs": fig
            "archive": lambda bench: archive.figure(bench, ARCHIVE_ATTRIBUTES),
            "versus": lambda bench: versus.figure(bench, 40 if QUICK else 200),
            "constituents": lambda bench: constituents.figure(bench, QUICK, say),
-           "notify": figure_notify, "oneway": figure_oneway, "questions": figure_questions, "community": figure_community,
+           "notify": figure_notify, "oneway": figure_oneway, "community": figure_community,
+           "questions": lambda bench: questions.figure(bench, HELD_ITEMS), "all-questions": figure_all_questions,
            "carried": figure_carried, "rest": figure_rest, "whole-recall": rest.figure_recall,
            "turns": lambda bench: turns.figure(bench, say)}
+TABLE = ["publish", "whole-recall", "latency", "bytes", "million", "search", "questions", "match", "turns"]
 
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--build", default="build")
-    parser.add_argument("figures", nargs="*", metavar="FIGURE")
+    parser.add_argument("figures", nargs="*", metavar="PART")
     options = parser.parse_args()
     for name in options.figures:
         if name not in FIGURES:
@@ -531,19 +511,21 @@ def main():
     bench = Bench(options.build)
     failed = False
     try:
-        for name in options.figures or [name for name in FIGURES if name not in ("sizing", "community", "carried", "rest")]:
+        for name in options.figures or TABLE:
+            Node.largest_bytes = 0
             try:
                 FIGURES[name](bench)
             except (RuntimeError, OSError, KeyError) as error:
                 failed = True
                 bench.table.note("%s was not measured: %s" % (name, error))
                 say("%s: %s" % (name, error))
+            bench.table.close_part(name, Node.largest_bytes)
     finally:
         if os.environ.get("KEEP") == "1":
             say("kept: " + bench.dir)
         else:
             shutil.rmtree(bench.dir, ignore_errors=True)
-    bench.table.note("sync policy: every acknowledgement waits for fdatasync, at both nodes; raw RocksDB syncs each write too")
+    bench.table.note("sync policy: every acknowledgement waits for fdatasync, at both nodes")
     bench.table.note("values: %s" % ("maltrail and ipsum from the shared lists" if make_stix.real() else
                                      "MADE UP, because the shared lists are not there"))
     bench.table.note("machine: %d processors, load %.1f over the last minute (above the bench's own two: others were at work)" % (

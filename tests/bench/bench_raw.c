@@ -1,7 +1,5 @@
 /* bench_raw: what the machine can do without Comity, measured in the same run. Prints one line "name value" per figure.
-   bench_raw curve BYTES COUNT    COUNT messages of BYTES through CURVE over loopback, two processes: bytes and microseconds
-   bench_raw trip BYTES COUNT     round trips of such messages, one at a time: microseconds
-   bench_raw rocks DIR ITEMS      two keys of 16 random bytes an item into RocksDB, a synced write for each 4,096 items
+   bench_raw trip BYTES COUNT     round trips of BYTES through CURVE over loopback, two processes: microseconds
    bench_raw puts DIR COUNT       two puts of 600 bytes, each synced, one after the other: microseconds for both */
 #include <errno.h>
 #include <inttypes.h>
@@ -16,10 +14,9 @@
 #include <unistd.h>
 #include <zmq.h>
 
-#define KEY_CHARS       41
-#define SAMPLES_MAX     20000
-#define ITEMS_PER_WRITE 4096
-#define HWM             1000
+#define KEY_CHARS   41
+#define SAMPLES_MAX 20000
+#define HWM         1000
 
 static uint64_t now_us(void) {
     struct timespec time;
@@ -94,35 +91,6 @@ static pid_t partner(struct hello *hello, int *write_end) {
     return child;
 }
 
-static int curve(size_t bytes, size_t count) {
-    struct hello hello = {{0}, {0}};
-    int write_end = -1;
-    pid_t child = partner(&hello, &write_end);
-    uint8_t *message = malloc(bytes);
-    must(message, "memory");
-    randombytes_buf(message, bytes);
-    void *context = zmq_ctx_new();
-    if (child == 0) {
-        void *socket = client_socket(context, ZMQ_PUSH, &hello);
-        for (size_t i = 0; i <= count; i++) must(zmq_send(socket, message, bytes, 0) == (int)bytes, "send");
-        zmq_close(socket);
-        zmq_ctx_term(context);
-        _exit(0);
-    }
-    void *socket = server_socket(context, ZMQ_PULL, &hello);
-    must(write(write_end, &hello, sizeof hello) == (ssize_t)sizeof hello, "pipe");
-    /* The first one only opens the connection. */
-    must(zmq_recv(socket, message, bytes, 0) == (int)bytes, "receive");
-    uint64_t began_us = now_us();
-    for (size_t i = 0; i < count; i++) must(zmq_recv(socket, message, bytes, 0) == (int)bytes, "receive");
-    printf("curve_us %" PRIu64 "\ncurve_bytes %zu\n", now_us() - began_us, bytes * count);
-    waitpid(child, NULL, 0);
-    zmq_close(socket);
-    zmq_ctx_term(context);
-    free(message);
-    return 0;
-}
-
 static int trip(size_t bytes, size_t count) {
     static uint64_t samples[SAMPLES_MAX];
     struct hello hello = {{0}, {0}};
@@ -170,28 +138,6 @@ static rocksdb_t *rocks_open(const char *dir, rocksdb_writeoptions_t **synced) {
     return db;
 }
 
-static int rocks(const char *dir, size_t items) {
-    rocksdb_writeoptions_t *synced;
-    rocksdb_t *db = rocks_open(dir, &synced);
-    char *error = NULL, keys[32];
-    uint64_t began_us = now_us();
-    for (size_t i = 0; i < items;) {
-        rocksdb_writebatch_t *batch = rocksdb_writebatch_create();
-        for (size_t k = 0; k < ITEMS_PER_WRITE && i < items; k++, i++) {
-            randombytes_buf(keys, sizeof keys);
-            rocksdb_writebatch_put(batch, keys, 16, "", 0);
-            rocksdb_writebatch_put(batch, keys + 16, 16, "", 0);
-        }
-        rocksdb_write(db, synced, batch, &error);
-        must(error == NULL, "write");
-        rocksdb_writebatch_destroy(batch);
-    }
-    printf("rocks_us %" PRIu64 "\nrocks_items %zu\n", now_us() - began_us, items);
-    rocksdb_writeoptions_destroy(synced);
-    rocksdb_close(db);
-    return 0;
-}
-
 static int puts_synced(const char *dir, size_t count) {
     static uint64_t samples[SAMPLES_MAX];
     rocksdb_writeoptions_t *synced;
@@ -218,11 +164,9 @@ int main(int argc, char **argv) {
     if (sodium_init() < 0) return 1;
     if (argc == 4) {
         size_t count = strtoul(argv[3], NULL, 10), bytes = strtoul(argv[2], NULL, 10);
-        if (strcmp(argv[1], "curve") == 0 && bytes > 0) return curve(bytes, count);
         if (strcmp(argv[1], "trip") == 0 && bytes > 0) return trip(bytes, count);
-        if (strcmp(argv[1], "rocks") == 0) return rocks(argv[2], count);
         if (strcmp(argv[1], "puts") == 0) return puts_synced(argv[2], count);
     }
-    fprintf(stderr, "usage: bench_raw curve|trip BYTES COUNT | rocks|puts DIR COUNT\n");
+    fprintf(stderr, "usage: bench_raw trip BYTES COUNT | puts DIR COUNT\n");
     return 2;
 }

@@ -94,8 +94,8 @@ def figure(bench, runs, say):
     first, whole, _ = run(["grep", "-F", "-f", names, short])
     grep_rate = GREP_LINES / max(whole - first, 0.001)
     memory = resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss  # the largest of all: grep's
-    bench.table.add("match, %d indicators held" % HELD, "lines/s", rates, at_least=1_000_000,
-                    beside=[("grep -F -f, once it runs", grep_rate)])
-    bench.table.add("match, until the first line", "s", firsts, at_most=1, beside=[("grep -F -f", first)])
+    bench.table.add("`match` reads a log against a million indicators", "lines a second", rates, at_least=1_000_000,
+                    beside=[("`grep -F -f`, once it runs", grep_rate)])
+    bench.table.add("`match`, until its first line", "s", firsts, at_most=1, beside=[("`grep -F -f`", first)])
     bench.table.note("lines of %d bytes with two addresses and a name; grep takes up to %d MB of memory"
                      % (LINE_BYTES, memory // 1024))

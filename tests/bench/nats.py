@@ -4,7 +4,8 @@ import shutil
 import subprocess
 import time
 
-from nodes import free_port
+from nodes import free_port, memory_bytes
+from rest import commands_s
 
 UNPACKED = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "build", "tools", "bin", "nats-server")
 SERVERS = ["/usr/sbin/nats-server", "/usr/bin/nats-server", UNPACKED]
@@ -25,7 +26,8 @@ def why_not(bench):
 
 
 def rate(bench, path, count):
-    """Items/s from the first publication until the consumer has acknowledged the last; None where NATS is not installed."""
+    """Items/s from the first publication until the consumer has acknowledged the last; None where NATS is not installed.
+    Adds the processor time of server and clients, in us for each item, and the server's memory to `bench.jetstream`."""
     if why_not(bench):
         return None
     folder = bench.path("nats")
@@ -45,7 +47,10 @@ def rate(bench, path, count):
             if time.monotonic() > deadline or server.poll() is not None:
                 raise RuntimeError("nats-server did not start")
             time.sleep(0.02)
+        before = commands_s() + time.clock_gettime(~server.pid << 3 | 2)
         got = bench.measure("bench_nats", port, files["cert.pem"], path, count)
+        used = commands_s() + time.clock_gettime(~server.pid << 3 | 2) - before
+        bench.jetstream.append((1e6 * used / count, memory_bytes(server.pid)))
         return count / (got["consumed_us"] / 1e6)
     finally:
         server.terminate()

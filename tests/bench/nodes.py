@@ -1,4 +1,5 @@
 """nodes: two agencies' nodes as real processes for measuring: init, cards, trust, run, status; ended by their pids."""
+import contextlib
 import json
 import os
 import random
@@ -44,6 +45,11 @@ def descendants(pid):
     return found
 
 
+def memory_bytes(pid):
+    with open("/proc/%d/smaps_rollup" % pid) as file:
+        return sum(int(line.split()[1]) * 1024 for line in file if line.startswith("Pss:"))
+
+
 def ended(pid):
     """Has the last of its threads ended, and so given up its locks?"""
     try:
@@ -78,6 +84,8 @@ class Relay:
 
 
 class Node:
+    largest_bytes = 0  # the most memory that a node had when it was stopped
+
     def __init__(self, comity, folder, name, advertise=None, listen=True):
         self.comity, self.name = comity, name
         self.dir = os.path.join(folder, name)
@@ -163,11 +171,7 @@ class Node:
 
     def memory_bytes(self):
         """Proportional share of all its processes: what is shared counts once."""
-        total = 0
-        for pid in self.pids():
-            with open("/proc/%d/smaps_rollup" % pid) as file:
-                total += sum(int(line.split()[1]) * 1024 for line in file if line.startswith("Pss:"))
-        return total
+        return sum(map(memory_bytes, self.pids()))
 
     def disk_bytes(self):
         total = 0
@@ -186,6 +190,8 @@ class Node:
             self.asked.close()
             self.asked = None
         pids = self.pids()
+        with contextlib.suppress(OSError):  # it has ended
+            Node.largest_bytes = max(Node.largest_bytes, self.memory_bytes())
         if crash:
             for pid in pids:
                 os.kill(pid, signal.SIGSTOP)  # so that none sees the others end

@@ -1,10 +1,8 @@
 #!/usr/bin/python3 -B
-"""questions: what questions cost a node at two sizes of its store (questions_store.py), in the node's processor time.
+"""questions: what questions cost a node (questions_store.py), in the node's processor time.
 
-  questions.py all     asks every reading request and API operation (questions_all.py); prints the worst by growth and cost
-  questions.py table   asks everyday questions with small answers, beside the last release and SQLite
-
-Without a part it runs both, and so does `bench.py questions`. The output is Markdown, for README.md."""
+`bench.py questions` asks everyday questions with small answers, beside SQLite. This program, and `bench.py all-questions`, ask every
+reading request and API operation (questions_all.py) at two sizes of the store, and print the worst by growth and by cost."""
 import argparse
 import contextlib
 import functools
@@ -15,19 +13,18 @@ import statistics
 import sys
 import tempfile
 import time
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
+from typing import Any
 
-sys.path[:0] = [os.path.dirname(os.path.abspath(__file__)), os.path.dirname(os.path.dirname(os.path.abspath(__file__)))]
-import commits  # noqa: E402
+sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import make_stix  # noqa: E402
 from questions_all import OK, Answer, Question, all_of  # noqa: E402
 from questions_store import ID, NETWORK, PARENT, PERSON, PHONE, VALUE, WORD, Sqlite, Store, Value, values_for  # noqa: E402
-from table import human, say  # noqa: E402
+from table import human, markdown, say  # noqa: E402
 
 SIZES = (100_000, 1_000_000)
-PARTS = ("all", "table")
-WORST, RUNS = 10, 3
+WORST, RUNS, EVERYDAY_MS_MAX = 10, 3, 10
 ONCE_MS = 500  # a question that costs more is not asked a third time
 NOISE_MS = 0.5  # a smaller cost counts as this much in a growth
 RESTLESS_MS = 3  # a question that costs more may have started background work
@@ -57,8 +54,12 @@ def cost_of(store: Store, ask: Callable[[], Answer]) -> tuple[Cost, float]:
     return Cost(statistics.median(run.ms for run in runs), runs[-1].status, runs[-1].size), first.ms
 
 
-def markdown(head: Sequence[str], rows: Iterable[Sequence[str]]) -> None:
-    print("\n".join("| %s |" % " | ".join(row) for row in [head, ["---"] * len(head), *rows]).replace(" --- ", "---"), end="\n\n")
+@contextlib.contextmanager
+def opened(build: str) -> Iterator[Store]:
+    with tempfile.TemporaryDirectory(prefix="comity-questions-") as folder:
+        with contextlib.closing(Store(os.path.join(os.path.abspath(build), "comity"), os.path.join(folder, "nodes"))) as store:
+            store.open()
+            yield store
 
 
 # --- every request and operation ---
@@ -158,64 +159,37 @@ def everyday(store: Store) -> list[tuple[str, Callable[[], Answer], str, str]]:
     ]
 
 
-def everyday_costs(store: Store, values: list[Value], sizes: Sequence[int]) -> dict[str, list[float]]:
-    """Milliseconds at each size, by name. Each answer is checked."""
-    costs: dict[str, list[float]] = {}
-    for size in sizes:
+def figure(bench: Any, size: int) -> None:
+    """Each answer is checked."""
+    values = make_stix.values(values_for(size))
+    with opened(bench.build) as store:
+        say("questions: %d objects" % size)
         store.grow(values, size)
-        say("table: %s at %d objects" % (store.node.comity, size))
-        for name, ask, wanted, _ in everyday(store):
+        base = Sqlite(os.path.join(store.folder, "objects.sqlite"))
+        base.grow(values, size)
+        for name, ask, wanted, query in everyday(store):
             status, answer = ask()
             if status != OK or wanted.encode() not in answer:
                 raise RuntimeError("%s: status %d, and not %s: %r" % (name, status, wanted, answer[:300]))
             store.rest(0.05)
-            costs.setdefault(name, []).append(cost_of(store, ask)[0].ms)
-    return costs
+            bench.table.add("among %s objects: %s" % (human(size), name), "ms", [cost_of(store, ask)[0].ms], at_most=EVERYDAY_MS_MAX,
+                            beside=[("SQLite", base.cost_ms(query) if query else None)])
 
 
-def part_table(opened: Callable[[str], contextlib.AbstractContextManager[Store]], programs: Sequence[str], values: list[Value],
-               sizes: Sequence[int]) -> None:
-    with opened(programs[1]) as store:
-        before = everyday_costs(store, values, sizes[-1:])
-    with opened(programs[0]) as store:
-        ours, rows = everyday_costs(store, values, sizes), []
-        base = Sqlite(os.path.join(store.folder, "objects.sqlite"))
-        base.grow(values, sizes[1])
-        for name, _, _, query in everyday(store):
-            (small, large), old, plain = ours[name], before[name][0], base.cost_ms(query) if query else None
-            rows.append([name, human(small), human(large), human(large / small), human(old), human(old / large), human(plain),
-                         human(large / plain if plain else None)])
-    markdown(["question", "ms at %s" % human(sizes[0]), "at %s" % human(sizes[1]), "growth", commits.RELEASE + " there",
-              "times ours", "SQLite there", "ours, times that"], rows)
-
-
-def run(build: str, sizes: Sequence[int], parts: Sequence[str] = PARTS, beside: str | None = None) -> None:
-    @contextlib.contextmanager
-    def opened(program: str) -> Iterator[Store]:
-        with tempfile.TemporaryDirectory(prefix="comity-questions-") as folder:
-            with contextlib.closing(Store(program, os.path.join(folder, "nodes"))) as store:
-                store.open()
-                yield store
-
-    ours, values = os.path.join(os.path.abspath(build), "comity"), make_stix.values(values_for(sizes[1]))
-    if "all" in parts:
-        with opened(ours) as store:
-            part_all(store, os.path.join(build, "tests", "bench", "bench_requests"), values, sizes)
-    if "table" in parts:
-        part_table(opened, [ours, beside or commits.program(commits.RELEASE, os.path.abspath(build), say)], values, sizes)
+def run(build: str, sizes: Sequence[int]) -> None:
+    with opened(build) as store:
+        part_all(store, os.path.join(build, "tests", "bench", "bench_requests"), make_stix.values(values_for(sizes[1])), sizes)
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("part", nargs="?", choices=PARTS)
     parser.add_argument("--build", default="build", help="the folder of the program, and of tests/bench/bench_requests")
     parser.add_argument("--sizes", type=int, nargs=2, default=SIZES, metavar=("SMALL", "LARGE"), help="in objects")
-    parser.add_argument("--beside", metavar="PROGRAM", help="the last release's; without this it is built from the history")
     options = parser.parse_args()
     if not 1000 <= options.sizes[0] <= options.sizes[1] // 2:
         parser.error("--sizes needs 1000 or more, and then at least twice as many")
     try:
-        run(options.build, options.sizes, [options.part] if options.part else PARTS, options.beside)
+        run(options.build, options.sizes)
     except (RuntimeError, OSError) as error:
         sys.exit("questions: %s" % error)
 

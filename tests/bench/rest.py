@@ -4,6 +4,7 @@ rest, so with the indexes and summaries that they make after the acknowledgement
 BENCH_REST_ITEMS gives another number of objects."""
 import json
 import resource
+import statistics
 import time
 from collections.abc import Callable
 from typing import Any
@@ -12,7 +13,7 @@ import archive
 from nodes import Node, Pair, wait_until
 
 CALM_S, CALM_SHARE, STEP_S, REST_MAX_S = 6, 0.01, 0.5, 1800  # the estimate of the sources' reliability begins after 5 s
-RECALLED, RECALL_TIMES_MAX, LIST_MS_MAX = 30_000, 3, 10
+RECALLED, RECALL_TIMES_MAX = 30_000, 3
 REFUSED = 3
 
 
@@ -67,12 +68,6 @@ def publish(node: Node, path: str) -> int:
     return int(json.loads(done.stdout)["accepted"])
 
 
-def list_ms(node: Node) -> float:
-    before = spent_s(node)
-    node.must("publication", "list")
-    return 1000 * (spent_s(node) - before)
-
-
 def figure_publish(bench: Any, count: int, say: Callable[[str], None]) -> None:
     for number, (name, path) in enumerate(inputs(bench, count).items()):
         say("%s, until rest" % name)
@@ -80,11 +75,11 @@ def figure_publish(bench: Any, count: int, say: Callable[[str], None]) -> None:
             until_rest([pair.a, pair.b], 1)
             sent: list[int] = []
             used = [1e6 * each / sent[0] for each in cost(pair, lambda: sent.append(publish(pair.a, path)))]
-            memory = [node.memory_bytes() / 1e6 for node in (pair.a, pair.b)]
-            lists = [list_ms(pair.a) for _ in range(4)]
-        bench.table.add("processor time until rest, %s, %d" % (name, sent[0]), "us each", [sum(used)])
-        bench.table.note("%s: command %.1f, author %.1f, reader %.1f us; then they have %.0f and %.0f MB" % (name, *used, *memory))
-        bench.table.add("  `publication list` then", "ms", lists[1:], at_most=LIST_MS_MAX, beside=[("the first time", lists[0])])
+            memory = max(node.memory_bytes() for node in (pair.a, pair.b))
+        peer = [("NATS JetStream", statistics.median(us for us, _ in bench.jetstream))] if bench.jetstream and name == "STIX" else []
+        bench.table.add("processor time until both nodes rest: %s, %s objects" % (name, format(sent[0], ",")), "µs each", [sum(used)],
+                        beside=peer, memory=memory)
+        bench.table.note("%s: command %.1f, author %.1f, reader %.1f µs" % (name, *used))
 
 
 def figure_recall(bench: Any, count: int = RECALLED) -> None:
@@ -98,7 +93,7 @@ def figure_recall(bench: Any, count: int = RECALLED) -> None:
         recalled = cost(pair, lambda: pair.a.must("publication", "recall", publication, "--reason", "measured"))
         if pair.b.finds("https://site-%d.example/gate.php" % (count - 1)):
             raise RuntimeError("the reader still has what was recalled")
-    bench.table.add("recalling %d URLs until rest, against publishing them" % count, "times", [sum(recalled) / sum(published)],
-                    at_most=RECALL_TIMES_MAX)
+    bench.table.add("processor time until both nodes rest: a recall of %s URLs" % format(count, ","), "s", [sum(recalled)],
+                    at_most=RECALL_TIMES_MAX * sum(published), beside=[("their publication", sum(published))])
     bench.table.note("seconds of command, author and reader: publishing %.2f, %.2f, %.2f; recalling %.2f, %.2f, %.2f" % (
         *published, *recalled))

@@ -15,14 +15,16 @@ def say(text):
 def human(value, unit=""):
     if value is None:
         return "-"
-    digits = 0 if value >= 1000 else 1 if value >= 10 else 2
+    digits = 0 if value >= 100 else 1 if value >= 10 else 2 if value >= 0.1 else 3
     return ("{:,.%df}" % digits).format(value) + (" " + unit if unit else "")
 
 
 class Row:
-    """One figure. `at_least` and `at_most` are what to reach; `runs` are the measurements; `beside` are (name, value) references."""
+    """One figure. `at_least` and `at_most` are what to reach; `runs` are the measurements; `beside` are (name, value) references;
+    `memory` is that of the largest node, in bytes."""
 
-    def __init__(self, name, unit, runs, at_least=None, at_most=None, beside=()):
+    def __init__(self, name, unit, runs, at_least=None, at_most=None, beside=(), memory=None):
+        self.part, self.memory = "", memory
         self.name, self.unit, self.runs = name, unit, [run for run in runs if run is not None]
         self.at_least, self.at_most, self.beside = at_least, at_most, [each for each in beside if each[1]]
 
@@ -48,10 +50,14 @@ class Row:
     def cells(self):
         measured = human(self.median, self.unit)
         if len(self.runs) > 1:
-            measured += " (%d: %s to %s)" % (len(self.runs), human(min(self.runs)), human(max(self.runs)))
-        beside = "; ".join("%s %s, x%.2f" % (name, human(value), self.median / value) for name, value in self.beside
-                           if self.median is not None)
-        return [self.name, self.target, measured, beside, self.met]
+            measured += " (%s to %s)" % (human(min(self.runs)), human(max(self.runs)))
+        beside = "; ".join("%s: %s (%s times that)" % (name, human(value), human(self.median / value))
+                           for name, value in self.beside if self.median is not None)
+        return [self.name, measured, beside, "%.0f" % (self.memory / 1e6) if self.memory else "", self.part]
+
+
+def markdown(head, rows):
+    print("\n".join("| %s |" % " | ".join(row) for row in [head, ["---"] * len(head), *rows]).replace(" --- ", "---"), end="\n\n")
 
 
 class Table:
@@ -67,13 +73,16 @@ class Table:
     def note(self, text):
         self.notes.append(text)
 
+    def close_part(self, part, memory):
+        """The rows since the last part belong to this one."""
+        for row in self.rows:
+            if not row.part:
+                row.part, row.memory = "`%s`" % part, row.memory or memory
+
     def show(self):
-        lines = [["figure", "target", "measured, median (runs: range)", "reference in this run, ratio", "met"]]
-        lines += [row.cells() for row in self.rows]
-        widths = [max(len(line[i]) for line in lines) for i in range(5)]
-        for number, line in enumerate(lines):
-            print(" | ".join(cell.ljust(width) for cell, width in zip(line, widths)).rstrip())
-            if number == 0:
-                print("-+-".join("-" * width for width in widths))
+        markdown(["figure", "Comity", "beside it", "MB", "part"], [row.cells() for row in self.rows])
         for text in self.notes:
             print("* " + text)
+        for row in self.rows:
+            if row.met == "NO":
+                print("* misses its target, %s: %s" % (row.target, row.name))

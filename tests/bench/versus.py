@@ -22,7 +22,7 @@ from typing import Any
 
 sys.path[:0] = [os.path.dirname(os.path.abspath(__file__)), os.path.dirname(os.path.dirname(os.path.abspath(__file__)))]
 import commits  # noqa: E402
-from nodes import wait_until  # noqa: E402
+from nodes import Node, wait_until  # noqa: E402
 from table import Table, say  # noqa: E402
 from versus_sides import BLOCKED_TYPES, Comity, Event, Misp, Side  # noqa: E402
 
@@ -105,8 +105,7 @@ def intake(side: Side, events: Events, send: Callable[[], None], how: str) -> di
         send()
         expect(side, "the last value", bool(wait_until(lambda: side.attributes(value=events.values[-1]), 900, 0.1)))
 
-    return {"intake %s, until searchable" % how: cost_ms(side, [arrive]),
-            "intake %s, background work afterwards" % how: cost_ms(side, [lambda: settle(side)])}
+    return {"intake %s, until at rest" % how: cost_ms(side, [arrive]) + cost_ms(side, [lambda: settle(side)])}
 
 
 def measure(side: Side, events: Events) -> dict[str, float]:
@@ -154,7 +153,7 @@ def measure_comity(name: str, program: str, events: Events) -> dict[str, float]:
 
 def tell(table: Table, ours: dict[str, float], other: str, theirs: dict[str, float]) -> None:
     for name, cost in ours.items():
-        table.add("MISP events: " + name, "ms of processor", [cost], beside=[(other, theirs.get(name))])
+        table.add("MISP events: " + name, "ms", [cost], beside=[(other, theirs.get(name))])
 
 
 def figure(bench: Any, count: int) -> None:
@@ -186,6 +185,7 @@ def main() -> None:
     except (RuntimeError, OSError) as error:
         sys.exit("versus: %s" % error)
     tell(table, ours, "MISP" if misp else "the other", theirs)
+    table.close_part("versus.py", Node.largest_bytes)
     table.show()
 
 
