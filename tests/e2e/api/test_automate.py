@@ -83,6 +83,10 @@ def with_python(place):
     wheel, = glob.glob(place.path("comity_client-*-py3-none-any.whl"))
     with zipfile.ZipFile(wheel) as archive:
         check("comity/py.typed" in archive.namelist(), "the wheel says that it has types")
+        files = {os.path.basename(name): archive.read(name) for name in archive.namelist()}
+    with open(os.path.join(ROOT, "LICENSE"), "rb") as licence:
+        check(files.get("LICENSE") == licence.read(), "it has the project's licence", sorted(files))
+    check({b"License: Apache-2.0", b"License-File: LICENSE"} <= set(files["METADATA"].splitlines()), "and its metadata names it")
     run(*pip, "install", "--no-index", "--target", site, wheel)
     follow(place, "python", 'print("@@", flush=True)', [sys.executable, "-S", "-c"], PYTHONPATH=site)
 
