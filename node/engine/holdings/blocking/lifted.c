@@ -2,6 +2,7 @@
 
 #include "crypto/units.h"
 #include "node/engine/holdings/blocking/egress.h"
+#include "node/engine/holdings/blocking/neverblock.h"
 #include "node/engine/holdings/blocking/overrules.h"
 #include "node/engine/holdings/blocking/own_word.h"
 #include "node/engine/holdings/blocking/quarantine.h"
@@ -11,6 +12,7 @@
 #include "node/engine/base/policy/kept.h"
 #include "node/engine/base/runtime/rows.h"
 #include "node/engine/base/runtime/runtime.h"
+#include "node/formats/json/jsonpick.h"
 #include "node/formats/values/observable.h"
 #include "node/formats/values/own_list.h"
 #include "node/neverblock/front_ends.h"
@@ -97,6 +99,37 @@ static enum lifted_cause change_of(struct engine *engine, const struct lifted *l
     return stale ? ENTERED_SIGHTED : LIFTED_CAUSES;
 }
 
+/* Release 0.7.0 read neither OpenCTI's flag `detection` nor any label for harmless values but "benign". Is one of these why the
+   indicator says this? LIFTED_CAUSES: no. */
+static enum lifted_cause word_of(struct engine *engine, uint64_t cursor, enum verdict_reason says) {
+    SCOPED struct buf copy = {0};
+    struct object_view view;
+    if ((says != VERDICT_TO_IDS && says != VERDICT_BENIGN) || object_copy_at(engine, &view, &copy, cursor) != OK)
+        return LIFTED_CAUSES;
+    const struct bytes text = view.item.text;
+    if (says == VERDICT_BENIGN && !jsonpick_has(text, "indicator_types", "benign") && !jsonpick_has(text, "labels", "benign"))
+        return LIFTED_LABELLED;
+    const bool flagged = jsonpick_exists(text, "x_opencti_detection") ||
+                         jsonpick_exists(text, "extensions.extension-definition--ea279b3e-5c71-4632-ac08-831c66a786ba.detection");
+    return says == VERDICT_TO_IDS && flagged ? LIFTED_UNDETECTED : LIFTED_CAUSES;
+}
+
+/* Counts the indicator's value number `index` if it was blocked only because 0.7.0 overlooked such a word. */
+static void word_count(struct verdict_reader *reader, struct lifted *lifted, size_t index) {
+    struct engine *engine = reader->engine;
+    const struct claims *claims = &lifted->claims;
+    const struct observable value = claims->view.item.observables[index];
+    const enum lifted_cause cause = word_of(engine, claims->view.cursor, claim_says(&claims->claim, index));
+    struct value_verdict verdict = {0};
+    if (cause == LIFTED_CAUSES || was_stale(engine, claims, value.kind) || neverblock_judge(engine, value).word == LISTS_STOPPED ||
+        verdict_in_time(VERDICT_REPORTED, claims->claim.from_ms, claims->claim.until_ms, engine_wall_ms(engine)) !=
+            VERDICT_REPORTED)
+        return;
+    verdict_of_value(reader, value, &verdict);
+    if (verdict.reason != VERDICT_REPORTED && hashtable_note(&lifted->values, claim_key(engine, value)) == OK)
+        lifted->counts[cause]++;
+}
+
 /* Counts the indicator's values that no report blocks any more, and those that it blocks anew. */
 static void claim_count(struct verdict_reader *reader, struct lifted *lifted) {
     struct engine *engine = reader->engine;
@@ -106,7 +139,9 @@ static void claim_count(struct verdict_reader *reader, struct lifted *lifted) {
     for (size_t i = 0; i < view->item.observable_count; i++) {
         const struct observable value = view->item.observables[i];
         struct value_verdict verdict = {0};
-        if (claim_says(&lifted->claims.claim, i) != VERDICT_REPORTED || observable_doubles(&view->item, i)) continue;
+        if (observable_doubles(&view->item, i)) continue;
+        word_count(reader, lifted, i);
+        if (claim_says(&lifted->claims.claim, i) != VERDICT_REPORTED) continue;
         enum lifted_cause cause = change_of(engine, lifted, value, reasons[i]);
         if (cause == LIFTED_CAUSES && (!lifted->earliest || reasons[i] == VERDICT_REPORTED)) continue;
         if (hashtable_note(&lifted->values, claim_key(engine, value)) != OK) continue;
@@ -129,6 +164,8 @@ static void counts_tell(struct engine *engine, const uint64_t *counts, size_t fi
                                                       [LIFTED_STALE] = "stale (stale_after)",
                                                       [LIFTED_FRONT_END] = "of shared front ends",
                                                       [LIFTED_DATED] = "too old by their own dates (stale_after)",
+                                                      [LIFTED_UNDETECTED] = "with detection off (x_opencti_detection)",
+                                                      [LIFTED_LABELLED] = "with a label such as false-positive",
                                                       [ENTERED_SIGHTED] = "stale, but sighted lately",
                                                       [ENTERED_OBJECTED] = "that our objections do not call harmless"};
     SCOPED struct buf text = {0};

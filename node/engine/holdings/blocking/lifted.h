@@ -18,6 +18,8 @@ enum lifted_cause {
     LIFTED_STALE,
     LIFTED_FRONT_END,
     LIFTED_DATED,
+    LIFTED_UNDETECTED,
+    LIFTED_LABELLED,
     ENTERED_SIGHTED, /* this and the following put values on the lists */
     ENTERED_OBJECTED,
     LIFTED_CAUSES
