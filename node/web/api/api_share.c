@@ -124,7 +124,7 @@ static void nothing_refuse(struct api_call *call, const struct web_sharing *shar
                      WITH(rule, refused.reason.size > 0 ? refused.rule : bytes_of_text("input")));
 }
 
-static void rows_answer(struct api_call *call, struct web_sharing *share, const char *id) {
+static void rows_answer(struct api_call *call, struct web_sharing *share, const char *id, const char *remark) {
     const struct web_share_row refused = row_find(share, SHARE_REFUSED, NULL);
     const struct web_share_row warned = row_find(share, SHARE_GOES, CONTROL_RULE_UNBLOCKED);
     struct buf told = {0};
@@ -136,14 +136,15 @@ static void rows_answer(struct api_call *call, struct web_sharing *share, const 
     web_share_tear(share);
     json_out_object(&json);
     web_share_json(&json, share);
-    json_out_keys(&json, KEY("dry_run", share->send.dry), KEY("id", id), KEY("warning", warned.reason), KEY("rule", refused.rule),
+    json_out_keys(&json, KEY("dry_run", share->send.dry), KEY("id", id),
+                  KEY("warning", warned.reason.size > 0 ? warned.reason : bytes_of_text(remark)), KEY("rule", refused.rule),
                   KEY("reason", refused.reason));
     json_out_object_end(&json);
     api_answer(call, bytes_of_buf(&told));
     buf_free(&told);
 }
 
-static void run(struct api_call *call, struct bytes text, bool file, struct bytes format, const char *id,
+static void run(struct api_call *call, struct bytes text, bool file, struct bytes format, const char *id, const char *remark,
                 struct ask_outgoing kept) {
     struct calling *calling = calloc(1, sizeof *calling);
     if (!calling) {
@@ -157,7 +158,7 @@ static void run(struct api_call *call, struct bytes text, bool file, struct byte
     share->kept = kept;
     if (terms_take(call, calling, format)) {
         if (web_share_run(share, &call->proof))
-            rows_answer(call, share, id);
+            rows_answer(call, share, id, remark);
         else if (share->fault == SHARE_FAULT_FILE && share->end.err == ERR_FORMAT)
             (void)api_refuse(call, MHD_HTTP_UNPROCESSABLE_CONTENT, "api.not-text", WITH(reason, (const char *)share->end.why));
         else
@@ -168,8 +169,8 @@ static void run(struct api_call *call, struct bytes text, bool file, struct byte
     free(calling);
 }
 
-void api_share(struct api_call *call, struct bytes text, bool file, struct bytes format, const char *id) {
-    run(call, text, file, format, id, (struct ask_outgoing){0});
+void api_share(struct api_call *call, struct bytes text, bool file, struct bytes format, const char *id, const char *remark) {
+    run(call, text, file, format, id, remark, (struct ask_outgoing){0});
 }
 
 void api_share_kept(struct api_call *call) {
@@ -178,5 +179,5 @@ void api_share_kept(struct api_call *call) {
                                       .whole = !api_flag(call, "alone"),
                                       .texts = api_flag(call, "texts"),
                                       .files = api_flag(call, "files")};
-    run(call, bytes_of_text(""), false, bytes_of_text("stix"), "", kept);
+    run(call, bytes_of_text(""), false, bytes_of_text("stix"), "", "", kept);
 }

@@ -6,8 +6,8 @@
 #include "node/web/api/api_call.h"
 
 /* Publishes `text` under the call's label, recipients and conditions, and answers the call. `format` is an intake_format_name, or
-   "text" for prose. `id` is added to what the client tells. */
-void api_share(struct api_call *call, struct bytes text, bool file, struct bytes format, const char *id);
+   "text" for prose. `id` is added to what the client tells, and `remark` is the answer's warning if there is no other. */
+void api_share(struct api_call *call, struct bytes text, bool file, struct bytes format, const char *id, const char *remark);
 /* The same for the kept object that the call names. */
 void api_share_kept(struct api_call *call);
 /* Reads the members `rows`, `layout` and `dates` into `choices`, which have the node's layouts. False: the call is refused. */

@@ -167,7 +167,7 @@ static void publish(struct api_call *call) {
                          WITH(wanted, "a name such as windows-1250, given with content_base64"));
     else
         api_share(call, content.size > 0 ? content : bytes_of_buf(&text), !listed,
-                  listed ? bytes_of_text("list") : api_text(call, "format"), "");
+                  listed ? bytes_of_text("list") : api_text(call, "format"), "", "");
 }
 
 static const struct api_field share_in_fields[] = {
@@ -472,7 +472,9 @@ static void alert_send(struct api_call *call) {
                  KEY_IF(api_flag(call, "urgent"), KEY("urgent", (bool)true)),
                  KEY_IF(api_text(call, "about").size > 0, KEY("about", api_text(call, "about"))),
                  KEY("description", api_text(call, "text")));
-    api_share(call, bytes_of_buf(&text), false, bytes_of_text("stix"), id);
+    const bool unsaid = !says && bytes_equal_text(api_text(call, "kind"), "warning");
+    api_share(call, bytes_of_buf(&text), false, bytes_of_text("stix"), id,
+              unsaid ? "only tools that get personal-data will have this alert. If it is about nobody, give no_person" : "");
 }
 
 #define SHARES .right = RIGHT_SHARE, .writes = true

@@ -294,7 +294,11 @@ def every_operation(place):
     asking(b, ours, theirs)
     keeping(ours, theirs)
 
-    alert = ours.send_alert(kind="warning", text="Patch the gateway.", no_person=True, tlp=GREEN, to_all=True, urgent=True)["id"]
+    warning = {"kind": "warning", "text": "Patch the gateway.", "tlp": GREEN, "to_all": True, "urgent": True}
+    check("no_person" in ours.send_alert(dry_run=True, **warning).get("warning", ""), "a warning is told which tools will lack it")
+    sent = ours.send_alert(no_person=True, **warning)
+    check(not sent["warned"], "unless it is about nobody", sent)
+    alert = sent["id"]
     must(lambda: [each["id"] for each in theirs.all("list_alerts")] == [alert], 30, "an alert arrives")
     check_equal(ours.recall_object(alert, reason="over")["objects"], 1, "and is recalled")
     must(lambda: [each for each in ours.get_object_recipients(alert)["receipts"] if "withdrawn" in each], 30, "with a receipt")
