@@ -86,7 +86,9 @@ static struct zone zone_of(const struct row *row, size_t day, size_t clock) {
     if (field != NO_FIELD && zone_words_usual(&zone, row->cells[field])) return zone;
     /* A column that is only called "zone" may be a firewall's. */
     if (field != NO_FIELD && !bytes_same_any_case(columns[field].name, "zone")) return (struct zone){0};
-    return row->reader->zone.known ? row->reader->zone : (struct zone){.known = row->plan->fit.utc};
+    zone = row->reader->zone;
+    row->reader->summary->zone_overrules |= row->plan->fit.utc && (zone.east != 0 || zone.rules);
+    return zone.known ? zone : (struct zone){.known = row->plan->fit.utc};
 }
 
 static bool is_clock(struct bytes cell) {

@@ -46,6 +46,7 @@ struct findings_summary {
     char withheld[FINDINGS_REASON_BYTES]; /* the columns that were left out: "password, city" */
     bool offers;                          /* one of them goes if the user chooses it */
     bool unclear;                         /* a date's day and month could be swapped */
+    bool zone_overrules;                  /* the options' zone is not UTC, in which the known format has its times */
     unsigned orders;                      /* a bit for each enum date_order that a date has proved */
     char reason[FINDINGS_REASON_BYTES];   /* for ERR_SYNTAX, with what to do; otherwise that of the first skipped row */
     struct intake_place place;            /* of `reason` */

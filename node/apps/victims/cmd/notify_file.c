@@ -242,6 +242,12 @@ static enum outcome source_send(struct sending *sending, struct source *source) 
     outcome = private_file_finish(&sending->out, err == OK ? OUTCOME_SUCCESS : failure_tell(sending, &client, err));
     sending->out.file = NULL;
     if (outcome != OUTCOME_SUCCESS) sending->written = 0;
+    if (err == OK && send->summary.zone_overrules)
+        command_fail(
+            sending->invocation, OUTCOME_SUCCESS,
+            "note: this format usually has its times in UTC, but those without a zone were read as %s. If the sender writes "
+            "UTC, leave out --zone",
+            send->options.zone);
     const enum outcome printed = err == OK ? report_print(sending, &document) : outcome;
     sending->saving.used = send->summary.layout;
     if (err == OK && outcome == OUTCOME_SUCCESS && send->options.layout)

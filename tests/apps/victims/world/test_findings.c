@@ -83,6 +83,11 @@ static void test_each_member_gets_its_own_rows_once(void **state) {
     assert_int_equal(notify(world, A, "time,ip,tlp\n" SEEN ",10.1.0.1,green\n" SEEN ",10.1.0.2,amber\n", "--tlp green --dry-run"),
                      0);
     assert_said(world, "\"raised_by\":\"line 3\"");
+    static const char in_utc[] = "time,source,category,confidence,ip\n2026-03-01 04:05:06,s,bots,high,10.1.0.1\n";
+    assert_int_equal(notify(world, A, in_utc, "--zone Europe/Vienna --dry-run"), 0);
+    assert_non_null(strstr(world_blamed(world), "leave out --zone"));
+    assert_int_equal(notify(world, A, in_utc, "--zone UTC --dry-run"), 0);
+    assert_null(strstr(world_blamed(world), "--zone"));
     assert_string_equal(world_must(world, A, "notify list"), "");
     assert_int_equal(notify(world, A, MIXED, "--text 'Please clean up'"), 0);
     assert_said(world, "\"tlp\":\"TLP:AMBER\"");
