@@ -6,8 +6,8 @@ import signal
 import subprocess
 
 import web
-from lib import (LATELY, OK, PATIENCE, REFUSED, ROOT, bundle, check, check_equal, feed_id, indicator, indicators, main, must,
-                 skip, story, wait_until)
+from lib import (LATELY, OK, PATIENCE, REFUSED, ROOT, bundle, check, check_equal, comity, feed_id, indicator, indicators, main,
+                 must, skip, story, wait_until)
 from versions import Version, released
 
 PARTNER = os.path.join(ROOT, "..", "shared", "partner", "partner.py")
@@ -105,6 +105,21 @@ def partner_of_the_last_release(place):
                 "an upgraded node has all its objects")
     place.link(*nodes)
     recall(nodes, share(nodes, "later"))
+
+
+@story
+def no_way_back(place):
+    """The last release refuses a store that today's program has converted, and a backup of it."""
+    node = Version(place, "old", released())
+    node.start()
+    node.upgrade()
+    check_equal(node("backup", place.path("copy")).code, OK, "the upgraded node is backed up")
+    node.stop()
+    for words in (["run", "--dir", node.dir], ["rebuild", "--dir", node.dir],
+                  ["restore", place.path("copy"), "--offline", "--dir", place.path("restored")]):
+        done = comity(*words, program=released())
+        check(done.code == REFUSED and b"format 6" in done.err, "its %s refuses, and names the format" % words[0], done)
+    node.start()
 
 
 @story
