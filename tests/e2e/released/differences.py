@@ -32,7 +32,7 @@ FILES: dict[str, list[str]] = {
     "clusters/test_follow": [],
 }
 
-# The changelog's "What you must do", as a script's owner would do it: a file below tests/e2e, a text in it, and its replacement.
+# The changelog's upgrade steps, as a script's owner would do it: a file below tests/e2e, a text in it, and its replacement.
 STEPS: list[tuple[str, str, str]] = [
     # Old values are not blocked: a source says when it has last seen them.
     ("lib.py", '"valid_from": "2026-01-01T00:00:00Z"}', '"valid_from": "2026-01-01T00:00:00Z", "last_seen": "%s"}' % SEEN_LATELY),
