@@ -370,6 +370,7 @@ static void task_take(struct work *work, const uint8_t agency_id[static AGENCY_I
     options->basis_yields = task->basis_yields;
     options->case_yields = task->case_yields;
     options->valid_for_ms = request->valid_for_ms;
+    options->edition = request->edition;
     if (request->list[0]) options->list = list_id_of(agency_id, bytes_of_text(request->list), request->kept);
     if (task->talk) options->answers = &task->talk->answers;
     if (task->talk) options->source = marking_talk_source(work->invocation, task->path);

@@ -13,7 +13,6 @@
 #include "node/formats/text/advice.h"
 #include "node/formats/text/judgement.h"
 #include "node/formats/values/cve.h"
-#include "node/formats/values/own_list.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -231,8 +230,7 @@ static uint64_t until_of(const struct generate *generate, const struct generate_
    every day, and each move would be a new version. An end date or an edition says itself how long a value is blocked. */
 static bool is_old(const struct generate *generate, const struct generate_source *source) {
     const struct intake_options *options = generate->options;
-    if (until_of(generate, source) != 0 || (list_set(options->list) && !own_list_is(options->list, options->agency_id)))
-        return false;
+    if (until_of(generate, source) != 0 || options->edition) return false;
     return source->last_seen_ms != 0 && source->last_seen_ms + RECENT_MS < options->now_ms;
 }
 

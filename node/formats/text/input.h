@@ -94,6 +94,7 @@ struct intake_options {
     uint8_t agency_id[INTAKE_AGENCY_BYTES]; /* the publishing agency: the namespace of generated ids */
     uint64_t now_ms;                        /* the current time, used as created, modified and valid_from of generated objects */
     struct list_id list;                    /* generated objects get ids of their own in this list; zeros: none */
+    bool edition;                           /* the input replaces that list */
     uint64_t valid_for_ms;                  /* generated indicators without an end get one so far ahead; 0: none */
     uint64_t since_ms;                      /* rows and objects that are dated before this are left out; 0: none is */
     /* the TLP label given with --tlp; each object gets the stricter of this label and its own */

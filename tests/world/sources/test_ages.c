@@ -110,6 +110,8 @@ static void test_own_dates_count(void **state) {
     assert_non_null(strstr(publish(world, A, text, TO_B), "1 indicator is too old"));
     snprintf(text, sizeof text, "ip,first_seen\n203.0.113.16,%s\n", ago(world, 400));
     assert_non_null(strstr(publish(world, A, text, TO_B), "1 indicator is too old"));
+    snprintf(text, sizeof text, "ip,last seen\n203.0.113.17,%s\n", ago(world, 400));
+    publish(world, B, text, "--tlp green --to self");
     snprintf(text, sizeof text, "ip,first_seen\n203.0.113.29,%s\n", ago(world, 400));
     publish(world, A, text, TO_B " --edition hourly");
 
@@ -120,7 +122,7 @@ static void test_own_dates_count(void **state) {
         strstr(publish(world, A, stix(world, 23, 3000, 3000, ",\"valid_until\":\"2099-01-01T00:00:00Z\""), TO_B), "too old"));
     assert_null(strstr(publish(world, A, stix(world, 24, 3000, 3000, ""), TO_B " --edition daily"), "too old"));
     publish(world, A, stix(world, 25, 3000, 3000, seen(world, -3000)), TO_B);
-    for (unsigned number = 10; number <= 29; number += number == 16 ? 4 : 1) {
+    for (unsigned number = 10; number <= 29; number += number == 17 ? 3 : 1) {
         snprintf(text, sizeof text, "203.0.113.%u", number);
         if (!world_finds(world, B, text) || blocks(world, B, text) != (number >= 20)) fail_msg("%s", text);
     }
