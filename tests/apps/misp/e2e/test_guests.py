@@ -1,61 +1,17 @@
 #!/usr/bin/python3
 """Guests: the requests of a MISP 2.5's connection test, pull and push, and a firewall's lists."""
-import http.client
 import json
 import os
 import socket
-import ssl
 import sys
 import time
 import uuid
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../../e2e"))
 from lib import COMITY, LATELY, OK, check, check_equal, free_port, indicator, main, must, story  # noqa: E402
+from misp.guest import VIEW, Guest  # noqa: E402
 from versions import Version  # noqa: E402
-from web import Answer, Web, configure, enable, start, token  # noqa: E402
-
-VIEW = "/events/view/%s/deleted[]:0/deleted[]:1/excludeGalaxy:1/includeEventCorrelations:0/includeFeedCorrelations:0.json"
-
-
-class Guest:
-    """Pulls as MISP does: only a strictly later timestamp updates, and an event without a live attribute is ignored."""
-
-    def __init__(self, node, name, *options, key=None, port=None):
-        self.name, self.events = name, {}
-        self.key = key or json.loads(good(node, "guest", "add", name, "--json", *options))["key"]
-        self.context = ssl.create_default_context(cafile=os.path.join(node.dir, "web.crt"))
-        self.port = port or node.guest_port
-
-    def __call__(self, path, body=None, method=None):
-        connection = http.client.HTTPSConnection("127.0.0.1", self.port, timeout=60, context=self.context)
-        connection.request(method or ("GET" if body is None else "POST"), path, body if body is None else json.dumps(body),
-                           {"Authorization": self.key, "Accept": "application/json", "Content-Type": "application/json"})
-        answer = Answer(connection.getresponse())
-        connection.close()
-        return answer
-
-    def index(self, **rules):
-        return self("/events/index", dict(rules, minimal=1, published=1)).value
-
-    def pull(self):
-        for row in self.index():
-            if row["uuid"] in self.events and int(row["timestamp"]) <= int(self.events[row["uuid"]]["timestamp"]):
-                continue
-            pulled = self(VIEW % row["uuid"]).value["Event"]
-            if any(not each.get("deleted") for each in attributes(pulled)):
-                self.events[row["uuid"]] = pulled
-        return sorted(each["value"] for pulled in self.events.values() for each in attributes(pulled)
-                      if not each.get("deleted") and each["type"] == "domain")
-
-    def comes_to(self, values, text):
-        must(lambda: self.pull() == sorted(values), 20, text, self.pull)
-
-    def listed(self):
-        return sorted(line for line in self("/lists/domain.txt").body.decode().splitlines() if line and line[0] != "#")
-
-
-def attributes(pulled):
-    return pulled.get("Attribute", []) + [each for part in pulled.get("Object", []) for each in part["Attribute"]]
+from web import Web, configure, enable, start, token  # noqa: E402
 
 
 def good(node, *words):
