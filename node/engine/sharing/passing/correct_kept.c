@@ -36,9 +36,16 @@ bool correct_kept_find(struct engine *engine, const struct client *client, struc
     return true;
 }
 
-bool correct_kept_archived(const struct correcting *correcting) {
+static bool is_archived(struct bytes encoded) {
     struct item kept;
-    return correcting->kept.size > 0 && item_decode(&kept, bytes_of_buf(&correcting->kept)) == OK && misp_archive_has(&kept);
+    return encoded.size > 0 && item_decode(&kept, encoded) == OK && misp_archive_has(&kept);
+}
+
+bool correct_kept_archived(const struct correcting *correcting) { return is_archived(bytes_of_buf(&correcting->kept)); }
+
+bool correct_kept_id_archived(struct engine *engine, const struct client *client, struct bytes id) {
+    SCOPED struct buf kept = {};
+    return correct_kept_find(engine, client, id, &kept) && is_archived(bytes_of_buf(&kept));
 }
 
 enum err correct_kept_version(struct engine *engine, const struct correcting *correcting, const struct ask_correct *ask,

@@ -13,6 +13,8 @@ struct ask_correct;
 bool correct_kept_find(struct engine *engine, const struct client *client, struct bytes id, struct buf *out);
 /* Is correcting->kept a part of the own MISP archive? Then it and its copy are corrected in MISP's terms (misp_amend.h). */
 bool correct_kept_archived(const struct correcting *correcting);
+/* The same, before a correction of this id begins. Views end. */
+bool correct_kept_id_archived(struct engine *engine, const struct client *client, struct bytes id);
 /* Appends the corrected item, for either. ERR_DENIED: `why` is set. */
 enum err correct_kept_version(struct engine *engine, const struct correcting *correcting, const struct ask_correct *ask,
                               const struct item *before, uint64_t modified_ms, struct buf *out,

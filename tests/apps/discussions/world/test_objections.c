@@ -10,6 +10,8 @@
 
 #include <cmocka.h>
 
+#define EVENT "7c1f0e52-3b9a-4d6e-8a10-5e2f9c4b7d01"
+
 static struct world *circle_open(size_t members, uint64_t seed, const char *how) {
     struct world *world = world_open(members, seed);
     world_must(world, A, "group create ring --history all %s", how);
@@ -153,6 +155,28 @@ static void right_values(void **state) {
     world_close(world);
 }
 
+/* The right value also corrects an attribute that was shared from the own MISP archive, there and at its readers. */
+static void right_value_of_an_archived_event(void **state) {
+    (void)state;
+    struct world *world = world_open(3, 9);
+    char event[512];
+    snprintf(event, sizeof event,
+             "{\"Event\":{\"uuid\":\"" EVENT "\",\"info\":\"Heron\",\"published\":true,\"distribution\":\"3\",\"Attribute\":[{"
+             "\"uuid\":\"7c1f0e52-3b9a-4d6e-8a10-5e2f9c4b7d02\",\"type\":\"domain\",\"to_ids\":true,\"value\":\"typo.example\","
+             "\"timestamp\":\"%llu\"}]}}",
+             (unsigned long long)(world_now_ms(world) / 1000 - 60));
+    world_must(world, A, "publish %s --to self --tlp green", world_file(world, "event.json", event));
+    step(world, A, "share x-misp-event--" EVENT " --to b,c");
+    step(world, B, "objection add typo.example --value type.example --text Typo");
+    step(world, A, "objection accept typo.example");
+    for (size_t node = A; node <= C; node++)
+        assert_true(blocks(world, node, "type.example") && !blocks(world, node, "typo.example"));
+    talk_has(world_must(world, A, "export misp --archive"), "type.example");
+    talk_has(world_must(world, B, "news --json"), "\"kind\":\"accepted\"");
+    assert_int_equal(matter_count(world), 0);
+    world_close(world);
+}
+
 static void one_row_has(struct world *world, size_t node, const char *side, size_t parts) {
     char count[32];
     snprintf(count, sizeof count, "\"parts\":%zu,", parts);
@@ -273,6 +297,7 @@ int main(int count, char **words) {
                                        world_test(a_decline_holds),
                                        world_test(the_objector_unblocks_only_itself),
                                        world_test(right_values),
+                                       world_test(right_value_of_an_archived_event),
                                        world_test(many_proposals_one_publication),
                                        world_test(additions_that_name_each_other),
                                        world_test(within_labels_and_recipients),

@@ -6,6 +6,7 @@
 #include "node/engine/base/runtime/request_answers.h"
 #include "node/engine/sharing/exchange/reply.h"
 #include "node/engine/sharing/exchange/whole.h"
+#include "node/engine/sharing/passing/correct_kept.h"
 #include "node/engine/sharing/passing/corrections.h"
 #include "node/engine/sharing/publish/outbox.h"
 #include "node/engine/serving/publications/additions.h"
@@ -50,8 +51,12 @@ enum err proposal_replace(struct engine *engine, struct client *client, const st
     enum err err = draft_terms_of(&terms, client, wrong);
     if (err == OK) err = draft_make(engine, client, INTAKE_LIST, value, &terms, &encoded, &right);
     if (err == OK) {
-        const bool named = is_named_by_value(wrong);
-        change_put(&changes, "pattern", jsonpick_string(right.text, "pattern", room, sizeof room));
+        /* A part of the own MISP archive is corrected in MISP's terms. */
+        const bool archived = correct_kept_id_archived(engine, client, wrong->id), named = !archived && is_named_by_value(wrong);
+        if (archived)
+            change_put(&changes, "value", value);
+        else
+            change_put(&changes, "pattern", jsonpick_string(right.text, "pattern", room, sizeof room));
         if (named) change_put(&changes, "name", value);
         const struct ask_correct correct = {.id = wrong->id,
                                             .reason = words.reason.size > 0 ? words.reason : bytes_of_text(USUAL_REASON),
