@@ -102,6 +102,21 @@ def pull_and_recall(place):
 
 
 @story
+def one_recall_after_another(place):
+    """Each recall from one publication waits for its own deletion, and not for the values that stay."""
+    a, = hosts(place, "agency.a")
+    far, left = Guest(a, "cert.far"), {value: indicator(value) for value in ("a.example", "b.example", "c.example", "d.example")}
+    check_equal(publish(a, list(left.values()), "green", "--to", "cert.far").code, OK, "four values are published")
+    far.comes_to(left, "the guest has them")
+    for value in "c.example", "d.example", "a.example":
+        recalled = left.pop(value)["id"]
+        good(a, "recall", recalled, "--reason", "a mistake")
+        status_says(a, recalled, "deletion waits")
+        far.comes_to(left, "it loses " + value)
+        status_says(a, recalled, "fetched the deletion")
+
+
+@story
 def a_report_alone(place):
     """A report gives an event its title. So the guest has fetched it, and its recall waits for the next pull."""
     a, = hosts(place, "agency.a")

@@ -22,10 +22,12 @@ static void first_find(struct looking *looking, uint64_t block, const struct rec
     struct recall_row row;
     if (!recall && recall_row_get(looking->engine, looking->node_id, block, &row) == OK) recall = &row.recall;
     looking->first = (struct recall){.block = recall_first_block(looking->engine, looking->node_id, block, nullptr)};
-    for (uint32_t i = 0; i < BLOCK_ITEMS_MAX; i++) {
+    /* The recall of a replacement also marks its notice, which is no item of the first block. */
+    const bool replaced = recall && looking->first.block != block;
+    for (uint32_t i = replaced ? 1 : 0; i < BLOCK_ITEMS_MAX; i++) {
         uint32_t index = i;
         if (recall && !recall_marked(recall, i)) continue;
-        if (recall && looking->first.block != block) (void)recall_first_block(looking->engine, looking->node_id, block, &index);
+        if (replaced) (void)recall_first_block(looking->engine, looking->node_id, block, &index);
         if (index < BLOCK_ITEMS_MAX) recall_mark(&looking->first, index);
     }
 }
