@@ -128,7 +128,7 @@ static const struct person_answer answers[] = {
                   FACT_GUESTS, FACT_LIST_BLOCK, FACT_PUBLICATION_RECALLED, FACT_PUBLICATION_COMMENTS,
                   FACT_PUBLICATION_HANDED, FACT_RESTRICTED_TOLD),
      ANSWER_FILES("node.key", "node.key.next", "signing.key", "root.key", "root-next.key", "ops.key", "former.key", "agency.secret",
-                  "web.key", "web.crt", "live.key", "joined", "restored", "held-back",
+                  "web.key", "web.crt", "live.key", "joined", "restored", "held-back", "in-place-of",
                   "stolen", "backed-up", "restored-since", "checked", "copied-to", "settings-source", "init-unfinished", "lock",
                   "access.lock", "control.sock")},
     {},

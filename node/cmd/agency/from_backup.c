@@ -2,6 +2,7 @@
 
 #include "crypto/secret.h"
 #include "crypto/units.h"
+#include "node/access/inherited_guests.h"
 #include "node/cmd/agency/adding.h"
 #include "node/engine/operation/backups/backup.h"
 #include "node/cmd/agency/backup_origin.h"
@@ -163,6 +164,7 @@ static enum err notes_put(struct restoring *restoring) {
     if (err == OK) err = backup_claim_write(dir, claim);
     if (err == OK) err = restored_note_put(&note, dir);
     if (err == OK && !is_beside(restoring)) err = held_outbox_mark(dir);
+    if (err == OK && !is_beside(restoring)) err = inherited_guests_note(dir, note.lost, claim.restored_ms);
     if (err == OK) err = backup_state_write(&state, dir);
     if (err == OK && introduces(restoring)) err = former_key_put(restoring);
     if (err == OK && !is_offline(restoring)) err = dir_create(dir, DIR_RESTORED, bytes_of_buf(&mark), 0600);

@@ -1,6 +1,7 @@
 #include "node/engine/base/policy/principals.h"
 
 #include "node/access/clients.h"
+#include "node/access/inherited_guests.h"
 #include "node/access/token_file.h"
 #include "node/base/dir.h"
 #include "node/hook/settings/hook_settings.h"
@@ -95,6 +96,9 @@ enum err principals_guests(struct engine *engine) {
     SCOPED struct buf file = {};
     file_read(engine, GUESTS_FILE, GUESTS_FILE_BYTES_MAX, &file);
     barred_lines_drop(engine, ACCESS_GUESTS, &file);
+    const enum err err = inherited_guests_take(&file, engine->settings.dir, engine->node_id);
+    if (err != OK)
+        engine_notice(engine, IN_PLACE_OF_FILE " cannot be read, so a lost node's guests are refused: %s", err_text(err));
     guest_rows_set(engine, bytes_of_buf(&file));
     return OK;
 }

@@ -15,6 +15,7 @@
 #include "node/sso/rules/sso_file.h"
 #include "node/store/inspection.h"
 #include "node/access/guests.h"
+#include "node/access/inherited_guests.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -52,6 +53,7 @@ const struct backup_file backup_files[BACKUP_FILE_COUNT] = {
     {BACKUP_CLAIM_FILE, false, BACKUP_ALL},
     {TOKENS_CONSTITUENTS_FILE, false, BACKUP_SIBLING},
     {GUESTS_FILE, false, BACKUP_SIBLING},
+    {IN_PLACE_OF_FILE, false, BACKUP_RESTORED},
 };
 
 static enum err part_copy(const char *from, const char *to, const char *folder, const struct backup_seal *seal) {

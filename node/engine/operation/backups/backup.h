@@ -24,7 +24,7 @@ struct backup_file {
     bool needed;          /* every node has this file */
     enum backup_use last; /* that takes the file unchanged */
 };
-#define BACKUP_FILE_COUNT 26
+#define BACKUP_FILE_COUNT 27
 extern const struct backup_file backup_files[BACKUP_FILE_COUNT];
 
 /* Copies the files that exist, MISP_EVENTS_FOLDER, LAYOUTS_FOLDER and DIR_TRUST; a new node gets only the files for its

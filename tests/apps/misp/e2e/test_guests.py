@@ -2,6 +2,7 @@
 """Guests: the requests of a MISP 2.5's connection test, pull and push, and a firewall's lists."""
 import json
 import os
+import shutil
 import socket
 import sys
 import time
@@ -285,6 +286,43 @@ def quota_and_move(place):
     moved = Guest(second, "cert.far", key=json.loads(good(second, "guest", "change", "cert.far", "--move", "--json"))["key"])
     check_equal(moved("/servers/getVersion").status, 200, "--move does")
     must(lambda: far("/servers/getVersion").status == 403, 20, "and the old key ends")
+
+
+@story
+def restored_node(place):
+    """A restored node serves the lost node's guests, also after a second restore. A sibling's removal holds."""
+    a = Version(place, "agency.a")
+    second = Version(place, "second", COMITY, a)
+    a.web_port = a.guest_port = free_port()
+    configure(a, "web.guests", "127.0.0.1:%d" % a.guest_port)
+    key = shutil.copy(os.path.join(a.dir, "root.key"), place.dir)
+    second.start()
+    start(place, a, link=False)
+    must(a.writes, 40, "the node writes")
+    far, removed = Guest(a, "cert.far"), Guest(a, "cert.removed")
+    left = {value: sent(a, value, "green", "cert.far")["id"] for value in ("one.example", "two.example", "three.example")}
+    far.comes_to(left, "the guest has three values")
+    second.caught_up()
+    must(lambda: second.finds("three.example") and "cert.removed" in good(second, "guest", "list"), 60, "the sibling knows all")
+    for value in "one.example", "two.example":
+        good(a, "backup", place.path("before-" + value))
+        recalled = left.pop(value)
+        good(a, "recall", recalled, "--reason", "a mistake")
+        must(lambda: not second.finds(value), 20, "the sibling has the recall")
+        lost = a.now()["node"]
+        a.kill()
+        if value == "one.example":
+            good(second, "guest", "remove", "cert.removed")
+        shutil.rmtree(a.dir)
+        good(a, "restore", place.path("before-" + value), "--key", key)
+        start(place, a, link=False)
+        must(lambda: a("search", "three.example").code == OK, 90, "the restored node shows objects", a.log_tail)
+        check_equal(far("/servers/getVersion").status, 200, "it admits the guest")
+        far.comes_to(left, "which loses what was recalled since the backup")
+        status_says(a, recalled, "fetched the deletion")
+        must(lambda: removed("/servers/getVersion").status == 403, 20, "the removed guest stays out")
+        must(lambda: "no more partners" in good(a, "matter"), 60, "it has heard its sibling")
+        good(a, "node", "revoke", lost, "--key", key)
 
 
 main()
