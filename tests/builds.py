@@ -27,6 +27,7 @@ ONLY_PLAIN = {
     "e2e/test_manual", "e2e/test_package", "e2e/test_readme", "e2e/test_service", "e2e/operating/test_systems", "e2e/test_guide",
     "e2e/test_tutorials", "e2e/test_versions", "e2e/test_stored", "e2e/clusters/test_sink_package", "e2e/released/test_old_stories",
     "e2e/backups/test_lost_disk", "e2e/apps/oneway/test_diode", "e2e/operating/test_nat", "e2e/api/test_automate",
+    "e2e/operating/test_month",
     # A hook, or a fetch that reads a workbook, starts the program in a sandbox, in which LeakSanitizer cannot end.
     "e2e/tools/test_webhook", "e2e/apps/console/test_every_door",
     # Time and memory, which the sanitizers change, and code for wide registers, which they leave out.
