@@ -1,61 +1,18 @@
 #!/usr/bin/python3
 """Guests: the requests of a MISP 2.5's connection test, pull and push, and a firewall's lists."""
-import http.client
 import json
 import os
+import shutil
 import socket
-import ssl
 import sys
 import time
 import uuid
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../../e2e"))
 from lib import COMITY, LATELY, OK, check, check_equal, free_port, indicator, main, must, story  # noqa: E402
+from misp.guest import VIEW, Guest  # noqa: E402
 from versions import Version  # noqa: E402
-from web import Answer, Web, configure, enable, start, token  # noqa: E402
-
-VIEW = "/events/view/%s/deleted[]:0/deleted[]:1/excludeGalaxy:1/includeEventCorrelations:0/includeFeedCorrelations:0.json"
-
-
-class Guest:
-    """Pulls as MISP does: only a strictly later timestamp updates, and an event without a live attribute is ignored."""
-
-    def __init__(self, node, name, *options, key=None, port=None):
-        self.name, self.events = name, {}
-        self.key = key or json.loads(good(node, "guest", "add", name, "--json", *options))["key"]
-        self.context = ssl.create_default_context(cafile=os.path.join(node.dir, "web.crt"))
-        self.port = port or node.guest_port
-
-    def __call__(self, path, body=None, method=None):
-        connection = http.client.HTTPSConnection("127.0.0.1", self.port, timeout=60, context=self.context)
-        connection.request(method or ("GET" if body is None else "POST"), path, body if body is None else json.dumps(body),
-                           {"Authorization": self.key, "Accept": "application/json", "Content-Type": "application/json"})
-        answer = Answer(connection.getresponse())
-        connection.close()
-        return answer
-
-    def index(self, **rules):
-        return self("/events/index", dict(rules, minimal=1, published=1)).value
-
-    def pull(self):
-        for row in self.index():
-            if row["uuid"] in self.events and int(row["timestamp"]) <= int(self.events[row["uuid"]]["timestamp"]):
-                continue
-            pulled = self(VIEW % row["uuid"]).value["Event"]
-            if any(not each.get("deleted") for each in attributes(pulled)):
-                self.events[row["uuid"]] = pulled
-        return sorted(each["value"] for pulled in self.events.values() for each in attributes(pulled)
-                      if not each.get("deleted") and each["type"] == "domain")
-
-    def comes_to(self, values, text):
-        must(lambda: self.pull() == sorted(values), 20, text, self.pull)
-
-    def listed(self):
-        return sorted(line for line in self("/lists/domain.txt").body.decode().splitlines() if line and line[0] != "#")
-
-
-def attributes(pulled):
-    return pulled.get("Attribute", []) + [each for part in pulled.get("Object", []) for each in part["Attribute"]]
+from web import Web, configure, enable, start, token  # noqa: E402
 
 
 def good(node, *words):
@@ -143,6 +100,21 @@ def pull_and_recall(place):
     check_equal(Guest(a, "cert.far").pull(), [], "the name inherits nothing")
     good(a, "recall", kept["id"], "--reason", "a mistake")
     status_says(a, kept["id"], "was removed")
+
+
+@story
+def one_recall_after_another(place):
+    """Each recall from one publication waits for its own deletion, and not for the values that stay."""
+    a, = hosts(place, "agency.a")
+    far, left = Guest(a, "cert.far"), {value: indicator(value) for value in ("a.example", "b.example", "c.example", "d.example")}
+    check_equal(publish(a, list(left.values()), "green", "--to", "cert.far").code, OK, "four values are published")
+    far.comes_to(left, "the guest has them")
+    for value in "c.example", "d.example", "a.example":
+        recalled = left.pop(value)["id"]
+        good(a, "recall", recalled, "--reason", "a mistake")
+        status_says(a, recalled, "deletion waits")
+        far.comes_to(left, "it loses " + value)
+        status_says(a, recalled, "fetched the deletion")
 
 
 @story
@@ -314,6 +286,43 @@ def quota_and_move(place):
     moved = Guest(second, "cert.far", key=json.loads(good(second, "guest", "change", "cert.far", "--move", "--json"))["key"])
     check_equal(moved("/servers/getVersion").status, 200, "--move does")
     must(lambda: far("/servers/getVersion").status == 403, 20, "and the old key ends")
+
+
+@story
+def restored_node(place):
+    """A restored node serves the lost node's guests, also after a second restore. A sibling's removal holds."""
+    a = Version(place, "agency.a")
+    second = Version(place, "second", COMITY, a)
+    a.web_port = a.guest_port = free_port()
+    configure(a, "web.guests", "127.0.0.1:%d" % a.guest_port)
+    key = shutil.copy(os.path.join(a.dir, "root.key"), place.dir)
+    second.start()
+    start(place, a, link=False)
+    must(a.writes, 40, "the node writes")
+    far, removed = Guest(a, "cert.far"), Guest(a, "cert.removed")
+    left = {value: sent(a, value, "green", "cert.far")["id"] for value in ("one.example", "two.example", "three.example")}
+    far.comes_to(left, "the guest has three values")
+    second.caught_up()
+    must(lambda: second.finds("three.example") and "cert.removed" in good(second, "guest", "list"), 60, "the sibling knows all")
+    for value in "one.example", "two.example":
+        good(a, "backup", place.path("before-" + value))
+        recalled = left.pop(value)
+        good(a, "recall", recalled, "--reason", "a mistake")
+        must(lambda: not second.finds(value), 20, "the sibling has the recall")
+        lost = a.now()["node"]
+        a.kill()
+        if value == "one.example":
+            good(second, "guest", "remove", "cert.removed")
+        shutil.rmtree(a.dir)
+        good(a, "restore", place.path("before-" + value), "--key", key)
+        start(place, a, link=False)
+        must(lambda: a("search", "three.example").code == OK, 90, "the restored node shows objects", a.log_tail)
+        check_equal(far("/servers/getVersion").status, 200, "it admits the guest")
+        far.comes_to(left, "which loses what was recalled since the backup")
+        status_says(a, recalled, "fetched the deletion")
+        must(lambda: removed("/servers/getVersion").status == 403, 20, "the removed guest stays out")
+        must(lambda: "no more partners" in good(a, "matter"), 60, "it has heard its sibling")
+        good(a, "node", "revoke", lost, "--key", key)
 
 
 main()
