@@ -20,7 +20,7 @@ const struct refusal_row refusals_of_objects[] = {
     {"edition.operator", "only the node's operator publishes lists; nothing was published", NULL},
     {"edition.refused", "this edition is not taken: {fault}. {effect}", "{advice}"},
     {"edition.self",
-     "an agency is pinned as '{name}', which in a list means this agency alone: pin it under another name; nothing was published",
+     "an agency is trusted as '{name}', which in a list means this agency alone: add it under another name; nothing was published",
      NULL},
     {"edition.too-many", "this agency has {most} lists", ": use one of them with --edition; nothing was published"},
     {"edition.unreadable", "some objects of the last edition cannot be read, and may not have ended", ": see `comity status`"},
@@ -103,7 +103,7 @@ const struct refusal_row refusals_of_objects[] = {
     {"recall.records-unreadable", "the records of recalls cannot be read: {why}", NULL},
     {"recall.token", "a token deletes only what it alone has posted", NULL},
     {"recall.whole-id", "give the whole id",
-     ", which `comity recall` printed: no recall of such a value is known, and the beginning of an id finds no recalled object. "
+     ", which `comity recall` printed: no recall of such a value, or of an id that begins so, is known. "
      "For a publication, run `comity publication show ID`"},
     {"own-source.long", "the own source has at most {most} bytes", NULL},
     {"node.incomplete", "this node lacks objects that its agency has: ask another of its nodes", NULL},

@@ -165,8 +165,7 @@ static void repeated_options(void **state) {
     world_close(world);
 }
 
-/* A recalled object is not stored, so only its whole id names it; `recall status` also takes its value. Each command that gets
-   less says so. */
+/* A recalled object is not stored, but `recall status` takes its value, and it and --again the start of its id. */
 static void ids_of_recalled_objects(void **state) {
     (void)state;
     struct world *world = world_open(2, 7);
@@ -178,8 +177,10 @@ static void ids_of_recalled_objects(void **state) {
     assert_int_equal(world_ask(world, A, "recall status other.example"), 1);
     assert_non_null(strstr(world_blamed(world), "whole id"));
     world_must(world, A, "recall status " ONE);
+    assert_true(says(world, A, "recall status 3f1c9a52", "complete: yes"));
+    world_must(world, A, "publish %s --tlp green --to b --again 3f1c9a52", world_file(world, "list", "a.example\n"));
     assert_int_equal(
-        world_ask(world, A, "publish %s --tlp green --to b --again 3f1c9a52", world_file(world, "list", "a.example\n")), 2);
+        world_ask(world, A, "publish %s --tlp green --to b --again 3f1c9a53", world_file(world, "list", "a.example\n")), 2);
     assert_non_null(strstr(world_blamed(world), "whole id"));
     world_close(world);
 }

@@ -23,6 +23,7 @@
 /* The kinds of id that one argument or option of a command accepts. */
 struct wanted {
     bool object, own;
+    bool recalled;       /* an object that this agency has recalled counts too */
     bool or_value;       /* the argument may also be a plain value, such as an address, which is then not replaced by an id */
     const char *type;    /* the STIX type that the named object must have; null: any */
     const char *command; /* the argument accepts the ids that this command lists, such as those of "request"; null: no such ids */
@@ -70,7 +71,8 @@ static bool wanted_read(struct wanted *out, const struct invocation *invocation,
         if (bytes_equal_text(word, "REQUEST-ID")) out->command = "request";
         if (bytes_equal_text(word, "ID") || bytes_equal_text(word, "ENTRY")) out->command = owner;
     }
-    out->own = only_own(invocation);
+    out->recalled = strcmp(owner, "again") == 0 || (command_is(invocation, "recall") && !command_recalls(invocation));
+    out->own = out->recalled || only_own(invocation);
     return out->object || out->command;
 }
 
@@ -202,6 +204,7 @@ static enum err object_take(void *context, const struct frame *frame) {
     const struct bytes author = document_string(frame->body, "author");
     const char *from = command_value(found->invocation, "from");
     if (frame->type != FRAME_ANSWER_DOCUMENT) return ERR_FORMAT;
+    if (document_flag(frame->body, "recalled") && !found->wanted.recalled) return OK;
     const bool recalls = command_is(found->invocation, "recall");
     const bool kept = document_flag(frame->body, "kept") && (recalls || command_is(found->invocation, "correct"));
     if (found->wanted.own && !document_flag(frame->body, "own") && !kept) return OK;
@@ -294,6 +297,12 @@ static enum outcome text_resolve(const struct invocation *invocation, const char
     *out = replaced->texts[replaced->count++] = id;
     if (terminal_present() && !may_begin_id(typed)) return OUTCOME_SUCCESS; /* a person goes on with the value */
     return command_fail(invocation, OUTCOME_SUCCESS, "note: %s is %s", typed, id);
+}
+
+enum outcome ids_again(const struct invocation *invocation, const char *typed, char **out) {
+    *out = NULL;
+    if (!may_begin_id(typed)) return OUTCOME_SUCCESS;
+    return text_resolve(invocation, "again", bytes_of_text("OBJECT-ID"), typed, &(struct replaced){.texts = out}, out);
 }
 
 /* --- the command line --- */

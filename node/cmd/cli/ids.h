@@ -18,6 +18,9 @@ enum outcome ids_run(const struct invocation *invocation, enum outcome (*run)(co
 /* During `run`: the value that was typed for this argument, and that its id has replaced. Null: it was named in another way. */
 const char *ids_value_typed(const struct invocation *invocation, size_t index);
 
+/* For --again: *out, which the caller frees, is the id of the own object, stored or recalled, that begins so; or null. */
+enum outcome ids_again(const struct invocation *invocation, const char *typed, char **out) MUST_USE;
+
 /* A paragraph for the command's help about the ways to name a thing; null if the command takes no id. */
 const char *ids_help(const struct command *command);
 

@@ -197,7 +197,7 @@ enum outcome recalling_open(struct client *client, const struct invocation *invo
     if (outcome != OUTCOME_SUCCESS || client_recalling(client)) return outcome;
     return command_fail(invocation, OUTCOME_SUCCESS,
                         "note: this restored node may still lack objects that were published after the backup, and does not find "
-                        "those. Repeat the command once their readers have linked: `comity peers` shows the links");
+                        "those. Repeat the command once their recipients have linked: `comity peers` shows the links");
 }
 
 void recalling_earlier_tell(struct client *client) {
@@ -214,7 +214,7 @@ void recalling_earlier_tell(struct client *client) {
 void recalling_unlinked_tell(const struct invocation *invocation, struct bytes answer) {
     if (!document_flag(answer, "unlinked")) return;
     command_fail(invocation, OUTCOME_SUCCESS,
-                 "note: another node of this agency is not linked. Readers keep the recalled objects that it published until "
+                 "note: another node of this agency is not linked. Recipients keep the recalled objects that it published until "
                  "it is back, or revoked with `comity node revoke`. `comity peers` shows the links");
 }
 
@@ -399,7 +399,7 @@ static enum outcome status(const struct invocation *invocation) {
     buf_put_u8(&asked, 0);
     if (asked.failed) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
     const char *text = (const char *)asked.data;
-    const enum outcome outcome = terminal_present() && !command_has(invocation, "details")
+    const enum outcome outcome = terminal_present()
                                      ? recall_screen(invocation, text, name)
                                      : client_print(invocation, QUESTION(RECALL_STATUS, ask_name, asked_text(text)), status_words);
     if (outcome != OUTCOME_NOT_FOUND || !derived) return outcome;
@@ -480,7 +480,7 @@ const struct command cmd_recall = {
         "can recall it.\n"
         "`status` lists the recipients: which withdrew the object, which erased it, when they did, and which were not reached.\n"
         "A recall is complete when every recipient has confirmed it. One that cannot answer leaves it unconfirmed.\n"
-        "It also takes a recalled value.\n"
+        "It also takes a recalled value, or the first 8 digits of the id.\n"
         "Without an id it lists the oldest recalls for which the node still waits, each with its reason, time and recipients.\n"
         "\n"
         "Exit 0 when the recall is on this node's disk, 1 when there is no such object, 3 when the object is another agency's.\n"

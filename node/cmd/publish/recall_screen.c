@@ -5,6 +5,9 @@
 #include "node/cmd/cli/links_known.h"
 #include "node/cmd/cli/print.h"
 #include "node/control/requests_publish.h"
+#include "node/base/moment.h"
+#include "node/formats/stix/title.h"
+#include "node/formats/values/stixid.h"
 
 #include <inttypes.h>
 
@@ -14,6 +17,7 @@ struct recall_page {
     struct buf worst;           /* for each agency, its worst receipt as a struct bytes */
     uint64_t block;             /* whose receipts count */
     bool every_block;
+    bool details; /* the receipt of each node is shown */
     struct links_known links;
 };
 
@@ -79,6 +83,21 @@ static void row_add(const struct recall_page *page, struct document_rows *rows, 
                  KEY("through", document_string(receipt, "through")), KEY("why", why));
 }
 
+static void node_put(void *context, struct bytes receipt) {
+    char hidden[MOMENT_TEXT_BYTES] = "", erased[MOMENT_TEXT_BYTES] = "";
+    if (document_number(receipt, "withdrawn_ms") > 0) moment_text(hidden, document_number(receipt, "withdrawn_ms"));
+    if (document_number(receipt, "erased_ms") > 0) moment_text(erased, document_number(receipt, "erased_ms"));
+    struct recall_page *page = context;
+    struct buf *out = &page->out;
+    if (!page->details || (!page->every_block && document_number(receipt, "block") != page->block)) return;
+    buf_put_u8(out, '\n');
+    print_text(out, "recipient", name_of(page, receipt));
+    print_facts(out, receipt, "node, state, through");
+    if (document_number(receipt, "objects") > 0) print_fact(out, "objects", receipt, "objects");
+    print_text(out, "hidden", bytes_of_text(hidden));
+    print_text(out, "erased", bytes_of_text(erased));
+}
+
 static void one_put(struct recall_page *page, const char *name) {
     struct buf *out = &page->out;
     struct document_rows rows = {};
@@ -101,6 +120,7 @@ static void one_put(struct recall_page *page, const char *name) {
     print_fact(out, "also", page->document, "oneway");
     if (document_number(page->document, "unconfirmed") > 0)
         buf_put_text(out, "A recipient that cannot answer may still have it. Ask its operators.\n");
+    document_each(page->document, "receipts", node_put, page);
     out->failed |= table.failed;
     buf_free(&rows.values);
 }
@@ -121,13 +141,19 @@ static void awaited_put(struct recall_page *page, uint64_t block) {
 
 static void open_put(void *context, struct bytes recall) {
     struct recall_page *page = context;
-    buf_put_text(&page->out, "  * recalled");
+    const struct bytes type = stixid_type(document_string(recall, "id"));
+    buf_put_text(&page->out, "  * ");
+    print_safe(&page->out, bytes_of_text(type.size > 0 ? title_of_type(&(struct title){""}, type) : "Objects"));
+    buf_put_text(&page->out, ", recalled");
     when_and_why(&page->out, recall, "recalled_ms");
     awaited_put(page, document_number(recall, "block"));
-    if (document_string(recall, "id").size == 0) return;
-    buf_put_text(&page->out, "    comity recall status ");
-    hint_word(&page->out, document_string(recall, "id"));
-    buf_put_u8(&page->out, '\n');
+    if (document_string(recall, "id").size > 0) {
+        buf_put_text(&page->out, "    comity recall status ");
+        hint_word(&page->out, document_string(recall, "id"));
+        buf_put_u8(&page->out, '\n');
+    }
+    document_each(page->document, "receipts", node_put, page);
+    if (page->details) buf_put_u8(&page->out, '\n');
 }
 
 static void own_node_put(void *out, struct bytes receipt) {
@@ -142,6 +168,9 @@ static void all_put(struct recall_page *page) {
     buf_put_text(&page->out, document_flag(page->document, "complete") ? "No recall waits for a recipient.\n" : "Open recalls:\n");
     document_each(page->document, "recalls", open_put, page);
     document_each(page->document, "receipts", own_node_put, &page->out);
+    if (document_count(page->document, "recalls") > 0)
+        buf_put_text(&page->out, "Their values and titles are erased here too, but you can ask by a value:\n"
+                                 "    comity recall status VALUE\n");
 }
 
 enum outcome recall_screen(const struct invocation *invocation, const char *asked, const char *name) {
@@ -150,6 +179,7 @@ enum outcome recall_screen(const struct invocation *invocation, const char *aske
     if (outcome == OUTCOME_SUCCESS) outcome = client_fetch(invocation, &(struct link_question){.type = FRAME_ASK_STATUS}, &status);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     struct recall_page page = {.document = bytes_of_buf(&document), .own = document_string(bytes_of_buf(&status), "agency")};
+    page.details = command_has(invocation, "details");
     links_ask(&page.links, invocation, true);
     if (*name)
         one_put(&page, name);

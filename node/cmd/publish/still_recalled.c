@@ -4,8 +4,11 @@
 #include "gossip/records/item.h"
 #include "node/base/log.h"
 #include "node/formats/values/stixid.h"
+#include "node/cmd/cli/ids.h"
 
 #include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #define LISTED_MAX 20
@@ -17,6 +20,19 @@ static void id_put(struct buf *ids, struct bytes id) {
 
 static struct bytes id_next(struct cursor *walk) { return cursor_take(walk, cursor_u16(walk)); }
 
+static enum outcome id_take(struct still_recalled *recalled, const struct invocation *invocation, struct bytes id) {
+    char typed[ITEM_ID_BYTES_MAX + 1], *whole = NULL;
+    snprintf(typed, sizeof typed, "%.*s", (int)id.size, (const char *)id.data);
+    const bool complete = stixid_type(id).size > 0;
+    const enum outcome outcome = complete ? OUTCOME_SUCCESS : ids_again(invocation, typed, &whole);
+    if (outcome == OUTCOME_SUCCESS && !complete && !whole)
+        return command_usage(invocation, "--again %s: give the whole id, which `publish` without --again lists; nothing was done",
+                             typed);
+    id_put(&recalled->again, whole ? bytes_of_text(whole) : id);
+    free(whole);
+    return outcome;
+}
+
 /* Reads the comma-separated ids of one --again option. */
 static enum outcome value_read(struct still_recalled *recalled, const struct invocation *invocation, const char *value,
                                size_t *count) {
@@ -24,13 +40,10 @@ static enum outcome value_read(struct still_recalled *recalled, const struct inv
         size_t size = strcspn(value, ",");
         if (size == 0 || size > ITEM_ID_BYTES_MAX)
             return command_usage(invocation, "--again %s: not an object id; several are separated by commas", value);
-        if (stixid_type(bytes_of(value, size)).size == 0)
-            return command_usage(invocation,
-                                 "--again %.*s: give the whole id, which `publish` without --again lists; nothing was done",
-                                 (int)size, value);
         if (++*count > STILL_RECALLED_AGAIN_MAX)
             return command_usage(invocation, "--again: more than %d ids", STILL_RECALLED_AGAIN_MAX);
-        id_put(&recalled->again, bytes_of(value, size));
+        const enum outcome outcome = id_take(recalled, invocation, bytes_of(value, size));
+        if (outcome != OUTCOME_SUCCESS) return outcome;
         value += size;
         if (*value == ',' && *++value == 0) return command_usage(invocation, "--again: an id is missing after the last comma");
     }

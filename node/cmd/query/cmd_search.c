@@ -21,6 +21,11 @@
 #include "node/formats/values/within.h"
 #include "node/control/verdict_told.h"
 #include "node/formats/text/when.h"
+#include "gossip/policy/policy_facts.h"
+#include "node/cmd/cli/hint.h"
+#include "node/cmd/cli/print.h"
+#include "node/cmd/cli/terminal.h"
+#include "node/control/requests_objects.h"
 
 #include <inttypes.h>
 #include <poll.h>
@@ -123,6 +128,8 @@ static enum outcome texts_one(struct search *search, const char *value, uint64_t
         command_print_buf(&search->out);
     } else if (search_screen_wanted(invocation)) {
         if (texts->namesakes > 0 && !found) buf_put_text(&search->out, "Found only with another date of birth.\n");
+        if (texts->namesakes == 0 && mentioned && !found)
+            buf_put_text(&search->out, "Only texts mention it, so the exit code is 1. With --texts it is 0.\n");
         if (!search->more && count == 0) buf_put(&search->out, bytes_of_buf(&texts->words));
         command_print_buf(&search->out);
     } else if (!invocation->json) {
@@ -155,6 +162,41 @@ static enum outcome above_tell(struct search *search, struct observable name) {
         buf_put_format(&search->out, "a parent domain is stored: comity search %.*s\n", (int)name.value.size,
                        (const char *)name.value.data);
     return outcome;
+}
+
+static enum err below_note(void *context, const struct answer *answer) {
+    struct search *search = context;
+    const struct item *item = &answer->item;
+    SCOPED struct buf text = {};
+    for (size_t i = 0; i < item->observable_count && text.size == 0; i++)
+        if (within(item->observables[i], search->outer)) observable_text(&text, item->observables[i]);
+    if (text.size == 0) return buf_result(&text);
+    buf_put_text(&search->texts.nearby, "But ");
+    print_safe(&search->texts.nearby, answer->author);
+    buf_put_text(&search->texts.nearby, " has reported ");
+    print_safe(&search->texts.nearby, bytes_of_buf(&text));
+    buf_put_text(&search->texts.nearby, "\nFor all URLs and names at or below it: comity search ");
+    hint_word(&search->texts.nearby, search->outer.value);
+    buf_put_text(&search->texts.nearby, " --below\n");
+    return OK;
+}
+
+/* Nobody has reported the name, but a person would take it for unknown although somebody has reported a page of it. */
+static enum outcome below_tell(struct search *search) {
+    SCOPED struct buf filter = {};
+    within_filter(&filter, search->outer);
+    const struct ask_feed ask = {
+        .limit = 1, .exit = POLICY_LOCAL, .filter = bytes_of_buf(&filter), .subscription = bytes_of_text("")};
+    search->texts.below = true;
+    return client_exchange(&search->client, QUESTION_OF(FEED, ask_feed, &ask), client_answer,
+                           &(struct client_answers){&search->client, below_note, search}, nullptr);
+}
+
+/* Tells of what is stored around a name that no object has. */
+static enum outcome around_tell(struct search *search, struct observable name) {
+    const bool looks = terminal_present() && !search->texts.below && !search->client.incomplete;
+    const enum outcome outcome = looks ? below_tell(search) : OUTCOME_SUCCESS;
+    return outcome == OUTCOME_SUCCESS ? above_tell(search, name) : outcome;
 }
 
 static enum outcome search_one(struct search *search, const char *value) {
@@ -214,7 +256,7 @@ static enum outcome search_one(struct search *search, const char *value) {
         count += search->inside;
     }
     if (count == 0 && guessed > 0 && candidates[0].kind == OBSERVABLE_DOMAIN && !invocation->json) {
-        outcome = above_tell(search, candidates[0]);
+        outcome = around_tell(search, candidates[0]);
         if (outcome != OUTCOME_SUCCESS) return outcome;
     }
     return texts_one(search, value, count);
@@ -300,6 +342,15 @@ static enum outcome value_await(struct search *search, const char *value, uint64
     }
 }
 
+static enum outcome recalled_run(struct search *search) {
+    EACH_APP (app) {
+        if (!app->search || !app->search->recalled) continue;
+        const enum outcome outcome = search_many(&search->client, &search->asked);
+        return outcome <= OUTCOME_NOT_FOUND ? app->search->recalled(&search->client, &search->asked) : outcome;
+    }
+    return command_usage(search->client.invocation, "--recalled needs the console, and this program was built without it");
+}
+
 static enum outcome run(const struct invocation *invocation) {
     const bool many = command_has(invocation, "stdin"), asks = command_has(invocation, "ask");
     if (many == (invocation->argument_count == 1)) return command_usage(invocation, "give one VALUE, or --stdin for one per line");
@@ -309,6 +360,9 @@ static enum outcome run(const struct invocation *invocation) {
         return command_usage(invocation, "--below belongs to one VALUE: with --stdin, write *.DOMAIN");
     if (!many && command_has(invocation, "cases"))
         return command_usage(invocation, "--cases belongs to --stdin: for one VALUE, own records are always listed");
+    const bool recalled = command_has(invocation, "recalled");
+    if (recalled && (!many || asks || command_has(invocation, "cases")))
+        return command_usage(invocation, "--recalled belongs to --stdin, without --ask and --cases");
     const char *wait = command_value(invocation, "wait");
     uint64_t seconds = 0;
     if (wait && (many || !when_units_parse(&seconds, bytes_of_text(wait), 1000, WAIT_SECONDS_MAX)))
@@ -317,7 +371,9 @@ static enum outcome run(const struct invocation *invocation) {
     if (!search) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
     enum outcome outcome = client_open(&search->client, invocation);
     if (outcome == OUTCOME_SUCCESS && wait) outcome = value_await(search, invocation->arguments[0], seconds);
-    if (outcome == OUTCOME_SUCCESS)
+    if (outcome == OUTCOME_SUCCESS && recalled)
+        outcome = recalled_run(search);
+    else if (outcome == OUTCOME_SUCCESS)
         outcome = many ? search_many(&search->client, asks ? &search->asked : NULL) : search_each(search, invocation->arguments[0]);
     EACH_APP (app)
         if (asks && outcome <= OUTCOME_NOT_FOUND && app->search && app->search->ask)
@@ -349,12 +405,15 @@ static const struct command_option options[] = {
     ENCODING_OPTION(NULL),
     {"cases", NULL,
      "with --stdin: also compare with the own records of all cases, which count as found; adds TAB RECORDS TAB CASES"},
+    {"recalled", NULL,
+     "with --stdin: list only the values that were recalled in the last month, as VALUE TAB AGENCY TAB TIME; not erased or "
+     "personal data"},
     {0},
 };
 
 static const struct command_form forms[] = {
     {NULL, "VALUE", "[--ask group:NAME]", .marks = FORM_LOOKS},
-    {NULL, "", "--stdin [--cases]", .marks = FORM_LOOKS},
+    {NULL, "", "--stdin [--cases|--recalled]", .marks = FORM_LOOKS},
     {0},
 };
 

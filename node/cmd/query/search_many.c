@@ -58,7 +58,8 @@ struct many {
     struct arena arena;
     struct buf body, values, out;
     uint64_t line, found;
-    bool own; /* own records are compared */
+    bool quiet; /* the values are only gathered */
+    bool own;   /* own records are compared */
     struct match_cases cases;
     uint64_t own_found;
     enum outcome own_outcome; /* of the look-ups in them */
@@ -140,7 +141,7 @@ static void count_print(struct many *many, const struct lookup *lookup, const st
     many->found += count + records > 0;
     many->own_found += records > 0;
     if (many->own && many->own_outcome == OUTCOME_SUCCESS) many->own_outcome = match_cases_status(&many->cases);
-    if (many->own_outcome != OUTCOME_SUCCESS) return;
+    if (many->own_outcome != OUTCOME_SUCCESS || many->quiet) return;
     if (many->client->invocation->json) {
         json_out_object(&json);
         json_out_keys(&json, KEY("value", value));
@@ -328,7 +329,8 @@ enum outcome search_many(struct client *client, struct document_rows *values) {
     struct many many = {.client = client, .all = values, .own = command_has(client->invocation, "cases"), .cases.client = client};
     struct textfile file = {.fd = STDIN_FILENO, .encoding_name = command_value(client->invocation, "encoding")};
     struct buf text = {0};
-    if (!many.own) match_cases_left_out(client, "--cases compares them");
+    many.quiet = command_has(client->invocation, "recalled");
+    if (!many.own && !many.quiet) match_cases_left_out(client, "--cases compares them");
     enum outcome outcome = many.own ? match_cases_read(&many.cases, true) : OUTCOME_SUCCESS;
     if (outcome == OUTCOME_SUCCESS) outcome = lines_ask(&many, &file, &text);
     match_cases_free(&many.cases);

@@ -11,6 +11,8 @@ struct search_part {
     enum outcome (*objections)(struct client *client, struct bytes value, struct buf *out);
     /* Prints what else is known of a value. That changes neither the count nor the exit code. */
     enum outcome (*facts)(struct client *client, struct bytes value);
+    /* For --recalled: prints those of `values`, which are texts, that were recalled and that no object has. */
+    enum outcome (*recalled)(struct client *client, const struct document_rows *values);
     /* For --ask: asks others about `values`, which are texts. `own`: how the search of this node has ended. */
     enum outcome (*ask)(struct client *client, const struct document_rows *values, enum outcome own);
 };

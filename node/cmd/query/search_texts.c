@@ -13,6 +13,7 @@
 #include "node/formats/stix/references.h"
 #include "node/formats/json/jsonpick.h"
 #include "node/formats/json/jsonwalk.h"
+#include "node/cmd/cli/terminal.h"
 
 #include <strings.h>
 
@@ -228,10 +229,14 @@ static enum outcome facts_ask(struct search_texts *search) {
 /* --- searching both objects and requests --- */
 
 static void words_put(struct search_texts *search) {
-    const bool below = kind_of(search->value) == OBSERVABLE_DOMAIN && !search->below;
+    const enum observable_kind kind = kind_of(search->value);
+    const bool below = kind == OBSERVABLE_DOMAIN && !search->below;
+    const bool host = terminal_present() && (kind == OBSERVABLE_IPV4 || kind == OBSERVABLE_IPV6);
     buf_put_format(&search->words, "not searched: %s%s%sunsent objects, titles of groups and agreements, other nodes\n",
                    search->others ? "the other words, " : "", below ? "what is below it (--below), " : "",
-                   search->read_objects ? "" : "texts (--texts), ");
+                   search->read_objects ? ""
+                   : host               ? "URLs at this address and texts (--texts), "
+                                        : "texts (--texts), ");
 }
 
 enum outcome search_texts_run(struct search_texts *search) {
@@ -245,6 +250,7 @@ enum outcome search_texts_run(struct search_texts *search) {
         search_screen_put(&search->out, &search->screen, search->value, search->shown.size / 8);
         command_print_buf(&search->out);
     }
+    command_print_buf(&search->nearby);
     if (outcome == OUTCOME_SUCCESS) outcome = requests_ask(search);
     if (outcome == OUTCOME_SUCCESS) outcome = records_ask(search);
     if (outcome == OUTCOME_SUCCESS && !search->client->incomplete) outcome = facts_ask(search);
@@ -261,4 +267,5 @@ void search_texts_free(struct search_texts *search) {
     buf_free(&search->shown);
     buf_free(&search->out);
     buf_free(&search->words);
+    buf_free(&search->nearby);
 }

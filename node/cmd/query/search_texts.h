@@ -26,6 +26,7 @@ struct search_texts {
     bool below;                  /* what is below the domain was searched */
     bool more;                   /* there are more results than are shown */
     struct search_screen screen; /* a terminal gets the objects when all are found */
+    struct buf nearby;           /* lines about a value below the domain, for a terminal */
     struct buf out, words;       /* out: the output being built. words: a line that tells the user which data was not searched. */
 };
 

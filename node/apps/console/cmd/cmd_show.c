@@ -157,6 +157,7 @@ static enum err facts_words(struct buf *out, struct bytes document) {
 
 static enum err unreported_words(struct buf *out, struct bytes document) {
     cell_put(out, document, "value", ": no object has it\n");
+    recall_words(out, document);
     return facts_words(out, document);
 }
 
@@ -261,6 +262,11 @@ static enum outcome show(struct showing *showing, struct bytes text) {
     const struct bytes value = bytes_of_buf(&showing->value);
     place_print(showing->client.invocation, text);
     const bool found = document_number(value, "found") > 0, known = found || fact_count(value) + document_count(value, "cases") > 0;
+    if (!known && terminal_present()) {
+        SCOPED struct buf recall = {};
+        recall_words(&recall, value);
+        command_print_buf(&recall);
+    }
     /* A stored text value, such as a file's name, may also name a dossier, which is then preferred. */
     if (!found || bytes_equal_text(document_string(value, "kind"), "text"))
         return named_print(showing, text, known ? value : bytes_of(NULL, 0));

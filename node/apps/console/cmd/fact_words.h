@@ -8,5 +8,7 @@
 void fact_words(struct buf *out, struct bytes document);
 /* How many rows those tables have. */
 size_t fact_count(struct bytes document);
+/* Appends who has recalled the value that an answer to "dossier value" is about, if anybody has. */
+void recall_words(struct buf *out, struct bytes document);
 
 #endif

@@ -18,6 +18,7 @@ struct telling {
     struct buf *out;
     struct phrasebook phrasebook;
     size_t left;
+    bool recalls; /* one was told of */
 };
 
 static void sentence_put(struct telling *telling, struct bytes row) {
@@ -75,6 +76,7 @@ static void row_put(void *context, struct bytes row) {
     const uint64_t further = grammar_names(WAVES, document_string(row, "kind")) ? 0 : document_number(row, "further");
     if (telling->left == 0) return;
     telling->left--;
+    telling->recalls |= grammar_names("recalled heeded", document_string(row, "kind"));
     buf_put_text(out, "  * ");
     sentence_put(telling, row);
     part_put(out, ": ", document_string(row, document_string(row, "title").size > 0 ? "title" : "type"), "");
@@ -92,5 +94,8 @@ void news_words(struct buf *out, struct bytes document, size_t most) {
     struct telling telling = {.out = out, .left = most};
     out->failed |= phrasebook_open(&telling.phrasebook, bytes_of_text("en")) != OK;
     if (!out->failed) document_each(document, "news", row_put, &telling);
+    if (telling.recalls)
+        buf_put_text(out, "  Recalled values are erased here. To find them in another tool's list:\n"
+                          "    comity search --stdin --recalled < FILE\n");
     phrasebook_free(&telling.phrasebook);
 }

@@ -1,5 +1,6 @@
 /* Answers FRAME_ASK_MEANT: lists the objects that a user may be referring to by a value or by the first characters of an id. Only
-   objects that `comity get` would show are listed. An id prefix is searched for in bounded steps. */
+   objects that `comity get` would show are listed. An id prefix is searched for in bounded steps. The first step also
+   lists this agency's recalled objects that have a notice, with the key `recalled`. */
 #include "node/control/requests_objects.h"
 #include "node/engine/holdings/blocking/sight.h"
 #include "node/engine/base/ledger/ledger.h"
@@ -13,6 +14,7 @@
 #include "node/formats/json/document_map.h"
 #include "node/formats/values/search_key.h"
 #include "node/formats/values/stixid.h"
+#include "node/engine/holdings/recall/withdrawals/notices.h"
 
 #include <string.h>
 
@@ -24,14 +26,15 @@ struct asking {
     struct client *client;
     struct sight sight;
     uint64_t tag, named;
+    struct bytes text;
 };
 
 static bool begins(struct bytes text, struct bytes beginning) {
     return text.size >= beginning.size && memcmp(text.data, beginning.data, beginning.size) == 0;
 }
 
-static bool id_begins(const struct item *item, struct bytes beginning) {
-    return begins(item->id, beginning) || begins(stixid_uuid(item->id), beginning);
+static bool id_begins(struct bytes id, struct bytes beginning) {
+    return begins(id, beginning) || begins(stixid_uuid(id), beginning);
 }
 
 /* Does the item itself have the requested id or value? This is stricter than a search: a network does not match an address inside
@@ -83,7 +86,7 @@ static enum err pages_look(struct asking *asking, struct bytes beginning, uint64
     struct object_view view;
     plan_walk(&plan, &walk);
     while (asking->named < NAMED_MAX && walk_next(&walk, &view))
-        if (id_begins(&view.item, beginning)) object_name(asking, &view);
+        if (id_begins(view.item.id, beginning)) object_name(asking, &view);
     const enum err err = walk_end(&walk);
     plan_free(&plan);
     *cursor = walk.done ? 0 : walk.after + 1;
@@ -94,15 +97,25 @@ static enum err pages_look(struct asking *asking, struct bytes beginning, uint64
     return err;
 }
 
+static void recalled_name(void *context, const struct object_notice *notice) {
+    const struct asking *asking = context;
+    SCOPED struct buf document = {};
+    if (!id_begins(notice->id, asking->text)) return;
+    document_map(&document, KEY("author", asking->engine->own_name), KEY("id", notice->id), KEY("own", (bool)true),
+                 KEY("recalled", (bool)true));
+    server_answer(asking->client, FRAME_ANSWER_DOCUMENT, asking->tag, bytes_of_buf(&document));
+}
+
 enum err meant_ask(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_meant *ask = frame->record;
-    struct asking asking = {.engine = engine, .client = client, .tag = frame->tag};
+    struct asking asking = {.engine = engine, .client = client, .tag = frame->tag, .text = ask->text};
     struct observable values[LEDGER_MEANINGS_MAX];
     size_t count;
     uint64_t next = ask->from;
     enum err err = ledger_asked_take(values, &count, client, &ask->values);
     if (err != OK) return err;
     sight_of_person(&asking.sight, engine, &client->principal);
+    if (ask->from == 1) notices_own_each(engine, bytes_of_text(""), recalled_name, &asking);
     err = ask->from > 0 ? pages_look(&asking, ask->text, &next) : index_look(&asking, found_id(ask->text));
     for (size_t i = 0; err == OK && ask->from == 0 && i < count; i++) err = index_look(&asking, values[i]);
     ledger_client_of(client)->look.shown += asking.named;

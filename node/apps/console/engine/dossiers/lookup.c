@@ -85,7 +85,8 @@ static struct footprint recall_of(const struct lookup *lookup, const struct obse
     struct reading *reading = lookup->reading;
     const struct principal *principal = &reading->client->principal;
     struct footprint newest = {0};
-    for (size_t i = 0; i < count && lookup->found_count == 0 && (principal->role & BY_USERS) && reading->err == OK; i++)
+    for (size_t i = 0; i < count && lookup->found_count == 0 && (principal->role & (BY_LOGIN | BY_USERS)) && reading->err == OK;
+         i++)
         reading->err = footprints_recall(reading->engine, principal, values[i], &newest);
     return newest;
 }
