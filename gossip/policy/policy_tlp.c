@@ -67,7 +67,7 @@ bool rule_reader_guest(struct policy_question *question) {
 bool rule_reader_label(struct policy_question *question) {
     enum tlp most = question->agency->label_max, introduced = question->reader->label_max;
     if (question->reader->suspended)
-        return policy_deny(question, "%s is suspended, because a stolen node pinned it: see `comity grant list`",
+        return policy_deny(question, "%s is suspended, because a stolen node added it: see `comity grant list`",
                            policy_reader_name(question));
     if (question->reader->standing & STANDING_SUSPENDED)
         return policy_deny(question, "%s is suspended: `comity trust resume %s` ends that", policy_reader_name(question),
@@ -77,7 +77,7 @@ bool rule_reader_label(struct policy_question *question) {
                            "%s is suspended, because no followed group lists it: `comity trust accept %s` keeps it as a partner",
                            policy_reader_name(question), policy_reader_name(question));
     if (question->reader->by_roster && question->object->tlp > introduced)
-        return policy_deny(question, "%s was pinned by a group that is followed up to %s: `comity group follow` raises that",
+        return policy_deny(question, "%s is trusted through a group that is followed up to %s: `comity group follow` raises that",
                            policy_reader_name(question), tlp_name(introduced));
     if (introduced != TLP_NONE && question->object->tlp > introduced)
         return policy_deny(question, "%s was only introduced, and may have labels up to %s: `comity trust accept %s` lifts that",

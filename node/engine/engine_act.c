@@ -223,7 +223,7 @@ static void notice(struct engine *engine, const struct action *action) {
     case NOTICE_SPLIT:
         engine_event(engine, LOG_AGENCY_SPLIT, fields,
                      "the root keys of %s signed two chains that contradict each other: nothing is sealed to it and its links are "
-                     "refused, until you pin it again with a card that you compared (`comity trust remove`, then `add`)",
+                     "refused, until you trust it again with a card that you compared (`comity trust remove`, then `add`)",
                      agency);
         break;
     case NOTICE_FORK: fork_notice(engine, agency, action->notice.node_id, action->notice.seq); break;

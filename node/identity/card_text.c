@@ -20,8 +20,8 @@ const char *card_node_problem(const struct card *card, const struct agency_node 
     if (node->revoked) return "it was revoked";
     if (!agency_node_valid(node, now_ms))
         return now_ms < node->not_before_ms ? "its certificate is not valid yet" : "its certificate has expired";
-    if (!node_prekey(card, node, &prekey)) return "the card has no prekey for it";
-    return prekey_sealable(&prekey, now_ms) ? NULL : "its prekey is too old; ask for a fresh card";
+    if (!node_prekey(card, node, &prekey)) return "the card has no key for it";
+    return prekey_sealable(&prekey, now_ms) ? NULL : "its key is too old; ask for a fresh card";
 }
 
 bool card_usable(const struct card *card, uint64_t now_ms) {

@@ -57,7 +57,7 @@ enum err guest_other_admit(const struct guest *guest, struct guest_other *other,
     if (err == OK) err = trust_admit(out);
     if (err != OK || out->change != TRUST_NEW || !trust_name_known(guest->dir, own_name)) return err;
     snprintf(out->problem, sizeof out->problem,
-             "another agency is pinned as %s, so an introduction does not pin its namesake: see `comity trust accept`", own_name);
+             "another agency is trusted as %s, so an introduction does not add its namesake: see `comity trust accept`", own_name);
     return ERR_REVOKED;
 }
 

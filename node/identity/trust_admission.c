@@ -81,7 +81,7 @@ enum err trust_admit(struct trust_admission *admission) {
         return ERR_UNCONFIRMED;
     }
     snprintf(admission->problem, TRUST_PROBLEM_MAX,
-             "%s was removed here before, so an introduction does not pin it again: use `comity trust add` with its card",
+             "%s was removed here before, so an introduction does not add it again: use `comity trust add` with its card",
              admission->name);
     return ERR_REVOKED;
 }

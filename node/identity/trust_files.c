@@ -259,19 +259,19 @@ static enum err judge_pinned(enum trust_change *out, const char *dir, const char
     if (err == ERR_NOT_FOUND) {
         err = trust_compare(out, NULL, card);
     } else if (err != OK) {
-        snprintf(problem, TRUST_PROBLEM_MAX, "the card that is pinned as %s cannot be used (%s); `comity trust remove %s` first",
+        snprintf(problem, TRUST_PROBLEM_MAX, "the card that is trusted as %s cannot be used (%s); `comity trust remove %s` first",
                  name, err_text(err), name);
     } else if ((err = trust_compare(out, &pinned.card, card)) == ERR_EXISTS) {
         agency_fingerprint(was, pinned.card.agency.id);
         agency_fingerprint(is, card->agency.id);
         snprintf(problem, TRUST_PROBLEM_MAX,
-                 "CHANGED FINGERPRINT: %s is pinned with %s, and this card has %s.\nIt is another agency, or somebody pretends to "
+                 "CHANGED FINGERPRINT: %s is trusted with %s, and this card has %s.\nIt is another agency, or somebody pretends to "
                  "be yours. Ask your partner over another channel;\nonly if they made a new agency: `comity trust remove %s`, then "
                  "add it again",
                  name, was, is, name);
     } else if (err == ERR_CHAIN) {
         snprintf(problem, TRUST_PROBLEM_MAX,
-                 "this card is older than the one pinned as %s, or contradicts it; ask your partner for a fresh one", name);
+                 "this card is older than the one trusted as %s, or contradicts it; ask your partner for a fresh one", name);
     }
     card_file_free(&pinned);
     return err;
@@ -295,7 +295,7 @@ enum err trust_judge(enum trust_change *out, const char *dir, const char *name, 
     err = name_search(dir, card->agency.id, name, found);
     if (err == OK && found[0]) {
         snprintf(problem, TRUST_PROBLEM_MAX,
-                 "this agency is pinned already, as %s; use that name, or `comity trust remove %s` first", found, found);
+                 "this agency is trusted already, as %s; use that name, or `comity trust remove %s` first", found, found);
         return ERR_EXISTS;
     }
     if (err != OK) snprintf(problem, TRUST_PROBLEM_MAX, "%s/" DIR_TRUST ": %s", dir, err_text(err));

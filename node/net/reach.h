@@ -11,9 +11,9 @@
     X(SILENT, "no-answer", "no answer from this address")                                                                          \
     X(FORBIDDEN, "forbidden", "this machine does not allow connections to this address")                                           \
     X(BROKEN, "broken", "the connection broke off at once, though something listens there")                                        \
-    X(NOT_ADMITTED, "not-admitted", "it does not admit this node: it has not pinned this agency, or refuses it")                   \
+    X(NOT_ADMITTED, "not-admitted", "it does not admit this node: it does not trust this agency, or refuses it")                   \
     X(STRANGER, "stranger", "the server there has another key, or is not a Comity node")                                           \
-    X(ADDRESS_KIND, "address", "its address is private or local, unlike this node's address and the one in its pinned card")       \
+    X(ADDRESS_KIND, "address", "its address is private or local, unlike this node's address and the one in its trusted card")      \
     X(NO_NAME, "no-name", "its host name cannot be resolved")                                                                      \
     X(NO_PROXY, "no-proxy", "the proxy cannot be reached, or does not speak SOCKS5")                                               \
     X(PROXY_LOGIN, "proxy-login", "the proxy refuses this node's login, or wants one")                                             \

@@ -28,7 +28,7 @@ const struct refusal_row refusals_on_pages[] = {
     {"hold.failed", "This could not be put on hold: {why}.", NULL},
     {"hold.object-unknown", "This is not stored here.", NULL},
     {"id.ambiguous", "{count} ids begin with these digits, among them {candidates}. Give more digits.", NULL},
-    {"introduction.name-taken", "Other keys are pinned as {name}. Choose another name, or ask your node's operator.", NULL},
+    {"introduction.name-taken", "Other keys are trusted as {name}. Choose another name, or ask your node's operator.", NULL},
     {"invitation.no-address", "Partners know no address of this node. Give one, or let your partner invite you.", NULL},
     {"ledger.too-long", "The audit log is too long to be checked here. Your node's operator can check it.", NULL},
     {"listing.hidden", "The case also has records that you may not see: somebody who may has to list it.", NULL},

@@ -195,7 +195,7 @@ def unknown_in(line):
 
 # These work without a node, so they would create one, wait, or call somebody.
 NOT_RUN = ("init", "run", "join", "webhook", "restore", "help")
-TAKEN_FOR_GRANTED = re.compile(rb"no agency is pinned|no trusted agency|No such file")
+TAKEN_FOR_GRANTED = re.compile(rb"no agency is trusted|no trusted agency|No such file")
 COMMAND = re.compile(r"(?:^ *|[|(;&] *|sudo |-u comity |exec comity |/bin/)"
                      r"(comity [a-z-]+(?![\w:-])(?:'[^'\n]*'|\"[^\"\n]*\"|[^|#<>;&)\n])*)", re.M)
 

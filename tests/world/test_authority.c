@@ -149,10 +149,10 @@ static void test_a_name_of_the_policy_waits(void **state) {
     world_run(world, 5 * SECOND);
     assert_true(police_says(world, B, "trust list --json", "\"name\":\"e\""));
     assert_false(strstr(world_said(world), "\"name\":\"c\"") || strstr(world_said(world), "\"name\":\"d\""));
-    assert_true(police_says(world, B, "matter list", "would be pinned as c, but the policy file mentions"));
+    assert_true(police_says(world, B, "matter list", "would be trusted as c, but the policy file mentions"));
     world_must(world, B, "trust accept --named");
     assert_true(police_says(world, B, "trust list --json", "\"name\":\"c\"") && strstr(world_said(world), "\"name\":\"d\""));
-    assert_false(police_says(world, B, "matter list", "would be pinned"));
+    assert_false(police_says(world, B, "matter list", "would be trusted"));
     world_close(world);
 }
 

@@ -37,7 +37,7 @@ static void test_twenty(void **state) {
     world_publish(world, EXPELLED, "blocked.example", "green", "group:net");
     world_run(world, 20 * SECOND);
     for (size_t node = A; node <= LAST; node++) assert_true(world_finds(world, node, "founded.example"));
-    assert_silent(world, D, "group show net", "NOT PINNED");
+    assert_silent(world, D, "group show net", "NOT TRUSTED");
     assert_says(world, D, "export list --tlp-max amber", "blocked.example");
 
     /* One admin alone admits nobody. */
@@ -73,7 +73,7 @@ static void test_twenty(void **state) {
     both_sign(world, B, C, "add", members_cards_file(world, anew, anew));
     members_join(world, B, anew, anew);
     world_run(world, MINUTE);
-    assert_says(world, D, "matter", "only a person can pin");
+    assert_says(world, D, "matter", "only a person can trust");
     world_refused(world, D, "founded anew", "trust accept k");
     members_fingerprint_take(fingerprint, world_must(world, anew, "card show %s/card --json", world_dir(world, anew)));
     world_must(world, D, "trust accept %s", fingerprint);
@@ -124,7 +124,7 @@ static void test_own_decisions(void **state) {
     world_run(world, 3 * MINUTE);
     assert_silent(world, B, "trust list", "\ne\t");
     world_must(world, B, "trust accept c");
-    assert_says(world, B, "matter", "That pin is this agency's own");
+    assert_says(world, B, "matter", "trusts it by its own choice");
     world_publish(world, B, "kept.example", "amber", "c");
     world_must(world, A, "trust remove e");
     world_must(world, A, "group remove net e");

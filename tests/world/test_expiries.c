@@ -190,7 +190,7 @@ static void test_twelfth_node(void **state) {
     }
     assert_true(says(world, "matter", "has used 13 of its 16 places for nodes"));
     for (int nodes = 14; nodes <= AGENCY_NODES_MAX; nodes++) world_join(world, "--from %s", world_dir(world, A));
-    static const char advice[] = "found a new agency with `comity init`, and have your partners pin it";
+    static const char advice[] = "found a new agency with `comity init`, and have your partners trust it";
     assert_int_equal(world_ask(world, A, "node add --no-passphrase"), 3);
     assert_non_null(strstr(world_blamed(world), advice));
     assert_true(says(world, "matter", advice));

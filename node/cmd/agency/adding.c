@@ -54,7 +54,7 @@ enum outcome adding_draft(const struct invocation *invocation, struct adding *ad
     if (err == ERR_LIMIT && adding->request.agency.node_count >= AGENCY_NODES_MAX)
         return command_fail(invocation, OUTCOME_REFUSED,
                             "an agency has at most %d nodes, revoked ones included, and nothing gives a place back. To go on, "
-                            "found a new agency with `comity init`, and have your partners pin it",
+                            "found a new agency with `comity init`, and have your partners trust it",
                             AGENCY_NODES_MAX);
     if (err == ERR_LIMIT)
         return command_fail(invocation, OUTCOME_REFUSED,

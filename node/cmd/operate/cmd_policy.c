@@ -82,7 +82,7 @@ static enum outcome show(const struct invocation *invocation) {
         buf_put_format(&out, "# The policy of the node in %s: %s.\n", invocation->dir,
                        found ? "the settings of " DIR_POLICY ", and the defaults for the rest"
                              : "the defaults; there is no " DIR_POLICY);
-        if (!settings.green_to_communities) buf_put_text(&out, "# No communities: TLP:GREEN may go to every pinned agency.\n");
+        if (!settings.green_to_communities) buf_put_text(&out, "# No communities: TLP:GREEN may go to every trusted agency.\n");
         still_two_text(&out, "# ", &still);
         yaml_table_print(&out, policy_table(), &settings);
     }
@@ -141,7 +141,7 @@ static void check_print(const struct invocation *invocation, const char *path, c
     } else {
         buf_put_format(&out, "%s is valid. A running node reads it at `comity reload`.\n", path);
         if (node && strangers_list(invocation, settings, NULL, &strangers) > 0)
-            buf_put_format(&out, "Not pinned in %s:%.*s\n", invocation->dir, (int)strangers.size, (const char *)strangers.data);
+            buf_put_format(&out, "Not trusted in %s:%.*s\n", invocation->dir, (int)strangers.size, (const char *)strangers.data);
         if (node) still_two_text(&out, "", &still);
         if (hidden)
             buf_put_text(&out,

@@ -47,7 +47,8 @@ const struct command cmd_introduce = {
     .summary = "introduce a partner to other partners, who may then trust it",
     .details =
         "The partners receive the introduced agency's card, and that agency receives theirs. The cards travel in this agency's\n"
-        "log, signed and readable only by these agencies. An introduction pins nobody: at each agency either a person accepts it\n"
+        "log, signed and readable only by these agencies. An introduction trusts nobody: at each agency either a person accepts "
+        "it\n"
         "(`comity trust accept`) or the policy file does. The policy file may require introductions from several agencies.",
     .prints_json = true,
     .options = options,

@@ -69,7 +69,7 @@ static enum outcome added_print(const struct invocation *invocation, const char 
         json_out_object_end(&json);
         buf_put_text(&out, "\n");
     } else {
-        buf_put_format(&out, "%s is %s%s.\n", name, words[change],
+        buf_put_format(&out, "%s is %s%s.\n", name, change == TRUST_NEW ? "trusted" : words[change],
                        change == TRUST_SAME ? ""
                        : running            ? "; the running node has applied it"
                                             : "; the node applies it when it starts");
@@ -161,7 +161,7 @@ static enum outcome update(const struct invocation *invocation) {
             outcome = update_own(invocation, &file, &own.card);
         else if (err == ERR_NOT_FOUND)
             outcome = command_fail(invocation, OUTCOME_NOT_FOUND,
-                                   "this agency is not pinned: compare its fingerprint, then `comity trust add %s --as NAME`",
+                                   "this agency is not trusted: compare its fingerprint, then `comity trust add %s --as NAME`",
                                    invocation->arguments[1]);
         else if (err != OK)
             outcome = command_fail(invocation, OUTCOME_INTERNAL, "%s/trust: %s", invocation->dir, err_text(err));
@@ -187,7 +187,7 @@ static enum outcome card_heard(const struct invocation *invocation, const char *
                                struct card_file *out) {
     struct buf chain = {0};
     enum err err = trust_file_read(before, invocation->dir, name);
-    if (err == ERR_NOT_FOUND) return command_fail(invocation, OUTCOME_NOT_FOUND, "%s is not pinned in %s", name, invocation->dir);
+    if (err == ERR_NOT_FOUND) return command_fail(invocation, OUTCOME_NOT_FOUND, "%s is not trusted in %s", name, invocation->dir);
     enum outcome outcome = err == OK ? chain_heard(invocation, name, &chain) : OUTCOME_SUCCESS;
     if (err == OK && outcome == OUTCOME_SUCCESS)
         err = card_of_chain(&out->binary, bytes_of_buf(&chain), before->card.prekeys, bytes_of(NULL, 0));
@@ -323,7 +323,7 @@ static void list_text(struct listing *listing, const char *name, enum err error,
     struct buf *out = &listing->out;
     if (error != OK) {
         buf_put_format(out, listing->piped ? "%s\t-\t-\t" : "%-20s ", name);
-        buf_put_format(out, "the pinned card cannot be used: %s\n", err_text(error));
+        buf_put_format(out, "the trusted card cannot be used: %s\n", err_text(error));
         return;
     }
     const struct agency *agency = &card->agency;
@@ -352,7 +352,7 @@ static void list_text(struct listing *listing, const char *name, enum err error,
             buf_put_format(out, " %s", safe);
         }
         if (node->endpoint_count == 0) buf_put_text(out, " (dials out only)");
-        if (problem) buf_put_format(out, ", %s: %s", current ? "not usable" : "by the pinned card", problem);
+        if (problem) buf_put_format(out, ", %s: %s", current ? "not usable" : "by the trusted card", problem);
     }
     if (origin.introducers[0] && !listing->brief)
         buf_put_format(note(listing), "introduced by %s%s", origin.introducers,
@@ -402,7 +402,7 @@ static enum outcome list(const struct invocation *invocation) {
     } else if (listing.brief) {
         buf_put_text(&listing.out, "--verbose adds nodes, introducers and links; `comity status` names the partners in trouble.\n");
     } else if (listing.stale > 0) {
-        buf_put_text(&listing.out, "These cards are shown as they were pinned. Newer certificates, revocations and suspensions "
+        buf_put_text(&listing.out, "These cards are shown as they were added. Newer certificates, revocations and suspensions "
                                    "show while the node runs.\n");
     }
     if (err == OK)
@@ -454,8 +454,8 @@ static enum outcome pin_remove(const struct invocation *invocation, const struct
     enum err err = trust_file_remove(invocation->dir, name);
     if (err == ERR_NOT_FOUND) {
         trust_names(invocation->dir, &out);
-        enum outcome missing = command_fail(invocation, OUTCOME_NOT_FOUND, "no agency is pinned as %s; pinned agencies: %.*s", name,
-                                            (int)out.size, out.data ? (const char *)out.data : "");
+        enum outcome missing = command_fail(invocation, OUTCOME_NOT_FOUND, "no agency is trusted as %s; trusted agencies: %.*s",
+                                            name, (int)out.size, out.data ? (const char *)out.data : "");
         buf_free(&out);
         return missing;
     }
@@ -474,7 +474,7 @@ static enum outcome pin_remove(const struct invocation *invocation, const struct
         json_out_object_end(&json);
         buf_put_text(&out, "\n");
     } else {
-        buf_put_format(&out, "%s is no longer pinned%s. It keeps all that it could read before.\n", name,
+        buf_put_format(&out, "%s is no longer trusted%s. It keeps all that it could read before.\n", name,
                        running ? "; the running node closed its links" : "");
         buf_put(&out, bytes_of_buf(&having->text));
     }

@@ -64,7 +64,7 @@ static enum outcome pin(const struct invocation *invocation, struct client *clie
         json_out_object_end(&json);
         buf_put_text(&out, "\n");
     } else {
-        buf_put_format(&out, "%s is pinned, introduced by %s.\n", name, wanted->introducers);
+        buf_put_format(&out, "%s is trusted, introduced by %s.\n", name, wanted->introducers);
     }
     command_print_buf(&out);
     return OUTCOME_SUCCESS;
@@ -145,7 +145,7 @@ static enum outcome one_accept(struct accepting *accepting, const char *which) {
     if (wanted.count == 0 && is_expelled(invocation, which)) return keep(invocation, which);
     if (origin.by_policy)
         outcome = command_fail(invocation, OUTCOME_REFUSED,
-                               "%s is pinned, and other keys with that name wait: %s. If the agency was founded anew, accept that "
+                               "%s is trusted, and other keys with that name wait: %s. If the agency was founded anew, accept that "
                                "fingerprint; if it is another one, do so with --as NAME",
                                which, wanted.fingerprint);
     else if (wanted.count == 0)
@@ -192,7 +192,7 @@ enum outcome trust_accept(const struct invocation *invocation) {
             accepting.outcome = client_document_print(invocation, bytes_of_buf(&accepting.document), list_words);
         if (named && accepting.named == 0)
             accepting.outcome = command_fail(invocation, OUTCOME_NOT_FOUND,
-                                             "the policy file would pin no agency but for its name. `comity trust accept` lists "
+                                             "the policy file would trust no agency but for its name. `comity trust accept` lists "
                                              "all that wait, also after `comity join`, and takes several names");
     }
     client_close(&accepting.client);

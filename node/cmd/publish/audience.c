@@ -83,9 +83,10 @@ static void left_out_tell(const struct invocation *invocation, struct buf *audie
     struct buf cards = {0};
     trust_files_damaged(&cards, invocation->dir, addressed, audience);
     if (cards.size > 0)
-        command_fail(invocation, OUTCOME_SUCCESS,
-                     "warning: --to-all leaves out the partners whose cards are damaged: %.*s. Pin them again, and publish to them",
-                     (int)cards.size, (const char *)cards.data);
+        command_fail(
+            invocation, OUTCOME_SUCCESS,
+            "warning: --to-all leaves out the partners whose cards are damaged: %.*s. Add their cards again, and publish to them",
+            (int)cards.size, (const char *)cards.data);
     buf_free(&cards);
 }
 

@@ -49,8 +49,8 @@ static void note_cell(struct buf *out, struct bytes row, struct bytes document) 
     if (!member) buf_put(out, document_string(row, "standing"));
     note_add(out, bytes_equal_text(pinned, "self"), "this agency");
     note_add(out, document_flag(row, "admin"), "admin");
-    note_add(out, member && bytes_equal_text(pinned, "no"), "NOT PINNED");
-    note_add(out, member && bytes_equal_text(pinned, "removed"), "UNPINNED HERE");
+    note_add(out, member && bytes_equal_text(pinned, "no"), "NOT TRUSTED");
+    note_add(out, member && bytes_equal_text(pinned, "removed"), "REMOVED HERE");
     note_add(out, document_flag(row, "suspended"), "SUSPENDED");
     note_add(out, !member && partner && !document_flag(row, "suspended"), "still a partner");
     note_add(out, member && partner && document_string(row, "unreachable").size > 0, "NO USABLE KEY");

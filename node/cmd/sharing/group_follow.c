@@ -13,8 +13,8 @@
 
 static enum err follow_words(struct buf *out, struct bytes document) {
     const uint64_t threshold = document_number(document, "threshold");
-    print_facts(out, document, "follows: name, fingerprint, admins, up to: tlp_max, NOT PINNED: problem");
-    buf_put_text(out, "\nThe group's roster now pins its members here, and suspends those that it removes.\n");
+    print_facts(out, document, "follows: name, fingerprint, admins, up to: tlp_max, NOT TRUSTED: problem");
+    buf_put_text(out, "\nThis agency now trusts the group's members, and suspends those that the group removes.\n");
     if (threshold == 1)
         buf_put_text(out,
                      "One admin alone decides who reads what you send to this group, and to all partners, up to that label.\n");
@@ -44,10 +44,11 @@ static enum err unfollow_words(struct buf *out, struct bytes document) {
     const uint64_t suspended = document_number(document, "suspended");
     print_fact(out, "unfollowed", document, "name");
     if (suspended > 0)
-        buf_put_format(out,
-                       "Suspended, because only a roster had pinned them: %llu. `comity trust list` names them, and `comity trust "
-                       "accept NAME` keeps one.\n",
-                       (unsigned long long)suspended);
+        buf_put_format(
+            out,
+            "Suspended, because only a group had vouched for them: %llu. `comity trust list` names them, and `comity trust "
+            "accept NAME` keeps one.\n",
+            (unsigned long long)suspended);
     if (document_flag(document, "member")) buf_put_text(out, "This agency stays a member until `comity group leave`.\n");
     return buf_result(out);
 }
@@ -79,7 +80,7 @@ enum outcome group_join_by_file(const struct invocation *invocation) {
     SCOPED struct buf text = {0}, binary = {0};
     if (!fingerprint || !command_has(invocation, "tlp-max"))
         return command_usage(invocation, "with a group's file, give --fingerprint FP, as an admin told it to you, and --tlp-max "
-                                         "LABEL: the highest TLP label for the agencies that the roster pins");
+                                         "LABEL: the highest TLP label for the agencies that are trusted through the roster");
     enum outcome outcome = setup_input(invocation, path, &file.fd);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     if (textfile_read_all(&file, &text) != OK)

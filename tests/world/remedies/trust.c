@@ -248,7 +248,7 @@ struct world *story_unpinned_members(void) {
     step(world, A, "group create net");
     step(world, A, "group add net b c");
     step(world, B, "group follow net --tlp-max amber");
-    waits(world, B, "follow.no-card", "NOT PINNED", "once it follows the group too");
+    waits(world, B, "follow.no-card", "NOT TRUSTED", "once it follows the group too");
     step(world, A, "group follow net --tlp-max amber");
     settled(world);
 

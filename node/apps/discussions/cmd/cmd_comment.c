@@ -26,7 +26,7 @@ static void recipient_words(struct buf *out, struct bytes document) {
         print_facts(out, document, "refused for: alone_agency, because: alone_reason, rule: alone_rule");
     } else if (document_each(document, "readers", name_put, &names) > 0) {
         print_text(out, "for its readers among", bytes_of_buf(&names));
-        if (document_number(document, "unpinned") > 0) print_facts(out, document, "members left out as not pinned here: unpinned");
+        if (document_number(document, "unpinned") > 0) print_facts(out, document, "members left out as not trusted here: unpinned");
         buf_put_text(out, "They learn this agency's name with it.\n");
     }
 }

@@ -50,7 +50,7 @@ static enum outcome list_run(const struct invocation *invocation) {
 static void untold_cell(struct buf *out, struct bytes row, struct bytes document) {
     static const char *const reasons[][2] = {{"", "yes"},
                                              {"hidden-group", "no: the group is hidden"},
-                                             {"unpinned", "no: it is not pinned here"},
+                                             {"unpinned", "no: it is not trusted here"},
                                              {"suspended", "no: it is suspended here"},
                                              {"policy", "no: the policy refuses these words to it"}};
     (void)document;

@@ -51,7 +51,7 @@ static const struct outcome_words {
     {HIT_INTERRUPTED, "interrupted", "no result is recorded: the node that asked has stopped, or is still waiting"},
     {HIT_NO_POLICY, "no-policy", "this agency's policy has no hit_no_hit for it (`comity help hit`)"},
     {HIT_NO_AGREEMENT, "no-agreement", "no agreement in force with it allows this kind and use of hit/no-hit (`comity help hit`)"},
-    {HIT_NOT_TRUSTED, "not-trusted", "it is not pinned here, is suspended, or came by an introduction that nobody has accepted"},
+    {HIT_NOT_TRUSTED, "not-trusted", "it is not trusted here, is suspended, or came by an introduction that nobody has accepted"},
     {HIT_OLDER_RELEASE, "older-release", "its release is too old for this question"},
     {HIT_UNLINKABLE, "unlinkable", "it only dials out, as this node does, and they share no carrier: one of the two has to listen"},
     {HIT_OFFLINE, "offline", "it is offline"},

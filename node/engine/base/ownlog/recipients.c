@@ -252,7 +252,7 @@ static enum err readers_add(struct resolving *resolving, const struct setexpr_se
             continue;
         }
         hex_encode(hex, bytes_of(resolving->strangers[i], 8));
-        snprintf(text, sizeof text, "%s... (a member, not pinned here: it gets nothing)", hex);
+        snprintf(text, sizeof text, "%s... (a member, not trusted here: it gets nothing)", hex);
         row(publication, rows, bytes_of_text(text), 0, NULL, 0);
     }
     return OK;

@@ -39,7 +39,7 @@ static bool party_add(struct yaml_tree *tree, const struct yaml_node *node, void
     size_t at = agreement->party_count;
     (void)member;
     if (!work->resolve(work->context, node->text, id))
-        return yaml_tree_refuse(tree, node, "no agency is pinned as \"%s\"; write a pinned name, an id of 64 digits, or self",
+        return yaml_tree_refuse(tree, node, "no agency is trusted as \"%s\"; write a trusted name, an id of 64 digits, or self",
                                 node->text);
     if (agreement_party(agreement, id) >= 0)
         return yaml_tree_refuse(tree, node, "\"%s\" is a party already, as %s", node->text,

@@ -20,7 +20,7 @@ enum err object_share_check(struct engine *engine, struct object_view *out, stru
     *why = "it is not well formed";
     if (err != OK) return err;
     const struct agency *author = engine_agency(engine, out->facts.object.entry.agency_id);
-    *why = "its author is not pinned here, so that nothing vouches for it";
+    *why = "its author is not trusted here, so that nothing vouches for it";
     if (!author) return ERR_UNKNOWN_AUTHOR;
     struct share_way way = {out->head.agency_id, engine->agency_id, reshare_admitted(engine, out->head.agency_id, original),
                             out->head.arrived_ms};

@@ -23,7 +23,7 @@ void expiry_nodes(const struct expiry_look *look) {
     matter_cause(
         &matter, "limit.nodes",
         "this agency has used %zu of its %d places for nodes, revoked ones included. Each restore and each added node takes "
-        "one for good. While one is left for a restore, found a new agency with `comity init`, and have your partners pin it",
+        "one for good. While one is left for a restore, found a new agency with `comity init`, and have your partners trust it",
         used, AGENCY_NODES_MAX);
     matter_command(&matter, "comity peers");
     expiry_tell(look, &matter);

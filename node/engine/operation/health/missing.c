@@ -124,7 +124,7 @@ void missing_link(const struct engine *engine, const struct gossip_peer_view *vi
     if (view->revoked)
         SAY(out, "revoked", "its agency revoked it");
     else if (frozen(engine, view->agency_id))
-        SAY(out, "frozen", "its root keys signed two chains that contradict each other: compare its card and pin it again");
+        SAY(out, "frozen", "its root keys signed two chains that contradict each other: compare its card and trust it again");
     else if (self && self->revoked)
         SAY(out, "revoked-here", "this node was revoked by its agency");
     else if (monotonic_ms < view->refused_until_ms)

@@ -121,7 +121,7 @@ static void splits(const struct engine *engine, const struct matter_visitor *vis
         matter_id(&matter, MATTER_TRUST, "split-%s", hex);
         matter_cause(&matter, "trust.two-chains",
                      "the root keys of %s signed two chains that contradict each other: nothing is sealed to it. Call its "
-                     "operators. Once they know which chain is theirs, remove it here, and pin that card with `comity trust add`",
+                     "operators. Once they know which chain is theirs, remove it here, and trust that card with `comity trust add`",
                      engine_agency_name(engine, id));
         matter_command(&matter, "comity trust remove %s", engine_agency_name(engine, id));
         tell(visitor, &matter);

@@ -69,7 +69,7 @@ static void permission_tell(void *context, const struct permission_whole *whole)
     memcpy(matter.agency_id, row->head.other, AGENCY_ID_BYTES);
     matter_id(&matter, MATTER_PERMISSION, "%llu", (unsigned long long)whole->number);
     const char *reader = engine_agency(engine, row->permit.reader) ? engine_agency_name(engine, row->permit.reader)
-                                                                   : "an agency that is not pinned here";
+                                                                   : "an agency that is not trusted here";
     const char *asker = engine_agency_name(engine, row->head.other), *colon = row->permit.reason.size > 0 ? ": " : "";
     const char *reason = row->permit.reason.size > 0 ? (const char *)row->permit.reason.data : "";
     if (whole->count > 1)

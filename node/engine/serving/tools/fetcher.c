@@ -180,7 +180,7 @@ static void job_begin(struct engine *engine, const struct fetched_list *list) {
     memcpy(all->running, list->name, sizeof all->running);
     fetcher_of(engine)->deadline_ms = engine_monotonic_ms(engine) + list->wish.timeout_ms + PUBLISHING_MS;
     if (!job.to[0])
-        job_fail(engine, "none of its recipients is pinned any more: add it again with --replace");
+        job_fail(engine, "none of its recipients is trusted any more: add it again with --replace");
     else if (fetcher_job_write(&settings, &job) != OK || !parent_tell(engine, bytes_of_buf(&settings)))
         job_fail(engine, "the fetch process cannot be started");
 }

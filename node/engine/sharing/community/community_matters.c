@@ -50,7 +50,7 @@ static void refused_tell(const struct matter_visitor *visitor, const struct grou
     crowd_add(&one, waiter->agency_id, waiter->name);
     struct matter matter = matter_about(known, "listed", &one);
     agency_fingerprint(fingerprint, waiter->agency_id);
-    matter_cause(&matter, "follow.refused", "the group %s lists %s with the fingerprint %s, which only a person can pin: %s",
+    matter_cause(&matter, "follow.refused", "the group %s lists %s with the fingerprint %s, which only a person can trust: %s",
                  group_name(known), waiter->name, fingerprint, waiter->problem);
     matter_command(&matter, "comity trust accept %s", fingerprint);
     tell(visitor, &matter);
@@ -85,17 +85,19 @@ static void left_tell(const struct matter_visitor *visitor, const struct group_k
                       const struct crowd *staying) {
     struct matter matter = matter_about(known, "left", suspended);
     matter.once = true;
-    matter_cause(&matter, "follow.left",
-                 "%s left the group %s: suspended here, and out of the blocking exports. Unpin, or keep as a partner by `comity "
-                 "trust accept`",
-                 suspended->names.text, group_name(known));
+    matter_cause(
+        &matter, "follow.left",
+        "%s left the group %s: suspended here, and out of the blocking exports. Remove it, or keep it as a partner by `comity "
+        "trust accept`",
+        suspended->names.text, group_name(known));
     matter_command(&matter, "comity trust remove %s", suspended->names.count == 1 ? suspended->names.text : "NAME");
     if (suspended->names.count > 0) tell(visitor, &matter);
     matter = matter_about(known, "left-staying", staying);
     matter.once = true;
-    matter_cause(&matter, "follow.left.stays",
-                 "%s left the group %s. That pin is this agency's own, so it stays, and gets what is sent to all or by name",
-                 staying->names.text, group_name(known));
+    matter_cause(
+        &matter, "follow.left.stays",
+        "%s left the group %s. This agency trusts it by its own choice, so it stays, and gets what is sent to all or by name",
+        staying->names.text, group_name(known));
     matter_command(&matter, "comity trust suspend %s", staying->names.count == 1 ? staying->names.text : "NAME");
     if (staying->names.count > 0) tell(visitor, &matter);
 }
@@ -118,10 +120,11 @@ static void removed_tell(struct engine *engine, const struct matter_visitor *vis
     left_tell(visitor, known, &left, &left_staying);
     struct matter matter = matter_about(known, "expelled", &expelled);
     matter.once = true;
-    matter_cause(&matter, "follow.expelled",
-                 "the group %s has removed %s: suspended here, and out of the blocking exports. Unpin, or keep as a partner by "
-                 "`comity trust accept`",
-                 group_name(known), expelled.names.text);
+    matter_cause(
+        &matter, "follow.expelled",
+        "the group %s has removed %s: suspended here, and out of the blocking exports. Remove it, or keep it as a partner by "
+        "`comity trust accept`",
+        group_name(known), expelled.names.text);
     matter_command(&matter, "comity trust remove %s", expelled.names.count == 1 ? expelled.names.text : "NAME");
     if (expelled.names.count > 0) tell(visitor, &matter);
     matter = matter_about(known, "expelled-many", &many);
@@ -135,7 +138,8 @@ static void removed_tell(struct engine *engine, const struct matter_visitor *vis
     matter = matter_about(known, "staying", &staying);
     matter.once = true;
     matter_cause(&matter, "follow.stays",
-                 "the group %s has removed %s. That pin is this agency's own, so it stays, and gets what is sent to all or by name",
+                 "the group %s has removed %s. This agency trusts it by its own choice, so it stays, and gets what is sent to all "
+                 "or by name",
                  group_name(known), staying.names.text);
     matter_command(&matter, "comity trust suspend %s", staying.names.count == 1 ? staying.names.text : "NAME");
     if (staying.names.count > 0) tell(visitor, &matter);
@@ -160,7 +164,7 @@ static void returned_tell(struct engine *engine, const struct matter_visitor *vi
         agency_fingerprint(fingerprint, id);
         matter_cause(
             &matter, "follow.returned",
-            "the group %s has admitted %s, whose pin a person has removed here. Nothing passes between you until you accept it",
+            "the group %s has admitted %s, which a person has removed here. Nothing passes between you until you accept it",
             group_name(known), one.names.text);
         if (introduced_card(engine, id, own_name, NULL))
             matter_command(&matter, "comity trust accept %s", fingerprint);
@@ -213,10 +217,11 @@ static void followed_tell(struct engine *engine, const struct matter_visitor *vi
     returned_tell(engine, visitor, known);
     admins_tell(engine, visitor, known);
     if (group_belongs(engine, known) && !following_governs(engine, known)) {
-        matter_cause(&matter, "follow.over",
-                     "this agency follows the group %s, which has ended or has it no longer as a member. Its pins stay, and no "
-                     "removal is heard of. Accept the partners that you keep, then unfollow",
-                     group_name(known));
+        matter_cause(
+            &matter, "follow.over",
+            "this agency follows the group %s, which has ended or has it no longer as a member. Its members stay trusted, and no "
+            "removal is heard of. Accept the partners that you keep, then unfollow",
+            group_name(known));
         matter_command(&matter, "comity group unfollow %s", GROUP_WORD(engine, known));
         tell(visitor, &matter);
     }
@@ -240,10 +245,11 @@ static void unlisted_tell(struct engine *engine, const struct matter_visitor *vi
     }
     if (unlisted.names.count == 0 || any_change_waits(engine)) return;
     struct matter matter = matter_about(NULL, "unlisted", &unlisted);
-    matter_cause(&matter, "follow.unlisted",
-                 "suspended, because only a group pinned them and no followed group lists them: %s. Follow the group again, accept "
-                 "them, or remove them",
-                 unlisted.names.text);
+    matter_cause(
+        &matter, "follow.unlisted",
+        "suspended, because only a group vouched for them and no followed group lists them: %s. Follow the group again, accept "
+        "them, or remove them",
+        unlisted.names.text);
     matter_command(&matter, "comity trust list");
     tell(visitor, &matter);
 }

@@ -143,7 +143,7 @@ static size_t members_pin(struct engine *engine, const struct group_known *known
         memcpy(waiter.agency_id, member->agency_id, AGENCY_ID_BYTES);
         buf_put_raw(&following_of(engine)->waiters, &waiter, sizeof waiter);
     }
-    if (pinned.count > 0) engine_notice(engine, "group %s: pinned %s", group_name(known), pinned.text);
+    if (pinned.count > 0) engine_notice(engine, "group %s: now trusted: %s", group_name(known), pinned.text);
     return pinned.count;
 }
 

@@ -69,7 +69,7 @@ static enum err card_pin(struct engine *engine, struct client *client, const str
         return following_pin(engine, client, known, binary, name, problem);
     snprintf(
         problem, TRUST_PROBLEM_MAX,
-        "other keys are pinned as %s. If that agency was founded anew, `comity trust remove %s` first; if this is another one, "
+        "other keys are trusted as %s. If that agency was founded anew, `comity trust remove %s` first; if this is another one, "
         "`comity trust add CARD --as NAME`",
         name, name);
     return ERR_EXISTS;

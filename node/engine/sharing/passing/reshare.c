@@ -129,7 +129,7 @@ void reshare_take(struct engine *engine, struct store_batch *batch, const struct
         err = share_verify(&facts, &original, &scratch, seen->item->text, author, &way, &why);
     else if (err == OK) {
         err = ERR_UNKNOWN_AUTHOR;
-        why = "its author is not pinned here, so that nothing vouches for it";
+        why = "its author is not trusted here, so that nothing vouches for it";
     }
     if (err == ERR_UNKNOWN_AUTHOR && !author) visibility_await(engine, batch, facts.object.entry.agency_id);
     if (err != OK && author) visibility_arrived(engine, batch, original.marks);

@@ -131,7 +131,7 @@ static bool was_permitted(const struct sharing *sharing, const struct engine *en
 static enum err reader_judge(struct sharing *sharing, struct engine *engine, const uint8_t *reader, struct buf *permission) {
     struct verdict supposed;
     if (!engine_agency(engine, reader))
-        return refuse(sharing, ERR_DENIED, "share.reader", "that agency is not pinned here, so that nothing can be sealed to it");
+        return refuse(sharing, ERR_DENIED, "share.reader", "that agency is not trusted here, so that nothing can be sealed to it");
     if (!sharing_permissible(sharing, engine, reader, &supposed)) {
         sharing->verdict = supposed;
         return ERR_DENIED;

@@ -81,7 +81,7 @@ static void audience_again(struct engine *engine, struct publication *publicatio
     recipients_close(engine, publication);
     if (left_out > 0)
         engine_event(engine, LOG_OUTBOX_DROPPED, LOG_FIELDS(LOG_NUMBER("recipients", left_out)),
-                     "%zu recipient%s of objects in the outbox %s no longer pinned or a member: left out. A new pin sends them",
+                     "%zu recipient%s of objects in the outbox %s no longer trusted or a member: left out. New trust sends them",
                      left_out, left_out == 1 ? "" : "s", left_out == 1 ? "is" : "are");
 }
 

@@ -41,8 +41,7 @@ static bool copied(struct engine *engine, struct store_batch *batch, const void 
        record of that partner's pin. Otherwise an upgrade could bring back a partner that was unpinned here. */
     if (held || said->generation > 0 || agreements_of(engine)->awaited) return true;
     if (said->pinned && !engine_agency(engine, said->agency_id))
-        engine_notice(engine,
-                      "another node of this agency has pinned '%.*s', which is not pinned here: `comity trust list` at both",
+        engine_notice(engine, "another node of this agency trusts '%.*s', which is not trusted here: `comity trust list` at both",
                       (int)said->name.size, (const char *)said->name.data);
     return false;
 }

@@ -146,7 +146,8 @@ static void introduced_tell(const struct engine *engine, const struct matter_vis
         matter_id(&matter, MATTER_TRUST, "unchecked-%s-%s", theft->stolen, hex);
         matter_cause(
             &matter, "theft.pinned",
-            "the policy file pinned %s before the theft of node %s was known. It is NOT suspended, because this node has no record "
+            "the policy file trusted %s before the theft of node %s was known. It is NOT suspended, because this node has no "
+            "record "
             "that the thief "
             "planted its introducer or the rule: check the partner, then use `comity trust remove` or `comity trust accept`",
             partner->name, theft->stolen);

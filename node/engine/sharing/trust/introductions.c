@@ -296,7 +296,7 @@ void introductions_matters(struct engine *engine, const struct matter_visitor *v
         if (name_awaited(engine, &newcomer)[0])
             matter_cause(
                 &matter, "trust.introduced.named",
-                "%s would be pinned as %s, but the policy file mentions that name. Check its fingerprint: any agency chooses "
+                "%s would be trusted as %s, but the policy file mentions that name. Check its fingerprint: any agency chooses "
                 "its own name",
                 fingerprint, name_awaited(engine, &newcomer));
         else
@@ -346,7 +346,7 @@ static enum err accept(struct engine *engine, const struct client *client, struc
     else
         snprintf(origin.introducers, sizeof origin.introducers, "%s", newcomer->names);
     enum err err = trust_name_for(engine->settings.dir, &newcomer->file.card.agency, wanted, name);
-    if (err == ERR_EXISTS) snprintf(problem, TRUST_PROBLEM_MAX, "another agency is pinned as %s", wanted);
+    if (err == ERR_EXISTS) snprintf(problem, TRUST_PROBLEM_MAX, "another agency is trusted as %s", wanted);
     return err == OK ? pin_card(engine, pinner, name, &newcomer->file, &origin, problem) : err;
 }
 
@@ -366,9 +366,9 @@ void introductions_work(struct engine *engine) {
                 buf_put_raw(&introductions_of(engine)->named, newcomer.agency_id, AGENCY_ID_BYTES);
                 buf_put_raw(&introductions_of(engine)->named, name, sizeof name);
             } else if (err == OK)
-                engine_notice(engine, "%s was introduced by %s, and pinned by the policy file", name, newcomer.names);
+                engine_notice(engine, "%s was introduced by %s, and trusted by the policy file", name, newcomer.names);
             else
-                engine_notice(engine, "an agency that the policy file accepts cannot be pinned: %s",
+                engine_notice(engine, "an agency that the policy file accepts cannot be trusted: %s",
                               problem[0] ? problem : err_text(err));
         }
         newcomer_free(&newcomer);

@@ -63,7 +63,7 @@ void invitation_work(struct engine *engine) {
     struct invitation *invitation = invitation_of(engine);
     if (!invitation || engine_monotonic_ms(engine) < invitation->ends_ms) return;
     if (invitation->open) {
-        end(engine, invitation->pinned ? "the invitation expired before the other side confirmed that it pinned this agency"
+        end(engine, invitation->pinned ? "the invitation expired before the other side confirmed that it trusts this agency"
                                        : "nobody used the code within an hour");
     } else if (invitation->listening) {
         invitation->listening = false;
@@ -101,7 +101,7 @@ static void partner_say(struct engine *engine, uint32_t index) {
             &(struct invitation_message){
                 .kind = INVITATION_INTRODUCED, .card = bytes_of_buf(&file.binary), .more = index, .text = bytes_of_text(name)});
     else
-        say_kind(engine, INVITATION_REFUSED, "a partner that was to be introduced is not pinned any more");
+        say_kind(engine, INVITATION_REFUSED, "a partner that was to be introduced is not trusted any more");
     card_file_free(&file);
 }
 
@@ -125,8 +125,8 @@ static void go_on(struct engine *engine) {
         const struct pinner pinner = {.by = invitation->by};
         enum err err = pin_card(engine, pinner, invitation->name, &invitation->guest, &(struct trust_origin){0}, problem);
         if (err != OK) {
-            engine_notice(engine, "%s used an invitation and cannot be pinned: %s", invitation->name, problem);
-            end(engine, "the node that invited you cannot pin your card");
+            engine_notice(engine, "%s used an invitation and cannot be trusted: %s", invitation->name, problem);
+            end(engine, "the node that invited you cannot add your card");
             return;
         }
         invitation->pinned = true;
@@ -173,7 +173,7 @@ static void card_hear(struct engine *engine, struct bytes binary) {
            join. */
         if (!engine_agency(engine, id) && trust_was_removed(engine->settings.dir, id)) {
             invitation->accepted = false;
-            engine_notice(engine, "%s came by an invitation and was removed here before: `comity invite accept` pins it again",
+            engine_notice(engine, "%s came by an invitation and was removed here before: `comity invite accept` trusts it again",
                           invitation->name);
         }
         if (invitation->accepted && !engine_agency(engine, id) && !invitation->wanted[0] &&
@@ -349,7 +349,7 @@ void invitation_matters(struct engine *engine, const struct matter_visitor *visi
     matter.deadline_ms = invitation->ends_wall_ms;
     memcpy(matter.agency_id, invitation->guest.card.agency.id, AGENCY_ID_BYTES);
     matter_id(&matter, MATTER_TRUST, "invitation-%.4s", fingerprint);
-    matter_cause(&matter, "trust.invited", "%s (%s) used the code of an invitation and waits to be pinned", invitation->name,
+    matter_cause(&matter, "trust.invited", "%s (%s) used the code of an invitation and waits to be trusted", invitation->name,
                  fingerprint);
     matter_command(&matter, "comity invite accept");
     visitor->visit(visitor->context, &matter);

@@ -132,7 +132,7 @@ static enum err host_hear(struct engine *engine, const struct invitation_message
     else if (admission.problem[0])
         fail(engine, "card", admission.problem);
     else
-        fail(engine, "card", err == ERR_EXISTS ? "another agency is pinned under the name that you chose" : err_text(err));
+        fail(engine, "card", err == ERR_EXISTS ? "another agency is trusted under the name that you chose" : err_text(err));
     return OK;
 }
 
@@ -163,7 +163,7 @@ static void pin(struct engine *engine) {
         joining->introduced += err == OK;
         if (err == OK) continue;
         snprintf(joining->problem, sizeof joining->problem, "%s", admission.problem[0] ? admission.problem : err_text(err));
-        engine_notice(engine, "an agency that %s introduces cannot be pinned: %s", guest->name, joining->problem);
+        engine_notice(engine, "an agency that %s introduces cannot be trusted: %s", guest->name, joining->problem);
     }
     joining->step = JOINING_PINNED;
     say(engine, (struct invitation_message){.kind = INVITATION_PINNED}, GUEST_LAST_WORD_MS);

@@ -72,7 +72,7 @@ enum err pin_remove(struct engine *engine, const struct client *client, const ch
     enum err err = trust_file_remove(engine->settings.dir, name);
     if (err == OK) err = trust_load_one(engine, name);
     if (err != OK) {
-        snprintf(problem, TRUST_PROBLEM_MAX, "removing the pin of %s: %s", name, err_text(err));
+        snprintf(problem, TRUST_PROBLEM_MAX, "removing the card of %s: %s", name, err_text(err));
         return err;
     }
     trust_changed(engine, name);

@@ -87,12 +87,12 @@ static void distrust(struct engine *engine, const uint8_t agency_id[static AGENC
 static bool trust_visit_card(void *context, const char *name, enum err error, const struct card_file *file) {
     struct engine *engine = context;
     if (error != OK) {
-        engine_notice(engine, "the pinned card of '%s' cannot be used: %s", name, err_text(error));
+        engine_notice(engine, "the trusted card of '%s' cannot be used: %s", name, err_text(error));
         return true;
     }
     enum err err = card_take(engine, name, file);
     /* A card may be shorter than the chain received from the mesh meanwhile, but must not contradict that chain. */
-    if (err != OK) engine_notice(engine, "the pinned card of '%s' was rejected: %s", name, err_text(err));
+    if (err != OK) engine_notice(engine, "the trusted card of '%s' was rejected: %s", name, err_text(err));
     return err != ERR_LIMIT;
 }
 

@@ -146,7 +146,8 @@ static bool pinned_note(struct engine *engine, struct store_batch *batch, const 
     pin.name = bytes_of_text(name->name);
     pin.generation = known ? held.generation : first ? 0 : held.generation + 1;
     if (file.binary.size <= PIN_CARD_BYTES) pin.card = bytes_of_buf(&file.binary);
-    if (changes && pin_change(engine, batch, at, &pin) != OK) engine_notice(engine, "a pin cannot be shared: too many are kept");
+    if (changes && pin_change(engine, batch, at, &pin) != OK)
+        engine_notice(engine, "a partner cannot be shared: too many are kept");
     card_file_free(&file);
     return changes;
 }
@@ -163,7 +164,7 @@ void trust_changed(struct engine *engine, const char *name) {
     statement_again(engine);
     /* Publications in progress chose their recipients under the old pins, so their clients have to start again. */
     engine->recipients_changes++;
-    engine->recipients_changed = "the list of pinned agencies changed while publishing: publish the rest again";
+    engine->recipients_changed = "the list of trusted agencies changed while publishing: publish the rest again";
     if (name && pinned) under_way_pinned(engine, id);
     common_records_again(engine);
 }

@@ -54,7 +54,7 @@ static void test_mistakes(void **state) {
         {"parties: [self, cert.b]\nclauses: []\n", "FILE:1:1: agreement is missing; for example \"agreement: TITLE\""},
         {"agreement: T\nclauses: []\n", "FILE:1:1: parties is missing"},
         {"agreement: T\nparties: [self]\nclauses: []\n", "FILE:2:10: parties: 2 or more are expected here"},
-        {"agreement: T\nparties: [self, nobody]\nclauses: []\n", "FILE:2:17: no agency is pinned as \"nobody\""},
+        {"agreement: T\nparties: [self, nobody]\nclauses: []\n", "FILE:2:17: no agency is trusted as \"nobody\""},
         {"agreement: T\nparties: [self, self]\nclauses: []\n", "FILE:2:17: \"self\" is a party already, as self"},
         {"agreement: T\nparties: self\n", "FILE:2:10: parties: a list is expected here"},
         {HEAD, "FILE:1:1: clauses is missing"},

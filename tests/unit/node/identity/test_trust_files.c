@@ -102,7 +102,7 @@ static void test_pinning(void **state) {
     assert_int_equal(judge(world, "B", &world->card_c.card, &change, problem), ERR_EXISTS);
     assert_non_null(strstr(problem, "CHANGED FINGERPRINT"));
     assert_int_equal(judge(world, "B2", &world->card_b.card, &change, problem), ERR_EXISTS);
-    assert_non_null(strstr(problem, "pinned already, as B;"));
+    assert_non_null(strstr(problem, "trusted already, as B;"));
     assert_int_equal(judge(world, "../B", &world->card_c.card, &change, problem), ERR_RANGE);
 
     struct card_file own;

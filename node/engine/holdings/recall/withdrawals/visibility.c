@@ -283,7 +283,7 @@ static void exits_text(char out[static TEXT_BYTES], unsigned exits) {
     size_t used = 0;
     out[0] = 0;
     if (exits == all_exits()) {
-        snprintf(out, TEXT_BYTES, "all exits");
+        snprintf(out, TEXT_BYTES, "for all tools");
         return;
     }
     for (int exit = 0; exit < POLICY_EXIT_END; exit++) {
@@ -319,10 +319,8 @@ static void tell(struct engine *engine, struct present *present) {
     withdraw_commit(engine, batch);
     engine_settle(engine); /* the fence must be in effect before the log line appears */
     exits_text(text, exits);
-    engine_event(
-        engine, LOG_CONSUMERS_ANEW, LOG_FIELDS(LOG_TEXT("exits", text)),
-        "the set of visible objects has changed (%s): consumers there are reset and will receive the permitted objects again",
-        text);
+    engine_event(engine, LOG_CONSUMERS_ANEW, LOG_FIELDS(LOG_TEXT("exits", text)),
+                 "the set of visible objects has changed (%s): those tools start again, and get the permitted objects anew", text);
 }
 
 enum err visibility_load(struct engine *engine) {
