@@ -40,7 +40,7 @@ check "nor is it a report" 3 "is a folder: name a file" "$comity" extract "$plac
 check "a restore needs a backup" 1 "no complete backup" "$comity" restore "$place/nothing" --dir "$a"
 
 check "init needs a name" 2 "--agency" "$comity" init --dir "$a" --no-passphrase
-check "init refuses a bad endpoint" 2 "tcp://" "$comity" init --dir "$a" --agency "CERT A" --listen 127.0.0.1:1 --no-passphrase
+check "init refuses a bad endpoint" 2 "tcp://" "$comity" init --dir "$a" --agency "CERT A" --listen udp://127.0.0.1:1 --no-passphrase
 check "init refuses a wildcard that nobody can dial" 2 "--advertise" "$comity" init --dir "$a" --agency A --listen tcp://0.0.0.0:1 --no-passphrase
 check "init without terminal and passphrase" 3 "--passphrase-file" "$comity" init --dir "$a" --agency "CERT A"
 check "init; options may follow" 0 "Fingerprint" "$comity" init --agency "CERT A" --listen tcp://127.0.0.1:7400 --no-passphrase --dir "$a"
@@ -71,7 +71,7 @@ check "trust add needs a comparison" 2 "--fingerprint" "$comity" trust add "$pla
 check "trust add refuses another fingerprint" 3 "differs" "$comity" trust add "$place/b.card" --as B --dir "$a" --fingerprint AAAA-BBBB
 check "trust add refuses a bad name" 2 "letters" "$comity" trust add "$place/b.card" --as a/b --yes --dir "$a"
 check "trust add refuses our own card" 3 "own agency" "$comity" trust add "$place/a.card" --as me --yes --dir "$a"
-check "trust add" 0 "B is pinned" "$comity" trust add "$place/b.card" --as B --dir "$a" --fingerprint "$(echo "$fingerprint" | tr 'A-Z-' 'a-z ')"
+check "trust add" 0 "B is trusted" "$comity" trust add "$place/b.card" --as B --dir "$a" --fingerprint "$(echo "$fingerprint" | tr 'A-Z-' 'a-z ')"
 check "the same again" 0 "unchanged" "$comity" trust add "$place/b.card" --as B --dir "$a"
 check "a second name for it" 3 "as B" "$comity" trust add "$place/b.card" --as C --yes --dir "$a"
 "$comity" init --dir "$place/c" --agency "CERT C" --no-passphrase >/dev/null
@@ -81,11 +81,11 @@ sed '3s/./=/20' "$place/c.card" >"$place/bad.card"
 check "an altered card" 3 "invalid card" "$comity" trust add "$place/bad.card" --as X --yes --dir "$a"
 check "trust list" 0 "$fingerprint" "$comity" trust list --dir "$a"
 check "trust list as JSON" 0 "\"fingerprint\":\"$fingerprint\"" "$comity" trust list --json --dir "$a"
-check "trust remove of nobody" 1 "pinned agencies: B" "$comity" trust remove nobody --dir "$a"
-check "trust remove" 0 "no longer pinned" "$comity" trust remove B --dir "$a"
+check "trust remove of nobody" 1 "trusted agencies: B" "$comity" trust remove nobody --dir "$a"
+check "trust remove" 0 "no longer trusted" "$comity" trust remove B --dir "$a"
 check "trust list of none" 0 "No agency" "$comity" trust list --dir "$a"
 
-check "trust update of who is not pinned" 1 "not pinned" "$comity" trust update "$place/b.card" --dir "$a"
+check "trust update of who is not trusted" 1 "not trusted" "$comity" trust update "$place/b.card" --dir "$a"
 
 check "node list" 0 "this node" "$comity" node list --dir "$a"
 check "node list passes over further words" 0 "this node" "$comity" node list them all --dir "$a"

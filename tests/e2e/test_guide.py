@@ -356,8 +356,7 @@ def tables(place):
     for line in ("token add soc --tlp-max green", "user add analyst1 --role analyst --tlp-max green",
                  "group create nightfall --tlp-max green"):
         check_equal(node(*line.split()).code, 0, line)
-    for line, heading in (("feed", "arrived"), ("get evil.example", "cursor"), ("token list", "name"),
-                          ("user list", "name"), ("group list", "name")):
+    for line, heading in (("feed", "arrived"), ("token list", "name"), ("user list", "name"), ("group list", "name")):
         coloured, plain, piped = on_terminal(node, line), on_terminal(node, line, NO_COLOR="1"), node(*line.split()).text
         check(coloured.startswith("\033[1m" + heading) and "\033[32mTLP:GREEN\033[0m" in coloured, line + ": colour", coloured)
         check_equal(re.sub("\033\\[[0-9]*m", "", coloured), plain, line + ": NO_COLOR takes only the colour")
@@ -366,7 +365,7 @@ def tables(place):
         check_equal(on_terminal(node, line + " --json"), node(*line.split(), "--json").text, line + ": JSON is the same everywhere")
     check_equal(node("feed").text.split("\t")[2], "TLP:GREEN", "a pipe gets fields without a heading")
     piped, shown = node("ledger", "show", "--kind", "out").text, on_terminal(node, "ledger show --kind out")
-    check("to=partner.agency.a" in piped and "to: partner.agency.a" in shown and "=" not in shown,
+    check("to=partner.agency.a" in piped and "to partner.agency.a" in " ".join(shown.split()) and "=" not in shown,
           "the ledger in words", piped, shown)
     check("link_ends" in node("user", "show", "analyst1").text and "_" not in on_terminal(node, "user show analyst1"),
           "keys are words on a terminal")

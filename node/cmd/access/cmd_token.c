@@ -116,8 +116,7 @@ static void token_say(const struct invocation *invocation, const struct config *
     buf_put_u8(&address, 0);
     if (!config->web_listen[0])
         command_fail(invocation, OUTCOME_SUCCESS,
-                     "note: the web process is not enabled: set web.listen in %s/" DIR_CONFIG " and start it again",
-                     invocation->dir);
+                     "note: the web process is not enabled: run `comity config set web.listen HOST:PORT`, and restart the node");
     else if (!invocation->json && !address.failed && token->about.size > 0)
         fprintf(stderr, "CSV: %s/findings.csv\nAPI: %s/api/v1/findings\n", (const char *)address.data, (const char *)address.data);
     else if (!invocation->json && !tool && !address.failed && token->rights != 0)

@@ -1,7 +1,6 @@
 /* comity user: the people who use the console. */
 #include "gossip/codec/pack.h"
 #include "node/access/user_jobs.h"
-#include "node/base/dir.h"
 #include "node/base/fields.h"
 #include "node/cmd/access/user_link.h"
 #include "node/cmd/access/web_address.h"
@@ -48,7 +47,7 @@ enum outcome user_link_say(const struct invocation *invocation, struct bytes nam
     buf_free(&link);
     if (!config.web_listen[0])
         command_fail(invocation, OUTCOME_SUCCESS,
-                     "note: the console is not enabled: set web.listen in %s/" DIR_CONFIG " and start it again", invocation->dir);
+                     "note: the console is not enabled: run `comity config set web.listen HOST:PORT`, and restart the node");
     return OUTCOME_SUCCESS;
 }
 
@@ -129,11 +128,56 @@ static enum outcome named(const struct invocation *invocation) {
     return change(invocation, QUESTION_OF(USER, ask_named, &ask), said);
 }
 
+/* An account does not remember its jobs, so these are the ones that its role and rights add up to. */
+static void job_cell(struct buf *out, struct bytes row, struct bytes) {
+    unsigned rights = 0, covered = 0;
+    enum user_role role = USER_READER;
+    (void)!user_rights_parse(&rights, document_string(row, "rights"));
+    /* "casework" includes "analysis", which stands before it. */
+    for (const struct user_job *job = user_jobs; job->name; job++) {
+        bool named = job->rights != 0 && (job->rights & ~rights) == 0;
+        for (const struct user_job *other = job + 1; named && other->name; other++)
+            named = (other->rights & ~rights) != 0 || (job->rights & ~other->rights) != 0;
+        if (!named) continue;
+        buf_put_format(out, "%s%s", out->size > 0 ? "," : "", job->name);
+        covered |= job->rights;
+        if (job->role > role) role = job->role;
+    }
+    const bool exact = covered == rights && bytes_equal_text(document_string(row, "role"), user_role_name(role));
+    if (!exact) buf_clear(out);
+    if (out->size == 0) buf_put_text(out, exact ? user_jobs[0].name : "custom");
+}
+
+static enum err show_words(struct buf *out, struct bytes user) {
+    const struct bytes groups = document_string(user, "collections"), rights = document_string(user, "rights");
+    SCOPED struct buf job = {}, may = {};
+    job_cell(&job, user, user);
+    for (struct bytes rest = rights; rest.size > 0;) {
+        if (may.size > 0) buf_put_text(&may, ", ");
+        buf_put(&may, fields_split(&rest, ','));
+    }
+    print_fact(out, "user", user, "name");
+    print_text(out, "job", bytes_of_buf(&job));
+    print_facts(out, user, "role, sees up to: label");
+    print_text(out, "groups", bytes_equal_text(groups, "*") ? bytes_of_text("all") : groups);
+    print_text(out, "may", bytes_equal_text(rights, "none") ? bytes_of_text("only read") : bytes_of_buf(&may));
+    print_line(out, "login", "%s",
+               document_flag(user, "passphrase")           ? "has a passphrase"
+               : document_number(user, "link_ends_ms") > 0 ? "has not used the link yet"
+                                                           : "locked, or the link has expired: `comity user link` makes one");
+    print_facts(out, user, "link until: link_ends_ms, 2nd factor: factor, sessions, created: made_ms");
+    return job.failed || may.failed ? ERR_MEMORY : buf_result(out);
+}
+
 static enum err list_words(struct buf *out, struct bytes document) {
+    const char *none = "There is no user. `comity user add NAME --job JOB` creates one.\n";
+    if (terminal_present())
+        return print_list(out, document, "users", "name, job, role, sees up to: label, 2nd factor: factor, sessions",
+                          (const struct print_own[]){{"job", job_cell}, {}}, none);
     return print_list(out, document, "users",
                       "name, role, labels up to: label, rights, collections, second factor: factor, sessions, link valid until "
                       "(UTC): link_ends_ms 16",
-                      NULL, "There is no user. `comity user add NAME --role ROLE` creates one.\n");
+                      NULL, none);
 }
 
 static enum outcome list(const struct invocation *invocation) {
@@ -144,8 +188,21 @@ static enum outcome sessions(const struct invocation *invocation) {
     return client_print(invocation, QUESTION(USER, ask_verb, asked_text("sessions")), NULL);
 }
 
+static void user_find(void *context, struct bytes row) {
+    struct bytes *name_and_row = context;
+    if (bytes_equal(document_string(row, "name"), name_and_row[0])) name_and_row[1] = document_value(row);
+}
+
 static enum outcome show(const struct invocation *invocation) {
-    return client_print_named(invocation, QUESTION(USER, ask_verb, asked_text("list")), "users");
+    const struct link_question *question = QUESTION(USER, ask_verb, asked_text("list"));
+    if (!terminal_present()) return client_print_named(invocation, question, "users");
+    SCOPED struct buf document = {};
+    struct bytes name_and_row[2] = {bytes_of_text(invocation->arguments[1]), {}};
+    const enum outcome outcome = client_fetch(invocation, question, &document);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    document_each(bytes_of_buf(&document), "users", user_find, name_and_row);
+    return name_and_row[1].size > 0 ? client_document_print(invocation, name_and_row[1], show_words)
+                                    : command_not_listed(invocation);
 }
 
 static const struct command_form forms[] = {

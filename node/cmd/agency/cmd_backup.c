@@ -20,6 +20,7 @@
 #include "node/identity/root_file.h"
 #include "node/cmd/cli/out_option.h"
 #include "node/cmd/agency/held_store.h"
+#include "node/cmd/cli/settings_source.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -183,6 +184,16 @@ static enum err made_words(struct buf *out, struct bytes document) {
     return OK;
 }
 
+/* The node knows the folder of its start. It would ask for a setting that has been made, or use the old folder. */
+static enum outcome folder_run(const struct invocation *invocation, const char *verb) {
+    const enum outcome outcome = client_print(invocation, QUESTION(BACKUPS, ask_verb, asked_text(verb)), made_words);
+    if (invocation->json || outcome == OUTCOME_NOT_RUNNING || !settings_source_newer(invocation->dir)) return outcome;
+    command_fail(invocation, OUTCOME_SUCCESS,
+                 "note: the settings have changed since the node started. A new backup.folder takes effect after a restart: "
+                 "`systemctl restart comity`, or `comity stop` and `comity run --background`");
+    return outcome;
+}
+
 /* --- what the backup of a restored node had queued --- */
 
 static enum err outbox_words(struct buf *out, struct bytes document) {
@@ -220,7 +231,7 @@ static enum outcome run(const struct invocation *invocation) {
                              "give only one of PATH, --now, --init, --drop-kept, --drill and the options for the outbox");
     if (drills) return drill_run(invocation);
     if (verb && strstr(verb, "outbox")) return outbox_run(invocation, verb);
-    if (verb) return client_print(invocation, QUESTION(BACKUPS, ask_verb, asked_text(verb)), made_words);
+    if (verb) return folder_run(invocation, verb);
     if (command_has(invocation, "out")) return out_as_argument(invocation, 0, true, path_run);
     if (invocation->argument_count == 0) return command_incomplete(invocation);
     return strchr(invocation->arguments[0], '/') ? path_run(invocation) : word_refuse(invocation, invocation->arguments[0]);
@@ -266,7 +277,7 @@ const struct command cmd_backup = {
     .details =
         "A node backs itself up every hour, and within a minute of a change, once it has a folder and is restarted:\n"
         "  comity config set backup.folder /mnt/backup\n"
-        "PATH, which must have a slash, makes a single copy, running or not, with the keys, store, pins, policy, tokens and\n"
+        "PATH, which must have a slash, makes a single copy, running or not, with the keys, store, partners, policy, tokens and\n"
         "configuration. It appears only when it is complete and was read back. `comity restore` creates a node from either.\n"
         "Both have the root keys only if a recovery phrase seals them (`comity root seal`).",
     .options = options,

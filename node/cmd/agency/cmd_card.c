@@ -19,7 +19,7 @@ static enum outcome facts_print(const struct invocation *invocation, const struc
         json_out_object_end(&json);
         buf_put_text(&out, "\n");
     } else {
-        card_text(&out, card, now_ms, true);
+        card_text(&out, card, now_ms, !terminal_present());
         buf_put_format(&out, "\nEverything in this card is signed. %s\n",
                        card_usable(card, now_ms)
                            ? "It is usable today."
@@ -100,7 +100,7 @@ const struct command cmd_card = {
     .forms = forms,
     .summary = "write this agency's card to standard output, or show the contents of a card",
     .details =
-        "Partners trust an agency by importing its card: the agency's chain, its nodes and their prekeys, all signed. A card\n"
+        "Partners trust an agency by importing its card: the agency's keys, its nodes and their keys, all signed. A card\n"
         "contains no secret, but its fingerprint must be compared over another channel. --json prints facts about the card\n"
         "instead of the card itself. FILE may be - for standard input. Without it, `show` gives this agency's own fingerprint.",
     .prints_json = true,

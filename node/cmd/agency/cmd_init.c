@@ -195,7 +195,8 @@ static enum outcome config_kept(const struct invocation *invocation, struct conf
     } settings[] = {{"agency", config->agency_name}, {"listen", config->listen},    {"advertise", config->advertise},
                     {"web", config->web_listen},     {"live", config->live_listen}, {"backup", config->backup_folder}};
     for (size_t i = 0; outcome == OUTCOME_SUCCESS && i < sizeof settings / sizeof *settings; i++) {
-        const char *given = command_value(invocation, settings[i].option);
+        const char *given =
+            place_typed((char[PLACE_TYPED_BYTES]){}, settings[i].option, command_value(invocation, settings[i].option));
         if (given && settings[i].value == config->advertise) given = advertise;
         if (given && strcmp(given, settings[i].value) != 0)
             outcome = command_fail(invocation, OUTCOME_REFUSED,

@@ -6,6 +6,13 @@
 #include "node/cmd/cli/command.h"
 #include "node/config/config.h"
 
+/* A value as its setting has it, in `room` or as it was typed: an endpoint of "listen" or "advertise" gets its tcp://, and the
+   folder of "backup" or "backup.folder" becomes absolute. Null stays null. */
+#define PLACE_TYPED_BYTES (2 * CONFIG_ADVERTISE_BYTES)
+const char *place_typed(char room[static PLACE_TYPED_BYTES], const char *name, const char *typed);
+/* For a person who has named a backup folder: creates it if that is safe, and appends all that is still to be done about it. */
+void place_backup_prepare(struct buf *out, const char *dir, const char *folder);
+
 /* All values of --advertise, as the setting has them. */
 enum outcome place_advertise(const struct invocation *invocation, char out[static CONFIG_ADVERTISE_BYTES]);
 /* Defaults, the agency's name, and --listen and --advertise, each checked. */

@@ -156,18 +156,22 @@ static bool in_cluster(int argc, char **argv) {
 static enum outcome option_repeated(const struct invocation *invocation, const struct command_option *option, const char *earlier,
                                     const char *later) {
     const char *alias = spelling_earlier(invocation->command, option);
-    if (strcmp(option->name, "to") == 0 || strstr(option->argument, "[,"))
+    if (guess_takes_several(option))
         return command_usage(invocation, "--%s is given twice, and nothing was done. Where it takes several, write --%s %s,%s",
                              option->name, option->name, earlier, later);
     return command_usage(invocation, "--%s%s%s is given twice, as '%s' and as '%s', and nothing was done. Give it once",
                          option->name, alias ? " or --" : "", alias ? alias : "", earlier, later);
 }
 
+static struct guess_follower followers[COMMAND_GIVEN_MAX + 1]; /* of the line that runs */
+
 /* `*done` is set when nothing is left to run. `first` is the word behind the command's name, or null. */
 static enum outcome options_read(struct invocation *invocation, int argc, char **argv, const char *first, bool *done) {
     struct option options[COMMAND_OPTIONS_MAX + 5];
     const char *dir = NULL;
+    struct guess_follower *follower = followers;
     int found;
+    *follower = (struct guess_follower){};
     *done = true;
     options_fill(options, invocation->command);
     opterr = 0;
@@ -202,6 +206,9 @@ static enum outcome options_read(struct invocation *invocation, int argc, char *
         if (invocation->given_count == COMMAND_GIVEN_MAX)
             return command_usage(invocation, "more than %d options", COMMAND_GIVEN_MAX);
         invocation->given[invocation->given_count++] = (struct command_given){found, invocation->values[found]};
+        if (!optarg || optind >= argc || argv[optind][0] == '-') continue;
+        *follower++ = (struct guess_follower){&invocation->command->options[found], optarg, argv[optind]};
+        *follower = (struct guess_follower){};
     }
     invocation->arguments = argv + optind;
     invocation->argument_count = (size_t)(argc - optind);
@@ -302,23 +309,29 @@ static enum outcome lacking_run(const struct invocation *invocation, enum outcom
     return command_fail(invocation, OUTCOME_INTERNAL, "this node is not complete, so there may be more: ask another of its agency");
 }
 
+static enum outcome surplus_say(const struct invocation *invocation, const struct command_form *form) {
+    SCOPED struct buf problem = {};
+    buf_put_format(&problem, "unexpected '%s'", invocation->arguments[(form->verb != NULL) + grammar_most(form)]);
+    guess_surplus(&problem, invocation, form, followers);
+    buf_put_u8(&problem, 0);
+    return usage_say(invocation, problem.failed ? "too many arguments" : (const char *)problem.data, form->verb);
+}
+
 /* Runs the first form of the verb, which may be null, that takes the arguments. */
 static enum outcome form_run(struct invocation *invocation, const char *verb) {
     const struct command *command = invocation->command;
     const size_t skipped = verb != NULL, count = invocation->argument_count - skipped;
-    const struct command_form *form = NULL;
-    char problem[GRAMMAR_TEXT_BYTES] = "an argument is missing";
-    size_t most = 0;
+    const struct command_form *form = NULL, *widest = NULL;
     while ((form = grammar_next(command, form)) != NULL) {
         if (!grammar_form_is(form, verb)) continue;
         if (grammar_fits(form, count)) break;
-        if (grammar_most(form) > most) most = grammar_most(form);
+        if (!widest || grammar_most(form) > grammar_most(widest)) widest = form;
     }
-    if (!form) {
-        if (count > most) snprintf(problem, sizeof problem, "unexpected '%s'", invocation->arguments[skipped + most]);
-        return usage_say(invocation, problem, verb);
-    }
+    if (!form && widest && count > grammar_most(widest)) return surplus_say(invocation, widest);
+    if (!form) return usage_say(invocation, "an argument is missing", verb);
     invocation->form = form;
+    const char *unreplaced = terminal_present() ? guess_placeholder(invocation) : NULL;
+    if (unreplaced) return command_usage(invocation, "%s is a placeholder: replace it. Nothing was done", unreplaced);
     terminal_verb(verb);
     const enum outcome fit = verb ? options_fit(invocation, verb) : OUTCOME_SUCCESS;
     return fit == OUTCOME_SUCCESS ? lacking_run(invocation, form->run ? form->run : command->run) : fit;

@@ -5,6 +5,7 @@
 #include "node/control/answer.h"
 #include "node/formats/json/jsonwalk.h"
 #include "node/base/moment.h"
+#include "node/cmd/cli/print_lines.h"
 
 #define LINE_TEXT_BYTES 1000 /* the most bytes of each property that a list entry shows */
 
@@ -70,7 +71,7 @@ void object_texts_line(struct buf *out, const struct answer *answer, bool label,
         struct bytes text = read ? bytes_of_buf(&texts.texts[i]) : bytes_of(NULL, 0);
         const bool cut = text.size > LINE_TEXT_BYTES;
         if (cut) text.size = LINE_TEXT_BYTES;
-        log_escape(safe, sizeof safe, text);
+        print_escape(safe, sizeof safe, text);
         if (text.size > 0) buf_put_format(out, "%s%s%s", piped ? gap : shown[i][1], safe, cut ? "..." : "");
         if (text.size == 0 && piped) buf_put_text(out, "\t-");
     }

@@ -7,6 +7,7 @@
 #include "node/cmd/cli/grammar.h"
 #include "node/cmd/cli/human.h"
 #include "node/cmd/cli/terminal.h"
+#include "node/cmd/cli/print_lines.h"
 
 #include <pwd.h>
 #include <stdio.h>
@@ -27,7 +28,7 @@
 void print_safe(struct buf *out, struct bytes text) {
     char safe[CELL_BYTES_MAX];
     const size_t start = out->size;
-    buf_put_raw(out, safe, log_escape(safe, sizeof safe, text));
+    buf_put_raw(out, safe, print_escape(safe, sizeof safe, text));
     terminal_foreign(out, start);
 }
 
@@ -65,8 +66,19 @@ static uint64_t time_of(const struct buf *text, const char *heading, const char 
     return worded(heading, key) && moment_parse(&ms, bytes_of_buf(text)) ? ms : 0;
 }
 
+/* Programs know these states by their words. A person knows the command `trust`. */
+static const char *const states[][2] = {
+    {"not pinned", "not trusted"},
+    {"not pinned here", "not trusted here"},
+    {"not pinned: may still have it", "not trusted: may still have it"},
+    {"no longer pinned", "no longer trusted"},
+    {"(no longer pinned)", "(no longer trusted)"},
+};
+
 static void value_read(struct buf *out, struct bytes document, const char *key) {
     if (strcmp(key, "by") == 0) print_person(out, document_string(document, key));
+    for (size_t i = 0; terminal_present() && i < countof(states); i++)
+        if (bytes_equal_text(document_string(document, key), states[i][0])) buf_put_text(out, states[i][1]);
     if (out->size == 0) document_cell(out, document, key);
 }
 
@@ -118,7 +130,7 @@ static void cell_read(char out[static CELL_BYTES_MAX], const struct table *table
     else
         value_read(&text, row, column->key);
     const uint64_t ms = time_of(&text, column->heading, column->key);
-    log_escape(out, CELL_BYTES_MAX, bytes_of_buf(&text));
+    print_escape(out, CELL_BYTES_MAX, bytes_of_buf(&text));
     const size_t whole = strlen(out);
     if (column->most > 0) cut(out, column->most);
     if (terminal_present() && strcmp(column->key, "title") == 0 && strlen(out) < whole)
@@ -169,7 +181,7 @@ size_t print_table(struct buf *out, struct bytes document, const char *array, co
 static void fact_put(struct buf *out, const char *heading, struct bytes text, const char *key) {
     char safe[CELL_BYTES_MAX];
     const size_t size = strlen(heading), least = terminal_present() ? 2 : 1, width = HEADING_WIDTH - 1 + least;
-    log_escape(safe, sizeof safe, text);
+    print_escape(safe, sizeof safe, text);
     if (!*safe) return;
     shield(safe, key);
     terminal_heading(out, heading);

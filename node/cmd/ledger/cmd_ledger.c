@@ -13,6 +13,7 @@
 #include "node/formats/text/when.h"
 #include "node/base/clock.h"
 #include "node/cmd/cli/out_option.h"
+#include "node/cmd/cli/terminal.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -117,11 +118,18 @@ static void verdict_text(struct buf *out, const struct ledger_check *check, cons
         buf_put_format(out, "row %" PRIu64 "\t%s\t%s\n", check->faults[i].number, check->faults[i].check, check->faults[i].text);
     if (check->fault_count > LEDGER_FAULTS_MAX)
         buf_put_format(out, "and %" PRIu64 " more\n", check->fault_count - LEDGER_FAULTS_MAX);
-    buf_put_format(out,
-                   "%s: %" PRIu64 " rows, %zu of them without details; %zu own blocks, %s; signed up to row %" PRIu64
-                   " by %zu signatures\n",
-                   check->fault_count ? "BROKEN" : "whole", check->rows, check->erased_count, check->block_count,
-                   check->fault_count ? "see above" : "each with its row", ledger_check_signed(check), check->head_count);
+    if (terminal_present() && check->fault_count == 0)
+        buf_put_format(
+            out,
+            "The audit log is whole: %" PRIu64
+            " rows, %zu of them without details. All that this node has sent has its row. It is signed up to row %" PRIu64 ".\n",
+            check->rows, check->erased_count, ledger_check_signed(check));
+    else
+        buf_put_format(out,
+                       "%s: %" PRIu64 " rows, %zu of them without details; %zu own blocks, %s; signed up to row %" PRIu64
+                       " by %zu signatures\n",
+                       check->fault_count ? "BROKEN" : "whole", check->rows, check->erased_count, check->block_count,
+                       check->fault_count ? "see above" : "each with its row", ledger_check_signed(check), check->head_count);
     elsewhere_text(out, nodes);
 }
 
@@ -189,6 +197,7 @@ static const struct command_option options[] = {
     {"to", "NAME", "only disclosures to the trusted agency of this name; give the id if it is no longer trusted",
      "show, transfers"},
     {"objects", NULL, "disclosures with their objects; objects that are no longer stored are only counted", "show"},
+    {"details", NULL, "at a terminal, show all that each row records", "show"},
     {"reason", "TEXT", "the reason, which the audit log records", "erase, subject, show, transfers"},
     {"similar", NULL, "also objects that have the name only in another spelling, on this node; read them first", "erase"},
     {"linked", NULL, "also what is linked by a number, the record, part of the name or a file's content; read it first", "erase"},

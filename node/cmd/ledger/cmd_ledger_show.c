@@ -12,6 +12,9 @@
 #include "node/formats/values/observable.h"
 #include "node/control/requests_ledger.h"
 #include "node/cmd/cli/terminal.h"
+#include "node/cmd/cli/object_row.h"
+#include "node/cmd/cli/print.h"
+#include "node/formats/stix/title.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -29,6 +32,7 @@ struct showing {
     struct buf out;
     uint64_t shown;
     bool with_objects;
+    bool plain;         /* in a person's words */
     struct buf objects; /* the disclosed objects that the node has sent ahead of their ledger row, kept until that row arrives */
     uint64_t held, gone;
     struct disclosure_record record;
@@ -54,7 +58,7 @@ static void row_json(struct showing *showing, const struct disclosure_row *row, 
 }
 
 static void row_text(struct showing *showing, const struct disclosure_row *row, const struct disclosure_record *record) {
-    ledger_row_line(&showing->out, row, record, &showing->names);
+    (showing->plain ? ledger_row_words : ledger_row_line)(&showing->out, row, record, &showing->names);
     buf_put_text(&showing->out, "\n");
     buf_put(&showing->out, bytes_of_buf(&showing->objects));
     if (showing->gone > 0)
@@ -136,6 +140,15 @@ static void object_text(struct showing *showing, const struct left_object *objec
     buf_free(&value);
 }
 
+static void object_words(struct showing *showing, const struct left_object *object) {
+    struct buf *out = &showing->objects;
+    buf_put_text(out, "      ");
+    print_safe(out, object_row_id(object->item->id));
+    buf_put_format(out, "  %s  %s", tlp_name(object->item->tlp), object->passed_on ? "passed on: " : "");
+    print_safe(out, statement_is(object->item->type) ? object->item->type : bytes_of_text(TITLE_OF(object->item)));
+    buf_put_u8(out, '\n');
+}
+
 static enum err object_take(struct showing *showing, struct bytes body) {
     struct item item, original;
     struct share_facts facts;
@@ -148,7 +161,7 @@ static enum err object_take(struct showing *showing, struct bytes body) {
     if (object.passed_on) object.item = &original;
     if (!statement_is(object.item->type) && object_texts_read(&texts, object.item->text))
         object.name = bytes_of_buf(&texts.texts[0]);
-    (showing->invocation->json ? object_json : object_text)(showing, &object);
+    (showing->invocation->json ? object_json : showing->plain ? object_words : object_text)(showing, &object);
     showing->held++;
     object_texts_free(&texts);
     return buf_result(&showing->objects);
@@ -209,7 +222,9 @@ enum outcome ledger_show(const struct invocation *invocation) {
     if (outcome != OUTCOME_SUCCESS) return outcome;
     if (showing.with_objects && showing.filter.kind_set && showing.filter.kind != DISCLOSURE_OUT)
         return command_usage(invocation, "--objects lists disclosed objects: it needs rows of kind out");
-    if (!showing.with_objects) terminal_table("row 6, time (UTC) 24, kind 5, what happened");
+    showing.plain = terminal_present() && !command_has(invocation, "details");
+    if (showing.plain || !showing.with_objects)
+        terminal_table(showing.plain ? LEDGER_ROW_COLUMNS : "row 6, time (UTC) 24, kind 5, what happened");
     outcome = ledger_source_open(&showing.source, invocation, showing.with_objects);
     if (outcome == OUTCOME_SUCCESS) {
         ledger_names_read(&showing.names, &showing.source);

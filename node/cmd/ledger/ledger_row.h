@@ -24,5 +24,9 @@ void ledger_put_row(struct json_out *json, const struct disclosure_row *row);
 /* "number TAB moment TAB kind TAB details", without the end of the line. */
 void ledger_row_line(struct buf *out, const struct disclosure_row *row, const struct disclosure_record *record,
                      struct ledger_names *names);
+/* For LEDGER_ROW_COLUMNS at a terminal: the row as a sentence, without the numbers of nodes, entries and processes. */
+#define LEDGER_ROW_COLUMNS "row 4, time (UTC) 19, kind 5, what happened"
+void ledger_row_words(struct buf *out, const struct disclosure_row *row, const struct disclosure_record *record,
+                      struct ledger_names *names);
 
 #endif

@@ -10,6 +10,7 @@
 #include "node/config/config_edit.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
+#include "node/cmd/agency/place.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -85,6 +86,8 @@ struct change {
     struct buf text;
     mode_t mode;
     bool changed;
+    bool backup; /* a backup folder was named */
+    struct config config;
 };
 
 /* The node only reads the settings of `run --config`, and would overwrite a changed copy. A link, too, is somebody else's file. */
@@ -109,6 +112,8 @@ static enum outcome pair_set(const struct invocation *invocation, struct change 
     char message[CONFIG_ERROR_TEXT_MAX];
     const enum outcome outcome = field_find(invocation, name, &field);
     if (outcome != OUTCOME_SUCCESS) return outcome;
+    value = place_typed((char[PLACE_TYPED_BYTES]){}, field->name, value);
+    change->backup |= strcmp(field->name, "backup.folder") == 0 && *value;
     if (config_edit(&change->text, change->path, field, value, message) == OK) return OUTCOME_SUCCESS;
     return command_fail(invocation, OUTCOME_REFUSED, "%s\nNothing was changed.", message);
 }
@@ -135,13 +140,12 @@ static enum outcome text_check(const struct invocation *invocation, const struct
 }
 
 static enum outcome file_change(const struct invocation *invocation, struct change *change) {
-    struct config config;
     SCOPED struct buf before = {0};
     enum outcome outcome = file_read(invocation, change);
     buf_put(&before, bytes_of_buf(&change->text));
     for (size_t i = 1; outcome == OUTCOME_SUCCESS && i < invocation->argument_count; i += 2)
         outcome = pair_set(invocation, change, invocation->arguments[i], invocation->arguments[i + 1]);
-    if (outcome == OUTCOME_SUCCESS) outcome = text_check(invocation, change, &config);
+    if (outcome == OUTCOME_SUCCESS) outcome = text_check(invocation, change, &change->config);
     change->changed = !bytes_equal(bytes_of_buf(&before), bytes_of_buf(&change->text));
     if (outcome != OUTCOME_SUCCESS || !change->changed) return outcome;
     const enum err err = dir_write(invocation->dir, DIR_CONFIG, bytes_of_buf(&change->text), change->mode);
@@ -167,11 +171,14 @@ static void change_print(const struct invocation *invocation, const struct chang
         json_out_line(&json);
     } else {
         buf_put_format(&out, "%s %s.\n", change->path, change->changed ? "is changed" : "says so already");
+        const bool guided = change->backup && terminal_present();
+        if (guided) place_backup_prepare(&out, invocation->dir, change->config.backup_folder);
         if (restart)
             buf_put_text(&out, "The node needs a restart: `systemctl restart comity`, or `comity stop` and `comity run "
                                "--background`.\n");
         else if (change->changed)
             buf_put_text(&out, "The node reads it at its next start.\n");
+        if (guided) buf_put_text(&out, "It then backs up every hour. To see that it works: comity backup --now\n");
     }
     command_print_buf(&out);
 }

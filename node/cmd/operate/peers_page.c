@@ -97,7 +97,7 @@ enum err peers_page(struct buf *out, struct bytes document) {
     if (refused > 0)
         buf_put_format(
             out,
-            "\nSince its start this node refused %llu connection%s of nodes that are not trusted here. If a partner trusts\n"
+            "\nSince its start this node refused %llu connection%s of nodes that are not trusted here. If a partner trusts "
             "this node, add its card, too: `comity trust add CARD --as NAME`.\n",
             (unsigned long long)refused, refused == 1 ? "" : "s");
     if (document_count(document, "notices") > 0) buf_put_text(out, "\nlast notices\n");

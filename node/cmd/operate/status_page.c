@@ -34,6 +34,7 @@ struct logs {
     size_t count, linked, others, frozen, pathless, refused, incomplete, shown;
     uint64_t behind, missing, own_head;
     struct bytes own; /* the name of this agency */
+    struct bytes document;
     struct agencies partners, frozen_ones, pathless_ones, refused_ones;
 };
 
@@ -122,7 +123,7 @@ static void mesh_judge(struct page *page) {
     if (alone && document_flag(page->document, "awaits_admission"))
         wrong(page, "no link yet: this agency has joined a group, and waits until its admins add its card. If they have: "
                     "`comity peers`");
-    else if (alone)
+    else if (alone && (logs->others > 1 || document_count(page->document, "unlinked") == 0)) /* or it has been named */
         wrong(page, "no link to any of %zu other nodes: is the network up, and the port open? `comity peers`", logs->others);
     if (logs->frozen > 0)
         wrong(page,
@@ -192,10 +193,28 @@ static bool incomplete(struct bytes log) {
            document_number(log, "refused") > 0 || no_path(log);
 }
 
+struct sought_link {
+    struct bytes node;
+    bool missing;
+};
+
+static void link_compare(void *context, struct bytes row) {
+    struct sought_link *sought = context;
+    sought->missing |= !document_flag(row, "replaced") && bytes_equal(document_string(row, "node"), sought->node);
+}
+
+/* The missing link with its author is a problem already, and has the cause. */
+static bool told_unlinked(const struct logs *logs, struct bytes log) {
+    struct sought_link sought = {document_string(log, "node"), false};
+    document_each(logs->document, "unlinked", link_compare, &sought);
+    return sought.missing;
+}
+
 static void log_count(void *context, struct bytes log) {
     struct logs *logs = context;
     struct bytes name = document_string(log, "agency");
-    bool own = document_flag(log, "own"), frozen = document_flag(log, "frozen"), pathless = no_path(log);
+    bool own = document_flag(log, "own"), frozen = document_flag(log, "frozen"),
+         pathless = no_path(log) && !told_unlinked(logs, log);
     logs->count++;
     logs->linked += document_flag(log, "linked");
     logs->others += !own && !document_flag(log, "revoked");
@@ -432,7 +451,7 @@ static void details_show(struct page *page) {
     human_count(items, number(page, "items"));
     human_count(payloads, number(page, "payloads"));
     human_count(entries, number(page, "entries"));
-    buf_put_format(page->out, "\nDETAILS\n%-12s %llu links open; %zu logs; agencies pinned: %llu\n", "mesh",
+    buf_put_format(page->out, "\nDETAILS\n%-12s %llu links open; %zu logs; agencies trusted: %llu\n", "mesh",
                    (unsigned long long)number(page, "links"), page->logs.count,
                    (unsigned long long)number(page, "agencies_pinned"));
     buf_put_format(page->out, "%-12s %s; own log at %llu, outbox %llu, direct blocks pending %llu\n", "publishing",
@@ -487,6 +506,7 @@ static void answer_show(struct page *page, bool details) {
 }
 
 static void page_begin(struct page *page) {
+    page->logs.document = page->document;
     page->logs.own = document_string(page->document, "agency");
     document_each(page->document, "logs", log_count, &page->logs);
     document_each(page->document, "direct_pending", direct_count, page);

@@ -50,7 +50,13 @@ static void label_cell(struct buf *out, struct bytes row, struct bytes document)
     if (before.size > 0) buf_put_format(out, " (sent as %.*s)", (int)before.size, (const char *)before.data);
 }
 
-static const struct print_own cells[] = {{"label", label_cell}, {"to", recipients_cell}, {"title", title_cell}, {0}};
+static void id_cell(struct buf *out, struct bytes row, struct bytes) {
+    const struct bytes id = document_string(row, "id");
+    buf_put(out, terminal_present() ? object_row_id(id) : id);
+}
+
+static const struct print_own cells[] = {
+    {"id", id_cell}, {"label", label_cell}, {"to", recipients_cell}, {"title", title_cell}, {0}};
 
 static enum err list_words(struct buf *out, struct bytes document, const char *columns, const char *none) {
     const enum err err = print_list(out, document, "publications", columns, cells, none);
@@ -99,11 +105,6 @@ static void keeper_put(void *out, struct bytes reader) {
                    (const char *)keeper.data);
 }
 
-static void id_cell(struct buf *out, struct bytes row, struct bytes document) {
-    (void)document;
-    buf_put(out, object_row_id(document_string(row, "id")));
-}
-
 static const struct print_own short_ids[] = {{"id", id_cell}, {0}};
 
 static enum err show_words(struct buf *out, struct bytes document) {
@@ -127,7 +128,7 @@ static enum err show_words(struct buf *out, struct bytes document) {
         print_table(out, document, "objects", screen ? "object: heading, label, id" : "part: id, label, name: heading",
                     screen ? short_ids : NULL);
     if (shown < document_number(document, "parts"))
-        buf_put_format(out, "%zu of %" PRIu64 " parts; --offset and --limit show others.\n", shown,
+        buf_put_format(out, "%zu of %" PRIu64 " objects; --offset and --limit show others.\n", shown,
                        document_number(document, "parts"));
     const struct bytes id = document_string(document, "id");
     size_t findings = 0;

@@ -236,7 +236,7 @@ enum outcome edition_end(struct edition_run *run, struct client *client) {
 void edition_text(const struct edition_run *run, const struct audience_request *request, struct buf *out) {
     if (!run->ended) return;
     buf_put_format(out, "%" PRIu64 " %s the list %s", run->left, request->lint ? "would leave" : "left", request->list);
-    if (run->shared > 0) buf_put_format(out, "; %" PRIu64 " of them stay with the readers of other publications", run->shared);
+    if (run->shared > 0) buf_put_format(out, "; %" PRIu64 " of them stay with the recipients of other publications", run->shared);
     buf_put_text(out, ".\n");
 }
 

@@ -21,7 +21,7 @@ static enum err words(struct buf *out, struct bytes document) {
     if (count == 0)
         buf_put_text(out, "There are no objects after a fork in an earlier log of this node.\n");
     else if (published > 0)
-        buf_put_format(out, "%" PRIu64 " objects are published again under the node's new key, to their original readers.\n",
+        buf_put_format(out, "%" PRIu64 " objects are published again under the node's new key, to their original recipients.\n",
                        published);
     else
         buf_put_format(out,

@@ -154,7 +154,7 @@ static enum outcome readers_find(struct linting *linting, const struct audience_
         outcome = name_add(linting, bytes_of(at, (size_t)(end - at)));
     }
     if (outcome == OUTCOME_SUCCESS && linting->name_count == 0)
-        outcome = command_usage(linting->invocation, "the policy file declares no agency: name the readers with --to");
+        outcome = command_usage(linting->invocation, "the policy file declares no agency: name the recipients with --to");
     return outcome;
 }
 

@@ -37,7 +37,7 @@ static enum outcome run_again(const struct invocation *invocation) {
 /* Neither does --again-forked: they are named by the log that was forked. */
 static enum outcome run_forked(const struct invocation *invocation) {
     if (invocation->argument_count > 0 || command_has(invocation, "to") || command_has(invocation, "to-all"))
-        return command_usage(invocation, "--again-forked takes no other options: the objects go to their original readers");
+        return command_usage(invocation, "--again-forked takes no other options: the objects go to their original recipients");
     return forked_again(invocation, !rehearses(invocation));
 }
 

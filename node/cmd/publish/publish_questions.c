@@ -39,7 +39,7 @@ bool publish_drafts_asked(const struct invocation *invocation, const struct publ
 
 bool publish_missing_asked(const struct invocation *invocation, const struct publish_task *task) {
     if (*task->missing == 0 || !person_there(invocation, task)) return false;
-    fprintf(stderr, "Recall these %" PRIu64 " attributes at all readers? [y/N] ", *task->missing);
+    fprintf(stderr, "Recall these %" PRIu64 " attributes at all recipients? [y/N] ", *task->missing);
     return yes_read();
 }
 

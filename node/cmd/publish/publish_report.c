@@ -132,7 +132,7 @@ static void older_text(const struct work *work, struct buf *out) {
     buf_put_format(
         out,
         "note: a later version or correction still counts for %" PRIu64 " of the accepted objects, such as %s.\n"
-        "      Its content, label and readers stay. If this input is meant to replace it, give the input a later `modified`.\n",
+        "      Its content, label and recipients stay. If this input is meant to replace it, give the input a later `modified`.\n",
         work->older, work->older_example);
 }
 

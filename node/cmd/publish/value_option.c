@@ -21,7 +21,11 @@ enum outcome value_option_run(const struct invocation *invocation, enum outcome 
     char dash[] = "-", *arguments[] = {dash, NULL};
     const char *value;
     if (!command_has(invocation, "value")) return run(invocation);
-    if (invocation->argument_count > 0) return command_usage(invocation, "give a FILE or --value, not both");
+    if (invocation->argument_count > 0)
+        return command_usage(invocation,
+                             "unexpected '%s': give a FILE or --value, not both. Repeat --value for each value, and put commas "
+                             "between recipients: --to NAME,NAME",
+                             invocation->arguments[0]);
     for (size_t i = 0; i < countof(for_files); i++)
         if (command_has(invocation, for_files[i])) return command_usage(invocation, "--%s does not go with --value", for_files[i]);
     for (size_t i = 0; (value = command_value_at(invocation, "value", i)); i++)

@@ -13,6 +13,9 @@
 #include "node/cmd/cli/recall_notice.h"
 #include "node/formats/filter/filter.h"
 #include "node/cmd/query/since_option.h"
+#include "node/base/fields.h"
+#include "node/base/texts.h"
+#include "node/cmd/cli/print.h"
 
 #include <stdio.h>
 #include <errno.h>
@@ -81,6 +84,26 @@ static enum outcome feed_run(const struct invocation *invocation) {
     return out_printed(invocation, feed_print);
 }
 
+/* The object keeps a line of its own, so that it can be copied. */
+static void get_screen(struct buf *out, const struct answer *answer) {
+    SCOPED struct buf line = {};
+    answer_line_sighted(&line, answer);
+    struct bytes rest = bytes_trimmed(bytes_of_buf(&line));
+    for (int i = 0; i < 3; i++) (void)fields_split(&rest, '\t');
+    const struct bytes object = fields_split(&rest, '\t');
+    buf_put_text(out, "From ");
+    print_safe(out, answer->author);
+    buf_put_text(out, ", ");
+    terminal_cell(out, tlp_name(answer->tlp));
+    buf_put_text(out, ", arrived ");
+    print_when(out, answer->arrived_ms);
+    if (rest.size > 0) buf_put_format(out, "; %.*s", (int)rest.size, (const char *)rest.data);
+    buf_put_text(out, ":\n");
+    buf_put(out, object);
+    buf_put_u8(out, '\n');
+    out->failed |= line.failed;
+}
+
 /* Readers see the conditions and a person's status first, and scripts the line that they know. */
 static void get_words(struct buf *out, const struct answer *answer) {
     struct buf conditions = {0};
@@ -93,7 +116,7 @@ static void get_words(struct buf *out, const struct answer *answer) {
     if (status.size > 0) fprintf(stderr, "%.*s", (int)status.size, (const char *)status.data);
     out->failed |= status.failed;
     buf_free(&status);
-    answer_line_sighted(out, answer);
+    (terminal_present() ? get_screen : answer_line_sighted)(out, answer);
 }
 
 static enum outcome get_run(const struct invocation *invocation) {
@@ -175,7 +198,7 @@ const struct command cmd_get = {
     .summary = "print the objects with this id, from all authors, one per line",
     .details =
         "An object is identified by author and id: another agency's object with the same id is stored separately and never\n"
-        "replaces it. Each line has these tab-separated fields: cursor, author, label, object, and sightings if any are known.\n"
+        "replaces it. In a pipe, each line has these fields, with tabs: cursor, author, label, object, and sightings if known.\n"
         "`comity search` shows the sightings by agency. A person's alerts and open tasks go to standard error.",
     .prints_json = true,
     .options = get_options,

@@ -10,13 +10,52 @@
 #include "node/cmd/cli/object_texts.h"
 #include "node/cmd/cli/print.h"
 #include "node/cmd/cli/print_lines.h"
+#include "node/base/moment.h"
+#include "node/cmd/cli/human.h"
+#include "node/cmd/cli/terminal.h"
+#include "node/formats/text/excerpt.h"
 
 #define HEADING_WIDTH 10
+#define LISTED_BYTES  300 /* of an alert's text, at a terminal */
 
 static void alert_words(struct buf *out, const struct answer *answer) {
     static const char *const shown[][2] = {
         {"alert_kind", "  "}, {"about", " about "}, {"valid_until", " until "}, {"description", ": "}, {0}};
     object_texts_line(out, answer, true, shown);
+}
+
+static void alert_screen(struct buf *out, const struct answer *answer) {
+    enum { KIND, ABOUT, UNTIL, TEXT, COUNT };
+    static const char *const names[COUNT] = {"alert_kind", "about", "valid_until", "description"};
+    struct object_texts alert = {.names = names, .count = COUNT};
+    SCOPED struct buf notes = {};
+    uint64_t until_ms;
+    (void)!object_texts_read(&alert, answer->item.text);
+    buf_put_text(out, "  * ");
+    print_safe(out, object_row_id(answer->item.id));
+    buf_put_text(out, ": ");
+    print_safe(out, bytes_of_buf(&alert.texts[KIND]));
+    if (alert.texts[ABOUT].size > 0) buf_put_text(out, " about ");
+    print_safe(out, bytes_of_buf(&alert.texts[ABOUT]));
+    buf_put_text(out, " from ");
+    print_safe(out, answer->author);
+    buf_put_format(out, " (%s, ", tlp_name(answer->tlp));
+    print_when(out, answer->item.modified_ms);
+    if (moment_parse(&until_ms, bytes_of_buf(&alert.texts[UNTIL]))) {
+        char until[HUMAN_BYTES];
+        human_moment(until, until_ms);
+        buf_put_format(out, ", until %s", until);
+    }
+    buf_put_text(out, ")\n");
+    object_row_notes(&notes, answer);
+    if (notes.size > 0) buf_put_format(out, "    %.*s\n", (int)notes.size, (const char *)notes.data);
+    buf_put_text(out, "    \"");
+    char line[2 * LISTED_BYTES], start[EXCERPT_BYTES(LISTED_BYTES)];
+    buf_put_text(out,
+                 excerpt(start, LISTED_BYTES, bytes_of(line, print_escape(line, sizeof line, bytes_of_buf(&alert.texts[TEXT])))));
+    buf_put_text(out, "\"\n");
+    out->failed |= notes.failed;
+    object_texts_free(&alert);
 }
 
 /* Formats one alert in full, starting with the conditions of use that its author set. */
@@ -38,10 +77,12 @@ static void alert_whole(struct buf *out, const struct answer *answer) {
 
 enum outcome alert_list(const struct invocation *invocation) {
     uint64_t count;
-    enum outcome outcome =
-        client_objects(invocation, QUESTION(FEED, ask_feed, .type = bytes_of_text(ALERT_TYPE)), alert_words, &count, 1);
+    enum outcome outcome = client_objects(invocation, QUESTION(FEED, ask_feed, .type = bytes_of_text(ALERT_TYPE)),
+                                          terminal_present() ? alert_screen : alert_words, &count, 1);
     if (outcome == OUTCOME_SUCCESS && count == 0 && !invocation->json)
         command_fail(invocation, OUTCOME_SUCCESS, "no alert is stored here");
+    if (outcome == OUTCOME_SUCCESS && count > 0 && terminal_present())
+        terminal_say(bytes_of_text("To read one, which tells its author so: comity alert show ALERT-ID\n"));
     return outcome;
 }
 

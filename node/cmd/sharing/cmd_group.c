@@ -16,14 +16,21 @@
 #include "node/cmd/sharing/group_community.h"
 #include "node/cmd/cli/grammar.h"
 #include "node/cmd/cli/out_option.h"
+#include "node/cmd/cli/hint.h"
 
 #include <stdlib.h>
 #include <string.h>
 
 /* --- for people --- */
 
+static void ceiling_cell(struct buf *out, struct bytes row, struct bytes) {
+    const struct bytes ceiling = document_string(row, "tlp_max");
+    buf_put(out, terminal_present() && bytes_equal_text(ceiling, tlp_name(TLP_RED)) ? bytes_of_text("no limit") : ceiling);
+}
+
 static enum err list_words(struct buf *out, struct bytes document) {
-    return print_list(out, document, "groups", "name, state, labels up to: tlp_max, this agency is: standing, id 8", NULL,
+    return print_list(out, document, "groups", "name, state, labels up to: tlp_max, this agency is: standing, id 8",
+                      (const struct print_own[]){{"labels up to", ceiling_cell}, {}},
                       "There is no group. `comity group create NAME` creates one.\n");
 }
 
@@ -43,6 +50,48 @@ static void standing_cell(struct buf *out, struct bytes row, struct bytes docume
     if (invited && !bytes_equal(document_string(row, "id"), document_string(document, "own_id")))
         document_each(document, "members", founder_find, &founded);
     buf_put(out, invited && founded.size > 0 ? bytes_of_text("invited") : standing);
+}
+
+/* The node names a member that it does not trust by its id. */
+static bool is_stranger(struct bytes row) { return bytes_equal(document_string(row, "agency"), document_string(row, "id")); }
+
+static void agency_cell(struct buf *out, struct bytes row, struct bytes) {
+    const struct bytes agency = document_string(row, "agency");
+    if (terminal_present() && is_stranger(row))
+        buf_put_format(out, "unknown (%.8s)", (const char *)agency.data);
+    else
+        buf_put(out, agency);
+}
+
+struct next_steps {
+    struct bytes group;
+    bool invited;
+    size_t strangers;
+};
+
+static void member_look(void *context, struct bytes row) {
+    struct next_steps *steps = context;
+    SCOPED struct buf standing = {};
+    standing_cell(&standing, row, steps->group);
+    steps->invited |= bytes_equal_text(bytes_of_buf(&standing), "invited") &&
+                      bytes_equal(document_string(row, "id"), document_string(steps->group, "own_id"));
+    steps->strangers += is_stranger(row) && bytes_equal_text(document_string(row, "standing"), "member");
+}
+
+static void steps_put(struct buf *out, struct bytes group) {
+    const struct bytes name = document_string(group, "name");
+    struct next_steps steps = {.group = group};
+    if (terminal_present()) document_each(group, "members", member_look, &steps);
+    if (steps.strangers > 0 && !document_flag(group, "community"))
+        buf_put_text(
+            out,
+            "\nThis agency exchanges nothing with a member that it does not trust. Ask an admin who it is, then: comity invite\n");
+    if (!steps.invited || !bytes_equal_text(document_string(group, "state"), "running")) return;
+    buf_put_text(out, "\nThis agency is invited, and gets the group's objects already.\nTo agree: comity group join ");
+    hint_word(out, name);
+    buf_put_text(out, "\nTo decline: comity group leave ");
+    hint_word(out, name);
+    buf_put_u8(out, '\n');
 }
 
 static enum err group_words(struct buf *out, struct bytes document) {
@@ -73,12 +122,13 @@ static enum err group_words(struct buf *out, struct bytes document) {
     print_table(out, document, "changes_waiting",
                 "waits for signatures: change, proposed by: by, signed, of: needed, sign it by: command", NULL);
     if (document_count(document, "members") > 0) buf_put_u8(out, '\n');
-    if (group_directory_words(out, document)) return buf_result(out);
-    print_table(
-        out, document, "members",
-        "agency, is: standing, since (UTC): since 16, agreed (UTC): agreed 16, removed (UTC): removed 16, cannot be reached: "
-        "unreachable",
-        (const struct print_own[]){{"is", standing_cell}, {0}});
+    if (!group_directory_words(out, document))
+        print_table(
+            out, document, "members",
+            "agency, is: standing, since (UTC): since 16, agreed (UTC): agreed 16, removed (UTC): removed 16, cannot be reached: "
+            "unreachable",
+            (const struct print_own[]){{"agency", agency_cell}, {"is", standing_cell}, {0}});
+    steps_put(out, document);
     return buf_result(out);
 }
 
@@ -332,7 +382,7 @@ static const struct command_form forms[] = {
 
 static const struct command_option options[] = {
     {"tlp-max", "LABEL", "objects above this TLP label do not go to the group, TLP:RED by default", "create"},
-    {"tlp-max", "LABEL", "the highest TLP label for the agencies that the roster pins", "follow, join"},
+    {"tlp-max", "LABEL", "the highest TLP label for the agencies that are trusted through the roster", "follow, join"},
     {"hidden", NULL, "only the admins know the members; members contribute through the admins", "create"},
     {"starts", "TIME", "nothing goes to the group before this time: 2026-01-31T12:00:00Z; now by default", "create"},
     {"until", "TIME", "the group ends at this time, and its objects are recalled", "create"},
@@ -381,7 +431,7 @@ static const struct command_option options[] = {
 static const struct example examples[] = {
     {"Begin a joint operation", "group create daybreak --tlp-max amber --until 90d"},
     {"Bring an agency in", "group add daybreak police.example"},
-    {"Let a community's roster pin its members", "group follow nightfall --tlp-max amber"},
+    {"Trust all members of a community", "group follow nightfall --tlp-max amber"},
     {"Give a member a task", "group task nightfall --text 'Watch the harbour' --for police.example --deadline 2d"},
     {},
 };
@@ -399,7 +449,7 @@ const struct command cmd_group = {
         "them first.\n"
         "An added agency can read objects sent to the group at once. `join` tells the others that it agrees to be a member.\n"
         "`leave` ends its membership, and needs no consent from the admins.\n"
-        "An agency that follows a group lets its roster pin new members and suspend removed ones. `invite` prints the file with\n"
+        "An agency that follows a group trusts its new members, and suspends removed ones. `invite` prints the file with\n"
         "which an added agency joins and follows at once. `follow` again approves changes that wait because they were many.\n"
         "`profile` signs whom to contact here, and for which networks; without options it shows a profile.\n"
         "Tasks and a common time of action are objects of the group: the members receive them, `plan` lists them, and they are\n"

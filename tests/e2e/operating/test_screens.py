@@ -12,9 +12,10 @@ import sys
 import termios
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
-from lib import COMITY, OK, check, check_equal, comity, indicator, main, must, story  # noqa: E402
+from lib import COMITY, NOT_FOUND, OK, USAGE, check, check_equal, comity, indicator, main, must, story  # noqa: E402
 
-INTERNAL = re.compile(r"(?i)\b(cursor|batch(es)?|prekeys?|pinned|readers?|parts?|payloads?|login \d+|\w+_ms)\b|T\d\d:\d\d")
+INTERNAL = re.compile(r"(?i)\b(cursor|batch(es)?|prekeys?|(un)?pinned|seq|pid"
+                      r"|readers?|parts?|payloads?|login \d+|\w+_ms)\b|T\d\d:\d\d")
 
 
 def shown(node, line):
@@ -37,8 +38,10 @@ def answers(node, line, first, *more, lines=24):
     said = shown(node, line)
     words = " ".join(said.split())
     check(words.startswith(first) and all(each in words for each in more), line + ": the answer comes first", said)
-    check_equal([each for each in said.splitlines() if len(each) > 80 and not each.lstrip().startswith("comity ")], [], "it fits")
-    check(not INTERNAL.search(re.sub(r"\[[a-z.]+\]", "", said)) and said.count("\n") <= lines, "in few plain words", said)
+    wide = [each for each in said.splitlines() if len(each) > 80 and not each.lstrip().startswith(("comity ", "sudo ", "/"))]
+    check_equal(wide, [], "it fits")
+    prose = re.sub(r"\[[a-z.]+\]|(role|reading) +reader", "", said)  # without the names of rules and of a role
+    check(not INTERNAL.search(prose) and said.count("\n") <= lines, "in few plain words", said)
     return said
 
 
@@ -100,10 +103,116 @@ def pasted(place):
     for said in shown(cert, "inbox --dir " + police.dir), comity("matter", "--dir", police.dir).text:
         check("    comity root seal --dir %s\n" % police.dir in said, "the hint names the node", said)
     hint = re.search(r"comity (recall .*)", shown(cert, "publish --value a.example --tlp green --to-all --dir " + police.dir))[1]
-    check(shown(cert, hint).startswith("Recalled a.example."), "pasted, it works", hint)
+    check(shown(cert, hint.replace("TEXT", "wrong")).startswith("Recalled a.example."), "pasted, it works", hint)
     check_equal(cert("token", "add", "fw", "--for", "firewall").code, OK, "a token with routes")
     cert("token", "add", "siem")
     check_equal({len(row.split("\t")) for row in cert("token", "list").text.splitlines()}, {9}, "a pipe's rows are alike")
+
+
+@story
+def after_a_recall(place):
+    """The value is erased, so a recipient learns of it by naming it, and the author by the id's first digits."""
+    cert, police = place.mesh("cert.example", "police.example")
+    publish = "publish --value gone.example --tlp green --to police.example"
+    for value in "gone.example", "kept.example", "erased.example":
+        cert(*publish.replace("gone.example", value).split())
+    must(lambda: police.finds("erased.example"), 30, "three values arrive")
+    digits = re.search(r"indicator--(\w{8})", cert("search", "gone.example", "--json").text)[1]
+    hint = re.search(r"comity (recall .*)", shown(cert, publish.replace("gone", "late")))[1]
+    answers(cert, hint, "comity recall: TEXT is a placeholder")
+    check(cert.finds("late.example"), "a hint that was pasted whole recalls nothing")
+    cert("recall", "erased.example", "--reason", "the law", "--erasure")
+    cert("recall", "gone.example", "--reason", "wrong")
+    must(lambda: cert("recall", "status", "gone.example", "--json").value["complete"], 60, "the receipt comes")
+    for line in "news", "inbox":
+        check("comity search --stdin --recalled < FILE" in shown(police, line), line + " says how to find the values")
+    answers(police, "search gone.example", "gone.example: no object found cert.example recalled this value just now")
+    answers(police, "show gone.example", "cert.example recalled this value")
+    check("recalled" not in shown(police, "search erased.example"), "an erased value is not confirmed")
+    listed = police("search", "--stdin", "--recalled", input=b"kept.example\ngone[.]example\nerased.example\nother.example\n")
+    check_equal((listed.code, [row.split("\t")[:2] for row in listed.text.splitlines()]),
+                (OK, [["gone[.]example", "cert.example"]]), "a tool's list is searched for them")
+    check_equal(police("search", "--stdin", "--recalled", input=b"kept.example\n").code, NOT_FOUND, "a clean list gives 1")
+    answers(cert, "recall status " + digits, "comity recall: note: " + digits, "1 of 1 recipient erased it")
+    said = shown(cert, "recall status gone.example --details")
+    check(re.search(r"\nrecipient +police.example\nnode +\w{32}\nstate +erased\n", said), "each node has its lines", said)
+    check_equal(cert(*publish.split(), "--again", digits, "--json").value["accepted"], 1, "--again takes the id's first digits")
+    twins = [dict(indicator("twin%d.example" % i), id="indicator--aaaaaaaa-0000-4000-8000-00000000000%d" % i) for i in (1, 2)]
+    cert.publish_good(twins, "green", [police])
+    cert("recall", twins[0]["id"], "--reason", "wrong")
+    check(b"ambiguous" in cert(*publish.split(), "--again", "aaaaaaaa").err, "unless two ids begin so")
+    police.stop()
+    cert("recall", "kept.example", "--reason", "old")
+    answers(cert, "recall status", "Open recalls:", "Indicator, recalled just now", "comity recall status VALUE")
+    must(lambda: "no link with police.example" in shown(cert, "status"), 30, "the partner is missed")
+    check_equal(shown(cert, "status").count("* no link"), 1, "as one problem")
+
+
+@story
+def plain_answers(place):
+    cert, police, court = place.mesh("cert.example", "police.example", "court.example")
+    answers(police, "trust remove court.example", "court.example is no longer trusted")
+    answers(police, "trust remove court.example", "comity trust: no agency is trusted as")
+    answers(cert, "publish --value 10.1.2.3 --tlp green --to police.example", "Published",
+            "10.1.2.3: a private or reserved address")
+    values = place.path("values.txt", "http://pages.example/login\n")
+    check("private" not in shown(cert, "publish %s --tlp green --to police.example --title 'Bank phishing'" % values), "no other")
+    cert("alert", "send", "--to", "police.example", "--kind", "warning", "--text", "One\ntwo `comity stop`",
+         "--tlp", "amber", "--until", "2d")
+    cert("group", "create", "teams")
+    cert("group", "add", "teams", "police.example", court.name)
+    must(lambda: "court" in cert("group", "show", "teams").text and "invites" in shown(police, "news"), 30, "all arrives")
+    answers(police, "search pages.example", "pages.example: no object found",
+            "But cert.example has reported http://pages.example/login", "comity search pages.example --below")
+    answers(police, "search phishing", "phishing: 1 object found", "the exit code is 1")
+    check_equal([police("search", word).code for word in ("pages.example", "phishing")], [NOT_FOUND] * 2, "as the manual says")
+    must(lambda: "unknown (" in shown(police, "group show teams"), 30, "the roster arrives")
+    answers(police, "group show teams", "group teams", "not trusted here", "comity group join teams")
+    police("group", "join", "teams")
+    must(lambda: "group join" not in shown(police, "group show teams"), 30, "a member needs no hint")
+    answers(police, "alert list", "*", "warning from cert.example (TLP:AMBER, just now", '"One two `comity stop`"')
+    answers(police, "publication list --received", "title", "Bank phishing 2 TLP:GREEN", lines=4)
+    check("One\\x0atwo" in police("alert", "list").text, "but in a pipe")
+    answers(police, "card show", "Agency police.example")
+    check(re.match(r"From cert.example, TLP:GREEN, arrived just now:\n\{.*\}\n$", shown(police, "get 10.1.2.3")),
+          "get has no cursor")
+    answers(cert, "ledger", "row", "sent 1 object (TLP:GREEN) to police.example", lines=60)
+    answers(police, "ledger show --kind in", "row", "received 1 object from cert.example")
+    answers(police, "ledger verify", "The audit log is whole")
+    check("seq: " in shown(police, "ledger --details"), "the numbers are there for whoever asks")
+    for name, options, job in (("anna", "--job casework,warning", "casework,warning"), ("bert", "--role reader", "reading"),
+                               ("cleo", "--role operator --may act", "custom")):
+        cert("user", "add", name, *options.split())
+        answers(cert, "user show " + name, "user %s job %s role" % (name, job))
+    answers(cert, "user list", "name job", "anna casework,warning", lines=4)
+
+
+@story
+def forgiving(place):
+    """A line that is nearly right works, or says how to write it."""
+    node = place.node("cert.example")
+    for line, hint in (("search a.example b.example", "    'a.example b.example'"),
+                       ("publish list.txt --to a b --tlp green", "--to a,b"), ("publish --to a b list.txt", "--to a,b"),
+                       ("publish --value x.example --to a b", "--to NAME,NAME"),
+                       ("recall x.example --reason a false positive", "--reason 'a false positive'")):
+        said = node(*line.split())
+        check(said.code == USAGE and hint.encode() in said.err, line + " gets a hint", said)
+    other = place.path("other")
+    comity("init", "--dir", other, "--agency", "other.example", "--no-passphrase", "--listen", "127.0.0.1:7447")
+    comity("config", "set", "advertise", "a.example:7447, b.example:7447", "--dir", other)
+    settings = comity("config", "--json", "--dir", other).value
+    check_equal((settings["listen"], settings["advertise"]), ("tcp://127.0.0.1:7447", "tcp://a.example:7447,tcp://b.example:7447"),
+                "tcp:// may be left out")
+    node.start()
+    answers(node, "config set backup.folder PATH", "comity config: PATH is a placeholder")
+    answers(node, "config set backup.folder " + place.path("no/such/folder"), "", "does not exist", "sudo install -d")
+    folder = place.path("backups")
+    answers(node, "config set backup.folder " + os.path.relpath(folder), "", "Created", "own disk", "restart",
+            "comity backup --now")
+    answers(node, "backup --now", "", "takes effect after a restart")
+    node.stop()
+    node.start()
+    check(node("backup", "--now").code == OK and os.listdir(folder), "one call and a restart set up the backup")
 
 
 main()

@@ -4,6 +4,8 @@
 #include "node/cmd/operate/top_page.h"
 #include "node/engine/base/runtime/counters.h"
 #include "node/control/metrics.h"
+#include "node/formats/json/document.h"
+#include "node/formats/json/document_map.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -240,6 +242,20 @@ static void test_status_page(void **state) {
     }
 }
 
+/* A partner that is off is one problem, whether or not others are linked. */
+static void test_partner_off(void **) {
+    static const char *const keys[] = {"links", "no_path"};
+    for (size_t i = 0; i < countof(keys); i++) {
+        SCOPED struct buf document = status_of(keys[i], 0), more = {}, out = {};
+        struct document_rows rows = {};
+        document_row(&rows, KEY("agency", "police.example"), KEY("node", "00112233445566778899aabbccddeeff"), KEY("why", "off"));
+        document_map(&more, KEY("unlinked", &rows));
+        assert_int_equal(document_merge(&document, bytes_of_buf(&more)), OK);
+        assert_int_equal(status_page(&out, bytes_of_buf(&document), false), 1);
+        buf_free(&rows.values);
+    }
+}
+
 static struct buf figures_at(uint64_t published, uint64_t syncs) {
     struct metrics figures = {0};
     struct histogram times = {0};
@@ -285,9 +301,9 @@ static void test_top_page(void **state) {
 }
 
 int main(void) {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(test_exposition), cmocka_unit_test(test_truncated),
-                                       cmocka_unit_test(test_sum),        cmocka_unit_test(test_rules),
-                                       cmocka_unit_test(test_human),      cmocka_unit_test(test_status_page),
-                                       cmocka_unit_test(test_top_page)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(test_exposition),  cmocka_unit_test(test_truncated),
+                                       cmocka_unit_test(test_sum),         cmocka_unit_test(test_rules),
+                                       cmocka_unit_test(test_human),       cmocka_unit_test(test_status_page),
+                                       cmocka_unit_test(test_partner_off), cmocka_unit_test(test_top_page)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
