@@ -146,9 +146,9 @@ bool belongings_erase_takes(const struct belongings *belongings, struct engine *
     if (belongings->wholes.size == 0) return false;
     if (event_is_erased(belongings, author_is_ours(engine, author) ? engine->agency_id : author, item)) return true;
     struct task task;
-    if (task_read(&task, item))
+    if (task_read(&task, item) && task.of[0])
         return bytes_equal_text(stixid_type(bytes_of_text(task.of)), TASK_TYPE) && id_is_erased(belongings, bytes_of_text(task.of));
-    const struct bytes about = about_request(item, (uint8_t[ITEM_VALUE_BYTES_MAX]){0});
+    const struct bytes about = (about_is_notice(item->type) ? about_text : about_request)(item, (uint8_t[ITEM_VALUE_BYTES_MAX]){0});
     if (about.size > 0 && about.size <= sizeof room)
         return person_is_erased(belongings, engine, bytes_of(memcpy(room, about.data, about.size), about.size));
     if (!bytes_equal_text(item->type, "relationship")) {

@@ -3,8 +3,8 @@
    have anything erased by listing it as its own.
 
    An erasure also takes what names the erased object as its own whole: the file or note that was made to answer a request, and the
-   relationship that ties a file to something, with that file or with the person; a request about the person's record; and a
-   task's results.
+   relationship that ties a file to something, with that file or with the person; a request, alert or task about the person's
+   record; and a task's results.
 
    exchange/traces.h has the copies in other rows that end with it. */
 #ifndef NODE_BELONGINGS_H
