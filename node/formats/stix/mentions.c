@@ -18,7 +18,7 @@ struct noting {
     const struct person_wanted *wanted;
     struct mentions *out;
     bool own_record;
-    struct bytes numbers;
+    struct mentions_known known;
     const uint8_t *number_end; /* the last groups of a number are no number of their own */
 };
 
@@ -36,9 +36,9 @@ static void list_add(struct document_rows *list, struct bytes text) {
 
 static bool is_own_number(const struct noting *noting, struct bytes text) {
     struct person_wanted number;
-    if (noting->numbers.size == 0 || term_kind_of(text) == TERM_NONE) return false;
+    if (noting->known.numbers.size == 0 || term_kind_of(text) == TERM_NONE) return false;
     person_wanted_of(&number, text);
-    return person_find(&number, noting->numbers, bytes_of(NULL, 0)).closeness >= PERSON_NO_COUNTRY;
+    return person_find(&number, noting->known.numbers, bytes_of(NULL, 0)).closeness >= PERSON_NO_COUNTRY;
 }
 
 static void other_add(const struct noting *noting, struct bytes text) {
@@ -94,15 +94,30 @@ static struct bytes word_next(struct bytes text, size_t *at, bool *capital) {
     return bytes_of(text.data + begin, *at - begin);
 }
 
-static bool is_particle(struct bytes word) {
-    char text[8] = "";
+static bool is_among(const char *list, struct bytes word) {
+    char text[12] = "";
     if (word.size == 0 || word.size >= sizeof text) return false;
     memcpy(text, word.data, word.size);
-    return fold_find("van von de der den ten ter da di do dos del della la le al el bin ibn", text);
+    return fold_find(list, text);
 }
 
-/* Finds the next name from *at on. Returns the number of its capitalised words; 0: there is none. */
-static size_t name_next(struct bytes text, size_t *at, struct bytes *out) {
+static bool is_particle(struct bytes word) {
+    return is_among("van von de der den ten ter da di do dos del della la le al el bin ibn", word);
+}
+
+/* German capitalises its nouns, so "Welche Konten" looks like a name. Given names such as "Will" are not listed. */
+static bool begins_sentence(struct bytes word) {
+    return is_among(
+        "Der Die Das Den Dem Des Ein Eine Einen Einem Einer Kein Keine Diese Dieser Dieses Diesen Sein Seine Seinen Ihr "
+        "Ihre Ihren Unser Unsere Alle Welche Welcher Welches Welchen Wessen Wer Was Wann Wo Wie Im Am Zum Zur Vom Beim Mit "
+        "Ohne Nach Vor Auf Aus Bei Laut Für Über Seit Und Auch Dann Bitte Ist Sind Hat Haben Wohnt Weitere "
+        "The This That These Which Whose What Who When Where Our Their His Her Is Are Was Has Did Does Please Then And "
+        "But With From For In On At",
+        word);
+}
+
+/* Finds the next run of at least `least` capitalised words from *at on, and returns their number; 0: there is none. */
+static size_t name_next(struct bytes text, size_t *at, size_t least, struct bytes *out) {
     size_t begin = 0, end = 0, words = 0;
     for (; *at <= text.size; ++*at) {
         bool capital;
@@ -110,17 +125,34 @@ static size_t name_next(struct bytes text, size_t *at, struct bytes *out) {
         if (capital && words++ == 0) begin = *at - word.size;
         if (capital) end = *at;
         if ((capital || is_particle(word)) && *at < text.size && text.data[*at] == ' ') continue;
-        if (words > 1) break;
+        if (words >= least) break;
         words = 0;
     }
     *out = bytes_of(text.data + begin, end - begin);
     return words;
 }
 
+/* Takes off the run what is no part of a name: a sentence's first word, and the letters of a number such as "AT61". `rest` is the
+   text behind the run. Returns how many capitalised words are left. */
+static size_t run_trim(struct bytes *run, struct bytes rest) {
+    size_t at = 0;
+    bool capital;
+    if (rest.size > 0 && uc_is_digit(rest.data[0]))
+        while (run->size > 0 && run->data[--run->size] != ' ') continue;
+    if (!begins_sentence(word_next(*run, &at, &capital))) at = 0;
+    return name_next(*run, &at, 1, run);
+}
+
 static void names_scan(const struct noting *noting, struct bytes text) {
+    const struct mentions_known *known = &noting->known;
     struct bytes name;
-    for (size_t at = 0, words; (words = name_next(text, &at, &name)) > 0; at++)
-        if (name.size <= NAME_BYTES && !is_wanted(noting, name, words)) other_add(noting, name);
+    for (size_t at = 0; name_next(text, &at, 1, &name) > 0; at++) {
+        const uint8_t *end = name.data + name.size;
+        const size_t words = run_trim(&name, bytes_of(end, text.size - (size_t)(end - text.data)));
+        const bool other =
+            words > 1 ? !is_wanted(noting, name, words) : words == 1 && known->is_other && known->is_other(known->context, name);
+        if (other && name.size <= NAME_BYTES) other_add(noting, name);
+    }
 }
 
 /* --- the object --- */
@@ -146,10 +178,10 @@ void mentions_prose(struct buf *out, struct bytes words) {
     jsontree_free(&tree);
 }
 
-void mentions_of(struct mentions *out, const struct person_wanted *wanted, struct bytes numbers, const struct item *item,
+void mentions_of(struct mentions *out, const struct person_wanted *wanted, struct mentions_known known, const struct item *item,
                  struct bytes words) {
     const struct particular_match match = particular_match_of(wanted, item, words);
-    struct noting noting = {wanted, out, person_record_type(item->type) && (match.own_name || !wanted->named), .numbers = numbers};
+    struct noting noting = {wanted, out, person_record_type(item->type) && (match.own_name || !wanted->named), .known = known};
     struct inquiry inquiry;
     *out = (struct mentions){0};
     if (bytes_equal_text(item->type, INQUIRY_TYPE) && inquiry_read(&inquiry, item->text)) {
@@ -184,7 +216,7 @@ bool mentions_anybody(struct bytes json) {
     size_t at = 0;
     mentions_prose(&prose, json);
     const struct bytes text = bytes_of_buf(&prose);
-    return prose.failed || (text.size > 0 && (name_next(text, &at, &name) > 0 || has_caseless_letter(text)));
+    return prose.failed || (text.size > 0 && (name_next(text, &at, 2, &name) > 0 || has_caseless_letter(text)));
 }
 
 void mentions_free(struct mentions *mentions) {

@@ -1,8 +1,8 @@
 /* mentions: what an object says about a person, and whom else it names. Say a provider's answer names a subscriber, and a second
    person who pays the bill. Whoever erases it for the second has to know that the subscriber's data go with it.
 
-   In running text, a name is two or more capitalised words, and a number is a telephone, an account or a wallet. That finds too
-   much and too little, so the text is always shown beside them. Pure. */
+   In running text, a name is two or more capitalised words, and a number is a telephone, an account or a wallet. One word is
+   enough if the caller knows it as a name. That finds too much and too little, so the text is always shown beside them. Pure. */
 #ifndef NODE_MENTIONS_H
 #define NODE_MENTIONS_H
 
@@ -19,9 +19,15 @@ struct mentions {
     struct document_rows others;      /* strings: all further names and identifiers */
 };
 
-/* `words`: the object's JSON, or the wording of a request or a reply. `numbers`: the person's own, as particular_text writes them,
-   each with a zero byte behind it. A lack of memory shows in the buffers. */
-void mentions_of(struct mentions *out, const struct person_wanted *wanted, struct bytes numbers, const struct item *item,
+/* What the caller knows beyond the object. */
+struct mentions_known {
+    struct bytes numbers; /* the person's own, as particular_text writes them, each with a zero byte behind it */
+    bool (*is_other)(const void *context, struct bytes word); /* is it part of another person's name? May be null */
+    const void *context;
+};
+
+/* `words`: the object's JSON, or the wording of a request or a reply. A lack of memory shows in the buffers. */
+void mentions_of(struct mentions *out, const struct person_wanted *wanted, struct mentions_known known, const struct item *item,
                  struct bytes words);
 void mentions_free(struct mentions *mentions);
 /* Appends all running text of an object's JSON, a line for each member. */

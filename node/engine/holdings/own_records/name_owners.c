@@ -31,3 +31,10 @@ size_t name_owners_find(const struct name_owners *owners, uint64_t scope, struct
     }
     return NAME_OWNER_NONE;
 }
+
+bool name_owners_other(const struct name_owners *owners, uint64_t scope, struct bytes word) {
+    struct name_part part;
+    uint64_t owner;
+    return name_part_next(&part, &word) &&
+           (has(&owners->others, scope ^ part.hash, &owner) || has(&owners->others, scope ^ part.stem, &owner));
+}

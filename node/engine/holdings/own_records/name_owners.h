@@ -19,5 +19,7 @@ void name_owners_free(struct name_owners *owners);
 void name_owners_note(struct name_owners *owners, uint64_t scope, struct bytes name, size_t owner);
 /* The first owner whom a capitalised word of the text means, or NAME_OWNER_NONE. `text` is left behind that word. */
 size_t name_owners_find(const struct name_owners *owners, uint64_t scope, struct bytes *text);
+/* Is the word part of the name of a person who is not looked for? */
+bool name_owners_other(const struct name_owners *owners, uint64_t scope, struct bytes word);
 
 #endif
