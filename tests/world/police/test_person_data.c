@@ -1,5 +1,8 @@
 /* What a search finds of a person, and what her erasure takes and leaves. */
+#include "node/base/moment.h"
+#include "node/engine/base/runtime/runtime.h"
 #include "tests/world/helpers/casework.h"
+#include "tests/world/parts.h"
 
 /* The command and the console find the same: also her account, and the request with her telephone. Only the ticked ones go. */
 static void numbers_are_found_and_erased(void **state) {
@@ -327,6 +330,102 @@ static void letter_has_words(void **) {
     world_close(world);
 }
 
+/* The answers to a request about her do not repeat her name. Each is in the list and in the letter, and goes with the request. */
+static void answers_are_listed(void **) {
+    struct world *world = world_of_case(2, 45);
+    const struct word hers = asked(world, A, "--text 'Where is " HER "?'"), other = asked(world, A, "--text 'Whose van?'");
+    world_must(world, B, "request answer %s --partly --text 'We are looking.'", hers.text);
+    world_run(world, SETTLE);
+    world_must(world, B, "request answer %s %s --file --text 'Lives at Example Street 4.'", hers.text,
+               world_file(world, "lease.txt", "Two rooms."));
+    world_must(world, B, "request answer %s --text 'A rented one.'", other.text);
+    world_run(world, SETTLE);
+    const char *text = told(world, "privacy find", "{\"name\":\"" HER "\"}");
+    static const char *const parts[] = {"text=We are looking.", "text=Lives at Example Street 4.", "title=lease.txt",
+                                        "<mark>We are looking.", "<mark>Lives at Example Street 4."};
+    for (size_t i = 0; i < countof(parts); i++) says(text, parts[i], 1);
+    says(text, "rented", 0);
+    has(world_must(world, A, "ledger subject '" HER "' --json"), "Example Street");
+    world_must(world, A, "ledger erase '" HER "' --reason DS-18 --yes");
+    world_run(world, MINUTE);
+    assert_false(world_holds(world, A, "Example Street"));
+    assert_true(world_holds(world, A, "rented"));
+    world_close(world);
+}
+
+/* Publishes her record with this telephone number, and returns its id. */
+static const char *record_send(struct world *world, const char *phone, const char *modified, const char *to) {
+    static const char id[] = "identity--5d1f3a52-7c0e-4b8a-9f41-2a6c8e0b7d13";
+    char text[700];
+    snprintf(text, sizeof text,
+             "{\"type\":\"identity\",\"spec_version\":\"2.1\",\"id\":\"%s\",\"created\":\"2020-01-01T00:00:00.000Z\","
+             "\"modified\":\"%s\",\"identity_class\":\"individual\",\"name\":\"Greta Lindqvist\","
+             "\"x_date_of_birth\":\"1952-09-14\",\"x_phone\":\"%s\"}",
+             id, modified, phone);
+    world_must(world, A, "publish %s --tlp green --to %s --personal " GROUNDS, world_file(world, "her.json", text), to);
+    world_run(world, SETTLE);
+    return id;
+}
+
+/* An alert that names her record by its id is recalled with the record, without any option. */
+static void alerts_go_with_the_record(void **) {
+    struct world *world = world_of_case(2, 46);
+    const char *id = record_send(world, "+436645550171", "2020-01-01T00:00:00.000Z", "b");
+    world_must(world, A, "alert send --kind wanted --about %s --text 'For fraud' --tlp green --to b --personal " GROUNDS, id);
+    world_must(world, A,
+               "alert send --kind wanted --about 'Ulf Dahl 1970-02-03' --text 'For theft' --tlp green --to b --personal " GROUNDS);
+    world_run(world, SETTLE);
+    assert_true(world_holds(world, B, "For fraud"));
+    has(world_must(world, A, "ledger erase '" HER "' --dry-run"), "would be erased: 2");
+    world_must(world, A, "ledger erase '" HER "' --reason DS-19 --yes");
+    world_run(world, MINUTE);
+    for (size_t node = A; node <= B; node++) {
+        assert_false(world_holds(world, node, "For fraud"));
+        assert_true(world_holds(world, node, "For theft"));
+    }
+    world_close(world);
+}
+
+/* b got her record, and only c its next version. */
+static void each_version_has_its_recipients(void **) {
+    struct world *world = world_of_case(3, 47);
+    char now[MOMENT_TEXT_BYTES];
+    record_send(world, "+436645550171", "2020-01-01T00:00:00.000Z", "b");
+    moment_text(now, engine_wall_ms(world->nodes[A].engine));
+    record_send(world, "+436645550172", now, "c");
+    const char *text = told(world, "privacy find", "{\"name\":\"" HER "\"}");
+    has(text, "given_earlier=b,given_to=c,");
+    has(text, "{letter.line.given.earlier}<td>b\n");
+    world_close(world);
+}
+
+/* A correction does not move "held since". Another day of birth is not "no date of birth". The letter has her name once. */
+static void particulars_are_true(void **) {
+    struct world *world = world_of_case(1, 48);
+    char since[100];
+    const struct word id = victim_add(world);
+    says(told(world, "privacy find", "{\"name\":\"+436645550171\"}"), "<mark>Greta Lindqvist<", 1);
+    snprintf(since, sizeof since, "%.31s", strstr(world_must(world, A, "ledger subject +436645550171 --json"), "\"arrived\""));
+    world_run(world, MINUTE);
+    record_correct(world, id.text, "Greta Lindqvist");
+    const char *text = strstr(world_must(world, A, "ledger subject +436645550172 --json"), "\"arrived\"");
+    assert_memory_equal(text, since, strlen(since));
+    world_must(world, A, "case add K-1 --value 'Ulf Dahl 1970-02-03'");
+    says(told(world, "privacy find", "{\"name\":\"Ulf Dahl, 1970-03-02\"}"), "closeness=undated", 0);
+    has(asker_said(), "title=Ulf Dahl");
+    world_close(world);
+}
+
+/* One word is enough for a person of the same case, and German nouns are nobody. */
+static void others_are_named(void **) {
+    struct world *world = world_of_case(1, 49);
+    victim_add(world);
+    world_must(world, A,
+               "case add K-1 --text 'Brandner rief Greta Lindqvist an. Welche Konten? Die Nummer gehört Ida Berg. Konto NL91.'");
+    has(told(world, "privacy find", "{\"name\":\"" HER "\"}"), "others=[Brandner,Ida Berg,]");
+    world_close(world);
+}
+
 /* The admin closes a group that this agency has filed under a case. */
 static void closed_group_is_news(void **) {
     struct world *world = world_of_case(2, 44);
@@ -359,6 +458,11 @@ int main(int count, char **words) {
                                        world_test(corrected_number_is_found),
                                        world_test(sealed_file_is_listed),
                                        world_test(letter_has_words),
+                                       world_test(answers_are_listed),
+                                       world_test(alerts_go_with_the_record),
+                                       world_test(each_version_has_its_recipients),
+                                       world_test(particulars_are_true),
+                                       world_test(others_are_named),
                                        world_test(closed_group_is_news),
                                        world_test(hold_wins),
                                        world_test(result_goes_with_its_task)};

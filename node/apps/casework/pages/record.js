@@ -5,6 +5,7 @@ import { grounded, hold_button, hold_marks } from "./case_terms.js";
 import { area, button, check, dialog, field, toast } from "./forms.js";
 import { markdown } from "./markdown.js";
 import { status_badges } from "./object.js";
+import { pages } from "./pages.js";
 import { new_object } from "./sending.js";
 import { address, badge, card, el, facts, foreign, head, person, problem, put, section, style, sure, tlp, when } from "./show.js";
 import { offered } from "./statement.js";
@@ -303,6 +304,8 @@ export async function record_page(page) {
         { class: "buttons" },
         is_person && may("cases") && may("share") && button(t("alerts.start"), alert),
         hold_button(name, record.id, page),
+        pages.ledger.may?.(page.user) &&
+          button(t("deed.ledger.look"), () => (location.hash = address("ledger", { object: record.id, kind: "look" }))),
         may("amend") && amending_buttons(record, object, known, page),
       ),
       !may("amend") && may("cases") && el("p", { class: "quiet" }, t("record.lacking")),

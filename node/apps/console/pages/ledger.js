@@ -116,6 +116,19 @@ const columns = [
   { head: t("number"), cell: (row) => el("span", { class: "quiet" }, number(row.number)), class: "number wide" },
 ];
 
+/** Each reader once, with the first and the last time. @param {LedgerRow[]} rows the newest first */
+function readers(rows) {
+  const looks = rows.filter((row) => row.kind === "look");
+  /** @type {Column<LedgerRow[]>[]} */
+  const heads = [
+    { head: t("ledger.person"), cell: ([row]) => strong(person(row.by)) },
+    { head: t("ledger.first"), cell: (all) => when(all[all.length - 1].time) },
+    { head: t("ledger.last"), cell: ([row]) => when(row.time) },
+  ];
+  const each = [...new Set(looks.map((row) => row.by))].map((by) => looks.filter((row) => row.by === by));
+  return each.length > 0 && table(t("deed.ledger.look"), heads, each, { class: "readers" });
+}
+
 // --- verify, export ---
 
 /** @param {HTMLElement} notes @param {AbortSignal} signal */
@@ -222,6 +235,8 @@ export async function show({ main, fields, signal }) {
     filter = { kind, by: (fields.by ?? "").trim(), partner: fields.partner ?? "", value, object, ...period };
   const notes = el("div", { role: "status", hidden: true }),
     body = el("div", {}),
+    who = el("div", {}),
+    link = el("a", { href: address("dossier", { id: object }) }, t("ledger.this.object")),
     foot = el("div", { class: "buttons" }),
     /** @type {LedgerRow[]} */
     rows = [];
@@ -229,7 +244,7 @@ export async function show({ main, fields, signal }) {
   // The node reads a bounded stretch for each request, so a rare kind of row takes several.
   const more = async () => {
     const bar = progress(t("ledger.searching"), signal),
-      wanted = rows.length + 50;
+      wanted = rows.length + (sought(fields) ? 1000 : 50);
     let answered = false;
     put(foot, bar.node);
     try {
@@ -237,19 +252,17 @@ export async function show({ main, fields, signal }) {
         const answer = await ask("ledger", { before, ...filter }, bar.signal);
         rows.push(...answer.rows.filter((row) => fields.kind || sought(fields) || row.kind !== "look"));
         before = answer.before;
+        if (answer.case) link.href = address("cases", { name: answer.case, record: object });
       } while (before > 0 && rows.length < wanted);
       answered = true;
     } finally {
       const nothing = answered && empty(t("ledger.none"), t("ledger.none.next")),
         none = before > 0 || bar.signal.aborted ? empty(t("cancelled")) : nothing;
-      put(
-        body,
-        rows.length === 0
-          ? none
-          : table(t("page.ledger"), [columns[0], { ...columns[1], head: t("ledger.what") }, columns[2]], rows, {
-              class: "entries",
-            }),
-      );
+      const heads = [columns[0], { ...columns[1], head: t("ledger.what") }, columns[2]],
+        all = rows.length === 0 ? none : table(t("page.ledger"), heads, rows, { class: "entries" }),
+        list = sought(fields) && readers(rows);
+      put(who, list, list && before > 0 && el("p", { class: "notice" }, t("ledger.partial")));
+      put(body, list && kind === "look" ? el("details", {}, el("summary", {}, t("ledger.rows")), all) : all);
       put(foot, before > 0 ? button(t("ledger.older"), more) : null);
     }
   };
@@ -274,7 +287,7 @@ export async function show({ main, fields, signal }) {
     "p",
     { class: "quiet" },
     object
-      ? sentence("ledger.of.object", { object: el("a", { href: address("dossier", { id: object }) }, t("ledger.this.object")) })
+      ? sentence("ledger.of.object", { object: link })
       : value
         ? sentence("ledger.of.value", { value: strong(foreign(value, 120)) })
         : t("ledger.hashed"),
@@ -285,7 +298,7 @@ export async function show({ main, fields, signal }) {
     notes,
     sieve(fields, partners),
     (sought(fields) || kind === "look") && note,
-    sought(fields) && unknowable(),
+    sought(fields) && [who, unknowable()],
     body,
     foot,
   );

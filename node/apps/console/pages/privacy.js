@@ -63,15 +63,19 @@ const thing = (row, title, more = []) =>
 /** @param {Content} items */
 const things = (items) => el("ul", { class: "plain column tight-gap" }, items);
 
-/** All that an erasure takes, for whoever orders or confirms it. @param {GoingHolding[]} rows */
-export function what_goes(rows) {
+/**
+ * All that an erasure takes, for whoever orders or confirms it.
+ * @param {GoingHolding[]} rows @param {Holding[]} stays what only the person's record leads to, and is not erased
+ */
+export function what_goes(rows, stays = []) {
   const shown = rows.filter((row) => row.type !== "artifact" || row.chosen),
-    part = (/** @type {string} */ key, /** @type {GoingHolding[]} */ some) =>
+    part = (/** @type {string} */ key, /** @type {Holding[]} */ some) =>
       some.length > 0 && [el("h3", {}, t(key, { count: some.length })), things(some.map((row) => thing(row, heading(row))))];
   // A dialog scrolls to what has the focus, so the list's beginning takes it.
   return el(
     "div",
     { class: "column tight-gap goes", tabindex: "-1", autofocus: true },
+    stays.length > 0 && el("p", { class: "problem" }, t("privacy.stays.note")),
     rows.some((row) => row.others.length > 0) && el("p", { class: "problem" }, t("privacy.goes.others")),
     part(
       "privacy.goes.chosen",
@@ -81,6 +85,7 @@ export function what_goes(rows) {
       "privacy.goes.with",
       shown.filter((row) => !row.chosen),
     ),
+    part("privacy.stays", stays),
     shown.length < rows.length && el("p", {}, t("privacy.goes.content")),
     rows.some((row) => row.held) && el("p", {}, t("privacy.goes.held")),
   );
@@ -96,9 +101,12 @@ async function erase(value, found, chosen, signal) {
   const choice = { value, cursors: chosen.flatMap((row) => row.cursors), records: chosen.flatMap((row) => row.records) };
   const { goes, label } = sure((await request("privacy preview", choice, signal)).documents.at(-1)),
     count = goes.filter((row) => row.type !== "artifact" || row.chosen).length;
+  const stays = found.found.filter(
+    (row) => row.closeness === "linked" && !row.kept && !chosen.includes(row) && !goes.some(({ id }) => id === row.id),
+  );
   if (goes.length === 0) throw new Error(t("privacy.changed"));
   const fields = [
-    what_goes(goes),
+    what_goes(goes, stays),
     el("p", {}, t("privacy.goes.note")),
     el("p", {}, t("privacy.goes.looks")),
     area(t("act.reason"), { name: "reason", required: true, rows: 2, maxlength: 300 }, t("privacy.reason.note")),
@@ -126,17 +134,22 @@ const limits = (found) =>
     el("details", {}, el("summary", {}, t("privacy.missed")), el("p", { class: "quiet" }, filled(found.missed))),
   );
 
-/** @param {FoundHolding} row @param {User} user @param {Map<HTMLInputElement, FoundHolding>} boxes */
-function found_row(row, user, boxes) {
+/** @param {FoundHolding} row @param {Holdings} found @param {User} user @param {Map<HTMLInputElement, FoundHolding>} boxes */
+function found_row(row, found, user, boxes) {
   const here = row.cursors.length + row.records.length > 0,
     title = here ? check(heading(row), { checked: row.closeness === "exact" }) : heading(row),
     ours = row.author === user.agency;
   if (here) boxes.set(part_of(title, "input"), row);
-  const given = row.given_to ? names(row.given_to) : t(row.records.length > 0 ? "privacy.given.record" : "privacy.given.nobody");
+  const copied = row.records.length > 0 && (found.gone_to || found.found.some((each) => each.given_to || each.given_earlier)),
+    given = row.given_to ? names(row.given_to) : t(copied ? "privacy.given.record" : "privacy.given.nobody"),
+    readers = address("ledger", { object: row.id, kind: "look" }),
+    logged = here && !row.earlier && /^(?!comity-|x-comity-(?!note|alert|task))/.test(row.type);
   return thing(row, title, [
     [t("type.file"), row.closeness === "unread" && el("a", { href: file_address(row), target: "_blank" }, t("privacy.read"))],
     [t("privacy.since"), row.since && when(row.since)],
     [t(ours ? "privacy.given" : "privacy.passed"), given],
+    [t("privacy.given.earlier"), row.given_earlier && names(row.given_earlier)],
+    [t("page.ledger"), logged && el("a", { href: readers, target: "_blank" }, t("deed.ledger.look"))],
     [t("privacy.where"), row.remedy && sentence("privacy.remedy", { command: el("code", {}, row.remedy) })],
     [t("privacy.where"), row.kept ? t("privacy.kept") : row.node && t("privacy.elsewhere", { name: row.node.slice(0, 8) })],
   ]);
@@ -154,7 +167,7 @@ function results(value, found, page, ended) {
       section(
         t(key, { count: rows.length }),
         key !== "privacy.held" && el("p", { class: "quiet" }, t(key + ".note")),
-        things(rows.map((row) => found_row(row, page.user, boxes))),
+        things(rows.map((row) => found_row(row, found, page.user, boxes))),
       )
     );
   };

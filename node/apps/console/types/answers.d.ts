@@ -28,7 +28,7 @@ interface Questions {
   "file": Freeing & { id: string; checked: "" | "text" | "strings" | "unread" };
   "glance": User & { ended: string[]; mark: number; more: boolean };
   "front": Front;
-  "ledger": { rows: LedgerRow[]; before: number };
+  "ledger": { rows: LedgerRow[]; before: number; case: string };
   "matters": [...Matter[], MatterCounts];
   "mesh": Mesh;
   "newest": { objects: Stored[]; before: number; looked: number };

@@ -190,6 +190,7 @@ interface FoundHolding extends Holding {
   cursors: number[];
   records: number[];
   given_to: string;
+  given_earlier: string;
   since: string;
   kept: boolean;
   node: string;

@@ -5,6 +5,7 @@
 #include "node/engine/holdings/own_records/case_subject.h"
 #include "node/engine/holdings/own_records/person_status.h"
 #include "node/engine/base/ledger/ledger.h"
+#include "node/engine/base/ledger/ledger_shown.h"
 #include "node/engine/holdings/objects/walk.h"
 #include "node/engine/base/policy/secrecy_of.h"
 #include "node/engine/base/runtime/request_answers.h"
@@ -125,6 +126,32 @@ void case_look_note(struct engine *engine, struct client *client, struct bytes n
     ledger_client_of(client)->look.shown += shown;
 }
 
+/* Finds the row of this kind that has the key of the record, or of the record whose earlier text `row` is. */
+static const struct case_entry *record_entry(const struct engine *engine, const struct case_row *row, uint64_t kind) {
+    const bool earlier = row->kind == CASE_ROW_EARLIER && row->about.size == CASE_KEY_BYTES;
+    if (!earlier && row->kind != CASE_ROW_RECORD) return NULL;
+    const struct case_entry *entry = case_entry_find(engine, row->case_id, kind, earlier ? row->about.data : row->key);
+    return entry && entry->row.body.size > 0 ? entry : NULL;
+}
+
+uint64_t own_record_since_ms(const struct engine *engine, const struct case_row *row) {
+    const struct case_entry *entry = record_entry(engine, row, NOTE_ENTERED);
+    struct case_person entered;
+    return entry && case_person_read(&entered, entry->row.body) ? entered.at_ms : row->changed_ms;
+}
+
+/* A corrected record gets a new number, and the note of who entered it does not. */
+uint64_t own_record_place(const struct engine *engine, const struct case_row *row) {
+    const struct case_entry *entry = record_entry(engine, row, NOTE_ENTERED);
+    if (!entry) entry = record_entry(engine, row, CASE_ROW_RECORD);
+    return entry ? CASE_CURSOR | entry->number : 0;
+}
+
+void own_record_seen(struct engine *engine, struct client *client, const struct case_row *row) {
+    const uint64_t place = own_record_place(engine, row);
+    if (place != 0) ledger_shown(engine, client, place);
+}
+
 enum err own_record_asked(struct engine *engine, struct client *client, struct bytes name, struct bytes id, struct case_row *row,
                           struct own_record *out) {
     struct case_file file;
@@ -190,6 +217,7 @@ enum err case_ask_records(struct engine *engine, struct client *client, const st
         bytes += row.body.size;
         if (ask->value.size > 0 && match == SUBJECT_ABSENT) continue;
         err = record_send(&sight, client, frame, after, &row, &record, match);
+        own_record_seen(engine, client, &row);
         shown++;
     }
     if (shown > 0) look_note(engine, client, &sought, shown);
@@ -274,6 +302,7 @@ void case_holdings_put(struct engine *engine, struct client *client, struct buf 
             own_record_shown(engine, client, &row, &record) ? case_sought_in(&sought, &record.item) : SUBJECT_ABSENT;
         if (match == SUBJECT_ABSENT) continue;
         own_record_row_put(&records.values, &sight, &row, &record, match, false);
+        own_record_seen(engine, client, &row);
         records.count++;
     }
     for (size_t i = 0; i < sought.meanings.count; i++) stored_put(engine, client, &stored, sought.meanings.list[i], &listed);

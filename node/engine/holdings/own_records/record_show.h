@@ -40,4 +40,12 @@ struct status_shown {
 void status_show(struct status_shown *out, const struct sight *sight, const struct item *item, const uint8_t *author);
 void status_shown_free(struct status_shown *shown);
 
+/* When the record was entered, also for its earlier text; if that is not noted, when the row was written. */
+uint64_t own_record_since_ms(const struct engine *engine, const struct case_row *row);
+/* What stands for the record among the places of a look (ledger/ledger_shown.h). It outlasts corrections, and tells nothing of the
+   content. 0: the row is neither a record nor its earlier text. */
+uint64_t own_record_place(const struct engine *engine, const struct case_row *row);
+/* Adds that place to the client's look. */
+void own_record_seen(struct engine *engine, struct client *client, const struct case_row *row);
+
 #endif

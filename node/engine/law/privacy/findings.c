@@ -3,6 +3,7 @@
 #include "node/base/fields.h"
 #include "node/engine/holdings/own_records/tags.h"
 #include "gossip/records/marks.h"
+#include "gossip/statements/inquiry.h"
 #include "gossip/statements/share.h"
 #include "node/base/ids.h"
 #include "node/engine/base/ledger/ledger.h"
@@ -33,6 +34,7 @@ void findings_free(struct findings *findings) {
     for (size_t i = 0; i < findings->count; i++) {
         buf_free(&findings->held[i].encoded);
         buf_free(&findings->held[i].readers);
+        buf_free(&findings->held[i].version_readers);
     }
     free(findings->held);
     buf_free(&findings->readers);
@@ -55,6 +57,8 @@ bool finding_same_thing(const struct subject_object *one, const struct subject_o
     if (one->earlier || other->earlier) return one == other;
     if (one->thing != other->thing || one->own_record != other->own_record || strcmp(one->author, other->author) != 0) return false;
     if (!finding_object(one, &first, &passed_on[0]) || !finding_object(other, &second, &passed_on[1])) return false;
+    /* The replies to one request share an id, and are no versions of each other. */
+    if (bytes_equal_text(first.type, INQUIRY_STATE_TYPE) && !bytes_equal(first.text, second.text)) return false;
     return passed_on[0] == passed_on[1] && bytes_equal(first.id, second.id) &&
            (!one->own_record || bytes_equal(first.marks, second.marks));
 }
@@ -153,6 +157,17 @@ void findings_record(struct findings *findings, const struct told_own_record *to
     held->earlier = told->earlier;
 }
 
+void findings_answer(struct findings *findings, size_t request, const struct told_held *told) {
+    const struct subject_object *listed = findings_at(findings, told->cursor);
+    if (listed && (listed->named || listed->unread || listed->by_content)) return;
+    struct subject_object *held = listed ? &findings->held[listed - findings->held] : held_add(findings, told, false);
+    if (!held) return;
+    held->named = held->answers = true;
+    held->linked = findings->held[request].linked;
+    held->undated = findings->held[request].undated;
+    held->match = findings->held[request].match;
+}
+
 const struct subject_object *findings_at(const struct findings *findings, uint64_t cursor) {
     for (const struct subject_object *held = findings->held; held < findings->held + findings->count; held++)
         if (held->cursor == cursor && !held->kept && !held->at[0]) return held;
@@ -186,7 +201,7 @@ void findings_sum_write(struct buf *out, const struct findings *findings, uint64
 
 #define FINDING_FLAGS(X)                                                                                                           \
     X(personal)                                                                                                                    \
-    X(by_text) X(named) X(on_hold) X(kept) X(undated) X(linked) X(by_content) X(unread) X(own_record) X(earlier) X(stays)
+    X(by_text) X(named) X(on_hold) X(kept) X(undated) X(linked) X(by_content) X(unread) X(own_record) X(earlier) X(stays) X(answers)
 
 #define FINDING_NUMBERS(X)  X(cursor) X(seq) X(arrived_ms) X(thing) X(version)
 #define MEMBER_PUT(member)  KEY(#member, held->member),
@@ -200,6 +215,7 @@ void finding_write(struct buf *out, const struct subject_object *held) {
                   KEY_HEX("node", held->node_id, NODE_ID_BYTES));
     bin_put(out, "item", bytes_of_buf(&held->encoded));
     bin_put(out, "readers", bytes_of_buf(&held->readers));
+    bin_put(out, "version_readers", bytes_of_buf(&held->version_readers));
     document_close(out, map);
 }
 
@@ -222,8 +238,9 @@ void findings_read(struct findings *findings, struct bytes document, uint64_t *t
     snprintf(held->at, sizeof held->at, "%.*s", (int)at.size, (const char *)at.data);
     buf_put(&held->encoded, item);
     buf_put(&held->readers, document_bin(document, "readers"));
+    buf_put(&held->version_readers, document_bin(document, "version_readers"));
     findings->memory_failed |= !hex_decode(held->node_id, NODE_ID_BYTES, document_string(document, "node")) ||
-                               held->encoded.failed || held->readers.failed;
+                               held->encoded.failed || held->readers.failed || held->version_readers.failed;
 }
 
 /* --- ledger rows --- */
@@ -253,17 +270,24 @@ static void readers_add(struct findings *findings, struct buf *readers, struct b
     findings->memory_failed |= readers->failed;
 }
 
-/* The row identifies an object by naming its block, or by a keyed hash of its id. */
+/* The row identifies an object by naming its block, or by a keyed hash of its id. All versions have that id, but a row that is
+   older than a version cannot have carried it. */
 void findings_readers(struct findings *findings, const struct disclosure_record *record, bool of_subject) {
     struct item item;
+    struct disclosure_row row;
+    if (disclosure_row_read(&row, bytes_of(record->row, sizeof record->row)) != OK) return;
     const struct bytes details = bytes_of_buf(&record->details), node = ledger_details_bin(details, "node");
     const uint64_t seq = ledger_details_uint(details, "seq");
     for (struct subject_object *held = findings->held; held < findings->held + findings->count; held++) {
         if (held->own_record) continue;
         bool here = held->seq == seq && bytes_equal(node, bytes_of(held->node_id, NODE_ID_BYTES));
-        if (!here && item_decode(&item, bytes_of_buf(&held->encoded)) == OK)
+        bool before = false;
+        if (!here && item_decode(&item, bytes_of_buf(&held->encoded)) == OK) {
             here = ledger_details_asked(details, record->salt, 0, item.id);
+            before = row.time_ms < item.modified_ms && row.time_ms < held->arrived_ms;
+        }
         if (here) readers_add(findings, &held->readers, details);
+        if (here && !before) readers_add(findings, &held->version_readers, details);
     }
     if (of_subject) readers_add(findings, &findings->readers, details);
 }
@@ -292,14 +316,21 @@ static void identifier_link(void *links, const struct particular *particular) {
     if (text.size > 0) link_add(links, bytes_of_buf(&text));
 }
 
-/* Notes, files and answers seldom give a date of birth. */
-static void undated_take(const struct findings *findings, struct subject_object *held) {
+static void day_note(void *has, const struct particular *particular) {
+    *(bool *)has |= particular->kind == PARTICULAR_PERSON && particular->born % 10000 != 0;
+}
+
+/* Notes, files and answers seldom give a date of birth. Another day of the same year is another date. */
+static void undated_take(struct findings *findings, struct subject_object *held) {
     struct bytes name;
     struct item item;
     uint32_t born;
     if (held->named || held->match.birth == BIRTH_DIFFERS || !name_split_birth(findings->value, &name, &born) || born == 0) return;
-    held->named = held->undated =
-        item_decode(&item, bytes_of_buf(&held->encoded)) == OK && subject_in_kept(&item, name) == SUBJECT_EXACT;
+    if (item_decode(&item, bytes_of_buf(&held->encoded)) != OK || subject_in_kept(&item, name) != SUBJECT_EXACT) return;
+    bool other_day = false;
+    if (held->match.birth == BIRTH_SAME_YEAR && born % 10000 != 0 && ledger_original(&item, &item))
+        findings->memory_failed |= !particular_persons(&item, day_note, &other_day);
+    held->named = held->undated = !other_day;
 }
 
 void findings_file(struct findings *findings, const struct told_held *told, enum file_finding how) {
@@ -375,7 +406,7 @@ static void linked_take(struct links *links, const struct findings *by_link, str
     *place = *found;
     place->linked = true;
     place->match = (struct particular_match){0};
-    found->encoded = found->readers = (struct buf){0};
+    found->encoded = found->readers = found->version_readers = (struct buf){0};
 }
 
 /* A photograph, a statement or an account is tied to the person's record by a relationship. */

@@ -31,6 +31,7 @@ struct subject_object {
     bool kept;                     /* no longer searchable, but kept under a court order */
     bool undated;                  /* it has the name, and no date of birth to compare with the one that was asked for */
     bool linked;                   /* it was found by the id or an identifier of the person's record, or by a file's content */
+    bool answers;                  /* it was found as a reply to a request that is listed, and counts as that does */
     bool by_content;               /* it is a file, and the match is in its content */
     bool unread;                   /* it is a file whose content could not be searched */
     uint64_t thing;                /* a hash of the object's id */
@@ -41,7 +42,8 @@ struct subject_object {
     /* id, in hexadecimal, of the sibling that holds the object; empty: this node holds it, and perhaps siblings do too */
     char at[2 * NODE_ID_BYTES + 1];
     struct buf encoded;
-    struct buf readers; /* ids of the agencies that the object was disclosed to according to the ledger, each once */
+    struct buf readers;         /* ids of the agencies that the object was disclosed to according to the ledger, each once */
+    struct buf version_readers; /* those of them that may have got this version */
 };
 
 struct findings {
@@ -76,6 +78,8 @@ void findings_record(struct findings *findings, const struct told_own_record *to
    A file may hold much else, so even the exact value makes it only `linked`. */
 enum file_finding { FILE_UNCONCERNED, FILE_HAS_VALUE, FILE_HAS_LINK, FILE_UNREAD };
 void findings_file(struct findings *findings, const struct told_held *told, enum file_finding how);
+/* Adds a reply to the listed request at this index, or a note or file that answers it. It need not name the person. */
+void findings_answer(struct findings *findings, size_t request, const struct told_held *told);
 /* What this node has at this cursor, if that is listed. */
 const struct subject_object *findings_at(const struct findings *findings, uint64_t cursor);
 

@@ -76,6 +76,8 @@ static void moment_put(struct buf *out, const char *name, uint64_t ms) {
 /* --- the object's properties that mean something to a lay reader --- */
 
 static void key_set(struct letter *letter, struct bytes key) {
+    if (letter->fields && bytes_equal_text(key, "name") && !letter->number)
+        key = bytes_of_text("full_name"); /* one line for both */
     buf_clear(&letter->key);
     letter->passed_over = !plain_property(&letter->key, key) || (letter->fields && bytes_equal_text(key, "contact_information"));
     letter->list = bytes_equal_text(key, "alert_kind")     ? "alert.kind."
@@ -171,6 +173,7 @@ static const char *reason_of(const struct letter *letter, const struct subject_o
                              const struct marks *marks) {
     if (strcmp(held->author, letter->facts->own_name) != 0) return "{letter.why.foreign}";
     if (held->unread) return "{letter.why.unread}";
+    if (held->answers) return "{letter.why.answers}";
     if (held->undated) return "{letter.why.undated}";
     if (held->linked) return "{letter.why.linked}";
     if (held->earlier) return "{letter.why.earlier}";
@@ -240,33 +243,48 @@ bool letter_lists_with(const struct letter_facts *facts, const struct subject_ob
            (!held->own_record && finding_object(held, &item, &passed_on) && passes_on(facts, other, &item));
 }
 
-void letter_readers(struct buf *out, const struct letter_facts *facts, const struct subject_object *held) {
+uint64_t letter_since_ms(const struct letter_facts *facts, const struct subject_object *held) {
     const struct findings *findings = facts->findings;
+    uint64_t since_ms = held->arrived_ms;
+    for (const struct subject_object *one = findings->held; one < findings->held + findings->count; one++)
+        if (one->arrived_ms < since_ms && finding_same_thing(one, held)) since_ms = one->arrived_ms;
+    return since_ms;
+}
+
+void letter_readers(struct buf *out, struct buf *earlier, const struct letter_facts *facts, const struct subject_object *held) {
+    const struct subject_object *first = facts->findings->held, *end = first + facts->findings->count;
     SCOPED struct buf ids = {0};
-    names_add(facts, out, &ids, bytes_of_buf(&held->readers));
-    for (const struct subject_object *one = findings->held; one < findings->held + findings->count && !held->own_record; one++)
-        if (one->readers.size > 0 && letter_lists_with(facts, held, one)) names_add(facts, out, &ids, bytes_of_buf(&one->readers));
+    if (held->own_record) return;
+    names_add(facts, out, &ids, bytes_of_buf(&held->version_readers));
+    for (const struct subject_object *one = first; one < end; one++)
+        if (one->readers.size > 0 && letter_lists_with(facts, held, one) && version_ms(one) == version_ms(held))
+            names_add(facts, out, &ids, bytes_of_buf(&one->version_readers));
+    for (const struct subject_object *one = first; one < end; one++)
+        if (one->readers.size > 0 && letter_lists_with(facts, held, one))
+            names_add(facts, earlier, &ids, bytes_of_buf(&one->readers));
     out->failed |= ids.failed;
 }
 
 static void readers_put(struct letter *letter, const struct subject_object *held, const struct item *item,
                         const struct marks *marks) {
     struct onward onward = {.id = item->id};
-    SCOPED struct buf readers = {0};
-    letter_readers(&readers, letter->facts, held);
+    SCOPED struct buf readers = {0}, earlier = {0};
+    letter_readers(&readers, &earlier, letter->facts, held);
+    const bool given = readers.size + earlier.size > 0;
     /* An own record gets the line "given to" only if no agency got any data on the subject. What was sent from the record is a
        separate object, which is listed with its own recipients, or has been erased. */
     if (!held->own_record || letter->facts->findings->readers.size == 0)
         own_line_put(&letter->out, "{letter.line.given}",
                      readers.size > 0 ? bytes_of_buf(&readers) : bytes_of_text("{letter.value.nobody}"), letter->reason);
+    own_line_put(&letter->out, "{letter.line.given.earlier}", bytes_of_buf(&earlier), letter->reason);
     if (!held->own_record && is_ours(letter->facts, held))
         (void)document_each(letter->facts->permissions, "permissions", onward_add, &onward);
     own_line_put(&letter->out, "{letter.line.passed}", bytes_of_buf(&onward.words), letter->reason);
-    if (readers.size > 0 && !share_needs_permission(item->tlp, marks))
+    if (given && !share_needs_permission(item->tlp, marks))
         own_line_put(&letter->out, "{letter.line.passed}", bytes_of_text("{letter.value.unknown}"), NULL);
-    else if (readers.size > 0 && marks->group.size > 0)
+    else if (given && marks->group.size > 0)
         own_line_put(&letter->out, "{letter.line.passed}", bytes_of_text("{letter.value.members}"), "{letter.why.operation}");
-    letter->out.failed |= readers.failed || onward.words.failed;
+    letter->out.failed |= readers.failed || earlier.failed || onward.words.failed;
     buf_free(&onward.words);
 }
 
@@ -311,10 +329,11 @@ static void object_put(struct letter *letter, const struct subject_object *held,
     buf_put_format(&letter->out, "<h2>%u. {%s}</h2>\n<table>\n", number,
                    letter->number ? "letter.type.number" : plain_type(item.type));
     buf_clear(&letter->lines);
+    letter->earlier = held->earlier;
     words_put(letter, &item);
     earlier_put(letter, held);
     line_put(&letter->out, "{letter.line.from}", bytes_of_text(held->author), letter->reason);
-    moment_put(&letter->out, "{letter.line.since}", held->arrived_ms);
+    moment_put(&letter->out, "{letter.line.since}", letter_since_ms(letter->facts, held));
     for (size_t i = 0; i < marks.purposes.count; i++) {
         if (i > 0) buf_put_text(&purposes, ", ");
         buf_put(&purposes, marks.purposes.names[i]);

@@ -27,9 +27,11 @@ void letter_write_neutral(struct buf *out, const struct letter_facts *facts);
 bool letter_lists(const struct letter_facts *facts, const struct subject_object *held);
 /* Does the entry `held` also stand for `other`: a version or copy of it, or this agency's message that passed it on? */
 bool letter_lists_with(const struct letter_facts *facts, const struct subject_object *held, const struct subject_object *other);
-/* Appends the names of the agencies that got a version of the object from this agency, with commas between them. The
-   template {letter.value.former} stands for a former partner. */
-void letter_readers(struct buf *out, const struct letter_facts *facts, const struct subject_object *held);
+/* When the first of the versions came that the entry stands for. */
+uint64_t letter_since_ms(const struct letter_facts *facts, const struct subject_object *held);
+/* Appends the names of the agencies that got the object from this agency, with commas between them; to `earlier`, if they got only
+   an earlier version. The template {letter.value.former} stands for a former partner. */
+void letter_readers(struct buf *out, struct buf *earlier, const struct letter_facts *facts, const struct subject_object *held);
 /* The same for the agencies that got only such data as this agency no longer holds. */
 void letter_gone_to(struct buf *out, const struct letter_facts *facts);
 

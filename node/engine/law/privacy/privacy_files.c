@@ -194,8 +194,8 @@ enum err privacy_stored_files_turn(struct privacy_search *search) {
     }
     const enum err err = walk_end(&walk);
     plan_free(&plan);
-    search->next = walk.after;
+    search->next = walk.done ? 0 : walk.after;
     if (walk.done) unread_list(search);
-    if (walk.done) search->step = PRIVACY_FOUND;
+    if (walk.done) search->step = PRIVACY_ANSWERS;
     return err;
 }

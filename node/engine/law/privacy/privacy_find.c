@@ -4,6 +4,7 @@
 #include "node/control/requests_privacy.h"
 #include "node/control/requests_sharing.h"
 #include "node/engine/holdings/own_records/case_keys.h"
+#include "node/engine/holdings/own_records/record_show.h"
 #include "node/engine/base/ledger/ledger_details.h"
 #include "node/engine/base/ledger/ledger_scan.h"
 #include "node/engine/base/ledger/person_data.h"
@@ -185,7 +186,7 @@ static enum err siblings_ask(struct privacy_search *search) {
 static void record_take(struct privacy_search *search, const struct case_row *row, const struct own_record *record, bool exact) {
     SCOPED struct buf encoded = {0};
     search->person.memory_failed |= own_record_encode(&encoded, record) != OK;
-    const struct told_own_record told = {search->next, row->changed_ms, exact, bytes_of_buf(&encoded),
+    const struct told_own_record told = {search->next, own_record_since_ms(search->engine, row), exact, bytes_of_buf(&encoded),
                                          row->kind == CASE_ROW_EARLIER};
     findings_record(current(search), &told, search->engine->own_name);
 }
@@ -368,10 +369,21 @@ enum err privacy_search_turn(struct privacy_search *search) {
                                                                  [PRIVACY_WORDS] = words_turn,
                                                                  [PRIVACY_CASE_FILES] = privacy_case_files_turn,
                                                                  [PRIVACY_STORED_FILES] = privacy_stored_files_turn,
+                                                                 [PRIVACY_ANSWERS] = privacy_answers_turn,
                                                                  [PRIVACY_FOUND] = rows_begin,
                                                                  [PRIVACY_ROWS] = rows_turn};
     if (search->step == PRIVACY_SIBLINGS || search->step == PRIVACY_DONE) return OK;
     return engine_monotonic_ms(search->engine) < search->until_ms ? turns[search->step](search) : ERR_TIMEOUT;
+}
+
+void privacy_shown(const struct privacy_search *search, uint64_t count) {
+    const struct findings *findings = &search->person;
+    struct case_row row;
+    ledger_access(search->engine, search->client, "subject ended");
+    ledger_client_of(search->client)->look.shown += count;
+    for (const struct subject_object *held = findings->held; held < findings->held + findings->count; held++)
+        if (held->own_record && case_row_at(search->engine, held->cursor & ~CASE_CURSOR, &row))
+            own_record_seen(search->engine, search->client, &row);
 }
 
 static enum err find_go_on(struct engine *engine, struct client *client) {

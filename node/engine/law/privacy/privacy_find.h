@@ -36,6 +36,7 @@ struct privacy_search {
         PRIVACY_WORDS,
         PRIVACY_CASE_FILES,
         PRIVACY_STORED_FILES,
+        PRIVACY_ANSWERS,
         PRIVACY_FOUND,
         PRIVACY_ROWS,
         PRIVACY_DONE
@@ -55,7 +56,7 @@ struct privacy_search {
     size_t unread_count;
     uint64_t patience_ms, wake_ms; /* monotonic: until when it waits for files to be read; of its next turn */
     struct subject_look *look;
-    uint64_t next, last; /* of own records, of stored files, or of ledger rows */
+    uint64_t next, last; /* of own records, of stored files, of findings, or of ledger rows */
     struct buf permissions;
     uint64_t siblings;           /* the agency's other nodes */
     struct document_rows silent; /* the ids of those that did not answer */
@@ -86,9 +87,14 @@ bool privacy_sees_object(const struct privacy_search *search, const struct item 
 /* The hash under which `cases` and `names` know a case of the person; 0: it is another case. */
 uint64_t privacy_case_scope(const struct privacy_search *search, const uint8_t *case_id);
 
+/* Records in the ledger that the search shows its findings; `count` of them, as the client counts. */
+void privacy_shown(const struct privacy_search *search, uint64_t count);
+
 /* privacy_files.c: the turns of PRIVACY_CASE_FILES and PRIVACY_STORED_FILES. */
 enum err privacy_case_files_turn(struct privacy_search *search);
 enum err privacy_stored_files_turn(struct privacy_search *search);
+/* privacy_answers.c: the turns of PRIVACY_ANSWERS. */
+enum err privacy_answers_turn(struct privacy_search *search);
 /* erase_order.c: makes plain findings of those that every erasure of the value takes along, such as a request's attachments. */
 enum err erase_order_foresee(struct privacy_search *search);
 /* privacy_tell.c: ends the request with the list and the letter. */

@@ -2,7 +2,6 @@
    frames. */
 #include "node/engine/law/privacy/privacy_find.h"
 
-#include "node/engine/base/ledger/ledger.h"
 #include "node/engine/base/runtime/runtime.h"
 
 void privacy_keep(struct buf *frames, enum frame_type type, struct bytes body) {
@@ -30,8 +29,7 @@ enum err privacy_hand(struct privacy_search *search, bool *ended) {
     if (search->handed == 0) {
         findings_sort(&search->person);
         buf_put(&search->frames, bytes_of_buf(&search->frames_elsewhere));
-        ledger_access(search->engine, client, "subject ended");
-        ledger_client_of(client)->look.shown += findings->count;
+        privacy_shown(search, findings->count);
     }
     enum err err = findings->memory_failed || search->frames.failed || search->frames_elsewhere.failed ? ERR_MEMORY : OK;
     while (err == OK && search->handed <= findings->count && (search->handed == 0 || client_has_room(client))) {

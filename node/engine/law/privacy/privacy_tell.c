@@ -7,7 +7,6 @@
 #include "node/engine/base/policy/secrecy_of.h"
 #include "node/engine/law/privacy/letter.h"
 #include "node/engine/base/runtime/runtime.h"
-#include "node/engine/base/ledger/ledger.h"
 #include "node/formats/json/document_open.h"
 
 #include <assert.h>
@@ -59,7 +58,7 @@ static void row_put(struct document_rows *rows, struct client *client, const str
                     const struct subject_object *held) {
     const struct findings *findings = facts->findings;
     struct document_rows cursors = {0}, records = {0};
-    SCOPED struct buf readers = {0};
+    SCOPED struct buf readers = {0}, earlier = {0};
     uint8_t remedy[PERSON_REMEDY_BYTES];
     struct item item;
     bool passed_on;
@@ -71,7 +70,7 @@ static void row_put(struct document_rows *rows, struct client *client, const str
         pack_write_uint(&numbers->values, one->cursor & ~CASE_CURSOR);
         numbers->count++;
     }
-    letter_readers(&readers, facts, held);
+    letter_readers(&readers, &earlier, facts, held);
     const char *closeness = held->unread    ? "unread"
                             : held->undated ? "undated"
                             : held->linked  ? "linked"
@@ -79,12 +78,13 @@ static void row_put(struct document_rows *rows, struct client *client, const str
     rows->count++;
     const size_t map = document_open(&rows->values);
     document_keys(&rows->values, KEY("author", held->author), KEY("closeness", closeness), KEY("cursors", &cursors),
-                  KEY("earlier", held->earlier), KEY("given_to", bytes_of_buf(&readers)), KEY("kept", held->kept),
-                  KEY("node", held->at), KEY("records", &records), KEY("since_ms", held->arrived_ms),
+                  KEY("earlier", held->earlier), KEY("given_earlier", bytes_of_buf(&earlier)),
+                  KEY("given_to", bytes_of_buf(&readers)), KEY("kept", held->kept), KEY("node", held->at), KEY("records", &records),
+                  KEY("since_ms", letter_since_ms(facts, held)),
                   KEY("remedy", person_entry_remedy(remedy, held->cursor, bytes_of_buf(&held->encoded))));
     erase_shown_describe(&rows->values, facts->names, client, &findings->meanings.wanted, &item);
     document_close(&rows->values, map);
-    rows->values.failed |= readers.failed;
+    rows->values.failed |= readers.failed || earlier.failed;
     buf_free(&cursors.values);
     buf_free(&records.values);
 }
@@ -120,8 +120,7 @@ enum err privacy_tell(struct privacy_search *search) {
         if (rows.values.size <= LIST_BYTES_MAX && letter_lists(&facts, held)) row_put(&rows, client, &facts, held);
     }
     for (size_t i = 0; i < countof(buffers); i++) failed |= buffers[i]->failed;
-    ledger_access(engine, client, "subject ended");
-    ledger_client_of(client)->look.shown += rows.count;
+    privacy_shown(search, rows.count);
     const bool fits = letter.size <= LETTER_BYTES_MAX && pack_utf8_valid(bytes_of_buf(&letter));
     if (!failed)
         (void)reply(client, &(struct frame){.tag = client->tag}, KEY("all_groups", limits.all_groups), KEY("found", &rows),

@@ -95,9 +95,9 @@ def limits(place):
     found = dora("privacy find", name=CITIZEN)
     check_equal([(row["closeness"], row["type"], row["given_to"]) for row in found["found"]],
                 [("exact", "identity", partner.name), ("linked", "file", partner.name),
-                 ("linked", "comity-request", partner.name)],
-                "she finds the record, its photograph and a request about its number, with their recipient")
-    check_equal([(row["chosen"], row["text"]) for row in dora.order(found["found"][2:])[0]][1:], [(False, "No complaints.")],
+                 ("linked", "comity-request", partner.name), ("linked", "comity-request-state", "")],
+                "she finds the record, its photograph, and a request about its number with the reply, and their recipient")
+    check_equal([(row["chosen"], row["text"]) for row in dora.order(found["found"][2:3])[0]][1:], [(False, "No complaints.")],
                 "a request would take its reply along")
     goes, order = dora.order(found["found"][:2])
     check_equal(sorted((row["type"], row["chosen"]) for row in goes),
@@ -185,6 +185,10 @@ def numbers(browser, place, node):
     browser.sees("Held on this person (2)", "Draft the letter")
     searched("Edda Vogt, 1944-06-08")
     browser.sees("Held on this person (2)", "About the person's record or number (1)", "was called")
+    browser.click("Preview the erasure")
+    browser.sees("Some linked entries stay", "Stays (1)")
+    browser.judge("privacy-stays")
+    browser.click("Cancel")
     browser.click("IBAN NL91")
     browser.judge("privacy-numbers")
     browser.click("Preview the erasure")
@@ -245,19 +249,19 @@ def page(place):
               "with the label, the answer and the recipient", letter)
         german_letters(browser)
         browser.click("Preview the erasure")
-        browser.sees("Other persons' data may go too", "Ticked (3)", "Goes with it (1)")
+        browser.sees("Other persons' data may go too", "Ticked (3)", "Goes with it (2)")
         browser.judge("privacy-preview")
         browser.click("Cancel")
         browser.click("Reply to a request")
         browser.click("Preview the erasure")
         browser.sees("Ticked (2)")
         browser.fill("Reason", "DS-7")
-        browser.click("Erase these 3 entries")
+        browser.click("Erase these 4 entries")
         browser.sees("Nothing is erased yet")
         check(record in [each["id"] for each in held(node)], "and it is not")
         check(CITIZEN not in node("matter", "list").text, "the matter does not name the person")
         second_person(browser, node, "emil")
-        browser.sees("Erase a person's data " + CITIZEN, "DS-7", "Ticked (2)", "Goes with it (1)")
+        browser.sees("Erase a person's data " + CITIZEN, "DS-7", "Ticked (2)", "Goes with it (2)")
         browser.judge("privacy-second")
         check_equal(browser.wrong(), [], "the browser has nothing to complain about")
         browser.click("Confirm and carry out")
@@ -296,6 +300,11 @@ def traces(browser, place, node, partner):
     browser.fill("Note", "The caller hung up.")
     browser.judge("note-correct")
     submit(browser, "Save")
+    browser.sees("Before, it said")
+    browser.click("Who read it")
+    must(lambda: ["dora" in row for row in browser.texts(".readers tbody tr")].count(True) == 1, 20, "she read it", browser.text)
+    browser.judge("record-readers")
+    browser.click("this object")
     browser.sees("Before, it said")
     browser.open(node, CASE + "&tab=timeline")
     for kind, line in (("Request", "A prepaid card."), ("Publication", "to " + partner.name)):

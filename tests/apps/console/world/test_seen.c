@@ -142,6 +142,41 @@ static void notified_hosts_are_found(void **) {
     world_close(world);
 }
 
+/* A case's record has readers, though it was never sent. Who opened the case and may not see the record is none of them. */
+static void own_records_have_readers(void **) {
+    static const char rights[] = "--role officer --groups * --may records,cases,privacy,case-export --max-label amber";
+    struct world *world = world_open(1, 6);
+    char id[100], body[200];
+    police_policy(world, A, "own: {police: yes}\nexits: {console: {own_records: yes}}\n");
+    world_must(world, A, "user add olga %s", rights);
+    world_must(world, A, "case open K-1 --tlp green " GROUNDS);
+    world_must(world, A, "case add K-1 --value 'Ida Berg 1971-02-03'");
+    assert_int_equal(asks(world, A, "early", rights, "case show", "{\"name\":\"K-1\"}"), OK);
+    world_must(world, A, "case add K-1 --value 'Ulf Dahl 1970-02-03' --tlp amber");
+    world_must(world, A, "case find 'Ulf Dahl' --json");
+    snprintf(id, sizeof id, "%s", police_string(world, "id"));
+    snprintf(body, sizeof body, "{\"name\":\"K-1\",\"note\":\"%s\"}", id);
+    assert_int_equal(asks(world, A, "opener", rights, "case record", body), OK);
+    assert_int_equal(asks(world, A, "lister", rights, "case show", "{\"name\":\"K-1\"}"), OK);
+    assert_int_equal(asks(world, A, "finder", rights, "privacy find", "{\"name\":\"Ulf Dahl\"}"), OK);
+    assert_int_equal(asks(world, A, "low", "--role officer --may records --max-label green", "case show", "{\"name\":\"K-1\"}"),
+                     OK);
+    world_user(world, 1005);
+    world_must(world, A, "case export K-1 %s", world_file(world, "case.zip", ""));
+    world_stop(world, A);
+    world_start(world, A);
+    ledger_ask(world, A, "object", id);
+    static const char *const readers[] = {"by=user opener,fields", "by=user lister,fields", "by=user finder,fields",
+                                          "by=login 1005,fields", "case=K-1"};
+    for (size_t i = 0; i < countof(readers); i++)
+        if (!strstr(asker_said(), readers[i])) fail_msg("'%s' is not in %s", readers[i], asker_said());
+    said("user early", 0);
+    said("user low", 0);
+    snprintf(body, sizeof body, "{\"object\":\"%s\"}", id);
+    assert_int_equal(asks(world, A, "low", NULL, "ledger newest", body), ERR_NOT_FOUND);
+    world_close(world);
+}
+
 /* The list of tags has only what the user may see, and no values. */
 static void tags_are_listed(void **) {
     char id[100];
@@ -156,8 +191,11 @@ static void tags_are_listed(void **) {
 }
 
 int main(int count, char **words) {
-    const struct CMUnitTest tests[] = {world_test(each_page_counts_also_after_a_recall), world_test(a_list_is_recorded_once),
-                                       world_test(recalled_values_are_told_until_erased), world_test(notified_hosts_are_found),
+    const struct CMUnitTest tests[] = {world_test(each_page_counts_also_after_a_recall),
+                                       world_test(a_list_is_recorded_once),
+                                       world_test(recalled_values_are_told_until_erased),
+                                       world_test(notified_hosts_are_found),
+                                       world_test(own_records_have_readers),
                                        world_test(tags_are_listed)};
     if (count > 1) cmocka_set_test_filter(words[1]);
     return cmocka_run_group_tests(tests, NULL, NULL);

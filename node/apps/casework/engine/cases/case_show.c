@@ -58,6 +58,7 @@ enum err case_ask_record(struct engine *engine, struct client *client, const str
     const enum err err = own_record_asked(engine, client, ask->name, ask->note, &row, &record);
     if (err != OK) return err;
     own_record_whole_put(&document, engine, client, &row, &record);
+    own_record_seen(engine, client, &row);
     case_look_note(engine, client, ask->name, 1);
     ledger_access_asked(engine, client, OBSERVABLE_TEXT, ask->note);
     return server_document(client, frame->tag, &document);
@@ -138,6 +139,7 @@ enum err case_ask_show(struct engine *engine, struct client *client, const struc
             record_count++ >= RECORDS_SHOWN_MAX)
             continue;
         own_record_row_put(&records.values, &sight, &row, &record, SUBJECT_ABSENT, false);
+        own_record_seen(engine, client, &row);
         records.count++;
     }
     err = meetings_put(engine, client, file.id, &meetings, &meeting_count);

@@ -65,6 +65,7 @@ enum err case_ask_timeline(struct engine *engine, struct client *client, const s
         if (!row_put(&document, engine, client, row, left_out)) continue;
         counts[left_out]++;
         if (left_out) continue;
+        own_record_seen(engine, client, row);
         bytes += document.size;
         err = buf_result(&document);
         if (err == OK) server_answer(client, FRAME_ANSWER_DOCUMENT, frame->tag, bytes_of_buf(&document));

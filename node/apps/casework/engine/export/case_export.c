@@ -5,6 +5,7 @@
 #include "node/apps/casework/requests.h"
 #include "node/engine/sharing/exchange/reply.h"
 #include "node/engine/base/ledger/ledger.h"
+#include "node/engine/holdings/own_records/record_show.h"
 #include "node/engine/base/policy/secrecy_of.h"
 #include "node/engine/base/runtime/answer.h"
 #include "node/engine/base/runtime/runtime.h"
@@ -113,6 +114,15 @@ static enum err summing_step(struct case_export *work) {
 
 /* --- the reply --- */
 
+static void exhibit_seen(const struct case_export *work, const struct exhibit *exhibit) {
+    uint8_t case_id[CASE_ID_BYTES], key[CASE_KEY_BYTES];
+    struct case_row row;
+    if (exhibit->cursor != 0) ledger_access_asked(work->engine, work->client, 0, exhibit->id);
+    case_id_of(case_id, work->engine, work->ask.name);
+    own_record_key(key, exhibit->id);
+    if (case_row_find(work->engine, case_id, CASE_ROW_RECORD, key, &row)) own_record_seen(work->engine, work->client, &row);
+}
+
 /* The ledger's row names the case, and each object that is shown or exported. */
 static enum err telling_step(struct case_export *work) {
     struct client *client = work->client;
@@ -129,8 +139,7 @@ static enum err telling_step(struct case_export *work) {
         const bool goes = exhibit->reason == REASON_NONE;
         if (work->ask.form == CASE_EXPORT_RECORDS && exhibit->kind != EXHIBIT_RECORD) continue;
         ledger_client_of(client)->look.shown += preview || goes;
-        if ((preview || goes) && exhibit->cursor != 0 && exhibit->id.size > 0)
-            ledger_access_asked(work->engine, client, 0, exhibit->id);
+        if ((preview || goes) && exhibit->id.size > 0) exhibit_seen(work, exhibit);
         if (!preview && goes) continue;
         buf_clear(&row);
         exhibit_put(&row, &work->exhibits, place, true);

@@ -9,6 +9,7 @@
 #include "node/engine/base/runtime/runtime.h"
 #include "node/engine/holdings/objects/recall_rows.h"
 #include "node/engine/holdings/objects/walk.h"
+#include "node/engine/holdings/own_records/record_show.h"
 #include "node/engine/base/policy/secrecy_of.h"
 #include "node/engine/base/runtime/records.h"
 #include "node/engine/holdings/recall/withdrawals/footprints.h"
@@ -88,6 +89,25 @@ static void footprint_add(void *context, uint64_t cursor, const struct footprint
     objects->cursors.failed |= hashtable_note(&objects->blocks, block_hash(footprint->node_id, footprint->seq)) == ERR_MEMORY;
 }
 
+static enum err own_records_add(struct ledger_objects *objects, struct engine *engine, const struct principal *principal,
+                                struct bytes id) {
+    uint8_t key[CASE_KEY_BYTES];
+    struct own_record record;
+    struct case_file file;
+    struct case_row row;
+    enum err err = OK;
+    own_record_key(key, id);
+    for (size_t at = 0; err == OK && case_next(engine, &at, &file);) {
+        if (!case_row_find(engine, file.id, CASE_ROW_RECORD, key, &row)) continue;
+        if (!own_record_read_by(engine, principal->role == BY_LOGIN ? NULL : principal, &row, &record)) continue;
+        const uint64_t place = own_record_place(engine, &row);
+        if (objects->cursors.size == 0) objects->case_name = arena_copy(&objects->arena, file.name);
+        buf_put_raw(&objects->cursors, &place, sizeof place);
+        err = term_add(objects, found_id(id));
+    }
+    return err;
+}
+
 enum err ledger_objects_add(struct ledger_objects *objects, struct engine *engine, const struct principal *principal,
                             struct observable term) {
     struct walk walk = {.engine = engine, .depth = WALK_UNVERIFIED};
@@ -107,6 +127,7 @@ enum err ledger_objects_add(struct ledger_objects *objects, struct engine *engin
     if (err == OK && term.kind != 0) err = hosts_add(objects, engine, principal, term);
     if (err == OK) err = footprints_each(engine, principal, term, footprint_add, objects);
     if (err == OK && term.kind == 0 && objects->ids.count > 0) err = term_add(objects, term);
+    if (err == OK && term.kind == 0) err = own_records_add(objects, engine, principal, term.value);
     const size_t count = objects->cursors.size / sizeof(uint64_t);
     if (count > 1) qsort(objects->cursors.data, count, sizeof(uint64_t), ascending);
     return err != OK ? err : read != OK ? read : buf_result(&objects->cursors);

@@ -13,14 +13,15 @@
 
 /* Begins as zeros. */
 struct ledger_objects {
-    struct buf cursors;           /* uint64_t, ascending: all their versions, copies and shares */
+    struct buf cursors;           /* uint64_t, ascending: all their versions, copies and shares; the places of own records */
     struct buf terms;             /* struct observable: what a reader asks for to see one; kind 0 is an id */
     struct hashtable ids, blocks; /* of those that are withdrawn: store_id_mark, and a hash of node and number */
+    struct bytes case_name;       /* of a case that has the id as an own record, if no stored object has it */
     struct arena arena;
 };
 void ledger_objects_free(struct ledger_objects *objects);
 
-/* Adds the objects that have this value, or the object with this id if the kind is 0. Views end. */
+/* Adds the objects that have this value, or the objects and own records with this id if the kind is 0. Views end. */
 enum err ledger_objects_add(struct ledger_objects *objects, struct engine *engine, const struct principal *principal,
                             struct observable term);
 size_t ledger_objects_terms(const struct ledger_objects *objects);

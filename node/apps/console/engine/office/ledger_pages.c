@@ -3,6 +3,7 @@
 #include "node/apps/console/requests.h"
 #include "node/base/dir.h"
 #include "node/base/fields.h"
+#include "node/control/requests_records.h"
 #include "node/control/requests_users.h"
 #include "node/control/requests_login.h"
 #include "node/engine/base/ledger/ledger.h"
@@ -96,7 +97,7 @@ static bool thing_find(const struct reading *reading, struct object_view *out, c
     uint8_t node_id[NODE_ID_BYTES];
     uint64_t seq, first;
     uint32_t count;
-    if (sought != 0) return object_view_at(engine, out, sought) == OK;
+    if (sought != 0) return !(sought & CASE_CURSOR) && object_view_at(engine, out, sought) == OK;
     if (subject_row_block(row, details, node_id, &seq))
         return store_block(engine->store, node_id, seq, &first, &count) && object_view_at(engine, out, first) == OK;
     for (struct bytes about = ledger_details_str(details, "about"); about.size > 0;) {
@@ -226,7 +227,9 @@ enum err ledger_pages_ask_rows(struct engine *engine, struct client *client, con
         err = batch_read(reading, &before, &rows);
     if (ask->value.size == 0) ledger_access(engine, client, "ledger");
     ledger_client_of(client)->look.shown += rows.count;
-    if (err == OK) (void)reply(client, frame, KEY("before", before > 1 ? before : 0), KEY("rows", &rows));
+    if (err == OK)
+        (void)reply(client, frame, KEY("before", before > 1 ? before : 0), KEY("case", reading->of_id.case_name),
+                    KEY("rows", &rows));
     buf_free(&rows.values);
     buf_free(&reading->shortened);
     arena_free(&reading->meanings.arena);
