@@ -1,8 +1,8 @@
 #!/usr/bin/python3 -B
 """questions: what questions cost a node (questions_store.py), in the node's processor time.
 
-`bench.py questions` asks everyday questions with small answers, beside SQLite. This program, and `bench.py all-questions`, ask every
-reading request and API operation (questions_all.py) at two sizes of the store, and print the worst by growth and by cost."""
+`bench.py questions` asks everyday questions with small answers, beside SQLite. This program, and `bench.py all-questions`, ask
+every reading request and API operation (questions_all.py) at two sizes of the store, and print the worst by growth and cost."""
 import argparse
 import contextlib
 import functools
@@ -172,8 +172,8 @@ def figure(bench: Any, size: int) -> None:
             if status != OK or wanted.encode() not in answer:
                 raise RuntimeError("%s: status %d, and not %s: %r" % (name, status, wanted, answer[:300]))
             store.rest(0.05)
-            bench.table.add("among %s objects: %s" % (human(size), name), "ms", [cost_of(store, ask)[0].ms], at_most=EVERYDAY_MS_MAX,
-                            beside=[("SQLite", base.cost_ms(query) if query else None)])
+            bench.table.add("among %s objects: %s" % (human(size), name), "ms", [cost_of(store, ask)[0].ms],
+                            at_most=EVERYDAY_MS_MAX, beside=[("SQLite", base.cost_ms(query) if query else None)])
 
 
 def run(build: str, sizes: Sequence[int]) -> None:

@@ -76,9 +76,9 @@ def figure_publish(bench: Any, count: int, say: Callable[[str], None]) -> None:
             sent: list[int] = []
             used = [1e6 * each / sent[0] for each in cost(pair, lambda: sent.append(publish(pair.a, path)))]
             memory = max(node.memory_bytes() for node in (pair.a, pair.b))
-        peer = [("NATS JetStream", statistics.median(us for us, _ in bench.jetstream))] if bench.jetstream and name == "STIX" else []
-        bench.table.add("processor time until both nodes rest: %s, %s objects" % (name, format(sent[0], ",")), "µs each", [sum(used)],
-                        beside=peer, memory=memory)
+        theirs = statistics.median(us for us, _ in bench.jetstream) if bench.jetstream and name == "STIX" else None
+        bench.table.add("processor time until both nodes rest: %s, %s objects" % (name, format(sent[0], ",")), "µs each",
+                        [sum(used)], beside=[("NATS JetStream", theirs)], memory=memory)
         bench.table.note("%s: command %.1f, author %.1f, reader %.1f µs" % (name, *used))
 
 
