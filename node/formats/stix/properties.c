@@ -1,16 +1,16 @@
 #include "node/formats/stix/properties.h"
 
 #include "node/base/contains.h"
-#include "node/base/fields.h"
 #include "node/formats/json/jsonpick.h"
 #include "node/formats/text/date.h"
 #include "node/formats/text/input.h"
 
 #include <string.h>
 
-#define EVENT     "extensions." MISP_EXTENSION ".event"
-#define ATTRIBUTE "extensions." MISP_EXTENSION ".attribute"
-#define IDENTITY  "identity--"
+#define EVENT      "extensions." MISP_EXTENSION ".event"
+#define ATTRIBUTE  "extensions." MISP_EXTENSION ".attribute"
+#define IDENTITY   "identity--"
+#define TIME_BYTES 64
 
 static struct bytes uuid_at(struct bytes text, const char *path, uint8_t room[static UUID_CHARS]) {
     const struct bytes uuid = jsonpick_string(text, path, room, UUID_CHARS);
@@ -42,11 +42,13 @@ struct bytes property_withdrawn_event(struct bytes text, uint8_t room[static UUI
     return uuid_at(text, "event.uuid", room);
 }
 
-uint64_t property_moment_ms(struct bytes text, const char *path) {
-    uint8_t room[64];
+uint64_t property_time_ms(struct bytes string) {
     uint64_t ms;
-    const struct bytes moment = jsonpick_string(text, path, room, sizeof room);
-    return moment.size > 0 && date_parse(&ms, moment, DATE_ORDER_UNKNOWN) == DATE_GOOD ? ms : 0;
+    return string.size > 0 && string.size <= TIME_BYTES && date_parse(&ms, string, DATE_ORDER_UNKNOWN) == DATE_GOOD ? ms : 0;
+}
+
+uint64_t property_moment_ms(struct bytes text, const char *path) {
+    return property_time_ms(jsonpick_string(text, path, (uint8_t[TIME_BYTES]){0}, TIME_BYTES));
 }
 
 uint64_t property_last_seen_ms(struct bytes text) {
@@ -55,17 +57,8 @@ uint64_t property_last_seen_ms(struct bytes text) {
 }
 
 bool property_dates_possible(struct bytes text) {
-    return bytes_contain_text(text, "\"last_seen\"") || bytes_contain_text(text, "\"updated\"");
-}
-
-struct property_dates property_dates(struct bytes text) {
-    uint8_t room[24];
-    uint64_t seconds;
-    struct property_dates dates = {.last_seen_ms = bytes_contain_text(text, "\"last_seen\"") ? property_last_seen_ms(text) : 0};
-    if (bytes_contain_text(text, "\"updated\"") &&
-        fields_number(&seconds, jsonpick_string(text, ATTRIBUTE ".updated", room, sizeof room), UINT64_MAX / 1000))
-        dates.attribute_ms = 1000 * seconds;
-    return dates;
+    return bytes_contain_text(text, "\"last_seen\"") || bytes_contain_text(text, "\"updated\"") ||
+           (text.size > 0 && memchr(text.data, '\\', text.size) && bytes_contain_text(text, "\\u00"));
 }
 
 bool property_uncorrelated(struct bytes text) { return jsonpick_true(text, ATTRIBUTE ".disable_correlation"); }

@@ -21,16 +21,13 @@ void property_event_names(struct property_event_names *out, struct bytes text);
    object's text to its type, id and event. */
 struct bytes property_withdrawn_event(struct bytes text, uint8_t room[static UUID_CHARS]);
 
-/* The time at this path (jsonpick.h), in UTC or with an offset; 0: there is none. */
+/* The time in a property's string, in UTC or with an offset; 0: there is none. */
+uint64_t property_time_ms(struct bytes string);
+/* The same at this path (jsonpick.h). */
 uint64_t property_moment_ms(struct bytes text, const char *path);
 /* When the object's author last saw its values: `last_seen` of the object or of its MISP attribute; 0: it does not say. */
 uint64_t property_last_seen_ms(struct bytes text);
-/* The dates that may be earlier than an object's `modified`: that time, and its MISP attribute's timestamp; 0: it has none. */
-struct property_dates {
-    uint64_t last_seen_ms, attribute_ms;
-};
-struct property_dates property_dates(struct bytes text);
-/* False: it has neither. Parses nothing. */
+/* False: the object has neither that time nor a MISP attribute's timestamp (web_facts.h). Parses nothing. */
 bool property_dates_possible(struct bytes text);
 /* Is the object a MISP attribute with `disable_correlation`? */
 bool property_uncorrelated(struct bytes text);

@@ -1,11 +1,26 @@
 #include "node/formats/stix/web_facts.h"
 
+#include "node/base/fields.h"
 #include "node/base/moment.h"
+#include "node/formats/stix/properties.h"
+#include "node/formats/text/input.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-enum { EXPECT_NONE, EXPECT_ID, EXPECT_TYPE, EXPECT_MODIFIED, EXPECT_CREATED, EXPECT_SPEC };
+enum {
+    EXPECT_NONE,
+    EXPECT_ID,
+    EXPECT_TYPE,
+    EXPECT_MODIFIED,
+    EXPECT_CREATED,
+    EXPECT_SPEC,
+    EXPECT_STEP,
+    EXPECT_SEEN,
+    EXPECT_UPDATED
+};
+
+static const char *const ATTRIBUTE_PATH[] = {"extensions", MISP_EXTENSION, "attribute"};
 
 struct web_facts_reader {
     struct jsonwalk *walk;
@@ -13,6 +28,7 @@ struct web_facts_reader {
     const struct item *item;
     struct web_facts *out;
     unsigned depth;
+    unsigned steps; /* of ATTRIBUTE_PATH, whose objects are open */
     int expect;
     bool object, id_agrees, type_agrees;
 };
@@ -21,6 +37,7 @@ static void on_open(void *context, bool object) {
     struct web_facts_reader *reader = context;
     blockable_open(reader->blockable, object);
     if (reader->depth++ == 0) reader->object = object;
+    reader->steps += object && reader->expect == EXPECT_STEP;
     reader->expect = EXPECT_NONE;
 }
 
@@ -28,7 +45,7 @@ static void on_close(void *context, bool object) {
     struct web_facts_reader *reader = context;
     (void)object;
     blockable_close(reader->blockable);
-    reader->depth--;
+    if (--reader->depth == reader->steps && reader->steps > 0) reader->steps--;
     reader->expect = EXPECT_NONE;
 }
 
@@ -39,6 +56,11 @@ static void on_key(void *context, struct bytes key) {
     struct web_facts_reader *reader = context;
     blockable_key(reader->blockable, key);
     reader->expect = EXPECT_NONE;
+    if (reader->depth != reader->steps + 1) return;
+    if (reader->steps == countof(ATTRIBUTE_PATH))
+        reader->expect = KEY_IS("last_seen") ? EXPECT_SEEN : KEY_IS("updated") ? EXPECT_UPDATED : EXPECT_NONE;
+    else if (reader->steps > 0 ? bytes_equal_text(key, ATTRIBUTE_PATH[reader->steps]) : KEY_IS("extensions"))
+        reader->expect = EXPECT_STEP;
     if (reader->depth != 1) return;
     markrefs_key(&reader->out->places, reader->item->text, key);
     if (KEY_IS("id")) reader->expect = EXPECT_ID;
@@ -46,6 +68,7 @@ static void on_key(void *context, struct bytes key) {
     if (KEY_IS("modified")) reader->expect = EXPECT_MODIFIED;
     if (KEY_IS("created")) reader->expect = EXPECT_CREATED;
     if (KEY_IS("spec_version")) reader->expect = EXPECT_SPEC;
+    if (KEY_IS("last_seen")) reader->expect = EXPECT_SEEN;
 }
 
 static void keep(char *out, size_t size, struct bytes text) {
@@ -56,6 +79,7 @@ static void keep(char *out, size_t size, struct bytes text) {
 
 static void on_string(void *context, struct bytes value) {
     struct web_facts_reader *reader = context;
+    uint64_t number;
     blockable_string(reader->blockable, value);
     if (reader->depth == 1) markrefs_value(&reader->out->places, value);
     switch (reader->expect) {
@@ -64,6 +88,11 @@ static void on_string(void *context, struct bytes value) {
     case EXPECT_MODIFIED: keep(reader->out->modified, sizeof reader->out->modified, value); break;
     case EXPECT_CREATED: keep(reader->out->created, sizeof reader->out->created, value); break;
     case EXPECT_SPEC: keep(reader->out->spec_version, sizeof reader->out->spec_version, value); break;
+    case EXPECT_SEEN:
+        number = property_time_ms(value);
+        if (number != 0 && (reader->depth == 1 || reader->out->last_seen_ms == 0)) reader->out->last_seen_ms = number;
+        break;
+    case EXPECT_UPDATED: reader->out->attribute_ms = fields_number(&number, value, UINT64_MAX / 1000) ? 1000 * number : 0; break;
     default: break;
     }
     reader->expect = EXPECT_NONE;
@@ -107,7 +136,7 @@ enum err web_facts_read(struct web_facts_reader *reader, const struct item *item
     struct jsonwalk_fault fault;
     *out = (struct web_facts){.places.known = true};
     reader->item = item, reader->out = out;
-    reader->depth = 0, reader->expect = EXPECT_NONE;
+    reader->depth = reader->steps = 0, reader->expect = EXPECT_NONE;
     reader->object = reader->id_agrees = reader->type_agrees = false;
     blockable_begin(reader->blockable, item, &out->blockable);
     enum err err = jsonwalk_run(reader->walk, item->text, reader, &fault);

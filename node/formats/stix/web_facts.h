@@ -11,6 +11,9 @@
 struct web_facts {
     char modified[WEB_FACTS_TEXT_MAX], created[WEB_FACTS_TEXT_MAX]; /* as they stand; "" when there is none */
     char spec_version[8];
+    /* The dates that may be earlier than `modified`: `last_seen` of the object or else of its MISP attribute, and that attribute's
+       timestamp. 0: it has none. */
+    uint64_t last_seen_ms, attribute_ms;
     struct blockable blockable;    /* the values that the object asks to block */
     struct markrefs_places places; /* where its label is written */
 };

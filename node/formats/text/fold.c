@@ -1,5 +1,6 @@
 #include "node/formats/text/fold.h"
 
+#include "node/base/contains.h"
 #include "node/formats/text/latin.h"
 
 #include <string.h>
@@ -98,16 +99,15 @@ bool fold_scripts(char *out, size_t room, struct bytes text, bool camel) {
     return whole;
 }
 
-const char *fold_find(const char *folded, const char *words) {
-    size_t size = strlen(words);
-    for (const char *at = folded; (at = strstr(at, words)) != NULL; at++)
-        if ((at == folded || at[-1] == ' ') && (at[size] == 0 || at[size] == ' ')) return at;
-    return NULL;
+/* strstr builds a table at each call, and most words that are asked for are absent. */
+static const char *whole_find(const char *text, const char *words, char bound) {
+    const size_t size = strlen(words);
+    if (!bytes_contain_text(bytes_of_text(text), words)) return nullptr;
+    for (const char *at = text; (at = strstr(at, words)) != nullptr; at++)
+        if ((at == text || at[-1] == bound) && (at[size] == 0 || at[size] == bound)) return at;
+    return nullptr;
 }
 
-bool fold_among(const char *phrases, const char *folded) {
-    const size_t size = strlen(folded);
-    for (const char *at = phrases; at && size > 0 && (at = strstr(at, folded)) != nullptr; at++)
-        if ((at == phrases || at[-1] == '|') && (at[size] == 0 || at[size] == '|')) return true;
-    return false;
-}
+const char *fold_find(const char *folded, const char *words) { return whole_find(folded, words, ' '); }
+
+bool fold_among(const char *phrases, const char *folded) { return phrases && folded[0] && whole_find(phrases, folded, '|'); }

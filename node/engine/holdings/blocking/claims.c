@@ -39,11 +39,6 @@ static uint8_t value_says(const struct blockable *blockable, enum verdict_reason
 
 uint64_t claim_dated_least_ms(const struct item *item) { return property_dates_possible(item->text) ? 0 : item->modified_ms; }
 
-static uint64_t dated_ms(const struct item *item, uint64_t from_ms) {
-    const struct property_dates dates = property_dates(item->text);
-    return dates.last_seen_ms ? dates.last_seen_ms : MAX(dates.attribute_ms ? dates.attribute_ms : item->modified_ms, from_ms);
-}
-
 void claim_read(struct claim *out, const struct item *item) {
     static struct web_facts_reader *reader; /* the parser of indicators' JSON; created on first use, and never freed */
     struct web_facts facts;
@@ -59,7 +54,8 @@ void claim_read(struct claim *out, const struct item *item) {
     out->text = verdict_of_text(&facts.blockable);
     out->from_ms = facts.blockable.from_ms;
     out->until_ms = facts.blockable.until_ms;
-    out->dated_ms = dated_ms(item, out->from_ms);
+    out->dated_ms =
+        facts.last_seen_ms ? facts.last_seen_ms : MAX(facts.attribute_ms ? facts.attribute_ms : item->modified_ms, out->from_ms);
     for (size_t i = 0; i < item->observable_count; i++) out->says[i] = value_says(&facts.blockable, out->text, i);
 }
 

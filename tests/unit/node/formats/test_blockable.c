@@ -1,5 +1,9 @@
 /* Which values an object asks to block: its text decides, but only among the indexed values. */
 #include "node/formats/stix/blockable.h"
+#include "node/formats/stix/properties.h"
+#include "node/formats/stix/web_facts.h"
+#include "node/formats/text/fold.h"
+#include "node/formats/text/input.h"
 #include "node/formats/values/observable.h"
 #include "node/control/answer.h"
 
@@ -228,10 +232,56 @@ static void test_conjunctions(void **state) {
                      TLSPRINT_CERTIFICATE);
 }
 
+#define IN_MISP(members) "\"extensions\":{\"other\":{},\"" MISP_EXTENSION "\":{" members "}}"
+#define EARLY            "\"last_seen\":\"1970-01-01T00:00:01Z\""
+#define LATE             "\"last_seen\":\"1970-01-01T00:00:02Z\""
+
+/* The parse that finds an indicator's claim finds its dates too, and only in their places. */
+static void test_dates(void **state) {
+    (void)state;
+    static const struct {
+        const char *properties;
+        uint64_t last_seen_ms, attribute_ms;
+    } rows[] = {
+        {EARLY, 1000, 0},
+        {"\"last\\u005fseen\":\"1970-01-01T00:00:01Z\"", 1000, 0},
+        {IN_MISP("\"event\":{" EARLY "},\"attribute\":{\"tags\":[{}]," LATE ",\"updated\":\"7\"}"), 2000, 7000},
+        {EARLY "," IN_MISP("\"attribute\":{" LATE "}"), 1000, 0},
+        {IN_MISP("\"attribute\":{" LATE "}") "," EARLY, 1000, 0},
+        {IN_MISP("\"attribute\":{" LATE "}") ",\"last_seen\":\"never\"", 2000, 0},
+        {"\"updated\":\"7\",\"attribute\":{" LATE "}," IN_MISP(LATE ",\"updated\":\"7\""), 0, 0},
+        {IN_MISP("\"attribute\":[{" LATE "}],\"event\":{\"updated\":\"7\"}"), 0, 0},
+        {IN_MISP("\"attribute\":{\"rest\":{" LATE "},\"updated\":[\"7\"]},\"event\":{\"updated\":\"7\"}"), 0, 0},
+        {"\"x\":{" IN_MISP("\"attribute\":{" LATE "}") "}", 0, 0},
+    };
+    struct web_facts_reader *dates = web_facts_new();
+    struct web_facts facts;
+    for (size_t i = 0; i < countof(rows); i++) {
+        const struct item *item = &reader->answer.item;
+        (void)read_object("indicator", rows[i].properties, INDEXED("one.example"));
+        assert_int_equal(web_facts_read(dates, item, &facts), OK);
+        assert_int_equal(facts.last_seen_ms, rows[i].last_seen_ms);
+        assert_int_equal(facts.last_seen_ms, property_last_seen_ms(item->text));
+        assert_int_equal(facts.attribute_ms, rows[i].attribute_ms);
+        assert_true(facts.last_seen_ms + facts.attribute_ms == 0 || property_dates_possible(item->text));
+    }
+    web_facts_free(dates);
+}
+
+/* A label is compared with whole phrases, wherever they stand in their list. */
+static void test_phrases(void **state) {
+    (void)state;
+    static const char phrases[] = "false positive|known good|not harmless at all|harmless|ok";
+    assert_true(fold_among(phrases, "false positive") && fold_among(phrases, "harmless") && fold_among(phrases, "ok"));
+    assert_false(fold_among(phrases, "good") || fold_among(phrases, "evil") || fold_among(phrases, "") || fold_among(NULL, "ok"));
+    assert_string_equal(fold_find("notes do not block", "not"), "not block");
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_conjunctions), cmocka_unit_test(test_answers), cmocka_unit_test(test_both),
-        cmocka_unit_test(test_times),        cmocka_unit_test(test_many),
+        cmocka_unit_test(test_times),        cmocka_unit_test(test_many),    cmocka_unit_test(test_dates),
+        cmocka_unit_test(test_phrases),
     };
     return cmocka_run_group_tests_name("blockable", tests, group_setup, group_teardown);
 }
