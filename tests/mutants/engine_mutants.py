@@ -95,7 +95,7 @@ MUTANTS = [
     ("world/test_comparison", "trust in a source rests on objects of all labels",
      "sources ? records_of(sources, level) : NULL", "sources ? records_of(sources, SOURCES_ALL) : NULL"),
     ("world/test_comparison", "a user's filter scores with objects of all labels",
-     "|| !sight_shows(sight, &view)) continue;\n        count++;", ") continue;\n        count++;"),
+     "< REPORTS_MAX && sight_allows(&then, &view);", "< REPORTS_MAX;"),
     ("world/test_unreadable", "a reply ends well although a read failed", "last ? server_missed(client) : OK;", "OK;"),
     ("world/test_unreadable", "a position passes over damage", "walk->own.stopped = !walk->past_damage;",
      "walk->past_damage = true;"),

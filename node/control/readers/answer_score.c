@@ -129,15 +129,13 @@ static enum score_count count_of(const struct answer_score *sum, const struct an
     return retracted ? SCORE_RETRACTED : SCORE_COUNTS;
 }
 
-bool answer_score_add(struct answer_score *sum, const struct answer *answer, bool *over) {
+bool answer_term_read(struct answer_term *out, const struct answer_score *sum, const struct answer *answer) {
     const struct item *item = &answer->item;
     struct saying saying = {0};
     struct jsonwalk_fault fault;
     if (jsonwalk_run(sum->walk, item->text, &saying, &fault) != OK) return false;
-    const uint64_t since_ms = current_ms(answer);
     struct score_report report = {.own = answer->evidence.own,
                                   .passed_on = answer->evidence.passed_on,
-                                  .age_ms = sum->now_ms > since_ms ? sum->now_ms - since_ms : 0,
                                   .stated_ms = item->modified_ms ? item->modified_ms : answer->arrived_ms};
     text_copy(report.author, sizeof report.author, answer->author);
     confidence_set(&report, &sum->score, answer, saying);
@@ -145,6 +143,14 @@ bool answer_score_add(struct answer_score *sum, const struct answer *answer, boo
     struct bytes creator = property_creator(item->text, room);
     text_copy(report.origin, sizeof report.origin, creator.size > 0 ? creator : item->id);
     if (answer->voice) snprintf(report.origin, sizeof report.origin, "voice %u", answer->voice);
+    *out = (struct answer_term){report, current_ms(answer)};
+    return true;
+}
+
+void answer_term_add(struct answer_score *sum, const struct answer_term *term, const struct answer *answer, bool *over) {
+    const struct item *item = &answer->item;
+    struct score_report report = term->report;
+    report.age_ms = sum->now_ms > term->since_ms ? sum->now_ms - term->since_ms : 0;
     *over = item->revoked || (item->valid_until_ms > 0 && item->valid_until_ms <= sum->now_ms) ||
             answer->blockable.answer == BLOCKABLE_REVOKED;
     /* Sightings of an object that calls its value benign are ignored: a "false positive" on such an object does not say that the
@@ -155,5 +161,11 @@ bool answer_score_add(struct answer_score *sum, const struct answer *answer, boo
     for (uint32_t i = 0; i < answer->evidence.doubters.count && answer->blockable.answer != BLOCKABLE_BENIGN; i++)
         score_agencies_add(&sum->score.doubters, pack_read_str(&names));
     score_add(&sum->score, &report);
+}
+
+bool answer_score_add(struct answer_score *sum, const struct answer *answer, bool *over) {
+    struct answer_term term;
+    if (!answer_term_read(&term, sum, answer)) return false;
+    answer_term_add(sum, &term, answer, over);
     return true;
 }

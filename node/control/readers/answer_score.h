@@ -21,4 +21,12 @@ void answer_score_begin(struct answer_score *sum, enum observable_kind kind, con
    nothing, if the object's text is not JSON. */
 bool answer_score_add(struct answer_score *sum, const struct answer *answer, bool *over);
 
+/* The same in two steps, for the scores of several times. The first parses the object, and does not depend on the time. */
+struct answer_term {
+    struct score_report report;
+    uint64_t since_ms; /* when the value was last known to be in use */
+};
+bool answer_term_read(struct answer_term *out, const struct answer_score *sum, const struct answer *answer) MUST_USE;
+void answer_term_add(struct answer_score *sum, const struct answer_term *term, const struct answer *answer, bool *over);
+
 #endif

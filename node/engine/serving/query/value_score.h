@@ -10,4 +10,11 @@ struct sight;
 /* Returns the value's score, 0 to 100. Reads other pages. */
 unsigned value_score(const struct sight *sight, struct observable value);
 
+struct dated_score {
+    uint64_t at_ms;
+    unsigned points;
+};
+/* Sets the `points` that the value has at each `at_ms`, by what the node holds now. Reads and parses each object once. */
+void value_scores(const struct sight *sight, struct observable value, struct dated_score *scores, size_t count);
+
 #endif

@@ -110,12 +110,14 @@ void timeline_add(struct timeline *timeline, struct reading *reading) {
 }
 
 void timeline_scores(const struct timeline *timeline, struct reading *reading, struct observable value, struct document_rows *out) {
-    struct sight then = reading->verdicts.sight;
-    const uint64_t now_ms = then.facts.context.now_ms, past_ms = timeline->last_ms ? now_ms - timeline->last_ms : 0;
-    for (unsigned i = past_ms >= DAY_MS ? 0 : SCORES_PAST; i <= SCORES_PAST + SCORES_AHEAD; i++) {
-        /* The score falls fastest at first, so the earlier samples are closer together. */
-        then.facts.context.now_ms = i < SCORES_PAST ? now_ms - past_ms + past_ms * i * i / SCORES_PAST / SCORES_PAST
-                                                    : now_ms + AHEAD_MS / SCORES_AHEAD * (i - SCORES_PAST);
-        document_row(out, KEY("at_ms", then.facts.context.now_ms), KEY("points", value_score(&then, value)));
-    }
+    const struct sight *sight = &reading->verdicts.sight;
+    const uint64_t now_ms = sight->facts.context.now_ms, past_ms = timeline->last_ms ? now_ms - timeline->last_ms : 0;
+    struct dated_score scores[SCORES_PAST + 1 + SCORES_AHEAD];
+    size_t count = 0;
+    /* The score falls fastest at first, so the earlier samples are closer together. */
+    for (unsigned i = past_ms >= DAY_MS ? 0 : SCORES_PAST; i < countof(scores); i++)
+        scores[count++].at_ms = i < SCORES_PAST ? now_ms - past_ms + past_ms * i * i / SCORES_PAST / SCORES_PAST
+                                                : now_ms + AHEAD_MS / SCORES_AHEAD * (i - SCORES_PAST);
+    value_scores(sight, value, scores, count);
+    for (size_t i = 0; i < count; i++) document_row(out, KEY("at_ms", scores[i].at_ms), KEY("points", scores[i].points));
 }
