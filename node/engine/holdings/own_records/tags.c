@@ -224,22 +224,30 @@ static const struct case_entry *latest(struct engine *engine, const struct princ
 
 void tags_each(struct engine *engine, const struct principal *principal, struct tag_subject subject, tag_visit *visit,
                void *context) {
+    struct shown {
+        const struct case_entry *entry;
+        struct tag tag;
+    } next;
     struct named {
         uint64_t name;
         const struct case_entry *latest;
     } * named;
     struct hashtable names = {0};
+    SCOPED struct buf list = {0};
     const uint64_t key = subject_key(&subject, ALL_NAMES);
-    const struct case_entry *entry;
-    struct tag tag;
-    for (uint32_t at = 0; (entry = subject_next(engine, principal, &subject, key, &at, &tag));) {
-        named = hashtable_put(&names, sizeof *named, key_of(BY_TEXT, name_of(tag.text)));
-        if (!named) engine_fail(engine, "out of memory for private tags");
-        if (named && is_later(entry, named->latest)) named->latest = entry;
+    for (uint32_t at = 0; (next.entry = subject_next(engine, principal, &subject, key, &at, &next.tag));)
+        buf_put_raw(&list, &next, sizeof next);
+    const struct shown *shown = (const void *)list.data;
+    const size_t count = list.size / sizeof *shown;
+    for (size_t i = 0; count > 1 && i < count; i++) {
+        named = hashtable_put(&names, sizeof *named, key_of(BY_TEXT, name_of(shown[i].tag.text)));
+        list.failed |= !named;
+        if (named && is_later(shown[i].entry, named->latest)) named->latest = shown[i].entry;
     }
-    for (uint32_t at = 0; names.count > 0 && (entry = subject_next(engine, principal, &subject, key, &at, &tag));) {
-        named = hashtable_find(&names, key_of(BY_TEXT, name_of(tag.text)));
-        if (named && named->latest == entry) visit(context, entry, &tag);
+    if (list.failed) engine_fail(engine, "out of memory for private tags");
+    for (size_t i = 0; i < count; i++) {
+        named = count > 1 ? hashtable_find(&names, key_of(BY_TEXT, name_of(shown[i].tag.text))) : NULL;
+        if (count == 1 || (named && named->latest == shown[i].entry)) visit(context, shown[i].entry, &shown[i].tag);
     }
     hashtable_free(&names);
 }

@@ -114,7 +114,9 @@ bool selection_matches(const struct selection *selection, const struct sight *si
                                      .now_ms = sight->facts.context.now_ms,
                                      .score = on_score,
                                      .context = &sight};
-    const struct group_known *known = group_of(engine, subject.item);
+    const bool by_group =
+        (selection->own && filter_asks_group(selection->own)) || (selection->asked && filter_asks_group(selection->asked));
+    const struct group_known *known = by_group ? group_of(engine, subject.item) : NULL;
     SCOPED struct buf tags = {0};
     if (selection->tagger) tags_lines(&tags, engine, selection->tagger, view);
     subject.tags = bytes_of_buf(&tags);
