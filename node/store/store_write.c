@@ -14,6 +14,28 @@
 #define CURSOR_SKIP_MAX (1ULL << 20)
 #define LOGS_MARK_EVERY 32 /* commits: it lists the folder */
 
+static bool has_pages(const struct store_batch *batch) { return batch != NULL && batch->cursor_first != UINT64_MAX; }
+
+/* Batches with pages stand first in the store's list. A request may leave thousands of others, and each read asks for those. */
+static void batch_link(struct store_batch *batch) {
+    struct store_batch **place = &batch->store->batches;
+    for (batch->previous = NULL; !has_pages(batch) && has_pages(*place); place = &(*place)->next) batch->previous = *place;
+    batch->next = *place;
+    if (batch->next != NULL) batch->next->previous = batch;
+    *place = batch;
+}
+
+static void batch_unlink(struct store_batch *batch) {
+    *(batch->previous != NULL ? &batch->previous->next : &batch->store->batches) = batch->next;
+    if (batch->next != NULL) batch->next->previous = batch->previous;
+}
+
+static void cursor_first_set(struct store_batch *batch, uint64_t cursor) {
+    batch_unlink(batch);
+    batch->cursor_first = cursor;
+    batch_link(batch);
+}
+
 struct store_batch *store_batch_new(struct store *store) {
     struct store_batch *batch = calloc(1, sizeof *batch);
     if (batch == NULL) { /* RocksDB would end the process in the next line */
@@ -23,19 +45,13 @@ struct store_batch *store_batch_new(struct store *store) {
     batch->commit.batch = rocksdb_writebatch_create();
     batch->store = store;
     batch->cursor_first = UINT64_MAX;
-    batch->next = store->batches;
-    if (batch->next != NULL) batch->next->previous = batch;
-    store->batches = batch;
+    batch_link(batch);
     return batch;
 }
 
 void store_batch_free(struct store_batch *batch) {
     if (batch == NULL) return;
-    if (batch->previous != NULL)
-        batch->previous->next = batch->next;
-    else
-        batch->store->batches = batch->next;
-    if (batch->next != NULL) batch->next->previous = batch->previous;
+    batch_unlink(batch);
     rocksdb_writebatch_destroy(batch->commit.batch);
     store_ledger_batch_free(batch);
     free(batch->terms);
@@ -189,7 +205,7 @@ enum err store_batch_page(struct store_batch *batch, const struct page_head *hea
     own.bucket = buckets_number(head->expires_ms, head->arrived_ms);
     enum err error = pages_seal(store->pages, batch->commit.batch, &batch->buckets, &own, packed);
     if (error != OK) return error;
-    if (batch->cursor_first == UINT64_MAX) batch->cursor_first = head->cursor;
+    if (!has_pages(batch)) cursor_first_set(batch, head->cursor);
     store->totals.cursor_next = head->cursor + head->item_count;
     batch->added.items += head->item_count;
     batch->added.pages++;
@@ -239,7 +255,7 @@ enum err store_durable(struct store *store) {
 
 uint64_t store_cursor_uncompleted(const struct store *store) {
     uint64_t lowest = store->totals.cursor_next;
-    for (const struct store_batch *batch = store->batches; batch != NULL; batch = batch->next)
+    for (const struct store_batch *batch = store->batches; has_pages(batch); batch = batch->next)
         if (batch->cursor_first < lowest) lowest = batch->cursor_first;
     return lowest;
 }
@@ -291,7 +307,7 @@ enum err store_completed(struct store *store, uint64_t *ticket) {
         index_rest(store->index);
     }
     erasure_join(&store->erasure, &batch->erasure);
-    batch->cursor_first = UINT64_MAX;
+    cursor_first_set(batch, UINT64_MAX);
     index_pages_note(store->index, batch->page_bytes);
     enum err error = index_add(store->index, batch->terms, batch->term_count, &batch->lengths, store_cursor_uncompleted(store));
     store_batch_free(batch);

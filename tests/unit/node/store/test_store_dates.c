@@ -69,8 +69,29 @@ static void last_pages_gone(void **state) {
     assert_true(cursor == 0 && newest == 0);
 }
 
+/* The store ends before the first page that is not completed, however many batches without pages come and go. */
+static void end_among_other_batches(void **state) {
+    struct fixture *fixture = *state;
+    struct store *store = fixture->store;
+    const uint64_t end = store_cursor_end(store);
+    struct store_batch *before = store_batch_new(store), *first = fixture_batch(fixture, 3), *between = store_batch_new(store);
+    struct store_batch *second = fixture_batch(fixture, 2), *behind = store_batch_new(store);
+    assert_int_equal(store_cursor_end(store), end);
+    store_batch_free(between);
+    fixture_commit(fixture, behind);
+    assert_int_equal(store_cursor_end(store), end);
+    fixture_commit(fixture, first);
+    assert_int_equal(store_cursor_end(store), end + 3);
+    fixture_commit(fixture, before);
+    assert_int_equal(store_cursor_end(store), end + 3);
+    fixture_commit(fixture, second);
+    assert_int_equal(store_cursor_end(store), end + 5);
+}
+
 int main(void) {
-    const struct CMUnitTest tests[] = {cmocka_unit_test_setup_teardown(moments, fixture_test_setup, fixture_test_teardown),
-                                       cmocka_unit_test_setup_teardown(last_pages_gone, fixture_test_setup, fixture_test_teardown)};
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test_setup_teardown(end_among_other_batches, fixture_test_setup, fixture_test_teardown),
+        cmocka_unit_test_setup_teardown(moments, fixture_test_setup, fixture_test_teardown),
+        cmocka_unit_test_setup_teardown(last_pages_gone, fixture_test_setup, fixture_test_teardown)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
