@@ -23,7 +23,7 @@
 
 #define FEW        5    /* so many objects may leave any list, if one stays */
 #define TURN_ITEMS 8192 /* are looked at in one round */
-#define TURN_ENDS  512  /* after so many, the round takes no further block */
+#define TURN_ENDS  512  /* are made in one round */
 
 /* --- one edition of a list at a time --- */
 
@@ -180,24 +180,29 @@ static bool object_leave(struct engine *engine, struct edition *edition, struct 
     return true;
 }
 
-static enum err block_compare(struct engine *engine, struct edition *edition, struct store_batch *batch, uint64_t *looked) {
+/* Pauses before the job with the number `jobs_end` (ending.h). */
+static enum err block_compare(struct engine *engine, struct edition *edition, struct store_batch *batch, uint64_t jobs_end,
+                              uint64_t *looked) {
     struct recall_place place;
     struct object_view view;
     const uint8_t *node_id = edition->passed.key;
     const uint64_t seq = get_be64(edition->passed.key + NODE_ID_BYTES);
     const struct read_mark mark = store_read_mark(engine->store);
+    const uint64_t after = edition->after;
+    edition->after = 0;
     ++*looked;
     if (revocation_hides(engine, node_id, seq) || !recall_place_find(engine, node_id, seq, &place) || !place.own)
         return store_read_since(engine->store, mark);
     struct walk walk = {.engine = engine,
                         .depth = WALK_STORED,
-                        .after = place.cursor - 1,
+                        .after = after >= place.cursor && after < place.cursor + place.items ? after : place.cursor - 1,
                         .before = place.cursor + place.items,
                         .past_damage = true};
-    while (walk_next(&walk, &view)) {
+    while (edition->after == 0 && walk_next(&walk, &view)) {
         if (statement_is(view.item.type) || inflight_has(&edition->seen, inflight_mark_of(&edition->seen, view.item.id))) continue;
         if (object_ended(engine, &view.head, view.cursor, &view.item)) continue;
         (void)object_leave(engine, edition, batch, (struct object_name){view.author, view.item.id}, view.cursor);
+        if (ending_of(engine)->next >= jobs_end) edition->after = view.cursor;
     }
     *looked += walk.looked;
     return walk_end(&walk);
@@ -255,8 +260,9 @@ static enum err end_go_on(struct engine *engine, struct client *client) {
     uint64_t looked = 0;
     size_t at = 0;
     bool more = true;
-    while (looked < TURN_ITEMS && ending_of(engine)->next < jobs + TURN_ENDS && (more = block_next(engine, edition, &at))) {
-        const enum err err = block_compare(engine, edition, batch, &looked);
+    while (looked < TURN_ITEMS && ending_of(engine)->next < jobs + TURN_ENDS &&
+           (more = edition->after != 0 || block_next(engine, edition, &at))) {
+        const enum err err = block_compare(engine, edition, batch, jobs + TURN_ENDS, &looked);
         if (err != OK) edition->err = err;
     }
     if (ending_of(engine)->next > jobs) {

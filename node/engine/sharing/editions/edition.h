@@ -28,6 +28,7 @@ struct edition {
     /* While the others are being ended: */
     uint64_t at_ms;
     struct list_block passed; /* the last block that was looked at */
+    uint64_t after;           /* that block has more items behind this cursor; 0: none */
     struct inflight gone;     /* the ids that have left */
     uint64_t shared;          /* those of them that another publication has too */
     struct ending_wait wait;

@@ -32,7 +32,7 @@
 
 #define PAUSE_MS    2000
 #define WAIT_MS_MAX 60000
-#define TURN_READ   4096 /* objects; one event is always finished */
+#define TURN_READ   2048 /* objects; but the parts of an event are raised in one turn, and so are its copies recalled */
 #define OWNERS_MAX  4    /* a head, its rest, that rest's file, and the file's content */
 #define IN_MISP     "extensions." MISP_EXTENSION "."
 #define REASON      "its original was dropped, changed or restricted"
@@ -46,6 +46,8 @@ struct following {
     struct store_batch *batch;
     struct kept_out out;
     uint64_t read;
+    uint64_t after; /* the parts up to this cursor have been compared, and more are left; 0: none are */
+    bool paused;    /* the next round goes on with them */
     bool any_label; /* the copy at hand stays under a weaker label than its original has */
     bool withholds; /* the parts are not raised, but noted among the weak labels */
 };
@@ -182,20 +184,23 @@ static enum tlp label_of(struct following *work, struct bytes id) {
     return current ? current->version.tlp : TLP_NONE;
 }
 
+/* Goes on behind work->after. Most changes raise nothing, so the comparison may pause until it finds a part to raise. */
 static enum err parts_raise(struct following *work) {
     const struct kept_change *change = &work->change;
-    struct walk walk = {.engine = work->engine, .depth = WALK_CURRENT};
+    const struct publication *raised = &kept_follow_of(work->engine)->publication;
+    struct walk walk = {.engine = work->engine, .depth = WALK_CURRENT, .after = work->after};
     struct object_view view;
     char object[MISP_ID_BYTES];
     const enum tlp head = tlp_stricter(label_of(work, change->id), change->least);
     enum err err = part_raise(work, change->id, change->least, 0);
     if (err != OK || !is_head(change->id)) return err;
     walk_find(&walk, (struct observable){OBSERVABLE_TEXT, change->id});
-    while (err == OK && walk_next(&walk, &view)) {
+    while (err == OK && (walk.looked < TURN_READ || work->withholds || raised->open) && walk_next(&walk, &view)) {
         if (memcmp(view.author, change->author, AGENCY_ID_BYTES) != 0 || !kept_out_within(&view.item, change->id)) continue;
         const bool within = kept_out_object(&view.item, object);
         err = part_raise(work, view.item.id, tlp_stricter(head, within ? label_of(work, bytes_of_text(object)) : TLP_NONE), 0);
     }
+    work->after = walk.done ? 0 : walk.after;
     work->read += walk.looked;
     const enum err read = walk_end(&walk);
     return err == OK ? read : err;
@@ -341,12 +346,16 @@ static enum err change_follow(struct following *work) {
         publisher_drop(engine, publication);
         *publication = (struct publication){0};
     }
+    work->after = kept_follow_of(engine)->compared;
     enum err err = work->change.ended_ms == 0 ? parts_raise(work) : OK;
     if (err == OK && publication->open) err = publisher_flush(engine, publication);
     if (err != OK) return err;
     if (publication->last_seq > publisher_of(engine)->durable && publisher_of(engine)->count > 0) return ERR_BUSY;
     publisher_drop(engine, publication);
     *publication = (struct publication){0};
+    kept_follow_of(engine)->compared = work->after;
+    work->paused = work->after != 0;
+    if (work->paused) return ERR_BUSY;
     if (work->change.spares) return OK;
     kept_out_open(&work->out, engine, work->change.author);
     err = copies_recall(work);
@@ -408,6 +417,7 @@ void kept_follow_work(struct engine *engine) {
         if (err == OK && found) err = change_follow(&work);
         if (err == OK) (work.change.ended_ms != 0 ? rows_erase : rows_drop)(work.batch, key); /* an id may tell its value */
         follow->done += err == OK;
+        if (err != ERR_BUSY) follow->compared = 0;
     }
     if (follow->done > first || err != ERR_BUSY)
         store_commit(engine->store, work.batch, 0);
@@ -416,7 +426,7 @@ void kept_follow_work(struct engine *engine) {
     if (follow->done == follow->next) hashtable_free(weak_labels_of(engine));
     follow->failed = err != OK && err != ERR_BUSY;
     if (follow->failed) follow->due_ms = follow->latest_ms = engine_monotonic_ms(engine) + STORED_RETRY_MS;
-    engine_wake_at(engine, err == OK ? 0 : engine_monotonic_ms(engine) + 100);
+    engine_wake_at(engine, err == OK || work.paused ? 0 : engine_monotonic_ms(engine) + 100);
 }
 
 bool kept_follow_wait(struct engine *engine, struct kept_wait *wait) {

@@ -34,6 +34,7 @@ SCHEMA_FOR(kept_change);
 
 struct kept_follow {
     uint64_t next, done; /* the number of the next change; those below `done` have been followed */
+    uint64_t compared;   /* the parts of change `done` have their labels up to this cursor */
     uint64_t withheld;   /* the parts that the changes below this number raise are among the weak labels */
     uint64_t last;       /* a hash of the change that was noted last, while it is not begun */
     /* Monotonic. An import stores an event in several steps, so the work waits for a pause, but not for ever. */

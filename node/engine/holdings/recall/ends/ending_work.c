@@ -83,6 +83,7 @@ struct step {
     uint64_t end;           /* the number after the last job that the step may do; then, that it did */
     size_t jobs, slice_end; /* so far; after so many, the round's slice is over */
     bool sliced;            /* the step has ended for that reason alone */
+    bool rewrites;          /* some of `leaving` are removed from their pages, and not only hidden */
     enum recall_cause cause;
     struct buf reason;
     struct secrecy source;
@@ -100,7 +101,7 @@ static bool step_takes(struct step *step, uint64_t number, const struct ending_j
     }
     const bool alike = job->cause == step->cause && bytes_equal(job->reason, bytes_of_buf(&step->reason));
     const bool over = !alike || step->jobs == JOBS_MAX;
-    step->sliced = !over && step->jobs == step->slice_end && step->leaving.size == 0 && step->lost.size == 0;
+    step->sliced = !over && step->jobs == step->slice_end && !step->rewrites && step->lost.size == 0;
     if (over || step->sliced) {
         step->end = number;
         return false;
@@ -156,6 +157,7 @@ static enum err leaving_add(struct step *step, const struct ending_job *job, uin
     struct leaving leaving = {.seq = head.seq, .index = place.index, .fate = fate};
     memcpy(leaving.node_id, head.node_id, NODE_ID_BYTES);
     memcpy(leaving.agency_id, head.agency_id, AGENCY_ID_BYTES);
+    step->rewrites |= fate == FATE_GOES;
     buf_put_raw(&step->leaving, (const uint8_t *)&leaving, sizeof leaving);
     return OK;
 }

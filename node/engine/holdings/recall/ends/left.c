@@ -307,7 +307,8 @@ static void rows_look(struct engine *engine) {
 void left_work(struct engine *engine) {
     struct left *left = left_of(engine);
     /* Wait until all that has left is hidden, so that no block is sealed twice. */
-    const bool quiet = ending_of(engine)->removed == ending_of(engine)->next && !withdraw_waits(engine);
+    const struct ending *ending = ending_of(engine);
+    const bool quiet = ending->removed == ending->next && !ending->more_made && !withdraw_waits(engine);
     const bool due = left->look_ms <= engine_monotonic_ms(engine) || left->recipients_changes != engine->recipients_changes;
     if (!left->task.active && quiet && due) rows_look(engine);
     if (!left->task.active) return;
