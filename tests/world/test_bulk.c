@@ -1,10 +1,14 @@
 /* What is done in bulk gives the same answers as one by one: recalls in slices, facts in packs, the stored counts of publications,
-   and the export of one event. */
+   the export of one event, and a value's scores at several times. */
 #include "node/engine/base/memory/memory.h"
 #include "node/engine/base/runtime/runtime.h"
+#include "node/engine/holdings/blocking/quarantine.h"
 #include "node/engine/holdings/blocking/sight.h"
 #include "node/engine/holdings/objects/register.h"
+#include "node/engine/holdings/recall/recalls.h"
 #include "node/engine/serving/publications/counts.h"
+#include "node/engine/serving/query/value_score.h"
+#include "node/engine/sharing/publish/kept_follow.h"
 #include "node/engine/sharing/publish/recall_job.h"
 #include "tests/world/helpers/askers.h"
 #include "tests/world/parts.h"
@@ -12,6 +16,7 @@
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include <cmocka.h>
@@ -160,6 +165,107 @@ static void test_a_sibling_of_the_last_release_gets_no_packs(void **state) {
     world_close(world);
 }
 
+/* Lets time pass round by round. True: this node has paused within the parts of an event. */
+static bool comparison_pauses(struct world *world, size_t node) {
+    const uint64_t end_ms = world->now_ms + MINUTE;
+    bool paused = false;
+    while (world->now_ms < end_ms) {
+        if (!world_round(world)) world_pass(world, end_ms);
+        paused |= kept_follow_of(at(world, node))->compared != 0;
+    }
+    return paused;
+}
+
+/* The one attribute that is to be raised stands behind thousands that are not. */
+static void test_an_event_is_compared_in_slices(void **state) {
+    (void)state;
+    SCOPED struct buf text = {0};
+    struct world *world = world_open(1, 6);
+    const size_t sibling = sibling_add(world);
+    static const char attribute[] = "{\"uuid\":\"5d0c7e10-22aa-4b6c-8d12-%012u\",\"type\":\"domain\",\"to_ids\":true,"
+                                    "\"value\":\"host-%u.example\"}%s";
+    buf_put_format(&text, "{\"Event\":{\"uuid\":\"" EVENT "1\",\"info\":\"Wave\",\"timestamp\":\"%llu\",\"Attribute\":[",
+                   (unsigned long long)world_now_ms(world) / 1000 - 60);
+    for (unsigned i = 1; i <= 2200; i++) buf_put_format(&text, attribute, i, i, i < 2200 ? "," : "],");
+    buf_put_text(&text, "\"Object\":[{\"uuid\":\"" EVENT "2\",\"name\":\"domain-ip\",\"Attribute\":[");
+    buf_put_format(&text, attribute, 0, 0, "]}]}}");
+    buf_put_u8(&text, 0);
+    world_must(world, A, "publish %s --tlp green --to self", world_file(world, "event.json", (const char *)text.data));
+    world_run(world, MINUTE);
+    world_cut(world, A, sibling);
+    world_must(world, A, "correct x-misp-object--" EVENT "2 --tlp red --reason operation");
+    assert_lacks(world_must(world, A, "search host-0.example --json"), "TLP:GREEN");
+    assert_lacks(world_must(world, A, "search host-2200.example --json"), "TLP:RED");
+    world_heal(world, A, sibling);
+    assert_true(comparison_pauses(world, sibling));
+    assert_int_equal(kept_follow_of(at(world, sibling))->done, kept_follow_of(at(world, sibling))->next);
+    assert_has(world_must(world, sibling, "search host-0.example --json"), "TLP:RED");
+    world_close(world);
+}
+
+#define EDITION "--tlp green --to b --edition names --recall-missing"
+
+/* 1,200 values leave one block. They are hidden in three commits, and the block is not sealed again for each. */
+static void test_an_edition_ends_in_slices(void **state) {
+    (void)state;
+    SCOPED struct buf text = {0};
+    struct world *world = world_open(2, 7);
+    for (unsigned i = 0; i < 2000; i++) buf_put_format(&text, "name-%u.example\n", i);
+    buf_put_u8(&text, 0);
+    world_must(world, A, "publish %s " EDITION, world_file(world, "list", (const char *)text.data));
+    world_run(world, MINUTE);
+    const uint64_t commits = recalls_of(at(world, A))->tickets, recalled = at(world, B)->counters.objects_withdrawn;
+    *strstr((char *)text.data, "name-800.example") = 0;
+    assert_has(world_must(world, A, "publish %s --json " EDITION, world_file(world, "list", (const char *)text.data)), ":1200");
+    assert_true(recalls_of(at(world, A))->tickets >= commits + 3);
+    world_run(world, MINUTE);
+    assert_int_equal(domains_at(world, A), 800);
+    assert_int_equal(domains_at(world, B), 800);
+    assert_int_equal(at(world, B)->counters.objects_withdrawn, recalled);
+    world_close(world);
+}
+
+/* A new constituent makes the quarantine look at all stored reports. The agency's own pages cost it no step each. */
+static void test_the_quarantine_passes_over_own_pages(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 9);
+    const struct quarantine_walk *walk = &quarantine_of(at(world, A))->walk;
+    size_t steps = 0;
+    list_publish(world, A, "own", 4000, "--tlp green --to b");
+    world_must(world, A, "constituent add School --networks 198.51.100.0/24");
+    for (uint64_t due_ms = 0, end_ms = world->now_ms + MINUTE; world->now_ms < end_ms; due_ms = walk->due_ms) {
+        if (!world_round(world)) world_pass(world, end_ms);
+        steps += walk->due_ms != due_ms;
+    }
+    assert_true(!walk->flags && walk->end >= 4000 && walk->at >= walk->end);
+    assert_in_range(steps, 1, 12);
+    world_close(world);
+}
+
+/* --- scores --- */
+
+/* One reading forecasts the scores that a search explains when those days have come, also after a report has expired. */
+static void test_scores_of_several_days(void **state) {
+    (void)state;
+    struct world *world = world_open(3, 8);
+    struct dated_score scores[3];
+    struct sight sight;
+    world_must(world, B, "publish --value bad.example --tlp green --to a");
+    world_must(world, C, "publish --value bad.example --tlp green --to a --valid-for 3d");
+    world_run(world, MINUTE);
+    for (size_t i = 0; i < countof(scores); i++) scores[i].at_ms = world_now_ms(world) + 2 * DAY * i;
+    sight_open(&sight, at(world, A), POLICY_LOCAL, SIGHT_ALL_LABELS, NULL);
+    value_scores(&sight, (struct observable){OBSERVABLE_DOMAIN, bytes_of_text("bad.example")}, scores, countof(scores));
+    assert_true(scores[0].points == 75 && scores[1].points > 70 && scores[2].points < 50);
+    for (size_t i = 0; i < countof(scores); i++) {
+        if (i > 0) world_sleep(world, 2 * DAY);
+        const char *said = strstr(world_must(world, A, "search bad.example --explain"), "score ");
+        assert_non_null(said);
+        assert_int_equal(strtoul(said + strlen("score "), NULL, 10), scores[i].points);
+    }
+    world_close(world);
+}
+
 /* --- counts --- */
 
 /* A list with words reads every object, and all of them have this word. */
@@ -232,9 +338,15 @@ static void test_counts_follow_every_change(void **state) {
 
 int main(int argc, char **argv) {
     const struct CMUnitTest tests[] = {
-        world_test(test_one_event_leaves_with_its_file), world_test(test_a_crash_leaves_all_or_nothing),
-        world_test(test_siblings_learn_packs),           world_test(test_a_sibling_of_the_last_release_gets_no_packs),
+        world_test(test_one_event_leaves_with_its_file),
+        world_test(test_a_crash_leaves_all_or_nothing),
+        world_test(test_siblings_learn_packs),
+        world_test(test_a_sibling_of_the_last_release_gets_no_packs),
         world_test(test_counts_follow_every_change),
+        world_test(test_an_event_is_compared_in_slices),
+        world_test(test_an_edition_ends_in_slices),
+        world_test(test_scores_of_several_days),
+        world_test(test_the_quarantine_passes_over_own_pages),
     };
     if (argc > 1) cmocka_set_test_filter(argv[1]);
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -16,6 +16,7 @@
 
 #define EVERY_MS   20
 #define STEP_BYTES 1     /* one page */
+#define OWN_PAGES  32    /* that a step may pass over besides; only a page's first item tells whether it has a kept list */
 #define RETRY_MS   10000 /* the count waits in front of damage, or what lies there would never be held */
 
 static void scan_begin(struct engine *engine, bool volumes, bool flags) {
@@ -99,11 +100,13 @@ void quarantine_walk_pump(struct engine *engine, uint64_t now_ms) {
     }
     struct walk step = {
         .engine = engine, .depth = WALK_STORED, .after = walk->at, .before = walk->end + 1, .bytes_max = STEP_BYTES};
-    while (walk_next(&step, &view)) {
-        if (memcmp(view.author, engine->agency_id, AGENCY_ID_BYTES) == 0)
-            walk_page_skip(&step);
-        else
+    for (size_t passed = 0; walk_next(&step, &view);) {
+        if (memcmp(view.author, engine->agency_id, AGENCY_ID_BYTES) != 0) {
             item_count(engine, &view.head, view.cursor, &view.item);
+            continue;
+        }
+        walk_page_skip(&step);
+        if (passed++ < OWN_PAGES) step.bytes_max = step.bytes + STEP_BYTES;
     }
     walk->due_ms = now_ms + (walk_end(&step) == OK ? EVERY_MS : RETRY_MS);
     walk->at = step.after;
